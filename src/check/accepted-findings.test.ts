@@ -178,7 +178,7 @@ spec: {minAvailable: 1, selector: {matchLabels: {app: ${name}}}}\n---\n`;
     expect(sarifOf(green, folder, "-")).toContain('"results": []');
     expect(junitOf(green)).toContain('failures="0"');
     expect(tableOf(green).match(/^.*toolbox.*$/gm)).toEqual([expect.stringMatching(/^excused/)]);
-    expect(tableOf(green)).toMatch(/^known +PodDisruptionBudget default\/typo +It never becomes ready/m);
+    expect(tableOf(green)).toMatch(/^known +PodDisruptionBudget default\/typo +It does not work/m);
   });
 
   it("passes with a baseline that an earlier build wrote", async () => {

@@ -424,7 +424,7 @@ describe("scenarios", () => {
     );
     expect(report.futures.map(({ what, holds, sentences }) => [what, holds, sentences[0]])).toEqual([
       ["worker-1 drained", false, expect.stringMatching(/^one is unavailable for/)],
-      ["one restarted", true, "No workload is affected."],
+      ["one rolled out anew", true, "No workload is affected."],
     ]);
   });
 
@@ -432,8 +432,8 @@ describe("scenarios", () => {
     const port = { ...nginx, ports: [{ containerPort: 80, hostPort: 80 }] };
     const { report } = await tryThem("--restart each", ...site("both", 2, port), ...site("one", 1, nginx));
     expect(report.futures.map(({ what, holds, sentences }) => [what, holds, ...sentences])).toEqual([
-      ["both restarted", false, "The rollout does not finish.", expect.stringContaining("free ports")],
-      ["one restarted", true, "No workload is affected."],
+      ["both rolled out anew", false, "The rollout does not finish.", expect.stringContaining("free ports")],
+      ["one rolled out anew", true, "No workload is affected."],
     ]);
   });
 

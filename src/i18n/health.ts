@@ -7,12 +7,19 @@ import { text } from "./text";
 type ClusterHealth = Readonly<{ health: HealthView; traffic: TrafficView }>;
 type Messages = typeof text.health;
 
+/** Scripts match these phrases, so they do not follow the page's wording. */
+const SCRIPT_WRITES = {
+  "no-quorum": "no majority: nothing is saved",
+  "no-space": "etcd is full: nothing is saved",
+  "no-api": "no API server answers",
+};
+
 /** With `truth`, includes actual state that the cluster has not noticed. */
 export function healthSentence({ health, traffic }: ClusterHealth, truth: boolean, messages = text): string {
   const { health: words } = messages;
   const { nodesReady, nodesTotal, nodesReallyDown, faults = [] } = health;
   return [
-    controlPlaneText(health, words),
+    controlPlaneText(health, { ...words, writes: { ...words.writes, ...SCRIPT_WRITES } }),
     truth && nodesReallyDown > 0
       ? words.reallyDown(nodesReady, nodesReallyDown)
       : words.nodes(nodesReady, nodesTotal),

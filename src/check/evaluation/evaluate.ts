@@ -184,6 +184,7 @@ const sentencesOf = (finding: Finding, grounds: readonly FindingReason[]): reado
     asSentence,
   );
 
+/** Identifies a scenario in `--json`, JUnit and file names, so its wording must not change. */
 export function scenarioTitle(what: ScenarioDescription): string {
   switch (what.key) {
     case "lose":
@@ -195,11 +196,11 @@ export function scenarioTitle(what: ScenarioDescription): string {
     case "lose-pod":
       return `${what.workload.split("/").at(-1)} loses a pod`;
     case "restart":
-      return `${what.workload.split("/").at(-1)} restarted`;
+      return `${what.workload.split("/").at(-1)} rolled out anew`;
     case "told":
       return what.text;
     case "set":
-      return `${what.workload.split("/").at(-1)} with ${what.knob} ${what.value ?? "unchanged"}`;
+      return `${what.workload.split("/").at(-1)} with ${what.knob} ${what.value ?? "as it is"}`;
   }
 }
 

@@ -15,7 +15,7 @@ export type ScenarioKind = keyof typeof SCENARIO_KINDS;
 
 /** The kinds of findings, most severe first. Baselines store these keys. */
 export const FINDING_KINDS = {
-  "never-works": "An object never becomes ready",
+  "never-works": "An object does not work",
   "blocks-drain": "A workload's pods cannot be evicted",
   "rollout-hangs": "A workload fails to update its pods",
   "too-few-replicas": "A workload has too few available replicas",

@@ -24,7 +24,7 @@ it.each([
   expect(await check(fixture("restart-refused.yaml"), "--restart=shop", ...flags)).toMatchObject({
     holds,
     futures: [],
-    notTried: [{ what: "shop restarted", reason: expect.stringContaining("refused") }],
+    notTried: [{ what: "shop rolled out anew", reason: expect.stringContaining("refused") }],
   });
 });
 
@@ -53,5 +53,5 @@ it("passes the same update if the pod is pinned to one node", async () => {
 
 it("rolls out a Deployment from a dump with Go field names", async () => {
   const report = await check("--twin", fixture("old-dump.txt"), "--restart=front");
-  expect(report).toMatchObject({ notTried: [], futures: [{ what: "front restarted", holds: true }] });
+  expect(report).toMatchObject({ notTried: [], futures: [{ what: "front rolled out anew", holds: true }] });
 });

@@ -16,7 +16,7 @@ function testCases(report: Report): readonly TestCase[] {
   const broken = [
     ...(unjudged.length > 0 ? twinFaults : []),
     ...neverWorking(report).map(
-      ({ workload, sentences }) => `${titleOf(workload)} never becomes ready. ${sentences.join(" ")}`,
+      ({ workload, sentences }) => `${titleOf(workload)} does not work. ${sentences.join(" ")}`,
     ),
   ];
   return [

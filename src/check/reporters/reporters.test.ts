@@ -15,7 +15,7 @@ const REPORT: Report = {
     { kind: "generated-object", workload, subject: "Secret shop/db", message: "The Secret exists." },
     { kind: "cluster-size", subject: "workers", message: "It has 4 workers." },
   ],
-  notTried: [{ what: "web restarted", reason: "<refused>" }],
+  notTried: [{ what: "web rolled out anew", reason: "<refused>" }],
   futures: [{ what: "without worker-1", holds: true, sentences: [], least: {} }],
   atLeast: 1,
   atLeastOf: {},
@@ -39,7 +39,7 @@ it.each([tableOf, markdownOf])("groups assumptions by workload, and counts unkno
   expect(text).toMatch(
     /shop\/web: Init succeeds. The Secret exists.*\n.*Cluster: It has 4.*\n.*2 containers/,
   );
-  expect(text).toContain("web restarted: <refused>");
+  expect(text).toContain("web rolled out anew: <refused>");
   expect(text).toMatch(/^Check passed with 5 assumptions.* Some scenarios were skipped.$/m);
 });
 

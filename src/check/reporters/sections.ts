@@ -41,7 +41,7 @@ export const fullTitleOf = (id: string): string => id.replace("/", " ");
 export function findingLine({ futures, sentences, status }: WorkloadFinding): string {
   const [worst, ...others] = futures;
   return [
-    worst === undefined ? "It never becomes ready." : `${worst}:`,
+    worst === undefined ? "It does not work." : `${worst}:`,
     ...sentences,
     ...(others.length > 0 ? [`Also: ${others.join("; ")}.`] : []),
     ...(status === "worse" ? ["This is worse than in the baseline."] : []),

@@ -36,8 +36,7 @@ export function verdictText(report: Report): string {
 }
 
 function failureText(report: Report): string {
-  if (neverWorking(report).length > 0)
-    return "Check failed: some objects never become ready, even without a fault.";
+  if (neverWorking(report).length > 0) return "Check failed: some objects do not work, even without a fault.";
   if (report.unjudged.length > 0)
     return "No verdict: pods that ran in your cluster did not start in its twin.";
   const failed = report.futures.filter(({ holds }) => !holds).length;

@@ -35,7 +35,7 @@ const COMPONENTS: ComponentTexts = {
   ],
   "kube-scheduler": [
     "the scheduler",
-    "It assigns pending pods to nodes.",
+    "It assigns unscheduled pods to nodes.",
     "New pods stay Pending. Existing pods keep running.",
   ],
   "cloud-controller-manager": [

@@ -208,7 +208,7 @@ const captionMessages: StoryMessages["captions"] = {
     `etcd’s data on ${host} was restored from a snapshot of revision ${revision}.`,
   "quorum-lost": ({ alive, members }) => [
     `etcd has lost its quorum: ${alive} of ${members} members ${alive === 1 ? "is" : "are"} up.`,
-    "Writes fail. Existing pods keep running, but none can be created or replaced.",
+    "Writes fail. Existing pods keep running, but no pod can be created or replaced.",
   ],
   "quorum-back": ({ alive, members }) => [
     `etcd has a quorum again: ${alive} of ${members} members ${alive === 1 ? "is" : "are"} up.`,

@@ -67,7 +67,7 @@ export function ClassGoals({ goals, hidesResults = false, onGoalsMet }: GoalsPro
   return (
     <>
       <h3>{title}</h3>
-      <ul className="lesson-checks">
+      <ul className="lesson-checks" tabIndex={-1}>
         {goals.checks.map(({ text }, i) => (
           <li key={text} data-check={met[i] ? "met" : "missing"}>
             {met[i] ? <Check size={15} aria-hidden /> : <Circle size={13} aria-hidden />}

@@ -2,9 +2,10 @@
 import type { Condition } from "../../lessons/format/condition";
 import { holds, type CheckContext, type Verdict } from "../../lessons/judge/check-evaluator";
 
-/** `you.refused` is the API server's response, and therefore a result. */
+/** Only the learner switches a machine's power. `you.refused` is the API server's response, and therefore a result. */
 const describesLearnerAction = ({ left }: Condition): boolean =>
-  left.kind === "read" && left.subjects.includes("you") && left.property !== "refused";
+  left.kind === "read" &&
+  (left.property === "powered" || (left.subjects.includes("you") && left.property !== "refused"));
 
 /**
  * In an unsolved step with a question, a goal is hidden until it is met or has failed. A goal that already held at the

@@ -14,7 +14,11 @@ export function HiddenGoal({ index, onReveal }: HiddenGoalProps): ReactNode {
       type="button"
       className="cursor-pointer text-left text-dim underline decoration-dotted"
       title={revealGoals}
-      onClick={onReveal}
+      onClick={({ currentTarget }) => {
+        // The button is about to unmount, which would drop the keyboard focus.
+        currentTarget.closest("ul")?.focus();
+        onReveal();
+      }}
     >
       {hiddenGoal(index + 1)}
     </button>

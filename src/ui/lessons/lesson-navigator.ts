@@ -13,7 +13,7 @@ import { knownHistory } from "../store/session-history";
 import { openSession, startSession } from "../store/session-startup";
 import { send } from "../store/session-transport";
 import { coverStageDuring, setUpcomingCluster } from "../store/startup-progress";
-import { goBack, goTo } from "../store/time-navigation";
+import { goBack, goTo, isSeekCancelled } from "../store/time-navigation";
 import {
   isAction,
   runMoves,
@@ -24,7 +24,6 @@ import {
   type MoveFailure,
 } from "./moves";
 import { StepWatch } from "./step-watch";
-import { SeekCancelledError } from "../../worker/client/client";
 
 /** Time that commands from the previous step get to finish, so that the prompt is free. */
 const DRAIN_TIMEOUT = 40 * SECOND;
@@ -255,7 +254,7 @@ export class LessonNavigator {
     try {
       await work();
     } catch (error) {
-      if (error instanceof SeekCancelledError) {
+      if (isSeekCancelled(error)) {
         [this.#watch, [...this.#checkpoints], this.#failures, this.#hasDiverged] = saved;
         // An earlier rewind of this navigation has already replaced the cluster.
         this.#hasDiverged ||= epoch !== useCluster.getState().epoch;

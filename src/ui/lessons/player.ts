@@ -15,7 +15,7 @@ import { isLayerOpen, navigate, onLayerClosed, select, setLayerOpen } from "../s
 import { toast } from "../store/ui-store";
 import { currentRecording, onSceneRecorded } from "../store/displayed-scene";
 import { send } from "../store/session-transport";
-import { onNextBeatRequested, switchToBranch } from "../store/time-navigation";
+import { onNextBeatRequested, switchToBranch, isSeekCancelled } from "../store/time-navigation";
 import { lessonMessages } from "./messages";
 import { isQuiet } from "./narration";
 import { isCheckingGoals, type PlayerState } from "./player-reducer";
@@ -37,7 +37,6 @@ import { LessonNavigator } from "./lesson-navigator";
 import { lessonsOf, positionInCourse, type CatalogLesson } from "./catalog";
 import { resetView, showRequestOf, showViewOf } from "./step-view";
 import type { StepWatch } from "./step-watch";
-import { SeekCancelledError } from "../../worker/client/client";
 
 const { getState: get } = usePlayer;
 
@@ -200,7 +199,7 @@ export async function toStep(at: number): Promise<void> {
 /** An error handler that ends a navigation whose rewind the user cancelled, and returns to `previous`. */
 function restoreIfCancelled(previous: PlayerState): (error: unknown) => void {
   return (error) => {
-    if (!(error instanceof SeekCancelledError)) throw error;
+    if (!isSeekCancelled(error)) throw error;
     const reached = (lessonNavigator?.milestones.length ?? 0) - 1;
     if (reached < 0) return showLessonList();
     // An earlier navigation has already left that step.

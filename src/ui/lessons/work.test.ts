@@ -60,7 +60,9 @@ it("hides every result before the experiment in all lessons, and shows it afterw
       const state = { ...usePlayer.getInitialState(), ready: true, phase };
       return renderToStaticMarkup(createElement(Work, { step, state })).split("(hidden)").length - 1;
     };
-    const results = step.checks.filter(({ condition }) => !/you\.(?!refused)/.test(condition.text));
+    const results = step.checks.filter(
+      ({ condition }) => !/you\.(?!refused)|\.powered\b/.test(condition.text),
+    );
     expect([hiddenIn("work"), hiddenIn("why")], step.title).toEqual([results.length, 0]);
   }
 });

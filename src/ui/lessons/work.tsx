@@ -57,7 +57,7 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
   return (
     <>
       <h3>{isIncident ? lessonMessages().incident.overWhen(holdTimeOf(step)) : checks}</h3>
-      <ul className="lesson-checks">
+      <ul className="lesson-checks" tabIndex={-1}>
         {step.checks.map(({ text, condition }, i) => {
           const verdict = verdicts[i];
           const is = verdict?.met && counts ? "met" : verdict?.lost ? "lost" : "missing";

@@ -233,7 +233,7 @@ export function branchAtViewedInstant(): Promise<void> {
   const at = { time: Math.floor(time), done };
   const rewound = seek({ t: "go", branch: branches.current, at, places: currentPodPlaces(folded) });
   rewound.catch((error: unknown) => {
-    if (!(error instanceof SeekCancelledError)) return;
+    if (!isSeekCancelled(error)) return;
     lookAt(looking);
     shouldResume = plays;
   });
@@ -319,6 +319,8 @@ export async function compareWith(branch: number): Promise<void> {
 
 /** Abandons a slow seek and the actions that wait for it. The cluster and its branches stay as they were. */
 export const cancelSeek = (): void => void sendToWorker({ t: "cancel-seek" }).catch(() => undefined);
+
+export const isSeekCancelled = (error: unknown): boolean => error instanceof SeekCancelledError;
 
 /** The worker sends the snapshot before the response. */
 async function seek(request: Parameters<typeof sendToWorker>[0]): Promise<void> {

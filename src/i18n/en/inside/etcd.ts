@@ -89,6 +89,6 @@ export const etcd = {
       "The entry *changes no key*.",
       "The transaction's condition failed: another client changed the key first.",
     ),
-    leaderless: markedCaption("etcd has *no leader* now.", "Writes fail until a quorum elects one."),
+    leaderless: markedCaption("etcd has *no leader* now.", "Writes wait until a quorum elects one."),
   },
 };
