@@ -119,7 +119,8 @@ test("with two masters powered off, writes fail but pods keep running", async ({
 
   await onHost(page, "master-2", /Power off/);
   await runFor(page, 10);
-  await expect(health(page)).toContainText("no majority: nothing is saved");
+  await expect(health(page)).toContainText("no quorum");
+  await expect(page.locator("[data-health]")).toContainText("no majority: nothing is saved");
   await page.getByRole("button", { name: "Scale web up" }).click();
   await runFor(page, 60);
   await expect(page.locator("[data-toast]").first()).toContainText("failed");
