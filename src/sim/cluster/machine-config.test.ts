@@ -80,7 +80,7 @@ it.each([
   ["machines: [{ name: a, pods: 0 }]", "pods of machine a must be an integer from 1 to 1000, not 0"],
   ["machines: [{ name: a, gpu: 1 }]", "unknown field gpu of machine a; expected name, role, cpu"],
   ["machines: [{ name: a, taints: [{ key: b }] }]", "taints of machine a must be a list"],
-  ["machines: [{ name: a, resources: { gpu: 1 } }]", "resources of machine a must be whole numbers"],
+  ["machines: [{ name: a, resources: { gpu: 1 } }]", "resources of machine a must be integers"],
   ["machines: [{ name: a }, { name: a }]", "name of machine 2 must be unique, not a"],
   ["machines: [{ name: master-1 }]", "name of machine master-1 must be unused by any master"],
   ["workers: 3\nmachines: [{ name: a }]", "workers must be 1, to match the machines, not 3"],

@@ -74,7 +74,7 @@ it("summarizes the actions of all branches, not just the current one", async () 
   });
   await autosaveNow();
   const kept = useAutosave.getState().own?.kept;
-  expect(kept && savedSessionSummary(kept)).toBe("last: power off worker-1 · 4 things done · 2 min");
+  expect(kept && savedSessionSummary(kept)).toBe("last: power off worker-1 · 4 actions · 2 min");
 });
 
 it("does not save a session from a file or link until it is changed", async () => {
