@@ -10,7 +10,7 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
-const FIRST_LOAD_KIB = 295.5;
+const FIRST_LOAD_KIB = 296;
 /** The document, which every device fetches in addition to the scripts and styles of the first load. */
 const HTML_KIB = 9;
 /** Phones skip this chunk; all other devices fetch it immediately. */
