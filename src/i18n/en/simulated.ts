@@ -96,7 +96,7 @@ const topics: Sections = {
     `Machines boot in 5 s. Image sizes, registry and disk speeds, and the behavior of programs in containers are
       modeled. Pods have no behavior beyond their model.`,
     `An image without a model runs as a stand-in, marked ≈, which listens on the pod’s ports, responds to requests,
-      and succeeds in Jobs and init containers. The result of a pull depends only on the image name. Names that
+      and succeeds in Jobs and init containers. Registries recognize images only by name. Names that
       contain “private” require credentials, and any credentials are accepted. The pull fails for “does-not-exist”,
       for images at example.com, and for names that differ from a known image by one letter.`,
     `Images on private network hosts (.local, .lan, single-label names) or in Docker Hub accounts with a hyphen

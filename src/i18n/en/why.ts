@@ -84,7 +84,7 @@ const reasons: WhyMessages["reasons"] = {
     (percent > 0 ? `${percent} % of the packets are lost.` : `each packet is delayed by ${ms} ms.`),
   "process-down": ({ host, process }) => `${process} is not running on ${host}.`,
   "process-starting": ({ host, process }) => `${process} is starting on ${host}.`,
-  "not-started": ({ host, process }) => `${process} has not been started on ${host}.`,
+  "not-started": ({ host, process }) => `${process} is stopped on ${host} until you start it.`,
   "exits-without": ({ host, process, dependency }) =>
     `${process} on ${host} exits after each start: ${dependency} is not running there.`,
   "back-off": ({ process, seconds }) => `The kubelet waits before it restarts ${process}.${retry(seconds)}`,

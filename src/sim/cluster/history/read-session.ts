@@ -150,7 +150,7 @@ function sharedEntries(
     return err("the field like must refer to an earlier line");
   if (!Number.isInteger(count) || (count as number) < 1 || (count as number) > other.entries.length)
     return err(
-      `the field like needs a count of at most ${other.entries.length}, the number of entries in line ${line + 1}`,
+      `the field like needs a count from 1 to ${other.entries.length}, the number of entries in line ${line + 1}`,
     );
   return ok(other.entries.slice(0, count as number));
 }

@@ -12,7 +12,7 @@ import type { Context } from "../context";
 import type { AnyObject } from "../resource/info";
 
 export const OVERRIDE_FLAGS: readonly Flag[] = [
-  { name: "overrides", type: "string", help: "JSON patch applied to the generated object." },
+  { name: "overrides", type: "string", help: "Inline JSON that overrides the generated object." },
   {
     name: "override-type",
     type: "string",
