@@ -122,7 +122,7 @@ function churnCase(): Measurement[] {
     cluster.kernel.runUntil(cluster.kernel.now + 4000 * SECOND);
     return heapMb();
   };
-  // Bounded buffers (recent facts, event recorder caches) are full by then.
+  // Bounded buffers (recent facts, event recorder caches) are full after 50 rounds.
   const before = rounds(50);
   return [{ name: "churn.heap_growth_mb", value: rounds(20) - before, unit: "MB" }];
 }

@@ -11,7 +11,7 @@ declare const kubarium: {
 };
 
 const DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments";
-/** In addition to the 3 replicas of web. Workloads with 8 pods render the most cards. */
+/** Replica counts of the workloads other than web, which has 3. Workloads with 8 pods render the most cards. */
 const REPLICAS = [8, 8, 8, 8, 8, 76, 76, 76, 76, 76, 77];
 const PODS = 500;
 

@@ -1,4 +1,4 @@
-/** Benchmarks a first visit on a slow line, optionally side by side with another build. */
+/** Benchmarks a first visit on a slow connection, optionally side by side with another build. */
 import { existsSync } from "node:fs";
 import path from "node:path";
 import type { Browser, Page } from "@playwright/test";

@@ -20,7 +20,7 @@ declare const kubarium: BenchPageHandle;
 export interface SessionSize {
   readonly name: string;
   readonly seconds: number;
-  /** Without it, the default cluster runs. */
+  /** The cluster's size. If omitted, the default cluster runs. */
   readonly scale?: { readonly workers: number; readonly pods: number };
 }
 

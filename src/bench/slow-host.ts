@@ -1,5 +1,5 @@
 /**
- * Serves a built page over a simulated slow line. The server throttles, because the browser's own throttling of a
+ * Serves a built page over a simulated slow connection. The server throttles, because the browser's own throttling of a
  * page does not reliably cover its workers.
  */
 import { once } from "node:events";

@@ -95,7 +95,7 @@ export const trafficViewCase = (): Promise<Measurement[]> =>
     ];
   });
 
-/** Measures growth over 100,000 calls, after as many have filled the logs and other bounded buffers. */
+/** Measures memory growth over 100,000 calls, after an equal warm-up has filled all bounded buffers. */
 export function trafficMemoryCase(): Measurement[] {
   const cluster = bootBenchCluster(config({ masters: 1, workload: "web" }));
   const { kernel, callCounter } = cluster;

@@ -64,7 +64,7 @@ describe("npm run cluster", () => {
     },
   );
 
-  it("ends a hanging controller, names its pod and cleans up", async () => {
+  it("terminates a hanging controller, reports its pod and cleans up", async () => {
     const { output, ended } = start(bundled, "--masters=1", "--workers=1", "--port=0", "--speed=20");
     await expect.poll(() => output.out).toMatch(/kubeconfig .*\n/);
     const file = /^kubeconfig (.+)$/m.exec(output.out)?.[1] ?? "";

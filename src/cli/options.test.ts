@@ -3,8 +3,8 @@ import { parseOptions } from "./options";
 
 const parse = (line: string) => parseOptions(line === "" ? [] : line.split(" "));
 
-describe("options", () => {
-  it("have defaults", () => {
+describe("parseOptions", () => {
+  it("returns the defaults when there are no flags", () => {
     expect(parse("")).toEqual({
       ok: true,
       value: {
@@ -15,7 +15,7 @@ describe("options", () => {
     });
   });
 
-  it("are read from flags, with = or without", () => {
+  it("accepts both --flag=value and --flag value", () => {
     expect(
       parse(
         "--masters 5 --workers=40 --seed 7 --speed 0.5 --port 0 --on-premises --workload none --traffic 0",
@@ -30,7 +30,7 @@ describe("options", () => {
     });
   });
 
-  it("load a config file, which flags override", () => {
+  it("loads a config file, and lets flags override it", () => {
     const file = "workers: 2\ncloud: false\nmachines: [{ name: big, cpu: 8 }, { name: small }]\n";
     const files = (name: string): string => {
       if (name !== "a.yaml") throw new Error(`no such file: ${name}`);
@@ -43,20 +43,23 @@ describe("options", () => {
     expect(parseOptions(["--config=a.yaml", "--workers=3"], files)).toEqual({ ok: false, error: wrong });
   });
 
-  it.each(["", " \n", "# none\n", "---\n", "cluster:\n", "\uFEFF"])("refuse the empty file %j", (text) => {
-    expect(parseOptions(["--config=a.yaml"], () => text)).toEqual({
-      ok: false,
-      error: expect.stringContaining("a.yaml: the configuration is empty"),
-    });
-  });
+  it.each(["", " \n", "# none\n", "---\n", "cluster:\n", "\uFEFF"])(
+    "rejects the empty config file %j",
+    (text) => {
+      expect(parseOptions(["--config=a.yaml"], () => text)).toEqual({
+        ok: false,
+        error: expect.stringContaining("a.yaml: the configuration is empty"),
+      });
+    },
+  );
 
-  it("read a file whose lines end with CR alone", () => {
+  it("reads a config file with CR line endings", () => {
     expect(parseOptions(["--config=a.yaml"], () => "# two\rworkers: 2\r")).toMatchObject({
       value: { config: { workers: 2 } },
     });
   });
 
-  it("recognize --help", () => {
+  it("recognizes --help", () => {
     expect(parse("--help --masters 3")).toEqual({ ok: true, value: "help" });
   });
 
@@ -79,7 +82,7 @@ describe("options", () => {
     ["serve", "serve"],
     ["--masters", "--masters"],
     ["--hash-at soon", "hash-at must be a number"],
-  ])("refuse %s", (line, message) => {
+  ])("rejects %s", (line, message) => {
     const result = parse(line);
     expect(result.ok).toBe(false);
     if (!result.ok) expect(result.error).toContain(message);

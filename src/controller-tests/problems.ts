@@ -1,4 +1,4 @@
-/** Recognizes errors in the code that several tests would report alike. */
+/** Recognizes errors in a controller's code that would fail several tests in the same way. */
 import type { ControllerProblem, ProblemType } from "../shared/contracts/controller";
 import type { TestResult } from "./results";
 

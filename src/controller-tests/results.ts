@@ -56,7 +56,7 @@ export interface Changes {
   delete: { object: string };
   "delete-foreground": { object: string };
   recreate: { object: string };
-  /** Each creates `object` while only `node` is not cordoned. */
+  /** Each of the next changes creates `object` while all workers except `node` are cordoned. */
   "stop-runtime": { node: string; object: string };
   "power-off": { node: string; object: string };
   "add-worker": { node: string; object: string };
@@ -160,7 +160,7 @@ export interface Failure {
 /** The run and the call that "Show me" opens: the faulty call, or for a passed test the fault or the last write. */
 export interface Replay {
   readonly history: History;
-  /** Where to pause: the call has ended. */
+  /** The time at which the replay pauses, after the call has ended. */
   readonly time: number;
   /** The start of the call. Undefined if there is none to show. */
   readonly callAt: number | undefined;

@@ -38,7 +38,7 @@ function number(name: string, text: string | undefined, min: number, max: number
 
 class Fuzz {
   readonly #started = Date.now();
-  /** Undefined: that was all. */
+  /** Returns the next seed, or undefined if none are left. */
   readonly #next: () => number | undefined;
   readonly #known = new Set<string>();
   /** Remaining action count of each run being shrunk, by seed. */
@@ -59,7 +59,7 @@ class Fuzz {
     return this.#failed;
   }
 
-  /** One thread, and all that it does. */
+  /** Starts a worker thread and sends it seeds until none are left. */
   #work(): Promise<void> {
     return new Promise((resolve, reject) => {
       const worker = new Worker(fileURLToPath(import.meta.url), { execArgv: ["--enable-source-maps"] });
@@ -76,7 +76,7 @@ class Fuzz {
     });
   }
 
-  /** @returns whether its thread has nothing left to do */
+  /** @returns whether the thread that sent the message has finished its seed */
   #handleMessage(answer: FuzzMessage): boolean {
     const { seed } = answer;
     if (answer.kind === "shorter") {

@@ -24,7 +24,7 @@ describe("caption text", () => {
     expect(ready(["a", "b", "c", "d", "a"])).toBe("5 pods are ready on 4 nodes.");
   });
 
-  it.each([english, german])("never lists 20 names, language %#", (language) => {
+  it.each([english, german])("abbreviates a list of 20 names in every caption (language %#)", (language) => {
     const many = Array.from({ length: 20 }, (_, i) => `item-${i}`);
     const lists = ["pods", "nodes", "hosts", "names", "claims", "processes", "policies", "settings"];
     const values = {

@@ -34,7 +34,7 @@ export function testSummary(result: TestResult): string {
   return (result.passed ? format(successes, result.success) : format(violations, result.violation))[0];
 }
 
-/** For a failure: the change and the fault, the expected and the actual state, and the cause. */
+/** Describes a result. A failure includes the change, the fault, the expected and actual state, and the cause. */
 export function testMessage(result: TestResult): string {
   const { successes, changes, faults, violations, causes } = messages();
   if (result.passed) return format(successes, result.success)[1];

@@ -19,7 +19,7 @@ export const problemText = <Key extends ProblemKey>({ key, values }: Problem<Key
 const countOf = (problems: readonly Problem[]): number =>
   problems.reduce((sum, { omitted = 0 }) => sum + 1 + omitted, 0);
 
-/** One text for all problems with this key; undefined if each is named by itself. */
+/** Summarizes all problems with this key. Returns undefined if they are listed individually. */
 export function groupText(key: ProblemKey, problems: readonly Problem[]): string | undefined {
   const group = problems.filter((problem) => problem.key === key);
   const count = countOf(group);

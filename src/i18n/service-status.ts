@@ -15,7 +15,7 @@ function serviceReachText(service: ServiceView): string {
 export const awaitsAddress = ({ type, external }: ServiceView): boolean =>
   type === "LoadBalancer" && external[0] === "pending";
 
-/** Adds a missing address, unless the Service has no endpoints either. */
+/** Appends a note if the Service has ready endpoints but is still waiting for an address. */
 export function serviceStatusText(service: ServiceView): string {
   const reach = serviceReachText(service);
   return awaitsAddress(service) && service.readyEndpoints > 0 ? `${reach}, ${text.stage.noAddress}` : reach;

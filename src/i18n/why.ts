@@ -20,8 +20,7 @@ export function reasonText({ key, values, pod }: Reason): string {
 }
 
 /**
- * Formats a root cause: "Because you pulled the plug of worker-2, 6 min ago." Undefined if the caption is not a
- * cause.
+ * Formats a root cause: "Because you powered off worker-2, 6 min ago." Returns undefined if the caption is not a cause.
  */
 export function rootCauseText(caption: CaptionView, ago: number): string | undefined {
   const { key, values } = caption;

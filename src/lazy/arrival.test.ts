@@ -87,7 +87,7 @@ const patch = (path: string, spec: object): HttpRequestSpec => ({
 const scale = (name: string, replicas: unknown, namespace = "default"): HttpRequestSpec =>
   patch(`/apis/apps/v1/namespaces/${namespace}/deployments/${name}/scale`, { replicas });
 
-/** Expects one run whether undeclared parts arrive never, at the start, or one before each request. */
+/** Expects identical runs whether undeclared parts load never, at the start, or one before each request. */
 function expectSameRun(config: ClusterConfig, script: Script): TestWorker {
   const run = (prefetch: () => readonly LazyPart[]): TestWorker => {
     const worker = new TestWorker(prefetch);

@@ -49,7 +49,7 @@ export async function loadPart(part: LazyPart): Promise<void> {
   await IMPORTS[`./parts/${part}.ts`]?.();
 }
 
-/** The cluster waits during the download, so a stalled one must end. */
+/** The cluster is blocked during the download, so a stalled download must time out. */
 const SANDBOX_TIMEOUT_MS = 60_000;
 
 /** Downloads and compiles QuickJS, unless it is loaded. Unlike a failed `import()`, a failure can be retried. */

@@ -1,4 +1,4 @@
-/** Clients count as gone after this much real time without an open request. It covers starting and polling ones. */
+/** Clients count as idle after this much real time without an open request. Allows for startup and polling. */
 const IDLE_MS = 5000;
 
 /** Tracks whether a real client may still react to a change. */

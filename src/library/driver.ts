@@ -11,7 +11,7 @@ import { ClientActivity } from "./client-activity";
 
 const TERMINAL_COLUMNS = 400;
 const INTERRUPT_TIMEOUT = 5 * SECOND;
-/** Real time between two looks at a line that waits for clients. */
+/** Polling interval, in real time, while a shell command waits for clients. */
 const POLL_MS = 2;
 
 /**
@@ -77,8 +77,8 @@ export class Driver {
   }
 
   /**
-   * Like `waitFor`, but leaves time to the servers while a client may react, and only keeps it from running slower
-   * than real time.
+   * Like `waitFor`, but lets the servers advance the clock while a client may react. Meanwhile, this method only keeps
+   * the clock from running slower than real time.
    */
   async #waitWithClients(condition: () => boolean, limit: Micros): Promise<void> {
     const { kernel } = this.#cluster;

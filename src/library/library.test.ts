@@ -52,7 +52,7 @@ test.each<[string, () => Promise<unknown>]>([
   await expect(call()).rejects.toThrow(message);
 });
 
-test("a served cluster answers after a jump in time, and its saved session replays", async () => {
+test("a served cluster responds after time is advanced, and its saved session replays", async () => {
   const server = await cluster.serve({ speed: 0.1 });
   onTestFinished(() => server.close());
   await cluster.advance(60);

@@ -149,17 +149,17 @@ describe("a successful trace", () => {
 describe("a failed trace", () => {
   beforeAll(start);
 
-  it("has name-not-found, and names the Service in another namespace", async () => {
+  it("reports name-not-found, and suggests the Service in another namespace", async () => {
     await expectFailure("http://kube-dns/", "name-not-found", { otherService: "kube-system/kube-dns" });
     await expectFailure("http://api/", "name-not-found", { resolver: "external" }, undefined, "users");
   });
 
-  it("has no-rule for a wrong port or node port", async () => {
+  it("reports no-rule for a wrong port or node port", async () => {
     await expectFailure("http://api:8080/", "no-rule", { servicePorts: [80], stale: false }, "spec.ports");
     await expectFailure("http://10.0.1.1:30001/", "no-rule", { via: "nodePort" }, undefined, "users");
   });
 
-  it("has no-endpoints, and tells its reasons apart", async () => {
+  it("reports no-endpoints with a distinct reason for each cause", async () => {
     await service("sick", { selector: { run: "sick" } });
     await expectFailure("http://sick/", "no-endpoints", { reason: "no-matching-pod" }, "spec.selector");
     await pod("sick", "worker-3", { readinessProbe: { tcpSocket: { port: 1 } } });
@@ -178,7 +178,7 @@ describe("a failed trace", () => {
     );
   });
 
-  it("has no-local-endpoints under a Local traffic policy", async () => {
+  it("reports no-local-endpoints under a Local traffic policy", async () => {
     await service("local", { internalTrafficPolicy: "Local" });
     const trace = await expectFailure(
       "http://local/",
@@ -189,7 +189,7 @@ describe("a failed trace", () => {
     expect(kinds(trace)).toBe("dns service");
   });
 
-  it("has not-listening for a wrong targetPort, after a load balancer's last attempt", async () => {
+  it("reports not-listening for a wrong targetPort, after a load balancer's last attempt", async () => {
     await service("wrong", { type: "LoadBalancer", ports: [{ port: 80, targetPort: 81 }] });
     await cluster.advance(60);
     const url = `http://${await get("svc wrong", ".status.loadBalancer.ingress[0].ip")}/`;
@@ -203,7 +203,7 @@ describe("a failed trace", () => {
     expect(kinds(trace)).toMatch(/^load-balancer service (route )?pod$/);
   });
 
-  it("has loopback-only for a program that binds 127.0.0.1", async () => {
+  it("reports loopback-only for a program that binds 127.0.0.1", async () => {
     await pod("cache", "worker-3", { image: "redis", args: ["--bind", "127.0.0.1"] });
     const url = `tcp://${await get("pod cache", ".status.podIP")}:6379`;
     await expectFailure(url, "loopback-only", { listening: "127.0.0.1:6379" }, "spec.containers[0].args");
@@ -224,7 +224,7 @@ describe("a failed trace", () => {
     expect(trace).toMatchObject({ ok: false, status: 502 });
   });
 
-  it("has http-error, tls-error and no-response for a server's own failures", async () => {
+  it("reports http-error, tls-error and no-response for a server's own failures", async () => {
     await pod("nginx", "worker-3", { image: "nginx" });
     const ip = await get("pod nginx", ".status.podIP");
     await expectFailure(`http://${ip}/missing`, "http-error", { status: 404 });
@@ -238,7 +238,7 @@ describe("a failed trace", () => {
     );
   });
 
-  it("has dns-unreachable, policy-egress and policy-ingress, and shows the rule that allows", async () => {
+  it("reports dns-unreachable, policy-egress and policy-ingress, and shows the allowing rule", async () => {
     const egress = { podSelector: {}, policyTypes: ["Egress"] };
     await policy(egress);
     await expectFailure(
@@ -263,7 +263,7 @@ describe("a failed trace", () => {
     await sh("kubectl delete netpol rule", 3);
   });
 
-  it("has unreachable for an unused address, and for a cluster IP from outside", async () => {
+  it("reports unreachable for an unused address, and for a cluster IP from outside", async () => {
     await expectFailure("http://10.9.9.9/", "unreachable", { reason: "no-route" });
     const url = `http://${await get("svc api", ".spec.clusterIP")}/`;
     await expectFailure(url, "unreachable", { reason: "cluster-ip" }, undefined, "users");
@@ -347,7 +347,7 @@ describe("a failed trace", () => {
     await expectFailure("http://kubernetes:443/", "http-error", { status: 400 });
   });
 
-  it("shows stale rules as they are", async () => {
+  it("follows stale Service rules while kube-proxy is stopped", async () => {
     await cluster.run({ type: "stop-component", host: "worker-1", component: "kube-proxy" });
     await sh("sleep 10; kubectl delete pod api");
     await pod("api", "worker-3");
@@ -357,7 +357,7 @@ describe("a failed trace", () => {
     await expectFailure("http://new/", "no-rule", { stale: true });
   });
 
-  it("has unreachable for a cut return path, and for a machine without power", async () => {
+  it("reports unreachable for a cut return path, and for a powered-off machine", async () => {
     const url = `http://${await get("pod api", ".status.podIP")}:8080/`;
     await cluster.run({ type: "cut", a: "worker-3", b: "worker-1", direction: "a-to-b" });
     await expectFailure(url, "unreachable", { reason: "link-cut", host: "worker-3" });
@@ -369,7 +369,7 @@ describe("a failed trace", () => {
 describe("a trace through a proxy", () => {
   beforeAll(start);
 
-  it("shows an Ingress's rule, or has no-ingress-rule", async () => {
+  it("shows the matching Ingress rule, or reports no-ingress-rule", async () => {
     await sh(
       "kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/" +
         "main/deploy/static/provider/cloud/deploy.yaml",

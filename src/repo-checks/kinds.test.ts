@@ -32,10 +32,10 @@ const RIGHTS: Readonly<Record<string, readonly [reads: Role, writes: Role, why: 
   "Secret.": ["edit", "edit", "who reads a token can act as its account"],
 };
 
-/** Clients never send these as protobuf: their schemas contain JSON of varying shape. */
+/** Kinds that clients never send as protobuf, because their schemas contain JSON of varying shape. */
 const WITHOUT_PROTOBUF: ReadonlySet<string> = new Set(["CustomResourceDefinition.apiextensions.k8s.io"]);
 
-/** The real kubectl also uses the generic describer for these. */
+/** Kinds for which the real kubectl also uses the generic describer. */
 const WITHOUT_DESCRIBER: ReadonlySet<string> = new Set([
   "APIService.apiregistration.k8s.io",
   "ControllerRevision.apps",

@@ -70,7 +70,7 @@ function creationsIn(module: Module): SyntaxNode[] {
     .map((call) => module.callOf(call) ?? call);
 }
 
-/** The parameter that the written state is, spreads or is keyed by, so that a caller picks the fields. */
+/** Finds a parameter that lets the caller choose the written fields: as the state, a spread or a computed key. */
 function forwardedParameter(module: Module, call: SyntaxNode): SyntaxNode | undefined {
   const parameters = module.ancestorsOf(call).flatMap((node) => listOf(node["params"]));
   const parameterOf = (node: SyntaxNode | undefined): SyntaxNode | undefined =>

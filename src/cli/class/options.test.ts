@@ -31,7 +31,7 @@ describe("class options", () => {
 });
 
 describe("a class over NATS", () => {
-  it("takes its users from the environment", () => {
+  it("reads the NATS credentials from the environment", () => {
     const nats = {
       server: "wss://nats.example.org",
       room: "room-7",

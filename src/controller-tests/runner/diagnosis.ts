@@ -120,7 +120,7 @@ function badFinalizer({ calls, plan, driver, changedAt }: TestRun): Diagnosis | 
   );
 }
 
-/** The reconciles of the test's own objects. Without an exercise, all count. */
+/** Returns the reconciles of the test's own objects, or all reconciles if there is no exercise. */
 function relevantReconciles({ calls, driver, plan }: TestRun, since: number): Reconcile[] {
   const keys = new Set([...plan.samples, ...driver.declared.values()].map(objectKey));
   return calls.reconcilesSince(since).filter(({ key }) => plan.count === undefined || keys.has(key));
@@ -155,7 +155,7 @@ function swallowed(
 function repetition({ calls, changedAt }: TestRun): Diagnosis | undefined {
   const stored = calls.storedSince(changedAt);
   const all = calls.writesSince(changedAt);
-  // Changes drive a loop, unless nearly all requests change nothing.
+  // Blame the writes that changed an object, unless nearly all writes were no-ops.
   const byLine = groupBy(
     stored.length * 20 > all.length ? stored : all,
     ({ line, method }) => `${line} ${method}`,

@@ -12,11 +12,14 @@ type Success = Entry<Successes>;
 
 const REST: Micros = 5 * MINUTE;
 const WATCH_DELAY_SECONDS = 2;
-/** All touches fall within one watch delay. */
+/** The updates that trigger extra reconciles. All fall within one watch delay. */
 const TOUCHES = { count: 4, interval: 400 * MS };
 const MAX_CRASH_POINTS = 10;
 const MAX_REFUSED_WRITES = 16;
-/** Otherwise events of other writes would retry a swallowed error by chance. More would grow the back-off. */
+/**
+ * Retries of a refused write fail too, or unrelated events could hide a swallowed error. A higher count would lengthen
+ * the backoff.
+ */
 const REFUSED_RETRIES = 4;
 /** Lets new pods start, so that their events do not retry the next change. */
 const HOLD_BEFORE_REFUSAL: Micros = 10 * SECOND;

@@ -19,17 +19,17 @@ const configMap = (namespace: string, name: string, metadata: object = {}): Mani
   data: { owner: namespace },
 });
 
-/** Its own namespace has the label too. */
+/** A source whose own namespace also has the mirror label. */
 const SECOND_SOURCE = configMap("team-a", "limits", { labels: MIRROR_LABELS, finalizers: [BACKUP] });
 const SOURCES = [SOURCE, SECOND_SOURCE];
 const NOT_SOURCES = [
   configMap("default", "private"),
   configMap("team-b", "notes", { labels: { mirror: "false" } }),
 ];
-/** Has the name of a source, but is no copy: its namespace lacks the label. */
+/** A ConfigMap with a source's name that is not a copy, because its namespace lacks the label. */
 const SAME_NAME = configMap("default", "limits");
 const EDITED_COPY = inNamespace("team-a", SOURCE);
-/** Only the test's edit of that copy has this key. */
+/** The key that the test adds to `EDITED_COPY`. No source has it. */
 const EDITED_KEY = "edited";
 
 const patch =

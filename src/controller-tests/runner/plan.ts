@@ -19,7 +19,7 @@ export type ChangeFactory = (driver: Driver) => Change;
 export interface Plan {
   /** Runs before the controller is deployed. */
   readonly setUp: (driver: Driver) => Steps;
-  /** The first change creates these. */
+  /** The objects that the first change creates. */
   readonly samples: readonly Manifest[];
   /** The samples that `recreated` deletes. `slow-watch` touches objects of their kind. */
   readonly reconciled: readonly Manifest[];

@@ -50,7 +50,7 @@ function validate(input: readonly unknown[]): Manifest[] {
   return manifests.sort((a, b) => Number(b.kind === "Namespace") - Number(a.kind === "Namespace"));
 }
 
-/** Of `data`, only the keys count: a controller may generate values, such as passwords. */
+/** Serializes an object for comparison. Omits the values of `data`, which may be generated, such as passwords. */
 function specOf(object: ApiObject): string {
   const keys = Object.keys(at(object, "data") ?? {}).sort(compareText);
   return JSON.stringify([object.metadata.namespace, at(object, "spec"), keys], (key, value: unknown) => {
@@ -61,7 +61,7 @@ function specOf(object: ApiObject): string {
   }).replace(GENERATED_TEXT, "");
 }
 
-/** Leaves out the controller itself, and the objects from the boot other than Nodes. */
+/** Excludes the controller's own objects, and those created at boot, except Nodes. */
 const comparedObjects = ({ store }: Driver, kind: string): ApiObject[] =>
   store.list(kind).filter((object) => {
     const isSystem = kind !== "Node" && store.changesOf(object)[0]?.at === 0;

@@ -14,7 +14,7 @@ const isMine = (pod: ApiObject): boolean => at(pod, "spec.schedulerName") === SC
 
 const WORKERS = ["worker-1", "worker-2"];
 const NEW_WORKER = "worker-3";
-/** Like those of node-problem-detector. A node with a true condition is not therefore Ready. */
+/** A node-problem-detector style condition, to catch schedulers that treat any true condition as Ready. */
 const OTHER_CONDITION = { type: "FrequentContainerdRestart", status: "True", reason: "ControllerTest" };
 
 function readiness({ store }: Driver, name: string): unknown {
@@ -96,7 +96,7 @@ function goal({ store, declared }: Driver): Violation | undefined {
   return undefined;
 }
 
-/** A binding cannot be undone, so its node is judged at once. */
+/** A binding cannot be undone, so the chosen node is validated immediately. */
 function invariant(driver: Driver, { before, object: pod }: StoredChange): Violation | undefined {
   const name = nodeNameOf(pod);
   if (name === nodeNameOf(before) || !driver.declared.has(objectId(pod))) return undefined;

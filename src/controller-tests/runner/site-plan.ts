@@ -21,7 +21,7 @@ const SECOND_SITE = sampleSite("blog", 1, {
   containers: [{ name: "web", image: "kubarium/web:2", env: [{ name: "TITLE", value: "Blog" }] }],
   terminationGracePeriodSeconds: 10,
 });
-/** Has the name of the first Site. */
+/** A Site with the same name as the first, in another namespace. */
 const OTHER_NAMESPACE_SITE = inNamespace("team-a", SAMPLE_SITE);
 
 const replicasOf = (site: ApiObject | undefined): number => Number(at(site, "spec.replicas") ?? 0);
@@ -79,7 +79,7 @@ function goal(driver: Driver): Violation | undefined {
   return undefined;
 }
 
-/** A create that was already on its way when the deletion began does not count. */
+/** Ignores a create request that was already in flight when the deletion began. */
 function isCreatedWhileDeleting({ store }: Driver, site: ApiObject, change: StoredChange): boolean {
   const { uid } = site.metadata;
   if (change.before !== undefined || activePods([change.object], uid).length === 0) return false;

@@ -19,7 +19,7 @@ const SHORT_HOLD: Micros = 2 * SECOND;
 /** A run continues for this long after a broken invariant, to record the response and the size of the error. */
 const OVERRUN: Micros = 2 * SECOND;
 
-/** After each change, a controller may use the burst, and then the rate. More ends the run. */
+/** Rate limits on a controller's activity, reset by each change. Exceeding a limit ends the run. */
 const ACTIVITY_LIMITS = {
   stored: { burst: 80, perSecond: 2 },
   requests: { burst: 500, perSecond: 10 },
@@ -111,7 +111,7 @@ export class TestRun {
     this.#sample();
   }
 
-  /** Waits until the goal has held for `hold` with the controller running. Fails if it does not start to in time. */
+  /** Waits until the goal has held for `hold` with the controller running. Fails the run on timeout. */
   *reachGoal(hold: Micros = SHORT_HOLD): Steps {
     const { driver, plan } = this;
     const start = driver.now;

@@ -30,7 +30,7 @@ const EVENTS = {
 const place = (line: number | undefined): string => (line === undefined ? "controller.js" : `Zeile ${line}`);
 const wrote = ({ line, method, object }: WriteSummary): string =>
   `${place(line)} hat ${object} ${VERBS[method]}`;
-/** The word order after an adverb. */
+/** Describes a write in the inverted word order that follows an adverb. */
 const inverted = ({ line, method, object }: WriteSummary): string =>
   `hat ${place(line)} ${object} ${VERBS[method]}`;
 const times = (count: number): string => (count === 1 ? "einmal" : `${count}-mal`);

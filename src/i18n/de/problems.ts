@@ -17,7 +17,7 @@ const FAULTS: Readonly<Record<ActiveFault, (target: string) => string>> = {
   "lossy-link": (host) => `${host} verliert Pakete`,
 };
 
-/** The predicate for one pod, and for several. */
+/** The singular and plural verb phrase for each cause. */
 const CAUSES: Readonly<Record<PodProblemCause, readonly [string, string]>> = {
   crash: ["stürzt ab", "stürzen ab"],
   image: ["kann sein Image nicht laden", "können ihr Image nicht laden"],

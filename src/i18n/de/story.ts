@@ -12,7 +12,7 @@ import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
 import { masterCaptions } from "./masters";
 
-/** One by its name, several by their number. */
+/** Returns the name of a single pod, or the count of several. */
 const these = (pods: readonly string[]): string =>
   pods.length === 1 ? (pods[0] ?? "") : `${pods.length} Pods`;
 const by = (things: readonly string[], one: string, many: string): string =>
@@ -40,7 +40,7 @@ const settled = ({
   ];
 };
 
-/** Wessen Fehler es war, wenn nicht der des Clusters. */
+/** Adds a note if the process exited because of a bug in the simulator. */
 const blamed = (sentence: string, isFault = false): CaptionLines =>
   isFault
     ? [

@@ -3,7 +3,7 @@ import type { SymbolType } from "../../shared/contracts/stage-symbols";
 import { plural } from "./plural";
 
 export const about = {
-  /** For entities that the glossary does not define. */
+  /** Definitions of entities that are not in the glossary. */
   definitions: {
     users:
       "The people who use your application. Their requests come from outside the cluster, and go to a Service.",

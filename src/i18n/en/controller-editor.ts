@@ -228,7 +228,7 @@ your controller must write nothing.`,
     "log-limit": "The code printed too much. Is console.log in an infinite loop?",
     "request-limit": "The code made too many k8s calls. Check for writes in an infinite loop.",
   } satisfies Record<ProblemType, string>,
-  /** Replace the sentence for `throw`, by Status reason. */
+  /** Messages that replace the generic one for `throw`, keyed by Status reason. */
   reasons: {
     AlreadyExists: "That name is taken. This is normal while the cache is stale: reconcile will run again.",
     Conflict: "The object has changed since it was read. reconcile will run again.",

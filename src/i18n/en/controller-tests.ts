@@ -30,7 +30,7 @@ export interface ControllerTestMessages {
   readonly violations: Formatters<Violations, ShortAndLong>;
   readonly causes: Formatters<Causes>;
   readonly hints: ByTest;
-  /** Each follows the test's general hint. */
+  /** Exercise-specific hints, shown after the test's general hint. */
   readonly exerciseHints: Readonly<Record<ExerciseId, ByTest>>;
 }
 

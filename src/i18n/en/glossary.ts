@@ -194,7 +194,7 @@ export const glossary = {
   },
   kubectl: {
     name: "kubectl",
-    // In texts it is mostly the name of a button.
+    // Matching is disabled, because "kubectl" in a text usually refers to the button.
     as: "",
     text: "The command line tool for Kubernetes. It turns your commands into requests to an API server.",
   },

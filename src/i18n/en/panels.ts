@@ -47,7 +47,7 @@ export const panels = {
     fresh: "Stop and start over",
   },
 
-  /** Markdown. */
+  /** Markdown hints for mistyped names. */
   nameHints: {
     short: (wanted: string) => `The stage shows short names. Type the full name: \`${wanted}\`.`,
     owner: (name: string, wanted: string) =>

@@ -91,7 +91,7 @@ export const pod = {
     noRecords: "No records",
     recordsFrom: (age: string) => `Records begin at ${age}`,
   },
-  /** Each continues a sentence that begins with a container's name. */
+  /** Verb phrases that follow a container's name. */
   causes: {
     completed: "finished",
     crash: "crashed",

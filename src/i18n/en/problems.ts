@@ -19,7 +19,7 @@ const FAULTS: Readonly<Record<ActiveFault, (target: string) => string>> = {
   "lossy-link": (host) => `${host} loses packets`,
 };
 
-/** The predicate for one pod, and for several. */
+/** The singular and plural verb phrase for each cause. */
 const CAUSES: Readonly<Record<PodProblemCause, readonly [string, string]>> = {
   crash: ["is crashing", "are crashing"],
   image: ["cannot pull its image", "cannot pull their image"],

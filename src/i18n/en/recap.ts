@@ -3,7 +3,7 @@ export const recap = {
   title: "What you have learned",
   progress: (done: number, all: number) => `You have finished ${done} of ${all} lessons.`,
   next: (course: string) => `Next course: ${course}`,
-  /** By the course's name in the lesson files. */
+  /** Key points, keyed by the course's name in the lesson files. */
   points: {
     "The parts of a cluster": [
       "Masters run the control plane. Workers run your pods.",

@@ -6,7 +6,7 @@ import { plural } from "./plural";
 
 type Formatters<T> = { readonly [K in keyof T]: (values: T[K]) => string };
 
-/** "velero"; "velero and 2 others". */
+/** Abbreviates a list of names: "velero", or "velero and 2 others". */
 const summarize = (names: readonly string[]): string => {
   const first = names[0]?.split("/").at(-1) ?? "";
   const others = names.length - 1;

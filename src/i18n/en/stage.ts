@@ -115,7 +115,7 @@ export const stage = {
     usage: (limits: string, used?: string) => `Limits: ${limits}.${used ? ` In use: ${used}.` : ""}`,
     requests: (amounts: string) => `requests ${amounts}`,
     untolerated: (key: string) => `Untolerated taint ${key}`,
-    /** By the scheduler's filter plugin. */
+    /** Rejection reasons, keyed by the scheduler's filter plugin. */
     rejectedBy: {
       NodeAffinity: "Node selector or affinity not met",
       NodeUnschedulable: "Cordoned",

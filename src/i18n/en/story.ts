@@ -58,7 +58,7 @@ const blamed = (sentence: string, isFault = false): CaptionLines =>
       ]
     : sentence;
 
-/** 300: "5 minutes"; 45: "45 s". */
+/** Formats seconds: 300 as "5 minutes", 45 as "45 s". */
 const formatWait = (seconds: number): string =>
   seconds > 0 && seconds % 60 === 0 ? `${seconds / 60} minute${seconds === 60 ? "" : "s"}` : `${seconds} s`;
 

@@ -12,12 +12,12 @@ import type { ProblemCollector } from "./problem";
 
 export type FrontMatter = Omit<Lesson, "steps">;
 
-/** A learner cannot keep track of more. */
+/** A learner cannot keep track of more workers than this. */
 const MAX_WORKERS = 20;
 
 const FIELDS = ["format", "title", "minutes", "course", "cures", "cluster", "subject", "kind"];
 
-/** In characters; the rest is ignored. */
+/** Maximum length of the front matter, in characters. The rest is ignored. */
 const MAX_LENGTH = 4000;
 
 /** Returns the parsed value, or the parser's error message. */

@@ -10,7 +10,7 @@ import type { Move } from "./move";
 export const LESSON_FORMAT = 1;
 
 export interface Answer {
-  /** Markdown. */
+  /** The answer's text, in Markdown. */
   readonly text: string;
   readonly right: boolean;
   /** The moves of an answer to a `break` question, which has no correct answer. */
@@ -19,7 +19,7 @@ export interface Answer {
 
 /** Asked before the task. The run waits for the answer. */
 export interface Question {
-  /** Markdown. */
+  /** The question's text, in Markdown. */
   readonly text: string;
   readonly answers: readonly Answer[];
 }

@@ -35,7 +35,7 @@ export interface Problems {
   /** An incident is one step, with checks. */
   readonly "incident-shape": object;
   readonly "no-steps": object;
-  /** In characters. */
+  /** Lengths are in characters. */
   readonly "long-file": { readonly length: number; readonly most: number };
   readonly "long-text": { readonly length: number; readonly most: number };
 }

@@ -65,7 +65,7 @@ export const PROPERTIES = {
     services: "text",
     /** The field that the first Service rule matched: `clusterIP`, `nodePort` or `externalIP`. */
     via: "text",
-    /** The first pod that received it, apart from an ingress controller. */
+    /** The first pod that received the request, excluding ingress controllers. */
     pod: "text",
   },
   users: { ok: "number", rate: "number" },
@@ -97,7 +97,7 @@ export const PROPERTIES = {
     refused: "number",
     /** All command lines, including those that forms and menu items run. */
     typed: "text",
-    /** The same without the lines of forms, for a step that teaches the command itself. */
+    /** Like `typed`, but excludes commands run by forms. Used by steps that teach the command itself. */
     terminal: "text",
     /** Attempts to scale, by button or by `kubectl scale`. */
     scaled: "number",

@@ -121,27 +121,24 @@ it("parses front matter and steps", () => {
 });
 
 it.each<[string, (file: string) => string]>([
-  ["a mark at its beginning", (file) => `\uFEFF${file}`],
-  ["lines of Windows", (file) => file.replaceAll("\n", "\r\n")],
-  ["lines of old Macs", (file) => file.replaceAll("\n", "\r")],
-  ["dashes that became one", (file) => file.replaceAll("---", "—")],
-  ["dashes of options that became one", (file) => file.replaceAll("--replicas", "–replicas")],
-  ["quotes round its fences", (file) => file.replaceAll("```", "“```”").replaceAll("”check", "check”")],
-  ["blanks that do not break", (file) => file.replaceAll("- ", "-\u00A0").replaceAll("## ", "##\u00A0")],
+  ["a byte order mark", (file) => `\uFEFF${file}`],
+  ["CRLF line endings", (file) => file.replaceAll("\n", "\r\n")],
+  ["CR line endings", (file) => file.replaceAll("\n", "\r")],
+  ["an em dash in place of ---", (file) => file.replaceAll("---", "—")],
+  ["an en dash in place of --", (file) => file.replaceAll("--replicas", "–replicas")],
+  ["quotes around fences", (file) => file.replaceAll("```", "“```”").replaceAll("”check", "check”")],
+  ["non-breaking spaces", (file) => file.replaceAll("- ", "-\u00A0").replaceAll("## ", "##\u00A0")],
+  ["non-breaking spaces in conditions", (file) => file.replace("web.ready is 5", "web.ready\u00A0is\u00A05")],
+  ["Unicode bullets", (file) => file.replaceAll("\n- ", "\n•\t")],
+  ["Unicode checkboxes", (file) => file.replaceAll("[ ]", "☐").replaceAll("[x]", "☑")],
+  ["no space after ##", (file) => file.replaceAll("## ", "##")],
+  ["irregular spacing in checkboxes", (file) => file.replaceAll("[ ]", "[]").replaceAll("[x]", "[ x ]")],
   [
-    "blanks that do not break in conditions",
-    (file) => file.replace("web.ready is 5", "web.ready\u00A0is\u00A05"),
-  ],
-  ["other bullets", (file) => file.replaceAll("\n- ", "\n•\t")],
-  ["boxes", (file) => file.replaceAll("[ ]", "☐").replaceAll("[x]", "☑")],
-  ["headings without their blank", (file) => file.replaceAll("## ", "##")],
-  ["wide boxes", (file) => file.replaceAll("[ ]", "[]").replaceAll("[x]", "[ x ]")],
-  [
-    "a short unit, and minutes as a text",
+    "an abbreviated unit, and minutes as a string",
     (file) => file.replace("10 min", "10m").replace(": 2\n", ': "2"\n'),
   ],
   ["tabs", (file) => file.replace("  masters", "\tmasters").replaceAll("\n- ", "\n-\t")],
-  ["other quotes round a condition", (file) => file.replace("`web.ready is 5`", "‘web.ready is 5’")],
+  ["curly quotes around a condition", (file) => file.replace("`web.ready is 5`", "‘web.ready is 5’")],
 ])("parses identically with %s", (_, change) => {
   const changed = change(FILE);
   expect(changed).not.toBe(FILE);
@@ -156,30 +153,35 @@ it.each<[string, string, string, object]>([
   ["a name is mistyped", "web.ready is", "user.ok is", { line: 24, values: { near: "users.ok" } }],
   ["a comparison is mistyped", "ready is 5", "ready atleast 5", { line: 24, values: { near: "at least" } }],
   ["a time is mistyped", "web.ready is 5", "alway web.ready is 5", { line: 24, values: { near: "always" } }],
-  ["a word is no number", "ready is 5", "ready is five", { line: 24, values: { takes: "number" } }],
-  ["a word is no yes", "web.ready is 5", "web.rolling is done", { line: 24, values: { takes: "yes or no" } }],
+  ["a number is invalid", "ready is 5", "ready is five", { line: 24, values: { takes: "number" } }],
   [
-    "a text has no order",
+    "a boolean is invalid",
+    "web.ready is 5",
+    "web.rolling is done",
+    { line: 24, values: { takes: "yes or no" } },
+  ],
+  [
+    "a string is compared by order",
     "web.ready is 5",
     "web.image at least 5",
     { line: 24, values: { takes: "no order" } },
   ],
-  ["nothing is asked", "web.ready is 5", "web is 5", { line: 24, values: { at: "web" } }],
+  ["a condition has no property", "web.ready is 5", "web is 5", { line: 24, values: { at: "web" } }],
   [
-    "a wait would be in vain",
+    "a wait condition can never hold",
     "$ kubectl scale deployment web --replicas=5",
     "wait until shop/till.ready is three",
     { line: 32, values: { value: "three", takes: "number" } },
   ],
   ["a field is mistyped", "minutes:", "minuts:", { line: 4, values: { near: "minutes" } }],
   [
-    "a sign is missing",
+    "the $ prefix is missing",
     "$ kubectl scale",
     "kubectl scale",
     { values: { near: expect.stringMatching(/^\$ /) } },
   ],
-  ["two are right", "[ ] Nothing", "[x] Nothing", { line: 15, key: "right-answers" }],
-  ["two are the same", "[ ] Nothing", "[ ] Five pods", { line: 15, key: "same-answer" }],
+  ["two answers are correct", "[ ] Nothing", "[x] Nothing", { line: 15, key: "right-answers" }],
+  ["two answers are identical", "[ ] Nothing", "[ ] Five pods", { line: 15, key: "same-answer" }],
 ])("reports the line and a suggestion when %s", (_, text, instead, problem) => {
   const changed = FILE.replace(text, instead);
   expect(changed).not.toBe(FILE);
@@ -340,12 +342,12 @@ it("refuses front matter that is nested too deeply", () => {
 const INCIDENT = FILE.replace("format: 1", "format: 1\nkind: incident").replace(/```question.*?```/s, "");
 
 it.each([
-  ["another kind", INCIDENT.replace("incident", "quiz"), "wrong-field"],
+  ["an unknown kind", INCIDENT.replace("incident", "quiz"), "wrong-field"],
   ["a question", `${INCIDENT}\n~~~question\n- [x] a\n- [ ] b\n~~~`, "unknown-block"],
   ["a second step", `${INCIDENT}\n## More\n\nText.`, "incident-shape"],
   ["no check", INCIDENT.replace(/```check.*?```/s, ""), "incident-shape"],
-  ["a wrong way without moves", `${INCIDENT}\n~~~wrong\n- Hope\n~~~`, "wrong-field"],
-  ["a time that is none", INCIDENT.replace("`web.ready", "`for 2 days web.ready"), "wrong-condition"],
+  ["a failed approach without moves", `${INCIDENT}\n~~~wrong\n- Hope\n~~~`, "wrong-field"],
+  ["an invalid duration", INCIDENT.replace("`web.ready", "`for 2 days web.ready"), "wrong-condition"],
 ])("refuses an incident with %s", (_, file, key) => {
   expect(readLesson(file)).toMatchObject({ ok: false, problems: [{ key }] });
 });

@@ -27,7 +27,7 @@ export type LessonParseResult =
   | { readonly ok: true; readonly lesson: Lesson }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
-/** In characters. More cannot be read in a few minutes, and the limits bound the parsers' work. */
+/** Length limits, in characters. They keep a lesson readable in a few minutes, and bound the parsing time. */
 const MAX_FILE_LENGTH = 100_000;
 const MAX_TEXT_LENGTH = 8000;
 
@@ -182,7 +182,7 @@ function readWait(text: string, line: number, findings: ProblemCollector): Wait 
   return seconds === undefined ? findings.add(line, "wrong-wait", { text: input }) : { seconds, isMost };
 }
 
-/** `replicas of web`, `replicas of shop/web`. */
+/** Parses `replicas of web` or `replicas of shop/web`. */
 function readKnobQuestion(text: string, line: number, findings: ProblemCollector): KnobQuestion | undefined {
   const [, number = "", namespace = "default", name = ""] =
     /^(\w+) of (?:([\w.-]+)\/)?([\w.-]+)$/.exec(text.trim()) ?? [];

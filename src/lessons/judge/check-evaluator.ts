@@ -87,7 +87,7 @@ export interface Verdict {
   readonly heldSince?: number | undefined;
 }
 
-/** These only count once all preceding `first` and `then` conditions were met. */
+/** Condition kinds that only count once all preceding `first` and `then` conditions were met. */
 const SEQUENCED_KINDS: ReadonlySet<string> = new Set(["then", "within"]);
 
 /** The times at which a condition was first true, and first false. */

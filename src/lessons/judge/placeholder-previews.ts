@@ -3,7 +3,7 @@ import type { Lesson } from "../format/lesson";
 import type { Move } from "../format/move";
 import { withNames, type Names } from "./check-evaluator";
 
-/** By the property that the placeholder is bound to. */
+/** Generic names, keyed by the property that the placeholder is bound to. */
 const PREVIEWS: Readonly<Record<string, (of: string) => string>> = {
   node: () => "worker-?",
   leader: () => "master-?",

@@ -61,7 +61,7 @@ const takesPods = ({ kind, powered, node }: HostView): boolean =>
 /** The lookup for unnamed singletons. */
 const one = (): object => ({});
 
-/** `web`, or `shop/web` in another namespace than `default`. */
+/** Matches `web` in the default namespace, or a qualified name such as `shop/web`. */
 const isCalled = (thing: { readonly namespace: string; readonly name: string }, name: string): boolean =>
   name === thing.name ? thing.namespace === "default" : name === `${thing.namespace}/${thing.name}`;
 

@@ -22,7 +22,7 @@ const plannedCommands = ({ moves }: Step, names: Names): readonly StartStopComma
     return command?.type === "start-component" || command?.type === "stop-component" ? [command] : [];
   });
 
-/** Other lessons accept any Start and Stop, for example as the fix of an incident. */
+/** True if a step asks for a Start or Stop. Other lessons accept any Start or Stop, such as to fix an incident. */
 export const usesStartStop = (steps: readonly Step[]): boolean =>
   steps.some((step) => plannedCommands(step, {}).length > 0);
 

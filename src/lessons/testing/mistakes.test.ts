@@ -31,25 +31,25 @@ const podOf = (name: string, { pods }: Scene): PodView =>
 const CASES: readonly (readonly [string, string, (scene: Scene) => readonly string[], object | undefined])[] =
   [
     [
-      "an image that is not there",
+      "a nonexistent image",
       THREE,
       () => ["kubectl create deployment hello --image=ngnix"],
       { key: "image", is: "ngnix", wanted: "nginx" },
     ],
     [
-      "another name",
+      "a misspelled name",
       THREE,
       () => ["kubectl create deployment helo --image=nginx"],
       { key: "name", is: "helo", wanted: "hello" },
     ],
     [
-      "another namespace",
+      "the wrong namespace",
       THREE,
       () => ["kubectl create ns shop", "kubectl create deployment hello --image=nginx -n shop"],
       { key: "namespace", name: "hello", is: "shop", wanted: "default" },
     ],
     [
-      "another pod",
+      "the wrong pod",
       ONE,
       (scene) => [`kubectl delete pod ${podOf("coredns", scene).name} -n kube-system`],
       { key: "other", is: "coredns", wanted: "web" },
@@ -61,12 +61,12 @@ const CASES: readonly (readonly [string, string, (scene: Scene) => readonly stri
       { key: "namespace", is: "kube-system", wanted: "" },
     ],
     [
-      "the name that the stage has room for",
+      "a pod's shortened display name",
       ONE,
       (scene) => [`kubectl delete pod ${podOf("web", scene).shortName}`],
       { key: "short" },
     ],
-    ["nothing wrong", ONE, (scene) => [`kubectl delete pod ${podOf("web", scene).name}`], undefined],
+    ["a correct command", ONE, (scene) => [`kubectl delete pod ${podOf("web", scene).name}`], undefined],
   ];
 
 it.each(CASES)("gives the expected feedback for %s", (_, id, lines, expected) => {

@@ -178,7 +178,7 @@ export function deliver(handlers: ClientHandlers, message: Exclude<FromWorker, R
     case "sandbox-failed":
       handlers.sandbox.onLoadError(message.error);
       return;
-    // The client responds to this itself.
+    // `startClient` handles consent requests itself.
     case "consent-request":
     // Only scenario workers send this.
     case "progress":

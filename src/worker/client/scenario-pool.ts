@@ -46,7 +46,7 @@ interface PoolOptions<Request, Result> {
   readonly onResult: (result: Result, request: Request) => void;
   /** Called periodically with a scenario's id and progress. */
   readonly onProgress?: ((id: string, progress: ScenarioProgress) => void) | undefined;
-  /** Terminates a worker whose heartbeats pause this long. Loading, before the first one, has no limit. */
+  /** Terminates a worker that sends no heartbeat for this long. The timer starts at the first heartbeat. */
   readonly timeout?: { readonly seconds: number; readonly onTimeout: (request: Request) => void };
 }
 

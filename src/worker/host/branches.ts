@@ -3,7 +3,7 @@ import { isAction } from "./actions";
 import { userActionOf } from "./user-actions";
 import type { UserAction } from "../../scene/narration/user-actions";
 
-/** Excludes the current branch. The oldest unnamed branch is evicted first. */
+/** Maximum number of branches besides the current one. The oldest unnamed branch is evicted first. */
 export const MAX_BRANCHES = 12;
 
 type Entries = readonly HistoryEntry[];

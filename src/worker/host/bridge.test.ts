@@ -72,8 +72,8 @@ it("accepts requests from a server that sends the proof", () => {
 });
 
 it.each<[string, ToTab]>([
-  ["knows no proof", { t: "hello", proof: "x" }],
-  ["does not say who it is", { t: "open", id: 1, request: { method: "GET", path: "/api" } }],
+  ["sends the wrong proof", { t: "hello", proof: "x" }],
+  ["skips the handshake", { t: "open", id: 1, request: { method: "GET", path: "/api" } }],
 ])("sends nothing to a server that %s", async (_what, message) => {
   last().receive(message);
   last().receive({ t: "open", id: 2, request: { method: "GET", path: "/api" } });

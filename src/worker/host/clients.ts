@@ -22,7 +22,7 @@ interface ClientCall {
   heard: number;
 }
 
-/** The session, as external clients need it. */
+/** The part of the session that external clients use. */
 export interface ClientsHost {
   readonly cluster: Cluster | undefined;
   /** True if time advances by itself. */

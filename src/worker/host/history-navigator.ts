@@ -34,7 +34,7 @@ export class HistoryNavigator {
   readonly #branches = new Branches();
   /** Replays that have begun before their request is handled. */
   readonly #seeks = new WeakMap<SeekRequest, Seek>();
-  /** By branch id; kept after their clusters are discarded. */
+  /** Replica availability logs by branch id, kept after their clusters are discarded. */
   readonly #gapLogs = new Map<number, GapLog>();
   #prepared: NavigationResult | undefined;
   #cluster: Cluster | undefined;

@@ -42,7 +42,7 @@ export class Lookahead {
   #beats: CaptionView[] = [];
   #reached: Micros = 0;
   #changed = false;
-  /** The prediction ends where a controller cannot start yet, and restarts once the tracked cluster is past that. */
+  /** The time at which a blocked controller ended the prediction. It restarts once the cluster passes this time. */
   #blockedAt: Micros = Infinity;
   /** The time reached as of the last update. */
   #reportedUntil: Micros = 0;

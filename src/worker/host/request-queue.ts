@@ -3,7 +3,7 @@ import type { PageRequest } from "../protocol/protocol";
 
 type RequestType = PageRequest["t"];
 
-/** These leave the history alone, so they block nothing and may overtake a waiting command. */
+/** Requests that do not change the history, so they block nothing and may overtake a waiting command. */
 const QUERIES: ReadonlySet<RequestType> = new Set([
   "inspect",
   "inside",
@@ -19,7 +19,7 @@ const QUERIES: ReadonlySet<RequestType> = new Set([
   "system-pods",
   "hold",
 ]);
-/** These replace the cluster. Later queries refer to the new one, and must not overtake them. */
+/** Requests that replace the cluster. Later queries refer to the new cluster, and must not overtake them. */
 const BARRIERS: ReadonlySet<RequestType> = new Set([
   "init",
   "open",
@@ -30,7 +30,7 @@ const BARRIERS: ReadonlySet<RequestType> = new Set([
   "restart",
 ]);
 
-/** These are meant for the instant that an earlier seek leads to, and must not run at another. */
+/** Requests that target the instant that a preceding seek reaches, and must not run at another. */
 const DEPENDS_ON_SEEK: ReadonlySet<RequestType> = new Set([
   "go",
   "undo",
@@ -47,13 +47,13 @@ const DEPENDS_ON_SEEK: ReadonlySet<RequestType> = new Set([
 interface Job {
   readonly type: RequestType;
   readonly parts: readonly LazyPart[];
-  /** `error` names those of the parts that failed to load. */
+  /** `error` lists the required parts that failed to load. */
   readonly run: (error: string | undefined) => void;
-  /** Rejects the request. A job without it outlasts a cancelled seek. */
+  /** Rejects the request. A job without this callback still runs after a seek is canceled. */
   readonly cancel?: () => void;
 }
 
-/** Holds each request until its lazy parts have loaded. All but queries keep their order, as the run depends on it. */
+/** Holds each request until its lazy parts load. Only queries may be reordered, since order affects the run. */
 export class RequestQueue {
   readonly #load: (part: LazyPart) => Promise<void>;
   readonly #states = new Map<LazyPart, "loading" | "loaded" | "failed">();

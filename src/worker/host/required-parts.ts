@@ -90,7 +90,7 @@ function partsOfRequest(request: PageRequest): Parts {
     case "save":
     case "name-branch":
     case "drop-branch":
-    // These only replay commands whose parts this worker has already loaded.
+    // These requests only replay commands whose parts this worker has already loaded.
     case "undo":
     case "restart":
     case "recording":
@@ -143,7 +143,7 @@ function isEagerApiRequest({ method, path, headers, body }: HttpRequestSpec): bo
   const spec = soleField(body, "spec");
   if (NODE_PATH.test(path)) return typeof soleField(spec, "unschedulable") === "boolean";
   const replicas = soleField(spec, "replicas");
-  // The error for a value that is no int32 is worded by a lazy part.
+  // The error message for a value that is not an int32 comes from a lazy part.
   return SCALE_PATH.test(path) && typeof replicas === "number" && replicas === (replicas | 0);
 }
 

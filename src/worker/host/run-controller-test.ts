@@ -25,7 +25,7 @@ export function runTestRequest(
     if (done !== true) continue;
     if (!outcome.ok) return outcome;
     const { history, time } = outcome.value.replay;
-    // The test went on after that instant, but a session ends at its time.
+    // Drop the history after the replay's end time, since a session cannot contain later entries.
     const entries = history.entries.filter(({ at }) => at <= time);
     const checkpoints = history.checkpoints.filter(({ at }) => at <= time);
     return ok({

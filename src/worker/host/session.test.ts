@@ -23,11 +23,11 @@ const WATCH: Command = {
 const HANG_UP: Command = { type: "http-cancel", id: "w" };
 
 it.each<[string, Command[], number, Command[]]>([
-  ["nothing", [], 0, []],
-  ["a change after a look", [LOOK, CHANGE], 1, [LOOK]],
-  ["a look after a change", [CHANGE, LOOK], 1, [CHANGE]],
+  ["an empty history", [], 0, []],
+  ["a write after a read", [LOOK, CHANGE], 1, [LOOK]],
+  ["a read after a write", [CHANGE, LOOK], 1, [CHANGE]],
   // Recovery adds cancellations itself, so it must skip them to make progress.
-  ["a look, and hanging up", [WATCH, CHANGE, LOOK, HANG_UP], 2, [WATCH, CHANGE, HANG_UP]],
+  ["a read, then a cancellation", [WATCH, CHANGE, LOOK, HANG_UP], 2, [WATCH, CHANGE, HANG_UP]],
 ])("recovers to just before the last command: %s", (_what, commands, cut, left) => {
   const session = new Session(() => 0);
   session.handle({ t: "init", config: CONFIG }, () => undefined);

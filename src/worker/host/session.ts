@@ -316,7 +316,7 @@ export class Session {
     future: (request) => this.#runScenario(request),
   };
 
-  /** Lets `wallMs` of wall time pass. @returns whether the cluster's time passed, too */
+  /** Runs one tick of `wallMs` wall time. @returns whether virtual time advanced */
   tick(wallMs: number): boolean {
     const cluster = this.#cluster;
     const recorder = this.#recorder;

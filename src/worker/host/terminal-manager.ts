@@ -40,7 +40,7 @@ export class TerminalManager {
   #lines = 0;
   /** Ids of running commands that are expected to finish by themselves. */
   readonly #awaited = new Set<string>();
-  /** Each advances a paused cluster to `until`, or until `enough` returns true. */
+  /** Pending requests to advance a paused cluster to `until`, or until `enough` returns true. */
   #pendingAdvances: readonly { readonly until: Micros; readonly enough: () => boolean }[] = [];
 
   constructor(owner: TerminalManagerHost) {

@@ -29,7 +29,7 @@ let acked = 0;
 let last = performance.now();
 let timer: ReturnType<typeof setTimeout> | undefined;
 let dirty = false;
-/** A simulation that threw must not go on. */
+/** Set once the simulation has thrown, after which it must not continue. */
 let broken = false;
 let bridge: Bridge | undefined;
 
@@ -60,7 +60,7 @@ function postTerminalEvents(): void {
   if (news.length > 0) post({ t: "terminal", news });
 }
 
-/** Posts what changed, unless the page is still busy with the last frame (`force`: even then). */
+/** Posts the changes. Unless `force` is set, does nothing until the page has acknowledged the last frame. */
 function postFrame(force = false): void {
   if (!dirty || (acked < seq && !force)) return;
   dirty = false;
@@ -70,7 +70,7 @@ function postFrame(force = false): void {
   post(frame);
 }
 
-/** Holds all work until the gate has opened or failed to. `next` then gets the reason for a failure. */
+/** Suspends all work while the sandbox gate opens. Then calls `next`, with the error if opening failed. */
 function suspend({ source }: SandboxBlocked, next: (failure: string | undefined) => void): void {
   isSuspended = true;
   queue.setPaused(true);
@@ -111,7 +111,7 @@ function yieldSeek(message: ToWorker, progress: number): void {
     });
 }
 
-/** Handles an error of work on the displayed cluster. */
+/** Handles an error thrown while running the displayed cluster. */
 function onError(error: unknown): void {
   if (!(error instanceof SandboxBlocked)) {
     fatal(error);
@@ -250,7 +250,7 @@ function runAndPost(work: () => void): void {
   }
 }
 
-/** Leaves the network to the page and its first frame. */
+/** Delays prefetching, so that it does not compete with the page's initial load. */
 const PREFETCH_DELAY_MS = 3000;
 let prefetchTimer: ReturnType<typeof setTimeout> | undefined;
 

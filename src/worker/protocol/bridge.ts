@@ -119,7 +119,7 @@ function isResponse(value: Unchecked<"answer">): boolean {
   if (typeof error !== "string" || typeof more !== "boolean") return false;
   if (typeof headers !== "object" || headers === null) return false;
   if (!Object.values(headers).every((header) => typeof header === "string")) return false;
-  // 101 is how `exec` begins.
+  // `exec` starts with 101 Switching Protocols.
   if (status === 0 || status === 101) return true;
   return Number.isInteger(status) && (status as number) >= 200 && (status as number) <= 599;
 }

@@ -78,7 +78,7 @@ export interface BranchRecord {
   readonly id: number;
   /** User-assigned name, or "". */
   readonly name: string;
-  /** The time that it has reached. */
+  /** The virtual time that the branch has reached. */
   readonly time: number;
   readonly entries: readonly HistoryEntry[];
   /** The build that ran the branch, and its checkpoints. Absent for this build. */
@@ -179,12 +179,12 @@ export type PageRequest =
   | { readonly t: "shell-state"; readonly session: string }
   /** Returns whether the command needs a continuation line. */
   | { readonly t: "unfinished"; readonly line: string }
-  /** The recorded object, its events, and why-facts, for the inspector; as of now, or of an earlier time. */
+  /** Returns the stored object, its events and its diagnosis for the inspector, now or at an earlier time. */
   | {
       readonly t: "inspect";
       readonly target: InspectTarget;
       readonly at?: number;
-      /** Omits all but the stored object, where the rest is costly. */
+      /** Returns only the stored object if the other details are expensive to compute. */
       readonly isBrief?: boolean;
     }
   | { readonly t: "objects"; readonly query: ObjectsQuery }
@@ -394,13 +394,13 @@ export interface BranchView {
   readonly deed: UserAction | null;
   /** Time of divergence from the current branch; 0 for the current branch itself. */
   readonly from: number;
-  /** The time that it has reached. */
+  /** The virtual time that the branch has reached. */
   readonly to: number;
 }
 
 export interface BranchesView {
   readonly current: number;
-  /** The oldest first. */
+  /** All branches, oldest first. */
   readonly branches: readonly BranchView[];
   /** Number of distinct actions across all branches. */
   readonly done: number;
@@ -412,7 +412,7 @@ export type FromWorker =
   | SandboxMessage
   /** A chunk of the next scene, if that is large (`scene-chunks.ts`). */
   | { readonly t: "part"; readonly part: SceneChunk }
-  /** A whole scene: at the start, and after the cluster went to another instant. */
+  /** A full scene, sent at the start and after each seek. */
   | {
       readonly t: "snapshot";
       readonly scene: Scene;

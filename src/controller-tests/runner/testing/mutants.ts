@@ -3,7 +3,7 @@ import type { ExerciseId } from "../../exercises";
 import type { TestId, Violations } from "../../results";
 
 export type Mutant = {
-  /** Occurs once in the solution. */
+  /** The text to replace. It must occur exactly once in the solution. */
   readonly from: string;
   readonly to: string;
   /** The test that fails, or for a harmless mutant a test that reaches the changed code. */

@@ -19,7 +19,7 @@ export async function reconcile({ name }, k8s) { const site = await k8s.get("Sit
   ${body}
 }`;
 
-/** Creates every pod on each run, without looking. */
+/** Creates every pod on each reconcile, without checking whether it exists. */
 const BLIND = `const names = Array.from({ length: n }, (_, i) => name + "-" + (i + 1));
   await Promise.all(names.map((name) => create({ name }).catch((e) => { if (e.code !== 409) throw e; })));
   for (const pod of pods) if (!names.includes(pod.metadata.name)) await k8s.delete(pod);`;
