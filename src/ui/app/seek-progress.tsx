@@ -35,7 +35,7 @@ function ProgressCard({ progress }: { readonly progress: number }): ReactNode {
           {replaying}
         </p>
         <progress className="w-full" value={progress} aria-label={replaying} />
-        <Button aria-keyshortcuts="Escape" onClick={cancelSeek}>
+        <Button className="text-base" aria-keyshortcuts="Escape" onClick={cancelSeek}>
           {cancel}
         </Button>
       </PromptCard>
