@@ -201,7 +201,7 @@ test("when presenting, every lesson's explanations fit without scrolling", async
   await panel(page).getByRole("button", { name: "Submit guess" }).click();
   await hurry(page);
   await panel(page).getByRole("button", { name: "Show me" }).click();
-  for (const seen of ["What happened: Two", "With one replica", "Next lesson"])
+  for (const seen of ["Correct answer: Two", "With one replica", "Next lesson"])
     await expect(panel(page).getByText(seen)).toBeInViewport({ ratio: 1 });
   // Measure the texts of all other steps by substituting them into this panel.
   const below = await panel(page).evaluate((lesson, all) => {
@@ -218,7 +218,7 @@ test("when presenting, every lesson's explanations fit without scrolling", async
     ];
     const room = lesson.parentElement?.clientHeight ?? 0;
     return all.flatMap((step) => {
-      happened.textContent = `What happened: ${step.happened}`;
+      happened.textContent = `Correct answer: ${step.happened}`;
       task.hidden = !step.asks;
       for (const old of why.querySelectorAll(":scope > :not(h3, .lesson-over, .lesson-actions)"))
         old.remove();

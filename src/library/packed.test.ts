@@ -90,7 +90,7 @@ test("testController terminates a blocked thread, tests the next file, and rejec
     import assert from "node:assert/strict";
     import { testController } from "kubarium";
     await assert.rejects(testController("site.js", { exercise: "site" }), /paths must be an array/);
-    await assert.rejects(testController(["site.js"], { exercise: "shop" }), /no exercise/);
+    await assert.rejects(testController(["site.js"], { exercise: "shop" }), /unknown exercise/);
     const { results } = await testController(["hangs.js", "broken.js"], { exercise: "site", timeout: 15 });
     for (const { tests } of results) console.log(tests[0].message);`;
   expect(run(process.execPath, "--input-type=module", "--eval", script)).toMatch(

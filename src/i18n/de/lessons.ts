@@ -69,7 +69,7 @@ export const lessons: LessonMessages = {
   checks: "Das muss erreicht sein",
   now: (value) => `jetzt ${value}`,
   running: (count) => `${count} in Betrieb`,
-  hiddenGoal: (number) => `Ergebnis ${number} (verdeckt)`,
+  hiddenGoal: (number) => `Ergebnis ${number} erscheint hier`,
   revealGoals: "Erwartete Ergebnisse aufdecken",
   held: (seconds, of) => `hält seit ${seconds} von ${of} s`,
   incident: {

@@ -74,11 +74,11 @@ export const lessons = {
   allBroken: "Show all scenarios",
   right: "You guessed right:",
   wrong: "Your guess:",
-  answered: "What happened:",
+  answered: "Correct answer:",
   checks: "Your goals",
   now: (value: string) => `now ${value}`,
   running: (count: number) => `${count} running`,
-  hiddenGoal: (number: number) => `Result ${number} (hidden)`,
+  hiddenGoal: (number: number) => `Result ${number} appears here`,
   revealGoals: "Reveal the expected results",
   held: (seconds: number, of: number) => `has held for ${seconds} of ${of} s`,
   incident: {
