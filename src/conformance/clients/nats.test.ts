@@ -193,7 +193,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
   it("reports NATS server problems before the class starts", async () => {
     expect(await natsProblem(nats.address, TEACHER)).toBeUndefined();
     expect(await natsProblem(nats.address, { user: "teacher", password: "x" })).toContain(
-      "does not let the user teacher in",
+      "rejected the credentials of user teacher",
     );
     expect(await natsProblem(classServer.url.replace("http", "ws"), TEACHER)).toContain(
       "does not answer as a NATS server",

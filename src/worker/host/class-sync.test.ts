@@ -27,13 +27,15 @@ class TestPage {
   foreseen: readonly CaptionView[] = [];
   foreseenUntil = 0;
   branch = 0;
+  /** Wall time that passes with each reading of the clock. At 0, all background work ends within one tick. */
+  msPerReading = 0;
   readonly #session: Session;
   #now = 0;
   #seq = 0;
 
   constructor() {
     this.#session = new Session(
-      () => this.#now,
+      () => (this.#now += this.msPerReading),
       (news) => this.#receive(news),
     );
   }
@@ -276,6 +278,7 @@ it("discards its predictions immediately after an action", () => {
   page.run(3000);
   expect(page.foreseenUntil - page.clock.time).toBeGreaterThan(10 * 60 * SECOND);
   page.request({ t: "command", command: ACTIONS[0] as Command });
+  page.msPerReading = 1;
   page.run(FRAME_MS);
   expect(page.foreseenUntil).toBe(page.clock.time);
 });

@@ -187,7 +187,7 @@ describe("chart templates", () => {
     "{{ indent 1000 $s }}",
     '{{ printf "%2000000000d" 1 }}',
   ])("enforces resource limits on %s", (template) => {
-    expect(() => attempt(`{{ $s := repeat 999999 "\\n" }}${template}`)).toThrow(/too (?:much|long)/);
+    expect(() => attempt(`{{ $s := repeat 999999 "\\n" }}${template}`)).toThrow(/exceeds Kubarium|too long/);
   });
 
   it("stops infinite recursion", () => {
@@ -195,7 +195,7 @@ describe("chart templates", () => {
       "nested reference name: y",
     );
     expect(() => attempt("{{ range until 9999 }}{{ range until 9999 }}{{ end }}{{ end }}")).toThrow(
-      "too much",
+      "exceeds Kubarium",
     );
     expect(() => attempt('{{ repeat 999999 "0123456789" }}')).toThrow("too long");
   });

@@ -166,11 +166,11 @@ export const WRONG_SOLUTIONS: readonly (readonly [
     "site",
     "stamps seconds",
     "quiet",
-    /should rest.*patchStatus in line 8/,
+    /should be idle.*patchStatus in line 8/,
     stamping("Date()", "return { requeueAfter: 1 };"),
   ],
   ["site", "generates names", "slow-watch", /line 3 still listed 0 of 3 pods, so line 5/, COUNTING_SITE],
-  ["site", "generates names", "two-copies", /One copy created .* its line 5/, COUNTING_SITE],
+  ["site", "generates names", "two-copies", /One replica created .* its line 5/, COUNTING_SITE],
   ["site", "marks work as done first", "crash", /line 8 wrote the status.*changed nothing/, MARKING_SITE],
   ["site", "counts in a variable", "down", /empty variables, line 5/, REMEMBERING_SITE],
   [
@@ -228,7 +228,7 @@ export const WRONG_SOLUTIONS: readonly (readonly [
     "scheduler",
     "binds all pods",
     "no-faults",
-    /another schedulerName/,
+    /a different schedulerName/,
     edit(SCHEDULER, /pod\?.*"mine"/, "!pod"),
   ],
   [
@@ -263,7 +263,7 @@ export const WRONG_SOLUTIONS: readonly (readonly [
     "mirror",
     "deletes other ConfigMaps",
     "no-faults",
-    /team-b\/notes should stay/,
+    /team-b\/notes should be kept/,
     edit(
       solutionCode("mirror"),
       "    metadata.finalizers = all.filter",
