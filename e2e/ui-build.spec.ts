@@ -86,7 +86,7 @@ test("Start the rest waits for a machine without power, and ends on Pause, Stop 
   });
   const rest = page.locator("[data-action=start-rest]");
   await rest.click();
-  await expect(page.locator(".checklist footer")).toContainText("master-1 is powered off");
+  await expect(page.locator(".checklist footer")).toContainText("master-1 has no power");
   await page.evaluate(() => window.kubarium.run({ type: "power-on", host: "master-1" }));
   await expect(slot(page, "master-1/etcd")).toHaveCount(0);
   for (const interrupt of [

@@ -196,7 +196,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
       "rejected the credentials of user teacher",
     );
     expect(await natsProblem(classServer.url.replace("http", "ws"), TEACHER)).toContain(
-      "does not answer as a NATS server",
+      "cannot connect to the NATS WebSocket",
     );
     expect(existsSync(path.join(folder, "class-data"))).toBe(true);
   });
