@@ -79,7 +79,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       station("compare", /desired 4 actual 3/),
       station("act", /create 1 pod/),
     ],
-    ["removes its address", ["[data-address=removed]", 1], station("act", /update/)],
+    ["removes its address", ["[data-address=removed]", 1], station("act", /write/)],
     [
       "The new one had none",
       station("compare", /ServiceAccount default actual none/),
