@@ -186,7 +186,7 @@ test("the check reports a covered, a clipped and a truncated control", async ({ 
   await page.locator("[data-legend]").waitFor();
   await expectClean(page, "unchanged");
   for (const [css, problem] of [
-    ["[data-legend] { position: fixed; inset: auto 0 0; height: 200px }", /said .* overlaps .* "Legend/],
+    ["[data-legend] { position: fixed; inset: auto 0 0; height: 200px }", /message .* overlaps .* "Legend/],
     [".view-bar { translate: 600px }", /"Sequence" is clipped/],
     [".view-bar .btn { width: 20px !important }", /"Machines" is narrower than its label/],
   ] as const) {

@@ -20,7 +20,7 @@ export const objects = {
   more: (count: number) => `and ${count} more`,
   oldSets: (count: number) => plural(count, "old set"),
   revisions: (count: number) => plural(count, "revision"),
-  wants: "desired",
+  wants: "wants",
   of: "of",
   notes: { orphan: "orphan", yours: "yours", old: "old", new: "new", ending: "ends" },
   states: { ready: "ready", unready: "not ready", ending: "terminating" },
