@@ -1,4 +1,5 @@
 /** Loads the simulation without third-party products. The setup file of the core tests. */
+import { worldImages } from "../sim/node/runtime/image-catalog";
 import { world } from "../sim/world";
 import { IMAGES } from "../world/base/images";
 import { internetOf } from "../world/base/internet";
@@ -21,5 +22,5 @@ const texts = Object.fromEntries(
 world.traits.provide([TRAITS]);
 world.units.provide([]);
 world.tools.provide(new Map());
-world.images.provide(registriesOf([{ IMAGES }]));
+worldImages.provide(registriesOf([{ IMAGES }]));
 world.sites.provide(internetOf({ texts, releases: RELEASES, mirrors: [] }));

@@ -1,8 +1,10 @@
-/** The core's only interface to third-party products. `src/lazy` populates it from `src/world`. */
+/**
+ * The core's interface to third-party products; their images arrive through the container runtime's `worldImages`.
+ * `src/lazy` populates both from `src/world`.
+ */
 import { Lazy } from "../shared/lazy";
 import type { Host } from "./kernel/host";
 import type { Program } from "./kernel/process";
-import type { Registries } from "./node/runtime/image-catalog";
 import type { Sites } from "./sites/sites";
 import type { ShellProgram } from "./userland/shell/shell-io";
 import { own } from "../shared/data/own";
@@ -51,7 +53,6 @@ export const world = {
   /** Only `units` and `traits` are loaded before a cluster boots. */
   units: new Lazy<readonly InstalledUnit[]>("the services of other products"),
   traits: new Lazy<readonly Traits[]>("the traits of other products"),
-  images: new Lazy<Registries>("the images of the world"),
   tools: new Lazy<ReadonlyMap<string, Tool>>("the tools of other products"),
   sites: new Lazy<Sites>("the world outside"),
 } as const;

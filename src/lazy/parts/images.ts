@@ -1,7 +1,7 @@
 /** The container images of all products, which users' pods run. */
-import { world } from "../../sim/world";
+import { worldImages } from "../../sim/node/runtime/image-catalog";
 import { registriesOf, type ImagesModule } from "../../world/base/registries";
 
 const products = import.meta.glob<ImagesModule>("../../world/*/images.ts", { eager: true });
 
-world.images.provide(registriesOf(Object.values(products)));
+worldImages.provide(registriesOf(Object.values(products)));

@@ -1,4 +1,5 @@
 /** The registry of built-in kinds, with lookup functions. Register new kinds here. */
+import { builtInKinds } from "./requests/serialized";
 import {
   mutatingAdmissionPolicies,
   mutatingAdmissionPolicyBindings,
@@ -140,6 +141,8 @@ export const resources: readonly ResourceDefinition[] = [
   volumeAttachments,
   volumeAttributesClasses,
 ];
+
+builtInKinds.provide(resources);
 
 const byPlural = new Map(
   resources.map(({ resource }) => [resource, resources.filter((r) => r.resource === resource)]),

@@ -6,7 +6,6 @@ import type { StorageClass } from "../types";
 
 /** The local-path provisioner, which creates world-writable directories under `FOLDERS_HOME`. */
 export const FOLDERS = "rancher.io/local-path";
-export const FOLDERS_HOME = "/opt/local-path-provisioner";
 
 /** The CSI driver for the simulated cloud's disks. */
 export const DISK_DRIVER = "disk.csi.kubarium.dev";

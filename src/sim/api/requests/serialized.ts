@@ -3,7 +3,12 @@
  * are shared by reference.
  */
 import { at, isRecord } from "../../../shared/data/record";
-import { resources } from "../registry";
+import { Lazy } from "../../../shared/lazy";
+
+/** Provided by the API's registry, which the programs of a machine must not import. */
+export const builtInKinds = new Lazy<readonly { readonly apiVersion: string; readonly kind: string }[]>(
+  "the built-in kinds",
+);
 
 /** Takes an object, a list or a watch event. List items of built-in kinds omit `apiVersion` and `kind`. */
 export function serialized(body: unknown): unknown {
@@ -14,7 +19,7 @@ export function serialized(body: unknown): unknown {
   const { items, apiVersion, kind } = whole;
   if (
     !Array.isArray(items) ||
-    !resources.some((def) => def.apiVersion === apiVersion && `${def.kind}List` === kind)
+    !builtInKinds.get().some((def) => def.apiVersion === apiVersion && `${def.kind}List` === kind)
   )
     return whole;
   return { ...whole, items: items.map(withoutType) };

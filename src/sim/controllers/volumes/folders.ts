@@ -2,7 +2,8 @@
  * Provisions volumes without a cloud, as directories pinned to the first consumer's node (like Rancher's
  * local-path-provisioner, which kind and k3s install).
  */
-import { FOLDERS, FOLDERS_HOME } from "../../api/kinds/storage-class";
+import { FOLDERS_HOME } from "../../../shared/kubernetes/local-path";
+import { FOLDERS } from "../../api/kinds/storage-class";
 import { requestedStorage } from "../../api/objects/requested-storage";
 import { candidateName } from "../../client/leader-election";
 import { Provisioner, type ProvisionRequest, type VolumeBackend } from "../../client/provisioner";

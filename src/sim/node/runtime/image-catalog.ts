@@ -10,7 +10,6 @@ import { parseImageReference, type ImageReference } from "../../../shared/kubern
 import type { Behaviour, Serving } from "./programs/behaviour";
 import type { Executable } from "./programs/call";
 import { PLAIN } from "./programs/log-lines";
-import { world } from "../../world";
 import type { Kernel } from "../../kernel/kernel";
 import type { ContainerConfig } from "./cri/types";
 
@@ -213,6 +212,9 @@ export type Absent = "no host" | "nobody there" | "no repository" | "no tag";
 /** Resolves all images outside this catalog. */
 export type Registries = (reference: ImageReference) => Image | Absent;
 
+/** The images of third-party products. */
+export const worldImages = new Lazy<Registries>("the images of the world");
+
 export const namesOfCluster = Object.keys(IMAGES);
 
 /** Looks up a system or teaching image by repository. */
@@ -252,7 +254,7 @@ export function lookUpInRegistry(reference: ImageReference): Image | Absent {
   const image = own(IMAGES, repository);
   if (image !== undefined) return VERSION.test(tag) && !UNRELEASED.test(reference.full) ? image : "no tag";
   if (repository.startsWith(TEACHING)) return "no repository";
-  return world.images.get()(reference);
+  return worldImages.get()(reference);
 }
 
 /** Resolves a reference. Returns undefined for an unknown repository or tag. */

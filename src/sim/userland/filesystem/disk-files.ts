@@ -1,7 +1,7 @@
 import { compareText } from "../../../shared/text/compare";
 import { own } from "../../../shared/data/own";
 import { isRecord } from "../../../shared/data/record";
-import { FOLDERS_HOME } from "../../api/kinds/storage-class";
+import { FOLDERS_HOME } from "../../../shared/kubernetes/local-path";
 import type { Disk } from "../../kernel/disk";
 import { diskSpaces, largeFile, NO_SPACE, statedSize, usedBy } from "../../kernel/disk-space";
 import { FileError, ProgramFile, type Folders } from "./files";
