@@ -44,9 +44,9 @@ const SIMULATION = testsIn(
 /** These tests run the real kubectl, Helm and client libraries. */
 const CLIENTS = testsIn("conformance/clients");
 /** This test installs the built package. */
-const PACKED = ["src/library/packed.test.ts"];
+const PACKED = ["src/cli/library/packed.test.ts"];
 /** These tests play every lesson. */
-const LESSONS = [...testsIn("lessons"), "src/ui/testing/play.test.ts"];
+const LESSONS = [...testsIn("lessons"), "src/app/ui/testing/play.test.ts"];
 
 /** V8 assumes idle cores for optimization and garbage collection, but the tests use every core. */
 const V8_FLAGS = [
@@ -68,7 +68,7 @@ function simulationProject(
   include: string[],
   exclude: string[] = [],
 ): TestProjectConfiguration {
-  const setupFiles = [include === CORE ? "src/lazy/base.ts" : "src/lazy/whole.ts"];
+  const setupFiles = [include === CORE ? "src/engine/lazy/base.ts" : "src/engine/lazy/whole.ts"];
   return { extends: true, test: { name, include, exclude, isolate: false, setupFiles } };
 }
 
@@ -97,7 +97,7 @@ export default defineConfig({
   build: {
     target: "es2022",
     rolldownOptions: {
-      input: { index: "index.html", "service-worker": "src/ui/app/service-worker.ts" },
+      input: { index: "index.html", "service-worker": "src/app/ui/app/service-worker.ts" },
       output: {
         // Bundle all startup code in one chunk, since many small ones load serially on a slow connection.
         // A group includes the static imports of its modules. React DOM is startup code that is imported dynamically.

@@ -4,7 +4,7 @@
  * Checks imports against boundaries.json, and rejects import cycles between files and between the folders of src.
  *
  * A zone is a folder or a file. A file belongs to the zone with the longest matching path; `*` matches one segment,
- * so each folder under src/ui is its own zone. A zone may import itself, the zones in `may`, those in `types` (with
+ * so each folder under src/app/ui is its own zone. A zone may import itself, the zones in `may`, those in `types` (with
  * `import type` only), and its `packages`. `needsIn` names a file in the zone whose `needs` lists sibling folders
  * that it may also import. The `never` rules apply to zones and tests alike.
  *

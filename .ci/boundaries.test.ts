@@ -8,16 +8,16 @@ import { check, cycles, importsOf, violation, zoneOf } from "./boundaries.mjs";
 const table = {
   zones: [
     { path: "src/shared", may: [] },
-    { path: "src/sim/kernel", may: ["src/shared"] },
-    { path: "src/sim/etcd", may: ["src/sim/kernel"] },
-    { path: "src/sim/etcd/client", may: ["src/sim/kernel"] },
-    { path: "src/sim/apiserver", may: ["src/sim/etcd/client"], packages: ["yaml", "node:"] },
-    { path: "src/sim/testing", may: ["src/sim"] },
-    { path: "src/ui/store", may: ["src/shared"], types: ["src/sim"] },
-    { path: "src/ui/*", may: ["src/ui/store"] },
+    { path: "src/machine/kernel", may: ["src/shared"] },
+    { path: "src/kubernetes/etcd", may: ["src/machine/kernel"] },
+    { path: "src/kubernetes/etcd/client", may: ["src/machine/kernel"] },
+    { path: "src/kubernetes/apiserver", may: ["src/kubernetes/etcd/client"], packages: ["yaml", "node:"] },
+    { path: "src/testing/harness", may: ["src/sim"] },
+    { path: "src/app/ui/store", may: ["src/shared"], types: ["src/sim"] },
+    { path: "src/app/ui/*", may: ["src/app/ui/store"] },
   ],
   tests: { may: ["src/sim"], packages: ["vitest"] },
-  onlyTestsImport: ["src/sim/testing"],
+  onlyTestsImport: ["src/testing/harness"],
 };
 
 describe("importsOf", () => {
@@ -43,11 +43,11 @@ describe("importsOf", () => {
 
 describe("zoneOf", () => {
   it.each([
-    ["src/sim/etcd/store.ts", "src/sim/etcd"],
-    ["src/sim/etcd/client.ts", "src/sim/etcd/client"],
-    ["src/sim/etcd/client-pool.ts", "src/sim/etcd"],
-    ["src/ui/store/store.ts", "src/ui/store"],
-    ["src/ui/stage/stage.tsx", "src/ui/stage"],
+    ["src/kubernetes/etcd/store.ts", "src/kubernetes/etcd"],
+    ["src/kubernetes/etcd/client.ts", "src/kubernetes/etcd/client"],
+    ["src/kubernetes/etcd/client-pool.ts", "src/kubernetes/etcd"],
+    ["src/app/ui/store/store.ts", "src/app/ui/store"],
+    ["src/app/ui/stage/stage.tsx", "src/app/ui/stage"],
     ["src/elsewhere/x.ts", undefined],
   ])("%s is in %s", (file, root) => {
     expect(zoneOf(table, file)?.root).toBe(root);
@@ -60,35 +60,35 @@ describe("violation", () => {
   const pkg = (from: string, specifier: string) => violation(table, { from, specifier, typeOnly: false });
 
   it.each([
-    ["src/sim/kernel/a.ts", "src/sim/kernel/b.ts"],
-    ["src/sim/kernel/a.ts", "src/shared/assert.ts"],
-    ["src/sim/apiserver/a.ts", "src/sim/etcd/client.ts"],
-    ["src/ui/stage/a.tsx", "src/ui/store/store.ts"],
-    ["src/sim/kernel/a.test.ts", "src/sim/testing/cluster.ts"],
+    ["src/machine/kernel/a.ts", "src/machine/kernel/b.ts"],
+    ["src/machine/kernel/a.ts", "src/shared/assert.ts"],
+    ["src/kubernetes/apiserver/a.ts", "src/kubernetes/etcd/client.ts"],
+    ["src/app/ui/stage/a.tsx", "src/app/ui/store/store.ts"],
+    ["src/machine/kernel/a.test.ts", "src/testing/harness/cluster.ts"],
   ])("%s may import %s", (from, target) => {
     expect(of(from, target)).toBeUndefined();
   });
 
   it.each([
-    ["src/shared/a.ts", "src/sim/kernel/b.ts", "must not import"],
-    ["src/sim/apiserver/a.ts", "src/sim/etcd/store.ts", "must not import"],
-    ["src/ui/stage/a.tsx", "src/ui/inspector/b.tsx", "must not import"],
-    ["src/sim/etcd/a.ts", "src/sim/testing/cluster.ts", "for tests only"],
+    ["src/shared/a.ts", "src/machine/kernel/b.ts", "must not import"],
+    ["src/kubernetes/apiserver/a.ts", "src/kubernetes/etcd/store.ts", "must not import"],
+    ["src/app/ui/stage/a.tsx", "src/app/ui/inspector/b.tsx", "must not import"],
+    ["src/kubernetes/etcd/a.ts", "src/testing/harness/cluster.ts", "for tests only"],
     ["src/elsewhere/a.ts", "src/shared/assert.ts", "belongs to no zone"],
   ])("%s must not import %s", (from, target, why) => {
     expect(of(from, target)).toContain(why);
   });
 
   it("allows only type imports from the zones listed in `types`", () => {
-    expect(of("src/ui/store/a.ts", "src/sim/kernel/b.ts", true)).toBeUndefined();
-    expect(of("src/ui/store/a.ts", "src/sim/kernel/b.ts")).toContain("must not import");
+    expect(of("src/app/ui/store/a.ts", "src/machine/kernel/b.ts", true)).toBeUndefined();
+    expect(of("src/app/ui/store/a.ts", "src/machine/kernel/b.ts")).toContain("must not import");
   });
 
   it("restricts packages to the zones that list them", () => {
-    expect(pkg("src/sim/apiserver/a.ts", "yaml")).toBeUndefined();
-    expect(pkg("src/sim/apiserver/a.ts", "node:fs")).toBeUndefined();
-    expect(pkg("src/sim/kernel/a.ts", "yaml")).toContain(`package "yaml"`);
-    expect(pkg("src/sim/kernel/a.test.ts", "vitest")).toBeUndefined();
+    expect(pkg("src/kubernetes/apiserver/a.ts", "yaml")).toBeUndefined();
+    expect(pkg("src/kubernetes/apiserver/a.ts", "node:fs")).toBeUndefined();
+    expect(pkg("src/machine/kernel/a.ts", "yaml")).toContain(`package "yaml"`);
+    expect(pkg("src/machine/kernel/a.test.ts", "vitest")).toBeUndefined();
   });
 });
 

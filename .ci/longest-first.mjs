@@ -7,10 +7,10 @@ import path from "node:path";
 
 /** Slowest first. */
 export const SLOW_TESTS = [
-  "src/sim/testing/swarm/swarm.test.ts",
-  ...["add-ons", "tutorials", "machines", "exams"].map((name) => `src/exercises/${name}/exercises.test.ts`),
-  "src/ui/testing/play.test.ts",
-  "src/sim/testing/swarm/swarm-even.test.ts",
+  "src/testing/harness/swarm/swarm.test.ts",
+  ...["add-ons", "tutorials", "machines", "exams"].map((name) => `src/testing/exercises/${name}/exercises.test.ts`),
+  "src/app/ui/testing/play.test.ts",
+  "src/testing/harness/swarm/swarm-even.test.ts",
 ];
 
 /** @typedef {import("vitest/node").TestSpecification} File */

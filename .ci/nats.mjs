@@ -30,7 +30,7 @@ const FETCHED = path.join(CACHE, NAME);
 /** @returns {string | undefined} */
 export const natsServerPath = () => onPath(NAME) ?? (existsSync(FETCHED) ? FETCHED : undefined);
 
-const CONF = fileURLToPath(new URL("../src/server/class/nats.conf", import.meta.url));
+const CONF = fileURLToPath(new URL("../src/cli/server/class/nats.conf", import.meta.url));
 const START_MS = 60_000;
 
 /** The users in nats.conf, as environment variables for `kubarium class`. */

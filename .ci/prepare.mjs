@@ -22,7 +22,7 @@ function main() {
     // npm 11 and older install no dependencies here for `npm install -g` of a git URL.
     ...(existsSync(`${root}/node_modules/vite`) ? [] : [[".ci/bootstrap.mjs"]]),
     ["node_modules/vite/bin/vite.js", "build", "--logLevel", "warn"],
-    [".ci/bundle.mjs", "--whole", "src/cli/kubarium.ts", "dist/server", "src/library"],
+    [".ci/bundle.mjs", "--whole", "src/cli/kubarium.ts", "dist/server", "src/cli/library"],
   ]) {
     const { status } = spawnSync(process.execPath, args, { cwd: root, stdio: ["ignore", 2, 2] });
     if (status !== 0) return 1;

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * Runs each command of `src/sim/userland/testdata/answers.txt` with the real bash, GNU tools, mawk and jq, and
+ * Runs each command of `src/machine/userland/testdata/answers.txt` with the real bash, GNU tools, mawk and jq, and
  * records the output below it. Run it manually after adding commands there (`$ …` is enough); no test runs it.
  *
  *   node .ci/record-tool-output.mjs [FOLDER]
@@ -20,14 +20,14 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { load } from "./run-ts.mjs";
 
-const data = fileURLToPath(new URL("../src/sim/userland/testdata", import.meta.url));
+const data = fileURLToPath(new URL("../src/machine/userland/testdata", import.meta.url));
 const file = path.join(data, "answers.txt");
 /** Working directory of each command, reset to the files of `testdata/home`. */
 const HOME = "/home/learner";
 const ENV = ["PATH=/usr/bin:/bin", `HOME=${HOME}`, "USER=learner", "LC_ALL=C", "TZ=UTC"];
 
 const [root = "/"] = process.argv.slice(2);
-const { parseTranscripts, formatTranscripts } = await load("src/sim/testing/transcripts.ts");
+const { parseTranscripts, formatTranscripts } = await load("src/testing/harness/transcripts.ts");
 
 /** @param {string} line */
 function runCommand(line) {

@@ -17,7 +17,7 @@ const HTML_KIB = 9;
 const DESKTOP_STAGE_CHUNK = "stage";
 /**
  * Covers everything needed to run a cluster on the stage. The headroom is for behaviour that needs no input: code
- * triggered by a request or shell command belongs in `src/lazy/parts`.
+ * triggered by a request or shell command belongs in `src/engine/lazy/parts`.
  */
 const WORKER_KIB = 390;
 /** QuickJS, which the worker fetches when a controller starts. */

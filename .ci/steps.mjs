@@ -54,7 +54,7 @@ function vitest(name, ...chosen) {
 
 /** @param {string[]} folders each like `src/sim/` @returns {Check} a step that runs the tests in them */
 export function testsIn(folders) {
-  const clients = "src/conformance/clients/";
+  const clients = "src/testing/conformance/clients/";
   const hasClients = folders.some((folder) => folder.startsWith(clients) || clients.startsWith(folder));
   return {
     name: folders.join(" "),

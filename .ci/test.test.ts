@@ -59,7 +59,7 @@ it("runs the tests of folders, and fetches clients only for those that need them
   writeFileSync(path.join(folder, ".ci/bootstrap.mjs"), "");
   expect(run("a/b", "src/c/").stdout).toMatch(/^got run .* src\/a\/b\/ src\/c\/$[^]*^1 passed, 0 failed/m);
   expect(run("a/c").status).toBe(2);
-  expect(testsIn(["src/conformance/"]).needs).toContain("clients");
+  expect(testsIn(["src/testing/conformance/"]).needs).toContain("clients");
 });
 
 /** Writes steps that print their name and tier. `failing` names a step or prerequisite that exits with 1. */
@@ -120,8 +120,8 @@ it("fails for a missing prerequisite or quick result, and runs the other steps",
 });
 
 it("accepts former folder names", () => {
-  expect(["late", "src/server/try/"].flatMap(foldersOf)).toEqual(["src/lazy/", "src/check/"]);
-  expect(foldersOf("server")).toEqual(expect.arrayContaining(["src/server/", "src/cli/", "src/check/"]));
+  expect(["late", "src/cli/server/try/"].flatMap(foldersOf)).toEqual(["src/engine/lazy/", "src/cli/check/"]);
+  expect(foldersOf("server")).toEqual(expect.arrayContaining(["src/cli/server/", "src/cli/", "src/cli/check/"]));
 });
 
 it("lists each step after its dependencies", () => {

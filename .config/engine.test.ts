@@ -3,15 +3,15 @@ import { hashSources, enginePackages, isEngineFile } from "./engine.mjs";
 
 it("includes only files that affect a run", () => {
   const files = [
-    "src/sim/kernel/rng.ts",
+    "src/machine/kernel/rng.ts",
     "src/shared/data/own.ts",
     ".config/schema-facts.txt",
     "src/world/istio/images.ts",
     "src/world/kubernetes-docs/sites/kubernetes.io/examples/pods/simple-pod.yaml",
-    "src/sim/kernel/rng.test.ts",
-    "src/sim/kernel/README.md",
-    "src/sim/testing/cluster-harness.ts",
-    "src/ui/app/app.ts",
+    "src/machine/kernel/rng.test.ts",
+    "src/machine/kernel/README.md",
+    "src/testing/harness/cluster-harness.ts",
+    "src/app/ui/app/app.ts",
   ];
   expect(files.filter(isEngineFile)).toEqual(files.slice(0, 5));
 });

@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-const THEME = fileURLToPath(new URL("../src/ui/theme/before-paint.js", import.meta.url));
+const THEME = fileURLToPath(new URL("../src/app/ui/theme/before-paint.js", import.meta.url));
 
 /**
  * Restricts the built page to its own origin. Inline styles are allowed because React Flow and Radix inject them.

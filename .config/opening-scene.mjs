@@ -19,9 +19,9 @@ import { currentEngineHash, hashSources } from "./engine.mjs";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const CACHE = path.join(ROOT, "node_modules/.cache/opening-scene");
-const ENTRY = "src/worker/host/opening-snapshot.ts";
+const ENTRY = "src/app/worker/host/opening-snapshot.ts";
 /** Folders that the entry may import, apart from those in the engine's hash. */
-const FOLDERS = ["src/scene", "src/scenarios", "src/worker"];
+const FOLDERS = ["src/scene", "src/engine/scenarios", "src/app/worker"];
 const PRINT =
   "import(process.argv[1]).then((entry) => process.stdout.write(entry.serializeOpeningSnapshot()))";
 

@@ -3,7 +3,7 @@
  * A Vite plugin that generates Kubernetes API schemas from published packages at build time.
  *
  * `virtual:kubernetes-schema` is the structure of every type as one compact string, parsed by
- * `src/sim/api/schema/structure.ts`. `virtual:kubernetes-descriptions` holds the type and field descriptions.
+ * `src/kubernetes/api/schema/structure.ts`. `virtual:kubernetes-descriptions` holds the type and field descriptions.
  *
  * Sources: the models of `@kubernetes/client-node` (fields, formats, required flags, descriptions), the declarations
  * of `kubernetes-types` (each type's package, which strings are quantities, descriptions of struct-valued fields),

@@ -5,7 +5,7 @@ import { json } from "node:stream/consumers";
 import { expect, test } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import type { Page } from "@playwright/test";
-import type { HistoryResponse } from "../src/worker/protocol/protocol";
+import type { HistoryResponse } from "../src/app/worker/protocol/protocol";
 import { startBridgeServer, type BridgeServer } from "./fixtures/bridge-server";
 import { faults } from "./fixtures/faults";
 import { hang } from "./fixtures/hang";

@@ -1,6 +1,6 @@
 /** The same seed, configuration and commands give the same history, to the byte, in Chromium and in Node. */
 import { expect } from "@playwright/test";
-import type { Command, HistoryResponse } from "../src/worker/protocol/protocol";
+import type { Command, HistoryResponse } from "../src/app/worker/protocol/protocol";
 import { replayInNode } from "./fixtures/replay";
 import { test } from "./fixtures/tab";
 

@@ -28,7 +28,7 @@ test("produces the same run in JavaScriptCore as in Node", () => {
   const folder = mkdtempSync(path.join(tmpdir(), "kubarium-jsc-"));
   const run = (file: string, ...args: string[]): string => execFileSync(file, args, { encoding: "utf8" });
   try {
-    run(process.execPath, ".ci/bundle.mjs", "--bare", "src/cli/testing/bare.ts", folder);
+    run(process.execPath, ".ci/bundle.mjs", "--bare", "src/testing/cli/bare.ts", folder);
     const wanted = run(process.execPath, "bin/kubarium.mjs", "cluster", "--hash-at", "90");
     const main = path.join(folder, "main.mjs");
     const printed = run(program ?? "", "-m", main);

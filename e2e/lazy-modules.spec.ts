@@ -4,7 +4,7 @@ import path from "node:path";
 import { expect, test, type Locator, type Page } from "@playwright/test";
 
 /** The parts that API requests and shell lines wait for. */
-const PARTS = readdirSync("src/lazy/parts")
+const PARTS = readdirSync("src/engine/lazy/parts")
   .map((file) => path.basename(file, ".ts"))
   .filter(
     (part) =>

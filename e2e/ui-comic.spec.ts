@@ -1,7 +1,7 @@
 /** In three stories and four lessons, each caption and its picture are legible from the back row and not clipped. */
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
-import type { CaptionView } from "../src/worker/protocol/protocol";
+import type { CaptionView } from "../src/app/worker/protocol/protocol";
 import { fakeWorker } from "./fixtures/fake-worker";
 import { BEAT, CLOCK, makeScene } from "./fixtures/scene";
 import { test } from "./fixtures/tab";

@@ -180,10 +180,10 @@ const named = (text: string): string => text.replaceAll(/\{\w+\}/g, "web-6d4cf56
 
 /** The outcome and explanation shown at the end of each step. */
 const endings = ["", "de/"].flatMap((language) =>
-  readdirSync(`src/lessons/${language}`)
+  readdirSync(`src/app/lessons/${language}`)
     .filter((name) => /^\d\d-/.test(name))
     .flatMap((name) =>
-      readFileSync(`src/lessons/${language}${name}`, "utf8")
+      readFileSync(`src/app/lessons/${language}${name}`, "utf8")
         .split(/^## /m)
         .slice(1)
         .map((step) => ({

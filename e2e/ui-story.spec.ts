@@ -3,7 +3,7 @@ import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import type { Locator, Page } from "@playwright/test";
 import { onHost, open, runFor } from "./fixtures/page";
-import type { WorkerApiResponse, HistoryResponse } from "../src/worker/protocol/protocol";
+import type { WorkerApiResponse, HistoryResponse } from "../src/app/worker/protocol/protocol";
 import { test } from "./fixtures/tab";
 
 const card = (page: Page, host: string): Locator => page.locator(`section[data-host=${host}]`);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, type Page } from "@playwright/test";
 import { test } from "./fixtures/tab";
 
-const LESSONS = join(import.meta.dirname, "../src/lessons");
+const LESSONS = join(import.meta.dirname, "../src/app/lessons");
 
 /** Wraps one step in a standalone lesson that needs no setup. */
 const alone = (title: string, step: string): string =>

@@ -156,7 +156,7 @@ test("window.kubarium saves, opens and lists histories, and invalid text changes
 
 test("opens a version 1 history, and reports the time at which its replay diverges", async ({ page }) => {
   await open(page);
-  const text = readFileSync("src/sim/cluster/testdata/history-1.json", "utf8");
+  const text = readFileSync("src/cluster/testdata/history-1.json", "utf8");
   await page.evaluate((one) => window.kubarium.open(one), text);
   const { history } = await page.evaluate(() => window.kubarium.history());
   expect(history.entries).toHaveLength(JSON.parse(text).history.entries.length);

@@ -1,7 +1,7 @@
 /** At random instants of random runs, the stage matches the API objects (believed) and the machines (actual). */
 import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
-import type { WorkerApiResponse, Command } from "../src/worker/protocol/protocol";
+import type { WorkerApiResponse, Command } from "../src/app/worker/protocol/protocol";
 import { test } from "./fixtures/tab";
 
 /** A small seeded random generator, so that failures are reproducible. */

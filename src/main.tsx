@@ -1,16 +1,16 @@
 import { lazy, startTransition, StrictMode } from "react";
 import type { ReactNode } from "react";
 import { assertDefined } from "./shared/assert";
-import { initLanguage, useLanguage } from "./ui/actions/language";
-import { App } from "./ui/app/app";
-import { automation, stageReady } from "./ui/app/automation";
-import { startFirstSession } from "./ui/app/first-session";
-import { preloadStage } from "./ui/app/machines-view";
-import { registerServiceWorker } from "./ui/app/offline";
-import { claimClients, joinBridge } from "./ui/store/bridge";
-import { awaitConsole, followsClass } from "./ui/store/classes";
-import { deferWorkerUntil } from "./ui/store/worker-connection";
-import "./ui/theme/main.css";
+import { initLanguage, useLanguage } from "./app/ui/actions/language";
+import { App } from "./app/ui/app/app";
+import { automation, stageReady } from "./app/ui/app/automation";
+import { startFirstSession } from "./app/ui/app/first-session";
+import { preloadStage } from "./app/ui/app/machines-view";
+import { registerServiceWorker } from "./app/ui/app/offline";
+import { claimClients, joinBridge } from "./app/ui/store/bridge";
+import { awaitConsole, followsClass } from "./app/ui/store/classes";
+import { deferWorkerUntil } from "./app/ui/store/worker-connection";
+import "./app/ui/theme/main.css";
 
 window.kubarium = automation;
 const isConsole = new URLSearchParams(location.search).has("console");
@@ -32,8 +32,8 @@ async function reloadWhenOnline(): Promise<void> {
 const FollowingPage = lazy(async () => {
   try {
     const { beginFollowing, Page } = isConsole
-      ? await import("./ui/app/console-page")
-      : await import("./ui/app/student-page");
+      ? await import("./app/ui/app/console-page")
+      : await import("./app/ui/app/student-page");
     beginFollowing();
     return { default: Page };
   } catch {
@@ -51,7 +51,7 @@ function beginStage(firstPictureLoaded: Promise<unknown>): void {
   window.addEventListener("storage", () => void joinBridge());
   awaitConsole();
   void stageReady
-    .then(() => import("./ui/persistence/startup"))
+    .then(() => import("./app/ui/persistence/startup"))
     .then(({ initPersistence }) => initPersistence());
   // Cache for offline use after the stage has opened. The page also works if storage is denied.
   void stageReady.then(registerServiceWorker).catch(() => undefined);

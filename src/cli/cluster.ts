@@ -1,6 +1,6 @@
 /** `npm run cluster`. */
 import process from "node:process";
-import { enableControllerWatchdog } from "../server/controller-watchdog";
+import { enableControllerWatchdog } from "./server/controller-watchdog";
 import { headless } from "./headless";
 import { runMain } from "./main";
 

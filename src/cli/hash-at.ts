@@ -1,6 +1,6 @@
-import { Cluster } from "../lazy/whole";
-import { reportFault } from "../worker/report-fault";
-import type { ClusterConfig } from "../sim/cluster/commands";
+import { Cluster } from "../engine/lazy/whole";
+import { reportFault } from "../app/worker/report-fault";
+import type { ClusterConfig } from "../cluster/commands";
 
 /**
  * Runs a cluster without user actions.

@@ -4,9 +4,9 @@ import { createInterface } from "node:readline";
 import { hashAt } from "./hash-at";
 import { stopOnSignal } from "./main";
 import { parseOptions, usage } from "./options";
-import { printableLines } from "../cli-support/printable";
-import { buildHelp, runBuildLine } from "../server/build-prompt";
-import { serve } from "../server/serve";
+import { printableLines } from "./support/printable";
+import { buildHelp, runBuildLine } from "./server/build-prompt";
+import { serve } from "./server/serve";
 import { ControllerTimeout } from "../shared/controller-timeout";
 import { configOfTwin } from "./twin/config";
 

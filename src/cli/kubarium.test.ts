@@ -2,7 +2,7 @@ import { createServer } from "node:http";
 import process from "node:process";
 import { describe, expect, it, vi } from "vitest";
 import { kubarium, parsePageOptions } from "./kubarium";
-import { listen } from "../server/listen";
+import { listen } from "./server/listen";
 
 const parse = (line: string, open = true) => parsePageOptions(line === "" ? [] : line.split(" "), open);
 

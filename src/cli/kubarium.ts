@@ -2,17 +2,17 @@
 import process from "node:process";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../shared/result";
-import { serveBridge } from "../server/bridge/serve";
-import { enableControllerWatchdog } from "../server/controller-watchdog";
+import { serveBridge } from "./server/bridge/serve";
+import { enableControllerWatchdog } from "./server/controller-watchdog";
 import { openInBrowser } from "./browser";
 import { classProgram } from "./class/program";
 import { headless } from "./headless";
-import { tryPort } from "../server/listen";
+import { tryPort } from "./server/listen";
 import { runMain, stopOnSignal } from "./main";
 import { portError } from "./options";
-import { numberIn } from "../cli-support/cluster-flags";
-import { testControllerProgram } from "../check/controller/program";
-import { tryProgram } from "../check/program";
+import { numberIn } from "./support/cluster-flags";
+import { testControllerProgram } from "./check/controller/program";
+import { tryProgram } from "./check/program";
 import { twinProgram } from "./twin/program";
 
 /** How the program was called. */

@@ -1,6 +1,6 @@
 /** Process helpers shared by the server commands. */
 import process from "node:process";
-import { printableLines } from "../cli-support/printable";
+import { printableLines } from "./support/printable";
 
 /** Closes the server and exits on SIGINT or SIGTERM. */
 export function stopOnSignal(server: { close(): Promise<void> }): void {

@@ -1,8 +1,8 @@
 import { parseArgs } from "node:util";
-import { CLUSTER_FLAGS, clusterUsage, clusterConfigFromFlags, numberOr } from "../cli-support/cluster-flags";
-import type { ServeOptions } from "../server/serve";
+import { CLUSTER_FLAGS, clusterUsage, clusterConfigFromFlags, numberOr } from "./support/cluster-flags";
+import type { ServeOptions } from "./server/serve";
 import { err, ok, type Result } from "../shared/result";
-import { DEFAULT_CONFIG } from "../sim/cluster/config";
+import { DEFAULT_CONFIG } from "../cluster/config";
 
 /** Options of the headless cluster. */
 export interface ServerOptions extends ServeOptions {

@@ -1,8 +1,8 @@
-import { Cluster } from "../lazy/whole";
-import { reportFault } from "../worker/report-fault";
+import { Cluster } from "../engine/lazy/whole";
+import { reportFault } from "../app/worker/report-fault";
 import { ok, type Result } from "../shared/result";
-import { readSession } from "../sim/cluster/history/read-session";
-import { historyOf, isUncomparable } from "../sim/cluster/history/saved-session";
+import { readSession } from "../cluster/history/read-session";
+import { historyOf, isUncomparable } from "../cluster/history/saved-session";
 
 /**
  * Replays a saved session, or the `{"history": …, "time": µs}` that `kubarium.history()` returns in the page.

@@ -1,12 +1,12 @@
 import { spawnSync } from "node:child_process";
 import process from "node:process";
 import { expect, it } from "vitest";
-import { Cluster } from "../sim/cluster/cluster";
-import { DEFAULT_CONFIG } from "../sim/cluster/config";
-import type { History } from "../sim/cluster/commands";
-import { ENGINE } from "../sim/cluster/history/engine";
-import { sessionOf, writeSession } from "../sim/cluster/history/saved-session";
-import { SECOND } from "../sim/kernel/time";
+import { Cluster } from "../cluster/cluster";
+import { DEFAULT_CONFIG } from "../cluster/config";
+import type { History } from "../cluster/commands";
+import { ENGINE } from "../cluster/history/engine";
+import { sessionOf, writeSession } from "../cluster/history/saved-session";
+import { SECOND } from "../machine/kernel/time";
 import { replaySession } from "./replay-session";
 
 function replay(input: string): [string, string] {

@@ -5,7 +5,7 @@
  */
 import process from "node:process";
 import { text } from "node:stream/consumers";
-import { enableControllerWatchdog } from "../server/controller-watchdog";
+import { enableControllerWatchdog } from "./server/controller-watchdog";
 import { replaySession } from "./replay-session";
 
 enableControllerWatchdog();

@@ -1,9 +1,9 @@
 /** The pods that actually run on each host, read from the container shims. */
 import { isRecord } from "../shared/data/record";
-import type { Host } from "../sim/kernel/host";
-import type { Process } from "../sim/kernel/process";
-import type { ProgramView } from "../sim/node/runtime/programs/interpreter";
-import { shimsOf, type ContainerShim } from "../sim/node/runtime/shims";
+import type { Host } from "../machine/kernel/host";
+import type { Process } from "../machine/kernel/process";
+import type { ProgramView } from "../kubernetes/node/runtime/programs/interpreter";
+import { shimsOf, type ContainerShim } from "../kubernetes/node/runtime/shims";
 
 export interface ActualContainer {
   readonly name: string;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { SECOND } from "../sim/kernel/time";
-import { TunedCluster } from "../sim/testing/tuned-cluster";
+import { SECOND } from "../machine/kernel/time";
+import { TunedCluster } from "../testing/harness/tuned-cluster";
 import { leaderOf } from "./narration/path";
 import { SceneBuilder } from "./scene-builder";
 

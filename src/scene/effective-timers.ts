@@ -1,10 +1,10 @@
 /** The effective failover timers, which control plane flags can override. */
-import type { Toleration } from "../sim/api/types";
-import type { Cluster } from "../sim/cluster/cluster";
-import type { Recorded } from "../sim/cluster/recorded";
-import { ControllerManagerView } from "../sim/controllers/manager";
-import { MONITOR_GRACE } from "../sim/controllers/nodes/node-health";
-import type { Micros } from "../sim/kernel/time";
+import type { Toleration } from "../kubernetes/api/types";
+import type { Cluster } from "../cluster/cluster";
+import type { Recorded } from "../cluster/recorded";
+import { ControllerManagerView } from "../kubernetes/controllers/manager";
+import { MONITOR_GRACE } from "../kubernetes/controllers/nodes/node-health";
+import type { Micros } from "../machine/kernel/time";
 import type { CaptionView } from "./model/captions";
 
 /**

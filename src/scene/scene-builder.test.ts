@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { isPodReady } from "../sim/api/objects/meta";
-import { SECOND } from "../sim/kernel/time";
-import { Rng } from "../sim/kernel/rng";
-import { containersOn } from "../sim/node/runtime/shims";
-import { ClusterHarness } from "../sim/testing/cluster-harness";
+import { isPodReady } from "../kubernetes/api/objects/meta";
+import { SECOND } from "../machine/kernel/time";
+import { Rng } from "../machine/kernel/rng";
+import { containersOn } from "../kubernetes/node/runtime/shims";
+import { ClusterHarness } from "../testing/harness/cluster-harness";
 import { SceneBuilder } from "./scene-builder";
 import type { PodView } from "./model/pods";
 import type { Scene, SceneDelta } from "./model/scene";

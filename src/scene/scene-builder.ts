@@ -1,7 +1,7 @@
-import { deepEqual } from "../sim/api/deep-equal";
-import type { Cluster } from "../sim/cluster/cluster";
-import type { Message } from "../sim/kernel/message";
-import type { Fact } from "../sim/kernel/trace";
+import { deepEqual } from "../shared/data/deep-equal";
+import type { Cluster } from "../cluster/cluster";
+import type { Message } from "../machine/kernel/message";
+import type { Fact } from "../machine/kernel/trace";
 import { FaultEffectTracker } from "./narration/fault-effects";
 import { Narrator } from "./narration/beats";
 import { reconcileBeat, describesState } from "./narration/reconcile-beat";

@@ -1,5 +1,5 @@
-import type { Cluster } from "../sim/cluster/cluster";
-import type { Micros } from "../sim/kernel/time";
+import type { Cluster } from "../cluster/cluster";
+import type { Micros } from "../machine/kernel/time";
 import { recordsAt, type Records } from "./inspection/archive";
 import { clusterHealthOf, type ClusterHealth } from "./narration/cluster-health";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { SECOND } from "../sim/kernel/time";
-import { ClusterHarness } from "../sim/testing/cluster-harness";
+import { SECOND } from "../machine/kernel/time";
+import { ClusterHarness } from "../testing/harness/cluster-harness";
 import { updateArchive } from "./inspection/archive";
 import { nodeGraceTimer } from "./narration/outlook";
 import { podTimers } from "./views/pod-timers";

@@ -2,11 +2,11 @@
  * Recovers true times from timestamps written by skewed clocks. Timers ignore skew, so countdown rings and the
  * director must too.
  */
-import { parseTime } from "../sim/api/notation/time";
-import type { ApiObject, Lease } from "../sim/api/types";
-import type { Cluster } from "../sim/cluster/cluster";
-import type { Host } from "../sim/kernel/host";
-import { SECOND, type Micros } from "../sim/kernel/time";
+import { parseTime } from "../shared/time/time";
+import type { ApiObject, Lease } from "../kubernetes/api/types";
+import type { Cluster } from "../cluster/cluster";
+import type { Host } from "../machine/kernel/host";
+import { SECOND, type Micros } from "../machine/kernel/time";
 import { versionsOf } from "./inspection/archive";
 
 const written = new WeakMap<ApiObject, Map<string, Micros | undefined>>();

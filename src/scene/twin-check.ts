@@ -3,13 +3,13 @@
  * works.
  */
 import { isRecord } from "../shared/data/record";
-import { parseTime } from "../sim/api/notation/time";
-import { isPodReady } from "../sim/api/objects/meta";
-import type { Pod } from "../sim/api/types";
-import type { Cluster } from "../sim/cluster/cluster";
-import { SECOND } from "../sim/kernel/time";
-import { containersOn } from "../sim/node/runtime/shims";
-import { LogFile, logPath } from "../sim/node/runtime/cri/log-file";
+import { parseTime } from "../shared/time/time";
+import { isPodReady } from "../kubernetes/api/objects/meta";
+import type { Pod } from "../kubernetes/api/types";
+import type { Cluster } from "../cluster/cluster";
+import { SECOND } from "../machine/kernel/time";
+import { containersOn } from "../kubernetes/node/runtime/shims";
+import { LogFile, logPath } from "../kubernetes/node/runtime/cri/log-file";
 import { actualPods } from "./actual";
 import { leaderOf } from "./narration/path";
 import { hostUid } from "./views/pod-timers";

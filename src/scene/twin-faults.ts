@@ -1,5 +1,5 @@
 import { Lazy } from "../shared/lazy";
-import type { Cluster } from "../sim/cluster/cluster";
+import type { Cluster } from "../cluster/cluster";
 import type { Reason } from "./why/reasons";
 
 /** A component or workload that worked in the dumped cluster but fails in its twin. */

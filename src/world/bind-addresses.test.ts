@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { SECOND } from "../sim/kernel/time";
-import { ContainerMachine, type TestContainer } from "../sim/testing/containers";
+import { SECOND } from "../machine/kernel/time";
+import { ContainerMachine, type TestContainer } from "../testing/harness/containers";
 
 const machine = new ContainerMachine();
 

@@ -4,9 +4,9 @@
  */
 import { expect, it } from "vitest";
 import { inspect } from "../scene/inspection/inspect";
-import type { Container, Deployment, Pod, PodSpec } from "../sim/api/types";
-import { SECOND } from "../sim/kernel/time";
-import { ClusterHarness } from "../sim/testing/cluster-harness";
+import type { Container, Deployment, Pod, PodSpec } from "../kubernetes/api/types";
+import { SECOND } from "../machine/kernel/time";
+import { ClusterHarness } from "../testing/harness/cluster-harness";
 
 interface Part {
   readonly image: string;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { products } from "../lazy/parts/tools";
-import { Operator } from "../sim/testing/operator";
-import { ClusterHarness } from "../sim/testing/cluster-harness";
+import { products } from "../engine/lazy/parts/tools";
+import { Operator } from "../testing/harness/operator";
+import { ClusterHarness } from "../testing/harness/cluster-harness";
 
 const operator = new Operator(new ClusterHarness({ masters: 1, workers: 1 }));
 

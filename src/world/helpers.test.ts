@@ -1,9 +1,9 @@
 /** Helper programs that manifests call in well-known images: probes, hooks and packaged tools. */
 import { expect, it } from "vitest";
-import { run } from "../sim/testing/container-command";
-import { ContainerMachine } from "../sim/testing/containers";
-import { PACKAGES, toolsIn } from "../sim/userland/tools/packages";
-import { traitOf } from "../sim/world";
+import { run } from "../testing/harness/container-command";
+import { ContainerMachine } from "../testing/harness/containers";
+import { PACKAGES, toolsIn } from "../machine/userland/tools/packages";
+import { traitOf } from "../machine/world";
 
 const machine = new ContainerMachine();
 const env = ["POSTGRES_PASSWORD", "MYSQL_ROOT_PASSWORD"].map((name) => ({ name, value: "a" }));

@@ -1,8 +1,8 @@
 /** External manifests that learners fetch with the page's kubectl. */
 import texts from "virtual:sites";
 import { expect, it } from "vitest";
-import { KubectlStation } from "../sim/testing/kubectl";
-import { ClusterHarness } from "../sim/testing/cluster-harness";
+import { KubectlStation } from "../testing/harness/kubectl";
+import { ClusterHarness } from "../testing/harness/cluster-harness";
 
 const world = new ClusterHarness({ seed: 1, masters: 1, workers: 1, workload: "none", traffic: 0 });
 const station = new KubectlStation(world);

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { parse } from "yaml";
-import { products } from "../lazy/parts/tools";
-import { machinePrograms, programs, workshopPrograms } from "../sim/userland/programs";
+import { products } from "../engine/lazy/parts/tools";
+import { machinePrograms, programs, workshopPrograms } from "../machine/userland/programs";
 import { IMAGES } from "./base/images";
 import { registriesOf } from "./base/registries";
 

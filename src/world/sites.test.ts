@@ -1,7 +1,7 @@
 import texts from "virtual:sites";
 import { describe, expect, it } from "vitest";
-import { world } from "../sim/world";
-import { outsideAddress } from "../sim/sites/sites";
+import { world } from "../machine/world";
+import { outsideAddress } from "../machine/sites/sites";
 
 const { visit } = world.sites.get();
 const DEPLOYMENT = "examples/application/deployment.yaml";

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { ContainerMachine } from "../sim/testing/containers";
+import { ContainerMachine } from "../testing/harness/containers";
 import { parseImageReference } from "../shared/kubernetes/image-reference";
-import { watchSyscalls } from "../sim/node/runtime/cri/syscalls";
-import { findImage } from "../sim/node/runtime/image-catalog";
+import { watchSyscalls } from "../kubernetes/node/runtime/cri/syscalls";
+import { findImage } from "../kubernetes/node/runtime/image-catalog";
 import type { Entry } from "./kit/entry";
 import { TOKEN } from "./kit/pod-client";
 

@@ -1,11 +1,11 @@
 /** Tests the Traffic view's read model, which needs the images of Redis and ingress-nginx. */
 import { describe, expect, it } from "vitest";
 import { THREE_TIER_MANIFEST } from "../shared/kubernetes/three-tier";
-import { Cluster } from "../sim/cluster/cluster";
-import { MAX_SERIES } from "../sim/cluster/traffic/call-counter";
-import { SECOND } from "../sim/kernel/time";
-import { ClusterHarness } from "../sim/testing/cluster-harness";
-import { Operator } from "../sim/testing/operator";
+import { Cluster } from "../cluster/cluster";
+import { MAX_SERIES } from "../cluster/traffic/call-counter";
+import { SECOND } from "../machine/kernel/time";
+import { ClusterHarness } from "../testing/harness/cluster-harness";
+import { Operator } from "../testing/harness/operator";
 import { trafficOf } from "../scene/traffic/traffic";
 import type { TrafficEdge, TrafficGraph } from "../scene/traffic/types";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { localNetworks, chooseListenHost } from "../../server/class/network";
+import { localNetworks, chooseListenHost } from "../server/class/network";
 import { parseClassOptions } from "./options";
 
 const USERS = { NATS_TEACHER: "teacher:chalk", NATS_STUDENT: "student:a:b" };

@@ -2,9 +2,9 @@ import { randomBytes } from "node:crypto";
 import { isIP } from "node:net";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../../shared/result";
-import { numberIn } from "../../cli-support/cluster-flags";
-import type { NatsUser } from "../../server/class/nats-check";
-import type { ClassNats } from "../../server/class/serve";
+import { numberIn } from "../support/cluster-flags";
+import type { NatsUser } from "../server/class/nats-check";
+import type { ClassNats } from "../server/class/serve";
 
 /** Command line options of `kubarium class`. */
 export interface ClassOptions {

@@ -1,7 +1,7 @@
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { expect, it } from "vitest";
-import { listen } from "../../server/listen";
+import { listen } from "../server/listen";
 import { problemOf } from "../main";
 import { classProgram } from "./program";
 

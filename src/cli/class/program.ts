@@ -1,15 +1,15 @@
 /** `kubarium class`: serves the teacher's page on loopback, and the same page to the students who follow it. */
 import process from "node:process";
 import { renderUnicodeCompact } from "uqr";
-import { serveBridge } from "../../server/bridge/serve";
+import { serveBridge } from "../server/bridge/serve";
 import { openInBrowser } from "../browser";
 import type { Caller } from "../kubarium";
-import { tryPort } from "../../server/listen";
+import { tryPort } from "../server/listen";
 import { stopOnSignal } from "../main";
-import { natsProblem } from "../../server/class/nats-check";
-import { localNetworks, chooseListenHost } from "../../server/class/network";
+import { natsProblem } from "../server/class/nats-check";
+import { localNetworks, chooseListenHost } from "../server/class/network";
 import { classUsage, parseClassOptions } from "./options";
-import { serveClass } from "../../server/class/serve";
+import { serveClass } from "../server/class/serve";
 
 export async function classProgram(args: readonly string[], command: string, caller: Caller): Promise<void> {
   const parsed = parseClassOptions(args, caller.open, process.env);

@@ -1,6 +1,6 @@
-import { readSession } from "../../sim/cluster/history/read-session";
-import type { ClusterConfig } from "../../sim/cluster/commands";
-import { fromFiles } from "../../cli-support/twin-sources";
+import { readSession } from "../../cluster/history/read-session";
+import type { ClusterConfig } from "../../cluster/commands";
+import { fromFiles } from "../support/twin-sources";
 
 /**
  * Returns the configuration of a cluster that starts from a dump.

@@ -3,10 +3,10 @@ import process from "node:process";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../../shared/result";
 import { DUMP_COMMAND, type Twin } from "../../shared/contracts/twin";
-import { anonymizeTwin } from "../../twin/anonymize";
-import { printable, printableLines } from "../../cli-support/printable";
-import { selfCheck } from "../../check/program";
-import { fromContext, fromFiles } from "../../cli-support/twin-sources";
+import { anonymizeTwin } from "../../engine/twin/anonymize";
+import { printable, printableLines } from "../support/printable";
+import { selfCheck } from "../check/program";
+import { fromContext, fromFiles } from "../support/twin-sources";
 
 const usage = (command: string): string => `Simulate your own cluster from a dump, and show it in the browser.
 

@@ -2,15 +2,15 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { DEFAULT_CONFIG } from "../../sim/cluster/config";
-import { syntheticClusterDump } from "../../twin/synthetic-dump";
-import { readDump } from "../../twin/reading/read-dump";
-import { OneTime } from "../../server/bridge/one-time";
+import { DEFAULT_CONFIG } from "../../cluster/config";
+import { syntheticClusterDump } from "../../engine/twin/synthetic-dump";
+import { readDump } from "../../engine/twin/reading/read-dump";
+import { OneTime } from "../server/bridge/one-time";
 import { configOfTwin } from "./config";
-import { listCluster } from "../../cli-support/list-cluster";
-import { filesAt } from "../../cli-support/dump-files";
+import { listCluster } from "../support/list-cluster";
+import { filesAt } from "../support/dump-files";
 import { parseTwinOptions } from "./program";
-import { fromFiles } from "../../cli-support/twin-sources";
+import { fromFiles } from "../support/twin-sources";
 
 let dir: string;
 const inDir = (...parts: string[]): string => path.join(dir, ...parts);

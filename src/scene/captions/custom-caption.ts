@@ -1,8 +1,8 @@
 /** Captions the user's writes to custom objects, and the writes of the user's controller. */
 import { USER_CONTROLLER } from "../../shared/contracts/components";
 import { firstPart } from "../../shared/text/path";
-import type { ObjectFact } from "../../sim/apiserver/storage/stored-value";
-import type { Fact } from "../../sim/kernel/trace";
+import type { ObjectFact } from "../../kubernetes/apiserver/storage/stored-value";
+import type { Fact } from "../../machine/kernel/trace";
 import { makeSentence, type Sentence } from "./sentence";
 
 /** Returns caption values to spread, or undefined if the writer is not the user's controller. */

@@ -1,7 +1,7 @@
 import { afterFirst, firstPart } from "../../shared/text/path";
-import { serviceOfSlice } from "../../sim/api/kinds/endpoint-slice";
-import { isRolledOut } from "../../sim/api/objects/rolled-out";
-import { conditionHolds, findCondition, isPodReady } from "../../sim/api/objects/meta";
+import { serviceOfSlice } from "../../kubernetes/api/kinds/endpoint-slice";
+import { isRolledOut } from "../../kubernetes/api/objects/rolled-out";
+import { conditionHolds, findCondition, isPodReady } from "../../kubernetes/api/objects/meta";
 import type {
   ApiObject,
   ContainerStatus,
@@ -12,10 +12,10 @@ import type {
   Pod,
   ReplicaSet,
   Service,
-} from "../../sim/api/types";
+} from "../../kubernetes/api/types";
 import { allContainerStatuses, isCrashLooping } from "../views/crash-loop";
-import type { ObjectFact } from "../../sim/apiserver/storage/stored-value";
-import type { Fact } from "../../sim/kernel/trace";
+import type { ObjectFact } from "../../kubernetes/apiserver/storage/stored-value";
+import type { Fact } from "../../machine/kernel/trace";
 import { byController } from "./custom-caption";
 import { makeSentence, type Sentence } from "./sentence";
 import { attachmentChange, claimChange } from "./volume-caption";

@@ -1,4 +1,4 @@
-import type { ApiObject, PersistentVolumeClaim } from "../../sim/api/types";
+import type { ApiObject, PersistentVolumeClaim } from "../../kubernetes/api/types";
 import { makeSentence, type Sentence } from "./sentence";
 
 /** The VolumeAttachment fields that captions use. */

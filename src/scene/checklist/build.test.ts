@@ -1,10 +1,10 @@
 /** Starts a cluster's components in quick succession, and samples the checklist and the traffic throughout. */
 import { expect, it } from "vitest";
-import type { ClusterConfig } from "../../sim/cluster/commands";
-import { SITE } from "../../sim/cluster/traffic/published-site";
-import { EMPTY_CLUSTER } from "../../sim/cluster/default-cluster";
-import { MS, SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import type { ClusterConfig } from "../../cluster/commands";
+import { SITE } from "../../cluster/traffic/published-site";
+import { EMPTY_CLUSTER } from "../../cluster/default-cluster";
+import { MS, SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import type { Scene } from "../model/scene";
 import { SceneBuilder } from "../scene-builder";
 

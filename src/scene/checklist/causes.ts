@@ -1,6 +1,6 @@
 /** Chooses the "Why" diagnosis that explains an unmet checklist item. */
 import type { Component } from "../../shared/contracts/components";
-import { SITE } from "../../sim/cluster/traffic/published-site";
+import { SITE } from "../../cluster/traffic/published-site";
 import type { Goal } from "../model/checklist";
 import type { HostView } from "../model/hosts";
 import type { PodView } from "../model/pods";

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { Component } from "../../shared/contracts/components";
-import { EMPTY_CLUSTER } from "../../sim/cluster/default-cluster";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { EMPTY_CLUSTER } from "../../cluster/default-cluster";
+import { SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import type { ChecklistView } from "../model/checklist";
 import { SceneBuilder } from "../scene-builder";
 

@@ -1,7 +1,7 @@
 /** Builds the checklist with every frame, so that recordings and followers show it for their own instant. */
 import type { Component } from "../../shared/contracts/components";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { SITE } from "../../sim/cluster/traffic/published-site";
+import type { Cluster } from "../../cluster/cluster";
+import { SITE } from "../../cluster/traffic/published-site";
 import type { ChecklistView, Goal, MissingStart } from "../model/checklist";
 import type { HealthView } from "../model/health";
 import type { HostView } from "../model/hosts";

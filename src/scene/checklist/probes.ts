@@ -1,9 +1,9 @@
 /** The checklist's probes. They send no message and draw no random number, so the run's hash is unaffected. */
-import { ApiServerView } from "../../sim/apiserver/view";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { SITE } from "../../sim/cluster/traffic/published-site";
-import { SECOND } from "../../sim/kernel/time";
-import { RuleTable } from "../../sim/node/kube-proxy/rule-table";
+import { ApiServerView } from "../../kubernetes/apiserver/view";
+import type { Cluster } from "../../cluster/cluster";
+import { SITE } from "../../cluster/traffic/published-site";
+import { SECOND } from "../../machine/kernel/time";
+import { RuleTable } from "../../kubernetes/node/kube-proxy/rule-table";
 import type { Goal } from "../model/checklist";
 import type { HealthView } from "../model/health";
 import type { HostView } from "../model/hosts";

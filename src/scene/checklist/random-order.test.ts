@@ -1,15 +1,15 @@
 import { expect, it } from "vitest";
-import { conditionHolds } from "../../sim/api/objects/meta";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { memberOf } from "../../sim/cluster/components/member-of";
-import { EMPTY_CLUSTER } from "../../sim/cluster/default-cluster";
-import { Rng } from "../../sim/kernel/rng";
-import { MS, SECOND, type Micros } from "../../sim/kernel/time";
-import { RuleTable } from "../../sim/node/kube-proxy/rule-table";
-import { shimsOf } from "../../sim/node/runtime/shims";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
-import { healthViolations } from "../../sim/testing/swarm/health";
-import { startOrStopRandomly } from "../../sim/testing/swarm/start-stop";
+import { conditionHolds } from "../../kubernetes/api/objects/meta";
+import type { Cluster } from "../../cluster/cluster";
+import { memberOf } from "../../cluster/components/member-of";
+import { EMPTY_CLUSTER } from "../../cluster/default-cluster";
+import { Rng } from "../../machine/kernel/rng";
+import { MS, SECOND, type Micros } from "../../machine/kernel/time";
+import { RuleTable } from "../../kubernetes/node/kube-proxy/rule-table";
+import { shimsOf } from "../../kubernetes/node/runtime/shims";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
+import { healthViolations } from "../../testing/harness/swarm/health";
+import { startOrStopRandomly } from "../../testing/harness/swarm/start-stop";
 import type { ChecklistView, Goal } from "../model/checklist";
 import { SceneBuilder } from "../scene-builder";
 

@@ -1,4 +1,4 @@
-import { SECOND } from "../../sim/kernel/time";
+import { SECOND } from "../../machine/kernel/time";
 import type { CaptionView } from "../model/captions";
 import type { ClosedGap, GapLog } from "./types";
 

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { Cluster } from "../../sim/cluster/cluster";
-import { Rng } from "../../sim/kernel/rng";
-import { SECOND } from "../../sim/kernel/time";
-import { performRandomAction } from "../../sim/testing/swarm/actions";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { Cluster } from "../../cluster/cluster";
+import { Rng } from "../../machine/kernel/rng";
+import { SECOND } from "../../machine/kernel/time";
+import { performRandomAction } from "../../testing/harness/swarm/actions";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { PodViews } from "../views/pod-views";
 import { SceneBuilder } from "../scene-builder";
 import { workloadViews } from "../views/workload-views";

@@ -1,7 +1,7 @@
 /** Builds the Gap chart from the log. */
 import { compareText } from "../../shared/text/compare";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { SECOND } from "../../sim/kernel/time";
+import type { Cluster } from "../../cluster/cluster";
+import { SECOND } from "../../machine/kernel/time";
 import { hasSameNumbers } from "./counter";
 import { foldPoints, foldSpans } from "./fold";
 import { gapLogOf } from "./recorder";

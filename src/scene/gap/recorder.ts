@@ -2,16 +2,16 @@
  * Records each change of the ledger's counts after the event that caused it, independently of scene snapshots.
  * Recounts only the pods that the event touched.
  */
-import { controllerOf, objectKey } from "../../sim/api/objects/meta";
-import { isRolledOut } from "../../sim/api/objects/rolled-out";
-import type { ApiObject, DaemonSet, Pod, StatefulSet } from "../../sim/api/types";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { RecordedTable } from "../../sim/cluster/recorded";
-import type { Host } from "../../sim/kernel/host";
-import type { KernelObserver } from "../../sim/kernel/kernel";
-import type { Process } from "../../sim/kernel/process";
-import { SECOND } from "../../sim/kernel/time";
-import { shimsOf } from "../../sim/node/runtime/shims";
+import { controllerOf, objectKey } from "../../kubernetes/api/objects/meta";
+import { isRolledOut } from "../../kubernetes/api/objects/rolled-out";
+import type { ApiObject, DaemonSet, Pod, StatefulSet } from "../../kubernetes/api/types";
+import type { Cluster } from "../../cluster/cluster";
+import type { RecordedTable } from "../../cluster/recorded";
+import type { Host } from "../../machine/kernel/host";
+import type { KernelObserver } from "../../machine/kernel/kernel";
+import type { Process } from "../../machine/kernel/process";
+import { SECOND } from "../../machine/kernel/time";
+import { shimsOf } from "../../kubernetes/node/runtime/shims";
 import { actualPods } from "../actual";
 import { isMachinePart, isProxy } from "../views/machine-part";
 import { actualOf } from "../views/pod-view";

@@ -1,6 +1,6 @@
-import { findCondition, isPodReady } from "../../sim/api/objects/meta";
-import type { Node, Pod } from "../../sim/api/types";
-import { SECOND } from "../../sim/kernel/time";
+import { findCondition, isPodReady } from "../../kubernetes/api/objects/meta";
+import type { Node, Pod } from "../../kubernetes/api/types";
+import { SECOND } from "../../machine/kernel/time";
 import { allContainerStatuses, isCrashLooping } from "../views/crash-loop";
 import { evictionTimer } from "../views/pod-timers";
 import type { Wait } from "./types";

@@ -1,5 +1,5 @@
-import type { Grant } from "../../sim/apiserver/auth/attributes";
-import type { Gate, RequestRound } from "../../sim/apiserver/request-round";
+import type { Grant } from "../../kubernetes/apiserver/auth/attributes";
+import type { Gate, RequestRound } from "../../kubernetes/apiserver/request-round";
 
 export interface GateView {
   readonly id: Gate;

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { SAMPLE_REQUESTS } from "../../shared/kubernetes/sample-requests";
-import { RequestRound } from "../../sim/apiserver/request-round";
-import { Rng } from "../../sim/kernel/rng";
-import { SECOND } from "../../sim/kernel/time";
-import { performRandomAction } from "../../sim/testing/swarm/actions";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { RequestRound } from "../../kubernetes/apiserver/request-round";
+import { Rng } from "../../machine/kernel/rng";
+import { SECOND } from "../../machine/kernel/time";
+import { performRandomAction } from "../../testing/harness/swarm/actions";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { rejectionCaption } from "../narration/rejection-caption";
 import { lookInside } from "./inside";
 import { requestView } from "./request-view";

@@ -1,7 +1,7 @@
 /** The inside view of an API server: one request at its gates, and a list of recent requests. */
-import { RequestRound } from "../../sim/apiserver/request-round";
-import type { Round } from "../../sim/kernel/round";
-import { MS } from "../../sim/kernel/time";
+import { RequestRound } from "../../kubernetes/apiserver/request-round";
+import type { Round } from "../../machine/kernel/round";
+import { MS } from "../../machine/kernel/time";
 import type { ApiserverPicture } from "./apiserver-types";
 import type { Reader } from "./reader";
 import { isOperatorRequest, isRead, requestBrief, requestView } from "./request-view";

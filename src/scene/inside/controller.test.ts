@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { InsidePlace } from "../../shared/contracts/components";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { lookInside } from "./inside";
 
 function inside(world: ClusterHarness, loop: string, more: Partial<InsidePlace> = {}) {

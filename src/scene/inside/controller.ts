@@ -1,9 +1,9 @@
 /** The inside view of a controller manager: its loops, and one round of the selected loop. */
-import { SyncRound } from "../../sim/client/sync-round";
-import { introspectionOf } from "../../sim/client/introspection";
-import { CLOUD_CONTROLLERS } from "../../sim/cloud/cloud-controller-manager";
-import { CONTROLLERS } from "../../sim/controllers/table";
-import type { Round } from "../../sim/kernel/round";
+import { SyncRound } from "../../kubernetes/client/sync-round";
+import { introspectionOf } from "../../kubernetes/client/introspection";
+import { CLOUD_CONTROLLERS } from "../../kubernetes/cloud/cloud-controller-manager";
+import { CONTROLLERS } from "../../kubernetes/controllers/table";
+import type { Round } from "../../machine/kernel/round";
 import type { ControllerPicture } from "./controller-types";
 import type { Reader, ReaderContext } from "./reader";
 import { requestGroupsOf, briefOf, nameOf, syncView } from "./sync-view";

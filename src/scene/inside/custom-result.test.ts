@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { controllerManifests } from "../../shared/kubernetes/controller-manifests";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { updateArchive } from "../inspection/archive";
 import { controllerResultOf } from "./custom-result";
 import type { ControllerGoal } from "./result-types";

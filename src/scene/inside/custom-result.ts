@@ -3,12 +3,12 @@ import { USER_CONTROLLER } from "../../shared/contracts/components";
 import { includes } from "../../shared/data/includes";
 import { at, isRecord, recordsIn } from "../../shared/data/record";
 import { compareText } from "../../shared/text/compare";
-import { deepEqual } from "../../sim/api/deep-equal";
-import { isDeleting, isPodReady, objectKey } from "../../sim/api/objects/meta";
-import { podSummary } from "../../sim/api/printing/pod";
-import type { ApiObject, Pod } from "../../sim/api/types";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { controllerActivityOf } from "../../sim/custom-controller/activity";
+import { deepEqual } from "../../shared/data/deep-equal";
+import { isDeleting, isPodReady, objectKey } from "../../kubernetes/api/objects/meta";
+import { podSummary } from "../../kubernetes/api/printing/pod";
+import type { ApiObject, Pod } from "../../kubernetes/api/types";
+import type { Cluster } from "../../cluster/cluster";
+import { controllerActivityOf } from "../../cluster/custom-controller/activity";
 import { recordsAt, versionsOf } from "../inspection/archive";
 import { builtInKind, isKind, storedAt } from "../objects/stored";
 import type {

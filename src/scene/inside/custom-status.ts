@@ -1,9 +1,9 @@
 /** Reports the current state of the user's controller. */
 import { isControllerImage, USER_CONTROLLER } from "../../shared/contracts/components";
-import { objectKey } from "../../sim/api/objects/meta";
-import { podSummary } from "../../sim/api/printing/pod";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { controllerActivityOf, type ControllerInstance } from "../../sim/custom-controller/activity";
+import { objectKey } from "../../kubernetes/api/objects/meta";
+import { podSummary } from "../../kubernetes/api/printing/pod";
+import type { Cluster } from "../../cluster/cluster";
+import { controllerActivityOf, type ControllerInstance } from "../../cluster/custom-controller/activity";
 import type { ControllerStatus } from "./custom-types";
 
 function stateOf({ process, kinds }: ControllerInstance): ControllerStatus["state"] {

@@ -1,10 +1,10 @@
 /** Selects a round of the user's controller. The rounds of all its past and present pods form one list. */
 import { USER_CONTROLLER, type InsidePlace } from "../../shared/contracts/components";
 import { CONTROLLER_LOOP } from "../../shared/contracts/controller";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { controllerActivityOf, type RecordedCall } from "../../sim/custom-controller/activity";
-import type { Round } from "../../sim/kernel/round";
-import { ROUND_LOG_LIMITS, type RoundLog } from "../../sim/kernel/round-log";
+import type { Cluster } from "../../cluster/cluster";
+import { controllerActivityOf, type RecordedCall } from "../../cluster/custom-controller/activity";
+import type { Round } from "../../machine/kernel/round";
+import { ROUND_LOG_LIMITS, type RoundLog } from "../../machine/kernel/round-log";
 import { customPicture, customReader, isWrite, reconcileOf } from "./custom";
 import { faultsAffecting } from "./faults";
 import { headOf } from "./reader";

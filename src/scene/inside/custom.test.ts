@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { FAULT_VARIABLES } from "../../shared/contracts/controller";
 import { controllerManifests } from "../../shared/kubernetes/controller-manifests";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { inspect } from "../inspection/inspect";
 import { objectsOf } from "../objects/objects";
 import { SceneBuilder } from "../scene-builder";

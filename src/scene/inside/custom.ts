@@ -1,12 +1,12 @@
 /** The inside view of the user's controller: one call of its `reconcile`, with each `k8s` call. */
 import { at } from "../../shared/data/record";
-import { SyncRound } from "../../sim/client/sync-round";
+import { SyncRound } from "../../kubernetes/client/sync-round";
 import {
   controllerActivityOf,
   type Reconcile,
   type RecordedCall,
-} from "../../sim/custom-controller/activity";
-import type { Round } from "../../sim/kernel/round";
+} from "../../cluster/custom-controller/activity";
+import type { Round } from "../../machine/kernel/round";
 import { queueStateOf } from "./controller";
 import { controllerStatusOf } from "./custom-status";
 import type { CallView, CustomPicture, ReconcileBrief, ReconcileView } from "./custom-types";

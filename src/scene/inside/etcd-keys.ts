@@ -1,9 +1,9 @@
 /** Lists an etcd member's keys as folders, and formats one value like `etcdctl get`. */
-import { StoredValue } from "../../sim/apiserver/storage/stored-value";
-import type { KeyValue } from "../../sim/etcd/records";
-import type { EtcdView } from "../../sim/etcd/view";
-import { valueText } from "../../sim/etcdctl/print";
-import { toYaml } from "../../sim/kubectl/print/yaml";
+import { StoredValue } from "../../kubernetes/apiserver/storage/stored-value";
+import type { KeyValue } from "../../kubernetes/etcd/records";
+import type { EtcdView } from "../../kubernetes/etcd/view";
+import { valueText } from "../../tools/etcdctl/print";
+import { toYaml } from "../../tools/kubectl/print/yaml";
 import type { KeysView } from "./etcd-types";
 
 const LIMITS = { children: 200, letters: 20_000 };

@@ -1,4 +1,4 @@
-import type { EtcdRole } from "../../sim/etcd/view";
+import type { EtcdRole } from "../../kubernetes/etcd/view";
 
 export interface MemberView {
   readonly host: string;

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { Rng } from "../../sim/kernel/rng";
-import { SECOND } from "../../sim/kernel/time";
-import { performRandomAction } from "../../sim/testing/swarm/actions";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { Rng } from "../../machine/kernel/rng";
+import { SECOND } from "../../machine/kernel/time";
+import { performRandomAction } from "../../testing/harness/swarm/actions";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { lookInside } from "./inside";
 import type { InsideQuery } from "./types";
 

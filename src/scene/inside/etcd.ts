@@ -1,14 +1,14 @@
 /** The inside view of etcd: the latest log entries on all members, and one member's keys. */
 import { at } from "../../shared/data/record";
-import { LOOPBACK } from "../../sim/apiserver/auth/user";
-import { StoredValue } from "../../sim/apiserver/storage/stored-value";
-import { memberOf } from "../../sim/cluster/components/member-of";
-import { EntryRound } from "../../sim/etcd/entry-round";
-import { REQUEST_TIMEOUT } from "../../sim/etcd/options";
-import type { Op } from "../../sim/etcd/records";
-import type { EtcdView } from "../../sim/etcd/view";
-import type { Host } from "../../sim/kernel/host";
-import type { Round } from "../../sim/kernel/round";
+import { LOOPBACK } from "../../kubernetes/apiserver/auth/user";
+import { StoredValue } from "../../kubernetes/apiserver/storage/stored-value";
+import { memberOf } from "../../cluster/components/member-of";
+import { EntryRound } from "../../kubernetes/etcd/entry-round";
+import { REQUEST_TIMEOUT } from "../../kubernetes/etcd/options";
+import type { Op } from "../../kubernetes/etcd/records";
+import type { EtcdView } from "../../kubernetes/etcd/view";
+import type { Host } from "../../machine/kernel/host";
+import type { Round } from "../../machine/kernel/round";
 import { keysView } from "./etcd-keys";
 import type { EntryBrief, EntryView, EtcdPicture, MemberView } from "./etcd-types";
 import type { Reader, ReaderContext } from "./reader";

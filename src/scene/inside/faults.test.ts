@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import type { Component } from "../../shared/contracts/components";
 import type { FaultName } from "../../shared/contracts/faults";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { lookInside } from "./inside";
 
 function opened(masters: number) {

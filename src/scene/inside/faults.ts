@@ -1,10 +1,10 @@
 /** Determines which faults affect a component. */
 import type { FaultName } from "../../shared/contracts/faults";
 import { baseName, firstPart } from "../../shared/text/path";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { memberOf } from "../../sim/cluster/components/member-of";
-import type { Host } from "../../sim/kernel/host";
-import type { Message } from "../../sim/kernel/message";
+import type { Cluster } from "../../cluster/cluster";
+import { memberOf } from "../../cluster/components/member-of";
+import type { Host } from "../../machine/kernel/host";
+import type { Message } from "../../machine/kernel/message";
 import { messageView } from "../views/message-view";
 import type { Backlog, ComponentFault } from "./fault-types";
 

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { COMPONENTS, isComponent } from "../../shared/contracts/components";
 import { textIn } from "../../shared/data/record";
-import { Rng } from "../../sim/kernel/rng";
-import { SECOND } from "../../sim/kernel/time";
-import { performRandomAction } from "../../sim/testing/swarm/actions";
-import { injectFault } from "../../sim/testing/swarm/faults";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { Rng } from "../../machine/kernel/rng";
+import { SECOND } from "../../machine/kernel/time";
+import { performRandomAction } from "../../testing/harness/swarm/actions";
+import { injectFault } from "../../testing/harness/swarm/faults";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { lookInside } from "./inside";
 
 /** Leases and Events are written outside the loops, and no controller registers CSI drivers. */

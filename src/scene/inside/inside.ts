@@ -1,10 +1,10 @@
 /** Builds the inside view of a component: finds the requested round and passes it to the component's reader. */
 import { COMPONENTS, USER_CONTROLLER, type Component } from "../../shared/contracts/components";
 import { firstPart } from "../../shared/text/path";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Host } from "../../sim/kernel/host";
-import type { Round } from "../../sim/kernel/round";
-import { ROUND_LOG_LIMITS, type RoundRing, type RoundLog } from "../../sim/kernel/round-log";
+import type { Cluster } from "../../cluster/cluster";
+import type { Host } from "../../machine/kernel/host";
+import type { Round } from "../../machine/kernel/round";
+import { ROUND_LOG_LIMITS, type RoundRing, type RoundLog } from "../../machine/kernel/round-log";
 import { leaderOf } from "../narration/path";
 import { successfulRetryOf } from "./controller";
 import { customView } from "./custom-view";

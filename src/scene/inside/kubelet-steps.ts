@@ -1,10 +1,10 @@
 /** Derives the progress of a kubelet's round from its notes. */
 import { baseName } from "../../shared/text/path";
-import { conditionHolds } from "../../sim/api/objects/meta";
-import type { Container, Pod, PodStatus } from "../../sim/api/types";
-import type { PodNote, PodRound } from "../../sim/node/kubelet/pod-round";
-import { isStatic } from "../../sim/node/kubelet/pods/pod-kind";
-import { isOver } from "../../sim/node/kubelet/status/status-patch";
+import { conditionHolds } from "../../kubernetes/api/objects/meta";
+import type { Container, Pod, PodStatus } from "../../kubernetes/api/types";
+import type { PodNote, PodRound } from "../../kubernetes/node/kubelet/pod-round";
+import { isStatic } from "../../kubernetes/node/kubelet/pods/pod-kind";
+import { isOver } from "../../kubernetes/node/kubelet/status/status-patch";
 import type { PodSyncReason, PodSyncView, StepId, StepView } from "./kubelet-types";
 
 type Notes = readonly PodNote[];

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { Rng } from "../../sim/kernel/rng";
-import { MS, SECOND } from "../../sim/kernel/time";
-import { containerdView } from "../../sim/node/runtime/containerd";
-import { performRandomAction } from "../../sim/testing/swarm/actions";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { Rng } from "../../machine/kernel/rng";
+import { MS, SECOND } from "../../machine/kernel/time";
+import { containerdView } from "../../kubernetes/node/runtime/containerd";
+import { performRandomAction } from "../../testing/harness/swarm/actions";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { lookInside } from "./inside";
 
 const PODS = "/api/v1/namespaces/default/pods";

@@ -1,15 +1,15 @@
 /** The inside view of a kubelet: one pod sync, with the desired and running pods of its machine. */
 import { compareText } from "../../shared/text/compare";
-import type { Pod } from "../../sim/api/types";
-import type { Host } from "../../sim/kernel/host";
-import type { Round } from "../../sim/kernel/round";
-import { SECOND } from "../../sim/kernel/time";
-import { PodRound, podRounds } from "../../sim/node/kubelet/pod-round";
-import { newest } from "../../sim/node/kubelet/status/container-statuses";
-import { isOver } from "../../sim/node/kubelet/status/status-patch";
-import { containerdView } from "../../sim/node/runtime/containerd";
-import type { PodStatus as CriPod } from "../../sim/node/runtime/cri/types";
-import { containersOn, shimsOf } from "../../sim/node/runtime/shims";
+import type { Pod } from "../../kubernetes/api/types";
+import type { Host } from "../../machine/kernel/host";
+import type { Round } from "../../machine/kernel/round";
+import { SECOND } from "../../machine/kernel/time";
+import { PodRound, podRounds } from "../../kubernetes/node/kubelet/pod-round";
+import { newest } from "../../kubernetes/node/kubelet/status/container-statuses";
+import { isOver } from "../../kubernetes/node/kubelet/status/status-patch";
+import { containerdView } from "../../kubernetes/node/runtime/containerd";
+import type { PodStatus as CriPod } from "../../kubernetes/node/runtime/cri/types";
+import { containersOn, shimsOf } from "../../kubernetes/node/runtime/shims";
 import { shortPodName } from "../pod-name";
 import { kubeletOf } from "../views/pod-timers";
 import { containersOf, lastOf, reasonOf, reportOf, stepsOf } from "./kubelet-steps";

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { parseHistory } from "../../sim/cluster/history/history";
-import { Rng } from "../../sim/kernel/rng";
-import { SECOND } from "../../sim/kernel/time";
-import { RuleTable } from "../../sim/node/kube-proxy/rule-table";
-import { performRandomAction } from "../../sim/testing/swarm/actions";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { parseHistory } from "../../cluster/history/history";
+import { Rng } from "../../machine/kernel/rng";
+import { SECOND } from "../../machine/kernel/time";
+import { RuleTable } from "../../kubernetes/node/kube-proxy/rule-table";
+import { performRandomAction } from "../../testing/harness/swarm/actions";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { lookInside } from "./inside";
 
 const SEND = { type: "send-request", host: "worker-1", namespace: "default", service: "web" } as const;

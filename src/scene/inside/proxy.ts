@@ -1,13 +1,13 @@
 /** The inside view of kube-proxy: one Service's rules, and the actual state of their endpoints. */
 import { compareText } from "../../shared/text/compare";
 import { at } from "../../shared/data/record";
-import { conditionHolds } from "../../sim/api/objects/meta";
-import type { Host } from "../../sim/kernel/host";
-import type { Round } from "../../sim/kernel/round";
-import { usable, type Endpoint } from "../../sim/node/kube-proxy/endpoints";
-import { RequestRound, RulesRound } from "../../sim/node/kube-proxy/rounds";
-import { RuleTable } from "../../sim/node/kube-proxy/rule-table";
-import type { ServicePortInfo } from "../../sim/node/kube-proxy/service-ports";
+import { conditionHolds } from "../../kubernetes/api/objects/meta";
+import type { Host } from "../../machine/kernel/host";
+import type { Round } from "../../machine/kernel/round";
+import { usable, type Endpoint } from "../../kubernetes/node/kube-proxy/endpoints";
+import { RequestRound, RulesRound } from "../../kubernetes/node/kube-proxy/rounds";
+import { RuleTable } from "../../kubernetes/node/kube-proxy/rule-table";
+import type { ServicePortInfo } from "../../kubernetes/node/kube-proxy/service-ports";
 import { shortPodName } from "../pod-name";
 import type { ProxyPicture, RequestView, RulesView, RuleView, TargetState } from "./proxy-types";
 import type { Reader, ReaderContext } from "./reader";

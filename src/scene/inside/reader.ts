@@ -1,7 +1,7 @@
 /** The interface that each component implements for its inside view. */
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Process } from "../../sim/kernel/process";
-import type { Round } from "../../sim/kernel/round";
+import type { Cluster } from "../../cluster/cluster";
+import type { Process } from "../../machine/kernel/process";
+import type { Round } from "../../machine/kernel/round";
 import type { RoundHead } from "./round-types";
 
 export interface ReaderContext {

@@ -6,7 +6,7 @@ import {
   type PictureKind,
 } from "../../shared/contracts/components";
 import { CONTROLLER_LOOP } from "../../shared/contracts/controller";
-import type { Round } from "../../sim/kernel/round";
+import type { Round } from "../../machine/kernel/round";
 import { apiserverReader } from "./apiserver";
 import { controllerReader } from "./controller";
 import { customReader } from "./custom";

@@ -1,7 +1,7 @@
 /** The view of one API request: the gates that it has passed, and its current state. */
 import { at, isRecord, listIn, textIn } from "../../shared/data/record";
-import type { Gate, RequestRound } from "../../sim/apiserver/request-round";
-import { installerOf } from "../../sim/cluster/bootstrap/installer";
+import type { Gate, RequestRound } from "../../kubernetes/apiserver/request-round";
+import { installerOf } from "../../cluster/bootstrap/installer";
 import { shortPodName } from "../pod-name";
 import type { GateView, RequestBlocker, RequestBrief, RequestView } from "./apiserver-types";
 

@@ -1,10 +1,10 @@
 /** The inside view of a scheduler: one scheduling attempt, and the queued pods. */
 import { baseName } from "../../shared/text/path";
 import { textIn } from "../../shared/data/record";
-import { toleratesAny } from "../../sim/api/objects/taints";
-import type { Decision } from "../../sim/scheduler/decision";
-import type { QueuedKeys } from "../../sim/scheduler/queue/scheduling-queue";
-import { schedulingQueues, SchedulingRound, type DroppedNode } from "../../sim/scheduler/scheduling-round";
+import { toleratesAny } from "../../kubernetes/api/objects/taints";
+import type { Decision } from "../../kubernetes/scheduler/decision";
+import type { QueuedKeys } from "../../kubernetes/scheduler/queue/scheduling-queue";
+import { schedulingQueues, SchedulingRound, type DroppedNode } from "../../kubernetes/scheduler/scheduling-round";
 import type { Reader, ReaderContext } from "./reader";
 import type { AttemptView, DroppedRow, QueueName, QueuesView, SchedulerPicture } from "./scheduler-types";
 import { nameOf } from "./sync-view";

@@ -1,13 +1,13 @@
 /** Compares a process's informer caches with the writes to etcd. */
 import { firstPart } from "../../shared/text/path";
-import { compileFieldSelector } from "../../sim/api/requests/field-selector";
-import { parseLabelSelector } from "../../sim/api/requests/selector";
-import type { ApiObject } from "../../sim/api/types";
-import { objectKey } from "../../sim/api/objects/meta";
-import { introspectionOf, type InspectedInformer } from "../../sim/client/introspection";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Process } from "../../sim/kernel/process";
-import { SECOND } from "../../sim/kernel/time";
+import { compileFieldSelector } from "../../kubernetes/api/requests/field-selector";
+import { parseLabelSelector } from "../../kubernetes/api/requests/selector";
+import type { ApiObject } from "../../kubernetes/api/types";
+import { objectKey } from "../../kubernetes/api/objects/meta";
+import { introspectionOf, type InspectedInformer } from "../../kubernetes/client/introspection";
+import type { Cluster } from "../../cluster/cluster";
+import type { Process } from "../../machine/kernel/process";
+import { SECOND } from "../../machine/kernel/time";
 import type { StaleCache } from "./round-types";
 
 /** More recent writes may still be in flight. */

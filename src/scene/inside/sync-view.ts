@@ -1,10 +1,10 @@
 /** Builds the view of a controller's round from its recorded objects and requests. */
 import { baseName } from "../../shared/text/path";
 import { at, isRecord, recordsIn, textIn } from "../../shared/data/record";
-import type { ApiObject } from "../../sim/api/types";
-import type { CacheRead, SyncRound } from "../../sim/client/sync-round";
-import type { Call } from "../../sim/kernel/round";
-import { SECOND } from "../../sim/kernel/time";
+import type { ApiObject } from "../../kubernetes/api/types";
+import type { CacheRead, SyncRound } from "../../kubernetes/client/sync-round";
+import type { Call } from "../../machine/kernel/round";
+import { SECOND } from "../../machine/kernel/time";
 import { shortPodName } from "../pod-name";
 import type { RequestGroupView, CachedObjectView, FieldView, SyncView } from "./controller-types";
 

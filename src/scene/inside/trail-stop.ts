@@ -1,8 +1,8 @@
 /** Describes a round as a stop of the tour, from recorded data only. */
 import { at, textIn } from "../../shared/data/record";
-import { RequestRound } from "../../sim/apiserver/request-round";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Call, Round } from "../../sim/kernel/round";
+import { RequestRound } from "../../kubernetes/apiserver/request-round";
+import type { Cluster } from "../../cluster/cluster";
+import type { Call, Round } from "../../machine/kernel/round";
 import { shortPodName } from "../pod-name";
 import { headOf } from "./reader";
 import { componentOf, readerOf } from "./readers";

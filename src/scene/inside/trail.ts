@@ -1,9 +1,9 @@
 /** Traces the user's last action through the components, in causal order. */
-import { RequestRound } from "../../sim/apiserver/request-round";
-import type { Kernel } from "../../sim/kernel/kernel";
-import type { Round } from "../../sim/kernel/round";
-import { ROUND_LOG_LIMITS } from "../../sim/kernel/round-log";
-import { MINUTE, MS, SECOND } from "../../sim/kernel/time";
+import { RequestRound } from "../../kubernetes/apiserver/request-round";
+import type { Kernel } from "../../machine/kernel/kernel";
+import type { Round } from "../../machine/kernel/round";
+import { ROUND_LOG_LIMITS } from "../../machine/kernel/round-log";
+import { MINUTE, MS, SECOND } from "../../machine/kernel/time";
 import { isSignificantRound, readerOf } from "./readers";
 import { isOperatorRequest } from "./request-view";
 import type { TrailState } from "./types";

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { firstPart } from "../../shared/text/path";
-import { SECOND } from "../../sim/kernel/time";
-import { KubectlStation } from "../../sim/testing/kubectl";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { SECOND } from "../../machine/kernel/time";
+import { KubectlStation } from "../../testing/harness/kubectl";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { inspect } from "./inspect";
 import { leaderOf } from "../narration/path";
 

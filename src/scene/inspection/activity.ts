@@ -1,7 +1,7 @@
 /** Derives a component's latest activity from the trace, ignoring heartbeats and health checks. */
 import { firstPart } from "../../shared/text/path";
 import { isRecord } from "../../shared/data/record";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Fact } from "../../machine/kernel/trace";
 import type { Activity, Act, InspectTarget } from "./inspect-types";
 import { leaderOf } from "../narration/path";
 import type { Source } from "../source";

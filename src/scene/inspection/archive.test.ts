@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { isPodReady } from "../../sim/api/objects/meta";
-import type { Pod } from "../../sim/api/types";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { isPodReady } from "../../kubernetes/api/objects/meta";
+import type { Pod } from "../../kubernetes/api/types";
+import { SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { updateArchive } from "./archive";
 import { inspect } from "./inspect";
 import type { Row } from "./inspect-types";

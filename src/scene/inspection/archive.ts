@@ -1,7 +1,7 @@
-import type { ApiObject, Event, Node, Pod } from "../../sim/api/types";
-import { decode, StoredValue } from "../../sim/apiserver/storage/stored-value";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Micros } from "../../sim/kernel/time";
+import type { ApiObject, Event, Node, Pod } from "../../kubernetes/api/types";
+import { decode, StoredValue } from "../../kubernetes/apiserver/storage/stored-value";
+import type { Cluster } from "../../cluster/cluster";
+import type { Micros } from "../../machine/kernel/time";
 
 /** Above this many versions, the older half is dropped. */
 const MAX_VERSIONS = 10_000;

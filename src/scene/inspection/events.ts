@@ -1,5 +1,5 @@
-import { parseTime } from "../../sim/api/notation/time";
-import type { ApiObject, Event } from "../../sim/api/types";
+import { parseTime } from "../../shared/time/time";
+import type { ApiObject, Event } from "../../kubernetes/api/types";
 import type { Records } from "./archive";
 
 export const timeOf = (e: Event): number =>

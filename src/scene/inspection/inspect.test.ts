@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { SECOND } from "../../sim/kernel/time";
-import { KubectlStation } from "../../sim/testing/kubectl";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { SECOND } from "../../machine/kernel/time";
+import { KubectlStation } from "../../testing/harness/kubectl";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { inspect } from "./inspect";
 
 it("explains skipped checks for stand-ins, but not for modelled programs", () => {

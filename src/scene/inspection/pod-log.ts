@@ -1,11 +1,11 @@
 /** Reads a container's log from its node's disk, with the result of `kubectl logs` but without a request. */
-import { PORTS } from "../../sim/api/ports";
-import type { Pod } from "../../sim/api/types";
-import type { Host } from "../../sim/kernel/host";
-import { isBlockedByFirewall } from "../../sim/kernel/network";
-import type { Micros } from "../../sim/kernel/time";
-import { instanceOf, plainId, statusOf } from "../../sim/node/kubelet/server/container-logs";
-import { LogFile, logPath } from "../../sim/node/runtime/cri/log-file";
+import { PORTS } from "../../shared/kubernetes/ports";
+import type { Pod } from "../../kubernetes/api/types";
+import type { Host } from "../../machine/kernel/host";
+import { isBlockedByFirewall } from "../../machine/kernel/network";
+import type { Micros } from "../../machine/kernel/time";
+import { instanceOf, plainId, statusOf } from "../../kubernetes/node/kubelet/server/container-logs";
+import { LogFile, logPath } from "../../kubernetes/node/runtime/cri/log-file";
 import { hasQuorum, isProcessRunning } from "../narration/cluster-health";
 import type { Source } from "../source";
 import { hostUid } from "../views/pod-timers";

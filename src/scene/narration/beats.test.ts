@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { actorPathsOf } from "../../shared/contracts/actors";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { SceneBuilder } from "../scene-builder";
 
 it("orders beats so that their scenes never go back in time", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { SECOND } from "../../sim/kernel/time";
-import type { Fact } from "../../sim/kernel/trace";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { SECOND } from "../../machine/kernel/time";
+import type { Fact } from "../../machine/kernel/trace";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { captionOf } from "./captions";
 import { SceneBuilder } from "../scene-builder";
 import type { CaptionView } from "../model/captions";

@@ -1,8 +1,8 @@
 /** Converts facts from the trace into captions. */
 import { isMouseSession } from "../../shared/contracts/shell-sessions";
 import { firstPart } from "../../shared/text/path";
-import type { Command, HttpRequestSpec } from "../../sim/cluster/commands";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Command, HttpRequestSpec } from "../../cluster/commands";
+import type { Fact } from "../../machine/kernel/trace";
 import { customCaption } from "../captions/custom-caption";
 import { objectCaption } from "../captions/object-caption";
 import { makeSentence, type Sentence } from "../captions/sentence";

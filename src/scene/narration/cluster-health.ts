@@ -1,8 +1,8 @@
-import { PORTS } from "../../sim/api/ports";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { memberOf } from "../../sim/cluster/components/member-of";
-import type { Host } from "../../sim/kernel/host";
-import { isBlockedByFirewall, type Network } from "../../sim/kernel/network";
+import { PORTS } from "../../shared/kubernetes/ports";
+import type { Cluster } from "../../cluster/cluster";
+import { memberOf } from "../../cluster/components/member-of";
+import type { Host } from "../../machine/kernel/host";
+import { isBlockedByFirewall, type Network } from "../../machine/kernel/network";
 import { makeSentence, type Sentence } from "../captions/sentence";
 import type { FaultView } from "../model/health";
 

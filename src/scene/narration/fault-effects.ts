@@ -1,4 +1,4 @@
-import { MINUTE, type Micros } from "../../sim/kernel/time";
+import { MINUTE, type Micros } from "../../machine/kernel/time";
 import type { Outlook } from "./outlook";
 import type { CaptionView } from "../model/captions";
 

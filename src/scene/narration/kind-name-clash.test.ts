@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { resources } from "../../sim/api/registry";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { resources } from "../../kubernetes/api/registry";
+import { SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { SceneBuilder } from "../scene-builder";
 import { sourceOf } from "../source";
 

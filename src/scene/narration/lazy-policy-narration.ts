@@ -1,6 +1,6 @@
 /** Captions and explanations for NetworkPolicies. Loaded lazily, since few clusters have any. */
 import { Lazy } from "../../shared/lazy";
-import type { Cluster } from "../../sim/cluster/cluster";
+import type { Cluster } from "../../cluster/cluster";
 import type { FirewallNarrator, policiesBlockingUsers } from "../views/firewall-narrator";
 import type { guardsOf, explainPolicy, whyShutOut, whyStopped } from "../why/policy";
 

@@ -1,10 +1,10 @@
 import { afterFirst, firstPart } from "../../shared/text/path";
-import { controllerOf } from "../../sim/api/objects/meta";
-import type { ObjectFact } from "../../sim/apiserver/storage/stored-value";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { ControllerView } from "../../sim/controllers/framework/engine";
-import { SECOND } from "../../sim/kernel/time";
-import type { Fact } from "../../sim/kernel/trace";
+import { controllerOf } from "../../kubernetes/api/objects/meta";
+import type { ObjectFact } from "../../kubernetes/apiserver/storage/stored-value";
+import type { Cluster } from "../../cluster/cluster";
+import type { ControllerView } from "../../kubernetes/controllers/framework/engine";
+import { SECOND } from "../../machine/kernel/time";
+import type { Fact } from "../../machine/kernel/trace";
 import { leaderOf } from "./path";
 import type { Compared, LoopView } from "../model/captions";
 

@@ -1,7 +1,7 @@
 /** Captions the steps that add or remove a master. */
 import type { MasterStepFact } from "../../shared/contracts/masters";
 import { firstPart } from "../../shared/text/path";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Fact } from "../../machine/kernel/trace";
 import { makeSentence, type Sentence } from "../captions/sentence";
 import type { CaptionView } from "../model/captions";
 import type { CaptionKey } from "./caption-messages";

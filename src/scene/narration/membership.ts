@@ -1,8 +1,8 @@
 /** Reads etcd's membership, and captions its changes. They emit no facts, so they are polled. */
-import type { Cluster } from "../../sim/cluster/cluster";
-import { memberOf } from "../../sim/cluster/components/member-of";
-import type { EtcdView } from "../../sim/etcd/view";
-import type { Host } from "../../sim/kernel/host";
+import type { Cluster } from "../../cluster/cluster";
+import { memberOf } from "../../cluster/components/member-of";
+import type { EtcdView } from "../../kubernetes/etcd/view";
+import type { Host } from "../../machine/kernel/host";
 import { makeSentence, type Sentence } from "../captions/sentence";
 import type { HostView } from "../model/hosts";
 import type { MemberState } from "./caption-messages";

@@ -1,7 +1,7 @@
 import { VERY_SLOW_DISK } from "../../shared/contracts/faults";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Host } from "../../sim/kernel/host";
-import { SECOND, type Micros } from "../../sim/kernel/time";
+import type { Cluster } from "../../cluster/cluster";
+import type { Host } from "../../machine/kernel/host";
+import { SECOND, type Micros } from "../../machine/kernel/time";
 import { nodeMonitorGrace } from "../effective-timers";
 import {
   isFirewalledFromApi,

@@ -1,7 +1,7 @@
 import { firstPart } from "../../shared/text/path";
 import { isRecord } from "../../shared/data/record";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Cluster } from "../../cluster/cluster";
+import type { Fact } from "../../machine/kernel/trace";
 import { byController } from "../captions/custom-caption";
 import type { WriteView } from "../model/captions";
 

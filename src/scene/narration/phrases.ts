@@ -1,1 +1,1 @@
-export type { Noun, Phrase, Phrases, FixedPhrase } from "../../sim/client/phrases";
+export type { Noun, Phrase, Phrases, FixedPhrase } from "../../kubernetes/client/phrases";

@@ -3,9 +3,9 @@
  * run.
  */
 import { baseName } from "../../shared/text/path";
-import { roundOfRefusal } from "../../sim/apiserver/request-round";
-import { callOutcomeOf } from "../../sim/cluster/traffic/external-calls";
-import type { Fact, Trace } from "../../sim/kernel/trace";
+import { roundOfRefusal } from "../../kubernetes/apiserver/request-round";
+import { callOutcomeOf } from "../../cluster/traffic/external-calls";
+import type { Fact, Trace } from "../../machine/kernel/trace";
 import { apiCallOf } from "../views/message-view";
 import type { CaptionView } from "../model/captions";
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { UserAction } from "./user-actions";
-import type { HttpRequestSpec } from "../../sim/cluster/commands";
+import type { HttpRequestSpec } from "../../cluster/commands";
 import { requestAction } from "./request-action";
 
 const WEB = "/apis/apps/v1/namespaces/default/deployments/web";

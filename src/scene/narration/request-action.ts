@@ -1,5 +1,5 @@
 import type { UserAction } from "./user-actions";
-import type { HttpRequestSpec } from "../../sim/cluster/commands";
+import type { HttpRequestSpec } from "../../cluster/commands";
 
 interface Body {
   readonly metadata?: { readonly name?: string };

@@ -1,6 +1,6 @@
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Cluster } from "../../cluster/cluster";
+import type { Fact } from "../../machine/kernel/trace";
 import type { CaptionView } from "../model/captions";
 import { isUnusedAddon } from "../views/unused-addon";
 

@@ -1,5 +1,5 @@
-import type { Cluster } from "../../sim/cluster/cluster";
-import { SITE } from "../../sim/cluster/traffic/published-site";
+import type { Cluster } from "../../cluster/cluster";
+import { SITE } from "../../cluster/traffic/published-site";
 import { makeSentence, type Sentence } from "../captions/sentence";
 import type { CaptionView } from "../model/captions";
 import { isMissing, viewMember } from "../start-stop/component-state";

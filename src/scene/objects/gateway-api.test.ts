@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { ApiObject } from "../../sim/api/types";
+import type { ApiObject } from "../../kubernetes/api/types";
 import { graphOf } from "./graph";
 
 const group = "gateway.networking.k8s.io";

@@ -3,8 +3,8 @@ import { compareText } from "../../shared/text/compare";
 import { editDistance } from "../../shared/text/edit-distance";
 import { groupBy } from "../../shared/data/group-by";
 import { at, isRecord, textIn } from "../../shared/data/record";
-import { controllerOf } from "../../sim/api/objects/meta";
-import type { ApiObject } from "../../sim/api/types";
+import { controllerOf } from "../../kubernetes/api/objects/meta";
+import type { ApiObject } from "../../kubernetes/api/types";
 import { endpointState, objectNode, roleOf, selectorOf, shortNameOf } from "./object-node";
 import {
   grants,

@@ -2,7 +2,7 @@
 import { compareText } from "../../shared/text/compare";
 import { FNV_START, hex8, mixText } from "../../shared/encoding/hash";
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
-import type { Cluster } from "../../sim/cluster/cluster";
+import type { Cluster } from "../../cluster/cluster";
 import { fold } from "./fold";
 import { graphOf } from "./graph";
 import { markOf } from "./object-node";

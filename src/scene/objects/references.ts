@@ -4,8 +4,8 @@
  */
 import { firstPart } from "../../shared/text/path";
 import { at, isRecord, recordsIn, textIn } from "../../shared/data/record";
-import { claimNameOf } from "../../sim/api/objects/pod-claims";
-import type { ApiObject } from "../../sim/api/types";
+import { claimNameOf } from "../../kubernetes/api/objects/pod-claims";
+import type { ApiObject } from "../../kubernetes/api/types";
 import { isKind } from "./stored";
 import type { EdgeType } from "./types";
 

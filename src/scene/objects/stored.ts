@@ -1,5 +1,5 @@
 /** Reads all objects in etcd except Events. */
-import { findKind } from "../../sim/api/registry";
+import { findKind } from "../../kubernetes/api/registry";
 import type {
   ApiObject,
   EndpointSlice,
@@ -7,10 +7,10 @@ import type {
   Pod,
   PodDisruptionBudget,
   Service,
-} from "../../sim/api/types";
-import { decode, StoredValue } from "../../sim/apiserver/storage/stored-value";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { SECOND } from "../../sim/kernel/time";
+} from "../../kubernetes/api/types";
+import { decode, StoredValue } from "../../kubernetes/apiserver/storage/stored-value";
+import type { Cluster } from "../../cluster/cluster";
+import { SECOND } from "../../machine/kernel/time";
 import { recordsAt, subjectsOf } from "../inspection/archive";
 
 /** Keyed by fact subject: `pods/default/web-1`, `shirts.example.com/default/blue`. */

@@ -1,7 +1,7 @@
 /** Turns a container's recorded events into spans and exits. */
-import type { Timed } from "../../sim/cluster/pod-records/pod-record";
-import type { Micros } from "../../sim/kernel/time";
-import type { ContainerEvent } from "../../sim/node/runtime/cri/pod-observer";
+import type { Timed } from "../../cluster/pod-records/pod-record";
+import type { Micros } from "../../machine/kernel/time";
+import type { ContainerEvent } from "../../kubernetes/node/runtime/cri/pod-observer";
 import type { ActualState, ContainerActivity, ContainerExit, ContainerSpan, StopCause } from "./types";
 
 /** Waiting reasons that are either recorded as an exit or are not errors. */

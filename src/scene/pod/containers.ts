@@ -1,9 +1,9 @@
-import type { Container, ContainerStatus, Pod } from "../../sim/api/types";
-import type { PodRecord, PodVersion } from "../../sim/cluster/pod-records/pod-record";
-import { ANY_PORT } from "../../sim/kernel/listener";
-import type { Micros } from "../../sim/kernel/time";
-import { desiredResources } from "../../sim/node/kubelet/containers/container-resources";
-import { isSidecar } from "../../sim/node/kubelet/pods/pod-kind";
+import type { Container, ContainerStatus, Pod } from "../../kubernetes/api/types";
+import type { PodRecord, PodVersion } from "../../cluster/pod-records/pod-record";
+import { ANY_PORT } from "../../machine/kernel/listener";
+import type { Micros } from "../../machine/kernel/time";
+import { desiredResources } from "../../kubernetes/node/kubelet/containers/container-resources";
+import { isSidecar } from "../../kubernetes/node/kubelet/pods/pod-kind";
 import { ContainerTimeline } from "./container-timeline";
 import { probeLanesOf } from "./probes";
 import type { ContainerRole, PodContainer, ReportedState } from "./types";

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
-import { Cluster } from "../../sim/cluster/cluster";
-import { MAX_LOG_ENTRIES } from "../../sim/cluster/pod-records/pod-record";
-import { MAX_GONE_PODS } from "../../sim/cluster/pod-records/pod-recorder";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { Cluster } from "../../cluster/cluster";
+import { MAX_LOG_ENTRIES } from "../../cluster/pod-records/pod-record";
+import { MAX_GONE_PODS } from "../../cluster/pod-records/pod-recorder";
+import { SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { podDetailOf } from "./pod-detail";
 import type { PodContainer, PodDetail, PodQuery } from "./types";
-import { PageTerminal } from "../../sim/testing/page-terminal";
+import { PageTerminal } from "../../testing/harness/page-terminal";
 
 const PODS = "/api/v1/namespaces/default/pods";
 const APPS = "/apis/apps/v1/namespaces/default";

@@ -1,17 +1,17 @@
 /** Builds a pod's inside view from its record, for the present or an earlier time. */
-import { controllerOf } from "../../sim/api/objects/meta";
-import { podSummary } from "../../sim/api/printing/pod";
-import type { Pod } from "../../sim/api/types";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { PodRecord, PodVersion, Timed } from "../../sim/cluster/pod-records/pod-record";
-import { SECOND, type Micros } from "../../sim/kernel/time";
-import { isMirror, isStatic } from "../../sim/node/kubelet/pods/pod-kind";
+import { controllerOf } from "../../kubernetes/api/objects/meta";
+import { podSummary } from "../../kubernetes/api/printing/pod";
+import type { Pod } from "../../kubernetes/api/types";
+import type { Cluster } from "../../cluster/cluster";
+import type { PodRecord, PodVersion, Timed } from "../../cluster/pod-records/pod-record";
+import { SECOND, type Micros } from "../../machine/kernel/time";
+import { isMirror, isStatic } from "../../kubernetes/node/kubelet/pods/pod-kind";
 import { containersOf } from "./containers";
 import { replacementOf } from "./replacement";
 import type { Interval, PodDeletion, PodDetail, PodIdentity, PodQuery, ServiceLane } from "./types";
 import { volumesOf } from "./volumes";
-import { parseTime } from "../../sim/api/notation/time";
-import type { Recorded } from "../../sim/cluster/recorded";
+import { parseTime } from "../../shared/time/time";
+import type { Recorded } from "../../cluster/recorded";
 
 const SETUP_FAILURES: ReadonlySet<unknown> = new Set([
   "FailedMount",

@@ -1,6 +1,6 @@
-import type { Container } from "../../sim/api/types";
-import type { ContainerRecord, ProbeSeries, Timed } from "../../sim/cluster/pod-records/pod-record";
-import { SECOND, type Micros } from "../../sim/kernel/time";
+import type { Container } from "../../kubernetes/api/types";
+import type { ContainerRecord, ProbeSeries, Timed } from "../../cluster/pod-records/pod-record";
+import { SECOND, type Micros } from "../../machine/kernel/time";
 import type { ProbeLane, ProbeResult, ProbeType } from "./types";
 
 const TYPES: readonly ProbeType[] = ["startup", "readiness", "liveness"];

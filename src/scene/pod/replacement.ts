@@ -1,7 +1,7 @@
 /** Infers which pod replaced another. Kubernetes does not record this link. */
-import { conditionHolds, controllerOf } from "../../sim/api/objects/meta";
-import type { PodRecord, PodVersion, Timed } from "../../sim/cluster/pod-records/pod-record";
-import { MINUTE, type Micros } from "../../sim/kernel/time";
+import { conditionHolds, controllerOf } from "../../kubernetes/api/objects/meta";
+import type { PodRecord, PodVersion, Timed } from "../../cluster/pod-records/pod-record";
+import { MINUTE, type Micros } from "../../machine/kernel/time";
 
 /** A pod of another revision that is created later than this after a deletion belongs to a later rollout. */
 const MAX_ROLLOUT_GAP = MINUTE;

@@ -1,6 +1,6 @@
 /** Plain data for a pod's inside view and its timeline. All times are virtual microseconds. */
-import type { Micros } from "../../sim/kernel/time";
-import type { StopCause } from "../../sim/node/runtime/cri/pod-observer";
+import type { Micros } from "../../machine/kernel/time";
+import type { StopCause } from "../../kubernetes/node/runtime/cri/pod-observer";
 
 export interface PodQuery {
   readonly namespace: string;

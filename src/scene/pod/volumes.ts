@@ -1,5 +1,5 @@
-import type { Pod, Volume } from "../../sim/api/types";
-import { isApiAccess } from "../../sim/node/kubelet/volumes/volume-manager";
+import type { Pod, Volume } from "../../kubernetes/api/types";
+import { isApiAccess } from "../../kubernetes/node/kubelet/volumes/volume-manager";
 import { containerSpecsOf } from "./containers";
 import type { PodVolume } from "./types";
 

@@ -1,6 +1,6 @@
 /** Problems of etcd, the API and leader election. */
-import { memberOf } from "../../sim/cluster/components/member-of";
-import { SECOND } from "../../sim/kernel/time";
+import { memberOf } from "../../cluster/components/member-of";
+import { SECOND } from "../../machine/kernel/time";
 import type { ProcessView } from "../model/hosts";
 import type { ProblemSubject } from "../model/problems";
 import { renewedAt } from "../true-time";

@@ -1,6 +1,6 @@
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { MINUTE } from "../../sim/kernel/time";
+import type { Cluster } from "../../cluster/cluster";
+import { MINUTE } from "../../machine/kernel/time";
 import type { CloudView, HealthView, TrafficView } from "../model/health";
 import type { HostView } from "../model/hosts";
 import type { LinkView, ServiceView } from "../model/network";

@@ -1,5 +1,5 @@
 /** Problems of machines, their Node objects and their components. */
-import { parseTime } from "../../sim/api/notation/time";
+import { parseTime } from "../../shared/time/time";
 import type { HostView, ProcessView } from "../model/hosts";
 import type { NodeCondition, ProblemSubject } from "../model/problems";
 import { START_TIMEOUT, type ProblemCollector, type ProblemInput } from "./input";

@@ -1,9 +1,9 @@
 /** Classifies a pod by its object in the API. */
-import { parseTime } from "../../sim/api/notation/time";
-import { podCondition } from "../../sim/api/objects/meta";
-import type { ContainerStatus, Pod } from "../../sim/api/types";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { MINUTE, SECOND, type Micros } from "../../sim/kernel/time";
+import { parseTime } from "../../shared/time/time";
+import { podCondition } from "../../kubernetes/api/objects/meta";
+import type { ContainerStatus, Pod } from "../../kubernetes/api/types";
+import type { Cluster } from "../../cluster/cluster";
+import { MINUTE, SECOND, type Micros } from "../../machine/kernel/time";
 import type { PodView } from "../model/pods";
 import type { PodProblemCause } from "../model/problems";
 import { graceEndsAt } from "../true-time";

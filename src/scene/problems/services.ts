@@ -1,8 +1,8 @@
 /** Problems of users' requests, Services and volumes. */
-import { parseTime } from "../../sim/api/notation/time";
-import { compileLabelMap } from "../../sim/api/requests/selector";
-import type { Service } from "../../sim/api/types";
-import type { Recorded } from "../../sim/cluster/recorded";
+import { parseTime } from "../../shared/time/time";
+import { compileLabelMap } from "../../kubernetes/api/requests/selector";
+import type { Service } from "../../kubernetes/api/types";
+import type { Recorded } from "../../cluster/recorded";
 import { isTrafficFailing } from "../../shared/contracts/traffic";
 import { afterFirst } from "../../shared/text/path";
 import { detailsOf, START_TIMEOUT, type ProblemCollector, type ProblemInput } from "./input";

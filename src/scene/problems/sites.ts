@@ -1,8 +1,8 @@
 /** Problems of the exercise's kind Site, the only custom resource whose desired state is known. */
 import { at, recordsIn, textIn } from "../../shared/data/record";
-import { parseTime } from "../../sim/api/notation/time";
-import { isDeleting } from "../../sim/api/objects/meta";
-import { SECOND } from "../../sim/kernel/time";
+import { parseTime } from "../../shared/time/time";
+import { isDeleting } from "../../kubernetes/api/objects/meta";
+import { SECOND } from "../../machine/kernel/time";
 import type { ProblemCollector, ProblemInput } from "./input";
 
 /** The time that a controller has to react to a changed Site. */

@@ -1,6 +1,6 @@
 /** Problems of workloads and their pods. */
-import { conditionHolds, controllerOf, findCondition } from "../../sim/api/objects/meta";
-import type { Recorded } from "../../sim/cluster/recorded";
+import { conditionHolds, controllerOf, findCondition } from "../../kubernetes/api/objects/meta";
+import type { Recorded } from "../../cluster/recorded";
 import type { PodView } from "../model/pods";
 import type { PodProblemCause, Problem, ProblemSubject } from "../model/problems";
 import type { WorkloadView } from "../model/workloads";

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import type { Command } from "../../sim/cluster/commands";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
-import { TunedCluster } from "../../sim/testing/tuned-cluster";
+import type { Command } from "../../cluster/commands";
+import { SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
+import { TunedCluster } from "../../testing/harness/tuned-cluster";
 import { gapOf } from "../gap/gap";
 import { gapLogOf } from "../gap/recorder";
 import { captionOf } from "../narration/captions";

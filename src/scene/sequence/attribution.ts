@@ -4,11 +4,11 @@
  */
 import { baseName, firstPart } from "../../shared/text/path";
 import { at, recordsIn, textIn } from "../../shared/data/record";
-import { DEFAULT_ELECTION } from "../../sim/client/leader-election";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { MONITOR_GRACE } from "../../sim/controllers/nodes/node-health";
-import { MINUTE, SECOND, type Micros } from "../../sim/kernel/time";
-import type { Fact } from "../../sim/kernel/trace";
+import { DEFAULT_ELECTION } from "../../kubernetes/client/leader-election";
+import type { Cluster } from "../../cluster/cluster";
+import { MONITOR_GRACE } from "../../kubernetes/controllers/nodes/node-health";
+import { MINUTE, SECOND, type Micros } from "../../machine/kernel/time";
+import type { Fact } from "../../machine/kernel/trace";
 import { nodeMonitorGrace } from "../effective-timers";
 import { captionOf } from "../narration/captions";
 import { faultsAmong, isLoopFact, type Fault } from "./faults";

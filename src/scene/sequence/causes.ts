@@ -1,7 +1,7 @@
 /** Collects the facts and messages caused by one fact. */
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Message } from "../../sim/kernel/message";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Cluster } from "../../cluster/cluster";
+import type { Message } from "../../machine/kernel/message";
+import type { Fact } from "../../machine/kernel/trace";
 import { ATTRIBUTION_WINDOW, TIMER_THRESHOLD, type Attribution } from "./attribution";
 import { isLoopFact } from "./faults";
 

@@ -1,7 +1,7 @@
 /** Formats the request and response behind an arrow. */
 import { at, textIn } from "../../shared/data/record";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Message } from "../../sim/kernel/message";
+import type { Cluster } from "../../cluster/cluster";
+import type { Message } from "../../machine/kernel/message";
 import { requestBehind } from "./lanes";
 import type { Step } from "./step";
 import type { Detail } from "./types";

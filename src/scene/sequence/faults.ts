@@ -1,8 +1,8 @@
 /** Finds the commands that injected or repaired faults, and the hosts, processes or pods that each one affected. */
 import { isComponent } from "../../shared/contracts/components";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Command } from "../../sim/cluster/commands";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Cluster } from "../../cluster/cluster";
+import type { Command } from "../../cluster/commands";
+import type { Fact } from "../../machine/kernel/trace";
 
 export interface Fault {
   readonly fact: Fact;

@@ -1,7 +1,7 @@
 /** Row labels for facts. */
 import { baseName, firstPart } from "../../shared/text/path";
 import { at, textIn } from "../../shared/data/record";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Fact } from "../../machine/kernel/trace";
 import { captionOf } from "../narration/captions";
 import { shortPodName } from "../pod-name";
 import type { CaptionKey, CaptionMessage } from "../narration/caption-messages";

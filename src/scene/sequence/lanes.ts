@@ -2,10 +2,10 @@
 import { isComponent, USER_CONTROLLER } from "../../shared/contracts/components";
 import { afterFirst, baseName, firstPart } from "../../shared/text/path";
 import { at, textIn } from "../../shared/data/record";
-import { RequestRound } from "../../sim/apiserver/request-round";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Round } from "../../sim/kernel/round";
-import type { Fact } from "../../sim/kernel/trace";
+import { RequestRound } from "../../kubernetes/apiserver/request-round";
+import type { Cluster } from "../../cluster/cluster";
+import type { Round } from "../../machine/kernel/round";
+import type { Fact } from "../../machine/kernel/trace";
 import { pathOf } from "../narration/path";
 import { shortPodName } from "../pod-name";
 import type { Lane } from "./types";

@@ -1,9 +1,9 @@
 /** Steps for the "Every message" depth and for etcd elections. */
 import { at, listIn, textIn } from "../../shared/data/record";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Message } from "../../sim/kernel/message";
-import { SECOND } from "../../sim/kernel/time";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Cluster } from "../../cluster/cluster";
+import type { Message } from "../../machine/kernel/message";
+import { SECOND } from "../../machine/kernel/time";
+import type { Fact } from "../../machine/kernel/trace";
 import { messageView } from "../views/message-view";
 import { shortPodName } from "../pod-name";
 import type { Consequences } from "./causes";

@@ -1,5 +1,5 @@
 /** Note rows: the user action, and machine and process events. */
-import type { Fact } from "../../sim/kernel/trace";
+import type { Fact } from "../../machine/kernel/trace";
 import { captionOf } from "../narration/captions";
 import type { UserAction } from "../narration/user-actions";
 import { labelOf } from "./labels";

@@ -1,8 +1,8 @@
 /** Finds writes that an API server rejected. They emit no fact, so they are derived from messages. */
 import { baseName } from "../../shared/text/path";
 import { at, textIn } from "../../shared/data/record";
-import { parsePath } from "../../sim/api/requests/request-info";
-import type { Message } from "../../sim/kernel/message";
+import { parsePath } from "../../kubernetes/api/requests/request-info";
+import type { Message } from "../../machine/kernel/message";
 import { apiCallOf } from "../views/message-view";
 import { shortPodName } from "../pod-name";
 import { API_SERVER, participantOf, senderOf } from "./lanes";

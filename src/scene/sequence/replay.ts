@@ -2,7 +2,7 @@
  * Replays history in a second cluster to recover data that the trace has dropped. The displayed cluster is
  * unaffected.
  */
-import { Cluster } from "../../sim/cluster/cluster";
+import { Cluster } from "../../cluster/cluster";
 import { ATTRIBUTION_WINDOW } from "./attribution";
 import type { Root } from "./types";
 

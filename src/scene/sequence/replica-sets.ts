@@ -1,6 +1,6 @@
-import { controllerOf } from "../../sim/api/objects/meta";
-import type { ApiObject } from "../../sim/api/types";
-import { REVISION } from "../../sim/controllers/deployment/annotations";
+import { controllerOf } from "../../kubernetes/api/objects/meta";
+import type { ApiObject } from "../../kubernetes/api/types";
+import { REVISION } from "../../kubernetes/controllers/deployment/annotations";
 import type { Step } from "./step";
 
 const setOf = ({ fact }: Step): ApiObject | undefined =>

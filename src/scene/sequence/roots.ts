@@ -1,7 +1,7 @@
 /** Starting points of a sequence. Ids derive from the history and trace, so they are the same on every device. */
-import type { Cluster } from "../../sim/cluster/cluster";
-import { SECOND } from "../../sim/kernel/time";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Cluster } from "../../cluster/cluster";
+import { SECOND } from "../../machine/kernel/time";
+import type { Fact } from "../../machine/kernel/trace";
 import { captionOf } from "../narration/captions";
 import type { UserAction } from "../narration/user-actions";
 import { isLoopFact } from "./faults";

@@ -1,6 +1,6 @@
 /** Groups steps into rows: similar pods share an arrow, and a long wait gets its own row. */
 import { at, textsIn } from "../../shared/data/record";
-import { MS, SECOND } from "../../sim/kernel/time";
+import { MS, SECOND } from "../../machine/kernel/time";
 import { captionOf } from "../narration/captions";
 import type { CaptionMessage } from "../narration/caption-messages";
 import { label, type Step } from "./step";

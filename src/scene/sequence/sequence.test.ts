@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { at } from "../../shared/data/record";
 import { DEPTHS } from "../../shared/contracts/views";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { Rng } from "../../sim/kernel/rng";
-import { SECOND } from "../../sim/kernel/time";
-import { performRandomAction } from "../../sim/testing/swarm/actions";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import type { Cluster } from "../../cluster/cluster";
+import { Rng } from "../../machine/kernel/rng";
+import { SECOND } from "../../machine/kernel/time";
+import { performRandomAction } from "../../testing/harness/swarm/actions";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { rootsOf, type Action } from "./roots";
 import { sequenceOf } from "./sequence";
 import { groupsAt, MAX_ROWS, traceSegmentAt } from "./trace-segment";

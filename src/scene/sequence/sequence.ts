@@ -1,6 +1,6 @@
 /** Builds the sequence diagram of the effects of one user action or timer-driven event. */
 import type { Depth } from "../../shared/contracts/views";
-import type { Cluster } from "../../sim/cluster/cluster";
+import type { Cluster } from "../../cluster/cluster";
 import { detailOf } from "./detail";
 import { lanesOf } from "./lanes";
 import { ELECTION_WINDOW } from "./messages";

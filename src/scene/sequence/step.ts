@@ -1,5 +1,5 @@
-import type { Message } from "../../sim/kernel/message";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Message } from "../../machine/kernel/message";
+import type { Fact } from "../../machine/kernel/trace";
 import type { Participant } from "./lanes";
 import type { Label, LabelKey, RowContent } from "./types";
 

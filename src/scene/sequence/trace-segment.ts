@@ -1,10 +1,10 @@
 /** Selects the trace segment that follows from a root, and builds its steps. */
 import { baseName } from "../../shared/text/path";
 import type { Depth } from "../../shared/contracts/views";
-import { parsePath } from "../../sim/api/requests/request-info";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Message } from "../../sim/kernel/message";
-import type { Fact } from "../../sim/kernel/trace";
+import { parsePath } from "../../kubernetes/api/requests/request-info";
+import type { Cluster } from "../../cluster/cluster";
+import type { Message } from "../../machine/kernel/message";
+import type { Fact } from "../../machine/kernel/trace";
 import { attributeFaults } from "./attribution";
 import { consequencesOf, type Consequences } from "./causes";
 import { YOU } from "./lanes";

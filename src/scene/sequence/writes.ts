@@ -1,9 +1,9 @@
 /** Steps for the "Decisions" and "All writes" depths: each write, and the watch event that triggered it. */
 import { baseName } from "../../shared/text/path";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Message } from "../../sim/kernel/message";
-import { SECOND } from "../../sim/kernel/time";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Cluster } from "../../cluster/cluster";
+import type { Message } from "../../machine/kernel/message";
+import { SECOND } from "../../machine/kernel/time";
+import type { Fact } from "../../machine/kernel/trace";
 import { captionOf } from "../narration/captions";
 import { shortPodName } from "../pod-name";
 import { initializesNode } from "../start-stop/component-state";

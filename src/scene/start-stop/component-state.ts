@@ -2,14 +2,14 @@
 import type { Component } from "../../shared/contracts/components";
 import { canStartAndStop } from "../../shared/contracts/start-stop";
 import { isRecord } from "../../shared/data/record";
-import type { Node } from "../../sim/api/types";
-import { UNINITIALIZED } from "../../sim/cloud/node-taints";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
-import type { Host } from "../../sim/kernel/host";
-import type { Micros } from "../../sim/kernel/time";
-import type { Fact } from "../../sim/kernel/trace";
-import type { KubeletView } from "../../sim/node/kubelet/view";
+import type { Node } from "../../kubernetes/api/types";
+import { UNINITIALIZED } from "../../kubernetes/cloud/node-taints";
+import type { Cluster } from "../../cluster/cluster";
+import { isStopped } from "../../cluster/start-stop/is-stopped";
+import type { Host } from "../../machine/kernel/host";
+import type { Micros } from "../../machine/kernel/time";
+import type { Fact } from "../../machine/kernel/trace";
+import type { KubeletView } from "../../kubernetes/node/kubelet/view";
 
 /** Components that use leader election. */
 export const ELECTED_COMPONENTS: readonly Component[] = [

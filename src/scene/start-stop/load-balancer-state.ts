@@ -1,5 +1,5 @@
-import type { Cluster } from "../../sim/cluster/cluster";
-import { SITE } from "../../sim/cluster/traffic/published-site";
+import type { Cluster } from "../../cluster/cluster";
+import { SITE } from "../../cluster/traffic/published-site";
 
 /**
  * The state of the cloud load balancer for user traffic.

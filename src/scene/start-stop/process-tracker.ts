@@ -1,6 +1,6 @@
 import { isComponent, type Component } from "../../shared/contracts/components";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Cluster } from "../../cluster/cluster";
+import type { Fact } from "../../machine/kernel/trace";
 import { ELECTED_COMPONENTS, viewMember } from "./component-state";
 import type { ComponentInstance, SimpleStartEffect, StartEffect, StopEffect } from "./types";
 

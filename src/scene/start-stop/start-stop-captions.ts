@@ -1,9 +1,9 @@
 import { isComponent } from "../../shared/contracts/components";
 import { at, textIn } from "../../shared/data/record";
 import { baseName } from "../../shared/text/path";
-import type { Node } from "../../sim/api/types";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Fact } from "../../sim/kernel/trace";
+import type { Node } from "../../kubernetes/api/types";
+import type { Cluster } from "../../cluster/cluster";
+import type { Fact } from "../../machine/kernel/trace";
 import { makeSentence, type Sentence } from "../captions/sentence";
 import type { CaptionView } from "../model/captions";
 import { dependencyOf, initializesNode, isUninitialized } from "./component-state";

@@ -1,10 +1,10 @@
 /** Separates waits that end by themselves, which auto pace skips, from those that only a Start can end. */
 import type { Component } from "../../shared/contracts/components";
 import { MANIFEST_DIRECTORY } from "../../shared/contracts/start-stop";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { memberOf } from "../../sim/cluster/components/member-of";
-import type { Host } from "../../sim/kernel/host";
-import { SECOND } from "../../sim/kernel/time";
+import type { Cluster } from "../../cluster/cluster";
+import { memberOf } from "../../cluster/components/member-of";
+import type { Host } from "../../machine/kernel/host";
+import { SECOND } from "../../machine/kernel/time";
 import { isNodeReady } from "../gap/wait";
 import { hasQuorum, type ClusterHealth } from "../narration/cluster-health";
 import type { Outlook } from "../narration/outlook";

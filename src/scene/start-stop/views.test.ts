@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { EMPTY_CLUSTER } from "../../sim/cluster/default-cluster";
-import { missingStarts } from "../../sim/cluster/start-stop/start-order";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { EMPTY_CLUSTER } from "../../cluster/default-cluster";
+import { missingStarts } from "../../cluster/start-stop/start-order";
+import { SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { roundsOfAction, trailOf } from "../inside/trail";
 import { SceneBuilder } from "../scene-builder";
 import type { Action } from "../sequence/roots";

@@ -2,9 +2,9 @@
 import { groupBy } from "../../shared/data/group-by";
 import { at, textIn } from "../../shared/data/record";
 import { compareText } from "../../shared/text/compare";
-import { controllerOf } from "../../sim/api/objects/meta";
-import type { ApiObject, Pod, Service } from "../../sim/api/types";
-import type { CallSeries } from "../../sim/cluster/traffic/call-counter";
+import { controllerOf } from "../../kubernetes/api/objects/meta";
+import type { ApiObject, Pod, Service } from "../../kubernetes/api/types";
+import type { CallSeries } from "../../cluster/traffic/call-counter";
 import { markOf } from "../objects/object-node";
 import { isGatewayApi, listAt, referencesOf } from "../objects/references";
 import { builtInKind, isKind, type StoredObjects } from "../objects/stored";

@@ -3,8 +3,8 @@ import type { TraceRequest } from "../../shared/contracts/request-trace";
 import { groupBy } from "../../shared/data/group-by";
 import { at, textIn } from "../../shared/data/record";
 import { compareText } from "../../shared/text/compare";
-import { isPodReady } from "../../sim/api/objects/meta";
-import { HISTORY_SECONDS, type CallSeries } from "../../sim/cluster/traffic/call-counter";
+import { isPodReady } from "../../kubernetes/api/objects/meta";
+import { HISTORY_SECONDS, type CallSeries } from "../../cluster/traffic/call-counter";
 import type { Catalog } from "./catalog";
 import type { TrafficEdge } from "./types";
 

@@ -1,10 +1,10 @@
 /** Attributes a pod's calls to its workload as they happen, so that the counters do not multiply with replicas. */
-import type { Recorded } from "../../sim/cluster/recorded";
-import type { CallEnds, PodCallAttribution } from "../../sim/cluster/traffic/call-counter";
-import { isLoopback } from "../../sim/kernel/bind-address";
-import type { Connection } from "../../sim/kernel/connection";
-import type { Process } from "../../sim/kernel/process";
-import { ECHO_PORT } from "../../sim/userland/network/dial";
+import type { Recorded } from "../../cluster/recorded";
+import type { CallEnds, PodCallAttribution } from "../../cluster/traffic/call-counter";
+import { isLoopback } from "../../machine/kernel/bind-address";
+import type { Connection } from "../../machine/kernel/connection";
+import type { Process } from "../../machine/kernel/process";
+import { ECHO_PORT } from "../../machine/userland/network/dial";
 import { workloadOf } from "../views/workload-views";
 
 /** The ports of ping, DNS, the API server and the kubelet, whose traffic is not counted. */

@@ -2,9 +2,9 @@
 import { groupBy } from "../../shared/data/group-by";
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { compareText } from "../../shared/text/compare";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { HISTORY_SECONDS } from "../../sim/cluster/traffic/call-counter";
-import { SECOND } from "../../sim/kernel/time";
+import type { Cluster } from "../../cluster/cluster";
+import { HISTORY_SECONDS } from "../../cluster/traffic/call-counter";
+import { SECOND } from "../../machine/kernel/time";
 import { storedAt } from "../objects/stored";
 import { Catalog, LONG_RUNNING_KINDS, nodeOfId } from "./catalog";
 import { edgesOf, WINDOW_SECONDS } from "./edges";

@@ -1,6 +1,6 @@
 /** Types for the graph of observed calls. */
 import type { TraceRequest } from "../../shared/contracts/request-trace";
-import type { CallFailure } from "../../sim/cluster/traffic/call-counter";
+import type { CallFailure } from "../../cluster/traffic/call-counter";
 
 export type { CallFailure };
 

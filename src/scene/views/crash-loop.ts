@@ -1,8 +1,8 @@
-import { parseTime } from "../../sim/api/notation/time";
-import { isPodTerminal } from "../../sim/api/objects/meta";
-import { ownContainers, restartsAfter } from "../../sim/api/objects/restarts";
-import type { ContainerStatus, Pod } from "../../sim/api/types";
-import { MINUTE } from "../../sim/kernel/time";
+import { parseTime } from "../../shared/time/time";
+import { isPodTerminal } from "../../kubernetes/api/objects/meta";
+import { ownContainers, restartsAfter } from "../../kubernetes/api/objects/restarts";
+import type { ContainerStatus, Pod } from "../../kubernetes/api/types";
+import { MINUTE } from "../../machine/kernel/time";
 
 /** The kubelet resets the back-off of a container that ran for this long. */
 const BACKOFF_RESET = 10 * MINUTE;

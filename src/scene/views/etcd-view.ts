@@ -1,5 +1,5 @@
-import { memberOf } from "../../sim/cluster/components/member-of";
-import type { Host } from "../../sim/kernel/host";
+import { memberOf } from "../../cluster/components/member-of";
+import type { Host } from "../../machine/kernel/host";
 import type { EtcdView } from "../model/hosts";
 
 /** Entries that the mini-log shows. */

@@ -1,14 +1,14 @@
 /** Reports the traffic that the nodes' current firewall rules block. */
 import { afterFirst as nameOf } from "../../shared/text/path";
-import { serviceOfSlice } from "../../sim/api/kinds/endpoint-slice";
-import { controllerOf } from "../../sim/api/objects/meta";
-import type { Service } from "../../sim/api/types";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { SITE } from "../../sim/cluster/traffic/published-site";
-import type { Host } from "../../sim/kernel/host";
-import type { Message } from "../../sim/kernel/message";
-import type { Process } from "../../sim/kernel/process";
-import type { Stopped } from "../../sim/node/policy/stopped";
+import { serviceOfSlice } from "../../kubernetes/api/kinds/endpoint-slice";
+import { controllerOf } from "../../kubernetes/api/objects/meta";
+import type { Service } from "../../kubernetes/api/types";
+import type { Cluster } from "../../cluster/cluster";
+import { SITE } from "../../cluster/traffic/published-site";
+import type { Host } from "../../machine/kernel/host";
+import type { Message } from "../../machine/kernel/message";
+import type { Process } from "../../machine/kernel/process";
+import type { Stopped } from "../../kubernetes/node/policy/stopped";
 import { shortPodName } from "../captions/object-caption";
 import { makeSentence, type Sentence } from "../captions/sentence";
 

@@ -1,5 +1,5 @@
-import type { Ingress } from "../../sim/api/types";
-import type { Recorded } from "../../sim/cluster/recorded";
+import type { Ingress } from "../../kubernetes/api/types";
+import type { Recorded } from "../../cluster/recorded";
 import type { ServiceView } from "../model/network";
 
 /** The Services that an Ingress sends requests to. */

@@ -1,7 +1,7 @@
 /** Lazy module for Ingress and Gateway views, needed only once a user creates such an object. */
 import { Lazy } from "../../shared/lazy";
-import type { ApiObject } from "../../sim/api/types";
-import type { Recorded } from "../../sim/cluster/recorded";
+import type { ApiObject } from "../../kubernetes/api/types";
+import type { Recorded } from "../../cluster/recorded";
 import type { Source } from "../source";
 import type { ServiceView } from "../model/network";
 import type { Why } from "../why/reasons";

@@ -1,4 +1,4 @@
-import type { Network } from "../../sim/kernel/network";
+import type { Network } from "../../machine/kernel/network";
 import type { LinkView } from "../model/network";
 
 /** The links that are cut or bad, one view per pair of hosts. */

@@ -1,4 +1,4 @@
-import type { Pod, PodTemplateSpec } from "../../sim/api/types";
+import type { Pod, PodTemplateSpec } from "../../kubernetes/api/types";
 
 /** True for the mirror pod of a static pod. */
 export const isMirror = ({ metadata }: Pod): boolean =>

@@ -1,7 +1,7 @@
 import type { MasterOperation } from "../../shared/contracts/masters";
-import { versionOf } from "../../sim/api/version";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { Host } from "../../sim/kernel/host";
+import { versionOf } from "../../shared/kubernetes/version";
+import type { Cluster } from "../../cluster/cluster";
+import type { Host } from "../../machine/kernel/host";
 import type { HostView, ProcessView } from "../model/hosts";
 import { learnerOf } from "../narration/membership";
 import { compareText } from "../../shared/text/compare";

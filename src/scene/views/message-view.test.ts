@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { PORTS } from "../../sim/api/ports";
-import { idle, serving, createTestNetwork as hosts } from "../../sim/kernel/test-network";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
-import { KubectlStation } from "../../sim/testing/kubectl";
+import { PORTS } from "../../shared/kubernetes/ports";
+import { idle, serving, createTestNetwork as hosts } from "../../machine/kernel/test-network";
+import { SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
+import { KubectlStation } from "../../testing/harness/kubectl";
 import { messageView } from "./message-view";
 
 it("classifies only user requests and their responses as traffic", () => {

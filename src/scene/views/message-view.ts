@@ -1,12 +1,12 @@
 import { NODE_RULES } from "../../shared/contracts/stage-symbols";
 import { afterFirst, baseName } from "../../shared/text/path";
-import { PORTS } from "../../sim/api/ports";
-import type { ApiRequest, ApiResponse, WatchEvent } from "../../sim/api/requests/http";
-import type { ApiObject } from "../../sim/api/types";
-import type { Exchange } from "../../sim/kernel/connection";
-import type { Message } from "../../sim/kernel/message";
-import type { Process } from "../../sim/kernel/process";
-import type { Stopped } from "../../sim/node/policy/stopped";
+import { PORTS } from "../../shared/kubernetes/ports";
+import type { ApiRequest, ApiResponse, WatchEvent } from "../../shared/http/http";
+import type { ApiObject } from "../../kubernetes/api/types";
+import type { Exchange } from "../../machine/kernel/connection";
+import type { Message } from "../../machine/kernel/message";
+import type { Process } from "../../machine/kernel/process";
+import type { Stopped } from "../../kubernetes/node/policy/stopped";
 import type { MessageShape, MessageView } from "../model/network";
 
 /** Component ports, keyed by process name and port, since another program may use the same port on another host. */

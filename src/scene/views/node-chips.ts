@@ -1,6 +1,6 @@
 /** Selects a Node's user-defined taints and labels, excluding those set by Kubernetes or a cloud provider. */
 import { compareText } from "../../shared/text/compare";
-import type { Node } from "../../sim/api/types";
+import type { Node } from "../../kubernetes/api/types";
 import type { NodeChip } from "../model/hosts";
 
 const RESERVED_PREFIX =

@@ -1,10 +1,10 @@
 /** Sorts the pods of each workload that is rolling out into those of the old and of the new revision. */
 import { groupBy } from "../../shared/data/group-by";
-import { templateGeneration } from "../../sim/api/kinds/daemon-set";
-import { controllerOf } from "../../sim/api/objects/meta";
-import { sameTemplate } from "../../sim/api/objects/pod-template";
-import type { DaemonSet, Pod } from "../../sim/api/types";
-import type { Recorded } from "../../sim/cluster/recorded";
+import { templateGeneration } from "../../kubernetes/api/kinds/daemon-set";
+import { controllerOf } from "../../kubernetes/api/objects/meta";
+import { sameTemplate } from "../../kubernetes/api/objects/pod-template";
+import type { DaemonSet, Pod } from "../../kubernetes/api/types";
+import type { Recorded } from "../../cluster/recorded";
 import type { PodRevision } from "../model/pods";
 
 const hashOf = ({ metadata }: Pod): string | undefined => metadata.labels?.["controller-revision-hash"];

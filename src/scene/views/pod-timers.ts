@@ -1,9 +1,9 @@
-import { formatTime, parseTime } from "../../sim/api/notation/time";
-import { isPodReady } from "../../sim/api/objects/meta";
-import type { Node, Pod } from "../../sim/api/types";
-import { SECOND } from "../../sim/kernel/time";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { KubeletView } from "../../sim/node/kubelet/view";
+import { formatTime, parseTime } from "../../shared/time/time";
+import { isPodReady } from "../../kubernetes/api/objects/meta";
+import type { Node, Pod } from "../../kubernetes/api/types";
+import { SECOND } from "../../machine/kernel/time";
+import type { Cluster } from "../../cluster/cluster";
+import type { KubeletView } from "../../kubernetes/node/kubelet/view";
 import { writtenAt } from "../true-time";
 import type { TimerView } from "../model/timers";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Pod } from "../../sim/api/types";
+import type { Pod } from "../../kubernetes/api/types";
 import type { ActualContainer, ActualPodState } from "../actual";
 import { actualOf, orphanView, podView } from "./pod-view";
 

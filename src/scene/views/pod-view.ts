@@ -1,7 +1,7 @@
-import { isPodReady } from "../../sim/api/objects/meta";
-import { podRequests } from "../../sim/api/objects/pod-requests";
-import { podSummary } from "../../sim/api/printing/pod";
-import type { ContainerStatus, Pod } from "../../sim/api/types";
+import { isPodReady } from "../../kubernetes/api/objects/meta";
+import { podRequests } from "../../kubernetes/api/objects/pod-requests";
+import { podSummary } from "../../kubernetes/api/printing/pod";
+import type { ContainerStatus, Pod } from "../../kubernetes/api/types";
 import type { ActualPodState } from "../actual";
 import { allContainerStatuses, isCrashLooping } from "./crash-loop";
 import { isMachinePart } from "./machine-part";

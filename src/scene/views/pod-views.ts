@@ -1,8 +1,8 @@
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
-import { isPodReady } from "../../sim/api/objects/meta";
-import type { Node, Pod } from "../../sim/api/types";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { KubeletView } from "../../sim/node/kubelet/view";
+import { isPodReady } from "../../kubernetes/api/objects/meta";
+import type { Node, Pod } from "../../kubernetes/api/types";
+import type { Cluster } from "../../cluster/cluster";
+import type { KubeletView } from "../../kubernetes/node/kubelet/view";
 import { actualPods, type ActualPods, type ActualPodState } from "../actual";
 import { hostUid, kubeletOf, podTimers } from "./pod-timers";
 import { podRevisions } from "./pod-revisions";

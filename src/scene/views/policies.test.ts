@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import type { Pod } from "../../sim/api/types";
-import { SECOND } from "../../sim/kernel/time";
-import { KubectlStation } from "../../sim/testing/kubectl";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import type { Pod } from "../../kubernetes/api/types";
+import { SECOND } from "../../machine/kernel/time";
+import { KubectlStation } from "../../testing/harness/kubectl";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { inspect } from "../inspection/inspect";
 import type { InspectTarget } from "../inspection/inspect-types";
 import { SceneBuilder } from "../scene-builder";

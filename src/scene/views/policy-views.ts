@@ -1,6 +1,6 @@
-import { selectsPod } from "../../sim/api/objects/policy-selection";
-import type { NetworkPolicy } from "../../sim/api/types";
-import type { Recorded } from "../../sim/cluster/recorded";
+import { selectsPod } from "../../kubernetes/api/objects/policy-selection";
+import type { NetworkPolicy } from "../../kubernetes/api/types";
+import type { Recorded } from "../../cluster/recorded";
 import type { PolicyView } from "../model/network";
 
 /** Views of NetworkPolicies and the pods they select, recomputed only when the etcd revision changes. */

@@ -1,11 +1,11 @@
 import { isComponent } from "../../shared/contracts/components";
 import { MANIFEST_DIRECTORY, supervisorOf } from "../../shared/contracts/start-stop";
-import { shimsOf } from "../../sim/node/runtime/shims";
-import type { LoadBalancerView } from "../../sim/cluster/machines/load-balancer";
-import type { Cluster } from "../../sim/cluster/cluster";
-import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
-import type { Host } from "../../sim/kernel/host";
-import type { Process } from "../../sim/kernel/process";
+import { shimsOf } from "../../kubernetes/node/runtime/shims";
+import type { LoadBalancerView } from "../../cluster/machines/load-balancer";
+import type { Cluster } from "../../cluster/cluster";
+import { isStopped } from "../../cluster/start-stop/is-stopped";
+import type { Host } from "../../machine/kernel/host";
+import type { Process } from "../../machine/kernel/process";
 import type { ProcessDetail, ProcessRole, ProcessView } from "../model/hosts";
 
 /** The processes that a host of each kind should run, in the order in which they are drawn. */

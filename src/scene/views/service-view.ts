@@ -1,6 +1,6 @@
-import { compileLabelMap } from "../../sim/api/requests/selector";
-import type { Recorded } from "../../sim/cluster/recorded";
-import type { Service } from "../../sim/api/types";
+import { compileLabelMap } from "../../kubernetes/api/requests/selector";
+import type { Recorded } from "../../cluster/recorded";
+import type { Service } from "../../kubernetes/api/types";
 import type { ServiceView } from "../model/network";
 
 /** Stored objects are replaced on each change, so a result holds for its revision. */

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { SECOND } from "../../sim/kernel/time";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { inspect } from "../inspection/inspect";
 import { SceneBuilder } from "../scene-builder";
 

@@ -1,4 +1,4 @@
-import type { Recorded } from "../../sim/cluster/recorded";
+import type { Recorded } from "../../cluster/recorded";
 
 /** True for a system workload whose outage affects no other workload: metrics-server without any autoscaler. */
 export const isUnusedAddon = ({ horizontalPodAutoscalers }: Recorded, name: string): boolean =>

@@ -1,7 +1,7 @@
-import { claimKeysOf, hasClaims } from "../../sim/api/objects/pod-claims";
-import type { PersistentVolume, PersistentVolumeClaim, Pod } from "../../sim/api/types";
-import type { Recorded } from "../../sim/cluster/recorded";
-import type { Fact } from "../../sim/kernel/trace";
+import { claimKeysOf, hasClaims } from "../../kubernetes/api/objects/pod-claims";
+import type { PersistentVolume, PersistentVolumeClaim, Pod } from "../../kubernetes/api/types";
+import type { Recorded } from "../../cluster/recorded";
+import type { Fact } from "../../machine/kernel/trace";
 import type { CaptionView } from "../model/captions";
 import type { PodView } from "../model/pods";
 import type { VolumeView } from "../model/workloads";

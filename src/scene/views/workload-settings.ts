@@ -4,10 +4,10 @@ import type {
   HorizontalPodAutoscaler,
   PodDisruptionBudget,
   PodTemplateSpec,
-} from "../../sim/api/types";
-import { compileLabelMap, compileLabelSelector } from "../../sim/api/requests/selector";
-import { SITE } from "../../sim/cluster/traffic/published-site";
-import type { Recorded } from "../../sim/cluster/recorded";
+} from "../../kubernetes/api/types";
+import { compileLabelMap, compileLabelSelector } from "../../kubernetes/api/requests/selector";
+import { SITE } from "../../cluster/traffic/published-site";
+import type { Recorded } from "../../cluster/recorded";
 import { noExecuteToleration } from "../effective-timers";
 import type { PodView } from "../model/pods";
 import type { WorkloadSettings } from "../model/workloads";

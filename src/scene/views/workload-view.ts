@@ -1,6 +1,6 @@
 import { compareText } from "../../shared/text/compare";
-import { resolveIntOrPercent } from "../../sim/api/objects/meta";
-import { sameTemplate } from "../../sim/api/objects/pod-template";
+import { resolveIntOrPercent } from "../../kubernetes/api/objects/meta";
+import { sameTemplate } from "../../kubernetes/api/objects/pod-template";
 import type {
   DaemonSet,
   Deployment,
@@ -8,7 +8,7 @@ import type {
   PodTemplateSpec,
   ReplicaSet,
   StatefulSet,
-} from "../../sim/api/types";
+} from "../../kubernetes/api/types";
 import type { PodView } from "../model/pods";
 import type { ReplicaSetView, RolloutBlocker, WorkloadView } from "../model/workloads";
 

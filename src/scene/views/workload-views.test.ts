@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { KubectlStation } from "../../sim/testing/kubectl";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
-import { SECOND } from "../../sim/kernel/time";
+import { KubectlStation } from "../../testing/harness/kubectl";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
+import { SECOND } from "../../machine/kernel/time";
 import { inspect } from "../inspection/inspect";
 import { SceneBuilder } from "../scene-builder";
 import type { WorkloadView } from "../model/workloads";

@@ -1,6 +1,6 @@
-import type { Recorded } from "../../sim/cluster/recorded";
-import { controllerOf } from "../../sim/api/objects/meta";
-import type { ReplicaSet } from "../../sim/api/types";
+import type { Recorded } from "../../cluster/recorded";
+import { controllerOf } from "../../kubernetes/api/objects/meta";
+import type { ReplicaSet } from "../../kubernetes/api/types";
 import { workloadSettingsOf } from "./workload-settings";
 import type { PodView } from "../model/pods";
 import type { WorkloadView } from "../model/workloads";

@@ -1,6 +1,6 @@
-import { memberOf } from "../../sim/cluster/components/member-of";
-import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
-import type { Host } from "../../sim/kernel/host";
+import { memberOf } from "../../cluster/components/member-of";
+import { isStopped } from "../../cluster/start-stop/is-stopped";
+import type { Host } from "../../machine/kernel/host";
 import type { Source } from "../source";
 import { hasQuorum, isEtcdFull, isFirewalledFromApi } from "../narration/cluster-health";
 import { faultReasons, isNodeAgent } from "./faults";

@@ -1,8 +1,8 @@
 /** Reasons that concern stopped components, and those that depend on them. */
 import type { Component } from "../../shared/contracts/components";
-import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
-import type { Host } from "../../sim/kernel/host";
-import { SECOND } from "../../sim/kernel/time";
+import { isStopped } from "../../cluster/start-stop/is-stopped";
+import type { Host } from "../../machine/kernel/host";
+import { SECOND } from "../../machine/kernel/time";
 import { isProcessRunning } from "../narration/cluster-health";
 import type { Source } from "../source";
 import { backOffEnd, isMissing, isUninitialized, missingDependency } from "../start-stop/component-state";

@@ -1,6 +1,6 @@
 import type { FaultName } from "../../shared/contracts/faults";
 import { firstPart } from "../../shared/text/path";
-import { SECOND } from "../../sim/kernel/time";
+import { SECOND } from "../../machine/kernel/time";
 import type { Source } from "../source";
 import { because, type Reason } from "./reasons";
 

@@ -1,6 +1,6 @@
-import { conditionHolds, findCondition } from "../../sim/api/objects/meta";
-import type { Node, Service } from "../../sim/api/types";
-import { SECOND } from "../../sim/kernel/time";
+import { conditionHolds, findCondition } from "../../kubernetes/api/objects/meta";
+import type { Node, Service } from "../../kubernetes/api/types";
+import { SECOND } from "../../machine/kernel/time";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import { trafficView } from "../views/outside-view";
 import type { Source } from "../source";

@@ -1,13 +1,13 @@
 /** Diagnoses an Ingress or Gateway: its address, or why it routes nowhere. */
-import { INGRESS_CLASS_ANNOTATION } from "../../sim/api/kinds/ingress";
-import { isPodReady } from "../../sim/api/objects/meta";
-import type { ApiObject, Ingress, IngressClass, Service } from "../../sim/api/types";
-import type { Gateway } from "../../sim/api/gateway-api";
-import { classProblem, startedControllers, type ClassOptions } from "../../sim/client/ingress-classes";
+import { INGRESS_CLASS_ANNOTATION } from "../../kubernetes/api/kinds/ingress";
+import { isPodReady } from "../../kubernetes/api/objects/meta";
+import type { ApiObject, Ingress, IngressClass, Service } from "../../kubernetes/api/types";
+import type { Gateway } from "../../kubernetes/api/gateway-api";
+import { classProblem, startedControllers, type ClassOptions } from "../../kubernetes/client/ingress-classes";
 import type { Source } from "../source";
 import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";
-import { traitOf } from "../../sim/world";
+import { traitOf } from "../../machine/world";
 
 export const whyIngressOrGateway = (source: Source, object: ApiObject): Why =>
   object.kind === "Gateway" ? whyGateway(source, object as Gateway) : whyIngress(source, object as Ingress);

@@ -1,6 +1,6 @@
 /** Explains why an object of any kind exists and which references are missing, from its edges in the object graph. */
 import { textIn } from "../../shared/data/record";
-import type { ApiObject } from "../../sim/api/types";
+import type { ApiObject } from "../../kubernetes/api/types";
 import { graphOf } from "../objects/graph";
 import { listAt } from "../objects/references";
 import { builtInKind, isKind, type StoredObjects } from "../objects/stored";

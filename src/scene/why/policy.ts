@@ -1,13 +1,13 @@
 /** Diagnoses connections blocked by NetworkPolicies, and explains policy rules. */
 import { compareText } from "../../shared/text/compare";
 import { afterFirst as nameOf } from "../../shared/text/path";
-import { selectsPod } from "../../sim/api/objects/policy-selection";
-import { compileLabelMap, compileLabelSelector } from "../../sim/api/requests/selector";
-import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, Pod } from "../../sim/api/types";
-import { SITE } from "../../sim/cluster/traffic/published-site";
-import type { Message } from "../../sim/kernel/message";
-import type { Process } from "../../sim/kernel/process";
-import type { Stopped } from "../../sim/node/policy/stopped";
+import { selectsPod } from "../../kubernetes/api/objects/policy-selection";
+import { compileLabelMap, compileLabelSelector } from "../../kubernetes/api/requests/selector";
+import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, Pod } from "../../kubernetes/api/types";
+import { SITE } from "../../cluster/traffic/published-site";
+import type { Message } from "../../machine/kernel/message";
+import type { Process } from "../../machine/kernel/process";
+import type { Stopped } from "../../kubernetes/node/policy/stopped";
 import { shortPodName } from "../captions/object-caption";
 import { policiesBlockingUsers } from "../views/firewall-narrator";
 import type { Inspection } from "../inspection/inspect-types";

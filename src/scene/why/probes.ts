@@ -1,7 +1,7 @@
 /** Reads probe results. */
-import type { Pod } from "../../sim/api/types";
-import type { Cluster } from "../../sim/cluster/cluster";
-import type { KubeletPodView } from "../../sim/node/kubelet/view";
+import type { Pod } from "../../kubernetes/api/types";
+import type { Cluster } from "../../cluster/cluster";
+import type { KubeletPodView } from "../../kubernetes/node/kubelet/view";
 import { newestEvent } from "../inspection/events";
 import { hostUid, kubeletOf } from "../views/pod-timers";
 import type { Source } from "../source";

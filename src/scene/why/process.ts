@@ -1,5 +1,5 @@
-import { isStopped } from "../../sim/cluster/start-stop/is-stopped";
-import { SECOND } from "../../sim/kernel/time";
+import { isStopped } from "../../cluster/start-stop/is-stopped";
+import { SECOND } from "../../machine/kernel/time";
 import { leaderOf } from "../narration/path";
 import type { Source } from "../source";
 import { missingDependency } from "../start-stop/component-state";

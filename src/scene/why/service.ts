@@ -1,7 +1,7 @@
-import { isPodReady } from "../../sim/api/objects/meta";
-import { compileLabelMap } from "../../sim/api/requests/selector";
-import type { Service } from "../../sim/api/types";
-import { SITE } from "../../sim/cluster/traffic/published-site";
+import { isPodReady } from "../../kubernetes/api/objects/meta";
+import { compileLabelMap } from "../../kubernetes/api/requests/selector";
+import type { Service } from "../../kubernetes/api/types";
+import { SITE } from "../../cluster/traffic/published-site";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import type { Source } from "../source";
 import { missingComponents } from "./components";

@@ -1,7 +1,7 @@
 /** Diagnoses claims and their volumes. */
 import { baseName } from "../../shared/text/path";
-import { conditionHolds } from "../../sim/api/objects/meta";
-import type { PersistentVolume, PersistentVolumeClaim, Pod } from "../../sim/api/types";
+import { conditionHolds } from "../../kubernetes/api/objects/meta";
+import type { PersistentVolume, PersistentVolumeClaim, Pod } from "../../kubernetes/api/types";
 import type { Row } from "../inspection/inspect-types";
 import { eventsOf } from "../inspection/events";
 import type { Source } from "../source";

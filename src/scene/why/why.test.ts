@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { milliValue } from "../../sim/api/notation/quantity";
-import type { Pod } from "../../sim/api/types";
-import { SECOND } from "../../sim/kernel/time";
-import { PageTerminal } from "../../sim/testing/page-terminal";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { milliValue } from "../../kubernetes/api/notation/quantity";
+import type { Pod } from "../../kubernetes/api/types";
+import { SECOND } from "../../machine/kernel/time";
+import { PageTerminal } from "../../testing/harness/page-terminal";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { inspect } from "../inspection/inspect";
 import type { InspectTarget } from "../inspection/inspect-types";
 import { SceneBuilder } from "../scene-builder";

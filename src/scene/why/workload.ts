@@ -1,5 +1,5 @@
-import { controllerOf, findCondition, isControlledBy } from "../../sim/api/objects/meta";
-import type { ApiObject, Deployment, Pod, ReplicaSet } from "../../sim/api/types";
+import { controllerOf, findCondition, isControlledBy } from "../../kubernetes/api/objects/meta";
+import type { ApiObject, Deployment, Pod, ReplicaSet } from "../../kubernetes/api/types";
 import { shortPodName } from "../captions/object-caption";
 import type { Source } from "../source";
 import { subjectOf } from "../source";

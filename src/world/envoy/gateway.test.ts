@@ -1,7 +1,7 @@
 import texts from "virtual:sites";
 import { describe, expect, it } from "vitest";
-import { Operator } from "../../sim/testing/operator";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { Operator } from "../../testing/harness/operator";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 
 const EG = "https://github.com/envoyproxy/gateway/releases/download/v1.6.0";
 const ROUTE = `apiVersion: gateway.networking.k8s.io/v1

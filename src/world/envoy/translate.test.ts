@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { EndpointSlice, Namespace, Service } from "../../sim/api/types";
+import type { EndpointSlice, Namespace, Service } from "../../kubernetes/api/types";
 import { filtered, redirection } from "./filters";
 import { commonHost } from "./hosts";
-import type { Gateway, HttpRoute, Listener, ReferenceGrant } from "../../sim/api/gateway-api";
+import type { Gateway, HttpRoute, Listener, ReferenceGrant } from "../../kubernetes/api/gateway-api";
 import { entryFor, targetOf } from "./table";
 import { translate, type GatewayInputs } from "./translate";
 

@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import type { AnyObject } from "../../sim/kubectl/resource/info";
+import type { AnyObject } from "../../tools/kubectl/resource/info";
 import { readRelease } from "./releases";
 
 const RELEASE = { name: "a", version: 1, manifest: "", info: {}, chart: { metadata: {}, values: null } };

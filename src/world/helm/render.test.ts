@@ -4,7 +4,7 @@ import { inRange } from "./functions/versions";
 import { DEBUG } from "./manifests";
 import { render } from "./render";
 import type { Chart } from "./chart";
-import { fail } from "../../sim/kubectl/cli/failure";
+import { fail } from "../../tools/kubectl/cli/failure";
 import { setValues } from "./values";
 
 const VALUES = {

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { issue, makeAuthority } from "../../sim/api/pki/authorities";
-import { NO_NAMES } from "../../sim/api/pki/names";
-import { SECOND } from "../../sim/kernel/time";
-import { Operator } from "../../sim/testing/operator";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { issue, makeAuthority } from "../../shared/pki/authorities";
+import { NO_NAMES } from "../../shared/pki/names";
+import { SECOND } from "../../machine/kernel/time";
+import { Operator } from "../../testing/harness/operator";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 
 const CONTROLLER =
   "src/world/ingress-nginx/sites/raw.githubusercontent.com/" +

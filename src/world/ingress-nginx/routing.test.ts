@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Ingress } from "../../sim/api/types";
+import type { Ingress } from "../../kubernetes/api/types";
 import { choose } from "./routing";
 import { upstreamName } from "./controller";
 import { serversOf } from "./servers";

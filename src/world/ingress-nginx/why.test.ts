@@ -1,10 +1,10 @@
-import { PageTerminal } from "../../sim/testing/page-terminal";
+import { PageTerminal } from "../../testing/harness/page-terminal";
 import { ingressViews } from "../../scene/views/ingress-views";
-import type { Recorded } from "../../sim/cluster/recorded";
+import type { Recorded } from "../../cluster/recorded";
 import { expect, it } from "vitest";
-import { SECOND } from "../../sim/kernel/time";
-import { KubectlStation } from "../../sim/testing/kubectl";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { SECOND } from "../../machine/kernel/time";
+import { KubectlStation } from "../../testing/harness/kubectl";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { inspect } from "../../scene/inspection/inspect";
 import { SceneBuilder } from "../../scene/scene-builder";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { smallTerminal } from "../../sim/testing/page-terminal";
+import { smallTerminal } from "../../testing/harness/page-terminal";
 
 const WEBHOOK = `
 apiVersion: admissionregistration.k8s.io/v1

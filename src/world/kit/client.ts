@@ -1,11 +1,11 @@
 /** Re-exports from the core: API clients and informers. */
-export { EventRecorder, objectRef } from "../../sim/client/event-recorder";
-export { Informer } from "../../sim/client/informer";
-export { InformerFactory } from "../../sim/client/informer-factory";
-export { classProblem, startedControllers, type ClassOptions } from "../../sim/client/ingress-classes";
-export { LeaderElector } from "../../sim/client/leader-election";
-export { Provisioner, type ProvisionRequest, type VolumeBackend } from "../../sim/client/provisioner";
-export { ExponentialLimiter } from "../../sim/client/rate-limiter";
-export { resourcePath, RestClient } from "../../sim/client/rest-client";
-export { isAlreadyExists, isNotFound } from "../../sim/client/transport-error";
-export { WorkQueue } from "../../sim/client/work-queue";
+export { EventRecorder, objectRef } from "../../kubernetes/client/event-recorder";
+export { Informer } from "../../kubernetes/client/informer";
+export { InformerFactory } from "../../kubernetes/client/informer-factory";
+export { classProblem, startedControllers, type ClassOptions } from "../../kubernetes/client/ingress-classes";
+export { LeaderElector } from "../../kubernetes/client/leader-election";
+export { Provisioner, type ProvisionRequest, type VolumeBackend } from "../../kubernetes/client/provisioner";
+export { ExponentialLimiter } from "../../kubernetes/client/rate-limiter";
+export { resourcePath, RestClient } from "../../kubernetes/client/rest-client";
+export { isAlreadyExists, isNotFound } from "../../kubernetes/client/transport-error";
+export { WorkQueue } from "../../kubernetes/client/work-queue";

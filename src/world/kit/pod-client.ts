@@ -1,2 +1,2 @@
 /** Re-exports from the core: the in-cluster API client. */
-export { podClient, TOKEN } from "../../sim/client/pod-client";
+export { podClient, TOKEN } from "../../kubernetes/client/pod-client";

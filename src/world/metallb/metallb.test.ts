@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { smallTerminal } from "../../sim/testing/page-terminal";
+import { smallTerminal } from "../../testing/harness/page-terminal";
 
 const SITE = "https://raw.githubusercontent.com/metallb/metallb/v0.15.3/config/manifests/metallb-native.yaml";
 const object = (kind: string, spec: string): string =>

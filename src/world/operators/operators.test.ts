@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { smallTerminal } from "../../sim/testing/page-terminal";
+import { smallTerminal } from "../../testing/harness/page-terminal";
 import { CALICO_OPERATORS } from "../calico/operator";
 import { DATABASE_OPERATORS } from "./databases";
 import { MONITORING_KINDS } from "../prometheus/operator";

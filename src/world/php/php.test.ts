@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { ContainerMachine } from "../../sim/testing/containers";
+import { ContainerMachine } from "../../testing/harness/containers";
 
 const machine = new ContainerMachine();
 const variables = (given: Readonly<Record<string, string>>) =>

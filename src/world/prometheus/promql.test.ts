@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { MINUTE, SECOND } from "../../sim/kernel/time";
+import { MINUTE, SECOND } from "../../machine/kernel/time";
 import { readConfig } from "./config";
 import { labelsOf, numberText, readPage } from "./notation";
 import { evaluate, isMatrix } from "./promql";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { smallTerminal } from "../../sim/testing/page-terminal";
+import { smallTerminal } from "../../testing/harness/page-terminal";
 
 const route = (match: string, name: string): string => `
   - match: ${match}

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { PageTerminal } from "../../sim/testing/page-terminal";
-import { ClusterHarness } from "../../sim/testing/cluster-harness";
+import { PageTerminal } from "../../testing/harness/page-terminal";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { scan } from "./vulnerabilities";
 
 const terminal = new PageTerminal(new ClusterHarness({ masters: 1, workers: 1, traffic: 0 }).cluster, "test");

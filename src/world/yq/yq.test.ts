@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { TestTerminal } from "../../sim/terminal/test-terminal";
+import { TestTerminal } from "../../tools/terminal/test-terminal";
 
 const terminal = new TestTerminal();
 terminal.run(String.raw`printf '%s\n' --- 'kind: A' 'list: [{a: 1}, {a: 2}]' --- 'kind: B' > all.yaml`);

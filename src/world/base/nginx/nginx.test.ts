@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { fileTree, mountsOf } from "../../../sim/node/runtime/cri/file-tree";
-import { ContainerMachine } from "../../../sim/testing/containers";
+import { fileTree, mountsOf } from "../../../kubernetes/node/runtime/cri/file-tree";
+import { ContainerMachine } from "../../../testing/harness/containers";
 
 const machine = new ContainerMachine();
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ContainerMachine } from "../../../sim/testing/containers";
+import { ContainerMachine } from "../../../testing/harness/containers";
 
 const machine = new ContainerMachine();
 const env = [{ name: "WHO", value: "World" }];

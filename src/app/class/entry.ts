@@ -1,0 +1,121 @@
+/**
+ * Entries of the class logs. They let every device replay the teacher's cluster exactly. Late joiners read from the
+ * latest `begin`, and need only the last entry for each compaction key.
+ */
+import type { InsideState } from "../../shared/contracts/components";
+import type { ViewState } from "../../shared/contracts/views";
+import type { TestReport } from "../worker/protocol/controller-test";
+import type { CaptionView, ClusterConfig, HistoryEntry, LeaderPosition } from "../worker/protocol/protocol";
+import type { Board } from "./board";
+
+/** Version of the entry format. Devices with another version report the mismatch. */
+export const LOG_FORMAT = 1;
+
+/** Entries about the cluster. */
+export type ClusterEntry =
+  /** A new cluster or session. All earlier entries are obsolete. */
+  | {
+      readonly t: "begin";
+      readonly format: typeof LOG_FORMAT;
+      /** Hash of the simulation's build. Another build may replay differently. */
+      readonly engine: string;
+      readonly config: ClusterConfig;
+    }
+  /** Truncates the history to `kept` entries and appends these. Precedes the `stand` entry that includes them. */
+  | { readonly t: "history"; readonly kept: number; readonly entries: readonly HistoryEntry[] }
+  /**
+   * The playback position, sent about once a second while playing, and on changes. `looking`: the cluster is paused
+   * while the stage shows an earlier time (µs) and its caption.
+   */
+  | {
+      readonly t: "stand";
+      readonly stand: LeaderPosition;
+      readonly looking?: { readonly time: number; readonly beat: CaptionView | null };
+    };
+
+export type ClassEntry =
+  | ClusterEntry
+  /** The current lesson content; null without a lesson. */
+  | { readonly t: "board"; readonly board: Board | null }
+  /** The component and station that are open on the teacher's stage. */
+  | { readonly t: "inside"; readonly inside: InsideState }
+  /** The teacher's current view, and whether the Gap chart is open. */
+  | { readonly t: "view"; readonly view: ViewState; readonly gap: boolean; readonly systemPods?: boolean }
+  /** The results of a controller's tests, or the test whose run is on the stage; null for neither. */
+  | { readonly t: "tests"; readonly report: TestReport | null }
+  /** Votes per answer of a question, revealed by the teacher. */
+  | { readonly t: "tally"; readonly question: string; readonly counts: readonly number[] }
+  /** Asks students who work independently to follow again. Applied once per `id`, as a log may be redelivered. */
+  | { readonly t: "come-back"; readonly id: string };
+
+/** The full status of a student's device, sent every ten seconds and on changes. */
+export interface StudentEntry {
+  /** An anonymous random ID, chosen by the device. */
+  readonly who: string;
+  /** True if the student works independently instead of following. */
+  readonly alone: boolean;
+  /** The student's answer to the current question. */
+  readonly answer?: { readonly question: string; readonly choice: number };
+  /** The goals reached independently; `at` identifies their step. */
+  readonly met?: { readonly at: string; readonly goals: readonly boolean[] };
+}
+
+/** Messages between the stage and the teacher's console. */
+export type ConsoleEntry =
+  | { readonly t: "desk"; readonly desk: TeacherConsoleState }
+  | { readonly t: "do"; readonly deed: ConsoleAction };
+
+/** State shown only to the teacher. */
+export interface TeacherConsoleState {
+  /** Speaker notes in Markdown; "" for none. */
+  readonly say: string;
+  /** Index of the correct answer, even before it is revealed. */
+  readonly right: number | null;
+  /** Numbers of devices that follow, and that work independently. */
+  readonly follow: number;
+  readonly alone: number;
+  /** Number of devices that have answered, and votes per answer. */
+  readonly answered: number;
+  readonly counts: readonly number[];
+  /** Numbers of independent students who have reached each goal of the step, and all of its goals. */
+  readonly met?: readonly number[];
+  readonly solved?: number;
+  /** Whether the votes have been revealed. */
+  readonly shown: boolean;
+  /** Wall time since the class began (ms), when this was written. Relative, because device clocks differ. */
+  readonly elapsed: number;
+  /** Whether the screen is blacked out. */
+  readonly dark: boolean;
+  /** The students' join URL; "" if other devices cannot connect. */
+  readonly address: string;
+  /** Whether the stage shows the join URL. */
+  readonly inviting: boolean;
+}
+
+/** Remote-control actions that a console sends to the stage, matching the presenter's keys and clicks. */
+export type ConsoleAction =
+  | "play"
+  | "pause"
+  | "next-beat"
+  | "previous-beat"
+  | "undo"
+  | "blackout"
+  /** Toggles the join instructions. */
+  | "invite"
+  | "show-answers"
+  | "bring-back"
+  /** Makes this stage step down, so that another can lead. */
+  | "hand-over"
+  /** Lesson controls. */
+  | "next-step"
+  | "show-me";
+
+/** Compaction rule of each log: late joiners skip superseded entries. See `Replaces`. */
+export const COMPACTION_KEYS = {
+  class: ({ t }: ClassEntry) => (t === "begin" ? "all" : t === "history" ? undefined : t),
+  students: ({ who }: StudentEntry) => `who ${who}`,
+  // Actions must not run again when the stage is reopened.
+  desk: ({ t }: ConsoleEntry) => (t === "do" ? "passing" : t),
+} as const;
+
+export type LogName = keyof typeof COMPACTION_KEYS;

@@ -1,0 +1,70 @@
+/** Formats story captions in the current language. */
+import type { CaptionKey, CaptionMessage } from "../../scene/narration/caption-messages";
+import { story as english } from "./en/story";
+import type { StoryMessages, CaptionFormatter, CaptionLines } from "./en/story";
+import { activeTranslations } from "./text";
+
+type CaptionInput = CaptionMessage & {
+  readonly insteadOf?: readonly (readonly [string, string])[];
+  readonly compared?: { readonly by: string };
+};
+
+/** True if an autoscaler made a change that is normally made by the user. */
+export const isByAutoscaler = ({ compared }: CaptionInput): boolean =>
+  compared?.by === "horizontal-pod-autoscaler-controller";
+
+export interface CaptionText {
+  /** The subject as it appears in `sentence`, or "" if it has no name. */
+  readonly subject: string;
+  readonly sentence: string;
+  /** Secondary line of detail. May be empty. */
+  readonly more: string;
+}
+
+/** Values that can name the subject, in order of precedence. */
+const SUBJECT_KEYS = [
+  "pods",
+  "names",
+  "processes",
+  "host",
+  "name",
+  "pod",
+  "process",
+  "from",
+  "target",
+] as const;
+type SubjectValues = Readonly<Partial<Record<(typeof SUBJECT_KEYS)[number], string | readonly string[]>>>;
+
+const story = (): StoryMessages => activeTranslations?.story ?? english;
+
+function subjectOf(values: object, sentence: string, subjectPattern: RegExp): string {
+  for (const name of SUBJECT_KEYS) {
+    const value = (values as SubjectValues)[name];
+    if (typeof value === "string") return value;
+    if (value?.length === 1) return value[0] ?? "";
+  }
+  return subjectPattern.exec(sentence)?.[0] ?? "";
+}
+
+export function formatCaption(
+  caption: CaptionInput,
+  { captions, who: subjectPattern, standIn }: StoryMessages = story(),
+): CaptionText {
+  const { key, values, insteadOf = [] } = caption;
+  const words = (captions[key] as CaptionFormatter<CaptionKey, CaptionLines>)(
+    values,
+    isByAutoscaler(caption),
+  );
+  const [sentence, more] = typeof words === "string" ? [words, ""] : words;
+  return {
+    subject: subjectOf(values, sentence, subjectPattern),
+    sentence,
+    more: [more, ...insteadOf.map(([old, now]) => standIn(old, now))].join(" ").trim(),
+  };
+}
+
+/** Joins a caption's sentence and detail line. */
+export function captionToString(caption: CaptionInput, language: StoryMessages = story()): string {
+  const { sentence, more } = formatCaption(caption, language);
+  return more === "" ? sentence : `${sentence} ${more}`;
+}

@@ -1,0 +1,81 @@
+/** German messages for the problems in the cluster's status. */
+import type { ActiveFault, PodProblemCause } from "../../../scene/model/problems";
+import type { ProblemMessages } from "../en/problems";
+
+const FAULTS: Readonly<Record<ActiveFault, (target: string) => string>> = {
+  "machine-frozen": (host) => `${host} ist eingefroren`,
+  shutdown: (host) => `${host} fährt herunter`,
+  "disk-full": (host) => `die Platte von ${host} ist voll`,
+  "etcd-full": (host) => `etcd auf ${host} ist voll: Schreiben scheitert`,
+  "clock-skew": (host) => `die Uhr von ${host} geht falsch`,
+  "certificate-expired": (host) => `das Zertifikat von ${host} ist abgelaufen`,
+  "zone-outage": (zone) => `${zone} hat keinen Strom`,
+  "registry-outage": () => "die Image-Registry ist ausgefallen",
+  "cloud-outage": () => "die API des Cloud-Anbieters ist ausgefallen",
+  "slow-disk": (host) => `die Platte von ${host} ist langsam`,
+  "slow-link": (host) => `das Netz von ${host} ist langsam`,
+  "lossy-link": (host) => `${host} verliert Pakete`,
+};
+
+/** The singular and plural verb phrase for each cause. */
+const CAUSES: Readonly<Record<PodProblemCause, readonly [string, string]>> = {
+  crash: ["stürzt ab", "stürzen ab"],
+  image: ["kann sein Image nicht laden", "können ihr Image nicht laden"],
+  start: ["kann seinen Container nicht starten", "können ihren Container nicht starten"],
+  failed: ["ist fehlgeschlagen", "sind fehlgeschlagen"],
+  unschedulable: ["passt auf keinen Node", "passen auf keinen Node"],
+  pending: ["ist noch immer Pending", "sind noch immer Pending"],
+  "not-ready": ["ist nicht bereit", "sind nicht bereit"],
+  terminating: ["hängt in Terminating", "hängen in Terminating"],
+  undetected: ["ist ausgefallen, gilt aber als Ready", "sind ausgefallen, gelten aber als Ready"],
+  orphan: ["ist gelöscht, läuft aber noch", "sind gelöscht, laufen aber noch"],
+};
+
+const pods = (count: number): string => `${count} ${count === 1 ? "Pod" : "Pods"}`;
+
+export const problems: ProblemMessages = {
+  "no-quorum": ({ up, total }) => `etcd hat kein Quorum: ${up} von ${total} aktiv`,
+  "no-api": () => "die API ist nicht verfügbar",
+  "no-space": () => "etcd ist voll: Schreiben scheitert",
+  electing: () => "etcd wählt einen Leader",
+  "slow-writes": ({ micros }) => `Schreiben dauert ${(micros / 1e6).toFixed(1).replace(".", ",")} s`,
+  "etcd-members": ({ up, total }) => `etcd: ${up} von ${total} Mitgliedern aktiv`,
+  "no-leader": ({ name }) => `${name} hat keinen Leader`,
+  fault: ({ fault, target }) => FAULTS[fault](target),
+  "node-down": ({ host, detected }) => `${host} ist ausgefallen${detected ? "" : ", noch nicht erkannt"}`,
+  "node-not-ready": ({ host }) => `${host} ist NotReady`,
+  "node-not-registered": ({ host }) => `${host} hat kein Node-Objekt`,
+  "node-condition": ({ host, condition }) => `${host} meldet ${condition}`,
+  "master-joining": ({ host }) => `${host} tritt der Control Plane bei`,
+  "master-leaving": ({ host }) => `${host} wird entfernt`,
+  "etcd-learner": ({ host }) => `etcd auf ${host} ist noch Learner`,
+  "node-starting": ({ host }) => `${host} startet`,
+  "link-cut": ({ host, other, others }) =>
+    `${host} ist von ${others === 1 ? other : `${others} Hosts`} getrennt`,
+  "component-down": ({ name, host }) => `${name} läuft nicht auf ${host}`,
+  "component-frozen": ({ name, host }) => `${name} ist auf ${host} eingefroren`,
+  "component-starting": ({ name, host }) => `${name} startet auf ${host}`,
+  requests: ({ policies }) =>
+    policies.length === 0 ? "Nutzer sehen Fehler" : `Nutzer ausgesperrt durch Policy: ${policies.join(", ")}`,
+  pods: ({ name, cause, count, bare, rollout }) => {
+    const predicate = CAUSES[cause][count === 1 ? 0 : 1];
+    return bare
+      ? `Pod ${name} ${predicate}`
+      : `${rollout ? `Rollout von ${name}` : name}: ${pods(count)} ${predicate}`;
+  },
+  "create-failed": ({ name }) => `${name} kann keine Pods anlegen`,
+  "rollout-deadline": ({ name }) => `Rollout von ${name}: Frist überschritten`,
+  "rollout-paused": ({ name }) => `Rollout von ${name} ist pausiert`,
+  "job-failed": ({ name }) => `Job ${name} ist fehlgeschlagen`,
+  updating: ({ name, ready, want, rollout }) =>
+    rollout
+      ? `${name} wird ausgerollt`
+      : ready < want
+        ? `${name}: ${ready} von ${pods(want)} bereit`
+        : `${name} aktualisiert seine Pods`,
+  "pod-changing": ({ name, terminating }) => `Pod ${name} ${terminating ? "wird beendet" : "startet"}`,
+  "site-pods": ({ name, count, want }) => `Site ${name}: ${pods(count)}, ${want} gewünscht`,
+  "no-pods-selected": ({ name }) => `Service ${name} wählt keine Pods aus`,
+  "no-address": ({ name }) => `Service ${name} hat keine externe IP`,
+  "volume-lost": ({ name }) => `Claim ${name} hat sein Volume verloren`,
+};

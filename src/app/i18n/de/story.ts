@@ -1,0 +1,458 @@
+/** German story captions. */
+import type { CaptionMessages } from "../../../scene/narration/caption-messages";
+import { controllerName } from "../controllers";
+import type { StoryMessages, CaptionLines } from "../en/story";
+import { formatUserAction } from "../action-messages";
+import { nameList } from "../name-list";
+import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
+import { exactSpanText } from "../units";
+import { faultCaptions } from "./faults";
+import { plural } from "./plural";
+import { startStopCaptions, TAINTS } from "./start-stop";
+import { views } from "./views";
+import { masterCaptions } from "./masters";
+
+/** Returns the name of a single pod, or the count of several. */
+const these = (pods: readonly string[]): string =>
+  pods.length === 1 ? (pods[0] ?? "") : `${pods.length} Pods`;
+const by = (things: readonly string[], one: string, many: string): string =>
+  things.length === 1 ? one : many;
+const are = (things: readonly string[]): string => by(things, "ist", "sind");
+
+const listed = nameList("und");
+
+const settled = ({
+  names,
+  wants: [want = 0],
+  gaps = [],
+}: CaptionMessages["deployments-done"]): CaptionLines => {
+  const [name, gap] = [listed(names, "Workloads"), gaps[0]];
+  const after = gap ? `, nach ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
+  if (names.length > 1) return `${name} sind wie gewünscht${gap ? after : ": Alle ihre Pods sind bereit."}`;
+  const ready = `${name} ist wie gewünscht: ${want} von ${want} bereit`;
+  if (!gap?.isAgain) return ready + after;
+  const replicas = want === 2 ? "Beide Replicas" : `Alle ${want} Replicas`;
+  return [
+    `${want === 1 ? `${name} läuft` : `${replicas} von ${name} laufen`} wieder${after}`,
+    gap.unnoticed < 1e6
+      ? `${ready}.`
+      : `${exactSpanText(gap.unnoticed)} davon meldete der Cluster mehr Replicas, als antworteten.`,
+  ];
+};
+
+/** Adds a note if the process exited because of a bug in the simulator. */
+const blamed = (sentence: string, isFault = false): CaptionLines =>
+  isFault
+    ? [
+        sentence,
+        "Das ist ein Fehler in Kubarium, nicht in deinem Cluster. Die Konsole des Browsers sagt, wie du ihn meldest.",
+      ]
+    : sentence;
+
+const formatWait = (seconds: number): string =>
+  seconds > 0 && seconds % 60 === 0
+    ? `${seconds / 60} ${seconds === 60 ? "Minute" : "Minuten"}`
+    : `${seconds} s`;
+
+const writer = (byController = false): string => (byController ? "Dein Controller hat" : "Du hast");
+
+const imagesText = (images: readonly string[]): string =>
+  listed(
+    images.map((image) => `das Image ${image}`),
+    "Images",
+  );
+
+const DNS = 53;
+const policy = (names: readonly string[]): string =>
+  names.length === 1
+    ? `Policy ${names[0]} lässt`
+    : `${listed(
+        names.map((name) => `Policy ${name}`),
+        "Policies",
+      )} lassen`;
+
+const REFUSALS: Readonly<Record<RefusalReason, string>> = {
+  policy: "lehnt ab: Eine Regel des Clusters verbietet das",
+  quota: "lehnt ab: Die Quota erlaubt das nicht",
+  unknown: "lehnt ab: Er weiß nicht, wer du bist",
+  forbidden: "lehnt ab: Dir fehlt die Berechtigung",
+  missing: "findet nicht, was du genannt hast",
+  exists: "lehnt ab: Der Name ist schon vergeben",
+  conflict: "lehnt ab: Das widerspricht einer anderen Änderung",
+  invalid: "lehnt ab: Deine Angaben sind ungültig",
+  budget: "lehnt ab: Es blieben zu wenige Pods übrig",
+  etcd: "hat von etcd keine Antwort bekommen",
+  space: "kann das nicht speichern: etcd ist voll",
+  failed: "konnte deine Anfrage nicht ausführen",
+  other: "lehnt deine Anfrage ab",
+};
+const NO_MAJORITY = "Deine Anfrage ist gescheitert: etcd hat kein Quorum.";
+const waiting = (sentence: string, noMajority = false): string | [string, string] =>
+  noMajority ? [sentence, "etcd hat kein Quorum. Anfragen warten darauf und scheitern dann."] : sentence;
+
+const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "began" | "ended"): string =>
+  faultCaptions[fault][phase].replace("%", target.replace(/(.*?)\/(.*)/, "$2 auf $1"));
+
+const captionMessages: StoryMessages["captions"] = {
+  ...startStopCaptions,
+  ...masterCaptions,
+  "you-cut-power": ({ host }) => `Du hast ${host} ausgeschaltet.`,
+  "you-gave-power": ({ host }) => `Du hast ${host} wieder Strom gegeben.`,
+  "you-killed-process": ({ host, process }) => `Du hast ${process} auf ${host} beendet.`,
+  "you-killed-container": ({ pod, hangs }) =>
+    hangs
+      ? `Du hast das Programm in ${pod} zum Hängen gebracht.`
+      : `Du hast den Container von ${pod} beendet.`,
+  "you-added-worker": () => [
+    "Du hast eine Maschine hinzugefügt.",
+    "Sie startet und tritt dem Cluster als Worker bei.",
+  ],
+  "you-removed-worker": ({ host }) => `Du hast ${host} für immer entfernt.`,
+  "you-slowed-disk": ({ host, factor }) =>
+    factor === 1
+      ? `Die Festplatte von ${host} ist wieder so schnell wie zuvor.`
+      : `Die Festplatte von ${host} ist jetzt ${factor}-mal so langsam.`,
+  "you-set-traffic": ({ rate }) =>
+    rate === 1
+      ? "Nutzer senden jetzt 1 Anfrage pro Sekunde."
+      : `Nutzer senden jetzt ${rate} Anfragen pro Sekunde.`,
+  "you-typed": ({ line, byLesson = false, byMouse = false, noMajority }) =>
+    waiting(
+      `${byLesson ? "Die Lektion hat" : "Du hast"} ${byMouse ? "ausgeführt" : "eingegeben"}: ${line}`,
+      noMajority,
+    ),
+  "you-sent": ({ client, method, path, deed: action, noMajority }) =>
+    waiting(
+      action
+        ? `Du hast gewählt: ${formatUserAction(action, views)}`
+        : client
+          ? `${client} hat ${method} ${path} gesendet`
+          : `Du hast ${method} ${path} gesendet`,
+      noMajority,
+    ),
+  "you-did": () => "Du hast eine frühere Aktion wiederholt.",
+  "no-answer": ({ error, noMajority }) => [
+    noMajority
+      ? NO_MAJORITY
+      : error.includes("x509")
+        ? "Das Zertifikat des API-Servers ist nicht gültig."
+        : "Kein API-Server hat dir geantwortet.",
+    error,
+  ],
+  refused: ({ status, message, noMajority }) => [
+    noMajority ? NO_MAJORITY : `Der API-Server ${REFUSALS[refusalReason(status, message)]}.`,
+    `${status}${message && `: ${message}`}`,
+  ],
+
+  "power-lost": ({ host, known = false, shutDown }) => [
+    shutDown ? `${host} ist jetzt aus.` : `${host} hat keinen Strom mehr.`,
+    known
+      ? "Für den Cluster ist die Maschine schon nicht mehr bereit."
+      : "Die Control Plane hat das noch nicht erkannt und meldet die Pods weiter als laufend.",
+  ],
+  "power-back": ({ host }) => (host === "users" ? "Nutzer senden jetzt Anfragen." : `${host} startet.`),
+  "container-died": ({ pod, host, reason, code, isFault }) => {
+    const sentence = `Ein Container von ${pod} auf ${host} hat sich beendet, mit Exit-Code ${code}.`;
+    return reason === "OOMKilled"
+      ? [sentence, "OOMKilled: Er wollte mehr Speicher, als er bekommen konnte."]
+      : blamed(sentence, isFault);
+  },
+  "processes-died": ({ processes, host, code, isFault }) =>
+    code === 0
+      ? `${listed(processes, "Prozesse")} auf ${host} ${by(processes, "wurde", "wurden")} angehalten.`
+      : blamed(
+          `${listed(processes, "Prozesse")} auf ${host} ${by(processes, "ist", "sind")} abgestürzt, Exit-Code ${code}.`,
+          isFault,
+        ),
+  "processes-run": ({ processes, host }) =>
+    `${listed(processes, "Prozesse")} ${by(processes, "läuft", "laufen")} auf ${host}.`,
+  "link-cut": ({ from, to }) => `${from} kann ${to} nicht mehr erreichen.`,
+  "link-bad": ({ from, to }) => `Die Leitung von ${from} zu ${to} ist schlecht.`,
+  "link-back": ({ from, to }) => `${from} erreicht ${to} wieder.`,
+  "network-set": ({ host, ms, percent }) =>
+    `Das Netz von ${host} ` +
+    (percent > 0
+      ? `verliert ${percent} % der Pakete.`
+      : ms > 0
+        ? `braucht ${ms} ms länger.`
+        : "ist wieder schnell."),
+  "fault-began": (values) => [ofFault(values, "began"), faultCaptions[values.fault].detail],
+  "fault-ended": (values) => ofFault(values, "ended"),
+  "cut-off": ({ host }) => [
+    `${host} ist abgeschnitten.`,
+    "Die Programme dort laufen weiter, aber die Maschine kann mit dem Rest des Clusters nicht sprechen.",
+  ],
+  "in-touch": ({ host }) => `${host} ist wieder erreichbar.`,
+  "cloud-silent": () => "Die Cloud antwortet nicht mehr.",
+  "cloud-back": () => "Die Cloud antwortet wieder.",
+
+  "leases-lost": ({ host, processes }) =>
+    `${listed(processes, "Prozesse")} auf ${host} ` +
+    by(
+      processes,
+      "konnte den Lease nicht erneuern und führt nicht mehr.",
+      "konnten die Leases nicht erneuern und führen nicht mehr.",
+    ),
+  "woke-late": ({ host, processes }) => [
+    `${listed(processes, "Prozesse")} auf ${host} ${are(processes)} zu spät aufgewacht.`,
+    "Der Lease, das Recht zu führen, wurde nicht rechtzeitig erneuert.",
+  ],
+  "leases-taken": ({ hosts, processes, wasFree }) => [
+    `${listed(hosts, "Nodes")} ${by([...new Set(hosts)], "führt", "führen")} jetzt: ${listed(processes, "Prozesse")}.`,
+    wasFree
+      ? "Der Lease, das Recht zu führen, war frei. Wer ihn zuerst nimmt, führt."
+      : "Der Lease, das Recht zu führen, wurde nicht rechtzeitig erneuert. Wer ihn zuerst nimmt, führt.",
+  ],
+  "etcd-leads": ({ host, votes, members, isFirst }) =>
+    isFirst
+      ? [
+          `${host} ist der erste Leader von etcd${members > 1 ? `, mit ${votes} von ${members} Stimmen` : ""}.`,
+          "Jetzt kann etcd Daten speichern.",
+        ]
+      : [
+          votes > 0
+            ? `${host} bittet um Stimmen, bekommt ${votes} von ${members} und führt jetzt etcd.`
+            : `${host} ist der neue Leader von etcd.`,
+          "Ohne Leader konnte nichts geschrieben werden; was lief, lief weiter.",
+        ],
+  "settings-unsimulated": ({ host, process, settings }) =>
+    `Kubarium simuliert diese Änderung an ${process} auf ${host} nicht: ` +
+    `${settings.slice(0, 3).join(", ")}${settings.length > 3 ? " …" : "."}`,
+  "etcd-restored": ({ host, revision }) =>
+    `Die Daten von etcd auf ${host} wurden aus einem Snapshot der Revision ${revision} wiederhergestellt.`,
+  "quorum-lost": ({ alive, members }) => [
+    `etcd hat kein Quorum mehr: ${alive} von ${members} Mitgliedern ${alive === 1 ? "läuft" : "laufen"}.`,
+    "Schreibzugriffe scheitern. Pods laufen weiter, aber keiner wird erstellt oder ersetzt.",
+  ],
+  "quorum-back": ({ alive, members }) => [
+    `etcd hat wieder ein Quorum: ${alive} von ${members} Mitgliedern ${alive === 1 ? "läuft" : "laufen"}.`,
+    "Sie wählen einen Leader, und der Cluster kann wieder schreiben.",
+  ],
+  "backend-back": ({ host }) => `Der Load Balancer schickt wieder Anfragen an ${host}.`,
+  "backend-out": ({ host }) =>
+    `Die Prüfungen des Load Balancers für ${host} sind gescheitert: Dorthin gehen keine Anfragen mehr.`,
+  "backends-out": ({ host }) =>
+    `Auch ${host} ist nicht bereit. Keiner ist übrig, darum versucht es der Load Balancer bei allen.`,
+  "api-gone": () => [
+    "Kein API-Server ist erreichbar.",
+    "Niemand kann um etwas bitten, weder Menschen noch Komponenten. Was läuft, läuft weiter.",
+  ],
+  "api-back": () => "Die API ist wieder erreichbar.",
+
+  "node-registered": ({ host }) => `${host} meldet sich beim API-Server an.`,
+  "node-deleted": ({ host }) => `Das Node-Objekt von ${host} ist gelöscht.`,
+  "node-ready": ({ host, taint }) => [
+    `${host} meldet Ready.`,
+    taint ? TAINTS[taint] : "Neue Pods dürfen dorthin.",
+  ],
+  "node-silent": ({ host }) => [
+    `${host} schweigt schon zu lange: Der Node ist NotReady.`,
+    "Das stellt der Node-Controller fest. Die Pods dort bekommen keine Anfragen mehr.",
+  ],
+  "node-unready": ({ host, message }) => [
+    message.includes("PLEG")
+      ? `Das Kubelet von ${host} sieht seine Container nicht mehr.`
+      : message.includes("runtime is down")
+        ? `${host} ist nicht bereit: containerd antwortet nicht.`
+        : `${host} meldet, nicht bereit zu sein.`,
+    message || "Dorthin kommen keine neuen Pods.",
+  ],
+  "disk-pressure": ({ host, on }) =>
+    on
+      ? [`${host} meldet DiskPressure.`, "Der Node bekommt einen Taint: Keine neuen Pods kommen dorthin."]
+      : `${host} meldet kein DiskPressure mehr.`,
+  "node-cordoned": ({ host }) => `${host} ist gesperrt (cordon): Keine neuen Pods kommen dorthin.`,
+  "node-uncordoned": ({ host }) => `${host} nimmt wieder neue Pods auf.`,
+  "node-tainted": ({ host, seconds }) => [
+    `${host} hat einen Taint: NoExecute.`,
+    `Seine Pods werden entfernt, wenn ihre Toleration ` +
+      `abläuft${seconds === undefined ? "" : `, die ersten nach ${formatWait(seconds)}`}. ` +
+      "Bis dahin kann der Node zurückkommen.",
+  ],
+  "node-untainted": ({ host }) => `${host} hat den Taint NoExecute nicht mehr: Die Pods dürfen bleiben.`,
+
+  "pods-created": ({ pods, owner, placed = 0, all: wanted = 0, byController }) => {
+    if (owner !== "" && wanted > 0)
+      return [
+        `Der ${owner}-Controller will ${wanted} ${wanted === 1 ? "weiteren Pod" : "weitere Pods"}.`,
+        "Er erstellt einen nach dem anderen. Zuerst steht ein Pod nur in etcd; dann bekommt er eine Maschine.",
+      ];
+    return [
+      owner === "" || byController
+        ? `${writer(byController)} ${by(pods, these(pods), `${pods.length} neue Pods`)} erstellt.`
+        : `Der ${owner}-Controller erstellt ${by(pods, these(pods), `${pods.length} neue Pods`)}.`,
+      placed > 0
+        ? `Zuerst steht ein Pod nur in etcd. ${placed} von ${pods.length} ` +
+          `${placed === 1 ? "hat" : "haben"} schon eine Maschine.`
+        : by(
+            pods,
+            "Bis jetzt steht der Pod nur in etcd: Noch keine Maschine hat ihn.",
+            "Bis jetzt stehen die Pods nur in etcd: Noch keine Maschine hat sie.",
+          ),
+    ];
+  },
+  "pods-placed": ({ pods, nodes }) => [
+    `Der Scheduler hat ${listed(nodes, "Nodes")} für ${these(pods)} gewählt.`,
+    "Er schreibt das auf und sagt es keiner Maschine.",
+  ],
+  "pods-bound": ({ pods, host, byController }) => [
+    `${writer(byController)} ${host} für ${these(pods)} gewählt.`,
+    `Kein ${byController ? "anderer " : ""}Scheduler hat das geprüft.`,
+  ],
+  "pods-rejected": ({ pods, host, reason }) => [
+    `Das Kubelet von ${host} lehnt ${these(pods)} ab.`,
+    `Sein Grund: ${reason}. Ein Pod zieht nie auf einen anderen Node um.`,
+  ],
+  "pods-found": ({ pods, nodes }) => [
+    new Set(nodes).size === 1
+      ? `Das Kubelet von ${listed(nodes, "Nodes")} findet ${pods.length === 1 ? "seinen Pod" : "seine Pods"}.`
+      : `Die Kubelets von ${listed(nodes, "Nodes")} finden ihre Pods.`,
+    new Set(nodes).size === 1
+      ? "Niemand hat es ihm gesagt: Es beobachtet den API-Server. Jetzt startet es die Container."
+      : "Niemand hat es ihnen gesagt: Sie beobachten den API-Server. Jetzt starten sie die Container.",
+  ],
+  "pods-unplaced": ({ pods, message }) => [
+    `${these(pods)} ${by(pods, "passt", "passen")} nirgendwohin.`,
+    schedulerReasons(message) || "Kein Node ist geeignet.",
+  ],
+  "pods-ready": ({ pods, nodes }) => `${these(pods)} ${are(pods)} bereit auf ${listed(nodes, "Nodes")}.`,
+  "pods-unready": ({ pods }) =>
+    `${these(pods)} ${by(pods, "gilt", "gelten")} nicht mehr als bereit und ` +
+    `${by(pods, "bekommt", "bekommen")} keine Anfragen.`,
+  "pods-restarted": ({ pods, times }) => [
+    `Das Kubelet hat den Container von ${these(pods)} neu gestartet.`,
+    pods.length === 1
+      ? `Neustart ${times}, gleicher Pod, gleiche Maschine.`
+      : "Gleiche Pods, gleiche Maschinen.",
+  ],
+  "pods-waiting": ({ pods, reason, isCrashLoop, image = "", message = "" }) => [
+    /^(?:ErrImagePull|ImagePullBackOff)$/.test(reason) && image !== ""
+      ? `Das Image ${image} lässt sich nicht holen: ${these(pods)} ${by(pods, "kann", "können")} nicht starten.`
+      : isCrashLoop
+        ? reason === "Completed"
+          ? `${these(pods)} ${by(pods, "endet", "enden")} immer wieder.`
+          : `${these(pods)} ${by(pods, "stürzt", "stürzen")} immer wieder ab.`
+        : `${these(pods)} ${by(pods, "kann", "können")} nicht starten.`,
+    isCrashLoop
+      ? "Das Kubelet wartet jedes Mal länger. Die Pause heißt CrashLoopBackOff."
+      : `${reason}: ${message || "Das Kubelet versucht es immer wieder und wartet jedes Mal länger"}.`,
+  ],
+  "pods-done": ({ pods }) => `${these(pods)} ${by(pods, "hat", "haben")} die Arbeit erledigt.`,
+  "pods-evicted": ({ pods, host, seconds }) => [
+    `${host} ist seit ${formatWait(seconds)} NotReady: ${these(pods)} ${by(pods, "wird", "werden")} entfernt.`,
+    by(
+      pods,
+      "Der Taint-Eviction-Controller löscht ihn über die API. " +
+        "Bis das Kubelet ihn beendet hat, bleibt er „Terminating“.",
+      "Der Taint-Eviction-Controller löscht sie über die API. " +
+        "Bis das Kubelet sie beendet hat, bleiben sie „Terminating“.",
+    ),
+  ],
+  "pods-ended": ({ pods, host, because }) =>
+    `Das Kubelet von ${host} beendet ${these(pods)}` +
+    (because === "disk" ? ", um Platz auf der Festplatte zu schaffen." : " vor dem Herunterfahren."),
+  "pods-preempted": ({ pods }) =>
+    `${these(pods)} ${by(pods, "muss einem Pod", "müssen Pods")} mit höherer Priorität weichen.`,
+  "pods-deleted": ({ pods, seconds, byYou, by: controller = "", all: wanted = 0, byController }) => [
+    byYou || byController
+      ? `${writer(byController)} ${these(pods)} gelöscht.`
+      : `Der ${controller === "" ? "Cluster" : `${controllerName(controller)}-Controller`} löscht ` +
+        `${wanted > 0 ? `${wanted} Pods` : these(pods)}.`,
+    `${wanted > 0 ? "Sie haben" : by(pods, "Er hat", "Sie haben")} höchstens ${seconds} s Zeit, um sich zu beenden.`,
+  ],
+  "pods-moved-on": ({ pods, host }) => [
+    `${these(pods)} ${by(pods, "muss", "müssen")} ${host} verlassen.`,
+    "Die Räumung achtet auf das PodDisruptionBudget; der Controller erstellt anderswo Ersatz.",
+  ],
+  "pods-gone": ({ pods }) => `${these(pods)} ${by(pods, "steht", "stehen")} nicht mehr in etcd.`,
+
+  "pods-back": ({ pods, from }) => [
+    by(
+      pods,
+      `${these(pods)} ist auf einer anderen Maschine zurück, und seine Disk kam mit.`,
+      `${these(pods)} sind auf anderen Maschinen zurück, und ihre Disks kamen mit.`,
+    ),
+    `Was auf ${from} geschrieben wurde, ist wieder da.`,
+  ],
+
+  "claims-made": ({ claims, size }) =>
+    `${claims.length === 1 ? claims[0] : `${claims.length} Claims`} ` +
+    `${by(claims, "möchte", "möchten")} ${size} Speicher.`,
+  "claims-bound": ({ claims }) =>
+    `${listed(claims, "Claims")} ${by(claims, "hat sein Volume", "haben ihre Volumes")}.`,
+  "claims-lost": ({ claims }) => [
+    `${listed(claims, "Claims")} ${by(claims, "hat sein Volume", "haben ihre Volumes")} verloren.`,
+    "Jemand hat das Volume gelöscht, obwohl ein Claim es benutzt hat. Die Daten sind verloren.",
+  ],
+  "claims-gone": ({ claims }) =>
+    `${by(claims, `Der Claim ${claims[0]} ist`, `${claims.length} Claims sind`)} weg.`,
+  "volumes-attached": ({ claims, host }) =>
+    `${by(claims, "Die Disk", "Die Disks")} von ${listed(claims, "Claims")} ` +
+    `${by(claims, "hängt", "hängen")} jetzt an ${host}.`,
+  "volumes-detached": ({ claims, host }) =>
+    `${by(claims, "Die Disk", "Die Disks")} von ${listed(claims, "Claims")} ` +
+    `${by(claims, "hat", "haben")} ${host} verlassen.`,
+
+  "deployment-made": ({ name, want }) => `Du möchtest ${plural(want, "Replica", "Replicas")} von ${name}.`,
+  "deployment-scaled": ({ name, want, before }, byAutoscaler) =>
+    `${name}: ${byAutoscaler ? "Der Autoscaler möchte" : "Du möchtest"} jetzt ` +
+    `${plural(want, "Pod", "Pods")} statt ${before}.`,
+  "deployment-image": ({ name, images }) => [
+    `${name} bekommt ${imagesText(images.split(", "))}.`,
+    "Ein Rolling Update beginnt: Neue Pods lösen die alten ab, immer nur wenige auf einmal.",
+  ],
+  "deployments-done": settled,
+  "workloads-settled": settled,
+  "deployment-gone": ({ name }) => `Das Deployment ${name} ist gelöscht.`,
+  "replicaset-made": ({ name, want }) =>
+    `Der Deployment-Controller hat das ReplicaSet ${name} für ${want} ${want === 1 ? "Pod" : "Pods"} erstellt.`,
+  "replicaset-scaled": ({ name, want, before }) =>
+    `Der Deployment-Controller skaliert ${name} von ${before} auf ${want}.`,
+  "service-empty": ({ name }) => [
+    `Der Service ${name} hat keinen Pod, dem er Anfragen schicken kann.`,
+    "Kein bereiter Pod trägt die Labels, die er auswählt: Wer ihn fragt, bekommt einen Fehler.",
+  ],
+  "service-served": ({ name }) => `Der Service ${name} hat wieder einen bereiten Pod für Anfragen.`,
+  "service-address": ({ name, address }) => `Die Cloud hat ${name} die Adresse ${address} gegeben.`,
+  "namespace-ending": ({ name }) => [
+    `Der Namespace ${name} wird gelöscht, und mit ihm alles, was darin ist.`,
+    "Der Namespace-Controller löscht eins nach dem anderen. Wenn nichts übrig ist, verschwindet auch der Namespace.",
+  ],
+  "namespace-gone": ({ name }) => `Der Namespace ${name} ist weg, und mit ihm alles, was darin war.`,
+
+  "objects-written": ({ kind, names, change, byController }) => [
+    `${writer(byController)} ${by(names, `${kind} ${names[0]}`, `${names.length} ${kind}-Objekte`)} ` +
+      { created: "erstellt.", changed: "geändert.", deleted: "gelöscht." }[change],
+    byController || change === "deleted"
+      ? ""
+      : "Das steht nur in etcd. Erst ein Controller macht etwas daraus.",
+  ],
+
+  "policy-made": ({ name }) => [
+    `Es gibt eine NetworkPolicy ${name}.`,
+    "Jeder Node setzt sie für seine eigenen Pods durch, sobald er von ihr hört.",
+  ],
+  "policy-gone": ({ name }) => `Die NetworkPolicy ${name} ist weg.`,
+  "users-shut-out": ({ name, policies, nobody }) => [
+    `${name} ist für Nutzer geschlossen: ${policy(policies)} ${nobody ? "nichts" : "sie nicht"} herein.`,
+    "Ihre Pakete werden auf den Nodes der Pods verworfen. Niemand sagt es ihnen: Sie warten, bis sie aufgeben.",
+  ],
+  "users-let-in": ({ name }) => `${name} ist wieder offen für Nutzer.`,
+  "users-fail": ({ error }) => ["Nutzer bekommen Fehler.", `Der letzte Fehler: ${error}.`],
+  "not-let-in": ({ from, to, policies }) => [
+    `${from} erreicht ${to} nicht: ${policy(policies)} ihn nicht herein.`,
+    "Das Paket wird auf dem Node des Empfängers verworfen. Der Absender erfährt es nicht: Er wartet, bis er aufgibt.",
+  ],
+  "not-let-out": ({ from, to, port, policies }) => [
+    port === DNS
+      ? `${from} kann keine Namen nachschlagen: ${policy(policies)} ihn nicht zum DNS.`
+      : `${from} erreicht ${to || `Port ${port}`} nicht: ${policy(policies)} ihn nicht hinaus.`,
+    "Das Paket wird schon auf dem Node des Absenders verworfen. Er erfährt es nicht: Er wartet, bis er aufgibt.",
+  ],
+};
+
+export const story: StoryMessages = {
+  captions: captionMessages,
+  who: /^(?:Du|Dein Controller|Nutzer|Die Lektion|Die Cloud)\b/,
+  standIn: (old, now) => `${old} gibt es in diesem Cluster nicht; ${now} steht dafür.`,
+};

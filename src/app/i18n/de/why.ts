@@ -1,0 +1,314 @@
+/** German messages for the "Why" view. */
+import type { PolicyPeerView } from "../../../scene/why/reasons";
+import type { Component } from "../../../shared/contracts/components";
+import { story } from "./story";
+import type { WhyMessages } from "../en/why";
+import { nameList } from "../name-list";
+import { bytesText, coresText, spanText } from "../units";
+import { instanceName } from "./start-stop";
+import { plural } from "./plural";
+import { logs } from "./logs";
+
+const span = (seconds: number): string => spanText(seconds * 1e6);
+const retry = (seconds: number): string => (seconds > 0 ? ` Nächster Versuch in ${seconds} s.` : "");
+const because = (message: string): string => (message === "" ? "." : `: ${message}`);
+
+const one = (names: readonly string[], verb: string, verbs: string): string =>
+  names.length === 1 ? `Policy ${names[0]} ${verb}` : `die Policies ${and(names)} ${verbs}`;
+const and = (names: readonly string[]): string =>
+  names.length < 2 ? (names[0] ?? "") : `${names.slice(0, -1).join(", ")} und ${names.at(-1)}`;
+
+/** Describes the peers that a rule selects. */
+function peerText({ pods, namespaces, block, except = [] }: PolicyPeerView): string {
+  if (block !== undefined)
+    return `${block.includes("/") ? "Adressen aus " : ""}${block}${except.length > 0 ? ` außer ${and(except)}` : ""}`;
+  const who = pods === "" ? "alle Pods" : `Pods mit ${pods}`;
+  if (namespaces === undefined) return `${who} aus dem eigenen Namespace`;
+  return namespaces === "" ? `${who} aus jedem Namespace` : `${who} aus Namespaces mit ${namespaces}`;
+}
+
+const MISSING: Readonly<Record<Component, string>> = {
+  etcd: "Kein etcd läuft: Der Cluster kann nichts speichern.",
+  "kube-apiserver": "Kein API-Server läuft: Niemand kann Objekte lesen oder ändern.",
+  "kube-controller-manager":
+    "Keine Controller laufen: Niemand legt Pods an oder trägt sie bei einem Service ein.",
+  "kube-scheduler": "Kein Scheduler läuft: Niemand wählt einen Node für einen Pod.",
+  "cloud-controller-manager":
+    "Kein Cloud-Controller-Manager läuft: Niemand bestellt bei der Cloud einen Load Balancer.",
+  containerd: "Auf keinem Worker läuft containerd: Keiner kann Container starten.",
+  kubelet: "Auf keinem Worker läuft ein Kubelet: Keiner kann einen Pod aufnehmen.",
+  "kube-proxy": "Kein kube-proxy läuft: Niemand schreibt die Regeln, die vom Service zu seinen Pods führen.",
+};
+
+const reasons: WhyMessages["reasons"] = {
+  "no-power": ({ host }) => `${host} hat keinen Strom.`,
+  "cut-off": ({ host }) => `${host} ist von allen anderen abgeschnitten.`,
+  barred: ({ host }) => `Die Firewall von ${host} lässt die Maschine nicht zur API.`,
+  fault: ({ fault, target, seconds }) =>
+    fault === "clock-skew"
+      ? `Die Uhr von ${target} geht ${span(Math.abs(seconds))} ${seconds > 0 ? "vor" : "nach"}.`
+      : [story.captions["fault-began"]({ fault, target })].flat().join(" "),
+  "slow-disk": ({ host, times: count }) =>
+    `Die Festplatte von ${host} ist ${count}-mal so langsam wie sonst.`,
+  "bad-link": ({ host, ms, percent }) =>
+    `Zwischen ${host} und der API ` +
+    (percent > 0 ? `gehen ${percent} % der Pakete verloren.` : `braucht jedes Paket ${ms} ms länger.`),
+  "process-down": ({ host, process }) => `${process} läuft nicht auf ${host}.`,
+  "process-starting": ({ host, process }) => `${process} startet gerade auf ${host}.`,
+  "not-started": ({ host, process }) => `${process} läuft auf ${host} nicht und wartet auf den Start.`,
+  "exits-without": ({ host, process, dependency }) =>
+    `${process} auf ${host} endet nach jedem Start: ${dependency} läuft dort nicht.`,
+  "back-off": ({ process, seconds }) =>
+    `Das Kubelet wartet, bevor es ${process} neu startet.${retry(seconds)}`,
+
+  "component-missing": ({ component }) => MISSING[component],
+  "no-quorum": ({ alive, members }) =>
+    `Kein Quorum in etcd (${alive} von ${members}): Nichts kann geschrieben und kaum etwas gelesen werden.`,
+  "master-joining": ({ host }) => `${host} tritt der Control Plane bei. kubeadm startet die Komponenten.`,
+  "master-leaving": ({ host }) => `${host} wird aus dem Cluster entfernt.`,
+  "etcd-learner": ({ percent }) =>
+    `etcd ist hier ein Learner mit ${percent} % des Logs. Bis zur Beförderung hat er keine Stimme.`,
+  "etcd-starting": () => "etcd startet gerade.",
+  "no-space": () =>
+    "etcd ist voll (NOSPACE): Nichts Neues wird gespeichert. Es helfen compact, defrag und alarm disarm.",
+  "no-api": () => "Kein API-Server ist erreichbar.",
+
+  "not-recorded": () => "In etcd steht nichts davon.",
+  forgotten: () => "Was vor so langer Zeit aufgezeichnet wurde, ist nicht mehr da.",
+  ending: ({ seconds }) =>
+    seconds > 0 ? `Der Pod soll enden und hat dafür noch ${seconds} s.` : "Der Pod soll enden.",
+  "ending-unheard": ({ host }) =>
+    `Der Pod soll enden, aber ${host} schweigt: Niemand kann sagen, ob es geschehen ist.`,
+  "ending-unready": ({ host }) =>
+    `Der Pod soll enden, aber ${host} ist nicht bereit und hat ihn noch nicht beendet.`,
+  "tolerates-unready": ({ host, seconds }) =>
+    `${host} meldet, nicht bereit zu sein. Bleibt das so, wird der Pod in ${seconds} s entfernt.`,
+  "ended-by-kubelet": ({ message }) =>
+    `Das Kubelet hat den Pod beendet, er bleibt als Failed in der Liste${because(message)}`,
+  "too-big": ({ resource, needs, free, node }) => {
+    const amount = resource === "cpu" ? coresText : bytesText;
+    const what = resource === "cpu" ? "CPU" : "Speicher";
+    return `Der Pod braucht ${amount(needs)} ${what}. Am meisten frei sind ${amount(free)}, auf ${node}.`;
+  },
+  "fits-nowhere": ({ message }) => `Kein Node passt${because(message)}`,
+  "not-looked-at": () => "Der Scheduler hat den Pod noch nicht angesehen.",
+  "other-scheduler": ({ name }) =>
+    `Der Pod verlangt den Scheduler ${name}. Keiner dieses Namens hat ihn platziert.`,
+  gated: ({ name }) => `Kein Scheduler sieht den Pod an, bis jemand sein Gate ${name} entfernt.`,
+  tolerates: ({ host, seconds }) =>
+    seconds > 0
+      ? `${host} schweigt. Der Node hat noch ${seconds} s, um zurückzukommen, dann wird der Pod entfernt.`
+      : `${host} schweigt schon zu lange: Der Pod wird entfernt.`,
+  "no-image": ({ image, seconds }) => `Die Registry hat kein Image ${image}.${retry(seconds)}`,
+  "image-fails": ({ image, message, seconds }) =>
+    `Das Image ${image} kann nicht geladen werden${because(message)}${retry(seconds)}`,
+  crashes: ({ times, code, ended, seconds, initContainer }) =>
+    code === 0
+      ? `Das Programm endete ${times}-mal ohne Fehler. Die restartPolicy startet es wieder.${retry(seconds)}`
+      : `${initContainer === undefined ? "Der Pod" : `Sein Init-Container ${initContainer}`} ` +
+        `ist ${times}-mal abgestürzt: ` +
+        `${ended === "" || ended === "Error" ? "" : `${ended}, `}Exit-Code ${code}.${retry(seconds)}`,
+  "init-runs": ({ name }) => `Sein Init-Container ${name} ist noch nicht fertig`,
+  "last-words": ({ text }) => `Sein Log endet mit „${text}“`,
+  "cannot-start": ({ reason, message }) => `Der Container kann nicht starten, ${reason}${because(message)}`,
+  starting: ({ host }) => `${host} lädt noch das Image oder startet die Container.`,
+  probe: ({ message }) => message,
+  "not-ready": ({ message }) => `Der Pod ist nicht bereit${because(message)}`,
+  failed: ({ reason, message }) => `Der Pod ist gescheitert${reason && `, ${reason}`}${because(message)}`,
+  done: () => "Die Arbeit ist erledigt.",
+
+  kept: ({ kind, name, want }) =>
+    kind === "DaemonSet"
+      ? `Weil ${name} auf jedem Node einen Pod möchte.`
+      : kind === "Job"
+        ? `Weil der Job ${name} erledigt werden soll.`
+        : `Weil du ${plural(want, "Pod", "Pods")} von ${name} möchtest.`,
+  static: ({ host }) => `Weil das Manifest auf ${host} liegt: Das Kubelet dort hält den Pod am Laufen.`,
+  "custom-owner": ({ kind, name }) =>
+    `Der Pod gehört zu ${kind} ${name}. Wie viele Pods es gibt, entscheidet der Controller dieser Art.`,
+  "by-controller": ({ kind, name }) => `Weil dein Controller ${kind} ${name} erstellt hat, ohne Besitzer.`,
+  yours: () => "Weil du den Pod erstellt hast. Niemand ersetzt ihn, wenn er weg ist.",
+
+  owned: ({ kind, name }) => `Das Objekt gehört ${kind} ${name}. Sind alle Besitzer weg, wird es gelöscht.`,
+  "owner-gone": ({ kind, name }) =>
+    `Der Besitzer, ${kind} ${name}, ist weg. Darum kümmert sich der Garbage Collector.`,
+  "no-object": ({ kind, name }) => `${kind} ${name} gibt es nicht.`,
+  unowned: () => "Das Objekt hat keinen Besitzer. Es bleibt, bis jemand es löscht.",
+  finalizers: ({ text }) => `Das Objekt wurde gelöscht und wartet auf seine Finalizer: ${text}.`,
+  "names-missing": ({ kind, name }) => `Das Objekt nennt ${kind} ${name}, doch das gibt es nicht.`,
+  "matches-none": ({ selector }) => `Kein Pod passt zum Selektor ${selector || "{}"}.`,
+  "used-by": ({ pods }) => (pods === 1 ? "Ein Pod nutzt das Objekt." : `${pods} Pods nutzen das Objekt.`),
+
+  paused: () => "Der Rollout ist angehalten.",
+  rolling: ({ held, minAvailable, maxTotal }) => {
+    const keeps = `Mindestens ${minAvailable} müssen verfügbar sein (maxUnavailable): Deshalb bleiben die alten Pods.`;
+    const stops = `Höchstens ${maxTotal} darf es geben (maxSurge): Deshalb warten die neuen.`;
+    return held === "both" ? `${keeps} ${stops}` : held === "old" ? keeps : stops;
+  },
+  "not-made": ({ message }) => `Die Pods können nicht erstellt werden${because(message)}`,
+  lacks: ({ ready, want, pod }) => `${ready} von ${want} sind bereit${pod && `; ${pod} ist es nicht`}.`,
+  "as-declared": ({ name, want }) => `${name} ist wie gewünscht: ${want} von ${want} bereit.`,
+
+  "no-claim": ({ name }) => `Er wartet auf einen Claim ${name}, doch es gibt keinen, der so heißt.`,
+  unbound: ({ name, message }) => `Der Claim ${name} hat noch kein Volume${because(message)}`,
+  attaching: ({ name, host }) => `Die Disk von ${name} ist auf dem Weg zu ${host}.`,
+  "attached-elsewhere": ({ name, host }) =>
+    `Die Disk von ${name} hängt noch an ${host} und kann nur an einer Maschine zugleich sein.`,
+  "volume-free": ({ name }) =>
+    `Kein Pod benutzt ${name}. Was darauf geschrieben wurde, bleibt für den nächsten.`,
+  "volume-used": ({ name, pod, host }) => `${pod} auf ${host} benutzt ${name}.`,
+
+  "selects-none": ({ selector }) => `Der Service wählt keinen Pod: Keiner hat ${selector}.`,
+  "selects-unready": ({ selector, pods }) =>
+    `Der Service hat niemanden, dem er Anfragen schicken kann: Von ${pods} Pods mit ${selector} ist keiner bereit.`,
+  "selects-nothing": () => "Der Service wählt selbst keine Pods: Seine Endpoints schreiben andere.",
+  "balancer-pending": () => "Bisher geht nur ein Node-Port. Die Cloud richtet den Load Balancer noch ein.",
+  "no-address": () => "Die Cloud hat dem Service noch keine Adresse gegeben.",
+  serves: ({ selector, ready }) =>
+    ready === 1
+      ? `Der Service schickt Anfragen an 1 bereiten Pod mit ${selector}.`
+      : `Der Service schickt Anfragen an ${ready} bereite Pods mit ${selector}.`,
+
+  "no-controller": ({ name }) =>
+    `Es läuft kein Controller, der sich darum kümmert${name && ` (Klasse ${name})`}: ` +
+    "Installiere einen, dann gibt es eine Adresse.",
+  "unmodelled-controller": ({ name }) =>
+    `Der Controller${name && ` (${name})`} wird hier nicht simuliert, daher kommt keine Anfrage durch. ` +
+    "In einem echten Cluster kann es funktionieren.",
+  "no-class": () =>
+    "Es ist keine Klasse genannt, und keine ist die voreingestellte: Kein Controller kümmert sich darum.",
+  "unknown-class": ({ name }) => `Es gibt keine Klasse ${name}: Kein Controller kümmert sich darum.`,
+  "address-soon": () =>
+    "Der Controller kümmert sich darum. Sobald er eine Adresse hat, trägt er sie binnen einer Minute ein.",
+  "leads-nowhere": ({ place, message }) => `Wer ${place} aufruft, bekommt 503${because(message)}`,
+  "in-its-words": ({ message }) => `Der Controller sagt: ${message}`,
+  "leads-on": ({ address }) => `Erreichbar unter ${address}, und alles, wohin es führt, ist da.`,
+
+  "stand-in": () =>
+    "Hier läuft ein Ersatz. Er besteht Prüfungen, an denen das echte Programm scheitern kann: runAsNonRoot, " +
+    "Probes auf Dateien und fast jeden Pfad, Abfragen von Prometheus.",
+
+  stopped: ({ way, from, to, port, policies }) =>
+    port === 53 && way === "out"
+      ? `${from} kann keine Namen nachschlagen: ${one(policies, "lässt", "lassen")} ihn nicht zum DNS.`
+      : `${from} erreicht ${to} auf Port ${port} nicht: ${one(policies, "lässt", "lassen")} ihn nicht ` +
+        `${way === "in" ? "herein" : "hinaus"}.`,
+  "would-need": ({ way, pod, peers, on }) =>
+    `Dafür bräuchte es eine Policy für ${pod}, die auf Port ${on} ` +
+    `${way === "in" ? "hereinlässt" : "hinauslässt"}: ${and(peers.map(peerText))}.`,
+  masqueraded: () =>
+    "Was ein anderer Node angenommen hat, kommt mit dessen Adresse, nicht mit der des Nutzers.",
+  "shut-out": ({ name, policies }) =>
+    `${name} ist für Nutzer geschlossen: ${one(policies, "lässt", "lassen")} sie nicht herein.`,
+  guarded: ({ way, policies }) =>
+    `${way === "in" ? "Wer ihn erreicht" : "Wen er erreicht"}, entscheidet ${one(policies, "", "").trim()}.`,
+  "policy-selects": ({ selector, pods }) =>
+    `Sie gilt für ${selector === "" ? "alle Pods ihres Namespace" : `die Pods mit ${selector}`}: ` +
+    `${pods === 0 ? "zurzeit keinen" : pods === 1 ? "zurzeit einen" : `zurzeit ${pods}`}.`,
+  "policy-silent": ({ way }) =>
+    way === "in" ? "Wer herein darf, sagt sie nicht." : "Wohin sie dürfen, sagt sie nicht.",
+  "policy-shuts": ({ way }) => (way === "in" ? "Niemand darf herein." : "Sie dürfen nirgendwohin."),
+  "policy-lets": ({ way, peers, ports }) => {
+    const where =
+      ports.length === 0 ? "" : `, auf ${ports.length === 1 ? "Port" : "den Ports"} ${and(ports)}`;
+    const who = peers.length === 0 ? "alle" : and(peers.map(peerText));
+    return `${way === "in" ? "Herein dürfen" : "Erreichbar sind für sie"}: ${who}${where}.`;
+  },
+
+  "not-joined": ({ host }) =>
+    `${host} ist dem Cluster nicht beigetreten: Es gibt keinen Node mit diesem Namen.`,
+  silent: ({ host, seconds }) =>
+    `${host} hat keinen Heartbeat geschickt und gilt seit ${span(seconds)} als NotReady.`,
+  unready: ({ host, message }) => `${host} ist nicht bereit${because(message)}`,
+  "disk-pressure": ({ host }) =>
+    `${host} meldet DiskPressure und nimmt keine neuen Pods. ` +
+    "Das endet normalerweise 5 Minuten, nachdem wieder Platz ist.",
+  "no-pod-cidr": ({ host }) =>
+    `${host} hat keine Adressen für Pods: Es laufen keine Controller, die sie vergeben.`,
+  uninitialized: ({ host }) =>
+    `${host} hat den Taint „uninitialized“. Er hält Pods fern, bis der Cloud-Controller-Manager ihn entfernt.`,
+  cordoned: ({ host }) => `${host} ist gesperrt (cordon) und nimmt keine neuen Pods auf.`,
+  "believed-ready": ({ host }) => `Der Cluster hält ${host} noch für bereit.`,
+  "node-fine": ({ host, seconds }) => `${host} ist seit ${span(seconds)} bereit.`,
+
+  leads: ({ process }) => `Hier führt ${process}: Die anderen warten, bis es schweigt.`,
+  "stands-by": ({ process, leader }) => `Steht bereit: ${process} auf ${leader} führt.`,
+  runs: ({ process, seconds }) => `${process} läuft seit ${span(seconds)}.`,
+  "no-answer": ({ error }) => `Deine letzte Anfrage bekam keine Antwort${because(error)}`,
+  refused: ({ status, message }) => `Deine letzte Anfrage wurde abgelehnt, ${status}${because(message)}`,
+  answered: () => "Deine letzte Anfrage wurde beantwortet.",
+  "users-fail": ({ percent, error }) => `${percent} % der Anfragen scheitern${because(error)}`,
+  "no-requests": () => "Die Nutzer schicken gerade keine Anfragen.",
+  "users-served": () => "Alle Anfragen werden beantwortet.",
+};
+
+const acts: WhyMessages["acts"] = {
+  started: () => "Ist gestartet.",
+  elected: () => "Hat die Führung übernommen.",
+  resigned: () => "Hat die Führung abgegeben.",
+  created: (object) => `Hat ${object} angelegt.`,
+  updated: (object) => `Hat ${object} geändert.`,
+  deleted: (object) => `Hat ${object} gelöscht.`,
+  accepted: (object) => `Hat eine Änderung an ${object} in etcd geschrieben.`,
+  stored: (object) => `Hat eine Änderung an ${object} gespeichert.`,
+  reported: (object) => `Hat den Zustand von ${object} gemeldet.`,
+  placed: (pod, node) => `Hat für ${pod} den Node ${node} gewählt.`,
+  unplaced: (pod) => `Hat für ${pod} keinen Node gefunden.`,
+  "container-start": (pod) => `Hat einen Container von ${pod} gestartet.`,
+  "container-exit": (pod) => `Hat bemerkt, dass ein Container von ${pod} beendet ist.`,
+  rules: () => "Hat die Netzregeln des Nodes angepasst.",
+  healthy: (host) => `Hat erkannt, dass ${host} Anfragen annehmen kann.`,
+  unhealthy: (host) => `Hat erkannt, dass ${host} keine Anfragen annehmen kann.`,
+  balanced: (service, ip) => `Hat für ${service} einen Load Balancer unter ${ip} eingerichtet.`,
+  forwarded: (from, to) => `Hat eine Anfrage von ${from} an ${to} weitergegeben.`,
+  endpoints: () => "Die Liste seiner Pods hat sich geändert.",
+};
+
+export const why: WhyMessages = {
+  acts,
+  last: (ago) => `Zuletzt, vor ${ago}:`,
+  relations: {
+    owner: "Besitzer",
+    selector: "Selektor",
+    clusterIP: "Adresse im Cluster",
+    external: "Externe Adresse",
+    ports: "Ports",
+    endpoints: "Bereite Endpoints",
+  },
+  none: "nicht vorhanden",
+  logs,
+  rawFields: "Technische Details",
+  idle: "nichts zu tun",
+  reasons,
+  ofPod: (sentence, pod) => sentence.replace(/\b[Dd]e[rn] Pod\b/, pod),
+  beginnings: {
+    "you-stopped": (values) => `du ${instanceName(values)} gestoppt hast`,
+    "you-cut-power": ({ host }) => `du ${host} ausgeschaltet hast`,
+    "you-removed-master": ({ host }) => `du ${host} entfernt hast`,
+    "you-removed-worker": ({ host }) => `du ${host} aufgegeben hast`,
+    "power-lost": ({ host }) => `${host} keinen Strom mehr hatte`,
+    "cut-off": ({ host }) => `${host} abgeschnitten wurde`,
+    "node-silent": ({ host }) => `${host} verstummt ist`,
+    "deployment-made": ({ name, want }) => `du ${plural(want, "Pod", "Pods")} von ${name} wolltest`,
+    "deployment-scaled": ({ name, want }, byAutoscaler) => {
+      const pods = `${plural(want, "Pod", "Pods")} von ${name}`;
+      return byAutoscaler ? `der Autoscaler ${pods} wollte` : `du ${pods} wolltest`;
+    },
+    "deployment-image": ({ name, images }) => `${name} ${images} ausführen soll`,
+    "pods-deleted": ({ pods, byYou, byController }) =>
+      byYou
+        ? `du ${nameList("und")(pods, "Pods")} gelöscht hast`
+        : `${byController ? "dein Controller" : "der Cluster"} ${nameList("und")(pods, "Pods")} gelöscht hat`,
+  },
+  because: (beginning, ago) => `Weil ${beginning} (vor ${ago}).`,
+  nothing: "Es ist nichts bekannt, was nicht stimmt.",
+  policies: "NetworkPolicies:",
+  chain: "Wie es dazu kam",
+  noChain: "Was hierher geführt hat, steht nicht mehr in der Geschichte.",
+  verdicts: "Was gegen jeden Node spricht",
+  you: "du",
+  on: (process, host) => `${process} auf ${host}`,
+  built: "am Anfang",
+  later: (time) => `${time} später`,
+  nodes: (count) => (count === 1 ? "1 Node" : `${count} Nodes`),
+};

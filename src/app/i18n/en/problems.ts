@@ -1,0 +1,81 @@
+/** English messages for the problems in the cluster's status. */
+import type { ActiveFault, PodProblemCause, ProblemKey, ProblemValues } from "../../../scene/model/problems";
+import { plural } from "./plural";
+
+export type ProblemMessages = { readonly [Key in ProblemKey]: (values: ProblemValues[Key]) => string };
+
+const FAULTS: Readonly<Record<ActiveFault, (target: string) => string>> = {
+  "machine-frozen": (host) => `${host} is frozen`,
+  shutdown: (host) => `${host} is shutting down`,
+  "disk-full": (host) => `the disk of ${host} is full`,
+  "etcd-full": (host) => `etcd on ${host} is full: writes fail`,
+  "clock-skew": (host) => `the clock of ${host} is wrong`,
+  "certificate-expired": (host) => `the certificate of ${host} has expired`,
+  "zone-outage": (zone) => `${zone} has no power`,
+  "registry-outage": () => "the image registry is down",
+  "cloud-outage": () => "the cloud provider's API is down",
+  "slow-disk": (host) => `the disk of ${host} is slow`,
+  "slow-link": (host) => `the network of ${host} is slow`,
+  "lossy-link": (host) => `${host} loses packets`,
+};
+
+/** The singular and plural verb phrase for each cause. */
+const CAUSES: Readonly<Record<PodProblemCause, readonly [string, string]>> = {
+  crash: ["is crashing", "are crashing"],
+  image: ["cannot pull its image", "cannot pull their image"],
+  start: ["cannot start its container", "cannot start their container"],
+  failed: ["has failed", "have failed"],
+  unschedulable: ["cannot be scheduled", "cannot be scheduled"],
+  pending: ["is still Pending", "are still Pending"],
+  "not-ready": ["is not ready", "are not ready"],
+  terminating: ["is stuck in Terminating", "are stuck in Terminating"],
+  undetected: ["is down, but reported Ready", "are down, but reported Ready"],
+  orphan: ["was deleted, but still runs", "were deleted, but still run"],
+};
+
+export const problems: ProblemMessages = {
+  "no-quorum": ({ up, total }) => `etcd has no quorum: ${up} of ${plural(total, "member")} up`,
+  "no-api": () => "the API is unavailable",
+  "no-space": () => "etcd is full: writes fail",
+  electing: () => "etcd is electing a leader",
+  "slow-writes": ({ micros }) => `a write takes ${(micros / 1e6).toFixed(1)} s`,
+  "etcd-members": ({ up, total }) => `etcd: ${up} of ${total} members up`,
+  "no-leader": ({ name }) => `${name} has no leader`,
+  fault: ({ fault, target }) => FAULTS[fault](target),
+  "node-down": ({ host, detected }) => `${host} is down${detected ? "" : ", not yet detected"}`,
+  "node-not-ready": ({ host }) => `${host} is NotReady`,
+  "node-not-registered": ({ host }) => `${host} has no Node object`,
+  "node-condition": ({ host, condition }) => `${host} reports ${condition}`,
+  "master-joining": ({ host }) => `${host} is joining the control plane`,
+  "master-leaving": ({ host }) => `${host} is being removed`,
+  "etcd-learner": ({ host }) => `etcd on ${host} is still a learner`,
+  "node-starting": ({ host }) => `${host} is starting`,
+  "link-cut": ({ host, other, others }) =>
+    `${host} is cut off from ${others === 1 ? other : `${others} hosts`}`,
+  "component-down": ({ name, host }) => `${name} is down on ${host}`,
+  "component-frozen": ({ name, host }) => `${name} is frozen on ${host}`,
+  "component-starting": ({ name, host }) => `${name} is starting on ${host}`,
+  requests: ({ policies }) =>
+    policies.length === 0 ? "users get errors" : `a policy blocks users: ${policies.join(", ")}`,
+  pods: ({ name, cause, count, bare, rollout }) => {
+    const predicate = CAUSES[cause][count === 1 ? 0 : 1];
+    return bare
+      ? `pod ${name} ${predicate}`
+      : `${rollout ? `rollout of ${name}` : name}: ${plural(count, "pod")} ${predicate}`;
+  },
+  "create-failed": ({ name }) => `${name} cannot create pods`,
+  "rollout-deadline": ({ name }) => `rollout of ${name}: progress deadline exceeded`,
+  "rollout-paused": ({ name }) => `rollout of ${name} is paused`,
+  "job-failed": ({ name }) => `Job ${name} has failed`,
+  updating: ({ name, ready, want, rollout }) =>
+    rollout
+      ? `${name} is rolling out`
+      : ready < want
+        ? `${name}: ${ready} of ${plural(want, "pod")} ready`
+        : `${name} is updating its pods`,
+  "pod-changing": ({ name, terminating }) => `pod ${name} is ${terminating ? "terminating" : "starting"}`,
+  "site-pods": ({ name, count, want }) => `Site ${name}: ${plural(count, "pod")}, ${want} desired`,
+  "no-pods-selected": ({ name }) => `Service ${name} selects no pods`,
+  "no-address": ({ name }) => `Service ${name} has no external IP`,
+  "volume-lost": ({ name }) => `claim ${name} has lost its volume`,
+};

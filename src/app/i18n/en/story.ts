@@ -1,0 +1,440 @@
+/** English story captions: a sentence for the stage, and an optional detail line. */
+import type { CaptionKey, CaptionMessages } from "../../../scene/narration/caption-messages";
+import { controllerName } from "../controllers";
+import { formatUserAction } from "../action-messages";
+import { nameList } from "../name-list";
+import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
+import { exactSpanText } from "../units";
+import { faultCaptions } from "./fault-captions";
+import { plural } from "./plural";
+import { startStopCaptions, TAINTS } from "./start-stop";
+import { views } from "./views";
+import { masterCaptions } from "./masters";
+
+export type CaptionLines = string | readonly [sentence: string, more: string];
+
+export type CaptionFormatter<K extends CaptionKey, Output> = (
+  values: CaptionMessages[K],
+  byAutoscaler?: boolean,
+) => Output;
+
+export interface StoryMessages {
+  readonly captions: { readonly [K in CaptionKey]: CaptionFormatter<K, CaptionLines> };
+  /** Matches a subject at the start of a sentence, for captions whose values name none. */
+  readonly who: RegExp;
+  /** Shown when a command's target has a different name in this run. */
+  readonly standIn: (old: string, now: string) => string;
+}
+
+/** Returns the name of a single pod, or the count of several. */
+const these = (pods: readonly string[]): string =>
+  pods.length === 1 ? (pods[0] ?? "") : `${pods.length} pods`;
+const are = (things: readonly string[]): string => (things.length === 1 ? "is" : "are");
+const it = (things: readonly string[], one: string, many: string): string =>
+  things.length === 1 ? one : many;
+
+const listed = nameList("and");
+
+function settled({ names, wants: [want = 0], gaps = [] }: CaptionMessages["deployments-done"]): CaptionLines {
+  const [name, gap] = [listed(names, "workloads"), gaps[0]];
+  const after = gap ? `, after ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
+  if (names.length > 1) return `${name} are as desired${gap ? after : ": all their pods are ready."}`;
+  const ready = `${name} is as desired: ${want} of ${want} ready`;
+  if (!gap?.isAgain) return ready + after;
+  return [
+    `${want === 1 ? `${name} runs` : `${want === 2 ? "Both" : `All ${want}`} replicas of ${name} run`} again${after}`,
+    gap.unnoticed < 1e6
+      ? `${ready}.`
+      : `For ${exactSpanText(gap.unnoticed)} of that time, a failed pod was still reported as Ready.`,
+  ];
+}
+
+/** Adds a note if the process exited because of a bug in the simulator. */
+const blamed = (sentence: string, isFault = false): CaptionLines =>
+  isFault
+    ? [
+        sentence,
+        "This is a bug in Kubarium, not in your cluster. The browser's console explains how to report it.",
+      ]
+    : sentence;
+
+/** Formats seconds: 300 as "5 minutes", 45 as "45 s". */
+const formatWait = (seconds: number): string =>
+  seconds > 0 && seconds % 60 === 0 ? `${seconds / 60} minute${seconds === 60 ? "" : "s"}` : `${seconds} s`;
+
+const deleter = (by: string): string => (by === "" ? "cluster" : `${controllerName(by)} controller`);
+
+const imagesText = (images: readonly string[]): string =>
+  listed(
+    images.map((image) => `the image ${image}`),
+    "images",
+  );
+
+const DNS = 53;
+const policy = (names: readonly string[], one: string, many: string): string =>
+  names.length === 1
+    ? `policy ${names[0]} ${one}`
+    : `${listed(
+        names.map((name) => `policy ${name}`),
+        "policies",
+      )} ${many}`;
+
+const REFUSALS: Readonly<Record<RefusalReason, string>> = {
+  policy: "rejects the request: it violates a policy",
+  quota: "rejects the request: it violates a quota",
+  unknown: "rejects the request: you are not authenticated",
+  forbidden: "rejects the request: you are not authorized",
+  missing: "cannot find the requested resource",
+  exists: "rejects the request: the name is taken",
+  conflict: "rejects the request: it conflicts with another change",
+  invalid: "rejects the request as invalid",
+  budget: "rejects the eviction: too few pods would be left",
+  etcd: "got no response from etcd",
+  space: "cannot store the change: etcd is full",
+  failed: "could not process your request",
+  other: "rejects your request",
+};
+const NO_MAJORITY = "Your request failed: etcd has no quorum.";
+const waiting = (sentence: string, noMajority = false): string | [string, string] =>
+  noMajority ? [sentence, "etcd has no quorum. Requests wait until they time out."] : sentence;
+
+const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "began" | "ended"): string =>
+  faultCaptions[fault][phase].replace("%", target.replace(/(.*?)\/(.*)/, "$2 on $1"));
+
+const captionMessages: StoryMessages["captions"] = {
+  ...startStopCaptions,
+  ...masterCaptions,
+  "you-cut-power": ({ host }) => `You powered off ${host}.`,
+  "you-gave-power": ({ host }) => `You powered on ${host}.`,
+  "you-killed-process": ({ host, process }) => `You killed ${process} on ${host}.`,
+  "you-killed-container": ({ pod, hangs }) =>
+    hangs ? `You made the program in ${pod} hang.` : `You killed the container of ${pod}.`,
+  "you-added-worker": () => ["You added a machine.", "It boots and will join as a worker."],
+  "you-removed-worker": ({ host }) => `You removed ${host} permanently.`,
+  "you-slowed-disk": ({ host, factor }) =>
+    factor === 1
+      ? `The disk of ${host} is fast again.`
+      : `The disk of ${host} is now ${factor} times slower.`,
+  "you-set-traffic": ({ rate }) => `Users now send ${rate} requests per second.`,
+  "you-typed": ({ line, byLesson = false, byMouse = false, noMajority }) =>
+    waiting(`${byLesson ? "The lesson" : "You"} ${byMouse ? "ran" : "typed"}: ${line}`, noMajority),
+  "you-sent": ({ client, method, path, deed: action, noMajority }) =>
+    waiting(
+      action ? `You chose: ${formatUserAction(action, views)}` : `${client || "You"} sent ${method} ${path}`,
+      noMajority,
+    ),
+  "you-did": () => "You repeated an earlier action.",
+  "no-answer": ({ error, noMajority }) => [
+    noMajority
+      ? NO_MAJORITY
+      : error.includes("x509")
+        ? "The API server’s certificate is not valid."
+        : "No API server responded.",
+    error,
+  ],
+  refused: ({ status, message, noMajority }) => [
+    noMajority ? NO_MAJORITY : `The API server ${REFUSALS[refusalReason(status, message)]}.`,
+    `${status}${message && `: ${message}`}`,
+  ],
+
+  "power-lost": ({ host, known = false, shutDown }) => [
+    shutDown ? `${host} has shut down.` : `${host} lost power.`,
+    known
+      ? "The node is already marked NotReady."
+      : "The control plane has not detected this yet, and still reports its pods as running.",
+  ],
+  "power-back": ({ host }) => (host === "users" ? "User traffic has started." : `${host} boots.`),
+  "container-died": ({ pod, host, reason, code, isFault }) => {
+    const sentence = `A container of ${pod} on ${host} exited with code ${code}.`;
+    return reason === "OOMKilled"
+      ? [sentence, "OOMKilled: it ran out of memory."]
+      : blamed(sentence, isFault);
+  },
+  "processes-died": ({ processes, host, code, isFault }) =>
+    code === 0
+      ? `${listed(processes, "processes")} on ${host} ${it(processes, "was", "were")} stopped.`
+      : blamed(`${listed(processes, "processes")} on ${host} exited with code ${code}.`, isFault),
+  "processes-run": ({ processes, host }) =>
+    `${listed(processes, "processes")} ${are(processes)} running on ${host}.`,
+  "link-cut": ({ from, to }) => `${from} can no longer reach ${to}.`,
+  "link-bad": ({ from, to }) => `The link from ${from} to ${to} is degraded.`,
+  "link-back": ({ from, to }) => `${from} can reach ${to} again.`,
+  "network-set": ({ host, ms, percent }) =>
+    `The network of ${host} ` +
+    (percent > 0
+      ? `loses ${percent} % of its packets.`
+      : ms > 0
+        ? `adds ${ms} ms of latency.`
+        : "is fast again."),
+  "fault-began": (values) => [ofFault(values, "began"), faultCaptions[values.fault].detail],
+  "fault-ended": (values) => ofFault(values, "ended"),
+  "cut-off": ({ host }) => [
+    `${host} is cut off.`,
+    "Its processes keep running, but it cannot reach the rest of the cluster.",
+  ],
+  "in-touch": ({ host }) => `${host} is reachable again.`,
+  "cloud-silent": () => "The cloud API is unavailable.",
+  "cloud-back": () => "The cloud API is available again.",
+
+  "leases-lost": ({ host, processes }) =>
+    `${host} could not renew its lease: ` +
+    `its ${listed(processes, "processes")} ${it(processes, "stops", "stop")} leading.`,
+  "woke-late": ({ host, processes }) => [
+    `${listed(processes, "processes")} on ${host} resumed too late.`,
+    "The leader lease was not renewed in time.",
+  ],
+  "leases-taken": ({ hosts, processes, wasFree }) => [
+    `${listed(hosts, "nodes")} ${it([...new Set(hosts)], "leads", "lead")} now: ${listed(processes, "processes")}.`,
+    wasFree
+      ? "The leader lease was free. The first instance to acquire it becomes the leader."
+      : "The leader lease expired. The first instance to acquire it becomes the leader.",
+  ],
+  "etcd-leads": ({ host, votes, members, isFirst }) =>
+    isFirst
+      ? [
+          `${host} is etcd’s first leader${members > 1 ? `, with ${votes} of ${members} votes` : ""}.`,
+          "etcd can now accept writes.",
+        ]
+      : [
+          votes > 0
+            ? `${host} is elected etcd leader with ${votes} of ${members} votes.`
+            : `${host} is etcd’s new leader.`,
+          "Writes were blocked during the election. Running containers were not affected.",
+        ],
+  "settings-unsimulated": ({ host, process, settings }) =>
+    `Kubarium does not simulate this change to ${process} on ${host}: ` +
+    `${settings.slice(0, 3).join(", ")}${settings.length > 3 ? " …" : "."}`,
+  "etcd-restored": ({ host, revision }) =>
+    `etcd’s data on ${host} was restored from a snapshot of revision ${revision}.`,
+  "quorum-lost": ({ alive, members }) => [
+    `etcd has lost its quorum: ${alive} of ${members} members ${alive === 1 ? "is" : "are"} up.`,
+    "Writes fail. Existing pods keep running, but no pod can be created or replaced.",
+  ],
+  "quorum-back": ({ alive, members }) => [
+    `etcd has a quorum again: ${alive} of ${members} members ${alive === 1 ? "is" : "are"} up.`,
+    "Writes resume once a leader is elected.",
+  ],
+  "backend-back": ({ host }) => `The load balancer sends requests to ${host} again.`,
+  "backend-out": ({ host }) => `${host} fails the load balancer’s health check and gets no more requests.`,
+  "backends-out": ({ host }) => `${host} is unhealthy too, so the load balancer tries all API servers.`,
+  "api-gone": () => [
+    "No API server can be reached.",
+    "All API requests fail, including those of components. Existing pods keep running.",
+  ],
+  "api-back": () => "The API is available again.",
+
+  "node-registered": ({ host }) => `${host} registers itself with the API server.`,
+  "node-deleted": ({ host }) => `The Node object of ${host} was deleted.`,
+  "node-ready": ({ host, taint }) => [
+    `${host} reports Ready.`,
+    taint ? TAINTS[taint] : "Pods can be scheduled on it.",
+  ],
+  "node-silent": ({ host }) => [
+    `${host} has stopped sending heartbeats: it is NotReady.`,
+    "The node controller updates its status, and its pods get no more requests.",
+  ],
+  "node-unready": ({ host, message }) => [
+    message.includes("PLEG")
+      ? `The kubelet on ${host} can no longer list its containers.`
+      : `${host} reports that it is not ready` +
+        (message.includes("runtime is down") ? ": containerd does not respond." : "."),
+    message || "No new pods are scheduled on it.",
+  ],
+  "disk-pressure": ({ host, on }) =>
+    on
+      ? [`${host} reports DiskPressure.`, "It is tainted, so no new pods are scheduled on it."]
+      : `${host} no longer reports DiskPressure.`,
+  "node-cordoned": ({ host }) => `${host} is cordoned: it accepts no new pods.`,
+  "node-uncordoned": ({ host }) => `${host} is schedulable again.`,
+  "node-tainted": ({ host, seconds }) => [
+    `${host} is tainted: NoExecute.`,
+    `Its pods are evicted when their toleration ` +
+      `expires${seconds === undefined ? "" : `, the first after ${formatWait(seconds)}`}.`,
+  ],
+  "node-untainted": ({ host }) => `The NoExecute taint is removed from ${host}: evictions stop.`,
+
+  "pods-created": ({ pods, owner, placed = 0, all: wanted = 0, byController }) => {
+    if (owner !== "" && wanted > 0)
+      return [
+        `The ${owner} controller is creating ${wanted} more pods.`,
+        "Each pod starts as an object in etcd, and is then assigned to a node.",
+      ];
+    return [
+      [
+        byController
+          ? "Your controller creates"
+          : owner === ""
+            ? "You created"
+            : `The ${owner} controller creates`,
+        `${it(pods, these(pods), `${pods.length} new pods`)}.`,
+      ].join(" "),
+      placed > 0
+        ? `A pod starts as an object in etcd. ${placed} of ${pods.length} already ` +
+          `${placed === 1 ? "has" : "have"} a node.`
+        : it(
+            pods,
+            "So far it is only an object in etcd. It has no node yet.",
+            "So far they are only objects in etcd. They have no node yet.",
+          ),
+    ];
+  },
+  "pods-placed": ({ pods, nodes }) => [
+    `The scheduler chose ${listed(nodes, "nodes")} for ${these(pods)}.`,
+    "It writes the binding to the API server, and contacts no node.",
+  ],
+  "pods-bound": ({ pods, host, byController }) => [
+    `${byController ? "Your controller" : "You"} chose ${host} for ${these(pods)}.`,
+    `No ${byController ? "other " : ""}scheduler has checked this placement.`,
+  ],
+  "pods-rejected": ({ pods, host, reason }) => [
+    `The kubelet on ${host} rejects ${these(pods)}.`,
+    `Reason: ${reason}. A pod never moves to another node.`,
+  ],
+  "pods-found": ({ pods, nodes }) => [
+    new Set(nodes).size === 1
+      ? `The kubelet on ${listed(nodes, "nodes")} finds ${pods.length === 1 ? "its pod" : "its pods"}.`
+      : `The kubelets on ${listed(nodes, "nodes")} find their pods.`,
+    new Set(nodes).size === 1
+      ? "It watches the API server for its pods, and now starts the containers."
+      : "They watch the API server for their pods, and now start the containers.",
+  ],
+  "pods-unplaced": ({ pods, message }) => [
+    `${these(pods)} cannot be scheduled.`,
+    schedulerReasons(message) || "No node is suitable.",
+  ],
+  "pods-ready": ({ pods, nodes }) => `${these(pods)} ${are(pods)} ready on ${listed(nodes, "nodes")}.`,
+  "pods-unready": ({ pods }) =>
+    `${these(pods)} ${are(pods)} no longer ready, and ${it(pods, "gets", "get")} no traffic.`,
+  "pods-restarted": ({ pods, times }) => [
+    `The kubelet restarted the container of ${these(pods)}.`,
+    pods.length === 1
+      ? `This is restart ${times}, in the same pod on the same node.`
+      : "The pods stay on the same nodes.",
+  ],
+  "pods-waiting": ({ pods, reason, isCrashLoop, image = "", message = "" }) => [
+    /^(?:ErrImagePull|ImagePullBackOff)$/.test(reason) && image !== ""
+      ? `The image ${image} cannot be pulled: ${these(pods)} cannot start.`
+      : isCrashLoop
+        ? `${these(pods)} ${it(pods, "keeps", "keep")} ${reason === "Completed" ? "exiting" : "crashing"}.`
+        : `${these(pods)} cannot start.`,
+    isCrashLoop
+      ? "The kubelet waits longer before each restart. This is CrashLoopBackOff."
+      : `${reason}: ${message || "the kubelet retries with an increasing delay"}.`,
+  ],
+  "pods-done": ({ pods }) => `${these(pods)} ${it(pods, "has", "have")} completed.`,
+  "pods-evicted": ({ pods, host, seconds }) => [
+    `${host} has been NotReady for ${formatWait(seconds)}: ${it(pods, "", "its ")}${these(pods)} ${are(pods)} evicted.`,
+    "The taint eviction controller deletes " +
+      it(
+        pods,
+        "it through the API. It stays “Terminating” until the kubelet has stopped it.",
+        "them through the API. They stay “Terminating” until the kubelet has stopped them.",
+      ),
+  ],
+  "pods-ended": ({ pods, host, because }) =>
+    `The kubelet on ${host} ` +
+    (because === "disk"
+      ? `evicts ${these(pods)} to free disk space.`
+      : `terminates ${these(pods)} for the shutdown.`),
+  "pods-preempted": ({ pods }) =>
+    `${these(pods)} ${are(pods)} preempted by ${it(pods, "a pod", "pods")} of higher priority.`,
+  "pods-deleted": ({ pods, seconds, byYou, by = "", all: wanted = 0, byController }) => [
+    (byYou ? "You deleted" : byController ? "Your controller deletes" : `The ${deleter(by)} deletes`) +
+      ` ${wanted > 0 ? `${wanted} pods` : these(pods)}.`,
+    `${wanted > 0 ? "They have" : it(pods, "It has", "They have")} at most ${seconds} s to terminate.`,
+  ],
+  "pods-moved-on": ({ pods, host }) => [
+    `${these(pods)} ${are(pods)} evicted from ${host}.`,
+    "Evictions respect disruption budgets. The controller creates replacements elsewhere.",
+  ],
+  "pods-gone": ({ pods }) => `${these(pods)} ${are(pods)} deleted from etcd.`,
+
+  "pods-back": ({ pods, from }) => [
+    `${these(pods)} ${are(pods)} recreated on another node, with ` +
+      it(pods, "the same volume.", "the same volumes."),
+    `The data that the pod wrote on ${from} is still available.`,
+  ],
+
+  "claims-made": ({ claims, size }) =>
+    `${claims.length === 1 ? claims[0] : `${claims.length} claims`} ` +
+    `${it(claims, "requests", "request")} ${size} of storage.`,
+  "claims-bound": ({ claims }) =>
+    `${listed(claims, "claims")} ${it(claims, "is bound to a volume", "are bound to volumes")}.`,
+  "claims-lost": ({ claims }) => [
+    `${listed(claims, "claims")} ${it(claims, "has lost its volume", "have lost their volumes")}.`,
+    "The volume was deleted while it was bound to a claim. Its data is lost.",
+  ],
+  "claims-gone": ({ claims }) =>
+    `${it(claims, `The claim ${claims[0]} is`, `${claims.length} claims are`)} deleted.`,
+  "volumes-attached": ({ claims, host }) =>
+    `The ${it(claims, "disk", "disks")} of ${listed(claims, "claims")} ${are(claims)} attached to ${host}.`,
+  "volumes-detached": ({ claims, host }) =>
+    `The ${it(claims, "disk", "disks")} of ${listed(claims, "claims")} ${are(claims)} detached from ${host}.`,
+
+  "deployment-made": ({ name, want }) => `You requested ${plural(want, "replica")} of ${name}.`,
+  "deployment-scaled": ({ name, want, before }, byAutoscaler) =>
+    `${byAutoscaler ? "The autoscaler" : "You"} scaled ` +
+    `${name} from ${before} to ${plural(want, "replica")}.`,
+  "deployment-image": ({ name, images }) => [
+    `${name} is updated to ${imagesText(images.split(", "))}.`,
+    "A rolling update begins: new pods replace the old ones, a few at a time.",
+  ],
+  "deployments-done": settled,
+  "workloads-settled": settled,
+  "deployment-gone": ({ name }) => `The Deployment ${name} was deleted.`,
+  "replicaset-made": ({ name, want }) =>
+    `The Deployment controller created the ReplicaSet ${name} for ${plural(want, "pod", "pods")}.`,
+  "replicaset-scaled": ({ name, want, before }) =>
+    `The Deployment controller scales ${name} from ${before} to ${want}.`,
+  "service-empty": ({ name }) => [
+    `The Service ${name} has no ready endpoints.`,
+    "No ready pod matches its selector, so every request fails.",
+  ],
+  "service-served": ({ name }) => `The Service ${name} has a ready endpoint.`,
+  "service-address": ({ name, address }) => `The cloud assigned ${name} the address ${address}.`,
+  "namespace-ending": ({ name }) => [
+    `The namespace ${name} and all its objects are being deleted.`,
+    "The namespace controller deletes the objects first. The namespace is removed once it is empty.",
+  ],
+  "namespace-gone": ({ name }) => `The namespace ${name} and all its objects were deleted.`,
+
+  "objects-written": ({ kind, names, change, byController }) => [
+    `${byController ? "Your controller" : "You"} ${change} ` +
+      it(names, `the ${kind} ${names[0]}.`, `${names.length} ${kind} objects.`),
+    byController || change === "deleted"
+      ? ""
+      : "This only changes data in etcd. It has no effect until a controller acts on it.",
+  ],
+
+  "policy-made": ({ name }) => [
+    `The NetworkPolicy ${name} was created.`,
+    "Each node enforces it for its own pods as soon as it sees the change.",
+  ],
+  "policy-gone": ({ name }) => `The NetworkPolicy ${name} was deleted.`,
+  "users-shut-out": ({ name, policies, nobody }) => [
+    `Users cannot reach ${name}: ${
+      nobody
+        ? `${policy(policies, "denies", "deny")} all ingress`
+        : `${policy(policies, "does", "do")} not allow it`
+    }.`,
+    "The pods’ nodes silently drop the packets, so requests time out.",
+  ],
+  "users-let-in": ({ name }) => `Users can reach ${name} again.`,
+  "users-fail": ({ error }) => ["Users get errors.", `The last error: ${error}.`],
+  "not-let-in": ({ from, to, policies }) => [
+    `${from} cannot reach ${to}: ${policy(policies, "does", "do")} not allow ingress.`,
+    "The destination node silently drops the packet, so the request times out.",
+  ],
+  "not-let-out": ({ from, to, port, policies }) => [
+    port === DNS
+      ? `${from} cannot resolve names: ${policy(policies, "does", "do")} not allow DNS traffic.`
+      : `${from} cannot reach ${to || `port ${port}`}: ${policy(policies, "does", "do")} not allow egress.`,
+    "The source node silently drops the packet, so the request times out.",
+  ],
+};
+
+export const story: StoryMessages = {
+  captions: captionMessages,
+  who: /^(?:Your controller|You|Users|The lesson|The cloud)\b/,
+  standIn: (old, now) => `${old} is not in this cluster; ${now} is used instead.`,
+};

@@ -1,0 +1,114 @@
+/** English descriptions of user actions, mostly in kubectl's terms, and of entity states. */
+import type { UserActionValues } from "../../../scene/narration/user-actions";
+import type { RowKey } from "../../../scene/inspection/inspect-types";
+import type { ProcessRole } from "../../../scene/model/hosts";
+import type { ActualPod } from "../../../scene/model/pods";
+import type { RolloutBlocker } from "../../../scene/model/workloads";
+import { faultCaptions } from "./fault-captions";
+
+type ActionMessages = { readonly [K in keyof UserActionValues]: (values: UserActionValues[K]) => string };
+
+const other = (host: string): string => (host === "*" ? "everything" : host);
+
+const actionMessages: ActionMessages = {
+  "power-off": ({ host }) => `power off ${host}`,
+  "power-on": ({ host }) => `power on ${host}`,
+  crash: ({ what, hangs }) => `${hangs ? "hang" : "crash"} ${what}`,
+  cut: ({ a, b }) => `cut ${a} – ${other(b)}`,
+  heal: ({ a, b }) => `heal ${a} – ${other(b)}`,
+  "bad-link": ({ a, b }) => `degrade ${a} – ${other(b)}`,
+  "slow-disk": ({ host, factor }) => `disk of ${host} ×${factor}`,
+  fault: ({ fault, target, on }) => faultCaptions[fault].mark[on ? 0 : 1].replace("%", target),
+  "trace-request": ({ url }) => `request to ${url}`,
+  "send-request": ({ host, service }) => `request to ${service} through ${host}`,
+  "add-worker": () => "add worker",
+  "add-master": () => "add master",
+  "start-component": ({ host, component }) =>
+    `start ${component}${component === "kube-proxy" ? "" : ` on ${host}`}`,
+  "stop-component": ({ host, component }) =>
+    `stop ${component}${component === "kube-proxy" ? "" : ` on ${host}`}`,
+  "remove-worker": ({ host }) => `remove ${host}`,
+  "remove-master": ({ host }) => `remove ${host}`,
+  traffic: ({ rate }) => `${rate} requests/s`,
+  "cloud-out": () => "cloud outage",
+  "cloud-back": () => "end cloud outage",
+  typed: ({ line }) => line,
+  input: () => "input",
+  "write-file": ({ path }) => `write ${path}`,
+  "remove-file": ({ path }) => `remove ${path}`,
+
+  "input-to": ({ id }) => `input to ${id}`,
+  "end-of": ({ id }) => `end of ${id}`,
+  sent: ({ method, path }) => `${method} ${path}`,
+  create: ({ object }) => `create ${object}`,
+  delete: ({ object }) => `delete ${object}`,
+  change: ({ object }) => `change ${object}`,
+  ask: ({ subresource, object }) => `${subresource} ${object}`,
+  evict: ({ name }) => `evict ${name}`,
+  scale: ({ name, replicas }) => `scale ${name} to ${replicas}`,
+  cordon: ({ name }) => `cordon ${name}`,
+  uncordon: ({ name }) => `uncordon ${name}`,
+  image: ({ name, image }) => `image of ${name}: ${image}`,
+};
+
+/** Formatters for the scene's message keys and values. */
+export const views = {
+  actions: actionMessages,
+  detail: {
+    watches: (watches: number, revision: number) => `${watches} watches · rev ${revision}`,
+    queue: (length: number) => `queue ${length}`,
+    healthy: (healthy: number, all: number) => `${healthy} of ${all} healthy`,
+  },
+  held: {
+    paused: () => "the rollout is paused",
+    both: (max: number, min: number) => `held by maxUnavailable (min ${min}) and maxSurge (max ${max})`,
+    new: (max: number) => `held by maxSurge (max ${max} pods)`,
+    old: (_: number, min: number) => `held by maxUnavailable (min ${min} available)`,
+  } satisfies Record<RolloutBlocker, unknown>,
+  on: (process: string, host: string) => `${process} on ${host}`,
+  rows: {
+    kind: "Kind",
+    name: "Name",
+    namespace: "Namespace",
+    created: "Created",
+    revision: "Revision",
+    labels: "Labels",
+    node: "Node",
+    ip: "IP",
+    phase: "Phase",
+    end: "Deletion deadline",
+    "qos-class": "QoS class",
+    image: "Image",
+    "stand-in": "Replaced by a stand-in",
+    size: "Size",
+    class: "Class",
+    access: "Access",
+    volume: "Volume",
+    policy: "Reclaim policy",
+    attached: "Attached to",
+    address: "Address",
+    power: "Power",
+    state: "State",
+    boots: "Boots",
+    processes: "Processes",
+    cpu: "CPU",
+    memory: "Memory",
+    pid: "PID",
+  } satisfies Record<RowKey, string>,
+  noneYet: "none yet",
+  powered: (since: string) => (since === "" ? "off" : `on since ${since}`),
+  runs: (since: string) => (since === "" ? "not running" : `running since ${since}`),
+  roles: {
+    leading: "leading",
+    standby: "standby",
+    follower: "follower",
+    candidate: "candidate",
+  } satisfies Partial<Record<ProcessRole, string>>,
+  really: {
+    none: "none",
+    starting: "starting",
+    running: "running",
+    ready: "ready",
+    exited: "exited",
+  } satisfies Record<ActualPod, string>,
+};

@@ -1,0 +1,334 @@
+/** English messages for the "Why" view. */
+import type { ActKey, Relation } from "../../../scene/inspection/inspect-types";
+import type { PolicyPeerView, Reasons } from "../../../scene/why/reasons";
+import type { CaptionKey } from "../../../scene/narration/caption-messages";
+import type { Component } from "../../../shared/contracts/components";
+import { nameList } from "../name-list";
+import { bytesText, coresText, spanText } from "../units";
+import { instanceName } from "./start-stop";
+import { plural } from "./plural";
+import { story, type CaptionFormatter } from "./story";
+import { logs } from "./logs";
+
+export interface WhyMessages {
+  readonly acts: Readonly<Record<ActKey, (first: string, second: string) => string>>;
+  /** The prefix of a past activity. */
+  readonly last: (ago: string) => string;
+  readonly relations: Readonly<Record<Relation[0], string>>;
+  readonly none: string;
+  readonly logs: typeof logs;
+  readonly rawFields: string;
+  readonly idle: string;
+  readonly reasons: { readonly [K in keyof Reasons]: (values: Reasons[K]) => string };
+  /** Replaces "it" in a reason with the pod's name. */
+  readonly ofPod: (sentence: string, pod: string) => string;
+  /** Root cause clauses for `because`. Only captions that can explain a pod have one. */
+  readonly beginnings: { readonly [K in CaptionKey]?: CaptionFormatter<K, string> };
+  /** "Because you powered off worker-2, 6 min ago." */
+  readonly because: (beginning: string, ago: string) => string;
+  readonly nothing: string;
+  readonly policies: string;
+  readonly chain: string;
+  readonly noChain: string;
+  readonly verdicts: string;
+  readonly you: string;
+  readonly on: (process: string, host: string) => string;
+  readonly built: string;
+  readonly later: (span: string) => string;
+  readonly nodes: (count: number) => string;
+}
+
+const times = (count: number): string => (count === 1 ? "once" : count === 2 ? "twice" : `${count} times`);
+const span = (seconds: number): string => spanText(seconds * 1e6);
+const retry = (seconds: number): string => (seconds > 0 ? ` Retrying in ${seconds} s.` : "");
+const because = (message: string): string => (message === "" ? "." : `: ${message}`);
+
+const one = (names: readonly string[], verb: string, verbs: string): string =>
+  names.length === 1 ? `policy ${names[0]} ${verb}` : `policies ${and(names)} ${verbs}`;
+const and = (names: readonly string[]): string =>
+  names.length < 2 ? (names[0] ?? "") : `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+
+/** Describes the peer of a NetworkPolicy rule. */
+function peerText({ pods, namespaces, block, except = [] }: PolicyPeerView): string {
+  if (block !== undefined)
+    return `${block.includes("/") ? "addresses in " : ""}${block}${except.length > 0 ? ` except ${and(except)}` : ""}`;
+  const who = pods === "" ? "all pods" : `pods with ${pods}`;
+  if (namespaces === undefined) return `${who} in its own namespace`;
+  return namespaces === "" ? `${who} in any namespace` : `${who} in namespaces with ${namespaces}`;
+}
+
+const peersText = (peers: readonly PolicyPeerView[]): string => and(peers.map(peerText));
+
+const MISSING: Readonly<Record<Component, string>> = {
+  etcd: "etcd is not running, so the cluster cannot store anything.",
+  "kube-apiserver": "No API server is running, so objects cannot be read or changed.",
+  "kube-controller-manager": "No controllers are running, so no pods or endpoints are created.",
+  "kube-scheduler": "No scheduler is running, so pods are not assigned to nodes.",
+  "cloud-controller-manager": "No cloud controller manager is running, so no load balancer is created.",
+  containerd: "No worker runs containerd, so containers cannot start.",
+  kubelet: "No worker runs a kubelet, so pods cannot start.",
+  "kube-proxy": "kube-proxy is not running, so no routing rules are written for Services.",
+};
+
+const reasons: WhyMessages["reasons"] = {
+  "no-power": ({ host }) => `${host} has no power.`,
+  "cut-off": ({ host }) => `${host} is cut off from all other machines.`,
+  barred: ({ host }) => `The firewall on ${host} blocks access to the API server.`,
+  fault: ({ fault, target, seconds }) =>
+    fault === "clock-skew"
+      ? `The clock of ${target} is ${span(Math.abs(seconds))} ${seconds > 0 ? "ahead" : "behind"}.`
+      : [story.captions["fault-began"]({ fault, target })].flat().join(" "),
+  "slow-disk": ({ host, times: count }) => `The disk of ${host} is ${count} times slower than normal.`,
+  "bad-link": ({ host, ms, percent }) =>
+    `Between ${host} and the API, ` +
+    (percent > 0 ? `${percent} % of the packets are lost.` : `each packet is delayed by ${ms} ms.`),
+  "process-down": ({ host, process }) => `${process} is not running on ${host}.`,
+  "process-starting": ({ host, process }) => `${process} is starting on ${host}.`,
+  "not-started": ({ host, process }) => `${process} is stopped on ${host} until you start it.`,
+  "exits-without": ({ host, process, dependency }) =>
+    `${process} on ${host} exits after each start: ${dependency} is not running there.`,
+  "back-off": ({ process, seconds }) => `The kubelet waits before it restarts ${process}.${retry(seconds)}`,
+
+  "component-missing": ({ component }) => MISSING[component],
+  "no-quorum": ({ alive, members }) =>
+    `etcd has no quorum (${alive} of ${members}): all writes and most reads fail.`,
+  "master-joining": ({ host }) => `${host} is joining the control plane. kubeadm starts its components.`,
+  "master-leaving": ({ host }) => `${host} is being removed from the cluster.`,
+  "etcd-learner": ({ percent }) =>
+    `This machine’s etcd is a learner with ${percent} % of the log. It has no vote until it is promoted.`,
+  "etcd-starting": () => "etcd is starting.",
+  "no-space": () => "etcd is full (NOSPACE): writes fail. Compact it, defragment it and disarm the alarm.",
+  "no-api": () => "No API server can be reached.",
+
+  "not-recorded": () => "The object does not exist in etcd.",
+  forgotten: () => "Records from this time are no longer available.",
+  ending: ({ seconds }) =>
+    seconds > 0 ? `It is terminating, with ${seconds} s of its grace period left.` : "It is terminating.",
+  "ending-unheard": ({ host }) =>
+    `It is terminating, but ${host} is unreachable and cannot confirm that it has stopped.`,
+  "ending-unready": ({ host }) => `It is terminating, but ${host} is not ready and has not stopped it yet.`,
+  "tolerates-unready": ({ host, seconds }) =>
+    `${host} reports that it is not ready. Unless that changes, this pod is evicted in ${seconds} s.`,
+  "ended-by-kubelet": ({ message }) =>
+    `Its kubelet has stopped it, and it stays listed as Failed${because(message)}`,
+  "too-big": ({ resource, needs, free, node }) => {
+    const amount = resource === "cpu" ? coresText : bytesText;
+    const what = resource === "cpu" ? "CPU" : "memory";
+    return `It requests ${amount(needs)} ${what}, but at most ${amount(free)} is free, on ${node}.`;
+  },
+  "fits-nowhere": ({ message }) => `No node fits${because(message)}`,
+  "not-looked-at": () => "The scheduler has not processed it yet.",
+  "other-scheduler": ({ name }) => `It specifies the scheduler ${name}, which has not scheduled it.`,
+  gated: ({ name }) => `It cannot be scheduled until its scheduling gate ${name} is removed.`,
+  tolerates: ({ host, seconds }) =>
+    seconds > 0
+      ? `${host} is unreachable. If it does not recover within ${seconds} s, this pod is evicted.`
+      : `${host} has been unreachable for too long: this pod is evicted.`,
+  "no-image": ({ image, seconds }) => `The registry has no image ${image}.${retry(seconds)}`,
+  "image-fails": ({ image, message, seconds }) =>
+    `The image ${image} cannot be pulled${because(message)}${retry(seconds)}`,
+  crashes: ({ times: count, code, ended, seconds, initContainer }) =>
+    code === 0
+      ? `Its container exited ${times(count)} without an error. The restart policy starts it again.${retry(seconds)}`
+      : `${initContainer === undefined ? "It" : `Its init container ${initContainer}`} crashed ${times(count)}: ` +
+        `${ended === "" || ended === "Error" ? "" : `${ended}, `}exit code ${code}.${retry(seconds)}`,
+  "init-runs": ({ name }) => `Its init container ${name} has not finished yet`,
+  "last-words": ({ text }) => `Its log ends with “${text}”`,
+  "cannot-start": ({ reason, message }) => `Its container cannot start, ${reason}${because(message)}`,
+  starting: ({ host }) => `${host} is still pulling its image or starting its containers.`,
+  probe: ({ message }) => message,
+  "not-ready": ({ message }) => `It is not ready${because(message)}`,
+  failed: ({ reason, message }) => `It has failed${reason && `, ${reason}`}${because(message)}`,
+  done: () => "It has completed.",
+
+  kept: ({ kind, name, want }) =>
+    kind === "DaemonSet"
+      ? `Because ${name} runs a pod on every node.`
+      : kind === "Job"
+        ? `Because the Job ${name} created it.`
+        : `Because ${name} specifies ${plural(want, "replica")}.`,
+  static: ({ host }) => `Because it is a static pod, which the kubelet runs from a manifest file on ${host}.`,
+  "custom-owner": ({ kind, name }) =>
+    `It belongs to the ${kind} ${name}, whose controller determines the number of pods.`,
+  "by-controller": ({ kind, name }) =>
+    `Because your controller created the ${kind} ${name}, without an owner.`,
+  yours: () => "Because you created it. It has no controller to replace it.",
+
+  owned: ({ kind, name }) =>
+    `The ${kind} ${name} owns it. It is garbage collected when all its owners are deleted.`,
+  "owner-gone": ({ kind, name }) =>
+    `Its owner, the ${kind} ${name}, was deleted. The garbage collector cleans up its dependents.`,
+  "no-object": ({ kind, name }) => `There is no ${kind} ${name}.`,
+  unowned: () => "It has no owner, so it is not garbage collected.",
+  finalizers: ({ text }) => `It is being deleted, and is waiting for its finalizers: ${text}.`,
+  "names-missing": ({ kind, name }) => `It refers to the ${kind} ${name}, which does not exist.`,
+  "matches-none": ({ selector }) => `No pod matches its selector ${selector || "{}"}.`,
+  "used-by": ({ pods }) => (pods === 1 ? "One pod uses it." : `${pods} pods use it.`),
+
+  paused: () => "The rollout is paused.",
+  rolling: ({ held, minAvailable, maxTotal }) => {
+    const unavailable = `maxUnavailable requires at least ${minAvailable} available, so the old pods stay.`;
+    if (held === "old") return unavailable;
+    const surge = `maxSurge allows at most ${maxTotal} in total, so new pods must wait.`;
+    return held === "new" ? surge : `${unavailable} ${surge}`;
+  },
+  "not-made": ({ message }) => `Its pods cannot be created${because(message)}`,
+  lacks: ({ ready, want, pod }) => `${ready} of ${want} are ready${pod && `; ${pod} is not`}.`,
+  "as-declared": ({ name, want }) => `${name} is as desired: ${want} of ${want} ready.`,
+
+  "no-claim": ({ name }) => `It is waiting for the claim ${name}, which does not exist.`,
+  unbound: ({ name, message }) => `The claim ${name} has no volume yet${because(message)}`,
+  attaching: ({ name, host }) => `The disk of ${name} is being attached to ${host}.`,
+  "attached-elsewhere": ({ name, host }) =>
+    `The disk of ${name} is still attached to ${host}. It can be attached to only one node at a time.`,
+  "volume-free": ({ name }) => `No pod uses ${name}. Its data is retained.`,
+  "volume-used": ({ name, pod, host }) => `${pod} on ${host} uses ${name}.`,
+
+  "selects-none": ({ selector }) => `It selects no pod: none has ${selector}.`,
+  "selects-unready": ({ selector, pods }) =>
+    `It has no ready endpoints: ${
+      pods === 1 ? `the only pod with ${selector}` : `none of the ${pods} pods with ${selector}`
+    } is ${pods === 1 ? "not " : ""}ready.`,
+  "selects-nothing": () => "It has no selector, so its endpoints must be managed separately.",
+  "balancer-pending": () => "Only a node port works so far. The cloud is still setting up the load balancer.",
+  "no-address": () => "The cloud has not assigned it an address yet.",
+  serves: ({ selector, ready }) =>
+    `It sends requests to ${ready} ready ${ready === 1 ? "pod" : "pods"} with ${selector}.`,
+
+  "no-controller": ({ name }) =>
+    `No controller handles it${name && ` (class ${name})`}. It gets an address once you install one.`,
+  "unmodelled-controller": ({ name }) =>
+    `Its controller${name && ` (${name})`} is not simulated here, so no request gets through. ` +
+    "In a real cluster it may work.",
+  "no-class": () => "It specifies no class, and there is no default class: every controller ignores it.",
+  "unknown-class": ({ name }) => `There is no class ${name}: every controller ignores it.`,
+  "address-soon": () =>
+    "Its controller has accepted it, and publishes the address within a minute of receiving one.",
+  "leads-nowhere": ({ place, message }) => `Requests for ${place} fail with HTTP 503${because(message)}`,
+  "in-its-words": ({ message }) => `Its controller reports: ${message}`,
+  "leads-on": ({ address }) => `You can reach it at ${address}, and all its Services exist.`,
+
+  "stand-in": () =>
+    "A stand-in runs here. It passes checks that the real program may fail: runAsNonRoot, probes of files and of " +
+    "nearly any path, and scrapes by Prometheus.",
+
+  stopped: ({ way, from, to, port, policies }) =>
+    port === 53 && way === "out"
+      ? `${from} cannot resolve names: ${one(policies, "does", "do")} not allow DNS traffic.`
+      : `${from} cannot reach ${to} on port ${port}: ` +
+        `${one(policies, "does", "do")} not allow ${way === "in" ? "ingress" : "egress"}.`,
+  "would-need": ({ way, pod, peers, on }) =>
+    `A policy for ${pod} would have to allow ${way === "in" ? "ingress from" : "egress to"} ` +
+    `${peersText(peers)}, on port ${on}.`,
+  masqueraded: () =>
+    "A request that is forwarded by another node has that node’s source address, not the client’s.",
+  "shut-out": ({ name, policies }) =>
+    `Users cannot reach ${name}: ${one(policies, "does", "do")} not allow it.`,
+  guarded: ({ way, policies }) =>
+    `${one(policies, "controls", "control").replace(/^p/, "P")} ` +
+    `its ${way === "in" ? "ingress" : "egress"} traffic.`,
+  "policy-selects": ({ selector, pods }) =>
+    `It applies to ${selector === "" ? "all pods of its namespace" : `the pods with ${selector}`}: ` +
+    `${pods === 0 ? "none" : pods === 1 ? "one" : pods} at the moment.`,
+  "policy-silent": ({ way }) =>
+    way === "in" ? "It does not restrict ingress." : "It does not restrict egress.",
+  "policy-shuts": ({ way }) => (way === "in" ? "It allows no ingress." : "It allows no egress."),
+  "policy-lets": ({ way, peers, ports }) => {
+    const where = ports.length === 0 ? "" : `, on ${ports.length === 1 ? "port" : "ports"} ${and(ports)}`;
+    if (way === "in")
+      return `It allows ingress from ${peers.length === 0 ? "any source" : peersText(peers)}${where}.`;
+    return `It allows egress to ${peers.length === 0 ? "any destination" : peersText(peers)}${where}.`;
+  },
+
+  "not-joined": ({ host }) => `${host} has not joined the cluster: there is no Node of that name.`,
+  silent: ({ host, seconds }) =>
+    `${host} is not sending heartbeats, and has been NotReady for ${span(seconds)}.`,
+  unready: ({ host, message }) => `${host} is not ready${because(message)}`,
+  "disk-pressure": ({ host }) =>
+    `${host} reports DiskPressure and accepts no new pods. By default, this clears 5 minutes after space is freed.`,
+  "no-pod-cidr": ({ host }) => `${host} has no pod CIDR, because no controllers are running to assign one.`,
+  uninitialized: ({ host }) =>
+    `${host} has the taint “uninitialized”. It blocks scheduling until the cloud controller manager removes it.`,
+  cordoned: ({ host }) => `${host} is cordoned: it accepts no new pods.`,
+  "believed-ready": ({ host }) => `${host} is still reported as Ready.`,
+  "node-fine": ({ host, seconds }) => `${host} has been ready for ${span(seconds)}.`,
+
+  leads: ({ process }) => `This ${process} is the leader. Another instance takes over if it fails.`,
+  "stands-by": ({ process, leader }) => `It is on standby: the ${process} on ${leader} is the leader.`,
+  runs: ({ process, seconds }) => `${process} has been running for ${span(seconds)}.`,
+  "no-answer": ({ error }) => `Your last request got no response${because(error)}`,
+  refused: ({ status, message }) => `Your last request was rejected with ${status}${because(message)}`,
+  answered: () => "Your last request succeeded.",
+  "users-fail": ({ percent, error }) => `${percent} % of the requests fail${because(error)}`,
+  "no-requests": () => "Users send no requests at the moment.",
+  "users-served": () => "All requests succeed.",
+};
+
+const beginnings: WhyMessages["beginnings"] = {
+  "you-stopped": (values) => `you stopped ${instanceName(values)}`,
+  "you-cut-power": ({ host }) => `you powered off ${host}`,
+  "you-removed-master": ({ host }) => `you removed ${host}`,
+  "you-removed-worker": ({ host }) => `you removed ${host}`,
+  "power-lost": ({ host }) => `${host} lost power`,
+  "cut-off": ({ host }) => `${host} was cut off`,
+  "node-silent": ({ host }) => `${host} became unreachable`,
+  "deployment-made": ({ name, want }) => `you requested ${plural(want, "replica")} of ${name}`,
+  "deployment-scaled": ({ name, want }, byAutoscaler) =>
+    `${byAutoscaler ? "the autoscaler" : "you"} scaled ${name} to ${plural(want, "replica")}`,
+  "deployment-image": ({ name, images }) => `${name} was updated to the image ${images}`,
+  "pods-deleted": ({ pods, byYou, byController }) =>
+    `${byYou ? "you" : byController ? "your controller" : "the cluster"} deleted ${nameList("and")(pods, "pods")}`,
+};
+
+const acts: WhyMessages["acts"] = {
+  started: () => "It started.",
+  elected: () => "It became the leader.",
+  resigned: () => "It stopped leading.",
+  created: (object) => `It created ${object}.`,
+  updated: (object) => `It updated ${object}.`,
+  deleted: (object) => `It deleted ${object}.`,
+  accepted: (object) => `It stored a change to ${object} in etcd.`,
+  stored: (object) => `It stored a change to ${object}.`,
+  reported: (object) => `It reported the status of ${object}.`,
+  placed: (pod, node) => `It scheduled ${pod} on ${node}.`,
+  unplaced: (pod) => `It found no node for ${pod}.`,
+  "container-start": (pod) => `It started a container of ${pod}.`,
+  "container-exit": (pod) => `It detected that a container of ${pod} exited.`,
+  rules: () => "It updated the network rules of its node.",
+  healthy: (host) => `It marked ${host} as healthy.`,
+  unhealthy: (host) => `It marked ${host} as unhealthy.`,
+  balanced: (service, ip) => `It set up a load balancer for ${service} at ${ip}.`,
+  forwarded: (from, to) => `It forwarded a request from ${from} to ${to}.`,
+  endpoints: () => "Its endpoints changed.",
+};
+
+export const why: WhyMessages = {
+  acts,
+  last: (ago) => `Last activity, ${ago} ago:`,
+  relations: {
+    owner: "Owner",
+    selector: "Selector",
+    clusterIP: "Cluster IP",
+    external: "External address",
+    ports: "Ports",
+    endpoints: "Ready endpoints",
+  },
+  none: "none",
+  logs,
+  rawFields: "Technical details",
+  idle: "nothing to do",
+  reasons,
+  ofPod: (sentence, pod) => sentence.replace(/^It(?= )/, pod).replace("this pod", pod),
+  beginnings,
+  because: (beginning, ago) => `Because ${beginning}, ${ago} ago.`,
+  nothing: "No known problems.",
+  policies: "NetworkPolicies:",
+  chain: "Chain of events",
+  noChain: "The events that led to this are no longer recorded.",
+  verdicts: "Rejected nodes",
+  you: "you",
+  on: (process, host) => `${process} on ${host}`,
+  built: "at the start",
+  later: (span) => `${span} later`,
+  nodes: (count) => (count === 1 ? "1 node" : `${count} nodes`),
+};

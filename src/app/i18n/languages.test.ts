@@ -1,0 +1,439 @@
+import { afterEach, beforeAll, describe, expect, it } from "vitest";
+import type { UserActionValues } from "../../scene/narration/user-actions";
+import type { CaptionMessages } from "../../scene/narration/caption-messages";
+import type { Phrases } from "../../scene/narration/phrases";
+import type { ProblemValues } from "../../scene/model/problems";
+import type { Reasons } from "../../scene/why/reasons";
+import { german } from "./de/translations";
+import { classroom } from "./en/classroom";
+import { teacherConsole } from "./en/console";
+import { exporting } from "./en/exporting";
+import { faults } from "./en/faults";
+import { scenarios } from "./en/scenarios";
+import { testResults } from "./en/test-results";
+import { checklist } from "./en/checklist";
+import { controllerTests } from "./en/controller-tests";
+import { forms } from "./en/forms";
+import { pod } from "./en/pod";
+import { gap } from "./en/gap";
+import { inside } from "./en/inside/messages";
+import { persistence } from "./en/persistence";
+import { legend } from "./en/legend";
+import { lessons } from "./en/lessons";
+import { objects } from "./en/objects";
+import { phrases } from "./en/phrases";
+import { sequence } from "./en/sequence";
+import { simulated } from "./en/simulated";
+import { story } from "./en/story";
+import { text as english } from "./en/text";
+import { traffic } from "./en/traffic";
+import { tries } from "./en/tries";
+import { browser } from "./en/browser";
+import { controllerEditor } from "./en/controller-editor";
+import { twin } from "./en/twin";
+import { views } from "./en/views";
+import { why } from "./en/why";
+import { formatCaption } from "./captions";
+import { activateLanguage, text } from "./text";
+import type { Translations } from "./text";
+
+/** Intersection of the values of all entries in a table, so that a value without an example fails to compile. */
+type Values<Table> = { [K in keyof Table]: (values: Table[K]) => void }[keyof Table] extends (
+  values: infer All,
+) => void
+  ? All
+  : never;
+
+const LANGUAGES: Readonly<Record<string, Translations>> = {
+  en: {
+    text: english,
+    views,
+    phrases,
+    story,
+    why,
+    simulated,
+    tries,
+    legend,
+    lessons,
+    lessonFiles: {},
+    classroom,
+    inside,
+    traffic,
+    objects,
+    sequence,
+    faults,
+    controllerTests,
+    forms,
+    pod,
+    gap,
+    testResults,
+    checklist,
+    exporting,
+    teacherConsole,
+    controllerEditor,
+    twin,
+    browser,
+    persistence,
+    scenarios,
+  },
+  de: german,
+};
+
+const ONE: Values<CaptionMessages> = {
+  operation: "add",
+  step: "join",
+  isRollback: false,
+  outcome: "done",
+  state: "learner",
+  component: "etcd",
+  effect: "works",
+  impact: "outage",
+  exit: "no-etcd",
+  needs: "etcd",
+  starts: true,
+  leader: "master-1",
+  fault: "process-frozen",
+  target: "worker-1/kubelet",
+  on: true,
+  ms: 500,
+  percent: 0,
+  because: "disk",
+  kind: "Site",
+  change: "created",
+  host: "worker-1",
+  process: "etcd",
+  pod: "web-a",
+  factor: 1,
+  rate: 1,
+  line: "ls",
+  client: "",
+  method: "GET",
+  path: "/api",
+  error: "refused",
+  status: 404,
+  message: "",
+  reason: "Error",
+  code: 1,
+  processes: ["etcd"],
+  from: "master-1",
+  to: "master-2",
+  hosts: ["master-1"],
+  term: 2,
+  votes: 0,
+  members: 3,
+  revision: 7,
+  settings: ["--profiling"],
+  alive: 1,
+  pods: ["web-a"],
+  owner: "",
+  nodes: ["worker-1"],
+  byLesson: true,
+  known: true,
+  placed: 0,
+  all: 9,
+  deed: { key: "scale", values: { name: "web", replicas: 4 } },
+  times: 1,
+  seconds: 60,
+  byYou: true,
+  name: "web",
+  want: 1,
+  before: 2,
+  images: "web:2",
+  names: ["web"],
+  wants: [3],
+  address: "10.0.0.1",
+  port: 53,
+  policies: ["deny"],
+  nobody: true,
+  claims: ["data-db-0"],
+  size: "1Gi",
+};
+const SEVERAL: Values<CaptionMessages> = {
+  ...ONE,
+  operation: "remove",
+  step: "uncordon",
+  isRollback: true,
+  outcome: "failed",
+  state: "removed",
+  effect: "standby",
+  impact: "failover",
+  starts: false,
+  isFirst: true,
+  wasFree: true,
+  taint: "uninitialized",
+  on: false,
+  percent: 30,
+  because: "shutdown",
+  shutDown: true,
+  client: "Helm",
+  placed: 1,
+  message: "no room",
+  processes: ["etcd", "kubelet"],
+  hosts: ["master-1", "master-2"],
+  votes: 2,
+  alive: 2,
+  pods: ["web-a", "web-b"],
+  owner: "ReplicaSet",
+  nodes: ["worker-1", "worker-2"],
+  seconds: 45,
+  byYou: false,
+  want: 3,
+  names: ["web", "db"],
+  claims: ["data-db-0", "data-db-1"],
+  wants: [3, 1],
+  port: 80,
+  policies: ["deny", "allow"],
+  nobody: false,
+  isFault: true,
+};
+
+const REASON: Values<Reasons> = {
+  component: "etcd",
+  dependency: "etcd",
+  fault: "disk-full",
+  target: "worker-1",
+  ms: 500,
+  host: "worker-1",
+  process: "etcd",
+  alive: 1,
+  members: 3,
+  seconds: 0,
+  resource: "cpu",
+  needs: 2000,
+  free: 100,
+  node: "worker-1",
+  message: "",
+  image: "web:2",
+  times: 1,
+  code: 1,
+  ended: "",
+  reason: "",
+  kind: "Deployment",
+  name: "web",
+  want: 1,
+  minAvailable: 2,
+  maxTotal: 4,
+  held: "both",
+  ready: 1,
+  pod: "",
+  selector: "app=web",
+  pods: 2,
+  leader: "master-1",
+  error: "",
+  status: 404,
+  percent: 3,
+  text: "no database",
+  place: "shop.example/",
+  address: "10.0.0.1",
+  way: "in",
+  from: "web-a",
+  to: "web-b",
+  port: 80,
+  on: "80/TCP",
+  policies: ["deny"],
+  peers: [],
+  ports: [],
+};
+const OTHER_REASON: Values<Reasons> = {
+  ...REASON,
+  fault: "clock-skew",
+  seconds: 30,
+  resource: "memory",
+  message: "no room",
+  times: 3,
+  ended: "OOMKilled",
+  reason: "Evicted",
+  kind: "Job",
+  want: 3,
+  held: "old",
+  ready: 2,
+  pod: "web-a",
+  error: "refused",
+  way: "out",
+  policies: ["deny", "allow"],
+  peers: [
+    { pods: "" },
+    { pods: "app=web", namespaces: "" },
+    { pods: "", block: "10.0.0.0/8", except: ["10.1.0.0/16"] },
+  ],
+  ports: ["80/TCP", "UDP"],
+};
+
+const ACTION: Values<UserActionValues> = {
+  url: "http://web/",
+  component: "kubelet",
+  fault: "disk-full",
+  target: "worker-1",
+  on: true,
+  service: "web",
+  host: "worker-1",
+  what: "default/web-a",
+  a: "worker-1",
+  b: "*",
+  factor: 50,
+  rate: 10,
+  line: "ls",
+  path: "/root/a",
+  id: "request-1",
+  method: "GET",
+  object: "pods/web-a",
+  subresource: "exec",
+  name: "web",
+  replicas: 3,
+  image: "web:2",
+};
+
+const PROBLEM: Values<ProblemValues> = {
+  name: "web",
+  host: "worker-1",
+  target: "worker-1",
+  other: "worker-2",
+  others: 2,
+  policies: ["deny"],
+  up: 1,
+  total: 3,
+  count: 2,
+  ready: 1,
+  want: 3,
+  micros: 2e6,
+  fault: "disk-full",
+  condition: "DiskPressure",
+  cause: "crash",
+  detected: false,
+  bare: false,
+  rollout: false,
+  terminating: true,
+};
+
+const PHRASES: Readonly<Phrases> = {
+  data: ["ServiceAccount default"],
+  balancer: [3],
+  have: [1, "address"],
+  create: [2, "pod"],
+  delete: [1, "pod"],
+  see: [2, "pod"],
+  allow: [1, "disruption"],
+  write: [2, "slice"],
+  stop: [1, "pod"],
+  suspend: [2, "pod"],
+  remove: [2, "pod"],
+  make: ["web-0"],
+  drop: ["web-0"],
+  await: ["web-0"],
+  "drop-old": ["web-1"],
+  replace: [1, 2],
+  "on-nodes": [3],
+  scale: ["web-1", 2, 3],
+  "of-template": [3],
+  "of-sets": [[[2, "web-1"]]],
+  successes: [0, 1],
+  succeeded: [1, 2],
+  "jobs-active": [0],
+  taints: ["a"],
+  "no-taints": ["a"],
+  "no-execute": ["a"],
+  token: ["default"],
+  give: ["10.0.0.0/24"],
+  "wait-seconds": [5],
+  "wait-until": ["12:00"],
+  autoscale: ["cpu"],
+};
+
+/** Collects every nested message with its path. Functions are called with as many arguments as they declare. */
+function textsIn(words: unknown, place = ""): readonly (readonly [place: string, text: string])[] {
+  if (typeof words === "string") return [[place, words]];
+  if (typeof words === "function") {
+    const format = words as (...values: string[]) => unknown;
+    return ["1", "7"].flatMap((value) =>
+      textsIn(format(...Array.from({ length: format.length }, () => value)), `${place}(${value})`),
+    );
+  }
+  return Object.entries(words as object).flatMap(([key, value]) => textsIn(value, `${place}.${key}`));
+}
+
+function messagesOf<Table>(
+  table: { readonly [K in keyof Table]: (values: Table[K]) => unknown },
+  ...examples: readonly Values<Table>[]
+): readonly (readonly [place: string, text: string])[] {
+  return Object.entries(table).flatMap(([key, format]) =>
+    examples.flatMap((values) => textsIn((format as (values: Values<Table>) => unknown)(values), key)),
+  );
+}
+
+const isBroken = ([, message]: readonly [string, string]): boolean =>
+  message.trim() === "" || /undefined|\[object|NaN|null/.test(message);
+
+describe.each(Object.entries(LANGUAGES))(
+  "%s",
+  (_, { text, views, phrases, story, why, simulated, teacherConsole: consoleMessages }) => {
+    const { reasons, beginnings, ofPod: _ofPod, ...others } = why;
+    const { actions, ...things } = views;
+    const { problems, ...health } = text.health;
+
+    it("has a translation for every message", () => {
+      const probed = { ...REASON, message: "probe failed" };
+      const messages = [
+        ...textsIn({ ...text, health }),
+        ...messagesOf<ProblemValues>(problems, PROBLEM, {
+          ...PROBLEM,
+          count: 1,
+          others: 1,
+          bare: true,
+          rollout: true,
+        }),
+        ...textsIn(simulated),
+        ...textsIn(consoleMessages),
+        ...textsIn(others),
+        ...textsIn(things),
+        ...textsIn(phrases.fixedPhrases),
+        ...textsIn(phrases.compared),
+        ...Object.entries(PHRASES).map(([key, values]): readonly [string, string] => [
+          key,
+          (phrases.phrases[key as keyof Phrases] as (...values: unknown[]) => string)(...values),
+        ]),
+        ...messagesOf<CaptionMessages>(story.captions, ONE, SEVERAL),
+        ...messagesOf<UserActionValues>(actions, ACTION),
+        ...messagesOf<Reasons>(reasons, probed, OTHER_REASON),
+        ...messagesOf<CaptionMessages>(beginnings as Required<typeof beginnings>, ONE, SEVERAL),
+      ];
+      expect(messages.filter(isBroken)).toEqual([]);
+    });
+
+    it("has no doubled or misplaced punctuation or spaces in captions", () => {
+      const messages = messagesOf<CaptionMessages>(story.captions, ONE, SEVERAL).map(
+        ([, sentence]) => sentence,
+      );
+      expect(messages.filter((sentence) => /\.\.|\s\s| [.,:]/.test(sentence))).toEqual([]);
+    });
+  },
+);
+
+describe("German", () => {
+  beforeAll(() => activateLanguage("de"));
+  afterEach(() => activateLanguage("en"));
+
+  it("lists as many simulation notes as English", () => {
+    for (const part of ["overview", "topics"] as const)
+      expect(Object.values(german.simulated[part]).map(({ length }) => length)).toEqual(
+        Object.values(simulated[part]).map(({ length }) => length),
+      );
+  });
+
+  it("stays active until another language is selected", async () => {
+    const lost = { key: "power-lost", values: { host: "worker-2" } } as const;
+    await activateLanguage("de");
+    expect([text.menu.powerOff, formatCaption(lost).sentence]).toEqual([
+      "Ausschalten",
+      "worker-2 hat keinen Strom mehr.",
+    ]);
+    expect(formatCaption(lost, story).sentence).toBe("worker-2 lost power.");
+    await activateLanguage("en");
+    expect(text.menu.powerOff).toBe("Power off");
+  });
+
+  it("is not activated if English was selected while it loaded", async () => {
+    const pending = activateLanguage("de");
+    await activateLanguage("en");
+    expect([await pending, text.menu.powerOff]).toEqual([false, "Power off"]);
+  });
+});

@@ -1,0 +1,215 @@
+/**
+ * Parses conditions such as `web.ready is 3`, `always users.ok at least 98 %`, `kubectl get pdb prints web`.
+ * docs/writing-lessons.md has the whole grammar, for those who write lessons.
+ */
+import { own } from "../../../shared/data/own";
+import { nearest } from "./nearest";
+import { normalizeTypography } from "./normalize";
+import type { ProblemCollector } from "./problem";
+import {
+  nearestProperty,
+  propertiesOf,
+  SUBJECTS,
+  subjectsOf,
+  propertyTypeOf,
+  type Subject,
+  type PropertyType,
+} from "./properties";
+import { readSpan } from "./span";
+
+/** An operand of a condition. */
+export type Value =
+  | { readonly kind: "plain"; readonly value: string | number | boolean }
+  /** A property of an object on the stage. `name` may contain `{…}` placeholders. */
+  | {
+      readonly kind: "read";
+      /** Candidate kinds for the name; the first match wins. */
+      readonly subjects: readonly Subject[];
+      readonly name: string;
+      readonly property: string;
+    }
+  /** The same property's value at the start of the step. */
+  | { readonly kind: "before" }
+  /** The output of a shell command. */
+  | { readonly kind: "line"; readonly line: string };
+
+export type Comparison =
+  | "is"
+  | "is not"
+  | "at least"
+  | "at most"
+  | "more than"
+  | "less than"
+  | "has"
+  | "prints"
+  | "does not print";
+
+/** The timing requirement of a condition. */
+export type When =
+  /** At the time of evaluation. */
+  | { readonly kind: "now" }
+  /** Throughout the step. */
+  | { readonly kind: "always" }
+  /** At any time. A `then` only counts after the earlier ones were met. */
+  | { readonly kind: "first" | "then" }
+  /** Within this many seconds of the learner's first action. */
+  | { readonly kind: "within"; readonly seconds: number }
+  /** Continuously for this many seconds, up to now. */
+  | { readonly kind: "for"; readonly seconds: number };
+
+export interface Condition {
+  /** The source text. */
+  readonly text: string;
+  readonly when: When;
+  readonly left: Value;
+  readonly comparison: Comparison;
+  readonly right: Value;
+}
+
+const WHEN = /^(?:(?<word>always|first|then)|(?<timed>within|for) (?<span>[\d.]+ ?[a-z]+))[:,]? /;
+const TIMING_KEYWORDS = ["always", "first", "then", "within", "for"];
+const COMPARISONS: readonly Comparison[] = [
+  "is not",
+  "is",
+  "at least",
+  "at most",
+  "more than",
+  "less than",
+  "has",
+  "prints",
+  "does not print",
+];
+const SUBSTRING_COMPARISONS: ReadonlySet<string> = new Set(["has", "prints", "does not print"]);
+const COMPARED = new RegExp(`^(?<left>.+?) (?<comparison>${COMPARISONS.join("|")}) (?<right>.+)$`);
+const NUMBER = /^(?<number>-?\d+(?:\.\d+)?) ?(?<unit>%)?$/;
+const READ = /^(?:(?<kind>[a-z]+) )?(?<name>[\w{}][\w{}/-]*)\.(?<property>[a-z-]+)$/i;
+
+const OPERATOR_ALIASES: readonly (readonly [RegExp, string])[] = [
+  [/ (?:!=|≠) /, " is not "],
+  [/ (?:>=|=>|≥) /, " at least "],
+  [/ (?:<=|=<|≤) /, " at most "],
+  [/ > /, " more than "],
+  [/ < /, " less than "],
+  [/ ==? /, " is "],
+  [/ is (at least|at most|more than|less than) /, " $1 "],
+];
+
+/** Longer conditions are truncated to bound the parsing time. */
+const MAX_LENGTH = 1000;
+
+export function readCondition(text: string, line: number, findings: ProblemCollector): Condition | undefined {
+  const input = normalizeTypography(text).trim().slice(0, MAX_LENGTH);
+  const isLine = /^(?:(?:always|first|then|(?:within|for) [^:,]+)[:,]? )?kubectl /.test(input);
+  let rest = isLine
+    ? input
+    : OPERATOR_ALIASES.reduce((all, [sign, words]) => all.replace(sign, words), input);
+  const { word, timed, span = "" } = WHEN.exec(rest)?.groups ?? {};
+  const seconds = readSpan(span);
+  if (timed === "for" && seconds === undefined)
+    return findings.add(line, "wrong-condition", { text: input, at: span, near: "for 2 min" });
+  const when = whenOf(word, timed, seconds);
+  rest = rest.replace(WHEN, "");
+  const { left = "", comparison = "", right = "" } = COMPARED.exec(rest)?.groups ?? {};
+  if (comparison === "")
+    return findings.add(line, "wrong-condition", { text: input, at: rest, near: nearComparison(rest) });
+  const a = readValue(left, line, findings, input);
+  // Output is always compared as text.
+  const b: Value | undefined = SUBSTRING_COMPARISONS.has(comparison)
+    ? { kind: "plain", value: right.replace(/^"(.*)"$/, "$1") }
+    : readValue(right, line, findings, input);
+  if (a === undefined || b === undefined || !validateLeftSide(a, input, left, line, findings))
+    return undefined;
+  const takes = typeMismatch(a, comparison as Comparison, b);
+  if (takes !== undefined) return findings.add(line, "wrong-value", { text: input, value: right, takes });
+  return { text: input, when, left: a, comparison: comparison as Comparison, right: b };
+}
+
+/** Rejects a constant left side: `web is 3` could never be true. */
+function validateLeftSide(
+  left: Value,
+  text: string,
+  at: string,
+  line: number,
+  findings: ProblemCollector,
+): boolean {
+  if (left.kind === "read" || left.kind === "line" || (left.kind === "plain" && hasPlaceholder(left.value)))
+    return true;
+  findings.add(line, "wrong-condition", { text, at, near: "" });
+  return false;
+}
+
+/** Placeholders are only resolved while the lesson runs. */
+const hasPlaceholder = (value: string | number | boolean): boolean => String(value).includes("{");
+
+const LITERAL_TYPES: Readonly<Record<string, PropertyType>> = { number: "number", boolean: "yes or no" };
+const ORDERING_COMPARISONS: ReadonlySet<Comparison> = new Set([
+  "at least",
+  "at most",
+  "more than",
+  "less than",
+]);
+
+/** Returns the expected type if the two sides can never match. */
+function typeMismatch(
+  left: Value,
+  comparison: Comparison,
+  right: Value,
+): PropertyType | "no order" | undefined {
+  if (left.kind !== "read" || SUBSTRING_COMPARISONS.has(comparison)) return undefined;
+  const takes = left.subjects.map((subject) => propertyTypeOf(subject, left.property));
+  if (ORDERING_COMPARISONS.has(comparison) && !takes.includes("number")) return "no order";
+  if (right.kind !== "plain" || hasPlaceholder(right.value)) return undefined;
+  const literalType = LITERAL_TYPES[typeof right.value] ?? "text";
+  return takes.includes("text") || takes.includes(literalType) ? undefined : takes[0];
+}
+
+function whenOf(word: string | undefined, timed: string | undefined, seconds: number | undefined): When {
+  if (word !== undefined) return { kind: word as "always" | "first" | "then" };
+  return seconds === undefined ? { kind: "now" } : { kind: timed === "for" ? "for" : "within", seconds };
+}
+
+/** Suggests an operator, such as `at least` for `web.ready atleast 3`. */
+function nearComparison(text: string): string {
+  const words = text.split(" ").slice(1);
+  const pairs = words.map((word, i) => `${word} ${words[i + 1] ?? ""}`);
+  return [...pairs, ...words].map((input) => nearest(input, COMPARISONS)).find(Boolean) ?? "";
+}
+
+const BOOLEAN_WORDS: Readonly<Record<string, boolean>> = { yes: true, no: false, true: true, false: false };
+
+export function readValue(
+  text: string,
+  line: number,
+  findings: ProblemCollector,
+  whole = text,
+): Value | undefined {
+  const input = text.trim();
+  if (input === "before") return { kind: "before" };
+  if (input.startsWith("kubectl ")) return { kind: "line", line: input };
+  const { number } = NUMBER.exec(input)?.groups ?? {};
+  if (number !== undefined) return { kind: "plain", value: Number(number) };
+  const word = own(BOOLEAN_WORDS, input);
+  if (word !== undefined) return { kind: "plain", value: word };
+  const read = READ.exec(input)?.groups;
+  if (read === undefined) {
+    // One word, or several in quotes.
+    const quoted = /^"(?<inside>.*)"$|^(?<word>[\w{}][\w{}/.:-]*)$/.exec(input)?.groups;
+    const value = quoted?.["inside"] ?? quoted?.["word"];
+    return value === undefined
+      ? findings.add(line, "wrong-condition", { text: whole, at: input, near: "" })
+      : { kind: "plain", value };
+  }
+  const { kind, name = "", property = "" } = read;
+  const all = subjectsOf(kind, name);
+  const subjects = all.filter((subject) => propertiesOf(subject).includes(property));
+  if (subjects.length > 0) return { kind: "read", subjects, name, property };
+  if (kind !== undefined && all.length === 0)
+    return findings.add(line, "wrong-condition", {
+      text: whole,
+      at: kind,
+      near: nearest(kind, [...TIMING_KEYWORDS, ...SUBJECTS]),
+    });
+  const known = [...new Set(all.flatMap(propertiesOf))];
+  const near = nearest(property, known) || nearestProperty(name, property);
+  return findings.add(line, "unknown-property", { text: whole, property, near, known: known.join(", ") });
+}

@@ -1,0 +1,122 @@
+/** Parses a lesson's YAML front matter: its metadata and cluster configuration. */
+import { Lexer, parseDocument, Parser } from "yaml";
+import { readConfig } from "../../../cluster/config";
+import { DEFAULT_CLUSTER } from "../../../cluster/default-cluster";
+import { isTooDeep, shallowYamlTokens, TOO_DEEP } from "../../../shared/data/max-depth";
+import { describeInput } from "../../../shared/text/describe-input";
+import type { ClusterConfig } from "../../worker/protocol/protocol";
+import type { Course, Lesson } from "./lesson";
+import { LESSON_FORMAT } from "./lesson";
+import { nearest } from "./nearest";
+import type { ProblemCollector } from "./problem";
+
+export type FrontMatter = Omit<Lesson, "steps">;
+
+/** A learner cannot keep track of more workers than this. */
+const MAX_WORKERS = 20;
+
+const FIELDS = ["format", "title", "minutes", "course", "cures", "cluster", "subject", "kind"];
+
+/** Maximum length of the front matter, in characters. The rest is ignored. */
+const MAX_LENGTH = 4000;
+
+/** Returns the parsed value, or the parser's error message. */
+function readYaml(text: string): unknown {
+  try {
+    const head = text.slice(0, MAX_LENGTH);
+    shallowYamlTokens(new Lexer().lex(head), new Parser());
+    const document = parseDocument(head);
+    const content: unknown =
+      document.errors[0]?.message.split("\n", 1)[0]?.replace(/ at line \d+, column \d+:?$/, "") ??
+      document.toJS();
+    return isTooDeep(content) ? TOO_DEEP : content;
+  } catch (error) {
+    return error instanceof Error ? error.message : String(error);
+  }
+}
+
+/** Text fields to quote automatically: YAML would treat a colon or `#1` in a title as syntax. */
+const PLAIN =
+  /^(title|subject|cures):[ \t]+(?!["'|>[{&*!%@`#])(\S.*?)(?:[ \t]+#[ \t].*)?[ \t]*$(?!\n[ \t]+\S)/gm;
+
+const quoted = (text: string): string =>
+  text.replaceAll(PLAIN, (_, field: string, matched: string) => `${field}: ${JSON.stringify(matched)}`);
+
+const MINUTES = /^\s*(\d+(?:\.\d+)?)(?:\s*min(?:utes)?)?\s*$/;
+
+/** Converts any YAML value to a string. */
+function textOf(input: unknown): string {
+  if (typeof input === "string") return input;
+  return input === undefined || input === null ? "" : describeInput(input);
+}
+
+/** `text` starts on the line after the opening `---`, and is undefined without front matter. */
+export function readFrontMatter(text: string | undefined, findings: ProblemCollector): FrontMatter {
+  const content = text === undefined ? "" : readYaml(quoted(text));
+  if (text === undefined || typeof content !== "object" || content === null) {
+    findings.add(1, "no-front-matter", { said: typeof content === "string" ? content.slice(0, 200) : "" });
+    return { title: "", minutes: 0, cures: "", courses: [], cluster: DEFAULT_CLUSTER };
+  }
+  const fields = content as Record<string, unknown>;
+  const lineOf = (field: string): number =>
+    2 + text.split("\n").findIndex((row) => row.trimStart().startsWith(`${field}:`));
+  const unknownFields = Object.keys(fields).filter((field) => !FIELDS.includes(field));
+  const suggestions = unknownFields.map((field) => nearest(field, FIELDS));
+  for (const [i, field] of unknownFields.entries())
+    findings.add(lineOf(field), "unknown-field", {
+      field,
+      near: suggestions[i] ?? "",
+      known: FIELDS.join(", "),
+    });
+  for (const field of ["format", "title", "minutes"])
+    if (fields[field] === undefined && !suggestions.includes(field))
+      findings.add(1, "missing-field", { field });
+  const { format, title, subject, course = [], cures = "", cluster = {} } = fields;
+  const matched = MINUTES.exec(textOf(fields["minutes"]))?.[1];
+  const minutes = matched === undefined ? fields["minutes"] : Number(matched);
+  if (format !== undefined && format !== LESSON_FORMAT)
+    findings.add(lineOf("format"), "other-format", { format: describeInput(format) });
+  if (minutes !== undefined && typeof minutes !== "number")
+    findings.add(lineOf("minutes"), "wrong-field", { field: "minutes", takes: "a number" });
+  return {
+    ...readKind(fields["kind"], lineOf("kind"), findings),
+    title: textOf(title),
+    ...(subject !== undefined && { subject: textOf(subject) }),
+    minutes: Number.isFinite(minutes) ? (minutes as number) : 0,
+    cures: textOf(cures),
+    courses: (Array.isArray(course) ? course : textOf(course).split(","))
+      .map((entry) => readCourse(textOf(entry)))
+      .filter(({ name }) => name !== ""),
+    cluster: readCluster(cluster, lineOf, findings),
+  };
+}
+
+function readKind(kind: unknown, line: number, findings: ProblemCollector): Pick<FrontMatter, "kind"> {
+  if (kind === "incident") return { kind };
+  if (kind !== undefined && kind !== "lesson")
+    findings.add(line, "wrong-field", { field: "kind", takes: "lesson, incident" });
+  return {};
+}
+
+/** Parses `towards the CKA / storage` into a course name and an optional part. */
+function readCourse(text: string): Course {
+  const [name = "", ...part] = text.split("/");
+  return { name: name.trim(), part: part.join("/").trim() };
+}
+
+function readCluster(
+  input: unknown,
+  lineOf: (field: string) => number,
+  findings: ProblemCollector,
+): ClusterConfig {
+  const { config, faults } = readConfig(input, MAX_WORKERS);
+  for (const { field, what, takes, known = [] } of faults)
+    if (takes !== undefined) findings.add(lineOf(field), "wrong-field", { field: what, takes });
+    else
+      findings.add(lineOf(field), "unknown-field", {
+        field: what,
+        near: nearest(field, known),
+        known: known.join(", "),
+      });
+  return config;
+}

@@ -1,0 +1,129 @@
+/** Types of a parsed lesson. */
+import type { InsidePlace } from "../../../shared/contracts/components";
+import type { ViewState } from "../../../shared/contracts/views";
+import type { ClusterConfig } from "../../worker/protocol/protocol";
+import type { Knob } from "../../../engine/scenarios/experiment";
+import type { Condition } from "./condition";
+import type { Move } from "./move";
+
+/** The newest supported version of the lesson format. */
+export const LESSON_FORMAT = 1;
+
+export interface Answer {
+  /** The answer's text, in Markdown. */
+  readonly text: string;
+  readonly right: boolean;
+  /** The moves of an answer to a `break` question, which has no correct answer. */
+  readonly moves?: readonly Move[];
+}
+
+/** Asked before the task. The run waits for the answer. */
+export interface Question {
+  /** The question's text, in Markdown. */
+  readonly text: string;
+  readonly answers: readonly Answer[];
+}
+
+/** True if the question asks what to break. Each answer then runs as its own scenario. */
+export const isBreakQuestion = ({ answers }: Question): boolean =>
+  answers.some(({ moves }) => moves !== undefined);
+
+export interface Check {
+  /** The learner-facing label, in Markdown. */
+  readonly text: string;
+  readonly condition: Condition;
+}
+
+/** A common attempt that does not resolve an incident. */
+export interface FailedApproach {
+  /** Markdown, for the debrief. */
+  readonly text: string;
+  readonly moves: readonly Move[];
+}
+
+/** The step lets time pass. */
+export interface Wait {
+  readonly seconds: number;
+  /** True: a timeout, and the step ends once all checks are met. False: a minimum duration. */
+  readonly isMost: boolean;
+}
+
+/** A workload setting whose effect the learner predicts, and then sees for each value. */
+export interface KnobQuestion {
+  readonly knob: Knob;
+  /** For example `Deployment/default/web`. */
+  readonly workload: string;
+}
+
+/** The row of machines that a step highlights. `hands` highlights both; `system` reveals the system pods. */
+export const HIGHLIGHTED_ROWS = ["masters", "workers", "hands", "system"] as const;
+export type HighlightedRow = (typeof HIGHLIGHTED_ROWS)[number];
+
+/** A step of a lesson: observe, predict, act, watch, explain. Texts are Markdown; "" for none. */
+export interface Step {
+  readonly title: string;
+  /** The stage's initial focus: a row of machines, the inside of a component or pod, or another view. */
+  readonly show: HighlightedRow | undefined;
+  readonly inside: InsidePlace | undefined;
+  readonly view: ViewState | "gap" | "request" | undefined;
+  /** Applied when the step begins. */
+  readonly setup: readonly Move[];
+  /** The introduction, shown from the start. */
+  readonly see: string;
+  readonly question: Question | undefined;
+  /** The instructions, shown once the question is answered. */
+  readonly task: string;
+  readonly checks: readonly Check[];
+  /** Anticipated mistakes, with their feedback. */
+  readonly mistakes: readonly Check[];
+  readonly wrongWays: readonly FailedApproach[];
+  readonly wait: Wait | undefined;
+  readonly ask: KnobQuestion | undefined;
+  readonly hint: string;
+  /** The reference solution, shown on request. */
+  readonly moves: readonly Move[];
+  /** The explanation, shown once all checks are met. */
+  readonly why: string;
+  /** Speaker notes, shown only on the teacher's console. */
+  readonly say: string;
+}
+
+export const EMPTY_STEP: Step = {
+  title: "",
+  show: undefined,
+  inside: undefined,
+  view: undefined,
+  setup: [],
+  see: "",
+  question: undefined,
+  task: "",
+  checks: [],
+  mistakes: [],
+  wrongWays: [],
+  wait: undefined,
+  ask: undefined,
+  hint: "",
+  moves: [],
+  why: "",
+  say: "",
+};
+
+/** A course that a lesson belongs to, and the part of it; "" for none. */
+export interface Course {
+  readonly name: string;
+  readonly part: string;
+}
+
+export interface Lesson {
+  /** An incident is a single step with a symptom, checks and a debrief. */
+  readonly kind?: "incident";
+  readonly title: string;
+  /** The topic, in common search terms. */
+  readonly subject?: string;
+  readonly minutes: number;
+  /** The misconception that the lesson corrects. */
+  readonly cures: string;
+  readonly courses: readonly Course[];
+  readonly cluster: ClusterConfig;
+  readonly steps: readonly Step[];
+}

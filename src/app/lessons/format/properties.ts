@@ -1,0 +1,148 @@
+/** The properties that lesson conditions can use. They are evaluated in src/app/lessons/judge. */
+import { own } from "../../../shared/data/own";
+import { nearest } from "./nearest";
+
+export type PropertyType = "number" | "yes or no" | "text";
+
+export const PROPERTIES = {
+  workload: {
+    wanted: "number",
+    ready: "number",
+    believed: "number",
+    pods: "number",
+    /** Pods that were not there when the step began. */
+    new: "number",
+    /** Pods that were there when the step began, and are gone. */
+    gone: "number",
+    restarts: "number",
+    waiting: "number",
+    /** Pods whose program or image fails. */
+    failing: "number",
+    nodes: "number",
+    image: "text",
+    rolling: "yes or no",
+    pod: "text",
+  },
+  pod: {
+    ready: "yes or no",
+    believed: "yes or no",
+    recorded: "yes or no",
+    status: "text",
+    node: "text",
+    address: "text",
+    restarts: "number",
+    /** Whether any of its containers has stopped responding. */
+    hung: "yes or no",
+  },
+  machine: {
+    powered: "yes or no",
+    ready: "yes or no",
+    status: "text",
+    /** Whether the machine has a Node object. */
+    registered: "yes or no",
+    taints: "text",
+    ip: "text",
+    /** The version that the kubelet reports. */
+    version: "text",
+    schedulable: "yes or no",
+    /** Excludes system pods. */
+    pods: "number",
+  },
+  /** One instance, such as `worker-1/kubelet`, or all instances, such as `kube-proxy`. */
+  component: { running: "yes or no", role: "text" },
+  service: { endpoints: "number", address: "text", type: "text", clusterIP: "text", nodePort: "number" },
+  /** The newest traced request that has ended since the step began. */
+  request: {
+    count: "number",
+    ok: "yes or no",
+    status: "number",
+    cause: "text",
+    from: "text",
+    url: "text",
+    /** The kinds of its hops, such as `dns, service, pod`. */
+    hops: "text",
+    /** The Services on its path. */
+    services: "text",
+    /** The field that the first Service rule matched: `clusterIP`, `nodePort` or `externalIP`. */
+    via: "text",
+    /** The first pod that received the request, excluding ingress controllers. */
+    pod: "text",
+  },
+  users: { ok: "number", rate: "number" },
+  etcd: {
+    members: "number",
+    alive: "number",
+    writes: "yes or no",
+    /** Whether any member has a slow disk. */
+    slow: "yes or no",
+    leaders: "number",
+    /** The leader of the latest term, which the majority follows. */
+    leader: "text",
+  },
+  masters: {
+    /** Whether a master is being added or removed. */
+    changing: "yes or no",
+    /** The error of the latest addition or removal that failed since the step began. */
+    error: "text",
+  },
+  scheduler: {
+    leader: "text",
+    /** Workers that accept any pod: ready and untainted. */
+    workers: "number",
+  },
+  controllers: { leader: "text" },
+  /** The learner's actions since the step began. */
+  you: {
+    /** HTTP status of the latest request that an API server rejected. */
+    refused: "number",
+    /** All command lines, including those that forms and menu items run. */
+    typed: "text",
+    /** Like `typed`, but excludes commands run by forms. Used by steps that teach the command itself. */
+    terminal: "text",
+    /** Attempts to scale, by button or by `kubectl scale`. */
+    scaled: "number",
+    /** Single requests sent to a Service. */
+    requests: "number",
+  },
+} as const satisfies Readonly<Record<string, Readonly<Record<string, PropertyType>>>>;
+
+export type Subject = keyof typeof PROPERTIES;
+
+const isSubject = (name: string): name is Subject => Object.hasOwn(PROPERTIES, name);
+
+/** The existence check, available on every named subject. */
+export const EXISTS_PROPERTY = "there";
+const NAMED: ReadonlySet<Subject> = new Set(["workload", "pod", "machine", "component", "service"]);
+
+export const hasName = (subject: Subject): boolean => NAMED.has(subject);
+
+export const propertiesOf = (subject: Subject): readonly string[] => [
+  ...(hasName(subject) ? [EXISTS_PROPERTY] : []),
+  ...Object.keys(PROPERTIES[subject]),
+];
+
+export const propertyTypeOf = (subject: Subject, property: string): PropertyType | undefined =>
+  property === EXISTS_PROPERTY ? "yes or no" : own<PropertyType>(PROPERTIES[subject], property);
+
+/** The kinds that can qualify a name. */
+export const SUBJECTS: readonly string[] = [...NAMED];
+
+/** Suggests a misspelled subject, such as `users.ok` for `user.ok`. */
+export function nearestProperty(name: string, property: string): string {
+  const others = Object.keys(PROPERTIES).filter(
+    (subject) => isSubject(subject) && !hasName(subject) && propertiesOf(subject).includes(property),
+  );
+  const subject = nearest(name, others);
+  return subject && `${subject}.${property}`;
+}
+
+/** The kinds that a name may refer to, most likely first. Placeholders are only resolved at run time. */
+export function subjectsOf(kind: string | undefined, name: string): readonly Subject[] {
+  if (kind !== undefined) return isSubject(kind) && hasName(kind) ? [kind] : [];
+  if (name === "you") return [name, "workload"];
+  // A workload with one of these names takes precedence.
+  if (name === "request" || name === "masters") return ["workload", name];
+  if (isSubject(name) && !hasName(name)) return [name];
+  if (/^(?:master|worker)-\d+$/.test(name)) return ["machine"];
+  return name.startsWith("{") ? ["pod", "machine", "workload"] : ["workload"];
+}

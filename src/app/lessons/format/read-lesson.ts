@@ -1,0 +1,216 @@
+/** Parses a lesson file: front matter, steps under `##` headings, and fenced blocks that control the player. */
+import { KNOBS } from "../../../engine/scenarios/experiment";
+import { viewOfPath, VIEWS } from "../../../shared/contracts/views";
+import { readCondition } from "./condition";
+import { readFrontMatter, type FrontMatter } from "./front-matter";
+import { INSIDE_NAMES, readInside } from "./inside";
+import {
+  EMPTY_STEP,
+  HIGHLIGHTED_ROWS,
+  type Answer,
+  type KnobQuestion,
+  type Check,
+  type Lesson,
+  type Question,
+  type Step,
+  type Wait,
+  type FailedApproach,
+} from "./lesson";
+import { readList } from "./list";
+import { readMoves } from "./move";
+import { readOutline, type Part, type Section } from "./outline";
+import { normalizeLessonFile } from "./normalize";
+import { ProblemCollector, type Problem } from "./problem";
+import { readSpan } from "./span";
+
+export type LessonParseResult =
+  | { readonly ok: true; readonly lesson: Lesson }
+  | { readonly ok: false; readonly problems: readonly Problem[] };
+
+/** Length limits, in characters. They keep a lesson readable in a few minutes, and bound the parsing time. */
+const MAX_FILE_LENGTH = 100_000;
+const MAX_TEXT_LENGTH = 8000;
+
+type Draft = { -readonly [K in keyof Step]: Step[K] };
+
+/** Parsers by block type. Each type may appear once per step. */
+const BLOCKS = {
+  setup: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
+    void (step.setup = readMoves(text, line, findings)),
+  question: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
+    void (step.question = readQuestion(text, line, findings)),
+  break: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
+    void (step.question = readBreak(text, line, findings)),
+  check: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
+    void (step.checks = readChecks(text, line, findings)),
+  mistake: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
+    void (step.mistakes = readChecks(text, line, findings)),
+  wait: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
+    void (step.wait = readWait(text, line, findings)),
+  ask: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
+    void (step.ask = readKnobQuestion(text, line, findings)),
+  wrong: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
+    void (step.wrongWays = readFailedApproaches(text, line, findings)),
+  hint: (step: Draft, { text }: Part) => void (step.hint = text),
+  do: (step: Draft, { text, line }: Part, findings: ProblemCollector) =>
+    void (step.moves = readMoves(text, line, findings)),
+  why: (step: Draft, { text }: Part) => void (step.why = text),
+  say: (step: Draft, { text }: Part) => void (step.say = text),
+};
+/** Mutually exclusive within a step. */
+const QUESTION_BLOCKS: ReadonlySet<string> = new Set(["question", "break"]);
+type Block = keyof typeof BLOCKS;
+const NAMES = Object.keys(BLOCKS) as readonly Block[];
+const LESSON_BLOCKS = NAMES.filter((name) => name !== "wrong");
+const INCIDENT_BLOCKS = NAMES.filter((name) => !QUESTION_BLOCKS.has(name) && name !== "ask");
+
+export function readLesson(file: string): LessonParseResult {
+  const findings = new ProblemCollector();
+  if (file.length > MAX_FILE_LENGTH) {
+    findings.add(1, "long-file", { length: file.length, most: MAX_FILE_LENGTH });
+    return { ok: false, problems: findings.problems };
+  }
+  const { head, first, rows } = normalizeLessonFile(file);
+  const about = readFrontMatter(head, findings);
+  const isIncident = about.kind === "incident";
+  const sections = readOutline(rows, first, isIncident ? INCIDENT_BLOCKS : LESSON_BLOCKS, findings);
+  const steps = sections.map((section) => readStep(section, findings));
+  if (steps.length === 0) findings.add(first, "no-steps", {});
+  else if (isIncident && (steps.length > 1 || !sections[0]?.parts.some(({ block }) => block === "check")))
+    findings.add(sections[1]?.line ?? first, "incident-shape", {});
+  const problems = findings.problems.toSorted((a, b) => a.line - b.line);
+  return problems.length > 0 ? { ok: false, problems } : { ok: true, lesson: { ...about, steps } };
+}
+
+/** Parses only the front matter, for lesson lists. Five times as fast as a full parse. */
+export const frontMatterOf = (file: string): FrontMatter =>
+  readFrontMatter(normalizeLessonFile(file).head, new ProblemCollector());
+
+function readStep({ title, parts }: Section, findings: ProblemCollector): Step {
+  const step: Draft = { ...EMPTY_STEP, title };
+  const taken = new Set<string>();
+  for (const part of parts) {
+    const { block, text, line } = part;
+    if (text.length > MAX_TEXT_LENGTH)
+      findings.add(line, "long-text", { length: text.length, most: MAX_TEXT_LENGTH });
+    else if (block === "") {
+      const rest = taken.size === 0 ? readShowDirective(step, part, findings) : text;
+      // Text after the question is shown once it is answered.
+      const place = ["question", "break", "check", "do", "wait", "ask"].some((name) => taken.has(name))
+        ? "task"
+        : "see";
+      step[place] = `${step[place]}\n\n${rest}`.trim();
+    } else if (taken.has(block) || (QUESTION_BLOCKS.has(block) && step.question !== undefined))
+      findings.add(line - 1, "second-block", { block });
+    else BLOCKS[block as Block](step, part, findings);
+    taken.add(block);
+  }
+  return step;
+}
+
+const SHOW = /^show:(?<what>.*)(?:\n|$)/;
+
+/** A step can begin with `show: masters`. @returns the text after it */
+function readShowDirective(step: Draft, { text, line }: Part, findings: ProblemCollector): string {
+  const input = SHOW.exec(text)?.groups?.["what"]?.trim();
+  if (input === undefined) return text;
+  step.show = HIGHLIGHTED_ROWS.find((candidate) => candidate === input);
+  step.inside = readInside(input);
+  step.view = input === "gap" || input === "request" ? input : viewOfPath(input);
+  if ((step.show ?? step.inside ?? step.view) === undefined) {
+    const isInside = /^inside\b/i.test(input);
+    const takes = (
+      isInside
+        ? [...INSIDE_NAMES.keys(), "pod NAME"]
+        : [...HIGHLIGHTED_ROWS, ...VIEWS, "gap", "request", "inside …"]
+    ).join(", ");
+    findings.add(line, "wrong-field", { field: isInside ? "show: inside" : "show", takes });
+  }
+  return text.replace(SHOW, "").trim();
+}
+
+function readQuestion(text: string, line: number, findings: ProblemCollector): Question | undefined {
+  const { before, items } = readList(text, line);
+  const answers = items.map(({ text: answer, ticked }): Answer => ({ text: answer, right: ticked ?? false }));
+  if (answers.length < 2) return findings.add(line, "no-answers", {});
+  const count = answers.filter(({ right }) => right).length;
+  if (count !== 1) return findings.add(line, "right-answers", { count });
+  return hasDuplicateAnswer(answers, line, findings) ? undefined : { text: before, answers };
+}
+
+function hasDuplicateAnswer(answers: readonly Answer[], line: number, findings: ProblemCollector): boolean {
+  const again = answers.find(({ text }, i) => answers.findIndex((candidate) => candidate.text === text) < i);
+  if (again !== undefined) findings.add(line, "same-answer", { text: again.text });
+  return again !== undefined;
+}
+
+/** Each answer is followed by its moves. */
+function readBreak(text: string, line: number, findings: ProblemCollector): Question | undefined {
+  const { before, items } = readList(text, line);
+  const answers = items.map(({ text: item, line: at }): Answer => {
+    const [answer = "", ...rows] = item.split("\n");
+    const moves = readMoves(rows.join("\n"), at + 1, findings);
+    // A scenario runs separately: it accepts commands, but cannot be queried.
+    if (rows.length === 0 || moves.some(({ kind }) => kind === "let" || kind === "until"))
+      findings.add(at, "wrong-field", { field: "break", takes: "$ kubectl …, power off …, wait 30 s" });
+    return { text: answer, right: false, moves };
+  });
+  if (answers.length < 2) return findings.add(line, "no-answers", {});
+  return hasDuplicateAnswer(answers, line, findings) ? undefined : { text: before, answers };
+}
+
+/** Each item is a sentence followed by its moves. */
+function readFailedApproaches(
+  text: string,
+  line: number,
+  findings: ProblemCollector,
+): readonly FailedApproach[] {
+  const { before, items } = readList(text, line);
+  const misfit = { field: "wrong", takes: "- TEXT, $ kubectl …" };
+  if (before !== "") findings.add(line, "wrong-field", misfit);
+  return items.map(({ text: item, line: at }) => {
+    const [input = "", ...rows] = item.split("\n");
+    if (rows.length === 0) findings.add(at, "wrong-field", misfit);
+    return { text: input, moves: readMoves(rows.join("\n"), at + 1, findings) };
+  });
+}
+
+function readWait(text: string, line: number, findings: ProblemCollector): Wait | undefined {
+  const input = text.trim();
+  const isMost = input.startsWith("up to ");
+  const seconds = readSpan(isMost ? input.slice("up to ".length) : input);
+  return seconds === undefined ? findings.add(line, "wrong-wait", { text: input }) : { seconds, isMost };
+}
+
+/** Parses `replicas of web` or `replicas of shop/web`. */
+function readKnobQuestion(text: string, line: number, findings: ProblemCollector): KnobQuestion | undefined {
+  const [, number = "", namespace = "default", name = ""] =
+    /^(\w+) of (?:([\w.-]+)\/)?([\w.-]+)$/.exec(text.trim()) ?? [];
+  const knob = KNOBS.find((candidate) => candidate === number);
+  if (knob === undefined || name === "")
+    return findings.add(line, "wrong-field", { field: "ask", takes: `${KNOBS.join(", ")} of NAME` });
+  return { knob, workload: `Deployment/${namespace}/${name}` };
+}
+
+/** The condition is the trailing code span: ``Three pods run `web.ready is 3` ``. */
+function splitCheck(item: string): { readonly text: string; readonly condition: string } | undefined {
+  const text = item.replace(/[‘’´']$/, "`");
+  const end = text.length - 1;
+  const begin = Math.max(...["`", "‘", "´", "’"].map((tick) => text.lastIndexOf(tick, end - 1)));
+  if (!text.endsWith("`") || begin < 0) return undefined;
+  return { text: text.slice(0, begin).trim(), condition: text.slice(begin + 1, end) };
+}
+
+function readChecks(text: string, first: number, findings: ProblemCollector): readonly Check[] {
+  const { items } = readList(text, first);
+  if (items.length === 0) findings.add(first, "no-condition", { text });
+  return items.flatMap(({ text: item, line }): Check[] => {
+    const found = splitCheck(item);
+    if (found === undefined) {
+      findings.add(line, "no-condition", { text: item });
+      return [];
+    }
+    const condition = readCondition(found.condition, line, findings);
+    return condition === undefined ? [] : [{ text: found.text, condition }];
+  });
+}

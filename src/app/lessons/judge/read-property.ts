@@ -1,0 +1,346 @@
+/** Reads the properties used by lesson conditions from a scene. */
+import type { RequestTrace } from "../../../shared/contracts/request-trace";
+import { isMouseSession } from "../../../shared/contracts/shell-sessions";
+import { own } from "../../../shared/data/own";
+import type {
+  HistoryEntry,
+  HostView,
+  PodView,
+  ProcessView,
+  Scene,
+  ServiceView,
+  WorkloadView,
+} from "../../worker/protocol/protocol";
+import { nearest } from "../format/nearest";
+import { hasName, EXISTS_PROPERTY, type PROPERTIES, type Subject } from "../format/properties";
+
+export type PropertyValue = string | number | boolean | undefined;
+
+/** The current scene, and the one at the start of the step. */
+interface ReadContext {
+  readonly scene: Scene;
+  readonly begin: Scene;
+  readonly entries?: readonly HistoryEntry[];
+}
+
+/** Maps property types to TypeScript types. */
+interface Values {
+  readonly number: number;
+  readonly "yes or no": boolean;
+  readonly text: string;
+}
+
+type Properties<S extends Subject> = (typeof PROPERTIES)[S];
+type Readings<S extends Subject, T> = {
+  readonly [P in keyof Properties<S>]: (
+    thing: T,
+    context: ReadContext,
+  ) => Values[Properties<S>[P] & keyof Values] | undefined;
+};
+
+/** The lookup by name and the property readers of one subject. */
+interface Kind<S extends Subject, T> {
+  readonly find: (scene: Scene, name: string) => T | undefined;
+  readonly read: Readings<S, T>;
+}
+
+const podsOf = (workload: WorkloadView, { pods }: Scene): readonly PodView[] =>
+  workload.pods.map((uid) => pods[uid]).filter((pod) => pod !== undefined);
+
+const leading = ({ hosts }: Scene, process: string): string | undefined =>
+  Object.values(hosts).find(({ processes }) =>
+    processes.some((one) => one.name === process && one.alive && one.role === "leading"),
+  )?.id;
+
+const etcdLeaders = ({ hosts }: Scene): readonly HostView[] =>
+  Object.values(hosts).filter(({ powered, etcd }) => powered && etcd?.role === "leader");
+
+const takesPods = ({ kind, powered, node }: HostView): boolean =>
+  kind === "worker" && powered && node?.word === "Ready" && node.taints.length === 0;
+
+/** The lookup for unnamed singletons. */
+const one = (): object => ({});
+
+/** Matches `web` in the default namespace, or a qualified name such as `shop/web`. */
+const isCalled = (thing: { readonly namespace: string; readonly name: string }, name: string): boolean =>
+  name === thing.name ? thing.namespace === "default" : name === `${thing.namespace}/${thing.name}`;
+
+const byName =
+  <T extends { readonly namespace: string; readonly name: string }>(
+    of: (scene: Scene) => Readonly<Record<string, T>>,
+  ) =>
+  (scene: Scene, name: string): T | undefined =>
+    Object.values(of(scene)).find((thing) => isCalled(thing, name));
+
+const WORKLOAD: Kind<"workload", WorkloadView> = {
+  find: byName(({ workloads }) => workloads),
+  read: {
+    wanted: ({ want }) => want,
+    ready: ({ reallyReady }) => reallyReady,
+    believed: ({ believedReady }) => believedReady,
+    pods: ({ pods }) => pods.length,
+    new: (workload, { begin }) => workload.pods.filter((uid) => begin.pods[uid] === undefined).length,
+    gone: (workload, { scene, begin }) => {
+      const before = Object.values(begin.pods).filter((pod) => pod.workload === workload.id);
+      return before.filter(({ uid }) => scene.pods[uid] === undefined).length;
+    },
+    restarts: (workload, { scene }) => podsOf(workload, scene).reduce((sum, pod) => sum + pod.restarts, 0),
+    waiting: (workload, { scene }) => podsOf(workload, scene).filter(({ node }) => node === "").length,
+    failing: (workload, { scene }) => podsOf(workload, scene).filter(({ look }) => look === "crash").length,
+    nodes: (workload, { scene }) => new Set(podsOf(workload, scene).map(({ node }) => node)).size,
+    image: ({ images }) => images.join(", "),
+    rolling: ({ rolling }) => rolling,
+    pod: (workload, { scene }) => podsOf(workload, scene).find(({ look }) => look === "ready")?.name,
+  },
+};
+
+const POD: Kind<"pod", PodView> = {
+  find: byName(({ pods }) => pods),
+  read: {
+    ready: ({ actual }) => actual === "ready",
+    believed: ({ believedReady }) => believedReady,
+    recorded: ({ recorded }) => recorded,
+    status: ({ status }) => status,
+    node: ({ node }) => node,
+    address: ({ ip }) => ip,
+    restarts: ({ restarts }) => restarts,
+    hung: ({ unresponsive = false }) => unresponsive,
+  },
+};
+
+const MACHINE: Kind<"machine", HostView> = {
+  find: ({ hosts }, name) => own(hosts, name),
+  read: {
+    powered: ({ powered }) => powered,
+    ready: ({ node }) => node?.word === "Ready",
+    status: ({ node }) => node?.word,
+    registered: ({ node }) => Boolean(node),
+    taints: ({ node }) => node?.taints.join(", "),
+    ip: ({ ip }) => ip,
+    version: ({ node }) => node?.version,
+    schedulable: ({ node }) => node?.schedulable ?? false,
+    pods: ({ id }, { scene }) =>
+      Object.values(scene.pods).filter((pod) => pod.node === id && !pod.system).length,
+  },
+};
+
+const processesOf = ({ hosts }: Scene): readonly ProcessView[] =>
+  Object.values(hosts).flatMap(({ processes }) => processes);
+
+const COMPONENT: Kind<"component", ProcessView> = {
+  find: (scene, name) => {
+    const instances = processesOf(scene).filter((process) => process.id === name || process.name === name);
+    return instances.find(({ alive }) => alive) ?? instances[0];
+  },
+  read: { running: ({ alive }) => alive, role: ({ role }) => role },
+};
+
+const SERVICE: Kind<"service", ServiceView> = {
+  find: byName(({ services }) => services),
+  read: {
+    endpoints: ({ readyEndpoints }) => readyEndpoints,
+    address: ({ external }) => external.join(", "),
+    type: ({ type }) => type,
+    clusterIP: ({ clusterIP }) => clusterIP,
+    // `ports` has the format of kubectl's column: `80:30080/TCP`.
+    nodePort: ({ ports }) => Number(/:(\d+)/.exec(ports)?.[1]) || undefined,
+  },
+};
+
+const requestCount = ({ scene, begin }: ReadContext): number =>
+  Math.max(0, (scene.lastTrace?.id ?? 0) - (begin.lastTrace?.id ?? 0));
+
+/** Checks ignore requests of earlier steps. `before` and moves read a single scene, and see its newest request. */
+const ofTrace =
+  <T>(read: (trace: RequestTrace) => T) =>
+  (_: object, context: ReadContext): T | undefined => {
+    const { scene, begin } = context;
+    return scene.lastTrace && (scene === begin || requestCount(context) > 0)
+      ? read(scene.lastTrace)
+      : undefined;
+  };
+
+const withoutDefaultNamespace = (id: string): string => id.replace(/^default\//, "");
+
+const REQUEST: Kind<"request", object> = {
+  find: one,
+  read: {
+    count: (_, context) => requestCount(context),
+    ok: ofTrace(({ ok }) => ok),
+    status: ofTrace(({ status }) => status),
+    cause: ofTrace(({ cause }) => cause ?? "none"),
+    from: ofTrace(({ from }) => withoutDefaultNamespace(from)),
+    url: ofTrace(({ url }) => url),
+    hops: ofTrace(({ hops }) => hops.map(({ kind }) => kind).join(", ")),
+    services: ofTrace(({ hops }) => {
+      const ids = hops.flatMap((hop) => ("service" in hop ? (hop.service ?? []) : []));
+      return [...new Set(ids)].map(withoutDefaultNamespace).join(", ");
+    }),
+    via: ofTrace(({ hops }) => hops.find((hop) => hop.kind === "service")?.via),
+    pod: ofTrace(({ hops }) => {
+      const pod = hops.find((hop) => hop.kind === "pod")?.pod;
+      return pod && withoutDefaultNamespace(pod);
+    }),
+  },
+};
+
+const ETCD: Kind<"etcd", object> = {
+  find: one,
+  read: {
+    members: (_, { scene }) => scene.health.etcdTotal,
+    alive: (_, { scene }) => scene.health.etcdUp,
+    writes: (_, { scene }) => scene.health.writes === "ok",
+    slow: (_, { scene }) =>
+      Object.values(scene.hosts).some(
+        ({ kind, diskSlowdown }) => kind === "master" && diskSlowdown !== undefined,
+      ),
+    leaders: (_, { scene }) => etcdLeaders(scene).length,
+    leader: (_, { scene }) =>
+      etcdLeaders(scene).toSorted((a, b) => (b.etcd?.term ?? 0) - (a.etcd?.term ?? 0))[0]?.id,
+  },
+};
+
+const MASTERS: Kind<"masters", object> = {
+  find: one,
+  read: {
+    changing: (_, { scene }) => scene.health.masterProcedures !== undefined,
+    error: (_, { scene, begin }) =>
+      scene.captions
+        .filter(({ at }) => at > begin.time)
+        .map((caption) => (caption.key === "master-procedure" ? caption.values.error : ""))
+        .findLast((error) => error !== ""),
+  },
+};
+
+const USERS: Kind<"users", object> = {
+  find: one,
+  read: {
+    ok: (_, { scene }) =>
+      scene.traffic.okShare < 0 ? undefined : Math.round(scene.traffic.okShare * 1000) / 10,
+    rate: (_, { scene }) => scene.traffic.requestsPerSecond,
+  },
+};
+
+const SCHEDULER: Kind<"scheduler", object> = {
+  find: one,
+  read: {
+    leader: (_, { scene }) => leading(scene, "kube-scheduler"),
+    workers: (_, { scene }) => Object.values(scene.hosts).filter(takesPods).length,
+  },
+};
+
+const CONTROLLERS: Kind<"controllers", object> = {
+  find: one,
+  read: { leader: (_, { scene }) => leading(scene, "kube-controller-manager") },
+};
+
+function scaleAttempts({ command }: HistoryEntry): number {
+  if (command.type === "http") return Number(command.request.path.endsWith("/scale"));
+  return command.type === "shell" && !command.hidden ? command.line.split(/\sscale\s/).length - 1 : 0;
+}
+
+const shellLines = (entries: readonly HistoryEntry[]): string =>
+  entries
+    .flatMap(({ command }) =>
+      command.type === "shell" && !command.hidden ? command.line.replaceAll(/\s+/g, " ") : [],
+    )
+    .join("\n");
+
+const YOU: Kind<"you", object> = {
+  find: one,
+  read: {
+    refused: (_, { scene, begin }) => {
+      const last = scene.captions.findLast(({ key, at }) => key === "refused" && at > begin.time);
+      return last?.key === "refused" ? last.values.status : undefined;
+    },
+    typed: (_, { entries = [] }) => shellLines(entries),
+    terminal: (_, { entries = [] }) =>
+      shellLines(
+        entries.filter(({ command }) => command.type === "shell" && !isMouseSession(command.session)),
+      ),
+    scaled: (_, { entries = [] }) => entries.reduce((sum, entry) => sum + scaleAttempts(entry), 0),
+    requests: (_, { entries = [] }) =>
+      entries.filter(({ command }) => command.type === "send-request").length,
+  },
+};
+
+/** A type-erased `Kind`: `find` always returns the type that `read` expects. */
+interface AnyKind {
+  readonly find: (scene: Scene, name: string) => object | undefined;
+  readonly read: Readonly<Record<string, (thing: never, context: ReadContext) => PropertyValue>>;
+}
+
+const KINDS: Readonly<Record<Subject, AnyKind>> = {
+  workload: WORKLOAD,
+  pod: POD,
+  machine: MACHINE,
+  component: COMPONENT,
+  service: SERVICE,
+  request: REQUEST,
+  users: USERS,
+  etcd: ETCD,
+  masters: MASTERS,
+  scheduler: SCHEDULER,
+  controllers: CONTROLLERS,
+  you: YOU,
+};
+
+/** Returns undefined if the object does not exist. */
+export function readProperty(
+  subjects: readonly Subject[],
+  name: string,
+  property: string,
+  context: ReadContext,
+): PropertyValue {
+  for (const subject of subjects) {
+    const { find, read } = KINDS[subject];
+    const thing = find(context.scene, name);
+    if (thing !== undefined)
+      return property === EXISTS_PROPERTY || own(read, property)?.(thing as never, context);
+  }
+  return property === EXISTS_PROPERTY ? false : undefined;
+}
+
+interface Named {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+const nameOf = ({ namespace, name }: Named): string =>
+  namespace === "default" ? name : `${namespace}/${name}`;
+
+/** All objects of a namespaced kind. */
+const listOf = (subject: Subject, { workloads, pods, services }: Scene): Readonly<Record<string, Named>> =>
+  own<Readonly<Record<string, Named>>>({ workload: workloads, pod: pods, service: services }, subject) ?? {};
+
+/** Suggests a similar name for a missing object, or "". Returns undefined if the object exists. */
+export function suggestMissingName(
+  subjects: readonly Subject[],
+  name: string,
+  context: ReadContext,
+): string | undefined {
+  if (!subjects.some(hasName) || readProperty(subjects, name, EXISTS_PROPERTY, context) === true)
+    return undefined;
+  const namesOf = (subject: Subject): readonly string[] => {
+    if (subject === "machine") return Object.keys(context.scene.hosts);
+    if (subject === "component")
+      return processesOf(context.scene).flatMap((process) => [process.id, process.name]);
+    return Object.values(listOf(subject, context.scene)).map(nameOf);
+  };
+  return nearest(name, subjects.flatMap(namesOf));
+}
+
+/** If the object is missing, lists others of its kind created since the step began. */
+export function createdInstead(
+  subjects: readonly Subject[],
+  name: string,
+  context: ReadContext,
+): readonly Named[] {
+  if (suggestMissingName(subjects, name, context) === undefined) return [];
+  return subjects.flatMap((subject) => {
+    const before = listOf(subject, context.begin);
+    return Object.entries(listOf(subject, context.scene)).flatMap(([id, thing]) =>
+      Object.hasOwn(before, id) ? [] : [thing],
+    );
+  });
+}

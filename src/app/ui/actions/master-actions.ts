@@ -1,0 +1,71 @@
+/** Actions that add, remove and replace masters. */
+import { MAX_MASTERS, plannedMasterCount, type MasterCommand } from "../../../shared/contracts/masters";
+import { text } from "../../i18n/text";
+import { currentLists, useCluster } from "../store/cluster-store";
+import { run } from "../store/session-transport";
+import { hostOf } from "./host-actions";
+import { attempt } from "./requests";
+import type { Action, ActionContext } from "./types";
+
+const ADD: MasterCommand = { type: "add-master" };
+
+const removalOf = ({ entity }: ActionContext): MasterCommand => ({
+  type: "remove-master",
+  host: entity?.id ?? "",
+});
+
+const isMaster = (context: ActionContext): boolean => hostOf(context)?.kind === "master";
+
+const plannedCount = ({ scene }: ActionContext): number =>
+  plannedMasterCount(currentLists().masters, scene?.health.masterProcedures ?? []);
+
+const fixedReason = (): string | undefined => (useCluster.getState().twin ? text.masters.inTwin : undefined);
+
+const busyReason = ({ scene, entity }: ActionContext): string | undefined =>
+  scene?.health.masterProcedures?.some(({ host }) => host === entity?.id) ? text.masters.busy : undefined;
+
+/**
+ * Removes the old master first, because etcd rejects new members while one is down. With a single master, adds the new
+ * one first.
+ */
+async function replace(context: ActionContext): Promise<void> {
+  const removal = removalOf(context);
+  const [first, second] = plannedCount(context) > 1 ? [removal, ADD] : [ADD, removal];
+  await run(first);
+  await run(second);
+}
+
+export const addMasterAction: Action = {
+  id: "add-master",
+  group: "cluster",
+  label: () => text.masters.add,
+  shown: (context) => isMaster(context) || hostOf(context)?.kind === "cloud",
+  disabledReason: (context) =>
+    fixedReason() ?? (plannedCount(context) >= MAX_MASTERS ? text.masters.atLimit(MAX_MASTERS) : undefined),
+  perform: () => attempt(text.masters.add, run(ADD)),
+};
+
+export const masterActions: readonly Action[] = [
+  addMasterAction,
+  {
+    id: "replace-master",
+    group: "selected",
+    label: () => text.masters.replace,
+    of: (_, name) => text.masters.replaceNamed(name),
+    shown: isMaster,
+    disabledReason: (context) => fixedReason() ?? busyReason(context),
+    harms: ({ entity }) => entity?.id,
+    perform: (context) => attempt(text.masters.replace, replace(context)),
+  },
+  {
+    id: "remove-master",
+    group: "selected",
+    label: () => text.masters.remove,
+    of: (_, name) => text.masters.removeNamed(name),
+    shown: isMaster,
+    disabledReason: (context) =>
+      fixedReason() ?? busyReason(context) ?? (plannedCount(context) > 1 ? undefined : text.masters.last),
+    harms: ({ entity }) => entity?.id,
+    perform: (context) => attempt(text.masters.remove, run(removalOf(context))),
+  },
+];

@@ -1,0 +1,186 @@
+/**
+ * `window.kubarium`: the scripting API for browser tests, embedders and teachers. It can do only what a user can.
+ * All times are virtual microseconds since boot.
+ */
+import type {
+  WorkerApiResponse,
+  Command,
+  HistoryResponse,
+  HttpRequestSpec,
+  Pace,
+  StepKind,
+} from "../../worker/protocol/protocol";
+import { whenAllMounted } from "../components/staggered";
+import { hasSession } from "../store/address";
+import { currentScene, useCluster } from "../store/cluster-store";
+import { requestApi, run, send, traceRequest } from "../store/session-transport";
+import { goBack, lookAtTime } from "../store/time-navigation";
+import { toPublicScene, type PublicScene } from "../../i18n/public-scene";
+import { toPublicBranches, type PublicBranches } from "./public-branches";
+import type { RequestTrace, TraceRequest } from "../../../shared/contracts/request-trace";
+
+export interface RunUntilOptions {
+  /** Timeout in virtual microseconds; default one hour. */
+  readonly limit?: number;
+}
+
+export interface Kubarium {
+  /** Resolves once the worker runs the cluster on the stage: the linked session's, if the URL has one. */
+  readonly ready: Promise<void>;
+  /** The scene as the page shows it now; a copy whose views must not be changed. */
+  scene(): PublicScene;
+  /** Applies a command to the cluster, as the menus do. */
+  run(command: Command): Promise<unknown>;
+  /**
+   * Runs at full speed until a virtual time or until a predicate holds, then pauses. Rejects if the predicate does
+   * not hold within the limit.
+   */
+  runUntil(
+    until: number | ((scene: PublicScene) => boolean),
+    options?: RunUntilOptions,
+  ): Promise<PublicScene>;
+  pause(): Promise<unknown>;
+  resume(): Promise<unknown>;
+  setPace(pace: Pace): Promise<unknown>;
+  /** Advances by one kernel event, to the next significant message, or to the next decision. */
+  step(kind?: StepKind): Promise<unknown>;
+  /**
+   * Sends a request to the simulated API server as cluster admin. Simulated time must run for the response to
+   * arrive.
+   */
+  request(request: HttpRequestSpec): Promise<WorkerApiResponse>;
+  /** Sends one request to an application, advances time until it ends, and returns its path. */
+  trace(request: TraceRequest): Promise<RequestTrace>;
+  /** Rewinds to just before the last command. */
+  undo(): Promise<unknown>;
+  /** Rewinds to the time at which the stage opened. */
+  restart(): Promise<unknown>;
+  /** Seed, configuration and commands, with the hash of everything that happened. */
+  history(): Promise<HistoryResponse>;
+  /** Serializes the whole session, with all branches. */
+  save(): Promise<string>;
+  /**
+   * Opens a saved session or a link, paused where it was left. On invalid input, rejects with a message and changes
+   * nothing.
+   */
+  open(text: string): Promise<unknown>;
+  /** A URL that opens this session as shown now: time, branch, selection and camera. */
+  link(): Promise<string>;
+  /**
+   * Shows an earlier instant without changing the run. A command issued there starts a new branch. The current time,
+   * or a later one, shows the present.
+   */
+  goTo(time: number): Promise<PublicScene>;
+  /** The session's branches. `current` is the active one. */
+  branches(): Promise<PublicBranches>;
+}
+
+declare global {
+  interface Window {
+    kubarium: Kubarium;
+  }
+}
+
+const FIRST_CHUNK = 100_000;
+const MAX_CHUNK = 5_000_000;
+const DEFAULT_LIMIT = 3_600_000_000;
+const FRAME_TIMEOUT_MS = 3000;
+
+function scene(): PublicScene {
+  const current = currentScene();
+  if (!current) throw new Error("no cluster is on the stage yet: await kubarium.ready");
+  return toPublicScene(current);
+}
+
+/** Waits until the store, which updates per frame, has reached this time. */
+function waitForFrame(time: number): Promise<void> {
+  const there = (): boolean => (currentScene()?.time ?? -1) >= time;
+  if (there()) return Promise.resolve();
+  return new Promise((resolve) => {
+    const end = (): void => {
+      clearTimeout(timer);
+      stop();
+      resolve();
+    };
+    const stop = useCluster.subscribe(() => there() && end());
+    const timer = setTimeout(end, FRAME_TIMEOUT_MS);
+  });
+}
+
+async function runTo(time: number): Promise<PublicScene> {
+  await send({ t: "run-until", time });
+  await waitForFrame(time);
+  return scene();
+}
+
+async function runUntil(
+  until: number | ((scene: PublicScene) => boolean),
+  { limit = DEFAULT_LIMIT }: RunUntilOptions = {},
+): Promise<PublicScene> {
+  if (typeof until === "number") return runTo(until);
+  await send({ t: "pause" });
+  let now = scene();
+  const start = now.time;
+  let chunk = FIRST_CHUNK;
+  while (!until(now)) {
+    const passed = now.time - start;
+    if (passed >= limit) throw new Error(`the condition was not met within ${limit / 1e6} virtual seconds`);
+    now = await runTo(now.time + Math.min(chunk, limit - passed));
+    if (passed > 20 * chunk) chunk = Math.min(MAX_CHUNK, chunk * 2);
+  }
+  return now;
+}
+
+function goTo(time: number): Promise<PublicScene> {
+  if (!Number.isFinite(time))
+    return Promise.reject(new Error(`the time must be a number of microseconds, not ${time}`));
+  lookAtTime(time);
+  return Promise.resolve(scene());
+}
+
+/** Lazy: rarely needed, and never at startup. */
+const share = () => import("../persistence/share");
+
+const running = new Promise<void>((resolve) => {
+  const stop = useCluster.subscribe(({ status, precomputed }) => {
+    if (status !== "running" || precomputed) return;
+    stop();
+    resolve();
+  });
+});
+
+/** Resolves once the worker runs a cluster, and its scene is fully rendered. */
+export const stageReady = running.then(whenAllMounted);
+
+async function linkOpened(): Promise<void> {
+  await stageReady;
+  if (!hasSession(location.hash)) return;
+  // The page reports a bad link itself, and keeps the initial cluster.
+  await import("../persistence/startup")
+    .then(({ openInitialUrl }) => openInitialUrl())
+    .catch(() => undefined);
+}
+
+const ready = linkOpened();
+
+export const automation: Kubarium = {
+  ready,
+  scene,
+  run,
+  runUntil,
+  pause: () => send({ t: "pause" }),
+  resume: () => send({ t: "play" }),
+  setPace: (pace) => send({ t: "pace", pace }),
+  // Scripts wait for the next message, however long the cluster is idle.
+  step: (kind = "message") => send({ t: "step", kind, patient: true }),
+  request: requestApi,
+  trace: (request) => traceRequest(request).then((trace) => waitForFrame(trace.endedAt).then(() => trace)),
+  undo: () => goBack("undo"),
+  restart: () => goBack("restart"),
+  history: () => send({ t: "history" }),
+  save: () => send({ t: "save" }),
+  open: (text) => share().then(({ openAny }) => openAny(text)),
+  link: () => share().then(({ currentSessionLink }) => currentSessionLink()),
+  goTo,
+  branches: () => Promise.resolve(toPublicBranches(useCluster.getState().branches)),
+};

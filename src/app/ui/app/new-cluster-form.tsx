@@ -1,0 +1,178 @@
+/** The form for a new cluster's size and seed. */
+import { useState } from "react";
+import type { FormEvent, ReactNode } from "react";
+import { attempt } from "../actions/requests";
+import type { ClusterConfig } from "../../worker/protocol/protocol";
+import { Button } from "../components/button";
+import { PanelDialog } from "../components/dialog";
+import { Checkbox, Field, GroupLabel, Input, TextArea } from "../components/field";
+import { text } from "../../i18n/text";
+import { MASTER_COUNTS, MAX_SEED, MAX_WORKERS } from "../store/build-address";
+import { useCluster } from "../store/cluster-store";
+import { startSession } from "../store/session-startup";
+import { closeLayer, select } from "../store/navigation";
+import { recentre } from "../store/ui-store";
+
+function Segments(props: {
+  readonly legend: string;
+  readonly options: readonly { readonly value: string; readonly label: string }[];
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}): ReactNode {
+  return (
+    <fieldset>
+      <GroupLabel as="legend" className="mb-1">
+        {props.legend}
+      </GroupLabel>
+      <div className="flex gap-1">
+        {props.options.map(({ value, label }) => (
+          <label
+            key={value}
+            className="btn flex-1 has-checked:border-gold has-checked:text-ink has-focus-visible:outline-2"
+          >
+            <input
+              type="radio"
+              className="sr-only"
+              name={props.legend}
+              value={value}
+              checked={props.value === value}
+              onChange={() => props.onChange(value)}
+            />
+            {label}
+          </label>
+        ))}
+      </div>
+    </fieldset>
+  );
+}
+
+function NumberField(props: {
+  readonly label: string;
+  readonly max: number;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}): ReactNode {
+  return (
+    <Field label={props.label} className="flex-1">
+      <Input
+        type="number"
+        min={0}
+        max={props.max}
+        required
+        value={props.value}
+        onChange={(event) => props.onChange(event.target.value)}
+      />
+    </Field>
+  );
+}
+
+function MachinesField(props: {
+  readonly error: string;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}): ReactNode {
+  return (
+    <details open={props.value !== "" || props.error !== ""}>
+      <GroupLabel as="summary">{text.scenario.machines}</GroupLabel>
+      <Field label={<span className="sr-only">{text.scenario.machines}</span>} error={props.error}>
+        <TextArea
+          rows={4}
+          spellCheck={false}
+          placeholder="- { name: gpu-1, cpu: 16, memory: 64Gi, zone: north }"
+          value={props.value}
+          onChange={(event) => props.onChange(event.target.value)}
+        />
+      </Field>
+    </details>
+  );
+}
+
+/** The machines as editable YAML, one per line. */
+const linesOf = ({ machines = [] }: ClusterConfig): string =>
+  machines.map((machine) => `- ${JSON.stringify(machine)}`).join("\n");
+
+/** Rejects if the machine list is invalid. Listed machines replace all others of their role. */
+async function withMachines(base: ClusterConfig, lines: string): Promise<ClusterConfig> {
+  if (lines.trim() === "") return base;
+  const { readConfigText } = await import("../../../cluster/config-text");
+  const read = readConfigText(`machines:\n${lines}`);
+  if (!read.ok) throw new Error(read.error);
+  const { machines = [], masters, workers } = read.value;
+  const isNamed = (role: string): boolean => machines.some((one) => one.role === role);
+  return {
+    ...base,
+    machines,
+    ...(isNamed("master") && { masters }),
+    ...(isNamed("worker") && { workers }),
+  };
+}
+
+const close = (): void => closeLayer("new-cluster");
+
+function NewClusterForm(): ReactNode {
+  const config = useCluster((state) => state.config);
+  const [masters, setMasters] = useState(String(config.masters));
+  const [workers, setWorkers] = useState(String(config.workers));
+  const [seed, setSeed] = useState(String(config.seed));
+  const [cloud, setCloud] = useState(config.cloud);
+  const [empty, setEmpty] = useState(config.empty === true);
+  const [machines, setMachines] = useState(linesOf(config));
+  const [errorText, setErrorText] = useState("");
+  const build = async (event: FormEvent): Promise<void> => {
+    event.preventDefault();
+    const { machines: _, twin: _twin, empty: _empty, ...others } = config;
+    const base = {
+      ...others,
+      masters: Number(masters),
+      workers: Number(workers),
+      seed: Number(seed),
+      cloud,
+      ...(empty && { empty }),
+    };
+    try {
+      const next = await withMachines(base, machines);
+      close();
+      select(null);
+      recentre();
+      attempt(text.scenario.create, startSession(next));
+    } catch (error) {
+      setErrorText(error instanceof Error ? error.message : String(error));
+    }
+  };
+  return (
+    <form className="grid gap-3" onSubmit={(event) => void build(event)}>
+      <Segments
+        legend={text.scenario.masters}
+        options={MASTER_COUNTS.map((count) => ({ value: String(count), label: String(count) }))}
+        value={masters}
+        onChange={setMasters}
+      />
+      <Segments
+        legend={text.scenario.place}
+        options={[
+          { value: "cloud", label: text.scenario.cloud },
+          { value: "on-premises", label: text.scenario.onPremises },
+        ]}
+        value={cloud ? "cloud" : "on-premises"}
+        onChange={(value) => setCloud(value === "cloud")}
+      />
+      <div className="flex gap-2">
+        <NumberField label={text.scenario.workers} max={MAX_WORKERS} value={workers} onChange={setWorkers} />
+        <NumberField label={text.scenario.seed} max={MAX_SEED} value={seed} onChange={setSeed} />
+      </div>
+      <Field label={text.scenario.empty} layout="checkbox">
+        <Checkbox checked={empty} onChange={(event) => setEmpty(event.target.checked)} />
+      </Field>
+      <MachinesField value={machines} onChange={setMachines} error={errorText} />
+      <Button tone="primary" type="submit">
+        {text.scenario.create}
+      </Button>
+    </form>
+  );
+}
+
+export const NewClusterDialog = (): ReactNode => (
+  <PanelDialog title={text.scenario.title} onClose={close}>
+    <NewClusterForm />
+  </PanelDialog>
+);

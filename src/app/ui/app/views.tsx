@@ -1,0 +1,89 @@
+/** The registry of views. The view bar, shortcuts, palette and help are generated from it. */
+import type { ComponentType, ReactNode } from "react";
+import { VIEWS, type ViewName } from "../../../shared/contracts/views";
+import { text } from "../../i18n/text";
+import { registerViewAction } from "../actions/global-actions";
+import { lazyComponent } from "../components/lazy-component";
+import { showDiagram } from "../store/navigation";
+import { isDetailView, type LayerOf, type View } from "../store/navigation/layers";
+import { ExportMenu } from "./export-menu";
+import { ListView } from "./list-view";
+import { MachinesView, type ViewProps } from "./machines-view";
+
+interface DiagramDefinition {
+  readonly label: () => string;
+  /** The shortcut, as the help shows it. */
+  readonly key: string;
+  readonly Component: ComponentType<ViewProps>;
+  /** The view renders its own frame. Otherwise `Diagram` adds the caption and handles the selection. */
+  readonly hasOwnFrame?: true;
+}
+
+/** The views of the view bar, by their address: `?view=NAME`, and `show: NAME` in a lesson. */
+export const DIAGRAMS: Readonly<Record<ViewName, DiagramDefinition>> = {
+  machines: { label: () => text.top.views.machines, key: "M", Component: MachinesView, hasOwnFrame: true },
+  objects: {
+    label: () => text.top.views.objects,
+    key: "O",
+    Component: lazyComponent(() => import("../stage/objects/objects").then((m) => m.Objects)),
+  },
+  traffic: {
+    label: () => text.top.views.traffic,
+    key: "R",
+    Component: lazyComponent(() => import("../stage/traffic/traffic").then((m) => m.Traffic)),
+  },
+  sequence: {
+    label: () => text.top.views.sequence,
+    key: "E",
+    Component: lazyComponent(() => import("../sequence/sequence").then((m) => m.Sequence)),
+  },
+};
+
+for (const name of VIEWS)
+  registerViewAction({
+    id: `view-${name}`,
+    group: "view",
+    keys: [DIAGRAMS[name].key],
+    label: () => `${text.top.view}: ${DIAGRAMS[name].label()}`,
+    perform: () => showDiagram(name),
+  });
+
+const Diagram = lazyComponent(() => import("./diagram").then((m) => m.Diagram));
+const Inside = lazyComponent(() => import("../inside/inside").then((m) => m.Inside));
+const PodInside = lazyComponent(() => import("../inside/pod/pod").then((m) => m.PodInside));
+
+type DetailName = Exclude<View["name"], ViewName>;
+
+/** The views that an action opens in place of the diagram. Each receives its layer as props. */
+const DETAIL_VIEWS: { readonly [Name in DetailName]: ComponentType<LayerOf<Name>> } = {
+  list: ListView,
+  inside: ({ place }) =>
+    place.pod ? (
+      <PodInside target={place.pod} tools={<ExportMenu />} />
+    ) : (
+      <Inside place={place} tools={<ExportMenu />} />
+    ),
+  tests: lazyComponent(() => import("../controller/controller-pane").then((m) => m.PaneTestResults)),
+  compare: lazyComponent(() => import("../stage/panels/compare").then((m) => m.Compare)),
+  "what-if": lazyComponent(() => import("../scenarios/what-if").then((m) => m.WhatIf)),
+  // The dock takes the whole area.
+  terminal: () => null,
+};
+
+function renderDetail<Name extends DetailName>(name: Name, layer: LayerOf<Name>): ReactNode {
+  const Component: ComponentType<LayerOf<Name>> = DETAIL_VIEWS[name];
+  return <Component {...layer} />;
+}
+
+export function CurrentView({ view, ...props }: ViewProps & { readonly view: View }): ReactNode {
+  if (isDetailView(view)) return renderDetail(view.name, view);
+  const { Component, hasOwnFrame } = DIAGRAMS[view.name];
+  const content = <Component {...props} />;
+  return hasOwnFrame ? (
+    content
+  ) : (
+    <Diagram name={view.name} small={props.small}>
+      {content}
+    </Diagram>
+  );
+}

@@ -1,0 +1,37 @@
+import { afterEach, expect, it, vi } from "vitest";
+import type { MissingStart } from "../../../scene/model/checklist";
+import { useCluster } from "../store/cluster-store";
+import { run } from "../store/session-transport";
+import { startRest } from "./start-rest";
+
+const checklist = vi.hoisted((): { missing: MissingStart[] } => ({ missing: [] }));
+vi.mock("../store/displayed-scene", () => ({ currentRecording: () => ({ head: { scene: { checklist } } }) }));
+vi.mock("../store/time-navigation", () => ({ branchAtViewedInstant: () => Promise.resolve() }));
+vi.mock("../actions/requests", () => ({ attempt: vi.fn() }));
+vi.mock("../store/session-transport", () => ({ send: vi.fn(), run: vi.fn(() => Promise.resolve()) }));
+
+afterEach(() => void vi.useRealTimers());
+
+it("starts a component only after the previous effect and its caption", async () => {
+  vi.useFakeTimers();
+  const frame = async (seconds: number, speed: number, due: boolean): Promise<void> => {
+    checklist.missing = [{ host: "master-1", component: "kube-apiserver", due }];
+    useCluster.setState(({ clock }) => ({
+      status: "running",
+      clock: { ...clock, playing: true, speed, time: seconds * 1e6 },
+    }));
+    await vi.advanceTimersByTimeAsync(1000);
+  };
+  await frame(0, 1, false);
+  startRest();
+  await frame(1, 1, false);
+  await frame(2, 1, true);
+  await frame(2.6, 0, true);
+  expect(run).not.toHaveBeenCalled();
+  await frame(3, 1, true);
+  expect(run).toHaveBeenCalledExactlyOnceWith({
+    type: "start-component",
+    host: "master-1",
+    component: "kube-apiserver",
+  });
+});

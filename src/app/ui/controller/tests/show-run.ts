@@ -1,0 +1,69 @@
+/** "Show me": puts a test's run on the stage, and restores the user's own cluster afterwards. */
+import { create } from "zustand";
+import type { TestResult } from "../../../../engine/controller-tests/results";
+import { testResultMessages } from "../../../i18n/test-results";
+import { USER_CONTROLLER } from "../../../../shared/contracts/components";
+import type { FinishedTest } from "../../../worker/protocol/controller-test";
+import { openInside } from "../../actions/inside-actions";
+import { attempt } from "../../actions/requests";
+import { suspendSession } from "../../persistence/autosave";
+import { useCluster } from "../../store/cluster-store";
+import { onExerciseLeft, showTests } from "../../store/controller";
+import { lookInside } from "../../store/inside";
+import { getLayer } from "../../store/navigation";
+import { onSessionReset } from "../../store/session-reset";
+import { openSession } from "../../store/session-startup";
+import { send } from "../../store/session-transport";
+import { useTests } from "./store";
+
+interface ShownRun {
+  readonly result: TestResult;
+  readonly restore: () => Promise<void>;
+}
+
+/** The test whose run is on the stage. Cleared when another session starts. */
+export const useShownRun = create<ShownRun | null>()(() => null);
+onSessionReset(() => useShownRun.setState(null, true));
+
+export const useShownResult = (): TestResult | undefined => useShownRun((run) => run?.result);
+
+/** Serializes session switches. Otherwise a second click could save a test's run as the user's cluster. */
+let lastSwitch: Promise<void> = Promise.resolve();
+const inTurn = (work: () => Promise<void>): Promise<void> => (lastSwitch = lastSwitch.then(work, work));
+
+async function suspendOwnCluster(): Promise<ShownRun["restore"]> {
+  const { playing } = useCluster.getState().clock;
+  const place = getLayer("inside")?.place;
+  const reopen = await suspendSession();
+  return async () => {
+    await reopen();
+    if (place) lookInside(place);
+    if (playing) await send({ t: "play" });
+  };
+}
+
+export const showRun = ({ result, session }: FinishedTest): Promise<void> =>
+  inTurn(async () => {
+    showTests(false);
+    const restore = useShownRun.getState()?.restore ?? (await suspendOwnCluster());
+    await openSession(session, "own");
+    useShownRun.setState({ result, restore }, true);
+    const { callAt, time, pod } = result.replay;
+    const call = { at: callAt ?? time, line: result.line };
+    openInside({ component: USER_CONTROLLER, detail: pod, call });
+  });
+
+/** Does nothing unless a test's run is on the stage. */
+export const returnToOwnCluster = (): Promise<void> => inTurn(async () => useShownRun.getState()?.restore());
+
+export function leaveTests(): void {
+  showTests(false);
+  attempt(testResultMessages().toCluster, returnToOwnCluster());
+}
+
+onExerciseLeft(leaveTests);
+
+// Restore the user's cluster when new tests start, so that the editor does not show the old run's pod status.
+useTests.subscribe(({ subject }, before) => {
+  if (subject && subject !== before.subject) attempt(testResultMessages().toCluster, returnToOwnCluster());
+});

@@ -1,0 +1,80 @@
+/** Describes an entity: its full name, its purpose, its state and its last action. */
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import type { Inspection } from "../../worker/protocol/protocol";
+import { lastActText } from "../../i18n/why";
+import { text } from "../../i18n/text";
+import { shellLineOf } from "../../../shared/contracts/start-stop";
+import { startStopCommandOf } from "../actions/start-stop";
+import { sceneOf, useCluster } from "../store/cluster-store";
+import type { Entity } from "../store/entity-mark";
+import { useDictionary } from "./dictionary";
+import { describeEntity } from "./description";
+import type { Description } from "./symbol-description";
+import { useUi } from "../store/ui-store";
+import { useInspection } from "../store/use-inspection";
+import "./about.css";
+
+interface Props {
+  readonly entity: Entity;
+  readonly found: Inspection | null | undefined;
+  /** Includes the name, for use without a heading. */
+  readonly named?: boolean;
+}
+
+/** The shell line that has the effect of the component's Start or Stop. */
+function ShellLine({ entity }: Pick<Props, "entity">): ReactNode {
+  const command = useCluster(useShallow((state) => startStopCommandOf({ scene: sceneOf(state), entity })));
+  return (
+    command && (
+      <div className="text-[0.85em]" data-shell-line>
+        {command.type === "start-component" ? text.selection.start : text.selection.stop}:{" "}
+        <code className="mono select-all">{shellLineOf(command)}</code>
+      </div>
+    )
+  );
+}
+
+function useDescription(entity: Entity, found: Props["found"]): Description | undefined {
+  const glossary = useDictionary()?.glossary;
+  const truth = useUi((state) => state.truth);
+  // Scene tables mutate in place, so compare the resulting text.
+  const [title, definition = "", ...state] = useCluster(
+    useShallow((cluster) => {
+      const scene = sceneOf(cluster);
+      if (!scene) return [];
+      const one = describeEntity(entity, {
+        scene,
+        config: cluster.config,
+        found: found ?? undefined,
+        glossary,
+        truth,
+      });
+      return [one.title, one.definition, ...one.state];
+    }),
+  );
+  return title === undefined ? undefined : { title, definition, state };
+}
+
+export function EntityTitle({ entity }: Pick<Props, "entity">): ReactNode {
+  return useDescription(entity, undefined)?.title;
+}
+
+export function About({ entity, found, named = false }: Props): ReactNode {
+  const description = useDescription(entity, found);
+  if (!description) return null;
+  const last = found?.activity?.last;
+  return (
+    <div className="about-part" data-about>
+      {named && <b className="mono">{description.title}</b>}
+      <div data-definition>{description.definition}</div>
+      <strong data-current-state>{description.state.join(" ")}</strong>
+      {last && <div className="last-act">{lastActText(last)}</div>}
+      <ShellLine entity={entity} />
+    </div>
+  );
+}
+
+export function AboutSelected({ entity }: Pick<Props, "entity">): ReactNode {
+  return <About entity={entity} found={useInspection(entity)} named />;
+}

@@ -1,0 +1,199 @@
+/** Every symbol of the stage, with its meaning. */
+import type { ReactNode } from "react";
+import { Ban, HardDrive, Scissors, Tag, Turtle, GraduationCap } from "lucide-react";
+import { FAULT_SIGNS } from "../components/fault-signs";
+import { Cross, Crown, Disk, Lock, PodStateIcon, PartSign, PowerSign, Unplugged } from "../components/glyphs";
+import type { PodIconName } from "../components/glyphs";
+import type { LegendMessages } from "../../i18n/en/legend";
+import { faultMessages } from "../../i18n/faults";
+import { text } from "../../i18n/text";
+import type { PodRevision } from "../../../scene/model/pods";
+import { NO_ENTRY, SHAPE_SIGNS, sign } from "./shape-signs";
+
+const pod = (look: PodIconName, fill: string): ReactNode => (
+  <span
+    className="pod size-6"
+    data-level="square"
+    data-ghost={look === "believed" || undefined}
+    data-look={look}
+    data-fill={fill}
+  >
+    <PodStateIcon look={look} size={12} />
+  </span>
+);
+
+const revision = (which: PodRevision): ReactNode => (
+  <span className="pod size-6" data-level="square" data-look="ready" data-fill="full" data-revision={which} />
+);
+
+const line = (kind: string): ReactNode => (
+  <svg width="36" height="8">
+    <path className={`wire ${kind}`} d="M0 4h36" />
+  </svg>
+);
+
+type Entry = readonly [means: string, sign: ReactNode];
+
+interface Group {
+  readonly title: string;
+  readonly entries: readonly Entry[];
+}
+
+const pods = (signs: LegendMessages["signs"]): Entry[] => [
+  [signs.ready, pod("ready", "full")],
+  [signs["not-ready"], pod("not-ready", "half")],
+  [signs.creating, pod("creating", "low")],
+  [signs.pending, pod("pending", "none")],
+  [signs.crash, pod("crash", "none")],
+  [signs.terminating, pod("terminating", "full")],
+  [signs.succeeded, pod("succeeded", "full")],
+  [signs.unknown, pod("unknown", "none")],
+  [signs.believed, pod("believed", "none")],
+  [
+    signs.letter,
+    <b key="letter" className="sign">
+      W
+    </b>,
+  ],
+  [signs.oldRevision, revision("old")],
+  [signs.newRevision, revision("new")],
+  [
+    signs.restarts,
+    <span key="restarts" className="pod size-6" data-look="ready">
+      <span className="ticks">
+        <i />
+        <i />
+      </span>
+    </span>,
+  ],
+  [signs.readyContainers, <b key="ready">1/2</b>],
+  [
+    signs.backoff,
+    <b key="backoff" className="text-bad">
+      40s
+    </b>,
+  ],
+  [signs.standIn, "≈"],
+  [signs.left, <Cross key="left" />],
+  [
+    signs.bar,
+    <span key="bar" className="stack">
+      <i className="w-6" data-look="ready" />
+      <i className="w-3" data-look="crash" />
+    </span>,
+  ],
+  [signs.volume, <Disk key="volume" />],
+];
+
+const machines = (signs: LegendMessages["signs"]): Entry[] => [
+  [
+    signs.crown,
+    <span key="crown" className="lead">
+      <Crown size={17} />
+    </span>,
+  ],
+  [signs.standby, <span key="standby" className="h-5 w-9 rounded border border-dashed border-mut" />],
+  [signs.slot, <span key="slot" className="h-5 w-9 rounded border-2 border-dotted border-(--pull)" />],
+  [signs.starting, <span key="starting" className="launching h-5 w-9 rounded" />],
+  [
+    signs.stopped,
+    <s key="stopped" className="text-bad">
+      etcd
+    </s>,
+  ],
+  [
+    signs.log,
+    <span key="log" className="log w-8">
+      <i />
+      <i className="loose" />
+    </span>,
+  ],
+  [signs.learner, <GraduationCap key="learner" size={16} className="text-gold" />],
+  [
+    signs.version,
+    <span key="version" className="version" data-newest>
+      v1
+    </span>,
+  ],
+  [signs.lease, sign(<path d="M8 2a6 6 0 1 1-6 6" stroke="var(--ready)" strokeWidth="3" />)],
+  [signs.rules, <PartSign key="rules" part="rules" />],
+  [signs.fold, sign(<path d="M0 8h16" stroke="var(--mut)" strokeWidth="4" strokeDasharray="4 2" />)],
+  [signs.uninitialized, <Ban key="uninitialized" size={16} />],
+  [signs.cordon, <Lock key="cordon" size={16} />],
+  [
+    signs.off,
+    <span key="off" className="no-power">
+      <Unplugged />
+    </span>,
+  ],
+  [signs.power, <PowerSign key="power" />],
+  ...FAULT_SIGNS.map(([fault, Sign]): Entry => [
+    faultMessages()[fault].sign,
+    <Sign key={fault} size={16} className="text-gold" />,
+  ]),
+  [signs.slowDisk, <HardDrive key="slowDisk" size={16} className="text-gold" />],
+  [
+    signs.meter,
+    <span key="meter" className="bar">
+      <b className="w-4" />
+      <u className="w-10" />
+      <i className="left-6" />
+    </span>,
+  ],
+  [
+    signs.taint,
+    <span key="taint" className="node-chips">
+      <span data-legend-sample="taint">
+        <Ban size={13} />
+        gpu
+      </span>
+    </span>,
+  ],
+  [
+    signs.label,
+    <span key="label" className="node-chips">
+      <span>
+        <Tag size={13} />
+        ssd
+      </span>
+    </span>,
+  ],
+  [
+    signs.rejection,
+    <span key="rejection" className="rejection">
+      <Cross />
+      CPU
+    </span>,
+  ],
+];
+
+const lines = (signs: LegendMessages["signs"]): Entry[] => [
+  [signs.wire, line("")],
+  [signs.rail, line("rail")],
+  [signs.endpoint, line("endpoint")],
+  [signs.deadEndpoint, line("endpoint broken")],
+  [
+    signs.hop,
+    <b key="hop" className="size-5 rounded-full bg-gold text-center leading-5 text-bg">
+      1
+    </b>,
+  ],
+  [signs.refused, NO_ENTRY],
+  [signs.cut, <Scissors key="cut" size={16} className="text-bad" />],
+  [signs.bad, <Turtle key="bad" size={16} className="text-gold" />],
+];
+
+export const legendGroups = ({ groups, signs, shapes, figures }: LegendMessages): readonly Group[] => [
+  { title: groups.pods, entries: pods(signs) },
+  { title: groups.machines, entries: machines(signs) },
+  { title: groups.lines, entries: lines(signs) },
+  { title: groups.messages, entries: SHAPE_SIGNS.map((one) => [shapes[one.shape], one.sign]) },
+  {
+    title: groups.parts,
+    entries: Object.entries(text.stage.parts).map(([part, name]) => [
+      name,
+      <PartSign key={part} part={part} />,
+    ]),
+  },
+  { title: groups.figures, entries: Object.values(figures).map(({ name, means }) => [means, name]) },
+];

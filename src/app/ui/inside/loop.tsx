@@ -1,0 +1,61 @@
+/** Layout of a control loop: the API server on top, the watch down on the left, the write up on the right. */
+import type { ReactNode } from "react";
+import type { InsideView } from "../../../scene/inside/types";
+import { insideMessages } from "../../i18n/inside";
+import { useStation } from "./station";
+
+interface Leg {
+  /** The station that highlights this arrow. */
+  readonly station: string;
+  readonly label: ReactNode;
+  /** The connection is down. */
+  readonly isCut?: boolean;
+}
+
+/** Explains why the cache is stale. */
+export const stalledWatchLabel = ({ isFrozen }: InsideView): string =>
+  isFrozen ? insideMessages().faults.watchWaits : insideMessages().controller.watchCut;
+
+function LegArrow({ leg, way }: { readonly leg: Leg; readonly way: "down" | "up" }): ReactNode {
+  const { state, marks } = useStation(leg.station);
+  return (
+    <p
+      className={`leg ${way}`}
+      {...(leg.station === "watch" && marks)}
+      data-state={leg.isCut ? "failed" : state}
+    >
+      <i aria-hidden />
+      <span>{leg.label}</span>
+    </p>
+  );
+}
+
+interface LoopProps {
+  readonly watch: Leg;
+  readonly write?: Leg | undefined;
+  /** Target of the write, if it is not the API server. */
+  readonly other?: string | undefined;
+  /** Stations, with arrows between them. */
+  readonly children: ReactNode;
+}
+
+export function Loop({ watch, write, other, children }: LoopProps): ReactNode {
+  return (
+    <div className="loop">
+      <div className="servers">
+        <p className="box">
+          <b>kube-apiserver</b>
+          {other === undefined && <small>{insideMessages().frame.allFromHere}</small>}
+        </p>
+        {other !== undefined && (
+          <p className="box">
+            <b>{other}</b>
+          </p>
+        )}
+      </div>
+      <LegArrow leg={watch} way="down" />
+      {write && <LegArrow leg={write} way="up" />}
+      <div className="stations">{children}</div>
+    </div>
+  );
+}

@@ -1,0 +1,73 @@
+/** The buttons that repeat a request, change it, and edit the cause of its failure. */
+import { Pencil, RotateCw } from "lucide-react";
+import type { ReactNode } from "react";
+import { insideMessages } from "../../../i18n/inside";
+import type { FieldToCheck, RequestTrace } from "../../../../shared/contracts/request-trace";
+import { clientPods, sourceOf } from "../../actions/default-request";
+import { isOfLastAction, sendRequest } from "../../actions/request-actions";
+import { attempt } from "../../actions/requests";
+import { Button, ignoreDoubleClick } from "../../components/button";
+import { currentScene, useCluster } from "../../store/cluster-store";
+import { navigate, openLayer } from "../../store/navigation";
+import { send } from "../../store/session-transport";
+import { returnToPresent } from "../../store/time-navigation";
+import { entityToEdit } from "./trace-map";
+
+/** The time allowed for a change to propagate to the nodes' rules, in µs. An earlier retry could still fail. */
+const PROPAGATION_TIME = 2e6;
+
+interface TraceProps {
+  readonly trace: RequestTrace;
+}
+
+async function sendAgain(trace: RequestTrace): Promise<void> {
+  const { from, url } = trace;
+  returnToPresent();
+  const { clock } = useCluster.getState();
+  const time = (clock.marks.at(-1)?.at ?? 0) + PROPAGATION_TIME;
+  if (!isOfLastAction(trace) && time > clock.time) await send({ t: "run-until", time });
+  const scene = currentScene();
+  const isGone = scene && from.includes("/") && !Object.values(scene.pods).map(sourceOf).includes(from);
+  // The fix may have replaced the client, so the user chooses another.
+  if (isGone) openLayer({ name: "request", from: clientPods(scene).map(sourceOf)[0] ?? "users", url });
+  else await sendRequest({ from, url });
+}
+
+export function SendAgainButton({ trace }: TraceProps): ReactNode {
+  const label = insideMessages().request.sendAgain;
+  return (
+    <Button
+      data-send-again
+      aria-label={label}
+      onClick={ignoreDoubleClick(() => attempt(label, sendAgain(trace)))}
+    >
+      <RotateCw size="1em" aria-hidden />
+      <span>{label}</span>
+    </Button>
+  );
+}
+
+export const ChangeButton = ({ trace: { from, url } }: TraceProps): ReactNode => (
+  <Button
+    data-change-request
+    label={insideMessages().request.change}
+    onClick={() => openLayer({ name: "request", from, url })}
+  >
+    <Pencil size="1em" aria-hidden />
+  </Button>
+);
+
+export function EditButton({ check }: { readonly check: FieldToCheck }): ReactNode {
+  const scene = currentScene();
+  const selected = scene && entityToEdit(check, scene);
+  if (!selected) return null;
+  const edit = (): void => {
+    returnToPresent();
+    navigate({ type: "open", layer: { name: "inspector", tab: "edit", field: check.field }, selected });
+  };
+  return (
+    <Button data-edit-cause onClick={edit}>
+      {insideMessages().request.edit(check.kind)}
+    </Button>
+  );
+}

@@ -1,0 +1,125 @@
+/** The tour of a traced request: one stop per hop, drawn over the map. */
+import { useEffect, useLayoutEffect, useMemo, type ReactNode } from "react";
+import { insideMessages } from "../../../i18n/inside";
+import { withShortNames } from "../../../i18n/short-names";
+import { text } from "../../../i18n/text";
+import { placeOfPath, type InsidePlace } from "../../../../shared/contracts/components";
+import type { RequestTrace } from "../../../../shared/contracts/request-trace";
+import { baseName } from "../../../../shared/text/path";
+import { openInside } from "../../actions/inside-actions";
+import { Button } from "../../components/button";
+import { Loading } from "../../components/loading";
+import { currentScene, useCluster } from "../../store/cluster-store";
+import { entityMark } from "../../store/entity-mark";
+import { leaveInside, registerStepper, showTourStop } from "../../store/inside";
+import { useIsOpen, useLayer } from "../../store/navigation";
+import { setExplanation, toast } from "../../store/ui-store";
+import { InsideCaptionBar } from "../caption-bar";
+import { StopCounter, useStopCount } from "../stop-counter";
+import { AnchoredCard } from "../tour/anchored-card";
+import { Strip } from "../tour/strip";
+import { HopCard } from "./hop-card";
+import { ChangeButton, EditButton, SendAgainButton } from "./request-buttons";
+import { addressOwners, requestStops } from "./request-stops";
+import "./request.css";
+import { TraceMap } from "./trace-map";
+import { useRequestClock, useTrace } from "./use-trace";
+
+/** The Service that the request is addressed to, or else its URL without the scheme. */
+function targetOf({ hops: [first], url }: RequestTrace): string {
+  const service = first?.kind === "load-balancer" || first?.kind === "service" ? first.service : undefined;
+  return service ? baseName(service) : url.replaceAll(/^\w+:\/\/|\/$/g, "");
+}
+
+function Stops({ trace, hasActed }: { readonly trace: RequestTrace; readonly hasActed: boolean }): ReactNode {
+  const words = insideMessages().request;
+  const short = withShortNames(useCluster(({ config }) => config));
+  const canAct = useCluster(({ clock }) => clock.led === undefined);
+  const map = useMemo(() => new TraceMap(trace, currentScene()?.pods ?? {}), [trace]);
+  const stops = useMemo(() => requestStops(trace, map.nameOf), [trace, map]);
+  const count = stops.length;
+  const index = Math.max(0, Math.min(useLayer("tour")?.stop ?? 0, count - 1));
+  useStopCount(count, "over");
+  useLayoutEffect(() => {
+    setExplanation(map.explain(index, count));
+    return () => setExplanation(null);
+  }, [map, index, count]);
+  useLayoutEffect(() =>
+    registerStepper((by) => {
+      if (index + by < count) showTourStop(Math.max(0, index + by));
+      else leaveInside();
+      return true;
+    }),
+  );
+  const stop = stops[index];
+  if (!stop) return null;
+  const { hop } = stop;
+  const isFailure = !trace.ok && index === count - 1;
+  const check = isFailure ? trace.check : undefined;
+  const { mark, host } = map.placeAt(index);
+  const podPlace = hop?.kind === "pod" && hop.pod ? placeOfPath(`pod/${hop.pod}`) : null;
+  const inside: InsidePlace | null =
+    hop?.kind === "service" && !check ? { component: "kube-proxy", host, detail: hop.service } : podPlace;
+  return (
+    <div
+      className="tour"
+      data-tour={stop.state}
+      data-trace={trace.id}
+      data-hop={hop?.kind ?? "response"}
+      data-cause={hop?.cause}
+      data-outdated={hasActed || undefined}
+    >
+      <Strip
+        title={short(`${map.nameOf(trace.from)} → ${targetOf(trace)}`)}
+        stops={stops}
+        index={index}
+        hasMore={false}
+      >
+        {canAct && !isFailure && <SendAgainButton trace={trace} />}
+        {canAct && <ChangeButton trace={trace} />}
+      </Strip>
+      <AnchoredCard
+        title={short(stop.title)}
+        state={stop.state}
+        anchor={mark}
+        fallback={entityMark("host", host)}
+        staysAtTop
+      >
+        <div className="hop-buttons">
+          {inside && (
+            <Button data-look-inside onClick={() => openInside(inside)}>
+              {text.menu.lookInside}
+            </Button>
+          )}
+          {canAct && check && <EditButton check={check} />}
+          {canAct && isFailure && <SendAgainButton trace={trace} />}
+        </div>
+        <HopCard stop={stop} owners={addressOwners(trace, map.nameOf)} check={check} />
+      </AnchoredCard>
+      <InsideCaptionBar
+        caption={hasActed && index === count - 1 ? words.outdated : stop.caption}
+        canGoBack={index > 0}
+        canGoOn
+      >
+        <StopCounter />
+      </InsideCaptionBar>
+    </div>
+  );
+}
+
+function LoadedTour({ trace }: { readonly trace: RequestTrace }): ReactNode {
+  const hasActed = useRequestClock(trace);
+  return useIsOpen("inside") ? null : <Stops trace={trace} hasActed={hasActed} />;
+}
+
+export function RequestTour({ id }: { readonly id: number }): ReactNode {
+  const trace = useTrace(id);
+  // A class follower's cluster may not have reached the request yet.
+  const isMissing = useCluster(({ clock }) => trace === null && !clock.led);
+  useEffect(() => {
+    if (!isMissing) return;
+    toast("info", insideMessages().request.missing, "");
+    leaveInside();
+  }, [isMissing]);
+  return trace ? <LoadedTour trace={trace} /> : <Loading floating />;
+}

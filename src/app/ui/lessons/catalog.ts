@@ -1,0 +1,192 @@
+/** The lesson catalog: built-in lessons, translated where possible, and parsing of custom lessons. */
+import type { Lesson } from "../../lessons/format/lesson";
+import { frontMatterOf, readLesson } from "../../lessons/format/read-lesson";
+import { own } from "../../../shared/data/own";
+import { compareText } from "../../../shared/text/compare";
+import { useLanguage } from "../actions/language";
+import { activeTranslations } from "../../i18n/text";
+import { lessonMessages } from "./messages";
+
+export interface CatalogLesson {
+  /** The file name without `.md`. Used in links and saved progress. */
+  readonly id: string;
+  readonly lesson: Lesson;
+  /** Source text. Set only for custom lessons. */
+  readonly source?: string;
+  /** The lesson's language, if it differs from the page's. */
+  readonly lang?: string;
+}
+
+const FILES = import.meta.glob<string>("../../lessons/*-*.md", {
+  query: "?raw",
+  import: "default",
+  eager: true,
+});
+
+const idOf = (path: string): string => path.slice(path.lastIndexOf("/") + 1, -".md".length);
+
+/** An error in a lesson file, with advice on fixing it. */
+export interface LessonFileError {
+  readonly line: number;
+  readonly message: string;
+  /** The text of the offending line. */
+  readonly row: string;
+}
+
+/** Parses a lesson file, or returns all of its errors. */
+export function parseCustomLesson(name: string, source: string): CatalogLesson | readonly LessonFileError[] {
+  const reading = readLesson(source);
+  if (reading.ok) return { id: name.replace(/\.(?:md|markdown|txt)$/i, ""), lesson: reading.lesson, source };
+  const rows = source.slice(0, 100_000).split(/\r\n|[\n\r]/);
+  const { problems } = lessonMessages();
+  return reading.problems.map(({ line, key, values }) => ({
+    line,
+    message: (problems[key] as (args: typeof values) => string)(values),
+    row: (rows[line - 1] ?? "").trim().slice(0, 100),
+  }));
+}
+
+/** Reads a built-in lesson's header. Its steps are parsed lazily. */
+function read(id: string, text: string, isUntranslated: boolean): CatalogLesson {
+  let steps: Lesson["steps"] | undefined;
+  const lesson = {
+    ...frontMatterOf(text),
+    get steps() {
+      steps ??= stepsIn(id, text);
+      return steps;
+    },
+  };
+  return { id, lesson, ...(isUntranslated && { lang: "en" }) };
+}
+
+function stepsIn(id: string, text: string): Lesson["steps"] {
+  const reading = readLesson(text);
+  if (!reading.ok) throw new Error(`${id}: ${JSON.stringify(reading.problems)}`);
+  return reading.lesson.steps;
+}
+
+type Files = Readonly<Record<string, string>>;
+
+/**
+ * @param files the English sources, by path
+ * @param translations the sources in the current language
+ */
+export function buildCatalog(files: Files, translations: Files): readonly CatalogLesson[] {
+  const originals = Object.entries(files).map(([path, text]) => [idOf(path), text] as const);
+  const translated = new Map(Object.entries(translations).map(([path, text]) => [idOf(path), text]));
+  return originals
+    .toSorted(([a], [b]) => compareText(a, b))
+    .map(([id, text]) => read(id, translated.get(id) ?? text, !translated.has(id)));
+}
+
+const catalogs = new Map<string, readonly CatalogLesson[]>();
+
+/** All lessons, in the order of their numbers. */
+export function allLessons(): readonly CatalogLesson[] {
+  const { language } = useLanguage.getState();
+  const found = catalogs.get(language) ?? buildCatalog(FILES, activeTranslations?.lessonFiles ?? FILES);
+  catalogs.set(language, found);
+  return found;
+}
+
+/** The courses for a beginner, in the recommended order. */
+const LEARNING_PATH: readonly string[] = ["The parts of a cluster", "Pods", "Networking", "Build a cluster"];
+
+/** The courses that are listed first, in this order. */
+const FIRST_COURSES = [
+  ...LEARNING_PATH,
+  "45 minutes",
+  "a day",
+  "Maintain a cluster",
+  "Extend Kubernetes",
+  "distributed systems",
+];
+
+export const courses = (): readonly string[] => [
+  ...new Set([
+    ...FIRST_COURSES,
+    ...allLessons().flatMap(({ lesson }) => lesson.courses.map(({ name }) => name)),
+  ]),
+];
+
+/** The learning path, followed by all other courses. */
+export const courseGroups = (): readonly { readonly label: string; readonly names: readonly string[] }[] => [
+  { label: lessonMessages().learningPath, names: LEARNING_PATH },
+  { label: lessonMessages().moreCourses, names: courses().slice(LEARNING_PATH.length) },
+];
+
+export const courseTitle = (course: string): string => own(lessonMessages().courseNames, course) ?? course;
+
+/** The next course in the list, wrapping around, that has a lesson whose id is not in `done`. */
+export function courseAfter(course: string, done: readonly string[]): string | undefined {
+  const all = courses();
+  const at = all.indexOf(course);
+  return [...all.slice(at + 1), ...all.slice(0, at)].find((name) =>
+    lessonsOf(name).some(({ id }) => !done.includes(id)),
+  );
+}
+
+/** Pseudo course name that selects all lessons. */
+export const ALL_LESSONS = "all";
+
+/** A course's lessons in display order. */
+export const lessonsOf = (course: string): readonly CatalogLesson[] =>
+  partsOf(course).flatMap(({ of }) => of);
+
+/** A part of a course with its lessons; the name is "" where a course has no parts. */
+export interface CoursePart {
+  readonly name: string;
+  readonly of: readonly CatalogLesson[];
+}
+
+/** Groups a course's lessons by part. Parts that have a translated name come first, in the order of the messages. */
+export function partsOf(course: string): readonly CoursePart[] {
+  if (course === ALL_LESSONS) return byCourse();
+  const parts = new Map<string, CatalogLesson[]>(
+    Object.keys(lessonMessages().parts).map((name) => [name, []]),
+  );
+  for (const entry of allLessons())
+    for (const { name, part } of entry.lesson.courses)
+      if (name === course) parts.set(part, [...(parts.get(part) ?? []), entry]);
+  return [...parts].map(([name, of]) => ({ name, of })).filter(({ of }) => of.length > 0);
+}
+
+/** Each lesson once, under the first course that has it. */
+export function byCourse(): readonly CoursePart[] {
+  const remaining = new Set(allLessons());
+  return courses().map((name) => ({
+    name,
+    of: lessonsOf(name).filter((entry) => remaining.delete(entry)),
+  }));
+}
+
+/** A lesson's 1-based position in its course. In the list of all lessons, only fully listed courses count. */
+export function positionInCourse(
+  id: string,
+  chosen: string,
+): { course: string; at: number; all: number } | undefined {
+  const groups = chosen === ALL_LESSONS ? byCourse() : [{ name: chosen, of: lessonsOf(chosen) }];
+  for (const { name, of } of groups) {
+    const at = of.findIndex((one) => one.id === id) + 1;
+    if (at > 0 && of.length === lessonsOf(name).length) return { course: name, at, all: of.length };
+  }
+  return undefined;
+}
+
+/** The lesson's number, which is the same in every course and in its URL. */
+export const numberOf = ({ id }: CatalogLesson): number => Number.parseInt(id, 10);
+
+/** The text that search matches against. Includes the English subject in every language. */
+export function searchText(entry: CatalogLesson): string {
+  const { id, lesson } = entry;
+  const english = /^subject: (.*)$/m.exec(FILES[`../../lessons/${id}.md`] ?? "")?.[1];
+  return [...new Set([lesson.title, lesson.subject, english, numberOf(entry)])].join(" ");
+}
+
+export function matchesSearch(entry: CatalogLesson, query: string): boolean {
+  const text = searchText(entry).toLowerCase();
+  return query
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => text.includes(word));
+}

@@ -1,0 +1,37 @@
+/** The end of a course: its main points, unfinished lessons, and the course to take next. */
+import type { ReactNode } from "react";
+import { own } from "../../../shared/data/own";
+import { attempt } from "../actions/requests";
+import { Button } from "../components/button";
+import { courseAfter, courseTitle, lessonsOf } from "./catalog";
+import { CONTROLLER_COURSE, ControllerExercises } from "./controller-exercises";
+import { lessonMessages } from "./messages";
+import { showLessonList, startCourse } from "./player";
+import { useProgress } from "./progress";
+
+export function Recap({ course }: { readonly course: string }): ReactNode {
+  const { recap, back } = lessonMessages();
+  const done = useProgress((progress) => progress.done);
+  const lessons = lessonsOf(course);
+  const finished = lessons.filter(({ id }) => done.includes(id)).length;
+  const next = courseAfter(course, done);
+  return (
+    <section className="lesson-recap" data-recap={course}>
+      <ul>
+        {own<readonly string[]>(recap.points, course)?.map((point) => (
+          <li key={point}>{point}</li>
+        ))}
+      </ul>
+      {course === CONTROLLER_COURSE && <ControllerExercises />}
+      <p className="lesson-over">{recap.progress(finished, lessons.length)}</p>
+      <div className="lesson-actions">
+        {next !== undefined && (
+          <Button tone="primary" onClick={() => attempt(courseTitle(next), startCourse(next))}>
+            {recap.next(courseTitle(next))}
+          </Button>
+        )}
+        <Button onClick={showLessonList}>{back}</Button>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,32 @@
+/** Applies a step's view. The default is the machines view. */
+import type { Step } from "../../lessons/format/lesson";
+import { DEFAULT_VIEW } from "../../../shared/contracts/views";
+import { openRequestTour } from "../actions/request-actions";
+import { currentRecording } from "../store/displayed-scene";
+import { getLayer, showGap, updateDiagram, useNavigation } from "../store/navigation";
+import { hasLayer } from "../store/navigation/layers";
+import { closeDemoTerminal } from "./step-terminal";
+
+/** Skip the first reset, because the URL that opens a lesson may also name a view. */
+let isOpening = hasLayer(useNavigation.getInitialState(), "lesson");
+
+export function resetView(): void {
+  if (!isOpening) {
+    updateDiagram(DEFAULT_VIEW);
+    showGap(false);
+  }
+  isOpening = false;
+}
+
+export function showViewOf({ view }: Step): void {
+  if (view === "gap") showGap(true);
+  else if (view && view !== "request") updateDiagram(view);
+}
+
+/** Opens the tour of a solved step with `show: request`, unless the learner has opened it already. */
+export function showRequestOf(step: Step | undefined): void {
+  const id = currentRecording()?.head.scene.lastTrace?.id;
+  if (step?.view !== "request" || id === undefined || getLayer("tour")?.trace === id) return;
+  closeDemoTerminal();
+  openRequestTour(id);
+}

@@ -1,0 +1,110 @@
+/** Entry point for dropped or picked files. Detects each file's type from its content. */
+import { persistenceMessages } from "../../i18n/persistence";
+import { toastError } from "../actions/requests";
+import { openLayer } from "../store/navigation";
+import { setPendingLesson } from "../store/ui-store";
+import { decode } from "./decode";
+import { openWithConsent } from "./sensitive-content";
+import { uploadFiles, uploadFolders, isManifest, type TextFile } from "./manifests";
+import { MAX_FILE_BYTES } from "../../../shared/contracts/file-limit";
+
+/** Larger files are treated as possible dumps and read off the main thread. */
+const DUMP_THRESHOLD_BYTES = 1024 * 1024;
+
+/** A file and its path within the picked folder. */
+export interface PickedFile {
+  readonly path: string;
+  readonly file: File;
+}
+
+async function read(file: File): Promise<TextFile> {
+  if (file.size > MAX_FILE_BYTES)
+    throw new Error(persistenceMessages().tooLarge(MAX_FILE_BYTES / 1024 / 1024));
+  return { name: file.name, content: decode(new Uint8Array(await file.arrayBuffer())) };
+}
+
+/** Distinguishes a saved session from a JSON manifest. */
+const isSession = ({ content }: TextFile): boolean => /^\s*\{/.test(content) && !isManifest(content);
+
+/** Detects a lesson by its front matter, accepting any kind of dash in the delimiter. */
+const isLesson = ({ content }: TextFile): boolean => {
+  const begin = content.slice(0, 2000);
+  return (
+    /^\s*[-–—]{1,4}\s*[\r\n]/.test(begin) && /^\s*(?:format|title)\s*:/m.test(begin) && !isManifest(begin)
+  );
+};
+
+/** True for possible cluster dumps: folders, archives, Node lists, or files too large to be handwritten. */
+async function mayBeDump({ path, file }: PickedFile): Promise<boolean> {
+  if (path.includes("/") || /\.(?:tar|tgz|gz|zip|xz)$/i.test(path)) return true;
+  if (/^\s*\{\s*"format"/.test(await file.slice(0, 200).text())) return false;
+  if (file.size > DUMP_THRESHOLD_BYTES) return true;
+  return /\bkind["']?\s*:\s*["']?Node(?:List)?\b/.test((await read(file)).content);
+}
+
+/** A session or dump replaces the cluster. Other text files, except lessons, go to the workstation. */
+async function open(chosen: readonly PickedFile[]): Promise<void> {
+  for (const one of chosen) {
+    // An unreadable file must not block the others.
+    if (!(await mayBeDump(one).catch(() => chosen.length > 1))) continue;
+    const { openDump } = await import("../store/dumps");
+    if (await openDump(chosen)) return;
+    break;
+  }
+  const { isRepository, pack } = await import("./repository");
+  if (isRepository(chosen)) {
+    const packed = await pack(chosen);
+    if (packed.entries.length === 0) throw new Error(persistenceMessages().notText);
+    return uploadFolders(packed);
+  }
+  const texts: TextFile[] = [];
+  for (const { file } of chosen) texts.push(await read(file));
+  const lesson = texts.find(isLesson);
+  if (lesson !== undefined) {
+    setPendingLesson(lesson);
+    openLayer({ name: "lesson" });
+    return;
+  }
+  const session = texts.find(isSession);
+  await (session === undefined ? uploadFiles(texts) : openWithConsent(session.content));
+}
+
+export function openFiles(files: Iterable<File>): void {
+  openChosen(Array.from(files, (file) => ({ path: file.webkitRelativePath || file.name, file })));
+}
+
+const cannotOpen =
+  (names: string) =>
+  (error: unknown): void =>
+    toastError(persistenceMessages().notOpened(names), error);
+
+/** Limits the file names listed in an error toast. */
+const MAX_NAMES = 3;
+
+function openChosen(files: readonly PickedFile[]): void {
+  if (files.length === 0) return;
+  const more = files.length > MAX_NAMES ? " …" : "";
+  const names = `${files
+    .slice(0, MAX_NAMES)
+    .map(({ path }) => path)
+    .join(", ")}${more}`;
+  open(files).catch(cannotOpen(names));
+}
+
+/** Accepts files dropped anywhere on the page. */
+export function listenForDrops(): void {
+  const hasFiles = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes("Files") ?? false;
+  window.addEventListener("dragover", (event) => {
+    if (hasFiles(event)) event.preventDefault();
+  });
+  window.addEventListener("drop", (event) => {
+    if (!hasFiles(event)) return;
+    event.preventDefault();
+    const entries = Array.from(event.dataTransfer?.items ?? [], (item) => item.webkitGetAsEntry());
+    if (entries.some((entry) => entry?.isDirectory)) {
+      import("./folders")
+        .then(({ filesIn }) => filesIn(entries, cannotOpen))
+        .then(openChosen, cannotOpen(""));
+    } else openFiles(event.dataTransfer?.files ?? []);
+  });
+}

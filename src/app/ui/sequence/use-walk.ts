@@ -1,0 +1,32 @@
+/** Steps through the rows with the next and previous keys. */
+import { useEffect } from "react";
+import type { SequenceView } from "../../../scene/sequence/types";
+import { useCluster } from "../store/cluster-store";
+import { registerStepper } from "../store/inside";
+import { updateDiagram, useNavigation } from "../store/navigation";
+
+/**
+ * Past the last row, waits for a new one and leaves the key to the lesson or the next beat.
+ * @returns whether the key was handled
+ */
+export function stepRow(by: 1 | -1, rows: number): boolean {
+  const { row } = useNavigation.getState().diagram;
+  if (rows === 0 || (row === null && by < 0)) return false;
+  const next = Math.min(rows, Math.min(row ?? -1, rows) + by);
+  updateDiagram({ row: next < 0 ? null : next });
+  return next < rows;
+}
+
+export function useWalk(view: SequenceView | undefined): void {
+  const rows = view?.rows.length;
+  // Swallow the keys while the view is loading.
+  useEffect(() => registerStepper((by) => rows === undefined || stepRow(by, rows)), [rows]);
+}
+
+// Follow the latest action after each action or undo, even while another view is open.
+useCluster.subscribe(({ clock, session }, before) => {
+  const [last, was] = [clock.marks.at(-1), before.clock.marks.at(-1)];
+  const isNew = last?.at !== was?.at || last?.done !== was?.done;
+  if (isNew && session === before.session && clock.led === undefined)
+    updateDiagram({ root: null, row: null });
+});

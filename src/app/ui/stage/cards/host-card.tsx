@@ -1,0 +1,150 @@
+/** Parts of a machine card shared by all stages: icons, name and status. */
+import { clsx } from "clsx";
+import { Ban, HardDrive } from "lucide-react";
+import type { ComponentProps, ReactNode } from "react";
+import { UNINITIALIZED } from "../../../../shared/kubernetes/cloud-taint";
+import type { HostView } from "../../../worker/protocol/protocol";
+import { Lock, Unplugged } from "../../components/glyphs";
+import { lazyExtra } from "../../components/lazy-extra";
+import { withShortNames } from "../../../i18n/short-names";
+import { text } from "../../../i18n/text";
+import { sizeText } from "../../../i18n/units";
+import { useCluster } from "../../store/cluster-store";
+import { entityMark } from "../selection/entity";
+import { useSelected, useTruth } from "../use-scene";
+
+interface HostProps {
+  readonly host: HostView;
+}
+
+export const isRunning = ({ powered, faults }: HostView): boolean =>
+  powered && !faults?.includes("machine-frozen");
+
+export const nodeStatusText = (host: HostView): string => host.node?.word ?? "Unknown";
+
+/** In a cluster that is being built, a machine without a Node has yet to register. */
+const useIsUnregistered = (host: HostView): boolean =>
+  useCluster((state) => state.config.empty === true) && !host.node;
+
+/** Node status as in the API. `quiet` hides it while Ready. In a twin, a managed master has no Node. */
+export function NodeStatusLabel({
+  host,
+  quiet,
+  brief,
+}: HostProps & { readonly quiet: boolean; readonly brief?: boolean }): ReactNode {
+  const isManaged = useCluster((state) => state.twin !== null) && host.kind === "master" && !host.node;
+  const word = nodeStatusText(host);
+  const isUnregistered = useIsUnregistered(host);
+  if (host.operation)
+    return (
+      <span className="word" data-operation={host.operation}>
+        {text.masters.operations[host.operation]}
+      </span>
+    );
+  return (
+    !isManaged &&
+    !(quiet && (word === "Ready" || isUnregistered)) && (
+      <span className="word" data-word={word} data-unregistered={isUnregistered || undefined}>
+        {isUnregistered ? text.stage[brief ? "noNode" : "notANode"] : word}
+      </span>
+    )
+  );
+}
+
+/** Shows capacity only if the configuration lists machines, since they can then differ. */
+export function HostSize({ host }: HostProps): ReactNode {
+  const isNamed = useCluster((state) => state.config.machines !== undefined);
+  return isNamed && <span className="size">{sizeText(host.cpuMilli, host.memoryBytes)}</span>;
+}
+
+export function HostName({ host }: HostProps): ReactNode {
+  const off = useTruth() && !host.powered;
+  const name = useCluster(({ config }) => withShortNames(config)(host.id));
+  const status = useIsUnregistered(host) ? text.stage.notANode : nodeStatusText(host);
+  const state = `${host.id}: ${status}${off ? `, ${text.stage.noPower}` : ""}`;
+  return (
+    <button
+      type="button"
+      className="name"
+      data-entity={entityMark("host", host.id)}
+      aria-label={state}
+      title={host.id}
+    >
+      {name}
+    </button>
+  );
+}
+
+export const FaultSigns = lazyExtra(async () => (await import("../../components/fault-signs")).FaultSigns);
+
+/** Icons for cordon, the cloud's startup taint, slow disk, faults and power loss. */
+export function HostSigns({ host }: HostProps): ReactNode {
+  const truth = useTruth();
+  const off = truth && !host.powered;
+  return (
+    <>
+      {host.node?.schedulable === false && (
+        <span className="cordoned" title={text.stage.cordoned}>
+          <Lock size={16} />
+        </span>
+      )}
+      {!off &&
+        host.kind === "worker" &&
+        host.node?.taints.some((taint) => taint.startsWith(UNINITIALIZED)) && (
+          <span className="startup-taint" role="img" title={text.stage.uninitialized}>
+            <Ban size={16} aria-hidden />
+            <span>{text.stage.uninitialized}</span>
+          </span>
+        )}
+      {!off && host.diskSlowdown !== undefined && (
+        <span className="slow-disk" title={text.stage.slowDisk(host.diskSlowdown)} data-slow-disk>
+          <HardDrive size={16} aria-hidden /> ×{host.diskSlowdown}
+        </span>
+      )}
+      {truth && host.faults && <FaultSigns faults={host.faults} />}
+      {off && (
+        <span className="no-power" title={text.stage.noPower}>
+          <Unplugged />
+          <span>{text.stage.noPower}</span>
+        </span>
+      )}
+    </>
+  );
+}
+
+interface HostHeadProps extends HostProps {
+  /** Only the name fits, so omit size and status. */
+  readonly wordBelow?: boolean;
+  readonly children?: ReactNode;
+}
+
+/** Name, size, status and icons on one line. */
+export function HostHead({ host, wordBelow = false, children }: HostHeadProps): ReactNode {
+  return (
+    <div className="card-head">
+      <HostName host={host} />
+      {!wordBelow && <HostSize host={host} />}
+      {!wordBelow && <NodeStatusLabel host={host} quiet={false} />}
+      <span className="aside">
+        {children}
+        <HostSigns host={host} />
+      </span>
+    </div>
+  );
+}
+
+export function HostCard({ host, className, ...rest }: HostProps & ComponentProps<"section">): ReactNode {
+  const truth = useTruth();
+  const selected = useSelected("host", host.id);
+  return (
+    <section
+      className={clsx("card", className, truth && !host.powered && "off", selected && "selected")}
+      data-host={host.id}
+      data-entity={entityMark("host", host.id)}
+      data-believed={nodeStatusText(host)}
+      data-actual={host.powered ? "on" : "off"}
+      aria-label={host.id}
+      {...rest}
+    />
+  );
+}

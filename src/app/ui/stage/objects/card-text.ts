@@ -1,0 +1,44 @@
+/** Card text, shared by the stage, screen readers and the Mermaid export. */
+import type { Card, Missing, ObjectEdge, Summary } from "../../../../scene/objects/types";
+import { objectsMessages } from "../../../i18n/objects";
+
+export function headOf({ kind, note, missing, folded }: Card): string {
+  const words = objectsMessages();
+  if (folded?.as === "squares") return words.pods(folded.count);
+  if (folded) return (kind === "ReplicaSet" ? words.oldSets : words.revisions)(folded.count);
+  if (missing?.key === "no-pod") return words.selector;
+  return note ? `${kind} · ${words.notes[note]}` : kind;
+}
+
+const missingText = (missing: Missing): string =>
+  objectsMessages().missing[missing.key](
+    "near" in missing ? missing.near : "part" in missing ? missing.part : "",
+  );
+
+/** The text before and after the replica count. */
+export function aroundCount(summary: Extract<Summary, { want: number }>): readonly [string, string] {
+  // The API accepts line breaks in an image name, but a card has one line for it.
+  const image = summary.image.replaceAll(/\s+/g, " ");
+  const words = objectsMessages();
+  return summary.key === "keeps"
+    ? [`${image} · `, ""]
+    : [`${words.wants} `, image && ` ${words.of} ${image}`];
+}
+
+export function linesOf({ summary, missing }: Card): readonly string[] {
+  if (missing) return [missingText(missing)];
+  if (summary === undefined) return [];
+  if (summary.key === "text") return [summary.text];
+  if (summary.key !== "endpoints") return [aroundCount(summary).join(String(summary.want))];
+  return (["ready", "unready", "ending"] as const)
+    .filter((state) => state === "ready" || summary[state] > 0)
+    .map((state) => `${summary[state]} ${objectsMessages().states[state]}`);
+}
+
+export const cardText = (card: Card): readonly string[] =>
+  [headOf(card), card.name, ...linesOf(card)].filter(Boolean);
+
+export function edgeText({ type, state }: ObjectEdge): string {
+  const { edges, states } = objectsMessages();
+  return state ? `${edges[type]} (${states[state]})` : edges[type];
+}

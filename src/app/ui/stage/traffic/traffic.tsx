@@ -1,0 +1,76 @@
+/** The Traffic view: the calls between users, Services and workloads. */
+import { useCallback, useEffect, useRef, type ReactNode } from "react";
+import { objectsMessages } from "../../../i18n/objects";
+import type { TrafficGraph } from "../../../../scene/traffic/types";
+import { Loading } from "../../components/loading";
+import { currentScene } from "../../store/cluster-store";
+import { offerMermaid } from "../../store/mermaid-export";
+import { updateDiagram, useNavigation } from "../../store/navigation";
+import { useQuery } from "../../store/use-query";
+import { sendToWorker } from "../../store/worker-connection";
+import { SelectionBar } from "../selection/selection-bar";
+import { Graph } from "./graph";
+import { Headline } from "./headline";
+import { trafficMermaid } from "./mermaid";
+import "../objects/objects.css";
+import "./traffic.css";
+
+/** Queries the worker for the displayed instant. An unchanged view keeps its reference. */
+function useTraffic(): TrafficGraph | Error | undefined {
+  const namespace = useNavigation(({ diagram }) => diagram.namespace);
+  const last = useRef<{ readonly view: TrafficGraph; readonly json: string }>(undefined);
+  return useQuery(
+    useCallback(
+      async (past) => {
+        const view = await sendToWorker({
+          t: "traffic",
+          query: { at: past ?? currentScene()?.time, namespace },
+        });
+        const json = JSON.stringify(view);
+        if (last.current?.json !== json) last.current = { view, json };
+        return last.current.view;
+      },
+      [namespace],
+    ),
+  );
+}
+
+export function Traffic({ small }: { readonly small: boolean }): ReactNode {
+  const view = useTraffic();
+  useEffect(() => {
+    if (view === undefined || view instanceof Error || view.nodes.length === 0) return;
+    return offerMermaid(() => trafficMermaid(view));
+  }, [view]);
+  if (view === undefined) return <Loading />;
+  if (view instanceof Error) return <p className="objects-note">{view.message}</p>;
+  const words = objectsMessages();
+  return (
+    <>
+      <div className="view-tools objects-tools">
+        <label>
+          {words.namespace}
+          <select
+            value={view.namespace}
+            onChange={({ target }) => updateDiagram({ namespace: target.value, workload: null })}
+          >
+            {[...new Set([...view.namespaces, view.namespace])].map((name) => (
+              <option key={name}>{name}</option>
+            ))}
+          </select>
+        </label>
+        {view.omitted > 0 && <span>{words.omitted(view.omitted)}</span>}
+      </div>
+      {view.nodes.length > 0 ? (
+        <div className="traffic-body">
+          <Headline view={view} />
+          <Graph key={view.namespace} view={view} small={small} />
+        </div>
+      ) : (
+        <p className="objects-note">{view.forgotten ? words.forgotten : words.empty}</p>
+      )}
+      <div className="objects-selection">
+        <SelectionBar plain />
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,41 @@
+/**
+ * The `?build` URL, which opens an empty cluster. Optional query parameters: `masters`, `workers`, `seed` and `cloud`.
+ */
+import { EMPTY_CLUSTER } from "../../../cluster/default-cluster";
+import type { ClusterConfig } from "../../worker/protocol/protocol";
+
+export const EMPTY_CONFIG: ClusterConfig = EMPTY_CLUSTER;
+export const MASTER_COUNTS: readonly number[] = [1, 3, 5, 7];
+export const MAX_WORKERS = 5000;
+export const MAX_SEED = 2 ** 32 - 1;
+
+const OPTIONS = ["masters", "workers", "seed", "cloud"] as const;
+
+/** Returns undefined without `build`. Invalid options get their defaults. */
+export function buildConfigOf(search: string): ClusterConfig | undefined {
+  const params = new URLSearchParams(search);
+  if (!params.has("build")) return undefined;
+  const read = (name: "masters" | "workers" | "seed", isValid: (value: number) => boolean): number => {
+    const value = params.get(name) ?? "";
+    return /^\d+$/.test(value) && isValid(Number(value)) ? Number(value) : EMPTY_CONFIG[name];
+  };
+  return {
+    ...EMPTY_CONFIG,
+    masters: read("masters", (value) => MASTER_COUNTS.includes(value)),
+    workers: read("workers", (value) => value <= MAX_WORKERS),
+    seed: read("seed", (value) => value <= MAX_SEED),
+    cloud: params.get("cloud") !== "false",
+  };
+}
+
+/** Rewrites a query so that it opens `config` if that is empty, and no empty cluster otherwise. */
+export function withBuildParams(search: string, config: ClusterConfig | undefined): string {
+  const names = new Set<unknown>(["", "build", ...OPTIONS]);
+  const others = search
+    .slice(1)
+    .split("&")
+    .filter((pair) => !names.has(pair.split("=")[0]));
+  if (!config?.empty) return others.join("&");
+  const changed = OPTIONS.filter((name) => config[name] !== EMPTY_CONFIG[name]);
+  return ["build", ...changed.map((name) => `${name}=${config[name]}`), ...others].join("&");
+}

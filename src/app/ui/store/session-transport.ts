@@ -1,0 +1,48 @@
+/** Sends requests to the session's worker, in the order in which the user made them. */
+import type { ReplyTo } from "../../worker/client/client";
+import type {
+  Command,
+  HttpRequestSpec,
+  PageRequest,
+  WorkerApiResponse,
+} from "../../worker/protocol/protocol";
+import { actionLock, waitForUnlock } from "./action-lock";
+import { useCluster } from "./cluster-store";
+import { flushDeferredActions, trackQueuedAction, useStartupProgress } from "./startup-progress";
+import { branchAtViewedInstant, returnToPresent } from "./time-navigation";
+import { sendToWorker } from "./worker-connection";
+import type { RequestTrace, TraceRequest } from "../../../shared/contracts/request-trace";
+
+const PLAYBACK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["pause", "pace", "step", "run-until"]);
+
+/**
+ * Sends a request to the worker. Mutations apply at the instant that the stage shows. Those of the user wait for a
+ * lesson's setup.
+ */
+export function send<R extends PageRequest>(
+  request: R,
+  origin: "user" | "lesson" = "user",
+): Promise<ReplyTo<R>> {
+  const { t } = request;
+  const isMutation = t === "command" || t === "request" || t === "shell" || t === "trace";
+  if (actionLock() && isMutation && origin === "user") return waitForUnlock().then(() => send(request));
+  const isOrdered = isMutation || PLAYBACK_REQUESTS.has(t);
+  if (isOrdered) flushDeferredActions();
+  if (isMutation) void branchAtViewedInstant();
+  if (t === "run-until" || t === "step") returnToPresent();
+  const reply = sendToWorker(request);
+  const mustWait = useCluster.getState().precomputed || useStartupProgress.getState().queued.length > 0;
+  if (mustWait && isOrdered) trackQueuedAction(reply);
+  return reply;
+}
+
+/** Applies a command to the cluster. */
+export const run = (command: Command): Promise<unknown> => send({ t: "command", command });
+
+/** Sends an API request from the workstation. Resolves when the response arrives in simulated time. */
+export const requestApi = (request: HttpRequestSpec): Promise<WorkerApiResponse> =>
+  send({ t: "request", request });
+
+/** Sends one traced request, and advances time until it ends. */
+export const traceRequest = (request: TraceRequest, origin?: "user" | "lesson"): Promise<RequestTrace> =>
+  send({ t: "trace", request }, origin);

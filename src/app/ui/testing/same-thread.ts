@@ -1,0 +1,92 @@
+/**
+ * In-process replacement for `store/worker-connection`, for tests that need the page's logic and a real cluster but
+ * no browser. Wall time advances only while a request is pending.
+ */
+import "../../../engine/lazy/whole";
+import { deliver, RewoundError, type ClientHandlers, type ReplyTo } from "../../worker/client/client";
+import { Session } from "../../worker/host/session";
+import type { PageRequest } from "../../worker/protocol/protocol";
+
+const TICK_MS = 16;
+const WORKER_ENDED = "the worker was ended";
+
+let handlers: ClientHandlers | undefined;
+let session: Session | undefined;
+let wall = 0;
+let seq = 0;
+let isTicking = false;
+/** Rejects each pending request. */
+const pending = new Set<(error: Error) => void>();
+
+function post(message: Parameters<typeof deliver>[1]): void {
+  if (handlers !== undefined) deliver(handlers, message);
+}
+
+function postUpdates(): void {
+  const frame = session?.frame(seq + 1);
+  if (frame?.t === "snapshot" || frame?.t === "frame") {
+    seq += 1;
+    post(frame);
+  }
+  const news = session?.takeTerminalEvents() ?? [];
+  if (news.length > 0) post({ t: "terminal", news });
+}
+
+async function tickWhilePending(): Promise<void> {
+  if (isTicking) return;
+  isTicking = true;
+  while (pending.size > 0) {
+    wall += TICK_MS;
+    session?.tick(TICK_MS);
+    postUpdates();
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+  isTicking = false;
+}
+
+/** Lets wall time pass, with a page that draws only every tenth frame. */
+export async function passWallTime(ms: number): Promise<void> {
+  for (let tick = 1; tick * TICK_MS <= ms; tick++) {
+    wall += TICK_MS;
+    session?.tick(TICK_MS);
+    if (tick % 10 === 0) postUpdates();
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+}
+
+export const clusterNow = (): Session["cluster"] => session?.cluster;
+
+export function connectWorker(newHandlers: ClientHandlers): void {
+  for (const reject of pending) reject(new RewoundError(WORKER_ENDED));
+  handlers = newHandlers;
+  session = new Session(() => wall, post);
+}
+
+export function markDisconnected(): void {
+  session = undefined;
+}
+
+export async function sendToWorker<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
+  const target = session;
+  if (target === undefined || request.t === "bridge" || request.t === "focus")
+    throw new Error("no cluster is running");
+  // As with a real worker, a request never runs inside the listener of a frame.
+  await Promise.resolve();
+  if (target !== session) throw new RewoundError(WORKER_ENDED);
+  let abort: (error: Error) => void = () => undefined;
+  try {
+    return await new Promise<ReplyTo<R>>((resolve, reject) => {
+      pending.add((abort = reject));
+      const reply = (value: unknown): void => {
+        postUpdates();
+        // The worker responds to each request with its `ReplyTo` type.
+        resolve(value as ReplyTo<R>);
+        target.rejectStaleRequests();
+      };
+      target.handle(request, reply, (error) => reject(new RewoundError(error)));
+      void tickWhilePending();
+    });
+  } finally {
+    pending.delete(abort);
+  }
+}

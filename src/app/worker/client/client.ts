@@ -1,0 +1,277 @@
+/**
+ * The page's client for the worker. Starts it, matches replies to requests, passes snapshots and frames to the
+ * store, and acknowledges each once it could be drawn. Reports an unresponsive worker.
+ */
+import { REDUCED_MOTION_FRAME_MS } from "../../../shared/contracts/reduced-motion";
+import { prefersReducedMotion } from "./reduced-motion";
+import type {
+  Ack,
+  WorkerApiResponse,
+  Completion,
+  BridgeState,
+  FromWorker,
+  HistoryResponse,
+  ControllerResult,
+  ControllerStatus,
+  InsideView,
+  GapView,
+  SequenceView,
+  PodDetail,
+  TrafficGraph,
+  ObjectsView,
+  Inspection,
+  LineEnd,
+  PageRequest,
+  Ping,
+  ShellStateResponse,
+  PositionResponse,
+  TerminalEvent,
+  ToWorker,
+  Visibility,
+} from "../protocol/protocol";
+import { createChunkAssembler } from "../protocol/scene-chunks";
+import { takePreparedWorker } from "./prepared-worker";
+import { respondWithConsent, type SandboxHandler } from "./sandbox-handler";
+import { startWorker } from "./start-worker";
+import { createWatchdog } from "./watchdog";
+import type { RequestTrace } from "../../../shared/contracts/request-trace";
+
+/** Response types by request. The page ignores the responses to other requests. */
+interface ReplyValues {
+  readonly request: WorkerApiResponse;
+  readonly trace: RequestTrace;
+  readonly traces: readonly RequestTrace[];
+  readonly inspect: Inspection | null;
+  readonly inside: InsideView | null;
+  readonly pod: PodDetail | undefined;
+  readonly "controller-status": ControllerStatus;
+  readonly "controller-result": ControllerResult | undefined;
+  readonly traffic: TrafficGraph;
+  readonly objects: ObjectsView | null;
+  readonly sequence: SequenceView | null;
+  readonly gap: GapView | null;
+  readonly history: HistoryResponse;
+  readonly save: string;
+  /** Time waited (µs) if the step timed out. */
+  readonly step: number | undefined;
+  readonly shell: LineEnd;
+  readonly complete: Completion;
+  readonly unfinished: boolean;
+  readonly "shell-state": ShellStateResponse;
+  readonly stand: PositionResponse;
+}
+
+/** A rewind or another session cancelled the request. The user caused that, so it need not be reported. */
+export class RewoundError extends Error {}
+
+/** The user cancelled a slow seek, so the cluster is as it was before. */
+export class SeekCancelledError extends RewoundError {}
+
+export type ReplyTo<R extends PageRequest> = R["t"] extends keyof ReplyValues ? ReplyValues[R["t"]] : unknown;
+
+export type Snapshot = Extract<FromWorker, { t: "snapshot" }>;
+export type Frame = Extract<FromWorker, { t: "frame" }>;
+export type HistoryUpdate = Extract<FromWorker, { t: "history" }>;
+export type BranchesUpdate = Extract<FromWorker, { t: "branches" }>;
+export type RecordingChunk = Extract<FromWorker, { t: "recording" }>;
+export type LookaheadUpdate = Extract<FromWorker, { t: "foreseen" }>;
+export type Fatal = Extract<FromWorker, { t: "fatal" }>;
+
+export interface ClientHandlers {
+  readonly snapshot: (snapshot: Snapshot) => void;
+  readonly frame: (frame: Frame) => void;
+  readonly terminal: (news: readonly TerminalEvent[]) => void;
+  readonly history: (news: HistoryUpdate) => void;
+  readonly branches: (news: BranchesUpdate) => void;
+  readonly recording: (part: RecordingChunk) => void;
+  /** Reports the virtual time that a replay has reached. */
+  readonly reached: (time: number) => void;
+  readonly seeking: (progress: number | null) => void;
+  readonly foreseen: (news: LookaheadUpdate) => void;
+  readonly fatal: (fatal: Fatal) => void;
+  /** Called when the worker becomes unresponsive, and when it recovers. */
+  readonly silent: (silent: boolean) => void;
+  readonly bridge: (state: BridgeState) => void;
+  readonly sandbox: SandboxHandler;
+}
+
+export interface ClusterClient {
+  /** Rejects with the worker's error message, or if the worker has exited. */
+  readonly send: <R extends PageRequest>(request: R) => Promise<ReplyTo<R>>;
+  /** Terminates the worker and rejects pending requests. */
+  readonly close: () => void;
+}
+
+/** Requests that, if valid, move the cluster to another instant. */
+const SEEK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["undo", "restart", "go"]);
+
+interface PendingRequest {
+  readonly t: PageRequest["t"];
+  readonly resolve: (value: never) => void;
+  readonly reject: (error: Error) => void;
+}
+
+type Reply = Extract<FromWorker, { t: "reply" }>;
+type Piece = Extract<FromWorker, { t: "part" }>;
+
+/** Rejects pending API requests as soon as a seek starts, so later requests do not wait for them. */
+function rejectApiRequests(pending: Map<number, PendingRequest>): void {
+  for (const [id, { t, reject }] of pending) {
+    if (t !== "request") continue;
+    pending.delete(id);
+    reject(new RewoundError("a rewind cancelled this request"));
+  }
+}
+
+/**
+ * Holds back API responses while a session opens, so that no follow-up request reaches it. If the text is invalid,
+ * they are delivered after all.
+ */
+function holdApiResponses(pending: Map<number, PendingRequest>, opening: Promise<unknown>): void {
+  for (const [id, { t, resolve, reject }] of pending) {
+    if (t !== "request") continue;
+    const settled = opening.then(
+      () => reject(new RewoundError("another session was opened")),
+      () => undefined,
+    );
+    pending.set(id, { t, reject, resolve: (value) => void settled.then(() => resolve(value)) });
+  }
+}
+
+function settle(pending: Map<number, PendingRequest>, reply: Reply): void {
+  const entry = pending.get(reply.id);
+  pending.delete(reply.id);
+  if (reply.ok) entry?.resolve(reply.value as never);
+  else if (reply.cancelled) entry?.reject(new SeekCancelledError(reply.error));
+  else entry?.reject(reply.rewound === true ? new RewoundError(reply.error) : new Error(reply.error));
+}
+
+export function deliver(handlers: ClientHandlers, message: Exclude<FromWorker, Reply | Fatal | Piece>): void {
+  switch (message.t) {
+    case "snapshot":
+      handlers.snapshot(message);
+      return;
+    case "frame":
+      handlers.frame(message);
+      return;
+    case "terminal":
+      handlers.terminal(message.news);
+      return;
+    case "history":
+      handlers.history(message);
+      return;
+    case "branches":
+      handlers.branches(message);
+      return;
+    case "recording":
+      handlers.recording(message);
+      return;
+    case "seeking":
+      handlers.seeking(message.progress);
+      return;
+    case "foreseen":
+      handlers.foreseen(message);
+      return;
+    case "bridge":
+      handlers.bridge(message.state);
+      return;
+    case "sandbox-failed":
+      handlers.sandbox.onLoadError(message.error);
+      return;
+    // `startClient` handles consent requests itself.
+    case "consent-request":
+    // Only scenario workers send this.
+    case "progress":
+      return;
+    case "alive":
+      if (message.at !== undefined) handlers.reached(message.at);
+  }
+}
+
+/** Reports the page's visibility now and on every change. @returns a function that unsubscribes */
+function onVisibilityChange(listener: (visible: boolean) => void): () => void {
+  const notify = (): void => listener(!document.hidden);
+  notify();
+  document.addEventListener("visibilitychange", notify);
+  return () => document.removeEventListener("visibilitychange", notify);
+}
+
+/** A hidden tab draws no frames; it acknowledges at this interval (ms) so that the store stays roughly fresh. */
+const HIDDEN_ACK_MS = 250;
+
+function whenDrawn(then: () => void): void {
+  if (document.hidden) setTimeout(then, HIDDEN_ACK_MS);
+  else if (prefersReducedMotion()) setTimeout(then, REDUCED_MOTION_FRAME_MS);
+  else requestAnimationFrame(then);
+}
+
+/** Starts a worker that waits for `init`. */
+export function startClient(handlers: ClientHandlers): ClusterClient {
+  const worker = takePreparedWorker() ?? startWorker("cluster");
+  const pending = new Map<number, PendingRequest>();
+  let nextId = 1;
+  let closed = false;
+  let isPlaying = false;
+
+  const post = (message: ToWorker | Ack | Ping): void => {
+    if (closed) return;
+    worker.postMessage(message);
+    watchdog.sent();
+  };
+  const watchdog = createWatchdog(() => post({ ping: true }), handlers.silent);
+  const unsubscribeVisibility = onVisibilityChange((visible) => {
+    watchdog.looked(visible);
+    worker.postMessage({ hidden: !visible } satisfies Visibility);
+  });
+
+  const close = (error: Error): void => {
+    if (closed) return;
+    closed = true;
+    worker.terminate();
+    watchdog.stop();
+    unsubscribeVisibility();
+    for (const { reject } of pending.values()) reject(error);
+    pending.clear();
+  };
+
+  const fail = (fatal: Fatal): void => {
+    if (closed) return;
+    close(new Error(fatal.error));
+    handlers.fatal(fatal);
+  };
+
+  const join = createChunkAssembler();
+  worker.onmessage = ({ data: piece }: MessageEvent<FromWorker>) => {
+    // Ignore messages that were in flight when the worker was terminated.
+    if (closed) return;
+    const data = join(piece);
+    if (data === undefined) return;
+    if ("clock" in data) isPlaying = data.clock.playing;
+    const isPong = data.t === "alive" && data.at === undefined;
+    watchdog.heard(isPong && !isPlaying && pending.size === 0 ? "rest" : "more");
+    if (data.t === "fatal") fail(data);
+    else if (data.t === "reply") settle(pending, data);
+    else if (data.t === "consent-request") respondWithConsent(worker, data.source, handlers.sandbox);
+    else deliver(handlers, data);
+    if ("seq" in data) whenDrawn(() => post({ ack: data.seq }));
+  };
+  worker.onerror = (event: ErrorEvent) => {
+    fail({ t: "fatal", error: event.message || "the worker could not start" });
+  };
+
+  return {
+    send<R extends PageRequest>(request: R) {
+      if (closed) return Promise.reject(new Error("the worker is not running"));
+      const id = nextId++;
+      const { t } = request;
+      if (SEEK_REQUESTS.has(t)) rejectApiRequests(pending);
+      const reply = new Promise<ReplyTo<R>>((resolve, reject) => {
+        pending.set(id, { t, resolve: resolve as PendingRequest["resolve"], reject });
+        post({ id, request, needsConsent: handlers.sandbox.needsConsent() });
+      });
+      if (t === "open") holdApiResponses(pending, reply);
+      return reply;
+    },
+    close: () => close(new RewoundError("the worker was ended")),
+  };
+}

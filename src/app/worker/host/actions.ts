@@ -1,0 +1,43 @@
+import { lines } from "../../../tools/terminal/lines";
+import type { HistoryEntry, HttpRequestSpec } from "../protocol/protocol";
+
+/** Requests that store nothing: access reviews and tokens. */
+const READ_ONLY_POST =
+  /^\/apis\/(?:authentication|authorization)\.k8s\.io\/|\/serviceaccounts\/[^/]+\/token(?:\?|$)/;
+const EVICTION = /\/pods\/[^/]+\/eviction(?:\?|$)/;
+const DRY_RUN = /[?&]dryRun=All(?:&|$)/;
+
+/** True if a command may change something, and so can be undone. Reads and cancellations do not. */
+export function isAction({ command }: Pick<HistoryEntry, "command">): boolean {
+  switch (command.type) {
+    case "http":
+      return isMutating(command.request);
+    case "http-input":
+    case "http-cancel":
+    case "shell-input":
+      return false;
+    case "shell":
+      return command.hidden !== true && !lines.get().readsOnly(command.line);
+    default:
+      return true;
+  }
+}
+
+function isMutating(request: HttpRequestSpec): boolean {
+  const { method, path, headers } = request;
+  // A command in a container may do anything.
+  if (method === "GET") return headers?.["upgrade"] !== undefined;
+  return !DRY_RUN.test(path) && !isDryRun(request) && !(method === "POST" && READ_ONLY_POST.test(path));
+}
+
+/** Deletions and evictions specify `dryRun` in the body. */
+function isDryRun({ method, path, body }: HttpRequestSpec): boolean {
+  const { dryRun, deleteOptions } = (body ?? {}) as DryRunBody;
+  const dryRunValues = method === "DELETE" ? dryRun : EVICTION.test(path) ? deleteOptions?.dryRun : undefined;
+  return Array.isArray(dryRunValues) && dryRunValues.includes("All");
+}
+
+interface DryRunBody {
+  readonly dryRun?: unknown;
+  readonly deleteOptions?: { readonly dryRun?: unknown };
+}

@@ -1,0 +1,157 @@
+import type { BranchesView, BranchRecord, BranchView, HistoryEntry } from "../protocol/protocol";
+import { isAction } from "./actions";
+import { userActionOf } from "./user-actions";
+import type { UserAction } from "../../../scene/narration/user-actions";
+
+/** Maximum number of branches besides the current one. The oldest unnamed branch is evicted first. */
+export const MAX_BRANCHES = 12;
+
+type Entries = readonly HistoryEntry[];
+
+/** A branch's history and the time that it has reached. */
+export type BranchState = Omit<BranchRecord, "id" | "name">;
+
+/** Compares time and command, since a replay creates new entry objects. */
+const isSame = (a: HistoryEntry | undefined, b: HistoryEntry | undefined): boolean =>
+  a !== undefined && b !== undefined && a.at === b.at && a.command === b.command;
+
+/** Length of the common prefix of two histories. */
+export function commonEntryCount(a: Entries, b: Entries): number {
+  const max = Math.min(a.length, b.length);
+  let count = 0;
+  while (count < max && isSame(a[count], b[count])) count++;
+  return count;
+}
+
+/** Two branches diverge at their first differing entry, or when either ends. */
+function divergenceTime(one: BranchState, other: BranchState, common: number): number {
+  const done = [one.entries[common]?.at, other.entries[common]?.at].filter((at) => at !== undefined);
+  return Math.min(...done, one.time, other.time);
+}
+
+/**
+ * The branches of a session. Rewinding and acting differently keeps the old history as a branch that can be resumed.
+ * Only the current branch grows.
+ */
+export class Branches {
+  #others: BranchRecord[] = [];
+  #current = 1;
+  #name = "";
+  #lastId = 1;
+
+  get current(): number {
+    return this.#current;
+  }
+
+  get others(): readonly BranchRecord[] {
+    return this.#others;
+  }
+
+  get name(): string {
+    return this.#name;
+  }
+
+  /** Starts a new session with these branches. */
+  reset(current?: Pick<BranchRecord, "id" | "name">, others: readonly BranchRecord[] = []): void {
+    this.#current = current?.id ?? ++this.#lastId;
+    this.#name = current?.name ?? "";
+    this.#others = [...others];
+    this.#lastId = Math.max(this.#lastId, this.#current, ...others.map(({ id }) => id));
+  }
+
+  get(id: number): BranchRecord | undefined {
+    return this.#others.find((one) => one.id === id);
+  }
+
+  /** Allocates an id for a branch of a loaded session. */
+  newId(): number {
+    return ++this.#lastId;
+  }
+
+  /** Stores the current branch, and switches to branch `to` or to a new one. */
+  leave(reach: BranchState, to?: number): void {
+    this.#others.push({ id: this.#current, name: this.#name, ...reach });
+    const known = to === undefined ? undefined : this.get(to);
+    this.#others = this.#others.filter((one) => one !== known);
+    this.#current = known?.id ?? ++this.#lastId;
+    this.#name = known?.name ?? "";
+  }
+
+  /** Drops unnamed branches that are a prefix of another, and the oldest above the limit. */
+  prune(current: BranchState): void {
+    this.#others = this.#others.filter((one) => {
+      const rest = [current, ...this.#others.filter((other) => other !== one)];
+      return one.name !== "" || !rest.some((other) => isPrefixOf(one, other));
+    });
+    while (this.#others.length > MAX_BRANCHES) {
+      const oldest = this.#others.find(({ name }) => name === "") ?? this.#others[0];
+      this.#others = this.#others.filter((one) => one !== oldest);
+    }
+  }
+
+  /** @returns whether there is such a branch */
+  rename(id: number, name: string): boolean {
+    if (id === this.#current) this.#name = name;
+    else if (this.get(id) === undefined) return false;
+    else this.#others = this.#others.map((one) => (one.id === id ? { ...one, name } : one));
+    return true;
+  }
+
+  /** @returns whether the branch was deleted; the current one never is */
+  drop(id: number): boolean {
+    const before = this.#others.length;
+    this.#others = this.#others.filter((one) => one.id !== id);
+    return this.#others.length < before;
+  }
+
+  view(current: BranchState): BranchesView {
+    const all: BranchRecord[] = [{ id: this.#current, name: this.#name, ...current }, ...this.#others];
+    const branches = all.map((one): BranchView => {
+      const common = commonEntryCount(one.entries, current.entries);
+      return {
+        id: one.id,
+        name: one.name,
+        deed: firstDistinctAction(one, all),
+        from: one.id === this.#current ? 0 : divergenceTime(one, current, common),
+        to: one.time,
+      };
+    });
+    const last = all
+      .toSorted((a, b) => Number(b.id === this.#current) - Number(a.id === this.#current) || b.id - a.id)
+      .map(({ entries }) => entries.findLast(isAction))
+      .find((entry) => entry !== undefined);
+    return {
+      current: this.#current,
+      branches: branches.sort((a, b) => a.id - b.id),
+      done: countActions(all),
+      last: last ? userActionOf(last.command) : null,
+    };
+  }
+}
+
+/** True if `one` lies entirely in the past of `other`, in actions and in time. Read-only entries are ignored. */
+function isPrefixOf(one: BranchState, other: BranchState): boolean {
+  const mine = one.entries.filter(isAction);
+  const theirs = other.entries.filter(isAction);
+  const common = commonEntryCount(mine, theirs);
+  return common === mine.length && one.time <= (theirs[common]?.at ?? other.time);
+}
+
+/** Actions shared by several branches count once. */
+function countActions(branches: readonly BranchRecord[]): number {
+  const own = branches.map(({ entries }, at) => {
+    const known = branches.slice(0, at).map((before) => commonEntryCount(entries, before.entries));
+    return entries.slice(Math.max(0, ...known)).filter(isAction).length;
+  });
+  return own.reduce((sum, count) => sum + count, 0);
+}
+
+/** The first action after the branch diverged from the most similar one. */
+function firstDistinctAction(one: BranchRecord, all: readonly BranchRecord[]): UserAction | null {
+  const common = Math.max(
+    0,
+    ...all.map((other) => (other === one ? 0 : commonEntryCount(one.entries, other.entries))),
+  );
+  const first = one.entries.slice(common).find(isAction);
+  return first === undefined ? null : userActionOf(first.command);
+}

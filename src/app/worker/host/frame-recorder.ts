@@ -1,0 +1,138 @@
+import type { Cluster } from "../../../cluster/cluster";
+import { MS, SECOND, type Micros } from "../../../machine/kernel/time";
+import { updateArchive } from "../../../scene/inspection/archive";
+import { SceneBuilder } from "../../../scene/scene-builder";
+import type { Outlook } from "../pace/director";
+import type { CaptionView, MessageView, Moment, Places, Scene, SceneDelta } from "../protocol/protocol";
+import type { PlaybackObserver } from "./pacer";
+
+/** Minimum time between intermediate frames if something happened. */
+const BUSY_INTERVAL: Micros = 250 * MS;
+/** Minimum time between intermediate frames otherwise. */
+const IDLE_INTERVAL: Micros = 5 * SECOND;
+
+/** Minimum time between frames around a beat. */
+export const BEAT_CAPTURE_INTERVAL: Micros = 2 * MS;
+
+export interface FrameData {
+  readonly delta: SceneDelta;
+  readonly messages: readonly MessageView[];
+  readonly skipped: number;
+  /** Intermediate frames, captured while time advanced faster than frames were requested. */
+  readonly passed: readonly Moment[];
+}
+
+/** Captures a cluster's scene over time, without affecting the cluster. */
+export class FrameRecorder implements PlaybackObserver {
+  /** If true, the director releases beats one by one. Otherwise each frame has the latest. */
+  directed = false;
+  /** The user is waiting for a terminal command to finish. */
+  awaited = false;
+  changes = 0;
+  readonly #cluster: Cluster;
+  readonly #builder: SceneBuilder;
+  #passed: Moment[] = [];
+  #last: Micros = 0;
+  #lastFact = 0;
+
+  /** `places`: pod positions to carry over from the displayed scene. */
+  constructor(cluster: Cluster, places?: Places) {
+    this.#cluster = cluster;
+    this.#builder = new SceneBuilder(cluster, places);
+  }
+
+  /** The whole scene as of now. */
+  begin(): Scene {
+    const scene = this.#builder.snapshot();
+    this.#markCaptured();
+    return scene;
+  }
+
+  /** The beat that is on the stage. */
+  get beat(): CaptionView | null {
+    return this.#builder.beat;
+  }
+
+  /** Shows the leader's beat. @returns whether the beat changed */
+  mirrorBeat(beat: CaptionView | null): boolean {
+    return this.#builder.syncBeat(beat);
+  }
+
+  get narratesSystemPods(): boolean {
+    return this.#builder.narratesSystemPods;
+  }
+
+  narrateSystemPods(on: boolean): void {
+    this.#builder.narratesSystemPods = on;
+  }
+
+  pollBeats(): boolean {
+    return this.#builder.poll();
+  }
+
+  showNextBeat(): boolean {
+    if (this.#builder.needsFrame) this.capture();
+    return this.#builder.showNextBeat();
+  }
+
+  outlook(): Outlook {
+    return { ...this.#builder.outlook(), awaited: this.awaited };
+  }
+
+  /** Call before a user action. */
+  acted(): void {
+    this.#builder.onUserAction();
+  }
+
+  /** Returns the changes since the last frame. */
+  next(): FrameData {
+    const delta = this.#delta();
+    const { messages, skipped } = this.#builder.messages();
+    this.#markCaptured();
+    return { delta, messages, skipped, passed: this.takePassed() };
+  }
+
+  /** Call frequently while time advances quickly. */
+  captureIfDue(): void {
+    const { now, trace } = this.#cluster.kernel;
+    const passed = now - this.#last;
+    if (passed < BUSY_INTERVAL || (passed < IDLE_INTERVAL && trace.lastFact === this.#lastFact)) return;
+    this.capture();
+  }
+
+  captureForBeat(): void {
+    const { now } = this.#cluster.kernel;
+    if (now - this.#last >= BEAT_CAPTURE_INTERVAL || this.#passed.length === 0) this.capture();
+  }
+
+  capture(): void {
+    const delta = this.#delta();
+    const messages = this.#builder.messages().messages.filter(({ quiet }) => !quiet);
+    this.#passed.push({ done: this.#cluster.history.entries.length, delta, messages });
+    this.#markCaptured();
+  }
+
+  takePassed(): readonly Moment[] {
+    const passed = this.#passed;
+    this.#passed = [];
+    return passed;
+  }
+
+  #delta(): SceneDelta {
+    const delta = this.#builder.delta(!this.directed);
+    const { captions, upsert, remove } = delta;
+    if (
+      [captions, upsert.pods, upsert.workloads, upsert.services, remove.pods, delta.lastTrace?.hops].some(
+        (list) => list?.length,
+      )
+    )
+      this.changes++;
+    return delta;
+  }
+
+  #markCaptured(): void {
+    updateArchive(this.#cluster);
+    this.#last = this.#cluster.kernel.now;
+    this.#lastFact = this.#cluster.kernel.trace.lastFact;
+  }
+}

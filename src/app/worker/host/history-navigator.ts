@@ -1,0 +1,262 @@
+import type { Cluster } from "../../../cluster/cluster";
+import { configError } from "../../../cluster/config";
+import { ENGINE } from "../../../cluster/history/engine";
+import { forgetTwinsExcept } from "../../../cluster/twin/twins";
+import { sessionReader, writeSession, type SavedBranch } from "../../../cluster/history/saved-session";
+import { gapLogOf } from "../../../scene/gap/recorder";
+import type { GapLog } from "../../../scene/gap/types";
+import type { BranchesView, BranchRecord, ClusterConfig, PageRequest } from "../protocol/protocol";
+import { isAction } from "./actions";
+import { Branches, type BranchState } from "./branches";
+import { runToEnd, type Replayer, type ReplayResult, type ReplayTarget } from "./replayer";
+import { requireStarted, RequestError } from "./request-error";
+import { SandboxBlocked } from "./sandbox-gate";
+import { Seek, type SeekRequest } from "./seek";
+
+const NO_BRANCH = "the branch no longer exists";
+
+/** The cluster that replaces the displayed one. */
+export interface NavigationResult extends ReplayResult {
+  /** The parent branch, and the number of entries shared with it. */
+  readonly parent?: { readonly branch: number; readonly done: number };
+  /** Branches that the page does not know yet. */
+  readonly records?: readonly BranchRecord[];
+}
+
+type Request<T extends PageRequest["t"]> = Extract<PageRequest, { t: T }>;
+
+/**
+ * Moves a session through time by replaying its history into a replacement cluster. The history left behind is kept
+ * as a branch.
+ */
+export class HistoryNavigator {
+  readonly #replayer: Replayer;
+  readonly #branches = new Branches();
+  /** Replays that have begun before their request is handled. */
+  readonly #seeks = new WeakMap<SeekRequest, Seek>();
+  /** Replica availability logs by branch id, kept after their clusters are discarded. */
+  readonly #gapLogs = new Map<number, GapLog>();
+  #prepared: NavigationResult | undefined;
+  #cluster: Cluster | undefined;
+
+  constructor(replayer: Replayer) {
+    this.#replayer = replayer;
+  }
+
+  get branch(): number {
+    return this.#branches.current;
+  }
+
+  get view(): BranchesView {
+    return this.#branches.view(this.#currentState());
+  }
+
+  /** Boots a cluster ahead of `begin`. */
+  prepare(config: ClusterConfig): void {
+    this.#prepared = this.#boot(config);
+  }
+
+  #boot(config: ClusterConfig): NavigationResult {
+    const error = configError(config);
+    if (error !== undefined) throw new RequestError(error);
+    const prepared = this.#prepared;
+    if (prepared && JSON.stringify(prepared.cluster.config) === JSON.stringify(config)) return prepared;
+    return this.#replay(config, { entries: [], time: undefined });
+  }
+
+  /** Starts a new session. */
+  begin({ config, withStandby }: Request<"init">): NavigationResult {
+    const arrival = this.#boot(config);
+    this.#branches.reset();
+    return this.#activate(arrival, withStandby);
+  }
+
+  /**
+   * Resumes a crashed session from the page's history. `withoutLast` omits the last command, since even a read-only
+   * one may have caused the crash. Cancellations are skipped: each recovery adds them again, so it would never get
+   * past them.
+   */
+  recover({
+    config,
+    branch,
+    branches,
+    withoutLast,
+    withStandby,
+    twin,
+  }: Request<"recover">): NavigationResult {
+    // Parsing the text registers its twin.
+    if (twin !== undefined) sessionReader.get()(twin);
+    const current = branches.find(({ id }) => id === branch);
+    if (current === undefined) throw new RequestError(NO_BRANCH);
+    const { entries } = current;
+    const last = withoutLast ? entries.findLastIndex(({ command }) => command.type !== "http-cancel") : -1;
+    const until = last < 0 ? entries : entries.slice(0, last);
+    const arrival = this.#replay(config, { ...current, entries: until, time: entries[last]?.at });
+    this.#branches.reset(
+      current,
+      branches.filter((one) => one !== current),
+    );
+    return this.#activate(arrival, withStandby);
+  }
+
+  /** Replays a leader's run up to its current position. */
+  follow({ lead: { config, entries, stand }, withStandby }: Request<"follow">): NavigationResult {
+    const arrival = this.#replayUntrusted(config, { entries, time: stand.time }, false);
+    this.#branches.reset();
+    return this.#activate(arrival, withStandby);
+  }
+
+  /**
+   * Replaces the session with a serialized one. Nothing changes unless the replay succeeds. With `until`, a new branch
+   * starts at that time, and the saved one is kept whole.
+   */
+  open(text: string, until?: number): NavigationResult {
+    const read = sessionReader.get()(text);
+    if (!read.ok) throw new RequestError(read.error);
+    const { config, lines, current } = read.value;
+    const records = lines.map((line): BranchRecord => ({ ...line, id: this.#branches.newId() }));
+    let chosen = records[current] as BranchRecord;
+    if (until !== undefined) {
+      const entries = chosen.entries.filter(({ at }) => at <= until);
+      chosen = { ...chosen, id: this.#branches.newId(), name: "", entries, time: until };
+    }
+    const arrival = this.#replayUntrusted(config, chosen);
+    const others = records.filter((one) => one !== chosen);
+    this.#branches.reset(chosen, others);
+    return { ...this.#activate(arrival), records: others };
+  }
+
+  /** An external history may contain commands that are impossible in this build. */
+  #replayUntrusted(config: ClusterConfig, chosen: ReplayTarget, recorded = true): NavigationResult {
+    try {
+      return this.#replay(config, chosen, recorded);
+    } catch (error) {
+      if (error instanceof SandboxBlocked) throw error;
+      const why = error instanceof Error ? error.message : String(error);
+      throw new RequestError(`this session cannot be replayed: ${why}`);
+    }
+  }
+
+  /**
+   * Serializes the session. `brief` keeps only each branch's latest checkpoint for detecting divergence in another
+   * build.
+   */
+  save(brief = false): string {
+    const { config } = this.#requireCluster();
+    const reach = this.#currentState();
+    const all = [{ id: this.branch, name: this.#branches.name, ...reach }, ...this.#branches.others];
+    all.sort((a, b) => a.id - b.id);
+    const lines = all.map(({ name, time, engine = ENGINE, entries, checkpoints = [] }): SavedBranch => ({
+      name,
+      time,
+      engine,
+      entries,
+      checkpoints: brief ? checkpoints.slice(-1) : checkpoints,
+    }));
+    const current = all.findIndex(({ id }) => id === this.branch);
+    return writeSession({ config, lines, current });
+  }
+
+  /** Replays a slice of a request's history. @returns the progress, or undefined once the request can be handled */
+  prepareSeek(request: SeekRequest, hasTimeLeft: () => boolean): number | undefined {
+    // A replay that throws is not put back, so a repeated request starts over.
+    const seek = this.#takeSeek(request);
+    const progress = seek.advance(hasTimeLeft);
+    this.#seeks.set(request, seek);
+    return progress;
+  }
+
+  /** Starts a new branch at a past instant. A `go` without `at` resumes its branch at the end instead. */
+  go(request: Request<"go" | "undo" | "restart">): NavigationResult {
+    const arrival = this.#takeSeek(request).finish();
+    const branch = request.t === "go" ? request.branch : this.branch;
+    const resumes = request.t === "go" && request.at === undefined;
+    this.#branches.leave(this.#currentState(), resumes ? branch : undefined);
+    // Without its own recording, a new branch inherits its parent's.
+    const parent = { branch, done: arrival.cluster.history.entries.length };
+    return { ...this.#activate(arrival), ...(!resumes && arrival.past === undefined && { parent }) };
+  }
+
+  /** Replays another branch only to record its frames. */
+  recordBranch(request: Request<"recording">): NavigationResult["past"] {
+    const { cluster, past } = this.#takeSeek(request).finish();
+    this.#gapLogs.set(request.branch, gapLogOf(cluster));
+    return past;
+  }
+
+  /** Another branch's replica availability log and end time. A branch from a saved session is replayed first. */
+  otherGap(branch = 0): { readonly log: GapLog; readonly end: number } | undefined {
+    const known = this.#branches.get(branch);
+    if (known === undefined) return undefined;
+    const log =
+      this.#gapLogs.get(branch) ?? gapLogOf(this.#replay(this.#requireCluster().config, known).cluster);
+    this.#gapLogs.set(branch, log);
+    return { log, end: known.time };
+  }
+
+  rename(branch: number, name: string): void {
+    if (!this.#branches.rename(branch, name)) throw new RequestError(NO_BRANCH);
+  }
+
+  drop(branch: number): void {
+    if (!this.#branches.drop(branch)) throw new RequestError(NO_BRANCH);
+  }
+
+  #takeSeek(request: SeekRequest): Seek {
+    const begun = this.#seeks.get(request);
+    this.#seeks.delete(request);
+    if (begun) return begun;
+    const target = this.#targetOf(request);
+    const recorded = request.t === "recording" || (request.t === "go" && request.record);
+    const places = request.t === "recording" ? undefined : request.places;
+    const { config } = this.#requireCluster();
+    return new Seek(this.#replayer.fromNearest(config, target, recorded, places), target.time);
+  }
+
+  #targetOf(request: SeekRequest): BranchState {
+    const { history, openedAt } = this.#requireCluster();
+    if (request.t === "restart") return { entries: [], time: openedAt };
+    if (request.t === "undo") {
+      // Read-only commands do not count.
+      const last = history.entries.findLastIndex(isAction);
+      const action = history.entries[last];
+      if (action === undefined) throw new RequestError("there is nothing to undo");
+      return { entries: history.entries.slice(0, last), time: action.at };
+    }
+    const isCurrent = request.t === "go" && request.branch === this.branch;
+    const known = isCurrent ? this.#currentState() : this.#branches.get(request.branch);
+    if (known === undefined) throw new RequestError(NO_BRANCH);
+    if (request.t === "recording" || request.at === undefined) return known;
+    const { done, time, more } = request.at;
+    if (time > known.time && more === undefined)
+      throw new RequestError("that time is after the branch's end");
+    const entries = [...known.entries.slice(0, done), ...(more ?? [])];
+    // The original branch's checkpoints do not apply to different entries.
+    return { ...known, entries, time, ...(more && { checkpoints: [] }) };
+  }
+
+  #replay(config: ClusterConfig, target: ReplayTarget, recorded = false): NavigationResult {
+    return runToEnd(this.#replayer.fromStart(config, target, recorded));
+  }
+
+  #activate(arrival: NavigationResult, withStandby = this.#replayer.allowsStandbys): NavigationResult {
+    this.#replayer.allowsStandbys = withStandby;
+    this.#prepared = undefined;
+    this.#cluster = arrival.cluster;
+    forgetTwinsExcept(arrival.cluster.config.twin);
+    this.#branches.prune(this.#currentState());
+    for (const id of this.#gapLogs.keys()) if (!this.#branches.get(id)) this.#gapLogs.delete(id);
+    this.#gapLogs.set(this.branch, gapLogOf(arrival.cluster));
+    return arrival;
+  }
+
+  #currentState(): BranchState {
+    const { history, kernel } = this.#requireCluster();
+    const { entries, checkpoints } = history;
+    return { entries, checkpoints, time: kernel.now };
+  }
+
+  #requireCluster(): Cluster {
+    return requireStarted(this.#cluster);
+  }
+}

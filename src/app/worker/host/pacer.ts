@@ -1,0 +1,164 @@
+import type { Cluster } from "../../../cluster/cluster";
+import { MS, type Micros } from "../../../machine/kernel/time";
+import type { Pace } from "../protocol/protocol";
+import { Director, type Outlook } from "../pace/director";
+import { Breakpoint } from "./breakpoint";
+
+/** Maximum wall time that one frame catches up on, so time does not jump after a stall. */
+const MAX_FRAME_MS = 100;
+/** Events this soon after a beat belong to it, or are narrated right after it. */
+export const BEAT_WINDOW: Micros = 400 * MS;
+
+/** Captures frames and supplies beats while time advances. */
+export interface PlaybackObserver {
+  /** Number of frames so far with a new caption or a changed pod, workload or Service. */
+  readonly changes: number;
+  /** Call frequently; captures a frame if one is due. */
+  captureIfDue(): void;
+  /** Captures an event within a beat's window. */
+  captureForBeat(): void;
+  /** @returns whether a beat is waiting to be shown */
+  pollBeats(): boolean;
+  /** Shows the next beat. @returns whether there was one */
+  showNextBeat(): boolean;
+  outlook(): Outlook;
+}
+
+/** Maps wall time to virtual time, and advances the cluster accordingly. */
+export class Pacer {
+  pace: Pace = { mode: "director" };
+  playing = false;
+  /** The director waits while the page narrates the stations of a round. */
+  held = false;
+  readonly breakpoint = new Breakpoint();
+  readonly director = new Director();
+  readonly #clock: () => number;
+  /** Virtual microseconds owed, fractions included, so that the slowest paces move at all. */
+  #debt = 0;
+  #speed = 0;
+  /** Events up to this time belong to the next beats. */
+  #beatWindowEnd: Micros | undefined;
+
+  /** `clock` gives wall time in milliseconds. */
+  constructor(clock: () => number) {
+    this.#clock = clock;
+  }
+
+  /** Virtual seconds per wall second in the last tick; 0 while paused or holding a beat. */
+  get speed(): number {
+    return this.playing ? this.#speed : 0;
+  }
+
+  /** True while the director pauses for a beat to be read. */
+  get holding(): boolean {
+    return this.playing && this.pace.mode === "director" && (this.held || this.director.holding);
+  }
+
+  /** True while a beat's window runs, which takes several ticks on a slow machine. */
+  get isAheadOfBeat(): boolean {
+    return this.playing && this.pace.mode === "director" && this.#beatWindowEnd !== undefined;
+  }
+
+  /** Call after the cluster was replaced or advanced by other means. */
+  reset(cluster: Cluster): void {
+    this.#debt = 0;
+    this.#beatWindowEnd = undefined;
+    this.director.reset(cluster.kernel.now);
+  }
+
+  /** Runs the cluster for `wallMs` of wall time, using at most `budgetMs` of it for work. */
+  advance(cluster: Cluster, wallMs: number, budgetMs: number, observer: PlaybackObserver): void {
+    if (!this.playing) return;
+    const frame = Math.min(wallMs, MAX_FRAME_MS);
+    const deadline = this.#clock() + budgetMs;
+    switch (this.pace.mode) {
+      case "max":
+        this.#runAtMaxSpeed(cluster, frame, deadline, observer);
+        return;
+      case "speed":
+        this.#speed = this.pace.speed;
+        this.#run(cluster, this.#targetTime(cluster, frame), deadline, observer);
+        return;
+      case "director":
+        this.#runDirected(cluster, frame, deadline, observer);
+    }
+  }
+
+  #runAtMaxSpeed({ kernel }: Cluster, frame: number, deadline: number, observer: PlaybackObserver): void {
+    const before = kernel.now;
+    while (this.#clock() < deadline && !this.breakpoint.isHit(kernel.now, observer.changes)) {
+      kernel.runUntil(Math.min(kernel.now + 20_000, this.breakpoint.time));
+      observer.captureIfDue();
+    }
+    if (kernel.now > before) this.#speed = (kernel.now - before) / 1000 / Math.max(1, frame);
+  }
+
+  #runDirected(cluster: Cluster, frame: number, deadline: number, observer: PlaybackObserver): void {
+    const { director } = this;
+    const { kernel } = cluster;
+    if (!this.held || director.holding) director.elapse(frame);
+    if (this.held) this.#speed = 0;
+    if (this.holding) return;
+    if (this.#beatWindowEnd === undefined) {
+      if (observer.showNextBeat()) {
+        this.#hold(kernel.now);
+        return;
+      }
+      this.#speed = director.speed(kernel.now, observer.outlook());
+      if (!this.#run(cluster, this.#targetTime(cluster, frame), deadline, observer, "beat")) return;
+      this.#beatWindowEnd = kernel.now + BEAT_WINDOW;
+      observer.captureForBeat();
+    }
+    // Finish and narrate the beat's whole window before moving on, however slow the machine is.
+    this.#run(cluster, this.#beatWindowEnd, deadline, observer, "moment");
+    if (kernel.now < this.#beatWindowEnd) return;
+    this.#beatWindowEnd = undefined;
+    if (observer.showNextBeat()) this.#hold(kernel.now);
+  }
+
+  #hold(now: Micros): void {
+    this.director.hold(now);
+    this.#debt = 0;
+    this.#speed = 0;
+  }
+
+  /** The virtual time to reach in this frame. */
+  #targetTime({ kernel }: Cluster, frame: number): Micros {
+    this.#debt += this.#speed * frame * 1000;
+    const whole = Math.floor(this.#debt);
+    this.#debt -= whole;
+    return Math.min(kernel.now + whole, this.breakpoint.time);
+  }
+
+  /**
+   * Runs to `until` or the wall `deadline`. With "beat", stops at the next beat; with "moment", captures every new
+   * fact.
+   * @returns whether it stopped at a beat
+   */
+  #run(
+    { kernel }: Cluster,
+    until: Micros,
+    deadline: number,
+    observer: PlaybackObserver,
+    watch?: "beat" | "moment",
+  ): boolean {
+    let steps = 0;
+    for (;;) {
+      if (watch !== "moment" && this.breakpoint.isHit(kernel.now, observer.changes)) return false;
+      const next = kernel.nextTime();
+      if (next === undefined || next > until) break;
+      const { lastFact } = kernel.trace;
+      kernel.step();
+      if (watch !== undefined && kernel.trace.lastFact !== lastFact) {
+        if (watch === "moment") observer.captureForBeat();
+        else if (observer.pollBeats()) return true;
+      }
+      // Checks are expensive, so skip most steps, but not too many: one event can take milliseconds.
+      if ((++steps & 7) !== 0) continue;
+      if ((steps & 63) === 0 || this.breakpoint.time !== Infinity) observer.captureIfDue();
+      if (this.#clock() > deadline) return false;
+    }
+    kernel.runUntil(until);
+    return false;
+  }
+}

@@ -1,0 +1,85 @@
+import { gapLogOf } from "../../../scene/gap/recorder";
+import { updateArchive } from "../../../scene/inspection/archive";
+import { Cluster, type ClusterOptions } from "../../../cluster/cluster";
+import { ENGINE, HISTORY_VERSION } from "../../../cluster/history/engine";
+import { isUncomparable } from "../../../cluster/history/saved-session";
+import { lazyStandbyPool } from "../../../cluster/standby/lazy-pool";
+import type { StandbyPool } from "../../../cluster/standby/standby-pool";
+import type { ClusterConfig, History, Moment, Places, Scene } from "../protocol/protocol";
+import type { BranchState } from "./branches";
+import { FrameRecorder } from "./frame-recorder";
+
+const STANDBY_BUDGET_MB = 200;
+/** Chromium compresses pointers, so a cluster takes about this share of its estimate there. */
+const HEAP_RATIO = globalThis.navigator?.userAgent.includes("Chrome/") ? 0.52 : 1;
+
+/** Without `time`, the replay ends at the last entry. */
+export type ReplayTarget = Omit<BranchState, "time"> & { readonly time: number | undefined };
+
+export interface ReplayResult {
+  readonly cluster: Cluster;
+  readonly recorder: FrameRecorder;
+  /** The opening scene and the frames since, if a recording was requested. */
+  readonly past?: { readonly scene: Scene; readonly moments: readonly Moment[] };
+  /** The history is from another build, and has nothing to check divergence against. */
+  readonly mayDiffer?: boolean;
+}
+
+/** Yields its cluster after each short step. Abandoning it changes nothing in the session. */
+export type Replay = Generator<Cluster, ReplayResult>;
+
+export function runToEnd(replay: Replay): ReplayResult {
+  for (;;) {
+    const step = replay.next();
+    if (step.done) return step.value;
+  }
+}
+
+/** Builds the cluster of an instant, from a standby cluster or from the start. */
+export class Replayer {
+  allowsStandbys = false;
+  readonly #options: ClusterOptions;
+  #pool: StandbyPool | undefined;
+
+  constructor(options: ClusterOptions) {
+    this.#options = { ...options, onOpen: gapLogOf };
+  }
+
+  /** Undefined if standbys are not allowed, or their code has not loaded yet. */
+  get standbys(): StandbyPool | undefined {
+    const Pool = lazyStandbyPool.ifLoaded;
+    if (!this.allowsStandbys || Pool === undefined) return undefined;
+    const budgetMb = STANDBY_BUDGET_MB / HEAP_RATIO;
+    return (this.#pool ??= new Pool({ budgetMb, clusterOptions: this.#options, onStep: updateArchive }));
+  }
+
+  *fromNearest(config: ClusterConfig, target: BranchState, recorded = false, places?: Places): Replay {
+    // Another build's history needs a full replay, since names may have to be remapped.
+    const pool = recorded || (target.engine ?? ENGINE) !== ENGINE ? undefined : this.standbys;
+    const cluster = pool && (yield* pool.take(config, target));
+    if (cluster === undefined) return yield* this.fromStart(config, target, recorded, places);
+    return { cluster, recorder: new FrameRecorder(cluster, places) };
+  }
+
+  *fromStart(config: ClusterConfig, target: ReplayTarget, recorded = false, places?: Places): Replay {
+    const { entries, time, engine = ENGINE, checkpoints = [] } = target;
+    const history: History = { version: HISTORY_VERSION, config, engine, entries, checkpoints };
+    const replay = Cluster.replayInSteps(history, time, this.#options);
+    const mayDiffer = isUncomparable(history);
+    let recorder: FrameRecorder | undefined;
+    let scene: Scene | undefined;
+    for (;;) {
+      const { done, value: cluster } = replay.next();
+      updateArchive(cluster);
+      if (recorded && recorder === undefined && cluster.openedAt > 0) {
+        recorder = new FrameRecorder(cluster);
+        scene = recorder.begin();
+      }
+      recorder?.captureIfDue();
+      if (done !== true) yield cluster;
+      else if (recorder === undefined || scene === undefined)
+        return { cluster, mayDiffer, recorder: new FrameRecorder(cluster, places) };
+      else return { cluster, mayDiffer, recorder, past: { scene, moments: recorder.takePassed() } };
+    }
+  }
+}

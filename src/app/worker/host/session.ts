@@ -1,0 +1,474 @@
+import { diagrams } from "../../../scene/diagrams";
+import { twinFaults } from "../../../scene/twin-faults";
+import type { Twin } from "../../../shared/contracts/twin";
+import type { Cluster } from "../../../cluster/cluster";
+import { commandError } from "../../../cluster/history/history";
+import { twinByHash } from "../../../cluster/twin/twins";
+import type { WorkstationResponse } from "../../../cluster/machines/workstation";
+import { SECOND } from "../../../machine/kernel/time";
+import { reportFault } from "../report-fault";
+import {
+  lazyControllerResult,
+  lazyControllerStatus,
+  lazyLookInside,
+  lazyPodDetail,
+} from "../../../scene/inside/lazy-inside";
+import { inspector } from "../../../scene/inspection/inspector";
+import { isAction } from "./actions";
+import { HistoryPublisher } from "./history-publisher";
+import { ExternalClients } from "./clients";
+import { ClassSync } from "./class-sync";
+import type { FrameRecorder } from "./frame-recorder";
+import { runTestRequest } from "./run-controller-test";
+import { runScenarioRequest, type ScenarioRequest } from "./run-scenario";
+import { FastForward, SLICE_MS } from "./fast-forward";
+import type {
+  WorkerApiResponse,
+  ClockView,
+  Command,
+  FromWorker,
+  HistoryResponse,
+  HistoryEntry,
+  PageRequest,
+  TerminalEvent,
+  TwinView,
+} from "../protocol/protocol";
+import { Pacer } from "./pacer";
+import { createHeartbeat } from "./heartbeat";
+import { requireStarted, RequestError } from "./request-error";
+import { resumable, SandboxBlocked } from "./sandbox-gate";
+import { stepTo } from "./step";
+import { shellState, TerminalManager } from "./terminal-manager";
+import { HistoryNavigator, type NavigationResult } from "./history-navigator";
+import { PendingRequests, type Refuse, type Reply } from "./pending-requests";
+import { BackgroundReplay } from "./background-replay";
+import { Replayer } from "./replayer";
+import { isSeekRequest } from "./seek";
+
+/** A request may take this much simulated time while the cluster is otherwise paused. */
+const REQUEST_TIMEOUT = 70 * SECOND;
+/** Wall time per tick for the standbys and the lookahead, while the main cluster plays and while it is paused. */
+const PLAYING_BUDGET_MS = 5;
+const PAUSED_BUDGET_MS = 14;
+/** Returned by a handler that responds later through `reply`. */
+const DEFERRED = Symbol("later");
+
+/** Requests that the session handles; the bridge handles the rest. */
+type SessionRequest = Exclude<PageRequest, { t: "bridge" | "focus" }>;
+/** One handler per request type. Each returns the response or `DEFERRED`. */
+type RequestHandlers = {
+  readonly [T in SessionRequest["t"]]: (request: Extract<SessionRequest, { t: T }>, reply: Reply) => unknown;
+};
+/** Unsolicited messages, posted immediately so that they precede later ones. */
+type SessionNotification = Extract<
+  FromWorker,
+  { t: "alive" | "history" | "branches" | "recording" | "foreseen" | "progress" }
+>;
+
+/** The highest numeric suffix among command ids, as in `request-12`. */
+function highestNumber(entries: readonly HistoryEntry[]): number {
+  let highest = 0;
+  for (const { command } of entries) {
+    const number = "id" in command ? Number(/-(\d{1,9})$/.exec(command.id)?.[1] ?? 0) : 0;
+    highest = Math.max(highest, number);
+  }
+  return highest;
+}
+
+/** Owns the displayed cluster: handles the page's requests, advances time and produces frames. */
+export class Session {
+  readonly pacer: Pacer;
+  #cluster: Cluster | undefined;
+  #recorder: FrameRecorder | undefined;
+  #requests = 0;
+  /** Ids of the page's API requests that have no response yet. */
+  readonly #inFlight = new Set<string>();
+  #resumesOnAction = false;
+  /** A new cluster whose snapshot has not been sent to the page yet. */
+  #arrival: NavigationResult | undefined;
+  readonly #fastForward: FastForward;
+  readonly #terminals: TerminalManager;
+  readonly clients: ExternalClients;
+  readonly #pending = new PendingRequests();
+  readonly #publisher: HistoryPublisher;
+  readonly #navigator: HistoryNavigator;
+  readonly background: BackgroundReplay;
+  readonly #classSync: ClassSync;
+  readonly #runTest: (request: Parameters<typeof runTestRequest>[0]) => unknown;
+  readonly #runScenario: (request: ScenarioRequest) => unknown;
+
+  constructor(clock: () => number, post: (news: SessionNotification) => void = () => {}) {
+    this.#terminals = new TerminalManager({
+      clock,
+      playing: () => this.flowing,
+      carryOut: (command, narrate) => this.#command(command, narrate && isAction({ command })),
+    });
+    const pulse = createHeartbeat(clock, (at) => post({ t: "alive", at }));
+    const replayer = new Replayer({ pulse, onFault: reportFault, rounds: true });
+    this.#navigator = new HistoryNavigator(replayer);
+    this.clients = new ExternalClients(this);
+    this.#publisher = new HistoryPublisher(this.#navigator, post);
+    this.background = new BackgroundReplay(clock, replayer, this.#publisher);
+    this.pacer = new Pacer(clock);
+    this.#fastForward = new FastForward(clock, this.pacer);
+    const acted = (): void => this.acted();
+    this.#classSync = new ClassSync(this.#navigator, { pacer: this.pacer, clock, post, acted });
+    this.#runTest = (request) => runTestRequest(request, clock, post);
+    this.#runScenario = (request) => runScenarioRequest(request, clock, post);
+  }
+
+  /** Virtual time of the cluster; undefined while there is none. */
+  get now(): number | undefined {
+    return this.#cluster?.kernel.now;
+  }
+
+  /** True if `tick` has work to do. */
+  get busy(): boolean {
+    if (this.#cluster === undefined) return false;
+    return (
+      this.moving || this.#classSync.busy || this.#terminals.busy || this.background.hasWork(this.#cluster)
+    );
+  }
+
+  /** The cluster that is shown. */
+  get cluster(): Cluster | undefined {
+    return this.#cluster;
+  }
+
+  /** True if the cluster is playing or fast-forwarding, and not waiting for a leader. */
+  get moving(): boolean {
+    return this.#fastForward.isSet || (this.pacer.playing && !this.#classSync.isCaughtUp);
+  }
+
+  /** True if time advances by itself. While a beat is held, requests are served as if paused. */
+  get flowing(): boolean {
+    return this.moving && !this.pacer.holding;
+  }
+
+  /** Call before a user action, so that its effects are narrated. */
+  acted(): void {
+    if (this.#resumesOnAction) this.pacer.playing = true;
+    this.#resumesOnAction = false;
+    this.#recorder?.acted();
+    this.pacer.director.onAction(this.now ?? 0);
+  }
+
+  /** Replays for a request ahead of `handle`, without changing the session. @returns the progress, if unfinished */
+  prepareSeek(request: PageRequest, hasTimeLeft: () => boolean): number | undefined {
+    return isSeekRequest(request) ? this.#navigator.prepareSeek(request, hasTimeLeft) : undefined;
+  }
+
+  /** Handles a request, or throws a `RequestError`. Calls `refuse` if a rewind cancels the request. */
+  handle(request: SessionRequest, reply: Reply, refuse: Refuse = () => {}): void {
+    const once = this.#pending.add(reply, refuse);
+    try {
+      this.#classSync.onRequest(request.t, this.#cluster);
+      // The compiler cannot correlate a handler with its request type.
+      const answer = this.#handlers[request.t] as (current: SessionRequest, reply: Reply) => unknown;
+      const value = answer(request, once);
+      if (value !== DEFERRED) once(value);
+    } catch (error) {
+      if (!(error instanceof SandboxBlocked && error.resume)) this.#pending.drop(once);
+      throw error;
+    }
+  }
+
+  /** Rejects requests cancelled by a rewind. Call after the page has received the new snapshot. */
+  rejectStaleRequests(): void {
+    this.#pending.rejectStale();
+  }
+
+  /** Pauses a cluster that cannot advance, and cancels everything that waits for it. */
+  halt(reason: string): void {
+    this.pacer.playing = false;
+    this.#pending.rejectAll(reason);
+    this.#fastForward.finish(this.#cluster);
+    this.#terminals.reset();
+    this.clients.abortAll(reason);
+  }
+
+  readonly #handlers: RequestHandlers = {
+    // Replacing the cluster.
+    init: (request, reply) => this.#activate(this.#navigator.begin(request), reply),
+    prepare: ({ config }) => this.#navigator.prepare(config),
+    recover: (request, reply) => {
+      this.#publisher.recover(request.branches.find(({ id }) => id === request.branch)?.entries ?? []);
+      this.#activate(this.#navigator.recover(request), reply);
+    },
+    open: ({ text, until }, reply) => {
+      this.#activate(this.#navigator.open(text, until), reply);
+      this.pacer.playing = false;
+    },
+    go: (request, reply) => this.#activate(this.#navigator.go(request), reply),
+    undo: (request, reply) => this.#activate(this.#navigator.go(request), reply),
+    restart: (request, reply) => {
+      this.#activate(this.#navigator.go(request), reply);
+      this.pacer.playing = false;
+    },
+
+    // Playback.
+    play: () => {
+      this.pacer.playing = true;
+      this.#resumesOnAction = false;
+    },
+    pause: ({ untilAction = false, drain }) => {
+      this.pacer.playing = false;
+      this.#resumesOnAction = untilAction;
+      if (drain) this.#terminals.drain(this.#requireCluster(), drain, () => this.#inFlight.size === 0);
+    },
+    breakpoint: ({ time, realTime = false, skipIdle = false }) => {
+      this.pacer.breakpoint.set(time, this.#recorder?.changes ?? 0);
+      this.pacer.director.realTime = realTime;
+      this.pacer.director.skipsIdle = skipIdle;
+    },
+    pace: ({ pace }) => void (this.pacer.pace = pace),
+    step: ({ kind, patient = false }) => {
+      this.pacer.playing = false;
+      const cluster = this.#requireCluster();
+      return stepTo(cluster, kind, {
+        ...requireStarted(this.#recorder).outlook(),
+        awaited: patient || this.#terminals.isAwaited(cluster),
+      });
+    },
+    linger: ({ beat, ms }) => {
+      if (beat === this.#recorder?.beat?.id) this.pacer.director.setReadingTime(ms);
+    },
+    "system-pods": ({ on }) => {
+      this.#recorder?.narrateSystemPods(on);
+      this.#runLookahead(0);
+    },
+    hold: ({ on }) => void (this.pacer.held = on),
+    "run-until": ({ time }, reply) => {
+      this.#fastForward.set(time, () => reply(undefined), this.#cluster);
+      return DEFERRED;
+    },
+
+    // Commands and queries.
+    command: ({ command }) => this.#command(command),
+    request: ({ request }, reply) => this.#request(request, reply),
+    trace: ({ request }, reply) => {
+      this.#command({ ...request, type: "trace-request" });
+      const { tracer } = this.#requireCluster();
+      resumable(() => reply(tracer.finishCommand()));
+      return DEFERRED;
+    },
+    traces: () => this.#requireCluster().traces,
+    shell: ({ session, line, width }, reply) => {
+      this.#terminals.run(this.#requireCluster(), session, line, width, reply);
+      return DEFERRED;
+    },
+    "shell-input": ({ id, input }) => this.#terminals.input(this.#requireCluster(), id, input),
+    complete: ({ session, text, width }) =>
+      this.#terminals.complete(this.#requireCluster(), session, text, width),
+    "shell-state": ({ session }) => shellState(this.#requireCluster(), session),
+    unfinished: ({ line }) => this.#terminals.unfinished(line),
+    inspect: ({ target, at, isBrief }) => inspector.get()(this.#requireCluster(), target, at, isBrief),
+    objects: ({ query }) => diagrams.get().objectsOf(this.#requireCluster(), query),
+    traffic: ({ query }) => diagrams.get().trafficOf(this.#requireCluster(), query),
+    sequence: ({ query }) => diagrams.get().sequenceOf(this.#requireCluster(), query, this.#publisher.marks),
+    gap: ({ query }) =>
+      diagrams.get().gapOf(this.#requireCluster(), query, this.#navigator.otherGap(query.other)),
+    pod: ({ query }) => lazyPodDetail.get()(this.#requireCluster(), query),
+    "controller-status": () => lazyControllerStatus.get()(this.#requireCluster()),
+    "controller-result": ({ goal, at }) => lazyControllerResult.get()(this.#requireCluster(), goal, at),
+    inside: ({ query }) => {
+      const cluster = this.#requireCluster();
+      if (cluster.kernel.rounds) cluster.kernel.rounds.watched = "";
+      const { until, unsettled } = requireStarted(this.#recorder).outlook();
+      return (
+        query &&
+        lazyLookInside.get()(
+          cluster,
+          query,
+          unsettled || until !== undefined || this.#terminals.isAwaited(cluster),
+        )
+      );
+    },
+
+    // History and branches.
+    history: () => this.#historyResponse(),
+    save: ({ brief }) => this.#navigator.save(brief),
+    recording: (request) => this.#publisher.publishRecording(request),
+    viewing: ({ at }) => void (this.background.viewed = at),
+    // The worker has already cancelled the seek, when the message arrived.
+    "cancel-seek": () => undefined,
+    "name-branch": ({ branch, name }) => this.#publisher.renameBranch(branch, name),
+    "drop-branch": ({ branch }) => this.#publisher.dropBranch(branch),
+
+    // Following and lookahead.
+    follow: (request, reply) => {
+      this.#activate(this.#classSync.follow(request), reply);
+      this.pacer.playing = true;
+    },
+    led: (request, reply) => {
+      const arrival = this.#classSync.applyUpdate(request, this.#requireCluster());
+      if (arrival === undefined) return;
+      this.#activate(arrival, reply);
+      this.pacer.playing = true;
+    },
+    stand: () => this.#classSync.position(this.#requireCluster(), this.#recorder, this.moving),
+    foresee: ({ on }) => this.#classSync.enableLookahead(on),
+    // `handle` has already detached from the leader.
+    alone: () => undefined,
+
+    // Sent only to scenario workers.
+    "test-controller": (request) => this.#runTest(request),
+    future: (request) => this.#runScenario(request),
+  };
+
+  /** Runs one tick of `wallMs` wall time. @returns whether virtual time advanced */
+  tick(wallMs: number): boolean {
+    const cluster = this.#cluster;
+    const recorder = this.#recorder;
+    if (cluster === undefined || recorder === undefined) return false;
+    const { moving } = this;
+    recorder.directed = this.#isDirected;
+    recorder.awaited = this.#terminals.isAwaited(cluster);
+    if (this.#fastForward.isSet) this.#fastForward.advance(cluster, recorder);
+    else if (this.#classSync.isFollowing) this.#classSync.advance(cluster, wallMs, recorder);
+    else this.pacer.advance(cluster, wallMs, SLICE_MS / 2, recorder);
+    const hasPassed = this.#terminals.busy && this.#terminals.work(cluster);
+    const budget = this.flowing ? PLAYING_BUDGET_MS : PAUSED_BUDGET_MS;
+    const hasStandbyWork = this.background.hasWork(cluster);
+    if (hasStandbyWork) this.background.work(this.#classSync.busy ? budget / 2 : budget);
+    this.#runLookahead(hasStandbyWork ? budget / 2 : budget);
+    return moving || hasPassed;
+  }
+
+  #runLookahead(ms: number): void {
+    if (!this.#cluster || !this.#recorder) return;
+    this.#publisher.updateMarks(this.#cluster);
+    const actions = this.#publisher.marks.length;
+    this.#classSync.runLookahead(this.#cluster, actions, this.#recorder.narratesSystemPods, ms);
+  }
+
+  /** True if beats are shown one at a time. */
+  get #isDirected(): boolean {
+    // The leader supplies the beats.
+    if (this.#classSync.isFollowing) return true;
+    const { playing, pace } = this.pacer;
+    return !this.#fastForward.isSet && playing && pace.mode === "director";
+  }
+
+  /** Builds the next snapshot or frame for the page; undefined if there is no cluster. */
+  frame(seq: number): FromWorker | undefined {
+    const recorder = this.#recorder;
+    if (recorder === undefined) return undefined;
+    recorder.directed = this.#isDirected;
+    const clock = this.clockView();
+    this.#publisher.publishBranches();
+    if (this.#arrival !== undefined) {
+      const { parent, cluster, mayDiffer } = this.#arrival;
+      this.#arrival = undefined;
+      const { branch } = this.#navigator;
+      const { config, differsFrom } = cluster;
+      const twin = config.twin === undefined ? undefined : twinByHash(config.twin);
+      const from = {
+        ...(parent === undefined ? {} : { parent }),
+        ...(differsFrom === undefined ? {} : { differsFrom }),
+        ...(twin && { twin: viewOf(twin, cluster) }),
+        ...(mayDiffer === true && { mayDiffer }),
+      };
+      return { t: "snapshot", scene: recorder.begin(), clock, seq, config, branch, ...from };
+    }
+    const { passed, ...picture } = recorder.next();
+    return { t: "frame", seq, clock, ...picture, ...(passed.length > 0 ? { passed } : {}) };
+  }
+
+  /** Returns the terminal events since the last call. */
+  takeTerminalEvents(): readonly TerminalEvent[] {
+    return this.#terminals.takeEvents();
+  }
+
+  clockView(): ClockView {
+    const cluster = this.#requireCluster();
+    this.#publisher.updateMarks(cluster);
+    const { breakpoint } = this.pacer;
+    const { marks, done } = this.#publisher;
+    return {
+      time: cluster.kernel.now,
+      playing: this.pacer.playing,
+      pace: this.pacer.pace,
+      speed: this.pacer.speed,
+      ...(this.pacer.isAheadOfBeat && { aheadOfBeat: true }),
+      ...(breakpoint.isHit(cluster.kernel.now, this.#recorder?.changes ?? 0) && {
+        breakpoint: breakpoint.serial,
+      }),
+      ...this.#classSync.clock,
+      canUndo: marks.length > 0,
+      done,
+      marks,
+    };
+  }
+
+  /** Makes a cluster the displayed one. `current` is the reply to the request that caused this. */
+  #activate(arrival: NavigationResult, current: Reply): void {
+    const { cluster, recorder } = arrival;
+    this.background.viewed = undefined;
+    this.#fastForward.finish(this.#cluster);
+    this.#pending.markStaleExcept(current);
+    this.clients.abortAll("the cluster was rewound or replaced");
+    // Avoid the ids that its history already uses.
+    const highestId = highestNumber(cluster.history.entries);
+    this.#requests = Math.max(this.#requests, highestId);
+    this.clients.reserveIds(highestId);
+    this.#terminals.reserveIds(highestId);
+    this.#publisher.begin(arrival, () => this.#classSync.onHistoryEntry(cluster));
+    // The callers of replayed requests are gone, so cancel their calls. A leader's callers are still connected.
+    if (!this.#classSync.isFollowing)
+      for (const id of cluster.calls.open) cluster.apply({ type: "http-cancel", id });
+    this.#cluster = cluster;
+    this.#recorder = recorder;
+    this.#arrival = arrival;
+    this.#terminals.reset();
+    this.#inFlight.clear();
+    this.pacer.reset(cluster);
+  }
+
+  /** `narrate`: treat the command as a user action. */
+  #command(command: Command, narrate = true): void {
+    const wrong = commandError(command);
+    if (wrong !== undefined) throw new RequestError(wrong);
+    const cluster = this.#requireCluster();
+    if (narrate) this.acted();
+    const outcome = cluster.apply(command);
+    if (!outcome.ok) throw new RequestError(outcome.error);
+  }
+
+  #request(spec: Extract<PageRequest, { t: "request" }>["request"], reply: Reply): symbol {
+    const cluster = this.#requireCluster();
+    const command: Command = { type: "http", id: `request-${++this.#requests}`, request: spec };
+    const wrong = commandError(command);
+    if (wrong !== undefined) throw new RequestError(wrong);
+    this.#inFlight.add(command.id);
+    cluster.onResponse(command.id, (answer: WorkstationResponse) => {
+      this.#inFlight.delete(command.id);
+      reply(answer satisfies WorkerApiResponse);
+    });
+    this.#command(command, isAction({ command }));
+    if (this.flowing) return DEFERRED;
+    // While paused, advance time only until the response arrives.
+    const limit = cluster.kernel.now + REQUEST_TIMEOUT;
+    resumable(() => {
+      while (this.#inFlight.has(command.id) && (cluster.kernel.nextTime() ?? limit) < limit)
+        cluster.kernel.step();
+    });
+    return DEFERRED;
+  }
+
+  #historyResponse(): HistoryResponse {
+    const cluster = this.#requireCluster();
+    return { history: cluster.history, hash: cluster.hash(), time: cluster.kernel.now };
+  }
+
+  #requireCluster(): Cluster {
+    return requireStarted(this.#cluster);
+  }
+}
+
+const viewOf = ({ name, takenAt, guesses }: Twin, cluster: Cluster): TwinView => ({
+  faults: twinFaults.get()(cluster),
+  name,
+  guesses,
+  ...(takenAt !== undefined && { takenAt }),
+});

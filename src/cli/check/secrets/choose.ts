@@ -1,0 +1,54 @@
+/** Runs with placeholders for secrets, unless the manifests behave differently with them. */
+import { compareText } from "../../../shared/text/compare";
+import type { Manifest } from "../input/manifests";
+import type { Deployed } from "../environment/deploy";
+import { err, ok, type Result } from "../../../shared/result";
+import { redactManifests } from "./redact";
+
+/** `none`: the manifests have no secrets. `real`: the run uses the real values, so it is not saved. */
+export type SecretsUsed = "none" | "replaced" | "real";
+
+export interface WithSecretsUsed<T> {
+  readonly arrived: T;
+  readonly secrets: SecretsUsed;
+  /** Removes secrets from a message about the run. */
+  readonly censor: (sentence: string) => string;
+}
+
+/** Quoted program output, which may contain any part of a secret in any encoding. */
+const OUTPUT = /(log ends with|probe (?:failed|errored):(?! (?:HTTP probe|Get "|dial tcp))|HookError:).*/s;
+
+const unchanged = (sentence: string): string => sentence;
+
+/** @returns the API server's rejection as `Err`, with secrets replaced */
+export function deployRedacted<T extends Deployed>(
+  manifests: readonly Manifest[],
+  deploy: (manifests: readonly Manifest[]) => Result<T, string>,
+): Result<WithSecretsUsed<T>, string> {
+  // Placeholders can hide a failure as well as cause one, so the real values are the reference.
+  const real = deploy(manifests);
+  const safe = redactManifests(manifests);
+  if (!real.ok) return err(safe?.replace(real.error) ?? real.error);
+  if (safe === undefined) return ok({ arrived: real.value, secrets: "none", censor: unchanged });
+  const other = deploy(safe.manifests);
+  // Times, addresses and the names of pods differ between any two runs.
+  const normalize = (sentence: string): string => safe.replace(sentence).replaceAll(/\S*[\d-]\S*/g, "");
+  const outcome = ({ troubles, copies, idle }: Deployed): string =>
+    JSON.stringify([
+      troubles.map(({ id, reasons }) => [id, reasons.map(normalize)]),
+      [...copies].map(String).sort(compareText),
+      idle,
+    ]);
+  if (other.ok && outcome(other.value) === outcome(real.value))
+    return ok({ arrived: other.value, secrets: "replaced", censor: unchanged });
+  // A message that the redacted run also produced contains no secret.
+  const harmless = new Set(other.ok ? other.value.troubles.flatMap(({ reasons }) => reasons) : []);
+  const censor = (sentence: string): string => {
+    const replaced = safe.replace(sentence);
+    if (harmless.has(sentence)) return sentence;
+    return harmless.has(replaced)
+      ? replaced
+      : safe.replace(sentence.replace(OUTPUT, "$1 (omitted because it may contain secrets)."));
+  };
+  return ok({ arrived: real.value, secrets: "real", censor });
+}

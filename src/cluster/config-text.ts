@@ -1,0 +1,20 @@
+/** Parses a cluster configuration file: JSON, or YAML as in a lesson's front matter. */
+import { isRecord } from "../shared/data/record";
+import { err, ok, type Result } from "../shared/result";
+import { readYaml } from "../kubernetes/api/text/yaml";
+import type { ClusterConfig } from "./commands";
+import { faultText, readConfig } from "./config";
+
+/** @returns the configuration, or all its errors, one per line */
+export function readConfigText(text: string): Result<ClusterConfig, string> {
+  const read = readYaml(text.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n"));
+  if (!read.ok) return err(read.error);
+  const [duplicate] = read.duplicates;
+  if (duplicate !== undefined) return err(`duplicate key ${duplicate}`);
+  const { value } = read;
+  const isNamed = isRecord(value) && Object.keys(value).join() === "cluster";
+  const input = isNamed ? value["cluster"] : value;
+  if (input === null || input === undefined) return err("the configuration is empty");
+  const { config, faults } = readConfig(input);
+  return faults.length === 0 ? ok(config) : err(faults.map(faultText).join("\n"));
+}

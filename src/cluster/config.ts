@@ -1,0 +1,101 @@
+import { isRecord } from "../shared/data/record";
+import { own } from "../shared/data/own";
+import { describeInput } from "../shared/text/describe-input";
+import type { ClusterConfig } from "./commands";
+import { DEFAULT_CLUSTER, EMPTY_CLUSTER } from "./default-cluster";
+import {
+  integer,
+  machineFaults,
+  normalizeMachines,
+  type ConfigFault,
+  type FieldRule,
+} from "./machine-config";
+
+export const DEFAULT_CONFIG: ClusterConfig = DEFAULT_CLUSTER;
+export const EMPTY_CONFIG: ClusterConfig = EMPTY_CLUSTER;
+
+export const MAX_MASTERS = 7;
+
+export const MAX_WORKERS = 5000;
+
+const MAX_SEED = 0xffffffff;
+const MAX_TRAFFIC = 1000;
+
+/** The validators of the configuration's fields, except `machines`. */
+const fields = (maxWorkers: number, isTwin: boolean): Readonly<Record<string, FieldRule>> => ({
+  seed: integer(0, MAX_SEED),
+  // A new cluster needs an odd number, for quorum. A twin keeps the number in its dump.
+  masters: isTwin
+    ? integer(1, MAX_MASTERS)
+    : { takes: "1, 3, 5 or 7", fits: (value) => [1, 3, 5, MAX_MASTERS].some((item) => item === value) },
+  workers: integer(0, maxWorkers),
+  cloud: { takes: "true or false", fits: (value) => typeof value === "boolean" },
+  workload: { takes: "web or none", fits: (value) => value === "web" || value === "none" },
+  traffic: integer(0, MAX_TRAFFIC),
+  empty: {
+    takes: isTwin ? "false in a twin" : "true or false",
+    fits: (value) => value === undefined || value === false || (value === true && !isTwin),
+  },
+});
+
+/** Returns all errors in an untrusted configuration. */
+function faultsOf(config: Readonly<Record<string, unknown>>, maxWorkers: number): readonly ConfigFault[] {
+  const faults: ConfigFault[] = [];
+  for (const [field, { takes, fits }] of Object.entries(fields(maxWorkers, config["twin"] !== undefined)))
+    if (!fits(config[field])) faults.push({ field, what: field, takes, value: config[field] });
+  const { twin } = config;
+  if (twin !== undefined && !(typeof twin === "string" && /^[0-9a-f]{16}$/.test(twin)))
+    faults.push({ field: "twin", what: "twin", takes: "a twin's hash", value: twin });
+  return [...faults, ...machineFaults(config)];
+}
+
+/** Returns the first error in an untrusted configuration, or undefined. */
+export function configError(config: ClusterConfig): string | undefined {
+  const [fault] = faultsOf({ ...config }, MAX_WORKERS);
+  return fault === undefined ? undefined : faultText(fault);
+}
+
+export const faultText = ({ what, takes, known = [], value }: ConfigFault): string =>
+  takes === undefined
+    ? `unknown field ${what}; expected ${known.join(", ")}`
+    : `${what} must be ${takes}, not ${describeInput(value)}`;
+
+/** Reads a user-written configuration. Missing and invalid fields get their defaults. */
+export function readConfig(
+  input: unknown,
+  maxWorkers = MAX_WORKERS,
+): { readonly config: ClusterConfig; readonly faults: readonly ConfigFault[] } {
+  if (!isRecord(input)) {
+    const fault = { field: "cluster", what: "a configuration", takes: "a mapping", value: input };
+    return { config: DEFAULT_CONFIG, faults: input === null ? [] : [fault] };
+  }
+  const known = [...Object.keys(fields(maxWorkers, false)), "machines"];
+  const unknownFields = Object.keys(input).filter((field) => !known.includes(field));
+  const machines = normalizeMachines(input["machines"]);
+  const defaults = input["empty"] === true ? EMPTY_CONFIG : DEFAULT_CONFIG;
+  const config: Record<string, unknown> = { ...defaults, ...roleCounts(machines) };
+  for (const field of known) if (own(input, field) !== undefined) config[field] = input[field];
+  if (machines !== undefined) config["machines"] = machines;
+  const invalid = faultsOf(config, maxWorkers);
+  for (const { field } of invalid) {
+    if (field === "machines" || field === "empty") delete config[field];
+    else config[field] = own({ ...defaults }, field);
+  }
+  return {
+    config: config as unknown as ClusterConfig,
+    faults: [
+      ...unknownFields.map((field) => ({ field, what: field, known, value: input[field] })),
+      ...invalid,
+    ],
+  };
+}
+
+/** Derives `masters` and `workers` from the listed machines. */
+function roleCounts(machines: unknown): { masters?: number; workers?: number } {
+  const roles = Array.isArray(machines) ? machines.map((item) => (isRecord(item) ? item["role"] : "")) : [];
+  const count = (role: string): number => roles.filter((item) => item === role).length;
+  return {
+    ...(count("master") > 0 && { masters: count("master") }),
+    ...(count("worker") > 0 && { workers: count("worker") }),
+  };
+}

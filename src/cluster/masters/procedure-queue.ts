@@ -1,0 +1,116 @@
+import {
+  MAX_MASTERS,
+  plannedMasterCount,
+  type MasterCommand,
+  type MasterProcedure,
+  type MasterProcedureFact,
+  type MasterStepFact,
+} from "../../shared/contracts/masters";
+import { err, ok } from "../../shared/result";
+import type { Task } from "../../machine/kernel/task";
+import type { Cluster } from "../cluster";
+import { withHost, type Plan } from "../plan";
+import { addMaster, removeMaster } from "./procedures";
+import { StepRunner } from "./step-runner";
+
+/** The highest master index, which maps to the last address of the masters' /24. */
+const MAX_INDEX = 244;
+
+/** Runs a cluster's procedures one at a time, as etcd requires for membership changes. */
+class ProcedureQueue {
+  readonly #cluster: Cluster;
+  /** The index of each added or queued master, by name. An addition that leaves no machine releases its index. */
+  readonly #indexes = new Map<string, number>();
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  get #plannedCount(): number {
+    const names = this.#cluster.machines.masters.map(({ name }) => name);
+    return plannedMasterCount(names, this.#cluster.masterProcedures);
+  }
+
+  planAdd(): Plan {
+    const { config } = this.#cluster;
+    if (this.#plannedCount >= MAX_MASTERS) return err(`a cluster can have at most ${MAX_MASTERS} masters`);
+    const configured = new Set(config.machines?.map(({ name }) => name));
+    const { hosts } = this.#cluster.kernel.network;
+    let index = Math.max(config.masters, ...this.#indexes.values()) + 1;
+    while (configured.has(`master-${index}`) || hosts.has(`master-${index}`)) index++;
+    if (index > MAX_INDEX) return err("no address is left for another master");
+    const host = `master-${index}`;
+    return ok(() => {
+      this.#indexes.set(host, index);
+      this.#enqueue({ operation: "add", host, current: undefined });
+    });
+  }
+
+  planRemove(host: string): Plan {
+    return withHost(this.#cluster, host, ({ kind }) => {
+      if (kind !== "master") return err(`${host} is not a master`);
+      if (
+        this.#cluster.masterProcedures.some((queued) => queued.operation === "remove" && queued.host === host)
+      )
+        return err(`${host} is already being removed`);
+      if (this.#plannedCount <= 1) return err(`${host} is the last master, and cannot be removed`);
+      return ok(() => this.#enqueue({ operation: "remove", host, current: undefined }));
+    });
+  }
+
+  #enqueue(procedure: MasterProcedure): void {
+    if (this.#cluster.masterProcedures.push(procedure) === 1) this.#start(procedure);
+  }
+
+  /** Checks the limits again, because an earlier procedure may have failed. */
+  #taskOf({ operation, host }: MasterProcedure): ((runner: StepRunner) => Task) | undefined {
+    const { masters } = this.#cluster.machines;
+    if (operation === "remove") {
+      const target = masters.find(({ name }) => name === host);
+      return target && masters.length > 1 ? (runner) => removeMaster(runner, target) : undefined;
+    }
+    const index = this.#indexes.get(host);
+    return index && masters.length < MAX_MASTERS ? (runner) => addMaster(runner, host, index) : undefined;
+  }
+
+  #start(procedure: MasterProcedure): void {
+    const cluster = this.#cluster;
+    const task = this.#taskOf(procedure);
+    if (task === undefined) return this.#finish(procedure, "cancelled");
+    let completed: StepRunner | undefined;
+    const workstation = cluster.kernel.network.host("workstation");
+    const { exited } = workstation.start(`${procedure.operation}-master`, function* run(process): Task {
+      const runner = new StepRunner(cluster, process, procedure);
+      yield* task(runner);
+      completed = runner;
+    });
+    const settled = (): void => {
+      if (completed) return this.#finish(procedure, completed.failure ? "failed" : "done", completed.failure);
+      const step = cluster.masterProcedures[0]?.current;
+      this.#finish(procedure, "failed", step && { ...step, status: "failed", error: "Killed" });
+    };
+    exited.addWaiter({ settled });
+  }
+
+  #finish(procedure: MasterProcedure, status: MasterProcedureFact["status"], failure?: MasterStepFact): void {
+    const { operation, host } = procedure;
+    const { kernel, masterProcedures } = this.#cluster;
+    const exists = kernel.network.hosts.has(host);
+    if (operation === "add" && !exists) this.#indexes.delete(host);
+    masterProcedures.shift();
+    kernel.fact("master-procedure", host, { operation, host, status, failure });
+    const [next] = masterProcedures;
+    // A master that could not be removed needs no replacement.
+    if (operation === "remove" && exists && next?.operation === "add") this.#finish(next, "cancelled");
+    else if (next) this.#start(next);
+  }
+}
+
+const queues = new WeakMap<Cluster, ProcedureQueue>();
+
+export function planMasterCommand(cluster: Cluster, command: MasterCommand): Plan {
+  if (cluster.config.twin !== undefined) return err("the masters of a twin cannot be added or removed");
+  const queue = queues.get(cluster) ?? new ProcedureQueue(cluster);
+  queues.set(cluster, queue);
+  return command.type === "add-master" ? queue.planAdd() : queue.planRemove(command.host);
+}

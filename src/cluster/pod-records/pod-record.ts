@@ -1,0 +1,75 @@
+import type { Pod } from "../../kubernetes/api/types";
+import type { Micros } from "../../machine/kernel/time";
+import type { ContainerEvent, ProbeOutcome } from "../../kubernetes/node/runtime/cri/pod-observer";
+
+export const MAX_LOG_ENTRIES = 200;
+
+export type Timed<T> = T & { readonly at: Micros };
+
+/** A bounded log that keeps the most recent entries in chronological order. */
+export class BoundedLog<T> {
+  readonly entries: Timed<T>[] = [];
+  /** The time of the oldest retained entry; undefined if no entry has been dropped. */
+  truncatedAt: Micros | undefined;
+
+  get last(): Timed<T> | undefined {
+    return this.entries.at(-1);
+  }
+
+  add(entry: Timed<T>): void {
+    if (this.entries.push(entry) <= MAX_LOG_ENTRIES) return;
+    this.entries.shift();
+    this.truncatedAt = this.entries[0]?.at;
+  }
+
+  until(time: Micros): Timed<T>[] {
+    return this.entries.filter(({ at }) => at <= time);
+  }
+}
+
+interface ProcessSample {
+  cpu: number;
+  memory: number;
+  readonly ports: readonly (number | string)[];
+  readonly isStandIn: boolean;
+}
+
+/** A series of `length` identical probe results, one period apart. `count` refers to the first result. */
+export interface ProbeSeries extends ProbeOutcome {
+  length: number;
+}
+
+export class ContainerRecord {
+  readonly events = new BoundedLog<ContainerEvent>();
+  readonly samples = new BoundedLog<ProcessSample>();
+  /** Probe results, keyed by probe type. */
+  readonly probes = new Map<string, BoundedLog<ProbeSeries>>();
+  isHung = false;
+}
+
+export interface PodVersion {
+  readonly pod: Pod;
+  readonly isGone: boolean;
+  /** The user who wrote this version; undefined if it did not come from an API request. */
+  readonly user: string | undefined;
+}
+
+/** A pod's entry in an EndpointSlice. */
+interface Listing {
+  readonly slice: string;
+  readonly service: string;
+  readonly ready: boolean;
+}
+
+/** A static pod shares one record with all of its mirror pods. */
+export class PodRecord {
+  readonly first: Timed<PodVersion>;
+  readonly versions = new BoundedLog<PodVersion>();
+  readonly endpoints = new BoundedLog<{ readonly listings: readonly Listing[] }>();
+  readonly containers = new Map<string, ContainerRecord>();
+  scheduledAt: Micros | undefined;
+
+  constructor(first: Timed<PodVersion>) {
+    this.first = first;
+  }
+}

@@ -1,0 +1,235 @@
+/** Names the field that most likely causes a failed hop. */
+import type {
+  DnsHop,
+  FieldToCheck,
+  IngressHop,
+  NoEndpointsReason,
+  PodHop,
+  ServiceHop,
+  TraceHop,
+} from "../../shared/contracts/request-trace";
+import { INGRESS_CLASS_ANNOTATION } from "../../kubernetes/api/kinds/ingress";
+import { controllerOf, isPodActive, joinKey, objectKey, splitKey } from "../../kubernetes/api/objects/meta";
+import { compileLabelMap } from "../../kubernetes/api/requests/selector";
+import type { Container, ContainerStatus, Ingress, Pod, Service } from "../../kubernetes/api/types";
+import { LOCALHOST } from "../../machine/kernel/bind-address";
+import type { Recorded } from "../recorded";
+import { noEndpointsReason, hasSelector, portIndex, selectedPods, slicesOf } from "./service-hop";
+
+type Check = FieldToCheck | undefined;
+
+const IMAGE_ERRORS: ReadonlySet<string | undefined> = new Set([
+  "ErrImagePull",
+  "ImagePullBackOff",
+  "ErrImageNeverPull",
+  "InvalidImageName",
+]);
+
+const fieldOf = (kind: string, key: string | undefined, field: string): Check =>
+  key === undefined ? undefined : { kind, ...splitKey(key), field };
+
+/** @param earlier the hops before the failed one */
+export function fieldToCheck(objects: Recorded, hop: TraceHop, earlier: readonly TraceHop[]): Check {
+  switch (hop.kind) {
+    case "dns":
+      return (hop.failure && fieldToCheck(objects, hop.failure, [])) ?? checkName(objects, hop);
+    case "load-balancer":
+      return hop.cause === "not-listening" ? fieldOf("Service", hop.service, "spec.ports") : undefined;
+    case "service":
+      return checkService(objects, hop);
+    case "ingress":
+      return checkIngress(objects, hop);
+    case "policy":
+      return fieldOf(
+        "NetworkPolicy",
+        hop.policies.find((key) => objects.networkPolicies.get(key)),
+        `spec.${hop.direction}`,
+      );
+    case "pod":
+      return checkPod(objects, hop, earlier);
+    case "route":
+    case "tunnel":
+      return undefined;
+  }
+}
+
+function checkName(objects: Recorded, hop: DnsHop): Check {
+  const { cause, service, name } = hop;
+  const client = objects.pods.get(hop.caller);
+  const hasOwnServers = client?.spec.dnsPolicy === "None";
+  const ownServers = hasOwnServers ? podField(objects, client, "spec.dnsConfig.nameservers") : undefined;
+  if (cause !== "name-not-found") return ownServers;
+  if (client && hop.resolver === "external") {
+    const [label = "", namespace = client.metadata.namespace] = name.split(".");
+    if (objects.services.get(joinKey(namespace, label)))
+      return ownServers ?? podField(objects, client, "spec.dnsPolicy");
+  }
+  if (service !== undefined)
+    return hop.headless
+      ? checkEndpoints(objects, service, noEndpointsReason(objects, service))
+      : fieldOf("Service", service, "spec.externalName");
+  return checkCallerEnv(objects, hop, name) ?? checkIngressClass(objects, (host) => host === name);
+}
+
+/** Finds the `env` field that configures the address that a server calls. */
+function checkCallerEnv(objects: Recorded, { caller, depth }: TraceHop, address: string): Check {
+  const hasAddress = ({ env = [] }: Container): boolean => env.some(({ value }) => value?.includes(address));
+  return depth === 0 ? undefined : containerField(objects, objects.pods.get(caller), hasAddress, "env");
+}
+
+/** Finds an Ingress for the host that no controller has accepted because its class is missing or unknown. */
+function checkIngressClass(objects: Recorded, matches: (host: string | undefined) => boolean): Check {
+  const isIgnored = ({ metadata, spec, status }: Ingress): boolean =>
+    !status.loadBalancer?.ingress?.length &&
+    !objects.ingressClasses.get(
+      spec.ingressClassName ?? metadata.annotations?.[INGRESS_CLASS_ANNOTATION] ?? "",
+    );
+  const ignored = [...objects.ingresses.values()].find(
+    (ingress) => isIgnored(ingress) && ingress.spec.rules?.some(({ host }) => matches(host)),
+  );
+  return fieldOf("Ingress", ignored && objectKey(ignored), "spec.ingressClassName");
+}
+
+function checkService(objects: Recorded, { cause, service, stale, via, reason, port }: ServiceHop): Check {
+  if (stale || service === undefined) return undefined;
+  if (cause === "no-endpoints") return checkEndpoints(objects, service, reason, port);
+  if (cause === "no-rule") return fieldOf("Service", service, "spec.ports");
+  if (cause === "unreachable") return fieldOf("Service", service, "spec.loadBalancerSourceRanges");
+  return fieldOf("Service", service, `spec.${via === "clusterIP" ? "internal" : "external"}TrafficPolicy`);
+}
+
+function checkIngress(objects: Recorded, hop: IngressHop): Check {
+  const { api, cause, service = "", servicePort } = hop;
+  if (cause === "no-endpoints") {
+    const backend = objects.services.get(service);
+    if (backend && portIndex(backend, servicePort) >= 0)
+      return checkEndpoints(objects, service, hop.reason, servicePort);
+    const ingress = api === "Ingress" ? objects.ingresses.get(hop.object ?? "") : undefined;
+    const isDefault =
+      ingress?.spec.defaultBackend?.service?.name === splitKey(service).name && hop.rulePath === "/";
+    return fieldOf(api, hop.object, isDefault ? "spec.defaultBackend" : "spec.rules");
+  }
+  if (cause !== "no-ingress-rule") return undefined;
+  const [host = ""] = hop.requestHost.split(":");
+  const wrongClass = api === "Ingress" && checkIngressClass(objects, (other) => !other || other === host);
+  if (wrongClass) return wrongClass;
+  const candidates =
+    api === "Ingress"
+      ? [...objects.ingresses.values()].map((object) => ({
+          object,
+          hosts: object.spec.rules?.map((rule) => rule.host),
+        }))
+      : [...objects.httpRoutes.values()].map((object) => ({ object, hosts: object.spec?.hostnames }));
+  const forHost = candidates.find(({ hosts }) => hosts?.includes(host));
+  const { object } = forHost ?? (candidates.length === 1 ? candidates[0] : undefined) ?? {};
+  return fieldOf(
+    api,
+    object && objectKey(object),
+    api === "HTTPRoute" && !forHost ? "spec.hostnames" : "spec.rules",
+  );
+}
+
+function checkEndpoints(
+  objects: Recorded,
+  key: string,
+  reason?: NoEndpointsReason,
+  port?: number | string,
+): Check {
+  const service = objects.services.get(key);
+  if (service === undefined || reason === "stale") return undefined;
+  if (reason === "port-not-found") return targetPortOf(service, port);
+  if (reason === "no-selector")
+    return manualEndpointsField(objects, key, "endpoints") ?? fieldOf("Service", key, "spec.selector");
+  const pods = selectedPods(objects, service);
+  const active = pods.find(isPodActive);
+  if (active !== undefined) return checkUnreadyPod(objects, active);
+  const selector = compileLabelMap(service.spec.selector);
+  const workload = [...objects.deployments.values(), ...objects.statefulSets.values()].find(
+    ({ metadata, spec }) =>
+      metadata.namespace === service.metadata.namespace && selector.matches(spec.template.metadata?.labels),
+  );
+  if (workload === undefined && pods.length === 0) return fieldOf("Service", key, "spec.selector");
+  return workload?.spec.replicas === 0
+    ? fieldOf(workload.kind, objectKey(workload), "spec.replicas")
+    : undefined;
+}
+
+function checkUnreadyPod(objects: Recorded, pod: Pod): Check {
+  const statusOf = ({ name }: Container): ContainerStatus | undefined =>
+    pod.status.containerStatuses?.find((status) => status.name === name && !status.ready);
+  const lacksImage = (container: Container): boolean =>
+    IMAGE_ERRORS.has(statusOf(container)?.state?.waiting?.reason);
+  const failsProbe = (container: Container): boolean =>
+    container.readinessProbe !== undefined && statusOf(container)?.state?.running !== undefined;
+  return (
+    containerField(objects, pod, lacksImage, "image") ??
+    containerField(objects, pod, failsProbe, "readinessProbe")
+  );
+}
+
+/** A field of a hand-written EndpointSlice, or of the Endpoints object that it mirrors. */
+function manualEndpointsField(objects: Recorded, service: string, field: string): Check {
+  const [slice] = slicesOf(objects, service);
+  if (slice === undefined) return undefined;
+  return controllerOf(slice)?.kind === "Endpoints"
+    ? fieldOf("Endpoints", service, "subsets")
+    : fieldOf("EndpointSlice", objectKey(slice), field);
+}
+
+function checkPod(objects: Recorded, hop: PodHop, earlier: readonly TraceHop[]): Check {
+  const pod = objects.pods.get(hop.pod ?? "");
+  const isServer = ({ name }: Container): boolean => name === hop.container;
+  if (hop.cause === "loopback-only") {
+    const container = pod?.spec.containers.find(isServer);
+    return containerField(objects, pod, isServer, container?.command && !container.args ? "command" : "args");
+  }
+  if (hop.reason === "hung") return containerField(objects, pod, isServer, "livenessProbe");
+  if (hop.cause !== "not-listening") return undefined;
+  // An ingress controller may have tried other pods first.
+  const sender = earlier.findLast(
+    (other) =>
+      (other.kind === "service" && other.source === hop.source) ||
+      (other.kind === "ingress" && other.pod === hop.caller),
+  );
+  if (sender === undefined) {
+    const first = earlier.find(({ source }) => source === hop.source) ?? hop;
+    const address = first.before.destination;
+    if (!hop.openPorts?.length) return undefined;
+    return (
+      checkCallerEnv(objects, hop, address) ??
+      checkCallerEnv(objects, hop, address.replace(LOCALHOST, "localhost"))
+    );
+  }
+  if (sender.kind !== "ingress" && (sender.kind !== "service" || sender.stale)) return undefined;
+  // A readiness probe would keep traffic away from a pod that is not listening yet.
+  if (hop.openPorts?.length === 0)
+    return containerField(objects, pod, ({ readinessProbe }) => !readinessProbe, "readinessProbe");
+  const service = objects.services.get(sender.service ?? "");
+  if (service && !hasSelector(service)) return manualEndpointsField(objects, objectKey(service), "ports");
+  return service && targetPortOf(service, sender.kind === "service" ? sender.port : sender.servicePort);
+}
+
+const targetPortOf = (service: Service, port: number | string | undefined): Check =>
+  fieldOf("Service", objectKey(service), `spec.ports[${Math.max(0, portIndex(service, port))}].targetPort`);
+
+/** A field of the first matching container. */
+function containerField(
+  objects: Recorded,
+  pod: Pod | undefined,
+  matches: (container: Container) => boolean,
+  field: string,
+): Check {
+  const index = pod?.spec.containers.findIndex(matches) ?? -1;
+  return pod && index >= 0 ? podField(objects, pod, `spec.containers[${index}].${field}`) : undefined;
+}
+
+/** Maps a pod's field to the corresponding field of the workload that owns the pod. */
+function podField(objects: Recorded, pod: Pod, path: string): Check {
+  const { namespace } = pod.metadata;
+  const parent = controllerOf(pod);
+  if (parent === undefined || parent.kind === "Node") return fieldOf("Pod", objectKey(pod), path);
+  const replicaSet =
+    parent.kind === "ReplicaSet" ? objects.replicaSets.get(joinKey(namespace, parent.name)) : undefined;
+  const { kind, name } = (replicaSet && controllerOf(replicaSet)) ?? parent;
+  return { kind, namespace, name, field: `spec.template.${path}` };
+}

@@ -1,0 +1,147 @@
+/** Describes a node's Service rules at the time that they are applied to a packet. */
+import type { NoEndpointsReason, ServiceHop, TraceEndpoint } from "../../shared/contracts/request-trace";
+import { compareText } from "../../shared/text/compare";
+import { serviceOfSlice } from "../../kubernetes/api/kinds/endpoint-slice";
+import { isPodReady, isPodActive, joinKey, objectKey, splitKey } from "../../kubernetes/api/objects/meta";
+import { compileLabelMap } from "../../kubernetes/api/requests/selector";
+import type { EndpointSlice, Pod, Service } from "../../kubernetes/api/types";
+import type { Host, Translation } from "../../machine/kernel/host";
+import type { Address } from "../../machine/kernel/tracing";
+import type { Endpoint } from "../../kubernetes/node/kube-proxy/endpoints";
+import { RuleTable, type Rule } from "../../kubernetes/node/kube-proxy/rule-table";
+import { computeServicePorts, type ServicePortInfo } from "../../kubernetes/node/kube-proxy/service-ports";
+import type { Recorded } from "../recorded";
+import { addressText, type HopDetails } from "./hop-list";
+
+const MAX_CANDIDATES = 8;
+
+export function matchedRuleHop(
+  objects: Recorded,
+  host: Host,
+  rule: Rule,
+  to: Address,
+  result: Translation,
+): HopDetails<ServiceHop> {
+  const { port, endpoints } = rule;
+  const key = port.name.slice(0, port.name.lastIndexOf(":"));
+  const target = typeof result === "string" ? undefined : result;
+  const chosen = endpoints.find((endpoint) => endpoint.ip === target?.ip && endpoint.port === target.port);
+  const shown = endpoints.filter((endpoint, index) => index < MAX_CANDIDATES - 1 || endpoint === chosen);
+  const describe = (endpoint: Endpoint): TraceEndpoint => ({
+    address: addressText(endpoint),
+    pod: endpoint.pod && joinKey(splitKey(key).namespace, endpoint.pod),
+    node: endpoint.nodeName,
+  });
+  const current = currentPorts(objects, key).find(({ name }) => name === port.name);
+  const stale = current === undefined || fingerprint(current) !== fingerprint(port);
+  const hop: HopDetails<ServiceHop> = {
+    ...ruleState(host, key),
+    via: port.clusterIps.includes(to.ip) ? "clusterIP" : to.ip === host.ip ? "nodePort" : "externalIP",
+    port: port.port,
+    nodePort: port.nodePort || undefined,
+    targetPort: port.targetPort,
+    candidates: shown.map(describe),
+    candidateCount: endpoints.length,
+    chosen: chosen && describe(chosen),
+    sourceRewritten: target?.masquerade === true,
+    local: endpoints !== port.cluster,
+    affinity: rule.affinity > 0,
+    otherProtocol: port.protocols.some(({ protocol }) => protocol === "TCP")
+      ? undefined
+      : port.protocols[0]?.protocol,
+    stale,
+  };
+  if (target !== undefined) return hop;
+  if (endpoints.length > 0 || result !== rule.none) return { ...hop, cause: "unreachable" };
+  if (port.cluster.length > 0) return { ...hop, cause: "no-local-endpoints" };
+  return {
+    ...hop,
+    cause: "no-endpoints",
+    reason: stale ? "stale" : noEndpointsReason(objects, key, port.port),
+  };
+}
+
+export function missingRuleHop(
+  host: Host,
+  service: Service | undefined,
+  via: "clusterIP" | "nodePort",
+  to: Address,
+): HopDetails<ServiceHop> {
+  const servicePorts = service?.spec.ports?.flatMap(
+    ({ port, nodePort }) => (via === "nodePort" ? nodePort : port) ?? [],
+  );
+  const stale = servicePorts?.includes(Number(to.port)) === true;
+  return { ...ruleState(host, service && objectKey(service)), via, servicePorts, stale, cause: "no-rule" };
+}
+
+function ruleState(host: Host, service: string | undefined): Omit<HopDetails<ServiceHop>, "via" | "stale"> {
+  const table = RuleTable.of(host);
+  return {
+    kind: "service",
+    service,
+    candidates: [],
+    candidateCount: 0,
+    sourceRewritten: false,
+    local: false,
+    affinity: false,
+    writtenAt: table?.writtenAt.get(service ?? ""),
+    proxyRunning: table?.writer?.alive === true && !table.writer.frozen,
+  };
+}
+
+/** The rules that an up-to-date kube-proxy would write. */
+function currentPorts(objects: Recorded, key: string): readonly ServicePortInfo[] {
+  const service = objects.services.get(key);
+  return service === undefined ? [] : computeServicePorts(service, slicesOf(objects, key));
+}
+
+export const slicesOf = ({ endpointSlices }: Recorded, service: string): readonly EndpointSlice[] =>
+  [...endpointSlices.values()].filter((slice) => serviceOfSlice(slice) === service);
+
+export const hasSelector = ({ spec }: Service): boolean => Object.keys(spec.selector ?? {}).length > 0;
+
+function fingerprint({
+  port,
+  nodePort,
+  clusterIps,
+  externalLocal,
+  internalLocal,
+  cluster,
+}: ServicePortInfo): string {
+  return [
+    port,
+    nodePort,
+    clusterIps,
+    externalLocal,
+    internalLocal,
+    cluster.map(addressText).sort(compareText),
+  ].join();
+}
+
+export function selectedPods({ pods }: Recorded, { metadata, spec }: Service): readonly Pod[] {
+  const selector = compileLabelMap(spec.selector);
+  return [...pods.values()].filter(
+    (pod) => pod.metadata.namespace === metadata.namespace && selector.matches(pod.metadata.labels),
+  );
+}
+
+/** The index of a Service's port, by number or name; -1 if it has no such port. */
+export const portIndex = ({ spec: { ports = [] } }: Service, port: number | string | undefined): number =>
+  ports.findIndex((entry) => String(entry.port) === String(port) || entry.name === String(port));
+
+export function noEndpointsReason(objects: Recorded, key: string, port?: number | string): NoEndpointsReason {
+  const service = objects.services.get(key);
+  if (service === undefined) return "no-service";
+  const servicePort = service.spec.ports?.[portIndex(service, port)];
+  if (port !== undefined && servicePort === undefined) return "port-not-found";
+  if (!hasSelector(service)) return "no-selector";
+  const pods = selectedPods(objects, service);
+  if (pods.length === 0) return "no-matching-pod";
+  const ready = pods.filter((pod) => isPodActive(pod) && isPodReady(pod));
+  if (ready.length === 0) return "no-ready-pod";
+  const target = servicePort?.targetPort;
+  const ports = ready.flatMap(({ spec }) => spec.containers).flatMap((container) => container.ports ?? []);
+  return typeof target === "string" && !ports.some(({ name }) => name === target)
+    ? "port-not-found"
+    : "stale";
+}

@@ -1,0 +1,134 @@
+/** The command `trace-request`: an ordinary client process, started in the source's network namespace. */
+import type { TraceRequest } from "../../shared/contracts/request-trace";
+import { err, ok, type Result } from "../../shared/result";
+import { describeInput } from "../../shared/text/describe-input";
+import { joinKey, objectKey } from "../../kubernetes/api/objects/meta";
+import type { Host } from "../../machine/kernel/host";
+import type { Process } from "../../machine/kernel/process";
+import type { Task } from "../../machine/kernel/task";
+import { SECOND, type Micros } from "../../machine/kernel/time";
+import type { ClientResult } from "../../machine/kernel/tracing";
+import { containersOn, shimsOf } from "../../kubernetes/node/runtime/shims";
+import { diskFiles } from "../../machine/userland/filesystem/disk-files";
+import { dialTcp } from "../../machine/userland/network/dial";
+import { fetchUrl, hostHeader, parseUrl, type Url } from "../../machine/userland/network/http";
+import { namesOfMachine, resolve, type Names } from "../../machine/userland/network/resolver";
+import { clientResultOf } from "../../machine/userland/network/traced";
+import type { Cluster } from "../cluster";
+import type { Plan } from "../plan";
+import type { Recorded } from "../recorded";
+import { TraceRecord } from "./trace-record";
+
+/** The DNS timeout covers the resolver's two attempts. */
+const DNS_TIMEOUT: Micros = 10 * SECOND;
+const CONNECT_TIMEOUT: Micros = 5 * SECOND;
+/** The response timeout covers an ingress controller's three connection attempts. */
+const RESPONSE_TIMEOUT: Micros = 19 * SECOND;
+/** The overall deadline, which ends the trace if the client's machine has stopped. */
+const DEADLINE: Micros = 30 * SECOND;
+const MAX_URL_LENGTH = 2048;
+
+interface Source {
+  readonly host: Host;
+  readonly ip: string;
+  readonly names: Names;
+}
+
+interface Target extends Url {
+  readonly isTcp: boolean;
+}
+
+export function planTraceRequest(
+  cluster: Cluster,
+  { from, url }: TraceRequest,
+  onStart: (trace: TraceRecord) => void,
+): Plan {
+  const target = parseTarget(url);
+  if (target === undefined)
+    return err(`url must be http://…, https://… or tcp://HOST:PORT, not ${describeInput(url)}`);
+  const source = from.includes("/") ? podSource(cluster, from) : machineSource(cluster, from);
+  if (!source.ok) return source;
+  const { host, ip, names } = source.value;
+  if (!host.powered || host.frozen)
+    return err(`${host.name} ${host.powered ? "is frozen" : "is powered off"}`);
+  const { kernel } = cluster;
+  function* client(process: Process, to: Target): Task {
+    const trace = new TraceRecord(cluster, process, { from, url, origin: "command" });
+    onStart(trace);
+    const deadline = kernel.schedule(DEADLINE, () => trace.end({ error: "cancelled" }), undefined);
+    kernel.span = trace.span;
+    trace.end(yield* send(process, to, names));
+    kernel.span = undefined;
+    kernel.cancel(deadline);
+  }
+  return ok(() => void host.start(`curl-${kernel.newId()}`, (process) => client(process, target), ip));
+}
+
+function parseTarget(text: string): Target | undefined {
+  const isTcp = /^tcp:\/\/[^/?#@]+:\d+\/?$/i.test(text);
+  if (text.length > MAX_URL_LENGTH || !(isTcp || /^https?:\/\/[^/]/i.test(text))) return undefined;
+  const url = parseUrl(text.replace(/^tcp/i, "http"));
+  return url && /^[\w.-]+$/.test(url.host) ? { ...url, isTcp } : undefined;
+}
+
+function machineSource({ kernel, recorded }: Cluster, name: string): Result<Source, string> {
+  const host = kernel.network.hosts.get(name);
+  if (host === undefined)
+    return err(`from must be "users", a machine or NAMESPACE/POD, not ${describeInput(name)}`);
+  const names = namesOfMachine(() => diskFiles(host.disk));
+  const published = (hostname: string): string | undefined => publishedAddress(recorded, hostname);
+  return ok({ host, ip: host.ip, names: host.kind === "users" ? { ...names, published } : names });
+}
+
+function podSource({ kernel }: Cluster, key: string): Result<Source, string> {
+  for (const host of kernel.network.hosts.values()) {
+    const sandboxes = host.powered ? [...shimsOf(host).sandboxes.values()] : [];
+    const sandbox = sandboxes.findLast(({ config }) => joinKey(config.namespace, config.name) === key);
+    if (sandbox === undefined) continue;
+    const container = containersOn(host).findLast((shim) => shim.sandbox === sandbox);
+    const hosts = (): string => container?.files.read("/etc/hosts") ?? "127.0.0.1 localhost";
+    return ok({ host, ip: sandbox.ip, names: { hosts, dns: sandbox.config.dns } });
+  }
+  return err(`the pod ${describeInput(key)} is not running on any node`);
+}
+
+/** Public DNS is assumed to point the hosts of an Ingress or HTTPRoute at its address. */
+function publishedAddress(objects: Recorded, name: string): string | undefined {
+  objects.refresh();
+  const matches = (host = ""): boolean =>
+    host === name || (host.startsWith("*.") && name.endsWith(host.slice(1)));
+  const ofIngresses = [...objects.ingresses.values()]
+    .filter(({ spec }) => spec.rules?.some(({ host }) => matches(host)))
+    .map(({ status }) => status.loadBalancer?.ingress?.[0]?.ip);
+  const parents = new Set(
+    [...objects.httpRoutes.values()]
+      .filter(({ spec }) => spec?.hostnames?.some(matches))
+      .flatMap(({ metadata, spec }) =>
+        (spec.parentRefs ?? []).map((ref) => joinKey(ref.namespace ?? metadata.namespace, ref.name)),
+      ),
+  );
+  const ofGateways = [...objects.gateways.values()]
+    .filter(
+      (gateway) =>
+        parents.has(objectKey(gateway)) || gateway.spec?.listeners?.some(({ hostname }) => matches(hostname)),
+    )
+    .map(({ status }) => status?.addresses?.[0]?.value);
+  return [...ofIngresses, ...ofGateways].find((ip) => ip !== undefined);
+}
+
+function* send(process: Process, target: Target, names: Names): Task<ClientResult> {
+  const found = yield* resolve(process, target.host, names, DNS_TIMEOUT);
+  if (!found.ok) return { error: "unresolved" };
+  const { address } = found.value;
+  if (target.isTcp) {
+    const [error, connection] = yield* dialTcp(process, address, target.port, CONNECT_TIMEOUT);
+    connection?.close();
+    return error === undefined ? {} : { error: error === "refused" || error === "timeout" ? error : "reset" };
+  }
+  const request = {
+    url: { ...target, host: address },
+    headers: { host: hostHeader(target), "user-agent": "kubarium" },
+  };
+  const options = { names, timeout: RESPONSE_TIMEOUT, connectTimeout: CONNECT_TIMEOUT, trust: "anybody" };
+  return clientResultOf(yield* fetchUrl(process, request, options));
+}

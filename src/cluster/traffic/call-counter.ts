@@ -1,0 +1,133 @@
+/** Counts the calls of users and pods per second, in a fixed amount of memory. */
+import { isRecord } from "../../shared/data/record";
+import { Lazy } from "../../shared/lazy";
+import type { CallObserver } from "../../machine/kernel/call-observer";
+import type { Connection, RpcResult } from "../../machine/kernel/connection";
+import type { Process } from "../../machine/kernel/process";
+import { SECOND } from "../../machine/kernel/time";
+import type { Recorded } from "../recorded";
+
+/** The retention period: just over an hour. Each series takes two bytes per second. */
+export const HISTORY_SECONDS = 4096;
+/** The maximum number of series. The least recently active series is evicted first. */
+export const MAX_SERIES = 1000;
+
+/** A number is an HTTP status. `unreachable` is a timeout before any server accepted the connection. */
+export type CallFailure =
+  | number
+  | "refused"
+  | "reset"
+  | "timeout"
+  | "unreachable"
+  | "unknown-host"
+  | "no-dns";
+
+export interface CallEnds {
+  /** `users`, or a workload's id. */
+  readonly caller: string;
+  /** The calling pod as `namespace/name`. */
+  readonly pod?: string;
+  /** The host name that was looked up. Falls back to the ID of the workload at the address, then to the address. */
+  readonly target: string;
+}
+
+/** The calls with the same caller, target, port and result. */
+export interface CallSeries {
+  readonly failure: CallFailure | undefined;
+  /** The destination port; 0 for a failed DNS lookup. */
+  readonly port: number;
+  /** Call counts per second, in a ring buffer. */
+  readonly counts: Uint16Array;
+  readonly firstSecond: number;
+  lastSecond: number;
+  /** The latest call, from which a similar request can be built. */
+  ends: CallEnds;
+  ip?: string;
+  request?: unknown;
+  isTls?: boolean;
+}
+
+/** Both `endsOf` methods return undefined for traffic that is left out. */
+export interface PodCallAttribution extends Pick<CallObserver, "nameResolved"> {
+  endsOfCall(connection: Connection): CallEnds | undefined;
+  endsOfLookup(client: Process, name: string): CallEnds | undefined;
+}
+
+/** This module is loaded together with the programs that make calls, so no call is missed. */
+export const podCallAttribution = new Lazy<(recorded: Recorded) => PodCallAttribution>(
+  "the attribution of calls",
+);
+
+function failureOf({ server }: Connection, result: RpcResult): CallFailure | undefined {
+  if (result.ok) {
+    const status = isRecord(result.value) ? Number(result.value["status"]) : 0;
+    return status >= 400 ? status : undefined;
+  }
+  if (result.error === "refused" || result.error === "reset") return result.error;
+  return server ? "timeout" : "unreachable";
+}
+
+export class CallCounter implements CallObserver {
+  /** All series, ordered by the time of their last call. */
+  readonly series = new Map<string, CallSeries>();
+  readonly #recorded: Recorded;
+  #attribution: PodCallAttribution | undefined;
+
+  constructor(recorded: Recorded) {
+    this.#recorded = recorded;
+  }
+
+  callEnded(connection: Connection, result: RpcResult, request?: unknown): void {
+    const { client, ip, port } = connection;
+    if (typeof port === "string" || (!result.ok && result.error === "closed")) return;
+    const ends =
+      client.host.name === "users" ? { caller: "users", target: ip } : this.#pods?.endsOfCall(connection);
+    if (ends === undefined) return;
+    const series = this.#count(client, ends, port, failureOf(connection, result));
+    series.ip = ip;
+    series.request = request;
+    series.isTls = connection.certificate !== undefined;
+  }
+
+  nameResolved(client: Process, name: string, address: string): void {
+    this.#pods?.nameResolved(client, name, address);
+  }
+
+  lookupFailed(client: Process, name: string, failure: CallFailure): void {
+    const ends = this.#pods?.endsOfLookup(client, name);
+    if (ends) this.#count(client, ends, 0, failure);
+  }
+
+  /** Discards failures from the cluster's boot, which do not count as an outage. */
+  clearFailures(): void {
+    for (const [key, { failure }] of this.series) if (failure) this.series.delete(key);
+  }
+
+  get #pods(): PodCallAttribution | undefined {
+    return (this.#attribution ??= podCallAttribution.ifLoaded?.(this.#recorded));
+  }
+
+  #count({ now }: Process, ends: CallEnds, port: number, failure: CallFailure | undefined): CallSeries {
+    const second = Math.floor(now / SECOND);
+    const key = `${ends.caller} ${ends.target} ${port} ${failure}`;
+    const series = this.series.get(key) ?? {
+      failure,
+      port,
+      ends,
+      counts: new Uint16Array(HISTORY_SECONDS),
+      firstSecond: second,
+      lastSecond: second - 1,
+    };
+    const { counts } = series;
+    if (series.lastSecond < second) {
+      while (series.lastSecond < second) counts[++series.lastSecond % HISTORY_SECONDS] = 0;
+      this.series.delete(key);
+      this.series.set(key, series);
+      if (this.series.size > MAX_SERIES) this.series.delete(this.series.keys().next().value ?? "");
+    }
+    const slot = second % HISTORY_SECONDS;
+    counts[slot] = Math.min(0xffff, (counts[slot] ?? 0) + 1);
+    series.ends = ends;
+    return series;
+  }
+}

@@ -1,0 +1,70 @@
+/** Finds the host name and path under which an Ingress or Gateway publishes a Service. */
+import type { Ingress } from "../../kubernetes/api/types";
+import type { Site } from "../../kubernetes/node/traffic/users";
+import type { Recorded } from "../recorded";
+import { world } from "../../machine/world";
+
+const isControllerService = (name: string): boolean =>
+  world.traits
+    .get()
+    .flatMap(({ ingressControllers = {} }) => Object.values(ingressControllers))
+    .some(({ service }) => service?.test(name));
+
+interface ServiceRef {
+  readonly namespace: string;
+  readonly name: string;
+}
+
+/** @param service `namespace/name` */
+export function siteByName(recorded: Recorded, service: string): Site | undefined {
+  const [namespace = "", name = ""] = service.split("/");
+  return byIngress(recorded, { namespace, name }) ?? byGateway(recorded, { namespace, name });
+}
+
+function byIngress({ ingresses, services }: Recorded, { namespace, name }: ServiceRef): Site | undefined {
+  for (const ingress of ingresses.values()) {
+    const ip = ingress.status.loadBalancer?.ingress?.[0]?.ip;
+    const route = ingress.metadata.namespace === namespace ? routeTo(ingress, name) : undefined;
+    if (ip === undefined || route === undefined) continue;
+    const hasTls = (ingress.spec.tls ?? []).length > 0;
+    // Without a cloud, the address is a machine's, and the port is the controller's node port.
+    const spec = [...services.values()].find(({ metadata }) => isControllerService(metadata.name))?.spec;
+    const ports = spec?.type === "NodePort" ? spec.ports : undefined;
+    const port = hasTls ? 443 : 80;
+    return { ip, port: ports?.find((p) => p.port === port)?.nodePort ?? port, ...route };
+  }
+  return undefined;
+}
+
+/** Returns an Ingress's first host and path that route to the Service. */
+function routeTo({ spec }: Ingress, name: string): Pick<Site, "host" | "path"> | undefined {
+  for (const { host, http } of spec.rules ?? []) {
+    const found = http?.paths.find(({ backend }) => backend.service?.name === name);
+    if (found !== undefined) return { host: concreteHost(host), path: literalPrefix(found.path) };
+  }
+  return undefined;
+}
+
+function byGateway({ gateways, httpRoutes }: Recorded, { namespace, name }: ServiceRef): Site | undefined {
+  for (const { metadata, spec } of httpRoutes.values()) {
+    // A user-defined CRD might not require a spec.
+    const { rules, parentRefs, hostnames } = (spec as typeof spec | undefined) ?? {};
+    const rule = rules?.find(({ backendRefs }) => backendRefs?.some((to) => to.name === name));
+    const parent = metadata.namespace === namespace ? parentRefs?.[0] : undefined;
+    if (rule === undefined || parent === undefined) continue;
+    const gateway = gateways.get(`${parent.namespace ?? namespace}/${parent.name}`);
+    const ip = gateway?.status?.addresses?.[0]?.value;
+    const { listeners = [] } = gateway?.spec ?? {};
+    const listener = listeners.find((candidate) => candidate.name === parent.sectionName) ?? listeners[0];
+    if (ip === undefined || listener === undefined) continue;
+    const host = concreteHost(hostnames?.[0] ?? listener.hostname);
+    return { ip, port: listener.port, host, path: literalPrefix(rule.matches?.[0]?.path?.value) };
+  }
+  return undefined;
+}
+
+/** Turns a wildcard host into a matching name. "" means that clients use the IP address. */
+const concreteHost = (host = ""): string => host.replace("*", "www");
+
+/** Returns the literal prefix of a path that may be a regular expression. */
+const literalPrefix = (path = "/"): string => /^[\w/.~-]*/.exec(path)?.[0] || "/";

@@ -1,0 +1,4 @@
+import { checklistOf } from "../../../scene/checklist/checklist";
+import { lazyChecklist } from "../../../scene/checklist/lazy-checklist";
+
+lazyChecklist.provide(checklistOf);

@@ -1,0 +1,4 @@
+import { inspect } from "../../../scene/inspection/inspect";
+import { inspector } from "../../../scene/inspection/inspector";
+
+inspector.provide(inspect);

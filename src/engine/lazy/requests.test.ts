@@ -1,0 +1,106 @@
+import { afterAll, expect, it, vi } from "vitest";
+import type { Command } from "../../cluster/commands";
+import { DEFAULT_CONFIG as config } from "../../cluster/config";
+import { ENGINE } from "../../cluster/history/engine";
+import { SECOND } from "../../machine/kernel/time";
+import { requiredParts } from "../../app/worker/host/required-parts";
+import { Session } from "../../app/worker/host/session";
+import type { HistoryEntry, PageRequest, LeaderPosition } from "../../app/worker/protocol/protocol";
+import "./units";
+
+type Asked = Parameters<Session["handle"]>[0];
+type Examples = { readonly [T in Asked["t"]]: readonly Extract<PageRequest, { t: T }>[] };
+
+const GET = { method: "GET", path: "/version" } as const;
+const LINE: Command = { type: "shell", id: "line-1", session: "1", line: "ls", width: 80 };
+const PLUG: Command = { type: "power-off", host: "worker-1" };
+
+/** The branch of a session's first cluster. */
+const branch = 2;
+
+/** Requests of each type, in a valid order. `lazy-loading.test.ts` covers the other commands. */
+function examples(now: number): Examples {
+  const time = now + 5 * SECOND;
+  const stand: LeaderPosition = { time, hash: "", playing: false, speed: 0, beat: null };
+  const done = (command: Command): HistoryEntry[] => [{ at: now, command }];
+  return {
+    init: [{ t: "init", config: { ...config, twin: "a" } }],
+    prepare: [{ t: "prepare", config }],
+    pace: [{ t: "pace", pace: { mode: "director" } }],
+    foresee: [true, false].map((on) => ({ t: "foresee", on })),
+    play: [{ t: "play" }],
+    breakpoint: [{ t: "breakpoint", time: null }],
+    linger: [{ t: "linger", beat: 1, ms: 1 }],
+    pause: [{ t: "pause" }],
+    "shell-state": [{ t: "shell-state", session: "1" }],
+    command: [PLUG, LINE, { type: "http", id: "a", request: GET } as const].map((command) => ({
+      t: "command",
+      command,
+    })),
+    step: [{ t: "step", kind: "decision" }],
+    "run-until": [{ t: "run-until", time: now + 60 * SECOND }],
+    stand: [{ t: "stand" }],
+    history: [{ t: "history" }],
+    save: [{ t: "save" }, { t: "save", brief: true }],
+    viewing: [{ t: "viewing", at: { done: 0, time: now } }],
+    "cancel-seek": [{ t: "cancel-seek" }],
+    undo: [{ t: "undo" }],
+    go: [
+      { t: "go", branch, record: true },
+      { t: "go", branch, at: { done: 1, time } },
+      { t: "go", branch, at: { done: 0, time, more: done(LINE) } },
+    ],
+    restart: [{ t: "restart" }],
+    recording: [{ t: "recording", branch }],
+    "name-branch": [{ t: "name-branch", branch, name: "first" }],
+    "drop-branch": [{ t: "drop-branch", branch }],
+    follow: [{ t: "follow", lead: { config, engine: ENGINE, entries: done(LINE), stand } }],
+    led: [{ t: "led", kept: 0, entries: done(LINE), stand }],
+    alone: [{ t: "alone" }],
+    request: [{ t: "request", request: GET }],
+    shell: [{ t: "shell", session: "1", line: "ls", width: 80 }],
+    "shell-input": [{ t: "shell-input", id: "line-1", input: { kind: "end" } }],
+    complete: [{ t: "complete", session: "1", text: "l", width: 80 }],
+    unfinished: [{ t: "unfinished", line: "ls |" }],
+    objects: [{ t: "objects", query: {} }],
+    traffic: [{ t: "traffic", query: {} }],
+    trace: [{ t: "trace", request: { from: "users", url: "http://web/" } }],
+    traces: [{ t: "traces" }],
+    sequence: [{ t: "sequence", query: {} }],
+    gap: [{ t: "gap", query: {} }],
+    pod: [{ t: "pod", query: { namespace: "kube-system", name: "etcd-master-1" } }],
+    "controller-status": [{ t: "controller-status" }],
+    "controller-result": [{ t: "controller-result", goal: { type: "site" } }],
+    inside: [{ t: "inside", query: { component: "kubelet" } }],
+    "system-pods": [{ t: "system-pods", on: false }],
+    hold: [{ t: "hold", on: false }],
+    inspect: [{ t: "inspect", target: { kind: "host", host: "worker-1" } }],
+    open: [{ t: "open", text: "{}" }],
+    recover: [{ t: "recover", config, branch, branches: [], withoutLast: false, twin: "{}" }],
+    "test-controller": [{ t: "test-controller", source: "", exercise: "site", test: "quiet" }],
+    future: [
+      { t: "future", text: "{}", variation: { id: "a", what: { key: "told", text: "a" }, steps: [] } },
+    ],
+  };
+}
+
+const faults = vi.spyOn(console, "error");
+afterAll(() => faults.mockRestore());
+
+it("needs no lazy module for requests that do not wait for them", () => {
+  let wall = 0;
+  const session = new Session(() => wall++);
+  const send = (request: Asked): void => {
+    const reply = vi.fn<(value: unknown) => void>();
+    session.handle(request, reply);
+    for (let frame = 0; frame < 5 || (reply.mock.calls.length === 0 && session.busy); frame++) {
+      session.tick(16);
+      session.frame(frame);
+    }
+    expect(reply, request.t).toHaveBeenCalledOnce();
+  };
+  send({ t: "init", config, withStandby: true });
+  for (const request of Object.values(examples(session.now ?? 0)).flat())
+    if (requiredParts(request).length === 0) send(request);
+  expect(faults).not.toHaveBeenCalled();
+});

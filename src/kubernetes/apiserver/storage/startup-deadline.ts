@@ -1,0 +1,12 @@
+import { klog } from "../../api/klog";
+import type { Process } from "../../../machine/kernel/process";
+import { SECOND, type Micros } from "../../../machine/kernel/time";
+
+/** An API server exits if etcd has not responded this long after its start. */
+export const ETCD_DIAL_TIMEOUT: Micros = 20 * SECOND;
+
+export function exitWithoutEtcd(process: Process): never {
+  const reason = "error creating storage factory: context deadline exceeded";
+  klog(process, "F", "instance.go:226", `Error creating leases: ${reason}`);
+  return process.exit(255, "Error");
+}

@@ -1,0 +1,37 @@
+/** Exposes a process's informers and queues to the inside view. Components never read this. */
+import type { ResourceDefinition } from "../api/resource";
+import type { ApiObject } from "../api/types";
+import type { Process } from "../../machine/kernel/process";
+import type { Micros } from "../../machine/kernel/time";
+import type { ReflectorOptions } from "./reflector";
+import type { WatchChange } from "./sync-round";
+
+export interface InspectedInformer {
+  readonly def: ResourceDefinition;
+  readonly options: ReflectorOptions;
+  readonly resourceVersion: string;
+  get(key: string): ApiObject | undefined;
+}
+
+interface InspectedQueue {
+  readonly loop: string;
+  readonly length: number;
+  delayed(): readonly { readonly key: string; readonly readyAt: Micros }[];
+  numRequeues(key: string): number;
+}
+
+export interface ClientIntrospection {
+  readonly informers: Set<InspectedInformer>;
+  readonly queues: InspectedQueue[];
+  /** The change that an informer is currently dispatching to its handlers. */
+  change: WatchChange | undefined;
+}
+
+const byProcess = new WeakMap<Process, ClientIntrospection>();
+
+/** Returns undefined if rounds are not recorded. */
+export function introspectionOf(process: Process): ClientIntrospection | undefined {
+  if (process.kernel.rounds && !byProcess.has(process))
+    byProcess.set(process, { informers: new Set(), queues: [], change: undefined });
+  return byProcess.get(process);
+}

@@ -1,0 +1,123 @@
+import type { Micros } from "../../machine/kernel/time";
+import type { EtcdMember } from "./member";
+import type { KeyValue, MemberInfo, WatchEvent } from "./records";
+import { prefixRange } from "./records";
+
+/** A member's Raft role. A learner is a non-voting follower. */
+export type EtcdRole = "leader" | "follower" | "candidate" | "pre-candidate" | "learner";
+
+/** etcd state exposed to read models (`process.view`). Simulated components must not use it. */
+export class EtcdView {
+  readonly kind = "etcd";
+  readonly #member: EtcdMember;
+
+  constructor(member: EtcdMember) {
+    this.#member = member;
+  }
+
+  get id(): number {
+    return this.#member.id;
+  }
+
+  /** True if the process has exited and its data directory was removed. */
+  get lost(): boolean {
+    return !this.#member.process.alive && !this.#member.dataInPlace;
+  }
+
+  /** Whether two views, such as those before and after a restart, use the same data. */
+  sharesData(other: EtcdView): boolean {
+    return this.#member.dataIdentity === other.#member.dataIdentity;
+  }
+
+  get term(): number {
+    return this.#member.raft.term;
+  }
+
+  get role(): EtcdRole {
+    return this.#member.isLearner ? "learner" : this.#member.raft.role;
+  }
+
+  /** Voters and learners, as this member knows them. An unstarted member has no name. */
+  get members(): readonly MemberInfo[] {
+    return this.#member.state.memberList();
+  }
+
+  /** The IDs of the voting members. */
+  get voters(): readonly number[] {
+    return this.#member.raft.membership.voters;
+  }
+
+  /** Id of the leader it follows; 0 for none. */
+  get leader(): number {
+    return this.#member.raft.lead;
+  }
+
+  get commit(): number {
+    return this.#member.raft.log.committed;
+  }
+
+  /** Index of the last entry in its log. */
+  get appended(): number {
+    return this.#member.raft.log.lastIndex;
+  }
+
+  /** Index of the last entry on its disk. */
+  get durable(): number {
+    return this.#member.raft.log.stable;
+  }
+
+  get applied(): number {
+    return this.#member.raft.log.applied;
+  }
+
+  /** The current latency of writes through this member. */
+  get writeTime(): Micros {
+    return this.#member.writeTime;
+  }
+
+  get revision(): number {
+    return this.#member.state.store.revision;
+  }
+
+  /** Open watches. */
+  get watches(): number {
+    return this.#member.watches.size;
+  }
+
+  /** The current number of keys. */
+  get keys(): number {
+    return this.#member.state.store.size;
+  }
+
+  /** The newest entries, oldest first. */
+  log(limit: number): { readonly index: number; readonly term: number; readonly committed: boolean }[] {
+    const { log } = this.#member.raft;
+    const out = [];
+    for (let i = Math.max(log.firstIndex, log.lastIndex - limit + 1); i <= log.lastIndex; i++) {
+      out.push({ index: i, term: log.term(i), committed: i <= log.committed });
+    }
+    return out;
+  }
+
+  /** Returns the keys with a prefix from this member's local state, sorted. */
+  list(prefix: string): readonly KeyValue[] {
+    const result = this.#member.state.store.range(prefixRange(prefix));
+    return result.ok ? result.value.kvs : [];
+  }
+
+  /** All changes from `revision` on, oldest first; undefined when they are compacted away. */
+  changesSince(revision: number): readonly WatchEvent[] | undefined {
+    const result = this.#member.state.store.changesSince(prefixRange("/"), revision);
+    return result.ok ? result.value : undefined;
+  }
+
+  /** Term of an entry that is still in the log; undefined when it is compacted away or not there. */
+  termAt(index: number): number | undefined {
+    const { log } = this.#member.raft;
+    return index < log.firstIndex || index > log.lastIndex ? undefined : log.term(index);
+  }
+
+  get(key: string): KeyValue | undefined {
+    return this.#member.state.store.get(key);
+  }
+}

@@ -1,0 +1,48 @@
+/** The kubelet and the runtime report their work on pods here, for the pod's timeline. */
+import type { Pod } from "../../../api/types";
+import type { Kernel } from "../../../../machine/kernel/kernel";
+import type { Process } from "../../../../machine/kernel/process";
+import type { Micros } from "../../../../machine/kernel/time";
+
+/** The reason for which the kubelet stops a container. */
+export type StopCause =
+  | "liveness"
+  | "startup"
+  | "deletion"
+  | "eviction"
+  | "post-start"
+  | "spec-changed"
+  /** Any other reason, such as a deadline, a lost sandbox, or a sidecar whose pod has finished. */
+  | "kubelet";
+
+export type ContainerEvent =
+  | { readonly kind: "pull" | "hung" | "resumed" | "pre-stop" | "pre-stop-ended" }
+  /** The kubelet is no longer pulling the image or waiting to retry. */
+  | { readonly kind: "idle" }
+  | { readonly kind: "back-off"; readonly of: "restart" | "pull"; readonly until: Micros }
+  | { readonly kind: "blocked"; readonly reason: string }
+  | { readonly kind: "start" | "start-error"; readonly attempt: number }
+  /** Only the first cause per container run is used. */
+  | { readonly kind: "stop-cause"; readonly cause: StopCause }
+  | { readonly kind: "sigterm"; readonly killAt: Micros }
+  | { readonly kind: "exit"; readonly code: number; readonly reason: string };
+
+export interface ProbeOutcome {
+  readonly ok: boolean;
+  /** Equal results in a row, including this one. */
+  readonly count: number;
+  readonly period: Micros;
+}
+
+/** Observers must not affect the run. For static pods, `uid` is the kubelet's UID, not the mirror pod's. */
+export interface PodObserver {
+  syncing(pod: Pod): void;
+  terminating(uid: string, cause: StopCause): void;
+  started(uid: string, container: string, attempt: number, process: Process): void;
+  record(uid: string, container: string, event: ContainerEvent): void;
+  probed(uid: string, container: string, type: string, outcome: ProbeOutcome): void;
+}
+
+export const podObservers = new WeakMap<Kernel, PodObserver>();
+
+export const podObserverOf = ({ kernel }: Process): PodObserver | undefined => podObservers.get(kernel);

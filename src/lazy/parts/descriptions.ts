@@ -1,5 +1,0 @@
-/** Descriptions of API types, for `kubectl explain`. */
-import table from "virtual:kubernetes-descriptions";
-import { descriptions } from "../../sim/api/schema/descriptions";
-
-descriptions.provide(table);

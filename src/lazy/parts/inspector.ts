@@ -1,4 +1,0 @@
-import { inspect } from "../../scene/inspection/inspect";
-import { inspector } from "../../scene/inspection/inspector";
-
-inspector.provide(inspect);

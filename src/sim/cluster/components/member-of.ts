@@ -1,8 +1,0 @@
-import { EtcdView } from "../../etcd/view";
-import type { Host } from "../../kernel/host";
-
-/** Returns the view of a host's etcd member, or undefined if none is running. For read models only. */
-export function memberOf(host: Host): EtcdView | undefined {
-  const view = host.processes.get("etcd")?.view;
-  return view instanceof EtcdView ? view : undefined;
-}

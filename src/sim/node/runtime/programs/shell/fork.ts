@@ -1,4 +1,0 @@
-import { MS } from "../../../../kernel/time";
-
-/** The cost of fork and exec, which is a program's minimum run time. */
-export const FORK = 2 * MS;

@@ -1,0 +1,83 @@
+/** Tests mistake detection on a running cluster, with lessons that do not declare the mistakes. */
+import { readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import type { PodView } from "../../scene/model/pods";
+import type { Scene } from "../../scene/model/scene";
+import type { Lesson } from "../../app/lessons/format/lesson";
+import { readLesson } from "../../app/lessons/format/read-lesson";
+import type { LearnerMistake } from "../../app/lessons/judge/mistakes";
+import { Student } from "./student";
+
+const ONE = "01-want-three-have-three";
+const THREE = "03-who-told-whom";
+
+function lessonIn(text: string): Lesson {
+  const reading = readLesson(text);
+  if (!reading.ok) throw new Error(JSON.stringify(reading.problems));
+  return reading.lesson;
+}
+
+const fileOf = (id: string): string => readFileSync(`${import.meta.dirname}/../${id}.md`, "utf8");
+
+/** Returns the mistake detected after typing these lines in the first step. */
+function mistakeAfter(text: string, lines: (scene: Scene) => readonly string[]): LearnerMistake | undefined {
+  const lesson = lessonIn(text);
+  return new Student(lesson).makeMistake(lesson.steps[0]!, lines);
+}
+
+const podOf = (name: string, { pods }: Scene): PodView =>
+  Object.values(pods).find((pod) => pod.name.startsWith(`${name}-`))!;
+
+const CASES: readonly (readonly [string, string, (scene: Scene) => readonly string[], object | undefined])[] =
+  [
+    [
+      "a nonexistent image",
+      THREE,
+      () => ["kubectl create deployment hello --image=ngnix"],
+      { key: "image", is: "ngnix", wanted: "nginx" },
+    ],
+    [
+      "a misspelled name",
+      THREE,
+      () => ["kubectl create deployment helo --image=nginx"],
+      { key: "name", is: "helo", wanted: "hello" },
+    ],
+    [
+      "the wrong namespace",
+      THREE,
+      () => ["kubectl create ns shop", "kubectl create deployment hello --image=nginx -n shop"],
+      { key: "namespace", name: "hello", is: "shop", wanted: "default" },
+    ],
+    [
+      "the wrong pod",
+      ONE,
+      (scene) => [`kubectl delete pod ${podOf("coredns", scene).name} -n kube-system`],
+      { key: "other", is: "coredns", wanted: "web" },
+    ],
+    [
+      "a pod that is in another namespace",
+      ONE,
+      (scene) => [`kubectl delete pod ${podOf("coredns", scene).name}`],
+      { key: "namespace", is: "kube-system", wanted: "" },
+    ],
+    [
+      "a pod's shortened display name",
+      ONE,
+      (scene) => [`kubectl delete pod ${podOf("web", scene).shortName}`],
+      { key: "short" },
+    ],
+    ["a correct command", ONE, (scene) => [`kubectl delete pod ${podOf("web", scene).name}`], undefined],
+  ];
+
+it.each(CASES)("gives the expected feedback for %s", (_, id, lines, expected) => {
+  const detected = mistakeAfter(fileOf(id), lines);
+  if (expected === undefined) expect(detected).toBeUndefined();
+  else expect(detected).toMatchObject(expected);
+});
+
+it("reports a mistake declared by the author", () => {
+  const block = "```mistake\n- Four are too many. `web.wanted more than 3`\n```\n\n```do";
+  const text = fileOf(ONE).replace("```do", block);
+  const detected = mistakeAfter(text, () => ["kubectl scale deployment web --replicas=4"]);
+  expect(detected).toEqual({ key: "foreseen", text: "Four are too many." });
+});

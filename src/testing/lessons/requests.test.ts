@@ -1,0 +1,64 @@
+/** Tests the move and the conditions for traced requests on a running cluster. */
+import { expect, it } from "vitest";
+import { readLesson } from "../../app/lessons/format/read-lesson";
+import { Student } from "./student";
+
+const block = (name: string, lines: readonly string[]): string => ["```" + name, ...lines, "```"].join("\n");
+
+/** Plays a step and returns whether all conditions hold. */
+function isSolved(
+  setup: readonly string[],
+  moves: readonly string[],
+  conditions: readonly string[],
+): boolean {
+  const result = readLesson(
+    [
+      "---\nformat: 1\ntitle: Test\nminutes: 1\ncluster: { masters: 1, workers: 1 }\n---",
+      block("setup", ["let client = web.pod", "wait 3 s", ...setup]),
+      block(
+        "check",
+        conditions.map((condition) => `- Goal \`${condition}\``),
+      ),
+      block("wait", ["up to 1 s"]),
+      block("do", moves),
+    ].join("\n\n"),
+  );
+  if (!result.ok) throw new Error(JSON.stringify(result.problems));
+  return new Student(result.lesson).solve(result.lesson.steps[0]!);
+}
+
+const TO_WEB = "send a request from pod {client} to http://web/";
+
+it("reads the path and the response of a request", () => {
+  const conditions = [
+    "status is 200",
+    "cause is none",
+    "from is {client}",
+    "services is web",
+    "via is clusterIP",
+    "hops has dns, service",
+    "pod has web-",
+  ];
+  expect(
+    isSolved(
+      [],
+      [TO_WEB],
+      conditions.map((text) => `request.${text}`),
+    ),
+  ).toBe(true);
+});
+
+it("counts the step's requests, and reads the failure of the newest one", () => {
+  const moves = [TO_WEB, "send a request from pod default/{client} to http://missing/"];
+  const conditions = ["request.count is 2", "request.ok is no", "request.cause is name-not-found"];
+  expect(isSolved([TO_WEB], moves, conditions)).toBe(true);
+});
+
+it("ignores a request from before the step", () => {
+  expect(isSolved([TO_WEB], ["wait 1 s"], ["request.ok is yes"])).toBe(false);
+});
+
+it("still reads a workload named request", () => {
+  const setup = ["$ kubectl create deployment request --image=nginx", "wait until request.believed is 1"];
+  expect(isSolved(setup, [TO_WEB], ["request.pod has request-", "request.ok is yes"])).toBe(true);
+});

@@ -1,0 +1,33 @@
+/**
+ * `node .ci/run-ts.mjs src/testing/lessons/runs.ts` prints the runs that every engine must replay identically, one
+ * per line: all solved lessons, some random runs, and one with a user's controller.
+ * Reuses runs that `npm test -- lessons` cached for this build.
+ */
+import { readdirSync, readFileSync } from "node:fs";
+import process from "node:process";
+import { controllerRun } from "../harness/controller-run";
+import { randomRun } from "../harness/random-run";
+import { RecordedRun } from "../harness/recorded-run";
+import { readLesson } from "../../app/lessons/format/read-lesson";
+import { readCachedRun } from "./run-cache";
+import { Student } from "./student";
+
+const FOLDER = "src/app/lessons";
+const SEEDS = [1, 2, 3];
+
+function lessonRun(file: string): RecordedRun {
+  const reading = readLesson(readFileSync(`${FOLDER}/${file}`, "utf8"));
+  if (!reading.ok) throw new Error(`${file}: ${JSON.stringify(reading.problems)}`);
+  const { cluster, steps } = reading.lesson;
+  const run = new RecordedRun(file, cluster);
+  const student = new Student(reading.lesson, (now) => run.look(now));
+  for (const step of steps) if (!student.solve(step)) throw new Error(`${file}: ${step.title}: not solved`);
+  return run;
+}
+
+const print = (line: string): unknown => process.stdout.write(`${line}\n`);
+
+for (const file of readdirSync(FOLDER).filter((name) => /^\d+-.*\.md$/.test(name)))
+  print(readCachedRun(file) ?? JSON.stringify(lessonRun(file)));
+for (const seed of SEEDS) print(JSON.stringify(randomRun(seed)));
+print(JSON.stringify(controllerRun()));

@@ -1,0 +1,154 @@
+/** A scripted student that follows a lesson without the UI. */
+import { SceneBuilder } from "../../scene/scene-builder";
+import type { Scene } from "../../scene/model/scene";
+import { Cluster } from "../../engine/lazy/whole";
+import { SECOND } from "../../machine/kernel/time";
+import { PageTerminal } from "../harness/page-terminal";
+import type { Lesson, Step } from "../../app/lessons/format/lesson";
+import { commandOf, type Move } from "../../app/lessons/format/move";
+import { findLearnerMistake, type LearnerActivity, type LearnerMistake } from "../../app/lessons/judge/mistakes";
+import {
+  addName,
+  hasWaited,
+  holds,
+  CheckEvaluator,
+  valueOf,
+  withNames,
+  type Names,
+  type CheckContext,
+} from "../../app/lessons/judge/check-evaluator";
+
+/** Incidents are polled less often, since their checks hold for minutes. */
+const POLL_INTERVAL = { lesson: SECOND / 2, incident: 10 * SECOND };
+
+/** Maximum age of cached kubectl output, as in the page. */
+const OUTPUT_CACHE_TTL = 3 * SECOND;
+
+/** No wait in a lesson takes longer. */
+const DEFAULT_TIMEOUT = 20 * 60 * SECOND;
+
+export class Student {
+  readonly #cluster: Cluster;
+  readonly #builder: SceneBuilder;
+  readonly #terminal: PageTerminal;
+  readonly #onPoll: (cluster: Cluster) => void;
+  readonly #pollInterval: number;
+  #names: Names = {};
+  #begin: Scene;
+  #entriesBefore = 0;
+  /** The latest output of each command. */
+  readonly #outputCache = new Map<string, { readonly text: string; readonly at: number }>();
+
+  /** The callback receives the cluster after each move and poll. */
+  constructor({ cluster, kind }: Lesson, onPoll: (cluster: Cluster) => void = () => undefined) {
+    this.#onPoll = onPoll;
+    this.#pollInterval = POLL_INTERVAL[kind ?? "lesson"];
+    this.#cluster = new Cluster(cluster);
+    this.#cluster.boot();
+    this.#builder = new SceneBuilder(this.#cluster);
+    this.#terminal = new PageTerminal(this.#cluster, "lesson");
+    this.#begin = this.#builder.snapshot();
+    this.#until(({ scene: { health } }) => health.podsReady === health.podsWanted);
+  }
+
+  get #context(): CheckContext {
+    const scene = this.#builder.snapshot();
+    const entries = this.#cluster.history.entries.slice(this.#entriesBefore);
+    return {
+      begin: this.#begin,
+      scene,
+      entries,
+      names: this.#names,
+      outputOf: (line) => this.#outputOf(line),
+    };
+  }
+
+  #outputOf(line: string): string {
+    const { now } = this.#cluster.kernel;
+    const known = this.#outputCache.get(line);
+    if (known !== undefined && now < known.at + OUTPUT_CACHE_TTL) return known.text;
+    const typed = this.#terminal.type(line);
+    typed.finish(60);
+    this.#outputCache.set(line, { text: typed.screen, at: now });
+    return typed.screen;
+  }
+
+  #until(reached: (context: CheckContext) => boolean, timeout = DEFAULT_TIMEOUT): boolean {
+    const { kernel } = this.#cluster;
+    const end = kernel.now + timeout;
+    while (!reached(this.#context)) {
+      if (kernel.now >= end) return false;
+      kernel.runUntil(kernel.now + this.#pollInterval);
+      this.#onPoll(this.#cluster);
+    }
+    return true;
+  }
+
+  #move(move: Move): void {
+    this.#execute(move);
+    this.#onPoll(this.#cluster);
+  }
+
+  #execute(move: Move): void {
+    switch (move.kind) {
+      case "typed": {
+        const line = withNames(move.line, this.#names);
+        const typed = this.#terminal.type(line);
+        typed.finish(600);
+        if (typed.code !== 0) throw new Error(`$ ${move.line}\n${typed.screen}`);
+        return;
+      }
+      case "done": {
+        const command = commandOf(withNames(move.text, this.#names))!;
+        const done = this.#cluster.apply(command);
+        if (!done.ok) throw new Error(done.error);
+        if (command.type === "trace-request") this.#cluster.tracer.finishCommand();
+        return;
+      }
+      case "wait":
+        this.#cluster.kernel.runUntil(this.#cluster.kernel.now + move.seconds * SECOND);
+        return;
+      case "until":
+        if (!this.#until((context) => holds(move.condition, context)))
+          throw new Error(`never: ${move.condition.text}`);
+        return;
+      case "let":
+        this.#names = addName(this.#names, move.name, valueOf(move.value, this.#context));
+    }
+  }
+
+  /** Types these lines instead of the step's solution. @returns the mistake that the page would report */
+  makeMistake(step: Step, lines: (scene: Scene) => readonly string[]): LearnerMistake | undefined {
+    for (const move of step.setup) this.#move(move);
+    this.#begin = this.#builder.snapshot();
+    const actions: LearnerActivity["actions"][number][] = [];
+    let printed = "";
+    for (const line of lines(this.#begin)) {
+      const typed = this.#terminal.type(line);
+      typed.finish(600);
+      actions.push({ at: this.#cluster.kernel.now, done: 0, deed: { key: "typed", values: { line } } });
+      printed = typed.screen;
+    }
+    this.#until(() => false, 20 * SECOND);
+    return actions.length > 0 ? findLearnerMistake(step, this.#context, { actions, printed }) : undefined;
+  }
+
+  /** Plays a step's moves. @returns whether its checks are met */
+  solve(step: Step): boolean {
+    for (const move of step.setup) this.#move(move);
+    this.#begin = this.#builder.snapshot();
+    this.#entriesBefore = this.#cluster.history.entries.length;
+    this.#outputCache.clear();
+    const judge = new CheckEvaluator(step.checks.map(({ condition }) => condition));
+    const since = this.#cluster.kernel.now;
+    let isMet = false;
+    const evaluate = (context: CheckContext): boolean => {
+      isMet = judge.evaluate(context, since).every(({ met }) => met);
+      return isMet && hasWaited(step.wait, since, context.scene.time);
+    };
+    evaluate(this.#context);
+    for (const move of step.moves) this.#move(move);
+    this.#until(evaluate, step.wait?.isMost ? step.wait.seconds * SECOND : DEFAULT_TIMEOUT);
+    return isMet;
+  }
+}

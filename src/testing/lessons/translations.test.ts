@@ -1,0 +1,48 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, it } from "vitest";
+import type { Lesson, Step } from "../../app/lessons/format/lesson";
+import { hintsIn } from "../../app/lessons/format/list";
+import { readLesson } from "../../app/lessons/format/read-lesson";
+
+const FOLDER = `${import.meta.dirname}/..`;
+const LANGUAGES = ["de"];
+
+function lessonIn(path: string): Lesson {
+  const reading = readLesson(readFileSync(path, "utf8"));
+  if (!reading.ok) throw new Error(`${path}: ${JSON.stringify(reading.problems)}`);
+  return reading.lesson;
+}
+
+/** The language-independent part of a step: moves, conditions, and which texts exist. */
+const structureOf = ({
+  title,
+  see,
+  task,
+  hint,
+  why,
+  say,
+  question,
+  checks,
+  mistakes,
+  wrongWays,
+  ...rest
+}: Step): object => ({
+  ...rest,
+  has: [title, see, task, hint, why, say].map((text) => text !== ""),
+  hints: hintsIn(hint).length,
+  wrongWays: wrongWays.map(({ moves }) => moves),
+  answers: question?.answers.map(({ right, moves }) => ({ right, moves })),
+  conditions: [checks, mistakes].map((all) => all.map(({ condition }) => condition)),
+});
+
+for (const language of LANGUAGES)
+  it.each(readdirSync(`${FOLDER}/${language}`))(
+    `${language}/%s differs from the original in words alone`,
+    (file) => {
+      const [original, translated] = [FOLDER, `${FOLDER}/${language}`].map((folder) => {
+        const { kind, minutes, courses, cluster, steps } = lessonIn(`${folder}/${file}`);
+        return { kind, minutes, courses, cluster, steps: steps.map(structureOf) };
+      });
+      expect(translated).toEqual(original);
+    },
+  );

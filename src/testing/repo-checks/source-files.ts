@@ -1,0 +1,47 @@
+/** Lists and parses source files for the repository checks. */
+import { readdirSync, readFileSync } from "node:fs";
+import { compareText } from "../../shared/text/compare";
+
+const TEXT = /\.(ts|tsx|mjs|css|md|html)$/;
+
+/** Sorted paths of the source text files, relative to the root. */
+export const FILES: readonly string[] = ["src", ".ci", ".config", "e2e", "docs"]
+  .flatMap((dir) => readdirSync(dir, { recursive: true, encoding: "utf8" }).map((name) => `${dir}/${name}`))
+  .filter((name) => TEXT.test(name) && !name.startsWith("src/testing/repo-checks/"))
+  .sort(compareText);
+
+/** True for product code, excluding tests and test helpers. */
+export function isProduct(file: string): boolean {
+  return (
+    /^src\/.*(?<!\.test)\.tsx?$/.test(file) && !/\/(?:testing|clients|exercises)\/|\/test-[^/]*$/.test(file)
+  );
+}
+
+export function textOf(file: string): string {
+  return readFileSync(file, "utf8");
+}
+
+/** An AST node from Vite's parser. */
+export interface SyntaxNode {
+  readonly type: string;
+  readonly start: number;
+  readonly [key: string]: unknown;
+}
+
+export function isNode(value: unknown): value is SyntaxNode {
+  return typeof value === "object" && value !== null && typeof (value as SyntaxNode).type === "string";
+}
+
+/** Visits every node in pre-order. */
+export function walk(value: unknown, visit: (node: SyntaxNode) => void): void {
+  if (Array.isArray(value)) for (const item of value) walk(item, visit);
+  else if (isNode(value)) {
+    visit(value);
+    for (const key of Object.keys(value)) walk(value[key], visit);
+  }
+}
+
+/** Formats a source offset as `file:line`. */
+export function placeOf(file: string, source: string, start: number): string {
+  return `${file}:${source.slice(0, start).split("\n").length}`;
+}

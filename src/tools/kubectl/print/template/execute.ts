@@ -1,0 +1,316 @@
+/** Executes Go templates (Go `text/template/exec.go`). */
+import { lengthOf, spend, withBudget, WorkBudget } from "../../../../shared/programs/work-budget";
+import { assertNever } from "../../../../shared/assert";
+import { isGoMap } from "../../../../kubernetes/api/notation/go-float";
+import { goQuote } from "../../cli/quote";
+import { sortedKeys } from "../json";
+import { FUNCTIONS, isTrue, type Fn } from "./functions";
+import {
+  parseTemplates,
+  TemplateError,
+  type Call,
+  type Expression,
+  type Pipeline,
+  type Template,
+  type TemplateNode,
+} from "./parse";
+import { finiteText } from "./finite";
+
+/** The sentinel for a missing field, printed as `<no value>`. */
+const MISSING = Symbol("missing");
+
+const NAMES: ReadonlySet<string> = new Set(Object.keys(FUNCTIONS));
+
+/** The functions, named templates and limits available during execution. */
+export interface TemplateEnvironment {
+  readonly functions: Readonly<Record<string, Fn>>;
+  readonly templates: ReadonlyMap<string, Template>;
+  /** The result of a missing map key: `<no value>` (also for its fields), Go's nil, or an error. */
+  readonly missing: "default" | "zero" | "error";
+  /** Usage counters shared by all templates in one execution. */
+  readonly spent: { steps: number; depth: number; readonly budget: WorkBudget };
+}
+
+/** Limits on steps, nesting depth and output length, which realistic templates do not reach. */
+const MAX_STEPS = 200_000;
+const MAX_DEPTH = 100;
+const MAX_LENGTH = 1_000_000;
+/** File output has a higher limit, because charts can contain CRDs larger than 1 MB. */
+const MAX_FILE_LENGTH = 3_000_000;
+const MAX_WORK = 100_000_000;
+
+const tooMuch = (): TemplateError => new TemplateError("template: execution exceeds Kubarium's limit");
+
+export const nothingSpent = (): TemplateEnvironment["spent"] => ({
+  steps: 0,
+  depth: 0,
+  budget: new WorkBudget(MAX_WORK, tooMuch),
+});
+
+/** Compiles a template. @throws TemplateError */
+export function compileTemplate(source: string, allowMissingKeys: boolean): (data: unknown) => string {
+  const templates = new Map(parseTemplates(source, NAMES).map((t) => [t.name, t]));
+  const missing = allowMissingKeys ? "default" : "error";
+  return (data) =>
+    runTemplate("output", data, { functions: FUNCTIONS, templates, missing, spent: nothingSpent() });
+}
+
+/** @throws TemplateError */
+export function runTemplate(name: string, data: unknown, environment: TemplateEnvironment): string {
+  const template = environment.templates.get(name);
+  if (template === undefined)
+    throw new TemplateError(`template: no template ${goQuote(name)} associated with template "gotpl"`);
+  const { spent } = environment;
+  if (spent.depth >= MAX_DEPTH)
+    throw new TemplateError(`rendering template has a nested reference name: ${name}`);
+  spent.depth++;
+  try {
+    return withBudget(spent.budget, () => new Execution(template, environment, data).run());
+  } finally {
+    spent.depth--;
+  }
+}
+
+class Break extends Error {}
+class Continue extends Error {}
+
+class Execution {
+  readonly #template: Template;
+  readonly #surroundings: TemplateEnvironment;
+  readonly #root: unknown;
+  #variables: { readonly name: string; value: unknown }[];
+  #out = "";
+
+  constructor(template: Template, environment: TemplateEnvironment, data: unknown) {
+    this.#template = template;
+    this.#surroundings = environment;
+    this.#root = data;
+    this.#variables = [{ name: "$", value: data }];
+  }
+
+  run(): string {
+    this.#walk(this.#template.nodes, this.#root);
+    return this.#out;
+  }
+
+  #error(message: string, at: number, what: string): TemplateError {
+    const { file, name, source } = this.#template;
+    const before = source.slice(0, at).split("\n");
+    const where = `${file}:${before.length}:${(before.at(-1) ?? "").length}`;
+    return new TemplateError(`template: ${where}: executing ${goQuote(name)} at <${what}>: ${message}`);
+  }
+
+  #walk(nodes: readonly TemplateNode[], dot: unknown): void {
+    for (const node of nodes) {
+      if (++this.#surroundings.spent.steps > MAX_STEPS || this.#out.length > MAX_FILE_LENGTH) throw tooMuch();
+      this.#node(node, dot);
+    }
+  }
+
+  #node(node: TemplateNode, dot: unknown): void {
+    switch (node.type) {
+      case "text":
+        this.#out += node.text;
+        return;
+      case "action": {
+        const value = this.#pipeline(node.pipeline, dot);
+        if (node.pipeline.variables.length === 0) this.#out += printed(value);
+        return;
+      }
+      case "if":
+      case "with":
+        this.#branch(node, dot);
+        return;
+      case "range":
+        this.#range(node, dot);
+        return;
+      case "template": {
+        const value = node.pipeline === undefined ? undefined : this.#pipeline(node.pipeline, dot);
+        this.#out += runTemplate(node.name, value === MISSING ? undefined : value, this.#surroundings);
+        return;
+      }
+      case "break":
+        throw new Break();
+      case "continue":
+        throw new Continue();
+      default:
+        assertNever(node);
+    }
+  }
+
+  #branch(node: TemplateNode & { type: "if" | "with" | "range" }, dot: unknown): void {
+    const scope = this.#variables.length;
+    const value = this.#pipeline(node.pipeline, dot);
+    if (value !== MISSING && isTrue(value)) this.#walk(node.body, node.type === "with" ? value : dot);
+    else this.#walk(node.otherwise, dot);
+    this.#variables.length = scope;
+  }
+
+  #range(node: TemplateNode & { type: "if" | "with" | "range" }, dot: unknown): void {
+    const scope = this.#variables.length;
+    const value = this.#pipeline(node.pipeline, dot, true);
+    if (typeof value === "number" && value > MAX_STEPS) throw tooMuch();
+    const entries = entriesOf(value);
+    if (entries === undefined) {
+      throw this.#error(
+        `range can't iterate over ${finiteText(value)}`,
+        this.#template.source.indexOf(node.pipeline.text),
+        node.pipeline.text,
+      );
+    }
+    spend(10 * entries.length);
+    if (entries.length === 0) this.#walk(node.otherwise, dot);
+    for (const [key, item] of entries) {
+      this.#surroundings.spent.steps++;
+      const inner = this.#variables.length;
+      this.#setLoopVariables(node.pipeline, key, item);
+      try {
+        this.#walk(node.body, item);
+      } catch (e) {
+        if (e instanceof Break) break;
+        if (!(e instanceof Continue)) throw e;
+      } finally {
+        this.#variables.length = inner;
+      }
+    }
+    this.#variables.length = scope;
+  }
+
+  #setLoopVariables({ variables, declares }: Pipeline, key: unknown, item: unknown): void {
+    const values = variables.length === 2 ? [key, item] : [item];
+    for (const [i, name] of variables.entries()) this.#set(name, values[i], declares);
+  }
+
+  #set(name: string, value: unknown, declares: boolean): void {
+    if (declares) {
+      this.#variables.push({ name, value });
+      return;
+    }
+    const variable = this.#variables.findLast((v) => v.name === name);
+    if (variable !== undefined) variable.value = value;
+  }
+
+  #pipeline(pipeline: Pipeline, dot: unknown, forRange = false): unknown {
+    let value: unknown;
+    for (const [i, call] of pipeline.calls.entries()) value = this.#call(call, dot, i > 0, value);
+    if (!forRange) for (const name of pipeline.variables) this.#set(name, value, pipeline.declares);
+    return value;
+  }
+
+  #call([first, ...rest]: Call, dot: unknown, piped: boolean, last: unknown): unknown {
+    const head = first as Expression;
+    const name = textOf(head);
+    const value = head.type === "function" ? this.#surroundings.functions[head.name] : this.#value(head, dot);
+    if (!isFunction(value)) {
+      if (rest.length > 0 || piped)
+        throw this.#error(`can't give argument to non-function ${name}`, head.at, name);
+      return value;
+    }
+    const args: unknown[] = [];
+    for (const expression of rest) {
+      const arg = this.#value(expression, dot);
+      args.push(arg === MISSING ? undefined : arg);
+      // `and` and `or` short-circuit.
+      if ((name === "and" && !isTrue(args.at(-1))) || (name === "or" && isTrue(args.at(-1))))
+        return args.at(-1);
+    }
+    if (piped) args.push(last === MISSING ? undefined : last);
+    if (args.length === 0 && NAMES.has(name))
+      throw this.#error(`wrong number of args for ${name}: want at least 1 got 0`, head.at, name);
+    try {
+      const made = value(args);
+      if (typeof made === "string" && made.length > MAX_LENGTH)
+        throw new TemplateError("the text is too long");
+      if (lengthOf(made) > MAX_LENGTH) throw new TemplateError("the list is too long");
+      if (typeof made === "string") spend(made.length);
+      return made;
+    } catch (e) {
+      if (e instanceof TemplateError)
+        throw this.#error(e.message, head.at, [head, ...rest].map(textOf).join(" "));
+      throw e;
+    }
+  }
+
+  #value(expression: Expression, dot: unknown): unknown {
+    switch (expression.type) {
+      case "dot":
+        return dot;
+      case "literal":
+        return expression.value;
+      case "field":
+        return this.#fields(dot, expression.names, expression);
+      case "variable": {
+        const variable = this.#variables.findLast((v) => v.name === expression.name);
+        return this.#fields(variable?.value, expression.names, expression);
+      }
+      case "chain":
+        // Accessing a field of a parenthesized nil value is not an error.
+        return this.#fieldsOf(this.#pipeline(expression.of, dot), expression);
+      case "function":
+        return this.#call([expression], dot, false, undefined);
+      default:
+        return assertNever(expression);
+    }
+  }
+
+  #fieldsOf(of: unknown, expression: Extract<Expression, { readonly type: "chain" }>): unknown {
+    return of === null || of === undefined ? undefined : this.#fields(of, expression.names, expression);
+  }
+
+  #fields(of: unknown, names: readonly string[], expression: Expression): unknown {
+    let value = of;
+    for (const name of names) {
+      if (value === MISSING) continue;
+      if (value === null || value === undefined) {
+        throw this.#error(`nil pointer evaluating interface {}.${name}`, expression.at, textOf(expression));
+      }
+      if (!isGoMap(value)) {
+        throw this.#error(
+          `can't evaluate field ${name} in type interface {}`,
+          expression.at,
+          textOf(expression),
+        );
+      }
+      if (Object.hasOwn(value, name)) value = value[name];
+      else if (this.#surroundings.missing === "default") value = MISSING;
+      else if (this.#surroundings.missing === "zero") value = undefined;
+      else throw this.#error(`map has no entry for key "${name}"`, expression.at, textOf(expression));
+    }
+    return value;
+  }
+}
+
+const isFunction = (value: unknown): value is Fn => typeof value === "function";
+
+function printed(value: unknown): string {
+  return value === MISSING || value === undefined || value === null ? "<no value>" : finiteText(value);
+}
+
+/** Returns entries in Go's iteration order, or undefined if the value is not iterable. */
+function entriesOf(value: unknown): (readonly [unknown, unknown])[] | undefined {
+  if (value === MISSING || value === null || value === undefined) return [];
+  if (Array.isArray(value)) return value.map((item, i) => [i, item as unknown] as const);
+  if (typeof value === "number" && Number.isInteger(value))
+    return Array.from({ length: value }, (_, i) => [i, i] as const);
+  if (!isGoMap(value)) return undefined;
+  return sortedKeys(value).map((key) => [key, value[key]] as const);
+}
+
+function textOf(expression: Expression): string {
+  switch (expression.type) {
+    case "dot":
+      return ".";
+    case "literal":
+      return typeof expression.value === "string" ? goQuote(expression.value) : finiteText(expression.value);
+    case "field":
+      return expression.names.map((n) => `.${n}`).join("");
+    case "variable":
+      return expression.name + expression.names.map((n) => `.${n}`).join("");
+    case "chain":
+      return `(${expression.of.text})${expression.names.map((n) => `.${n}`).join("")}`;
+    case "function":
+      return expression.name;
+    default:
+      return assertNever(expression);
+  }
+}

@@ -1,0 +1,219 @@
+import type { KernelEvent } from "../../machine/kernel/event-queue";
+import { Future, type Waiter } from "../../machine/kernel/future";
+import type { ExitStatus, Process } from "../../machine/kernel/process";
+import { Mailbox, type Task } from "../../machine/kernel/task";
+import type { ObjectRef } from "../../machine/userland/io";
+import { Pipe } from "../../machine/userland/shell/pipe";
+import type { Screen } from "../../machine/userland/system";
+import type { Machine } from "./machine-system";
+import { Shell } from "./shell";
+
+/** The maximum output of a command line, in characters. Further output is dropped with a notice. */
+const OUTPUT_LIMIT = 4_000_000;
+/** The maximum number of history entries. */
+const HISTORY = 1000;
+
+/** Receives a command line's output synchronously, in the event that writes it. */
+export interface TerminalSink {
+  output(stream: "out" | "err", text: string, ref?: ObjectRef): void;
+  /** Opens the editor. The result arrives as `edited` in an input. */
+  edit(name: string, text: string): void;
+  /** Opens a URL in the browser without waiting. */
+  browse?(url: string): void;
+  /** Called when the line finishes, with the shell's working directory and any unread input. */
+  exit(code: number, cwd: string, unread: readonly string[]): void;
+}
+
+/** User input to a running command line. */
+export type ShellInput =
+  /** `key` marks a Ctrl+C keypress, which `kubectl exec -it` forwards. Otherwise only SIGINT is sent. */
+  | { readonly kind: "interrupt"; readonly key?: boolean }
+  /** A line of keyboard input, without its newline. */
+  | { readonly kind: "text"; readonly text: string }
+  | { readonly kind: "end" }
+  /** The editor was closed. `text` is null if it was not saved. */
+  | { readonly kind: "edited"; readonly text: string | null };
+
+/** The state of a command line. `waiting` means that it is blocked on user input. */
+export type LineState = "running" | "waiting" | "done";
+
+interface Job {
+  readonly id: string;
+  readonly line: string;
+  readonly width: number;
+  /** True for tab completion queries, which the user did not type. */
+  readonly hidden: boolean;
+  readonly keyboard: Pipe;
+  readonly context: KernelEvent;
+  sink: TerminalSink | undefined;
+  editor: Future<string | undefined> | undefined;
+  written: number;
+}
+
+/** A workstation terminal with one bash, which runs one line at a time. */
+export class TerminalSession {
+  readonly shell: Shell;
+  readonly #machine: Machine;
+  readonly #name: string;
+  readonly #lines: Mailbox<Job>;
+  #bash: Process | undefined;
+  #job: Job | undefined;
+
+  constructor(machine: Machine, name: string) {
+    this.#machine = machine;
+    this.#name = name;
+    this.shell = new Shell(machine);
+    this.#lines = new Mailbox<Job>(machine.host.kernel);
+  }
+
+  /** The ID of the running line, or undefined at the prompt. */
+  get busy(): string | undefined {
+    return this.#job?.id;
+  }
+
+  run(id: string, line: string, width: number, hidden: boolean, sink: TerminalSink | undefined): void {
+    const { kernel } = this.#machine.host;
+    const keyboard = new Pipe(kernel, false);
+    this.#job = {
+      id,
+      line,
+      width,
+      hidden,
+      keyboard,
+      context: kernel.context,
+      sink,
+      editor: undefined,
+      written: 0,
+    };
+    const { history } = this.shell.state;
+    if (!hidden && line.trim() !== "") history.push(line);
+    if (history.length > HISTORY) history.shift();
+    this.#lines.push(this.#job);
+    if (this.#bash?.alive !== true) this.#start();
+  }
+
+  input(input: ShellInput): void {
+    const job = this.#job;
+    if (job === undefined) return;
+    switch (input.kind) {
+      case "interrupt":
+        // Ctrl+C discards unread input.
+        job.keyboard.takeUnread();
+        this.shell.interrupt(input.key === true);
+        return;
+      case "text":
+        job.keyboard.write(`${input.text}\n`);
+        return;
+      case "end":
+        job.keyboard.end();
+        return;
+      case "edited": {
+        const { editor } = job;
+        job.editor = undefined;
+        editor?.resolve(input.text ?? undefined);
+      }
+    }
+  }
+
+  state(id: string): LineState {
+    const job = this.#job;
+    if (job?.id !== id) return "done";
+    return job.editor !== undefined || job.keyboard.waiting ? "waiting" : "running";
+  }
+
+  #start(): void {
+    const bash = this.#machine.host.start(`bash-${this.#name}`, (process) => this.#serve(process));
+    this.#bash = bash;
+    // If bash is killed or crashes, its children exit too, and the next line starts a new shell.
+    const waiter: Waiter = { settled: (status) => this.#died(status as ExitStatus) };
+    bash.exited.addWaiter(waiter);
+  }
+
+  *#serve(process: Process): Task {
+    for (;;) {
+      const job = yield* this.#lines.receive();
+      process.kernel.adopt(job.context);
+      const { state } = this.shell;
+      const { status } = state;
+      const screen = this.#screen(job);
+      process.output = (line) => screen.err(`${typeof line === "string" ? line : line()}\n`);
+      const code = yield* this.shell.run(process, job.line, screen);
+      if (job.hidden) state.status = status;
+      this.#done(job, code);
+    }
+  }
+
+  #died({ code }: ExitStatus): void {
+    this.shell.hangUp();
+    if (this.#job !== undefined) this.#done(this.#job, code);
+  }
+
+  #done(job: Job, code: number): void {
+    if (this.#job === job) this.#job = undefined;
+    job.sink?.exit(code, this.shell.state.cwd, job.keyboard.takeUnread());
+    job.sink = undefined;
+  }
+
+  #screen(job: Job): Screen {
+    const { kernel } = this.#machine.host;
+    const write = (stream: "out" | "err", text: string, ref?: ObjectRef): void => {
+      if (job.sink === undefined || job.written > OUTPUT_LIMIT) return;
+      job.written += text.length;
+      if (job.written > OUTPUT_LIMIT) job.sink.output("err", "\n… (the rest of this output is not shown)\n");
+      else job.sink.output(stream, text, ref);
+    };
+    return {
+      width: job.width,
+      tty: true,
+      keyboard: job.keyboard,
+      out: (text, ref) => write("out", text, ref),
+      err: (text) => write("err", text),
+      browse: (url) => job.sink?.browse?.(url),
+      *edit(name, text): Task<string | undefined> {
+        const saved = new Future<string | undefined>(kernel);
+        job.editor = saved;
+        job.sink?.edit(name, text);
+        return yield* saved;
+      },
+    };
+  }
+}
+
+/** All terminals of the workstation. */
+export class Terminals {
+  readonly #machine: Machine;
+  readonly #sessions = new Map<string, TerminalSession>();
+  /** Sinks of lines that are about to be run, by their id. */
+  readonly #awaited = new Map<string, TerminalSink>();
+
+  constructor(machine: Machine) {
+    this.#machine = machine;
+  }
+
+  /** Subscribes to the output and result of the command line with this id. */
+  listen(id: string, sink: TerminalSink): void {
+    this.#awaited.set(id, sink);
+  }
+
+  session(name: string): TerminalSession {
+    let found = this.#sessions.get(name);
+    if (found === undefined) this.#sessions.set(name, (found = new TerminalSession(this.#machine, name)));
+    return found;
+  }
+
+  /** Returns the session that is running the line, if any. */
+  running(id: string): TerminalSession | undefined {
+    for (const session of this.#sessions.values()) if (session.busy === id) return session;
+    return undefined;
+  }
+
+  run(session: string, id: string, line: string, width: number, hidden: boolean): void {
+    const sink = this.#awaited.get(id);
+    this.#awaited.delete(id);
+    this.session(session).run(id, line, width, hidden, sink);
+  }
+
+  state(id: string): LineState {
+    return this.running(id)?.state(id) ?? "done";
+  }
+}
