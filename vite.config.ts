@@ -25,28 +25,24 @@ const INDIRECT_PACKAGES = [
 
 const testsIn = (...folders: string[]): string[] => folders.map((folder) => `src/${folder}/**/*.test.ts`);
 /** These tests run with only the base images. */
-const CORE = testsIn("sim", "scene");
+const CORE = testsIn("machine", "kubernetes", "tools", "cluster", "scene", "testing/harness");
 const SIMULATION = testsIn(
-  "world",
-  "scenarios",
-  "controller-tests",
   "shared",
-  "exercises",
-  "worker",
-  "server",
+  "world",
+  "engine/scenarios",
+  "engine/controller-tests",
+  "engine/twin",
+  "app/worker",
   "cli",
-  "cli-support",
-  "conformance",
-  "check",
-  "library",
-  "twin",
+  "testing/conformance",
+  "testing/exercises",
 );
 /** These tests run the real kubectl, Helm and client libraries. */
-const CLIENTS = testsIn("conformance/clients");
+const CLIENTS = testsIn("testing/conformance/clients");
 /** This test installs the built package. */
 const PACKED = ["src/cli/library/packed.test.ts"];
 /** These tests play every lesson. */
-const LESSONS = [...testsIn("lessons"), "src/app/ui/testing/play.test.ts"];
+const LESSONS = [...testsIn("app/lessons", "testing/lessons"), "src/app/ui/testing/play.test.ts"];
 
 /** V8 assumes idle cores for optimization and garbage collection, but the tests use every core. */
 const V8_FLAGS = [

@@ -1,14 +1,17 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * Checks imports against boundaries.json, and rejects import cycles between files and between the folders of src.
+ * Checks imports against boundaries.json, and rejects import cycles between files.
+ *
+ * `layers` lists the folders of src from top to bottom. A folder may import only from lower layers, types included.
  *
  * A zone is a folder or a file. A file belongs to the zone with the longest matching path; `*` matches one segment,
  * so each folder under src/app/ui is its own zone. A zone may import itself, the zones in `may`, those in `types` (with
  * `import type` only), and its `packages`. `needsIn` names a file in the zone whose `needs` lists sibling folders
- * that it may also import. The `never` rules apply to zones and tests alike.
+ * that it may also import. Permission for a folder covers the zones inside it, except those marked `separate`.
+ * The `never` rules apply to zones and tests alike.
  *
- * Files of one top-level folder may form a type-only cycle; the folders themselves may not.
+ * Files of one top-level folder may form a type-only cycle.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
@@ -18,10 +21,12 @@ import { parseSync, Visitor } from "vite";
 import { parse } from "yaml";
 
 /**
- * @typedef {{ path: string, may: string[], types?: string[], packages?: string[], needsIn?: string }} Zone
+ * @typedef {{
+ *   path: string, may: string[], types?: string[], packages?: string[], needsIn?: string, separate?: boolean
+ * }} Zone
  * @typedef {{ why: string, from: string[], to: string[] }} Never
  * @typedef {{ may: string[], packages: string[] }} Tests
- * @typedef {{ zones: Zone[], never?: Never[], tests: Tests, onlyTestsImport: string[] }} Table
+ * @typedef {{ layers: string[][], zones: Zone[], never?: Never[], tests: Tests, onlyTestsImport: string[] }} Table
  * @typedef {{ from: string, specifier: string, typeOnly: boolean }} Import
  */
 
@@ -120,7 +125,10 @@ export function violation(table, edge, target) {
   if (other.root === root) return undefined;
   const allowed = [...zone.may, ...needsOf(zone, root), ...(edge.typeOnly ? (zone.types ?? []) : [])];
   if (isTest) allowed.push(...table.tests.may);
-  if (allowed.some((p) => isUnder(other.root, p) || isUnder(target, p))) return undefined;
+  const relevant = other.zone.separate
+    ? allowed.filter((p) => p === "src" || isUnder(p, other.root))
+    : allowed;
+  if (relevant.some((p) => isUnder(other.root, p) || isUnder(target, p))) return undefined;
   return `${edge.from}: ${root} must not import ${target}${edge.typeOnly ? " (not even its types)" : ""}`;
 }
 
@@ -151,31 +159,20 @@ export function cycles(graph) {
 }
 
 /**
- * Finds cycles between the top-level folders of src, and names one import for each step. Test files are left out:
+ * Rejects an import from a top-level folder of src into one that is not below it. Test files are left out:
  * nothing imports them, so they add no dependency to their folder.
- * @param {readonly (readonly [from: string, target: string])[]} imports @returns {string[]}
+ * @param {Table} table @param {string} from @param {string} target @returns {string | undefined}
  */
-export function folderCycles(imports) {
-  /** @type {Map<string, string[]>} */
-  const graph = new Map();
-  /** @type {Map<string, string>} */
-  const examples = new Map();
-  for (const [from, target] of imports) {
-    const [source, other] = [topFolderOf(from), topFolderOf(target)];
-    if (!source || !other || source === other || TEST.test(from) || examples.has(`${source} ${other}`))
-      continue;
-    examples.set(`${source} ${other}`, `${from} imports ${target}`);
-    graph.set(source, [...(graph.get(source) ?? []), other]);
-  }
-  return cycles(graph).map((cycle) => {
-    const folders = cycle.split(" > ");
-    const steps = folders.slice(1).map((folder, i) => examples.get(`${folders[i]} ${folder}`));
-    return `folder cycle: ${cycle} (${steps.join("; ")})`;
-  });
+export function layerViolation(table, from, target) {
+  const [source, other] = [topFolderOf(from), topFolderOf(target)];
+  if (!source || !other || source === other || TEST.test(from)) return undefined;
+  const depthOf = (/** @type {string} */ folder) => table.layers.findIndex((layer) => layer.includes(folder));
+  if (depthOf(source) >= 0 && depthOf(other) > depthOf(source)) return undefined;
+  return `${from} must not import ${target}: ${other} is not below ${source}`;
 }
 
 /** @param {string} file @returns {string | undefined} */
-const topFolderOf = (file) => /^src\/[^/]+/.exec(file)?.[0];
+const topFolderOf = (file) => /^src\/([^/]+)\//.exec(file)?.[1];
 
 /** @param {string} from @param {string} specifier @returns {string | undefined} */
 function resolve(from, specifier) {
@@ -199,8 +196,6 @@ export function check(table) {
   const problems = [];
   /** @type {Map<string, string[]>} */
   const graph = new Map();
-  /** @type {[from: string, target: string][]} */
-  const imports = [];
   for (const file of [...filesUnder("src"), ...filesUnder("e2e")]) {
     /** @type {string[]} */
     const values = [];
@@ -212,13 +207,12 @@ export function check(table) {
         problems.push(`${file}: cannot find ${edge.specifier}`);
         continue;
       }
-      const problem = violation(table, edge, target);
+      const problem = violation(table, edge, target) ?? (target && layerViolation(table, file, target));
       if (problem) problems.push(problem);
-      if (target) imports.push([file, target]);
       if (target && !edge.typeOnly) values.push(target);
     }
   }
-  return [...problems, ...cycles(graph).map((cycle) => `file cycle: ${cycle}`), ...folderCycles(imports)];
+  return [...problems, ...cycles(graph).map((cycle) => `file cycle: ${cycle}`)];
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

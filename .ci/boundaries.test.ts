@@ -6,17 +6,22 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { check, cycles, importsOf, violation, zoneOf } from "./boundaries.mjs";
 
 const table = {
+  layers: [["a"], ["b", "beside-b"], ["c"]],
   zones: [
     { path: "src/shared", may: [] },
     { path: "src/machine/kernel", may: ["src/shared"] },
     { path: "src/kubernetes/etcd", may: ["src/machine/kernel"] },
     { path: "src/kubernetes/etcd/client", may: ["src/machine/kernel"] },
     { path: "src/kubernetes/apiserver", may: ["src/kubernetes/etcd/client"], packages: ["yaml", "node:"] },
-    { path: "src/testing/harness", may: ["src/sim"] },
-    { path: "src/app/ui/store", may: ["src/shared"], types: ["src/sim"] },
+    { path: "src/testing/harness", may: ["src/machine", "src/kubernetes", "src/testing/harness"] },
+    {
+      path: "src/app/ui/store",
+      may: ["src/shared"],
+      types: ["src/machine", "src/kubernetes", "src/testing/harness"],
+    },
     { path: "src/app/ui/*", may: ["src/app/ui/store"] },
   ],
-  tests: { may: ["src/sim"], packages: ["vitest"] },
+  tests: { may: ["src/machine", "src/kubernetes", "src/testing/harness"], packages: ["vitest"] },
   onlyTestsImport: ["src/testing/harness"],
 };
 
@@ -93,11 +98,13 @@ describe("violation", () => {
 });
 
 it.each([
-  ["sim/cluster/a.ts", "world/istio/images.ts", false],
-  ["twin/a.test.ts", "world/istio/images.ts", false],
-  ["scene/a.test.ts", "lazy/whole.ts", false],
-  ["world/istio/a.ts", "sim/api/types.ts", false],
+  ["cluster/a.ts", "world/istio/images.ts", false],
+  ["engine/twin/a.test.ts", "world/istio/images.ts", false],
+  ["scene/a.test.ts", "engine/lazy/whole.ts", false],
+  ["world/istio/a.ts", "kubernetes/api/types.ts", false],
   ["world/istio/a.ts", "world/redis/images.ts", false],
+  ["cli/library/a.ts", "cluster/custom-controller/sandbox.ts", false],
+  ["cli/library/a.ts", "cluster/cluster.ts", true],
   ["world/istio/a.ts", "world/kit/api.ts", true],
   ["world/istio/a.ts", "world/envoy/images.ts", true],
 ])("keeps core and products apart: %s imports %s: %s", (from, to, may) => {
@@ -131,7 +138,7 @@ describe("cycles", () => {
   });
 });
 
-describe("cycles between top-level folders", () => {
+describe("layers", () => {
   /** Checks a source tree in which the zones permit every import. */
   function problemsIn(files: Readonly<Record<string, string>>): string[] {
     const before = process.cwd();
@@ -157,20 +164,27 @@ describe("cycles between top-level folders", () => {
     `export * from "../a/leaf";`,
     `await import("../a/leaf");`,
     `type A = import("../a/leaf").A;`,
-  ])("rejects one that is closed by %s", (source) => {
+  ])("rejects an upward import: %s", (source) => {
     expect(problemsIn({ ...aImportsB, "b/main.ts": source })).toEqual([
-      "folder cycle: src/a > src/b > src/a (src/a/main.ts imports src/b/leaf.ts; src/b/main.ts imports src/a/leaf.ts)",
+      "src/b/main.ts must not import src/a/leaf.ts: a is not below b",
     ]);
   });
 
-  it("rejects one through three folders and a test helper", () => {
+  it("rejects an upward import by a test helper", () => {
     const others = { "b/main.ts": `import "../c/leaf";`, "c/testing/helper.ts": `import "../../a/leaf";` };
-    expect(problemsIn({ ...aImportsB, ...others })).toEqual([
-      expect.stringContaining("src/a > src/b > src/c > src/a"),
+    expect(problemsIn({ ...aImportsB, ...others })).toEqual([expect.stringContaining("a is not below c")]);
+  });
+
+  it("rejects an import within a layer, and one from an unlisted folder", () => {
+    const files = { "beside-b/main.ts": `import "../b/leaf";`, "d/main.ts": `import "../c/leaf";` };
+    expect(problemsIn(files)).toEqual([
+      expect.stringContaining("b is not below beside-b"),
+      expect.stringContaining("c is not below d"),
     ]);
   });
 
-  it("accepts imports in one direction, and a test file that imports against it", () => {
-    expect(problemsIn({ ...aImportsB, "b/main.test.ts": `import "../a/leaf";` })).toEqual([]);
+  it("accepts downward imports, and upward ones by test files", () => {
+    const others = { "b/main.ts": `import "../c/leaf";`, "c/leaf.test.ts": `import "../a/leaf";` };
+    expect(problemsIn({ ...aImportsB, ...others })).toEqual([]);
   });
 });

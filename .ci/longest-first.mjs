@@ -8,7 +8,9 @@ import path from "node:path";
 /** Slowest first. */
 export const SLOW_TESTS = [
   "src/testing/harness/swarm/swarm.test.ts",
-  ...["add-ons", "tutorials", "machines", "exams"].map((name) => `src/testing/exercises/${name}/exercises.test.ts`),
+  ...["add-ons", "tutorials", "machines", "exams"].map(
+    (name) => `src/testing/exercises/${name}/exercises.test.ts`,
+  ),
   "src/app/ui/testing/play.test.ts",
   "src/testing/harness/swarm/swarm-even.test.ts",
 ];

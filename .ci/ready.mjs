@@ -25,7 +25,20 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url))
   .replaceAll("\\", "/")
   .replace(/\/$/, "");
 /** Tests must not mock modules in these folders. */
-const FOLDERS = ["shared", "sim", "world", "lazy", "scene", "worker/host", "worker/pace", "worker/protocol"];
+const FOLDERS = [
+  "shared",
+  "machine",
+  "kubernetes",
+  "tools",
+  "cluster",
+  "world",
+  "scene",
+  "engine/lazy",
+  "app/worker/host",
+  "app/worker/pace",
+  "app/worker/protocol",
+  "testing/harness",
+];
 /** Inside node_modules, so that vitest externalizes the builds. */
 const BUILDS = `${ROOT}/node_modules/.cache/ready`;
 /** Retention of old builds, which a concurrent test run may still use. */

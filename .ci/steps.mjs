@@ -52,7 +52,7 @@ function vitest(name, ...chosen) {
   };
 }
 
-/** @param {string[]} folders each like `src/sim/` @returns {Check} a step that runs the tests in them */
+/** @param {string[]} folders each like `src/kubernetes/` @returns {Check} a step that runs the tests in them */
 export function testsIn(folders) {
   const clients = "src/testing/conformance/clients/";
   const hasClients = folders.some((folder) => folder.startsWith(clients) || clients.startsWith(folder));

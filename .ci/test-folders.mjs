@@ -3,29 +3,52 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
 
-/** Former folder names remain valid arguments. */
-const MOVED = {
-  "src/futures/": "src/scenarios/",
-  "src/futures/living/": "src/scenarios/runner/",
-  "src/house/": "src/repo-checks/",
-  "src/late/": "src/lazy/",
-  "src/server/": "src/cli/",
-  "src/server/clients/": "src/conformance/clients/",
-  "src/server/real/": "src/conformance/real/",
-  "src/server/try/": "src/check/",
-  "src/sim/node/kubelet/volumes/lasting/": "src/sim/node/kubelet/volumes/persistent/",
-  "src/ui/futures/": "src/ui/scenarios/",
-  "src/ui/i18n/": "src/i18n/",
-  "src/ui/keep/": "src/ui/persistence/",
-  "src/ui/words/": "src/ui/glossary/",
-};
+/** @param {string} to @param {string} names @param {string} [from] @returns {[string, string][]} */
+const movedInto = (to, names, from = "") =>
+  names.split(" ").map((name) => [`${from}${name}`, `${to}/${name}`]);
+
+/** Former folder names remain valid arguments. A folder follows each move that concerns it, from first to last. */
+const MOVES = [
+  ["futures/living", "scenarios/runner"],
+  ["futures", "scenarios"],
+  ["house", "repo-checks"],
+  ["late", "lazy"],
+  ["server/clients", "conformance/clients"],
+  ["server/real", "conformance/real"],
+  ["server/try", "check"],
+  ["server", "cli"],
+  ["sim/node/kubelet/volumes/lasting", "sim/node/kubelet/volumes/persistent"],
+  ["ui/futures", "ui/scenarios"],
+  ["ui/i18n", "i18n"],
+  ["ui/keep", "ui/persistence"],
+  ["ui/words", "ui/glossary"],
+  ["sim/api/pki", "shared/pki"],
+  ["sim/api/notation", "shared/time"],
+  ["sim/api/requests", "shared/http"],
+  ["sim/cluster", "cluster"],
+  ["sim/testing", "testing/harness"],
+  ["lessons/testing", "testing/lessons"],
+  ["cli-support", "cli/support"],
+  ...movedInto("machine", "kernel wire userland shell sites", "sim/"),
+  ...movedInto("kubernetes", "api apiserver etcd raft client controllers scheduler cloud node", "sim/"),
+  ...movedInto("tools", "kubectl etcdctl terminal", "sim/"),
+  ...movedInto("cluster", "custom-controller", "sim/"),
+  ...movedInto("engine", "lazy scenarios controller-tests twin"),
+  ...movedInto("app", "ui worker i18n lessons class"),
+  ...movedInto("cli", "check server library"),
+  ...movedInto("testing", "bench fuzz conformance exercises repo-checks"),
+].map(([from, to]) => ({ from: `src/${from}/`, to: `src/${to}/` }));
 
 /** @param {string} arg with or without `src/` @returns {string[]} the existing folders that it selects */
 export function foldersOf(arg) {
-  const folder = path.posix.join("src", arg.replaceAll("\\", "/").replace(/^(?:\.\/)?src\//, ""), "/");
-  const moved = Object.entries(MOVED).flatMap(([from, to]) => {
-    if (folder.startsWith(from)) return [to + folder.slice(from.length)];
-    return from.startsWith(folder) ? [to] : [];
-  });
-  return [...new Set([folder, ...moved])].filter((candidate) => existsSync(candidate));
+  const folders = new Set([
+    path.posix.join("src", arg.replaceAll("\\", "/").replace(/^(?:\.\/)?src\//, ""), "/"),
+  ]);
+  for (const { from, to } of MOVES)
+    for (const folder of [...folders]) {
+      if (folder.startsWith(from)) folders.add(to + folder.slice(from.length));
+      else if (from.startsWith(folder)) folders.add(to);
+    }
+  const existing = [...folders].filter((folder) => existsSync(folder));
+  return existing.filter((folder) => !existing.some((other) => other !== folder && folder.startsWith(other)));
 }

@@ -3,8 +3,8 @@
 /**
  * `npm test`: runs the quick tier, two at a time, continuing after failures. Prints timings, ends with the line `N
  * passed, N failed, N skipped`, and exits with 0 only if nothing failed. `npm test -- unit e2e` runs selected steps,
- * `npm test -- kubernetes/etcd` the tests of a folder, and `npm test -- help` lists the steps. Runs before dependencies are
- * installed, so it may only use Node built-ins.
+ * `npm test -- kubernetes/etcd` the tests of a folder, and `npm test -- help` lists the steps. Runs before
+ * dependencies are installed, so it may only use Node built-ins.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -143,7 +143,10 @@ async function test(checks, tier) {
 }
 
 const wanted = process.argv.slice(2).filter((arg) => !FLAGS.has(arg));
-const list = [...CHECKS, { name: "FOLDER", about: "only the tests of a folder below src, such as kubernetes/etcd" }]
+const list = [
+  ...CHECKS,
+  { name: "FOLDER", about: "only the tests of a folder below src, such as kubernetes/etcd" },
+]
   .map(({ name, about }) => `  ${name.padEnd(12)}${about}`)
   .join("\n");
 const others = wanted.filter((name) => !CHECKS.some((check) => check.name === name));

@@ -120,8 +120,13 @@ it("fails for a missing prerequisite or quick result, and runs the other steps",
 });
 
 it("accepts former folder names", () => {
-  expect(["late", "src/cli/server/try/"].flatMap(foldersOf)).toEqual(["src/engine/lazy/", "src/cli/check/"]);
-  expect(foldersOf("server")).toEqual(expect.arrayContaining(["src/cli/server/", "src/cli/", "src/cli/check/"]));
+  expect(["late", "src/server/try/"].flatMap(foldersOf)).toEqual(["src/engine/lazy/", "src/cli/check/"]);
+  expect(foldersOf("server")).toEqual(expect.arrayContaining(["src/cli/", "src/testing/conformance/real/"]));
+  expect(foldersOf("sim/etcd")).toEqual(["src/kubernetes/etcd/"]);
+  expect(foldersOf("ui/keep")).toEqual(["src/app/ui/persistence/"]);
+  expect(foldersOf("lessons")).toEqual(["src/testing/lessons/", "src/app/lessons/"]);
+  expect(foldersOf("sim")).toEqual(expect.arrayContaining(["src/machine/kernel/", "src/shared/pki/"]));
+  expect(foldersOf("sim/nothing")).toEqual([]);
 });
 
 it("lists each step after its dependencies", () => {

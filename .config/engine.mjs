@@ -9,7 +9,15 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-const FOLDERS = ["src/sim", "src/world", "src/shared", "src/engine/lazy"];
+const FOLDERS = [
+  "src/machine",
+  "src/kubernetes",
+  "src/tools",
+  "src/cluster",
+  "src/world",
+  "src/shared",
+  "src/engine/lazy",
+];
 /** Sources of the API schemas. */
 const FILES = [".config/schema-facts.txt", ".config/schema-kinds.mjs", ".config/schemas.mjs"];
 /** The package that the schema files read. */
@@ -24,7 +32,7 @@ const quickJsBase64 = () => readFileSync(path.join(ROOT, "node_modules/quickjs-w
 export function isEngineFile(file) {
   if (FILES.includes(file) || /^src\/world\/[^/]+\/sites\//.test(file)) return true;
   if (!FOLDERS.some((folder) => file.startsWith(`${folder}/`))) return false;
-  return /(?<!\.test|\.d)\.ts$/.test(file) && !file.startsWith("src/testing/harness/");
+  return /(?<!\.test|\.d)\.ts$/.test(file);
 }
 
 /** @param {Iterable<readonly [string, string]>} sources names and contents @returns {string} */

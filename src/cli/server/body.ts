@@ -1,5 +1,9 @@
 import { err, ok, type Result } from "../../shared/result";
-import { badRequest, requestEntityTooLarge, unsupportedMediaType } from "../../kubernetes/api/requests/status";
+import {
+  badRequest,
+  requestEntityTooLarge,
+  unsupportedMediaType,
+} from "../../kubernetes/api/requests/status";
 import { isTooDeep, TOO_DEEP } from "../../shared/data/max-depth";
 import { inspectJson } from "../../kubernetes/api/text/json";
 import { readYaml } from "../../kubernetes/api/text/yaml";

@@ -2,7 +2,11 @@
 import type { Host } from "../../machine/kernel/host";
 import type { Task } from "../../machine/kernel/task";
 import { MS, SECOND, type Micros } from "../../machine/kernel/time";
-import { kubeletControls, waitUntil, type KubeletSettings } from "../../kubernetes/node/kubelet/machine/control";
+import {
+  kubeletControls,
+  waitUntil,
+  type KubeletSettings,
+} from "../../kubernetes/node/kubelet/machine/control";
 import { shutdownGroups, shutDownPods } from "../../kubernetes/node/kubelet/machine/node-shutdown";
 import { containersOn } from "../../kubernetes/node/runtime/shims";
 

@@ -16,7 +16,7 @@ const files = import.meta.glob<string>("../../world/base/sites/**", {
   import: "default",
 });
 const texts = Object.fromEntries(
-  Object.entries(files).map(([file, text]) => [file.replace("../world/base/sites/", ""), text]),
+  Object.entries(files).map(([file, text]) => [file.replace("../../world/base/sites/", ""), text]),
 );
 
 world.traits.provide([TRAITS]);

@@ -2,7 +2,15 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import type { ApiObject, Lease, Pod, Status } from "../api/types";
 import type { ObjectFact } from "./storage/stored-value";
-import { CONFIG_MAPS, JSON_PATCH, MERGE, PODS, STRATEGIC, configMap, pod } from "../../testing/harness/api-samples";
+import {
+  CONFIG_MAPS,
+  JSON_PATCH,
+  MERGE,
+  PODS,
+  STRATEGIC,
+  configMap,
+  pod,
+} from "../../testing/harness/api-samples";
 import { ADMIN, ApiWorld } from "../../testing/harness/api-world";
 
 let world: ApiWorld;

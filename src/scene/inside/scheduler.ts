@@ -4,7 +4,11 @@ import { textIn } from "../../shared/data/record";
 import { toleratesAny } from "../../kubernetes/api/objects/taints";
 import type { Decision } from "../../kubernetes/scheduler/decision";
 import type { QueuedKeys } from "../../kubernetes/scheduler/queue/scheduling-queue";
-import { schedulingQueues, SchedulingRound, type DroppedNode } from "../../kubernetes/scheduler/scheduling-round";
+import {
+  schedulingQueues,
+  SchedulingRound,
+  type DroppedNode,
+} from "../../kubernetes/scheduler/scheduling-round";
 import type { Reader, ReaderContext } from "./reader";
 import type { AttemptView, DroppedRow, QueueName, QueuesView, SchedulerPicture } from "./scheduler-types";
 import { nameOf } from "./sync-view";

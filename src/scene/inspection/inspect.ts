@@ -3,7 +3,13 @@ import { afterFirst } from "../../shared/text/path";
 import { groupBy } from "../../shared/data/group-by";
 import { isRecord } from "../../shared/data/record";
 import { formatTime } from "../../shared/time/time";
-import type { ApiObject, NetworkPolicy, PersistentVolumeClaim, Pod, Service } from "../../kubernetes/api/types";
+import type {
+  ApiObject,
+  NetworkPolicy,
+  PersistentVolumeClaim,
+  Pod,
+  Service,
+} from "../../kubernetes/api/types";
 import type { Cluster } from "../../cluster/cluster";
 import type { Micros } from "../../machine/kernel/time";
 import { controllerOf } from "../../kubernetes/api/objects/meta";

@@ -13,7 +13,13 @@ import { findResource } from "../../kubernetes/api/registry";
 import { parsePath, type ResourcePath } from "../../kubernetes/api/requests/request-info";
 import type { ResourceDefinition } from "../../kubernetes/api/resource";
 import { parseLabelSelector } from "../../kubernetes/api/requests/selector";
-import { alreadyExists, conflict, notFound, success, tooOldResourceVersion } from "../../kubernetes/api/requests/status";
+import {
+  alreadyExists,
+  conflict,
+  notFound,
+  success,
+  tooOldResourceVersion,
+} from "../../kubernetes/api/requests/status";
 import { formatTime } from "../../shared/time/time";
 import type { ApiObject, DeleteOptions, Status } from "../../kubernetes/api/types";
 import type { Exchange } from "../../machine/kernel/connection";

@@ -1,4 +1,8 @@
-import { makeContext, type ContextOptions, type ControllerContext } from "../../kubernetes/controllers/framework/context";
+import {
+  makeContext,
+  type ContextOptions,
+  type ControllerContext,
+} from "../../kubernetes/controllers/framework/context";
 import type { Controller } from "../../kubernetes/controllers/table";
 import { namespaces } from "../../kubernetes/api/kinds/namespace";
 import { forever } from "../../machine/kernel/test-network";

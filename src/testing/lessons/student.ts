@@ -6,7 +6,11 @@ import { SECOND } from "../../machine/kernel/time";
 import { PageTerminal } from "../harness/page-terminal";
 import type { Lesson, Step } from "../../app/lessons/format/lesson";
 import { commandOf, type Move } from "../../app/lessons/format/move";
-import { findLearnerMistake, type LearnerActivity, type LearnerMistake } from "../../app/lessons/judge/mistakes";
+import {
+  findLearnerMistake,
+  type LearnerActivity,
+  type LearnerMistake,
+} from "../../app/lessons/judge/mistakes";
 import {
   addName,
   hasWaited,

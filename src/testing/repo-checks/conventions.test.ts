@@ -12,7 +12,8 @@ const UNWRAPPED = /^(?:\||!\[| {4}|\$ )/;
 const MAX_LINES = 500;
 const MAX_TEST_LINES = 800;
 /** The fuzzer is exempt: it drives the simulation from outside. */
-const IN_SIMULATION = /^src\/(sim|world|scene)\/(?!testing\/fuzz\/)/;
+const IN_SIMULATION =
+  /^src\/(?:shared|machine|kubernetes|tools|cluster|world|scene|testing\/harness(?!\/fuzz))\//;
 
 /** Powers of big integers are exact everywhere; those of floating-point numbers are not. */
 function isBigInt(node: unknown): boolean {
@@ -74,11 +75,14 @@ it("names files in kebab-case and has no barrels", () => {
   expect(code.filter((name) => /^index\.tsx?$/.test(name))).toEqual([]);
 });
 
-it("has a README for each simulation module", () => {
-  const modules = readdirSync("src/sim", { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  expect(
-    modules.map((folder) => `src/sim/${folder.name}/README.md`).filter((file) => !existsSync(file)),
-  ).toEqual([]);
+it("has a README for each top-level folder and each simulation module", () => {
+  const modules = ["src", "src/machine", "src/kubernetes", "src/tools"].flatMap((parent) =>
+    readdirSync(parent, { withFileTypes: true })
+      .filter((entry) => entry.isDirectory())
+      .map((entry) => `${parent}/${entry.name}`),
+  );
+  const folders = [...modules, "src/cluster/custom-controller", "src/testing/harness"];
+  expect(folders.filter((folder) => !existsSync(`${folder}/README.md`))).toEqual([]);
 });
 
 describe("the checks themselves", () => {

@@ -105,7 +105,8 @@ v1.WindowsSecurityContextOptions gmsaCredentialSpec gmsaCredentialSpecName runAs
 `;
 
 /** Modules that act on objects, excluding those that only define the schema or print it. */
-const ACTING = /^src\/(?:sim|world)\/(?!kubectl\/|sites\/|testing\/|etcdctl|api\/(?:schema|types))/;
+const ACTING =
+  /^src\/(?:machine|kubernetes|tools|cluster|world)\/(?!kubectl\/|sites\/|etcdctl|api\/(?:schema|types))/;
 
 /** A field of a type, such as `core/v1.Container stdin`, with the first path that reaches it. */
 interface Field {

@@ -7,7 +7,7 @@ import { FILES, isProduct, textOf } from "./source-files";
 
 /** Modules that validate, default, print or describe fields without acting on them. */
 const PASSIVE_MODULES =
-  /^src\/sim\/(?:api\/(?:defaults|patch|printing|rules|schema|types|validation|warnings)|apiserver\/admission\/pod-security|kubectl|terminal)\b/;
+  /^src\/\w+\/(?:api\/(?:defaults|patch|printing|rules|schema|types|validation|warnings)|apiserver\/admission\/pod-security|kubectl|terminal)\b/;
 
 /** Types and fields that need no implementation, by reason. */
 const EXEMPTIONS: Readonly<Record<string, string>> = {
@@ -65,7 +65,10 @@ const excused = new Set(Object.values(EXEMPTIONS).flatMap((names) => names.split
 /** All tokens in the code that can act on a field. */
 const words = new Set(
   FILES.filter(
-    (file) => /^src\/(?:sim|world)\//.test(file) && isProduct(file) && !PASSIVE_MODULES.test(file),
+    (file) =>
+      /^src\/(?:machine|kubernetes|tools|cluster|world)\//.test(file) &&
+      isProduct(file) &&
+      !PASSIVE_MODULES.test(file),
   ).flatMap((file) => textOf(file).match(/[$\w-]+/g) ?? []),
 );
 

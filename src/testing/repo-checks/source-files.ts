@@ -10,11 +10,12 @@ export const FILES: readonly string[] = ["src", ".ci", ".config", "e2e", "docs"]
   .filter((name) => TEXT.test(name) && !name.startsWith("src/testing/repo-checks/"))
   .sort(compareText);
 
-/** True for product code, excluding tests and test helpers. */
+const TEST_SUPPORT =
+  /^src\/testing\/(?:harness|lessons|cli)\/|(?<!^src)\/testing\/|\/(?:clients|exercises)\/|\/test-[^/]*$/;
+
+/** True for product code and development programs, excluding tests and test helpers. */
 export function isProduct(file: string): boolean {
-  return (
-    /^src\/.*(?<!\.test)\.tsx?$/.test(file) && !/\/(?:testing|clients|exercises)\/|\/test-[^/]*$/.test(file)
-  );
+  return /^src\/.*(?<!\.test)\.tsx?$/.test(file) && !TEST_SUPPORT.test(file);
 }
 
 export function textOf(file: string): string {

@@ -30,13 +30,15 @@ function outdated(file: string, source: string): string[] {
 
 describe("the version of Kubernetes", () => {
   it("is defined only in shared/kubernetes/version.ts; components call versionOf(process)", () => {
-    const code = FILES.filter((file) => isProduct(file) && !/^src\/(?:sim\/api\/version|i18n\/)/.test(file));
+    const code = FILES.filter(
+      (file) => isProduct(file) && !/^src\/(?:shared\/kubernetes\/version|app\/i18n\/)/.test(file),
+    );
     expect(code.flatMap((file) => literals(file, textOf(file)))).toEqual([]);
   });
 
   it("matches comments, docs and Help", () => {
     const files = FILES.filter(
-      (file) => !/^src\/(?:exercises|world\/[^/]+\/(?:sites|exercises))\//.test(file),
+      (file) => !/^src\/(?:testing\/exercises|world\/[^/]+\/(?:sites|exercises))\//.test(file),
     );
     expect(["README.md", ...files].flatMap((file) => outdated(file, textOf(file)))).toEqual([]);
   });

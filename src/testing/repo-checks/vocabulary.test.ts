@@ -31,7 +31,15 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   answers: ["src/app/ui/classroom/teaching.ts", "src/kubernetes/node/dns/"],
   answered: ["src/app/ui/lessons/question.tsx"],
   // Copying objects, files and text.
-  copy: ["src/sim/", "src/world/", "src/app/ui/components/copy-text.ts"],
+  copy: [
+    "src/machine/",
+    "src/kubernetes/",
+    "src/tools/",
+    "src/cluster/",
+
+    "src/world/",
+    "src/app/ui/components/copy-text.ts",
+  ],
   // The kernel's promise type, and etcd's `ErrFutureRev`.
   future: ["src/machine/kernel/", "src/kubernetes/etcd/errors.ts"],
   // Terms of API Priority and Fairness.
@@ -45,61 +53,73 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Folders whose property names are checked. */
-const PROPERTY_SCOPE = /^src\/(?:sim|ui|i18n)\//;
+const PROPERTY_SCOPE =
+  /^src\/(?:shared\/(?:pki|http|time)|machine|kubernetes|tools|cluster|testing\/harness|app\/(?:ui|i18n))\//;
 
 /** Exact names of properties and CSS classes, each with the path prefixes under `src/` where it is allowed. */
 const ALLOWED_NAMES: readonly (readonly [names: string, ...prefixes: string[]])[] = [
   // Answers of a quiz.
-  ["answer answers", "ui/lessons/"],
-  ["answered show-answers", "ui/classroom/"],
-  ["answered", "i18n/*/console.ts", "i18n/*/lessons.ts"],
-  ["answeredNews", "i18n/*/classroom.ts"],
-  ["no-answers right-answers same-answer", "i18n/*/lessons.ts"],
-  [".lesson-answered .lesson-answers", "ui/theme/"],
+  ["answer answers", "app/ui/lessons/"],
+  ["answered show-answers", "app/ui/classroom/"],
+  ["answered", "app/i18n/*/console.ts", "app/i18n/*/lessons.ts"],
+  ["answeredNews", "app/i18n/*/classroom.ts"],
+  ["no-answers right-answers same-answer", "app/i18n/*/lessons.ts"],
+  [".lesson-answered .lesson-answers", "app/ui/theme/"],
   // The answer section of a DNS response.
-  ["answer", "sim/userland/tools/dns-tools.ts", "i18n/*/inside/request.ts"],
+  ["answer", "machine/userland/tools/dns-tools.ts", "app/i18n/*/inside/request.ts"],
   // Copying to the clipboard.
-  ["copy", "i18n/*/panels.ts", "i18n/*/persistence.ts", "i18n/*/scenarios.ts", "i18n/*/twin.ts"],
-  ["copyLink", "i18n/*/lessons.ts"],
-  ["copyMermaid copyPicture", "i18n/*/exporting.ts"],
+  [
+    "copy",
+    "app/i18n/*/panels.ts",
+    "app/i18n/*/persistence.ts",
+    "app/i18n/*/scenarios.ts",
+    "app/i18n/*/twin.ts",
+  ],
+  ["copyLink", "app/i18n/*/lessons.ts"],
+  ["copyMermaid copyPicture", "app/i18n/*/exporting.ts"],
   // The controller exercise that copies ConfigMaps.
-  ["copies", "i18n/*/controller-editor.ts"],
+  ["copies", "app/i18n/*/controller-editor.ts"],
   [
     "copy-as-source copy-differs copy-extra-key copy-missing copy-only copy-unwanted",
-    "i18n/*/controller-tests.ts",
+    "app/i18n/*/controller-tests.ts",
   ],
   // Upstream's term for the stored object in apply and diff.
-  ["live", "sim/api/fields/apply.ts", "sim/apiserver/registry/apply.ts", "sim/kubectl/commands/diff/"],
-  ["live", "ui/inspector/forms/yaml-editor.tsx"],
+  [
+    "live",
+    "kubernetes/api/fields/apply.ts",
+    "kubernetes/apiserver/registry/apply.ts",
+    "tools/kubectl/commands/diff/",
+  ],
+  ["live", "app/ui/inspector/forms/yaml-editor.tsx"],
   // The kind of a fact, which feeds the run's hash.
-  ["answer", "sim/cluster/facts.ts"],
+  ["answer", "cluster/facts.ts"],
   // Stored in sessionStorage to resume a lesson.
-  ["asked road", "ui/lessons/resume-state.ts"],
-  ["mishaps", "ui/lessons/lesson-navigator.ts"],
-  ["said", "ui/lessons/moves.ts"],
+  ["asked road", "app/ui/lessons/resume-state.ts"],
+  ["mishaps", "app/ui/lessons/lesson-navigator.ts"],
+  ["said", "app/ui/lessons/moves.ts"],
   // Members of messages in the class protocol.
-  ["deed", "ui/classroom/class-channel.ts", "ui/console/console-store.ts"],
-  ["desk", "ui/classroom/class-channel.ts"],
-  ["say", "ui/classroom/teaching.ts"],
-  ["told", "ui/store/navigation/serialize.ts"],
+  ["deed", "app/ui/classroom/class-channel.ts", "app/ui/console/console-store.ts"],
+  ["desk", "app/ui/classroom/class-channel.ts"],
+  ["say", "app/ui/classroom/teaching.ts"],
+  ["told", "app/ui/store/navigation/serialize.ts"],
   // Public through `kubarium.scene()` and `kubarium.branches()`.
-  ["deed", "i18n/branch-name.ts"],
-  ["ask", "i18n/*/views.ts"],
-  ["no-answer woke-late", "i18n/*/story.ts"],
+  ["deed", "app/i18n/branch-name.ts"],
+  ["ask", "app/i18n/*/views.ts"],
+  ["no-answer woke-late", "app/i18n/*/story.ts"],
   // Identifiers in the library's results and in `--json`.
-  ["one-copy rolls-on said", "i18n/*/scenarios.ts"],
-  ["both-copies", "i18n/*/controller-tests.ts"],
-  ["two-copies", "i18n/*/controller-tests.ts", "i18n/controller-tests.ts"],
+  ["one-copy rolls-on said", "app/i18n/*/scenarios.ts"],
+  ["both-copies", "app/i18n/*/controller-tests.ts"],
+  ["two-copies", "app/i18n/*/controller-tests.ts", "app/i18n/controller-tests.ts"],
   // Values of `data-*` attributes.
-  ["room", "ui/actions/situations.ts", "i18n/*/sharing.ts"],
-  ["copy", "i18n/*/inside/controller.ts", "i18n/*/inside/proxy.ts"],
-  ["late", "i18n/*/inside/etcd.ts"],
-  ["answer", "ui/sequence/mermaid.ts", "i18n/*/sequence.ts"],
+  ["room", "app/ui/actions/situations.ts", "app/i18n/*/sharing.ts"],
+  ["copy", "app/i18n/*/inside/controller.ts", "app/i18n/*/inside/proxy.ts"],
+  ["late", "app/i18n/*/inside/etcd.ts"],
+  ["answer", "app/ui/sequence/mermaid.ts", "app/i18n/*/sequence.ts"],
   // Members and union values of views that `scene` declares.
-  ["copies", "ui/inside/etcd/logs.tsx"],
-  ["answered", "ui/inside/proxy/stations.ts", "i18n/*/inside/proxy.ts", "i18n/*/why.ts"],
-  ["no-answer", "i18n/*/why.ts", "i18n/why.ts"],
-  ["ask-vote", "i18n/*/sequence.ts"],
+  ["copies", "app/ui/inside/etcd/logs.tsx"],
+  ["answered", "app/ui/inside/proxy/stations.ts", "app/i18n/*/inside/proxy.ts", "app/i18n/*/why.ts"],
+  ["no-answer", "app/i18n/*/why.ts", "app/i18n/why.ts"],
+  ["ask-vote", "app/i18n/*/sequence.ts"],
 ];
 
 const ALLOWANCES = ALLOWED_NAMES.flatMap(([names, ...prefixes]) =>
@@ -184,7 +204,7 @@ function vagueCssCommentsIn(file: string, source: string): string[] {
 
 /** In a prefix, `*` stands for the folder of any language. */
 function allows(allowance: (typeof ALLOWANCES)[number], { file, name }: Name): boolean {
-  const path = file.replace(/^src\/i18n\/\w+\//, "src/app/i18n/*/");
+  const path = file.replace(/^src\/app\/i18n\/\w+\//, "src/app/i18n/*/");
   return name === allowance.name && path.startsWith(`src/${allowance.prefix}`);
 }
 
@@ -258,7 +278,7 @@ it.each([
 
 it.each([
   ["src/app/ui/a.ts", ["deed", "tell", "said", "answer", "speech"]],
-  ["src/sim/a.test.ts", ["deed", "tell"]],
+  ["src/cluster/a.test.ts", ["deed", "tell"]],
   ["src/scene/a.ts", []],
 ])("checks the properties that are in scope for %s", (file, words) => {
   const source = `interface A { deed: 1; tell(): void }

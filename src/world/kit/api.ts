@@ -128,7 +128,13 @@ export {
   parseLabelSelector,
   SelectorError,
 } from "../../kubernetes/api/requests/selector";
-export { badRequest, forbidden, internalError, isStatus, pathNotFound } from "../../kubernetes/api/requests/status";
+export {
+  badRequest,
+  forbidden,
+  internalError,
+  isStatus,
+  pathNotFound,
+} from "../../kubernetes/api/requests/status";
 export { defineResource, type ResourceDefinition } from "../../kubernetes/api/resource";
 export { readYaml, splitDocuments } from "../../kubernetes/api/text/yaml";
 export type {

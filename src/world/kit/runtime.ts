@@ -37,7 +37,12 @@ export type {
   UpstreamRequest,
   Serving,
 } from "../../kubernetes/node/runtime/programs/behaviour";
-export { namesOf, PortableProgram, type Call, type Executable } from "../../kubernetes/node/runtime/programs/call";
+export {
+  namesOf,
+  PortableProgram,
+  type Call,
+  type Executable,
+} from "../../kubernetes/node/runtime/programs/call";
 export { httpGuards } from "../../kubernetes/node/runtime/programs/http-guard";
 export { behave } from "../../kubernetes/node/runtime/programs/interpreter";
 export { PLAIN, type ResponseRecord, type LogFormat } from "../../kubernetes/node/runtime/programs/log-lines";

@@ -1,5 +1,11 @@
 /** English messages for "What if" scenarios. */
-import type { Availability, WorkloadFault, Findings, FindingReasons, Knob } from "../../../engine/scenarios/experiment";
+import type {
+  Availability,
+  WorkloadFault,
+  Findings,
+  FindingReasons,
+  Knob,
+} from "../../../engine/scenarios/experiment";
 import type { Question } from "../../../engine/scenarios/questions";
 import { exactSpanText as span } from "../units";
 import { plural } from "./plural";

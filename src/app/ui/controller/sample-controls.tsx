@@ -1,6 +1,11 @@
 /** Buttons that change an exercise's sample objects, so that the controller has something to reconcile. */
 import { useCallback, useState, type ReactNode } from "react";
-import { SAMPLE_CONFIG_MAP, SAMPLE_SITE, samplePod, type ExerciseId } from "../../../engine/controller-tests/exercises";
+import {
+  SAMPLE_CONFIG_MAP,
+  SAMPLE_SITE,
+  samplePod,
+  type ExerciseId,
+} from "../../../engine/controller-tests/exercises";
 import { editorMessages } from "../../i18n/controller-editor";
 import type { Manifest } from "../../../shared/kubernetes/controller-manifests";
 import type { HttpRequestSpec } from "../../worker/protocol/protocol";

@@ -1,7 +1,11 @@
 /** Timeline of a scenario. Each segment shows its worst availability by colour and pattern. */
 import { Flag } from "lucide-react";
 import type { ReactNode } from "react";
-import { DEFAULT_SCENARIO_DURATION, type ScenarioResult, type Scenario } from "../../../engine/scenarios/experiment";
+import {
+  DEFAULT_SCENARIO_DURATION,
+  type ScenarioResult,
+  type Scenario,
+} from "../../../engine/scenarios/experiment";
 import { scenarioMessages } from "../../i18n/scenarios";
 import { useProgress } from "../store/scenarios";
 import { formatMinutesSeconds, TimeLine } from "./time-line";

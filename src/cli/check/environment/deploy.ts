@@ -1,7 +1,10 @@
 /** Applies manifests to a cluster and reports which workloads start. */
 import { Cluster } from "../../../engine/lazy/whole";
 import type { BranchPoint } from "../../../engine/scenarios/runner/run-scenario";
-import { isKubeSystemWorkload, AvailabilityMonitor } from "../../../engine/scenarios/runner/availability-monitor";
+import {
+  isKubeSystemWorkload,
+  AvailabilityMonitor,
+} from "../../../engine/scenarios/runner/availability-monitor";
 import { SceneBuilder } from "../../../scene/scene-builder";
 import { twinFaultsOf } from "../../../scene/twin-check";
 import type { TwinFault } from "../../../scene/twin-faults";

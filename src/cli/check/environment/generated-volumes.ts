@@ -3,7 +3,11 @@ import { isRecord } from "../../../shared/data/record";
 import { persistentVolumeClaims } from "../../../kubernetes/api/kinds/persistent-volume-claim";
 import { persistentVolumes } from "../../../kubernetes/api/kinds/persistent-volume";
 import { statefulSets } from "../../../kubernetes/api/kinds/stateful-set";
-import { DEFAULT_STORAGE_CLASS, DISK_DRIVER, storageClasses } from "../../../kubernetes/api/kinds/storage-class";
+import {
+  DEFAULT_STORAGE_CLASS,
+  DISK_DRIVER,
+  storageClasses,
+} from "../../../kubernetes/api/kinds/storage-class";
 import { NO_PROVISIONER } from "../../../kubernetes/api/objects/volume-binding";
 import type { PersistentVolumeClaim } from "../../../kubernetes/api/types";
 import type { Fields } from "../../../engine/twin/reading/objects";

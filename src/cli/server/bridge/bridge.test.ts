@@ -5,7 +5,12 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { WebSocket } from "ws";
-import { encodeFromTab, type BridgeOffer, type FromTab, type ToTab } from "../../../app/worker/protocol/bridge";
+import {
+  encodeFromTab,
+  type BridgeOffer,
+  type FromTab,
+  type ToTab,
+} from "../../../app/worker/protocol/bridge";
 import { serveBridge, type RunningBridge } from "./serve";
 
 let dir: string;

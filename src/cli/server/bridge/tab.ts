@@ -2,7 +2,12 @@ import type { WebSocket } from "ws";
 import type { StreamInput, StreamOutput } from "../../../shared/http/http";
 import type { HttpRequestSpec } from "../../../cluster/commands";
 import type { StreamSink } from "../../../cluster/machines/workstation";
-import { decodeFromTab, type FromTab, type PayloadForm, type ToTab } from "../../../app/worker/protocol/bridge";
+import {
+  decodeFromTab,
+  type FromTab,
+  type PayloadForm,
+  type ToTab,
+} from "../../../app/worker/protocol/bridge";
 import type { Call } from "../backend";
 
 /** Maximum bytes buffered for a tab that is not reading. */

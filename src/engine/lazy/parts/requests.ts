@@ -17,11 +17,19 @@ import { proxyRequest } from "../../../kubernetes/apiserver/http/proxy";
 import * as certificates from "../../../kubernetes/apiserver/registry/certificates";
 import { ConvertingStorage } from "../../../kubernetes/apiserver/registry/conversion";
 import { evictPod } from "../../../kubernetes/apiserver/registry/eviction";
-import { allComponentStatuses, componentStatus } from "../../../kubernetes/apiserver/registry/health-of-components";
+import {
+  allComponentStatuses,
+  componentStatus,
+} from "../../../kubernetes/apiserver/registry/health-of-components";
 import { podLogs } from "../../../kubernetes/apiserver/registry/pod-logs";
 import { podPorts, podSession } from "../../../kubernetes/apiserver/registry/pod-sessions";
 import { planResize } from "../../../kubernetes/apiserver/registry/resize";
-import { getScale, applyScale, scales, updateScale } from "../../../kubernetes/apiserver/registry/scale-verbs";
+import {
+  getScale,
+  applyScale,
+  scales,
+  updateScale,
+} from "../../../kubernetes/apiserver/registry/scale-verbs";
 import { keepClientCertificate } from "../../../kubernetes/node/kubelet/certificates";
 import { clientCertificate } from "../../../kubernetes/node/kubelet/machine/node-agent";
 import { resizing } from "../../../kubernetes/node/kubelet/resize/lazy";

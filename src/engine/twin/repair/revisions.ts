@@ -10,7 +10,13 @@ import { statefulSets } from "../../../kubernetes/api/kinds/stateful-set";
 import { controllerOf, controllerRef } from "../../../kubernetes/api/objects/meta";
 import { dataOf, templateOf } from "../../../kubernetes/api/objects/revision-data";
 import type { ResourceDefinition } from "../../../kubernetes/api/resource";
-import type { ControllerRevision, DaemonSet, Pod, PodTemplateSpec, StatefulSet } from "../../../kubernetes/api/types";
+import type {
+  ControllerRevision,
+  DaemonSet,
+  Pod,
+  PodTemplateSpec,
+  StatefulSet,
+} from "../../../kubernetes/api/types";
 import { titleOf, type Repair } from "./twin-draft";
 import { inferOwner } from "./owner-drafts";
 import { renormalize, normalizeSynthetic } from "./normalize";

@@ -6,7 +6,12 @@ import { DISK_DRIVER, storageClasses } from "../../../kubernetes/api/kinds/stora
 import { controllerRef } from "../../../kubernetes/api/objects/meta";
 import { claimNameOf } from "../../../kubernetes/api/objects/pod-claims";
 import { NO_PROVISIONER } from "../../../kubernetes/api/objects/volume-binding";
-import type { PersistentVolume, PersistentVolumeClaim, StoredObject, Volume } from "../../../kubernetes/api/types";
+import type {
+  PersistentVolume,
+  PersistentVolumeClaim,
+  StoredObject,
+  Volume,
+} from "../../../kubernetes/api/types";
 import { syntheticUid, titleOf, type Repair } from "./twin-draft";
 import { normalizeSynthetic } from "./normalize";
 import { containersOf, templateOf, withTemplate } from "./templates";

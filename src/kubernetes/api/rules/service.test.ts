@@ -1,5 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { create, createErrors, definitionOf, draft, service, updateErrors } from "../../../testing/harness/kinds";
+import {
+  create,
+  createErrors,
+  definitionOf,
+  draft,
+  service,
+  updateErrors,
+} from "../../../testing/harness/kinds";
 import { errorText } from "../field-error";
 import { lazyRules } from "../lazy-rules";
 import type { ApiObject } from "../types";

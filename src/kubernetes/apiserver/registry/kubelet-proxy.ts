@@ -15,7 +15,12 @@ import {
   type GroupResource,
 } from "../../api/requests/status";
 import type { Node, Status } from "../../api/types";
-import { STREAM_END, type Connection, type Exchange, type TransportError } from "../../../machine/kernel/connection";
+import {
+  STREAM_END,
+  type Connection,
+  type Exchange,
+  type TransportError,
+} from "../../../machine/kernel/connection";
 import type { Task } from "../../../machine/kernel/task";
 import { refusal } from "../http/reply";
 import type { Server } from "../server";

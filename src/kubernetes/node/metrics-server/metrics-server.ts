@@ -1,5 +1,10 @@
 import { PORTS } from "../../../shared/kubernetes/ports";
-import { httpOnly, type ApiRequest, type ApiResponse, type ClientCertificate } from "../../../shared/http/http";
+import {
+  httpOnly,
+  type ApiRequest,
+  type ApiResponse,
+  type ClientCertificate,
+} from "../../../shared/http/http";
 import { klogS, klogServing } from "../../api/klog";
 import { nodes } from "../../api/kinds/node";
 import type { Node } from "../../api/types";

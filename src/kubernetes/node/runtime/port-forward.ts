@@ -4,7 +4,12 @@
  */
 import { CHANNEL, type StreamInput, type StreamOutput } from "../../../shared/http/http";
 import { readForwardInput, type ForwardInput, type ForwardOutput } from "../../api/objects/forwarding";
-import { STREAM_END, type Connection, type Exchange, type TransportError } from "../../../machine/kernel/connection";
+import {
+  STREAM_END,
+  type Connection,
+  type Exchange,
+  type TransportError,
+} from "../../../machine/kernel/connection";
 import type { Process } from "../../../machine/kernel/process";
 import type { Task } from "../../../machine/kernel/task";
 import { shimsOf } from "./shims";

@@ -35,7 +35,8 @@ const IN_STORIES: readonly Difference[] = [
     help: "The cloud-controller-manager runs as a static pod",
   }),
   story(/^quorum \| (seconds: )?write without a majority /, {
-    change: "With etcd 3.6 such a write is repeated until its time is over: see kubernetes/apiserver/README.md.",
+    change:
+      "With etcd 3.6 such a write is repeated until its time is over: see kubernetes/apiserver/README.md.",
   }),
   // After 60 s two timeouts race in a real server, which returns 504 or disconnects. The duration is still compared.
   story(

@@ -3,7 +3,13 @@ import { compareCodePoints } from "../../../shared/text/compare";
 import { translateTimestamp } from "../../../kubernetes/api/notation/duration";
 import { effectiveSpec } from "../../../kubernetes/api/objects/effective-spec";
 import { specRequests, type Resources } from "../../../kubernetes/api/objects/pod-requests";
-import { canonicalQuantity, formatBytes, formatMilli, milliValue, value } from "../../../kubernetes/api/notation/quantity";
+import {
+  canonicalQuantity,
+  formatBytes,
+  formatMilli,
+  milliValue,
+  value,
+} from "../../../kubernetes/api/notation/quantity";
 import type { ApiObject, Lease, Node, Pod, PodSpec, Taint } from "../../../kubernetes/api/types";
 import type { Task } from "../../../machine/kernel/task";
 import { describeEvents, eventsOf, findEvents } from "./events";

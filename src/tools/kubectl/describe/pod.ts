@@ -2,7 +2,14 @@
 import { compareCodePoints } from "../../../shared/text/compare";
 import { translateTimestamp } from "../../../kubernetes/api/notation/duration";
 import { qosClass } from "../../../kubernetes/api/objects/qos";
-import type { ApiObject, Container, Pod, PodSpec, PodTemplateSpec, Toleration } from "../../../kubernetes/api/types";
+import type {
+  ApiObject,
+  Container,
+  Pod,
+  PodSpec,
+  PodTemplateSpec,
+  Toleration,
+} from "../../../kubernetes/api/types";
 import type { Task } from "../../../machine/kernel/task";
 import { describeContainers, describeResources } from "./containers";
 import { describeEvents, findEvents } from "./events";

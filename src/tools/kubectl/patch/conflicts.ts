@@ -1,7 +1,12 @@
 /** Whether two strategic merge patches set a field differently (`strategicpatch`, MergingMapsHaveConflicts). */
 import { compareCodePoints } from "../../../shared/text/compare";
 import { isRecord } from "../../../shared/data/record";
-import { isReplaced, listSchema, memberSchema, type MergeSchema } from "../../../kubernetes/api/patch/merge-keys";
+import {
+  isReplaced,
+  listSchema,
+  memberSchema,
+  type MergeSchema,
+} from "../../../kubernetes/api/patch/merge-keys";
 import { type JsonObject } from "../../../kubernetes/api/patch/patch-error";
 import { goText } from "../../../kubernetes/api/notation/go-text";
 

@@ -3,7 +3,12 @@
  * (apimachinery `pkg/util/strategicpatch/patch.go`). Inputs are never mutated.
  */
 import { isRecord } from "../../../shared/data/record";
-import { listSchema, memberSchema, isReplaced, type MergeSchema } from "../../../kubernetes/api/patch/merge-keys";
+import {
+  listSchema,
+  memberSchema,
+  isReplaced,
+  type MergeSchema,
+} from "../../../kubernetes/api/patch/merge-keys";
 import { type JsonObject } from "../../../kubernetes/api/patch/patch-error";
 import { inOrder } from "../../../kubernetes/api/patch/strategic-merge-patch";
 import { fail } from "../cli/failure";

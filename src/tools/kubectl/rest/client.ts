@@ -15,7 +15,12 @@ import {
 } from "../../../shared/http/http";
 import type { Status } from "../../../kubernetes/api/types";
 import { versionOf } from "../../../shared/kubernetes/version";
-import { STREAM_END, type Connection, type Exchange, type TransportError } from "../../../machine/kernel/connection";
+import {
+  STREAM_END,
+  type Connection,
+  type Exchange,
+  type TransportError,
+} from "../../../machine/kernel/connection";
 import { TIMED_OUT, within, type Task } from "../../../machine/kernel/task";
 import { SECOND } from "../../../machine/kernel/time";
 import type { ProgramIo } from "../../../machine/userland/io";

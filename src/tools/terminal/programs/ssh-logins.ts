@@ -3,7 +3,12 @@ import { compareText } from "../../../shared/text/compare";
 import { resolvePath } from "../../../shared/text/path";
 import type { Connection } from "../../../machine/kernel/connection";
 import type { Process } from "../../../machine/kernel/process";
-import { accountOf, groupNamesOf, isPasswordOf, type Account } from "../../../machine/userland/process/accounts";
+import {
+  accountOf,
+  groupNamesOf,
+  isPasswordOf,
+  type Account,
+} from "../../../machine/userland/process/accounts";
 import type { Files } from "../../../machine/userland/filesystem/files";
 import { matches } from "../../../machine/userland/shell/glob";
 import { sshdFiles, type SshLogin, type SshLoginResult } from "../sshd";

@@ -6,7 +6,12 @@ import { shellLine } from "../../../shared/text/shell-word";
 import { openTunnel, tunnelsIn, type Tunnel } from "./tunnels";
 import { resolvePath } from "../../../shared/text/path";
 import { PORTS } from "../../../shared/kubernetes/ports";
-import { STREAM_END, type Connection, type Exchange, type TransportError } from "../../../machine/kernel/connection";
+import {
+  STREAM_END,
+  type Connection,
+  type Exchange,
+  type TransportError,
+} from "../../../machine/kernel/connection";
 import { Future } from "../../../machine/kernel/future";
 import type { Process } from "../../../machine/kernel/process";
 import type { Task } from "../../../machine/kernel/task";

@@ -3,7 +3,13 @@ import { resolvePath } from "../../../shared/text/path";
 import { shellLine } from "../../../shared/text/shell-word";
 import type { Task } from "../../../machine/kernel/task";
 import { SECOND, type Micros } from "../../../machine/kernel/time";
-import { accountOf, isPasswordOf, refusalOf, systemFor, type Account } from "../../../machine/userland/process/accounts";
+import {
+  accountOf,
+  isPasswordOf,
+  refusalOf,
+  systemFor,
+  type Account,
+} from "../../../machine/userland/process/accounts";
 import { sh } from "../../../machine/userland/shell/sh";
 import type { ShellIo } from "../../../machine/userland/shell/shell-io";
 import type { Screen } from "../../../machine/userland/system";

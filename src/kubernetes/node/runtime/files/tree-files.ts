@@ -2,7 +2,12 @@ import { compareText } from "../../../../shared/text/compare";
 import type { Kernel } from "../../../../machine/kernel/kernel";
 import type { Micros } from "../../../../machine/kernel/time";
 import { diskSpaces, largeFile, NO_SPACE, statedSize, usedBy } from "../../../../machine/kernel/disk-space";
-import { FileError, ProgramFile, type Folders, type FileStat } from "../../../../machine/userland/filesystem/files";
+import {
+  FileError,
+  ProgramFile,
+  type Folders,
+  type FileStat,
+} from "../../../../machine/userland/filesystem/files";
 import { folderNode, nodeAt, TEXTS, type FileTree, type FolderNode, type TreeNode } from "../cri/file-tree";
 import type { RunAs } from "../cri/types";
 

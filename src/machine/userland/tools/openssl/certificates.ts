@@ -9,7 +9,11 @@ import { pemText } from "../../../../shared/pki/pem";
 import { isSignedBy, readCertificate } from "../../../../shared/pki/read-certificate";
 import { parseSubject, subjectText } from "../../../../shared/pki/read-names";
 import { findBlock } from "../../../../shared/pki/read-pem";
-import { readRequest, requestText as writeRequest, type CertificateRequest } from "../../../../shared/pki/request";
+import {
+  readRequest,
+  requestText as writeRequest,
+  type CertificateRequest,
+} from "../../../../shared/pki/request";
 import type { Task } from "../../../kernel/task";
 import type { ShellIo } from "../../shell/shell-io";
 import { extensionsOf, readConfig, subjectOf, type Config, type Extensions } from "./config";

@@ -36,7 +36,8 @@ export const MEMBERSHIP_STORIES: Readonly<Record<string, string>> = {
   "member-removed-leader": "lead 3; ctl 1 member remove #3; settle; state 3; ctl 1 put a b; list 1",
 };
 
-export const recordPath = (name: string): string => `src/testing/conformance/real/membership/testdata/${name}.txt`;
+export const recordPath = (name: string): string =>
+  `src/testing/conformance/real/membership/testdata/${name}.txt`;
 
 const EXIT_REASON =
   /has already been bootstrapped|permanently removed|member count is unequal|is out of range/;

@@ -1,7 +1,12 @@
 /** crictl's JSON output: CRI messages (cri-api `pkg/apis/runtime/v1/api.proto`). */
 import { readJson } from "../../../../shared/data/read-json";
 import { formatMicroTime } from "../../../../shared/time/time";
-import type { ContainerDetails, ImageRecord, RunAs, SandboxStatus } from "../../../../kubernetes/node/runtime/cri/types";
+import type {
+  ContainerDetails,
+  ImageRecord,
+  RunAs,
+  SandboxStatus,
+} from "../../../../kubernetes/node/runtime/cri/types";
 import type { Micros } from "../../../../machine/kernel/time";
 import { logPath } from "../../../../kubernetes/node/runtime/cri/log-file";
 import { pausePid } from "../../../../kubernetes/node/runtime/cri/pause";

@@ -1,5 +1,10 @@
 /** crictl's table output (cri-tools `cmd/crictl/display.go`). */
-import type { ContainerStatus, ImageRecord, PodStatus, SandboxStatus } from "../../../../kubernetes/node/runtime/cri/types";
+import type {
+  ContainerStatus,
+  ImageRecord,
+  PodStatus,
+  SandboxStatus,
+} from "../../../../kubernetes/node/runtime/cri/types";
 import { SECOND, type Micros } from "../../../../machine/kernel/time";
 import type { ShellIo } from "../../../../machine/userland/shell/shell-io";
 

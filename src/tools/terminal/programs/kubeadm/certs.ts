@@ -5,7 +5,14 @@ import { textIn } from "../../../../shared/data/record";
 import { formatTime } from "../../../../shared/time/time";
 import { MONTH_NAMES } from "../../../../shared/time/civil";
 import { decodeBase64, encodeBase64 } from "../../../../shared/encoding/base64";
-import { ETCD, EPOCH_SECONDS, issue, KUBERNETES, makeAuthority, YEAR } from "../../../../shared/pki/authorities";
+import {
+  ETCD,
+  EPOCH_SECONDS,
+  issue,
+  KUBERNETES,
+  makeAuthority,
+  YEAR,
+} from "../../../../shared/pki/authorities";
 import type { Certificate } from "../../../../shared/pki/certificate";
 import { keyText, newKey } from "../../../../shared/pki/keys";
 import { requestText } from "../../../../shared/pki/request";

@@ -1,4 +1,9 @@
-import { BUSYBOX_DIALECT, GNU, OLD_BUSYBOX_DIALECT, type Dialect } from "../../../../../machine/userland/text/dialect";
+import {
+  BUSYBOX_DIALECT,
+  GNU,
+  OLD_BUSYBOX_DIALECT,
+  type Dialect,
+} from "../../../../../machine/userland/text/dialect";
 import { imageOf } from "../../image-catalog";
 import { hasGnuTools, type Contained } from "./families";
 
