@@ -19,8 +19,11 @@ const SOURCE_PATHS = ["src", ".ci", ".config", ".github", "e2e", "docs", "bin"].
 
 /** A TypeScript file, or any path that starts in one of the repository's folders. */
 const SOURCE_PATH = new RegExp(
-  `^(?:[\\w./-]*\\w\\.tsx?|(?:src|\\.ci|\\.config|e2e|docs|${readdirSync("src").join("|")})/[\\w./-]*)$`,
+  `^(?:(?:[\\w.-]+/)*\\w[\\w.-]*\\.tsx?|(?:src|\\.ci|\\.config|e2e|docs|${readdirSync("src").join("|")})/[\\w./-]*)$`,
 );
+
+/** A name in capitals stands for any name, as in `app/i18n/CODE/`. */
+const PLACEHOLDER = /\/[A-Z]+(?:\/|$)/;
 
 function tokensOf(source: string): Token[] {
   const tokens: Token[] = [];
@@ -54,8 +57,8 @@ function isDeadLink(file: string, source: string, href: string): boolean {
 
 /** The docs leave out leading folders and a module's extension, so any path with this ending counts. */
 function isDeadPath(file: string, path: string): boolean {
-  if (!SOURCE_PATH.test(path) || existsSync(path) || existsSync(posix.join(posix.dirname(file), path)))
-    return false;
+  if (!SOURCE_PATH.test(path) || PLACEHOLDER.test(path)) return false;
+  if (existsSync(path) || existsSync(posix.join(posix.dirname(file), path))) return false;
   const ending = `/${path.replace(/\/$/, "")}`;
   return !SOURCE_PATHS.some((known) => known.endsWith(`${ending}/`) || known.endsWith(`${ending}.ts/`));
 }
@@ -101,7 +104,7 @@ describe("the check itself", () => {
     "# One\n\n# One\n\n[a](#one-1)",
     "`[a](missing.md)`\n\n```md\n[a](missing.md)\n```",
     "`src/main.tsx`, `machine/kernel/`, `cluster/cluster`, `cluster.ts`, `.ci/run`",
-    "`apps/v1`, `pod/NAMESPACE/NAME`, `.test.ts`",
+    "`apps/v1`, `app/i18n/CODE/glossary.ts`, `.test.ts`",
   ])("accepts %j", (source) => {
     expect(deadReferences("docs/a.md", source)).toEqual([]);
   });
