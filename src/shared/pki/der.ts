@@ -20,13 +20,16 @@ export const TAG = {
   parts: 0xa0,
 } as const;
 
+const EMPTY: Bytes = [];
+
 /** Encodes an element from its tag and concatenated content. */
 export function element(tag: number, ...parts: readonly Bytes[]): Bytes {
-  const content = parts.flat();
+  // `concat` is many times faster than `flat` and spreading, and kubectl encodes certificates on each run.
+  const content = EMPTY.concat(...parts);
   const size: number[] = [];
   for (let left = content.length; left > 0; left >>= 8) size.unshift(left & 255);
   const head = content.length < 128 ? [content.length] : [128 | size.length, ...size];
-  return [tag, ...head, ...content];
+  return [tag].concat(head, content);
 }
 
 export const sequence = (...parts: readonly Bytes[]): Bytes => element(TAG.sequence, ...parts);
