@@ -76,6 +76,16 @@ export function timeLines(all) {
   return all.map(({ name, seconds }) => `${seconds.toFixed(1).padStart(8)} s  ${name}`);
 }
 
+/** CI stops a run after 90 minutes, and its machines differ in speed by half. */
+const WARNING_MINUTES = 60;
+
+/** @param {number} seconds of all tiers that ran @returns {string[]} the total, and a warning if it is too long */
+export function durationLines(seconds) {
+  const line = `Total: ${(seconds / 60).toFixed(1)} minutes`;
+  if (seconds <= WARNING_MINUTES * 60) return [line];
+  return [line, `Warning: the tests took over ${WARNING_MINUTES} minutes. Shorten the slowest files first.`];
+}
+
 /** @param {readonly Timed[]} all @param {number} [limit] @returns {Timed[]} slowest first */
 export function slowest(all, limit = 10) {
   return all.toSorted((a, b) => b.seconds - a.seconds).slice(0, limit);

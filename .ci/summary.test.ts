@@ -1,6 +1,7 @@
 import path from "node:path";
 import { expect, it } from "vitest";
 import {
+  durationLines,
   countPlaywright,
   countVitest,
   playwrightFailures,
@@ -75,4 +76,12 @@ it("lists the slowest files", () => {
   };
   const files = slowest([...vitestTimes({ testResults }), ...playwrightTimes(browser)], 2);
   expect(timeLines(files)).toEqual(["    24.0 s  e2e/a.spec.ts", "     1.5 s  src/a.test.ts"]);
+});
+
+it("warns only when a run takes over an hour", () => {
+  expect(durationLines(3600)).toEqual(["Total: 60.0 minutes"]);
+  expect(durationLines(3630)).toEqual([
+    "Total: 60.5 minutes",
+    expect.stringMatching(/^Warning: .* 60 minutes/),
+  ]);
 });

@@ -12,7 +12,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node
 import path from "node:path";
 import process from "node:process";
 import { CHECKS, PREREQUISITES, testsIn } from "./steps.mjs";
-import { slowest, summaryLine, timeLines, total } from "./summary.mjs";
+import { durationLines, slowest, summaryLine, timeLines, total } from "./summary.mjs";
 import { foldersOf } from "./test-folders.mjs";
 
 const HELP = new Set(["help", "--help", "-h"]);
@@ -110,12 +110,15 @@ async function prepareAndRun(checks) {
   ];
 }
 
-/** @returns {ReturnType<typeof notRun>[]} the steps of the preceding `npm test`, or a failure if it left no result */
+/** @typedef {{ seconds: number, steps: ReturnType<typeof notRun>[] }} Results */
+
+/** @returns {Results} those of the preceding `npm test`, or a failure if it left none */
 function quickResults() {
-  /** @type {{ tier: string, steps: ReturnType<typeof notRun>[] } | undefined} */
+  /** @type {(Results & { tier: string }) | undefined} */
   const summary = existsSync(SUMMARY) ? JSON.parse(readFileSync(SUMMARY, "utf8")) : undefined;
-  if (summary?.tier !== "quick") return [notRun("quick tier (no result: npm test)")];
-  return summary.steps.map((step) => ({ ...step, name: `${step.name} (quick)` }));
+  if (summary?.tier !== "quick") return { seconds: 0, steps: [notRun("quick tier (no result: npm test)")] };
+  const steps = summary.steps.map((step) => ({ ...step, name: `${step.name} (quick)` }));
+  return { seconds: summary.seconds, steps };
 }
 
 /**
@@ -123,7 +126,8 @@ function quickResults() {
  * @returns {Promise<number>} exit code
  */
 async function test(checks, tier) {
-  const steps = tier === "slow" ? quickResults() : [];
+  const started = Date.now();
+  const { seconds: earlier, steps } = tier === "slow" ? quickResults() : { seconds: 0, steps: [] };
   rmSync("reports", { recursive: true, force: true });
   mkdirSync("reports");
   process.env["KUBARIUM_TEST_TIER"] = tier;
@@ -131,10 +135,12 @@ async function test(checks, tier) {
     ...(await prepareAndRun(checks.filter((check) => tier === "all" || (check.tier ?? tier) === tier))),
   );
   const sum = total(steps);
-  writeFileSync(SUMMARY, JSON.stringify({ ...sum, tier, steps }, null, 2));
+  const seconds = earlier + (Date.now() - started) / 1000;
+  writeFileSync(SUMMARY, JSON.stringify({ ...sum, tier, seconds, steps }, null, 2));
   console.log(["\nSteps:", ...timeLines(steps)].join("\n"));
   const files = slowest(steps.flatMap((step) => step.files));
   if (files.length > 0) console.log(["Slowest files:", ...timeLines(files)].join("\n"));
+  console.log(durationLines(seconds).join("\n"));
   const broken = steps.filter((step) => !step.ok).map((step) => step.name);
   console.log(broken.length > 0 ? `\nfailed: ${broken.join(", ")}` : "\nall steps ok");
   for (const failed of steps.flatMap((step) => step.failed)) console.log(`  ${failed}`);
