@@ -3,6 +3,7 @@ import react from "@vitejs/plugin-react";
 import { defineConfig, type TestProjectConfiguration } from "vitest/config";
 import { engine } from "./.config/engine.mjs";
 import { pageHtml } from "./.config/html.mjs";
+import { sharedPageTests } from "./.ci/isolation.mjs";
 import { LongestFirst } from "./.ci/longest-first.mjs";
 import { collectLibraries, notices } from "./.config/notices.mjs";
 import { offline } from "./.config/offline.mjs";
@@ -43,6 +44,8 @@ const CLIENTS = testsIn("testing/conformance/clients");
 const PACKED = ["src/cli/library/packed.test.ts"];
 /** These tests play every lesson. */
 const LESSONS = [...testsIn("app/lessons", "testing/lessons"), "src/app/ui/testing/play.test.ts"];
+
+const SHARED_PAGE = sharedPageTests();
 
 /** V8 assumes idle cores for optimization and garbage collection, but the tests use every core. */
 const V8_FLAGS = [
@@ -121,13 +124,23 @@ export default defineConfig({
       { extends: true, test: { name: "packed", include: PACKED } },
       simulationProject("clients", CLIENTS),
       simulationProject("lessons", LESSONS),
-      // Isolated per file, since the page keeps state in modules and tests mock them.
       {
         extends: true,
         test: {
           name: "page",
+          include: SHARED_PAGE,
+          exclude: LESSONS,
+          isolate: false,
+          setupFiles: [".ci/reset-modules.mjs"],
+        },
+      },
+      // A process per file, for tests that mock modules or depend on what is loaded.
+      {
+        extends: true,
+        test: {
+          name: "isolated",
           include: ["src/**/*.test.ts", ".ci/**/*.test.ts", ".config/*.test.ts"],
-          exclude: [...CORE, ...SIMULATION, ...LESSONS],
+          exclude: [...CORE, ...SIMULATION, ...LESSONS, ...SHARED_PAGE],
         },
       },
     ],

@@ -115,7 +115,7 @@ export const CHECKS = [
   {
     name: "unit",
     about: "unit tests of the simulation and the UI",
-    ...vitest("unit", "--project=core", "--project=simulation", "--project=page"),
+    ...vitest("unit", "--project=core", "--project=simulation", "--project=page", "--project=isolated"),
   },
   {
     name: "clients",
