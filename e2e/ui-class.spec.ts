@@ -1,7 +1,8 @@
 /** A class: a teacher, and students who follow on their own devices, answer quizzes, and branch off temporarily. */
 import { expect, test as base, type BrowserContext, type Page } from "@playwright/test";
 import { natsServerPath } from "../.ci/nats.mjs";
-import { startClassServer, twoFreePorts, withNats, type ClassServer } from "./fixtures/class-server";
+import { freePorts } from "../.ci/free-port.mjs";
+import { startClassServer, withNats, type ClassServer } from "./fixtures/class-server";
 import { faults } from "./fixtures/faults";
 
 type Device = (address: string) => Promise<Page>;
@@ -213,7 +214,7 @@ export function reconcile() {}`);
 test("a class continues after its server restarts with a new room", async ({ device, page }) => {
   test.skip(natsServerPath() === undefined, "there is no nats-server");
   await withNats(async (nats) => {
-    const words = ["--nats", nats, "--port", String(await twoFreePorts())];
+    const words = ["--nats", nats, "--port", String(await freePorts(2))];
     await withClass(words, async (server) => {
       await page.goto(server.teacher);
       await device(server.address);

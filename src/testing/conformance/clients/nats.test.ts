@@ -13,6 +13,7 @@ import { LEADER_TIMEOUT_MS } from "../../../app/class/nats-client";
 import { NatsLogs } from "../../../app/class/nats-logs";
 import { natsProblem, type NatsUser } from "../../../cli/server/class/nats-check";
 import { serveClass, type RunningClass } from "../../../cli/server/class/serve";
+import { freePort } from "../../../../.ci/free-port.mjs";
 
 const [TEACHER, STUDENT] = [NATS_USERS.NATS_TEACHER, NATS_USERS.NATS_STUDENT].map((text) => {
   const [user = "", password = ""] = text.split(":");
@@ -47,7 +48,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
   beforeAll(async () => {
     vi.stubGlobal("WebSocket", PageSocket);
     folder = mkdtempSync(path.join(tmpdir(), "kubarium-nats-"));
-    nats = await startNats(folder);
+    nats = await startNats(folder, String(await freePort()));
     const of = { server: nats.address, room: "test", teacher: TEACHER, student: STUDENT };
     classServer = await serveClass({ dir: folder, host: "127.0.0.1", port: 0, nats: of });
   });

@@ -1,11 +1,11 @@
 /** The real etcd, API server, controller-manager and scheduler on loopback. Never kubelet or kube-proxy. */
 import { execFileSync, spawn, type ChildProcess } from "node:child_process";
-import { randomInt, randomUUID } from "node:crypto";
+import { randomUUID } from "node:crypto";
 import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
+import { freePort } from "../../../../.ci/free-port.mjs";
 import type { FrozenProcess, Manager } from "./target";
 
 export const LOOPBACK = "127.0.0.1";
@@ -30,19 +30,6 @@ const FLAGS = {
 const running = new Set<ControlPlane>();
 process.on("exit", () => running.forEach((plane) => plane.close()));
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(1));
-
-const tried = new Set<number>();
-
-/** Picks a port below the ephemeral range, so no outgoing connection takes it before it is used. */
-export async function freePort(): Promise<number> {
-  const port = randomInt(20_000, 32_000);
-  if (tried.has(port)) return freePort();
-  tried.add(port);
-  return new Promise((resolve) => {
-    const server = createServer().once("error", () => resolve(freePort()));
-    server.listen(port, LOOPBACK, () => server.close(() => resolve(port)));
-  });
-}
 
 interface Part {
   readonly program: string;

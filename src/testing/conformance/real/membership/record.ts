@@ -5,7 +5,8 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { setTimeout as sleep } from "node:timers/promises";
-import { freePort, LOOPBACK } from "../control-plane";
+import { freePort } from "../../../../../.ci/free-port.mjs";
+import { LOOPBACK } from "../control-plane";
 import { recordPath, runMembershipStory, type EtcdTarget } from "./stories";
 
 const FOUNDERS = [1, 2, 3];
