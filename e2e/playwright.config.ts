@@ -19,8 +19,8 @@ export default defineConfig({
   globalSetup: "./fixtures/serve.ts",
   fullyParallel: true,
   forbidOnly: CI,
-  // Most tests spend part of their time waiting.
-  workers: 3,
+  // A page draws frames and runs its cluster while it waits for a core, so more workers use more CPU in total.
+  workers: 2,
   reporter: "list",
   // Timeouts are generous, so that a busy machine fails no test. Benchmarks measure performance.
   timeout: 240_000,

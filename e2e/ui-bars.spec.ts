@@ -1,8 +1,9 @@
 /** The top and bottom bars have a few labeled controls, and menus for the rest. */
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { chooseFromMenu, menuItem } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";
+import { test } from "./fixtures/tab";
 
 /** Selects the controls outside the drawing, and the Deployment's + and −. The skip link is off screen. */
 const CONTROLS =

@@ -1,6 +1,7 @@
 /** Building a cluster from empty machines: slots, the checklist and "Start the rest". */
-import { expect, test, type Locator, type Page } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
 import { runFor } from "./fixtures/page";
+import { test } from "./fixtures/tab";
 
 const metLines = (page: Page): Locator => page.locator("[data-goal][data-met=true]");
 const slot = (page: Page, id: string): Locator => page.locator(`[data-slot="${id}"]`);

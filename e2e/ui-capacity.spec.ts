@@ -1,7 +1,8 @@
 /** The map shows what decides placement: capacity, taints, labels and the scheduler's reasons. */
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";
+import { test } from "./fixtures/tab";
 
 async function kubectl(page: Page, ...commands: readonly string[]): Promise<void> {
   for (const command of commands) {

@@ -1,7 +1,8 @@
 /** Empty slots, the Start and Stop actions, and the ways to an empty cluster. */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";
+import { test } from "./fixtures/tab";
 
 test("Stop leaves a slot, Start keeps the focus, and a crash leaves no slot", async ({ page }) => {
   await open(page);

@@ -6,6 +6,8 @@ import { faults } from "./fixtures/faults";
 import { onHost, open, runFor, SECOND } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
+test.use({ withStandby: true });
+
 const track = (page: Page): Locator => page.getByRole("slider", { name: "Timeline" });
 const past = (page: Page): Locator => page.locator("[data-past]");
 const now = (page: Page): Promise<number> => page.evaluate(() => window.kubarium.scene().time);

@@ -1,7 +1,8 @@
 /** The Traffic view with the three-tier sample. */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { onHost, open, runFor } from "./fixtures/page";
+import { test } from "./fixtures/tab";
 
 test("the failure of db spreads to its callers, moves no card, and can be followed", async ({ page }) => {
   await open(page);
