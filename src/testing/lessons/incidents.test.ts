@@ -1,12 +1,12 @@
 /** Tests which fixes resolve each incident. The reference solution (`solve`) is tested through the page. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { readMoves, type Move } from "../../app/lessons/format/move";
+import { readMoves } from "../../app/lessons/format/move";
 import { ProblemCollector } from "../../app/lessons/format/problem";
 import { readLesson } from "../../app/lessons/format/read-lesson";
 import { Student } from "./student";
 
-const FOLDER = `${import.meta.dirname}/..`;
+const FOLDER = `${import.meta.dirname}/../../app/lessons`;
 
 const incidents = readdirSync(FOLDER)
   .filter((file) => /^\d+-.*\.md$/.test(file))
@@ -14,6 +14,8 @@ const incidents = readdirSync(FOLDER)
     const reading = readLesson(readFileSync(`${FOLDER}/${file}`, "utf8"));
     return reading.ok && reading.lesson.kind === "incident" ? [{ file, lesson: reading.lesson }] : [];
   });
+
+const MIN_IDLE_SECONDS = 10 * 60;
 
 const SCALE = "wait 2 min\n$ kubectl scale deployment web --replicas=5";
 
@@ -41,7 +43,6 @@ it("has an alternative fix for each incident", () => {
 
 describe.each(incidents)("$file", ({ file, lesson }) => {
   const step = lesson.steps[0]!;
-  const isResolvedBy = (moves: readonly Move[]): boolean => new Student(lesson).solve({ ...step, moves });
 
   it("does not reveal its cause at the start", () => {
     const { title, subject, cures } = lesson;
@@ -51,18 +52,15 @@ describe.each(incidents)("$file", ({ file, lesson }) => {
     );
   });
 
-  it.each([{ text: "doing nothing", moves: [] }, ...step.wrongWays])(
-    "is not resolved by $text",
-    ({ moves }) => {
-      expect(isResolvedBy(moves)).toBe(false);
-    },
-  );
+  it.each(step.wrongWays)("is not resolved by $text", ({ moves }) => {
+    expect(new Student(lesson).solve({ ...step, moves })).toBe(false);
+  });
 
-  it("is resolved by the alternative fix after a long delay", () => {
-    expect(
-      isResolvedBy(
-        readMoves(`wait 8 min\n${ALTERNATIVE_FIXES[file.slice(0, 2)]}`, 1, new ProblemCollector()),
-      ),
-    ).toBe(true);
+  it("is not resolved by doing nothing for a long time, and then by the alternative fix", () => {
+    const student = new Student(lesson);
+    const idle = { isMost: true, seconds: Math.max(MIN_IDLE_SECONDS, step.wait?.seconds ?? 0) };
+    expect(student.solve({ ...step, moves: [], wait: idle })).toBe(false);
+    const moves = readMoves(ALTERNATIVE_FIXES[file.slice(0, 2)]!, 1, new ProblemCollector());
+    expect(student.solve({ ...step, setup: [], moves })).toBe(true);
   });
 });

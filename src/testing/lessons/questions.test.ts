@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { isBreakQuestion, type Answer } from "../../app/lessons/format/lesson";
 import { readLesson } from "../../app/lessons/format/read-lesson";
 
-const FOLDER = `${import.meta.dirname}/..`;
+const FOLDER = `${import.meta.dirname}/../../app/lessons`;
 
 const questions = readdirSync(FOLDER)
   .filter((name) => /^\d+-.*\.md$/.test(name))

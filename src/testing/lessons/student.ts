@@ -145,14 +145,24 @@ export class Student {
     this.#outputCache.clear();
     const judge = new CheckEvaluator(step.checks.map(({ condition }) => condition));
     const since = this.#cluster.kernel.now;
-    let isMet = false;
-    const evaluate = (context: CheckContext): boolean => {
-      isMet = judge.evaluate(context, since).every(({ met }) => met);
-      return isMet && hasWaited(step.wait, since, context.scene.time);
-    };
-    evaluate(this.#context);
+    judge.evaluate(this.#context, since);
     for (const move of step.moves) this.#move(move);
-    this.#until(evaluate, step.wait?.isMost ? step.wait.seconds * SECOND : DEFAULT_TIMEOUT);
+    const timeout = step.wait?.isMost ? step.wait.seconds * SECOND : DEFAULT_TIMEOUT;
+    const lastPoll = this.#cluster.kernel.now + timeout + this.#pollInterval;
+    let isMet = false;
+    this.#until((context) => {
+      const { time } = context.scene;
+      const verdicts = judge.evaluate(context, since);
+      isMet = verdicts.every(({ met }) => met);
+      if (isMet) return hasWaited(step.wait, since, time);
+      // Stop early if a condition can no longer hold for long enough.
+      return step.checks.some(
+        ({ condition: { when } }, i) =>
+          when.kind === "for" &&
+          verdicts[i]?.heldSince === undefined &&
+          time + when.seconds * SECOND > lastPoll,
+      );
+    }, timeout);
     return isMet;
   }
 }

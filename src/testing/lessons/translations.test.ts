@@ -4,7 +4,7 @@ import type { Lesson, Step } from "../../app/lessons/format/lesson";
 import { hintsIn } from "../../app/lessons/format/list";
 import { readLesson } from "../../app/lessons/format/read-lesson";
 
-const FOLDER = `${import.meta.dirname}/..`;
+const FOLDER = `${import.meta.dirname}/../../app/lessons`;
 const LANGUAGES = ["de"];
 
 function lessonIn(path: string): Lesson {
