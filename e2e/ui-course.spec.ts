@@ -5,8 +5,9 @@
  * Environment: COURSE_REAL_TIME=1 uses real clocks, COURSE_PHONE=1 a phone's screen, and COURSE_SCREENSHOTS=DIR saves
  * a picture of each step.
  */
-import { expect, test, type Page } from "@playwright/test";
-import { button, idle, installClocks, IS_PHONE, solveStep } from "./fixtures/learner";
+import { expect, type Page } from "@playwright/test";
+import { test } from "./fixtures/fast-course";
+import { button, idle, IS_PHONE, solveStep } from "./fixtures/learner";
 
 const { COURSE_SCREENSHOTS } = process.env;
 const READING_MS = 30_000;
@@ -231,7 +232,6 @@ for (let first = 0; first < LESSONS.length; first += LESSONS_PER_TEST)
   }) => {
     test.setTimeout(20 * 60_000);
     const lessons = LESSONS.slice(first, first + LESSONS_PER_TEST);
-    await installClocks(page);
     await page.goto(first === 0 ? "/" : `/?lesson=${lessons[0]?.[0]}`);
     if (first === 0) await button(page, /^Start the course/).click();
     for (const [offset, [id, steps]] of lessons.entries()) {
