@@ -5,7 +5,8 @@ import { commandOf } from "../../lessons/format/move";
 import template from "../../lessons/template.md?raw";
 import { cacheRun } from "../../../testing/lessons/run-cache";
 import { RecordedRun } from "../../../testing/harness/recorded-run";
-import { runMoves } from "../lessons/moves";
+import { isAction } from "../../worker/host/actions";
+import { runMoves, type MoveFailure } from "../lessons/moves";
 import { giveUp, openLesson, predict, showMe, restoreLearnerBranch, toStep } from "../lessons/player";
 import { usePlayer } from "../lessons/player-state";
 import { allLessons, parseCustomLesson, type CatalogLesson } from "../lessons/catalog";
@@ -21,9 +22,13 @@ vi.mock("../lessons/moves", { spy: true });
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 
-const SECOND = 1_000_000;
+const actualMoves = await vi.importActual<{ runMoves: typeof runMoves }>("../lessons/moves");
 
-const type = (line: string): Promise<unknown> => send({ t: "shell", session: "page", line, width: 100 });
+const SECOND = 1_000_000;
+/** The learner's terminal. */
+const SESSION = "page";
+
+const type = (line: string): Promise<unknown> => send({ t: "shell", session: SESSION, line, width: 100 });
 
 /** Types a line, and stops waiting if the lesson pauses the clock, which suspends the command too. */
 async function typeUntilPaused(line: string): Promise<void> {
@@ -53,32 +58,86 @@ async function solved(seconds = 20 * 60, run?: RecordedRun): Promise<boolean> {
   return true;
 }
 
-async function play(entry: CatalogLesson): Promise<void> {
-  const { cluster, steps } = entry.lesson;
-  const run = new RecordedRun(`${entry.id}.md`, cluster);
-  vi.mocked(runMoves).mockClear();
-  await startSession(cluster);
-  await openLesson(entry);
-  const mistakes = new Set<unknown>();
-  onTestFinished(usePlayer.subscribe(({ mistake }) => mistake && mistakes.add(mistake)));
-  for (const [at, { title, question, moves, checks, wait }] of steps.entries()) {
-    if (at > 0) await toStep(at);
-    if (question !== undefined) predict(0);
-    const isToLookAt = moves.length + checks.length === 0 && wait === undefined;
-    expect(await solved(20, run), `${title}: solved by doing nothing`).toBe(isToLookAt);
-    if (moves.length > 0) await showMe();
-    run.look(clusterNow()!);
-    const isSolved = await solved(wait?.isMost ? wait.seconds : undefined, run);
-    const { failures, verdicts } = usePlayer.getState();
-    expect([...failures, ...verdicts.filter(({ met }) => !met), ...mistakes], title).toEqual([]);
-    expect(isSolved, title).toBe(true);
-  }
-  // Check the spy, not the player's state: the player rewinds and retries a failed move.
-  expect(vi.mocked(runMoves).mock.settledResults.flatMap(({ value }) => value.failures)).toEqual([]);
-  cacheRun(run);
+/** Runs a step's commands with typos, and then deletes the pods of `web`. */
+async function makeMistakes(step: Step): Promise<void> {
+  // A question about what to break loads "What if" lazily, which then pauses the clock.
+  await vi.dynamicImportSettled();
+  for (const line of typedIn(step)) await type(withTypo(line));
+  await typeUntilPaused("kubectl scale deployment web --replicas=0");
 }
 
-it.each(allLessons())("$id is solved by its own solution, and not by waiting", play);
+/** True if the history has only the lesson's own moves and read-only commands. */
+const isFreeOfMistakes = (): boolean =>
+  !clusterNow()!.history.entries.some(
+    ({ command }) => command.type === "shell" && command.session === SESSION && isAction({ command }),
+  );
+
+/** Intercepts the lesson's moves on a cluster without mistakes. @returns their failures, which grow as they occur */
+function watchMoves(beforeDemonstration: () => Promise<void>): readonly MoveFailure[] {
+  const failures: MoveFailure[] = [];
+  const spy = vi.mocked(runMoves).mockImplementation(async (moves, names, shouldContinue, isShown) => {
+    const isFree = isFreeOfMistakes();
+    if (isFree && isShown) await beforeDemonstration();
+    const outcome = await actualMoves.runMoves(moves, names, shouldContinue, isShown);
+    if (isFree) failures.push(...outcome.failures);
+    return outcome;
+  });
+  onTestFinished(() => void spy.mockReset());
+  return failures;
+}
+
+/**
+ * Most of the time goes into booting clusters, and "Show me" boots one to undo the mistakes. So the checks that need
+ * a step without mistakes run on that cluster, just before the solution.
+ */
+async function play(entry: CatalogLesson): Promise<void> {
+  const { cluster, steps } = entry.lesson;
+  /** The run from the current step on, once it is free of mistakes. Its history includes the earlier steps. */
+  let run: RecordedRun | undefined;
+  const reported = new Set<unknown>();
+  const doNothing = async (): Promise<void> => {
+    const { title, moves, checks, wait } = steps[usePlayer.getState().step]!;
+    run = new RecordedRun(`${entry.id}.md`, cluster);
+    reported.clear();
+    const isToLookAt = moves.length + checks.length === 0 && wait === undefined;
+    expect(await solved(20, run), `${title}: solved by doing nothing`).toBe(isToLookAt);
+  };
+  // The player's state is not enough: the player rewinds and retries a failed move.
+  const moveFailures = watchMoves(async () => {
+    await doNothing();
+    await send({ t: "play" });
+  });
+  await startSession(cluster);
+  await openLesson(entry);
+  onTestFinished(usePlayer.subscribe(({ mistake }) => mistake && reported.add(mistake)));
+  for (const [at, step] of steps.entries()) {
+    const { title, question, moves, wait } = step;
+    if (at > 0) await toStep(at);
+    if (question !== undefined) predict(0);
+    if (moves.length === 0) await doNothing();
+    else {
+      await makeMistakes(step);
+      await showMe();
+    }
+    // "Show me" keeps a few early commands that seem to belong to the previous step. A second press restarts.
+    if (!isFreeOfMistakes()) {
+      expect([title, await solved(), usePlayer.getState().failures]).toEqual([title, true, []]);
+      await showMe();
+    }
+    expect(isFreeOfMistakes(), title).toBe(true);
+    run?.look(clusterNow()!);
+    const isSolved = await solved(wait?.isMost ? wait.seconds : undefined, run);
+    const { failures, verdicts } = usePlayer.getState();
+    const unmet = verdicts.filter(({ met }) => !met);
+    expect([...moveFailures, ...failures, ...unmet, ...reported], title).toEqual([]);
+    expect(isSolved, title).toBe(true);
+    // Simulate a learner who runs the next step's commands early.
+    for (const line of typedIn(steps[at + 1])) await type(line);
+  }
+  cacheRun(run!);
+}
+
+it.each(allLessons())("$id is solved by Show me after mistakes, and not by waiting", play);
 
 it("solves the lesson template", async () => {
   const own = parseCustomLesson("template.md", template);
@@ -174,24 +233,4 @@ it("preserves the learner's earlier actions", async () => {
   expect(usePlayer.getState()).toMatchObject({ phase: "work", astray: false });
   const hello = Object.values(currentScene()?.workloads ?? {}).find(({ name }) => name === "hello");
   expect(hello?.images).toEqual(["ngnix"]);
-});
-
-it.each(allLessons())("$id is solved by Show me after mistakes", async (entry) => {
-  const { cluster, steps } = entry.lesson;
-  await startSession(cluster);
-  await openLesson(entry);
-  for (const [at, step] of steps.entries()) {
-    if (at > 0) await toStep(at);
-    if (step.question !== undefined) predict(0);
-    // A question about what to break loads "What if" lazily, which then pauses the clock.
-    await vi.dynamicImportSettled();
-    if (step.moves.length > 0) {
-      for (const line of typedIn(step)) await type(withTypo(line));
-      await typeUntilPaused("kubectl scale deployment web --replicas=0");
-      await showMe();
-    }
-    expect([step.title, await solved(), usePlayer.getState().failures]).toEqual([step.title, true, []]);
-    // Simulate a learner who runs the next step's commands early.
-    for (const line of typedIn(steps[at + 1])) await type(line);
-  }
 });
