@@ -14,6 +14,7 @@ import { openSession, startSession } from "../store/session-startup";
 import { send } from "../store/session-transport";
 import { coverStageDuring, setUpcomingCluster } from "../store/startup-progress";
 import { goBack, goTo, isSeekCancelled } from "../store/time-navigation";
+import { clearOutputCache } from "./lesson-shell";
 import {
   isAction,
   runMoves,
@@ -298,6 +299,7 @@ export class LessonNavigator {
     await replaceCluster(() => ensureFreshCluster(this.#config, shouldContinue, this.#previousSession));
     if (!shouldContinue()) return;
     this.#session = useCluster.getState().session;
+    clearOutputCache();
     await this.#begin({}, shouldContinue);
     const isFine = this.#failures.length === 0;
     this.#isFaulty = !(await this.#advance(at, shouldContinue)) || !isFine;
@@ -349,6 +351,7 @@ export class LessonNavigator {
     await goTo({ done: watch.done, time });
     // A check may have started a command meanwhile. Suspended, it would block the lesson's shell.
     await send({ t: "pause", drain: DRAIN_TIMEOUT });
+    clearOutputCache();
     const again = watch.restartWith(watch.step);
     this.#checkpoints = [...this.#checkpoints.slice(0, at), { ...checkpoint, watch: again }];
     this.#watch = again;
