@@ -9,12 +9,13 @@ import { openingCase } from "./opening";
 import { twinDumpCase } from "./twin";
 import { REWIND_SIZES, rewindCase } from "./rewind";
 
-const USAGE = `usage: npm run bench -- [--json] [--only CASE]… [--against DIR] | --twin PLACE
+const USAGE = `usage: npm run bench -- [--json] [--only CASE]… [--against DIR] [--rounds N] | --twin PLACE
 
   --json        print one line {"name", "value", "unit"} per measurement, instead of a table
   --only CASE   run only this case or group of cases; can be repeated
   --twin PLACE  measure only the cluster whose dump is in this file or folder
   --against DIR alternate with the built page in this folder, for "opening" (default) or "--only rewind"
+  --rounds N    repeat "--only rewind" N times instead of five
   --help        show this help
 
 cases: ${CASES.map((c) => c.name).join(", ")}
@@ -28,6 +29,7 @@ interface Options {
   readonly only: readonly string[];
   readonly twin: string | undefined;
   readonly against: string | undefined;
+  readonly rounds: number | undefined;
   /** Internal: the case that this child process runs. */
   readonly run: string | undefined;
   readonly help: boolean;
@@ -40,12 +42,16 @@ function parseOptions(): Options {
       only: { type: "string", multiple: true, default: [] },
       twin: { type: "string" },
       against: { type: "string" },
+      rounds: { type: "string" },
       run: { type: "string" },
       help: { type: "boolean", default: false },
     },
   });
   const { json, only, twin, against, run, help } = values;
-  return { json, only, twin, against, run, help };
+  const rounds = values.rounds === undefined ? undefined : Number(values.rounds);
+  if (rounds !== undefined && !(Number.isInteger(rounds) && rounds > 0))
+    throw new Error("--rounds must be a positive whole number");
+  return { json, only, twin, against, rounds, run, help };
 }
 
 function selectCases(only: readonly string[]): string[] {
@@ -87,10 +93,15 @@ async function main(): Promise<void> {
     for (const m of await twinDumpCase(options.twin)) show(m, options.json);
     return;
   }
-  if (options.against !== undefined) {
-    const sizes = REWIND_SIZES.filter(({ name }) => options.only.some((wanted) => matches(name, wanted)));
-    const figures = sizes.length > 0 ? rewindCase(sizes, options.against) : openingCase(options.against);
-    for (const m of await figures) show(m, options.json);
+  const { against, rounds } = options;
+  const sizes = REWIND_SIZES.filter(({ name }) => options.only.some((wanted) => matches(name, wanted)));
+  if (sizes.length > 0 && (against !== undefined || rounds !== undefined)) {
+    for (const m of await rewindCase(sizes, against, rounds)) show(m, options.json);
+    return;
+  }
+  if (rounds !== undefined) throw new Error("--rounds needs --only rewind");
+  if (against !== undefined) {
+    for (const m of await openingCase(against)) show(m, options.json);
     return;
   }
   if (options.run !== undefined) {

@@ -29,7 +29,7 @@ export const REWIND_SIZES: readonly SessionSize[] = [
   { name: "rewind.pods", seconds: 600, scale: { workers: 20, pods: 500 } },
 ];
 
-const ROUNDS = 5;
+const DEFAULT_ROUNDS = 5;
 const IDLE_MS = 20_000;
 const UNDO_INTERVAL_MS = 1000;
 const VIEWING_MS = 2000;
@@ -104,18 +104,23 @@ const summary = (name: string, values: readonly number[], unit: string): Measure
   { name: `${name}.max`, value: Math.max(...values), unit },
 ];
 
-async function compareBuilds(browser: Browser, folders: string[], size: SessionSize): Promise<Measurement[]> {
+async function compareBuilds(
+  browser: Browser,
+  folders: string[],
+  size: SessionSize,
+  rounds: number,
+): Promise<Measurement[]> {
   const runs = folders.map((): Waits[] => []);
   // Alternate between the builds, so that a change in the machine's load affects both.
-  for (let round = 1; round <= ROUNDS; round++)
+  for (let round = 1; round <= rounds; round++)
     for (const [index, folder] of folders.entries()) {
       const waits = await measureBuild(browser, folder, size);
-      console.error(size.name, `${round}/${ROUNDS}`, folder, ...Object.values(waits).map(Math.round));
+      console.error(size.name, `${round}/${rounds}`, folder, ...Object.values(waits).map(Math.round));
       runs[index]?.push(waits);
     }
   return Object.keys(runs[0]?.[0] ?? {}).flatMap((key) => {
     const name = `${size.name}.${key}`;
-    const [own = [], other] = runs.map((rounds) => rounds.map((waits) => waits[key] ?? NaN));
+    const [own = [], other] = runs.map((run) => run.map((waits) => waits[key] ?? NaN));
     const figures = summary(`${name}_ms`, own, "ms");
     if (other === undefined) return figures;
     const ratios = own.map((value, round) => value / (other[round] ?? NaN));
@@ -127,12 +132,16 @@ async function compareBuilds(browser: Browser, folders: string[], size: SessionS
   });
 }
 
-export function rewindCase(sizes: readonly SessionSize[], against?: string): Promise<Measurement[]> {
+export function rewindCase(
+  sizes: readonly SessionSize[],
+  against?: string,
+  rounds = DEFAULT_ROUNDS,
+): Promise<Measurement[]> {
   const folders = buildFolders(against);
   return inBrowser(async (page) => {
     const browser = assertDefined(page.context().browser(), "no browser");
     const figures: Measurement[] = [];
-    for (const size of sizes) figures.push(...(await compareBuilds(browser, folders, size)));
+    for (const size of sizes) figures.push(...(await compareBuilds(browser, folders, size, rounds)));
     return figures;
   });
 }
