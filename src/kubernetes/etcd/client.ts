@@ -184,12 +184,12 @@ export class EtcdClient {
     return result.ok ? ok(result.value.revision) : result;
   }
 
-  /** Watches all keys, starting at a revision. */
+  /** Watches all keys, starting at a revision. Delivers every change, in revision order. */
   watchAll(fromRevision: number): EtcdWatch {
     return this.watch("", fromRevision);
   }
 
-  /** Watches a key prefix, starting at a revision (0 for now). */
+  /** Watches a key prefix, starting at a revision (0: from now on). Delivers every change, in revision order. */
   watch(prefix: string, fromRevision: number): EtcdWatch {
     const request: EtcdRequest = {
       method: "watch",

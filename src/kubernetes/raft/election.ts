@@ -46,7 +46,8 @@ export function recordVote(r: Raft, from: NodeId, granted: boolean): void {
 }
 
 /**
- * Grants or rejects a vote (§5.2, §5.4.1). At most one vote is granted per term, and it is persisted before being sent.
+ * Grants or rejects a vote or pre-vote (§5.2, §5.4.1). At most one real vote is granted per term, and it is persisted
+ * before being sent. Pre-votes are not persisted, and may be granted to several candidates for the same term.
  * Models etcd-io/raft: raft.go (Step, MsgVote and MsgPreVote).
  */
 export function handleVoteRequest(r: Raft, m: Message): void {

@@ -55,7 +55,7 @@ export class OwnerGraph {
     return this.#nodes.get(uid);
   }
 
-  /** Handles an add or update event. */
+  /** Handles an add or update event. `old` is the object's previous version, if it is known. */
   upsert(obj: ApiObject, old?: ApiObject): void {
     const { metadata } = obj;
     // Most updates change only status or lease times, which the graph does not track.
