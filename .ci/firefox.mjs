@@ -15,6 +15,10 @@ export function onPath(...names) {
   return names.flatMap((name) => folders.map((folder) => path.join(folder, name))).find((f) => existsSync(f));
 }
 
+/** True if `npm run setup` can install system packages, and so installs Firefox and JavaScriptCore. */
+export const canUseApt = () =>
+  process.platform === "linux" && process.getuid?.() === 0 && existsSync("/usr/bin/apt-get");
+
 export const firefoxPath = () => onPath("firefox-esr", "firefox");
 /** The shell of JavaScriptCore, which is Safari's engine. */
 export const jscPath = () => onPath("jsc");

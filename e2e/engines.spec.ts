@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, test } from "@playwright/test";
-import { firefoxPath, jscPath, startFirefox } from "../.ci/firefox.mjs";
+import { canUseApt, firefoxPath, jscPath, startFirefox } from "../.ci/firefox.mjs";
 import { followCode, runsInNode, type Run } from "./fixtures/follow";
 
 /** A same-origin text file, so that no other cluster runs during the test. */
@@ -22,16 +22,26 @@ const IN_FIREFOX = some(6, 0);
 /** One run has a deliberately wrong hash, to prove that divergence is detected. */
 const FALSE_ALONE = [expect.stringMatching(/^false/)];
 
+/** Returns the engine's path. Without one, fails the test where setup installs engines, and else reports the skip. */
+function requireEngine(name: string, program: string | undefined): string {
+  if (program !== undefined) return program;
+  if (!canUseApt()) {
+    const reason = `${name} is not on PATH, so this engine was not tested`;
+    console.warn(reason);
+    test.skip(true, reason);
+  }
+  throw new Error(`${name} is not on PATH, although \`npm run setup\` installs it on this machine`);
+}
+
 test("produces the same run in JavaScriptCore as in Node", () => {
-  const program = jscPath();
-  test.skip(program === undefined, "no jsc on PATH");
+  const program = requireEngine("jsc", jscPath());
   const folder = mkdtempSync(path.join(tmpdir(), "kubarium-jsc-"));
   const run = (file: string, ...args: string[]): string => execFileSync(file, args, { encoding: "utf8" });
   try {
     run(process.execPath, ".ci/bundle.mjs", "--bare", "src/testing/cli/bare.ts", folder);
     const wanted = run(process.execPath, "bin/kubarium.mjs", "cluster", "--hash-at", "90");
     const main = path.join(folder, "main.mjs");
-    const printed = run(program ?? "", "-m", main);
+    const printed = run(program, "-m", main);
     expect(printed.slice(0, wanted.length)).toBe(wanted);
     expect(printed).toBe(
       run(process.execPath, "--import=data:text/javascript,globalThis.print=console.log", main),
@@ -57,9 +67,7 @@ test.describe("replays lessons and random runs with the same hashes as Node", ()
   });
 
   test("in Firefox, which also loads the page", async ({ baseURL }) => {
-    const program = firefoxPath();
-    test.skip(program === undefined, "no Firefox on PATH");
-    const firefox = await startFirefox(program ?? "");
+    const firefox = await startFirefox(requireEngine("Firefox", firefoxPath()));
     try {
       await firefox.open(baseURL ?? "");
       await firefox.evaluate("kubarium.ready.then(kubarium.pause)");

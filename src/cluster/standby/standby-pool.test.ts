@@ -44,9 +44,18 @@ it.each([
 ])("takes %s", (_title, actions, remaining) => {
   const pool = filledPool(3.5);
   const entries = actions.map((at) => ({ at: minute(at), command: { type: "add-worker" } as const }));
-  const [taken] = [...pool.take(displayed.config, { entries, time: minute(5) })];
+  const steps = pool.take(displayed.config, { entries, time: minute(5) });
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
   expect(minutesOf(pool)).toEqual(remaining);
-  expect(taken?.hash()).toBe(
+  expect(step.value?.hash()).toBe(
     Cluster.replay({ ...displayed.history, entries, checkpoints: [] }, minute(5)).hash(),
   );
+});
+
+it("returns no standby for an instant before all of them, and keeps them", () => {
+  const pool = filledPool(2.5);
+  const steps = pool.take(displayed.config, { entries: [], time: minute(0) });
+  expect(steps.next()).toEqual({ done: true, value: undefined });
+  expect(minutesOf(pool)).toEqual([1, 10]);
 });
