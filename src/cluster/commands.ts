@@ -20,6 +20,8 @@ import { faultPlanner } from "./faults/planner";
 import { changeLinks, withCall, withHost, withMachine, type Plan } from "./plan";
 import { planStartStop } from "./start-stop/plan-start-stop";
 import { sendRequest } from "./traffic/send-request";
+import type { TrafficTarget } from "./traffic/published-site";
+import { planTrafficTarget, type TrafficTargetCommand } from "./traffic/traffic-target";
 import { planTerminal, terminalError } from "./machines/terminal-commands";
 import type { TraceRequest } from "../shared/contracts/request-trace";
 import type { MasterCommand } from "../shared/contracts/masters";
@@ -37,7 +39,7 @@ export interface ClusterConfig {
   readonly cloud: boolean;
   /** The workload to deploy once the control plane is up. */
   readonly workload: "none" | "web";
-  /** Requests per second that users send to the Service `web`; 0 for none. */
+  /** Requests per second that users send, at first to the Service `web`; 0 for none. */
   readonly traffic: number;
   /** Starts with no component running, except the masters' kubelet and containerd. */
   readonly empty?: boolean;
@@ -110,6 +112,7 @@ type UserAction =
   | { readonly type: "remove-worker"; readonly host: string }
   /** Set the rate of user requests to a Service's external address or node port. */
   | { readonly type: "set-traffic"; readonly requestsPerSecond: number }
+  | TrafficTargetCommand
   /**
    * Send one request to a Service through the rules of `host`: from a user to the node port, or, if there is none,
    * from the host to the cluster IP. `port` defaults to the Service's first.
@@ -160,6 +163,7 @@ declare module "../machine/kernel/trace" {
   interface FactData {
     readonly disk: { readonly slowdown: number };
     readonly traffic: { readonly requestsPerSecond: number };
+    readonly "traffic-target": TrafficTarget;
     readonly "cloud-outage": { readonly on: boolean };
   }
 }
@@ -175,6 +179,8 @@ interface CommandDefinition<C> {
 }
 
 type CommandByType = { [C in Command as C["type"]]: C };
+
+const rateError = (rate: number): string | undefined => rangeError("requestsPerSecond", rate, 0, 1000);
 
 const HOST = { strings: ["host"], subject: (c: { host: string }) => c.host } as const;
 const ID = { strings: ["id"], subject: (c: { id: string }) => c.id } as const;
@@ -266,12 +272,20 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
   "remove-master": { ...HOST, plan: (cluster, c) => masterPlanner.get()(cluster, c) },
   "set-traffic": {
     strings: [],
-    validate: (c) => rangeError("requestsPerSecond", c.requestsPerSecond, 0, 1000),
+    validate: (c) => rateError(c.requestsPerSecond),
     plan: ({ machines, kernel }, { requestsPerSecond }) =>
       ok(() => {
         machines.users.control.requestsPerSecond = requestsPerSecond;
         kernel.fact("traffic", "users", { requestsPerSecond });
       }),
+  },
+  "set-traffic-target": {
+    strings: ["kind", "namespace", "name"],
+    validate: ({ kind, requestsPerSecond = 0 }) =>
+      ["Service", "Ingress"].includes(kind)
+        ? rateError(requestsPerSecond)
+        : `kind must be "Service" or "Ingress"`,
+    plan: planTrafficTarget,
   },
   "send-request": {
     ...HOST,

@@ -253,7 +253,7 @@ export class SceneBuilder {
     const hosts = this.#hosts.build();
     const links = linkViews(this.#cluster.kernel.network);
     addFaults(hosts, this.#cluster.kernel.faults.active, links);
-    const workloads = workloadViews(recorded, pods);
+    const workloads = workloadViews(recorded, pods, this.#cluster.machines.users.service);
     const own = [...recorded.services.values()].map((s) => serviceView(s, recorded));
     const hasIngresses = recorded.ingresses.size + recorded.gateways.size > 0;
     const services = hasIngresses ? [...own, ...lazyIngress.get().views(recorded)] : own;
@@ -372,7 +372,7 @@ export class SceneBuilder {
     let rules: Fact | undefined;
     for (const f of trace.factsAfter(this.#lastFact)) {
       news.push(...this.#endings.takeBefore(f.id));
-      if (f.kind === "firewall") rules = f;
+      if (f.kind === "firewall" || (f.kind === "traffic-target" && this.#firewall)) rules = f;
       this.#volumes.observe(f);
       const base = rejectionCaption(trace, f) ?? withToleration(captionOf(f), this.#cluster.recorded);
       const installedAt = this.#startStop.isInstalling ? Infinity : this.#cluster.openedAt;

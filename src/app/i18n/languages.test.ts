@@ -261,6 +261,7 @@ const OTHER_REASON: Values<Reasons> = {
 
 const ACTION: Values<UserActionValues> = {
   url: "http://web/",
+  kind: "Service",
   component: "kubelet",
   fault: "disk-full",
   target: "worker-1",
@@ -284,6 +285,7 @@ const ACTION: Values<UserActionValues> = {
 };
 
 const PROBLEM: Values<ProblemValues> = {
+  kind: "Service",
   name: "web",
   host: "worker-1",
   target: "worker-1",

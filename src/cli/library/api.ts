@@ -176,6 +176,13 @@ export type Command =
         | "kube-proxy";
     }
   | { type: "set-traffic"; requestsPerSecond: number }
+  | {
+      type: "set-traffic-target";
+      kind: "Service" | "Ingress";
+      namespace: string;
+      name: string;
+      requestsPerSecond?: number;
+    }
   | { type: "send-request"; host: string; namespace: string; service: string; port?: number }
   | { type: "trace-request"; from: string; url: string }
   | { type: "cloud-outage"; on: boolean }

@@ -2,6 +2,7 @@
 import type { Ingress } from "../../kubernetes/api/types";
 import type { Site } from "../../kubernetes/node/traffic/users";
 import type { Recorded } from "../recorded";
+import type { IngressEntry } from "./published-site";
 import { world } from "../../machine/world";
 
 const isControllerService = (name: string): boolean =>
@@ -9,6 +10,8 @@ const isControllerService = (name: string): boolean =>
     .get()
     .flatMap(({ ingressControllers = {} }) => Object.values(ingressControllers))
     .some(({ service }) => service?.test(name));
+
+type Route = Pick<Site, "host" | "path">;
 
 interface ServiceRef {
   readonly namespace: string;
@@ -21,23 +24,39 @@ export function siteByName(recorded: Recorded, service: string): Site | undefine
   return byIngress(recorded, { namespace, name }) ?? byGateway(recorded, { namespace, name });
 }
 
-function byIngress({ ingresses, services }: Recorded, { namespace, name }: ServiceRef): Site | undefined {
-  for (const ingress of ingresses.values()) {
-    const ip = ingress.status.loadBalancer?.ingress?.[0]?.ip;
+/** Chooses an Ingress's first path that leads to a Service, or else its default backend. */
+export function entryOf(recorded: Recorded, ingress: Ingress): IngressEntry | undefined {
+  const { rules = [], defaultBackend } = ingress.spec;
+  const routed = rules.flatMap(({ http }) => http?.paths ?? []).find(({ backend }) => backend.service);
+  const name = (routed?.backend ?? defaultBackend)?.service?.name;
+  if (name === undefined) return undefined;
+  const route = routeTo(ingress, name) ?? { host: concreteHost(rules[0]?.host), path: "/" };
+  return { service: `${ingress.metadata.namespace}/${name}`, site: siteAt(recorded, ingress, route) };
+}
+
+function byIngress(recorded: Recorded, { namespace, name }: ServiceRef): Site | undefined {
+  for (const ingress of recorded.ingresses.values()) {
     const route = ingress.metadata.namespace === namespace ? routeTo(ingress, name) : undefined;
-    if (ip === undefined || route === undefined) continue;
-    const hasTls = (ingress.spec.tls ?? []).length > 0;
-    // Without a cloud, the address is a machine's, and the port is the controller's node port.
-    const spec = [...services.values()].find(({ metadata }) => isControllerService(metadata.name))?.spec;
-    const ports = spec?.type === "NodePort" ? spec.ports : undefined;
-    const port = hasTls ? 443 : 80;
-    return { ip, port: ports?.find((p) => p.port === port)?.nodePort ?? port, ...route };
+    const site = route && siteAt(recorded, ingress, route);
+    if (site !== undefined) return site;
   }
   return undefined;
 }
 
+/** Returns undefined until the Ingress has an address. */
+function siteAt({ services }: Recorded, ingress: Ingress, route: Route): Site | undefined {
+  const ip = ingress.status.loadBalancer?.ingress?.[0]?.ip;
+  if (ip === undefined) return undefined;
+  const hasTls = (ingress.spec.tls ?? []).length > 0;
+  // Without a cloud, the address is a machine's, and the port is the controller's node port.
+  const spec = [...services.values()].find(({ metadata }) => isControllerService(metadata.name))?.spec;
+  const ports = spec?.type === "NodePort" ? spec.ports : undefined;
+  const port = hasTls ? 443 : 80;
+  return { ip, port: ports?.find((p) => p.port === port)?.nodePort ?? port, ...route };
+}
+
 /** Returns an Ingress's first host and path that route to the Service. */
-function routeTo({ spec }: Ingress, name: string): Pick<Site, "host" | "path"> | undefined {
+function routeTo({ spec }: Ingress, name: string): Route | undefined {
   for (const { host, http } of spec.rules ?? []) {
     const found = http?.paths.find(({ backend }) => backend.service?.name === name);
     if (found !== undefined) return { host: concreteHost(host), path: literalPrefix(found.path) };

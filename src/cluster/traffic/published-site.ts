@@ -1,26 +1,64 @@
-/** Finds the address at which external users reach the Service `web`. */
+/** Finds the address at which external users reach a Service or an Ingress. */
 import { Lazy } from "../../shared/lazy";
+import type { Ingress, Service } from "../../kubernetes/api/types";
 import type { Network } from "../../machine/kernel/network";
 import type { Site } from "../../kubernetes/node/traffic/users";
 import type { Recorded } from "../recorded";
 
-/** Finds the name that an Ingress or a Gateway gives to a Service. */
-export const namedSites = new Lazy<(recorded: Recorded, service: string) => Site | undefined>(
-  "the site lookup",
-);
-
-/** The Service that external users call. */
-export const SITE = "default/web";
-
-/** Prefers an Ingress or Gateway name to the Service's own address. Returns undefined if the site is not exposed. */
-export function publishedSite(recorded: Recorded, network: Network): Site | undefined {
-  recorded.refresh();
-  const isNamed = recorded.ingresses.size + recorded.httpRoutes.size > 0;
-  return (isNamed ? namedSites.get()(recorded, SITE) : undefined) ?? byService(recorded, network);
+/** The object that external users call. */
+export interface TrafficTarget {
+  readonly kind: "Service" | "Ingress";
+  readonly namespace: string;
+  readonly name: string;
 }
 
-function byService({ services }: Recorded, network: Network): Site | undefined {
-  const service = services.get(SITE);
+/** The route of an Ingress that users request. */
+export interface IngressEntry {
+  /** The backend, as `namespace/name`. */
+  readonly service: string;
+  /** Undefined until the Ingress has an address. */
+  readonly site: Site | undefined;
+}
+
+/** Looks up the routes of Ingresses and Gateways. It is loaded before any of them can exist. */
+export const namedSites = new Lazy<{
+  readonly siteByName: (recorded: Recorded, service: string) => Site | undefined;
+  readonly entryOf: (recorded: Recorded, ingress: Ingress) => IngressEntry | undefined;
+}>("the site lookup");
+
+export const targetKey = ({ namespace, name }: TrafficTarget): string => `${namespace}/${name}`;
+
+export const DEFAULT_TARGET: TrafficTarget = { kind: "Service", namespace: "default", name: "web" };
+
+/** The sample application's Service and Deployment. */
+export const SITE = targetKey(DEFAULT_TARGET);
+
+/** For a Service, prefers an Ingress or Gateway name to its own address. Undefined if the target is not exposed. */
+export function siteOf(recorded: Recorded, network: Network, target: TrafficTarget): Site | undefined {
+  const key = targetKey(target);
+  if (target.kind === "Ingress") return ingressEntry(recorded, key)?.site;
+  recorded.refresh();
+  const isNamed = recorded.ingresses.size + recorded.httpRoutes.size > 0;
+  return (
+    (isNamed ? namedSites.get().siteByName(recorded, key) : undefined) ?? byService(recorded, network, key)
+  );
+}
+
+/** The Service that serves the target's requests, as `namespace/name`. It may not exist. */
+export const serviceOf = (recorded: Recorded, target: TrafficTarget): string | undefined =>
+  target.kind === "Ingress" ? ingressEntry(recorded, targetKey(target))?.service : targetKey(target);
+
+export const storedTarget = (recorded: Recorded, target: TrafficTarget): Service | Ingress | undefined =>
+  (target.kind === "Ingress" ? recorded.ingresses : recorded.services).get(targetKey(target));
+
+function ingressEntry(recorded: Recorded, key: string): IngressEntry | undefined {
+  recorded.refresh();
+  const ingress = recorded.ingresses.get(key);
+  return ingress && namedSites.get().entryOf(recorded, ingress);
+}
+
+function byService({ services }: Recorded, network: Network, key: string): Site | undefined {
+  const service = services.get(key);
   const port = service?.spec.ports?.[0];
   if (service === undefined || port === undefined) return undefined;
   const ip = service.status.loadBalancer?.ingress?.[0]?.ip;

@@ -2,7 +2,7 @@ import type { Network } from "../../machine/kernel/network";
 import type { Program } from "../../machine/kernel/process";
 import { SECOND, type Micros } from "../../machine/kernel/time";
 import { usersProgram, type TrafficControl, type UsersView } from "../../kubernetes/node/traffic/users";
-import { publishedSite } from "./published-site";
+import { DEFAULT_TARGET, serviceOf, siteOf, type TrafficTarget } from "./published-site";
 import type { Recorded } from "../recorded";
 
 /** The default time window for request statistics. */
@@ -15,16 +15,37 @@ export interface TrafficOutcomes {
   readonly lastError: string;
 }
 
-/** External users, who send requests to the sample site's published address. */
+/** External users, who send requests to the published address of one Service or Ingress. */
 export class Users {
   readonly program: Program;
   readonly control: TrafficControl;
+  readonly #recorded: Recorded;
   readonly #network: Network;
+  #chosenTarget: TrafficTarget | undefined;
 
   constructor(recorded: Recorded, network: Network, requestsPerSecond: number) {
+    this.#recorded = recorded;
     this.#network = network;
-    this.control = { requestsPerSecond, target: () => publishedSite(recorded, network) };
+    this.control = {
+      requestsPerSecond,
+      target: () => siteOf(recorded, network, this.#chosenTarget ?? DEFAULT_TARGET),
+    };
     this.program = usersProgram(this.control);
+  }
+
+  /** The target of the last `set-traffic-target` command. Without one, users call `DEFAULT_TARGET`. */
+  get chosenTarget(): TrafficTarget | undefined {
+    return this.#chosenTarget;
+  }
+
+  /** The Service that serves the users, as `namespace/name`; "" if their Ingress is gone or names no Service. */
+  get service(): string {
+    return serviceOf(this.#recorded, this.#chosenTarget ?? DEFAULT_TARGET) ?? "";
+  }
+
+  sendTo(target: TrafficTarget, now: Micros): void {
+    this.#chosenTarget = target;
+    this.control.retargetedAt = now;
   }
 
   /** The total number of failed requests. */

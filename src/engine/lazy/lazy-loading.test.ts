@@ -39,6 +39,7 @@ const EAGER_COMMANDS: Readonly<Record<Exclude<Command["type"], LazyCommandType>,
   "start-component": COMPONENTS.map((target) => ({ type: "start-component", ...target })),
   "add-worker": [{ type: "add-worker" }],
   "set-traffic": [{ type: "set-traffic", requestsPerSecond: 5 }],
+  "set-traffic-target": [{ type: "set-traffic-target", kind: "Service", namespace: "default", name: "web" }],
   "write-file": ["a", "b"].map((name) => ({ type: "write-file", path: `/root/${name}`, text: "a-1\n" })),
   // Long enough for pods to be evicted.
   heal: [{ type: "heal", a: "worker-2", b: "*" }],

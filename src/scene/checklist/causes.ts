@@ -69,6 +69,7 @@ function diagnose(
       return [...whyDown(source, workers, "kube-proxy"), ...reasons];
     }
     case "users":
+      if (source.cluster.machines.users.service !== SITE) return [because("users-elsewhere", {})];
       return [...whyNoBalancer(source), ...reasonsOf(whyHost(source, "users"))];
   }
 }

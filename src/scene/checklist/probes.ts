@@ -56,7 +56,8 @@ function doRulesReachPod({ cluster, workers, pods }: ProbeInput): boolean {
 function areUsersServed({ cluster, pods }: ProbeInput): boolean {
   const { users } = cluster.machines;
   const rate = users.control.requestsPerSecond;
-  if (rate <= 0 || !pods.some(hasLiveContainer) || loadBalancerState(cluster) === "pending") return false;
+  if (rate <= 0 || users.service !== SITE) return false;
+  if (!pods.some(hasLiveContainer) || loadBalancerState(cluster) === "pending") return false;
   return users.outcomes(Math.max(1, RECENT_REQUESTS / rate) * SECOND).ok > 0;
 }
 

@@ -41,9 +41,13 @@ export interface TrafficView {
   readonly requestsPerSecond: number;
   /** The Ingress or Gateway address that users request; "" for the Service's own address. */
   readonly site: string;
-  /** Id of the target Service, which may not exist. */
+  /** Id of the Service that serves the users, which may not exist. "" if their Ingress is gone or names none. */
   readonly service?: string;
-  /** Success rate of user requests over the last 10 virtual seconds, 0..1; -1 without requests. */
+  /** Id of the Service or Ingress that users were sent to. Absent until they are sent anywhere: they call `web`. */
+  readonly target?: string;
+  /** Set if `target` is gone or has no address, so that users send nothing. */
+  readonly hasNoAddress?: true;
+  /** Success rate of requests to the current target over the last 10 virtual seconds, 0..1; -1 without requests. */
   readonly okShare: number;
   readonly lastError: string;
   /** NetworkPolicies that block all user traffic; empty while any gets through. */

@@ -54,6 +54,8 @@ export interface ProblemValues {
   "component-frozen": OnHost & Named;
   "component-starting": OnHost & Named;
   requests: Readonly<{ policies: readonly string[] }>;
+  /** The Service or Ingress that users were sent to is gone, or has no address. */
+  "no-route": Named & Readonly<{ kind: string }>;
   /** `name` is the workload's, or a bare pod's own. `rollout` is true for pods of a revision that is rolling out. */
   pods: Named & Readonly<{ cause: PodProblemCause; count: number; bare: boolean; rollout: boolean }>;
   "create-failed": Named;

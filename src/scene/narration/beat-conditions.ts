@@ -129,6 +129,7 @@ const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
   "etcd-membership": ({ members }, { health }) => members === health.etcdTotal,
   "you-slowed-disk": ({ host }, { hosts }) => hosts.has(host),
   "you-set-traffic": ({ rate }, { traffic }) => traffic.requestsPerSecond === rate,
+  "you-sent-users": (_, { traffic }, [, id]) => traffic.target === id,
   "no-answer": always,
   refused: always,
   "power-lost": ({ host, known = false }, seen) => !isOn(seen, host) && known !== isReady(seen, host),

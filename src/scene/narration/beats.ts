@@ -70,6 +70,7 @@ const BEATS: DedupKeys = {
   "etcd-membership": (values) => `${values.host} ${values.state}`,
   "you-slowed-disk": ({ host: at, factor }) => `${at} ${factor}`,
   "you-set-traffic": ({ rate }) => `${rate}`,
+  "you-sent-users": ({ kind, name: target }) => `${kind} ${target}`,
   "no-answer": always,
   refused: ({ status, message }) => `${status} ${message}`,
   "power-lost": host,

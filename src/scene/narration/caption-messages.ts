@@ -91,6 +91,8 @@ export interface CaptionMessages extends StartStopMessages, MasterMessages {
   "you-removed-worker": OfHost;
   "you-slowed-disk": OfHost & { readonly factor: number };
   "you-set-traffic": { readonly rate: number };
+  /** `rate` is set if the command also changed the rate. */
+  "you-sent-users": { readonly kind: string; readonly name: string; readonly rate?: number };
   /** `byLesson`: run automatically in the lesson's own terminal. */
   "you-typed": {
     readonly line: string;

@@ -1,4 +1,5 @@
 /** Converts facts from the trace into captions. */
+import { targetId, targetLabel } from "./target-label";
 import { isMouseSession } from "../../shared/contracts/shell-sessions";
 import { firstPart } from "../../shared/text/path";
 import type { Command, HttpRequestSpec } from "../../cluster/commands";
@@ -113,6 +114,11 @@ function commandSentence(c: Command): Sentence | undefined {
       ]);
     case "set-traffic":
       return makeSentence("you-set-traffic", { rate: c.requestsPerSecond }, 1, ["users"]);
+    case "set-traffic-target": {
+      const rate = c.requestsPerSecond;
+      const values = { kind: c.kind, name: targetLabel(c), ...(rate !== undefined && { rate }) };
+      return makeSentence("you-sent-users", values, 2, ["users", targetId(c)]);
+    }
     case "shell":
       return c.hidden ? undefined : typedSentence(c.line.split("\n", 1)[0] ?? "", c.session);
     case "http":

@@ -38,10 +38,11 @@ export class TrafficCaptions {
   /** True if only timers, such as the load balancer's health checks, delay the first success. */
   get expectsFirstUser(): boolean {
     const cluster = this.#cluster;
-    const { control } = cluster.machines.users;
+    const { control, service } = cluster.machines.users;
     return (
       (this.#isUnserved || (this.#awaitsBalancer && !isMissing(cluster, "cloud-controller-manager"))) &&
       control.requestsPerSecond > 0 &&
+      service === SITE &&
       cluster.recorded.services.get(SITE) !== undefined &&
       !isMissing(cluster, "kube-proxy")
     );
@@ -55,7 +56,8 @@ export class TrafficCaptions {
       this.#isUnserved = this.#failing = false;
       this.#awaitsBalancer = balancer === "pending";
       const through = balancer === "serving" ? "load-balancer" : "node";
-      if (isNews) return makeSentence("first-user-served", { through }, 2, ["users", SITE]);
+      const { service } = this.#cluster.machines.users;
+      if (isNews) return makeSentence("first-user-served", { through }, 2, ["users", service]);
     }
     if (this.#isUnserved && !this.#lacksOnlyProxy()) return undefined;
     const { failures } = this.#cluster.machines.users;
@@ -71,7 +73,7 @@ export class TrafficCaptions {
   }
 
   #lacksOnlyProxy(): boolean {
-    const [namespace = "", name = ""] = SITE.split("/");
+    const [namespace = "", name = ""] = this.#cluster.machines.users.service.split("/");
     return (
       this.#cluster.recorded.readyEndpoints(namespace, name) > 0 && isMissing(this.#cluster, "kube-proxy")
     );

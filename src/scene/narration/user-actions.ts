@@ -32,6 +32,7 @@ export interface UserActionValues {
   "add-master": object;
   "remove-master": OfHost;
   traffic: { readonly rate: number };
+  "traffic-target": { readonly kind: string; readonly name: string };
   "trace-request": { readonly url: string };
   "send-request": OfHost & { readonly service: string };
   "cloud-out": object;

@@ -34,6 +34,7 @@ const KEY_RANK: Readonly<Record<ProblemKey, number>> = {
   "no-leader": 5,
   "node-not-ready": 5,
   requests: 6,
+  "no-route": 6,
   "node-not-registered": 7,
   "node-condition": 7,
   "volume-lost": 8,

@@ -5,6 +5,7 @@ import type { Service } from "../../kubernetes/api/types";
 import type { Recorded } from "../../cluster/recorded";
 import { isTrafficFailing } from "../../shared/contracts/traffic";
 import { afterFirst } from "../../shared/text/path";
+import { targetLabel } from "../narration/target-label";
 import { detailsOf, START_TIMEOUT, type ProblemCollector, type ProblemInput } from "./input";
 
 export function addServiceProblems(input: ProblemInput, found: ProblemCollector): void {
@@ -16,6 +17,14 @@ export function addServiceProblems(input: ProblemInput, found: ProblemCollector)
       severity: "error",
       subject: { kind: "host", id: "users" },
       ...(traffic.lastError !== "" && { message: traffic.lastError }),
+    });
+  const target = cluster.machines.users.chosenTarget;
+  if (target && traffic.hasNoAddress && traffic.requestsPerSecond > 0)
+    found.actual.push({
+      key: "no-route",
+      values: { kind: target.kind, name: targetLabel(target) },
+      severity: "warning",
+      subject: { kind: "host", id: "users" },
     });
   for (const view of services.values()) {
     const service = cluster.recorded.services.get(view.id);

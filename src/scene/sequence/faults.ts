@@ -19,7 +19,7 @@ export const isLoopFact = ({ kind, subject }: Fact): boolean =>
   kind === "lb-target" ||
   (kind === "object" && subject.startsWith("leases/"));
 
-const NO_FAULT = /^(?:http|shell|send-request|trace-request|write-file|remove-file)/;
+const NO_FAULT = /^(?:http|shell|set-traffic-target|send-request|trace-request|write-file|remove-file)/;
 const STOPPING: ReadonlySet<string> = new Set([
   "process-frozen",
   "machine-frozen",

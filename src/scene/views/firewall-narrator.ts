@@ -4,13 +4,13 @@ import { serviceOfSlice } from "../../kubernetes/api/kinds/endpoint-slice";
 import { controllerOf } from "../../kubernetes/api/objects/meta";
 import type { Service } from "../../kubernetes/api/types";
 import type { Cluster } from "../../cluster/cluster";
-import { SITE } from "../../cluster/traffic/published-site";
 import type { Host } from "../../machine/kernel/host";
 import type { Message } from "../../machine/kernel/message";
 import type { Process } from "../../machine/kernel/process";
 import type { Stopped } from "../../kubernetes/node/policy/stopped";
 import { shortPodName } from "../captions/object-caption";
 import { makeSentence, type Sentence } from "../captions/sentence";
+import { entryService } from "./entry-service";
 
 /** At most this many nodes are tested as entry points for requests. */
 const MAX_ENTRY_NODES = 8;
@@ -30,9 +30,10 @@ interface Endpoint {
   readonly node: Host | undefined;
 }
 
-function* endpointsOfSite({ recorded, kernel: { network } }: Cluster): Generator<Endpoint> {
+function* endpointsOfSite({ recorded, machines, kernel: { network } }: Cluster): Generator<Endpoint> {
+  const { service } = machines.users;
   for (const slice of recorded.endpointSlices.values()) {
-    if (serviceOfSlice(slice) !== SITE) continue;
+    if (serviceOfSlice(slice) !== service) continue;
     for (const { addresses, conditions, nodeName = "", targetRef } of slice.endpoints) {
       if (conditions?.ready === false) continue;
       const node = network.hosts.get(nodeName);
@@ -43,7 +44,15 @@ function* endpointsOfSite({ recorded, kernel: { network } }: Cluster): Generator
 }
 
 /** Source addresses of user requests. Traffic forwarded by another node has that node's address. */
-function sourcesOf({ kernel: { network } }: Cluster, { spec, status }: Service): readonly string[] {
+function sourcesOf(cluster: Cluster, { spec, status }: Service): readonly string[] {
+  const { recorded } = cluster;
+  const { network } = cluster.kernel;
+  const entry = entryService(cluster)?.metadata;
+  // An ingress controller opens its own connections.
+  if (entry !== undefined)
+    return recorded
+      .readyTargets(entry.namespace, entry.name)
+      .flatMap((uid) => recorded.podByUid(uid)?.status.podIP ?? []);
   const outside = status.loadBalancer?.ingress?.[0]?.ip ?? network.hosts.get("users")?.ip ?? "";
   if (spec.externalTrafficPolicy === "Local") return [outside];
   const nodes = [...network.hosts.values()].filter(({ kind }) => kind === "worker").slice(0, MAX_ENTRY_NODES);
@@ -53,7 +62,7 @@ function sourcesOf({ kernel: { network } }: Cluster, { spec, status }: Service):
 /** The NetworkPolicies that block users from the site; empty if any request gets through, or there is no site. */
 export function policiesBlockingUsers(cluster: Cluster): readonly string[] {
   const { recorded } = cluster;
-  const service = recorded.services.get(SITE);
+  const service = recorded.services.get(cluster.machines.users.service);
   if (service === undefined || recorded.networkPolicies.size === 0) return [];
   const sources = sourcesOf(cluster, service);
   const found = new Set<string>();
@@ -73,6 +82,8 @@ export function policiesBlockingUsers(cluster: Cluster): readonly string[] {
 /** Emits captions when NetworkPolicies block the site's users or other connections. */
 export class FirewallNarrator {
   readonly #cluster: Cluster;
+  /** The Service that users called at the last check, and the policies that blocked them from it. */
+  #service = "";
   #blockingPolicies: readonly string[] = [];
   /** Blocked connections reported since the last rule change. */
   readonly #reported = new Set<string>();
@@ -81,16 +92,18 @@ export class FirewallNarrator {
     this.#cluster = cluster;
   }
 
-  /** Call when any node's firewall rules change. */
+  /** Call when any node's firewall rules change, or users get another target. */
   onRulesChanged(): Sentence | undefined {
     this.#reported.clear();
     const { recorded } = this.#cluster;
     recorded.refresh();
-    const wasOpen = this.#blockingPolicies.length === 0;
+    const { service } = this.#cluster.machines.users;
+    const wasOpen = service !== this.#service || this.#blockingPolicies.length === 0;
+    this.#service = service;
     this.#blockingPolicies = policiesBlockingUsers(this.#cluster);
     const isOpen = this.#blockingPolicies.length === 0;
     if (wasOpen === isOpen) return undefined;
-    const name = nameOf(SITE);
+    const name = nameOf(service);
     const about = ["users", ...new Set([...endpointsOfSite(this.#cluster)].map(({ uid }) => uid))];
     if (isOpen) return makeSentence("users-let-in", { name }, 2, about);
     const rules = this.#blockingPolicies.flatMap(

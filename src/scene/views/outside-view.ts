@@ -1,18 +1,20 @@
 import type { Cluster } from "../../cluster/cluster";
-import { SITE } from "../../cluster/traffic/published-site";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
+import { targetId } from "../narration/target-label";
 import type { CloudView, TrafficView } from "../model/health";
 
 /** Summarizes user requests over the last ten seconds, excluding failures from while the cluster was being built. */
 export function trafficView(cluster: Cluster): TrafficView {
   const { users } = cluster.machines;
   const { requestsPerSecond, target } = users.control;
-  const { host, path = "", ip = "" } = target() ?? {};
+  const site = target();
+  const { host, path = "", ip = "" } = site ?? {};
   const outcomes = cluster.config.empty ? users.outcomesSinceLaunch() : users.outcomes();
   return {
     requestsPerSecond,
     site: host === undefined ? "" : (host || ip) + path,
-    service: SITE,
+    service: users.service,
+    ...(users.chosenTarget && { target: targetId(users.chosenTarget), ...(!site && { hasNoAddress: true }) }),
     okShare: outcomes.total === 0 ? -1 : Math.round((outcomes.ok * 100) / outcomes.total) / 100,
     lastError: outcomes.lastError,
     shutOutBy: outcomes.ok < outcomes.total ? (policyNarrationOf(cluster)?.shutOutBy(cluster) ?? []) : [],

@@ -6,7 +6,6 @@ import type {
   PodTemplateSpec,
 } from "../../kubernetes/api/types";
 import { compileLabelMap, compileLabelSelector } from "../../kubernetes/api/requests/selector";
-import { SITE } from "../../cluster/traffic/published-site";
 import type { Recorded } from "../../cluster/recorded";
 import { noExecuteToleration } from "../effective-timers";
 import type { PodView } from "../model/pods";
@@ -43,9 +42,9 @@ export function autoscalerOf(
 }
 
 /** True if the workload serves the external users. */
-const isSite = ({ services }: Recorded, { metadata, spec }: WorkloadObject): boolean =>
-  SITE.startsWith(`${metadata.namespace}/`) &&
-  compileLabelMap(services.get(SITE)?.spec.selector).matches(spec.template.metadata?.labels ?? {});
+const isSite = ({ services }: Recorded, { metadata, spec }: WorkloadObject, usersService: string): boolean =>
+  usersService.startsWith(`${metadata.namespace}/`) &&
+  compileLabelMap(services.get(usersService)?.spec.selector).matches(spec.template.metadata?.labels ?? {});
 
 const cpuTarget = (autoscaler: HorizontalPodAutoscaler | undefined): number | undefined =>
   autoscaler?.spec.metrics?.find(({ resource }) => resource?.name === "cpu")?.resource?.target
@@ -61,6 +60,7 @@ const UNREACHABLE = "node.kubernetes.io/unreachable";
 export function workloadSettingsOf(
   recorded: Recorded,
   workload: WorkloadObject,
+  usersService: string,
   replicas: readonly PodView[] = [],
 ): WorkloadSettings {
   const {
@@ -83,7 +83,8 @@ export function workloadSettingsOf(
     ...(tolerationSeconds !== undefined && { tolerationSeconds }),
     ...(periodSeconds !== undefined && { periodSeconds }),
     ...(isRestarted && grace !== undefined && { terminationGracePeriodSeconds: grace }),
-    ...(averageUtilization !== undefined && isSite(recorded, workload) && { averageUtilization }),
+    ...(averageUtilization !== undefined &&
+      isSite(recorded, workload, usersService) && { averageUtilization }),
     ...(typeof minAvailable === "number" && { minAvailable }),
   };
 }

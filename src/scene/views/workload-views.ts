@@ -9,7 +9,11 @@ import { isUnusedAddon } from "./unused-addon";
 import { isProxy } from "./machine-part";
 
 /** Builds the ledger: one row per workload. ReplicaSets get a row only if they have no controller. */
-export function workloadViews(recorded: Recorded, pods: ReadonlyMap<string, PodView>): WorkloadView[] {
+export function workloadViews(
+  recorded: Recorded,
+  pods: ReadonlyMap<string, PodView>,
+  usersService: string,
+): WorkloadView[] {
   const podsOf = new Map<string, PodView[]>();
   for (const p of pods.values()) {
     if (p.workload === "") continue;
@@ -29,7 +33,11 @@ export function workloadViews(recorded: Recorded, pods: ReadonlyMap<string, PodV
     const id = `Deployment/${d.metadata.namespace}/${d.metadata.name}`;
     const view = deploymentView(d, setsOf.get(d.metadata.uid) ?? [], podsOf.get(id) ?? []);
     const unused = view.system && isUnusedAddon(recorded, view.name);
-    rows.push({ ...view, ...(unused && { unused }), given: workloadSettingsOf(recorded, d, podsOf.get(id)) });
+    rows.push({
+      ...view,
+      ...(unused && { unused }),
+      given: workloadSettingsOf(recorded, d, usersService, podsOf.get(id)),
+    });
   }
   for (const s of alone) {
     const id = `ReplicaSet/${s.metadata.namespace}/${s.metadata.name}`;
@@ -41,7 +49,10 @@ export function workloadViews(recorded: Recorded, pods: ReadonlyMap<string, PodV
   }
   for (const s of recorded.statefulSets.values()) {
     const view = bareSetView("StatefulSet", s, podsOf.get(idOf("StatefulSet", s)) ?? []);
-    rows.push({ ...view, given: workloadSettingsOf(recorded, s, podsOf.get(idOf("StatefulSet", s))) });
+    rows.push({
+      ...view,
+      given: workloadSettingsOf(recorded, s, usersService, podsOf.get(idOf("StatefulSet", s))),
+    });
   }
   for (const s of recorded.daemonSets.values()) {
     if (isProxy(s.metadata.namespace, s.spec.template.spec)) continue;

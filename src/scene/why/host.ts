@@ -1,7 +1,10 @@
 import { conditionHolds, findCondition } from "../../kubernetes/api/objects/meta";
 import type { Node, Service } from "../../kubernetes/api/types";
+import { storedTarget } from "../../cluster/traffic/published-site";
 import { SECOND } from "../../machine/kernel/time";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
+import { targetLabel } from "../narration/target-label";
+import { entryService } from "../views/entry-service";
 import { trafficView } from "../views/outside-view";
 import type { Source } from "../source";
 import { isUninitialized } from "../start-stop/component-state";
@@ -12,14 +15,12 @@ import { because, type Reason, type Why } from "./reasons";
 import { whyService } from "./service";
 import { hostProblems, controlPlaneProblems, membershipReasons } from "./cluster-health";
 
-/** Finds an externally reachable Service without ready endpoints, which explains failing user requests. */
-function emptyService({ cluster: { recorded } }: Source): Service | undefined {
-  for (const service of recorded.services.values()) {
-    const { namespace, name } = service.metadata;
-    const outside = service.spec.type === "LoadBalancer" || service.spec.type === "NodePort";
-    if (outside && recorded.readyEndpoints(namespace, name) === 0) return service;
-  }
-  return undefined;
+/** Finds a Service without ready endpoints on the users' path, which explains their failing requests. */
+function emptyService({ cluster }: Source): Service | undefined {
+  const { recorded, machines } = cluster;
+  return [entryService(cluster), recorded.services.get(machines.users.service)].find(
+    (service) => service && recorded.readyEndpoints(service.metadata.namespace, service.metadata.name) === 0,
+  );
 }
 
 export function whyHost(source: Source, host: string): Why {
@@ -111,14 +112,22 @@ function lastResponse({ cluster, time }: Source): Reason[] {
 }
 
 function users(source: Source): Reason[] {
-  const { okShare, lastError: error } = trafficView(source.cluster);
+  const { okShare, lastError: error, hasNoAddress } = trafficView(source.cluster);
+  const { recorded, machines } = source.cluster;
+  const target = machines.users.chosenTarget;
+  if (target && hasNoAddress) {
+    const exists = storedTarget(recorded, target) !== undefined;
+    return [
+      because(exists ? "target-unexposed" : "no-object", { kind: target.kind, name: targetLabel(target) }),
+    ];
+  }
   if (okShare === 1) return [because("users-served", {})];
   if (okShare >= 0)
     return [
       ...missingComponents(source, "kube-proxy"),
       because("users-fail", { percent: Math.round((1 - okShare) * 100), error }),
     ];
-  const hasAddress = source.cluster.machines.users.control.target() !== undefined;
+  const hasAddress = machines.users.control.target() !== undefined;
   return [
     ...(hasAddress ? [] : missingComponents(source, "cloud-controller-manager")),
     because("no-requests", {}),

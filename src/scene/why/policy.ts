@@ -4,10 +4,10 @@ import { afterFirst as nameOf } from "../../shared/text/path";
 import { selectsPod } from "../../kubernetes/api/objects/policy-selection";
 import { compileLabelMap, compileLabelSelector } from "../../kubernetes/api/requests/selector";
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, Pod } from "../../kubernetes/api/types";
-import { SITE } from "../../cluster/traffic/published-site";
 import type { Message } from "../../machine/kernel/message";
 import type { Process } from "../../machine/kernel/process";
 import type { Stopped } from "../../kubernetes/node/policy/stopped";
+import { REQUEST_TIMEOUT } from "../../kubernetes/node/traffic/users";
 import { shortPodName } from "../captions/object-caption";
 import { policiesBlockingUsers } from "../views/firewall-narrator";
 import type { Inspection } from "../inspection/inspect-types";
@@ -59,12 +59,15 @@ export function whyStopped(source: Source, pod: Pod): PolicyDiagnosis {
 /** Explains why user traffic is blocked. */
 export function whyShutOut(source: Source): PolicyDiagnosis {
   const policies = source.standing === undefined ? [] : policiesBlockingUsers(source.cluster);
+  const { service, control } = source.cluster.machines.users;
+  // Requests to the previous target are retransmitted until they time out.
+  const since = control.retargetedAt === undefined ? 0 : control.retargetedAt + REQUEST_TIMEOUT;
   const diagnosis = explain(
     source,
-    blockedConnections(source).filter(({ from }) => from.host.name === "users"),
+    blockedConnections(source).filter(({ from, sent }) => from.host.name === "users" && sent >= since),
   );
   if (policies.length === 0) return diagnosis;
-  const name = nameOf(SITE);
+  const name = nameOf(service);
   const shut = because("shut-out", { name, policies: policies.map(nameOf) });
   const needs = diagnosis.reasons
     .slice(1)

@@ -206,6 +206,10 @@ export interface Reasons {
   "users-fail": { readonly percent: number; readonly error: string };
   "users-served": object;
   "no-requests": object;
+  /** The chosen target exists, but users have no address for it. */
+  "target-unexposed": { readonly kind: string; readonly name: string };
+  /** Users call another Service than `web`. */
+  "users-elsewhere": object;
 }
 
 export type ReasonKey = keyof Reasons;

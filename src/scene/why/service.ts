@@ -1,7 +1,6 @@
 import { isPodReady } from "../../kubernetes/api/objects/meta";
 import { compileLabelMap } from "../../kubernetes/api/requests/selector";
 import type { Service } from "../../kubernetes/api/types";
-import { SITE } from "../../cluster/traffic/published-site";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import type { Source } from "../source";
 import { missingComponents } from "./components";
@@ -38,7 +37,8 @@ export function whyService(source: Source, service: Service): Why {
     const unready = because("selects-unready", { selector, pods: pods.length });
     return diagnosis([unready, ...reasons], pod && [pod.metadata.uid]);
   }
-  const shut = from[0] === SITE ? policyNarrationOf(source.cluster)?.whyShutOut(source) : undefined;
+  const isCalled = from[0] === source.cluster.machines.users.service;
+  const shut = isCalled ? policyNarrationOf(source.cluster)?.whyShutOut(source) : undefined;
   const addressed = service.spec.type !== "LoadBalancer" || service.status.loadBalancer?.ingress?.length;
   const isStale = source.cluster.recorded.readyEndpoints(namespace, name) !== ready;
   const missing = [

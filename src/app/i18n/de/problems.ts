@@ -57,6 +57,7 @@ export const problems: ProblemMessages = {
   "component-starting": ({ name, host }) => `${name} startet auf ${host}`,
   requests: ({ policies }) =>
     policies.length === 0 ? "Nutzer sehen Fehler" : `Nutzer ausgesperrt durch Policy: ${policies.join(", ")}`,
+  "no-route": ({ kind, name }) => `Nutzer haben keinen Weg zum ${kind} ${name}`,
   pods: ({ name, cause, count, bare, rollout }) => {
     const predicate = CAUSES[cause][count === 1 ? 0 : 1];
     return bare

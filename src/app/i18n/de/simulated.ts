@@ -260,7 +260,7 @@ export const simulated: Translations["simulated"] = {
     "Objekte, Ablauf, Soll und Ist": [
       "Es gibt höchstens 200 Karten. Von den meisten eigenen Arten sind nur die Besitzer bekannt, keine Verweise.",
       "Ein Ablauf hat höchstens 2000 Zeilen. Was Timer bis 15 Minuten nach einem Ausfall tun, gilt als seine Folge.",
-      "„Soll und Ist“ zeigt die Nutzer des Service web, gleich welcher Workload gewählt ist.",
+      "„Soll und Ist“ zeigt alle Anfragen der Nutzer, gleich welcher Workload gewählt ist.",
     ],
     "Platten, Uhren und andere Störungen": [
       `Ein Szenario von „Was wäre, wenn…“ dauert höchstens zehn Minuten. Ein Pod mit längerer Toleration wird in dieser

@@ -236,6 +236,7 @@ export const text: Translations["text"] = {
   menu: {
     lookInside: "Hineinsehen",
     sendRequest: "Anfrage senden",
+    sendUsers: "Nutzer hierher schicken",
     followIt: "Verfolgen",
     followItHint: "Deine letzte Aktion durch die Komponenten verfolgen",
     bind: "Binden an…",

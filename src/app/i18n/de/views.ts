@@ -23,6 +23,7 @@ const actionMessages: Translations["views"]["actions"] = {
     `${component}${component === "kube-proxy" ? "" : ` auf ${host}`} stoppen`,
   "remove-worker": ({ host }) => `${host} entfernen`,
   "remove-master": ({ host }) => `${host} entfernen`,
+  "traffic-target": ({ kind, name }) => `Nutzer zum ${kind} ${name}`,
   traffic: ({ rate }) => `${rate} Anfragen/s`,
   "cloud-out": () => "Ausfall der Cloud",
   "cloud-back": () => "Cloud ist zurück",

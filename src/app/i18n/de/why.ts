@@ -239,6 +239,10 @@ const reasons: WhyMessages["reasons"] = {
   answered: () => "Deine letzte Anfrage wurde beantwortet.",
   "users-fail": ({ percent, error }) => `${percent} % der Anfragen scheitern${because(error)}`,
   "no-requests": () => "Die Nutzer schicken gerade keine Anfragen.",
+  "target-unexposed": ({ kind, name }) =>
+    `Der ${kind} ${name} hat keine Adresse, die Nutzer aufrufen können.`,
+  "users-elsewhere": () =>
+    "Die Nutzer rufen eine andere Anwendung auf. Am Service web holt „Nutzer hierher schicken“ sie zurück.",
   "users-served": () => "Alle Anfragen werden beantwortet.",
 };
 

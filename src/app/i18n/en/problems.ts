@@ -57,6 +57,7 @@ export const problems: ProblemMessages = {
   "component-starting": ({ name, host }) => `${name} is starting on ${host}`,
   requests: ({ policies }) =>
     policies.length === 0 ? "users get errors" : `a policy blocks users: ${policies.join(", ")}`,
+  "no-route": ({ kind, name }) => `users have no route to the ${kind} ${name}`,
   pods: ({ name, cause, count, bare, rollout }) => {
     const predicate = CAUSES[cause][count === 1 ? 0 : 1];
     return bare

@@ -234,7 +234,7 @@ const topics: Sections = {
     "The Objects view shows at most 200 cards. For most custom kinds, it shows owners but no other references.",
     `The Sequence view shows at most 2,000 rows. Timer-driven activity is attributed to a fault for up to 15
       minutes.`,
-    "Desired vs actual always shows the traffic of the Service web, regardless of the selected workload.",
+    "Desired vs actual always shows all requests of the users, regardless of the selected workload.",
   ],
   "Disks, clocks and other faults": [
     "A “What if…” scenario lasts ten minutes at most. A pod with a longer toleration is not evicted in that time.",

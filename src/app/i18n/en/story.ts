@@ -116,6 +116,8 @@ const captionMessages: StoryMessages["captions"] = {
       ? `The disk of ${host} is fast again.`
       : `The disk of ${host} is now ${factor} times slower.`,
   "you-set-traffic": ({ rate }) => `Users now send ${rate} requests per second.`,
+  "you-sent-users": ({ kind, name, rate }) =>
+    `Users now send ${rate === undefined ? "their requests" : `${rate} requests per second`} to the ${kind} ${name}.`,
   "you-typed": ({ line, byLesson = false, byMouse = false, noMajority }) =>
     waiting(`${byLesson ? "The lesson" : "You"} ${byMouse ? "ran" : "typed"}: ${line}`, noMajority),
   "you-sent": ({ client, method, path, deed: action, noMajority }) =>

@@ -235,6 +235,7 @@ export const text = {
   menu: {
     lookInside: "Look inside",
     sendRequest: "Send a request",
+    sendUsers: "Send users here",
     followIt: "Follow it",
     followItHint: "Follow your last action through the components",
     bind: "Bind to…",

@@ -29,6 +29,7 @@ const actionMessages: ActionMessages = {
     `stop ${component}${component === "kube-proxy" ? "" : ` on ${host}`}`,
   "remove-worker": ({ host }) => `remove ${host}`,
   "remove-master": ({ host }) => `remove ${host}`,
+  "traffic-target": ({ kind, name }) => `users to ${kind} ${name}`,
   traffic: ({ rate }) => `${rate} requests/s`,
   "cloud-out": () => "cloud outage",
   "cloud-back": () => "end cloud outage",

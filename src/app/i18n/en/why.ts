@@ -261,6 +261,9 @@ const reasons: WhyMessages["reasons"] = {
   answered: () => "Your last request succeeded.",
   "users-fail": ({ percent, error }) => `${percent} % of the requests fail${because(error)}`,
   "no-requests": () => "Users send no requests at the moment.",
+  "target-unexposed": ({ kind, name }) => `The ${kind} ${name} has no address that users can call.`,
+  "users-elsewhere": () =>
+    "Users call another application. Select the Service web and choose “Send users here”.",
   "users-served": () => "All requests succeed.",
 };
 

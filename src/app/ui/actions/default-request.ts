@@ -131,7 +131,11 @@ export function defaultRequest({
     const other = urls.find(({ target }) => !target.pods?.includes(pod.uid)) ?? urls[0];
     return { from, url: other?.url ?? "", needsInput: true };
   }
-  const { site, service: called } = scene.traffic;
+  const { site, service: called, target: chosen } = scene.traffic;
+  if (chosen !== undefined && site === "") {
+    const view = scene.services[chosen];
+    return complete(from, view && urlsOf(scene, view, from)[0]?.url);
+  }
   const preferred = urls.find(({ target }) => target.id === called) ?? urls[0];
   return complete(from, site === "" ? preferred?.url : `http://${site}`);
 }

@@ -12,6 +12,7 @@ import { nameOf } from "./names";
 import { addAction, deleteAction, objectActions } from "./object-actions";
 import { podActions } from "./pod-actions";
 import { sendRequestAction } from "./request-actions";
+import { sendUsersAction } from "./send-users";
 import { startAction, stopAction } from "./start-stop";
 import type { Action, ActionContext } from "./types";
 import { whatIfOfAction, whatIfRestartAction } from "./what-if";
@@ -19,6 +20,7 @@ import { whatIfOfAction, whatIfRestartAction } from "./what-if";
 const entityActions: readonly Action[] = [
   ...podActions,
   sendRequestAction,
+  sendUsersAction,
   startAction,
   stopAction,
   ...hostActions,

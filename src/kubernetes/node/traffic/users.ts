@@ -5,7 +5,7 @@ import type { Task } from "../../../machine/kernel/task";
 import { SECOND, type Micros } from "../../../machine/kernel/time";
 
 /** The timeout of a user request. */
-const TIMEOUT: Micros = 2 * SECOND;
+export const REQUEST_TIMEOUT: Micros = 2 * SECOND;
 /** The polling period while there is no traffic to send. */
 const IDLE_CHECK: Micros = 1 * SECOND;
 /** The size of the outcome history. */
@@ -25,6 +25,8 @@ export interface TrafficControl {
   requestsPerSecond: number;
   /** The site's published address, if any. */
   readonly target: () => Site | undefined;
+  /** When the target was last chosen. Recent outcomes exclude requests that were sent earlier. */
+  retargetedAt?: Micros;
   /** For a read model that counts every request. */
   onOutcome?: (outcome: UserRequestOutcome) => void;
 }
@@ -86,9 +88,9 @@ export function* requestSite(
   { ip, port, host, path = "/" }: Site,
   source = process.ip,
 ): Task<{ response: RpcResult; server: Process | undefined }> {
-  const connection = process.connect(ip, port, { dialTimeout: TIMEOUT, source });
+  const connection = process.connect(ip, port, { dialTimeout: REQUEST_TIMEOUT, source });
   const response = yield* connection.call(host === undefined ? REQUEST : byName(host || ip, path), {
-    timeout: TIMEOUT,
+    timeout: REQUEST_TIMEOUT,
     quiet: true,
   });
   connection.close();
@@ -114,13 +116,14 @@ class Users implements UsersView {
 
   recent(window: Micros, skipsPremature = false): OutcomeCount {
     const from = this.#process.now - window;
+    const { retargetedAt = 0 } = this.#control;
     let total = 0;
     let ok = 0;
     let lastError = "";
     for (let i = this.#outcomes.length - 1; i >= 0; i--) {
       const outcome = this.#outcomes[i] as UserRequestOutcome;
       if (outcome.at < from) break;
-      if (skipsPremature && outcome.isPremature) continue;
+      if (outcome.at - outcome.took < retargetedAt || (skipsPremature && outcome.isPremature)) continue;
       total++;
       if (outcome.error === "") ok++;
       else if (lastError === "") lastError = outcome.error;

@@ -35,10 +35,13 @@ type WeightedAction<T extends Command["type"]> = readonly [
   draw: (hand: Hand) => Extract<Command, { type: T }> | undefined,
 ];
 
-/** `faults.ts`, `masters.ts`, `requests.ts` and `start-stop.ts` draw the excluded commands. */
+/** `faults.ts`, `masters.ts`, `requests.ts` and `start-stop.ts` draw the excluded commands. Users always call `web`. */
 const ACTIONS: {
   readonly [
-    T in Exclude<Command["type"], "fault" | "trace-request" | `${string}-${"component" | "master"}`>
+    T in Exclude<
+      Command["type"],
+      "fault" | "trace-request" | "set-traffic-target" | `${string}-${"component" | "master"}`
+    >
   ]: WeightedAction<T>;
 } = {
   "power-off": [5, ({ host }) => ({ type: "power-off", host: host.name })],

@@ -37,11 +37,11 @@ function CloudSummary(): ReactNode {
 
 export function UsersSummary(): ReactNode {
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
+  const isBuilding = useBuildProgress() !== undefined;
   const hasNoWayIn =
-    useBuildProgress() !== undefined &&
     traffic !== undefined &&
     traffic.requestsPerSecond > 0 &&
-    traffic.okShare <= 0;
+    (traffic.hasNoAddress === true || (isBuilding && traffic.okShare <= 0));
   const known = traffic !== undefined && traffic.okShare >= 0 && !hasNoWayIn;
   const idle = hasNoWayIn ? text.stage.noWayIn : text.stage.noTraffic;
   const failing = known && isTrafficFailing(traffic);

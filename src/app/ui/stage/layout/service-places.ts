@@ -44,7 +44,11 @@ interface ServiceScene extends Pick<Scene, "services" | "traffic"> {
 /** Places a traced request's load balancer next to the users. */
 export const withEntry = (scene: ServiceScene, entry: string | undefined): ServiceScene =>
   entry
-    ? { services: scene.services, traffic: { ...scene.traffic, service: entry, site: "" }, entry }
+    ? {
+        services: scene.services,
+        traffic: { ...scene.traffic, service: entry, target: entry, site: "" },
+        entry,
+      }
     : scene;
 
 export const NO_SERVICES: ServiceRow = { cards: [], hidden: [], isCompact: false };
@@ -94,8 +98,10 @@ function sourcesOf(
   const frontendOf = (id: string, among: readonly ServiceView[]): ServiceView | undefined =>
     among.find(({ backends }) => backends?.includes(id));
   const called = traffic.service ?? "";
-  // An Ingress without an address carries no traffic.
-  const entry = traffic.site === "" ? undefined : frontendOf(called, Object.values(services));
+  const target = services[traffic.target ?? ""];
+  // Users of a Service pass its Ingress only once that has an address.
+  const published = traffic.site === "" ? undefined : frontendOf(called, Object.values(services));
+  const entry = target?.backends ? target : published;
   add(services[called], add(entry, "users"));
   for (const view of chosen)
     if (!sources.has(view.id))
