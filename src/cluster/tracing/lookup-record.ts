@@ -27,10 +27,6 @@ export class LookupRecord implements CallRecord {
     this.#list = new HopList(span, span.process.ip, name);
   }
 
-  repeats(call: CallRecord | undefined): boolean {
-    return call instanceof LookupRecord && call.#name === this.#name;
-  }
-
   onQuery(name: string, server: string): void {
     this.#server = server;
     this.#queries.push({ name, code: "no-response" });

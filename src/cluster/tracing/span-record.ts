@@ -59,11 +59,9 @@ export class SpanRecord implements Span {
   }
 
   add<Call extends CallRecord>(call: Call): Call {
-    const [lookup, previous] = [this.#querying, this.#calls.at(-1)];
+    const lookup = this.#querying;
     this.#querying = undefined;
     if (lookup !== undefined) lookup.transport = call;
-    // wget looks a name up twice.
-    else if (call instanceof LookupRecord && call.repeats(previous)) this.#calls.splice(-1, 1, call);
     else this.#calls.push(call);
     return call;
   }

@@ -45,6 +45,8 @@ export interface HttpRequest {
 
 export interface HttpOptions {
   readonly names: Names;
+  /** The address of the URL's host, if the client has already resolved it. */
+  readonly address?: string;
   /** Covers DNS, connection and response. 0 disables it. */
   readonly timeout: Micros;
   /** The timeout for DNS resolution and connecting. */
@@ -143,9 +145,12 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
   const failed = (failure: HttpFailure, address = "", tlsError?: string): HttpOutcome => {
     return { ok: false, failure, address, elapsed: process.now - start, tlsError };
   };
-  const found = yield* resolve(process, url.host, options.names, connectEnd - start);
-  if (!found.ok) return failed(found.error);
-  const { address } = found.value;
+  let { address } = options;
+  if (address === undefined) {
+    const found = yield* resolve(process, url.host, options.names, connectEnd - start);
+    if (!found.ok) return failed(found.error);
+    address = found.value.address;
+  }
   const isReached = yield* reachOutside(process, address, url.port, connectEnd - process.now);
   if (isReached === false) return failed("unreachable", address);
   if (isReached === true) {

@@ -81,8 +81,9 @@ function* download(io: ShellIo, opts: ReturnType<typeof options>, text: string):
     // wget's timeout does not cover name resolution.
     const found = yield* resolve(io.process, url.host, names);
     if (!found.ok) return { ok: false, failure: found.error, address: "", elapsed: 0 };
-    log(`Connecting to ${authority} (${found.value.address}:${url.port})`);
-    return yield* fetchUrl(io.process, { url, ...request }, { names, timeout, trust: "anybody" });
+    const { address } = found.value;
+    log(`Connecting to ${authority} (${address}:${url.port})`);
+    return yield* fetchUrl(io.process, { url, ...request }, { names, address, timeout, trust: "anybody" });
   }
   let next: string | undefined = text;
   let url: Url | undefined;
