@@ -1,5 +1,5 @@
 /** Records one request's path through an API server, for the inside view. */
-import { isRecord, listIn, textIn } from "../../shared/data/record";
+import { at, isRecord, listIn, textIn } from "../../shared/data/record";
 import type { ApiResponse } from "../../shared/http/http";
 import type { RequestInfo } from "../api/requests/request-info";
 import type { ApiObject, Status } from "../api/types";
@@ -25,6 +25,15 @@ interface Step {
   /** The admission plugin that is pending or that rejected the request. */
   readonly plugin: string;
   readonly at: Micros;
+}
+
+export interface RecordedResponse {
+  readonly status: number;
+  readonly message: string;
+  /** The `reason` of a Status, and those of its `details.causes`. */
+  readonly reason: string;
+  readonly causes: readonly string[];
+  readonly items: number;
 }
 
 const MAX_STEPS = 24;
@@ -56,7 +65,7 @@ export class RequestRound extends Round {
   stored: ApiObject | undefined;
   /** The number of watches that received the change, by client program, across all API servers. */
   readonly watchers = new Map<string, number>();
-  response: { readonly status: number; readonly message: string; readonly items: number } | undefined;
+  response: RecordedResponse | undefined;
 
   constructor(process: Process, { connection: { client }, call, request }: Exchange, info: RequestInfo) {
     // A request from the workstation never counts as system activity, whatever its namespace.
@@ -81,7 +90,14 @@ export class RequestRound extends Round {
   recordResponse({ status = 200, body }: Partial<ApiResponse> = {}): void {
     const record = isRecord(body) ? body : {};
     const items = listIn(record["items"] ?? record["rows"]).length;
-    this.response = { status, message: textIn(body, "message"), items };
+    const causes = listIn(at(body, "details.causes")).map((cause) => textIn(cause, "reason"));
+    this.response = {
+      status,
+      message: textIn(body, "message"),
+      reason: textIn(body, "reason"),
+      causes,
+      items,
+    };
     if (status >= 400) refusals.set(record, this);
     this.process.kernel.rounds?.end(this);
   }

@@ -39,6 +39,10 @@ it("shows the gate at which each request completed or was rejected", () => {
     "run a --image=nginx --dry-run=server": { storage: "unwritten" },
     "get pod extra": { storage: "read" },
     "scale deployment web --replicas=4": { resource: "deployments/scale", added: [], next: "etcd" },
+    "create configmap owned --from-literal=a=1": { status: 201 },
+    "create configmap owned --from-literal=a=2 --dry-run=client -o yaml | kubectl apply --server-side -f -": {
+      hindrance: "owned",
+    },
     "create quota small --hard=pods=1": { status: 201 },
     "run b --image=nginx": { stop: "admission", hindrance: "quota" },
   };

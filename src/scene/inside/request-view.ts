@@ -1,6 +1,6 @@
 /** The view of one API request: the gates that it has passed, and its current state. */
 import { at, isRecord, listIn, textIn } from "../../shared/data/record";
-import type { Gate, RequestRound } from "../../kubernetes/apiserver/request-round";
+import type { Gate, RecordedResponse, RequestRound } from "../../kubernetes/apiserver/request-round";
 import { installerOf } from "../../cluster/bootstrap/installer";
 import { shortPodName } from "../pod-name";
 import type { GateView, RequestBlocker, RequestBrief, RequestView } from "./apiserver-types";
@@ -35,7 +35,7 @@ function isBlockedByEtcd({ calls }: RequestRound, time: number): boolean {
   return (last.respondedAt ?? Infinity) > time || at(last.response, "value.ok") !== true;
 }
 
-function refusalOf(round: RequestRound, status: number, message: string): Stop {
+function refusalOf(round: RequestRound, { status, reason, causes }: RecordedResponse): Stop {
   const { sender, grant, verdict, steps, info } = round;
   const last = steps.at(-1);
   if (!sender) return ["authentication", "stranger"];
@@ -46,12 +46,13 @@ function refusalOf(round: RequestRound, status: number, message: string): Stop {
   // A container that has not started also yields 400.
   if (status === 400 && /^(?:log|exec|attach|portforward)$/.test(info.subresource))
     return ["storage", "other"];
-  if (message.startsWith("Apply failed with")) return ["storage", "owned"];
+  if (causes.includes("FieldManagerConflict")) return ["storage", "owned"];
   if (MALFORMED.has(status)) return ["validation", "invalid"];
   if (status === 429 && info.subresource === "eviction") return ["admission", "budget"];
-  if (status === 429 && message.startsWith("storage is")) return ["storage", "etcd"];
+  // After authorization, only a watch cache that is not ready sends this reason.
+  if (reason === "TooManyRequests") return ["storage", "etcd"];
   if (status === 404) return ["storage", "missing"];
-  if (status === 409) return ["storage", message.includes("already exists") ? "exists" : "conflict"];
+  if (status === 409) return ["storage", reason === "AlreadyExists" ? "exists" : "conflict"];
   return ["storage", isBlockedByEtcd(round, round.process.now) ? "etcd" : "other"];
 }
 
@@ -64,8 +65,7 @@ const hasDied = ({ endedAt, process }: RequestRound, time: number): boolean =>
 /** Returns undefined if the request succeeded. */
 function stopOf(round: RequestRound, time: number): Stop | undefined {
   const response = responseAt(round, time);
-  if (response)
-    return response.status < 400 ? undefined : refusalOf(round, response.status, response.message);
+  if (response) return response.status < 400 ? undefined : refusalOf(round, response);
   const last = round.steps.findLast((step) => step.at <= time);
   if (!last) return ["authorization", "busy"];
   if (last.plugin !== "") return atPlugin(last.gate, last.plugin);
