@@ -19,7 +19,7 @@ import type { TwinFault } from "./twin-faults";
 import { podProblemsOf } from "./why/pod";
 import { because, type Reason } from "./why/reasons";
 import { controlPlaneProblems } from "./why/cluster-health";
-import { workloadOf } from "./views/workload-views";
+import { workloadOf } from "../cluster/diagnosis/workload";
 
 const ELECTED = ["kube-scheduler", "kube-controller-manager"];
 /** A crash-looping container is intermittently ready, so it counts only after running this long. */

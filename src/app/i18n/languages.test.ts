@@ -217,6 +217,7 @@ const REASON: Values<Reasons> = {
   ready: 1,
   pod: "",
   selector: "app=web",
+  slice: "web-a",
   pods: 2,
   leader: "master-1",
   error: "",

@@ -1,4 +1,5 @@
 import type { RouteHop } from "../../shared/contracts/request-trace";
+import { addressBits, isWithin, parseCidr } from "../../kubernetes/api/notation/cidr";
 import { isLoopback, LOCALHOST } from "../../machine/kernel/bind-address";
 import type { Connection } from "../../machine/kernel/connection";
 import type { Host, Packet, Translation } from "../../machine/kernel/host";
@@ -93,18 +94,16 @@ export class DialRecord {
     if (this.#link === undefined) return;
     const { from, to, index } = this.#link;
     const { ip } = this.#target;
-    const { nodes } = this.span.trace.objects;
-    const block = `${ip.slice(0, ip.lastIndexOf("."))}.0/24`;
-    const podCidr =
-      ip !== to.ip && (nodes.get(to.name)?.spec.podCIDR ?? (isNode(to) && block)) === block
-        ? block
-        : undefined;
+    const cidr = this.span.trace.objects.nodes.get(to.name)?.spec.podCIDR;
+    const block = parseCidr(cidr ?? "");
+    // The route to a machine's pods outlasts its Node object.
+    const isPodRoute = ip !== to.ip && (block ? isWithin(addressBits(ip) ?? "", block) : isNode(to));
     this.list.hops.length = index;
-    if (podCidr === undefined && reason === undefined) return;
+    if (!isPodRoute && reason === undefined) return;
     const hop = {
       kind: "route",
       to: to.name,
-      podCidr,
+      podCidr: isPodRoute ? cidr : undefined,
       ...(reason && { reason, cause: "unreachable" as const }),
     } as const;
     this.list.add(from, hop, undefined, isNode(from) ? this.connection.seenFrom : undefined);

@@ -3,27 +3,21 @@ import type {
   DnsHop,
   FieldToCheck,
   IngressHop,
-  NoEndpointsReason,
   PodHop,
   ServiceHop,
   TraceHop,
 } from "../../shared/contracts/request-trace";
 import { INGRESS_CLASS_ANNOTATION } from "../../kubernetes/api/kinds/ingress";
 import { controllerOf, isPodActive, joinKey, objectKey, splitKey } from "../../kubernetes/api/objects/meta";
-import { compileLabelMap } from "../../kubernetes/api/requests/selector";
-import type { Container, ContainerStatus, Ingress, Pod, Service } from "../../kubernetes/api/types";
+import type { Container, EndpointSlice, Ingress, Pod, Service } from "../../kubernetes/api/types";
 import { LOCALHOST } from "../../machine/kernel/bind-address";
+import { containerProblems } from "../diagnosis/pod";
+import { hasSelector, selectedPods, selectedWorkload, slicesOf } from "../diagnosis/service";
+import { templateOwnerOf } from "../diagnosis/workload";
 import type { Recorded } from "../recorded";
-import { noEndpointsReason, hasSelector, portIndex, selectedPods, slicesOf } from "./service-hop";
+import { portIndex, portProblem } from "./service-hop";
 
 type Check = FieldToCheck | undefined;
-
-const IMAGE_ERRORS: ReadonlySet<string | undefined> = new Set([
-  "ErrImagePull",
-  "ImagePullBackOff",
-  "ErrImageNeverPull",
-  "InvalidImageName",
-]);
 
 const fieldOf = (kind: string, key: string | undefined, field: string): Check =>
   key === undefined ? undefined : { kind, ...splitKey(key), field };
@@ -40,10 +34,9 @@ export function fieldToCheck(objects: Recorded, hop: TraceHop, earlier: readonly
     case "ingress":
       return checkIngress(objects, hop);
     case "policy":
-      return fieldOf(
-        "NetworkPolicy",
-        hop.policies.find((key) => objects.networkPolicies.get(key)),
-        `spec.${hop.direction}`,
+      return (
+        objects.networkPolicies.get(hop.closest ?? "") &&
+        fieldOf("NetworkPolicy", hop.closest, `spec.${hop.direction}`)
       );
     case "pod":
       return checkPod(objects, hop, earlier);
@@ -57,17 +50,15 @@ function checkName(objects: Recorded, hop: DnsHop): Check {
   const { cause, service, name } = hop;
   const client = objects.pods.get(hop.caller);
   const hasOwnServers = client?.spec.dnsPolicy === "None";
-  const ownServers = hasOwnServers ? podField(objects, client, "spec.dnsConfig.nameservers") : undefined;
+  const ownServers = hasOwnServers ? podField(objects, client, "dnsConfig.nameservers") : undefined;
   if (cause !== "name-not-found") return ownServers;
   if (client && hop.resolver === "external") {
     const [label = "", namespace = client.metadata.namespace] = name.split(".");
     if (objects.services.get(joinKey(namespace, label)))
-      return ownServers ?? podField(objects, client, "spec.dnsPolicy");
+      return ownServers ?? podField(objects, client, "dnsPolicy");
   }
   if (service !== undefined)
-    return hop.headless
-      ? checkEndpoints(objects, service, noEndpointsReason(objects, service))
-      : fieldOf("Service", service, "spec.externalName");
+    return hop.headless ? checkEndpoints(objects, service) : fieldOf("Service", service, "spec.externalName");
   return checkCallerEnv(objects, hop, name) ?? checkIngressClass(objects, (host) => host === name);
 }
 
@@ -90,9 +81,9 @@ function checkIngressClass(objects: Recorded, matches: (host: string | undefined
   return fieldOf("Ingress", ignored && objectKey(ignored), "spec.ingressClassName");
 }
 
-function checkService(objects: Recorded, { cause, service, stale, via, reason, port }: ServiceHop): Check {
+function checkService(objects: Recorded, { cause, service, stale, via, port }: ServiceHop): Check {
   if (stale || service === undefined) return undefined;
-  if (cause === "no-endpoints") return checkEndpoints(objects, service, reason, port);
+  if (cause === "no-endpoints") return checkEndpoints(objects, service, port);
   if (cause === "no-rule") return fieldOf("Service", service, "spec.ports");
   if (cause === "unreachable") return fieldOf("Service", service, "spec.loadBalancerSourceRanges");
   return fieldOf("Service", service, `spec.${via === "clusterIP" ? "internal" : "external"}TrafficPolicy`);
@@ -102,8 +93,7 @@ function checkIngress(objects: Recorded, hop: IngressHop): Check {
   const { api, cause, service = "", servicePort } = hop;
   if (cause === "no-endpoints") {
     const backend = objects.services.get(service);
-    if (backend && portIndex(backend, servicePort) >= 0)
-      return checkEndpoints(objects, service, hop.reason, servicePort);
+    if (backend && portIndex(backend, servicePort) >= 0) return checkEndpoints(objects, service, servicePort);
     const ingress = api === "Ingress" ? objects.ingresses.get(hop.object ?? "") : undefined;
     const isDefault =
       ingress?.spec.defaultBackend?.service?.name === splitKey(service).name && hop.rulePath === "/";
@@ -129,47 +119,41 @@ function checkIngress(objects: Recorded, hop: IngressHop): Check {
   );
 }
 
-function checkEndpoints(
-  objects: Recorded,
-  key: string,
-  reason?: NoEndpointsReason,
-  port?: number | string,
-): Check {
+function checkEndpoints(objects: Recorded, key: string, port?: number | string): Check {
   const service = objects.services.get(key);
-  if (service === undefined || reason === "stale") return undefined;
-  if (reason === "port-not-found") return targetPortOf(service, port);
-  if (reason === "no-selector")
-    return manualEndpointsField(objects, key, "endpoints") ?? fieldOf("Service", key, "spec.selector");
-  const pods = selectedPods(objects, service);
-  const active = pods.find(isPodActive);
+  const problem = service && portProblem(objects, service, port);
+  if (service === undefined || problem === undefined) return undefined;
+  if (problem.cause === "port-not-found") return targetPortOf(service, port);
+  if (problem.cause === "port-name-mismatch") return sliceField(problem.slice, key, "ports");
+  if (problem.cause === "no-selector")
+    return (
+      sliceField(slicesOf(objects, key)[0], key, "endpoints") ?? fieldOf("Service", key, "spec.selector")
+    );
+  const active = selectedPods(service, objects.pods.values()).find(isPodActive);
   if (active !== undefined) return checkUnreadyPod(objects, active);
-  const selector = compileLabelMap(service.spec.selector);
-  const workload = [...objects.deployments.values(), ...objects.statefulSets.values()].find(
-    ({ metadata, spec }) =>
-      metadata.namespace === service.metadata.namespace && selector.matches(spec.template.metadata?.labels),
-  );
-  if (workload === undefined && pods.length === 0) return fieldOf("Service", key, "spec.selector");
-  return workload?.spec.replicas === 0
+  const workload = selectedWorkload(objects, service);
+  if (workload === undefined)
+    return problem.cause === "no-matching-pod" ? fieldOf("Service", key, "spec.selector") : undefined;
+  return "replicas" in workload.spec && workload.spec.replicas === 0
     ? fieldOf(workload.kind, objectKey(workload), "spec.replicas")
     : undefined;
 }
 
 function checkUnreadyPod(objects: Recorded, pod: Pod): Check {
-  const statusOf = ({ name }: Container): ContainerStatus | undefined =>
-    pod.status.containerStatuses?.find((status) => status.name === name && !status.ready);
-  const lacksImage = (container: Container): boolean =>
-    IMAGE_ERRORS.has(statusOf(container)?.state?.waiting?.reason);
-  const failsProbe = (container: Container): boolean =>
-    container.readinessProbe !== undefined && statusOf(container)?.state?.running !== undefined;
-  return (
-    containerField(objects, pod, lacksImage, "image") ??
-    containerField(objects, pod, failsProbe, "readinessProbe")
-  );
+  const problem = containerProblems(pod).find(({ cause }) => cause === "image");
+  if (problem !== undefined) {
+    const list = problem.isInit ? "initContainers" : "containers";
+    return containerField(objects, pod, ({ name }) => name === problem.container, "image", list);
+  }
+  const failsProbe = ({ name, readinessProbe }: Container): boolean => {
+    const status = pod.status.containerStatuses?.find((one) => one.name === name);
+    return readinessProbe !== undefined && status?.state?.running !== undefined && !status.ready;
+  };
+  return containerField(objects, pod, failsProbe, "readinessProbe");
 }
 
 /** A field of a hand-written EndpointSlice, or of the Endpoints object that it mirrors. */
-function manualEndpointsField(objects: Recorded, service: string, field: string): Check {
-  const [slice] = slicesOf(objects, service);
+function sliceField(slice: EndpointSlice | undefined, service: string, field: string): Check {
   if (slice === undefined) return undefined;
   return controllerOf(slice)?.kind === "Endpoints"
     ? fieldOf("Endpoints", service, "subsets")
@@ -204,8 +188,9 @@ function checkPod(objects: Recorded, hop: PodHop, earlier: readonly TraceHop[]):
   // A readiness probe would keep traffic away from a pod that is not listening yet.
   if (hop.openPorts?.length === 0)
     return containerField(objects, pod, ({ readinessProbe }) => !readinessProbe, "readinessProbe");
-  const service = objects.services.get(sender.service ?? "");
-  if (service && !hasSelector(service)) return manualEndpointsField(objects, objectKey(service), "ports");
+  const key = sender.service ?? "";
+  const service = objects.services.get(key);
+  if (service && !hasSelector(service)) return sliceField(slicesOf(objects, key)[0], key, "ports");
   return service && targetPortOf(service, sender.kind === "service" ? sender.port : sender.servicePort);
 }
 
@@ -218,18 +203,14 @@ function containerField(
   pod: Pod | undefined,
   matches: (container: Container) => boolean,
   field: string,
+  list: "containers" | "initContainers" = "containers",
 ): Check {
-  const index = pod?.spec.containers.findIndex(matches) ?? -1;
-  return pod && index >= 0 ? podField(objects, pod, `spec.containers[${index}].${field}`) : undefined;
+  const index = pod?.spec[list]?.findIndex(matches) ?? -1;
+  return pod && index >= 0 ? podField(objects, pod, `${list}[${index}].${field}`) : undefined;
 }
 
-/** Maps a pod's field to the corresponding field of the workload that owns the pod. */
+/** Maps a field of a pod's spec to the object in which a user edits it. */
 function podField(objects: Recorded, pod: Pod, path: string): Check {
-  const { namespace } = pod.metadata;
-  const parent = controllerOf(pod);
-  if (parent === undefined || parent.kind === "Node") return fieldOf("Pod", objectKey(pod), path);
-  const replicaSet =
-    parent.kind === "ReplicaSet" ? objects.replicaSets.get(joinKey(namespace, parent.name)) : undefined;
-  const { kind, name } = (replicaSet && controllerOf(replicaSet)) ?? parent;
-  return { kind, namespace, name, field: `spec.template.${path}` };
+  const { kind, name, podSpecPath } = templateOwnerOf(objects, pod);
+  return { kind, namespace: pod.metadata.namespace, name, field: `${podSpecPath}.${path}` };
 }

@@ -1,15 +1,14 @@
 /** Describes a node's Service rules at the time that they are applied to a packet. */
 import type { NoEndpointsReason, ServiceHop, TraceEndpoint } from "../../shared/contracts/request-trace";
 import { compareText } from "../../shared/text/compare";
-import { serviceOfSlice } from "../../kubernetes/api/kinds/endpoint-slice";
-import { isPodReady, isPodActive, joinKey, objectKey, splitKey } from "../../kubernetes/api/objects/meta";
-import { compileLabelMap } from "../../kubernetes/api/requests/selector";
-import type { EndpointSlice, Pod, Service } from "../../kubernetes/api/types";
+import { joinKey, objectKey, splitKey } from "../../kubernetes/api/objects/meta";
+import type { Service } from "../../kubernetes/api/types";
 import type { Host, Translation } from "../../machine/kernel/host";
 import type { Address } from "../../machine/kernel/tracing";
 import type { Endpoint } from "../../kubernetes/node/kube-proxy/endpoints";
 import { RuleTable, type Rule } from "../../kubernetes/node/kube-proxy/rule-table";
 import { computeServicePorts, type ServicePortInfo } from "../../kubernetes/node/kube-proxy/service-ports";
+import { selectedPods, serviceProblem, slicesOf, type ServiceProblem } from "../diagnosis/service";
 import type { Recorded } from "../recorded";
 import { addressText, type HopDetails } from "./hop-list";
 
@@ -95,11 +94,6 @@ function currentPorts(objects: Recorded, key: string): readonly ServicePortInfo[
   return service === undefined ? [] : computeServicePorts(service, slicesOf(objects, key));
 }
 
-export const slicesOf = ({ endpointSlices }: Recorded, service: string): readonly EndpointSlice[] =>
-  [...endpointSlices.values()].filter((slice) => serviceOfSlice(slice) === service);
-
-export const hasSelector = ({ spec }: Service): boolean => Object.keys(spec.selector ?? {}).length > 0;
-
 function fingerprint({
   port,
   nodePort,
@@ -118,30 +112,29 @@ function fingerprint({
   ].join();
 }
 
-export function selectedPods({ pods }: Recorded, { metadata, spec }: Service): readonly Pod[] {
-  const selector = compileLabelMap(spec.selector);
-  return [...pods.values()].filter(
-    (pod) => pod.metadata.namespace === metadata.namespace && selector.matches(pod.metadata.labels),
-  );
-}
-
 /** The index of a Service's port, by number or name; -1 if it has no such port. */
 export const portIndex = ({ spec: { ports = [] } }: Service, port: number | string | undefined): number =>
   ports.findIndex((entry) => String(entry.port) === String(port) || entry.name === String(port));
 
+/** Diagnoses one port of a Service. Without a port, as for a DNS lookup, only the addresses matter. */
+export function portProblem(
+  objects: Recorded,
+  service: Service,
+  port?: number | string,
+): ServiceProblem | undefined {
+  const servicePort = service.spec.ports?.[portIndex(service, port)];
+  const pods = selectedPods(service, objects.pods.values());
+  return serviceProblem(
+    service,
+    pods,
+    slicesOf(objects, objectKey(service)),
+    servicePort ? [servicePort] : [],
+  );
+}
+
 export function noEndpointsReason(objects: Recorded, key: string, port?: number | string): NoEndpointsReason {
   const service = objects.services.get(key);
   if (service === undefined) return "no-service";
-  const servicePort = service.spec.ports?.[portIndex(service, port)];
-  if (port !== undefined && servicePort === undefined) return "port-not-found";
-  if (!hasSelector(service)) return "no-selector";
-  const pods = selectedPods(objects, service);
-  if (pods.length === 0) return "no-matching-pod";
-  const ready = pods.filter((pod) => isPodActive(pod) && isPodReady(pod));
-  if (ready.length === 0) return "no-ready-pod";
-  const target = servicePort?.targetPort;
-  const ports = ready.flatMap(({ spec }) => spec.containers).flatMap((container) => container.ports ?? []);
-  return typeof target === "string" && !ports.some(({ name }) => name === target)
-    ? "port-not-found"
-    : "stale";
+  if (port !== undefined && portIndex(service, port) < 0) return "port-not-found";
+  return portProblem(objects, service, port)?.cause ?? "stale";
 }

@@ -8,6 +8,8 @@ import type { Process } from "../../machine/kernel/process";
 import type { Task } from "../../machine/kernel/task";
 import { SECOND, type Micros } from "../../machine/kernel/time";
 import type { ClientResult } from "../../machine/kernel/tracing";
+import { isMirror } from "../../kubernetes/node/kubelet/pods/pod-kind";
+import type { SandboxConfig } from "../../kubernetes/node/runtime/cri/types";
 import { containersOn, shimsOf } from "../../kubernetes/node/runtime/shims";
 import { diskFiles } from "../../machine/userland/filesystem/disk-files";
 import { dialTcp } from "../../machine/userland/network/dial";
@@ -80,10 +82,15 @@ function machineSource({ kernel, recorded }: Cluster, name: string): Result<Sour
   return ok({ host, ip: host.ip, names: host.kind === "users" ? { ...names, published } : names });
 }
 
-function podSource({ kernel }: Cluster, key: string): Result<Source, string> {
+function podSource({ kernel, recorded }: Cluster, key: string): Result<Source, string> {
+  recorded.refresh();
+  const pod = recorded.pods.get(key);
+  // A force-deleted pod of the same name may still run. Only the name identifies an orphan or a static pod.
+  const isSource = ({ podUid, namespace, name }: SandboxConfig): boolean =>
+    pod && !isMirror(pod) ? podUid === pod.metadata.uid : joinKey(namespace, name) === key;
   for (const host of kernel.network.hosts.values()) {
     const sandboxes = host.powered ? [...shimsOf(host).sandboxes.values()] : [];
-    const sandbox = sandboxes.findLast(({ config }) => joinKey(config.namespace, config.name) === key);
+    const sandbox = sandboxes.findLast(({ config }) => isSource(config));
     if (sandbox === undefined) continue;
     const container = containersOn(host).findLast((shim) => shim.sandbox === sandbox);
     const hosts = (): string => container?.files.read("/etc/hosts") ?? "127.0.0.1 localhost";

@@ -1,10 +1,10 @@
+import { isPullError } from "../../shared/kubernetes/image-errors";
 import { afterFirst, firstPart } from "../../shared/text/path";
 import { serviceOfSlice } from "../../kubernetes/api/kinds/endpoint-slice";
 import { isRolledOut } from "../../kubernetes/api/objects/rolled-out";
 import { conditionHolds, findCondition, isPodReady } from "../../kubernetes/api/objects/meta";
 import type {
   ApiObject,
-  ContainerStatus,
   Deployment,
   EndpointSlice,
   Node,
@@ -13,7 +13,12 @@ import type {
   ReplicaSet,
   Service,
 } from "../../kubernetes/api/types";
-import { allContainerStatuses, isCrashLooping } from "../views/crash-loop";
+import {
+  allContainerStatuses,
+  containerProblems,
+  isCrashLooping,
+  type ContainerProblem,
+} from "../../cluster/diagnosis/pod";
 import type { ObjectFact } from "../../kubernetes/apiserver/storage/stored-value";
 import type { Fact } from "../../machine/kernel/trace";
 import { byController } from "./custom-caption";
@@ -151,23 +156,9 @@ const restarts = (pod: Pod): number =>
 /** Strips the runtimes' nested error prefixes, keeping the final `exec:` cause. */
 export const shortRuntimeMessage = (message = ""): string => /\bexec: .*$/s.exec(message)?.[0] ?? message;
 
-/** The first waiting container, with init containers first. */
-const blockingContainer = (pod: Pod): ContainerStatus | undefined =>
-  allContainerStatuses(pod).find(
-    ({ state }) => (state?.waiting?.reason ?? "") !== "" && state?.waiting?.reason !== "PodInitializing",
-  );
-
-const waitingReason = (pod: Pod): string => blockingContainer(pod)?.state?.waiting?.reason ?? "";
-
-function waitingSentence(pods: readonly string[], pod: Pod): Sentence {
-  const { name, state } = blockingContainer(pod) ?? {};
-  const { initContainers = [], containers } = pod.spec;
-  const image = [...initContainers, ...containers].find((container) => container.name === name)?.image ?? "";
-  const reason = waitingReason(pod);
-  // The kubelet's back-off message gives the duration, not the cause.
-  const message = reason.includes("Pull") ? "" : shortRuntimeMessage(state?.waiting?.message);
-  return makeSentence("pods-waiting", { pods, reason, image, message }, 1, [pod.metadata.uid]);
-}
+/** The first error that keeps a container waiting. */
+const waitingProblem = (pod: Pod): ContainerProblem | undefined =>
+  containerProblems(pod).find(({ exitCode }) => exitCode === undefined);
 
 /** Captions each failed start, and each round of a crash loop. */
 function containerFailure(pods: readonly string[], prev: Pod, next: Pod): Sentence | undefined {
@@ -178,10 +169,12 @@ function containerFailure(pods: readonly string[], prev: Pod, next: Pod): Senten
     const { reason = "" } = status.state?.terminated ?? status.state?.waiting ?? {};
     return makeSentence("pods-waiting", { pods, reason, isCrashLoop: true }, 1, [next.metadata.uid]);
   }
-  const reason = waitingReason(next);
-  return reason !== waitingReason(prev) && /PullBackOff|Err/.test(reason)
-    ? waitingSentence(pods, next)
-    : undefined;
+  const problem = waitingProblem(next);
+  if (problem === undefined || problem.reason === waitingProblem(prev)?.reason) return undefined;
+  const { reason, image } = problem;
+  // The kubelet's back-off message gives the duration, not the cause.
+  const message = isPullError(reason) ? "" : shortRuntimeMessage(problem.message);
+  return makeSentence("pods-waiting", { pods, reason, image, message }, 1, [next.metadata.uid]);
 }
 
 const hasContainerStatuses = ({ status }: Pod): boolean => (status.containerStatuses ?? []).length > 0;

@@ -16,7 +16,7 @@ import { actualPods } from "../actual";
 import { isMachinePart, isProxy } from "../views/machine-part";
 import { actualOf } from "../views/pod-view";
 import { daemonSetView, jobView } from "../views/workload-view";
-import { workloadOf } from "../views/workload-views";
+import { workloadOf } from "../../cluster/diagnosis/workload";
 import { append, ReplicaCounter, type Row } from "./counter";
 import type { GapLog, RequestRun } from "./types";
 import { isNodeReady, waitOf } from "./wait";

@@ -1,4 +1,5 @@
 /** Turns a container's recorded events into spans and exits. */
+import { isPullError } from "../../shared/kubernetes/image-errors";
 import type { Timed } from "../../cluster/pod-records/pod-record";
 import type { Micros } from "../../machine/kernel/time";
 import type { ContainerEvent } from "../../kubernetes/node/runtime/cri/pod-observer";
@@ -64,7 +65,7 @@ export class ContainerTimeline {
       this.#begin(at, { kind: "back-off", of: event.of, until: event.until });
     else if (event.kind === "blocked" && !NOT_BLOCKING.has(event.reason)) {
       if (this.#activity?.kind === "pull") this.#activity = { kind: "pull", failed: true };
-      this.#begin(at, { kind: "blocked", reason: event.reason });
+      this.#begin(at, { kind: "blocked", reason: event.reason, hasPullFailed: isPullError(event.reason) });
     }
   }
 

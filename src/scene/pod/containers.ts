@@ -1,4 +1,5 @@
 import type { Container, ContainerStatus, Pod } from "../../kubernetes/api/types";
+import { restartDecision } from "../../cluster/diagnosis/pod";
 import type { PodRecord, PodVersion } from "../../cluster/pod-records/pod-record";
 import { ANY_PORT } from "../../machine/kernel/listener";
 import type { Micros } from "../../machine/kernel/time";
@@ -42,6 +43,7 @@ export function containersOf(
       .filter((port) => port !== ANY_PORT);
     // During a resize, the status has the values in effect.
     const resources = desiredResources(run && status?.resources ? status : container);
+    const exit = role === "ephemeral" ? undefined : exits.at(-1);
     return {
       name,
       role,
@@ -66,6 +68,7 @@ export function containersOf(
       figures: samples.at(-1)?.isStandIn ? "assumed" : "modelled",
       spans,
       exits,
+      restart: exit && restartDecision(pod, container, exit.code),
       probes: probeLanesOf(container, record, run?.startedAt, time),
     };
   });

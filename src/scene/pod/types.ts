@@ -1,4 +1,5 @@
 /** Plain data for a pod's inside view and its timeline. All times are virtual microseconds. */
+import type { RestartDecision } from "../../cluster/diagnosis/pod";
 import type { Micros } from "../../machine/kernel/time";
 import type { StopCause } from "../../kubernetes/node/runtime/cri/pod-observer";
 
@@ -55,7 +56,7 @@ export type ContainerActivity =
   /** `until` is the kubelet's planned retry: its first sync after the nominal delay. */
   | { readonly kind: "back-off"; readonly of: "restart" | "pull"; readonly until: Micros }
   /** The container cannot be created, for a reason such as CreateContainerConfigError or ErrImageNeverPull. */
-  | { readonly kind: "blocked"; readonly reason: string };
+  | { readonly kind: "blocked"; readonly reason: string; readonly hasPullFailed: boolean };
 
 export type ContainerSpan = Interval & ContainerActivity;
 
@@ -119,6 +120,8 @@ export interface PodContainer {
   /** The container's activity spans, in chronological order and without overlaps. */
   readonly spans: readonly ContainerSpan[];
   readonly exits: readonly ContainerExit[];
+  /** Applies to the last exit. Undefined if there is none, and for an ephemeral container. */
+  readonly restart: RestartDecision | undefined;
   readonly probes: readonly ProbeLane[];
 }
 

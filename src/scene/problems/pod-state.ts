@@ -7,7 +7,7 @@ import { MINUTE, SECOND, type Micros } from "../../machine/kernel/time";
 import type { PodView } from "../model/pods";
 import type { PodProblemCause } from "../model/problems";
 import { graceEndsAt } from "../true-time";
-import { allContainerStatuses, isCrashLooping } from "../views/crash-loop";
+import { allContainerStatuses, podProblem } from "../../cluster/diagnosis/pod";
 import { START_TIMEOUT } from "./input";
 
 /** `settled` needs no further change, and `changing` is expected to settle by itself. */
@@ -27,26 +27,14 @@ export function reportedStateOf(cluster: Cluster, view: PodView): PodState {
   const { now, network } = cluster.kernel;
   if (view.look === "terminating")
     return now > graceEndsAt(cluster, pod) + MARGIN ? "terminating" : "changing";
-  const statuses = allContainerStatuses(pod);
-  if (view.look === "crash") {
-    if (view.phase === "Failed") return "failed";
-    if (view.word === "no-image") return "image";
-    const exited = statuses.filter(
-      (status) =>
-        isCrashLooping(pod, status) ||
-        (status.state?.terminated !== undefined &&
-          // An init container that succeeded has not crashed.
-          (status.state.terminated.exitCode !== 0 || !pod.status.initContainerStatuses?.includes(status))),
-    );
-    if (exited.length === 0) return "start";
-    // `Unknown` is the reason of a container that ended with its machine.
-    return exited.some(({ state }) => state?.terminated?.reason === "Unknown") ? "not-ready" : "crash";
-  }
+  const problem = podProblem(pod);
+  // `Unknown` is the reason of a container that ended with its machine.
+  if (problem?.cause === "crash" && problem.reason === "Unknown" && !problem.isLoop) return "not-ready";
+  if (problem !== undefined) return problem.cause;
   // The kubelet writes a container's times with its machine's clock.
   const nodeTime = network.hosts.get(view.node)?.clock.at(now) ?? now;
-  if (statuses.some((status) => isBetweenCrashes(status, nodeTime))) return "crash";
+  if (allContainerStatuses(pod).some((status) => isBetweenCrashes(status, nodeTime))) return "crash";
   if (view.look === "ready") return "settled";
-  if (podCondition(pod, "PodScheduled")?.reason === "Unschedulable") return "unschedulable";
   const isOverdue = now > parseTime(pod.metadata.creationTimestamp) + START_TIMEOUT + probeDelayOf(pod);
   if (view.phase === "Pending") return isOverdue ? "pending" : "changing";
   return isOverdue || hasLostReadiness(pod) ? "not-ready" : "changing";

@@ -1,8 +1,6 @@
 /** Problems of users' requests, Services and volumes. */
 import { parseTime } from "../../shared/time/time";
-import { compileLabelMap } from "../../kubernetes/api/requests/selector";
-import type { Service } from "../../kubernetes/api/types";
-import type { Recorded } from "../../cluster/recorded";
+import { selectedWorkload } from "../../cluster/diagnosis/service";
 import { isTrafficFailing } from "../../shared/contracts/traffic";
 import { afterFirst } from "../../shared/text/path";
 import { targetLabel } from "../narration/target-label";
@@ -31,7 +29,7 @@ export function addServiceProblems(input: ProblemInput, found: ProblemCollector)
     if (service === undefined) continue;
     const problem = { values: { name: view.name }, subject: { kind: "service", id: view.id } } as const;
     const isNew = cluster.kernel.now < parseTime(service.metadata.creationTimestamp) + START_TIMEOUT;
-    if (view.matchesNoPod && !matchesTemplate(cluster.recorded, service))
+    if (view.matchesNoPod && !selectedWorkload(cluster.recorded, service))
       found.add({
         ...problem,
         key: "no-pods-selected",
@@ -53,13 +51,4 @@ export function addServiceProblems(input: ProblemInput, found: ProblemCollector)
     const details = detailsOf(volume, volume.why);
     found.add({ key: "volume-lost", values: { name: volume.name }, severity: "error", subject, ...details });
   }
-}
-
-/** True if the selector matches the template of a workload, which may be scaled to zero. */
-function matchesTemplate({ deployments, statefulSets, daemonSets }: Recorded, service: Service): boolean {
-  const selector = compileLabelMap(service.spec.selector ?? {});
-  return [...deployments.values(), ...statefulSets.values(), ...daemonSets.values()].some(
-    ({ metadata, spec }) =>
-      metadata.namespace === service.metadata.namespace && selector.matches(spec.template.metadata?.labels),
-  );
 }

@@ -2,8 +2,8 @@
 import { groupBy } from "../../shared/data/group-by";
 import { at, textIn } from "../../shared/data/record";
 import { compareText } from "../../shared/text/compare";
-import { controllerOf } from "../../kubernetes/api/objects/meta";
 import type { ApiObject, Pod, Service } from "../../kubernetes/api/types";
+import { templateOwnerOf, type Owners } from "../../cluster/diagnosis/workload";
 import type { CallSeries } from "../../cluster/traffic/call-counter";
 import { markOf } from "../objects/object-node";
 import { isGatewayApi, listAt, referencesOf } from "../objects/references";
@@ -20,15 +20,6 @@ const publishedIps = (object: ApiObject): string[] =>
   [...listAt(object, "status.loadBalancer.ingress"), ...listAt(object, "status.addresses")].flatMap(
     (address) => textIn(address, "ip") || textIn(address, "value") || [],
   );
-
-function workloadIdOf(stored: StoredObjects, pod: Pod): string {
-  const { namespace } = pod.metadata;
-  const owner = controllerOf(pod);
-  if (owner === undefined) return idOf(pod);
-  const set = owner.kind === "ReplicaSet" ? stored.get(`replicasets/${namespace}/${owner.name}`) : undefined;
-  const { kind, name } = (set && controllerOf(set)) ?? owner;
-  return `${kind}/${namespace}/${name}`;
-}
 
 /** A node for an id whose object may no longer exist. */
 export function nodeOfId(id: string): TrafficNode {
@@ -52,9 +43,13 @@ export class Catalog {
 
   constructor(stored: StoredObjects) {
     const objects = [...stored.values()];
+    const owners: Owners = {
+      replicaSets: { get: (key) => stored.get(`replicasets/${key}`) },
+      jobs: { get: (key) => stored.get(`jobs/${key}`) },
+    };
     this.pods = groupBy(
       objects.filter((object) => isKind(object, "Pod")),
-      (pod) => workloadIdOf(stored, pod),
+      (pod) => templateOwnerOf(owners, pod).id,
     );
     const entryPoints: ApiObject[] = [];
     for (const [subject, object] of stored) {
@@ -103,7 +98,9 @@ export class Catalog {
 
   #addWorkload(stored: StoredObjects, id: string, labels: readonly unknown[]): void {
     const node = nodeOfId(id);
-    const subject = subjectOf(node.kind, node.namespace, node.name);
+    const { kind, namespace, name } = node;
+    // `subjectOf` knows only the kinds that have a recorded table.
+    const subject = kind === "CronJob" ? `cronjobs/${namespace}/${name}` : subjectOf(kind, namespace, name);
     const object = stored.get(subject);
     this.nodes.set(id, { ...node, mark: object && markOf(subject, object) });
     this.#labels.set(node.namespace, (this.#labels.get(node.namespace) ?? new Map()).set(id, labels));

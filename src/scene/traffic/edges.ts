@@ -65,7 +65,10 @@ function requestLike(
   return { from, url: origin + textIn(request, "path") };
 }
 
-/** The stage at which a call failed: DNS lookup (0), connection (1), timeout (2) or error response (3). */
+/**
+ * The stage at which a call failed: no DNS server responded (0), no connection was made (1), no response arrived (2),
+ * or the response was an error (3). An unknown name is stage 1: DNS works, and there is no target to connect to.
+ */
 function stageOf({ failure }: CallSeries): number {
   if (failure === "no-dns") return 0;
   return typeof failure === "number" ? 3 : failure === "timeout" ? 2 : 1;

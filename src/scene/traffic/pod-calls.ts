@@ -5,7 +5,7 @@ import { isLoopback } from "../../machine/kernel/bind-address";
 import type { Connection } from "../../machine/kernel/connection";
 import type { Process } from "../../machine/kernel/process";
 import { ECHO_PORT } from "../../machine/userland/network/dial";
-import { workloadOf } from "../views/workload-views";
+import { templateOwnerOf } from "../../cluster/diagnosis/workload";
 
 /** The ports of ping, DNS, the API server and the kubelet, whose traffic is not counted. */
 const IGNORED_PORTS: ReadonlySet<number | string> = new Set([ECHO_PORT, 53, 6443, 10_250]);
@@ -64,7 +64,7 @@ export class PodCalls implements PodCallAttribution {
   #recordedWorkloadAt(ip: string): string | undefined {
     this.#recorded.refresh();
     for (const pod of this.#recorded.pods.values())
-      if (pod.status.podIP === ip && !pod.spec.hostNetwork) return workloadOf(this.#recorded, pod);
+      if (pod.status.podIP === ip && !pod.spec.hostNetwork) return templateOwnerOf(this.#recorded, pod).id;
     return undefined;
   }
 
@@ -77,7 +77,7 @@ export class PodCalls implements PodCallAttribution {
     const pod = this.#recorded.podByUid(process.group.split("/")[1] ?? "");
     const client: Client | null = pod
       ? {
-          caller: workloadOf(this.#recorded, pod),
+          caller: templateOwnerOf(this.#recorded, pod).id,
           pod: `${pod.metadata.namespace}/${pod.metadata.name}`,
           names: new Map(),
         }

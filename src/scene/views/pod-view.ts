@@ -3,7 +3,7 @@ import { podRequests } from "../../kubernetes/api/objects/pod-requests";
 import { podSummary } from "../../kubernetes/api/printing/pod";
 import type { ContainerStatus, Pod } from "../../kubernetes/api/types";
 import type { ActualPodState } from "../actual";
-import { allContainerStatuses, isCrashLooping } from "./crash-loop";
+import { podProblem, type PodProblem } from "../../cluster/diagnosis/pod";
 import { isMachinePart } from "./machine-part";
 import { shortPodName } from "../pod-name";
 import type { ActualPod, ContainerView, PodLook, PodRevision, PodView, PodWord } from "../model/pods";
@@ -18,22 +18,12 @@ export interface PodPlace {
   readonly why: string;
 }
 
-const FAILURE_REASONS = new Set([
-  "ErrImagePull",
-  "ImagePullBackOff",
-  "InvalidImageName",
-  "ErrImageNeverPull",
-  "CreateContainerConfigError",
-  "CreateContainerError",
-  "RunContainerError",
-  "PostStartHookError",
-]);
-
 /** Builds the view of a pod from its object in etcd and its actual state on the host. */
 export function podView(pod: Pod, actual: ActualPodState | undefined, place: PodPlace): PodView {
   const { status, ready, total } = podSummary(pod);
   const actualState = actualOf(actual, pod);
-  const look = lookOf(pod, status, actualState);
+  const problem = podProblem(pod);
+  const look = lookOf(pod, problem, status, actualState);
   const requests = podRequests(pod);
   const statuses = pod.status.containerStatuses ?? [];
   return {
@@ -51,7 +41,7 @@ export function podView(pod: Pod, actual: ActualPodState | undefined, place: Pod
     believedReady: isPodReady(pod),
     actual: actualState,
     look,
-    word: wordOf(look, status, pod, actualState),
+    word: wordOf(look, problem, actualState),
     restarts: statuses.reduce((sum, s) => sum + s.restartCount, 0),
     ip: pod.status.podIP ?? "",
     slot: place.slot,
@@ -118,23 +108,20 @@ export function actualOf(actual: ActualPodState | undefined, pod?: Pod): ActualP
     : "running";
 }
 
-function lookOf(pod: Pod, status: string, actual: ActualPod): PodLook {
+function lookOf(pod: Pod, problem: PodProblem | undefined, status: string, actual: ActualPod): PodLook {
   if (pod.metadata.deletionTimestamp !== undefined) return "terminating";
   if (pod.status.phase === "Succeeded") return "succeeded";
-  if (pod.status.phase === "Failed") return "crash";
-  const bad = (s: ContainerStatus): boolean =>
-    FAILURE_REASONS.has(s.state?.waiting?.reason ?? "") || (s.state?.terminated?.exitCode ?? 0) !== 0;
-  if (allContainerStatuses(pod).some((s) => bad(s) || isCrashLooping(pod, s))) return "crash";
+  if (problem !== undefined && problem.cause !== "unschedulable") return "crash";
   if (pod.spec.nodeName === undefined || pod.spec.nodeName === "") return "pending";
   if (pod.status.phase === "Running") return isPodReady(pod) ? "ready" : "not-ready";
   if (status === "Unknown") return "unknown";
   return actual === "none" && status === "Pending" ? "pending" : "creating";
 }
 
-function wordOf(look: PodLook, status: string, pod: Pod, actual: ActualPod): PodWord {
+function wordOf(look: PodLook, problem: PodProblem | undefined, actual: ActualPod): PodWord {
   if (look === "ready") return actual === "none" || actual === "exited" ? "believed" : "ready";
   if (look !== "crash") return look;
-  return status.includes("Image") ? "no-image" : pod.status.phase === "Failed" ? "failed" : "crash";
+  return problem?.cause === "image" ? "no-image" : problem?.cause === "failed" ? "failed" : "crash";
 }
 
 function containerView(

@@ -10,7 +10,7 @@ import { orphanView, podView } from "./pod-view";
 import { Slots, type Places } from "./slots";
 import type { PodRevision, PodView } from "../model/pods";
 import type { TimerView } from "../model/timers";
-import { workloadOf } from "./workload-views";
+import { workloadOf } from "../../cluster/diagnosis/workload";
 import { isMachinePart } from "./machine-part";
 
 /** A cached view and the inputs that it was built from. */

@@ -1,4 +1,4 @@
-import { compileLabelMap } from "../../kubernetes/api/requests/selector";
+import { selectedPods, serviceProblem } from "../../cluster/diagnosis/service";
 import type { Recorded } from "../../cluster/recorded";
 import type { Service } from "../../kubernetes/api/types";
 import type { ServiceView } from "../model/network";
@@ -6,16 +6,12 @@ import type { ServiceView } from "../model/network";
 /** Stored objects are replaced on each change, so a result holds for its revision. */
 const results = new WeakMap<Service, { readonly revision: number; readonly isEmpty: boolean }>();
 
-/** True if the Service has a selector that matches no pod. An ExternalName Service ignores its selector. */
+/** True if the Service has a selector that matches no pod. */
 function matchesNoPod(service: Service, recorded: Recorded): boolean {
-  const { selector: labels = {}, type } = service.spec;
-  if (type === "ExternalName" || Object.keys(labels).length === 0) return false;
   const known = results.get(service);
   if (known?.revision === recorded.revision) return known.isEmpty;
-  const selector = compileLabelMap(labels);
-  const isEmpty = ![...recorded.pods.values()].some(
-    ({ metadata }) => metadata.namespace === service.metadata.namespace && selector.matches(metadata.labels),
-  );
+  const pods = selectedPods(service, recorded.pods.values());
+  const isEmpty = serviceProblem(service, pods, [])?.cause === "no-matching-pod";
   results.set(service, { revision: recorded.revision, isEmpty });
   return isEmpty;
 }

@@ -65,19 +65,3 @@ export function workloadViews(
 function idOf(kind: string, { metadata }: { metadata: { namespace: string; name: string } }): string {
   return `${kind}/${metadata.namespace}/${metadata.name}`;
 }
-
-/** The ledger row that a pod belongs to: its Deployment's, else its owner's, else its own. */
-export function workloadOf(
-  recorded: Recorded,
-  pod: { metadata: { namespace: string; name: string } },
-): string {
-  const owner = controllerOf(pod as Parameters<typeof controllerOf>[0]);
-  const { namespace, name } = pod.metadata;
-  if (owner === undefined) return `Pod/${namespace}/${name}`;
-  if (owner.kind === "ReplicaSet") {
-    const set = recorded.replicaSets.get(`${namespace}/${owner.name}`);
-    const top = set === undefined ? undefined : controllerOf(set);
-    if (top !== undefined) return `${top.kind}/${namespace}/${top.name}`;
-  }
-  return `${owner.kind}/${namespace}/${owner.name}`;
-}

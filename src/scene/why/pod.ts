@@ -1,11 +1,12 @@
 import { USER_CONTROLLER } from "../../shared/contracts/components";
 import { at } from "../../shared/data/record";
+import { isPullError } from "../../shared/kubernetes/image-errors";
 import { findKind } from "../../kubernetes/api/registry";
 import { conditionHolds, controllerOf, findCondition, isPodReady } from "../../kubernetes/api/objects/meta";
 import { podRequests } from "../../kubernetes/api/objects/pod-requests";
 import { findUntolerated } from "../../kubernetes/api/objects/taints";
 import { milliValue, value } from "../../kubernetes/api/notation/quantity";
-import type { ContainerStatus, Deployment, Node, Pod } from "../../kubernetes/api/types";
+import type { Deployment, Node, Pod } from "../../kubernetes/api/types";
 import { SECOND } from "../../machine/kernel/time";
 import type { Fact } from "../../machine/kernel/trace";
 import { LogFile, logPath } from "../../kubernetes/node/runtime/cri/log-file";
@@ -15,7 +16,7 @@ import { kubeletTerminationCause, shortRuntimeMessage } from "../captions/object
 import { newestEvent } from "../inspection/events";
 import { isNodeReady } from "../gap/wait";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
-import { isCrashLooping } from "../views/crash-loop";
+import { containerProblems, type ContainerProblem } from "../../cluster/diagnosis/pod";
 import { kubeletOf, podTimers } from "../views/pod-timers";
 import type { Source } from "../source";
 import { subjectOf } from "../source";
@@ -80,10 +81,11 @@ export const podProblemsOf = (source: Source, pod: Pod): Pick<Why, "really" | "r
   reasons: recordedProblems(contextOf(source, pod)),
 });
 
-function actualProblems(source: Source, { metadata, spec: { nodeName }, status }: Pod): readonly Reason[] {
+function actualProblems(source: Source, pod: Pod): readonly Reason[] {
+  const { metadata, status } = pod;
+  const { nodeName } = pod.spec;
   if (nodeName === undefined || status.phase === "Succeeded") return [];
-  const all = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
-  const pulls = all.some(({ state }) => PULLING.has(state?.waiting?.reason ?? ""));
+  const pulls = containerProblems(pod).some(({ reason }) => isPullError(reason));
   return [
     ...hostProblems(source, nodeName),
     ...faultReasons(source, ["process-frozen"], (target) =>
@@ -119,7 +121,9 @@ function recordedProblems(context: PodContext): readonly Reason[] {
     ...terminationReasons(context),
     ...nodeReasons(context),
     ...failed(pod),
-    ...(pod.status.reason === "Evicted" ? [] : containers(context)),
+    ...(pod.status.reason === "Evicted"
+      ? []
+      : containerProblems(pod).flatMap((one) => containerReasons(context, one))),
   ];
   if (found.length === 0 && !isPodReady(pod)) found.push(...unready(context));
   return found;
@@ -167,59 +171,35 @@ function failed({ status }: Pod): Reason[] {
 
 /** Matches kubelet messages for an unknown tag or repository. */
 const UNKNOWN_IMAGE = /code = NotFound|repository does not exist/;
-const PULLING = new Set(["ErrImagePull", "ImagePullBackOff"]);
-const STARTING_REASONS = new Set(["ContainerCreating", "PodInitializing"]);
 
-function containers(context: PodContext): Reason[] {
-  const { status, spec } = context.pod;
-  const all = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
-  return all.flatMap((one) => {
-    const { waiting, terminated } = one.state ?? {};
-    const image = [...(spec.initContainers ?? []), ...spec.containers].find(
-      ({ name }) => name === one.name,
-    )?.image;
-    if (waiting && PULLING.has(waiting.reason ?? "")) {
-      const seconds = secondsLeft(context, timerNamed(context, "image pull back-off", one.name));
-      const { message = "" } = waiting;
-      return UNKNOWN_IMAGE.test(message)
-        ? [because("no-image", { image: image ?? "", seconds })]
-        : [because("image-fails", { image: image ?? "", message, seconds })];
-    }
-    if (isCrashLooping(context.pod, one) || (terminated && terminated.exitCode !== 0))
-      return crash(context, one);
-    if (waiting?.reason === undefined || STARTING_REASONS.has(waiting.reason)) return [];
-    return [
-      because("cannot-start", { reason: waiting.reason, message: shortRuntimeMessage(waiting.message) }),
-    ];
-  });
+function containerReasons(context: PodContext, problem: ContainerProblem): Reason[] {
+  const { cause, container, image, reason, message } = problem;
+  if (cause === "crash") return crash(context, problem);
+  if (!isPullError(reason))
+    return [because("cannot-start", { reason, message: shortRuntimeMessage(message) })];
+  const seconds = secondsLeft(context, timerNamed(context, "image pull back-off", container));
+  return UNKNOWN_IMAGE.test(message)
+    ? [because("no-image", { image, seconds })]
+    : [because("image-fails", { image, message, seconds })];
 }
 
-function crash(context: PodContext, status: ContainerStatus): Reason[] {
-  const { state, lastState, restartCount } = status;
-  const {
-    exitCode: code = 0,
-    reason: ended = "",
-    message = "",
-  } = state?.terminated ?? lastState?.terminated ?? {};
-  if (ended === "StartError")
-    return [because("cannot-start", { reason: ended, message: shortRuntimeMessage(message) })];
-  const seconds = secondsLeft(context, timerNamed(context, "crash-loop back-off", status.name));
-  const isInit = context.pod.status.initContainerStatuses?.includes(status) === true;
+function crash(context: PodContext, problem: ContainerProblem): Reason[] {
+  const { container, isInit, restarts, exitCode = 0, reason } = problem;
   const crashes = because("crashes", {
-    times: restartCount + 1,
-    code,
-    ended,
-    seconds,
-    ...(isInit && { initContainer: status.name }),
+    times: restarts + 1,
+    code: exitCode,
+    ended: reason,
+    seconds: secondsLeft(context, timerNamed(context, "crash-loop back-off", container)),
+    ...(isInit && { initContainer: container }),
   });
-  const probe = fatalProbe(context.source, context.pod, status.name);
+  const probe = fatalProbe(context.source, context.pod, container);
   if (probe !== undefined) return [because("probe", { message: probe }), crashes];
-  const text = lastLogLine(context, status);
+  const text = lastLogLine(context, container, restarts);
   return text === "" ? [crashes] : [crashes, because("last-words", { text })];
 }
 
 /** The last line of the container's current log file on its machine. */
-function lastLogLine({ source, pod }: PodContext, { name, restartCount }: ContainerStatus): string {
+function lastLogLine({ source, pod }: PodContext, name: string, restartCount: number): string {
   if (source.standing === undefined) return "";
   const disk = source.cluster.kernel.network.hosts.get(pod.spec.nodeName ?? "")?.disk;
   const log = disk?.read(logPath({ ...pod.metadata, podUid: pod.metadata.uid }, name, restartCount));
@@ -241,7 +221,7 @@ function initReasons(context: PodContext): Reason[] {
       spec.initContainers?.find((container) => container.name === name)?.restartPolicy !== "Always",
   );
   if (one === undefined) return [];
-  const text = lastLogLine(context, one);
+  const text = lastLogLine(context, one.name, one.restartCount);
   return [
     because("init-runs", { name: one.name }),
     ...(text === "" ? [] : [because("last-words", { text })]),

@@ -135,6 +135,8 @@ export interface Reasons {
   "selects-none": { readonly selector: string };
   "selects-unready": { readonly selector: string; readonly pods: number };
   "selects-nothing": object;
+  "port-not-found": { readonly name: string };
+  "port-name-mismatch": { readonly slice: string; readonly name: string };
   "balancer-pending": object;
   "no-address": object;
   serves: { readonly selector: string; readonly ready: number };

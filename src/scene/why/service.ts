@@ -1,6 +1,11 @@
-import { isPodReady } from "../../kubernetes/api/objects/meta";
-import { compileLabelMap } from "../../kubernetes/api/requests/selector";
 import type { Service } from "../../kubernetes/api/types";
+import {
+  hasSelector,
+  isReadyEndpoint,
+  selectedPods,
+  serviceProblem,
+  slicesOf,
+} from "../../cluster/diagnosis/service";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import type { Source } from "../source";
 import { missingComponents } from "./components";
@@ -17,26 +22,29 @@ export function whyService(source: Source, service: Service): Why {
     from: [...first, ...from],
     verdicts: [],
   });
-  const labels = service.spec.selector;
-  if (labels === undefined) return diagnosis([because("selects-nothing", {})]);
-  const selector = Object.entries(labels)
+  const pods = selectedPods(service, source.pods());
+  // Earlier versions of EndpointSlices are not kept.
+  const slices = source.standing ? slicesOf(source.cluster.recorded, `${namespace}/${name}`) : [];
+  const problem = serviceProblem(service, pods, slices);
+  if (problem?.cause === "port-name-mismatch")
+    return diagnosis([
+      because(problem.cause, { slice: problem.slice.metadata.name, name: problem.portName }),
+    ]);
+  if (!hasSelector(service)) return diagnosis([because("selects-nothing", {})]);
+  const selector = Object.entries(service.spec.selector ?? {})
     .map(([key, value]) => `${key}=${value}`)
     .join(",");
-  const selects = compileLabelMap(labels);
-  const pods = source
-    .pods()
-    .filter(({ metadata }) => metadata.namespace === namespace && selects.matches(metadata.labels));
-  if (pods.length === 0)
+  if (problem?.cause === "no-matching-pod")
     return diagnosis([
       because("selects-none", { selector }),
       ...missingComponents(source, "kube-controller-manager"),
     ]);
-  const ready = pods.filter(isPodReady).length;
-  if (ready === 0) {
+  if (problem?.cause === "no-ready-pod") {
     const { pod, reasons } = mostAffectedPod(source, pods);
     const unready = because("selects-unready", { selector, pods: pods.length });
     return diagnosis([unready, ...reasons], pod && [pod.metadata.uid]);
   }
+  const ready = pods.filter(isReadyEndpoint).length;
   const isCalled = from[0] === source.cluster.machines.users.service;
   const shut = isCalled ? policyNarrationOf(source.cluster)?.whyShutOut(source) : undefined;
   const addressed = service.spec.type !== "LoadBalancer" || service.status.loadBalancer?.ingress?.length;
@@ -45,7 +53,10 @@ export function whyService(source: Source, service: Service): Why {
     ...(isStale ? missingComponents(source, "kube-controller-manager") : []),
     ...(service.spec.clusterIP === "None" ? [] : missingComponents(source, "kube-proxy")),
   ];
-  const serves = because("serves", { selector, ready });
+  const serves =
+    problem?.cause === "port-not-found"
+      ? because(problem.cause, { name: problem.targetPort })
+      : because("serves", { selector, ready });
   const all = [
     ...(shut?.reasons ?? []),
     ...(addressed

@@ -124,13 +124,17 @@ export interface TraceEndpoint {
   readonly node: string;
 }
 
-/** The reason that a Service has no endpoint. `port-not-found`: no container has the port that `targetPort` names. */
+/**
+ * The reason that a Service has no endpoint. `port-not-found`: no container has the port that `targetPort` names.
+ * `port-name-mismatch`: a hand-written EndpointSlice has no port with the name of the Service's port.
+ */
 export type NoEndpointsReason =
   | "no-service"
   | "no-selector"
   | "no-matching-pod"
   | "no-ready-pod"
   | "port-not-found"
+  | "port-name-mismatch"
   | "stale";
 
 /** The hop through kube-proxy's Service rules on `host`. */
@@ -170,6 +174,7 @@ export interface RouteHop extends HopBase {
   readonly kind: "route";
   /** Absent if no machine has the address. */
   readonly to?: string | undefined;
+  /** Absent if `to` has no Node object. */
   readonly podCidr?: string | undefined;
   /**
    * The reason for `unreachable`. `cluster-ip`: only nodes translate the address. `no-pod`: no pod on `to` has the
@@ -196,6 +201,8 @@ export interface PolicyHop extends HopBase {
   readonly allowed: boolean;
   /** `rule` counts from 0. Absent if denied, or if a network plugin's own policy decided. */
   readonly allowedBy?: { readonly policy: string; readonly rule: number } | undefined;
+  /** If NetworkPolicies deny the connection: the one that comes closest to allowing it. */
+  readonly closest?: string | undefined;
 }
 
 /** The rule that an ingress controller or Gateway matched. */

@@ -152,6 +152,8 @@ export const pod: PodMessages = {
     backOff: (time) => `Das kubelet wartet noch ${time} und versucht es dann erneut.`,
     retry: "Das kubelet versucht es beim nächsten Abgleich erneut.",
     policy: (policy) => `Die restartPolicy des Pods ist ${policy}.`,
+    ownPolicy: (name, policy) => `Die restartPolicy des Containers ${name} ist ${policy}.`,
+    restartRule: "Eine seiner restartPolicyRules passt zu diesem Exit-Code, daher startet er neu.",
     stale: "Das kubelet hat das der API nicht gemeldet.",
     noLiveness: "Ohne Liveness-Probe startet das kubelet den Container nicht neu.",
     hasLiveness: "Das kubelet bemerkt das nur, wenn eine Probe scheitert.",

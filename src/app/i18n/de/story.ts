@@ -1,5 +1,6 @@
 /** German story captions. */
 import type { CaptionMessages } from "../../../scene/narration/caption-messages";
+import { isPullError } from "../../../shared/kubernetes/image-errors";
 import { controllerName } from "../controllers";
 import type { StoryMessages, CaptionLines } from "../en/story";
 import { formatUserAction } from "../action-messages";
@@ -328,7 +329,7 @@ const captionMessages: StoryMessages["captions"] = {
       : "Gleiche Pods, gleiche Maschinen.",
   ],
   "pods-waiting": ({ pods, reason, isCrashLoop, image = "", message = "" }) => [
-    /^(?:ErrImagePull|ImagePullBackOff)$/.test(reason) && image !== ""
+    isPullError(reason) && image !== ""
       ? `Das Image ${image} lässt sich nicht holen: ${these(pods)} ${by(pods, "kann", "können")} nicht starten.`
       : isCrashLoop
         ? reason === "Completed"

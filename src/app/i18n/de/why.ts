@@ -162,6 +162,11 @@ const reasons: WhyMessages["reasons"] = {
   "selects-unready": ({ selector, pods }) =>
     `Der Service hat niemanden, dem er Anfragen schicken kann: Von ${pods} Pods mit ${selector} ist keiner bereit.`,
   "selects-nothing": () => "Der Service wählt selbst keine Pods: Seine Endpoints schreiben andere.",
+  "port-not-found": ({ name }) =>
+    `Kein Container-Port der bereiten Pods heißt ${name}, wie es der targetPort verlangt.`,
+  "port-name-mismatch": ({ slice, name }) =>
+    `Dem EndpointSlice ${slice} fehlt ein Port ${name ? `namens ${name}` : "ohne Namen"}. ` +
+    "Die Portnamen müssen übereinstimmen.",
   "balancer-pending": () => "Bisher geht nur ein Node-Port. Die Cloud richtet den Load Balancer noch ein.",
   "no-address": () => "Die Cloud hat dem Service noch keine Adresse gegeben.",
   serves: ({ selector, ready }) =>

@@ -153,6 +153,8 @@ export const pod = {
     backOff: (time: string) => `The kubelet backs off for another ${time}, then tries again.`,
     retry: "The kubelet tries again at its next sync.",
     policy: (policy: string) => `The pod's restartPolicy is ${policy}.`,
+    ownPolicy: (name: string, policy: string) => `The restartPolicy of the container ${name} is ${policy}.`,
+    restartRule: "One of its restartPolicyRules matches this exit code, so it restarts.",
     stale: "The kubelet has not reported this to the API.",
     noLiveness: "Without a liveness probe, the kubelet does not restart it.",
     hasLiveness: "The kubelet notices this only if a probe fails.",

@@ -1,5 +1,6 @@
 /** English story captions: a sentence for the stage, and an optional detail line. */
 import type { CaptionKey, CaptionMessages } from "../../../scene/narration/caption-messages";
+import { isPullError } from "../../../shared/kubernetes/image-errors";
 import { controllerName } from "../controllers";
 import { formatUserAction } from "../action-messages";
 import { nameList } from "../name-list";
@@ -314,7 +315,7 @@ const captionMessages: StoryMessages["captions"] = {
       : "The pods stay on the same nodes.",
   ],
   "pods-waiting": ({ pods, reason, isCrashLoop, image = "", message = "" }) => [
-    /^(?:ErrImagePull|ImagePullBackOff)$/.test(reason) && image !== ""
+    isPullError(reason) && image !== ""
       ? `The image ${image} cannot be pulled: ${these(pods)} cannot start.`
       : isCrashLoop
         ? `${these(pods)} ${it(pods, "keeps", "keep")} ${reason === "Completed" ? "exiting" : "crashing"}.`

@@ -190,6 +190,10 @@ const reasons: WhyMessages["reasons"] = {
       pods === 1 ? `the only pod with ${selector}` : `none of the ${pods} pods with ${selector}`
     } is ${pods === 1 ? "not " : ""}ready.`,
   "selects-nothing": () => "It has no selector, so its endpoints must be managed separately.",
+  "port-not-found": ({ name }) =>
+    `No container port of its ready pods is named ${name}, as its targetPort requires.`,
+  "port-name-mismatch": ({ slice, name }) =>
+    `The EndpointSlice ${slice} has no port ${name ? `named ${name}` : "without a name"}. The port names must match.`,
   "balancer-pending": () => "Only a node port works so far. The cloud is still setting up the load balancer.",
   "no-address": () => "The cloud has not assigned it an address yet.",
   serves: ({ selector, ready }) =>

@@ -35,7 +35,6 @@ export interface LearnerActivity {
 const linesOf = (moves: readonly Move[]): readonly string[] =>
   moves.flatMap((move) => (move.kind === "typed" ? [move.line] : move.kind === "done" ? [move.text] : []));
 
-const NO_IMAGE: ReadonlySet<string> = new Set(["ErrImagePull", "ImagePullBackOff", "InvalidImageName"]);
 const IMAGE = /(?:\bimage[=:] *|\bset image \S+(?: \S+)? [\w*-]+=)["']?([^\s"']+)/g;
 
 /** Detects a new pod that cannot pull an image which the step does not mention. */
@@ -44,8 +43,8 @@ function wrongImage({ setup, moves }: Step, { scene, begin }: CheckContext): Lea
     [...line.matchAll(IMAGE)].map(([, image = ""]) => image),
   );
   if (named.length === 0) return undefined;
-  for (const { uid, workload, status } of Object.values(scene.pods)) {
-    if (begin.pods[uid] !== undefined || !NO_IMAGE.has(status)) continue;
+  for (const { uid, workload, word } of Object.values(scene.pods)) {
+    if (begin.pods[uid] !== undefined || word !== "no-image") continue;
     const is = scene.workloads[workload]?.images.find((image) => !named.includes(image));
     const wanted = nearest(is ?? "", named) || named.at(-1);
     if (is !== undefined && wanted !== undefined) return { key: "image", is, wanted };

@@ -2,7 +2,7 @@
 import { sourceOf } from "../../../scene/source";
 import { whyPod } from "../../../scene/why/pod";
 import { containersAwaitingLiveness } from "../../../scene/why/probes";
-import { workloadOf } from "../../../scene/views/workload-views";
+import { workloadOf } from "../../../cluster/diagnosis/workload";
 import { resolvePath } from "../../../shared/text/path";
 import type { Pod } from "../../../kubernetes/api/types";
 import type { Cluster } from "../../../cluster/cluster";

@@ -1,5 +1,5 @@
 /** Containers that become ready and crash later. A scenario would wrongly attribute that to its own fault. */
-import { workloadOf } from "../../../scene/views/workload-views";
+import { workloadOf } from "../../../cluster/diagnosis/workload";
 import type { Cluster } from "../../../cluster/cluster";
 import type { RecentRuns } from "../../../cluster/container-runs";
 import { hasPendingTimer } from "../../../cluster/pending-timers";

@@ -1,6 +1,6 @@
 /** Finds workloads and budgets without pods, which no scenario can evaluate. */
 import { because } from "../../../scene/why/reasons";
-import { workloadOf } from "../../../scene/views/workload-views";
+import { workloadOf } from "../../../cluster/diagnosis/workload";
 import { podDisruptionBudgets } from "../../../kubernetes/api/kinds/pod-disruption-budget";
 import type { StoredObject } from "../../../kubernetes/api/types";
 import type { Fields } from "../../../engine/twin/reading/objects";

@@ -6,7 +6,7 @@ import { deadEnds } from "../../../scene/why/ingress";
 import { whyService } from "../../../scene/why/service";
 import { whyWorkload } from "../../../scene/why/workload";
 import { fatalProbe, containersAwaitingLiveness } from "../../../scene/why/probes";
-import { workloadOf } from "../../../scene/views/workload-views";
+import { workloadOf } from "../../../cluster/diagnosis/workload";
 import { whyPod } from "../../../scene/why/pod";
 import { findCondition, isPodReady } from "../../../kubernetes/api/objects/meta";
 import { isReachable, whyUnreachable, type StubsOf } from "./service-reachability";
@@ -174,7 +174,7 @@ function explain(cluster: Cluster, id: string, stubsOf: StubsOf): Omit<StartupFa
   const reasons = reasonsIn(cluster, id);
   if (reasons === undefined) return { reasons: ["The object does not exist."] };
   const service = kind === "Service" ? cluster.recorded.services.get(key) : undefined;
-  if (service !== undefined && reasons.some((one) => one.key === "serves")) {
+  if (service !== undefined && reasons.some((one) => one.key === "serves" || one.key === "port-not-found")) {
     const { reason, ...rest } = whyUnreachable(cluster, service, stubsOf);
     return { reasons: [reason], ...rest };
   }

@@ -1,7 +1,7 @@
 /** Checks that the requests to a Service reach a listening pod. */
 import { actualPods } from "../../../scene/actual";
 import { hostUid } from "../../../scene/views/pod-timers";
-import { workloadOf } from "../../../scene/views/workload-views";
+import { workloadOf } from "../../../cluster/diagnosis/workload";
 import { serviceOfSlice } from "../../../kubernetes/api/kinds/endpoint-slice";
 import { selectsPod } from "../../../kubernetes/api/objects/policy-selection";
 import { compileLabelMap } from "../../../kubernetes/api/requests/selector";

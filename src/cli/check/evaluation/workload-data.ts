@@ -1,5 +1,5 @@
 /** Finds the workloads that keep data, and the volumes whose data is on a single node. */
-import { workloadOf } from "../../../scene/views/workload-views";
+import { workloadOf } from "../../../cluster/diagnosis/workload";
 import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from "../../../kubernetes/api/types";
 import type { Cluster } from "../../../cluster/cluster";
 import { imageOf } from "../../../kubernetes/node/runtime/image-catalog";

@@ -4,7 +4,7 @@ import { actualOf } from "../../../scene/views/pod-view";
 import { hasQuorum, isEtcdFull, clusterHealthOf } from "../../../scene/narration/cluster-health";
 import { isMachinePart } from "../../../scene/views/machine-part";
 import { failsReadinessProbe } from "../../../scene/why/probes";
-import { workloadOf } from "../../../scene/views/workload-views";
+import { workloadOf } from "../../../cluster/diagnosis/workload";
 import { isPodReady, isPodTerminal } from "../../../kubernetes/api/objects/meta";
 import type { Pod } from "../../../kubernetes/api/types";
 import type { Cluster } from "../../../cluster/cluster";

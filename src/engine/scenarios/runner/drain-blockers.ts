@@ -4,7 +4,7 @@ import { sourceOf } from "../../../scene/source";
 import { isProcessRunning } from "../../../scene/narration/cluster-health";
 import { graceEndsAt } from "../../../scene/true-time";
 import { mostAffectedPod } from "../../../scene/why/workload";
-import { workloadOf } from "../../../scene/views/workload-views";
+import { workloadOf } from "../../../cluster/diagnosis/workload";
 import { controllerOf, isPodTerminal } from "../../../kubernetes/api/objects/meta";
 import type { Pod } from "../../../kubernetes/api/types";
 import type { Cluster } from "../../../cluster/cluster";

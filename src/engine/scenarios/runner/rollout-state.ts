@@ -1,5 +1,5 @@
 /** Reads the state of a workload's rollout from its API objects. */
-import { workloadOf } from "../../../scene/views/workload-views";
+import { workloadOf } from "../../../cluster/diagnosis/workload";
 import { isPodTerminal } from "../../../kubernetes/api/objects/meta";
 import type { Pod } from "../../../kubernetes/api/types";
 import type { Cluster } from "../../../cluster/cluster";

@@ -1,6 +1,6 @@
 /** Rollouts leave the cluster as they found it, so most can run in sequence on a single replay. */
 import { SceneBuilder } from "../../../scene/scene-builder";
-import { workloadOf } from "../../../scene/views/workload-views";
+import { workloadOf } from "../../../cluster/diagnosis/workload";
 import type { Pod } from "../../../kubernetes/api/types";
 import { Cluster } from "../../../cluster/cluster";
 import { DEFAULT_SCENARIO_DURATION, type ScenarioResult, type Scenario } from "../experiment";

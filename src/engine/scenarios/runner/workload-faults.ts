@@ -2,7 +2,7 @@
 import { actualPods } from "../../../scene/actual";
 import { hostUid } from "../../../scene/views/pod-timers";
 import { actualOf } from "../../../scene/views/pod-view";
-import { workloadOf } from "../../../scene/views/workload-views";
+import { workloadOf } from "../../../cluster/diagnosis/workload";
 import { compareText } from "../../../shared/text/compare";
 import type { Pod } from "../../../kubernetes/api/types";
 import type { Cluster } from "../../../cluster/cluster";

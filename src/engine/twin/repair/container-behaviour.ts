@@ -9,8 +9,7 @@ import type { TwinDraft } from "./twin-draft";
 import { isModelled } from "./models";
 import { readsMissingConfig } from "./missing-references";
 import { imageOf } from "../../../kubernetes/node/runtime/image-catalog";
-
-const IMAGE_ERRORS = new Set(["ImagePullBackOff", "ErrImagePull", "ErrImageNeverPull", "InvalidImageName"]);
+import { isImageError } from "../../../shared/kubernetes/image-errors";
 
 /** The assumed share of requested resources in use, when the dump has no figure. */
 const DEFAULT_UTILIZATION = 0.5;
@@ -106,7 +105,7 @@ const statusOf = (
 function mainBehaviour(pod: Pod, container: Container): Behaviour {
   const status = statusOf(pod.status.containerStatuses, container);
   const { waiting, terminated, running } = status?.state ?? {};
-  if (waiting !== undefined && IMAGE_ERRORS.has(waiting.reason ?? "")) return { does: "no-image" };
+  if (isImageError(waiting?.reason)) return { does: "no-image" };
   const ended =
     terminated ??
     (waiting?.reason === "CrashLoopBackOff" ? (status?.lastState?.terminated ?? { exitCode: 1 }) : undefined);
@@ -120,7 +119,7 @@ function initBehaviour(pod: Pod, container: Container): Behaviour {
   const status = statusOf(pod.status.initContainerStatuses, container);
   const { waiting, running } = status?.state ?? {};
   if (running !== undefined) return { does: "runs" };
-  if (waiting !== undefined && IMAGE_ERRORS.has(waiting.reason ?? "")) return { does: "no-image" };
+  if (isImageError(waiting?.reason)) return { does: "no-image" };
   const failed = status?.state?.terminated ?? status?.lastState?.terminated;
   return { does: "ends", exitCode: failed?.exitCode ?? 0 };
 }

@@ -65,22 +65,21 @@ function allows(
   contact: Contact,
   labelsOf: LabelsOf,
 ): boolean {
-  const target = contact.way === "Ingress" ? contact.pod : contact.peer;
   return (
-    (ports.length === 0 || ports.some((port) => fitsPort(port, contact, target))) &&
+    (ports.length === 0 || ports.some((port) => fitsPort(port, contact))) &&
     (peers.length === 0 || peers.some((peer) => fitsPeer(policy, peer, contact, labelsOf)))
   );
 }
 
 /** Named ports are resolved in the target pod. */
-function fitsPort(
+export function fitsPort(
   { protocol = "TCP", port: first, endPort: last = Number(first) }: NetworkPolicyPort,
   contact: Contact,
-  target: Pod | undefined,
 ): boolean {
   if (protocol !== contact.protocol) return false;
   if (first === undefined) return true;
   if (typeof first === "number") return first <= contact.port && contact.port <= last;
+  const target = contact.way === "Ingress" ? contact.pod : contact.peer;
   const { containers = [], initContainers = [] } = target?.spec ?? {};
   return [...containers, ...initContainers].some(({ ports = [] }) =>
     ports.some(
@@ -90,7 +89,7 @@ function fitsPort(
   );
 }
 
-function fitsPeer(
+export function fitsPeer(
   { metadata }: NetworkPolicy,
   { podSelector, namespaceSelector, ipBlock }: NetworkPolicyPeer,
   { ip, peer }: Contact,

@@ -3,6 +3,7 @@ import { objectKey } from "../../api/objects/meta";
 import { fitsRule, type Attempt, type PluginPolicy } from "../../api/objects/plugin-policy";
 import type { Namespace, NetworkPolicy, Pod } from "../../api/types";
 import type { Host, Packet, PacketFilter } from "../../../machine/kernel/host";
+import { closestPolicy } from "./closest-policy";
 import {
   allowingRule,
   isolates,
@@ -91,7 +92,10 @@ export class Firewall {
   }
 
   /** The policies that apply to a packet, and the rule that allows it; undefined if none applies. */
-  explain(packet: Packet, incoming: boolean): Pick<PolicyHop, "pod" | "policies" | "allowedBy"> | undefined {
+  explain(
+    packet: Packet,
+    incoming: boolean,
+  ): Pick<PolicyHop, "pod" | "policies" | "allowedBy" | "closest"> | undefined {
     const contact = this.#contactOf(packet, incoming);
     if (contact === undefined) return undefined;
     const pod = objectKey(contact.pod);
@@ -101,7 +105,15 @@ export class Firewall {
     const ofPlugin = this.#ofPlugin.filter((policy) => policy.way === contact.way && policy.pod === pod);
     const names = new Set([...verdicts.map(({ policy }) => policy), ...ofPlugin.map(({ name }) => name)]);
     if (names.size === 0) return undefined;
-    return { pod, policies: [...names].sort(compareText), allowedBy: verdicts.find(({ rule }) => rule >= 0) };
+    const blocking = blockingPolicies(this.#policies, contact, this.#labelsOf) ?? [];
+    const byName = blocking.toSorted((a, b) => compareText(a.metadata.name, b.metadata.name));
+    const closest = closestPolicy(byName, contact, this.#labelsOf);
+    return {
+      pod,
+      policies: [...names].sort(compareText),
+      allowedBy: verdicts.find(({ rule }) => rule >= 0),
+      closest: closest && objectKey(closest),
+    };
   }
 
   readonly #labelsOf: LabelsOf = (name) => this.#namespaces.get(name)?.metadata.labels;

@@ -173,7 +173,12 @@ export const request: InsideMessages["request"] = {
     "no-selector": (service) =>
       markedCaption(
         `Der Service ${service} hat *keinen Selector* und keine Endpoints.`,
-        "Ergänze einen Selector oder lege selbst ein EndpointSlice an.",
+        "Ergänze einen Selector oder trage eine bereite Adresse in ein EndpointSlice ein.",
+      ),
+    "port-name-mismatch": (service) =>
+      markedCaption(
+        `Das EndpointSlice des Service ${service} hat *keinen Port mit demselben Namen*.`,
+        "Die Namen der Ports im Service und im EndpointSlice müssen übereinstimmen. Beide dürfen leer sein.",
       ),
     "no-matching-pod": (service) =>
       markedCaption(

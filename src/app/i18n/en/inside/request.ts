@@ -166,7 +166,12 @@ export const request = {
     "no-selector": (service: string) =>
       markedCaption(
         `Service ${service} has *no selector*, and no endpoints.`,
-        "Add a selector, or create an EndpointSlice yourself.",
+        "Add a selector, or list a ready address in an EndpointSlice.",
+      ),
+    "port-name-mismatch": (service: string) =>
+      markedCaption(
+        `The EndpointSlice of Service ${service} has *no port with the same name*.`,
+        "The names of the ports in the Service and in the EndpointSlice must match. Both may be empty.",
       ),
     "no-matching-pod": (service: string) =>
       markedCaption(

@@ -33,6 +33,22 @@ function retryText(until: number, now: number): string {
   return until > now ? detail.backOff(timeLeft(until, now)) : detail.retry;
 }
 
+/** Names the setting that decides whether an exited container restarts. */
+function policyText({ name, restart }: PodContainer): string {
+  const { detail } = podMessages();
+  if (restart === undefined) return "";
+  if (restart.decidedBy === "rule") return detail.restartRule;
+  return restart.decidedBy === "pod" ? detail.policy(restart.policy) : detail.ownPolicy(name, restart.policy);
+}
+
+function finishedHeadline({ containers, restartPolicy }: PodDetail): Headline {
+  const { headline, detail } = podMessages();
+  const own = containers.find(
+    ({ role, restart }) => role === "container" && restart?.decidedBy === "container",
+  );
+  return compose(headline.finished, own ? policyText(own) : detail.policy(restartPolicy));
+}
+
 function exitHeadline(
   { name, role, memory }: PodContainer,
   { cause, code }: ContainerExit,
@@ -63,13 +79,13 @@ const stopping: Rule = ({ name, actual }, { time }) => {
   );
 };
 
-const failed: Rule = (container, { time, restartPolicy }) => {
+const failed: Rule = (container, { time }) => {
   const { headline, detail } = podMessages();
-  const { name, role, actual, reported, exits, differs } = container;
+  const { name, role, actual, reported, exits, differs, restart } = container;
   const exit = exits.at(-1);
   if (actual.kind === "blocked")
     return compose(
-      headline[actual.reason === "ErrImagePull" ? "pullFailed" : "blocked"](name),
+      headline[actual.hasPullFailed ? "pullFailed" : "blocked"](name),
       reported?.message ?? actual.reason,
     );
   if (actual.kind === "pull" && actual.failed) return compose(headline.pullFailed(name), detail.retry);
@@ -84,12 +100,10 @@ const failed: Rule = (container, { time, restartPolicy }) => {
   if (actual.kind !== "exited" || role === "ephemeral") return undefined;
   const { cause } = actual.exit;
   const isExpected =
-    cause === "completed"
-      ? role === "init" || restartPolicy !== "Always"
-      : role === "sidecar" && cause === "kubelet";
+    cause === "completed" ? role === "init" || !restart?.restarts : role === "sidecar" && cause === "kubelet";
   if (isExpected) return undefined;
-  // Sidecars ignore the pod's policy, and an evicted pod never restarts.
-  const policy = role === "sidecar" || cause === "eviction" ? "" : detail.policy(restartPolicy);
+  // No policy matters here: sidecars always restart, and an evicted pod never does.
+  const policy = role === "sidecar" || cause === "eviction" ? "" : policyText(container);
   return exitHeadline(container, actual.exit, differs ? detail.stale : policy);
 };
 
@@ -195,6 +209,6 @@ export function headlineOf(pod: PodDetail, showsActual: boolean): Headline {
     firstMatch(pod, failed, unhealthy, starting, waiting, restarted) ??
     (pod.containers.some(hasProcess)
       ? compose(pod.ready === pod.total ? headline.healthy : headline.reported(pod.status), endpointText(pod))
-      : compose(headline.finished, detail.policy(pod.restartPolicy)))
+      : finishedHeadline(pod))
   );
 }

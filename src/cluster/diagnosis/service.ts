@@ -1,0 +1,94 @@
+/** Decides why a Service has no endpoints. */
+import { serviceOfSlice } from "../../kubernetes/api/kinds/endpoint-slice";
+import { isPodActive, isPodReady } from "../../kubernetes/api/objects/meta";
+import { ownContainers } from "../../kubernetes/api/objects/restarts";
+import { compileLabelMap } from "../../kubernetes/api/requests/selector";
+import type {
+  DaemonSet,
+  Deployment,
+  EndpointSlice,
+  Pod,
+  Service,
+  StatefulSet,
+} from "../../kubernetes/api/types";
+import type { Recorded } from "../recorded";
+
+type ServicePort = NonNullable<Service["spec"]["ports"]>[number];
+
+export type ServiceProblem =
+  /** It has no selector, and no EndpointSlice lists a ready address. */
+  | { readonly cause: "no-selector" }
+  /** It has no selector, and `slice` lists ready addresses, but no port with this name. */
+  | { readonly cause: "port-name-mismatch"; readonly slice: EndpointSlice; readonly portName: string }
+  | { readonly cause: "no-matching-pod" }
+  | { readonly cause: "no-ready-pod" }
+  /** No container of a ready pod has a port with this name. */
+  | { readonly cause: "port-not-found"; readonly targetPort: string };
+
+/** An ExternalName Service ignores its selector. */
+export const hasSelector = ({ spec }: Service): boolean =>
+  spec.type !== "ExternalName" && Object.keys(spec.selector ?? {}).length > 0;
+
+export const slicesOf = ({ endpointSlices }: Recorded, service: string): readonly EndpointSlice[] =>
+  [...endpointSlices.values()].filter((slice) => serviceOfSlice(slice) === service);
+
+export function selectedPods(service: Service, pods: Iterable<Pod>): readonly Pod[] {
+  if (!hasSelector(service)) return [];
+  const selector = compileLabelMap(service.spec.selector);
+  return [...pods].filter(
+    ({ metadata }) => metadata.namespace === service.metadata.namespace && selector.matches(metadata.labels),
+  );
+}
+
+/** The first workload whose template the Service selects. It may be scaled to zero. */
+export function selectedWorkload(
+  { deployments, statefulSets, daemonSets }: Recorded,
+  service: Service,
+): Deployment | StatefulSet | DaemonSet | undefined {
+  if (!hasSelector(service)) return undefined;
+  const selector = compileLabelMap(service.spec.selector);
+  return [...deployments.values(), ...statefulSets.values(), ...daemonSets.values()].find(
+    ({ metadata, spec }) =>
+      metadata.namespace === service.metadata.namespace && selector.matches(spec.template.metadata?.labels),
+  );
+}
+
+export const isReadyEndpoint = (pod: Pod): boolean => isPodActive(pod) && isPodReady(pod);
+
+/**
+ * Returns undefined if the objects give each of `ports` an endpoint.
+ * @param pods the result of `selectedPods`
+ * @param slices the Service's slices, which matter only if it has no selector
+ */
+export function serviceProblem(
+  service: Service,
+  pods: readonly Pod[],
+  slices: readonly EndpointSlice[],
+  ports: readonly ServicePort[] = service.spec.ports ?? [],
+): ServiceProblem | undefined {
+  if (!hasSelector(service)) return sliceProblem(slices, ports);
+  if (pods.length === 0) return { cause: "no-matching-pod" };
+  const ready = pods.filter(isReadyEndpoint);
+  if (ready.length === 0) return { cause: "no-ready-pod" };
+  const isDeclared = (name: string): boolean =>
+    ready.some(({ spec }) => ownContainers(spec).some((it) => it.ports?.some((port) => port.name === name)));
+  for (const { targetPort } of ports)
+    if (typeof targetPort === "string" && !isDeclared(targetPort))
+      return { cause: "port-not-found", targetPort };
+  return undefined;
+}
+
+/** kube-proxy pairs the ports of a Service and its slices by name. */
+function sliceProblem(
+  slices: readonly EndpointSlice[],
+  ports: readonly ServicePort[],
+): ServiceProblem | undefined {
+  const ready = slices.filter(({ endpoints }) =>
+    endpoints?.some(({ conditions }) => conditions?.ready !== false),
+  );
+  const [slice] = ready;
+  if (slice === undefined) return { cause: "no-selector" };
+  const names = new Set(ready.flatMap((one) => one.ports ?? []).map(({ name = "" }) => name));
+  const unmatched = ports.find(({ name = "" }) => !names.has(name));
+  return unmatched && { cause: "port-name-mismatch", slice, portName: unmatched.name ?? "" };
+}
