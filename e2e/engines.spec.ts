@@ -27,7 +27,7 @@ function requireEngine(name: string, program: string | undefined): string {
   if (program !== undefined) return program;
   if (!canUseApt()) {
     const reason = `${name} is not on PATH, so this engine was not tested`;
-    console.warn(reason);
+    process.stderr.write(`${reason}\n`);
     test.skip(true, reason);
   }
   throw new Error(`${name} is not on PATH, although \`npm run setup\` installs it on this machine`);
