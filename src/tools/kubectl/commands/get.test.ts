@@ -147,3 +147,15 @@ describe("kubectl __complete", () => {
     ).toEqual(lines);
   });
 });
+
+it("prints one line of JSON for each event of a raw watch", () => {
+  const { out } = station.run("get --raw /api/v1/namespaces/default/services?watch=true&timeoutSeconds=2");
+  const events = out
+    .trimEnd()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+  expect(events).toMatchObject([
+    { type: "ADDED", object: { kind: "Service", metadata: { name: "kubernetes" } } },
+    { type: "ADDED", object: { kind: "Service", metadata: { name: "web" } } },
+  ]);
+});

@@ -176,7 +176,11 @@ function* raw(context: Context): Task<number> {
     const [key = "", value = ""] = pair.split("=");
     if (key !== "") query[decodeURIComponent(key)] = decodeURIComponent(value);
   }
-  const body = yield* context.rest.get(path ?? "", query);
-  context.out(typeof body === "string" ? body : `${JSON.stringify(serialized(body))}\n`);
+  const { body, stream } = yield* context.rest.stream(path ?? "", query);
+  const print = (part: unknown): void =>
+    context.out(typeof part === "string" ? part : `${JSON.stringify(serialized(part))}\n`);
+  if (body !== undefined) print(body);
+  if (stream === undefined) return 0;
+  for (let item = yield* stream.next(); item !== undefined; item = yield* stream.next()) print(item);
   return 0;
 }

@@ -136,14 +136,25 @@ export class Rest {
 
   /** Sends a request and returns the response body. @throws Failure on a transport or API error */
   *call<T = unknown>(method: HttpMethod, path: string, extras: CallExtras = {}): Task<T> {
+    const { response, exchange } = yield* this.#follow(method, path, extras);
+    if (exchange.streaming) exchange.cancel();
+    return response.body as T;
+  }
+
+  /** Sends a request and follows its redirects. @throws Failure on a transport or API error */
+  *#follow(
+    method: HttpMethod,
+    path: string,
+    extras: CallExtras,
+  ): Task<{ response: ApiResponse; exchange: Exchange }> {
     let place = path;
     for (let turn = 0; turn < REDIRECTS; turn++) {
-      const response = yield* this.send(method, place, extras);
+      const { response, exchange } = yield* this.#start(method, place, extras);
       if (response.status >= 400) throw refusal(response);
       const { location } = response.headers as Record<string, string | undefined>;
       // Proxied Services and pods may respond with redirects.
       const isRedirect = response.status >= 300 && method === "GET" && location?.startsWith("/") === true;
-      if (!isRedirect) return response.body as T;
+      if (!isRedirect) return { response, exchange };
       place = location;
     }
     throw fail(`Get "${place}": stopped after ${REDIRECTS} redirects`);
@@ -176,8 +187,7 @@ export class Rest {
     query: Query,
     accept: string = JSON_TYPE,
   ): Task<{ body: unknown; stream: Stream | undefined }> {
-    const { response, exchange } = yield* this.#start("GET", path, { query, accept });
-    if (response.status >= 400) throw refusal(response);
+    const { response, exchange } = yield* this.#follow("GET", path, { query, accept });
     return { body: response.body, stream: exchange.streaming ? new Stream(exchange) : undefined };
   }
 
