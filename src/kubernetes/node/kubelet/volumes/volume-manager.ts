@@ -193,7 +193,7 @@ export class VolumeManager {
     if (volume.hostPath !== undefined)
       return hostPathProblem(host.disk, path, hasPaths ? "" : (volume.hostPath.type ?? ""));
     if (volume.emptyDir !== undefined) {
-      makeEmptyDir(host, path, pod, volume);
+      makeEmptyDir(host, path, pod, volume, place.allocatable["memory"]);
       return undefined;
     }
     const made = yield* volumeFiles(volume, { client, config, pod, place });

@@ -2,7 +2,8 @@
 import { twoHashes } from "../../../../shared/encoding/hash";
 import { formatTime } from "../../../../shared/time/time";
 import { value } from "../../../api/notation/quantity";
-import type { Pod, Volume } from "../../../api/types";
+import { specRequests } from "../../../api/objects/pod-requests";
+import type { Container, Pod, Volume } from "../../../api/types";
 import type { Host } from "../../../../machine/kernel/host";
 import type { Micros } from "../../../../machine/kernel/time";
 import {
@@ -19,18 +20,46 @@ import type { VolumeFiles } from "./volume-files";
 const SET_GROUP = 0o2000;
 const GROUP_READS = 0o440;
 
-/** Creates an emptyDir if needed. A memory-backed one is lost on power-off. */
-export function makeEmptyDir(host: Host, path: string, pod: Pod, { emptyDir }: Volume): void {
+/** The memory limit of the pod's cgroup; 0 if a container is unlimited and the pod has no limit of its own. */
+function memoryLimitOf({ spec }: Pod): number {
+  const { containers, initContainers = [], resources } = spec;
+  const isLimited = (container: Container): boolean => container.resources?.limits?.["memory"] !== undefined;
+  if (resources?.limits?.["memory"] === undefined && ![...containers, ...initContainers].every(isLimited))
+    return 0;
+  // Limits add up in the same way as requests.
+  const asRequests = <T extends Pick<Container, "resources">>(of: T): T => ({
+    ...of,
+    resources: { requests: of.resources?.limits },
+  });
+  return specRequests({
+    ...asRequests(spec),
+    containers: containers.map(asRequests),
+    initContainers: initContainers.map(asRequests),
+  }).memoryBytes;
+}
+
+/**
+ * Creates an emptyDir if needed. A memory-backed one is lost on power-off, and its size is the smallest of the limits
+ * that apply (`pkg/volume/emptydir/empty_dir.go` calculateEmptyDirMemorySize).
+ */
+export function makeEmptyDir(
+  host: Host,
+  path: string,
+  pod: Pod,
+  { emptyDir }: Volume,
+  allocatable = "0",
+): void {
   if (volumeAt(host, path) !== undefined) return;
-  const { medium, sizeLimit } = emptyDir ?? {};
+  const { medium, sizeLimit = "0" } = emptyDir ?? {};
   const top = owned(pod, 0o777);
   if (medium !== "Memory") {
     // sizeLimit is enforced by eviction, not on write.
     host.disk.provision(path, { ...fileTree(top), disk: host.disk });
     return;
   }
-  const limit = sizeLimit === undefined ? 0 : value(sizeLimit);
-  mountsOf(host).set(path, limit > 0 ? fileTree(top, limit) : fileTree(top));
+  const limits = [value(sizeLimit), memoryLimitOf(pod), value(allocatable) || host.memoryBytes];
+  const size = Math.min(...limits.filter((limit) => limit > 0));
+  mountsOf(host).set(path, { ...fileTree(top, size), isTmpfs: true });
 }
 
 /** Replaces a volume's files. The tree is built on first access. */

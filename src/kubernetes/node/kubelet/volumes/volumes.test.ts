@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { configMaps } from "../../../api/kinds/config-map";
 import { secrets } from "../../../api/kinds/secret";
+import { value } from "../../../api/notation/quantity";
 import type { PodSpec, Volume } from "../../../api/types";
 import { shell, testNode, web } from "../../../../testing/harness/kubelet-world";
 import { containersOn } from "../../runtime/shims";
@@ -265,6 +266,21 @@ describe("an emptyDir with sizeLimit", () => {
     expect(n.log("main").join("\n")).toMatch(/No space left on device/);
     expect(n.pod("p").status.phase).toBe("Running");
   });
+});
+
+it.each([
+  ["its sizeLimit", "24Mi", "64Mi", 24],
+  ["the pod's memory limit", "1Gi", "64Mi", 64],
+  ["the node's allocatable memory", undefined, undefined, undefined],
+])("sizes a memory-backed emptyDir by %s, if that is the smallest", (_what, sizeLimit, memory, mib) => {
+  const n = node();
+  const volumeMounts = [{ name: "v", mountPath: "/v" }];
+  const resources = memory === undefined ? {} : { limits: { memory } };
+  const containers = [shell("df -k /v", { volumeMounts, resources })];
+  const emptyDir = { medium: "Memory", ...(sizeLimit && { sizeLimit }) };
+  const [type, kib] = n.once({ emptyDir }, "", {}, { containers }).at(-1)!.split(/ +/);
+  const expected = mib === undefined ? value(n.node().status.allocatable.memory) / 1024 : mib * 1024;
+  expect([type, Number(kib)]).toEqual(["tmpfs", expected]);
 });
 
 it("mounts 1000 files, and keeps a disk-backed emptyDir across a power failure", () => {

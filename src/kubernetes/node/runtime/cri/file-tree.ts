@@ -55,6 +55,8 @@ export interface FileTree {
   disk?: Disk;
   /** The attached backing device. I/O fails once it is detached. */
   readonly device?: { readonly gone: boolean };
+  /** True for a memory-backed emptyDir, whose `limit` is the size of its tmpfs. */
+  readonly isTmpfs?: true;
   /** The source shown by `mount`, e.g. `/dev/vdb ext4`. Defaults to the machine's disk or memory. */
   readonly origin?: string;
 }

@@ -72,7 +72,7 @@ export class TreeFiles implements Folders {
   }
 
   capacityAt(): number | undefined {
-    return this.#tree.device === undefined ? undefined : this.#tree.limit;
+    return this.#tree.device !== undefined || this.#tree.isTmpfs === true ? this.#tree.limit : undefined;
   }
 
   list(path: string): readonly string[] | undefined {
