@@ -1,9 +1,9 @@
 import { readYaml } from "../kit/api";
-import { database } from "../kit/database";
+import { accountOf, database } from "../kit/database";
 import type { Entry, InUnknownImages } from "../kit/entry";
 import { flagOf } from "../kit/flags";
 import { SECOND, type BindAddresses } from "../kit/kernel";
-import type { Call } from "../kit/runtime";
+import { doesNothing, type Call, type Executable } from "../kit/runtime";
 import { at, textIn } from "../kit/shared";
 import { mongosh } from "./mongosh";
 import { handleMongoRequest, firstDocuments, MONGO } from "./server";
@@ -21,6 +21,16 @@ function bindAddresses({ words, files }: Call): BindAddresses {
     .filter((entry) => !entry.startsWith("/"));
 }
 
+/** numactl's options whose value may be the next argument. */
+const TAKES_VALUE = /^(?:-[imNCpP]|--(?:interleave|membind|cpunodebind|physcpubind|preferred(?:-many)?))$/;
+
+/** Runs the command after the options. Machines have one NUMA node, so the memory policy has no effect. */
+const numactl: Executable = (call) => {
+  const args = call.words.slice(1);
+  const at = args.findIndex((word, i) => !word.startsWith("-") && !TAKES_VALUE.test(args[i - 1] ?? ""));
+  return at < 0 ? doesNothing(call) : call.run(args.slice(at));
+};
+
 export const IMAGES: readonly Entry[] = [
   database({
     names: "mongo",
@@ -36,14 +46,14 @@ export const IMAGES: readonly Entry[] = [
     version: ["8.2.3", (name, version) => (name === "mongosh" ? "2.5.10" : `db version v${version}`)],
     others: "mongodump mongoexport mongoimport mongorestore mongos mongostat mongotop",
     // Older images were based on a Debian release that included ping. All versions include procps.
-    image: { more: ["ping", "pgrep", "pkill", "ps"] },
+    image: { more: ["ping", "pgrep", "pkill", "ps"], files: accountOf("mongodb") },
     handleRequest: handleMongoRequest,
     logFormat: {
       start: () => [
         `{"s":"I","c":"NETWORK","id":23016,"msg":"Waiting for connections","attr":{"port":${MONGO}}}`,
       ],
     },
-    clients: { mongosh: mongosh(false), mongo: mongosh(true) },
+    clients: { mongosh: mongosh(false), mongo: mongosh(true), numactl },
   }),
 ];
 

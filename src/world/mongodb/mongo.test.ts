@@ -62,3 +62,13 @@ it("replicates to secondaries, which reject writes", () => {
   expect(at(second, "db.pets.insertOne({ _id: 2 })")).toBe("MongoServerError: not primary");
   expect(at(second, "rs.status().members[1].stateStr")).toBe("SECONDARY");
 });
+
+it.each([
+  "numactl --interleave=all mongod --bind_ip_all",
+  "numactl -i all mongod",
+  "gosu mongodb mongod",
+  "gosu mongodb numactl --interleave all mongod",
+])("starts the server with %s", (line) => {
+  const server = machine.run("mongo:6.0", { command: line.split(" ") });
+  expect(server.exec("mongosh", "--quiet", "--eval", "db.a.countDocuments()").output).toBe("0");
+});

@@ -1,4 +1,4 @@
-import { database } from "../kit/database";
+import { accountOf, database } from "../kit/database";
 import type { Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
 import { timestamp } from "../kit/log-formats";
@@ -18,6 +18,7 @@ export const IMAGES: readonly Entry[] = [
     logFormat: {
       start: ({ process }) => [`${timestamp(process.now)} [info] <0.9.0> Server startup complete`],
     },
+    image: { files: accountOf("rabbitmq") },
     handleRequest: handleAmqpRequest,
     version: ["4.2.2", (_, version) => version],
     others: "rabbitmq-plugins rabbitmq-queues rabbitmq-upgrade rabbitmqadmin",

@@ -1,5 +1,5 @@
 /** MySQL, MariaDB and PostgreSQL. */
-import { database, type Database } from "../kit/database";
+import { accountOf, database, type Database } from "../kit/database";
 import type { Entry, InUnknownImages } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
 import { timestamp } from "../kit/log-formats";
@@ -93,11 +93,6 @@ const STANDBY = [
 ];
 
 /** The OS account that the server runs as. */
-const accountOf = (name: string): Readonly<Record<string, string>> => ({
-  "/etc/passwd": `root:x:0:0:root:/root:/bin/bash\n${name}:x:999:999::/var/lib/${name}:/bin/bash\n`,
-  "/etc/group": `root:x:0:\n${name}:x:999:\n`,
-});
-
 const socket = (host: string): string => (host === "localhost" ? "/var/run/postgresql" : host);
 
 const speaking = (product: Product): Partial<Database> => ({
