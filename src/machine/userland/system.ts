@@ -49,6 +49,8 @@ export interface System {
   newPid(): number;
   /** Adds a compound background job to the process list. */
   readonly adopt?: (job: Child) => void;
+  /** Called for a program that replaces the first process, and so receives its signals. */
+  readonly onExec?: (program: Child) => void;
   /** The running processes that can receive signals. */
   readonly processes: readonly Child[];
   /** The name resolution configuration. */

@@ -100,7 +100,9 @@ export const standInResponse = (
 
 /** Runs a stand-in with an optional custom request handler. */
 export function* standInThat(call: Call, answer?: Serving["handleRequest"], facts: Facts = {}): Task<number> {
-  const { isMain, container } = call.context;
+  const { isMain, container, forkedFrom } = call.context;
+  // In `migrate && exec serve`, the first stand-in never returns. It stands for both, so it needs the stop signal.
+  if (forkedFrom !== undefined) return yield* standInThat({ ...call, context: forkedFrom }, answer, facts);
   // Commands typed into the container's interactive shell must return immediately.
   const isTyped = call.isTerminal && SHELL.test(argvOf(container, imageOf(container)).at(-1) ?? "");
   if (!isMain || isTyped) return yield* doesNothing(call);

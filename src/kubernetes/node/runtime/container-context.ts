@@ -24,8 +24,10 @@ export interface ContainerContext {
   /** The file system, accessed with the container user's permissions. */
   readonly files: Folders;
   readonly user: RunAs;
-  /** Settles when the container receives SIGTERM or the image's stop signal. */
+  /** Settles when the program receives SIGTERM or the image's stop signal. */
   readonly term: Future<void>;
+  /** For a program that a shell has forked: the main process's context, which alone gets the container's signal. */
+  readonly forkedFrom?: ContainerContext;
   /** The standard input of its main program. */
   readonly input: Pipe;
   /** Undefined without a TTY. */

@@ -65,6 +65,8 @@ export class Child {
   onSignal: ((signal: string) => boolean) | undefined;
   /** Handles a Ctrl+C keypress. It returns false to raise SIGINT instead. */
   onKey: (() => boolean) | undefined;
+  /** The program that has replaced this one through `exec`. Its signal handler takes precedence. */
+  successor: Child | undefined;
   readonly #facts: ChildFacts;
 
   constructor(kernel: Kernel, facts: ChildFacts) {
@@ -87,7 +89,8 @@ export class Child {
 
   /** Runs the signal's handler or default action. */
   receiveSignal(name: string): void {
-    if ((name !== "KILL" && this.onSignal?.(name) === true) || IGNORED.has(name)) return;
+    const onSignal = (this.successor?.done.settled === false && this.successor.onSignal) || this.onSignal;
+    if ((name !== "KILL" && onSignal?.(name) === true) || IGNORED.has(name)) return;
     if (!this.isInit) this.#facts.end(128 + (NUMBERS[name] ?? 0));
   }
 }

@@ -64,7 +64,9 @@ export function* runSimple(shell: Interpreter, command: SimpleCommand): Task<num
     shell.streams = { ...streams, others: shell.streams.others };
     return 0;
   }
-  if (words.length > 0) return yield* execute(shell.with(streams), words, commandEnv);
+  // A shell with traps must stay, to run them.
+  const forks = command !== shell.frame.last || state.traps.size > 0;
+  if (words.length > 0) return yield* execute(shell.with(streams), words, commandEnv, { forks });
   const parts = [...command.words, ...command.assignments.map((a) => a.value)].flat();
   return parts.some((part) => part.kind === "command") ? state.status : 0;
 }
@@ -147,7 +149,7 @@ export function* execute(
   shell: Interpreter,
   words: readonly string[],
   commandEnv: ReadonlyMap<string, string>,
-  { bare = false, noFunction = false, started }: RunOptions = {},
+  { bare = false, noFunction = false, forks = false, started }: RunOptions = {},
 ): Task<number> {
   const { state, place } = shell;
   const { system, group } = place;
@@ -187,11 +189,13 @@ export function* execute(
   }
   if (shell.isAtProcessLimit) return yield* shell.reportForkFailure();
   const onExit = inputObservers.get(place.process)?.onProgram(run);
+  const own = forks ? shell.forked() : shell;
   const child = system.start(run, (process, self) => {
     // In a container, the program is a thread of a process whose output already goes to the log.
     process.output ??= (line) => void shell.streams.err(`${typeof line === "string" ? line : line()}\n`);
-    return guarded(shell, baseName(run[0] ?? ""), program, makeIo(shell, process, self, run, env, started));
+    return guarded(shell, baseName(run[0] ?? ""), program, makeIo(own, process, self, run, env, started));
   });
+  if (own.place.isForked !== true) system.onExec?.(child);
   group.running.add(child);
   started?.(child);
   const code = yield* child.done;

@@ -58,6 +58,8 @@ export interface Frame {
   tested: number;
   /** The shadowed variables of each function on the call stack. */
   readonly locals: Shadowed[];
+  /** The last command of `sh -c`, which replaces the shell as if it began with `exec`. */
+  last?: Command | undefined;
   /** The current line number. */
   line: number;
 }
@@ -82,8 +84,10 @@ export class Interpreter {
   }
 
   /** Parses and runs a script, and returns the exit code of its last pipeline. */
-  *text(text: string): Task<number> {
+  *text(text: string, execsLast = false): Task<number> {
     const script = parseScript(text);
+    const last = script.ok && execsLast ? script.value.at(-1) : undefined;
+    if (last?.negated === false) this.frame.last = last.commands.at(-1);
     if (script.ok) return yield* this.#whole(this.#script(script.value));
     return (this.state.status = this.reportError("other", script.error.message, "", 2));
   }
@@ -287,12 +291,17 @@ export class Interpreter {
     const signals = { ...place.signals, pending: [] };
     const locals = this.frame.locals.map((): Shadowed => new Map());
     const frame = { ...this.frame, leaving: undefined, loops: 0, locals };
-    return new Interpreter({ ...place, signals }, forkState(this.state), streams, frame);
+    return new Interpreter({ ...place, signals, isForked: true }, forkState(this.state), streams, frame);
   }
 
   /** Returns an interpreter with the same state and different streams. */
   with(streams: Streams): Interpreter {
     return new Interpreter(this.place, this.state, streams, this.frame);
+  }
+
+  /** Returns the interpreter for a program that this shell waits for. */
+  forked(): Interpreter {
+    return new Interpreter({ ...this.place, isForked: true }, this.state, this.streams, this.frame);
   }
 
   surroundings(commandEnv?: ReadonlyMap<string, string>): Surroundings {

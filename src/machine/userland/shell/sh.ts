@@ -64,7 +64,7 @@ export function* sh(io: ShellIo): Task<number> {
   // Kill the shell's foreground commands when it exits.
   child?.done.addWaiter({ settled: () => place.group.end() });
   if (child !== undefined && !typed) child.onSignal = (signal) => trapped(place, state, signal);
-  if (script !== undefined) return yield* shell.finish(yield* shell.text(script));
+  if (script !== undefined) return yield* shell.finish(yield* shell.text(script, invocation.isFile !== true));
   return yield* new Conversation(io, place, state, streams).run();
 }
 

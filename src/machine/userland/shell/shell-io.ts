@@ -74,6 +74,8 @@ export interface Place {
   readonly signals: { readonly pending: string[]; readonly arrived: Signal };
   /** True for interactive shells, whose errors omit line numbers. */
   readonly typed: boolean;
+  /** True below a shell that forked instead of calling `exec`. Signals for the first process do not arrive here. */
+  readonly isForked?: boolean;
 }
 
 /** Options for running a child command. */
@@ -84,6 +86,8 @@ export interface RunOptions {
   readonly env?: ReadonlyMap<string, string>;
   /** Do not inherit the environment. */
   readonly bare?: boolean;
+  /** The shell waits for the program, instead of being replaced by it. */
+  readonly forks?: boolean;
   /** Skip shell function lookup. */
   readonly noFunction?: boolean;
   /** Called when the program, or any program that it runs, starts. */

@@ -33,6 +33,8 @@ const ERRORS: Readonly<Record<string, number>> = {
 /** The active configuration of an nginx process. `nginx -s reload` replaces it. */
 interface Running {
   site: Site;
+  /** The server's stop signal. */
+  readonly term: Call["context"]["term"];
   /** Opens an additional listening port. */
   open?: (port: number, addresses: readonly string[]) => void;
 }
@@ -156,7 +158,7 @@ export const nginx: Executable = function* (call) {
     }
     if (signal !== undefined) return signalled(call, signal, site);
     prepare(call, site);
-    const state: Running = { site };
+    const state: Running = { site, term: call.context.term };
     running.set(process, state);
     const ports = [...new Set(site.servers.flatMap(portsOf))];
     const serves = behave(
@@ -215,7 +217,7 @@ function signalled(call: Call, signal: string, site: Site): number {
     state.site = site;
     for (const port of site.servers.flatMap(portsOf))
       if (!host.isTaken(ip, port)) state.open?.(port, site.servers.flatMap(addressesOf));
-  } else if (signal === "stop" || signal === "quit") call.context.term.resolve();
+  } else if (signal === "stop" || signal === "quit") state.term.resolve();
   else {
     call.err(`nginx: invalid option: "-s ${signal}"\n`);
     return 1;

@@ -1,3 +1,4 @@
+import { Future } from "../../../../../machine/kernel/future";
 import type { Process } from "../../../../../machine/kernel/process";
 import { nameOf } from "../../../../../machine/userland/filesystem/files";
 import { inputObservers } from "../../../../../machine/userland/input-observer";
@@ -152,6 +153,16 @@ function toolOfWorld(name: string): ShellProgram | undefined {
   return tool?.needsMachine === true ? undefined : tool?.run;
 }
 
+/** The context of a program that the main process has forked. The container's stop signal does not reach it. */
+const forkedContext = (context: ContainerContext): ContainerContext => ({
+  ...context,
+  get container() {
+    return context.container;
+  },
+  term: new Future(context.host.kernel),
+  forkedFrom: context,
+});
+
 /** Resolves a program by name or path. */
 function programIn(
   context: ContainerContext,
@@ -163,8 +174,10 @@ function programIn(
   if (released !== undefined) return tools.get(released) ?? toolOfWorld(released);
   const program = portableAt(context.files, path) ?? programOf(context, name) ?? borrowedIn(context, name);
   if (program !== undefined)
-    return ({ env: variables, args, ...io }) =>
-      program({ ...io, context, variables, words: [name, ...args] });
+    return ({ env: variables, args, ...io }) => {
+      const own = context.isMain && io.place.isForked === true ? forkedContext(context) : context;
+      return program({ ...io, context: own, variables, words: [name, ...args] });
+    };
   if (!hasTool(context, name)) return undefined;
   return (
     tools.get(name) ??
@@ -208,6 +221,10 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     known: () => [...toolsOf(context)],
     newPid,
     adopt: (job) => addJob(processes, job, process),
+    onExec(program) {
+      const main = context.isMain ? mains.get(process) : undefined;
+      if (main !== undefined && main !== program) main.successor = program;
+    },
     get processes() {
       for (const [pid, { of }] of processes.all) if (of?.alive === false) processes.all.delete(pid);
       const own = [...processes.all.values()].map(({ child }) => child);
