@@ -9,9 +9,8 @@ import type { ClusterConfig, History, Moment, Places, Scene } from "../protocol/
 import type { BranchState } from "./branches";
 import { FrameRecorder } from "./frame-recorder";
 
-const STANDBY_BUDGET_MB = 200;
-/** Chromium compresses pointers, so a cluster takes about this share of its estimate there. */
-const HEAP_RATIO = globalThis.navigator?.userAgent.includes("Chrome/") ? 0.52 : 1;
+/** Standbys may add 200 MB. The rest is reserved for the garbage that their replay leaves until it is collected. */
+const STANDBY_BUDGET_MB = 180;
 
 /** Without `time`, the replay ends at the last entry. */
 export type ReplayTarget = Omit<BranchState, "time"> & { readonly time: number | undefined };
@@ -49,7 +48,7 @@ export class Replayer {
   get standbys(): StandbyPool | undefined {
     const Pool = lazyStandbyPool.ifLoaded;
     if (!this.allowsStandbys || Pool === undefined) return undefined;
-    const budgetMb = STANDBY_BUDGET_MB / HEAP_RATIO;
+    const budgetMb = STANDBY_BUDGET_MB;
     return (this.#pool ??= new Pool({ budgetMb, clusterOptions: this.#options, onStep: updateArchive }));
   }
 
