@@ -93,10 +93,11 @@ describe("a successful trace", () => {
     expect(trace.hops[0]).toMatchObject({ headless: true, service: "default/headless" });
   });
 
-  it("marks a Service port whose protocol the simulated rules ignore", async () => {
-    await service("udp", { ports: [{ port: 80, targetPort: 8080, protocol: "UDP" }] });
-    const { hops } = await cluster.trace({ from: CLIENT, url: "http://udp/" });
-    expect(hops[1]).toMatchObject({ otherProtocol: "UDP" });
+  it("uses the TCP port of a Service that has the same port for UDP", async () => {
+    const udp = { name: "udp", port: 80, targetPort: 9, protocol: "UDP" };
+    await service("both", { ports: [udp, { name: "tcp", port: 80, targetPort: 8080 }] });
+    const { ok, hops } = await cluster.trace({ from: CLIENT, url: "http://both/" });
+    expect([ok, hops[1]]).toMatchObject([true, { targetPort: 8080, stale: false }]);
   });
 
   it("marks the port of an unknown image as assumed", async () => {
@@ -449,5 +450,72 @@ describe("a trace through a proxy", () => {
   it("ends in a proxy that is not instrumented", async () => {
     await sh("kubectl proxy >/dev/null & sleep 1; curl -s 127.0.0.1:8001/version");
     expect(lastTrace()).toMatchObject({ ok: true, hops: [{ kind: "pod", endsIn: "proxy" }] });
+  });
+});
+
+describe("a Service's protocol and load balancer", () => {
+  let url: string;
+  const patch = (spec: object) =>
+    sh(`kubectl patch svc edge --type=merge -p '${JSON.stringify({ spec })}'`, 15);
+  const fromUsers = () => cluster.trace({ from: "users", url });
+  const clientIp = async (): Promise<string> => (await fromUsers()).hops[0]!.source.split(":")[0]!;
+
+  beforeAll(async () => {
+    cluster = await createCluster({ masters: 1, workers: 2, traffic: 0, workload: "none" });
+    await pod("client", "worker-1", { image: "busybox", command: ["sleep", "1d"] });
+    await pod("api", "worker-2");
+    await service("edge", {
+      type: "LoadBalancer",
+      ports: [
+        { name: "closed", port: 9000, targetPort: "missing" },
+        { name: "http", port: 80, targetPort: 8080 },
+        { name: "udp", port: 81, targetPort: 8080, protocol: "UDP" },
+      ],
+    });
+    await cluster.advance(30);
+    await patch({ externalTrafficPolicy: "Local" });
+    url = `http://${await get("svc edge", ".status.loadBalancer.ingress[0].ip")}`;
+  });
+
+  it("has no rule for TCP on a UDP port, but passes UDP", async () => {
+    const hop = { otherProtocol: "UDP", stale: false };
+    await expectFailure("http://edge:81/", "no-rule", { ...hop, via: "clusterIP" }, "spec.ports");
+    await expectFailure(`${url}:81/`, "no-rule", { ...hop, via: "nodePort" }, "spec.ports", "users");
+    await sh("kubectl exec client -- nc -zu -w 1 edge 81");
+  });
+
+  it("sends traffic only to nodes with a ready pod, even if the first port is closed", async () => {
+    const nodes = [
+      { name: "worker-1", healthy: false },
+      { name: "worker-2", healthy: true },
+    ];
+    for (const { ok, hops } of [await fromUsers(), await fromUsers()])
+      expect([ok, hops[0]]).toMatchObject([true, { nodes, chosen: "worker-2" }]);
+  });
+
+  it("lets a NetworkPolicy match the client's address", async () => {
+    const cidr = `${await clientIp()}/32`;
+    await policy({ podSelector: {}, ingress: [{ from: [{ ipBlock: { cidr } }] }] });
+    expect((await fromUsers()).ok).toBe(true);
+    await policy({
+      podSelector: {},
+      ingress: [{ from: [{ ipBlock: { cidr: "0.0.0.0/0", except: [cidr] } }] }],
+    });
+    await cluster.advance(15);
+    expect([(await fromUsers()).cause, (await fromUsers()).cause]).toEqual([
+      "policy-ingress",
+      "policy-ingress",
+    ]);
+    await sh("kubectl delete networkpolicy rule", 3);
+  });
+
+  it("drops clients outside loadBalancerSourceRanges", async () => {
+    const own = `${await clientIp()}/32`;
+    await patch({ loadBalancerSourceRanges: ["192.0.2.0/28"] });
+    const hop = { kind: "load-balancer", sourceDenied: true };
+    await expectFailure(url, "unreachable", hop, "spec.loadBalancerSourceRanges", "users");
+    expect((await cluster.shell(`curl -s -m 3 ${url}`)).code).toBe(28);
+    await patch({ loadBalancerSourceRanges: ["192.0.2.0/28", own] });
+    expect((await fromUsers()).ok).toBe(true);
   });
 });

@@ -54,7 +54,8 @@ export class DialRecord {
     this.#target = target ?? to;
     if (result === undefined) return;
     const host = this.#rulesHost(here);
-    const rule = RuleTable.of(host)?.ruleFor({ ip: to.ip, port: Number(to.port) }, incoming);
+    const { protocol } = this.connection;
+    const rule = RuleTable.of(host)?.ruleFor({ ip: to.ip, port: Number(to.port), protocol }, incoming);
     if (rule !== undefined) {
       const hop = matchedRuleHop(this.span.trace.objects, host, rule, to, result);
       this.list.add(host, hop, target, hop.sourceRewritten ? here.ip : undefined);
@@ -79,7 +80,7 @@ export class DialRecord {
     const service = services.find(({ spec }) => spec.clusterIP === this.#target.ip);
     const host = this.#rulesHost(here);
     if (service && isNode(host))
-      this.list.add(host, missingRuleHop(host, service, "clusterIP", this.#target));
+      this.list.add(host, missingRuleHop(host, service, "clusterIP", this.#target, this.connection.protocol));
     else
       this.list.add(here, { kind: "route", cause: "unreachable", reason: service ? "cluster-ip" : reason });
   }
@@ -127,14 +128,18 @@ export class DialRecord {
     if (isAccepted) this.listener = listener;
   }
 
-  onForward(proxy: Process, target: Address | undefined): void {
+  onForward(proxy: Process, target: Address | "drop" | undefined): void {
     // A proxy that has run out of targets reports the failure of its last attempt.
     if (this.#proxy === undefined || (target === undefined && this.#proxy.tried.length > 0)) return;
     const { index, tried } = this.#proxy;
-    const hop = loadBalancerHop(proxy, target, [...tried]);
+    const next = target === "drop" ? undefined : target;
+    const hop = {
+      ...loadBalancerHop(proxy, next, [...tried]),
+      ...(target === "drop" && { sourceDenied: true }),
+    };
     if (hop.chosen !== undefined) tried.push(hop.chosen);
     this.list.hops.length = index;
-    this.list.add(proxy.host, target === undefined ? { ...hop, cause: "unreachable" } : hop, target);
+    this.list.add(proxy.host, next === undefined ? { ...hop, cause: "unreachable" } : hop, next);
   }
 
   /** Records the loss of a SYN that is still on a link. */

@@ -28,6 +28,7 @@ export function fieldToCheck(objects: Recorded, hop: TraceHop, earlier: readonly
     case "dns":
       return (hop.failure && fieldToCheck(objects, hop.failure, [])) ?? checkName(objects, hop);
     case "load-balancer":
+      if (hop.sourceDenied) return fieldOf("Service", hop.service, "spec.loadBalancerSourceRanges");
       return hop.cause === "not-listening" ? fieldOf("Service", hop.service, "spec.ports") : undefined;
     case "service":
       return checkService(objects, hop);

@@ -45,9 +45,6 @@ export function matchedRuleHop(
     sourceRewritten: target?.masquerade === true,
     local: endpoints !== port.cluster,
     affinity: rule.affinity > 0,
-    otherProtocol: port.protocols.some(({ protocol }) => protocol === "TCP")
-      ? undefined
-      : port.protocols[0]?.protocol,
     stale,
   };
   if (target !== undefined) return hop;
@@ -65,12 +62,17 @@ export function missingRuleHop(
   service: Service | undefined,
   via: "clusterIP" | "nodePort",
   to: Address,
+  sent = "TCP",
 ): HopDetails<ServiceHop> {
-  const servicePorts = service?.spec.ports?.flatMap(
-    ({ port, nodePort }) => (via === "nodePort" ? nodePort : port) ?? [],
-  );
-  const stale = servicePorts?.includes(Number(to.port)) === true;
-  return { ...ruleState(host, service && objectKey(service)), via, servicePorts, stale, cause: "no-rule" };
+  const field = via === "nodePort" ? "nodePort" : "port";
+  const servicePorts = service?.spec.ports?.flatMap((port) => port[field] ?? []);
+  const protocols = (service?.spec.ports ?? [])
+    .filter((port) => port[field] === Number(to.port))
+    .map(({ protocol = "TCP" }) => protocol);
+  const stale = protocols.some((protocol) => protocol === sent);
+  const state = ruleState(host, service && objectKey(service));
+  const otherProtocol = stale ? undefined : protocols[0];
+  return { ...state, via, servicePorts, otherProtocol, stale, cause: "no-rule" };
 }
 
 function ruleState(host: Host, service: string | undefined): Omit<HopDetails<ServiceHop>, "via" | "stale"> {

@@ -15,8 +15,10 @@ export function sendRequest(
 ): Result<() => void, string> {
   const key = `${command.namespace}/${command.service}`;
   const table = RuleTable.of(host);
-  const port = table?.portsOf(key).find((candidate) => candidate.port === (command.port ?? candidate.port));
-  if (!table || !port) return err(`${host.name} has no such rule for the Service ${key}`);
+  const port = table
+    ?.portsOf(key)
+    .find((one) => one.protocol === "TCP" && one.port === (command.port ?? one.port));
+  if (!table || !port) return err(`${host.name} has no rule for such a TCP port of the Service ${key}`);
   const { kernel } = host;
   const [from, source, site] =
     port.nodePort > 0

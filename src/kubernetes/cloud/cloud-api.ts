@@ -32,6 +32,7 @@ export interface CloudRoute {
 export interface BalancedPort {
   readonly port: number;
   readonly nodePort: number;
+  readonly protocol?: string | undefined;
 }
 
 export interface LoadBalancerSpec {
@@ -39,10 +40,12 @@ export interface LoadBalancerSpec {
   readonly service: string;
   readonly ports: readonly BalancedPort[];
   /**
-   * With externalTrafficPolicy Local, only machines that run the Service's pods get connections, and their node
-   * ports are checked. Otherwise every machine forwards them, and is health-checked for that.
+   * With externalTrafficPolicy Local, the port on which kube-proxy reports whether its machine has a ready pod.
+   * Otherwise every machine forwards connections, and kube-proxy's own health is checked.
    */
-  readonly localOnly: boolean;
+  readonly healthCheckPort?: number | undefined;
+  /** The CIDRs of the clients that are admitted. If there are none, all are. */
+  readonly sourceRanges?: readonly string[] | undefined;
   /** Names of the backend machines. */
   readonly machines: readonly string[];
 }

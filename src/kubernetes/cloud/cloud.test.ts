@@ -255,12 +255,14 @@ describe("a Service of type LoadBalancer", () => {
     ]);
   });
 
-  it("health-checks node ports with externalTrafficPolicy Local", () => {
+  it("checks healthCheckNodePort with externalTrafficPolicy Local", () => {
     serveNodePorts();
-    order({ externalTrafficPolicy: "Local" });
+    for (const host of workers) {
+      const status = host.name === "worker-2" ? 200 : 503;
+      host.processes.get("web")!.listen(31000, (x) => x.respond({ status, headers: {}, body: "" }));
+    }
+    order({ externalTrafficPolicy: "Local", healthCheckNodePort: 31000 });
     world.run(30);
-    workers[0]!.packetRules = ({ port }, incoming) => (incoming && port === 30080 ? "drop" : undefined);
-    world.run(15);
     expect([1, 2, 3].map(() => sendRequest(address()))).toEqual(["worker-2", "worker-2", "worker-2"]);
   });
 

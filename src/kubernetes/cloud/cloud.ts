@@ -178,7 +178,7 @@ export class Cloud {
     if (balancer === undefined) {
       const address = this.#reserveAddress(name);
       if (address === undefined) return failed(429, "no addresses left: quota exceeded");
-      balancer = new LoadBalancer(name, spec.service, address);
+      balancer = new LoadBalancer(name, spec, address);
       this.#balancers.set(name, balancer);
       balancer.configure(spec, this.#targets(spec.machines));
       process.fact("load-balancer", spec.service, { name, ip: address });
@@ -271,8 +271,8 @@ function describe({ host, zone }: RentedMachine): Machine {
 }
 
 function info(balancer: LoadBalancer): LoadBalancerInfo {
-  const { name, ip, service, ports, machines, localOnly } = balancer;
-  return { name, ip, service, ports, machines, localOnly };
+  const { name, ip, spec, machines } = balancer;
+  return { ...spec, name, ip, machines };
 }
 
 /** Converts `10.244.3.0/24` to `10.244.3.`. */

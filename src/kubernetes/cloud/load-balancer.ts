@@ -4,8 +4,10 @@ import type { Task } from "../../machine/kernel/task";
 import { SECOND } from "../../machine/kernel/time";
 import type { ApiRequest, ApiResponse } from "../../shared/http/http";
 import { clearCause } from "../client/clear-cause";
-import { Channel } from "../../machine/kernel/connection";
-import type { BalancedPort, LoadBalancerSpec } from "./cloud-api";
+import { Channel, type Connection } from "../../machine/kernel/connection";
+import type { Acceptor } from "../../machine/kernel/listener";
+import { addressBits, isWithin, parseCidr, type Block } from "../api/notation/cidr";
+import type { LoadBalancerSpec } from "./cloud-api";
 
 const HEALTH_CHECK: ApiRequest = { method: "GET", path: "/healthz", query: {}, headers: {}, body: undefined };
 
@@ -38,41 +40,43 @@ export interface CloudLoadBalancerView {
   readonly targets: readonly { readonly name: string; readonly healthy: boolean }[];
 }
 
-/** A load balancer's data plane. It can be reconfigured while running. */
+/** The data plane of a passthrough load balancer. It can be reconfigured while running. */
 export class LoadBalancer {
   readonly name: string;
   readonly ip: string;
   readonly service: string;
-  #ports: readonly BalancedPort[] = [];
-  #localOnly = false;
+  #spec: LoadBalancerSpec;
+  #sources: readonly Block[] = [];
   #targets: TargetState[] = [];
   #next = 0;
   readonly #listening = new Set<number>();
   #process: Process | undefined;
 
-  constructor(name: string, service: string, ip: string) {
+  constructor(name: string, spec: LoadBalancerSpec, ip: string) {
     this.name = name;
-    this.service = service;
+    this.service = spec.service;
+    this.#spec = spec;
     this.ip = ip;
   }
 
-  get ports(): readonly BalancedPort[] {
-    return this.#ports;
+  get spec(): LoadBalancerSpec {
+    return this.#spec;
   }
 
   get machines(): readonly string[] {
     return this.#targets.map(({ name }) => name);
   }
 
-  get localOnly(): boolean {
-    return this.#localOnly;
-  }
-
   /** Applies new settings. Existing targets keep their health state. */
-  configure({ ports, localOnly }: LoadBalancerSpec, targets: readonly Target[]): void {
+  configure(spec: LoadBalancerSpec, targets: readonly Target[]): void {
     const known = new Map(this.#targets.map((t) => [t.name, t]));
-    this.#ports = ports;
-    this.#localOnly = localOnly;
+    if (spec.healthCheckPort !== this.#spec.healthCheckPort)
+      for (const target of this.#targets) {
+        target.channel?.close();
+        target.channel = undefined;
+      }
+    this.#spec = spec;
+    this.#sources = (spec.sourceRanges ?? []).flatMap((range) => parseCidr(range.trim()) ?? []);
     this.#targets = targets
       .slice(0, MAX_TARGETS)
       .map((t) => known.get(t.name) ?? { ...t, healthy: undefined, contradictions: 0, channel: undefined });
@@ -100,16 +104,25 @@ export class LoadBalancer {
   }
 
   #listen(process: Process): void {
-    for (const { port } of this.#ports) {
+    for (const { port } of this.#spec.ports) {
       if (this.#listening.has(port)) continue;
       this.#listening.add(port);
-      process.listenProxy(port, (_connection, attempt) => this.#choose(port, attempt));
+      process.listenPassthrough(port, (connection, attempt) => this.#choose(connection, port, attempt));
     }
   }
 
+  #admits({ seenFrom, source }: Connection): boolean {
+    if (this.#sources.length === 0) return true;
+    const bits = addressBits(seenFrom ?? source) ?? "";
+    return this.#sources.some((block) => isWithin(bits, block));
+  }
+
   /** Round-robins over the healthy targets. Fails open if none is healthy. */
-  #choose(port: number, attempt: number): { ip: string; port: number } | undefined {
-    const nodePort = this.#ports.find((p) => p.port === port)?.nodePort;
+  #choose(connection: Connection, port: number, attempt: number): ReturnType<Acceptor> {
+    if (attempt === 0 && !this.#admits(connection)) return "drop";
+    const ports = this.#spec.ports.filter((p) => p.port === port);
+    // If the port is only for another protocol, the node refuses the connection.
+    const nodePort = (ports.find((p) => p.protocol === connection.protocol) ?? ports[0])?.nodePort;
     const healthy = this.#targets.filter((t) => t.healthy === true);
     const candidates = healthy.length > 0 ? healthy : this.#targets;
     if (nodePort === undefined || candidates.length === 0 || attempt > candidates.length) return undefined;
@@ -118,23 +131,10 @@ export class LoadBalancer {
   }
 
   *#check(process: Process, target: TargetState): Task {
-    const healthy = this.#localOnly
-      ? yield* this.#knock(process, target)
-      : yield* checkProxyHealth(process, target);
-    this.#note(process, target, healthy);
-  }
-
-  /** Opens a connection to the machine's first node port, and closes it again. */
-  *#knock(process: Process, target: Target): Task<boolean> {
-    const connection = process.connect(target.ip, this.#ports[0]?.nodePort ?? 0, {
-      dialTimeout: CHECK_LIMIT,
-    });
-    // Only the TCP handshake matters, so cancel the request before it is sent.
-    connection.start(undefined, { quiet: true }).cancel();
-    yield CHECK_LIMIT;
-    const open = connection.state === "open";
-    connection.close();
-    return open;
+    const port = this.#spec.healthCheckPort ?? PORTS.proxyHealth.port;
+    target.channel ??= new Channel(process, target.ip, port, { dialTimeout: CHECK_LIMIT });
+    const response = yield* target.channel.call(HEALTH_CHECK, { timeout: CHECK_LIMIT, quiet: true });
+    this.#note(process, target, response.ok && (response.value as ApiResponse).status === 200);
   }
 
   #note(process: Process, target: TargetState, healthy: boolean): void {
@@ -161,11 +161,4 @@ export class LoadBalancer {
       },
     };
   }
-}
-
-/** Probes whether a machine can forward connections. */
-function* checkProxyHealth(process: Process, target: TargetState): Task<boolean> {
-  target.channel ??= new Channel(process, target.ip, PORTS.proxyHealth.port, { dialTimeout: CHECK_LIMIT });
-  const response = yield* target.channel.call(HEALTH_CHECK, { timeout: CHECK_LIMIT, quiet: true });
-  return response.ok && (response.value as ApiResponse).status === 200;
 }

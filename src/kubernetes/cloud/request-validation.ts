@@ -9,6 +9,10 @@ const isListOf =
   (check: Check): Check =>
   (value) =>
     Array.isArray(value) && value.every(check);
+const isOptional =
+  (check: Check): Check =>
+  (value) =>
+    value === undefined || check(value);
 
 const ATTACHMENT = { disk: isText, machine: isText };
 const NEEDED: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
@@ -17,6 +21,8 @@ const NEEDED: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
     service: isText,
     ports: isListOf((port) => checkFields(port, { port: isPort, nodePort: isPort }) === undefined),
     machines: isListOf(isText),
+    healthCheckPort: isOptional(isPort),
+    sourceRanges: isOptional(isListOf(isText)),
   },
   "PUT disks": { gib: isNumber, zone: isText },
   "PATCH disks": { gib: isNumber },

@@ -18,6 +18,7 @@ import type { CloudTools } from "./tools";
 export const CLEANUP_FINALIZER = "service.kubernetes.io/load-balancer-cleanup";
 const EXCLUDED = "node.kubernetes.io/exclude-from-external-load-balancers";
 const GOING_AWAY = "ToBeDeletedByClusterAutoscaler";
+const BALANCER_FIELDS = ["externalTrafficPolicy", "ports", "loadBalancerSourceRanges"] as const;
 const FIRST_RETRY = 5 * SECOND;
 const LAST_RETRY = 300 * SECOND;
 
@@ -216,16 +217,16 @@ function needsUpdate(old: Service, service: Service): boolean {
   if (!wantsBalancer(old) && !wantsBalancer(service)) return isDeleting(service) && hasFinalizer(service);
   if (wantsBalancer(old) !== wantsBalancer(service) || isDeleting(service)) return true;
   if (old.spec === service.spec) return false;
-  const policy = old.spec.externalTrafficPolicy === service.spec.externalTrafficPolicy;
-  return !policy || !deepEqual(old.spec.ports, service.spec.ports);
+  return BALANCER_FIELDS.some((field) => !deepEqual(old.spec[field], service.spec[field]));
 }
 
 function specOf(service: Service, machines: readonly string[]): LoadBalancerSpec {
-  const ports = (service.spec.ports ?? []).flatMap(({ port, nodePort }) =>
-    nodePort === undefined ? [] : [{ port, nodePort }],
+  const { externalTrafficPolicy, healthCheckNodePort, loadBalancerSourceRanges: sourceRanges } = service.spec;
+  const ports = (service.spec.ports ?? []).flatMap(({ port, nodePort, protocol }) =>
+    nodePort === undefined ? [] : [{ port, nodePort, protocol }],
   );
-  const localOnly = service.spec.externalTrafficPolicy === "Local";
-  return { service: objectKey(service), ports, machines, localOnly };
+  const healthCheckPort = (externalTrafficPolicy === "Local" && healthCheckNodePort) || undefined;
+  return { service: objectKey(service), ports, machines, healthCheckPort, sourceRanges };
 }
 
 /** Upstream's `DefaultLoadBalancerName`. */

@@ -20,6 +20,8 @@ interface ProxyHop {
   readonly depth: number;
 }
 
+const rewritesSource = ({ listener }: ProxyHop): boolean => listener.keepsSource !== true;
+
 /** A connection's handshake: routes the SYN through hosts and their rules to a listener, and the reply back. */
 export class Dial {
   /** The hosts reached so far, starting with the client's. */
@@ -72,7 +74,7 @@ export class Dial {
   /** The SYN's current source IP. */
   get #source(): string {
     if (this.#masquerade !== undefined) return this.#masquerade;
-    return this.#proxies.at(-1)?.listener.process.ip ?? this.#connection.source;
+    return this.#proxies.findLast(rewritesSource)?.listener.process.ip ?? this.#connection.source;
   }
 
   /** Routes the SYN on from the last host reached. `incoming`: it has just arrived there. */
@@ -103,11 +105,11 @@ export class Dial {
   /** Applies a host's address translation, then its own firewall rules. */
   #translate(here: Host, to: Address, incoming: boolean, isRetry: boolean): Translation | undefined {
     const source = this.#source;
-    const translated = this.#network.translate(here, to.ip, to.port, incoming, source);
+    const { protocol } = this.#connection;
+    const translated = this.#network.translate(here, to.ip, to.port, incoming, source, protocol);
     this.#connection.observer?.onTranslate(here, to, incoming, translated, isRetry);
     if (here.firewall === undefined || typeof translated === "string") return translated;
     const { ip, port } = translated ?? to;
-    const { protocol } = this.#connection;
     const verdict =
       typeof port === "number" ? here.firewall({ protocol, source, ip, port }, false) : undefined;
     if (verdict !== undefined) this.#connection.observer?.onDrop(here, "firewall");
@@ -203,15 +205,16 @@ export class Dial {
   }
 
   /** Has a proxy dial the next leg. */
-  #forward(listener: Listener): void {
+  #forward(listener: Listener, wait = SYN_RETRY): void {
     if (listener.process.frozen) {
       this.#schedule(SYN_RETRY, () => (listener.process.alive ? this.#forward(listener) : this.#refuse()));
       return;
     }
-    this.#masquerade = undefined;
+    if (listener.keepsSource !== true) this.#masquerade = undefined;
     const target = listener.accept?.(this.#connection, this.#attempt);
     this.#connection.observer?.onForward(listener.process, target);
     if (target === undefined) this.#refuse();
+    else if (target === "drop") this.#schedule(wait, () => this.#forward(listener, 2 * wait));
     else {
       if (listener.connectTimeout !== undefined && this.#attempt < PROXY_RETRIES) {
         this.#schedule(listener.connectTimeout, () => {

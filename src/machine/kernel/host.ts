@@ -30,16 +30,20 @@ export type Translation =
 
 /**
  * The host's NAT rules (netfilter), called for connections that leave its processes or arrive for its addresses.
- * `dst` is valid only during the call. Behind a proxy, `source` is the proxy's IP. Returns undefined if no rule
- * matches.
+ * `dst` is valid only during the call. Behind a proxy that rewrites it, `source` is the proxy's IP. Returns
+ * undefined if no rule matches.
  */
-export type PacketRules = (
-  dst: { readonly ip: string; readonly port: number },
-  incoming: boolean,
-  source: string,
-) => Translation | undefined;
+export type PacketRules = (dst: Destination, incoming: boolean, source: string) => Translation | undefined;
 
 export type Protocol = "TCP" | "UDP";
+
+/** A packet's destination, before address translation. */
+export interface Destination {
+  readonly ip: string;
+  readonly port: number;
+  /** Defaults to TCP. */
+  readonly protocol?: Protocol;
+}
 
 /** The first packet of a connection, after address translation. */
 export interface Packet {

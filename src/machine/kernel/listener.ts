@@ -7,13 +7,13 @@ import type { Micros } from "./time";
 export type RequestHandler = (exchange: Exchange) => void;
 
 /**
- * Picks a proxy's target for a connection, or undefined to refuse it. `attempt` starts at 0 and grows after each
- * refusal or timeout.
+ * Picks a proxy's target for a connection. Undefined refuses it, and "drop" leaves the client without a response.
+ * `attempt` starts at 0 and grows after each refusal or timeout.
  */
 export type Acceptor = (
   connection: Connection,
   attempt: number,
-) => { readonly ip: string; readonly port: number } | undefined;
+) => { readonly ip: string; readonly port: number } | "drop" | undefined;
 
 export type DatagramHandler = (payload: unknown, message: Message) => void;
 
@@ -32,6 +32,8 @@ export interface Listener {
   readonly accept?: Acceptor;
   /** A proxy's connect timeout, after which it tries another target; undefined for none. */
   readonly connectTimeout?: Micros;
+  /** The proxy forwards packets with the client's source IP, instead of its own. */
+  readonly keepsSource?: boolean;
   readonly onDatagram?: DatagramHandler;
   /** The server's TLS certificate, if any. */
   readonly certificate?: unknown;

@@ -1,6 +1,6 @@
 import { assert } from "../../shared/assert";
 import { Connection } from "./connection";
-import { Host, type HostOptions, type Translation } from "./host";
+import { Host, type HostOptions, type Protocol, type Translation } from "./host";
 import type { Kernel } from "./kernel";
 import { Links, type LinkFault } from "./links";
 import { Message } from "./message";
@@ -38,7 +38,11 @@ export class Network {
   readonly #links: Links;
   readonly #byIp = new Map<string, Host>();
   readonly #routes = new Map<string, Route>();
-  readonly #scratchDestination = { ip: "", port: 0 };
+  readonly #scratchDestination: { ip: string; port: number; protocol?: Protocol } = {
+    ip: "",
+    port: 0,
+    protocol: "TCP",
+  };
   #hostCount = 0;
 
   constructor(kernel: Kernel) {
@@ -130,6 +134,7 @@ export class Network {
     port: number | string,
     incoming: boolean,
     source: string,
+    protocol: Protocol = "TCP",
   ): Translation | undefined {
     if (typeof port === "string") return undefined;
     const forward = host.forwards.get(port);
@@ -138,6 +143,7 @@ export class Network {
     // Reuse one object: the rules run synchronously, for every packet.
     this.#scratchDestination.ip = ip;
     this.#scratchDestination.port = port;
+    this.#scratchDestination.protocol = protocol;
     return host.packetRules(this.#scratchDestination, incoming, source);
   }
 

@@ -319,6 +319,11 @@ export class Process {
     });
   }
 
+  /** Listens as a passthrough load balancer: a proxy whose targets see the client's source IP. */
+  listenPassthrough(port: number, accept: Acceptor): void {
+    this.#listen({ process: this, port, accept: this.own(accept), keepsSource: true });
+  }
+
   /**
    * Listens as a connection proxy. `accept` picks the target, and is called again after a refusal or after
    * `connectTimeout`.

@@ -39,7 +39,7 @@ export interface ConnectionObserver {
   /** The SYN has reached the host of its address. A listener that is bound to another address does not accept it. */
   onDeliver(host: Host, to: Address, listener: Listener | undefined, isAccepted: boolean): void;
   /** A proxy has picked its next target, or has none. */
-  onForward(proxy: Process, target: Address | undefined): void;
+  onForward(proxy: Process, target: Address | "drop" | undefined): void;
   onOpen(): void;
   /** The client sends a request, or the server its response. */
   onRequest(exchange: Exchange): void;

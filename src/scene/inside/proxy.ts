@@ -125,7 +125,11 @@ const choicesOf = (table: RuleTable | undefined): string[] =>
   table
     ? [...table.services]
         .toSorted(compareText)
-        .flatMap((key) => table.portsOf(key).map(({ port }, index) => (index === 0 ? key : `${key}:${port}`)))
+        .flatMap((key) =>
+          [...new Set(table.portsOf(key).map(({ port }) => port))].map((port, index) =>
+            index === 0 ? key : `${key}:${port}`,
+          ),
+        )
     : [];
 
 const isUserService = (key: string): boolean =>

@@ -113,8 +113,10 @@ export interface LoadBalancerHop extends HopBase {
   readonly chosen?: string | undefined;
   /** Nodes that the load balancer tried without success. The following hops belong to the last attempt. */
   readonly tried: readonly string[];
-  /** The load balancer's ports, set for `not-listening`. The cause `unreachable` means that no node is eligible. */
+  /** The load balancer's ports, set for `not-listening`. */
   readonly openPorts?: readonly number[] | undefined;
+  /** For `unreachable`: the client is outside `loadBalancerSourceRanges`. If absent, no node is eligible. */
+  readonly sourceDenied?: boolean | undefined;
 }
 
 export interface TraceEndpoint {
@@ -158,7 +160,7 @@ export interface ServiceHop extends HopBase {
   /** A traffic policy of `Local` applied. */
   readonly local: boolean;
   readonly affinity: boolean;
-  /** The port is not for TCP. The simulated rules ignore protocols; real ones would not have matched. */
+  /** For `no-rule`: the Service has the port, but only for this protocol, which is not the request's. */
   readonly otherProtocol?: string | undefined;
   /** The time at which kube-proxy last wrote this Service's rules. */
   readonly writtenAt?: number | undefined;

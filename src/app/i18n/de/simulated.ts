@@ -127,6 +127,7 @@ export const simulated: Translations["simulated"] = {
         gibt Prometheus eine gültige leere Seite.`,
       `Ein Ersatz antwortet auf jeden Pfad mit 200, außer auf solche mit Wörtern wie „not-found“ oder „wrong“: 404. Er
         legt das Log an, dem ein Container neben ihm mit tail folgt, und lässt es leer.`,
+      "Ein Ersatz erhält SIGTERM auch dann, wenn eine Shell ihn ohne exec gestartet hat. Ein echtes Programm nicht.",
       "Images mit Modell haben Programme ohne eines: Für sie läuft ein Ersatz.",
     ],
     "Kubelet und Container": [
@@ -161,6 +162,7 @@ export const simulated: Translations["simulated"] = {
     ],
     Netzwerk: [
       "kube-proxy schreibt in jedem seiner Modi die Regeln von iptables.",
+      "Services und NetworkPolicies prüfen das Protokoll, aber der Socket eines Pods nimmt TCP und UDP an.",
       `Auf eigenen Servern sagt jeder Node den Routern des Netzwerks, wo seine Pods sind, wie es BGP-Plugins tun;
         dafür läuft kein Pod.`,
       `NetworkPolicies setzt policy-agent durch, ein Prozess jedes Nodes; echte Netzwerk-Plugins haben dafür Pods.

@@ -107,6 +107,7 @@ const topics: Sections = {
       serves valid, empty metrics to Prometheus.`,
     `A stand-in returns 200 for every path, or 404 if the path contains a word such as “not-found” or “wrong”. If a
       sidecar tails a log file, the stand-in creates that file and leaves it empty.`,
+    "A stand-in gets SIGTERM even if a shell started it without exec. A real program would not.",
     "If a modeled image runs a program that is not modeled, a stand-in replaces that program.",
   ],
   "Kubelet and containers": [
@@ -141,6 +142,7 @@ const topics: Sections = {
   ],
   Network: [
     "kube-proxy writes iptables rules in every mode.",
+    "Services and NetworkPolicies match the protocol, but a pod’s socket accepts both TCP and UDP on its port.",
     "On-premises, each node advertises its pod routes as a BGP plugin would, but without a plugin pod.",
     `A policy-agent process on each node enforces NetworkPolicies; real network plugins run as pods. Other nodes
       recognize a new pod only after its kubelet reports its address, about a second after it starts. Established

@@ -230,7 +230,7 @@ const isLoopbackOnly = (cluster: Cluster, pod: Pod, port: number): boolean =>
 const mayAccept = (cluster: Cluster, pod: Pod, port: number, stubsOf: StubsOf): boolean =>
   listens(cluster, pod, port) || (hasUnknownPorts(stubsOf(pod)) && !isLoopbackOnly(cluster, pod, port));
 
-/** The simulated network does not distinguish protocols, so only a container's model can rule out UDP and SCTP. */
+/** Simulated sockets do not distinguish protocols, so only a container's model can rule out UDP and SCTP. */
 function takesOnlyTcp({ kernel }: Cluster, pod: Pod): boolean {
   const host = kernel.network.hosts.get(pod.spec.nodeName ?? "");
   const running =

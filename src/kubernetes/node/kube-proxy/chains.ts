@@ -5,7 +5,7 @@ import type { Host } from "../../../machine/kernel/host";
 import { SECOND } from "../../../machine/kernel/time";
 import type { Endpoint } from "./endpoints";
 import { isAmong, RuleTable } from "./rule-table";
-import type { ServicePortInfo, NamedProtocol } from "./service-ports";
+import type { ServicePortInfo } from "./service-ports";
 
 /** The `iptables -A` arguments of one rule. */
 export interface ChainRule {
@@ -118,11 +118,9 @@ export function tablesOn(host: Host): Tables | undefined {
   const filter = [...FILTER];
   const nat = [...NAT];
   for (const port of table.ports) {
-    for (const named of port.protocols) {
-      const rules = new PortRules(port, named, table);
-      filter.push(...rules.filter());
-      nat.push(...rules.nat(host.ip));
-    }
+    const rules = new PortRules(port, table);
+    filter.push(...rules.filter());
+    nat.push(...rules.nat(host.ip));
   }
   nat.push({
     chain: "KUBE-SERVICES",
@@ -146,7 +144,8 @@ class PortRules {
   readonly #servesInternal: boolean;
   readonly #servesExternal: boolean;
 
-  constructor(port: ServicePortInfo, { name, protocol }: NamedProtocol, table: RuleTable) {
+  constructor(port: ServicePortInfo, table: RuleTable) {
+    const { portName: name, protocol } = port;
     this.#port = port;
     this.#pods = table.pods;
     this.#name = port.name.replace(/:[^:]*$/, "") + (name === "" ? "" : `:${name}`);

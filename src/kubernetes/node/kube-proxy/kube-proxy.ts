@@ -164,7 +164,7 @@ class KubeProxy implements KubeProxyView {
     for (const [key, change] of this.#dirty) {
       const service = this.#services.get(key);
       const ports = service === undefined ? NO_PORTS : servicePorts(service, this.#slicesOf(key));
-      this.#checks.update(key, service, ports[0] === undefined ? 0 : this.#table.readyHere(ports[0]));
+      this.#checks.update(key, service, Math.max(0, ...ports.map((port) => this.#table.readyHere(port))));
       const before = this.#table.portsOf(key);
       if (!this.#table.program(key, ports)) continue;
       rounds?.end(

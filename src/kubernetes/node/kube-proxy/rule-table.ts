@@ -1,6 +1,6 @@
 import { compareText } from "../../../shared/text/compare";
 import { addressBits, isWithin, type Block } from "../../api/notation/cidr";
-import type { Host, Translation } from "../../../machine/kernel/host";
+import type { Destination, Host, Translation } from "../../../machine/kernel/host";
 import type { Process } from "../../../machine/kernel/process";
 import type { Rng } from "../../../machine/kernel/rng";
 import type { Micros } from "../../../machine/kernel/time";
@@ -27,22 +27,28 @@ interface Sticky {
   used: Micros;
 }
 
-/** Rules by address and port. Nested maps avoid building a key for every connection. */
-type Rules = Map<string, Map<number, Rule>>;
+/** A port and its protocol. A TCP port is its number, which avoids building a key for most connections. */
+type PortKey = number | string;
+
+const portKey = (port: number, protocol = "TCP"): PortKey =>
+  protocol === "TCP" ? port : `${port}/${protocol}`;
+
+/** Rules by address and port. */
+type Rules = Map<string, Map<PortKey, Rule>>;
 
 export function isAmong(blocks: readonly Block[], ip: string): boolean {
   const bits = addressBits(ip) ?? "";
   return blocks.some((block) => isWithin(bits, block));
 }
 
-function put(rules: Rules, ip: string, port: number, rule: Rule): void {
+function put(rules: Rules, ip: string, port: PortKey, rule: Rule): void {
   let ofIp = rules.get(ip);
   if (ofIp === undefined) rules.set(ip, (ofIp = new Map()));
   ofIp.set(port, rule);
 }
 
 /** Deletes a port's rule, unless the port was reassigned to another Service. */
-function drop(rules: Map<number, Rule> | undefined, port: number, { name }: ServicePortInfo): void {
+function drop(rules: Map<PortKey, Rule> | undefined, port: PortKey, { name }: ServicePortInfo): void {
   if (rules?.get(port)?.service === name) rules.delete(port);
 }
 
@@ -66,8 +72,8 @@ export class RuleTable {
   readonly #internal: Rules = new Map();
   /** Rules for incoming connections to external IPs. */
   readonly #external: Rules = new Map();
-  readonly #nodePortsInternal = new Map<number, Rule>();
-  readonly #nodePortsExternal = new Map<number, Rule>();
+  readonly #nodePortsInternal = new Map<PortKey, Rule>();
+  readonly #nodePortsExternal = new Map<PortKey, Rule>();
   readonly #sticky = new Map<string, Sticky>();
   readonly #programmed = new Map<string, readonly ServicePortInfo[]>();
 
@@ -128,7 +134,7 @@ export class RuleTable {
   }
 
   /** Translates a destination address. Returns undefined if no rule matches. */
-  translate(dst: { ip: string; port: number }, incoming: boolean, source: string): Translation | undefined {
+  translate(dst: Destination, incoming: boolean, source: string): Translation | undefined {
     const rule = this.ruleFor(dst, incoming);
     if (rule === undefined) return undefined;
     if (rule.sources !== undefined && !isAmong(rule.sources, source)) return "drop";
@@ -147,12 +153,13 @@ export class RuleTable {
     round.target = endpoint?.ip;
   }
 
-  ruleFor(dst: { ip: string; port: number }, incoming: boolean): Rule | undefined {
+  ruleFor(dst: Destination, incoming: boolean): Rule | undefined {
+    const key = portKey(dst.port, dst.protocol);
     if (dst.ip === this.#host.ip) {
-      return (incoming ? this.#nodePortsExternal : this.#nodePortsInternal).get(dst.port);
+      return (incoming ? this.#nodePortsExternal : this.#nodePortsInternal).get(key);
     }
-    const external = incoming ? this.#external.get(dst.ip)?.get(dst.port) : undefined;
-    return external ?? this.#internal.get(dst.ip)?.get(dst.port);
+    const external = incoming ? this.#external.get(dst.ip)?.get(key) : undefined;
+    return external ?? this.#internal.get(dst.ip)?.get(key);
   }
 
   #choose(rule: Rule, source: string): Endpoint | undefined {
@@ -176,30 +183,32 @@ export class RuleTable {
   }
 
   #add(port: ServicePortInfo): void {
+    const key = portKey(port.port, port.protocol);
     const internal = this.#rule(port, port.internalLocal, false);
-    for (const ip of port.clusterIps) put(this.#internal, ip, port.port, internal);
+    for (const ip of port.clusterIps) put(this.#internal, ip, key, internal);
     // In-cluster traffic to external IPs is short-circuited, regardless of externalTrafficPolicy.
     const cluster = this.#rule(port, false, !port.externalLocal);
     const external = port.externalLocal ? this.#rule(port, true, false) : cluster;
     for (const ip of [...port.externalIps, ...port.loadBalancerIps]) {
       const sources = port.loadBalancerIps.includes(ip) ? port.guarded?.sources : undefined;
       const guarded = (rule: Rule): Rule => (sources === undefined ? rule : { ...rule, sources });
-      put(this.#internal, ip, port.port, guarded(cluster));
-      put(this.#external, ip, port.port, guarded(external));
+      put(this.#internal, ip, key, guarded(cluster));
+      put(this.#external, ip, key, guarded(external));
     }
     if (port.nodePort === 0) return;
-    this.#nodePortsInternal.set(port.nodePort, cluster);
-    this.#nodePortsExternal.set(port.nodePort, external);
+    const nodePort = portKey(port.nodePort, port.protocol);
+    this.#nodePortsInternal.set(nodePort, cluster);
+    this.#nodePortsExternal.set(nodePort, external);
   }
 
   #remove(port: ServicePortInfo): void {
     for (const ip of [...port.clusterIps, ...port.externalIps, ...port.loadBalancerIps])
       for (const rules of [this.#internal, this.#external]) {
-        drop(rules.get(ip), port.port, port);
+        drop(rules.get(ip), portKey(port.port, port.protocol), port);
         if (rules.get(ip)?.size === 0) rules.delete(ip);
       }
-    drop(this.#nodePortsInternal, port.nodePort, port);
-    drop(this.#nodePortsExternal, port.nodePort, port);
+    for (const rules of [this.#nodePortsInternal, this.#nodePortsExternal])
+      drop(rules, portKey(port.nodePort, port.protocol), port);
   }
 
   #rule(port: ServicePortInfo, local: boolean, masquerade: boolean): Rule {

@@ -8,12 +8,6 @@ import { parseCidr, type Block } from "../../api/notation/cidr";
 import { SECOND, type Micros } from "../../../machine/kernel/time";
 import { distinct, endpointsOf, usable, type Endpoint } from "./endpoints";
 
-/** A port's name ("" if unnamed) and protocol. */
-export interface NamedProtocol {
-  readonly name: string;
-  readonly protocol: string;
-}
-
 /** One port of a Service. */
 export interface ServicePortInfo {
   /** `namespace/name:port`. */
@@ -21,8 +15,9 @@ export interface ServicePortInfo {
   readonly clusterIps: readonly string[];
   readonly port: number;
   readonly targetPort: number | string;
-  /** The names and protocols that share this port number. */
-  readonly protocols: readonly NamedProtocol[];
+  /** "" if the port is unnamed. */
+  readonly portName: string;
+  readonly protocol: string;
   /** 0 if unset. */
   readonly nodePort: number;
   /** 0 if unset. */
@@ -70,21 +65,15 @@ export function computeServicePorts(service: Service, slices: readonly EndpointS
   const sources = (spec.loadBalancerSourceRanges ?? []).flatMap((text) => parseCidr(text.trim()) ?? []);
   const ranges = (spec.loadBalancerSourceRanges ?? []).map((text) => text.trim());
   const guarded = sources.length === 0 ? undefined : { sources, ranges };
-  const infos: ServicePortInfo[] = [];
-  const seen = new Set<number>();
-  for (const port of spec.ports ?? []) {
-    // The simulated network ignores protocols, so UDP and TCP share one port.
-    if (seen.has(port.port)) continue;
-    seen.add(port.port);
+  return (spec.ports ?? []).map((port): ServicePortInfo => {
     const all = distinct(slices.flatMap((slice) => endpointsOf(slice).get(port.name ?? "") ?? []));
-    infos.push({
+    return {
       name: `${metadata.namespace}/${metadata.name}:${port.name ?? port.port}`,
       clusterIps,
       port: port.port,
       targetPort: port.targetPort ?? port.port,
-      protocols: (spec.ports ?? [])
-        .filter((other) => other.port === port.port)
-        .map(({ name = "", protocol = "TCP" }) => ({ name, protocol })),
+      portName: port.name ?? "",
+      protocol: port.protocol ?? "TCP",
       nodePort: port.nodePort ?? 0,
       healthCheckPort: spec.healthCheckNodePort ?? 0,
       externalIps: spec.externalIPs ?? [],
@@ -95,9 +84,8 @@ export function computeServicePorts(service: Service, slices: readonly EndpointS
       externalLocal: spec.externalTrafficPolicy === "Local",
       internalLocal: spec.internalTrafficPolicy === "Local",
       affinity: spec.sessionAffinity === "ClientIP" ? seconds * SECOND : 0,
-    });
-  }
-  return infos;
+    };
+  });
 }
 
 function isIp(ip: string | undefined): ip is string {

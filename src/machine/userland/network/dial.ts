@@ -1,4 +1,5 @@
 import type { Connection } from "../../kernel/connection";
+import type { Protocol } from "../../kernel/host";
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { SECOND, type Micros } from "../../kernel/time";
@@ -13,10 +14,11 @@ export function* dialTcp(
   address: string,
   port: number,
   timeout: Micros,
+  protocol: Protocol = "TCP",
 ): Task<readonly [error?: string | undefined, connection?: Connection]> {
-  const isReached = yield* reachOutside(process, address, port, timeout);
+  const isReached = yield* reachOutside(process, address, port, timeout, protocol);
   if (isReached !== undefined) return isReached ? [] : ["timeout"];
-  const connection = process.connect(address, port, { dialTimeout: timeout });
+  const connection = process.connect(address, port, { dialTimeout: timeout, protocol });
   const error = yield* connection.open();
   return error === undefined ? [undefined, connection] : [error];
 }

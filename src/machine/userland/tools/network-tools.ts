@@ -160,7 +160,8 @@ export function* nc(io: ShellIo): Task<number> {
   const { address } = found.value;
   const limit = limitOf(opts.value("w"));
   const connectTimeout = limit || CONNECT_TIMEOUT;
-  const [problem, connection] = yield* dialTcp(io.process, address, port, connectTimeout);
+  const protocol = opts.has("u") ? "UDP" : "TCP";
+  const [problem, connection] = yield* dialTcp(io.process, address, port, connectTimeout, protocol);
   // The only external hosts that respond are web servers.
   const isSilent = problem === undefined && connection === undefined && port !== 80 && !opts.has("z");
   if (isSilent) yield connectTimeout;

@@ -142,8 +142,11 @@ export const request: InsideMessages["request"] = {
     stale: (node) => `kube-proxy auf ${node} hat die letzte Änderung nicht übernommen.`,
     proxyDown: (node) =>
       `kube-proxy läuft auf ${node} nicht, also werden die Regeln dort nicht aktualisiert.`,
-    otherProtocol: (protocol) =>
-      `Dieser Port gilt nur für ${protocol}. Ein echter Cluster leitet kein TCP weiter.`,
+    otherProtocol: (service, port, protocol) =>
+      markedCaption(
+        `Port ${port} des Service ${service} nimmt *nur ${protocol}* an.`,
+        "Eine Regel prüft den Port und das Protokoll. Diese Anfrage nutzt ein anderes Protokoll.",
+      ),
     writtenAgo: (span) => `vor ${span} geschrieben`,
     sourceRewritten: "für den Rückweg",
     noRule: (node, address, reason) => markedCaption(`${node} hat *keine Regel für ${address}*.`, reason),

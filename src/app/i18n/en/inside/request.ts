@@ -137,8 +137,11 @@ export const request = {
     local: "The traffic policy is Local, so only the pods on this node are candidates.",
     stale: (node: string) => `kube-proxy on ${node} has not applied the latest change.`,
     proxyDown: (node: string) => `kube-proxy is not running on ${node}, so the rules there are not updated.`,
-    otherProtocol: (protocol: string) =>
-      `This port is ${protocol} only. A real cluster would not forward TCP.`,
+    otherProtocol: (service: string, port: string, protocol: string) =>
+      markedCaption(
+        `Port ${port} of Service ${service} accepts *only ${protocol}*.`,
+        "A rule matches both the port and the protocol. This request uses another protocol.",
+      ),
     writtenAgo: (span: string) => `written ${span} ago`,
     sourceRewritten: "so the response returns here",
     noRule: (node: string, address: string, reason: string) =>

@@ -99,6 +99,7 @@ function loadBalancerCaption(hop: LoadBalancerHop): CaptionText {
       portOf(hop.destination),
       listOf(hop.openPorts ?? []),
     );
+  if (hop.sourceDenied) return service.sourceRefused(baseName(hop.service ?? hop.host));
   return hop.chosen && !hop.cause ? loadBalancer.picks(hop.chosen) : loadBalancer.noNode;
 }
 
@@ -163,6 +164,7 @@ function serviceCaption(hop: ServiceHop, chosen: string): CaptionText {
   const staleNote = hop.proxyRunning ? words.stale(host) : words.proxyDown(host);
   if (cause === "no-rule") {
     if (!service) return words.noRule(host, hop.before.destination, words.noService);
+    if (hop.otherProtocol) return words.otherProtocol(service, port, hop.otherProtocol);
     return !hop.stale
       ? words.wrongPort(service, port, listOf(servicePorts) || messages().none)
       : words.noRule(host, hop.before.destination, staleNote);
@@ -194,7 +196,6 @@ function serviceText(hop: ServiceHop, nameOf: NameOf): HopText {
     facts: [
       ["service", [baseName(hop.service ?? ""), ports.join(", ")].filter(Boolean).join(": ")],
       ["endpoints", hop.cause === "no-rule" ? undefined : choiceOf(candidates, chosen, hop.candidateCount)],
-      ["note", hop.otherProtocol && words.otherProtocol(hop.otherProtocol)],
       ["outdated", age && words.writtenAgo(age)],
     ],
   };
