@@ -148,6 +148,10 @@ function addJob({ all }: Processes, child: Child, of: Process): void {
   child.done.addWaiter({ settled: () => void all.delete(child.pid) });
 }
 
+function replaceMain(main: Child | undefined, program: Child): void {
+  if (main !== undefined && main !== program) main.successor = program;
+}
+
 function toolOfWorld(name: string): ShellProgram | undefined {
   const tool = world.tools.get().get(name);
   return tool?.needsMachine === true ? undefined : tool?.run;
@@ -221,10 +225,7 @@ export function containerSystem(process: Process, context: ContainerContext, tty
     known: () => [...toolsOf(context)],
     newPid,
     adopt: (job) => addJob(processes, job, process),
-    onExec(program) {
-      const main = context.isMain ? mains.get(process) : undefined;
-      if (main !== undefined && main !== program) main.successor = program;
-    },
+    onExec: (program) => replaceMain(context.isMain ? mains.get(process) : undefined, program),
     get processes() {
       for (const [pid, { of }] of processes.all) if (of?.alive === false) processes.all.delete(pid);
       const own = [...processes.all.values()].map(({ child }) => child);
