@@ -16,7 +16,7 @@ export function sendUsersCommand({ scene, entity }: ActionContext): Command | un
   if (!scene || !view) return undefined;
   const { id, type, namespace, name } = view;
   const publishes = ({ backends, external }: ServiceView): boolean =>
-    external.length > 0 && backends?.includes(id) === true;
+    backends?.includes(id) === true && external.length > 0;
   if (!TARGET_TYPES.has(type) && !Object.values(scene.services).some(publishes)) return undefined;
   return {
     type: "set-traffic-target",
