@@ -7,7 +7,7 @@ const VALUES = Array.from({ length: 128 }, (_, code) =>
   ALPHABET.indexOf(String.fromCharCode(code).replace("+", "-").replace("/", "_")),
 );
 
-/** Base64url without padding, of ASCII text. */
+/** Base64url without padding, of text with one byte per character. */
 export function encodeBase64Url(text: string): string {
   const made: number[] = [];
   for (let i = 0; i < text.length; i += 3) {

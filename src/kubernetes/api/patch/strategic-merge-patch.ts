@@ -7,7 +7,12 @@ import { isRecord } from "../../../shared/data/record";
 import { membersBefore } from "../copy";
 import { deepEqual, sameItems } from "../../../shared/data/deep-equal";
 import { goText } from "../notation/go-text";
-import { isReplaced, listSchema, memberSchema, type MergeSchema } from "./merge-keys";
+import {
+  isReplaced,
+  listSchema,
+  memberSchema,
+  type MergeSchema,
+} from "../../../shared/kubernetes/merge-schema";
 import { PatchError } from "./patch-error";
 import type { JsonObject } from "./patch-error";
 
@@ -202,7 +207,7 @@ function mergeOrdered(
   const schema = memberSchema(parent, key);
   const change = patch[key];
   const before = result.get(key);
-  if (schema === undefined && typeof parent === "object" && "struct" in parent) {
+  if (schema === undefined && typeof parent === "object" && parent.struct !== undefined) {
     const text = `unable to find api field in struct ${parent.struct} for the json field "${key}"`;
     throw new PatchError(text, 500);
   }

@@ -2,12 +2,8 @@
 import { isBelow, resolvePath } from "../../../shared/text/path";
 import { isRecord } from "../../../shared/data/record";
 import { applyJsonPatch } from "../../../kubernetes/api/patch/json-patch";
-import {
-  listSchema,
-  memberSchema,
-  mergeSchemaOf,
-  type MergeSchema,
-} from "../../../kubernetes/api/patch/merge-keys";
+import { listSchema, memberSchema, type MergeSchema } from "../../../shared/kubernetes/merge-schema";
+import { mergeSchemaOf } from "../../../kubernetes/api/patch/merge-keys";
 import { PatchError } from "../../../kubernetes/api/patch/patch-error";
 import { applyStrategicMergePatch } from "../../../kubernetes/api/patch/strategic-merge-patch";
 import { parseLabelSelector } from "../../../kubernetes/api/requests/selector";

@@ -6,11 +6,12 @@ import {
   listSchema,
   memberSchema,
   type MergeSchema,
-} from "../../../kubernetes/api/patch/merge-keys";
+} from "../../../shared/kubernetes/merge-schema";
 import { type JsonObject } from "../../../kubernetes/api/patch/patch-error";
 import { goText } from "../../../kubernetes/api/notation/go-text";
 
-import { DIRECTIVE, RETAIN_KEYS, sameJson } from "./differences";
+import { DIRECTIVE, RETAIN_KEYS } from "../../../shared/kubernetes/strategic-patch";
+import { sameJson } from "./differences";
 
 export function haveConflicts(left: unknown, right: unknown, schema: MergeSchema): boolean {
   if (isRecord(left)) {

@@ -1,23 +1,13 @@
 /** Creates JSON merge patches for kinds without a known schema (apimachinery `pkg/util/jsonmergepatch/patch.go`). */
+import { createMergePatch } from "../../../shared/data/merge-patch";
 import { isRecord } from "../../../shared/data/record";
 import { type JsonObject } from "../../../kubernetes/api/patch/patch-error";
 import { sameJson } from "./differences";
 import { conflict } from "./strategic";
 
 /** Returns the patch from `original` to `modified`, or `{}` if they are equal. */
-export function twoWayMergePatch(original: JsonObject, modified: JsonObject): JsonObject {
-  const patch: Record<string, unknown> = {};
-  for (const key of Object.keys(modified)) {
-    const [before, after] = [original[key], modified[key]];
-    if (Object.hasOwn(original, key) && sameJson(before, after)) continue;
-    if (isRecord(before) && isRecord(after)) {
-      const inner = twoWayMergePatch(before, after);
-      if (Object.keys(inner).length > 0) patch[key] = inner;
-    } else patch[key] = after;
-  }
-  for (const key of Object.keys(original)) if (!Object.hasOwn(modified, key)) patch[key] = null;
-  return patch;
-}
+export const twoWayMergePatch = (original: JsonObject, modified: JsonObject): JsonObject =>
+  createMergePatch(original, modified, sameJson);
 
 /**
  * The patch that updates `current` to `modified`, and removes the fields dropped since `original`.

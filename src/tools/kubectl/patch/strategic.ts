@@ -8,13 +8,19 @@ import {
   memberSchema,
   isReplaced,
   type MergeSchema,
-} from "../../../kubernetes/api/patch/merge-keys";
+} from "../../../shared/kubernetes/merge-schema";
 import { type JsonObject } from "../../../kubernetes/api/patch/patch-error";
 import { inOrder } from "../../../kubernetes/api/patch/strategic-merge-patch";
 import { fail } from "../cli/failure";
 import { toYaml } from "../print/yaml";
 import { haveConflicts } from "./conflicts";
-import { DELETE_PRIMITIVES, diffObjects, DIRECTIVE, RETAIN_KEYS, sameJson, SET_ORDER } from "./differences";
+import {
+  DELETE_PRIMITIVES,
+  DIRECTIVE,
+  RETAIN_KEYS,
+  SET_ORDER,
+} from "../../../shared/kubernetes/strategic-patch";
+import { diffObjects, sameJson } from "./differences";
 
 /** Returns the patch from `original` to `modified`, or `{}` if they are equal. */
 export function twoWayPatch(original: JsonObject, modified: JsonObject, schema: MergeSchema): JsonObject {
