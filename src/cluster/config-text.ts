@@ -7,8 +7,14 @@ import { faultText, readConfig } from "./config";
 
 /** @returns the configuration, or all its errors, one per line */
 export function readConfigText(text: string): Result<ClusterConfig, string> {
-  const read = readYaml(text.replace(/^\uFEFF/, "").replaceAll(/\r\n?/g, "\n"));
-  if (!read.ok) return err(read.error);
+  const lines = text.replace(/^\uFEFF/, "").split(/\r\n?|\n/);
+  const read = readYaml(lines.join("\n"));
+  if (!read.ok) {
+    const fence = lines.findIndex((line) => /^\s*(?:```|~~~)/.test(line));
+    return err(
+      fence < 0 ? read.error : `line ${fence + 1}: remove the Markdown code fence ${lines[fence]?.trim()}`,
+    );
+  }
   const [duplicate] = read.duplicates;
   if (duplicate !== undefined) return err(`duplicate key ${duplicate}`);
   const { value } = read;

@@ -68,6 +68,7 @@ it("reads JSON, and a configuration without the top-level cluster key", () => {
 it.each([
   ["wrokers: 3", "unknown field wrokers; expected seed, masters, workers"],
   ["workers: 5001", "workers must be an integer from 0 to 5000, not 5001"],
+  ["# mine\n```yaml\nmasters: 1\n```", "line 2: remove the Markdown code fence ```yaml"],
   ["- a", "a configuration must be a mapping, not a list"],
   ["machines: 3", "machines must be a list of machines, each with a name, not 3"],
   ["machines: [{ cpu: 2 }]", "name of machine 1 must be a name like gpu-1"],

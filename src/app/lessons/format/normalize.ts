@@ -34,9 +34,24 @@ function normalizeRow(row: string): string {
     .replaceAll(/`[^`]+`/g, normalizeCode);
 }
 
-/** The front matter is YAML, which forbids tabs for indentation. */
-const normalizeIndent = (row: string): string =>
-  row.replace(/^[ \t\u00A0]+/, (blanks) => blanks.replaceAll("\t", "  ").replaceAll("\u00A0", " "));
+/** A dash that a word processor made of a list's hyphen. */
+const DASH_BULLET = /^([ \t\u00A0]*)[–—][ \t\u00A0]+/;
+
+/** Outside blocks, a line that starts with a dash may continue a sentence. */
+function normalizeBody(rows: readonly string[]): readonly string[] {
+  let isInBlock = false;
+  return rows.map(normalizeRow).map((row) => {
+    if (/^(?:```|~~~)/.test(row)) isInBlock = !isInBlock;
+    return isInBlock ? row.replace(DASH_BULLET, "$1- ") : row;
+  });
+}
+
+/** The front matter is YAML, which needs plain spaces for indentation and after a key. Its fields are lowercase. */
+const normalizeHeadRow = (row: string): string =>
+  row
+    .replace(/^[ \t\u00A0]+/, (blanks) => blanks.replaceAll("\t", "  ").replaceAll("\u00A0", " "))
+    .replace(/^([a-z]+)[\u00A0\u202F]?:/i, (_, field: string) => `${field.toLowerCase()}:`)
+    .replaceAll(/:[\u00A0\u202F]+/g, ": ");
 
 export interface NormalizedLessonFile {
   /** The front matter, if any. */
@@ -51,8 +66,8 @@ export function normalizeLessonFile(file: string): NormalizedLessonFile {
   const begin = rows.findIndex((row) => row.trim() !== "");
   const end = rows.findIndex((row, i) => i > begin && DASHES.test(row));
   if (begin < 0 || end < 0 || !DASHES.test(rows[begin] as string))
-    return { head: undefined, first: 1, rows: rows.map(normalizeRow) };
+    return { head: undefined, first: 1, rows: normalizeBody(rows) };
   // Keep leading blank lines, to preserve line numbers.
-  const head = [...rows.slice(0, begin).map(() => ""), ...rows.slice(begin + 1, end).map(normalizeIndent)];
-  return { head: head.join("\n"), first: end + 2, rows: rows.slice(end + 1).map(normalizeRow) };
+  const head = [...rows.slice(0, begin).map(() => ""), ...rows.slice(begin + 1, end).map(normalizeHeadRow)];
+  return { head: head.join("\n"), first: end + 2, rows: normalizeBody(rows.slice(end + 1)) };
 }

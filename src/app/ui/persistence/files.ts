@@ -5,7 +5,8 @@ import { openLayer } from "../store/navigation";
 import { setPendingLesson } from "../store/ui-store";
 import { decode } from "./decode";
 import { openWithConsent } from "./sensitive-content";
-import { uploadFiles, uploadFolders, isManifest, type TextFile } from "./manifests";
+import { uploadFiles, uploadFolders, type TextFile } from "./manifests";
+import { isLesson, sessionIn } from "./file-types";
 import { MAX_FILE_BYTES } from "../../../shared/contracts/file-limit";
 
 /** Larger files are treated as possible dumps and read off the main thread. */
@@ -22,17 +23,6 @@ async function read(file: File): Promise<TextFile> {
     throw new Error(persistenceMessages().tooLarge(MAX_FILE_BYTES / 1024 / 1024));
   return { name: file.name, content: decode(new Uint8Array(await file.arrayBuffer())) };
 }
-
-/** Distinguishes a saved session from a JSON manifest. */
-const isSession = ({ content }: TextFile): boolean => /^\s*\{/.test(content) && !isManifest(content);
-
-/** Detects a lesson by its front matter, accepting any kind of dash in the delimiter. */
-const isLesson = ({ content }: TextFile): boolean => {
-  const begin = content.slice(0, 2000);
-  return (
-    /^\s*[-–—]{1,4}\s*[\r\n]/.test(begin) && /^\s*(?:format|title)\s*:/m.test(begin) && !isManifest(begin)
-  );
-};
 
 /** True for possible cluster dumps: folders, archives, Node lists, or files too large to be handwritten. */
 async function mayBeDump({ path, file }: PickedFile): Promise<boolean> {
@@ -59,14 +49,14 @@ async function open(chosen: readonly PickedFile[]): Promise<void> {
   }
   const texts: TextFile[] = [];
   for (const { file } of chosen) texts.push(await read(file));
-  const lesson = texts.find(isLesson);
+  const lesson = texts.find(({ content }) => isLesson(content));
   if (lesson !== undefined) {
     setPendingLesson(lesson);
     openLayer({ name: "lesson" });
     return;
   }
-  const session = texts.find(isSession);
-  await (session === undefined ? uploadFiles(texts) : openWithConsent(session.content));
+  const session = texts.map(({ content }) => sessionIn(content)).find(Boolean);
+  await (session === undefined ? uploadFiles(texts) : openWithConsent(session));
 }
 
 export function openFiles(files: Iterable<File>): void {
