@@ -221,6 +221,9 @@ function inspectHost(source: Source, name: string): Inspection {
   const host = source.cluster.kernel.network.hosts.get(name);
   if (host === undefined) return { ...NOTHING, title: name };
   const base = inspectObject(source, source.get(`nodes/${name}`), name);
+  // The users are people. Their host exists only to give their requests an address.
+  if (name === "users")
+    return { ...base, title: name, why: whyHost(source, name), summary: [["address", host.ip]] };
   const runs: Row[] = [
     ["power", host.powered ? formatTime(host.bootedAt) : ""],
     ["boots", String(host.boots)],

@@ -2,6 +2,7 @@
 
 import { MoreHorizontal } from "lucide-react";
 import type { ReactNode } from "react";
+import { useShallow } from "zustand/shallow";
 import { Button, CloseButton } from "../components/button";
 import { Tab, TabList, TabPanel, Tabs } from "../components/tabs";
 import { clockText, text } from "../../i18n/text";
@@ -10,6 +11,7 @@ import { rowText, titleText } from "../../i18n/views";
 import { inspect } from "../store/navigation";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
+import { inspectorTabsOf } from "../store/inspector-tabs";
 import { closeLayer, openMenu, useLayer } from "../store/navigation";
 import type { InspectorTab } from "../store/navigation/layers";
 import type { Inspection } from "../../worker/protocol/protocol";
@@ -131,8 +133,6 @@ function panelOf(tab: InspectorTab, entity: Entity, found: Inspection, opened: n
   }
 }
 
-const TABS: readonly InspectorTab[] = ["summary", "edit", "yaml", "logs", "events", "conditions", "why"];
-
 /** Focuses the tab, because the inspector hides the workload card whose **Edit…** button may have opened it. */
 const focusOnMount = (tab: HTMLElement | null): void => tab?.focus();
 
@@ -144,16 +144,8 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
   const logRequest = isPod && tab === "logs" ? { container, previous } : undefined;
   const found = useInspection(entity, tab === "edit" && entity.kind === "workload", logRequest);
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
-  const isHost = useCluster((state) => {
-    const kind = entity.kind === "host" ? sceneOf(state)?.hosts[entity.id]?.kind : undefined;
-    return kind === "master" || kind === "worker" || kind === "load-balancer";
-  });
   const isSymbol = entity.kind === "symbol";
-  const isObject = useCluster((state) =>
-    entity.kind === "host" ? Boolean(sceneOf(state)?.hosts[entity.id]?.node) : entity.kind !== "process",
-  );
-  const all = isHost ? [...TABS, "network" as const] : TABS.slice(0, isSymbol ? 1 : undefined);
-  const tabs = all.filter((name) => (name !== "edit" || isObject) && (name !== "logs" || isPod));
+  const tabs = useCluster(useShallow((state) => inspectorTabsOf(state, entity)));
   const shown = tabs.includes(tab) ? tab : "summary";
   return (
     <aside className="inspector" aria-label={text.inspector.title} data-inspector>

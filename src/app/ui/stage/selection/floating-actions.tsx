@@ -3,10 +3,11 @@ import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { text } from "../../../i18n/text";
 import type { Entity } from "../../store/entity-mark";
+import { inspectorTabsOf } from "../../store/inspector-tabs";
 import { onSlowPaint } from "../../store/ticker";
 import { sceneOf, useCluster } from "../../store/cluster-store";
 import { isLayerOpen, useIsOpen, useNavigation } from "../../store/navigation";
-import { findLayer, hasLayer } from "../../store/navigation/layers";
+import { findLayer } from "../../store/navigation/layers";
 import { placeBar, type BarPosition, type Obstacle } from "./bar-placement";
 import { isUserInteracting, lastPress } from "../camera/user-activity";
 import { entityMark } from "./entity";
@@ -180,10 +181,14 @@ export function FloatingActions(): ReactNode {
   usePodFlight();
   const selected = useNavigation((state) => state.selected);
   const cutting = useIsOpen("cutting");
-  // Hide the bar while a form is open, so that the map can show the result.
-  const isEditing = useNavigation(
-    (state) => hasLayer(state, "create") || findLayer(state, "inspector")?.tab === "edit",
+  // Hide the bar while a form is open, so that the map can show the result. The inspector keeps its tab when the
+  // selection changes, even if the new entity has no form.
+  const isCreating = useIsOpen("create");
+  const isOnEditTab = useNavigation((state) => findLayer(state, "inspector")?.tab === "edit");
+  const hasForm = useCluster(
+    (state) => isOnEditTab && selected !== null && inspectorTabsOf(state, selected).includes("edit"),
   );
+  const isEditing = isCreating || hasForm;
   const there = useCluster((state) => viewOf(state, selected)) !== undefined;
   const [isDismissed, onDone] = useAutoDismiss(selected);
   return selected && there && !cutting && !isEditing && !isDismissed ? (
