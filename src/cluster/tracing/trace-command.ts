@@ -46,8 +46,7 @@ export function planTraceRequest(
   onStart: (trace: TraceRecord) => void,
 ): Plan {
   const target = parseTarget(url);
-  if (target === undefined)
-    return err(`url must be http://…, https://… or tcp://HOST:PORT, not ${describeInput(url)}`);
+  if (target === undefined) return err(urlError(url));
   const source = from.includes("/") ? podSource(cluster, from) : machineSource(cluster, from);
   if (!source.ok) return source;
   const { host, ip, names } = source.value;
@@ -64,6 +63,16 @@ export function planTraceRequest(
     kernel.cancel(deadline);
   }
   return ok(() => void host.start(`curl-${kernel.newId()}`, (process) => client(process, target), ip));
+}
+
+/** Explains why `parseTarget` rejected the text. */
+function urlError(text: string): string {
+  if (text.length > MAX_URL_LENGTH)
+    return `url must have at most ${MAX_URL_LENGTH} characters, not ${text.length}`;
+  const port = /^(?:https?|tcp):\/\/[^/?#]*:(\d+)(?:[/?#]|$)/i.exec(text)?.[1];
+  return port !== undefined && (Number(port) < 1 || Number(port) > 65_535)
+    ? `the url's port must be from 1 to 65535, not ${port}`
+    : `url must be http://…, https://… or tcp://HOST:PORT, not ${describeInput(text)}`;
 }
 
 function parseTarget(text: string): Target | undefined {

@@ -13,6 +13,7 @@ import { currentLists, currentScene } from "../../store/cluster-store";
 import { closeLayer } from "../../store/navigation";
 import { traceRequest } from "../../store/session-transport";
 import { useUi } from "../../store/ui-store";
+import { withScheme } from "./with-scheme";
 
 /** The maximum number of pods listed. Other pods can be selected on the map. */
 const MAX_PODS = 200;
@@ -47,8 +48,7 @@ export function RequestForm(initial: TraceRequest): ReactNode {
     event.preventDefault();
     if (isSending) return;
     setSending(true);
-    // Like curl, assume HTTP.
-    traceRequest({ from, url: url.includes("://") ? url.trim() : `http://${url.trim()}` }).then(
+    traceRequest({ from, url: withScheme(url) }).then(
       ({ id }) => {
         close();
         openRequestTour(id);
