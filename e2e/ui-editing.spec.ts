@@ -142,6 +142,8 @@ test.describe("while presenting", () => {
     await user.apply(`-p '{"spec":{"selector":{"app":"wev"}}}'`, "service/web patched");
     await runFor(page, 10);
     await expectOnMap(service(page, "web"), "0 pods match");
+    await user.click('[data-entity="host:users"]');
+    await expectOnMap(page.locator("[data-main=send-request]"));
   });
 
   test("creates a DaemonSet, and adds a worker", async ({ page }) => {
@@ -270,7 +272,7 @@ test("edits the YAML of an object from the Objects view, restarts it, and delete
   for (const key of ["End", "Backspace", "["]) await page.keyboard.press(key);
   await expect(page.getByText(/This is not valid YAML/)).toBeVisible();
   for (const key of ["Backspace", "2"]) await page.keyboard.press(key);
-  await user.apply(`-p '{"spec":{"replicas":2}}'`, "deployment.apps/web patched");
+  await user.apply("kubectl replace -f -", "deployment.apps/web replaced");
   await page.locator("[data-inspector]").getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "Machines" }).click();
   await user.menu(workload("web"), "kubectl rollout restart");

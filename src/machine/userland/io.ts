@@ -2,6 +2,7 @@
  * The only interface between the shell and workstation programs (kubectl, etcdctl, `grep`). Each program runs as its
  * own process on the workstation, which Ctrl+C kills.
  */
+import type { RequestFailure } from "../../shared/contracts/request-failure";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import type { Files } from "./filesystem/files";
@@ -68,6 +69,8 @@ export interface ProgramIo {
   download(url: string): Task<Download>;
   /** Resolves a hostname, or returns undefined on failure. If this is absent, all lookups fail. */
   readonly resolve?: (name: string) => Task<string | undefined>;
+  /** Called for each failed API request. */
+  readonly onRequestFailed?: ((failure: RequestFailure) => void) | undefined;
   /** The program's own process handle. `onKey` returns true if it handled Ctrl+C. */
   readonly child?: { onKey: (() => boolean) | undefined } | undefined;
 }

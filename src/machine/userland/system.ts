@@ -1,3 +1,4 @@
+import type { RequestFailure } from "../../shared/contracts/request-failure";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
 import type { Dialect } from "./text/dialect";
@@ -72,5 +73,7 @@ export interface Screen {
   edit(name: string, text: string): Task<string | undefined>;
   /** Opens a page in the browser. Only the workstation has one. */
   readonly browse?: (url: string) => void;
+  /** Called for each failed API request of kubectl. */
+  readonly onRequestFailed?: (failure: RequestFailure) => void;
   readonly keyboard: Pipe;
 }

@@ -1,3 +1,4 @@
+import type { RequestFailure } from "../../shared/contracts/request-failure";
 import type { KernelEvent } from "../../machine/kernel/event-queue";
 import { Future, type Waiter } from "../../machine/kernel/future";
 import type { ExitStatus, Process } from "../../machine/kernel/process";
@@ -20,6 +21,8 @@ export interface TerminalSink {
   edit(name: string, text: string): void;
   /** Opens a URL in the browser without waiting. */
   browse?(url: string): void;
+  /** Called for each failed API request of kubectl. */
+  onRequestFailed?(failure: RequestFailure): void;
   /** Called when the line finishes, with the shell's working directory and any unread input. */
   exit(code: number, cwd: string, unread: readonly string[]): void;
 }
@@ -169,6 +172,7 @@ export class TerminalSession {
       out: (text, ref) => write("out", text, ref),
       err: (text) => write("err", text),
       browse: (url) => job.sink?.browse?.(url),
+      onRequestFailed: (failure) => job.sink?.onRequestFailed?.(failure),
       *edit(name, text): Task<string | undefined> {
         const saved = new Future<string | undefined>(kernel);
         job.editor = saved;

@@ -1,7 +1,15 @@
 /** Runs a command line on the workstation, outside the page's terminal. */
+import type { RequestFailure } from "../../../shared/contracts/request-failure";
 import { noteKubectl } from "./kubectl-log";
 import { send } from "./session-transport";
 import { onTerminalEvent } from "./terminal-events";
+
+interface LineResult {
+  readonly code: number;
+  /** The text of both streams. */
+  readonly output: string;
+  readonly failure: RequestFailure | undefined;
+}
 
 const WIDTH = 200;
 
@@ -11,13 +19,12 @@ const busy = new Set<string>();
 /**
  * @param name the shell session, numbered if that one is busy
  * @param onStarted receives the id that input to the line refers to
- * @returns the exit code, and the text of both streams
  */
 export async function runLine(
   name: string,
   line: string,
   onStarted?: (id: string) => void,
-): Promise<{ readonly code: number; readonly output: string }> {
+): Promise<LineResult> {
   let session = name;
   for (let n = 2; busy.has(session); n++) session = `${name}-${n}`;
   busy.add(session);
@@ -29,8 +36,8 @@ export async function runLine(
   });
   noteKubectl(line);
   try {
-    const { code } = await send({ t: "shell", session, line, width: WIDTH });
-    return { code, output };
+    const { code, failure } = await send({ t: "shell", session, line, width: WIDTH });
+    return { code, output, failure };
   } finally {
     unsubscribe();
     busy.delete(session);

@@ -7,15 +7,17 @@ import { editLine, yamlEditLine } from "../inspector/forms/edit-command";
 import { editFieldsOf } from "../inspector/forms/edit-fields";
 import { objectToEdit } from "../inspector/forms/edit-form";
 import { applyValues, rowsOf, type Values } from "../inspector/forms/fields";
-import { errorsByField } from "../inspector/forms/fields-form";
+import { errorsByField } from "../inspector/forms/field-errors";
 import { resourceArg, toYaml } from "../inspector/forms/kubectl-line";
 import { getAt, setAt, textAt } from "../inspector/forms/object-path";
 import { editablePart, parseDraft } from "../inspector/forms/yaml-draft";
+import { withScheme } from "../inside/request/with-scheme";
+import { inspectorTabsOf } from "../store/inspector-tabs";
 import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
 import type { CreatableKind } from "../store/navigation/layers";
 import { runLine } from "../store/run-line";
 import { startSession } from "../store/session-startup";
-import { run, send } from "../store/session-transport";
+import { run, send, traceRequest } from "../store/session-transport";
 
 vi.mock("../store/worker-connection", () => import("./same-thread"));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve() }));
@@ -128,7 +130,6 @@ describe("creating", () => {
     [{ name: "" }, "name", /Required value/],
     [{ name: "web" }, "name", /already exists/],
     [{ name: "x", replicas: "-1" }, "replicas", /greater than or equal to 0/],
-    [{ name: "x", replicas: "many" }, "replicas", /cannot unmarshal/],
     [{ name: "x", port: "70000" }, "port", /between 1 and 65535/],
     [{ name: "x", image: "" }, "image", /Required value/],
     [{ name: "x", namespace: "nowhere" }, "namespace", /not found/],
@@ -140,6 +141,39 @@ describe("creating", () => {
     expect(errorsByField(draft, fields).get(id), draft.result?.text).toMatch(message);
     expect(errorsByField(draft, fields).get("") ?? "").not.toContain("Invalid value");
     expect(draft.values.name).toBe(values.name);
+  });
+
+  it.each<[CreatableKind, Values, string]>([
+    ["ConfigMap", { namespace: "app-data" }, "namespace"],
+    ["ConfigMap", { name: "k", data: [["a b", "c"]] }, "data"],
+    ["StatefulSet", { name: "A b" }, "name"],
+    ["Job", { name: "Report" }, "name"],
+  ])("a %s with %j shows an error only at the field %s", async (kind, values, id) => {
+    const { fields, line } = await creation(kind, values);
+    await applyDraft(kind, line);
+    const draft = useDrafts.getState()[kind]!;
+    expect([...errorsByField(draft, fields).keys()], draft.result?.text).toEqual([id]);
+  });
+
+  it("a budget discards the input of the field that the last input excludes", async () => {
+    const { manifest, fields } = await creation("PodDisruptionBudget");
+    for (const { id, excludes } of fields.toReversed()) enterValue("budget", manifest, id, "1", excludes);
+    expect(useDrafts.getState()["budget"]!.values).toEqual({ name: "1", minAvailable: "1" });
+  });
+
+  it("a request accepts :// in its query, and names the limits of port and length", async () => {
+    const trace = (address: string) => traceRequest({ from: "worker-1", url: withScheme(address) });
+    expect((await trace("web/?next=http://web/")).url).toBe("http://web/?next=http://web/");
+    await expect(trace("web:99999")).rejects.toThrow("port must be from 1 to 65535");
+    await expect(trace(`web/${"a".repeat(9000)}`)).rejects.toThrow("at most 2048 characters");
+  });
+
+  it("is not offered for the users, who have no form, YAML or CPU", async () => {
+    const users = { kind: "host", id: "users" } as const;
+    expect(inspectorTabsOf(useCluster.getState(), users)).toEqual(["summary", "why"]);
+    expect(inspectorTabsOf(useCluster.getState(), { kind: "host", id: "worker-1" })).toContain("edit");
+    const { summary } = (await send({ t: "inspect", target: { kind: "host", host: "users" } }))!;
+    expect(summary.map(([key]) => key)).toEqual(["address"]);
   });
 });
 
@@ -210,7 +244,7 @@ describe("editing", () => {
     ] as const)
       await succeed((await creation(kind)).line);
     expect(await edit("pods/default/hello", { labels: [["app", "web"]] })).toBe(
-      "kubectl label pod/hello run- app=web --overwrite",
+      "kubectl label pod/hello app=web run- --overwrite",
     );
     await edit("services/default/web", {
       type: "ClusterIP",
@@ -267,17 +301,15 @@ describe("editing", () => {
   });
 
   it.each<[Values, string, RegExp]>([
-    [{ cpuRequest: "1", memoryRequest: "512MB" }, "memoryRequest", /quantities must match/],
-    [{ cpuRequest: "0,5", memoryRequest: "64Mi" }, "cpuRequest", /quantities must match/],
+    [{ cpuLimit: "-1" }, "cpuLimit", /greater than or equal to 0/],
     [{ memoryRequest: "1Gi" }, "memoryRequest", /less than or equal to memory limit/],
     [{ nodeSelector: [["a b", "c"]] }, "nodeSelector", /Invalid value: "a b"/],
   ])("with %j shows the error at the field", async (values, id, message) => {
     const before = await stored(WEB);
     const fields = editFieldsOf(before);
-    const { output } = await runLine("test", editLine(before, applyValues(before, fields, values)));
-    expect(errorsByField({ values, result: { isOk: false, text: output } }, fields).get(id), output).toMatch(
-      message,
-    );
+    await applyDraft(id, editLine(before, applyValues(before, fields, values)));
+    const { result } = useDrafts.getState()[id]!;
+    expect(errorsByField({ values, result }, fields).get(id), result?.text).toMatch(message);
   });
 
   it("appends a new environment variable after the existing ones, which it may reference", async () => {
@@ -296,7 +328,8 @@ describe("editing", () => {
 
   it("follows the stored object, and reports a conflict instead of undoing another change", async () => {
     const base = await stored(WEB);
-    await succeed("kubectl set env deployment/web A=1");
+    await succeed("kubectl set env deployment/web A=1; kubectl rollout status deployment/web");
+    await send({ t: "run-until", time: useCluster.getState().clock.time + 40e6 });
     const live = await stored(WEB);
     expect(objectToEdit({ base, values: { replicas: "3", nodeSelector: [["a", "b"]] } }, live)).toBe(live);
     expect(objectToEdit({ base, values: { env: [["B", "2"]] } }, live)).toBe(base);
@@ -305,7 +338,13 @@ describe("editing", () => {
     expect((await change("spec.template.spec.containers[0].image", "nginx")).output).toMatch(
       /Conflict.*has been modified/,
     );
+    const typo = yamlEditLine(base, setAt(setAt(base, "spec.replicas", undefined), "spec.replica", 4), live);
+    expect((await runLine("test", typo)).output).toContain(
+      'strict decoding error: unknown field "spec.replica"',
+    );
+    expect(getAt(await stored(WEB), "spec")).toEqual(getAt(live, "spec"));
     expect((await change("spec.replicas", 1)).code).toBe(0);
+    expect(getAt(await stored(WEB), "spec")).toEqual(getAt(setAt(live, "spec.replicas", 1), "spec"));
   });
 
   it("reports an immutable field, a deleted object and an API server that is down", async () => {
@@ -314,6 +353,7 @@ describe("editing", () => {
       toYaml(
         setAt(setAt(base, "spec.selector.matchLabels.tier", "a"), "spec.template.metadata.labels.tier", "a"),
       ),
+      base,
     );
     const line = yamlEditLine(base, getAt(parsed, "object"));
     const failure = async () =>
@@ -322,6 +362,8 @@ describe("editing", () => {
     await succeed("kubectl delete deployment web");
     expect(await failure()).toMatch(/"web" not found/);
     await run({ type: "power-off", host: "master-1" });
-    expect(await failure()).toMatch(/Unable to connect|was refused/);
+    expect(await failure()).toMatch(
+      /^The API server cannot be reached\.\n.*(?:Unable to connect|was refused).*$/,
+    );
   });
 });

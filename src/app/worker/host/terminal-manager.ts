@@ -88,6 +88,7 @@ export class TerminalManager {
     const id = this.#nextId();
     let ended = false;
     let hasOutput = false;
+    let failure: LineEnd["failure"];
     cluster.machines.terminals.listen(id, {
       output: (stream, text, ref) => {
         hasOutput = true;
@@ -95,10 +96,11 @@ export class TerminalManager {
       },
       edit: (name, text) => void this.#events.push({ t: "edit", session, id, name, text }),
       browse: (url) => void this.#events.push({ t: "browse", session, url }),
+      onRequestFailed: (last) => void (failure = last),
       exit: (code, cwd, unread) => {
         ended = true;
         this.#awaited.delete(id);
-        reply({ code, cwd, unread });
+        reply({ code, cwd, unread, ...(code !== 0 && failure && { failure }) });
       },
     });
     this.#events.push({ t: "started", session, id });

@@ -5,6 +5,7 @@
  * per animation frame, and the next only after the page's `ack`, so a slow or hidden tab coalesces changes
  * instead of queueing them.
  */
+import type { RequestFailure } from "../../../shared/contracts/request-failure";
 import type { GapQuery } from "../../../scene/gap/types";
 import type { PodQuery } from "../../../scene/pod/types";
 import type { TrafficQuery } from "../../../scene/traffic/types";
@@ -287,6 +288,8 @@ export interface LineEnd {
   readonly cwd: string;
   /** Input lines that the command did not read, which go to the prompt. */
   readonly unread: readonly string[];
+  /** The last failed request of kubectl, if the command failed. */
+  readonly failure?: RequestFailure;
 }
 
 export interface ShellStateResponse {

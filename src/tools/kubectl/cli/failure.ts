@@ -2,6 +2,7 @@
  * Errors that terminate a command, and their messages (kubectl `pkg/cmd/util/helpers.go` checkErr,
  * StandardErrorMessage). They are thrown so that, as upstream, a command can exit from any call depth.
  */
+import type { RequestFailure } from "../../../shared/contracts/request-failure";
 import type { Status, StatusCause } from "../../../kubernetes/api/types";
 
 /** The cause of a failure, which determines how it is formatted. */
@@ -135,6 +136,13 @@ export function standardText(failure: Failure): string | undefined {
     default:
       return undefined;
   }
+}
+
+/** Describes a failed request as data; undefined for any other failure. */
+export function requestFailureOf(failure: Failure): RequestFailure | undefined {
+  const { status, reason } = failure;
+  if (status !== undefined) return { type: "status", status };
+  return reason.type === "transport" ? { type: "unreachable", message: textOf(failure) } : undefined;
 }
 
 function invalidText(status: Status): string {

@@ -24,7 +24,7 @@ import {
 import { TIMED_OUT, within, type Task } from "../../../machine/kernel/task";
 import { SECOND } from "../../../machine/kernel/time";
 import type { ProgramIo } from "../../../machine/userland/io";
-import { fail, Failure, statusFailure } from "../cli/failure";
+import { fail, Failure, requestFailureOf, statusFailure } from "../cli/failure";
 import type { ClientConfig } from "../config/client-config";
 import { logRequest, REQUEST_LOG_LEVEL } from "./verbose-log";
 
@@ -136,9 +136,15 @@ export class Rest {
 
   /** Sends a request and returns the response body. @throws Failure on a transport or API error */
   *call<T = unknown>(method: HttpMethod, path: string, extras: CallExtras = {}): Task<T> {
-    const { response, exchange } = yield* this.#follow(method, path, extras);
-    if (exchange.streaming) exchange.cancel();
-    return response.body as T;
+    try {
+      const { response, exchange } = yield* this.#follow(method, path, extras);
+      if (exchange.streaming) exchange.cancel();
+      return response.body as T;
+    } catch (e) {
+      const failure = e instanceof Failure ? requestFailureOf(e) : undefined;
+      if (failure !== undefined) this.#io.onRequestFailed?.(failure);
+      throw e;
+    }
   }
 
   /** Sends a request and follows its redirects. @throws Failure on a transport or API error */

@@ -25,7 +25,7 @@ function* withLabHints(io: ShellIo): Task<number> {
     for (const [, name = ""] of text.matchAll(NOT_FOUND)) missed.add(name);
     io.err(text);
   };
-  const code = yield* kubectl({ ...io, err });
+  const code = yield* kubectl({ ...io, err, onRequestFailed: io.place.screen.onRequestFailed });
   for (const name of missed) io.err(labHint(io, name));
   return code;
 }

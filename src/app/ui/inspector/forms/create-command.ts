@@ -1,11 +1,11 @@
 /** Builds the kubectl command that creates an object: the imperative command for its kind, or else `create -f -`. */
+import { deepEqual } from "../../../../shared/data/deep-equal";
 import { isRecord, listIn, textsIn } from "../../../../shared/data/record";
 import { containerNameOf } from "./create-forms";
 import { editFieldsOf } from "./edit-fields";
 import { rowsOf, type Rows } from "./fields";
-import { isPlain, kubectlLine, resourceArg, toYaml } from "./kubectl-line";
+import { isPlain, kubectlLine, manifestLine, resourceArg } from "./kubectl-line";
 import { getAt, textAt } from "./object-path";
-import { isSameJson } from "./patch";
 
 interface Command {
   /** The words before the flags. */
@@ -102,7 +102,7 @@ const COMMANDS: Readonly<Record<string, CommandBuilder | undefined>> = {
     // `kubectl expose` supports neither StatefulSets nor DaemonSets.
     const isExposable =
       textAt(workload, "kind") === "Deployment" &&
-      isSameJson(getAt(workload, "spec.selector"), { matchLabels: getAt(manifest, "spec.selector") });
+      deepEqual(getAt(workload, "spec.selector"), { matchLabels: getAt(manifest, "spec.selector") });
     return hasOnePort && isExposable && { words: ["expose", resourceArg(workload)], flags };
   },
   Ingress({ manifest, at, name }) {
@@ -163,8 +163,7 @@ export function createLine(manifest: unknown, workload?: unknown): string {
     value === undefined ? [] : [{ flag, value }],
   );
   const values = [textAt(manifest, "metadata.name"), ...flags.map(({ value }) => value)];
-  // No line of the YAML can be the delimiter, since all values are indented or follow a key.
-  if (!found || !values.every(isPlain)) return `kubectl create -f - <<'EOF'\n${toYaml(manifest)}EOF`;
+  if (!found || !values.every(isPlain)) return manifestLine("create", manifest);
   return kubectlLine(
     manifest,
     [...found.words, ...flags.map(({ flag, value }) => `--${flag}=${value}`), ...(found.verbatim ?? [])],

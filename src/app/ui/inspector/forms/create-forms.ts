@@ -1,10 +1,11 @@
 /** The kinds that **Add…** creates: each with a manifest of working defaults, and its fields. */
 import { textsIn } from "../../../../shared/data/record";
+import { encodeBase64 } from "../../../../shared/encoding/base64";
 import { baseName } from "../../../../shared/text/path";
 import { quotedWords, shellLine } from "../../../../shared/text/shell-word";
 import type { CreatableKind } from "../../store/navigation/layers";
 import { editFieldsOf, replicasField } from "./edit-fields";
-import { errorsAt, inGroup, scalarField, textOf, type FormField } from "./fields";
+import { inGroup, scalarField, textOf, type FormField } from "./fields";
 import { getAt, setAt, textAt } from "./object-path";
 
 export interface CreateForm {
@@ -17,15 +18,20 @@ export interface CreateForm {
 const WEB_IMAGE = "kubarium/web:1.0";
 const POD = "spec.template.spec";
 
-/** @param copies paths of other fields that repeat the name */
+/** The paths under which the API server reports an invalid label that repeats the name. */
+const LABEL_PATHS = [
+  "metadata.labels",
+  "spec.selector",
+  "spec.template.labels",
+  "spec.template.metadata.labels",
+];
+
+/** @param mirrorPaths paths of other fields that repeat the name */
 function nameField(...mirrorPaths: readonly string[]): FormField {
   const field = scalarField("name", "metadata.name");
   return {
     ...field,
-    errors:
-      mirrorPaths.length > 0
-        ? /metadata\.name\b|\.labels\b|spec\.(?:selector|serviceName)\b|\]\.name\b|already exists/
-        : /metadata\.name\b|already exists/,
+    errorPaths: [...field.errorPaths, ...mirrorPaths, ...(mirrorPaths.length > 0 ? LABEL_PATHS : [])],
     write: (object, value) =>
       mirrorPaths.reduce(
         (result, path) => setAt(result, path, textOf(value).trim()),
@@ -34,10 +40,7 @@ function nameField(...mirrorPaths: readonly string[]): FormField {
   };
 }
 
-const NAMESPACE = inGroup("more", {
-  ...scalarField("namespace", "metadata.namespace"),
-  errors: /metadata\.namespace\b|namespaces ".*" not found/,
-});
+const NAMESPACE = inGroup("more", scalarField("namespace", "metadata.namespace"));
 
 const metadataOf = (name: string, workload?: unknown): object => ({
   name,
@@ -71,7 +74,7 @@ const workloadImageField: FormField = {
   },
 };
 
-const containerPortField = scalarField("port", PORT, { type: "text" }, true);
+const containerPortField = scalarField("port", PORT, { type: "text" }, { format: "integer" });
 const portField: FormField = {
   ...containerPortField,
   write: (object, value) =>
@@ -120,7 +123,7 @@ function commandFields(pod: string, ...mirrorPaths: readonly string[]): readonly
   const command: FormField = {
     id: "command",
     control: { type: "text" },
-    errors: errorsAt(path),
+    errorPaths: [path],
     read: (object) => shellLine(textsIn(getAt(object, path))),
     write: (object, value) =>
       setAt(object, path, textOf(value).trim() === "" ? undefined : wordsOf(textOf(value))),
@@ -252,5 +255,5 @@ export const CREATE_FORMS: Readonly<Record<CreatableKind, CreateForm>> = {
     minAvailable: Math.max(1, Number(textAt(workload, "spec.replicas")) - 1),
   })),
   ConfigMap: namedForm("v1", "ConfigMap", "settings", { data: { COLOUR: "blue" } }),
-  Secret: namedForm("v1", "Secret", "credentials", { data: { PASSWORD: btoa("changeme") } }),
+  Secret: namedForm("v1", "Secret", "credentials", { data: { PASSWORD: encodeBase64("changeme") } }),
 };

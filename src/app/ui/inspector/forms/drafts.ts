@@ -1,12 +1,20 @@
 /** Stores form input, which outlives its panel, and the state of each form's running command. */
 import { create } from "zustand";
+import type { RequestFailure } from "../../../../shared/contracts/request-failure";
+import { formMessages } from "../../../i18n/forms";
 import { failureText } from "../../actions/requests";
 import { without } from "../../actions/without";
 import { useCluster } from "../../store/cluster-store";
 import { runLine } from "../../store/run-line";
 import { onSessionReset } from "../../store/session-reset";
 import { send } from "../../store/session-transport";
-import type { Value, Values } from "./fields";
+import type { FieldId, Value, Values } from "./fields";
+
+interface Result {
+  readonly isOk: boolean;
+  readonly text: string;
+  readonly failure?: RequestFailure | undefined;
+}
 
 export interface Draft {
   /** The object as it was at the time of the last input. */
@@ -17,7 +25,7 @@ export interface Draft {
   /** The id of the running command; "" until it starts. */
   readonly running?: string | undefined;
   /** kubectl's output for the last **Apply**. */
-  readonly result?: { readonly isOk: boolean; readonly text: string } | undefined;
+  readonly result?: Result | undefined;
 }
 
 export const NO_DRAFT: Draft = { values: {} };
@@ -32,11 +40,15 @@ const draftOf = (key: string): Draft => useDrafts.getState()[key] ?? NO_DRAFT;
 const updateDraft = (key: string, changes: Partial<Draft>): void =>
   useDrafts.setState({ [key]: { ...draftOf(key), ...changes } });
 
-export function enterValue(key: string, base: unknown, id: keyof Values, value: Value): void {
-  // A PodDisruptionBudget's `minAvailable` and `maxUnavailable` are mutually exclusive.
-  const other =
-    id === "minAvailable" ? "budgetMaxUnavailable" : id === "budgetMaxUnavailable" ? "minAvailable" : "";
-  const values = { ...without<Value | undefined>(draftOf(key).values, other), [id]: value };
+/** @param excluded a field whose input is discarded */
+export function enterValue(
+  key: string,
+  base: unknown,
+  id: keyof Values,
+  value: Value,
+  excluded?: FieldId,
+): void {
+  const values = { ...without<Value | undefined>(draftOf(key).values, excluded ?? id), [id]: value };
   updateDraft(key, { base, values, result: undefined });
 }
 
@@ -56,7 +68,13 @@ export async function applyDraft(key: string, line: string): Promise<string | un
   const { values } = draftOf(key);
   updateDraft(key, { running: "", result: undefined });
   const result = await runLine("form", line, (running) => updateDraft(key, { running })).then(
-    ({ code, output }) => ({ isOk: code === 0, text: output.trim() }),
+    ({ code, output, failure }): Result => ({
+      isOk: code === 0,
+      // kubectl's own output starts with a log line for each attempt.
+      text:
+        failure?.type === "unreachable" ? `${formMessages().unreachable}\n${failure.message}` : output.trim(),
+      failure,
+    }),
     (error: unknown) => {
       const text = failureText(error);
       return text === undefined ? undefined : { isOk: false, text };

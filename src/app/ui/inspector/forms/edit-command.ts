@@ -1,15 +1,52 @@
 /** Builds the kubectl command for an edit: a dedicated subcommand if there is one, or else `kubectl patch`. */
+import { deepEqual } from "../../../../shared/data/deep-equal";
+import { applyMergePatch, createMergePatch } from "../../../../shared/data/merge-patch";
 import { own } from "../../../../shared/data/own";
 import { isRecord, listIn } from "../../../../shared/data/record";
 import { ROLLOUT_KINDS } from "../../../../shared/kubernetes/kubectl-rollout";
-import { isPlain, kubectlLine, resourceArg } from "./kubectl-line";
+import type { MergeSchema } from "../../../../shared/kubernetes/merge-schema";
+import { createStrategicPatch } from "../../../../shared/kubernetes/strategic-patch";
+import { isPlain, kubectlLine, manifestLine, resourceArg } from "./kubectl-line";
 import { getAt, setAt, textAt } from "./object-path";
-import { isSameJson, patchOf } from "./patch";
 
 type Words = readonly string[];
 
+const VERSION = "metadata.resourceVersion";
+
+const mergedBy = (mergeKey: string, list: MergeSchema = {}): MergeSchema => ({ list, merge: true, mergeKey });
+
+/** The merge keys of the pod spec's lists that a form changes. Its other lists are replaced as a whole. */
+const POD_SCHEMA: MergeSchema = {
+  fields: {
+    containers: mergedBy("name", { fields: { env: mergedBy("name") } }),
+    topologySpreadConstraints: mergedBy("topologyKey"),
+  },
+};
+const WORKLOAD_SCHEMA: MergeSchema = {
+  fields: { spec: { fields: { template: { fields: { spec: POD_SCHEMA } } } } },
+};
+
+const membersOf = (value: unknown): Readonly<Record<string, unknown>> => (isRecord(value) ? value : {});
+
+const mergePatch = (before: unknown, after: unknown): object =>
+  createMergePatch(membersOf(before), membersOf(after), deepEqual);
+
+function workloadPatch(before: unknown, after: unknown): object {
+  const envOf = (object: unknown): readonly unknown[] =>
+    listIn(getAt(object, "spec.template.spec.containers")).map((container) => getAt(container, "env"));
+  return createStrategicPatch(membersOf(before), membersOf(after), WORKLOAD_SCHEMA, {
+    changes: true,
+    deletions: true,
+    // New items would otherwise come first, and a variable can refer only to those before it.
+    order: !deepEqual(envOf(before), envOf(after)),
+    isEqual: deepEqual,
+    textOf: (value) => JSON.stringify(value),
+    fail: (message) => new Error(message),
+  });
+}
+
 const entriesOf = (value: unknown): readonly (readonly [string, unknown])[] =>
-  Object.entries(isRecord(value) ? value : {});
+  Object.entries(membersOf(value));
 
 /** The value at `path`, if the patch changes nothing else. */
 function soleChange(patch: unknown, path: string): unknown {
@@ -53,7 +90,7 @@ function containerCommand(target: string, patch: unknown): Words | undefined {
 function taintCommand(before: unknown, after: unknown): Words | undefined {
   const [old, now] = [listIn(getAt(before, "spec.taints")), listIn(getAt(after, "spec.taints"))];
   const idOf = (taint: unknown): string => `${textAt(taint, "key")}:${textAt(taint, "effect")}`;
-  const added = now.filter((taint) => !old.some((other) => isSameJson(taint, other)));
+  const added = now.filter((taint) => !old.some((other) => deepEqual(taint, other)));
   const removed = old.filter((taint) => !now.some((other) => idOf(other) === idOf(taint)));
   const partsOf = (taint: unknown): Words =>
     [textAt(taint, "key"), textAt(taint, "value")].filter((part, i) => i === 0 || part !== "");
@@ -82,7 +119,7 @@ function dedicatedCommand(before: unknown, after: unknown, patch: unknown): Word
 /** True if the patch replaces a list that has changed since `before`. */
 function overwrites(patch: unknown, before: unknown, live: unknown): boolean {
   if (!isRecord(patch))
-    return [patch, before].some((value) => Array.isArray(value)) && !isSameJson(before, live);
+    return [patch, before].some((value) => Array.isArray(value)) && !deepEqual(before, live);
   const member = (object: unknown, key: string): unknown => (isRecord(object) ? own(object, key) : undefined);
   return Object.keys(patch).some((key) => overwrites(patch[key], member(before, key), member(live, key)));
 }
@@ -92,25 +129,31 @@ function overwrites(patch: unknown, before: unknown, live: unknown): boolean {
  * conflict.
  */
 function patchCommand(before: unknown, patch: unknown, isStrategic: boolean, live: unknown): Words {
-  const version = "metadata.resourceVersion";
   const body =
-    live && overwrites(patch, before, live) ? setAt(patch, version, getAt(before, version)) : patch;
+    live && overwrites(patch, before, live) ? setAt(patch, VERSION, getAt(before, VERSION)) : patch;
   return ["patch", resourceArg(before), ...(isStrategic ? [] : ["--type=merge"]), "-p", JSON.stringify(body)];
 }
 
 /** The command for a form's edit; "" if nothing has changed. `live` is the stored object, which may be newer. */
 export function editLine(before: unknown, after: unknown, live?: unknown): string {
   const isStrategic = ROLLOUT_KINDS.has(textAt(before, "kind"));
-  const patch = patchOf(before, after, isStrategic);
-  if (patch === undefined) return "";
+  const patch = (isStrategic ? workloadPatch : mergePatch)(before, after);
+  if (entriesOf(patch).length === 0) return "";
   return kubectlLine(
     before,
     dedicatedCommand(before, after, patch) ?? patchCommand(before, patch, isStrategic, live),
   );
 }
 
-/** Like `editLine`, for a YAML edit. Uses a JSON merge patch, since any list may have changed. */
+/**
+ * Like `editLine`, for a YAML edit. Uses `kubectl replace`, which rejects unknown fields, unlike `kubectl patch`. The
+ * edit is merged into the stored object, unless that would overwrite a concurrent change: then the old
+ * `resourceVersion` makes the API server report a conflict.
+ */
 export function yamlEditLine(before: unknown, after: unknown, live?: unknown): string {
-  const patch = patchOf(before, after, false);
-  return patch === undefined ? "" : kubectlLine(before, patchCommand(before, patch, false, live));
+  const patch = mergePatch(before, after);
+  if (entriesOf(patch).length === 0) return "";
+  const base =
+    live && !overwrites(patch, before, live) ? setAt(live, "metadata.managedFields", undefined) : before;
+  return manifestLine("replace", setAt(applyMergePatch(base, patch), VERSION, getAt(base, VERSION)));
 }

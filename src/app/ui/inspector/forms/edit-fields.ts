@@ -1,7 +1,7 @@
 /** The editable fields of each kind. */
 import { isRecord, listIn } from "../../../../shared/data/record";
+import { decodeBase64, encodeBase64 } from "../../../../shared/encoding/base64";
 import {
-  errorsAt,
   inGroup,
   listField,
   onlyIf,
@@ -12,9 +12,12 @@ import {
   type FormField,
 } from "./fields";
 import { getAt, setAt, textAt } from "./object-path";
+import type { Constraints } from "./validation";
 
 const POD = "spec.template.spec";
 const EFFECTS = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
+/** Kubernetes would replace an empty count with its default, such as one replica. */
+const COUNT: Constraints = { format: "integer", isRequired: true };
 
 export const containerNamesOf = (object: unknown): readonly string[] =>
   listIn(getAt(object, `${POD}.containers`)).map((container) => textAt(container, "name"));
@@ -26,15 +29,16 @@ function resourceField(
   type: "cpu" | "memory",
 ): FormField {
   const path = `${container}.resources.${list}`;
-  return { ...scalarField(id, `${path}.${type}`, { type }), errors: errorsAt(path, `.*${type}`) };
+  const field = scalarField(id, `${path}.${type}`, { type }, { format: "quantity" });
+  return { ...field, errorPaths: [...field.errorPaths, `${path}[${type}]`] };
 }
 
 const probeField = (id: FieldId, container: string, port: string): FormField =>
   listField(id, `${container}.${id}`, {
     columns: [
       { id: "path", path: "httpGet.path" },
-      { id: "port", path: "httpGet.port", isNumeric: true },
-      { id: "periodSeconds", isNumeric: true },
+      { id: "port", path: "httpGet.port", format: "integer-or-name" },
+      { id: "periodSeconds", format: "integer" },
     ],
     newRow: ["/", port, "10"],
     isSingle: true,
@@ -47,7 +51,7 @@ const HOSTNAME = "kubernetes.io/hostname";
 const spreadField: FormField = {
   id: "spread",
   control: { type: "select", options: ["", "ScheduleAnyway", "DoNotSchedule"] },
-  errors: errorsAt(SPREAD),
+  errorPaths: [SPREAD],
   read(object) {
     const constraints = listIn(getAt(object, SPREAD));
     const isSimple =
@@ -72,19 +76,25 @@ const tolerationsField = listField("tolerations", `${POD}.tolerations`, {
     { id: "key" },
     { id: "value" },
     { id: "effect", options: ["", ...EFFECTS] },
-    { id: "tolerationSeconds", isNumeric: true },
+    { id: "tolerationSeconds", format: "integer" },
   ],
   newRow: ["gpu", "", "", ""],
-  complete: (item) => setAt(item, "operator", textAt(item, "value") === "" ? "Exists" : "Equal"),
+  complete(item, before) {
+    const hasValue = textAt(item, "value") !== "";
+    // An existing toleration keeps its operator, unless it gains or loses its value.
+    const keepsOperator =
+      Object.keys(isRecord(before) ? before : {}).length > 0 && hasValue === (textAt(before, "value") !== "");
+    return keepsOperator ? item : setAt(item, "operator", hasValue ? "Equal" : "Exists");
+  },
 });
 
 const rolloutField = (id: "maxSurge" | "maxUnavailable"): FormField =>
   onlyIf(
     (object) => textAt(object, "spec.strategy.type") === "RollingUpdate",
-    scalarField(id, `spec.strategy.rollingUpdate.${id}`, { type: "text" }, true),
+    scalarField(id, `spec.strategy.rollingUpdate.${id}`, { type: "text" }, { format: "integer-or-percent" }),
   );
 
-export const replicasField = scalarField("replicas", "spec.replicas", { type: "count" });
+export const replicasField = scalarField("replicas", "spec.replicas", { type: "count" }, COUNT);
 
 function workloadFields(object: unknown, index: number): readonly FormField[] {
   const kind = textAt(object, "kind");
@@ -111,7 +121,7 @@ function workloadFields(object: unknown, index: number): readonly FormField[] {
     ...inGroup(
       "environment",
       listField("env", `${container}.env`, {
-        columns: [{ id: "name" }, { id: "value" }],
+        columns: [{ id: "name", isRequired: true }, { id: "value" }],
         newRow: ["", ""],
         supports: (item) => getAt(item, "valueFrom") === undefined,
       }),
@@ -131,7 +141,11 @@ const serviceFields: readonly FormField[] = [
   ),
   pairsField("selector", "spec.selector"),
   listField("ports", "spec.ports", {
-    columns: [{ id: "port", isNumeric: true }, { id: "targetPort", isNumeric: true }, { id: "name" }],
+    columns: [
+      { id: "port", format: "integer" },
+      { id: "targetPort", format: "integer-or-name" },
+      { id: "name" },
+    ],
     newRow: ["", "", ""],
   }),
 ];
@@ -144,7 +158,7 @@ const ingressFields: readonly FormField[] = [
       { id: "host" },
       { id: "path", path: `${HTTP_PATH}.path` },
       { id: "service", path: `${HTTP_PATH}.backend.service.name` },
-      { id: "port", path: `${HTTP_PATH}.backend.service.port.number`, isNumeric: true },
+      { id: "port", path: `${HTTP_PATH}.backend.service.port.number`, format: "integer" },
     ],
     newRow: ["", "/", "", "80"],
     supports: (rule) =>
@@ -191,40 +205,34 @@ const policyFields: readonly FormField[] = [
   onlyIf(
     hasOneRule,
     listField("allowedPorts", "spec.ingress[0].ports", {
-      columns: [{ id: "port", isNumeric: true }],
+      columns: [{ id: "port", format: "integer-or-name" }],
       newRow: ["8080"],
     }),
   ),
 ];
 
 const autoscalerFields: readonly FormField[] = [
-  scalarField("minReplicas", "spec.minReplicas", { type: "count" }),
-  scalarField("maxReplicas", "spec.maxReplicas", { type: "count" }),
+  scalarField("minReplicas", "spec.minReplicas", { type: "count" }, COUNT),
+  scalarField("maxReplicas", "spec.maxReplicas", { type: "count" }, COUNT),
   onlyIf(
     (object) =>
       textAt(object, "spec.metrics[0].resource.name") === "cpu" &&
       textAt(object, "spec.metrics[0].resource.target.type") === "Utilization",
-    scalarField("cpuTarget", "spec.metrics[0].resource.target.averageUtilization", { type: "text" }, true),
+    scalarField("cpuTarget", "spec.metrics[0].resource.target.averageUtilization", { type: "text" }, COUNT),
   ),
 ];
 
 /** `minAvailable` and `maxUnavailable` are mutually exclusive, so setting one clears the other. */
-function budgetField(id: "minAvailable" | "maxUnavailable", other: string): FormField {
-  const field = scalarField(id === "minAvailable" ? id : "budgetMaxUnavailable", `spec.${id}`, {
-    type: "count",
-  });
+function budgetField(id: FieldId, path: string, excludes: FieldId, otherPath: string): FormField {
+  const field = scalarField(id, path, { type: "count" }, { format: "integer-or-percent" });
   return {
     ...field,
-    write: (object, value) => field.write(value === "" ? object : setAt(object, other, undefined), value),
+    excludes,
+    write: (object, value) => field.write(value === "" ? object : setAt(object, otherPath, undefined), value),
   };
 }
 
 const dataField = pairsField("data", "data", true);
-
-const encodeBase64 = (text: string): string =>
-  btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCodePoint(byte)).join(""));
-const decodeBase64 = (text: string): string =>
-  new TextDecoder().decode(Uint8Array.from(atob(text), (char) => char.codePointAt(0) ?? 0));
 
 /** Shows a Secret's values decoded. Binary values do not round-trip, so they make the field read-only. */
 const secretDataField: FormField = {
@@ -232,8 +240,8 @@ const secretDataField: FormField = {
   id: "secretData",
   read(object) {
     const rows = rowsOf(dataField.read(object));
-    const isText = rows.every(([, value = ""]) => encodeBase64(decodeBase64(value)) === value);
-    return isText ? rows.map(([key = "", value = ""]) => [key, decodeBase64(value)]) : undefined;
+    const isText = rows.every(([, value = ""]) => encodeBase64(decodeBase64(value) ?? "") === value);
+    return isText ? rows.map(([key = "", value = ""]) => [key, decodeBase64(value) ?? ""]) : undefined;
   },
   write: (object, value) =>
     dataField.write(
@@ -250,7 +258,7 @@ const taintsField: FormField = {
     newRow: ["gpu", "yes", "NoSchedule"],
   }),
   // The API server reports taint errors under `metadata.taints`.
-  errors: /\.taints\b/,
+  errorPaths: ["metadata.taints", "spec.taints"],
 };
 
 /**
@@ -282,8 +290,8 @@ export function editFieldsOf(object: unknown, container = 0): readonly FormField
       return autoscalerFields;
     case "policy/PodDisruptionBudget":
       return [
-        budgetField("minAvailable", "spec.maxUnavailable"),
-        budgetField("maxUnavailable", "spec.minAvailable"),
+        budgetField("minAvailable", "spec.minAvailable", "budgetMaxUnavailable", "spec.maxUnavailable"),
+        budgetField("budgetMaxUnavailable", "spec.maxUnavailable", "minAvailable", "spec.minAvailable"),
       ];
     default:
       return [];

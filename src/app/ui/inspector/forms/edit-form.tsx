@@ -1,5 +1,6 @@
 /** The inspector's **Edit** tab. */
 import type { ReactNode } from "react";
+import { deepEqual } from "../../../../shared/data/deep-equal";
 import { formMessages } from "../../../i18n/forms";
 import type { Inspection } from "../../../worker/protocol/protocol";
 import { Button } from "../../components/button";
@@ -11,7 +12,6 @@ import { editLine } from "./edit-command";
 import { containerNamesOf, editFieldsOf } from "./edit-fields";
 import { FieldsForm } from "./fields-form";
 import { textAt } from "./object-path";
-import { isSameJson } from "./patch";
 import { useRequestedField } from "./use-requested-field";
 
 export interface EditorProps {
@@ -34,7 +34,7 @@ export const DeletedNote = (): ReactNode => (
 export function objectToEdit({ base, values }: Draft, live: unknown, container = 0): unknown {
   if (!base || !live) return live ?? base;
   const tables = editFieldsOf(base, container).filter(({ id }) => typeof values[id] === "object");
-  return tables.every(({ read }) => isSameJson(read(base), read(live))) ? live : base;
+  return tables.every(({ read }) => deepEqual(read(base), read(live))) ? live : base;
 }
 
 export function EditForm({ entity, found }: EditorProps): ReactNode {

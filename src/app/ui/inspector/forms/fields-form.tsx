@@ -1,32 +1,13 @@
-/** Renders an object's form fields, and shows each API validation error beside its field. */
+/** Renders an object's form fields, and shows each error beside its field. */
 import { useEffect, type ReactNode } from "react";
 import { formMessages } from "../../../i18n/forms";
 import { groupBy } from "../../../../shared/data/group-by";
 import { setEditsRequests } from "../../store/ui-store";
 import { ApplyForm, type ApplyFormProps } from "./apply-form";
-import { enterValue, type Draft } from "./drafts";
-import { applyValues, textOf, type FormField } from "./fields";
-import { isQuantity } from "./quantity";
+import { enterValue } from "./drafts";
+import { errorsByField, inputErrors } from "./field-errors";
+import { applyValues, type FormField } from "./fields";
 import { FormRow, type FormRowProps } from "./form-row";
-
-/** The lines of kubectl's error, by the id of the field that each names; "" for the rest. */
-export function errorsByField(
-  { result, values }: Draft,
-  fields: readonly FormField[],
-): ReadonlyMap<string, string> {
-  const lines = result?.isOk === false ? result.text.split("\n") : [];
-  // The error for a malformed quantity names no field.
-  const malformed = fields.find(
-    ({ id, control: { type } }) => (type === "cpu" || type === "memory") && !isQuantity(textOf(values[id])),
-  );
-  const fieldOf = (line: string): FormField | undefined =>
-    fields.find(({ errors }) => errors.test(line)) ?? (/quantit/.test(line) ? malformed : undefined);
-  const grouped = groupBy(lines, (line) => fieldOf(line)?.id ?? "");
-  // Show only the first name error: the API server repeats it for each field that contains the name.
-  return new Map(
-    [...grouped].map(([id, own]) => [id, own.slice(0, id === "name" ? 1 : undefined).join("\n")]),
-  );
-}
 
 interface FieldsFormProps
   extends
@@ -53,7 +34,8 @@ export function FieldsForm({
 }: FieldsFormProps): ReactNode {
   const { draftKey, draft } = frame;
   const after = applyValues(object, fields, draft.values);
-  const errors = errorsByField(draft, fields);
+  const invalid = inputErrors(object, fields, draft.values);
+  const errors = invalid.size > 0 ? invalid : errorsByField(draft, fields);
   const editsRequests = "cpuRequest" in draft.values || "memoryRequest" in draft.values;
   useEffect(() => {
     setEditsRequests(editsRequests);
@@ -67,7 +49,7 @@ export function FieldsForm({
       original={field.read(object)}
       error={errors.get(field.id)}
       podLabels={podLabels}
-      onChange={(value) => enterValue(draftKey, object, field.id, value)}
+      onChange={(value) => enterValue(draftKey, object, field.id, value, field.excludes)}
       onShowYaml={onShowYaml}
     />
   );
@@ -76,7 +58,7 @@ export function FieldsForm({
       {...frame}
       before={isNew ? undefined : object}
       after={after}
-      line={lineOf(after)}
+      line={invalid.size > 0 ? "" : lineOf(after)}
       error={errors.get("")}
     >
       {children}

@@ -2,6 +2,7 @@
 import { isRecord, listIn } from "../../../../shared/data/record";
 import type { FormMessages } from "../../../i18n/en/forms";
 import { getAt, setAt, textAt } from "./object-path";
+import { inputErrorOf, scalarOf, type Constraints, type InputError } from "./validation";
 
 export type Rows = readonly (readonly string[])[];
 export type Value = string | Rows;
@@ -10,12 +11,10 @@ export type Values = Readonly<Partial<Record<FieldId | "yaml", Value>>>;
 
 export type FieldId = keyof FormMessages["fields"];
 
-export interface Column {
+export interface Column extends Constraints {
   readonly id: keyof FormMessages["columns"];
   /** The path within a list's item. */
   readonly path?: string;
-  /** Digits are sent as a number. */
-  readonly isNumeric?: boolean;
   readonly isMultiline?: boolean;
   readonly options?: readonly string[];
 }
@@ -35,8 +34,12 @@ export interface FormField {
   readonly control: Control;
   /** The collapsible section that contains the field; undefined for the most used fields. */
   readonly group?: keyof FormMessages["groups"];
-  /** Matches the API server's messages about this field, which name it by its path. */
-  readonly errors: RegExp;
+  /** The paths under which the API server reports this field's errors, in `Status.details.causes`. */
+  readonly errorPaths: readonly string[];
+  /** A field that cannot be set together with this one. Entering a value here discards that field's input. */
+  readonly excludes?: FieldId;
+  /** Checks the user's input before it is written to the object. */
+  readonly validate?: (value: Value, object: unknown) => InputError | undefined;
   /** @returns undefined if the control cannot represent the value */
   readonly read: (object: unknown) => Value | undefined;
   readonly write: (object: unknown, value: Value) => unknown;
@@ -45,45 +48,37 @@ export interface FormField {
 export const textOf = (value: Value | undefined): string => (typeof value === "string" ? value : "");
 export const rowsOf = (value: Value | undefined): Rows => (typeof value === "object" ? value : []);
 
-export const errorsAt = (path: string, suffix = "\\b"): RegExp =>
-  new RegExp(path.replaceAll(/[.[\]]/g, "\\$&") + suffix);
-
-/** Parses integers in numeric fields. Other text is sent unchanged, for the API server to validate. */
-function scalarOf(text: string, isNumeric = false): string | number | undefined {
-  if (text === "") return undefined;
-  return isNumeric && /^-?\d{1,15}$/.test(text) ? Number(text) : text;
-}
-
 export function scalarField(
   id: FieldId,
   path: string,
   control: Control = { type: "text" },
-  isNumeric = control.type === "count",
+  constraints: Constraints = {},
 ): FormField {
   return {
     id,
     control,
-    errors: errorsAt(path),
+    errorPaths: [path],
+    validate: (value) => inputErrorOf(textOf(value), constraints),
     read: (object) => textAt(object, path),
-    write: (object, value) => setAt(object, path, scalarOf(textOf(value).trim(), isNumeric)),
+    write: (object, value) => setAt(object, path, scalarOf(textOf(value).trim(), constraints.format)),
   };
 }
 
-const filledRows = (value: Value, width: number): Rows =>
-  rowsOf(value).filter((row) => row.slice(0, width).some(Boolean));
+/** Omits new rows that are still empty. The row of an existing list item is never empty, since it holds an index. */
+const filledRows = (value: Value): Rows => rowsOf(value).filter((row) => row.some(Boolean));
 
 /** A map of strings, such as labels. */
 export function pairsField(id: FieldId, path: string, isMultiline = false): FormField {
   return {
     id,
     control: { type: "rows", columns: [{ id: "key" }, { id: "value", isMultiline }], newRow: ["", ""] },
-    errors: errorsAt(path),
+    errorPaths: [path],
     read(object) {
       const map = getAt(object, path);
       return Object.entries(isRecord(map) ? map : {}).map(([key, value]) => [key, String(value)]);
     },
     write(object, value) {
-      const pairs = filledRows(value, 2).map(([key = "", text = ""]) => [key.trim(), text] as const);
+      const pairs = filledRows(value).map(([key = "", text = ""]) => [key.trim(), text] as const);
       return setAt(object, path, pairs.length === 0 ? undefined : Object.fromEntries(pairs));
     },
   };
@@ -96,7 +91,12 @@ interface ListOptions {
   readonly isSingle?: boolean;
   readonly supports?: (item: unknown) => boolean;
   /** Completes an item that the user has added or changed. */
-  readonly complete?: (item: unknown) => unknown;
+  readonly complete?: (item: unknown, before: unknown) => unknown;
+}
+
+interface RowEdit {
+  readonly before: unknown;
+  readonly cells: readonly { readonly column: Column; readonly at: string; readonly text: string }[];
 }
 
 /** A list of objects. A row's extra last cell holds its item's index, so that members without a column are kept. */
@@ -106,17 +106,29 @@ export function listField(id: FieldId, path: string, options: ListOptions): Form
     const member = getAt(object, path);
     return isSingle && member !== undefined ? [member] : listIn(member);
   };
-  const itemOf = (row: readonly string[], before: unknown): unknown => {
-    const after = columns.reduce((item, { id: name, path: at = name, isNumeric }, i) => {
-      const cell = row[i] ?? "";
-      return cell === textAt(item, at) ? item : setAt(item, at, scalarOf(cell, isNumeric));
-    }, before);
-    return after === before ? before : complete(after);
+  /** Each row's item before the edit, and its empty or changed cells. */
+  const editsOf = (object: unknown, value: Value): readonly RowEdit[] =>
+    filledRows(value).map((row) => {
+      const before = itemsOf(object)[Number(row[columns.length])] ?? {};
+      const cells = columns.map((column, i) => ({
+        column,
+        at: column.path ?? column.id,
+        text: row[i] ?? "",
+      }));
+      return { before, cells: cells.filter(({ at, text }) => text === "" || text !== textAt(before, at)) };
+    });
+  const itemOf = ({ before, cells }: RowEdit): unknown => {
+    const after = cells.reduce(
+      (item, { column, at, text }) =>
+        text === textAt(item, at) ? item : setAt(item, at, scalarOf(text, column.format)),
+      before,
+    );
+    return after === before ? before : complete(after, before);
   };
   return {
     id,
     control: { type: "rows", columns, newRow, ...(isSingle && { max: 1 }) },
-    errors: errorsAt(path),
+    errorPaths: [path],
     read: (object) =>
       itemsOf(object).every(supports)
         ? itemsOf(object).map((item, i) => [
@@ -124,10 +136,12 @@ export function listField(id: FieldId, path: string, options: ListOptions): Form
             String(i),
           ])
         : undefined,
+    validate: (value, object) =>
+      editsOf(object, value)
+        .flatMap(({ cells }) => cells.map(({ column, text }) => inputErrorOf(text, column)))
+        .find(Boolean),
     write(object, value) {
-      const items = filledRows(value, columns.length).map((row) =>
-        itemOf(row, itemsOf(object)[Number(row[columns.length])] ?? {}),
-      );
+      const items = editsOf(object, value).map(itemOf);
       return setAt(object, path, isSingle || items.length === 0 ? items[0] : items);
     },
   };

@@ -65,7 +65,7 @@ function RowsField(props: FormRowProps): ReactNode {
           </p>
         </>
       )}
-      <p id={`${id}error`} role="alert" lang="en" className={ERROR}>
+      <p id={`${id}error`} role="alert" className={ERROR}>
         {error}
       </p>
     </fieldset>

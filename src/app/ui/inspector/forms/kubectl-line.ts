@@ -7,6 +7,10 @@ import { textAt } from "./object-path";
 export const toYaml = (object: unknown): string =>
   stringify(object, { lineWidth: 0, aliasDuplicateObjects: false, compat: "yaml-1.1" });
 
+/** No line of the YAML can be the delimiter, since all values are indented or follow a key. */
+export const manifestLine = (verb: "create" | "replace", manifest: unknown): string =>
+  `kubectl ${verb} -f - <<'EOF'\n${toYaml(manifest)}EOF`;
+
 /** True for text that kubectl reads as one value: neither a flag nor a list, an assignment or a removal. */
 export const isPlain = (text: string): boolean => /^\w(?:[\w./:@-]*[\w%])?$/.test(text);
 

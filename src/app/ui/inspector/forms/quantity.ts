@@ -1,7 +1,8 @@
-/** Detects common mistakes in CPU and memory quantities. Validation is left to the API server. */
+/** Detects common mistakes in CPU and memory quantities. */
+import { readQuantity } from "../../../../shared/kubernetes/quantity";
 
 export interface Suggestion {
-  readonly reason: "decimal-comma" | "unit" | "millibytes" | "bytes" | "cores";
+  readonly reason: "decimal-comma" | "thousands" | "unit" | "millibytes" | "bytes" | "cores";
   readonly value: string;
 }
 
@@ -32,18 +33,20 @@ function suggestCpu(amount: string, unit: string): Suggestion | undefined {
 }
 
 export function suggestQuantity(type: "cpu" | "memory", text: string): Suggestion | undefined {
-  const [, digits, space, unit = ""] = /^(\d*[.,]?\d+)(\s*)([a-z]*)$/i.exec(text.trim()) ?? [];
+  const [, digits, space, unit = ""] = /^(\d*[.,]?\d+|\d+(?:,\d{3})+)(\s*)([a-z]*)$/i.exec(text.trim()) ?? [];
   if (digits === undefined) return undefined;
-  const amount = digits.replace(",", ".");
+  const isGrouped = /^[1-9]\d*(?:,\d{3})+$/.test(digits);
+  const amount = digits.replaceAll(",", isGrouped ? "" : ".");
   const suggestion = (type === "cpu" ? suggestCpu : suggestMemory)(amount, unit);
   if (suggestion || (amount === digits && space === "")) return suggestion;
-  return { reason: amount === digits ? "unit" : "decimal-comma", value: amount + unit };
+  return {
+    reason: amount === digits ? "unit" : isGrouped ? "thousands" : "decimal-comma",
+    value: amount + unit,
+  };
 }
 
-/** True for a well-formed quantity, or for empty text, which removes the value. */
-export const isQuantity = (text: string): boolean =>
-  /^(?:[+-]?[\d.]+(?:[numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?)?$/.test(text.trim());
-
 /** Converts a CPU quantity to millicores; 0 if it cannot be parsed. */
-export const milliCpuOf = (text: string): number =>
-  (text.endsWith("m") ? Number(text.slice(0, -1)) : Number(text) * 1000) || 0;
+export function milliCpuOf(text: string): number {
+  const quantity = readQuantity(text.trim());
+  return typeof quantity === "string" ? 0 : quantity.milli;
+}

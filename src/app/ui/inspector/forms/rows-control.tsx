@@ -6,6 +6,7 @@ import { formMessages } from "../../../i18n/forms";
 import { Button, CloseButton } from "../../components/button";
 import { Input, Select, TextArea } from "../../components/field";
 import type { Column, Control, Rows } from "./fields";
+import { isNumeric } from "./validation";
 
 interface CellProps {
   readonly column: Column;
@@ -51,7 +52,8 @@ interface RowsControlProps {
   readonly onChange: (rows: Rows) => void;
 }
 
-const widthOf = ({ isNumeric, options }: Column): string => `minmax(0, ${isNumeric ? 2 : options ? 5 : 3}fr)`;
+const widthOf = ({ format, options }: Column): string =>
+  `minmax(0, ${isNumeric(format) ? 2 : options ? 5 : 3}fr)`;
 
 export function RowsControl({ label, control, rows, onChange }: RowsControlProps): ReactNode {
   const { columns, newRow, max = Infinity } = control;

@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import { openLayer, useLayer } from "../../store/navigation";
 import type { FormField } from "./fields";
-import { pathOf } from "./object-path";
+import { isWithin, pathOf } from "./object-path";
 
 function focusField({ id, control }: Pick<FormField, "id" | "control">, path: string): void {
   const element = document.querySelector<HTMLElement>(`[data-inspector] [data-field=${id}]`);
@@ -21,7 +21,9 @@ export function useRequestedField(object: unknown, fields: readonly FormField[])
   const path = useLayer("inspector")?.field;
   useEffect(() => {
     if (path === undefined || !object) return;
-    const field = fields.find(({ errors, read }) => errors.test(path) && read(object) !== undefined);
+    const field = fields.find(
+      ({ errorPaths, read }) => errorPaths.some((own) => isWithin(path, own)) && read(object) !== undefined,
+    );
     if (!field) return openLayer({ name: "inspector", tab: "yaml", field: path });
     focusField(field, path);
     // Clears the path, so that the focus moves only once.

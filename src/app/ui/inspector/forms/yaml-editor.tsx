@@ -1,4 +1,4 @@
-/** Edits an object as YAML, and applies the difference as a patch. */
+/** Edits an object as YAML, and replaces it with the result. */
 import { EditorView } from "@codemirror/view";
 import { useEffect, useMemo, useRef, type ReactNode } from "react";
 import { isNode, parseDocument } from "yaml";
@@ -56,7 +56,7 @@ export function YamlEditor({ draftKey, draft, live, field }: YamlEditorProps): R
     return () => view.destroy();
   }, [draftKey, field]);
   const text = textOf(draft.values.yaml);
-  const parsed = useMemo(() => parseDraft(text), [text]);
+  const parsed = useMemo(() => parseDraft(text, draft.base), [text, draft.base]);
   const after = "object" in parsed ? parsed.object : draft.base;
   const error = "error" in parsed ? parsed.error : draft.result?.isOk ? undefined : draft.result?.text;
   return (
