@@ -2,7 +2,7 @@
 import { create } from "zustand";
 import type { WorkloadView } from "../../worker/protocol/protocol";
 import { text } from "../../i18n/text";
-import { useCluster } from "../store/cluster-store";
+import { sceneOf, useCluster, type ClusterState } from "../store/cluster-store";
 import { noteKubectl } from "../store/kubectl-log";
 import { deferAction } from "../store/startup-progress";
 import { toast } from "../store/ui-store";
@@ -21,8 +21,27 @@ export const usePendingReplicas = create<Readonly<Record<string, number>>>()(() 
 
 const pendingFor = ({ id }: WorkloadView): number | undefined => usePendingReplicas.getState()[id];
 
-/** The pending target, or else the recorded replica count. */
-export const targetReplicasOf = (workload: WorkloadView): number => pendingFor(workload) ?? workload.want;
+/** The last target that the API accepted, by workload, with the cluster's epoch and time at the response. */
+const accepted = new Map<
+  string,
+  { readonly replicas: number; readonly epoch: number; readonly time: number }
+>();
+
+/** The accepted target while the stage lags behind it, as it does during a caption. Otherwise the displayed count. */
+function acceptedReplicasOf({ id, want }: WorkloadView, state: ClusterState): number {
+  const last = accepted.get(id);
+  if (last?.epoch !== state.epoch || state.looking !== null || state.rewinding > 0) return want;
+  return (sceneOf(state)?.time ?? Infinity) < last.time ? last.replicas : want;
+}
+
+/** The replica count from which the next click counts. */
+export const targetReplicasOf = (workload: WorkloadView): number =>
+  pendingFor(workload) ?? acceptedReplicasOf(workload, useCluster.getState());
+
+export function useTargetReplicas(workload: WorkloadView): number {
+  const pending = usePendingReplicas((byWorkload) => byWorkload[workload.id]);
+  return useCluster((state) => pending ?? acceptedReplicasOf(workload, state));
+}
 
 /** The limit applies only to scaling up, since kubectl may have exceeded it. */
 export const canScaleTo = (workload: WorkloadView, replicas: number): boolean =>
@@ -36,7 +55,11 @@ async function keepScaling(workload: WorkloadView): Promise<void> {
     const replicas = targetReplicasOf(workload);
     noteKubectl(scaleCommand(workload, replicas));
     const response = await requestOrToast(text.menu.scale(replicas), scaleRequest(workload, replicas));
-    if (targetReplicasOf(workload) === replicas || response?.status !== 200) break;
+    if (response?.status !== 200) break;
+    // The worker posts a frame before each response, so the clock is current.
+    const { epoch, clock } = useCluster.getState();
+    accepted.set(workload.id, { replicas, epoch, time: clock.time });
+    if (pendingFor(workload) === replicas) break;
   }
   usePendingReplicas.setState((pending) => without(pending, workload.id), true);
 }

@@ -14,6 +14,7 @@ let handlers: ClientHandlers | undefined;
 let session: Session | undefined;
 let wall = 0;
 let seq = 0;
+let framesDelayedUntil = 0;
 let isTicking = false;
 /** Rejects each pending request. */
 const pending = new Set<(error: Error) => void>();
@@ -38,7 +39,7 @@ async function tickWhilePending(): Promise<void> {
   while (pending.size > 0) {
     wall += TICK_MS;
     session?.tick(TICK_MS);
-    postUpdates();
+    if (wall >= framesDelayedUntil) postUpdates();
     await new Promise((resolve) => setImmediate(resolve));
   }
   isTicking = false;
@@ -49,10 +50,13 @@ export async function passWallTime(ms: number): Promise<void> {
   for (let tick = 1; tick * TICK_MS <= ms; tick++) {
     wall += TICK_MS;
     session?.tick(TICK_MS);
-    if (tick % 10 === 0) postUpdates();
+    if (tick % 10 === 0 && wall >= framesDelayedUntil) postUpdates();
     await new Promise((resolve) => setImmediate(resolve));
   }
 }
+
+/** Like a page that is slow to acknowledge a frame: for this long, frames arrive only with responses. */
+export const delayFrames = (ms: number): void => void (framesDelayedUntil = wall + ms);
 
 export const clusterNow = (): Session["cluster"] => session?.cluster;
 

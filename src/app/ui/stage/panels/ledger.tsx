@@ -10,7 +10,7 @@ import { addAction } from "../../actions/object-actions";
 import { perform } from "../../actions/registry";
 import { changeImage } from "../../actions/pod-actions";
 import { isScalable } from "../../actions/requests";
-import { canScaleTo, scaleBy, scaleTo, usePendingReplicas } from "../../actions/scaling";
+import { canScaleTo, scaleBy, scaleTo, usePendingReplicas, useTargetReplicas } from "../../actions/scaling";
 import { Button } from "../../components/button";
 import { PodStateIcon } from "../../components/glyphs";
 import type { PodIconName } from "../../components/glyphs";
@@ -107,7 +107,7 @@ function WantField(props: { readonly workload: WorkloadView; readonly wanted: nu
 }
 
 function Scaler({ workload }: { readonly workload: WorkloadView }): ReactNode {
-  const wanted = usePendingReplicas((byWorkload) => byWorkload[workload.id]) ?? workload.want;
+  const wanted = useTargetReplicas(workload);
   return (
     <span className="scaler">
       <Button

@@ -1,0 +1,65 @@
+/** Every press of + and − counts, also while the stage lags behind the cluster. */
+import fc from "fast-check";
+import { beforeAll, expect, it, vi } from "vitest";
+import type { WorkloadView } from "../../worker/protocol/protocol";
+import { scaleBy, targetReplicasOf, usePendingReplicas } from "../actions/scaling";
+import { currentScene, DEFAULT_CONFIG } from "../store/cluster-store";
+import { startSession } from "../store/session-startup";
+import { send } from "../store/session-transport";
+import { goBack } from "../store/time-navigation";
+import { clusterNow, delayFrames, passWallTime } from "./same-thread";
+
+vi.mock("../store/worker-connection", () => import("./same-thread"));
+vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.stubGlobal("matchMedia", () => ({ matches: true }));
+vi.stubGlobal("requestAnimationFrame", () => 0);
+
+const shown = (): WorkloadView => currentScene()!.workloads["Deployment/default/web"]!;
+const stored = (): number => clusterNow()!.recorded.deployments.get("default/web")!.spec.replicas!;
+
+async function awaitResponses(): Promise<void> {
+  while (Object.keys(usePendingReplicas.getState()).length > 0) await passWallTime(160);
+}
+
+beforeAll(() => startSession({ ...DEFAULT_CONFIG, masters: 1, workers: 2, traffic: 0 }));
+
+it("counts every press, at any rhythm", async () => {
+  const press = fc.record({
+    by: fc.constantFrom(1, -1),
+    pauseMs: fc.constantFrom(0, 40, 120, 500),
+    lagMs: fc.constantFrom(0, 100, 700),
+  });
+  let [expected, lagged] = [3, 0];
+  await fc.assert(
+    fc.asyncProperty(fc.array(press, { minLength: 5, maxLength: 10 }), async (presses) => {
+      for (const { by, pauseMs, lagMs } of presses) {
+        if (shown().want !== stored()) lagged++;
+        delayFrames(lagMs);
+        scaleBy(shown(), by);
+        expected = Math.max(0, expected + by);
+        await passWallTime(pauseMs);
+        expect(targetReplicasOf(shown())).toBe(expected);
+      }
+      await awaitResponses();
+      clusterNow()?.recorded.refresh();
+      expect(stored()).toBe(expected);
+    }),
+    // The runs share one cluster, so a failure cannot be shrunk.
+    { seed: 1, numRuns: 8, endOnFailure: true },
+  );
+  expect(lagged, "presses on a stage that was behind").toBeGreaterThan(5);
+});
+
+it("counts from the cluster's replicas after an Undo, and after kubectl has changed them", async () => {
+  delayFrames(0);
+  const before = targetReplicasOf(shown());
+  scaleBy(shown(), 1);
+  await awaitResponses();
+  await goBack("undo");
+  expect(targetReplicasOf(shown())).toBe(before);
+  await send({ t: "pause" });
+  scaleBy(shown(), 1);
+  await awaitResponses();
+  await send({ t: "shell", session: "test", line: "kubectl scale deployment web --replicas=20", width: 80 });
+  expect(targetReplicasOf(shown())).toBe(20);
+});
