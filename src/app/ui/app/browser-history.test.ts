@@ -133,3 +133,11 @@ it("leaves an embedding page's history alone", () => {
   openLayer({ name: "help" });
   expect(browser.entries).toHaveLength(1);
 });
+
+it("keeps the URL when a reloaded page leaves the entry of a layer that is no longer open", () => {
+  end();
+  browser.entries.push({ state: { kubariumOpen: 1 }, href: "http://here/?lesson=1&step=4" });
+  browser.at = 1;
+  end = installBackNavigation();
+  expect([browser.at, browser.now.href]).toEqual([0, "http://here/?lesson=1&step=4"]);
+});

@@ -2,7 +2,7 @@
  * Writes the navigation state to the address, and makes Back close open layers before it leaves the page. Each open
  * layer has one history entry, which is removed if the layer closes another way.
  */
-import { restoreAddress, setQueryParam } from "../store/address";
+import { restoreAddress, setAddress, setQueryParam } from "../store/address";
 import { navigate, useNavigation } from "../store/navigation";
 import { layersClosedBy } from "../store/navigation/layers";
 import { queryOf } from "../store/navigation/serialize";
@@ -63,6 +63,8 @@ export function installAddressSync(): () => void {
 /** @returns a cleanup function */
 export function installBackNavigation(): () => void {
   if (isFramed()) return () => undefined;
+  // After a reload, the entries below this one have older URLs, which must not replace the loaded one.
+  setAddress(location.href);
   const unsubscribe = useNavigation.subscribe(syncHistory);
   const touched = ["click", "keyup"] as const;
   for (const event of touched) window.addEventListener(event, syncHistory);
