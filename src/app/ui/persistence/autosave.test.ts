@@ -14,6 +14,7 @@ vi.mock("./session-locks", () => ({
   unlockSession: () => {},
 }));
 vi.mock("./storage", () => ({
+  newSessionId: () => crypto.randomUUID(),
   listStoredSessions: () => Promise.resolve([]),
   storeSession: (about: Omit<StoredSessionInfo, "name">, text: string) => {
     if (disk.full) return Promise.reject(new Error("QuotaExceededError"));
@@ -62,7 +63,7 @@ it("overwrites only the same session, even after a failed save", async () => {
 it("summarizes the actions of all branches, not just the current one", async () => {
   setSession(6, "tried");
   const { clock } = useCluster.getState();
-  const branch = { id: 1, name: "", deed: null, from: 0, to: 90_000_000 };
+  const branch = { id: 1, name: "", deed: null, last: null, from: 0, to: 90_000_000 };
   useCluster.setState({
     clock: { ...clock, marks: [] },
     branches: {

@@ -1,6 +1,6 @@
 /**
  * Autosaves this tab's session in the browser. A tab locks the session that it saves, so a second tab that opens it
- * continues with a copy instead of overwriting it.
+ * continues with a copy instead of overwriting it. A named session is frozen: later changes are saved to a copy.
  */
 import { create } from "zustand";
 import type { BranchesView, Scene } from "../../worker/protocol/protocol";
@@ -20,6 +20,7 @@ import {
   deleteStoredSession,
   storeSession,
   listStoredSessions,
+  newSessionId,
   rename as renameKept,
   loadStoredSession,
 } from "./storage";
@@ -56,6 +57,13 @@ let pendingSave: PendingSave | undefined;
 /** True while a saved session is opening, so that it is not saved as a duplicate. */
 let opening = false;
 let errorReported = false;
+/** The position in history at which this tab's record was named or opened. */
+let frozenAt = "";
+
+function currentPosition(): string {
+  const { branches, clock } = useCluster.getState();
+  return `${branches.current} ${clock.done}`;
+}
 
 /** Serializes writes, so that they never interleave. */
 let queue: Promise<unknown> = Promise.resolve();
@@ -79,20 +87,16 @@ async function tryStorage<T>(work: Promise<T>): Promise<T | undefined> {
   }
 }
 
-const newId = (): string =>
-  Array.from(crypto.getRandomValues(new Uint8Array(12)), (byte) => byte.toString(36).padStart(2, "0")).join(
-    "",
-  );
-
 export async function refreshSavedSessions(): Promise<void> {
   const all = await tryStorage(listStoredSessions());
   if (all) useAutosave.setState({ all });
 }
 
-/** True if the session has actions beyond those of the file or link that it came from. */
+/** True if the session has actions beyond those of the file, link or named session that it came from. */
 function needsSaving(): boolean {
   const { clock, branches, initialEntryCount, session } = useCluster.getState();
-  if (useAutosave.getState().own?.session === session) return true;
+  const { own } = useAutosave.getState();
+  if (own?.session === session) return own.kept.name === "" || currentPosition() !== frozenAt;
   if (initialEntryCount > 0 && clock.done === initialEntryCount) return false;
   return clock.marks.length > 0 || branches.branches.length > 1;
 }
@@ -110,8 +114,9 @@ function summary(
 /** Returns the storage id for a session of this tab, and releases the locks on earlier ones. */
 function idOf(session: number): string {
   const { own } = useAutosave.getState();
-  const known = own?.session === session ? own.kept.id : place?.session === session ? place.id : undefined;
-  const id = known ?? newId();
+  const isWritable = own?.session === session && own.kept.name === "";
+  const known = isWritable ? own.kept.id : place?.session === session ? place.id : undefined;
+  const id = known ?? newSessionId();
   for (const other of [own?.kept.id, place?.id])
     if (other !== undefined && other !== id) unlockSession(other);
   place = { session, id };
@@ -204,15 +209,17 @@ async function restore(kept: StoredSessionInfo): Promise<void> {
   await continueRecord(kept, () => openWithConsent(saved, origin));
 }
 
-/** Opens a session whose later saves go to an existing record. */
+/** Opens a session whose later saves go to an existing record, or to a copy if the record is named. */
 async function continueRecord(kept: StoredSessionInfo, open: () => Promise<void>): Promise<void> {
   opening = true;
   try {
-    setCleanExit(kept.id, false);
+    const isFrozen = kept.name !== "";
+    if (!isFrozen) setCleanExit(kept.id, false);
     await open();
+    frozenAt = currentPosition();
     const { session } = useCluster.getState();
-    const free = await lockSession(kept.id);
-    useAutosave.setState({ own: free ? { session, kept } : null, offered: null });
+    const isOwn = isFrozen || (await lockSession(kept.id));
+    useAutosave.setState({ own: isOwn ? { session, kept } : null, offered: null });
   } finally {
     opening = false;
   }
@@ -232,8 +239,20 @@ export const openSavedSession = (kept: StoredSessionInfo): void =>
 
 export const dismissOffer = (): void => useAutosave.setState({ offered: null });
 
-export async function rename({ id }: StoredSessionInfo, name: string): Promise<void> {
-  await tryStorage(renameKept(id, name.trim()));
+/** A name freezes the record. If it is this tab's, it first receives the session's current state. */
+export async function rename({ id }: StoredSessionInfo, input: string): Promise<void> {
+  const name = input.trim();
+  if (useAutosave.getState().own?.kept.id === id) await autosaveNow();
+  await enqueue(() => tryStorage(renameKept(id, name)));
+  const { own } = useAutosave.getState();
+  if (own?.kept.id === id && own.session === useCluster.getState().session) {
+    // No later exit is recorded for a frozen record.
+    recordExit();
+    frozenAt = currentPosition();
+    place = undefined;
+    unlockSession(id);
+    useAutosave.setState({ own: { ...own, kept: { ...own.kept, name } } });
+  }
   await refreshSavedSessions();
 }
 

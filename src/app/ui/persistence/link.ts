@@ -64,7 +64,9 @@ function tourOf(text: string | null): LinkedView["tour"] {
 
 /** Parses a link. Rejects with a user-facing message if it is invalid or truncated. */
 export async function readLink(link: string): Promise<{ readonly text: string; readonly view: LinkedView }> {
-  const values = new URLSearchParams(link.slice(link.indexOf("#") + 1).trim());
+  const fragment = link.slice(link.indexOf("#") + 1).trim();
+  // A query such as `?inside=…` may have been appended to the link.
+  const values = new URLSearchParams(fragment.replaceAll("?", "&"));
   const [version = "", data = ""] = (values.get("s") ?? "").split(".");
   if (version !== VERSION && /^\d+$/.test(version))
     throw new Error(

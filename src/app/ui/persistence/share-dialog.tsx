@@ -203,6 +203,7 @@ function Row({ kept, own }: { readonly kept: StoredSessionInfo; readonly own: bo
 
 function Sessions(): ReactNode {
   const { all, own } = useAutosave();
+  const ownId = useCluster(({ session }) => (own?.session === session ? own.kept.id : undefined));
   const chooser = useRef<HTMLInputElement>(null);
   const choose = (folder: boolean): void => {
     if (chooser.current === null) return;
@@ -215,7 +216,7 @@ function Sessions(): ReactNode {
       {all.length === 0 && <p className="m-0 text-mut">{persistenceMessages().none}</p>}
       <ul className="m-0 grid list-none gap-2 p-0">
         {all.map((kept) => (
-          <Row key={kept.id} kept={kept} own={kept.id === own?.kept.id} />
+          <Row key={kept.id} kept={kept} own={kept.id === ownId && kept.name === ""} />
         ))}
       </ul>
       <p className="mb-0 mt-3 flex flex-wrap items-center gap-2">

@@ -2,7 +2,10 @@
 import { persistenceMessages } from "../../i18n/persistence";
 import { toastError } from "../actions/requests";
 import { hasLesson, hasSession, setAddress } from "../store/address";
-import { openLayer } from "../store/navigation";
+import { lookInside } from "../store/inside";
+import { openLayer, updateDiagram, useNavigation } from "../store/navigation";
+import { findLayer, type NavigationState } from "../store/navigation/layers";
+import { navigationOfAddress } from "../store/navigation/serialize";
 import { takeTwin } from "../store/bridge";
 import { openSession } from "../store/session-startup";
 import { setUpcomingCluster } from "../store/startup-progress";
@@ -12,14 +15,22 @@ import { startAutosave } from "./autosave";
 import { readLink } from "./link";
 import { openLink } from "./share";
 
+/** Reopens the views that the URL's query names, since opening a session resets them. */
+function showRequestedViews(requested: NavigationState): void {
+  if (requested.diagram.view !== "machines") updateDiagram(requested.diagram);
+  const place = findLayer(requested, "inside")?.place;
+  if (place) lookInside(place);
+}
+
 /** Opens the session in the URL, if any, then clears the fragment. */
-async function openFromUrl(): Promise<boolean> {
+async function openFromUrl(requested: NavigationState): Promise<boolean> {
   const { hash } = location;
   if (hasLesson(hash)) openLayer({ name: "lesson" });
   try {
     const twin = await takeTwin();
     if (twin !== undefined) {
       await openSession(twin);
+      showRequestedViews(requested);
       return true;
     }
   } catch (error) {
@@ -28,6 +39,7 @@ async function openFromUrl(): Promise<boolean> {
   if (!hasSession(hash)) return false;
   try {
     await openLink(hash, openWithConsent);
+    showRequestedViews(requested);
     return true;
   } catch (error) {
     toastError(persistenceMessages().badLink, error);
@@ -50,11 +62,12 @@ let first: Promise<boolean> | undefined;
  * Opens the URL that the page was loaded with, once.
  * @returns whether it opened a session
  */
-export const openInitialUrl = (): Promise<boolean> => (first ??= openFromUrl());
+export const openInitialUrl = (): Promise<boolean> =>
+  (first ??= openFromUrl(useNavigation.getInitialState()));
 
 export async function initPersistence(): Promise<void> {
   listenForDrops();
-  window.addEventListener("hashchange", () => void openFromUrl());
+  window.addEventListener("hashchange", () => void openFromUrl(navigationOfAddress(location.search, "")));
   const opened = await openInitialUrl();
   await startAutosave(!opened);
 }

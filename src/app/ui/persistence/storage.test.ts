@@ -76,3 +76,13 @@ it("restores evicted sessions if the new one still does not fit", async () => {
   expect(await ids()).toEqual(["b", "a"]);
   expect(await loadStoredSession("a")).toHaveLength(10);
 });
+
+it("stores a later save of a named session as an unnamed copy", async () => {
+  await save("a", 10);
+  await rename("a", "mine");
+  await save("a", 20);
+  const [copy, named] = await listStoredSessions();
+  expect([copy?.name, named?.name]).toEqual(["", "mine"]);
+  expect(await loadStoredSession("a")).toHaveLength(10);
+  expect(await loadStoredSession(copy?.id ?? "")).toHaveLength(20);
+});

@@ -42,6 +42,11 @@ export async function listStoredSessions(): Promise<readonly StoredSessionInfo[]
     .toSorted((a, b) => b.saved - a.saved);
 }
 
+export const newSessionId = (): string =>
+  Array.from(crypto.getRandomValues(new Uint8Array(12)), (byte) => byte.toString(36).padStart(2, "0")).join(
+    "",
+  );
+
 /** Preserves the stored name, which any tab may have changed meanwhile. */
 async function put(about: Omit<StoredSessionInfo, "name">, text: string): Promise<StoredSessionInfo> {
   let info: StoredSessionInfo = { ...about, name: "" };
@@ -56,11 +61,16 @@ async function put(about: Omit<StoredSessionInfo, "name">, text: string): Promis
 
 const isFull = (error: unknown): boolean => error instanceof Error && error.name === "QuotaExceededError";
 
-/** If the store is full, evicts the oldest unnamed sessions. Restores them if the save still fails. */
+/**
+ * Never overwrites a named session: its save gets a new id. If the store is full, evicts the oldest unnamed sessions.
+ * Restores them if the save still fails.
+ */
 export async function storeSession(
-  about: Omit<StoredSessionInfo, "name">,
+  input: Omit<StoredSessionInfo, "name">,
   text: string,
 ): Promise<StoredSessionInfo> {
+  const isNamed = Boolean((await get<StoredSessionInfo>(input.id, open().about))?.name);
+  const about = isNamed ? { ...input, id: newSessionId() } : input;
   const evicted = new Map<StoredSessionInfo, string | undefined>();
   await deleteOrphanedTexts();
   for (;;) {
