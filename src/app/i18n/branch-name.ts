@@ -4,9 +4,9 @@ import type { UserAction } from "../../scene/narration/user-actions";
 
 interface Branch {
   readonly name: string;
-  readonly deed: UserAction | null;
+  readonly last: UserAction | null;
 }
 
-/** A branch's user-assigned name, falling back to its first action. */
-export const branchName = ({ name, deed: action }: Branch): string =>
+/** A branch's user-assigned name, falling back to its last action. */
+export const branchName = ({ name, last: action }: Branch): string =>
   name || (action ? userActionText(action) : text.branches.nothing);

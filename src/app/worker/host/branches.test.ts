@@ -39,6 +39,19 @@ describe("Branches", () => {
     expect(new Branches().view(reach(5))).toMatchObject({ done: 0, last: null });
   });
 
+  it("reports each branch's last action, also if another branch shares all of its actions", () => {
+    const branches = new Branches();
+    branches.leave(reach(50, a, b, c));
+    branches.leave(reach(30, a, b, looked(22)));
+    branches.leave(reach(25, a));
+    expect(branches.view(reach(5)).branches.map(({ last }) => last?.values)).toEqual([
+      { host: "worker-3" },
+      { host: "worker-2" },
+      { host: "worker-1" },
+      undefined,
+    ]);
+  });
+
   it("resumes a branch that was left", () => {
     const branches = new Branches();
     branches.rename(1, "first");

@@ -112,19 +112,20 @@ export class Branches {
         id: one.id,
         name: one.name,
         deed: firstDistinctAction(one, all),
+        last: lastActionOf(one),
         from: one.id === this.#current ? 0 : divergenceTime(one, current, common),
         to: one.time,
       };
     });
     const last = all
       .toSorted((a, b) => Number(b.id === this.#current) - Number(a.id === this.#current) || b.id - a.id)
-      .map(({ entries }) => entries.findLast(isAction))
-      .find((entry) => entry !== undefined);
+      .map(lastActionOf)
+      .find((action) => action !== null);
     return {
       current: this.#current,
       branches: branches.sort((a, b) => a.id - b.id),
       done: countActions(all),
-      last: last ? userActionOf(last.command) : null,
+      last: last ?? null,
     };
   }
 }
@@ -144,6 +145,11 @@ function countActions(branches: readonly BranchRecord[]): number {
     return entries.slice(Math.max(0, ...known)).filter(isAction).length;
   });
   return own.reduce((sum, count) => sum + count, 0);
+}
+
+function lastActionOf({ entries }: BranchState): UserAction | null {
+  const last = entries.findLast(isAction);
+  return last === undefined ? null : userActionOf(last.command);
 }
 
 /** The first action after the branch diverged from the most similar one. */
