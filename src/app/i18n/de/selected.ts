@@ -12,6 +12,8 @@ export const selected: Pick<Translations["text"], "selection" | "inspector"> = {
     heal: "Verbinden",
     start: "Start",
     stop: "Stopp",
+    stopAll: "Stopp auf allen Nodes",
+    restart: "Neustart",
     apiDown: "API aus",
     apiUp: "API an",
     rate: (perSecond) => `${perSecond}/s`,

@@ -250,6 +250,7 @@ export const text: Translations["text"] = {
     crash: (name) => `${name} abstürzen lassen`,
     start: (name, host) => `${name} auf ${host} starten`,
     stop: (name, host) => `${name} auf ${host} stoppen`,
+    restartProxy: (host) => `kube-proxy auf ${host} neu starten`,
     allNodes: "allen Nodes",
     crashContainer: "Container abstürzen lassen",
     deletePod: "Pod löschen",

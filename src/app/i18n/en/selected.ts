@@ -11,6 +11,8 @@ export const selected = {
     heal: "Heal",
     start: "Start",
     stop: "Stop",
+    stopAll: "Stop on all nodes",
+    restart: "Restart",
     apiDown: "API down",
     apiUp: "API up",
     rate: (perSecond: number) => `${perSecond}/s`,

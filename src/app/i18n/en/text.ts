@@ -251,6 +251,7 @@ export const text = {
     crash: (name: string) => `Crash ${name}`,
     start: (name: string, host: string) => `Start ${name} on ${host}`,
     stop: (name: string, host: string) => `Stop ${name} on ${host}`,
+    restartProxy: (host: string) => `Restart kube-proxy on ${host}`,
     allNodes: "all nodes",
     crashContainer: "Crash its container",
     deletePod: "Delete pod",

@@ -10,6 +10,7 @@ import { getLayer, inspect, openLayer } from "../store/navigation";
 import type { LayerOf } from "../store/navigation/layers";
 import { drain, stopDraining, useDrains } from "./draining";
 import { requestOrToast, attempt, cordonRequest } from "./requests";
+import { proxyNodeOf } from "./start-stop";
 import type { Action, ActionContext } from "./types";
 
 /** Maximum number of hosts in the menu. Larger clusters use the inspector's checklist instead. */
@@ -263,6 +264,8 @@ const crashProcessAction: Action = {
   id: "crash-process",
   group: "selected",
   main: () => text.selection.crash,
+  // Restart takes its place.
+  isMain: (context) => proxyNodeOf(context) === undefined,
   label: ({ entity }) => text.menu.crash(entity?.id.split("/")[1] ?? ""),
   shown: ({ entity }) => entity?.kind === "process",
   harms: ({ entity }) => entity?.id,

@@ -13,7 +13,7 @@ import { addAction, deleteAction, objectActions } from "./object-actions";
 import { podActions } from "./pod-actions";
 import { sendRequestAction } from "./request-actions";
 import { sendUsersAction } from "./send-users";
-import { startAction, stopAction } from "./start-stop";
+import { restartProxyAction, startAction, stopAction } from "./start-stop";
 import type { Action, ActionContext } from "./types";
 import { whatIfOfAction, whatIfRestartAction } from "./what-if";
 
@@ -22,6 +22,7 @@ const entityActions: readonly Action[] = [
   sendRequestAction,
   sendUsersAction,
   startAction,
+  restartProxyAction,
   stopAction,
   ...hostActions,
   ...masterActions,

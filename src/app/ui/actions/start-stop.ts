@@ -1,10 +1,12 @@
-/** Actions that start and stop a component. */
+/** Actions that start, stop and restart a component. */
+import { at, recordsIn, textIn } from "../../../shared/data/record";
 import { text } from "../../i18n/text";
 import { isComponent } from "../../../shared/contracts/components";
 import { canStartAndStop, shellLineOf, type StartStopCommand } from "../../../shared/contracts/start-stop";
 import { useCluster } from "../store/cluster-store";
+import { noteKubectl } from "../store/kubectl-log";
 import { run } from "../store/session-transport";
-import { attempt } from "./requests";
+import { attempt, deletePodRequest, requestOrToast } from "./requests";
 import type { Action, ActionContext } from "./types";
 
 /** Start for a stopped component, Stop for any other, and undefined if the entity supports neither. */
@@ -18,6 +20,12 @@ export function startStopCommandOf({ scene, entity }: ActionContext): StartStopC
   return { type: process.stopped ? "start-component" : "stop-component", host: name, component };
 }
 
+/** The node whose kube-proxy is the entity, if that can be started and stopped. */
+export function proxyNodeOf(context: ActionContext): string | undefined {
+  const command = startStopCommandOf(context);
+  return command?.component === "kube-proxy" ? command.host : undefined;
+}
+
 function createAction(verb: "start" | "stop"): Action {
   const type = `${verb}-component` as const;
   const label = (context: ActionContext): string => {
@@ -28,7 +36,8 @@ function createAction(verb: "start" | "stop"): Action {
     id: type,
     buttonKey: "start-stop",
     group: "selected",
-    main: () => text.selection[verb],
+    main: (context) =>
+      verb === "stop" && proxyNodeOf(context) !== undefined ? text.selection.stopAll : text.selection[verb],
     label,
     of: (named) => named,
     kubectl: (context) => {
@@ -50,3 +59,33 @@ function createAction(verb: "start" | "stop"): Action {
 
 export const startAction = createAction("start");
 export const stopAction = createAction("stop");
+
+const PROXY_LABEL = "k8s-app=kube-proxy";
+
+const restartLine = (node = ""): string =>
+  `kubectl -n kube-system delete pod -l ${PROXY_LABEL} --field-selector spec.nodeName=${node}`;
+
+/** Deletes the node's kube-proxy pod, which its DaemonSet replaces. */
+async function restartProxy(node: string): Promise<void> {
+  const label = text.menu.restartProxy(node);
+  noteKubectl(restartLine(node));
+  const query = new URLSearchParams({ labelSelector: PROXY_LABEL, fieldSelector: `spec.nodeName=${node}` });
+  const path = `/api/v1/namespaces/kube-system/pods?${query.toString()}`;
+  const list = await requestOrToast(label, { method: "GET", path });
+  for (const pod of recordsIn(at(list?.body, "items")))
+    await requestOrToast(label, deletePodRequest("kube-system", textIn(pod["metadata"], "name")));
+}
+
+export const restartProxyAction: Action = {
+  id: "restart-proxy",
+  group: "selected",
+  main: () => text.selection.restart,
+  label: (context) => text.menu.restartProxy(proxyNodeOf(context) ?? ""),
+  kubectl: (context) => restartLine(proxyNodeOf(context)),
+  shown: (context) => proxyNodeOf(context) !== undefined && stopAction.shown?.(context) === true,
+  harms: ({ entity }) => entity?.id,
+  perform: (context) => {
+    const node = proxyNodeOf(context);
+    if (node !== undefined) void restartProxy(node);
+  },
+};
