@@ -76,7 +76,7 @@ describe("kubeadm upgrade with three masters", () => {
 });
 
 describe("kubeadm upgrade with one master", () => {
-  const { world, on, configure } = setUp(1);
+  const { world, operator, on, configure } = setUp(1);
 
   it("diffs against the cluster's version unless another is given", () => {
     expect(on("master-1", "kubeadm upgrade diff")).toMatchObject({ code: 0, screen: "" });
@@ -109,9 +109,29 @@ describe("kubeadm upgrade with one master", () => {
     expect(on("master-1", `${APPLY} --force --dry-run`)).toMatchObject({ code: 0, screen });
   });
 
-  it("fails the health check if a Job cannot be scheduled", () => {
+  it.each([
+    ["reset", "--dry-run"],
+    ["reset", "--cert-dir"],
+    ["join", "--dry-run"],
+    ["init", "--token-ttl"],
+    ["upgrade apply", "phase"],
+  ])("reports `kubeadm %s %s` as not simulated", (command, option) => {
+    const screen = expect.stringContaining(`${command} ${option} is not simulated`);
+    expect(on("master-1", `kubeadm ${command} ${option} preflight`)).toMatchObject({ code: 1, screen });
+  });
+
+  it("accepts the flags that allow prereleases", () => {
+    const flags = "--allow-release-candidate-upgrades --allow-experimental-upgrades --force --dry-run";
+    expect(on("master-1", `${APPLY} ${flags}`).code).toBe(0);
+  });
+
+  it("fails the health check if a Job cannot be scheduled, and leaves no Job behind", () => {
     world.do({ type: "stop-component", host: "master-1", component: "kube-scheduler" });
     world.run(30 * SECOND);
-    expect(on("master-1", APPLY).screen).toMatch(/ERROR CreateJob.*\n.*ERROR StaticPodManifest/);
+    expect(on("master-1", APPLY).screen).toMatch(/ERROR CreateJob.* in 1m0s.*\n.*ERROR StaticPodManifest/);
+    world.run(90 * SECOND);
+    expect(operator.type("kubectl get jobs,pods -n kube-system").screen).not.toContain(
+      "upgrade-health-check",
+    );
   });
 });

@@ -75,7 +75,7 @@ export function* uploadCerts(io: ShellIo, flags: GoFlags): Task<Result<string | 
   const key =
     flags.value("certificate-key") ||
     textIn(readKubeadmConfig(io, "InitConfiguration"), "certificateKey") ||
-    newCertificateKey(io);
+    newCertificateKey(io.process.kernel);
   logPhase(io, "upload-certs", `Storing the certificates in ${LOCATION}`);
   if (flags.has("dry-run")) logPhase(io, "dryrun", `Would create ${LOCATION}`);
   else {

@@ -1,7 +1,7 @@
 /** The key that encrypts the Secret `kubeadm-certs`. A SHA-256 stream cipher stands in for upstream's AES-GCM. */
 import { sha256Bytes } from "../../../../shared/encoding/digests";
 import { decodeBytes, encodeBytes, fromUtf8, utf8 } from "../../../../shared/encoding/base64";
-import type { ShellIo } from "../../../../machine/userland/shell/shell-io";
+import type { Kernel } from "../../../../machine/kernel/kernel";
 
 const KEY_BYTES = 32;
 const TAG_BYTES = 16;
@@ -9,8 +9,8 @@ const BLOCK_BYTES = 32;
 
 type Bytes = readonly number[];
 
-export function newCertificateKey({ process }: ShellIo): string {
-  const rng = process.kernel.rng("certificate-keys");
+export function newCertificateKey(kernel: Kernel): string {
+  const rng = kernel.rng("certificate-keys");
   return Array.from({ length: KEY_BYTES * 2 }, () => rng.below(16).toString(16)).join("");
 }
 

@@ -46,7 +46,7 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
     return 0;
   },
   "certs certificate-key": checked(function* printKey(io) {
-    io.out(`${newCertificateKey(io)}\n`);
+    io.out(`${newCertificateKey(io.process.kernel)}\n`);
     return 0;
   }),
   "certs check-expiration": checked(checkExpiration),
@@ -64,13 +64,34 @@ const COMMANDS: Readonly<Record<string, ShellProgram>> = {
   "init phase certs": checked(makeCertificates),
 };
 
-/** Valid flags that would change the result of a command, but are not simulated. */
+/** Valid flags and subcommands that would change the result of a command, but are not simulated. */
 const UNSUPPORTED_FLAGS: Readonly<Record<string, readonly string[]>> = {
   "config images pull": ["--image-repository", "--kubernetes-version"],
+  init: [
+    "--apiserver-bind-port",
+    "--cert-dir",
+    "--feature-gates",
+    "--image-repository",
+    "--patches",
+    "--rootfs",
+    "--service-dns-domain",
+    "--skip-token-print",
+    "--token-ttl",
+  ],
   "init phase certs": ["--dry-run", "--rootfs"],
+  join: [
+    "--apiserver-bind-port",
+    "--config",
+    "--discovery-file",
+    "--dry-run",
+    "--patches",
+    "--rootfs",
+    "--tls-bootstrap-token",
+  ],
+  reset: ["--cert-dir", "--config", "--dry-run", "--rootfs"],
   "token delete": ["--dry-run"],
-  "upgrade apply": ["--config", "--patches", "--skip-phases"],
-  "upgrade node": ["--config", "--patches", "--skip-phases"],
+  "upgrade apply": ["phase", "--config", "--patches", "--print-config", "--rootfs", "--skip-phases"],
+  "upgrade node": ["--config", "--patches", "--rootfs", "--skip-phases"],
 };
 
 /** Builds kubeadm with additional subcommands, such as `init` and `reset`, that depend on cluster setup code. */

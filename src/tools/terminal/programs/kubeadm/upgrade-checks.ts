@@ -14,7 +14,10 @@ import { CONTROL_PLANE, manifestPath } from "./upgrade-pods";
 
 const CONTROL_PLANE_LABEL = "node-role.kubernetes.io/control-plane";
 const MAX_KUBELET_SKEW = 3;
-const JOB_TIMEOUT_SECONDS = 15;
+/** The time that kubeadm waits for the Job, as Go prints it. */
+const JOB_TIMEOUT = "1m0s";
+/** Slightly longer than the timeout. The Job fails after this long, and is deleted as long after it has ended. */
+const JOB_DEADLINE_SECONDS = 65;
 
 /** Undefined if the request failed; kubectl has then printed its error. */
 export function* listNodes(io: ShellIo): Task<readonly Node[] | undefined> {
@@ -32,15 +35,20 @@ function* runTestJob(io: ShellIo): Task<string | undefined> {
     tolerations: [{ key: CONTROL_PLANE_LABEL, effect: "NoSchedule" }],
     containers: [{ name: "upgrade-health-check", image: "registry.k8s.io/pause:3.10.2", args: ["-v"] }],
   };
-  const spec = { backoffLimit: 0, ttlSecondsAfterFinished: JOB_TIMEOUT_SECONDS + 5, template: { spec: pod } };
+  const spec = {
+    backoffLimit: 0,
+    activeDeadlineSeconds: JOB_DEADLINE_SECONDS,
+    ttlSecondsAfterFinished: JOB_DEADLINE_SECONDS,
+    template: { spec: pod },
+  };
   const job = JSON.stringify({ apiVersion: "batch/v1", kind: "Job", metadata: { name }, spec });
   const code = yield* io.runLine(
     `echo '${job}' | kubectl create -n kube-system -f - > /dev/null && kubectl wait -n kube-system job/${name} ` +
-      `--for=condition=Complete --timeout=${JOB_TIMEOUT_SECONDS}s > /dev/null 2>&1`,
+      `--for=condition=Complete --timeout=${JOB_TIMEOUT} > /dev/null 2>&1`,
   );
   if (code === 0) return undefined;
   const subject = `Job "${name}" in the namespace "kube-system"`;
-  return `${subject} did not complete in ${JOB_TIMEOUT_SECONDS}s: no condition of type Complete`;
+  return `${subject} did not complete in ${JOB_TIMEOUT}: no condition of type Complete`;
 }
 
 /** Runs the health checks, printing ignored failures as warnings. @returns an error for any other failures */

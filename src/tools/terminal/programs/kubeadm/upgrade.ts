@@ -96,7 +96,8 @@ const FLAGS = `yes,y force,f dry-run etcd-upgrade certificate-renewal ignore-pre
   patches= skip-phases= v,v=`;
 
 export function* applyUpgrade(io: ShellIo): Task<number> {
-  const flags = tryGoFlags(io.args, FLAGS);
+  // No prerelease is available, so allowing them changes nothing.
+  const flags = tryGoFlags(io.args, `${FLAGS} allow-experimental-upgrades allow-release-candidate-upgrades`);
   const [wanted = ""] = flags.rest;
   if (flags.problem !== undefined || wanted === "") return io.printError(flags.problem ?? "missing version");
   const target = `v${wanted.replace(/^v/, "")}`;
