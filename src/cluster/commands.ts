@@ -270,6 +270,7 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
   },
   "add-master": { strings: [], plan: (cluster, c) => masterPlanner.get()(cluster, c) },
   "remove-master": { ...HOST, plan: (cluster, c) => masterPlanner.get()(cluster, c) },
+  "replace-master": { ...HOST, plan: (cluster, c) => masterPlanner.get()(cluster, c) },
   "set-traffic": {
     strings: [],
     validate: (c) => rateError(c.requestsPerSecond),

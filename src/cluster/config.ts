@@ -1,3 +1,4 @@
+import { MAX_MASTERS } from "../shared/contracts/masters";
 import { isRecord } from "../shared/data/record";
 import { own } from "../shared/data/own";
 import { describeInput } from "../shared/text/describe-input";
@@ -13,8 +14,6 @@ import {
 
 export const DEFAULT_CONFIG: ClusterConfig = DEFAULT_CLUSTER;
 export const EMPTY_CONFIG: ClusterConfig = EMPTY_CLUSTER;
-
-export const MAX_MASTERS = 7;
 
 export const MAX_WORKERS = 5000;
 

@@ -376,7 +376,7 @@ export class SceneBuilder {
       this.#volumes.observe(f);
       const base = rejectionCaption(trace, f) ?? withToleration(captionOf(f), this.#cluster.recorded);
       const installedAt = this.#startStop.isInstalling ? Infinity : this.#cluster.openedAt;
-      const revised = this.#masterEffects.revise(f, this.#startStop.revise(f, base));
+      const revised = this.#masterEffects.revise(f, this.#startStop.revise(f, base), this.#health);
       const classified = this.#system.classify(f, revised, installedAt);
       const filtered = this.#traffic.filterServiceCaption(withClusterHealth(classified, this.#health));
       const caption =

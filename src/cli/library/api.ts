@@ -153,8 +153,9 @@ export type Fault =
   | "registry-outage";
 
 export type Command =
-  | { type: "power-off" | "power-on" | "remove-worker" | "remove-master"; host: string }
-  | { type: "add-worker" | "add-master" }
+  | { type: "power-off" | "power-on" | "remove-worker" | "remove-master" | "replace-master"; host: string }
+  | { type: "add-worker" }
+  | { type: "add-master"; independent?: boolean }
   | { type: "fault"; fault: Fault; target: string; on: boolean; seconds?: number }
   | { type: "crash-process"; host: string; process: string }
   | { type: "crash-container"; namespace: string; pod: string; container?: string; hangs?: true }

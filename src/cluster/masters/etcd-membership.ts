@@ -14,15 +14,18 @@ const etcdctl = (host: Host, command: string): string =>
   sshLine(host, `etcdctl ${command} --cacert ${ETCD_PKI}/ca.crt --cert ${CLIENT}.crt --key ${CLIENT}.key`);
 
 /** True if the master is reachable, and its etcd member is part of a quorum. */
-export function* isHealthy(runner: StepRunner, host: Host): Task<boolean> {
+function* isHealthy(runner: StepRunner, host: Host): Task<boolean> {
   return host.powered && (yield* runner.shell(etcdctl(host, "endpoint health"), PROBE_TIMEOUT)).ok;
+}
+
+export function* isReachable(runner: StepRunner, host: Host): Task<boolean> {
+  return host.powered && (yield* runner.shell(sshLine(host, "true"), PROBE_TIMEOUT)).ok;
 }
 
 /** Chooses where to run commands: the first healthy candidate, or else the first that is reachable. */
 export function* chooseMaster(runner: StepRunner, candidates: readonly Host[]): Task<Host | undefined> {
   for (const host of candidates) if (yield* isHealthy(runner, host)) return host;
-  for (const host of candidates)
-    if (host.powered && (yield* runner.shell(sshLine(host, "true"), PROBE_TIMEOUT)).ok) return host;
+  for (const host of candidates) if (yield* isReachable(runner, host)) return host;
   return candidates[0];
 }
 

@@ -10,6 +10,7 @@ import { memberOf } from "../components/member-of";
 
 const ADD: Command = { type: "add-master" };
 const remove = (host: string): Command => ({ type: "remove-master", host });
+const replace = (host: string): Command => ({ type: "replace-master", host });
 const DONE = { status: "done", failure: undefined };
 const failed = (step: string, error: string): object => ({
   status: "failed",
@@ -39,10 +40,11 @@ class MastersHarness extends ClusterHarness {
     return results;
   }
 
-  shell(line: string): string {
+  /** Runs a line that must succeed, and write only `stderr` to its standard error. */
+  shell(line: string, stderr = ""): string {
     const typed = new PageTerminal(this.cluster, "test").type(line);
     typed.finish(300);
-    expect([typed.code, typed.err]).toEqual([0, expect.any(String)]);
+    expect([typed.code, typed.err]).toEqual([0, stderr]);
     return typed.out;
   }
 
@@ -57,11 +59,16 @@ class MastersHarness extends ClusterHarness {
         .match(/master-\d+ +\S+ +\S+/g)
         ?.map((row) => row.split(/ +/)),
     ).toEqual(names.map((name) => [name, "Ready", "control-plane"]));
-    const members = this.shell("source etcd.env; etcdctl endpoint health >&2 && etcdctl member list");
+    const members = this.shell(
+      "source etcd.env; etcdctl endpoint health > /dev/null 2>&1 && etcdctl member list",
+    );
     expect(members.trim().split("\n")).toEqual(
       names.map((name) => expect.stringMatching(`${name},.*false$`)),
     );
-    const addresses = this.shell("kubectl get endpoints kubernetes -o jsonpath='{..ip}'");
+    const addresses = this.shell(
+      "kubectl get endpoints kubernetes -o jsonpath='{..ip}'",
+      "Warning: v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice\n",
+    );
     expect(addresses.trim().split(" ")).toEqual(masters.map(({ ip }) => ip));
   }
 }
@@ -76,7 +83,7 @@ describe("add-master and remove-master", () => {
     world.shell("kubectl create configmap kept --from-literal=a=b");
     const list = "kubectl get deploy,rs,pods,svc,cm -o jsonpath='{..uid}'";
     const before = world.shell(list);
-    expect(world.perform(remove("master-2"), ADD)).toMatchObject([DONE, DONE]);
+    expect(world.perform(replace("master-2"))).toMatchObject([DONE, DONE]);
     expect(world.steps.filter(({ status }) => status === "failed")).toEqual([]);
     world.do({ type: "power-off", host: "master-1" });
     expect(world.perform(remove("master-1"), ADD)).toMatchObject([DONE, DONE]);
@@ -86,7 +93,7 @@ describe("add-master and remove-master", () => {
     expect(world.shell(list)).toBe(before);
     expect(cluster.machines.zoneOf("master-4")).toBe("zone-b");
     world.shell("kubectl scale deploy web --replicas=5 && kubectl rollout status deploy web");
-    world.shell("curl -f $(kubectl get svc web -o jsonpath='{.spec.clusterIP}')");
+    world.shell("curl -fsS $(kubectl get svc web -o jsonpath='{.spec.clusterIP}')");
     expect(world.shell("ssh master-6 hostname")).toBe("master-6\n");
     world.run(SECOND);
     expect(Cluster.replay(cluster.history, world.now).hash()).toBe(cluster.hash());
@@ -109,7 +116,11 @@ describe("add-master and remove-master", () => {
       failed("remove-member", "etcdserver: unhealthy cluster"),
       { status: "cancelled" },
     ]);
-    expect(world.perform(ADD)).toMatchObject([failed("join", "etcdserver: unhealthy cluster")]);
+    expect(world.perform(replace("master-2"), { type: "add-master", independent: true })).toMatchObject([
+      failed("remove-member", "etcdserver: unhealthy cluster"),
+      { status: "cancelled" },
+      failed("join", "etcdserver: unhealthy cluster"),
+    ]);
     expect(world.perform(remove("master-1"), ADD)).toMatchObject([DONE, DONE]);
     world.expectMasters(2, 3, 4);
   });
@@ -148,8 +159,18 @@ describe("add-master and remove-master", () => {
     expectRejection(ADD, "at most 7");
     world.do(remove("master-1"));
     expectRejection(remove("master-1"), "already being removed");
+    expectRejection(replace("master-1"), "already being removed");
     world.perform(ADD);
     world.expectMasters(2, 3, 4, 5, 6, 7, 8);
+  });
+
+  it("drain and reset a Ready master whose etcd is stopped", () => {
+    const world = small(3);
+    world.do({ type: "stop-component", host: "master-2", component: "etcd" });
+    world.run(30 * SECOND);
+    expect(world.perform(remove("master-2"))).toMatchObject([DONE]);
+    const done = world.steps.filter(({ status }) => status === "done").map(({ step }) => step);
+    expect(done).toEqual(expect.arrayContaining(["drain", "reset"]));
   });
 
   it("continue with the queue when the running procedure is killed", () => {
@@ -159,5 +180,22 @@ describe("add-master and remove-master", () => {
     const kill: Command = { type: "crash-process", host: "workstation", process: "add-master" };
     expect(world.perform(remove("master-2"), kill)).toMatchObject([failed("create-machine", "Killed"), DONE]);
     world.expectMasters(1);
+  });
+});
+
+describe("replace-master with a single master", () => {
+  it("adds the new master first", () => {
+    const world = small(1);
+    expect(world.perform(replace("master-1"))).toMatchObject([{ operation: "add", ...DONE }, DONE]);
+    world.expectMasters(2);
+  });
+
+  it("keeps the old master if a failed addition leaves its machine", () => {
+    const world = small(1);
+    world.do(replace("master-1"));
+    world.run(SECOND);
+    const kill: Command = { type: "crash-process", host: "workstation", process: "add-master" };
+    expect(world.perform(kill)).toMatchObject([{ status: "failed" }, { status: "cancelled" }]);
+    expect(world.cluster.machines.masters.map(({ name }) => name)).toEqual(["master-1", "master-2"]);
   });
 });

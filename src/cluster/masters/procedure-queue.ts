@@ -21,6 +21,8 @@ class ProcedureQueue {
   readonly #cluster: Cluster;
   /** The index of each added or queued master, by name. An addition that leaves no machine releases its index. */
   readonly #indexes = new Map<string, number>();
+  /** Procedures that are cancelled if the one before them fails. */
+  readonly #dependents = new WeakSet<MasterProcedure>();
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
@@ -31,9 +33,32 @@ class ProcedureQueue {
     return plannedMasterCount(names, this.#cluster.masterProcedures);
   }
 
-  planAdd(): Plan {
-    const { config } = this.#cluster;
+  planAdd(isIndependent: boolean): Plan {
     if (this.#plannedCount >= MAX_MASTERS) return err(`a cluster can have at most ${MAX_MASTERS} masters`);
+    const followsRemoval = this.#cluster.masterProcedures.at(-1)?.operation === "remove";
+    return this.#planAddition(followsRemoval && !isIndependent);
+  }
+
+  planRemove(host: string): Plan {
+    const removal = this.#planRemoval(host, false);
+    const isLast = removal.ok && this.#plannedCount <= 1;
+    return isLast ? err(`${host} is the last master, and cannot be removed`) : removal;
+  }
+
+  /** Removes first, because etcd rejects new members while one is down. A single master needs its successor first. */
+  planReplace(host: string): Plan {
+    const removesFirst = this.#plannedCount > 1;
+    const removal = this.#planRemoval(host, !removesFirst);
+    if (!removal.ok) return removal;
+    const addition = this.#planAddition(removesFirst);
+    if (!addition.ok) return addition;
+    return ok(() => {
+      for (const { value: enqueue } of removesFirst ? [removal, addition] : [addition, removal]) enqueue();
+    });
+  }
+
+  #planAddition(isDependent: boolean): Plan {
+    const { config } = this.#cluster;
     const configured = new Set(config.machines?.map(({ name }) => name));
     const { hosts } = this.#cluster.kernel.network;
     let index = Math.max(config.masters, ...this.#indexes.values()) + 1;
@@ -42,23 +67,23 @@ class ProcedureQueue {
     const host = `master-${index}`;
     return ok(() => {
       this.#indexes.set(host, index);
-      this.#enqueue({ operation: "add", host, current: undefined });
+      this.#enqueue({ operation: "add", host, current: undefined }, isDependent);
     });
   }
 
-  planRemove(host: string): Plan {
+  #planRemoval(host: string, isDependent: boolean): Plan {
     return withHost(this.#cluster, host, ({ kind }) => {
       if (kind !== "master") return err(`${host} is not a master`);
       if (
         this.#cluster.masterProcedures.some((queued) => queued.operation === "remove" && queued.host === host)
       )
         return err(`${host} is already being removed`);
-      if (this.#plannedCount <= 1) return err(`${host} is the last master, and cannot be removed`);
-      return ok(() => this.#enqueue({ operation: "remove", host, current: undefined }));
+      return ok(() => this.#enqueue({ operation: "remove", host, current: undefined }, isDependent));
     });
   }
 
-  #enqueue(procedure: MasterProcedure): void {
+  #enqueue(procedure: MasterProcedure, isDependent: boolean): void {
+    if (isDependent) this.#dependents.add(procedure);
     if (this.#cluster.masterProcedures.push(procedure) === 1) this.#start(procedure);
   }
 
@@ -100,8 +125,9 @@ class ProcedureQueue {
     masterProcedures.shift();
     kernel.fact("master-procedure", host, { operation, host, status, failure });
     const [next] = masterProcedures;
-    // A master that could not be removed needs no replacement.
-    if (operation === "remove" && exists && next?.operation === "add") this.#finish(next, "cancelled");
+    // A removal that failed only to delete the Node has still made room for a new master.
+    const hasFailed = operation === "remove" ? exists : status !== "done";
+    if (next && hasFailed && this.#dependents.has(next)) this.#finish(next, "cancelled");
     else if (next) this.#start(next);
   }
 }
@@ -112,5 +138,6 @@ export function planMasterCommand(cluster: Cluster, command: MasterCommand): Pla
   if (cluster.config.twin !== undefined) return err("the masters of a twin cannot be added or removed");
   const queue = queues.get(cluster) ?? new ProcedureQueue(cluster);
   queues.set(cluster, queue);
-  return command.type === "add-master" ? queue.planAdd() : queue.planRemove(command.host);
+  if (command.type === "add-master") return queue.planAdd(command.independent === true);
+  return command.type === "remove-master" ? queue.planRemove(command.host) : queue.planReplace(command.host);
 }

@@ -1,13 +1,21 @@
 /** An administrator's steps for adding and removing a master of a kubeadm cluster with stacked etcd. */
+import { readJson } from "../../shared/data/read-json";
+import { at, recordsIn } from "../../shared/data/record";
 import type { Host } from "../../machine/kernel/host";
 import type { Task } from "../../machine/kernel/task";
 import { SECOND } from "../../machine/kernel/time";
-import { chooseMaster, isHealthy, PROBE_TIMEOUT, removeMember } from "./etcd-membership";
+import { newCertificateKey } from "../../tools/terminal/programs/kubeadm/certificate-key";
+import { chooseMaster, isReachable, PROBE_TIMEOUT, removeMember } from "./etcd-membership";
 import { createMachine, deleteMachine, setEndpoints } from "./inventory";
 import { sshLine, type StepRunner } from "./step-runner";
 
 const PACKAGES: ReadonlySet<string> = new Set(["kubeadm", "kubelet", "kubectl"]);
 const DRAIN_FLAGS = "--ignore-daemonsets --delete-emptydir-data --timeout=2m";
+
+interface NodeState {
+  readonly isReady: boolean;
+  readonly isCordoned: boolean;
+}
 
 const otherMasters = ({ cluster }: StepRunner, host: Host): Host[] =>
   cluster.machines.masters.filter((master) => master !== host);
@@ -43,11 +51,11 @@ export function* addMaster(runner: StepRunner, name: string, index: number): Tas
 /** Returns the command for the new machine, or undefined if a step failed. */
 function* prepareJoin(runner: StepRunner, source: Host): Task<string | undefined> {
   const kubeadm = (command: string): string => sshLine(source, `kubeadm ${command}`);
-  const upload = yield* runner.step("upload-certs", kubeadm("init phase upload-certs --upload-certs"));
-  if (!upload.ok) return undefined;
+  const keyFlag = `--certificate-key ${newCertificateKey(runner.cluster.kernel)}`;
+  const upload = kubeadm(`init phase upload-certs --upload-certs ${keyFlag}`);
+  if (!(yield* runner.step("upload-certs", upload)).ok) return undefined;
   const token = yield* runner.step("create-token", kubeadm("token create --print-join-command"));
-  const key = upload.value.split("\n").at(-1);
-  return token.ok ? `${token.value} --control-plane --certificate-key ${key}` : undefined;
+  return token.ok ? `${token.value} --control-plane ${keyFlag}` : undefined;
 }
 
 /** Removes the member before `kubeadm reset`, which would delete its data even if etcd refused the removal. */
@@ -55,16 +63,16 @@ export function* removeMaster(runner: StepRunner, host: Host): Task {
   const others = otherMasters(runner, host);
   const survivor = (yield* chooseMaster(runner, [...others, host])) ?? host;
   const kubectl = (command: string): string => sshLine(survivor, `kubectl ${command}`);
-  const isLive = yield* isHealthy(runner, host);
-  const status = isLive ? yield* nodeStatus(runner, survivor, host) : [];
+  const isLive = yield* isReachable(runner, host);
+  // The Node of a machine that has just failed is still Ready.
+  const node = isLive ? yield* readNode(runner, survivor, host) : undefined;
   // Pods on a node that is not ready never finish terminating.
-  const drains = status.includes("Ready");
+  const drains = node?.isReady === true;
   const drain = kubectl(`drain ${host.name} ${DRAIN_FLAGS}`);
   const canRemove = !drains || (yield* runner.step("drain", drain, runner.shell(drain))).ok;
   if (!canRemove || !(yield* removeMember(runner, survivor, host))) {
     runner.fail();
-    if (drains && !status.includes("SchedulingDisabled"))
-      yield* runner.step("uncordon", kubectl(`uncordon ${host.name}`));
+    if (drains && !node.isCordoned) yield* runner.step("uncordon", kubectl(`uncordon ${host.name}`));
     return;
   }
   runner.instantStep("update-load-balancer", () => setEndpoints(runner.cluster, others));
@@ -76,10 +84,15 @@ export function* removeMaster(runner: StepRunner, host: Host): Task {
   yield* decommission(runner, remaining ?? survivor, host);
 }
 
-/** The words in the STATUS column of `kubectl get node`; none if the Node cannot be read. */
-function* nodeStatus(runner: StepRunner, survivor: Host, { name }: Host): Task<readonly string[]> {
-  const row = yield* runner.shell(sshLine(survivor, `kubectl get node ${name} --no-headers`), PROBE_TIMEOUT);
-  return row.ok ? (row.value.split(/\s+/)[1]?.split(",") ?? []) : [];
+/** Reads a master's Node. One that cannot be read counts as not ready. */
+function* readNode(runner: StepRunner, survivor: Host, { name }: Host): Task<NodeState> {
+  const result = yield* runner.shell(sshLine(survivor, `kubectl get node ${name} -o json`), PROBE_TIMEOUT);
+  const node = result.ok ? readJson(result.value) : undefined;
+  const conditions = recordsIn(at(node, "status.conditions"));
+  return {
+    isReady: conditions.some(({ type, status }) => type === "Ready" && status === "True"),
+    isCordoned: at(node, "spec.unschedulable") === true,
+  };
 }
 
 /** Deletes the machine first, so that its kubelet cannot register the Node again. */

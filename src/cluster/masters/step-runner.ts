@@ -21,7 +21,7 @@ export type LineResult = Result<string, string>;
 
 export const sshLine = ({ name }: Host, command: string): string => `ssh ${name} ${command}`;
 
-/** Drops the warnings and hints around a program's error message. */
+/** Shortens stderr for a caption by dropping warnings and hints. Only the exit code decides whether a step failed. */
 function errorMessage(stderr: string): string | undefined {
   const lines = stderr.split("\n").flatMap((line) => line.trim() || []);
   const errors = new Set(lines.filter((line) => /^\[?error\b/i.test(line)));

@@ -21,6 +21,7 @@ type StoryOnlyKey =
   | "you-did"
   | "you-added-master"
   | "you-removed-master"
+  | "you-replaced-master"
   | "processes-run"
   | "leases-lost"
   | "backend-back"

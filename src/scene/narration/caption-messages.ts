@@ -66,12 +66,15 @@ export type MemberState = "learner" | "in-sync" | "voter" | "removed";
 export interface MasterMessages {
   "you-added-master": object;
   "you-removed-master": OfHost;
+  "you-replaced-master": OfHost;
   "master-step": Omit<MasterStepFact, "status">;
   "master-step-failed": Omit<MasterStepFact, "status">;
   "master-procedure": OfHost & {
     readonly operation: MasterOperation;
     readonly outcome: MasterProcedureFact["status"];
     readonly error: string;
+    /** etcd had no quorum when the step failed. */
+    readonly lacksQuorum?: true;
   };
   /** `members` counts the voters after the change. */
   "etcd-membership": OfHost & { readonly state: MemberState; readonly members: number };

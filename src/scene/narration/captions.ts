@@ -105,6 +105,8 @@ function commandSentence(c: Command): Sentence | undefined {
       return makeSentence("you-added-master", {}, 0, []);
     case "remove-master":
       return makeSentence("you-removed-master", { host: c.host }, 0, [c.host]);
+    case "replace-master":
+      return makeSentence("you-replaced-master", { host: c.host }, 0, [c.host]);
     case "slow-disk":
       return makeSentence("you-slowed-disk", { host: c.host, factor: c.factor }, 1, [c.host]);
     case "set-link":

@@ -5,6 +5,7 @@ import type { Fact } from "../../machine/kernel/trace";
 import { makeSentence, type Sentence } from "../captions/sentence";
 import type { CaptionView } from "../model/captions";
 import type { CaptionKey } from "./caption-messages";
+import { hasQuorum, type ClusterHealth } from "./cluster-health";
 
 export function masterStepSentence({ status, ...values }: MasterStepFact): Sentence | undefined {
   if (status === "done") return undefined;
@@ -24,10 +25,15 @@ const EXPECTED_EFFECTS: ReadonlySet<CaptionKey> = new Set([
   "node-deleted",
 ]);
 
-/** Keeps the expected effects of a step out of the beats, since its own caption covers them. */
+/**
+ * Keeps the expected effects of a step out of the beats, since its own caption covers them. Adds a lost quorum to the
+ * caption of a failed procedure.
+ */
 export class MasterEffects {
   #latest: MasterStepFact | undefined;
   #isRunning = false;
+  /** Whether etcd had no quorum at the latest step before any rollback, and that step failed. */
+  #lacksQuorum = false;
 
   /** A removed leader exits before the others apply its removal, which briefly looks like a lost quorum. */
   isTransient({ key }: Sentence): boolean {
@@ -36,9 +42,13 @@ export class MasterEffects {
   }
 
   /** Call for every fact, in order. */
-  revise(fact: Fact, caption: CaptionView | undefined): CaptionView | undefined {
+  revise(fact: Fact, caption: CaptionView | undefined, health: ClusterHealth): CaptionView | undefined {
+    if (fact.kind === "master-step" && !fact.data.isRollback)
+      this.#lacksQuorum = fact.data.status === "failed" && !hasQuorum(health);
     if (fact.kind === "master-step") [this.#latest, this.#isRunning] = [fact.data, true];
     if (fact.kind === "master-procedure") this.#isRunning = false;
+    if (caption?.key === "master-procedure" && caption.values.outcome === "failed" && this.#lacksQuorum)
+      return { ...caption, values: { ...caption.values, lacksQuorum: true } };
     // Effects can follow the last step, so they are expected until the user's next action.
     if (fact.kind === "command" && caption && !this.#isRunning) this.#latest = undefined;
     const latest = this.#latest;

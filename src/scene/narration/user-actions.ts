@@ -31,6 +31,7 @@ export interface UserActionValues {
   "remove-worker": OfHost;
   "add-master": object;
   "remove-master": OfHost;
+  "replace-master": OfHost;
   traffic: { readonly rate: number };
   "traffic-target": { readonly kind: string; readonly name: string };
   "trace-request": { readonly url: string };

@@ -35,6 +35,7 @@ function effectOf(command: Command): Fault["effect"] {
     type === "power-off" ||
     type === "stop-component" ||
     type === "remove-master" ||
+    type === "replace-master" ||
     type === "remove-worker" ||
     (type === "cut" && command.b === "*")
   )

@@ -3,10 +3,15 @@
 export const MAX_MASTERS = 7;
 
 export type MasterCommand =
-  /** Join a new machine to the control plane. Names and addresses of former masters are not reused. */
-  | { readonly type: "add-master" }
+  /**
+   * Join a new machine to the control plane. Names and addresses of former masters are not reused. Unless it is
+   * `independent`, it is cancelled if the removal queued just before it fails.
+   */
+  | { readonly type: "add-master"; readonly independent?: boolean }
   /** Take a running or failed master out of the cluster, and delete its machine. */
-  | { readonly type: "remove-master"; readonly host: string };
+  | { readonly type: "remove-master"; readonly host: string }
+  /** Queue a removal and an addition. The second is cancelled if the first fails. */
+  | { readonly type: "replace-master"; readonly host: string };
 
 export type MasterOperation = "add" | "remove";
 
@@ -14,7 +19,8 @@ export type MasterOperation = "add" | "remove";
  * - Add: `create-machine`, `upload-certs`, `create-token`, `join`, `update-load-balancer`. A failure is rolled back
  *   with the steps of a removal.
  * - Remove: `drain`, `list-members`, `remove-member`, `update-load-balancer`, `reset`, `delete-machine`,
- *   `delete-node`. A failed master is neither drained nor reset. A failure is rolled back with `uncordon`.
+ *   `delete-node`. Only a reachable master is reset, and drained if its Node is Ready. A failure is rolled back
+ *   with `uncordon`.
  */
 export type MasterStep =
   | "create-machine"

@@ -30,14 +30,20 @@ function quorumText(members: number): string {
 export const masterCaptions: MasterCaptions = {
   "you-added-master": () => "Du hast einen weiteren Master angefordert.",
   "you-removed-master": ({ host }) => `Du hast das Entfernen von ${host} angefordert.`,
+  "you-replaced-master": ({ host }) => `Du hast das Ersetzen von ${host} angefordert.`,
   "master-step": ({ operation, host, step, line, isRollback }) => {
     const sentence = (isRollback ? "Rollback: " : "") + STEPS[step](host, operation === "add" && !isRollback);
     return line === "" ? sentence : [sentence, shortCommand(line)];
   },
   "master-step-failed": ({ error, line }) => [`Der Befehl scheitert mit „${error}“`, shortCommand(line)],
-  "master-procedure": ({ operation, host, outcome, error }) => {
+  "master-procedure": ({ operation, host, outcome, error, lacksQuorum }) => {
     const verb = operation === "add" ? "hinzugefügt" : "entfernt";
     if (outcome === "cancelled") return `${host} wird nicht ${verb}, weil die vorige Änderung fehlschlug.`;
+    if (lacksQuorum)
+      return [
+        `${host} konnte nicht ${verb} werden, weil etcd kein Quorum hat.`,
+        "Eine Änderung der Mitglieder braucht deren Mehrheit. Stelle zuerst das Quorum wieder her.",
+      ];
     if (outcome === "failed") return [`${host} konnte nicht ${verb} werden.`, error];
     return operation === "add"
       ? `${host} ist der Control Plane beigetreten.`

@@ -22,6 +22,7 @@ const actionMessages: Translations["views"]["actions"] = {
   "stop-component": ({ host, component }) =>
     `${component}${component === "kube-proxy" ? "" : ` auf ${host}`} stoppen`,
   "remove-worker": ({ host }) => `${host} entfernen`,
+  "replace-master": ({ host }) => `${host} ersetzen`,
   "remove-master": ({ host }) => `${host} entfernen`,
   "traffic-target": ({ kind, name }) => `Nutzer zum ${kind} ${name}`,
   traffic: ({ rate }) => `${rate} Anfragen/s`,

@@ -293,6 +293,7 @@ export const why: WhyMessages = {
   beginnings: {
     "you-stopped": (values) => `du ${instanceName(values)} gestoppt hast`,
     "you-cut-power": ({ host }) => `du ${host} ausgeschaltet hast`,
+    "you-replaced-master": ({ host }) => `du ${host} ersetzt hast`,
     "you-removed-master": ({ host }) => `du ${host} entfernt hast`,
     "you-removed-worker": ({ host }) => `du ${host} aufgegeben hast`,
     "power-lost": ({ host }) => `${host} keinen Strom mehr hatte`,

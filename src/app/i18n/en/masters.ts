@@ -34,15 +34,21 @@ function quorumText(members: number): string {
 export const masterCaptions: MasterCaptions = {
   "you-added-master": () => "You started adding a master.",
   "you-removed-master": ({ host }) => `You started removing ${host}.`,
+  "you-replaced-master": ({ host }) => `You started replacing ${host}.`,
   "master-step": ({ operation, host, step, line, isRollback }) => {
     const sentence =
       (isRollback ? "Rolling back: " : "") + STEPS[step](host, operation === "add" && !isRollback);
     return line === "" ? sentence : [sentence, shortCommand(line)];
   },
   "master-step-failed": ({ error, line }) => [`The command failed with “${error}”`, shortCommand(line)],
-  "master-procedure": ({ operation, host, outcome, error }) => {
+  "master-procedure": ({ operation, host, outcome, error, lacksQuorum }) => {
     const verb = operation === "add" ? "added" : "removed";
     if (outcome === "cancelled") return `${host} is not ${verb}, because the previous change failed.`;
+    if (lacksQuorum)
+      return [
+        `${host} could not be ${verb}, because etcd has no quorum.`,
+        "A change of members needs a majority of them. Restore the quorum first.",
+      ];
     if (outcome === "failed") return [`${host} could not be ${verb}.`, error];
     return operation === "add" ? `${host} has joined the control plane.` : `${host} has left the cluster.`;
   },

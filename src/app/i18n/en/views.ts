@@ -28,6 +28,7 @@ const actionMessages: ActionMessages = {
   "stop-component": ({ host, component }) =>
     `stop ${component}${component === "kube-proxy" ? "" : ` on ${host}`}`,
   "remove-worker": ({ host }) => `remove ${host}`,
+  "replace-master": ({ host }) => `replace ${host}`,
   "remove-master": ({ host }) => `remove ${host}`,
   "traffic-target": ({ kind, name }) => `users to ${kind} ${name}`,
   traffic: ({ rate }) => `${rate} requests/s`,

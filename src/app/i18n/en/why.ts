@@ -274,6 +274,7 @@ const reasons: WhyMessages["reasons"] = {
 const beginnings: WhyMessages["beginnings"] = {
   "you-stopped": (values) => `you stopped ${instanceName(values)}`,
   "you-cut-power": ({ host }) => `you powered off ${host}`,
+  "you-replaced-master": ({ host }) => `you replaced ${host}`,
   "you-removed-master": ({ host }) => `you removed ${host}`,
   "you-removed-worker": ({ host }) => `you removed ${host}`,
   "power-lost": ({ host }) => `${host} lost power`,

@@ -7,12 +7,10 @@ import { hostOf } from "./host-actions";
 import { attempt } from "./requests";
 import type { Action, ActionContext } from "./types";
 
-const ADD: MasterCommand = { type: "add-master" };
+const ADD: MasterCommand = { type: "add-master", independent: true };
 
-const removalOf = ({ entity }: ActionContext): MasterCommand => ({
-  type: "remove-master",
-  host: entity?.id ?? "",
-});
+const runOn = ({ entity }: ActionContext, type: "remove-master" | "replace-master"): Promise<unknown> =>
+  run({ type, host: entity?.id ?? "" });
 
 const isMaster = (context: ActionContext): boolean => hostOf(context)?.kind === "master";
 
@@ -23,17 +21,6 @@ const fixedReason = (): string | undefined => (useCluster.getState().twin ? text
 
 const busyReason = ({ scene, entity }: ActionContext): string | undefined =>
   scene?.health.masterProcedures?.some(({ host }) => host === entity?.id) ? text.masters.busy : undefined;
-
-/**
- * Removes the old master first, because etcd rejects new members while one is down. With a single master, adds the new
- * one first.
- */
-async function replace(context: ActionContext): Promise<void> {
-  const removal = removalOf(context);
-  const [first, second] = plannedCount(context) > 1 ? [removal, ADD] : [ADD, removal];
-  await run(first);
-  await run(second);
-}
 
 export const addMasterAction: Action = {
   id: "add-master",
@@ -55,7 +42,7 @@ export const masterActions: readonly Action[] = [
     shown: isMaster,
     disabledReason: (context) => fixedReason() ?? busyReason(context),
     harms: ({ entity }) => entity?.id,
-    perform: (context) => attempt(text.masters.replace, replace(context)),
+    perform: (context) => attempt(text.masters.replace, runOn(context, "replace-master")),
   },
   {
     id: "remove-master",
@@ -66,6 +53,6 @@ export const masterActions: readonly Action[] = [
     disabledReason: (context) =>
       fixedReason() ?? busyReason(context) ?? (plannedCount(context) > 1 ? undefined : text.masters.last),
     harms: ({ entity }) => entity?.id,
-    perform: (context) => attempt(text.masters.remove, run(removalOf(context))),
+    perform: (context) => attempt(text.masters.remove, runOn(context, "remove-master")),
   },
 ];

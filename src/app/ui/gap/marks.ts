@@ -27,6 +27,7 @@ const MERGE_DISTANCE = 1.2;
 export function faultedHosts({ key, values }: UserAction): string[] {
   if (key === "power-off" || key === "remove-worker" || key === "remove-master" || key === "slow-disk")
     return [values.host];
+  if (key === "replace-master") return [values.host];
   if (key === "stop-component" && values.component === "kubelet") return [values.host];
   if (key === "cut" || key === "bad-link") return [values.a, values.b];
   const target = key === "crash" ? values.what : key === "fault" && values.on ? values.target : "";

@@ -63,3 +63,13 @@ it("reports that etcd rejects a new member while one is down, then replaces the 
   const transcript = play(3, [{ type: "power-off", host: "master-2" }], [ADD], [remove("master-2"), ADD]);
   await expect(transcript).toMatchFileSnapshot("transcripts/masters-replace.txt");
 });
+
+it("names the lost quorum when that is why a replacement fails", () => {
+  const off = (host: string): Command => ({ type: "power-off", host });
+  const transcript = play(
+    3,
+    [off("master-2"), off("master-3")],
+    [{ type: "replace-master", host: "master-2" }],
+  );
+  expect(transcript).toContain("master-2 could not be removed, because etcd has no quorum.");
+});

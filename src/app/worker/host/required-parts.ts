@@ -120,9 +120,8 @@ function partsOfCommand(command: Command): Parts {
   if (command.type === "http") return isEagerApiRequest(command.request) ? [] : SIMULATION_PARTS;
   if (command.type === "shell") return partsOfLine(command.line);
   if (command.type === "fault") return CORE_PARTS;
-  return ["shell-input", "http-input", "trace-request", "add-master", "remove-master"].includes(command.type)
-    ? SIMULATION_PARTS
-    : [];
+  if (["add-master", "remove-master", "replace-master"].includes(command.type)) return SIMULATION_PARTS;
+  return ["shell-input", "http-input", "trace-request"].includes(command.type) ? SIMULATION_PARTS : [];
 }
 
 const partsOfLine = (line: string): Parts =>

@@ -10,6 +10,7 @@ export function userActionOf(command: Command): UserAction {
     case "power-on":
     case "remove-worker":
     case "remove-master":
+    case "replace-master":
       return { key: command.type, values: { host: command.host } };
     case "start-component":
     case "stop-component":

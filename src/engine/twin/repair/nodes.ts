@@ -1,4 +1,5 @@
 /** Derives a twin's machines, and the state of their Nodes before power-on. */
+import { MAX_MASTERS } from "../../../shared/contracts/masters";
 import type { TwinMachine } from "../../../shared/contracts/twin";
 import { nodes } from "../../../kubernetes/api/kinds/node";
 import { pods } from "../../../kubernetes/api/kinds/pod";
@@ -9,9 +10,6 @@ import { isApiServerPod } from "./synthetic-nodes";
 
 /** The maximum pods per node that a configuration allows. Nodes of cluster simulators report a million. */
 const MAX_PODS = 1000;
-
-/** The maximum number of simulated masters. Further masters become workers. */
-const MAX_MASTERS = 7;
 
 const ZONE_LABELS = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
 const MASTER_LABEL = /^node-role\.kubernetes\.io\/(?:control-plane|master|controlplane|etcd)$/;
@@ -67,6 +65,7 @@ export function machinesOf(cluster: TwinDraft): readonly TwinMachine[] {
   let masters = 0;
   const all = cluster.of(nodes).map((node) => {
     const isMaster = serving.has(node.metadata.name) || isLabelled(node);
+    // Further masters become workers.
     return machineOf(node, isMaster && ++masters <= MAX_MASTERS ? "master" : "worker");
   });
   const own = all.filter(({ role }) => role === "master");
