@@ -102,8 +102,7 @@ const ALLOWED_NAMES: readonly (readonly [names: string, ...prefixes: string[]])[
   ["desk", "app/ui/classroom/class-channel.ts"],
   ["say", "app/ui/classroom/teaching.ts"],
   ["told", "app/ui/store/navigation/serialize.ts"],
-  // Public through `kubarium.scene()` and `kubarium.branches()`.
-  ["deed", "app/i18n/branch-name.ts"],
+  // Public through `kubarium.scene()`.
   ["ask", "app/i18n/*/views.ts"],
   ["no-answer woke-late", "app/i18n/*/story.ts"],
   // Identifiers in the library's results and in `--json`.

@@ -5,7 +5,7 @@ import { autosaveNow, savedSessionSummary, startAutosave, useAutosave } from "./
 import type { StoredSessionInfo } from "./storage";
 import { flushPendingSave } from "./pending-save";
 
-const disk = vi.hoisted(() => ({ texts: new Map<string, string>(), full: false, content: "" }));
+const disk = vi.hoisted(() => ({ texts: new Map<string, string>(), full: false, content: "", ids: 0 }));
 
 vi.mock("../store/worker-connection", () => ({ sendToWorker: () => Promise.resolve(disk.content) }));
 vi.mock("./session-locks", () => ({
@@ -14,7 +14,7 @@ vi.mock("./session-locks", () => ({
   unlockSession: () => {},
 }));
 vi.mock("./storage", () => ({
-  newSessionId: () => crypto.randomUUID(),
+  newSessionId: () => String(++disk.ids),
   listStoredSessions: () => Promise.resolve([]),
   storeSession: (about: Omit<StoredSessionInfo, "name">, text: string) => {
     if (disk.full) return Promise.reject(new Error("QuotaExceededError"));

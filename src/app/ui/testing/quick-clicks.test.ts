@@ -1,6 +1,6 @@
 /** Every press of + and − counts, also while the stage lags behind the cluster. */
-import fc from "fast-check";
 import { beforeAll, expect, it, vi } from "vitest";
+import { fc } from "../../../testing/harness/property";
 import type { WorkloadView } from "../../worker/protocol/protocol";
 import { scaleBy, targetReplicasOf, usePendingReplicas } from "../actions/scaling";
 import { currentScene, DEFAULT_CONFIG } from "../store/cluster-store";
@@ -45,7 +45,7 @@ it("counts every press, at any rhythm", async () => {
       expect(stored()).toBe(expected);
     }),
     // The runs share one cluster, so a failure cannot be shrunk.
-    { seed: 1, numRuns: 8, endOnFailure: true },
+    { numRuns: 8, endOnFailure: true },
   );
   expect(lagged, "presses on a stage that was behind").toBeGreaterThan(5);
 });
