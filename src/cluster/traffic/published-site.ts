@@ -1,4 +1,5 @@
 /** Finds the address at which external users reach a Service or an Ingress. */
+import { namespacedKey } from "../../shared/kubernetes/namespaced-name";
 import { Lazy } from "../../shared/lazy";
 import type { Ingress, Service } from "../../kubernetes/api/types";
 import type { Network } from "../../machine/kernel/network";
@@ -26,16 +27,14 @@ export const namedSites = new Lazy<{
   readonly entryOf: (recorded: Recorded, ingress: Ingress) => IngressEntry | undefined;
 }>("the site lookup");
 
-export const targetKey = ({ namespace, name }: TrafficTarget): string => `${namespace}/${name}`;
-
 export const DEFAULT_TARGET: TrafficTarget = { kind: "Service", namespace: "default", name: "web" };
 
 /** The sample application's Service and Deployment. */
-export const SITE = targetKey(DEFAULT_TARGET);
+export const SITE = namespacedKey(DEFAULT_TARGET);
 
 /** For a Service, prefers an Ingress or Gateway name to its own address. Undefined if the target is not exposed. */
 export function siteOf(recorded: Recorded, network: Network, target: TrafficTarget): Site | undefined {
-  const key = targetKey(target);
+  const key = namespacedKey(target);
   if (target.kind === "Ingress") return ingressEntry(recorded, key)?.site;
   recorded.refresh();
   const isNamed = recorded.ingresses.size + recorded.httpRoutes.size > 0;
@@ -46,10 +45,10 @@ export function siteOf(recorded: Recorded, network: Network, target: TrafficTarg
 
 /** The Service that serves the target's requests, as `namespace/name`. It may not exist. */
 export const serviceOf = (recorded: Recorded, target: TrafficTarget): string | undefined =>
-  target.kind === "Ingress" ? ingressEntry(recorded, targetKey(target))?.service : targetKey(target);
+  target.kind === "Ingress" ? ingressEntry(recorded, namespacedKey(target))?.service : namespacedKey(target);
 
 export const storedTarget = (recorded: Recorded, target: TrafficTarget): Service | Ingress | undefined =>
-  (target.kind === "Ingress" ? recorded.ingresses : recorded.services).get(targetKey(target));
+  (target.kind === "Ingress" ? recorded.ingresses : recorded.services).get(namespacedKey(target));
 
 function ingressEntry(recorded: Recorded, key: string): IngressEntry | undefined {
   recorded.refresh();

@@ -1,9 +1,10 @@
 /** The command `set-traffic-target`, which chooses the Service or Ingress that external users call. */
+import { namespacedKey } from "../../shared/kubernetes/namespaced-name";
 import { err, ok } from "../../shared/result";
 import { describeInput } from "../../shared/text/describe-input";
 import type { Cluster } from "../cluster";
 import type { Plan } from "../plan";
-import { siteOf, storedTarget, targetKey, type TrafficTarget } from "./published-site";
+import { siteOf, storedTarget, type TrafficTarget } from "./published-site";
 
 export interface TrafficTargetCommand extends TrafficTarget {
   readonly type: "set-traffic-target";
@@ -18,7 +19,7 @@ export function planTrafficTarget(
 ): Plan {
   const { kind, namespace, name, requestsPerSecond } = command;
   const target = { kind, namespace, name };
-  const key = targetKey(target);
+  const key = namespacedKey(target);
   recorded.refresh();
   if (storedTarget(recorded, target) === undefined) return err(`there is no ${kind} ${describeInput(key)}`);
   const type = recorded.services.get(key)?.spec.type;

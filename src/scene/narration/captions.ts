@@ -1,5 +1,6 @@
 /** Converts facts from the trace into captions. */
-import { targetId, targetLabel } from "./target-label";
+import { displayName } from "../../shared/kubernetes/namespaced-name";
+import { targetId } from "./target-id";
 import { isMouseSession } from "../../shared/contracts/shell-sessions";
 import { firstPart } from "../../shared/text/path";
 import type { Command, HttpRequestSpec } from "../../cluster/commands";
@@ -118,7 +119,7 @@ function commandSentence(c: Command): Sentence | undefined {
       return makeSentence("you-set-traffic", { rate: c.requestsPerSecond }, 1, ["users"]);
     case "set-traffic-target": {
       const rate = c.requestsPerSecond;
-      const values = { kind: c.kind, name: targetLabel(c), ...(rate !== undefined && { rate }) };
+      const values = { kind: c.kind, name: displayName(c), ...(rate !== undefined && { rate }) };
       return makeSentence("you-sent-users", values, 2, ["users", targetId(c)]);
     }
     case "shell":

@@ -1,9 +1,9 @@
 /** Problems of users' requests, Services and volumes. */
+import { displayName } from "../../shared/kubernetes/namespaced-name";
 import { parseTime } from "../../shared/time/time";
 import { selectedWorkload } from "../../cluster/diagnosis/service";
 import { isTrafficFailing } from "../../shared/contracts/traffic";
 import { afterFirst } from "../../shared/text/path";
-import { targetLabel } from "../narration/target-label";
 import { detailsOf, START_TIMEOUT, type ProblemCollector, type ProblemInput } from "./input";
 
 export function addServiceProblems(input: ProblemInput, found: ProblemCollector): void {
@@ -20,7 +20,7 @@ export function addServiceProblems(input: ProblemInput, found: ProblemCollector)
   if (target && traffic.hasNoAddress && traffic.requestsPerSecond > 0)
     found.actual.push({
       key: "no-route",
-      values: { kind: target.kind, name: targetLabel(target) },
+      values: { kind: target.kind, name: displayName(target) },
       severity: "warning",
       subject: { kind: "host", id: "users" },
     });

@@ -1,6 +1,6 @@
 import type { Cluster } from "../../cluster/cluster";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
-import { targetId } from "../narration/target-label";
+import { targetId } from "../narration/target-id";
 import type { CloudView, TrafficView } from "../model/health";
 
 /** Summarizes user requests over the last ten seconds, excluding failures from while the cluster was being built. */

@@ -1,9 +1,9 @@
+import { displayName } from "../../shared/kubernetes/namespaced-name";
 import { conditionHolds, findCondition } from "../../kubernetes/api/objects/meta";
 import type { Node, Service } from "../../kubernetes/api/types";
 import { storedTarget } from "../../cluster/traffic/published-site";
 import { SECOND } from "../../machine/kernel/time";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
-import { targetLabel } from "../narration/target-label";
 import { entryService } from "../views/entry-service";
 import { trafficView } from "../views/outside-view";
 import type { Source } from "../source";
@@ -118,7 +118,7 @@ function users(source: Source): Reason[] {
   if (target && hasNoAddress) {
     const exists = storedTarget(recorded, target) !== undefined;
     return [
-      because(exists ? "target-unexposed" : "no-object", { kind: target.kind, name: targetLabel(target) }),
+      because(exists ? "target-unexposed" : "no-object", { kind: target.kind, name: displayName(target) }),
     ];
   }
   if (okShare === 1) return [because("users-served", {})];

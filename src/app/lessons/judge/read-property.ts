@@ -1,4 +1,5 @@
 /** Reads the properties used by lesson conditions from a scene. */
+import { displayName, type NamespacedName } from "../../../shared/kubernetes/namespaced-name";
 import type { RequestTrace } from "../../../shared/contracts/request-trace";
 import { isMouseSession } from "../../../shared/contracts/shell-sessions";
 import { own } from "../../../shared/data/own";
@@ -301,17 +302,15 @@ export function readProperty(
   return property === EXISTS_PROPERTY ? false : undefined;
 }
 
-interface Named {
-  readonly namespace: string;
-  readonly name: string;
-}
-
-const nameOf = ({ namespace, name }: Named): string =>
-  namespace === "default" ? name : `${namespace}/${name}`;
-
 /** All objects of a namespaced kind. */
-const listOf = (subject: Subject, { workloads, pods, services }: Scene): Readonly<Record<string, Named>> =>
-  own<Readonly<Record<string, Named>>>({ workload: workloads, pod: pods, service: services }, subject) ?? {};
+const listOf = (
+  subject: Subject,
+  { workloads, pods, services }: Scene,
+): Readonly<Record<string, NamespacedName>> =>
+  own<Readonly<Record<string, NamespacedName>>>(
+    { workload: workloads, pod: pods, service: services },
+    subject,
+  ) ?? {};
 
 /** Suggests a similar name for a missing object, or "". Returns undefined if the object exists. */
 export function suggestMissingName(
@@ -325,7 +324,7 @@ export function suggestMissingName(
     if (subject === "machine") return Object.keys(context.scene.hosts);
     if (subject === "component")
       return processesOf(context.scene).flatMap((process) => [process.id, process.name]);
-    return Object.values(listOf(subject, context.scene)).map(nameOf);
+    return Object.values(listOf(subject, context.scene)).map(displayName);
   };
   return nearest(name, subjects.flatMap(namesOf));
 }
@@ -335,7 +334,7 @@ export function createdInstead(
   subjects: readonly Subject[],
   name: string,
   context: ReadContext,
-): readonly Named[] {
+): readonly NamespacedName[] {
   if (suggestMissingName(subjects, name, context) === undefined) return [];
   return subjects.flatMap((subject) => {
     const before = listOf(subject, context.begin);

@@ -1,4 +1,5 @@
 /** Suggests the source and URL of a traced request. */
+import { namespacedKey } from "../../../shared/kubernetes/namespaced-name";
 import type { TraceRequest } from "../../../shared/contracts/request-trace";
 import { isInSystemNamespace } from "../../../shared/kubernetes/system-namespace";
 import { firstPart } from "../../../shared/text/path";
@@ -83,8 +84,6 @@ export const suggestUrls = (scene: Scene, from: string): readonly UrlSuggestion[
     ...Object.values(scene.services).filter(({ backends }) => backends),
   ].flatMap((target) => urlsOf(scene, target, from));
 
-export const sourceOf = ({ namespace, name }: PodView): string => `${namespace}/${name}`;
-
 /** The user's pods that can send a request. */
 export const clientPods = ({ pods }: Scene): readonly PodView[] =>
   Object.values(pods).filter(
@@ -97,7 +96,7 @@ function clientOf(scene: Scene, { namespace, pods = [] }: ServiceView): string |
   const rank = (pod: PodView): number =>
     (pod.namespace === namespace ? 0 : 2) + (backends.has(pod.uid) ? 1 : 0);
   const [best] = clientPods(scene).toSorted((a, b) => rank(a) - rank(b));
-  return best && sourceOf(best);
+  return best && namespacedKey(best);
 }
 
 interface DefaultRequest extends TraceRequest {
@@ -125,7 +124,7 @@ export function defaultRequest({
   const service = entity?.kind === "service" ? scene.services[entity.id] : undefined;
   if (service) return requestTo(scene, service);
   const pod = entity?.kind === "pod" ? scene.pods[entity.id] : undefined;
-  const from = pod ? sourceOf(pod) : "users";
+  const from = pod ? namespacedKey(pod) : "users";
   const urls = suggestUrls(scene, from);
   if (pod) {
     const other = urls.find(({ target }) => !target.pods?.includes(pod.uid)) ?? urls[0];

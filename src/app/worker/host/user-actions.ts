@@ -1,6 +1,6 @@
+import { displayName } from "../../../shared/kubernetes/namespaced-name";
 import type { UserAction } from "../../../scene/narration/user-actions";
 import type { Command } from "../protocol/protocol";
-import { targetLabel } from "../../../scene/narration/target-label";
 import { requestAction } from "../../../scene/narration/request-action";
 
 /** Summarizes a command as a key and a few values. */
@@ -40,7 +40,7 @@ export function userActionOf(command: Command): UserAction {
     case "set-traffic":
       return { key: "traffic", values: { rate: command.requestsPerSecond } };
     case "set-traffic-target":
-      return { key: "traffic-target", values: { kind: command.kind, name: targetLabel(command) } };
+      return { key: "traffic-target", values: { kind: command.kind, name: displayName(command) } };
     case "send-request":
       return { key: command.type, values: { host: command.host, service: command.service } };
     case "trace-request":

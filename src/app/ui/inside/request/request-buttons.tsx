@@ -1,9 +1,10 @@
 /** The buttons that repeat a request, change it, and edit the cause of its failure. */
+import { namespacedKey } from "../../../../shared/kubernetes/namespaced-name";
 import { Pencil, RotateCw } from "lucide-react";
 import type { ReactNode } from "react";
 import { insideMessages } from "../../../i18n/inside";
 import type { FieldToCheck, RequestTrace } from "../../../../shared/contracts/request-trace";
-import { clientPods, sourceOf } from "../../actions/default-request";
+import { clientPods } from "../../actions/default-request";
 import { isOfLastAction, sendRequest } from "../../actions/request-actions";
 import { attempt } from "../../actions/requests";
 import { Button, ignoreDoubleClick } from "../../components/button";
@@ -27,9 +28,9 @@ async function sendAgain(trace: RequestTrace): Promise<void> {
   const time = (clock.marks.at(-1)?.at ?? 0) + PROPAGATION_TIME;
   if (!isOfLastAction(trace) && time > clock.time) await send({ t: "run-until", time });
   const scene = currentScene();
-  const isGone = scene && from.includes("/") && !Object.values(scene.pods).map(sourceOf).includes(from);
+  const isGone = scene && from.includes("/") && !Object.values(scene.pods).map(namespacedKey).includes(from);
   // The fix may have replaced the client, so the user chooses another.
-  if (isGone) openLayer({ name: "request", from: clientPods(scene).map(sourceOf)[0] ?? "users", url });
+  if (isGone) openLayer({ name: "request", from: clientPods(scene).map(namespacedKey)[0] ?? "users", url });
   else await sendRequest({ from, url });
 }
 

@@ -1,9 +1,10 @@
 /** The form for a traced request: its source, and its URL with suggestions. */
+import { namespacedKey } from "../../../../shared/kubernetes/namespaced-name";
 import { useMemo, useState, type FormEvent, type ReactNode } from "react";
 import { insideMessages } from "../../../i18n/inside";
 import { text } from "../../../i18n/text";
 import type { TraceRequest } from "../../../../shared/contracts/request-trace";
-import { clientPods, sourceOf, suggestUrls } from "../../actions/default-request";
+import { clientPods, suggestUrls } from "../../actions/default-request";
 import { openRequestTour } from "../../actions/request-actions";
 import { failureText } from "../../actions/requests";
 import { Button, ButtonRow } from "../../components/button";
@@ -25,7 +26,7 @@ const close = (): void => closeLayer("request");
 function sourceGroups(initial: string): readonly (readonly ["pods" | "machines", readonly string[]])[] {
   const scene = currentScene();
   const { workers, masters } = currentLists();
-  const pods = scene ? clientPods(scene).map(sourceOf).toSorted().slice(0, MAX_PODS) : [];
+  const pods = scene ? clientPods(scene).map(namespacedKey).toSorted().slice(0, MAX_PODS) : [];
   return [
     ["pods", initial.includes("/") && !pods.includes(initial) ? [initial, ...pods] : pods],
     ["machines", ["workstation", ...workers, ...masters]],
