@@ -6,7 +6,8 @@ import { FaultEffectTracker } from "./narration/fault-effects";
 import { Narrator } from "./narration/beats";
 import { reconcileBeat, describesState } from "./narration/reconcile-beat";
 import { captionOf } from "./narration/captions";
-import { withToleration } from "./effective-timers";
+import { CaptionCauses } from "./narration/caption-causes";
+import { blockedDrainBeats, closingBeat } from "./narration/problem-beats";
 import { TrafficCaptions } from "./narration/traffic-captions";
 import { StartStopCaptions } from "./start-stop/start-stop-captions";
 import { isSchedulingBlocked, withStartStop } from "./start-stop/start-stop-outlook";
@@ -103,6 +104,7 @@ export class SceneBuilder {
   readonly #aftermath = new FaultEffectTracker();
   readonly #masterEffects = new MasterEffects();
   readonly #membership = new MembershipCaptions();
+  readonly #causes: CaptionCauses;
   readonly #endings: ConvergenceCaptions;
   #beat: CaptionView | null = null;
   #beatChanged = false;
@@ -124,6 +126,7 @@ export class SceneBuilder {
     this.#pods = new PodViews(cluster, places);
     this.#hosts = new HostViews(cluster);
     this.#policies = new PolicyViews(cluster.recorded);
+    this.#causes = new CaptionCauses(cluster.recorded);
     this.#endings = new ConvergenceCaptions(gapLogOf(cluster));
     this.#traffic = new TrafficCaptions(cluster);
     this.#startStop = new StartStopCaptions(cluster);
@@ -269,7 +272,11 @@ export class SceneBuilder {
     const before = this.#overview;
     this.#overview = this.#buildOverview();
     const { health, traffic, cloud, checklist, lastTrace, problems, reportedProblems } = this.#overview;
-    this.#updateBeat({ ...this.#tables, health, traffic, cloud }, newest);
+    // While a cluster is being built, its checklist names what is missing.
+    const isBuilding = checklist?.lines.some(({ met }) => !met);
+    const seen = { ...this.#tables, health, traffic, cloud, problems: isBuilding ? [] : problems };
+    this.#addProblemBeats(seen, before?.problems ?? problems);
+    this.#updateBeat(seen, newest);
     return {
       time: this.#cluster.kernel.now,
       upsert,
@@ -283,6 +290,15 @@ export class SceneBuilder {
       ...(reportedProblems !== before?.reportedProblems && { reportedProblems }),
       ...this.#newCaptions(),
     };
+  }
+
+  #addProblemBeats(seen: VisibleState, before: Scene["problems"]): void {
+    const { now } = this.#cluster.kernel;
+    const beats = blockedDrainBeats(seen.problems, before);
+    const mayClose = this.#beatSince > 0 && !this.#narrator.hasPending;
+    const closing = mayClose && closingBeat(this.#cluster, seen, this.#beat, this.#beatSince);
+    for (const beat of closing ? [closing, ...beats] : beats)
+      this.#narrator.add(this.#withoutFact(beat, now, 0));
   }
 
   /** Ensures that the beat shown with this frame is true in it. */
@@ -318,19 +334,19 @@ export class SceneBuilder {
     const sentence = this.#firewall?.onBlocked(message);
     if (sentence === undefined) return;
     const cause = this.#captionByFact.get(message.story) ?? 0;
-    this.#emitWithoutFact(sentence, message.sent, cause);
+    this.#emit([this.#withoutFact(sentence, message.sent, cause)]);
   }
 
   #pollMembership(): void {
     for (const sentence of this.#membership.poll(this.#cluster)) {
       this.#pollHealth();
-      this.#emitWithoutFact(sentence, this.#cluster.kernel.now, 0);
+      this.#emit([this.#withoutFact(sentence, this.#cluster.kernel.now, 0)]);
     }
   }
 
-  #emitWithoutFact(sentence: Sentence, at: number, cause: number): void {
+  #withoutFact(sentence: Sentence, at: number, cause: number): CaptionView {
     const id = this.#lastFact + 0.5 + (this.#factlessCount++ % 1000) / 4096;
-    this.#emit([{ id, at, cause, ...sentence } as CaptionView]);
+    return { id, at, cause, ...sentence } as CaptionView;
   }
 
   /** Builds the cluster-wide views, reusing unchanged ones. */
@@ -374,7 +390,7 @@ export class SceneBuilder {
       news.push(...this.#endings.takeBefore(f.id));
       if (f.kind === "firewall" || (f.kind === "traffic-target" && this.#firewall)) rules = f;
       this.#volumes.observe(f);
-      const base = rejectionCaption(trace, f) ?? withToleration(captionOf(f), this.#cluster.recorded);
+      const base = rejectionCaption(trace, f) ?? this.#causes.revise(f, captionOf(f));
       const installedAt = this.#startStop.isInstalling ? Infinity : this.#cluster.openedAt;
       const revised = this.#masterEffects.revise(f, this.#startStop.revise(f, base), this.#health);
       const classified = this.#system.classify(f, revised, installedAt);

@@ -40,6 +40,8 @@ describe("caption text", () => {
         step: "join",
         line: "",
         state: "voter",
+        problem: { key: "no-api", values: {} },
+        downHosts: many,
       },
     };
     const listing = Object.keys(language.captions).filter((key) =>
@@ -82,8 +84,9 @@ describe("caption text", () => {
   });
 
   it("formats the NotReady duration in minutes or seconds", () => {
-    const evicted = (seconds: number): string =>
-      formatCaption({ key: "pods-evicted", values: { pods: ["a"], host: "n", seconds } }).sentence;
+    const evicted = (notReadyFor: number): string =>
+      formatCaption({ key: "pods-evicted", values: { pods: ["a"], host: "n", seconds: 30, notReadyFor } })
+        .sentence;
     expect(evicted(300)).toBe("n has been NotReady for 5 minutes: a is evicted.");
     expect(evicted(45)).toBe("n has been NotReady for 45 s: a is evicted.");
   });

@@ -35,10 +35,10 @@ export function healthSentence({ health, traffic }: ClusterHealth, truth: boolea
 
 /** The etcd members that are up, and whether writes succeed. */
 export function controlPlaneText(
-  { etcdUp, etcdTotal, writes, writeTime = 0 }: HealthView,
+  { etcdUp, etcdTotal, etcdClusters: count, writes, writeTime = 0 }: HealthView,
   words: Messages,
 ): string {
   const isSlow = writes === "ok" && writeTime > 0;
   const state = isSlow ? words.problems["slow-writes"]({ micros: writeTime }) : words.writes[writes];
-  return `${words.etcd(etcdUp, etcdTotal)} · ${state}`;
+  return `${words.etcd(etcdUp, etcdTotal)} · ${count ? `${words.problems["etcd-split"]({ count })} · ` : ""}${state}`;
 }

@@ -2,7 +2,7 @@ import { afterEach, beforeAll, describe, expect, it } from "vitest";
 import type { UserActionValues } from "../../scene/narration/user-actions";
 import type { CaptionMessages } from "../../scene/narration/caption-messages";
 import type { Phrases } from "../../scene/narration/phrases";
-import type { ProblemValues } from "../../scene/model/problems";
+import type { Problem, ProblemValues } from "../../scene/model/problems";
 import type { Reasons } from "../../scene/why/reasons";
 import { german } from "./de/translations";
 import { classroom } from "./en/classroom";
@@ -79,6 +79,13 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
   de: german,
 };
 
+const NODE_DOWN: Problem = {
+  key: "node-down",
+  values: { host: "worker-1", detected: true },
+  severity: "error",
+  subject: { kind: "host", id: "worker-1" },
+};
+
 const ONE: Values<CaptionMessages> = {
   operation: "add",
   step: "join",
@@ -147,6 +154,10 @@ const ONE: Values<CaptionMessages> = {
   nobody: true,
   claims: ["data-db-0"],
   size: "1Gi",
+  ready: 1,
+  evictedBy: "gpu=yes",
+  problem: NODE_DOWN,
+  rootCause: NODE_DOWN,
 };
 const SEVERAL: Values<CaptionMessages> = {
   ...ONE,
@@ -185,6 +196,14 @@ const SEVERAL: Values<CaptionMessages> = {
   policies: ["deny", "allow"],
   nobody: false,
   isFault: true,
+  isBare: true,
+  isPartitioned: true,
+  notReadyFor: 300,
+  update: "rollback",
+  remaining: NODE_DOWN,
+  usersFail: true,
+  downHosts: ["worker-1", "worker-2"],
+  unreplaced: "db-0",
 };
 
 const REASON: Values<Reasons> = {

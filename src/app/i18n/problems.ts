@@ -1,5 +1,6 @@
 /** Formats the cluster's status from its problems. */
 import type { Problem, ProblemKey, Severity } from "../../scene/model/problems";
+import { problemMessage } from "./closing-caption";
 import { text } from "./text";
 
 export type Tone = "good" | "busy" | "warn" | "bad";
@@ -13,8 +14,7 @@ export interface Status {
   readonly more: number;
 }
 
-export const problemText = <Key extends ProblemKey>({ key, values }: Problem<Key>): string =>
-  text.health.problems[key](values);
+export const problemText = (problem: Problem): string => problemMessage(text.health.problems, problem);
 
 const countOf = (problems: readonly Problem[]): number =>
   problems.reduce((sum, { omitted = 0 }) => sum + 1 + omitted, 0);

@@ -49,6 +49,10 @@ const actors: { readonly [K in CaptionKey]?: (values: CaptionMessages[K]) => str
 /** Names the actor behind a caption, or returns "" if there is none. */
 export function actorText({ key, values, path }: CaptionView): string {
   if ("byController" in values) return USER_CONTROLLER;
+  // Users set taints too.
+  const isUsersTaint =
+    (key === "node-tainted" || key === "node-untainted") && path?.[0]?.startsWith("workstation/");
+  if (isUsersTaint) return whyMessages().you;
   const known = (actors[key] as ((values: CaptionMessages[CaptionKey]) => string) | undefined)?.(values);
   if (known !== undefined) return known;
   const [host = "", process = ""] = path?.[0]?.split("/") ?? [];

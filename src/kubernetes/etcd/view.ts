@@ -19,6 +19,10 @@ export class EtcdView {
     return this.#member.id;
   }
 
+  get clusterId(): number {
+    return this.#member.clusterId;
+  }
+
   /** True if the process has exited and its data directory was removed. */
   get lost(): boolean {
     return !this.#member.process.alive && !this.#member.dataInPlace;

@@ -2,7 +2,7 @@ import { isPullError } from "../../shared/kubernetes/image-errors";
 import { afterFirst, firstPart } from "../../shared/text/path";
 import { serviceOfSlice } from "../../kubernetes/api/kinds/endpoint-slice";
 import { isRolledOut } from "../../kubernetes/api/objects/rolled-out";
-import { conditionHolds, findCondition, isPodReady } from "../../kubernetes/api/objects/meta";
+import { conditionHolds, controllerOf, findCondition, isPodReady } from "../../kubernetes/api/objects/meta";
 import type {
   ApiObject,
   Deployment,
@@ -21,6 +21,7 @@ import {
 } from "../../cluster/diagnosis/pod";
 import type { ObjectFact } from "../../kubernetes/apiserver/storage/stored-value";
 import type { Fact } from "../../machine/kernel/trace";
+import type { CaptionMessages, ImageUpdate } from "../narration/caption-messages";
 import { byController } from "./custom-caption";
 import { makeSentence, type Sentence } from "./sentence";
 import { attachmentChange, claimChange } from "./volume-caption";
@@ -131,7 +132,7 @@ function deletion(pods: readonly string[], pod: Pod, change: ObjectFact): Senten
     return makeSentence("pods-preempted", { pods }, 1, about);
   const seconds = pod.metadata.deletionGracePeriodSeconds ?? 0;
   if (disruption?.reason === "EvictionByEvictionAPI")
-    return makeSentence("pods-moved-on", { pods, host }, 1, about);
+    return makeSentence("pods-moved-on", { pods, host, isBare: !controllerOf(pod) }, 1, about);
   const byYou = change.user === "kubernetes-admin";
   // A controller is cleaning up a pod that is not running.
   if (seconds === 0 && !byYou) return undefined;
@@ -210,6 +211,19 @@ function podStatusChange(
   return makeSentence("pods-unready", { pods }, isFromKubelet ? 1 : 0, about);
 }
 
+/** The reason why a Ready node does not accept every pod. Kubernetes removes its own condition taints shortly. */
+function schedulingBlocker({
+  spec: { taints = [], unschedulable },
+}: Node): CaptionMessages["node-ready"]["taint"] {
+  if (taints.some(({ key }) => key === "node-role.kubernetes.io/control-plane")) return "control-plane";
+  if (unschedulable) return "cordoned";
+  const isCustom = taints.some(
+    ({ key, effect }) =>
+      effect !== "PreferNoSchedule" && !/^node\.(?:cloudprovider\.)?kubernetes\.io\//.test(key),
+  );
+  return isCustom ? "custom" : undefined;
+}
+
 function nodeChange(prev: Node | undefined, next: Node | undefined): Sentence | undefined {
   const node = next ?? prev;
   if (node === undefined) return undefined;
@@ -221,9 +235,9 @@ function nodeChange(prev: Node | undefined, next: Node | undefined): Sentence | 
   const after = findCondition(next.status.conditions, "Ready");
   const hasPlegFailed = after?.message?.includes("PLEG") === true && !before?.message?.includes("PLEG");
   if ((before?.status !== after?.status || hasPlegFailed) && after !== undefined) {
-    const isReserved = next.spec.taints?.some(({ key }) => key === "node-role.kubernetes.io/control-plane");
+    const taint = schedulingBlocker(next);
     if (after.status === "True")
-      return makeSentence("node-ready", isReserved ? { host, taint: "control-plane" } : { host }, 2, about);
+      return makeSentence("node-ready", { host, ...(taint && { taint }) }, 2, about);
     if (after.status === "Unknown") return makeSentence("node-silent", { host }, 2, about);
     return makeSentence("node-unready", { host, message: after.message ?? "" }, 2, about);
   }
@@ -250,13 +264,21 @@ function deploymentChange(prev: Deployment | undefined, next: Deployment | undef
   const before = prev.spec.replicas ?? 1;
   if (before !== want) return makeSentence("deployment-scaled", { name, want, before }, 2, about);
   const images = imagesOf(next);
-  if (imagesOf(prev) !== images) return makeSentence("deployment-image", { name, images }, 2, about);
+  const update = imageUpdateOf(next);
+  if (imagesOf(prev) !== images)
+    return makeSentence("deployment-image", { name, images, ...(update && { update }) }, 2, about);
   // Skip scale-downs: the deletions were just captioned.
   const fewer = (next.status.updatedReplicas ?? 0) < (prev.status.updatedReplicas ?? 0);
   const closed = !fewer && !isRolledOut(prev, prev.status) && isRolledOut(next, next.status);
   return closed && want > 0
     ? makeSentence("deployments-done", { names: [name], wants: [want] }, 2, about)
     : undefined;
+}
+
+function imageUpdateOf({ spec }: Deployment): ImageUpdate | undefined {
+  if (spec.paused) return "paused";
+  if (spec.replicas === 0) return "empty";
+  return spec.strategy?.type === "Recreate" ? "recreate" : undefined;
 }
 
 const imagesOf = ({ spec }: Deployment): string =>

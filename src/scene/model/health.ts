@@ -11,6 +11,8 @@ export interface HealthView {
   readonly etcdUp: number;
   /** Number of voting etcd members. */
   readonly etcdTotal: number;
+  /** The number of separate etcd clusters, if several run. The counts above are those of the most advanced one. */
+  readonly etcdClusters?: number;
   /** Masters that are being added or removed, in order; absent if there are none. */
   readonly masterProcedures?: readonly MasterProcedure[];
   /** The versions of the kubelets and API servers, oldest first; absent while they are all the same. */
@@ -50,6 +52,8 @@ export interface TrafficView {
   /** Success rate of requests to the current target over the last 10 virtual seconds, 0..1; -1 without requests. */
   readonly okShare: number;
   readonly lastError: string;
+  /** Set if the few failures that `okShare` still counts have ended. */
+  readonly hasRecovered?: true;
   /** NetworkPolicies that block all user traffic; empty while any gets through. */
   readonly shutOutBy: readonly string[];
 }

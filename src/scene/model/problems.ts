@@ -34,6 +34,8 @@ export interface ProblemValues {
   electing: object;
   "slow-writes": Readonly<{ micros: number }>;
   "etcd-members": Members;
+  /** The running members form `count` separate clusters. */
+  "etcd-split": Readonly<{ count: number }>;
   /** The component's leader election Lease has expired. */
   "no-leader": Named;
   /** `target` is a machine, a zone or "". */
@@ -44,6 +46,8 @@ export interface ProblemValues {
   "node-not-registered": OnHost;
   "node-condition": OnHost & Readonly<{ condition: NodeCondition }>;
   "node-starting": OnHost;
+  /** The budget `name` rejects evictions from the node: it has `ready` healthy pods, and needs `want`. */
+  "drain-blocked": OnHost & Named & Readonly<{ ready: number; want: number }>;
   "master-joining": OnHost;
   "master-leaving": OnHost;
   /** A learner that no running procedure will promote. */

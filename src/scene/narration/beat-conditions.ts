@@ -2,6 +2,7 @@
  * Conditions that must hold on the stage while a beat is shown, since a caption that contradicts the frame is worse
  * than none. Beats that only report a past event always hold.
  */
+import { isTrafficFailing } from "../../shared/contracts/traffic";
 import type { BeatKey } from "./beats";
 import type { CaptionMessages } from "./caption-messages";
 import type { CaptionView } from "../model/captions";
@@ -15,7 +16,7 @@ type Section = "hosts" | "pods" | "workloads" | "services" | "policies" | "links
 /** The state shown in one frame. */
 export type VisibleState = { readonly [S in Section]: ReadonlyMap<string, Scene[S][string]> } & Pick<
   Scene,
-  "health" | "traffic" | "cloud"
+  "health" | "traffic" | "cloud" | "problems"
 >;
 
 /** `about`: the ids that the beat refers to. */
@@ -171,6 +172,8 @@ const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
   "node-unready": ({ host }, seen) => !isReady(seen, host),
   "node-cordoned": ({ host }, seen) => node(seen, host)?.schedulable === false,
   "node-uncordoned": ({ host }, seen) => node(seen, host)?.schedulable === true,
+  "drain-blocked": ({ host }, { problems }) =>
+    problems.some(({ key, subject }) => key === "drain-blocked" && subject.id === host),
   "pods-created": (values, seen, about) =>
     ofPods("pods-created")(values, seen, about) &&
     !isSurplus(seen, about) &&
@@ -212,9 +215,14 @@ const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
   "policy-gone": (_, { policies }, [id = ""]) => !policies.has(id),
   "users-shut-out": always,
   "users-let-in": always,
-  "users-fail": (_, { traffic }) => traffic.okShare >= 0 && traffic.okShare < 1,
+  "users-fail": (_, { traffic }) => isTrafficFailing(traffic),
   "not-let-in": always,
   "not-let-out": always,
+  "problem-remains": ({ problem }, { problems }) =>
+    problems.some(
+      ({ key, subject, severity }) =>
+        key === problem.key && subject.id === problem.subject.id && severity !== "progress",
+    ),
 };
 
 type AnyCondition = (values: object, seen: VisibleState, about: readonly string[]) => boolean;

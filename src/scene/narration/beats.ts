@@ -105,6 +105,7 @@ const BEATS: DedupKeys = {
   "disk-pressure": ({ host: at, on }) => `${at} ${on}`,
   "node-cordoned": host,
   "node-uncordoned": host,
+  "drain-blocked": host,
   "pods-created": family,
   "pods-placed": family,
   "pods-bound": family,
@@ -144,6 +145,7 @@ const BEATS: DedupKeys = {
   "users-fail": always,
   "not-let-in": ({ from, to }) => `${from} ${to}`,
   "not-let-out": ({ from, to }) => `${from} ${to}`,
+  "problem-remains": always,
 };
 
 /** The same table, indexable by any caption key. */
@@ -247,6 +249,8 @@ export class Narrator {
     }
     const news = `${caption.key} ${nameOf(caption.values)}`;
     if (this.#narrated.has(news) || this.#pending.some(({ heard }) => covers(heard, caption))) return;
+    // A story that continues needs a new closing beat.
+    this.#narrated.delete("problem-remains ");
     this.#narrated.add(news);
     const also = SUPERSEDES[caption.key] ?? [];
     const others = this.#pending.filter(

@@ -2,6 +2,7 @@ import type { FaultName } from "../../shared/contracts/faults";
 import type { UserAction } from "./user-actions";
 import type { StartStopMessages } from "../start-stop/types";
 import type { Convergence } from "../gap/types";
+import type { Problem, ProblemValues } from "../model/problems";
 import type { MasterOperation, MasterProcedureFact, MasterStepFact } from "../../shared/contracts/masters";
 
 /** One host, by name. */
@@ -46,6 +47,8 @@ interface Settled {
   readonly names: readonly string[];
   readonly wants: readonly number[];
   readonly gaps?: readonly Convergence[];
+  /** The worst problem that the cluster still has. Set only in a beat. */
+  readonly remaining?: Problem;
 }
 
 interface BlockedConnection {
@@ -62,6 +65,8 @@ interface PodBatch extends OfPods {
 
 /** `in-sync` is a learner that has enough of the log to be promoted. */
 export type MemberState = "learner" | "in-sync" | "voter" | "removed";
+
+export type ImageUpdate = "paused" | "empty" | "recreate" | "rollback";
 
 export interface MasterMessages {
   "you-added-master": object;
@@ -118,8 +123,8 @@ export interface CaptionMessages extends StartStopMessages, MasterMessages {
   refused: { readonly status: number; readonly message: string; readonly noMajority?: true };
 
   // Machines, processes and links.
-  /** `known`: the node is already marked not ready. */
-  "power-lost": OfHost & { readonly known?: boolean; readonly shutDown?: true };
+  /** `known`: no node of this name is reported as Ready. `hasNoNode`: there is no Node object at all. */
+  "power-lost": OfHost & { readonly known?: boolean; readonly hasNoNode?: true; readonly shutDown?: true };
   "power-back": OfHost;
   "container-died": OfHost & Ended & { readonly pod: string; readonly reason: string };
   "processes-died": OfHost & Ended & { readonly processes: readonly string[] };
@@ -155,7 +160,8 @@ export interface CaptionMessages extends StartStopMessages, MasterMessages {
   };
   "settings-unsimulated": OfHost & { readonly process: string; readonly settings: readonly string[] };
   "etcd-restored": OfHost & { readonly revision: number };
-  "quorum-lost": { readonly alive: number; readonly members: number };
+  /** `isPartitioned`: more members run than the `alive` ones, which reach each other. */
+  "quorum-lost": { readonly alive: number; readonly members: number; readonly isPartitioned?: true };
   "quorum-back": { readonly alive: number; readonly members: number };
   "backend-back": OfHost;
   "backend-out": OfHost;
@@ -167,15 +173,18 @@ export interface CaptionMessages extends StartStopMessages, MasterMessages {
   "node-registered": OfHost;
   "node-deleted": OfHost;
   /** `taint` is a remaining taint that still prevents scheduling. */
-  "node-ready": OfHost & { readonly taint?: "uninitialized" | "not-ready" | "control-plane" };
+  "node-ready": OfHost & {
+    readonly taint?: "uninitialized" | "not-ready" | "control-plane" | "cordoned" | "custom";
+  };
   "node-silent": OfHost;
   "node-unready": OfHost & { readonly message: string };
   "disk-pressure": OfHost & { readonly on: boolean };
   "node-cordoned": OfHost;
   "node-uncordoned": OfHost;
-  /** `seconds` is the shortest toleration among the node's pods. */
+  /** `seconds` is the shortest toleration among the node's pods: 0 if one has none, absent if all may stay. */
   "node-tainted": OfHost & { readonly seconds?: number };
   "node-untainted": OfHost;
+  "drain-blocked": ProblemValues["drain-blocked"];
 
   // Pods.
   /** `owner`: the controller's kind, or "" for a bare pod. `placed`: how many are already scheduled. */
@@ -199,16 +208,20 @@ export interface CaptionMessages extends StartStopMessages, MasterMessages {
     readonly message?: string;
   };
   "pods-done": OfPods;
-  /** `seconds`: how long the pods tolerated the node's taint. */
-  "pods-evicted": OfPods & OfHost & { readonly seconds: number };
+  /**
+   * `seconds`: how long the pods tolerated the node's taint. The cause, if known, is either `notReadyFor`, the seconds
+   * for which the node has not been Ready, or the taint `evictedBy`.
+   */
+  "pods-evicted": OfPods &
+    OfHost & { readonly seconds: number; readonly notReadyFor?: number; readonly evictedBy?: string };
   /** Terminated by their kubelet. */
   "pods-ended": OfPods & OfHost & { readonly because: "disk" | "shutdown" };
   "pods-preempted": OfPods;
   /** `by`: the deleting controller, e.g. `replicaset-controller`. */
   "pods-deleted": PodBatch &
     OfWriter & { readonly seconds: number; readonly byYou: boolean; readonly by?: string };
-  /** Evicted through the Eviction API, as in a drain. */
-  "pods-moved-on": OfPods & OfHost;
+  /** Evicted through the Eviction API, as in a drain. `isBare`: no controller replaces the pods. */
+  "pods-moved-on": OfPods & OfHost & { readonly isBare?: boolean };
   "pods-gone": OfPods;
 
   /** Ready on a different machine, together with their volumes. */
@@ -225,7 +238,8 @@ export interface CaptionMessages extends StartStopMessages, MasterMessages {
   // Workloads and Services.
   "deployment-made": OfWorkload & { readonly want: number };
   "deployment-scaled": OfWorkload & { readonly want: number; readonly before: number };
-  "deployment-image": OfWorkload & { readonly images: string };
+  /** `update` is set unless a rolling update to a new ReplicaSet begins. `empty`: no pods are desired. */
+  "deployment-image": OfWorkload & { readonly images: string; readonly update?: ImageUpdate };
   "deployments-done": Settled;
   /** Like "deployments-done", for other kinds and for a Deployment that was scaled down. */
   "workloads-settled": Settled;
@@ -257,6 +271,18 @@ export interface CaptionMessages extends StartStopMessages, MasterMessages {
   /** Blocked by the receiver's or the sender's policies. A name is "" for an unknown address. */
   "not-let-in": BlockedConnection;
   "not-let-out": BlockedConnection;
+
+  /** Closes a story that ends with problems. */
+  "problem-remains": {
+    readonly problem: Problem;
+    /** Set if users' requests fail as well. */
+    readonly usersFail?: true;
+    /** The cause, if the scene knows it: another problem, or several machines that are down. */
+    readonly rootCause?: Problem;
+    readonly downHosts?: readonly string[];
+    /** A pod on a lost node that its StatefulSet does not replace. */
+    readonly unreplaced?: string;
+  };
 }
 
 export type CaptionKey = keyof CaptionMessages;

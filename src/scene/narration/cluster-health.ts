@@ -12,6 +12,8 @@ export interface ClusterHealth {
   readonly members: number;
   /** Size of the largest group of running voters that can reach each other. */
   readonly together: number;
+  /** Number of separate etcd clusters, if several run. */
+  readonly clusters?: number;
   readonly api: boolean;
   /** Control plane machines that are powered on; `masters` lists all. */
   readonly mastersUp: readonly string[];
@@ -49,20 +51,38 @@ export function clusterHealthOf({ kernel: { network, faults } }: Cluster): Clust
   };
 }
 
-function etcdOf(up: readonly Host[], network: Network): Pick<ClusterHealth, "members" | "together"> {
+function etcdOf(
+  up: readonly Host[],
+  network: Network,
+): Pick<ClusterHealth, "members" | "together" | "clusters"> {
   const running = up.flatMap((host) => {
     const member = memberOf(host);
     return member === undefined || member.lost ? [] : [{ host, member }];
   });
-  const newest = running.toSorted((a, b) => b.member.applied - a.member.applied)[0];
-  const voters = running.filter(
-    ({ host, member }) =>
-      isProcessRunning(host, "etcd") && newest?.member.voters.includes(member.id) === true,
-  );
+  const sorted = running.toSorted((a, b) => b.member.applied - a.member.applied);
+  const [newest] = sorted;
+  const active = sorted.filter(({ host }) => isProcessRunning(host, "etcd"));
+  // Members that were restored separately can have the same cluster and member IDs.
+  const clusters: (typeof active)[] = [];
+  for (const one of active) {
+    const { id, clusterId } = one.member;
+    const own = clusters.find((all) =>
+      all.every(({ member }) => member.clusterId === clusterId && member.id !== id),
+    );
+    if (own) own.push(one);
+    else clusters.push([one]);
+  }
+  const voters = (
+    clusters.find(([first]) => first?.member.clusterId === newest?.member.clusterId) ?? []
+  ).filter(({ member }) => newest?.member.voters.includes(member.id));
   const isReachable = (a: Host, b: Host): boolean =>
     a === b || !(isCut(network, a, b) || arePeersBarred(a, b));
   const groups = voters.map(({ host }) => voters.filter((other) => isReachable(host, other.host)).length);
-  return { members: newest?.member.voters.length ?? 0, together: Math.max(0, ...groups) };
+  return {
+    members: newest?.member.voters.length ?? 0,
+    together: Math.max(0, ...groups),
+    ...(clusters.length > 1 && { clusters: clusters.length }),
+  };
 }
 
 /** True if the link is cut in either direction. */

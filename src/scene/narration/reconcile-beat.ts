@@ -5,6 +5,7 @@ import type { BeatKey } from "./beats";
 import { isPodBeatKey, beatHolds, POD_BEAT_CONDITIONS, uidsIn, type VisibleState } from "./beat-conditions";
 import type { CaptionView } from "../model/captions";
 import type { PodView } from "../model/pods";
+import { remainingProblem, worstFault } from "./remaining-problem";
 
 type Beat = Extract<CaptionView, { readonly key: BeatKey }>;
 type Of<K extends BeatKey> = Extract<CaptionView, { readonly key: K }>;
@@ -35,6 +36,8 @@ const STATE_BEATS: ReadonlySet<string> = new Set<BeatKey>([
   "service-empty",
   "service-served",
   "users-fail",
+  "drain-blocked",
+  "problem-remains",
 ]);
 
 /** True if a beat describes a state, and so is recounted while it is displayed. */
@@ -49,11 +52,39 @@ export function reconcileBeat(beat: CaptionView, seen: VisibleState): CaptionVie
 function recount(beat: Beat, seen: VisibleState): Beat {
   switch (beat.key) {
     case "power-lost": {
-      const { host } = beat.values;
-      const known = seen.hosts.get(host)?.node?.word !== "Ready";
-      return known ? { ...beat, values: { ...beat.values, known } } : beat;
+      const node = seen.hosts.get(beat.values.host)?.node;
+      if (node?.word === "Ready") return beat;
+      return { ...beat, values: { ...beat.values, known: true, ...(!node && { hasNoNode: true }) } };
     }
-    case "quorum-lost":
+    case "deployments-done":
+    case "workloads-settled": {
+      const { remaining: _before, ...values } = beat.values;
+      const remaining = worstFault(seen);
+      return { ...beat, values: { ...values, ...(remaining && { remaining }) } };
+    }
+    case "problem-remains": {
+      const values = remainingProblem(seen);
+      return values ? { ...beat, values, about: [values.problem.subject.id] } : beat;
+    }
+    case "drain-blocked": {
+      const now = seen.problems.find(
+        ({ key, subject }) => key === beat.key && subject.id === beat.values.host,
+      );
+      return now?.key === beat.key ? { ...beat, values: now.values } : beat;
+    }
+    case "quorum-lost": {
+      const alive = seen.health.etcdUp;
+      const running = [...seen.hosts.values()].filter(
+        ({ learner, processes }) =>
+          !learner && processes.some((one) => one.name === "etcd" && one.alive && !one.frozen),
+      );
+      const isPartitioned =
+        running.length > alive && [...seen.links.values()].some((link) => link.cutAB || link.cutBA);
+      return {
+        ...beat,
+        values: { alive, members: beat.values.members, ...(isPartitioned && { isPartitioned }) },
+      };
+    }
     case "quorum-back":
       return { ...beat, values: { ...beat.values, alive: seen.health.etcdUp } };
     case "replicaset-made": {

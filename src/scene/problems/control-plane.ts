@@ -25,6 +25,8 @@ export function addControlPlaneProblems(input: ProblemInput, found: ProblemColle
   const error = { values: {}, severity: "error" } as const;
   const warning = { severity: "warning", subject: etcd } as const;
   const noApi = { ...error, key: "no-api", subject: instanceOf(input, "kube-apiserver") } as const;
+  const count = input.health.etcdClusters;
+  if (count) found.actual.push({ ...error, key: "etcd-split", values: { count }, subject: etcd });
   if (writes === "no-quorum" || writes === "no-api") found.reported.push(noApi);
   if (writes === "no-quorum") {
     if (!addStarting(input, found, "etcd", Math.floor(total / 2) + 1 - up))

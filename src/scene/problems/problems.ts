@@ -1,6 +1,7 @@
 /** Derives the cluster's status: every active fault, and every difference from the desired state. */
 import type { Problem, ProblemKey, ProblemLists, Severity } from "../model/problems";
 import { addControlPlaneProblems } from "./control-plane";
+import { addDrainProblems } from "./drains";
 import { addFaultProblems } from "./faults";
 import { ProblemCollector, START_TIMEOUT, type ProblemInput } from "./input";
 import { addMachineProblems } from "./machines";
@@ -26,6 +27,7 @@ const KEY_RANK: Readonly<Record<ProblemKey, number>> = {
   "no-quorum": 0,
   "no-api": 0,
   "no-space": 0,
+  "etcd-split": 0,
   fault: 1,
   "node-down": 2,
   "link-cut": 3,
@@ -37,6 +39,7 @@ const KEY_RANK: Readonly<Record<ProblemKey, number>> = {
   "no-route": 6,
   "node-not-registered": 7,
   "node-condition": 7,
+  "drain-blocked": 7,
   "volume-lost": 8,
   "create-failed": 8,
   "job-failed": 8,
@@ -63,6 +66,7 @@ export function problemsOf(input: ProblemInput): ProblemLists {
   addControlPlaneProblems(input, found);
   addFaultProblems(input, found);
   addMachineProblems(input, found);
+  addDrainProblems(input, found);
   addWorkloadProblems(input, found);
   addSiteProblems(input, found);
   addServiceProblems(input, found);

@@ -79,10 +79,10 @@ export function healthView(
   const writes = writesOf(health, quorum);
   const numbers = { etcdUp, etcdTotal, quorum, writes, apiUp, apiTotal, nodesReady, nodesTotal };
   const slow = writeTime > 0 && { writeTime };
-  const { faults } = health;
   return {
     ...numbers,
-    ...(faults && { faults }),
+    ...(health.clusters && { etcdClusters: health.clusters }),
+    ...(health.faults && { faults: health.faults }),
     ...slow,
     ...standInSummary,
     nodesReallyDown,

@@ -1,7 +1,12 @@
 import type { Cluster } from "../../cluster/cluster";
+import { SECOND } from "../../machine/kernel/time";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import { targetId } from "../narration/target-id";
 import type { CloudView, TrafficView } from "../model/health";
+
+/** Traffic has recovered once this share succeeds, and no request has failed for `RECOVERY_TIME`. */
+const RECOVERED_SHARE = 0.95;
+const RECOVERY_TIME = 5 * SECOND;
 
 /** Summarizes user requests over the last ten seconds, excluding failures from while the cluster was being built. */
 export function trafficView(cluster: Cluster): TrafficView {
@@ -10,12 +15,16 @@ export function trafficView(cluster: Cluster): TrafficView {
   const site = target();
   const { host, path = "", ip = "" } = site ?? {};
   const outcomes = cluster.config.empty ? users.outcomesSinceLaunch() : users.outcomes();
+  const okShare = outcomes.total === 0 ? -1 : Math.round((outcomes.ok * 100) / outcomes.total) / 100;
+  const hasRecovered =
+    okShare >= RECOVERED_SHARE && okShare < 1 && users.outcomes(RECOVERY_TIME).lastError === "";
   return {
     requestsPerSecond,
     site: host === undefined ? "" : (host || ip) + path,
     service: users.service,
     ...(users.chosenTarget && { target: targetId(users.chosenTarget), ...(!site && { hasNoAddress: true }) }),
-    okShare: outcomes.total === 0 ? -1 : Math.round((outcomes.ok * 100) / outcomes.total) / 100,
+    okShare,
+    ...(hasRecovered && { hasRecovered }),
     lastError: outcomes.lastError,
     shutOutBy: outcomes.ok < outcomes.total ? (policyNarrationOf(cluster)?.shutOutBy(cluster) ?? []) : [],
   };

@@ -92,6 +92,8 @@ export const TAINTS = {
   uninitialized: "Der Taint „uninitialized“ hält Pods fern, bis der Cloud-Controller-Manager ihn entfernt.",
   "not-ready": "Der Taint „not-ready“ hält Pods fern, bis die Controller ihn entfernen.",
   "control-plane": "Dort läuft die Control Plane.",
+  cordoned: "Der Node ist noch gesperrt (cordon) und nimmt keine neuen Pods auf.",
+  custom: "Der Node nimmt nur Pods auf, die seine Taints tolerieren.",
 } as const;
 
 export const instanceName = ({ component, host }: ComponentInstance): string =>

@@ -1,14 +1,18 @@
 /** German story captions. */
-import type { CaptionMessages } from "../../../scene/narration/caption-messages";
+import type { CaptionMessages, ImageUpdate } from "../../../scene/narration/caption-messages";
 import { isPullError } from "../../../shared/kubernetes/image-errors";
+import { closingCaption, problemMessage } from "../closing-caption";
 import { controllerName } from "../controllers";
 import type { StoryMessages, CaptionLines } from "../en/story";
 import { formatUserAction } from "../action-messages";
 import { nameList } from "../name-list";
-import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
+import { refusalReason, schedulerReasons } from "../refusal";
 import { exactSpanText } from "../units";
 import { faultCaptions } from "./faults";
 import { plural } from "./plural";
+import { problems } from "./problems";
+import { REFUSALS } from "./refusals";
+import { trafficCaptions } from "./traffic-captions";
 import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
 import { masterCaptions } from "./masters";
@@ -26,19 +30,45 @@ const settled = ({
   names,
   wants: [want = 0],
   gaps = [],
+  remaining,
 }: CaptionMessages["deployments-done"]): CaptionLines => {
   const [name, gap] = [listed(names, "Workloads"), gaps[0]];
   const after = gap ? `, nach ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
-  if (names.length > 1) return `${name} sind wie gewünscht${gap ? after : ": Alle ihre Pods sind bereit."}`;
+  const still = remaining ? `Noch offen: ${problemMessage(problems, remaining)}.` : "";
+  const lines = (sentence: string): CaptionLines => (still ? [sentence, still] : sentence);
+  if (names.length > 1)
+    return lines(`${name} sind wie gewünscht${gap ? after : ": Alle ihre Pods sind bereit."}`);
   const ready = `${name} ist wie gewünscht: ${want} von ${want} bereit`;
-  if (!gap?.isAgain) return ready + after;
+  if (!gap?.isAgain) return lines(ready + after);
   const replicas = want === 2 ? "Beide Replicas" : `Alle ${want} Replicas`;
   return [
     `${want === 1 ? `${name} läuft` : `${replicas} von ${name} laufen`} wieder${after}`,
     gap.unnoticed < 1e6
-      ? `${ready}.`
-      : `${exactSpanText(gap.unnoticed)} davon meldete der Cluster mehr Replicas, als antworteten.`,
+      ? still || `${ready}.`
+      : `${exactSpanText(gap.unnoticed)} davon meldete der Cluster mehr Replicas, als antworteten. ${still}`.trim(),
   ];
+};
+
+function evictionText({
+  pods,
+  host,
+  seconds,
+  notReadyFor,
+  evictedBy,
+}: CaptionMessages["pods-evicted"]): string {
+  const evicted = `${these(pods)} ${by(pods, "wird", "werden")} entfernt`;
+  if (notReadyFor !== undefined) return `${host} ist seit ${formatWait(notReadyFor)} NotReady: ${evicted}.`;
+  if (evictedBy === undefined) return `${evicted}: ${host} hat einen NoExecute-Taint.`;
+  const limit = seconds === 0 ? `auf ${host} nicht` : `nur ${formatWait(seconds)} lang`;
+  return `${evicted}: ${by(pods, "Er toleriert", "Sie tolerieren")} den Taint ${evictedBy} ${limit}.`;
+}
+
+const IMAGE_UPDATES: Readonly<Record<ImageUpdate | "rolling", string>> = {
+  rolling: "Ein Rolling Update beginnt: Neue Pods lösen die alten ab, immer nur wenige auf einmal.",
+  rollback: "Das alte ReplicaSet dieser Version wird wieder verwendet. Pods, die es noch hat, bleiben.",
+  recreate: "Die Strategie ist Recreate: Erst werden alle alten Pods beendet, dann neue erstellt.",
+  paused: "Der Rollout ist pausiert. Bis er fortgesetzt wird, wird kein Pod ersetzt.",
+  empty: "Das Deployment ist auf null skaliert, also ist kein Pod zu ersetzen.",
 };
 
 /** Adds a note if the process exited because of a bug in the simulator. */
@@ -63,30 +93,6 @@ const imagesText = (images: readonly string[]): string =>
     "Images",
   );
 
-const DNS = 53;
-const policy = (names: readonly string[]): string =>
-  names.length === 1
-    ? `Policy ${names[0]} lässt`
-    : `${listed(
-        names.map((name) => `Policy ${name}`),
-        "Policies",
-      )} lassen`;
-
-const REFUSALS: Readonly<Record<RefusalReason, string>> = {
-  policy: "lehnt ab: Eine Regel des Clusters verbietet das",
-  quota: "lehnt ab: Die Quota erlaubt das nicht",
-  unknown: "lehnt ab: Er weiß nicht, wer du bist",
-  forbidden: "lehnt ab: Dir fehlt die Berechtigung",
-  missing: "findet nicht, was du genannt hast",
-  exists: "lehnt ab: Der Name ist schon vergeben",
-  conflict: "lehnt ab: Das widerspricht einer anderen Änderung",
-  invalid: "lehnt ab: Deine Angaben sind ungültig",
-  budget: "lehnt ab: Es blieben zu wenige Pods übrig",
-  etcd: "hat von etcd keine Antwort bekommen",
-  space: "kann das nicht speichern: etcd ist voll",
-  failed: "konnte deine Anfrage nicht ausführen",
-  other: "lehnt deine Anfrage ab",
-};
 const NO_MAJORITY = "Deine Anfrage ist gescheitert: etcd hat kein Quorum.";
 const waiting = (sentence: string, noMajority = false): string | [string, string] =>
   noMajority ? [sentence, "etcd hat kein Quorum. Anfragen warten darauf und scheitern dann."] : sentence;
@@ -97,6 +103,7 @@ const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "bega
 const captionMessages: StoryMessages["captions"] = {
   ...startStopCaptions,
   ...masterCaptions,
+  ...trafficCaptions,
   "you-cut-power": ({ host }) => `Du hast ${host} ausgeschaltet.`,
   "you-gave-power": ({ host }) => `Du hast ${host} wieder Strom gegeben.`,
   "you-killed-process": ({ host, process }) => `Du hast ${process} auf ${host} beendet.`,
@@ -147,11 +154,13 @@ const captionMessages: StoryMessages["captions"] = {
     `${status}${message && `: ${message}`}`,
   ],
 
-  "power-lost": ({ host, known = false, shutDown }) => [
+  "power-lost": ({ host, known = false, hasNoNode, shutDown }) => [
     shutDown ? `${host} ist jetzt aus.` : `${host} hat keinen Strom mehr.`,
-    known
-      ? "Für den Cluster ist die Maschine schon nicht mehr bereit."
-      : "Die Control Plane hat das noch nicht erkannt und meldet die Pods weiter als laufend.",
+    hasNoNode
+      ? ""
+      : known
+        ? "Für den Cluster ist die Maschine schon nicht mehr bereit."
+        : "Die Control Plane hat das noch nicht erkannt und meldet die Pods weiter als laufend.",
   ],
   "power-back": ({ host }) => (host === "users" ? "Nutzer senden jetzt Anfragen." : `${host} startet.`),
   "container-died": ({ pod, host, reason, code, isFault }) => {
@@ -223,8 +232,10 @@ const captionMessages: StoryMessages["captions"] = {
     `${settings.slice(0, 3).join(", ")}${settings.length > 3 ? " …" : "."}`,
   "etcd-restored": ({ host, revision }) =>
     `Die Daten von etcd auf ${host} wurden aus einem Snapshot der Revision ${revision} wiederhergestellt.`,
-  "quorum-lost": ({ alive, members }) => [
-    `etcd hat kein Quorum mehr: ${alive} von ${members} Mitgliedern ${alive === 1 ? "läuft" : "laufen"}.`,
+  "quorum-lost": ({ alive, members, isPartitioned }) => [
+    isPartitioned
+      ? `etcd hat kein Quorum mehr: Keine Mehrheit der ${members} Mitglieder ist verbunden.`
+      : `etcd hat kein Quorum mehr: ${alive} von ${members} Mitgliedern ${alive === 1 ? "läuft" : "laufen"}.`,
     "Schreibzugriffe scheitern. Pods laufen weiter, aber keiner wird erstellt oder ersetzt.",
   ],
   "quorum-back": ({ alive, members }) => [
@@ -268,9 +279,16 @@ const captionMessages: StoryMessages["captions"] = {
   "node-uncordoned": ({ host }) => `${host} nimmt wieder neue Pods auf.`,
   "node-tainted": ({ host, seconds }) => [
     `${host} hat einen Taint: NoExecute.`,
-    `Seine Pods werden entfernt, wenn ihre Toleration ` +
-      `abläuft${seconds === undefined ? "" : `, die ersten nach ${formatWait(seconds)}`}. ` +
-      "Bis dahin kann der Node zurückkommen.",
+    seconds === undefined
+      ? "Keiner seiner Pods muss gehen."
+      : seconds === 0
+        ? "Pods, die den Taint nicht tolerieren, werden sofort entfernt."
+        : `Seine Pods werden entfernt, wenn ihre Toleration abläuft, die ersten nach ${formatWait(seconds)}.`,
+  ],
+  "drain-blocked": ({ host, name, ready, want }) => [
+    `Das PodDisruptionBudget ${name} blockiert den Drain von ${host}.`,
+    `Es verlangt ${plural(want, "bereiten Pod", "bereite Pods")} und hat ${ready}. ` +
+      "Die Räumung wird abgelehnt und wiederholt.",
   ],
   "node-untainted": ({ host }) => `${host} hat den Taint NoExecute nicht mehr: Die Pods dürfen bleiben.`,
 
@@ -341,10 +359,10 @@ const captionMessages: StoryMessages["captions"] = {
       : `${reason}: ${message || "Das Kubelet versucht es immer wieder und wartet jedes Mal länger"}.`,
   ],
   "pods-done": ({ pods }) => `${these(pods)} ${by(pods, "hat", "haben")} die Arbeit erledigt.`,
-  "pods-evicted": ({ pods, host, seconds }) => [
-    `${host} ist seit ${formatWait(seconds)} NotReady: ${these(pods)} ${by(pods, "wird", "werden")} entfernt.`,
+  "pods-evicted": (values) => [
+    evictionText(values),
     by(
-      pods,
+      values.pods,
       "Der Taint-Eviction-Controller löscht ihn über die API. " +
         "Bis das Kubelet ihn beendet hat, bleibt er „Terminating“.",
       "Der Taint-Eviction-Controller löscht sie über die API. " +
@@ -363,9 +381,11 @@ const captionMessages: StoryMessages["captions"] = {
         `${wanted > 0 ? `${wanted} Pods` : these(pods)}.`,
     `${wanted > 0 ? "Sie haben" : by(pods, "Er hat", "Sie haben")} höchstens ${seconds} s Zeit, um sich zu beenden.`,
   ],
-  "pods-moved-on": ({ pods, host }) => [
+  "pods-moved-on": ({ pods, host, isBare }) => [
     `${these(pods)} ${by(pods, "muss", "müssen")} ${host} verlassen.`,
-    "Die Räumung achtet auf das PodDisruptionBudget; der Controller erstellt anderswo Ersatz.",
+    isBare
+      ? "Ein Pod ohne Controller wird nicht ersetzt."
+      : "Die Räumung achtet auf das PodDisruptionBudget; der Controller erstellt Ersatz.",
   ],
   "pods-gone": ({ pods }) => `${these(pods)} ${by(pods, "steht", "stehen")} nicht mehr in etcd.`,
 
@@ -400,9 +420,9 @@ const captionMessages: StoryMessages["captions"] = {
   "deployment-scaled": ({ name, want, before }, byAutoscaler) =>
     `${name}: ${byAutoscaler ? "Der Autoscaler möchte" : "Du möchtest"} jetzt ` +
     `${plural(want, "Pod", "Pods")} statt ${before}.`,
-  "deployment-image": ({ name, images }) => [
+  "deployment-image": ({ name, images, update }) => [
     `${name} bekommt ${imagesText(images.split(", "))}.`,
-    "Ein Rolling Update beginnt: Neue Pods lösen die alten ab, immer nur wenige auf einmal.",
+    IMAGE_UPDATES[update ?? "rolling"],
   ],
   "deployments-done": settled,
   "workloads-settled": settled,
@@ -431,27 +451,14 @@ const captionMessages: StoryMessages["captions"] = {
       : "Das steht nur in etcd. Erst ein Controller macht etwas daraus.",
   ],
 
-  "policy-made": ({ name }) => [
-    `Es gibt eine NetworkPolicy ${name}.`,
-    "Jeder Node setzt sie für seine eigenen Pods durch, sobald er von ihr hört.",
-  ],
-  "policy-gone": ({ name }) => `Die NetworkPolicy ${name} ist weg.`,
-  "users-shut-out": ({ name, policies, nobody }) => [
-    `${name} ist für Nutzer geschlossen: ${policy(policies)} ${nobody ? "nichts" : "sie nicht"} herein.`,
-    "Ihre Pakete werden auf den Nodes der Pods verworfen. Niemand sagt es ihnen: Sie warten, bis sie aufgeben.",
-  ],
-  "users-let-in": ({ name }) => `${name} ist wieder offen für Nutzer.`,
-  "users-fail": ({ error }) => ["Nutzer bekommen Fehler.", `Der letzte Fehler: ${error}.`],
-  "not-let-in": ({ from, to, policies }) => [
-    `${from} erreicht ${to} nicht: ${policy(policies)} ihn nicht herein.`,
-    "Das Paket wird auf dem Node des Empfängers verworfen. Der Absender erfährt es nicht: Er wartet, bis er aufgibt.",
-  ],
-  "not-let-out": ({ from, to, port, policies }) => [
-    port === DNS
-      ? `${from} kann keine Namen nachschlagen: ${policy(policies)} ihn nicht zum DNS.`
-      : `${from} erreicht ${to || `Port ${port}`} nicht: ${policy(policies)} ihn nicht hinaus.`,
-    "Das Paket wird schon auf dem Node des Absenders verworfen. Er erfährt es nicht: Er wartet, bis er aufgibt.",
-  ],
+  "problem-remains": (values) =>
+    closingCaption(values, {
+      problems,
+      firstWords: /^(?:der|die|das) /,
+      down: (hosts) => `${listed(hosts, "Nodes")} sind ausgefallen.`,
+      unreplaced: (pod) => `Das StatefulSet ersetzt ${pod} nicht, solange der alte Pod noch laufen könnte.`,
+      lastError: (error) => `Der letzte Fehler: ${error}.`,
+    }),
 };
 
 export const story: StoryMessages = {

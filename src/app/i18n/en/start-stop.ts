@@ -102,6 +102,8 @@ export const TAINTS = {
   uninitialized: "Its taint “uninitialized” blocks scheduling until the cloud controller manager removes it.",
   "not-ready": "Its taint “not-ready” blocks scheduling until the controllers remove it.",
   "control-plane": "It runs the control plane.",
+  cordoned: "It is still cordoned, and accepts no new pods.",
+  custom: "It accepts only pods that tolerate its taints.",
 } as const;
 
 export const instanceName = ({ component, host }: ComponentInstance): string =>

@@ -1,13 +1,17 @@
 /** English story captions: a sentence for the stage, and an optional detail line. */
-import type { CaptionKey, CaptionMessages } from "../../../scene/narration/caption-messages";
+import type { CaptionKey, CaptionMessages, ImageUpdate } from "../../../scene/narration/caption-messages";
 import { isPullError } from "../../../shared/kubernetes/image-errors";
+import { closingCaption, problemMessage } from "../closing-caption";
 import { controllerName } from "../controllers";
 import { formatUserAction } from "../action-messages";
 import { nameList } from "../name-list";
-import { refusalReason, schedulerReasons, type RefusalReason } from "../refusal";
+import { refusalReason, schedulerReasons } from "../refusal";
 import { exactSpanText } from "../units";
 import { faultCaptions } from "./fault-captions";
 import { plural } from "./plural";
+import { problems } from "./problems";
+import { REFUSALS } from "./refusals";
+import { trafficCaptions } from "./traffic-captions";
 import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
 import { masterCaptions } from "./masters";
@@ -36,19 +40,52 @@ const it = (things: readonly string[], one: string, many: string): string =>
 
 const listed = nameList("and");
 
-function settled({ names, wants: [want = 0], gaps = [] }: CaptionMessages["deployments-done"]): CaptionLines {
+function settled(values: CaptionMessages["deployments-done"]): CaptionLines {
+  const {
+    names,
+    wants: [want = 0],
+    gaps = [],
+    remaining,
+  } = values;
   const [name, gap] = [listed(names, "workloads"), gaps[0]];
   const after = gap ? `, after ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
-  if (names.length > 1) return `${name} are as desired${gap ? after : ": all their pods are ready."}`;
+  const still = remaining ? `Still a problem: ${problemMessage(problems, remaining)}.` : "";
+  const lines = (sentence: string): CaptionLines => (still ? [sentence, still] : sentence);
+  if (names.length > 1) return lines(`${name} are as desired${gap ? after : ": all their pods are ready."}`);
   const ready = `${name} is as desired: ${want} of ${want} ready`;
-  if (!gap?.isAgain) return ready + after;
+  if (!gap?.isAgain) return lines(ready + after);
   return [
     `${want === 1 ? `${name} runs` : `${want === 2 ? "Both" : `All ${want}`} replicas of ${name} run`} again${after}`,
     gap.unnoticed < 1e6
-      ? `${ready}.`
-      : `For ${exactSpanText(gap.unnoticed)} of that time, a failed pod was still reported as Ready.`,
+      ? still || `${ready}.`
+      : `For ${exactSpanText(gap.unnoticed)} of that time, a failed pod was still reported as Ready. ${still}`.trim(),
   ];
 }
+
+function evictionText({
+  pods,
+  host,
+  seconds,
+  notReadyFor,
+  evictedBy,
+}: CaptionMessages["pods-evicted"]): string {
+  const evicted = `${these(pods)} ${are(pods)} evicted`;
+  if (notReadyFor !== undefined)
+    return `${host} has been NotReady for ${formatWait(notReadyFor)}: ${it(pods, "", "its ")}${evicted}.`;
+  if (evictedBy === undefined) return `${evicted} from ${host} because of a NoExecute taint.`;
+  return seconds === 0
+    ? `${evicted}: ${it(pods, "it does", "they do")} not tolerate the taint ${evictedBy} on ${host}.`
+    : `${evicted}: ${it(pods, "it tolerates", "they tolerate")} ` +
+        `the taint ${evictedBy} for only ${formatWait(seconds)}.`;
+}
+
+const IMAGE_UPDATES: Readonly<Record<ImageUpdate | "rolling", string>> = {
+  rolling: "A rolling update begins: new pods replace the old ones, a few at a time.",
+  rollback: "The old ReplicaSet for this version is used again. Any pods that it still has are kept.",
+  recreate: "The strategy is Recreate: all old pods are terminated before new ones are created.",
+  paused: "The rollout is paused, so no pod is replaced until it is resumed.",
+  empty: "It is scaled to zero, so there are no pods to replace.",
+};
 
 /** Adds a note if the process exited because of a bug in the simulator. */
 const blamed = (sentence: string, isFault = false): CaptionLines =>
@@ -71,30 +108,6 @@ const imagesText = (images: readonly string[]): string =>
     "images",
   );
 
-const DNS = 53;
-const policy = (names: readonly string[], one: string, many: string): string =>
-  names.length === 1
-    ? `policy ${names[0]} ${one}`
-    : `${listed(
-        names.map((name) => `policy ${name}`),
-        "policies",
-      )} ${many}`;
-
-const REFUSALS: Readonly<Record<RefusalReason, string>> = {
-  policy: "rejects the request: it violates a policy",
-  quota: "rejects the request: it violates a quota",
-  unknown: "rejects the request: you are not authenticated",
-  forbidden: "rejects the request: you are not authorized",
-  missing: "cannot find the requested resource",
-  exists: "rejects the request: the name is taken",
-  conflict: "rejects the request: it conflicts with another change",
-  invalid: "rejects the request as invalid",
-  budget: "rejects the eviction: too few pods would be left",
-  etcd: "got no response from etcd",
-  space: "cannot store the change: etcd is full",
-  failed: "could not process your request",
-  other: "rejects your request",
-};
 const NO_MAJORITY = "Your request failed: etcd has no quorum.";
 const waiting = (sentence: string, noMajority = false): string | [string, string] =>
   noMajority ? [sentence, "etcd has no quorum. Requests wait until they time out."] : sentence;
@@ -105,6 +118,7 @@ const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "bega
 const captionMessages: StoryMessages["captions"] = {
   ...startStopCaptions,
   ...masterCaptions,
+  ...trafficCaptions,
   "you-cut-power": ({ host }) => `You powered off ${host}.`,
   "you-gave-power": ({ host }) => `You powered on ${host}.`,
   "you-killed-process": ({ host, process }) => `You killed ${process} on ${host}.`,
@@ -140,11 +154,13 @@ const captionMessages: StoryMessages["captions"] = {
     `${status}${message && `: ${message}`}`,
   ],
 
-  "power-lost": ({ host, known = false, shutDown }) => [
+  "power-lost": ({ host, known = false, hasNoNode, shutDown }) => [
     shutDown ? `${host} has shut down.` : `${host} lost power.`,
-    known
-      ? "The node is already marked NotReady."
-      : "The control plane has not detected this yet, and still reports its pods as running.",
+    hasNoNode
+      ? ""
+      : known
+        ? "The node is already marked NotReady."
+        : "The control plane has not detected this yet, and still reports its pods as running.",
   ],
   "power-back": ({ host }) => (host === "users" ? "User traffic has started." : `${host} boots.`),
   "container-died": ({ pod, host, reason, code, isFault }) => {
@@ -209,8 +225,10 @@ const captionMessages: StoryMessages["captions"] = {
     `${settings.slice(0, 3).join(", ")}${settings.length > 3 ? " …" : "."}`,
   "etcd-restored": ({ host, revision }) =>
     `etcd’s data on ${host} was restored from a snapshot of revision ${revision}.`,
-  "quorum-lost": ({ alive, members }) => [
-    `etcd has lost its quorum: ${alive} of ${members} members ${alive === 1 ? "is" : "are"} up.`,
+  "quorum-lost": ({ alive, members, isPartitioned }) => [
+    isPartitioned
+      ? `etcd has lost its quorum: no majority of its ${members} members can reach each other.`
+      : `etcd has lost its quorum: ${alive} of ${members} members ${alive === 1 ? "is" : "are"} up.`,
     "Writes fail. Existing pods keep running, but no pod can be created or replaced.",
   ],
   "quorum-back": ({ alive, members }) => [
@@ -251,8 +269,15 @@ const captionMessages: StoryMessages["captions"] = {
   "node-uncordoned": ({ host }) => `${host} is schedulable again.`,
   "node-tainted": ({ host, seconds }) => [
     `${host} is tainted: NoExecute.`,
-    `Its pods are evicted when their toleration ` +
-      `expires${seconds === undefined ? "" : `, the first after ${formatWait(seconds)}`}.`,
+    seconds === undefined
+      ? "None of its pods has to leave."
+      : seconds === 0
+        ? "Pods that do not tolerate the taint are evicted at once."
+        : `Its pods are evicted when their toleration expires, the first after ${formatWait(seconds)}.`,
+  ],
+  "drain-blocked": ({ host, name, ready, want }) => [
+    `The disruption budget ${name} blocks the drain of ${host}.`,
+    `It needs ${plural(want, "healthy pod")} and has ${ready}, so evictions are rejected and retried.`,
   ],
   "node-untainted": ({ host }) => `The NoExecute taint is removed from ${host}: evictions stop.`,
 
@@ -325,11 +350,11 @@ const captionMessages: StoryMessages["captions"] = {
       : `${reason}: ${message || "the kubelet retries with an increasing delay"}.`,
   ],
   "pods-done": ({ pods }) => `${these(pods)} ${it(pods, "has", "have")} completed.`,
-  "pods-evicted": ({ pods, host, seconds }) => [
-    `${host} has been NotReady for ${formatWait(seconds)}: ${it(pods, "", "its ")}${these(pods)} ${are(pods)} evicted.`,
+  "pods-evicted": (values) => [
+    evictionText(values),
     "The taint eviction controller deletes " +
       it(
-        pods,
+        values.pods,
         "it through the API. It stays “Terminating” until the kubelet has stopped it.",
         "them through the API. They stay “Terminating” until the kubelet has stopped them.",
       ),
@@ -346,9 +371,11 @@ const captionMessages: StoryMessages["captions"] = {
       ` ${wanted > 0 ? `${wanted} pods` : these(pods)}.`,
     `${wanted > 0 ? "They have" : it(pods, "It has", "They have")} at most ${seconds} s to terminate.`,
   ],
-  "pods-moved-on": ({ pods, host }) => [
+  "pods-moved-on": ({ pods, host, isBare }) => [
     `${these(pods)} ${are(pods)} evicted from ${host}.`,
-    "Evictions respect disruption budgets. The controller creates replacements elsewhere.",
+    isBare
+      ? "A pod without a controller is not replaced."
+      : "Evictions respect disruption budgets. The controller creates replacements.",
   ],
   "pods-gone": ({ pods }) => `${these(pods)} ${are(pods)} deleted from etcd.`,
 
@@ -378,9 +405,9 @@ const captionMessages: StoryMessages["captions"] = {
   "deployment-scaled": ({ name, want, before }, byAutoscaler) =>
     `${byAutoscaler ? "The autoscaler" : "You"} scaled ` +
     `${name} from ${before} to ${plural(want, "replica")}.`,
-  "deployment-image": ({ name, images }) => [
+  "deployment-image": ({ name, images, update }) => [
     `${name} is updated to ${imagesText(images.split(", "))}.`,
-    "A rolling update begins: new pods replace the old ones, a few at a time.",
+    IMAGE_UPDATES[update ?? "rolling"],
   ],
   "deployments-done": settled,
   "workloads-settled": settled,
@@ -409,31 +436,15 @@ const captionMessages: StoryMessages["captions"] = {
       : "This only changes data in etcd. It has no effect until a controller acts on it.",
   ],
 
-  "policy-made": ({ name }) => [
-    `The NetworkPolicy ${name} was created.`,
-    "Each node enforces it for its own pods as soon as it sees the change.",
-  ],
-  "policy-gone": ({ name }) => `The NetworkPolicy ${name} was deleted.`,
-  "users-shut-out": ({ name, policies, nobody }) => [
-    `Users cannot reach ${name}: ${
-      nobody
-        ? `${policy(policies, "denies", "deny")} all ingress`
-        : `${policy(policies, "does", "do")} not allow it`
-    }.`,
-    "The pods’ nodes silently drop the packets, so requests time out.",
-  ],
-  "users-let-in": ({ name }) => `Users can reach ${name} again.`,
-  "users-fail": ({ error }) => ["Users get errors.", `The last error: ${error}.`],
-  "not-let-in": ({ from, to, policies }) => [
-    `${from} cannot reach ${to}: ${policy(policies, "does", "do")} not allow ingress.`,
-    "The destination node silently drops the packet, so the request times out.",
-  ],
-  "not-let-out": ({ from, to, port, policies }) => [
-    port === DNS
-      ? `${from} cannot resolve names: ${policy(policies, "does", "do")} not allow DNS traffic.`
-      : `${from} cannot reach ${to || `port ${port}`}: ${policy(policies, "does", "do")} not allow egress.`,
-    "The source node silently drops the packet, so the request times out.",
-  ],
+  "problem-remains": (values) =>
+    closingCaption(values, {
+      problems,
+      firstWords: /^(?:the|a|users|pod|rollout|claim) /,
+      down: (hosts) => `${listed(hosts, "nodes")} are down.`,
+      unreplaced: (pod) =>
+        `The StatefulSet does not replace ${pod} while the old pod might still be running.`,
+      lastError: (error) => `The last error: ${error}.`,
+    }),
 };
 
 export const story: StoryMessages = {

@@ -75,6 +75,18 @@ it("limits the tour to nine stops when scaling involves volumes, a quota and a d
   expect(names(stops)).toMatch(/StatefulSet, .*scheduler, .*kubelet, .*kube-proxy$/i);
 });
 
+it("keeps the map before the new pod's creation until the ReplicaSet's stop", () => {
+  const world = newWorld();
+  const line = "kubectl scale deployment web --replicas=4";
+  world.do({ type: "shell", id: "a", session: "a", line, width: 80 });
+  const stops = stopsAfter(world, { key: "typed", values: { line } }, 1);
+  const created = world.cluster.kernel.trace
+    .factsAfter(0)
+    .findLast((fact) => fact.kind === "object" && fact.subject.startsWith("pods/") && !fact.data.prev);
+  const hidden = stops.filter(({ maxTime = Infinity }) => maxTime < (created?.at ?? 0));
+  expect(names(hidden)).toBe("You, API server, etcd, Deployment");
+});
+
 it("shows an unfinished round as running, with its current status", () => {
   const last = tourOf("kubectl scale deployment web --replicas=4", 0.5).at(-1);
   expect(last).toMatchObject({ name: "kubelet", state: "running" });

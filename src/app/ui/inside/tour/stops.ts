@@ -17,6 +17,8 @@ export interface Stop {
   readonly state: "done" | "failed" | "running" | "stalled";
   /** The time at which the stop's result becomes visible. */
   readonly time: number;
+  /** The latest time that the map may show, because a later stop then begins to create or delete pods. */
+  readonly maxTime?: number;
   /** The acting process, then the one that it called. */
   readonly path: readonly string[];
   readonly about: readonly string[];
@@ -87,7 +89,18 @@ function roundStop(stop: TrailStop, now: number): Stop[] {
   ];
 }
 
-export const stopsOf = (action: MarkView, { trail, time }: InsideView): Stop[] => [
-  actionStop(action, trail[0]),
-  ...trail.flatMap((stop) => roundStop(stop, time)),
-];
+const changesPods = ({ written }: TrailStop): boolean =>
+  written.some(({ kind, verb }) => kind === "Pod" && verb !== "status");
+
+export function stopsOf(action: MarkView, { trail, time }: InsideView): Stop[] {
+  // A round can end after the next one has acted, such as a Deployment's, which still writes its status.
+  const first = trail.findIndex(changesPods);
+  const maxTime = trail[first]?.head.at;
+  const limit = maxTime === undefined ? {} : { maxTime };
+  return [
+    { ...actionStop(action, trail[0]), ...limit },
+    ...trail.flatMap((round, at) =>
+      roundStop(round, time).map((stop) => (at < first ? { ...stop, ...limit } : stop)),
+    ),
+  ];
+}

@@ -61,6 +61,7 @@ function MapTour({ action, stops, trailState }: MapTourProps): ReactNode {
   useTourClock(
     isRunning ? "running" : (stop?.time ?? "paused"),
     isRunning || isAfterReport ? undefined : stops[index + 1]?.time,
+    stop?.maxTime,
   );
   useStopHighlight(stop, index);
   // Registered before paint, so that a press on a stop that has just appeared is not lost.

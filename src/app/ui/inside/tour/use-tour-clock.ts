@@ -28,20 +28,26 @@ export function useRestoredClock(): void {
 /**
  * @param target a time to show, or the present with the clock running or paused; null leaves the clock alone
  * @param nextTime the time of the next stop, whose result must not be visible yet
+ * @param maxTime the latest time to show, even if `target` is later
  */
-export function useTourClock(target: number | "running" | "paused" | null, nextTime = Infinity): void {
+export function useTourClock(
+  target: number | "running" | "paused" | null,
+  nextTime = Infinity,
+  maxTime = Infinity,
+): void {
   const isLed = useCluster(({ clock }) => clock.led !== undefined);
   useEffect(() => {
     const recording = currentRecording();
     if (isLed || !recording || target === null) return;
     if (typeof target === "number") {
       const after = recording.after(target);
-      lookAt(after.time < nextTime || nextTime < target ? after : { time: target, done: Infinity });
+      const instant = after.time < nextTime || nextTime < target ? after : { time: target, done: Infinity };
+      lookAt(instant.time > maxTime ? { time: maxTime, done: Infinity } : instant);
       // Returning to the present must not resume the cluster.
       resetPlayback();
     } else returnToPresent();
     setPlaying(target === "running");
-  }, [target, nextTime, isLed]);
+  }, [target, nextTime, maxTime, isLed]);
   // Story captions are hidden, so playback does not wait for them to be read.
   const beat = useCluster((state) => (isHeld(state) ? sceneOf(state)?.beat?.id : undefined));
   useEffect(() => {

@@ -1,0 +1,38 @@
+/** German captions for NetworkPolicies and failed requests. */
+import { nameList } from "../name-list";
+import type { TrafficCaptions } from "../en/traffic-captions";
+
+const listed = nameList("und");
+
+const DNS = 53;
+const policy = (names: readonly string[]): string =>
+  names.length === 1
+    ? `Policy ${names[0]} lässt`
+    : `${listed(
+        names.map((name) => `Policy ${name}`),
+        "Policies",
+      )} lassen`;
+
+export const trafficCaptions: TrafficCaptions = {
+  "policy-made": ({ name }) => [
+    `Es gibt eine NetworkPolicy ${name}.`,
+    "Jeder Node setzt sie für seine eigenen Pods durch, sobald er von ihr hört.",
+  ],
+  "policy-gone": ({ name }) => `Die NetworkPolicy ${name} ist weg.`,
+  "users-shut-out": ({ name, policies, nobody }) => [
+    `${name} ist für Nutzer geschlossen: ${policy(policies)} ${nobody ? "nichts" : "sie nicht"} herein.`,
+    "Ihre Pakete werden auf den Nodes der Pods verworfen. Niemand sagt es ihnen: Sie warten, bis sie aufgeben.",
+  ],
+  "users-let-in": ({ name }) => `${name} ist wieder offen für Nutzer.`,
+  "users-fail": ({ error }) => ["Nutzer bekommen Fehler.", `Der letzte Fehler: ${error}.`],
+  "not-let-in": ({ from, to, policies }) => [
+    `${from} erreicht ${to} nicht: ${policy(policies)} ihn nicht herein.`,
+    "Das Paket wird auf dem Node des Empfängers verworfen. Der Absender erfährt es nicht: Er wartet, bis er aufgibt.",
+  ],
+  "not-let-out": ({ from, to, port, policies }) => [
+    port === DNS
+      ? `${from} kann keine Namen nachschlagen: ${policy(policies)} ihn nicht zum DNS.`
+      : `${from} erreicht ${to || `Port ${port}`} nicht: ${policy(policies)} ihn nicht hinaus.`,
+    "Das Paket wird schon auf dem Node des Absenders verworfen. Er erfährt es nicht: Er wartet, bis er aufgibt.",
+  ],
+};

@@ -1,0 +1,53 @@
+/** English captions for NetworkPolicies and failed requests. */
+import { nameList } from "../name-list";
+import type { StoryMessages } from "./story";
+
+export type TrafficCaptions = Pick<
+  StoryMessages["captions"],
+  | "policy-made"
+  | "policy-gone"
+  | "users-shut-out"
+  | "users-let-in"
+  | "users-fail"
+  | "not-let-in"
+  | "not-let-out"
+>;
+
+const listed = nameList("and");
+
+const DNS = 53;
+const policy = (names: readonly string[], one: string, many: string): string =>
+  names.length === 1
+    ? `policy ${names[0]} ${one}`
+    : `${listed(
+        names.map((name) => `policy ${name}`),
+        "policies",
+      )} ${many}`;
+
+export const trafficCaptions: TrafficCaptions = {
+  "policy-made": ({ name }) => [
+    `The NetworkPolicy ${name} was created.`,
+    "Each node enforces it for its own pods as soon as it sees the change.",
+  ],
+  "policy-gone": ({ name }) => `The NetworkPolicy ${name} was deleted.`,
+  "users-shut-out": ({ name, policies, nobody }) => [
+    `Users cannot reach ${name}: ${
+      nobody
+        ? `${policy(policies, "denies", "deny")} all ingress`
+        : `${policy(policies, "does", "do")} not allow it`
+    }.`,
+    "The pods’ nodes silently drop the packets, so requests time out.",
+  ],
+  "users-let-in": ({ name }) => `Users can reach ${name} again.`,
+  "users-fail": ({ error }) => ["Users get errors.", `The last error: ${error}.`],
+  "not-let-in": ({ from, to, policies }) => [
+    `${from} cannot reach ${to}: ${policy(policies, "does", "do")} not allow ingress.`,
+    "The destination node silently drops the packet, so the request times out.",
+  ],
+  "not-let-out": ({ from, to, port, policies }) => [
+    port === DNS
+      ? `${from} cannot resolve names: ${policy(policies, "does", "do")} not allow DNS traffic.`
+      : `${from} cannot reach ${to || `port ${port}`}: ${policy(policies, "does", "do")} not allow egress.`,
+    "The source node silently drops the packet, so the request times out.",
+  ],
+};

@@ -1,0 +1,141 @@
+/** Captions and the header name only causes that are true. */
+import "../../../engine/lazy/whole";
+import { describe, expect, it } from "vitest";
+import { SECOND } from "../../../machine/kernel/time";
+import { SceneBuilder } from "../../../scene/scene-builder";
+import { ClusterHarness } from "../../../testing/harness/cluster-harness";
+import type { ClusterConfig, Scene } from "../../worker/protocol/protocol";
+import { captionToString } from "../../i18n/captions";
+import { story as german } from "../../i18n/de/story";
+import { healthSentence } from "../../i18n/health";
+import { statusOf } from "../../i18n/problems";
+
+class Stage {
+  readonly world: ClusterHarness;
+  readonly #builder: SceneBuilder;
+
+  constructor(config: Partial<ClusterConfig> = {}) {
+    this.world = new ClusterHarness({ masters: 1, workers: 2, ...config });
+    this.#builder = new SceneBuilder(this.world.cluster);
+  }
+
+  get scene(): Scene {
+    return this.#builder.snapshot();
+  }
+
+  get header(): string {
+    return statusOf(this.scene.problems).title;
+  }
+
+  /** @returns the beats of that period */
+  run(seconds: number): string[] {
+    const beats: string[] = [];
+    for (let second = 0; second < seconds; second++) {
+      this.#builder.delta();
+      while (this.#builder.showNextBeat() && this.#builder.beat) {
+        beats.push(captionToString(this.#builder.beat));
+        expect(captionToString(this.#builder.beat, german)).not.toContain("undefined");
+      }
+      this.world.run(SECOND);
+    }
+    return beats;
+  }
+
+  type(line: string, seconds: number): string[] {
+    const id = `line-${this.world.cluster.history.entries.length}`;
+    this.#builder.onUserAction();
+    this.world.do({ type: "shell", id, session: id, line, width: 80 });
+    return this.run(seconds);
+  }
+
+  powerOff(hosts: readonly string[], seconds: number): string[] {
+    this.#builder.onUserAction();
+    for (const host of hosts) this.world.do({ type: "power-off", host });
+    return this.run(seconds);
+  }
+}
+
+describe("in one cluster", () => {
+  const stage = new Stage({ traffic: 2 });
+
+  it("names the taint that evicts a pod from a Ready node", () => {
+    const beats = stage.type("kubectl taint node worker-1 gpu=yes:NoExecute", 15).join("\n");
+    expect(beats).toMatch(/not tolerate the taint gpu=yes on worker-1/);
+    expect(beats).not.toContain("NotReady");
+    const tainted = stage.scene.captions.find(({ key }) => key === "node-tainted");
+    expect(tainted && captionToString(tainted)).toContain("evicted at once");
+    stage.type("kubectl taint node worker-1 gpu-", 1);
+  });
+
+  it("does not announce new pods for the rollback of a stuck rollout", () => {
+    expect(stage.type("kubectl set image deployment/web web=nothing:9", 5)[0]).toContain("rolling update");
+    expect(stage.type("kubectl rollout undo deployment/web", 5)[0]).toContain("old ReplicaSet");
+  });
+
+  it("does not announce a rolling update for a paused Deployment", () => {
+    const line =
+      "kubectl rollout pause deployment/web; kubectl set image deployment/web web=kubarium/web:2.0";
+    expect(stage.type(line, 2).join()).toContain("paused");
+    stage.type("kubectl rollout resume deployment/web", 40);
+  });
+
+  it("does not call a request for the logs of a waiting container invalid", () => {
+    const beats = stage.type("kubectl run a --image=nothing:9; sleep 3; kubectl logs a", 5).join("\n");
+    expect(beats).toContain("the container has not started");
+    stage.type("kubectl delete pod a --force", 5);
+  });
+
+  it("closes on a wrong selector, and clears the alarm once users are served again", () => {
+    const select = (app: string): string =>
+      `kubectl patch service web -p '{"spec":{"selector":{"app":"${app}"}}}'`;
+    expect(stage.type(select("wev"), 20).at(-1)).toBe("Users get errors. Service web selects no pods.");
+    stage.type(select("web"), 0);
+    stage.world.until("users are served", () => stage.scene.traffic.okShare >= 0.95);
+    expect(stage.header).toBe("Healthy");
+    expect(healthSentence(stage.scene, true)).not.toContain("errors");
+  });
+
+  it("names a blocked drain in the header and the caption, until the drain ends", () => {
+    const { node = "" } = Object.values(stage.scene.pods).find(({ name }) => name.startsWith("web-")) ?? {};
+    stage.type("kubectl create pdb keep --selector=app=web --min-available=3", 2);
+    stage.type(`kubectl cordon ${node}`, 1);
+    expect(stage.header).toBe("Healthy");
+    const beats = stage.type(`kubectl drain ${node} --ignore-daemonsets --timeout=25s`, 22);
+    expect(stage.header).toBe(`the budget keep blocks the drain of ${node}`);
+    expect(beats.at(-1)).toMatch(/^The disruption budget keep blocks the drain.*needs 3 .* has 3/);
+    stage.run(15);
+    expect(stage.header).toBe("Healthy");
+    stage.type(`kubectl uncordon ${node}`, 1);
+  });
+
+  it("closes on the pods that cannot be scheduled after all workers have failed", () => {
+    expect(stage.powerOff(["worker-1", "worker-2"], 440).at(-1)).toBe(
+      "Users get errors. web: 3 pods cannot be scheduled. worker-1 and worker-2 are down.",
+    );
+  });
+});
+
+it("closes on the StatefulSet that does not replace its pod", () => {
+  const stage = new Stage();
+  const set = `{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {selector: {matchLabels: {app: db}},
+    template: {metadata: {labels: {app: db}}, spec: {containers: [{name: db, image: "kubarium/web:1.0"}]}}}}`;
+  stage.type(`echo '---\n${set}' | kubectl apply -f -`, 10);
+  const { node = "" } = Object.values(stage.scene.pods).find(({ name }) => name === "db-0") ?? {};
+  const beats = stage.powerOff([node], 420);
+  expect(beats.join("\n")).toMatch(/NotReady for 5 minutes.*run again.*Still a problem: worker-\d is down/s);
+  expect(beats.at(-1)).toContain(`${node} is down. The StatefulSet does not replace db-0`);
+});
+
+it("reports that separate restores have split etcd", () => {
+  const stage = new Stage({ masters: 3, workers: 1, workload: "none" });
+  const onMasters = (command: string): string =>
+    `for host in master-1 master-2 master-3; do ssh $host '${command}'; done`;
+  const pki = "/etc/kubernetes/pki/etcd";
+  const etcdctl = `etcdctl --cacert ${pki}/ca.crt --cert ${pki}/server.crt --key ${pki}/server.key`;
+  stage.type(onMasters(`${etcdctl} snapshot save /root/a.db`), 5);
+  stage.type(onMasters("mkdir /root/parked; mv /etc/kubernetes/manifests/*.yaml /root/parked/"), 40);
+  const restore = "rm -rf /var/lib/etcd; etcdutl snapshot restore /root/a.db --data-dir /var/lib/etcd";
+  stage.type(onMasters(`${restore}; mv /root/parked/*.yaml /etc/kubernetes/manifests/`), 40);
+  expect(healthSentence(stage.scene, true)).toMatch(/^etcd 1 of 1 · etcd is split into 3 clusters/);
+  expect(stage.header).toBe("etcd is split into 3 clusters");
+});

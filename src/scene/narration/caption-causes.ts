@@ -1,0 +1,101 @@
+/** Adds to a caption the causes that its own fact does not hold: a node's taints, or an existing ReplicaSet. */
+import { parseTime } from "../../shared/time/time";
+import { controllerOf, findCondition } from "../../kubernetes/api/objects/meta";
+import { sameTemplate } from "../../kubernetes/api/objects/pod-template";
+import type { ApiObject, Deployment, Node, Pod, Taint } from "../../kubernetes/api/types";
+import { allowedStay } from "../../kubernetes/controllers/nodes/taint-eviction";
+import type { Recorded } from "../../cluster/recorded";
+import { SECOND, type Micros } from "../../machine/kernel/time";
+import type { Fact } from "../../machine/kernel/trace";
+import type { CaptionView } from "../model/captions";
+import type { CaptionMessages } from "./caption-messages";
+
+const NOT_READY_TAINTS = new Set(["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]);
+
+const isNode = (object: ApiObject | undefined): object is Node => object?.kind === "Node";
+const isPod = (object: ApiObject | undefined): object is Pod => object?.kind === "Pod";
+const isDeployment = (object: ApiObject | undefined): object is Deployment => object?.kind === "Deployment";
+
+const isReady = ({ status }: Node): boolean => findCondition(status.conditions, "Ready")?.status === "True";
+const noExecuteTaints = (node: Node | undefined): readonly Taint[] =>
+  node?.spec.taints?.filter(({ effect }) => effect === "NoExecute") ?? [];
+
+/** The seconds for which a pod tolerates these taints: 0 if it does not, and Infinity if it always does. */
+function toleratedSeconds({ spec }: Pod, taints: readonly Taint[]): number {
+  const stay = allowedStay(taints, spec.tolerations);
+  if (stay === "forever") return Infinity;
+  return stay === "not-at-all" ? 0 : stay.seconds;
+}
+
+/** Rounds down to seconds, and from two minutes on to minutes. */
+function roundedSeconds(span: Micros): number {
+  const seconds = Math.max(0, Math.floor(span / SECOND));
+  return seconds < 120 ? seconds : seconds - (seconds % 60);
+}
+
+export class CaptionCauses {
+  readonly #recorded: Recorded;
+  /** Each node as of the fact being captioned, which may be older than `#recorded`. */
+  readonly #nodes = new Map<string, Node>();
+  /** The true time at which each node last stopped being Ready. */
+  readonly #notReadySince = new Map<string, Micros>();
+
+  constructor(recorded: Recorded) {
+    this.#recorded = recorded;
+  }
+
+  /** Call for every fact, in order. */
+  revise(fact: Fact, caption: CaptionView | undefined): CaptionView | undefined {
+    if (fact.kind !== "object") return caption;
+    const { prev, next } = fact.data;
+    if (isNode(next)) {
+      this.#nodes.set(next.metadata.name, next);
+      if (isNode(prev) && isReady(prev) && !isReady(next))
+        this.#notReadySince.set(next.metadata.name, fact.at);
+    }
+    if (caption?.key === "node-tainted" && isNode(next))
+      return { ...caption, values: { ...caption.values, ...this.#firstEviction(next) } };
+    if (caption?.key === "pods-evicted" && isPod(next))
+      return { ...caption, values: { ...caption.values, ...this.#evictionCause(next, fact.at) } };
+    if (caption?.key === "deployment-image" && isDeployment(next) && !caption.values.update)
+      return this.#hasReplicaSet(next, fact.at)
+        ? { ...caption, values: { ...caption.values, update: "rollback" } }
+        : caption;
+    return caption;
+  }
+
+  #firstEviction(node: Node): Pick<CaptionMessages["node-tainted"], "seconds"> {
+    const taints = noExecuteTaints(node);
+    const limits = [...this.#recorded.pods.values()]
+      .filter(({ spec }) => spec.nodeName === node.metadata.name)
+      .map((pod) => toleratedSeconds(pod, taints));
+    const seconds = Math.min(...limits);
+    return seconds === Infinity ? {} : { seconds };
+  }
+
+  #evictionCause(pod: Pod, at: Micros): Partial<CaptionMessages["pods-evicted"]> {
+    const host = pod.spec.nodeName ?? "";
+    const node = this.#nodes.get(host) ?? this.#recorded.nodes.get(host);
+    const taints = noExecuteTaints(node);
+    const seconds = toleratedSeconds(pod, taints);
+    const taint = taints.find((one) => toleratedSeconds(pod, [one]) === seconds);
+    if (node === undefined || taint === undefined || seconds === Infinity) return {};
+    const changed = findCondition(node.status.conditions, "Ready")?.lastTransitionTime;
+    if (NOT_READY_TAINTS.has(taint.key) && !isReady(node) && changed !== undefined)
+      return {
+        seconds,
+        notReadyFor: roundedSeconds(at - (this.#notReadySince.get(host) ?? parseTime(changed))),
+      };
+    return { seconds, evictedBy: taint.value ? `${taint.key}=${taint.value}` : taint.key };
+  }
+
+  /** True if a ReplicaSet for the Deployment's template existed before. Timestamps are rounded down to seconds. */
+  #hasReplicaSet({ metadata, spec }: Deployment, at: Micros): boolean {
+    return [...this.#recorded.replicaSets.values()].some(
+      (set) =>
+        controllerOf(set)?.uid === metadata.uid &&
+        parseTime(set.metadata.creationTimestamp) + SECOND <= at &&
+        sameTemplate(set.spec.template, spec.template),
+    );
+  }
+}

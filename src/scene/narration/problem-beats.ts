@@ -1,0 +1,95 @@
+/** Beats that report a problem of the scene. They have no fact, and so do not appear in the story's list. */
+import type { Cluster } from "../../cluster/cluster";
+import { SECOND, type Micros } from "../../machine/kernel/time";
+import { makeSentence, type Sentence } from "../captions/sentence";
+import type { CaptionView } from "../model/captions";
+import type { Problem } from "../model/problems";
+import type { VisibleState } from "./beat-conditions";
+import type { CaptionKey } from "./caption-messages";
+import { clusterHealthOf } from "./cluster-health";
+import { nodeGraceTimer } from "./outlook";
+import { affectsWorkload, remainingProblem } from "./remaining-problem";
+
+/** A story has ended after this long without a beat. It exceeds the 10 s for which failed requests are counted. */
+const QUIET_TIME = 12 * SECOND;
+
+/** Beats that give the reason why a workload, an operation or the whole cluster is held up. */
+const EXPLAINS_PROBLEM: ReadonlySet<CaptionKey> = new Set([
+  "pods-waiting",
+  "pods-unplaced",
+  "drain-blocked",
+  "quorum-lost",
+  "api-gone",
+  "you-stopped",
+  "master-procedure",
+]);
+
+/** Beats that report a failure, or name the remaining one. */
+const REPORTS_FAILURE: ReadonlySet<CaptionKey> = new Set([
+  "power-lost",
+  "node-silent",
+  "node-unready",
+  "disk-pressure",
+  "cut-off",
+  "link-cut",
+  "link-bad",
+  "network-set",
+  "fault-began",
+  "you-slowed-disk",
+  "processes-died",
+  "cloud-silent",
+  "refused",
+  "no-answer",
+  "deployments-done",
+  "workloads-settled",
+]);
+
+/** True while a node or pod waits for a timer after which the story continues. Back-off timers repeat forever. */
+function awaitsTimer(cluster: Cluster, { pods, health }: VisibleState): boolean {
+  if (health.writes !== "ok") return false;
+  const { now, network } = cluster.kernel;
+  const actual = clusterHealthOf(cluster);
+  const timers = [
+    ...[...network.hosts.values()].flatMap((host) => nodeGraceTimer(cluster, host, actual) ?? []),
+    ...[...pods.values()].flatMap((pod) => (pod.system ? [] : pod.timers)),
+  ];
+  return timers.some(({ container, end }) => container === undefined && now < end + QUIET_TIME);
+}
+
+/** True while a component runs, but none of its instances has acquired the Lease yet. */
+function awaitsLeader({ hosts, health }: VisibleState): boolean {
+  const running = [...hosts.values()].flatMap(({ processes }) => processes.filter(({ alive }) => alive));
+  const isLed = (name: string): boolean => running.some((one) => one.name === name && one.role === "leading");
+  return health.writes === "ok" && running.some(({ name, role }) => role === "standby" && !isLed(name));
+}
+
+/**
+ * The closing beat of a story that has ended with problems, unless its last beat already reports them.
+ * @param since the time at which the last beat was shown
+ */
+export function closingBeat(
+  cluster: Cluster,
+  seen: VisibleState,
+  last: CaptionView | null,
+  since: Micros,
+): Sentence | undefined {
+  if (cluster.kernel.now < since + QUIET_TIME || last?.key === "problem-remains") return undefined;
+  const remaining = remainingProblem(seen);
+  if (remaining === undefined) return undefined;
+  const { problem, usersFail = problem.key === "requests" } = remaining;
+  const isReported = usersFail
+    ? last?.key === "users-shut-out"
+    : last &&
+      (EXPLAINS_PROBLEM.has(last.key) || (REPORTS_FAILURE.has(last.key) && !affectsWorkload(problem, seen)));
+  return isReported || awaitsLeader(seen) || awaitsTimer(cluster, seen)
+    ? undefined
+    : makeSentence("problem-remains", remaining, 2, [problem.subject.id]);
+}
+
+/** A beat for each drain that has just become blocked. */
+export const blockedDrainBeats = (problems: readonly Problem[], before: readonly Problem[]): Sentence[] =>
+  problems.flatMap(({ key, values, subject }) =>
+    key === "drain-blocked" && !before.some((old) => old.key === key && old.subject.id === subject.id)
+      ? makeSentence(key, values, 2, [subject.id])
+      : [],
+  );

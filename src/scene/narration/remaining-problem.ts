@@ -1,0 +1,119 @@
+/** Selects, from a scene's problems, the one that a story closes on and its cause. */
+import { firstPart } from "../../shared/text/path";
+import type { HostView } from "../model/hosts";
+import type { PodView } from "../model/pods";
+import type { Problem, ProblemKey } from "../model/problems";
+import type { VisibleState } from "./beat-conditions";
+import type { CaptionMessages } from "./caption-messages";
+
+type Remaining = CaptionMessages["problem-remains"];
+type Cause = Pick<Remaining, "rootCause" | "downHosts" | "unreplaced">;
+
+/** Problems that block every change, with the component that each lacks. */
+const BLOCKING: { readonly [K in ProblemKey]?: string } = { "no-quorum": "etcd", "no-api": "kube-apiserver" };
+
+const OF_WORKLOADS: ReadonlySet<ProblemKey> = new Set([
+  "create-failed",
+  "job-failed",
+  "volume-lost",
+  "rollout-deadline",
+  "drain-blocked",
+]);
+
+/** The problems that do not end by themselves, worst first. */
+const lastingProblems = ({ problems }: VisibleState): readonly Problem[] =>
+  problems.filter(({ severity }) => severity !== "progress");
+
+/** The worst problem other than failed requests, which are still counted for a while after a recovery. */
+export const worstFault = (seen: VisibleState): Problem | undefined =>
+  lastingProblems(seen).find(({ key }) => key !== "requests");
+
+/** True if a workload lacks a pod because it waits for one that is stuck in Terminating. */
+function blocksReplacement(problem: Problem, { pods, workloads }: VisibleState): boolean {
+  if (problem.key !== "pods" || problem.values.cause !== "terminating" || problem.system) return false;
+  const { want = 0, pods: all = [] } = workloads.get(pods.get(problem.subject.id)?.workload ?? "") ?? {};
+  return all.filter((uid) => pods.get(uid)?.look !== "terminating").length < want;
+}
+
+/** True if one of the user's workloads or operations is held up. A pod that has been replaced does not count. */
+export function affectsWorkload(problem: Problem, seen: VisibleState): boolean {
+  if (problem.system) return false;
+  if (problem.key !== "pods") return OF_WORKLOADS.has(problem.key);
+  const { cause } = problem.values;
+  return cause === "terminating" ? blocksReplacement(problem, seen) : cause !== "orphan";
+}
+
+/** True if the problem keeps one of these components from working on its machine. */
+function disables(problem: Problem, components: readonly string[]): boolean {
+  switch (problem.key) {
+    case "node-down":
+    case "link-cut":
+      return true;
+    case "fault":
+      return (
+        problem.values.fault === "machine-frozen" ||
+        (problem.values.fault === "certificate-expired" && components.includes("kube-apiserver"))
+      );
+    case "component-down":
+    case "component-frozen":
+      return components.includes(problem.values.name);
+    default:
+      return false;
+  }
+}
+
+/** The reason why components do not work on these machines. */
+function causeOn(hosts: readonly HostView[], components: readonly string[], seen: VisibleState): Cause {
+  const downHosts = hosts.filter(({ powered }) => !powered).map(({ id }) => id);
+  if (downHosts.length > 1) return { downHosts };
+  const rootCause = lastingProblems(seen).find(
+    (problem) =>
+      hosts.some(({ id }) => id === firstPart(problem.subject.id)) && disables(problem, components),
+  );
+  return rootCause ? { rootCause } : {};
+}
+
+const hostsOf = ({ hosts }: VisibleState, kind: HostView["kind"]): HostView[] =>
+  [...hosts.values()].filter((host) => host.kind === kind);
+
+const NODE_COMPONENTS = ["kubelet", "containerd"];
+
+/** The machines behind a problem of pods. Without them, Kubernetes' own message names the cause. */
+function causeOfPods({ values }: Problem<"pods">, pod: PodView, seen: VisibleState): Cause {
+  if (values.cause === "unschedulable") {
+    const workers = hostsOf(seen, "worker");
+    return workers.some(({ node }) => node?.word === "Ready") ? {} : causeOn(workers, NODE_COMPONENTS, seen);
+  }
+  const host = seen.hosts.get(pod.node);
+  const isLost = host?.node?.word !== "Ready" || (values.cause === "undetected" && !host.powered);
+  if (host === undefined || !isLost) return {};
+  const isKept = values.cause === "terminating" && seen.workloads.get(pod.workload)?.kind === "StatefulSet";
+  return { ...causeOn([host], NODE_COMPONENTS, seen), ...(isKept && { unreplaced: pod.name }) };
+}
+
+/** The worst remaining problem: one that blocks all changes, then a workload's, then failed requests, then any. */
+export function remainingProblem(seen: VisibleState): Remaining | undefined {
+  const problems = lastingProblems(seen);
+  const requests = problems.find(({ key }) => key === "requests");
+  const problem =
+    problems.find(({ key }) => key in BLOCKING) ??
+    problems.find((one) => blocksReplacement(one, seen)) ??
+    problems.find((one) => affectsWorkload(one, seen)) ??
+    requests ??
+    problems[0];
+  if (problem === undefined) return undefined;
+  if (problem === requests) {
+    const rootCause = problems.find(
+      ({ key, subject }) => key === "no-pods-selected" && subject.id === seen.traffic.service,
+    );
+    return { problem, ...(rootCause && { rootCause }) };
+  }
+  const component = BLOCKING[problem.key];
+  const pod = seen.pods.get(problem.subject.id);
+  return {
+    problem,
+    ...(requests && { usersFail: true }),
+    ...(component && causeOn(hostsOf(seen, "master"), [component], seen)),
+    ...(problem.key === "pods" && pod && causeOfPods(problem, pod, seen)),
+  };
+}
