@@ -17,7 +17,8 @@ import { expandText, ExpansionError, placesIn, type Surroundings } from "./value
 import { isProgramText } from "../../../shared/programs/program-text";
 import { fileAccessError } from "../text/dialect";
 import { FileError, interpreterOf, mayDo, ProgramFile, ReleasedFile } from "../filesystem/files";
-import type { Interpreter, Shadowed } from "./interpreter";
+import type { Shadowed } from "./frame";
+import type { Interpreter } from "./interpreter";
 import { inputObservers } from "../input-observer";
 import type { ObjectRef } from "../io";
 import type { RunOptions, ShellIo, ShellProgram } from "./shell-io";

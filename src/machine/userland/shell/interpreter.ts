@@ -11,10 +11,10 @@ import type { ShellErrorKind } from "../text/dialect";
 import { LimitExceededError } from "../process/effort";
 import { expandWords } from "./expand";
 import { expandNumber, expandPattern, expandText, ExpansionError, type Surroundings } from "./values";
+import type { Frame, Shadowed } from "./frame";
 import { matches } from "./glob";
 import { filled, Pipe } from "./pipe";
-import type { Departure, Place, ShellState } from "./shell-io";
-import type { ShellArray } from "./arrays";
+import type { Place, ShellState } from "./shell-io";
 import { labourOf, meansOf, type Labour } from "../process/busy";
 import { commandsOf, literal, neverEnds } from "../../shell/walk";
 import { comparison } from "./comparison";
@@ -37,32 +37,6 @@ const FAST_SPINS = 1000;
 const SLOW_SPIN = 100 * MS;
 /** The limit on threads per process and processes per machine, so that a fork bomb cannot freeze the page. */
 const MAX_CONCURRENT = 1000;
-
-/** The previous values of variables shadowed by a function's locals. */
-export type Shadowed = Map<
-  string,
-  {
-    readonly value: string | undefined;
-    readonly array: ShellArray | undefined;
-    readonly marks: string | undefined;
-  }
->;
-
-/** The execution state of a shell or subshell. */
-export interface Frame {
-  /** The number of enclosing loops. */
-  loops: number;
-  /** A pending `break`, `continue`, `return` or `exit`, which skips the remaining commands. */
-  leaving: Departure | undefined;
-  /** The number of enclosing conditions, in which `set -e` is suppressed. */
-  tested: number;
-  /** The shadowed variables of each function on the call stack. */
-  readonly locals: Shadowed[];
-  /** The last command of `sh -c`, which replaces the shell as if it began with `exec`. */
-  last?: Command | undefined;
-  /** The current line number. */
-  line: number;
-}
 
 /** Executes bash scripts with one set of streams. */
 export class Interpreter {
