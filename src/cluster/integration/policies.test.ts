@@ -45,20 +45,19 @@ describe("NetworkPolicies and external users", () => {
   });
 
   it("match the source address as rewritten by kube-proxy", () => {
-    const balancer =
-      world.cluster.recorded.services.get("default/web")?.status.loadBalancer?.ingress?.[0]?.ip;
+    const client = network.host("users").ip;
     const nodes = [...network.hosts.values()].filter(({ kind }) => kind === "worker").map(({ ip }) => ip);
     const from = (ips: readonly (string | undefined)[]): object => ({
       ...DENY_IN,
       ingress: [{ from: ips.map((ip) => ({ ipBlock: { cidr: `${ip}/32` } })) }],
     });
-    // The receiving node's IP replaces the source, unless the pod is on that node.
-    create(world, "allow", from([balancer]));
+    // The load balancer keeps the client's IP. The receiving node's IP replaces it, unless the pod is on that node.
+    create(world, "allow", from([client]));
     const [share] = users(world);
     expect(share).toBeGreaterThan(0);
     expect(share).toBeLessThan(1);
     remove(world, "allow");
-    create(world, "allow", from([balancer, ...nodes]));
+    create(world, "allow", from([client, ...nodes]));
     expect(users(world)).toEqual(SERVED);
     remove(world, "allow");
   });

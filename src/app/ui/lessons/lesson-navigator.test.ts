@@ -21,7 +21,7 @@ vi.mock("../store/time-navigation", () => ({
   goBack: (how: string) => Promise.resolve(worker.requests.push(how)),
   goTo: () => Promise.resolve(worker.requests.push("go")),
 }));
-vi.mock("./lesson-shell", () => ({ cachedOutputOf: () => undefined }));
+vi.mock("./lesson-shell", () => ({ cachedOutputOf: () => undefined, clearOutputCache: () => undefined }));
 vi.mock("./moves", () => ({
   runMoves: () => Promise.resolve({ names: {}, failures: failures.shift() ?? [] }),
   passTime: () => Promise.resolve(true),

@@ -235,6 +235,7 @@ it.each(Object.entries(CREATE_FORMS))("changing one field of a new %s keeps the 
   const check = (target: unknown) => {
     const before = form.manifest(setAt(target, "metadata.name", "web"));
     const fields = form.fields(before);
+    expect(fields).not.toHaveLength(0);
     for (const field of fields)
       for (const edited of editsOf(field, field.read(before)!))
         expectOthersUnchanged(before, applyValues(before, fields, { [field.id]: edited }), fields, field.id);
