@@ -343,6 +343,7 @@ describe("editing", () => {
       'strict decoding error: unknown field "spec.replica"',
     );
     expect(getAt(await stored(WEB), "spec")).toEqual(getAt(live, "spec"));
+    expect(yamlEditLine(base, setAt(base, "spec.replicas", 1), live)).not.toMatch(/resourceVersion|uid/);
     expect((await change("spec.replicas", 1)).code).toBe(0);
     expect(getAt(await stored(WEB), "spec")).toEqual(getAt(setAt(live, "spec.replicas", 1), "spec"));
   });

@@ -13,6 +13,9 @@ type Words = readonly string[];
 
 const VERSION = "metadata.resourceVersion";
 
+/** Omitted like `resourceVersion`, so that a recorded line also applies in a replay by another build. */
+const RUN_SPECIFIC = ["metadata.uid", "metadata.managedFields"];
+
 const mergedBy = (mergeKey: string, list: MergeSchema = {}): MergeSchema => ({ list, merge: true, mergeKey });
 
 /** The merge keys of the pod spec's lists that a form changes. Its other lists are replaced as a whole. */
@@ -153,7 +156,8 @@ export function editLine(before: unknown, after: unknown, live?: unknown): strin
 export function yamlEditLine(before: unknown, after: unknown, live?: unknown): string {
   const patch = mergePatch(before, after);
   if (entriesOf(patch).length === 0) return "";
-  const base =
-    live && !overwrites(patch, before, live) ? setAt(live, "metadata.managedFields", undefined) : before;
-  return manifestLine("replace", setAt(applyMergePatch(base, patch), VERSION, getAt(base, VERSION)));
+  if (!live || overwrites(patch, before, live))
+    return manifestLine("replace", setAt(applyMergePatch(before, patch), VERSION, getAt(before, VERSION)));
+  const base = RUN_SPECIFIC.reduce<unknown>((object, path) => setAt(object, path, undefined), live);
+  return manifestLine("replace", setAt(applyMergePatch(base, patch), VERSION, undefined));
 }
