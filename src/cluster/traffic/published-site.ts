@@ -58,7 +58,8 @@ function ingressEntry(recorded: Recorded, key: string): IngressEntry | undefined
 
 function byService({ services }: Recorded, network: Network, key: string): Site | undefined {
   const service = services.get(key);
-  const port = service?.spec.ports?.[0];
+  const ports = service?.spec.ports ?? [];
+  const port = ports.find(({ protocol = "TCP" }) => protocol === "TCP") ?? ports[0];
   if (service === undefined || port === undefined) return undefined;
   const ip = service.status.loadBalancer?.ingress?.[0]?.ip;
   if (ip !== undefined) return { ip, port: port.port };
