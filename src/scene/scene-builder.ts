@@ -6,7 +6,7 @@ import { FaultEffectTracker } from "./narration/fault-effects";
 import { Narrator } from "./narration/beats";
 import { reconcileBeat, describesState } from "./narration/reconcile-beat";
 import { captionOf } from "./narration/captions";
-import { CaptionCauses } from "./narration/caption-causes";
+import { CaptionCauses, MAX_FACT_AGE } from "./narration/caption-causes";
 import { blockedDrainBeats, closingBeat } from "./narration/problem-beats";
 import { TrafficCaptions } from "./narration/traffic-captions";
 import { StartStopCaptions } from "./start-stop/start-stop-captions";
@@ -383,16 +383,21 @@ export class SceneBuilder {
   }
 
   #processFacts(): void {
-    const { trace } = this.#cluster.kernel;
+    const { trace, now } = this.#cluster.kernel;
     const news: CaptionView[] = [];
     let rules: Fact | undefined;
     for (const f of trace.factsAfter(this.#lastFact)) {
       news.push(...this.#endings.takeBefore(f.id));
       if (f.kind === "firewall" || (f.kind === "traffic-target" && this.#firewall)) rules = f;
       this.#volumes.observe(f);
-      const base = rejectionCaption(trace, f) ?? this.#causes.revise(f, captionOf(f));
+      const isRecent = now - f.at <= MAX_FACT_AGE;
+      const base = rejectionCaption(trace, f) ?? this.#causes.revise(f, captionOf(f), isRecent);
       const installedAt = this.#startStop.isInstalling ? Infinity : this.#cluster.openedAt;
-      const revised = this.#masterEffects.revise(f, this.#startStop.revise(f, base), this.#health);
+      const revised = this.#masterEffects.revise(
+        f,
+        this.#startStop.revise(f, base),
+        isRecent ? this.#health : undefined,
+      );
       const classified = this.#system.classify(f, revised, installedAt);
       const filtered = this.#traffic.filterServiceCaption(withClusterHealth(classified, this.#health));
       const caption =

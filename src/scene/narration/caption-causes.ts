@@ -12,6 +12,9 @@ import type { CaptionMessages } from "./caption-messages";
 
 const NOT_READY_TAINTS = new Set(["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]);
 
+/** The cluster's present state explains only facts up to this age. */
+export const MAX_FACT_AGE = 2 * SECOND;
+
 const isNode = (object: ApiObject | undefined): object is Node => object?.kind === "Node";
 const isPod = (object: ApiObject | undefined): object is Pod => object?.kind === "Pod";
 const isDeployment = (object: ApiObject | undefined): object is Deployment => object?.kind === "Deployment";
@@ -44,8 +47,11 @@ export class CaptionCauses {
     this.#recorded = recorded;
   }
 
-  /** Call for every fact, in order. */
-  revise(fact: Fact, caption: CaptionView | undefined): CaptionView | undefined {
+  /**
+   * Call for every fact, in order.
+   * @param isRecent false if the cluster has run on since the fact, as after a replay
+   */
+  revise(fact: Fact, caption: CaptionView | undefined, isRecent: boolean): CaptionView | undefined {
     if (fact.kind !== "object") return caption;
     const { prev, next } = fact.data;
     if (isNode(next)) {
@@ -53,7 +59,7 @@ export class CaptionCauses {
       if (isNode(prev) && isReady(prev) && !isReady(next))
         this.#notReadySince.set(next.metadata.name, fact.at);
     }
-    if (caption?.key === "node-tainted" && isNode(next))
+    if (caption?.key === "node-tainted" && isNode(next) && isRecent)
       return { ...caption, values: { ...caption.values, ...this.#firstEviction(next) } };
     if (caption?.key === "pods-evicted" && isPod(next))
       return { ...caption, values: { ...caption.values, ...this.#evictionCause(next, fact.at) } };

@@ -41,10 +41,17 @@ export class MasterEffects {
     return (key === "quorum-lost" || key === "quorum-back") && (step === "remove-member" || step === "reset");
   }
 
-  /** Call for every fact, in order. */
-  revise(fact: Fact, caption: CaptionView | undefined, health: ClusterHealth): CaptionView | undefined {
+  /**
+   * Call for every fact, in order.
+   * @param health the cluster's health at the time of the fact, if known
+   */
+  revise(
+    fact: Fact,
+    caption: CaptionView | undefined,
+    health: ClusterHealth | undefined,
+  ): CaptionView | undefined {
     if (fact.kind === "master-step" && !fact.data.isRollback)
-      this.#lacksQuorum = fact.data.status === "failed" && !hasQuorum(health);
+      this.#lacksQuorum = fact.data.status === "failed" && health !== undefined && !hasQuorum(health);
     if (fact.kind === "master-step") [this.#latest, this.#isRunning] = [fact.data, true];
     if (fact.kind === "master-procedure") this.#isRunning = false;
     if (caption?.key === "master-procedure" && caption.values.outcome === "failed" && this.#lacksQuorum)

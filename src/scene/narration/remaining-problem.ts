@@ -47,7 +47,6 @@ export function affectsWorkload(problem: Problem, seen: VisibleState): boolean {
 function disables(problem: Problem, components: readonly string[]): boolean {
   switch (problem.key) {
     case "node-down":
-    case "link-cut":
       return true;
     case "fault":
       return (
@@ -62,14 +61,29 @@ function disables(problem: Problem, components: readonly string[]): boolean {
   }
 }
 
+/** True if a machine cannot reach one that these components need: another master for etcd, or else the API. */
+function isCutFromPeers(
+  host: string,
+  components: readonly string[],
+  { hosts, links }: VisibleState,
+): boolean {
+  const peerKind = components.includes("etcd") ? "master" : "load-balancer";
+  return [...links.values()].some(
+    ({ a, b, cutAB, cutBA }) =>
+      (cutAB || cutBA) && (a === host || b === host) && hosts.get(a === host ? b : a)?.kind === peerKind,
+  );
+}
+
 /** The reason why components do not work on these machines. */
 function causeOn(hosts: readonly HostView[], components: readonly string[], seen: VisibleState): Cause {
   const downHosts = hosts.filter(({ powered }) => !powered).map(({ id }) => id);
   if (downHosts.length > 1) return { downHosts };
-  const rootCause = lastingProblems(seen).find(
-    (problem) =>
-      hosts.some(({ id }) => id === firstPart(problem.subject.id)) && disables(problem, components),
+  const problems = lastingProblems(seen).filter(({ subject }) =>
+    hosts.some(({ id }) => id === firstPart(subject.id)),
   );
+  const rootCause =
+    problems.find((problem) => disables(problem, components)) ??
+    problems.find(({ key, subject }) => key === "link-cut" && isCutFromPeers(subject.id, components, seen));
   return rootCause ? { rootCause } : {};
 }
 

@@ -280,7 +280,7 @@ const captionMessages: StoryMessages["captions"] = {
   "node-tainted": ({ host, seconds }) => [
     `${host} hat einen Taint: NoExecute.`,
     seconds === undefined
-      ? "Keiner seiner Pods muss gehen."
+      ? "Nur Pods, die den Taint tolerieren, dürfen bleiben."
       : seconds === 0
         ? "Pods, die den Taint nicht tolerieren, werden sofort entfernt."
         : `Seine Pods werden entfernt, wenn ihre Toleration abläuft, die ersten nach ${formatWait(seconds)}.`,

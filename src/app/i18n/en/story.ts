@@ -270,7 +270,7 @@ const captionMessages: StoryMessages["captions"] = {
   "node-tainted": ({ host, seconds }) => [
     `${host} is tainted: NoExecute.`,
     seconds === undefined
-      ? "None of its pods has to leave."
+      ? "Only pods that tolerate the taint may stay."
       : seconds === 0
         ? "Pods that do not tolerate the taint are evicted at once."
         : `Its pods are evicted when their toleration expires, the first after ${formatWait(seconds)}.`,

@@ -2,6 +2,7 @@
 import "../../../engine/lazy/whole";
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../machine/kernel/time";
+import { remainingProblem } from "../../../scene/narration/remaining-problem";
 import { SceneBuilder } from "../../../scene/scene-builder";
 import { ClusterHarness } from "../../../testing/harness/cluster-harness";
 import type { ClusterConfig, Scene } from "../../worker/protocol/protocol";
@@ -138,4 +139,35 @@ it("reports that separate restores have split etcd", () => {
   stage.type(onMasters(`${restore}; mv /root/parked/*.yaml /etc/kubernetes/manifests/`), 40);
   expect(healthSentence(stage.scene, true)).toMatch(/^etcd 1 of 1 · etcd is split into 3 clusters/);
   expect(stage.header).toBe("etcd is split into 3 clusters");
+});
+
+it("does not explain a taint by the pods that remain after a replay", () => {
+  const stage = new Stage();
+  const line = "kubectl taint node worker-1 gpu=yes:NoExecute";
+  stage.world.do({ type: "shell", id: "taint", session: "taint", line, width: 80 });
+  stage.world.run(10 * SECOND);
+  const tainted = new SceneBuilder(stage.world.cluster)
+    .snapshot()
+    .captions.find(({ key }) => key === "node-tainted");
+  expect(tainted && captionToString(tainted)).toContain("Only pods that tolerate the taint may stay");
+});
+
+it("blames a stopped kubelet, and not a cut between two workers", () => {
+  const stage = new Stage();
+  stage.world.do({ type: "cut", a: "worker-1", b: "worker-2", direction: "both" });
+  stage.type("ssh worker-1 systemctl stop kubelet; ssh worker-2 systemctl stop kubelet", 60);
+  stage.type("kubectl delete pods --selector=app=web --wait=false", 90);
+  const { scene } = stage;
+  const table = <T>(record: Readonly<Record<string, T>>) => new Map(Object.entries(record));
+  const seen = {
+    ...scene,
+    hosts: table(scene.hosts),
+    pods: table(scene.pods),
+    workloads: table(scene.workloads),
+    services: table(scene.services),
+    policies: table(scene.policies),
+    links: table(scene.links),
+  };
+  expect(scene.problems.map(({ key }) => key)).toContain("link-cut");
+  expect(remainingProblem(seen)?.rootCause?.key).toBe("component-down");
 });

@@ -52,9 +52,11 @@ function isCauseTrue({ key, values, about, at }: CaptionView, scene: Scene): boo
   switch (key) {
     case "pods-evicted": {
       const { word, since = 0, taints = [] } = hosts[values.host]?.node ?? {};
-      const { notReadyFor, evictedBy = "" } = values;
+      const { notReadyFor, evictedBy } = values;
       if (notReadyFor === undefined)
-        return taints.some((taint) => taint.startsWith(evictedBy.split("=")[0] ?? ""));
+        return evictedBy === undefined
+          ? undefined
+          : taints.some((taint) => taint.startsWith(evictedBy.split("=")[0]!));
       const excess = (at - since) / SECOND - notReadyFor;
       return word !== "Ready" && excess > -2 && excess < (notReadyFor < 120 ? 2 : 61);
     }
