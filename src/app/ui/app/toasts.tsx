@@ -27,7 +27,7 @@ function Note({ toast }: { readonly toast: Toast }): ReactNode {
       data-tone={tone}
       data-toast
     >
-      <b className="self-center font-semibold">{title}</b>
+      <b className="self-center font-semibold wrap-anywhere">{title}</b>
       <CloseButton small label={text.toast.dismiss} onClick={() => dismiss(id)} />
       {words && <p className="col-span-full pr-2 text-[12.5px] wrap-anywhere text-mut">{words}</p>}
     </FloatingCard>
