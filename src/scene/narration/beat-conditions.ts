@@ -235,12 +235,12 @@ export function beatHolds({ key, values, about }: CaptionView, seen: VisibleStat
 }
 
 function areSettled(
-  { wants, gaps }: CaptionMessages["deployments-done"],
+  { wants }: CaptionMessages["deployments-done"],
   { workloads }: VisibleState,
   about: readonly string[],
 ): boolean {
   return about.every((id, at) => {
     const { want = -1, believedReady, reallyReady = 0 } = workloads.get(id) ?? {};
-    return want === wants[at] && want === believedReady && (gaps === undefined || reallyReady >= want);
+    return want === wants[at] && want === believedReady && reallyReady >= want;
   });
 }

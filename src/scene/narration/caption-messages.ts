@@ -13,6 +13,8 @@ interface OfHost {
 /** Short pod names. Simultaneous events for several pods share one caption. */
 interface OfPods {
   readonly pods: readonly string[];
+  /** All of them are system pods. */
+  readonly isSystem?: true;
 }
 
 /** `isFault`: the exit was caused by a bug in the simulation. */

@@ -156,7 +156,8 @@ function processExit(fact: Fact<"process-exit">): Sentence | undefined {
     const pod = shortPodName(process.slice(0, process.lastIndexOf("/")));
     return makeSentence("container-died", { pod, host, reason, code, ...ours }, 1, where);
   }
-  if (isShellProcess(fact)) return undefined;
+  // The cloud ends the process of a load balancer that is deleted, which is no failure.
+  if (isShellProcess(fact) || (host === "cloud" && code === 0)) return undefined;
   return makeSentence("processes-died", { host, processes: [process], code, ...ours }, 2, where);
 }
 

@@ -1,5 +1,6 @@
 /** Reconciles a beat with the scene shown beside it, so that it counts only what is visible. */
 import { actorsFromPaths, actorPathsOf } from "../../shared/contracts/actors";
+import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { firstPart } from "../../shared/text/path";
 import type { BeatKey } from "./beats";
 import { isPodBeatKey, beatHolds, POD_BEAT_CONDITIONS, uidsIn, type VisibleState } from "./beat-conditions";
@@ -45,7 +46,7 @@ export const describesState = ({ key }: CaptionView): boolean => STATE_BEATS.has
 
 /** @returns the part of the beat that is true in this scene, or undefined if none is */
 export function reconcileBeat(beat: CaptionView, seen: VisibleState): CaptionView | undefined {
-  const counted = recount(beat as Beat, seen);
+  const counted = withSystemFlag(recount(beat as Beat, seen), seen);
   return beatHolds(counted, seen) ? counted : undefined;
 }
 
@@ -108,6 +109,16 @@ function recount(beat: Beat, seen: VisibleState): Beat {
     default:
       return isPodBeatKey(beat.key) ? dropStalePods(beat, seen) : beat;
   }
+}
+
+/** Marks good news about system pods, which viewers would otherwise take for their own workload's. */
+function withSystemFlag<B extends Beat>(beat: B, { pods }: VisibleState): B {
+  if (beat.key !== "pods-placed" && beat.key !== "pods-ready") return beat;
+  const { isSystem: _before, ...values } = beat.values;
+  const isSystem =
+    values.pods.length > 1 &&
+    uidsIn(beat.about).every((uid) => isInSystemNamespace(pods.get(uid) ?? { namespace: "" }));
+  return { ...beat, values: { ...values, ...(isSystem && { isSystem }) } };
 }
 
 /** Drops pods that no longer match, along with their entries in per-pod lists. */

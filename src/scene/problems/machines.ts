@@ -14,6 +14,17 @@ const NODE_CONDITIONS: readonly NodeCondition[] = [
 const isRunning = ({ alive, frozen }: ProcessView): boolean => alive && !frozen;
 
 export function addMachineProblems(input: ProblemInput, found: ProblemCollector): void {
+  const [running] = input.cluster.masterProcedures;
+  // A procedure begins before its machine exists, or ends after it is deleted.
+  if (running && !input.hosts.has(running.host)) {
+    const key = running.operation === "add" ? "master-joining" : "master-leaving";
+    found.add({
+      key,
+      values: { host: running.host },
+      severity: "progress",
+      subject: { kind: "host", id: "load-balancer" },
+    });
+  }
   for (const host of input.hosts.values()) {
     if (host.kind === "load-balancer") addComponentProblems(input, host, found);
     if (host.kind !== "master" && host.kind !== "worker") continue;

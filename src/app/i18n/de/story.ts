@@ -18,8 +18,8 @@ import { views } from "./views";
 import { masterCaptions } from "./masters";
 
 /** Returns the name of a single pod, or the count of several. */
-const these = (pods: readonly string[]): string =>
-  pods.length === 1 ? (pods[0] ?? "") : `${pods.length} Pods`;
+const these = (pods: readonly string[], isSystem = false): string =>
+  pods.length === 1 ? (pods[0] ?? "") : `${pods.length} ${isSystem ? "System-Pods" : "Pods"}`;
 const by = (things: readonly string[], one: string, many: string): string =>
   things.length === 1 ? one : many;
 const are = (things: readonly string[]): string => by(things, "ist", "sind");
@@ -312,8 +312,8 @@ const captionMessages: StoryMessages["captions"] = {
           ),
     ];
   },
-  "pods-placed": ({ pods, nodes }) => [
-    `Der Scheduler hat ${listed(nodes, "Nodes")} für ${these(pods)} gewählt.`,
+  "pods-placed": ({ pods, nodes, isSystem }) => [
+    `Der Scheduler hat ${listed(nodes, "Nodes")} für ${these(pods, isSystem)} gewählt.`,
     "Er schreibt das auf und sagt es keiner Maschine.",
   ],
   "pods-bound": ({ pods, host, byController }) => [
@@ -336,7 +336,8 @@ const captionMessages: StoryMessages["captions"] = {
     `${these(pods)} ${by(pods, "passt", "passen")} nirgendwohin.`,
     schedulerReasons(message) || "Kein Node ist geeignet.",
   ],
-  "pods-ready": ({ pods, nodes }) => `${these(pods)} ${are(pods)} bereit auf ${listed(nodes, "Nodes")}.`,
+  "pods-ready": ({ pods, nodes, isSystem }) =>
+    `${these(pods, isSystem)} ${are(pods)} bereit auf ${listed(nodes, "Nodes")}.`,
   "pods-unready": ({ pods }) =>
     `${these(pods)} ${by(pods, "gilt", "gelten")} nicht mehr als bereit und ` +
     `${by(pods, "bekommt", "bekommen")} keine Anfragen.`,

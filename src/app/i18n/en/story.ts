@@ -32,8 +32,8 @@ export interface StoryMessages {
 }
 
 /** Returns the name of a single pod, or the count of several. */
-const these = (pods: readonly string[]): string =>
-  pods.length === 1 ? (pods[0] ?? "") : `${pods.length} pods`;
+const these = (pods: readonly string[], isSystem = false): string =>
+  pods.length === 1 ? (pods[0] ?? "") : `${pods.length} ${isSystem ? "system pods" : "pods"}`;
 const are = (things: readonly string[]): string => (things.length === 1 ? "is" : "are");
 const it = (things: readonly string[], one: string, many: string): string =>
   things.length === 1 ? one : many;
@@ -306,8 +306,8 @@ const captionMessages: StoryMessages["captions"] = {
           ),
     ];
   },
-  "pods-placed": ({ pods, nodes }) => [
-    `The scheduler chose ${listed(nodes, "nodes")} for ${these(pods)}.`,
+  "pods-placed": ({ pods, nodes, isSystem }) => [
+    `The scheduler chose ${listed(nodes, "nodes")} for ${these(pods, isSystem)}.`,
     "It writes the binding to the API server, and contacts no node.",
   ],
   "pods-bound": ({ pods, host, byController }) => [
@@ -330,7 +330,8 @@ const captionMessages: StoryMessages["captions"] = {
     `${these(pods)} cannot be scheduled.`,
     schedulerReasons(message) || "No node is suitable.",
   ],
-  "pods-ready": ({ pods, nodes }) => `${these(pods)} ${are(pods)} ready on ${listed(nodes, "nodes")}.`,
+  "pods-ready": ({ pods, nodes, isSystem }) =>
+    `${these(pods, isSystem)} ${are(pods)} ready on ${listed(nodes, "nodes")}.`,
   "pods-unready": ({ pods }) =>
     `${these(pods)} ${are(pods)} no longer ready, and ${it(pods, "gets", "get")} no traffic.`,
   "pods-restarted": ({ pods, times }) => [

@@ -171,3 +171,27 @@ it("blames a stopped kubelet, and not a cut between two workers", () => {
   expect(scene.problems.map(({ key }) => key)).toContain("link-cut");
   expect(remainingProblem(seen)?.rootCause?.key).toBe("component-down");
 });
+
+it("does not call a workload ready while one of its pods is on a dead worker", () => {
+  const stage = new Stage();
+  stage.type("kubectl scale deployment web --replicas=4", 0);
+  const isScaled = () => stage.world.cluster.recorded.deployments.get("default/web")?.spec.replicas === 4;
+  stage.world.until("the scale", isScaled);
+  stage.world.run(SECOND / 10);
+  const pods = Object.values(stage.scene.pods).filter(({ system }) => !system);
+  const created = pods.find(({ look }) => look !== "ready")!;
+  const beats = stage.powerOff([pods.find(({ node }) => node !== created.node)!.node], 10);
+  expect(stage.scene.workloads["Deployment/default/web"]).toMatchObject({ believedReady: 4, reallyReady: 2 });
+  expect(beats.join()).not.toContain("4 of 4 ready");
+});
+
+it("does not name the process of a deleted load balancer", () => {
+  const stage = new Stage();
+  expect(stage.type("kubectl delete service web", 10).join()).not.toContain("lb-default-web");
+  expect(stage.scene.services["default/web"]).toBeUndefined();
+});
+
+it("calls CoreDNS's replacements system pods when all workers are down", () => {
+  const beats = new Stage().powerOff(["worker-1", "worker-2"], 400);
+  expect(beats.join("\n")).toContain("2 system pods are ready on master-1");
+});
