@@ -47,7 +47,7 @@ it("runs steps concurrently, groups their output, and continues after a failure"
   for (const { name } of steps) expect(stdout).toContain(`\n${name} 1\n${name} 2\n== ${name}: `);
   expect(stdout.indexOf("second: FAILED")).toBeLessThan(stdout.indexOf("third begins"));
   expect(stdout).toMatch(
-    /Steps:\n.*first\n.*second\n.*third\n\nfailed: second\n2 passed, 1 failed, 0 skipped\n$/,
+    /Steps:\n.*first\n.*second\n.*third\nTotal: .* minutes\n\nfailed: second\n2 passed, 1 failed, 0 skipped\n$/,
   );
   expect(status).toBe(1);
 });
