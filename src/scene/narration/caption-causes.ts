@@ -59,7 +59,8 @@ export class CaptionCauses {
       if (isNode(prev) && isReady(prev) && !isReady(next))
         this.#notReadySince.set(next.metadata.name, fact.at);
     }
-    if (caption?.key === "node-tainted" && isNode(next) && isRecent)
+    // Evicted pods soon disappear, except from a node whose kubelet cannot confirm it.
+    if (caption?.key === "node-tainted" && isNode(next) && (isRecent || !isReady(next)))
       return { ...caption, values: { ...caption.values, ...this.#firstEviction(next) } };
     if (caption?.key === "pods-evicted" && isPod(next))
       return { ...caption, values: { ...caption.values, ...this.#evictionCause(next, fact.at) } };
