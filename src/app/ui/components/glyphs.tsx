@@ -36,22 +36,6 @@ export function Unplugged({ size = 16 }: SignProps): ReactNode {
 
 export const PowerSign = (): ReactNode => sign(16, <path d="M8 2v6M4.8 4.2a5.2 5.2 0 1 0 6.4 0" />);
 
-const PARTS: Readonly<Record<string, string>> = {
-  etcd: "M3 4c0-2.6 10-2.6 10 0v8c0 2.6-10 2.6-10 0zM3 4c0 2.6 10 2.6 10 0",
-  "kube-apiserver": "M2 5h12l-3-3M14 11H2l3 3",
-  "kube-scheduler": "M8 2v6M8 8l-5 6M8 8l5 6",
-  "kube-controller-manager": "M13 6a5.4 5.4 0 1 0 0 4M13.5 2v4h-4",
-  "cloud-controller-manager": "M4.5 13a3 3 0 0 1 0-6 3.7 3.7 0 0 1 7 0 3 3 0 0 1 0 6z",
-  kubelet: "M1 8h3l2.5-5 3 10L12 8h3",
-  "kube-proxy": "M2 8h5l3-4h4M7 8l3 4h4",
-  rules: "M2 3.5h12M2 8h12M2 12.5h12",
-  containerd: "M2 4h12v8H2zM6 4v8M10 4v8",
-};
-
-/** A component's icon, for places where its name does not fit. */
-export const PartSign = ({ part }: { readonly part: string }): ReactNode =>
-  sign(14, <path d={PARTS[part]} />);
-
 export function Disk(): ReactNode {
   return (
     <svg

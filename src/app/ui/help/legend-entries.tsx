@@ -2,7 +2,8 @@
 import type { ReactNode } from "react";
 import { Ban, HardDrive, Scissors, Tag, Turtle, GraduationCap } from "lucide-react";
 import { FAULT_SIGNS } from "../components/fault-signs";
-import { Cross, Crown, Disk, Lock, PodStateIcon, PartSign, PowerSign, Unplugged } from "../components/glyphs";
+import { ComponentIcon } from "../components/component-icon";
+import { Cross, Crown, Disk, Lock, PodStateIcon, PowerSign, Unplugged } from "../components/glyphs";
 import type { PodIconName } from "../components/glyphs";
 import type { LegendMessages } from "../../i18n/en/legend";
 import { faultMessages } from "../../i18n/faults";
@@ -116,7 +117,7 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
     </span>,
   ],
   [signs.lease, sign(<path d="M8 2a6 6 0 1 1-6 6" stroke="var(--ready)" strokeWidth="3" />)],
-  [signs.rules, <PartSign key="rules" part="rules" />],
+  [signs.rules, <ComponentIcon key="rules" name="rules" />],
   [signs.fold, sign(<path d="M0 8h16" stroke="var(--mut)" strokeWidth="4" strokeDasharray="4 2" />)],
   [signs.uninitialized, <Ban key="uninitialized" size={16} />],
   [signs.cordon, <Lock key="cordon" size={16} />],
@@ -192,7 +193,7 @@ export const legendGroups = ({ groups, signs, shapes, figures }: LegendMessages)
     title: groups.parts,
     entries: Object.entries(text.stage.parts).map(([part, name]) => [
       name,
-      <PartSign key={part} part={part} />,
+      <ComponentIcon key={part} name={part} />,
     ]),
   },
   { title: groups.figures, entries: Object.values(figures).map(({ name, means }) => [means, name]) },

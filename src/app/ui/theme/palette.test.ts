@@ -42,7 +42,7 @@ const CLOSE_IN_TRITAN = new Set([
   "terminating unknown",
 ]);
 const TEXTS = ["ink", "mut", "dim", "gold", "ready-text", "bad-text"];
-const SURFACES = ["bg", "bg2", "card", "card2"];
+const SURFACES = ["bg", "bg2", "zone", "card", "card2", "acting"];
 
 describe.each(THEMES)("the $name theme", ({ rules, apart: minDistance, words, outlines }) => {
   const tokens = tokensOf(...rules);

@@ -1,6 +1,6 @@
 /** The named frames behind the machines: the control plane, the workers, and their zones. */
 import type { ReactNode } from "react";
-import { PartSign } from "../../components/glyphs";
+import { ComponentIcon } from "../../components/component-icon";
 import { text } from "../../../i18n/text";
 import { symbolMark } from "../../store/entity-mark";
 import { styleOf } from "../layout/geometry";
@@ -39,7 +39,7 @@ export function Frames({ layout }: { readonly layout: StageLayout }): ReactNode 
                 {title && !hasSigns && <span data-quorum>{title}</span>}
                 {signs.map((part) => (
                   <span key={part}>
-                    <PartSign part={part} />{" "}
+                    <ComponentIcon name={part} />{" "}
                     {title && part === "etcd" ? <span data-quorum>{title}</span> : processDisplayName(part)}
                   </span>
                 ))}

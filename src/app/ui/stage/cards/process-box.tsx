@@ -3,7 +3,8 @@ import { GraduationCap } from "lucide-react";
 import { memo } from "react";
 import type { ReactNode } from "react";
 import type { EtcdView, HostView, ProcessView } from "../../../worker/protocol/protocol";
-import { Crown, PartSign } from "../../components/glyphs";
+import { ComponentIcon } from "../../components/component-icon";
+import { Crown } from "../../components/glyphs";
 import { text } from "../../../i18n/text";
 import { CLOUD_NAME_WIDTH, type CardPlan } from "../layout/card-plans";
 import { styleOf, type Rect } from "../layout/geometry";
@@ -61,7 +62,7 @@ export const ProcessBox = memo(function ProcessBox({
     >
       <span className="named">
         {form === "signs" ? (
-          <PartSign part={process.name} />
+          <ComponentIcon name={process.name} />
         ) : (
           <span className={fitsLongName ? "text-[16px]" : undefined}>
             {fitsLongName ? text.stage.cloudController : processDisplayName(process.name)}

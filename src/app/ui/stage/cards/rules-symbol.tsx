@@ -2,7 +2,7 @@
 import { clsx } from "clsx";
 import type { ReactNode } from "react";
 import { text } from "../../../i18n/text";
-import { PartSign } from "../../components/glyphs";
+import { ComponentIcon } from "../../components/component-icon";
 import { symbolMark } from "../../store/entity-mark";
 import { RULES_NAME_WIDTH } from "../layout/card-plans";
 import { styleOf, type Rect } from "../layout/geometry";
@@ -21,7 +21,7 @@ export function RulesSymbol({ host, rect }: { readonly host: string; readonly re
       aria-label={label}
       title={label}
     >
-      <PartSign part="rules" />
+      <ComponentIcon name="rules" />
       {rect.w >= RULES_NAME_WIDTH && text.stage.rules}
     </button>
   );

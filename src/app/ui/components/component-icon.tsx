@@ -1,0 +1,44 @@
+/** One icon for each component, the same in every view. */
+import {
+  ArrowLeftRight,
+  CircleCheck,
+  Cloud,
+  Container,
+  Database,
+  Gauge,
+  HeartPulse,
+  List,
+  MapPin,
+  Network,
+  RefreshCw,
+  Split,
+  User,
+  Users,
+} from "lucide-react";
+import type { LucideIcon } from "lucide-react";
+import type { ReactNode } from "react";
+
+/** By process name, and by a term for what is not a process. */
+const ICONS: ReadonlyMap<string, LucideIcon> = new Map([
+  ["etcd", Database],
+  ["kube-apiserver", ArrowLeftRight],
+  ["kube-scheduler", MapPin],
+  ["kube-controller-manager", RefreshCw],
+  ["cloud-controller-manager", Cloud],
+  ["kubelet", HeartPulse],
+  ["kube-proxy", Split],
+  ["containerd", Container],
+  ["cloud", Cloud],
+  ["kubectl", User],
+  ["users", Users],
+  ["service", Network],
+  ["rules", List],
+  ["probe", CircleCheck],
+  ["autoscaler", Gauge],
+]);
+
+/** As large as the text around it. Renders nothing for a name without an icon. */
+export function ComponentIcon({ name }: { readonly name: string }): ReactNode {
+  const Icon = ICONS.get(name);
+  return Icon && <Icon aria-hidden className="component-icon flex-none" size="1em" />;
+}
