@@ -83,6 +83,11 @@ export class EtcdView {
     return this.#member.state.store.revision;
   }
 
+  /** The oldest revision whose changes are kept. */
+  get compactRevision(): number {
+    return this.#member.state.store.compactRevision;
+  }
+
   /** Open watches. */
   get watches(): number {
     return this.#member.watches.size;

@@ -9,6 +9,7 @@ import type { Op } from "../../kubernetes/etcd/records";
 import type { EtcdView } from "../../kubernetes/etcd/view";
 import type { Host } from "../../machine/kernel/host";
 import type { Round } from "../../machine/kernel/round";
+import { HOUSEKEEPING_KEYS } from "../views/newest-write";
 import { keysView } from "./etcd-keys";
 import type { EntryBrief, EntryView, EtcdPicture, MemberView } from "./etcd-types";
 import type { Reader, ReaderContext } from "./reader";
@@ -16,7 +17,6 @@ import { nameOf } from "./sync-view";
 
 const PRECEDING_ENTRIES = 2;
 const MAX_LISTED = 64;
-const HOUSEKEEPING_KEYS = /^\/registry\/(?:events|leases|masterleases)\/|^compact_rev_key$/;
 
 const opOf = (round: Round | undefined): Op | undefined =>
   round instanceof EntryRound && round.body.method === "txn" ? round.body.success[0] : undefined;

@@ -1,6 +1,7 @@
 import { memberOf } from "../../cluster/components/member-of";
 import type { Host } from "../../machine/kernel/host";
 import type { EtcdView } from "../model/hosts";
+import { newestWrite } from "./newest-write";
 
 /** Entries that the mini-log shows. */
 const LOG_SHOWN = 14;
@@ -17,6 +18,7 @@ export function etcdView(host: Host): EtcdView | undefined {
   const member = host.kind === "master" ? memberOf(host) : undefined;
   if (member === undefined) return undefined;
   const writeTime = slowWriteTime(member.writeTime);
+  const newest = newestWrite(member);
   return {
     term: member.term,
     role: member.role,
@@ -25,6 +27,7 @@ export function etcdView(host: Host): EtcdView | undefined {
     applied: member.applied,
     revision: member.revision,
     ...(writeTime > 0 && { writeTime }),
+    ...(newest && { newest }),
     log: member.log(LOG_SHOWN).map(({ index, committed }) => ({ index, committed })),
   };
 }
