@@ -72,6 +72,12 @@ export const onPaint = (paint: Painter): (() => void) => addPainter(painters, pa
 /** Registers a position update, which runs first in each frame. @returns a function that unsubscribes */
 export const onMove = (paint: Painter): (() => void) => addPainter(movers, paint);
 
+/** Sets a label's text. Unlike `textContent`, it keeps the text node, so `:has()` rules are not evaluated again. */
+export function paintText(label: Element | null, text: string): void {
+  if (!label?.firstChild) label?.append(text);
+  else if (label.firstChild.nodeValue !== text) label.firstChild.nodeValue = text;
+}
+
 /** @returns a function that unsubscribes */
 export function onSlowPaint(paint: SlowPainter): () => void {
   slowPainters.add(paint);

@@ -14,7 +14,7 @@ import { lazyExtra } from "../components/lazy-extra";
 import { userActionText } from "../../i18n/views";
 import { clockText, text } from "../../i18n/text";
 import { playbackOf, sceneOf, useCluster } from "../store/cluster-store";
-import { onSlowPaint } from "../store/ticker";
+import { onSlowPaint, paintText } from "../store/ticker";
 import { setDock, useDockTab } from "../store/navigation";
 import type { DockTab } from "../store/navigation/layers";
 import { embedded, stopPresenting, useUi } from "../store/ui-store";
@@ -28,13 +28,7 @@ function Clock(): ReactNode {
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
   const rewinding = useCluster((state) => state.rewinding > 0);
   const shown = useRef<HTMLSpanElement>(null);
-  useEffect(
-    () =>
-      onSlowPaint((time) => {
-        if (shown.current) shown.current.textContent = clockText(time - opened);
-      }),
-    [opened],
-  );
+  useEffect(() => onSlowPaint((time) => paintText(shown.current, clockText(time - opened))), [opened]);
   return (
     <>
       {rewinding && <span className="text-gold max-lg:sr-only">{text.transport.rewinding}</span>}

@@ -199,9 +199,21 @@ function onVisibilityChange(listener: (visible: boolean) => void): () => void {
 /** A hidden tab draws no frames; it acknowledges at this interval (ms) so that the store stays roughly fresh. */
 const HIDDEN_ACK_MS = 250;
 
-function whenDrawn(then: () => void): void {
+/** Delay (ms) before the frame that follows a routine one. The page interpolates the time in between. */
+const ROUTINE_ACK_MS = 100;
+
+/** True if the cluster runs in real time, and only its background activity has happened. */
+export const isRoutine = ({ clock, delta, messages }: Frame): boolean =>
+  clock.speed === 1 &&
+  !clock.aheadOfBeat &&
+  clock.breakpoint === undefined &&
+  !delta.captions?.length &&
+  messages.every(({ quiet }) => quiet);
+
+function whenDrawn(message: FromWorker, then: () => void): void {
   if (document.hidden) setTimeout(then, HIDDEN_ACK_MS);
   else if (prefersReducedMotion()) setTimeout(then, REDUCED_MOTION_FRAME_MS);
+  else if (message.t === "frame" && isRoutine(message)) setTimeout(then, ROUTINE_ACK_MS);
   else requestAnimationFrame(then);
 }
 
@@ -253,7 +265,7 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
     else if (data.t === "reply") settle(pending, data);
     else if (data.t === "consent-request") respondWithConsent(worker, data.source, handlers.sandbox);
     else deliver(handlers, data);
-    if ("seq" in data) whenDrawn(() => post({ ack: data.seq }));
+    if ("seq" in data) whenDrawn(data, () => post({ ack: data.seq }));
   };
   worker.onerror = (event: ErrorEvent) => {
     fail({ t: "fatal", error: event.message || "the worker could not start" });

@@ -257,7 +257,8 @@ let prefetchTimer: ReturnType<typeof setTimeout> | undefined;
 self.onmessage = (event: MessageEvent<ToWorker | Ack | Ping | Visibility | ConsentResponse>) => {
   const { data } = event;
   if ("ack" in data) {
-    acked = data.ack;
+    // The page delays some acknowledgements, so they can arrive out of order.
+    acked = Math.max(acked, data.ack);
     if (dirty) postFrame();
   } else if ("ping" in data) post({ t: "alive" });
   else if ("consent" in data) gate.receiveConsent(data.consent);

@@ -1,7 +1,7 @@
-/** A labelled countdown ring in virtual time. Repaints ten times a second, outside React. */
+/** A labelled countdown ring in virtual time. Repaints up to ten times a second, outside React. */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
-import { onSlowPaint } from "../../store/ticker";
+import { onSlowPaint, paintText } from "../../store/ticker";
 
 const RADIUS = 6;
 const CIRCUMFERENCE = 2 * Math.PI * RADIUS;
@@ -21,25 +21,22 @@ export function TimerRing({ start, end, warnBelow, words, title }: TimerRingProp
   const arc = useRef<SVGCircleElement>(null);
   const label = useRef<HTMLSpanElement>(null);
   useEffect(() => {
-    let lastSeconds = NaN;
+    let lastLength = NaN;
     let wasLow: boolean | undefined;
     return onSlowPaint((time) => {
       const share = end > start ? Math.min(1, Math.max(0, (end - time) / (end - start))) : 0;
       const isLow = share < warnBelow;
-      arc.current?.setAttribute(
-        "stroke-dasharray",
-        `${(share * CIRCUMFERENCE).toFixed(1)} ${CIRCUMFERENCE.toFixed(1)}`,
-      );
+      // A change of less than half a pixel is not worth a repaint.
+      const length = Math.ceil(2 * share * CIRCUMFERENCE) / 2;
+      if (length !== lastLength)
+        arc.current?.setAttribute("stroke-dasharray", `${length} ${CIRCUMFERENCE.toFixed(1)}`);
+      lastLength = length;
       if (isLow !== wasLow) {
         wasLow = isLow;
         arc.current?.setAttribute("stroke", isLow ? "var(--gold)" : "var(--ready)");
         label.current?.classList.toggle("ring-warning", isLow);
       }
-      const seconds = Math.max(0, Math.ceil((end - time) / 1e6));
-      if (words && seconds !== lastSeconds && label.current) {
-        lastSeconds = seconds;
-        label.current.textContent = words(seconds);
-      }
+      if (words) paintText(label.current, words(Math.max(0, Math.ceil((end - time) / 1e6))));
     });
   }, [start, end, warnBelow, words]);
   return (

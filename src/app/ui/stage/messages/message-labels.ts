@@ -39,6 +39,8 @@ export function paintMessageLabels(
   { bad, bg }: CanvasPalette,
   scale: number,
 ): void {
+  // Setting the font is slow.
+  if (labels.length === 0) return;
   const failed = labels.filter(({ colour }) => colour === bad);
   const others = labels.filter(({ colour }) => colour !== bad);
   ctx.font = `600 ${11 * scale}px "Inter Variable", system-ui, sans-serif`;

@@ -5,6 +5,8 @@ import { forgetArrived, bufferedMessages } from "../../store/messages";
 import { displayClock } from "../../store/ticker";
 import { useNavigation } from "../../store/navigation";
 import { useUi } from "../../store/ui-store";
+import type { Rect } from "../layout/geometry";
+import { boundsOf, CroppedCanvas } from "./cropped-canvas";
 import type { CanvasPalette } from "./draw";
 import { colourOf, drawCross, drawHead, drawLabel, drawNoEntry, drawShape, canvasPaletteOf } from "./draw";
 import type { CanvasLabel } from "./message-labels";
@@ -96,7 +98,7 @@ function labelOf({ message, count }: Sprite): string {
 
 export class ScenePainter {
   readonly #canvas: HTMLCanvasElement;
-  readonly #context: Context | null;
+  readonly #surface: CroppedCanvas;
   #colours: CanvasPalette | undefined;
   #layout: StageGeometry;
   #route: Router;
@@ -113,15 +115,12 @@ export class ScenePainter {
   #lastTime = 0;
   #traceNumber = 0;
   #width = 0;
-  #height = 0;
-  #ratio = 1;
   #pointer = { x: -1e4, y: -1e4 };
-  #blank = true;
   #hadSprites = false;
 
   constructor(canvas: HTMLCanvasElement, layout: StageGeometry, options: PainterOptions) {
     this.#canvas = canvas;
-    this.#context = canvas.getContext("2d");
+    this.#surface = new CroppedCanvas(canvas);
     this.#layout = layout;
     this.#route = createRouter(layout, podsOn);
     this.#options = options;
@@ -147,13 +146,7 @@ export class ScenePainter {
   /** Sizes in CSS pixels. */
   resize(width: number, height: number, ratio: number): void {
     this.#width = width;
-    this.#height = height;
-    this.#ratio = Math.min(2, ratio);
-    this.#canvas.width = Math.round(width * this.#ratio);
-    this.#canvas.height = Math.round(height * this.#ratio);
-    this.#canvas.style.width = `${width}px`;
-    this.#canvas.style.height = `${height}px`;
-    this.#blank = false;
+    this.#surface.setStage({ w: width, h: height }, ratio);
   }
 
   /** Sets the pointer position (pixels). Returns whether a repaint may be needed. */
@@ -164,8 +157,7 @@ export class ScenePainter {
 
   /** Draws one frame. Returns whether another frame is needed. */
   paint(now: number, time: number): boolean {
-    const context = this.#context;
-    if (!context || this.#width === 0) return false;
+    if (this.#width === 0) return false;
     const messages = bufferedMessages();
     // After a rewind, all messages count as new again.
     if (time < this.#lastTime) this.#newest = 0;
@@ -175,13 +167,11 @@ export class ScenePainter {
     forgetArrived(time);
     const sprites = spritesAt(messages, time, this.#isShown, this.#route);
     this.#hadSprites = sprites.length > 0;
-    const remains = this.#traces.size + this.#drops.length + this.#blocks.size > 0;
-    const empty = !this.#hadSprites && !remains;
-    if (empty && this.#blank) return false;
-    context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
-    context.clearRect(0, 0, this.#width, this.#height);
-    this.#blank = empty;
+    this.#surface.clear();
+    if (!this.#hadSprites && !this.#hasRemains) return false;
     const size = 5.5 * Math.max(0.7, Math.min(1.8, this.#zoom));
+    const context = this.#surface.begin(this.#bounds(sprites, size), now);
+    if (!context) return false;
     this.#marks.length = 0;
     this.#paintTraces(context, now, size);
     for (const [at, sprite] of sprites.entries()) this.#paintSprite(context, sprite, at, size);
@@ -197,7 +187,35 @@ export class ScenePainter {
     this.#paintDrops(context, now, size);
     this.#paintBlocks(context, now, size);
     const moving = this.#hadSprites && (this.#playing() || displayClock.gliding(now));
-    return moving || this.#traces.size + this.#drops.length + this.#blocks.size > 0;
+    return moving || this.#hasRemains;
+  }
+
+  get #hasRemains(): boolean {
+    return this.#traces.size + this.#drops.length + this.#blocks.size > 0;
+  }
+
+  /** The box around this frame's drawing; undefined if it may have labels, which can reach anywhere. */
+  #bounds(sprites: readonly Sprite[], size: number): Rect | undefined {
+    const traces = [...this.#traces.values()];
+    const isPlain = (sprite: Sprite): boolean =>
+      this.#playing() && sprite.count === 1 && isBackground(sprite.message) && !this.#isHovered(sprite);
+    const hasSigns = this.#drops.length + this.#blocks.size > 0;
+    if (hasSigns || !sprites.every(isPlain) || !traces.every(isBackground)) return undefined;
+    const routes = [
+      ...traces.flatMap(({ ends }) => this.#routeOf(ends) ?? []),
+      ...sprites.map((one) => one.route),
+    ];
+    // With reduced motion, each message has an arrowhead.
+    const margin = size * (this.#options.still ? 3 : 1);
+    return routes.length > 0 ? boundsOf(routes, this.#options.camera(), margin) : undefined;
+  }
+
+  #isHovered({ x, y }: Sprite): boolean {
+    const [dx, dy, zoom] = this.#options.camera();
+    const pointer = this.#pointer;
+    return (
+      Math.max(Math.abs(pointer.x - x * zoom - dx), Math.abs(pointer.y - y * zoom - dy)) < HOVER_DISTANCE
+    );
   }
 
   readonly #isShown = (message: MessageView): boolean =>
@@ -420,11 +438,10 @@ export class ScenePainter {
     for (const sprite of sprites) {
       const x = sprite.x * zoom + dx;
       const y = sprite.y * zoom + dy;
-      const near =
-        Math.abs(this.#pointer.x - x) < HOVER_DISTANCE && Math.abs(this.#pointer.y - y) < HOVER_DISTANCE;
       // User traffic is continuous, so it is labelled only on hover.
       const isLabelled = all && sprite.message.shape !== "traffic";
-      if (near || isLabelled) drawLabel(to, labelOf(sprite), x, y - higher, this.#width, this.#ink, scale);
+      if (isLabelled || this.#isHovered(sprite))
+        drawLabel(to, labelOf(sprite), x, y - higher, this.#width, this.#ink, scale);
     }
   }
 }

@@ -2,7 +2,7 @@
 import { useEffect, useRef, type ReactNode } from "react";
 import type { PodView } from "../../../../scene/model/pods";
 import type { TimerView } from "../../../../scene/model/timers";
-import { onSlowPaint } from "../../store/ticker";
+import { onSlowPaint, paintText } from "../../store/ticker";
 
 /** The back-off that ends first. Only the kubelet knows it, so it is part of the actual state. */
 export const nextBackoff = ({ timers }: PodView, truth: boolean): TimerView | undefined =>
@@ -18,13 +18,6 @@ export function countdownText(micros: number): string {
 /** A countdown label that updates without re-rendering. */
 export function Countdown({ id, end }: { readonly id: string; readonly end: number }): ReactNode {
   const label = useRef<HTMLElement>(null);
-  useEffect(
-    () =>
-      onSlowPaint((time) => {
-        const left = countdownText(end - time);
-        if (label.current && label.current.textContent !== left) label.current.textContent = left;
-      }),
-    [end],
-  );
+  useEffect(() => onSlowPaint((time) => paintText(label.current, countdownText(end - time))), [end]);
   return <b ref={label} id={id} className="pod-figure" data-backoff />;
 }
