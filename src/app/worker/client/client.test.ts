@@ -1,12 +1,13 @@
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { RewoundError, startClient, type ClientHandlers, type ClusterClient } from "./client";
 
 const worker = { postMessage: vi.fn(), terminate: vi.fn(), onerror: vi.fn(), onmessage: vi.fn() };
 vi.mock("./start-worker", () => ({ startWorker: () => worker }));
 vi.stubGlobal("document", new EventTarget());
 
-// These tests deliver only replies, so no other handler is called.
+// These tests deliver only replies and frames, so no other handler is called.
 const handlers = {
+  frame: vi.fn(),
   fatal: vi.fn(),
   silent: vi.fn(),
   sandbox: { needsConsent: () => false },
@@ -48,4 +49,24 @@ it("fails pending requests when the worker crashes", async () => {
   worker.onerror({ message: "out of memory" });
   expect(await failure).toEqual(new Error("out of memory"));
   expect(await failure).not.toBeInstanceOf(RewoundError);
+});
+
+const ROUTINE_FRAME = { t: "frame", seq: 7, clock: { speed: 1 }, delta: {}, messages: [{ quiet: true }] };
+
+it.each([
+  ["only background activity", {}, 100],
+  ["a message that an event caused", { messages: [{ quiet: true }, { quiet: false }] }, 16],
+  ["a caption", { delta: { captions: [{}] } }, 16],
+  ["slow motion", { clock: { speed: 0.1 } }, 16],
+  ["a beat ahead", { clock: { speed: 1, aheadOfBeat: true } }, 16],
+  ["a breakpoint", { clock: { speed: 1, breakpoint: 0 } }, 16],
+])("acknowledges a frame with %s after the right delay", (_, change, delay) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  vi.stubGlobal("requestAnimationFrame", (then: () => void) => setTimeout(then, 16));
+  worker.onmessage({ data: { ...ROUTINE_FRAME, ...change } });
+  vi.advanceTimersByTime(delay - 1);
+  expect(worker.postMessage).not.toHaveBeenLastCalledWith({ ack: 7 });
+  vi.advanceTimersByTime(1);
+  expect(worker.postMessage).toHaveBeenLastCalledWith({ ack: 7 });
 });

@@ -203,7 +203,7 @@ const HIDDEN_ACK_MS = 250;
 const ROUTINE_ACK_MS = 100;
 
 /** True if the cluster runs in real time, and only its background activity has happened. */
-export const isRoutine = ({ clock, delta, messages }: Frame): boolean =>
+const isRoutine = ({ clock, delta, messages }: Frame): boolean =>
   clock.speed === 1 &&
   !clock.aheadOfBeat &&
   clock.breakpoint === undefined &&
