@@ -10,6 +10,7 @@ import { twinCase } from "./twin";
 import { gapCase } from "./gap";
 import { hourCase } from "./hour";
 import { createsCase, loadCase, tableCase } from "./http";
+import { idlePageCase } from "./idle";
 import { busyKernel } from "./kernel";
 import { measureCost, heapMb, type Measurement } from "./measure";
 import { podCase } from "./pod";
@@ -142,6 +143,7 @@ export const CASES: readonly Case[] = [
   twinCase("twin.5000", { masters: 3, workers: 497, pods: 4000 }),
   ...DEPLOY_SIZES.map((n) => ({ name: `deploy.${n}`, run: () => deployCase(n) })),
   { name: "idle.100", run: () => idleCase(100) },
+  { name: "idle.page", run: idlePageCase },
   { name: "churn", run: churnCase },
   { name: "page", run: pageCase },
   { name: "opening", run: openingCase },

@@ -4,6 +4,7 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { CASES } from "./cases";
+import { idlePageCase } from "./idle";
 import type { Measurement } from "./measure";
 import { openingCase } from "./opening";
 import { twinDumpCase } from "./twin";
@@ -14,8 +15,8 @@ const USAGE = `usage: npm run bench -- [--json] [--only CASE]… [--against DIR]
   --json        print one line {"name", "value", "unit"} per measurement, instead of a table
   --only CASE   run only this case or group of cases; can be repeated
   --twin PLACE  measure only the cluster whose dump is in this file or folder
-  --against DIR alternate with the built page in this folder, for "opening" (default) or "--only rewind"
-  --rounds N    repeat "--only rewind" N times instead of five
+  --against DIR alternate with the built page in this folder, for "opening" (default), "rewind" or "idle.page"
+  --rounds N    repeat "rewind" N times instead of five, or "idle.page" instead of three
   --help        show this help
 
 cases: ${CASES.map((c) => c.name).join(", ")}
@@ -94,12 +95,17 @@ async function main(): Promise<void> {
     return;
   }
   const { against, rounds } = options;
+  const isCustom = against !== undefined || rounds !== undefined;
+  if (isCustom && options.only.some((wanted) => matches("idle.page", wanted))) {
+    for (const m of await idlePageCase(against, rounds)) show(m, options.json);
+    return;
+  }
   const sizes = REWIND_SIZES.filter(({ name }) => options.only.some((wanted) => matches(name, wanted)));
-  if (sizes.length > 0 && (against !== undefined || rounds !== undefined)) {
+  if (sizes.length > 0 && isCustom) {
     for (const m of await rewindCase(sizes, against, rounds)) show(m, options.json);
     return;
   }
-  if (rounds !== undefined) throw new Error("--rounds needs --only rewind");
+  if (rounds !== undefined) throw new Error("--rounds needs --only rewind or --only idle.page");
   if (against !== undefined) {
     for (const m of await openingCase(against)) show(m, options.json);
     return;

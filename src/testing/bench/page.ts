@@ -1,6 +1,6 @@
 /** Benchmarks the responsiveness of the built page in Chromium. */
 import { chromium, type Browser, type Page } from "@playwright/test";
-import { build, preview, type PreviewServer } from "vite";
+import { build, preview } from "vite";
 import { launchOptions } from "../../../.ci/chromium.mjs";
 import type { Command } from "../../cluster/commands";
 import type { Measurement } from "./measure";
@@ -29,6 +29,7 @@ export interface BenchPageHandle {
   runUntil(time: number): Promise<unknown>;
   goTo(time: number): Promise<unknown>;
   undo(): Promise<unknown>;
+  pause(): Promise<unknown>;
   resume(): Promise<unknown>;
   save(): Promise<string>;
   open(text: string): Promise<unknown>;
@@ -36,20 +37,28 @@ export interface BenchPageHandle {
 
 declare const kubarium: BenchPageHandle;
 
+/** Serves the built page in `folder` while `work` runs. */
+export async function withBuild<T>(folder: string, work: (url: string) => Promise<T>): Promise<T> {
+  const server = await preview({
+    logLevel: "error",
+    build: { outDir: folder },
+    preview: { host: "127.0.0.1", port: 0, open: false },
+  });
+  try {
+    return await work(server.resolvedUrls?.local[0] ?? "");
+  } finally {
+    await server.close();
+  }
+}
+
 /** Builds the page, serves it and opens a browser; `work` gets an empty tab and the address. */
 export async function inBrowser<T>(work: (page: Page, url: string) => Promise<T>): Promise<T> {
   await build({ logLevel: "error" });
-  const server: PreviewServer = await preview({
-    logLevel: "error",
-    preview: { host: "127.0.0.1", port: 0, open: false },
-  });
   const browser = await chromium.launch(launchOptions());
   try {
-    const page = await browser.newPage({ viewport: VIEWPORT });
-    return await work(page, server.resolvedUrls?.local[0] ?? "");
+    return await withBuild("dist", async (url) => work(await browser.newPage({ viewport: VIEWPORT }), url));
   } finally {
     await browser.close();
-    await server.close();
   }
 }
 

@@ -1,6 +1,5 @@
 /** Benchmarks the wait for an Undo, and for an action in the past. */
 import type { Browser, Page } from "@playwright/test";
-import { preview } from "vite";
 import { assertDefined } from "../../shared/assert";
 import type { Measurement } from "./measure";
 import { buildFolders } from "./opening";
@@ -12,6 +11,7 @@ import {
   undoMs,
   VIEWPORT,
   wait,
+  withBuild,
   type BenchPageHandle,
 } from "./page";
 
@@ -77,26 +77,18 @@ const SERIES: readonly ((page: Page, size: SessionSize, waits: Waits) => Promise
   },
 ];
 
-async function measureBuild(browser: Browser, outDir: string, size: SessionSize): Promise<Waits> {
-  const server = await preview({
-    logLevel: "error",
-    build: { outDir },
-    preview: { host: "127.0.0.1", port: 0, open: false },
-  });
-  const waits: Waits = {};
-  try {
+const measureBuild = (browser: Browser, folder: string, size: SessionSize): Promise<Waits> =>
+  withBuild(folder, async (url) => {
+    const waits: Waits = {};
     for (const series of SERIES) {
       const page = await browser.newPage({ viewport: VIEWPORT });
-      await runSession(page, server.resolvedUrls?.local[0] ?? "", size);
+      await runSession(page, url, size);
       await wait(IDLE_MS);
       await series(page, size, waits);
       await page.close();
     }
     return waits;
-  } finally {
-    await server.close();
-  }
-}
+  });
 
 const summary = (name: string, values: readonly number[], unit: string): Measurement[] => [
   { name, value: percentile(values), unit },
