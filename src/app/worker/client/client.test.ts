@@ -56,6 +56,7 @@ const ROUTINE_FRAME = { t: "frame", seq: 7, clock: { speed: 1 }, delta: {}, mess
 it.each([
   ["only background activity", {}, 100],
   ["a message that an event caused", { messages: [{ quiet: true }, { quiet: false }] }, 16],
+  ["a pending request", { isPending: true }, 16],
   ["a caption", { delta: { captions: [{}] } }, 16],
   ["slow motion", { clock: { speed: 0.1 } }, 16],
   ["a beat ahead", { clock: { speed: 1, aheadOfBeat: true } }, 16],
@@ -64,6 +65,7 @@ it.each([
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   vi.stubGlobal("requestAnimationFrame", (then: () => void) => setTimeout(then, 16));
+  if (!("isPending" in change)) worker.onmessage({ data: { t: "reply", id: 1, ok: true } });
   worker.onmessage({ data: { ...ROUTINE_FRAME, ...change } });
   vi.advanceTimersByTime(delay - 1);
   expect(worker.postMessage).not.toHaveBeenLastCalledWith({ ack: 7 });

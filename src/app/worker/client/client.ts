@@ -210,10 +210,10 @@ const isRoutine = ({ clock, delta, messages }: Frame): boolean =>
   !delta.captions?.length &&
   messages.every(({ quiet }) => quiet);
 
-function whenDrawn(message: FromWorker, then: () => void): void {
+function whenDrawn(canWait: boolean, then: () => void): void {
   if (document.hidden) setTimeout(then, HIDDEN_ACK_MS);
   else if (prefersReducedMotion()) setTimeout(then, REDUCED_MOTION_FRAME_MS);
-  else if (message.t === "frame" && isRoutine(message)) setTimeout(then, ROUTINE_ACK_MS);
+  else if (canWait) setTimeout(then, ROUTINE_ACK_MS);
   else requestAnimationFrame(then);
 }
 
@@ -265,7 +265,9 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
     else if (data.t === "reply") settle(pending, data);
     else if (data.t === "consent-request") respondWithConsent(worker, data.source, handlers.sandbox);
     else deliver(handlers, data);
-    if ("seq" in data) whenDrawn(data, () => post({ ack: data.seq }));
+    // The effects of a request must not wait.
+    const canWait = data.t === "frame" && pending.size === 0 && isRoutine(data);
+    if ("seq" in data) whenDrawn(canWait, () => post({ ack: data.seq }));
   };
   worker.onerror = (event: ErrorEvent) => {
     fail({ t: "fatal", error: event.message || "the worker could not start" });
