@@ -6,7 +6,7 @@
  */
 
 import { COMPONENTS, isComponent } from "../shared/contracts/components";
-import { FAULT_TARGETS, type FaultCommand } from "../shared/contracts/faults";
+import { FAULT_TARGETS, type FaultCommand, type LeakCommand } from "../shared/contracts/faults";
 import type { MachineSpec } from "../shared/contracts/machine-spec";
 import type { StartStopCommand } from "../shared/contracts/start-stop";
 import { err, ok } from "../shared/result";
@@ -16,7 +16,7 @@ import { CHANNEL, type StreamInput } from "../shared/http/http";
 import type { Cluster } from "./cluster";
 import { rangeError, requestError } from "./command-validation";
 import type { HISTORY_VERSION } from "./history/engine";
-import { faultPlanner } from "./faults/planner";
+import { faultPlanner, leakPlanner } from "./faults/planner";
 import { changeLinks, withCall, withHost, withMachine, type Plan } from "./plan";
 import { planStartStop } from "./start-stop/plan-start-stop";
 import { sendRequest } from "./traffic/send-request";
@@ -89,6 +89,7 @@ type UserAction =
       readonly container?: string;
       readonly hangs?: true;
     }
+  | LeakCommand
   /** Cut the network: from `a` to `b` only, or both ways. */
   | { readonly type: "cut"; readonly a: string; readonly b: HostOrAll; readonly direction: "both" | "a-to-b" }
   | { readonly type: "heal"; readonly a: string; readonly b: HostOrAll }
@@ -182,6 +183,13 @@ type CommandByType = { [C in Command as C["type"]]: C };
 
 const rateError = (rate: number): string | undefined => rangeError("requestsPerSecond", rate, 0, 1000);
 
+const containerError = ({ container }: { readonly container?: string }): string | undefined =>
+  container === undefined || typeof container === "string" ? undefined : "container must be a string";
+
+const POD = {
+  strings: ["namespace", "pod"],
+  subject: (c: { namespace: string; pod: string }) => `pods/${c.namespace}/${c.pod}`,
+} as const;
 const HOST = { strings: ["host"], subject: (c: { host: string }) => c.host } as const;
 const ID = { strings: ["id"], subject: (c: { id: string }) => c.id } as const;
 const LINK = { strings: ["a", "b"], subject: (c: { a: string }) => c.a, plan: changeLinks } as const;
@@ -209,18 +217,16 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
       }),
   },
   "crash-container": {
-    strings: ["namespace", "pod"],
-    validate: ({ container, hangs }) => {
-      if (container !== undefined && typeof container !== "string") return "container must be a string";
-      return [undefined, true].includes(hangs) ? undefined : "hangs can only be true";
-    },
-    subject: (c) => `pods/${c.namespace}/${c.pod}`,
+    ...POD,
+    validate: (c) =>
+      containerError(c) ?? ([undefined, true].includes(c.hangs) ? undefined : "hangs can only be true"),
     plan: (cluster, { namespace, pod, container, hangs }) => {
       const processes = cluster.containerProcesses(namespace, pod, container);
       if (processes.length === 0) return err(`${namespace}/${pod} has no running container`);
       return ok(() => processes.forEach((p) => (hangs ? p.hang() : p.kill())));
     },
   },
+  "leak-memory": { ...POD, validate: containerError, plan: (cluster, c) => leakPlanner.get()(cluster, c) },
   cut: {
     ...LINK,
     strings: ["a", "b", "direction"],

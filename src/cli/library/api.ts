@@ -159,6 +159,7 @@ export type Command =
   | { type: "fault"; fault: Fault; target: string; on: boolean; seconds?: number }
   | { type: "crash-process"; host: string; process: string }
   | { type: "crash-container"; namespace: string; pod: string; container?: string; hangs?: true }
+  | { type: "leak-memory"; namespace: string; pod: string; container?: string }
   | { type: "cut"; a: string; b: string; direction: "both" | "a-to-b" }
   | { type: "heal"; a: string; b: string }
   | { type: "set-link"; a: string; b: string; delay: number; lossPpm: number }

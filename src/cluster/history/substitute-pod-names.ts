@@ -46,6 +46,7 @@ function rename(
 ): Command {
   switch (command.type) {
     case "crash-container":
+    case "leak-memory":
       return { ...command, pod: resolverFor(command.namespace, false)(command.pod) };
     case "trace-request": {
       const [namespace, pod] = command.from.split("/");

@@ -7,7 +7,12 @@ import { SECOND } from "../../machine/kernel/time";
 import { loadPart, SIMULATION_PARTS } from "./load";
 
 /** The command types for which `requiredParts` may name parts. */
-type LazyCommandType = "fault" | "trace-request" | `${string}-master` | `${"http" | "shell"}${string}`;
+type LazyCommandType =
+  | "fault"
+  | "leak-memory"
+  | "trace-request"
+  | `${string}-master`
+  | `${"http" | "shell"}${string}`;
 
 /** One component for each kind of supervisor. */
 const COMPONENTS = [

@@ -101,8 +101,9 @@ function podChange(prev: Pod | undefined, next: Pod | undefined, change: ObjectF
 /** The node-level cause for which the kubelet terminated a pod, if any. */
 export function kubeletTerminationCause({
   status: { reason, message = "" },
-}: Pod): "disk" | "shutdown" | undefined {
+}: Pod): "disk" | "memory" | "shutdown" | undefined {
   if (reason === "Terminated") return "shutdown";
+  if (message.includes("low on resource: memory")) return "memory";
   return message.includes("low on resource: ephemeral-storage") ? "disk" : undefined;
 }
 

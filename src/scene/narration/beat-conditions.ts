@@ -129,6 +129,7 @@ const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
   "master-procedure": always,
   "etcd-membership": ({ members }, { health }) => members === health.etcdTotal,
   "you-slowed-disk": ({ host }, { hosts }) => hosts.has(host),
+  "you-leaked-memory": always,
   "you-set-traffic": ({ rate }, { traffic }) => traffic.requestsPerSecond === rate,
   "you-sent-users": (_, { traffic }, [, id]) => traffic.target === id,
   "no-answer": always,

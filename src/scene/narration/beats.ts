@@ -70,6 +70,7 @@ const BEATS: DedupKeys = {
   "master-procedure": (values) => `${values.operation} ${values.host}`,
   "etcd-membership": (values) => `${values.host} ${values.state}`,
   "you-slowed-disk": ({ host: at, factor }) => `${at} ${factor}`,
+  "you-leaked-memory": ({ pod }) => pod,
   "you-set-traffic": ({ rate }) => `${rate}`,
   "you-sent-users": ({ kind, name: target }) => `${kind} ${target}`,
   "no-answer": always,

@@ -97,6 +97,7 @@ export interface CaptionMessages extends StartStopMessages, MasterMessages {
   "you-gave-power": OfHost;
   "you-killed-process": OfHost & { readonly process: string };
   "you-killed-container": { readonly pod: string; readonly hangs?: true };
+  "you-leaked-memory": { readonly pod: string };
   "you-added-worker": object;
   "you-removed-worker": OfHost;
   "you-slowed-disk": OfHost & { readonly factor: number };
@@ -217,7 +218,7 @@ export interface CaptionMessages extends StartStopMessages, MasterMessages {
   "pods-evicted": OfPods &
     OfHost & { readonly seconds: number; readonly notReadyFor?: number; readonly evictedBy?: string };
   /** Terminated by their kubelet. */
-  "pods-ended": OfPods & OfHost & { readonly because: "disk" | "shutdown" };
+  "pods-ended": OfPods & OfHost & { readonly because: "disk" | "memory" | "shutdown" };
   "pods-preempted": OfPods;
   /** `by`: the deleting controller, e.g. `replicaset-controller`. */
   "pods-deleted": PodBatch &

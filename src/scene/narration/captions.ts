@@ -98,6 +98,10 @@ function commandSentence(c: Command): Sentence | undefined {
       return makeSentence("you-killed-container", { pod: c.pod, ...(c.hangs && { hangs: true }) }, 1, [
         `pods/${c.namespace}/${c.pod}`,
       ]);
+    case "leak-memory":
+      return makeSentence("you-leaked-memory", { pod: shortPodName(c.pod) }, 1, [
+        `pods/${c.namespace}/${c.pod}`,
+      ]);
     case "add-worker":
       return makeSentence("you-added-worker", {}, 2, []);
     case "remove-worker":

@@ -1,5 +1,6 @@
 import { VERY_SLOW_DISK } from "../../shared/contracts/faults";
 import type { Cluster } from "../../cluster/cluster";
+import { injectedLeaks } from "../../cluster/faults/planner";
 import type { Host } from "../../machine/kernel/host";
 import { SECOND, type Micros } from "../../machine/kernel/time";
 import { nodeMonitorGrace } from "../effective-timers";
@@ -70,6 +71,7 @@ export function outlookOf(
   const ends = leaseExpiries(cluster);
   let unsettled = ends.length > 0 || afterFaults.unsettled;
   ends.push(afterFaults.until ?? 0);
+  for (const [{ alive }, end] of injectedLeaks.get(kernel) ?? []) if (alive) ends.push(end);
   for (const host of kernel.network.hosts.values()) {
     unsettled ||= host.disk.slowdown >= VERY_SLOW_DISK;
     const timer = host.kind === "worker" ? nodeGraceTimer(cluster, host, health) : undefined;

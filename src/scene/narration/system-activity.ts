@@ -47,7 +47,7 @@ export class SystemActivity {
     if (fact.kind === "master-step") this.#isChangingMasters = fact.data.status === "started";
     // Terminal lines and requests may be reads, so they count only through their writes.
     if (fact.kind === "command" && !("id" in fact.data))
-      this.#isTargeted = fact.data.type === "crash-container" && isInSystemNamespace(fact.data);
+      this.#isTargeted = "pod" in fact.data && isInSystemNamespace(fact.data);
     if (fact.kind !== "object" && fact.kind !== "schedule-decision") return caption;
     const [name = "", namespace = "", resource = ""] = fact.subject.split("/").reverse();
     const isSystem = isInSystemNamespace({ namespace });

@@ -22,6 +22,7 @@ export interface UserActionValues {
   "start-component": OfHost & { readonly component: string };
   "stop-component": OfHost & { readonly component: string };
   crash: { readonly what: string; readonly hangs?: true };
+  "leak-memory": { readonly what: string };
   cut: OfLink;
   heal: OfLink;
   "bad-link": OfLink;

@@ -11,6 +11,7 @@ const NOT_BLOCKING = new Set(["ContainerCreating", "RunContainerError", "PostSta
 interface Run {
   readonly startedAt: Micros;
   isHung: boolean;
+  isLeaking?: true;
   cause: StopCause | undefined;
 }
 
@@ -74,6 +75,7 @@ export class ContainerTimeline {
     const cause = run.cause ?? "kubelet";
     const stopping = this.#activity?.kind === "stopping" ? this.#activity : undefined;
     if (event.kind === "stop-cause") run.cause ??= event.cause;
+    else if (event.kind === "leak") run.isLeaking = true;
     else if (event.kind === "pre-stop" && !stopping) this.#begin(at, { kind: "pre-stop", cause });
     else if (event.kind === "pre-stop-ended" && !stopping) this.#continueRun(at);
     else if (event.kind === "sigterm") {

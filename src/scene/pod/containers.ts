@@ -53,6 +53,7 @@ export function containersOf(
       differs:
         reported !== undefined &&
         (run?.isHung === true || (reported.state === "running") !== (run !== undefined)),
+      isLeaking: run?.isLeaking === true,
       restarts: restarts ?? status?.restartCount ?? 0,
       ports: [...new Set(ports)].toSorted((a, b) => a - b),
       cpu: {

@@ -110,6 +110,8 @@ export interface PodContainer {
   readonly reported: ReportedState | undefined;
   /** The API reports a running container that does not run or hangs, or the reverse. */
   readonly differs: boolean;
+  /** The running process has a leak from the `leak-memory` command. */
+  readonly isLeaking: boolean;
   /** The actual restart count on the node. */
   readonly restarts: number;
   readonly ports: readonly number[];

@@ -46,7 +46,7 @@ function effectOf(command: Command): Fault["effect"] {
 function targetsOf({ data, subject }: Fact<"command">): string[] {
   if (data.type === "crash-process") return [`${data.host}/${data.process}`];
   if ("component" in data) return data.component === "kube-proxy" ? [] : [`${data.host}/${data.component}`];
-  if (data.type === "crash-container") return [subject];
+  if ("pod" in data) return [subject];
   if (data.type === "fault") return data.fault === "zone-outage" || data.target === "" ? [] : [data.target];
   if ("a" in data) return data.b === "*" ? [data.a] : [data.a, data.b];
   return "host" in data ? [data.host] : [];

@@ -34,3 +34,14 @@ export const SLOW_DISK = 50;
 export const VERY_SLOW_DISK = 5000;
 export const SLOW_LINK = { delay: 500_000, lossPpm: 0 } as const;
 export const LOSSY_LINK = { delay: 0, lossPpm: 300_000 } as const;
+
+/** Makes a pod's container, or all its containers if none is named, leak memory until the process ends. */
+export interface LeakCommand {
+  readonly type: "leak-memory";
+  readonly namespace: string;
+  readonly pod: string;
+  readonly container?: string;
+}
+
+/** MiB per second. A kubelet checks every 10 s for 100Mi of free memory, so it can notice a leak of this rate. */
+export const LEAK_MIB_PER_SECOND = 10;

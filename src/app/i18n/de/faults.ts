@@ -1,4 +1,5 @@
 /** German messages for the "Break…" menu and fault indicators. */
+import { LEAK_MIB_PER_SECOND } from "../../../shared/contracts/faults";
 import type { FaultMessages } from "../en/faults";
 
 export const faults: FaultMessages = {
@@ -139,3 +140,9 @@ export const faultCaptions = {
     ended: "Die Registry antwortet wieder.",
   },
 } as const;
+
+export const leakCaption = ({ pod }: { readonly pod: string }): [string, string] => [
+  `Du hast in ${pod} ein Speicherleck ausgelöst.`,
+  `Das Programm belegt jede Sekunde ${LEAK_MIB_PER_SECOND}Mi mehr, ` +
+    "bis sein Limit erreicht oder der Speicher des Nodes voll ist.",
+];

@@ -1,3 +1,4 @@
+import { LEAK_MIB_PER_SECOND } from "../../../shared/contracts/faults";
 import type { PodMessages } from "../en/pod";
 
 export const pod: PodMessages = {
@@ -12,11 +13,13 @@ export const pod: PodMessages = {
     delete: "Löschen",
     crash: "Absturz",
     hang: "Hänger",
+    leak: "Speicherleck",
     details: "Details",
     replacement: "Ersatz öffnen",
     all: "Alles zeigen",
   },
   hints: {
+    leak: `Der Prozess belegt jede Sekunde ${LEAK_MIB_PER_SECOND}Mi mehr Speicher, bis er endet`,
     crash: "Beendet den Prozess des Containers",
     hang: "Der Prozess läuft weiter, antwortet aber nicht mehr",
   },
@@ -124,6 +127,7 @@ export const pod: PodMessages = {
     preStop: (name) => `Der preStop-Hook von ${name} läuft.`,
     stopping: (name) => `${name} hat SIGTERM erhalten.`,
     hung: (name) => `${name} läuft, antwortet aber nicht.`,
+    leaking: (name) => `${name} belegt jede Sekunde ${LEAK_MIB_PER_SECOND}Mi mehr Speicher.`,
     liveness: (name, left) =>
       `Noch ${left === 1 ? "ein" : left} Fehler der Liveness-Probe, dann beendet das kubelet ${name}.`,
     startup: (name) => `${name} hat die Startup-Probe noch nicht bestanden.`,
@@ -148,6 +152,10 @@ export const pod: PodMessages = {
     preStop: "Nach dem Hook folgt SIGTERM. Der Hook zählt zur Grace Period.",
     stopping: (time) => `SIGTERM fordert den Prozess zum Beenden auf. Sonst folgt in ${time} SIGKILL.`,
     exitCode: (code) => `Exit-Code ${code}.`,
+    leakToLimit: (limit) =>
+      `Der Kernel beendet den Container, sobald er sein Limit von ${limit} überschreitet.`,
+    leakWithoutLimit:
+      "Ohne eigenes Limit kann er den Node füllen. Dann wird er verdrängt oder per OOM-Kill beendet.",
     memoryLimit: (limit) => `Sein Speicherlimit ist ${limit}.`,
     backOff: (time) => `Das kubelet wartet noch ${time} und versucht es dann erneut.`,
     retry: "Das kubelet versucht es beim nächsten Abgleich erneut.",

@@ -8,7 +8,7 @@ import { formatUserAction } from "../action-messages";
 import { nameList } from "../name-list";
 import { refusalReason, schedulerReasons } from "../refusal";
 import { exactSpanText } from "../units";
-import { faultCaptions } from "./faults";
+import { faultCaptions, leakCaption } from "./faults";
 import { plural } from "./plural";
 import { problems } from "./problems";
 import { REFUSALS } from "./refusals";
@@ -111,6 +111,7 @@ const captionMessages: StoryMessages["captions"] = {
     hangs
       ? `Du hast das Programm in ${pod} zum Hängen gebracht.`
       : `Du hast den Container von ${pod} beendet.`,
+  "you-leaked-memory": leakCaption,
   "you-added-worker": () => [
     "Du hast eine Maschine hinzugefügt.",
     "Sie startet und tritt dem Cluster als Worker bei.",
@@ -372,7 +373,9 @@ const captionMessages: StoryMessages["captions"] = {
   ],
   "pods-ended": ({ pods, host, because }) =>
     `Das Kubelet von ${host} beendet ${these(pods)}` +
-    (because === "disk" ? ", um Platz auf der Festplatte zu schaffen." : " vor dem Herunterfahren."),
+    (because === "shutdown"
+      ? " vor dem Herunterfahren."
+      : `, um Platz ${because === "disk" ? "auf der Festplatte" : "im Arbeitsspeicher"} zu schaffen.`),
   "pods-preempted": ({ pods }) =>
     `${these(pods)} ${by(pods, "muss einem Pod", "müssen Pods")} mit höherer Priorität weichen.`,
   "pods-deleted": ({ pods, seconds, byYou, by: controller = "", all: wanted = 0, byController }) => [

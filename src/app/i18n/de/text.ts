@@ -253,6 +253,7 @@ export const text: Translations["text"] = {
     restartProxy: (host) => `kube-proxy auf ${host} neu starten`,
     allNodes: "allen Nodes",
     crashContainer: "Container abstürzen lassen",
+    leakMemory: "Speicherleck auslösen",
     deletePod: "Pod löschen",
     drain: "Leeren (drain)",
     stopDraining: "Leeren beenden",

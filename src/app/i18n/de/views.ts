@@ -8,6 +8,7 @@ const actionMessages: Translations["views"]["actions"] = {
   "power-off": ({ host }) => `${host} ausschalten`,
   "power-on": ({ host }) => `${host} einschalten`,
   crash: ({ what, hangs }) => (hangs ? `${what} zum Hängen bringen` : `${what} abstürzen lassen`),
+  "leak-memory": ({ what }) => `Speicherleck in ${what} auslösen`,
   cut: ({ a, b }) => `${a} – ${other(b)} trennen`,
   heal: ({ a, b }) => `${a} – ${other(b)} verbinden`,
   "bad-link": ({ a, b }) => `schlechte Leitung ${a} – ${other(b)}`,

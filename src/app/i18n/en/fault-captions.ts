@@ -1,4 +1,6 @@
 /** Timeline marks (inject, revert) and captions; % is the target. Loaded eagerly, unlike `faults.ts`. */
+import { LEAK_MIB_PER_SECOND } from "../../../shared/contracts/faults";
+
 export const faultCaptions = {
   "process-frozen": {
     mark: ["freeze %", "resume %"],
@@ -55,3 +57,9 @@ export const faultCaptions = {
     ended: "The registry is available again.",
   },
 } as const;
+
+export const leakCaption = ({ pod }: { readonly pod: string }): [string, string] => [
+  `You made the program in ${pod} leak memory.`,
+  `It uses ${LEAK_MIB_PER_SECOND}Mi more each second, ` +
+    "until it reaches its limit or the node runs out of memory.",
+];

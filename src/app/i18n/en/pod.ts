@@ -1,4 +1,6 @@
 /** English messages for a pod's inside view. */
+import { LEAK_MIB_PER_SECOND } from "../../../shared/contracts/faults";
+
 export const pod = {
   label: (name: string) => `Inside the pod ${name}`,
   unknown: (name: string, namespace: string) => `There is no pod ${name} in the namespace ${namespace}.`,
@@ -11,11 +13,16 @@ export const pod = {
     delete: "Delete",
     crash: "Crash",
     hang: "Hang",
+    leak: "Leak memory",
     details: "Details",
     replacement: "Open its replacement",
     all: "Show all",
   },
-  hints: { crash: "Kills the container's process", hang: "The process keeps running, but stops responding" },
+  hints: {
+    leak: `The process uses ${LEAK_MIB_PER_SECOND}Mi more memory each second, until it ends`,
+    crash: "Kills the container's process",
+    hang: "The process keeps running, but stops responding",
+  },
   network: {
     shared: "All containers share this address and localhost.",
     host: "Uses the network of its node.",
@@ -122,6 +129,7 @@ export const pod = {
     preStop: (name: string) => `The preStop hook of ${name} is running.`,
     stopping: (name: string) => `${name} has received SIGTERM.`,
     hung: (name: string) => `${name} is running, but does not respond.`,
+    leaking: (name: string) => `${name} leaks ${LEAK_MIB_PER_SECOND}Mi of memory per second.`,
     liveness: (name: string, left: number) =>
       `${left === 1 ? "One more failed liveness probe" : `${left} more failed liveness probes`}, ` +
       `and the kubelet kills ${name}.`,
@@ -149,6 +157,9 @@ export const pod = {
     stopping: (time: string) =>
       `SIGTERM asks the process to exit. If it does not, SIGKILL ends it in ${time}.`,
     exitCode: (code: number) => `Exit code ${code}.`,
+    leakToLimit: (limit: string) => `The kernel kills it when it exceeds its limit of ${limit}.`,
+    leakWithoutLimit:
+      "It has no memory limit of its own, so it can fill the node. It is then evicted or OOM-killed.",
     memoryLimit: (limit: string) => `Its memory limit is ${limit}.`,
     backOff: (time: string) => `The kubelet backs off for another ${time}, then tries again.`,
     retry: "The kubelet tries again at its next sync.",

@@ -7,7 +7,7 @@ import { formatUserAction } from "../action-messages";
 import { nameList } from "../name-list";
 import { refusalReason, schedulerReasons } from "../refusal";
 import { exactSpanText } from "../units";
-import { faultCaptions } from "./fault-captions";
+import { faultCaptions, leakCaption } from "./fault-captions";
 import { plural } from "./plural";
 import { problems } from "./problems";
 import { REFUSALS } from "./refusals";
@@ -124,6 +124,7 @@ const captionMessages: StoryMessages["captions"] = {
   "you-killed-process": ({ host, process }) => `You killed ${process} on ${host}.`,
   "you-killed-container": ({ pod, hangs }) =>
     hangs ? `You made the program in ${pod} hang.` : `You killed the container of ${pod}.`,
+  "you-leaked-memory": leakCaption,
   "you-added-worker": () => ["You added a machine.", "It boots and will join as a worker."],
   "you-removed-worker": ({ host }) => `You removed ${host} permanently.`,
   "you-slowed-disk": ({ host, factor }) =>
@@ -362,9 +363,9 @@ const captionMessages: StoryMessages["captions"] = {
   ],
   "pods-ended": ({ pods, host, because }) =>
     `The kubelet on ${host} ` +
-    (because === "disk"
-      ? `evicts ${these(pods)} to free disk space.`
-      : `terminates ${these(pods)} for the shutdown.`),
+    (because === "shutdown"
+      ? `terminates ${these(pods)} for the shutdown.`
+      : `evicts ${these(pods)} to free ${because === "disk" ? "disk space" : "memory"}.`),
   "pods-preempted": ({ pods }) =>
     `${these(pods)} ${are(pods)} preempted by ${it(pods, "a pod", "pods")} of higher priority.`,
   "pods-deleted": ({ pods, seconds, byYou, by = "", all: wanted = 0, byController }) => [

@@ -254,6 +254,7 @@ export const text = {
     restartProxy: (host: string) => `Restart kube-proxy on ${host}`,
     allNodes: "all nodes",
     crashContainer: "Crash its container",
+    leakMemory: "Leak memory",
     deletePod: "Delete pod",
     drain: "Drain",
     stopDraining: "Stop draining",

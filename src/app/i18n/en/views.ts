@@ -14,6 +14,7 @@ const actionMessages: ActionMessages = {
   "power-off": ({ host }) => `power off ${host}`,
   "power-on": ({ host }) => `power on ${host}`,
   crash: ({ what, hangs }) => `${hangs ? "hang" : "crash"} ${what}`,
+  "leak-memory": ({ what }) => `leak memory in ${what}`,
   cut: ({ a, b }) => `cut ${a} – ${other(b)}`,
   heal: ({ a, b }) => `heal ${a} – ${other(b)}`,
   "bad-link": ({ a, b }) => `degrade ${a} – ${other(b)}`,

@@ -66,16 +66,10 @@ const traceFromPod: CommandFactory = (pod, url) =>
 
 /** Without a container's name, the fault hits all containers of the pod. */
 const containerFault =
-  (hangs: boolean): CommandFactory =>
+  (fault: { type: "crash-container"; hangs?: true } | { type: "leak-memory" }): CommandFactory =>
   (container, path) => {
     const [pod = "", namespace = "default"] = path.split("/").toReversed();
-    return {
-      type: "crash-container",
-      namespace,
-      pod,
-      ...(container !== "" && { container }),
-      ...(hangs && { hangs }),
-    };
+    return { ...fault, namespace, pod, ...(container !== "" && { container }) };
   };
 
 /** Patterns that start and end each fault. The process patterns come before the machine patterns. */
@@ -116,8 +110,9 @@ const STAGE_ACTIONS: readonly (readonly [string, CommandFactory])[] = [
   ...startStopActions("start"),
   ...startStopActions("stop"),
   [`crash ${HOST} on ${HOST}`, (process, host) => ({ type: "crash-process", host, process })],
-  [`crash (?:container ${HOST} of )?${POD}`, containerFault(false)],
-  [`hang (?:container ${HOST} of )?${POD}`, containerFault(true)],
+  [`crash (?:container ${HOST} of )?${POD}`, containerFault({ type: "crash-container" })],
+  [`hang (?:container ${HOST} of )?${POD}`, containerFault({ type: "crash-container", hangs: true })],
+  [`leak memory in (?:container ${HOST} of )?${POD}`, containerFault({ type: "leak-memory" })],
   [`cut ${HOST} off`, (a) => ({ type: "cut", a, b: "*", direction: "both" })],
   [`cut ${HOST} from ${HOST}`, (a, b) => ({ type: "cut", a, b, direction: "both" })],
   [`heal ${HOST}`, (a) => ({ type: "heal", a, b: "*" })],

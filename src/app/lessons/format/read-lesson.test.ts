@@ -311,6 +311,7 @@ it.each([
 it.each([
   ["crash shop", {}],
   ["hang shop", { hangs: true }],
+  ["leak memory in container app of shop", { type: "leak-memory", container: "app" }],
   ["crash container app of shop", { container: "app" }],
   ["hang container app of team/shop", { namespace: "team", container: "app", hangs: true }],
 ])("parses the move '%s'", (text, fields) => {

@@ -113,21 +113,23 @@ const setImageAction: Action = {
   },
 };
 
-const crashContainerAction: Action = {
-  id: "crash-container",
+const containerFaultAction = (type: "crash-container" | "leak-memory", label: () => string): Action => ({
+  id: type,
   group: "selected",
-  main: () => text.selection.crash,
-  keys: ["K"],
-  label: () => text.menu.crashContainer,
+  label,
   shown: (context) => podOf(context) !== undefined,
   enabled: (context) => podOf(context)?.containers.some(({ alive }) => alive) ?? false,
   harms: (context) => podOf(context)?.name,
   perform: (context) => {
     const pod = podOf(context);
-    if (!pod) return;
-    const { namespace, name } = pod;
-    attempt(text.menu.crashContainer, run({ type: "crash-container", namespace, pod: name }));
+    if (pod) attempt(label(), run({ type, namespace: pod.namespace, pod: pod.name }));
   },
+});
+
+const crashContainerAction: Action = {
+  ...containerFaultAction("crash-container", () => text.menu.crashContainer),
+  main: () => text.selection.crash,
+  keys: ["K"],
 };
 
 export const deletePodAction: Action = {
@@ -224,6 +226,7 @@ export const podActions: readonly Action[] = [
   logsAction,
   yamlAction,
   crashContainerAction,
+  containerFaultAction("leak-memory", () => text.menu.leakMemory),
   deletePodAction,
   scaleUpAction,
   scaleDownAction,

@@ -21,6 +21,7 @@ const UNKNOWN_TO_CONTROL_PLANE: ReadonlySet<Key> = new Set<Key>([
   "component-recovered",
   "you-killed-process",
   "you-killed-container",
+  "you-leaked-memory",
   "you-slowed-disk",
   "power-lost",
   "power-back",
@@ -61,7 +62,8 @@ function faultBehind(
   story: readonly CaptionView[],
 ): CaptionView | undefined {
   const pattern = FAULTS_BY_SYMPTOM[key];
-  if (!pattern || !("host" in values)) return undefined;
+  if (!pattern || !("host" in values) || ("because" in values && values.because === "memory"))
+    return undefined;
   const last = story.findLast(
     (one) =>
       one.id < id &&

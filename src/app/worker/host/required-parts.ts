@@ -119,7 +119,7 @@ function partsOfReplay(branches: Branches, config?: ClusterConfig): Parts {
 function partsOfCommand(command: Command): Parts {
   if (command.type === "http") return isEagerApiRequest(command.request) ? [] : SIMULATION_PARTS;
   if (command.type === "shell") return partsOfLine(command.line);
-  if (command.type === "fault") return CORE_PARTS;
+  if (command.type === "fault" || command.type === "leak-memory") return CORE_PARTS;
   if (["add-master", "remove-master", "replace-master"].includes(command.type)) return SIMULATION_PARTS;
   return ["shell-input", "http-input", "trace-request"].includes(command.type) ? SIMULATION_PARTS : [];
 }

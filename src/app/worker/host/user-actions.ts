@@ -22,6 +22,8 @@ export function userActionOf(command: Command): UserAction {
         key: "crash",
         values: { what: `${command.namespace}/${command.pod}`, ...(command.hangs && { hangs: true }) },
       };
+    case "leak-memory":
+      return { key: command.type, values: { what: `${command.namespace}/${command.pod}` } };
     case "cut":
     case "heal":
       return { key: command.type, values: { a: command.a, b: command.b } };

@@ -1,4 +1,6 @@
 import { planFault } from "../../../cluster/faults/plan-fault";
-import { faultPlanner } from "../../../cluster/faults/planner";
+import { planLeak } from "../../../cluster/faults/plan-leak";
+import { faultPlanner, leakPlanner } from "../../../cluster/faults/planner";
 
 faultPlanner.provide(planFault);
+leakPlanner.provide(planLeak);

@@ -40,7 +40,7 @@ const ACTIONS: {
   readonly [
     T in Exclude<
       Command["type"],
-      "fault" | "trace-request" | "set-traffic-target" | `${string}-${"component" | "master"}`
+      "fault" | "leak-memory" | "trace-request" | "set-traffic-target" | `${string}-${"component" | "master"}`
     >
   ]: WeightedAction<T>;
 } = {

@@ -3,6 +3,7 @@ import type { FaultCommand, FaultName } from "../../../shared/contracts/faults";
 import { FAULT_NAMES, FAULT_TARGETS, VERY_SLOW_DISK } from "../../../shared/contracts/faults";
 import type { Cluster } from "../../../cluster/cluster";
 import { FAULT_DEFINITIONS } from "../../../cluster/faults/plan-fault";
+import { injectedLeaks } from "../../../cluster/faults/planner";
 import type { Host } from "../../../machine/kernel/host";
 import type { Rng } from "../../../machine/kernel/rng";
 import { machinesOf } from "./actions";
@@ -45,4 +46,18 @@ export function injectFault(cluster: Cluster, rng: Rng): void {
     const skew = sampleSeconds && { seconds: rng.pick(sampleSeconds) };
     cluster.apply({ type: "fault", fault, target: targetOf(fault, host, cluster, rng), on: true, ...skew });
   }
+}
+
+/** Starts a leak in a random pod. A pod without a running container rejects it. */
+export function leakRandomly(cluster: Cluster, rng: Rng): void {
+  const pods = [...cluster.recorded.pods.values()];
+  if (pods.length === 0) return;
+  const { namespace, name } = rng.pick(pods).metadata;
+  cluster.apply({ type: "leak-memory", namespace, pod: name });
+}
+
+/** Restarts the processes that still leak. */
+export function endLeaks(cluster: Cluster): void {
+  for (const { alive, host, name } of injectedLeaks.get(cluster.kernel)?.keys() ?? [])
+    if (alive) cluster.apply({ type: "crash-process", host: host.name, process: name });
 }

@@ -26,7 +26,7 @@ import { missingStarts } from "../../../cluster/start-stop/start-order";
 import { CONFLICT } from "../../../kubernetes/scheduler/volumes/volume-plan";
 import { listOf } from "../invariants/list-of";
 import { machinesOf, runningLines } from "./actions";
-import { waysBack } from "./faults";
+import { endLeaks, waysBack } from "./faults";
 import { repairMasters } from "./masters";
 import { ASTRAY, BAD_IMAGE, GOOD_IMAGES, MAIN, SETTINGS } from "./workloads";
 
@@ -46,6 +46,7 @@ export function endFaults(cluster: Cluster): void {
     cluster.apply({ type: "slow-disk", host, factor: 1 });
     if (!powered) cluster.apply({ type: "power-on", host });
   }
+  endLeaks(cluster);
   const back = waysBack(cluster);
   for (const command of back) cluster.apply(command);
   if (back.some(({ fault }) => FAULT_DEFINITIONS[fault].needsKubeletRestart))

@@ -37,5 +37,5 @@ export const SEEDS_WITHOUT_TRACES: readonly number[] = [
 /** These seeds run without `masters.ts`, so that they still reproduce their regressions. */
 export const SEEDS_WITH_FIXED_MASTERS: readonly number[] = [...SEEDS_WITHOUT_TRACES, 6001];
 
-/** Regression seeds, included in every test run. Add a seed after fixing a bug that it found. */
+/** Regression seeds, included in every test run, without leaks. Add a seed after fixing a bug that it found. */
 export const KNOWN_SEEDS: readonly number[] = [...SEEDS_WITH_FIXED_MASTERS, 280943310, 3756416409];

@@ -6,11 +6,17 @@ import { MS, SECOND, type Micros } from "../../../machine/kernel/time";
 import { Invariants } from "../invariants/invariants";
 import { listOf } from "../invariants/list-of";
 import { performRandomAction } from "./actions";
-import { injectFault } from "./faults";
+import { injectFault, leakRandomly } from "./faults";
 import { healthViolations, unrest } from "./health";
 import { MasterChurn } from "./masters";
 import { endFaults, repair } from "./repairs";
-import { PLAIN_SEEDS, SEEDS_WITH_FIXED_MASTERS, SEEDS_WITHOUT_STOPS, SEEDS_WITHOUT_TRACES } from "./seeds";
+import {
+  KNOWN_SEEDS,
+  PLAIN_SEEDS,
+  SEEDS_WITH_FIXED_MASTERS,
+  SEEDS_WITHOUT_STOPS,
+  SEEDS_WITHOUT_TRACES,
+} from "./seeds";
 import { startOrStopRandomly } from "./start-stop";
 import { traceRandomRequest } from "./requests";
 
@@ -66,6 +72,8 @@ export function swarm(seed: number): SwarmRun {
   const stopsPpm = SEEDS_WITHOUT_STOPS.includes(seed) ? 0 : 80_000;
   const traces = new Rng(seed, "traces");
   const tracesPpm = SEEDS_WITHOUT_TRACES.includes(seed) ? 0 : 300_000;
+  const leaks = new Rng(seed, "leaks");
+  const leaksPpm = !KNOWN_SEEDS.includes(seed) && leaks.below(5) === 0 ? 100_000 : 0;
   const masters = new Rng(seed, "masters");
   const changesMasters = !SEEDS_WITH_FIXED_MASTERS.includes(seed) && masters.below(3) > 0;
   const churn = changesMasters ? new MasterChurn(masters) : undefined;
@@ -76,6 +84,7 @@ export function swarm(seed: number): SwarmRun {
     churn?.act(cluster);
     if (now >= next) {
       if (traces.chance(tracesPpm)) traceRandomRequest(cluster, traces);
+      if (leaks.chance(leaksPpm)) leakRandomly(cluster, leaks);
       if (faults.chance(faultsPpm)) injectFault(cluster, faults);
       else if (stops.chance(stopsPpm)) startOrStopRandomly(cluster, stops);
       else performRandomAction(cluster, rng);

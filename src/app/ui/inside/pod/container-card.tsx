@@ -46,24 +46,21 @@ function Usage({
   );
 }
 
-function injectFault({ namespace, name }: PodDetail, container: string, fault: "crash" | "hang"): void {
+const FAULTS = [
+  { fault: "crash", id: "crash-container", command: { type: "crash-container" } },
+  { fault: "hang", id: "hang-container", command: { type: "crash-container", hangs: true } },
+  { fault: "leak", id: "leak-memory", command: { type: "leak-memory" } },
+] as const;
+
+function injectFault(
+  pod: PodDetail,
+  container: string,
+  { fault, id, command }: (typeof FAULTS)[number],
+): void {
   const label = podMessages().buttons[fault];
-  perform({
-    id: `${fault}-container`,
-    group: "selected",
-    label: () => label,
-    perform: () =>
-      attempt(
-        label,
-        run({
-          type: "crash-container",
-          namespace,
-          pod: name,
-          container,
-          ...(fault === "hang" && { hangs: true }),
-        }),
-      ),
-  });
+  const send = (): void =>
+    attempt(label, run({ ...command, namespace: pod.namespace, pod: pod.name, container }));
+  perform({ id, group: "selected", label: () => label, perform: send });
 }
 
 interface ContainerCardProps {
@@ -82,6 +79,7 @@ export function ContainerCard({ pod, container, showsActual, isCurrent }: Contai
   const exit = showsActual && actual.kind !== "exited" ? container.exits.at(-1) : undefined;
   const lastExit = exit && exitLabel(container, exit);
   const isRunning = showsActual ? hasProcess(container) : reported?.state === "running";
+  const isActive = { crash: false, hang: actual.kind === "hung", leak: container.isLeaking };
   const hasButtons = useCanAct() && pod.goneAt === undefined && (isRunning || role !== "init");
   return (
     <li
@@ -127,16 +125,16 @@ export function ContainerCard({ pod, container, showsActual, isCurrent }: Contai
         </small>
         <div className="pod-buttons">
           {hasButtons &&
-            (["crash", "hang"] as const).map((fault) => (
+            FAULTS.map((one) => (
               <Button
-                key={fault}
-                data-action={`${fault}-container`}
-                aria-label={`${words.buttons[fault]} ${name}`}
-                title={words.hints[fault]}
-                disabled={!isRunning || (fault === "hang" && showsActual && actual.kind === "hung")}
-                onClick={ignoreDoubleClick(() => injectFault(pod, name, fault))}
+                key={one.id}
+                data-action={one.id}
+                aria-label={`${words.buttons[one.fault]} ${name}`}
+                title={words.hints[one.fault]}
+                disabled={!isRunning || (showsActual && isActive[one.fault])}
+                onClick={ignoreDoubleClick(() => injectFault(pod, name, one))}
               >
-                {words.buttons[fault]}
+                {words.buttons[one.fault]}
               </Button>
             ))}
         </div>

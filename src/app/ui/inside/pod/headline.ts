@@ -145,6 +145,12 @@ const waiting: Rule = (container, pod) => {
     : undefined;
 };
 
+const leaking: Rule = ({ name, isLeaking, memory: { limit } }) => {
+  const { headline, detail } = podMessages();
+  const outcome = limit ? detail.leakToLimit(bytesText(limit)) : detail.leakWithoutLimit;
+  return isLeaking ? compose(headline.leaking(name), outcome) : undefined;
+};
+
 const restarted: Rule = ({ name, actual, exits }, { time }) => {
   const { headline, detail } = podMessages();
   const exit = actual.kind === "running" ? exits.at(-1) : undefined;
@@ -206,7 +212,7 @@ export function headlineOf(pod: PodDetail, showsActual: boolean): Headline {
   return (
     firstMatch(pod, stopping) ??
     deletionHeadline(pod) ??
-    firstMatch(pod, failed, unhealthy, starting, waiting, restarted) ??
+    firstMatch(pod, failed, unhealthy, leaking, starting, waiting, restarted) ??
     (pod.containers.some(hasProcess)
       ? compose(pod.ready === pod.total ? headline.healthy : headline.reported(pod.status), endpointText(pod))
       : finishedHeadline(pod))

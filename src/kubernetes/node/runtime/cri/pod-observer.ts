@@ -16,7 +16,7 @@ export type StopCause =
   | "kubelet";
 
 export type ContainerEvent =
-  | { readonly kind: "pull" | "hung" | "resumed" | "pre-stop" | "pre-stop-ended" }
+  | { readonly kind: "pull" | "hung" | "resumed" | "leak" | "pre-stop" | "pre-stop-ended" }
   /** The kubelet is no longer pulling the image or waiting to retry. */
   | { readonly kind: "idle" }
   | { readonly kind: "back-off"; readonly of: "restart" | "pull"; readonly until: Micros }

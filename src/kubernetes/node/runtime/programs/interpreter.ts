@@ -1,13 +1,11 @@
 import { Future } from "../../../../machine/kernel/future";
-import type { Process } from "../../../../machine/kernel/process";
 import { TIMED_OUT, within, type Task } from "../../../../machine/kernel/task";
-import { MS, SECOND } from "../../../../machine/kernel/time";
-import type { ContainerContext } from "../container-context";
+import { MS } from "../../../../machine/kernel/time";
 import type { Behaviour } from "./behaviour";
 import type { Call } from "./call";
 import { callsOf, configure } from "./configure";
 import { RequestServer } from "./server";
-import { shareOf, takeMemory } from "./usage";
+import { leakMemory, shareOf, takeMemory } from "./usage";
 
 /** The polling period while draining. */
 const DRAIN_POLL = 5 * MS;
@@ -26,7 +24,7 @@ export function* behave(declared: Behaviour, call: Call): Task<number> {
   const { logFormat, serving } = behaviour;
   process.cpuMilli = shareOf(context, behaviour.cpuMilli);
   takeMemory(process, context, behaviour.memoryBytes);
-  if (behaviour.leak > 0) process.spawn("leak", leak(process, context, behaviour.leak));
+  if (behaviour.leak > 0) process.spawn("leak", leakMemory(process, context, behaviour.leak));
   if (behaviour.startup > 0) {
     const term = yield* within(context.term, behaviour.startup);
     if (term !== TIMED_OUT) return yield* onTerm(call, behaviour, undefined);
@@ -74,11 +72,4 @@ function* onTerm(call: Call, behaviour: Behaviour, server: RequestServer | undef
     while ((server?.inFlight ?? 0) > 0) yield DRAIN_POLL;
   }
   return action.code;
-}
-
-function* leak(process: Process, context: ContainerContext, bytesPerSecond: number): Task {
-  for (;;) {
-    yield 1 * SECOND;
-    takeMemory(process, context, process.memoryBytes + bytesPerSecond);
-  }
 }

@@ -1,5 +1,7 @@
 /** CPU and memory usage of a container's program. */
 import type { Process } from "../../../../machine/kernel/process";
+import type { Task } from "../../../../machine/kernel/task";
+import { SECOND } from "../../../../machine/kernel/time";
 import type { ContainerContext } from "../container-context";
 import { containersOn } from "../shims";
 
@@ -17,8 +19,10 @@ export function shareOf(context: ContainerContext, wanted: number): number {
   return wanted > limit ? Math.floor(limit * 0.98) : wanted;
 }
 
+export type MemoryContext = Pick<ContainerContext, "host" | "sandbox" | "container" | "commandLine">;
+
 /** Sets memory usage, and OOM-kills the process above the container, pod or host limit. */
-export function takeMemory(process: Process, context: ContainerContext, bytes: number): void {
+export function takeMemory(process: Process, context: MemoryContext, bytes: number): void {
   process.memoryBytes = bytes;
   const limit = context.container.resources.memoryLimit;
   const overLimit = limit > 0 && bytes > limit;
@@ -37,7 +41,14 @@ export function takeMore(process: Process, context: ContainerContext, bytes: num
   if (process.alive) takeMemory(process, context, Math.max(0, process.memoryBytes + bytes));
 }
 
-function podIsFull({ sandbox, host }: ContainerContext): boolean {
+export function* leakMemory(process: Process, context: MemoryContext, bytesPerSecond: number): Task {
+  for (;;) {
+    yield 1 * SECOND;
+    takeMemory(process, context, process.memoryBytes + bytesPerSecond);
+  }
+}
+
+function podIsFull({ sandbox, host }: MemoryContext): boolean {
   const limit = sandbox.resources?.memoryLimit ?? 0;
   if (limit === 0) return false;
   let total = 0;
