@@ -60,3 +60,7 @@ export function momentText(time: string): string {
     minute: "2-digit",
   });
 }
+
+/** Joins each number to its unit with a no-break space, so that a line does not end between them. */
+export const withUnbrokenUnits = (text: string): string =>
+  text.replaceAll(/(\d) (?=(?:[mµ]?s|min|h|%|[KMG]i?B|CPU)(?![\p{L}-]))/gu, "$1\u00A0");

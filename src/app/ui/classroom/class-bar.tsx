@@ -31,7 +31,7 @@ export function ClassWarning(): ReactNode {
         <p
           className={clsx(
             "flex items-center justify-center gap-3 border-b border-line",
-            "bg-[color-mix(in_srgb,var(--gold)_12%,var(--card))] px-3.5 py-1.5 text-[14px]",
+            "bg-acting px-3.5 py-1.5 text-[14px]",
           )}
         >
           {warning}

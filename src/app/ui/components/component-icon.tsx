@@ -16,7 +16,7 @@ import {
   Users,
 } from "lucide-react";
 import type { LucideIcon } from "lucide-react";
-import type { ReactNode } from "react";
+import { createElement, type ReactNode } from "react";
 
 /** By process name, and by a term for what is not a process. */
 const ICONS: ReadonlyMap<string, LucideIcon> = new Map([
@@ -39,6 +39,15 @@ const ICONS: ReadonlyMap<string, LucideIcon> = new Map([
 
 /** As large as the text around it. Renders nothing for a name without an icon. */
 export function ComponentIcon({ name }: { readonly name: string }): ReactNode {
-  const Icon = ICONS.get(name);
-  return Icon && <Icon aria-hidden className="component-icon flex-none" size="1em" />;
+  const icon = ICONS.get(name);
+  return (
+    icon && createElement(icon, { "aria-hidden": true, className: "component-icon flex-none", size: "1em" })
+  );
 }
+
+/** The icon in a line of text, before the component's name. */
+export const InlineIcon = ({ name }: { readonly name: string }): ReactNode => (
+  <i className="mr-[0.3em] inline-block align-[-0.14em] empty:hidden">
+    <ComponentIcon name={name} />
+  </i>
+);

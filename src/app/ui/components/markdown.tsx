@@ -4,6 +4,7 @@
  */
 import { lexer, type Token, type Tokens } from "marked";
 import { Fragment, memo, type ReactNode } from "react";
+import { withUnbrokenUnits } from "../../i18n/units";
 
 /** Renders runs of plain text in document order. Not called for code or links. */
 export interface TextRenderer {
@@ -24,7 +25,7 @@ const SCALE_BUTTON = /^[+−]$/;
 const renderChildren = (
   { tokens = [], text = "" }: { tokens?: Token[]; text?: string },
   renderText: TextRenderer,
-): ReactNode => (tokens.length > 0 ? renderTokens(tokens, renderText) : renderText(text));
+): ReactNode => (tokens.length > 0 ? renderTokens(tokens, renderText) : renderText(withUnbrokenUnits(text)));
 
 /** Allows only HTTP and HTTPS links. */
 const isSafe = (address: string): boolean => /^https?:\/\//i.test(address);

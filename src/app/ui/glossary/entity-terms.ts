@@ -1,4 +1,5 @@
 /** The glossary terms related to an entity. The first one defines it. */
+import { isComponent } from "../../../shared/contracts/components";
 import { afterFirst } from "../../../shared/text/path";
 import type { Word } from "../../i18n/en/glossary";
 import { sceneOf, useCluster } from "../store/cluster-store";
@@ -46,6 +47,10 @@ const TERMS: Readonly<Record<string, readonly Word[]>> = {
   policy: ["networkPolicy", "label"],
   volume: ["claim", "volume", "storageClass", "csi"],
 };
+
+/** The name of a term's icon. Terms such as `etcd` and `service` are that name already. */
+export const componentOf = (word: Word): string =>
+  Object.keys(TERMS).find((key) => isComponent(key) && TERMS[key]?.[0] === word) ?? word;
 
 function categoryOf({ kind, id }: Entity, hostKind: string | undefined): string {
   switch (kind) {

@@ -2,8 +2,10 @@
 import { Popover } from "radix-ui";
 import { useId, useState, type ReactNode } from "react";
 import { FloatingCard } from "../components/card";
+import { InlineIcon } from "../components/component-icon";
 import type { Glossary, Word } from "../../i18n/en/glossary";
 import { text } from "../../i18n/text";
+import { componentOf } from "./entity-terms";
 import { LessonLink } from "./lesson-link";
 import "../theme/glossary.css";
 
@@ -61,6 +63,7 @@ export function GlossaryTermButton({ glossary, word, children, onDefinitionToggl
           onCloseAutoFocus={(event) => byMouse && event.preventDefault()}
         >
           <b id={`${id}name`} className="font-[640]">
+            <InlineIcon name={componentOf(word)} />
             {name}
           </b>
           <p id={`${id}says`}>{definition}</p>

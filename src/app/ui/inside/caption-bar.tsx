@@ -4,6 +4,7 @@ import { Button } from "../components/button";
 import { styleVars } from "../components/style-vars";
 import { insideMessages } from "../../i18n/inside";
 import { withShortNames } from "../../i18n/short-names";
+import { withUnbrokenUnits } from "../../i18n/units";
 import type { CaptionText } from "../../i18n/captions";
 import { useCluster } from "../store/cluster-store";
 import { stepInside } from "../store/inside";
@@ -23,7 +24,8 @@ export function InsideCaptionBar({
   children,
 }: InsideCaptionBarProps): ReactNode {
   const short = withShortNames(useCluster((state) => state.config));
-  const [sentence, subject, more] = [short(caption.sentence), short(caption.subject), short(caption.more)];
+  const shown = (part: string): string => withUnbrokenUnits(short(part));
+  const [sentence, subject, more] = [shown(caption.sentence), shown(caption.subject), shown(caption.more)];
   const at = subject === "" ? -1 : sentence.indexOf(subject);
   const { frame } = insideMessages();
   return (

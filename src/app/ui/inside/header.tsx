@@ -5,6 +5,7 @@ import { targetWorkload, scaleDownAction, scaleUpAction } from "../actions/pod-a
 import { contextOf, isEnabled, perform } from "../actions/registry";
 import type { Action } from "../actions/types";
 import { Button } from "../components/button";
+import { InlineIcon } from "../components/component-icon";
 import { insideMessages } from "../../i18n/inside";
 import { statusOf, statusText } from "../../i18n/problems";
 import { withShortNames } from "../../i18n/short-names";
@@ -119,7 +120,9 @@ export function Header({
         ‹ <span>{back}</span>
       </Button>
       <h2>
-        {host && <span>{host} ›</span>} {isCustom ? custom.name : view.component}
+        {host && <span>{host} ›</span>}{" "}
+        <InlineIcon name={isCustom ? "kube-controller-manager" : view.component} />
+        {isCustom ? custom.name : view.component}
       </h2>
       <HealthWarning />
       {isCustom && !isEditorOpen && <Button onClick={() => openController()}>{custom.showCode}</Button>}

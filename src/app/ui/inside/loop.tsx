@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import type { InsideView } from "../../../scene/inside/types";
 import { insideMessages } from "../../i18n/inside";
+import { InlineIcon } from "../components/component-icon";
 import { useStation } from "./station";
 
 interface Leg {
@@ -44,12 +45,18 @@ export function Loop({ watch, write, other, children }: LoopProps): ReactNode {
     <div className="loop">
       <div className="servers">
         <p className="box">
-          <b>kube-apiserver</b>
+          <b>
+            <InlineIcon name="kube-apiserver" />
+            kube-apiserver
+          </b>
           {other === undefined && <small>{insideMessages().frame.allFromHere}</small>}
         </p>
         {other !== undefined && (
           <p className="box">
-            <b>{other}</b>
+            <b>
+              <InlineIcon name={other} />
+              {other}
+            </b>
           </p>
         )}
       </div>

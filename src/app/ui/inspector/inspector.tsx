@@ -4,6 +4,7 @@ import { MoreHorizontal } from "lucide-react";
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/shallow";
 import { Button, CloseButton } from "../components/button";
+import { InlineIcon } from "../components/component-icon";
 import { Tab, TabList, TabPanel, Tabs } from "../components/tabs";
 import { clockText, text } from "../../i18n/text";
 import { reasonText, whyMessages } from "../../i18n/why";
@@ -17,6 +18,7 @@ import type { InspectorTab } from "../store/navigation/layers";
 import type { Inspection } from "../../worker/protocol/protocol";
 import { GlossaryText } from "../glossary/glossary-text";
 import type { Row } from "../../../scene/inspection/inspect-types";
+import { afterFirst } from "../../../shared/text/path";
 import { About, EntityTitle } from "../glossary/about";
 import { CardTerms } from "./card-terms";
 import { ControlLoops } from "./loops";
@@ -151,6 +153,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
     <aside className="inspector" aria-label={text.inspector.title} data-inspector>
       <div className="flex items-center gap-1 py-2 pl-4 pr-2">
         <h2 className="mono mr-auto min-w-0 break-words text-[13.5px] font-semibold">
+          <InlineIcon name={entity.kind === "process" ? afterFirst(entity.id) : entity.kind} />
           {isSymbol ? <EntityTitle entity={entity} /> : found ? titleText(found) : entity.id}
         </h2>
         {!isSymbol && (

@@ -19,6 +19,7 @@ import { pauseFastForward, fastForwardStep, resumeWork, showMe, currentCondition
 import { revealHint, type PlayerState } from "./player-state";
 import { LessonText } from "./lesson-text";
 import { formatConditionProgress } from "./value";
+import { withUnbrokenUnits } from "../../i18n/units";
 import { lessonMessages } from "./messages";
 
 /** Freezes the verdicts while a caption is shown, so that they match its frame. */
@@ -36,7 +37,9 @@ const holdTimeOf = ({ checks }: Step): number =>
 /** Shows how many of the required seconds a check has held. */
 function HoldProgress({ since, seconds }: { readonly since: number; readonly seconds: number }): ReactNode {
   const held = useCluster(({ clock }) => Math.floor((clock.time - since) / SECOND));
-  return <small>{lessonMessages().held(Math.max(0, Math.min(held, seconds)), seconds)}</small>;
+  return (
+    <small>{withUnbrokenUnits(lessonMessages().held(Math.max(0, Math.min(held, seconds)), seconds))}</small>
+  );
 }
 
 export function Checks({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
@@ -56,7 +59,7 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
   });
   return (
     <>
-      <h3>{isIncident ? lessonMessages().incident.overWhen(holdTimeOf(step)) : checks}</h3>
+      <h3>{isIncident ? withUnbrokenUnits(lessonMessages().incident.overWhen(holdTimeOf(step))) : checks}</h3>
       <ul className="lesson-checks" tabIndex={-1}>
         {step.checks.map(({ text, condition }, i) => {
           const verdict = verdicts[i];
@@ -72,7 +75,7 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
                 ) : (
                   <LessonText text={text} />
                 )}
-                {!hidden[i] && value !== "" && <small>{now(value)}</small>}
+                {!hidden[i] && value !== "" && <small>{withUnbrokenUnits(now(value))}</small>}
                 {condition.when.kind === "for" && verdict?.heldSince !== undefined && !verdict.met && (
                   <HoldProgress since={verdict.heldSince} seconds={condition.when.seconds} />
                 )}

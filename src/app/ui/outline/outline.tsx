@@ -3,6 +3,7 @@ import { MoreHorizontal } from "lucide-react";
 import { memo } from "react";
 import type { MouseEvent, ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
+import { ComponentIcon } from "../components/component-icon";
 import { Button } from "../components/button";
 import { FaultSigns } from "../components/fault-signs";
 import { capacityText, chipText, requestsText, RESOURCES, verdictText } from "../../i18n/placement";
@@ -99,10 +100,12 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
           {host.processes.map((process) => (
             <Button
               key={process.id}
+              className="border-transparent bg-card2 text-ink"
               data-process={process.id}
               data-actual={process.frozen ? "frozen" : process.alive ? "on" : "off"}
               onClick={(event) => openFrom(event, { kind: "process", id: process.id })}
             >
+              <ComponentIcon name={process.name} />
               {process.name}
               {process.role !== "none" &&
                 process.role !== "active" &&

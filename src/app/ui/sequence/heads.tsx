@@ -1,6 +1,7 @@
 /** A section's lane headers and lifelines. */
 import type { ReactNode } from "react";
 import { openInside } from "../actions/inside-actions";
+import { InlineIcon } from "../components/component-icon";
 import { styleVars } from "../components/style-vars";
 import { sequenceMessages } from "../../i18n/sequence";
 import type { Section } from "./layout";
@@ -28,7 +29,11 @@ export function LaneHeaders({ section, lit }: LaneHeadersProps): ReactNode {
             style={styleVars({ "--x": x, "--width": width })}
             onClick={() => lane.place && openInside(lane.place)}
           >
-            <b>{nameOf(lane).title}</b> <span>{nameOf(lane).below}</span>
+            <b>
+              {section.hasIcons && <InlineIcon name={lane.process || "kubectl"} />}
+              {nameOf(lane).title}
+            </b>{" "}
+            <span>{nameOf(lane).below}</span>
           </button>
         ))}
       </div>

@@ -35,6 +35,7 @@ export interface Section {
   readonly height: number;
   /** Whether there is space for larger lane names. */
   readonly isWide: boolean;
+  readonly hasIcons: boolean;
   readonly columns: ReadonlyMap<string, Column>;
 }
 
@@ -96,7 +97,15 @@ export function layoutOf(lanes: readonly Lane[], rows: readonly Row[], size: Siz
     });
     const height = HEADER_HEIGHT + (end - start) * rowHeight + SECTION_PADDING;
     top += height;
-    return { start, end, top: top - height, height, isWide: slack > 2.6, columns: new Map(columns) };
+    return {
+      start,
+      end,
+      top: top - height,
+      height,
+      isWide: slack > 4.4,
+      hasIcons: slack > 2.2,
+      columns: new Map(columns),
+    };
   });
   return { sections, rowHeight, times, width: size.width, height: top };
 }

@@ -51,24 +51,25 @@ interface MarksProps {
   readonly scale: Scale;
 }
 
-/** Labels each exit on the side that has space. The newest exit is always labeled, even if that hides older ones. */
+/** Labels each exit on the side that has space. The newest always has a label; exits under it become short ticks. */
 function Exits({ marks, scale }: MarksProps): ReactNode {
   const placed: ReactNode[] = [];
   let freeUntil = scale.width;
   for (const [index, { at, text, tone }] of [...marks.entries()].toReversed()) {
     const [x, width] = [offsetOf(scale, at), widthOf(text)];
-    if (x > freeUntil) continue;
+    const isCovered = x > freeUntil;
     const fitsAfter = x + width <= freeUntil;
     const isNewest = placed.length === 0;
     const fitsBefore = x - width >= offsetOf(scale, marks[index - 1]?.at ?? scale.from);
-    const isBefore = !fitsAfter && (fitsBefore || (isNewest && x > scale.width / 2));
-    freeUntil = isBefore ? x - width : x;
+    const isBefore = !isCovered && !fitsAfter && (fitsBefore || (isNewest && x > scale.width / 2));
+    freeUntil = Math.min(freeUntil, isBefore ? x - width : x);
     placed.push(
       <span
         key={at}
         className="lane-exit"
         data-tone={tone}
         data-before={isBefore}
+        data-covered={isCovered}
         data-at={at}
         title={text}
         style={{ left: percentOf(scale, at) }}

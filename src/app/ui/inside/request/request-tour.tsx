@@ -4,7 +4,7 @@ import { insideMessages } from "../../../i18n/inside";
 import { withShortNames } from "../../../i18n/short-names";
 import { text } from "../../../i18n/text";
 import { placeOfPath, type InsidePlace } from "../../../../shared/contracts/components";
-import type { RequestTrace } from "../../../../shared/contracts/request-trace";
+import type { RequestTrace, TraceHop } from "../../../../shared/contracts/request-trace";
 import { baseName } from "../../../../shared/text/path";
 import { openInside } from "../../actions/inside-actions";
 import { Button } from "../../components/button";
@@ -24,6 +24,8 @@ import { addressOwners, requestStops } from "./request-stops";
 import "./request.css";
 import { TraceMap } from "./trace-map";
 import { useRequestClock, useTrace } from "./use-trace";
+
+const HOP_ICONS: Partial<Record<TraceHop["kind"], string>> = { "load-balancer": "cloud", service: "rules" };
 
 /** The Service that the request is addressed to, or else its URL without the scheme. */
 function targetOf({ hops: [first], url }: RequestTrace): string {
@@ -80,6 +82,7 @@ function Stops({ trace, hasActed }: { readonly trace: RequestTrace; readonly has
       </Strip>
       <AnchoredCard
         title={short(stop.title)}
+        icon={hop ? (HOP_ICONS[hop.kind] ?? "") : trace.from}
         state={stop.state}
         anchor={mark}
         fallback={entityMark("host", host)}

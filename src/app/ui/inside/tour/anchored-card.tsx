@@ -1,6 +1,7 @@
 /** The frame of a tour's card, which floats near an element of the map and points to it. */
 import { useLayoutEffect, useRef } from "react";
 import type { ReactNode } from "react";
+import { InlineIcon } from "../../components/component-icon";
 import { connector, placeCard } from "./placement";
 
 /** The polling interval. The map can move without re-rendering the card, when it pans or mounts. */
@@ -36,6 +37,7 @@ function position(
 
 interface AnchoredCardProps {
   readonly title: string;
+  readonly icon: string;
   readonly state: string;
   /** The `data-entity` of the element to point to, and of the one to use if that is not drawn. */
   readonly anchor: string;
@@ -46,7 +48,7 @@ interface AnchoredCardProps {
 }
 
 export function AnchoredCard(props: AnchoredCardProps): ReactNode {
-  const { title, state, anchor, fallback, staysAtTop = false, children } = props;
+  const { title, icon, state, anchor, fallback, staysAtTop = false, children } = props;
   const card = useRef<HTMLDivElement>(null);
   const line = useRef<SVGPathElement>(null);
   useLayoutEffect(() => {
@@ -72,7 +74,10 @@ export function AnchoredCard(props: AnchoredCardProps): ReactNode {
         <path ref={line} />
       </svg>
       <div ref={card} className="tour-card" role="group" aria-label={title} data-state={state}>
-        <h3>{title}</h3>
+        <h3>
+          <InlineIcon name={icon} />
+          {title}
+        </h3>
         {children}
       </div>
     </>

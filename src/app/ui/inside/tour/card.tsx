@@ -34,6 +34,7 @@ export function Card({ stop }: { readonly stop: Stop }): ReactNode {
   return (
     <AnchoredCard
       title={title}
+      icon={place?.component ?? "kubectl"}
       state={state}
       anchor={entityMark("process", actorId)}
       fallback={entityMark("host", firstPart(actorId))}

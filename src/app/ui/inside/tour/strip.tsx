@@ -18,14 +18,22 @@ interface StripProps {
 export function Strip({ title, stops, index, hasMore, children }: StripProps): ReactNode {
   const { tour } = insideMessages();
   const list = useRef<HTMLOListElement>(null);
+  const count = stops.length + Number(hasMore);
   useEffect(() => {
-    const observer = new ResizeObserver(() =>
-      list.current?.children[index]?.scrollIntoView({ block: "nearest", inline: "center" }),
-    );
-    if (list.current) observer.observe(list.current);
+    const ol = list.current;
+    const strip = ol?.parentElement;
+    if (!ol || !strip || count === 0) return undefined;
+    const observer = new ResizeObserver(() => {
+      for (const fit of ["all", "names", "numbers"]) {
+        strip.dataset["fit"] = fit;
+        if (ol.scrollWidth <= ol.clientWidth) break;
+      }
+      ol.children[index]?.scrollIntoView({ block: "nearest", inline: "center" });
+    });
+    observer.observe(strip);
     return () => observer.disconnect();
-  }, [index]);
-  const item = (at: number, name: string, label?: string): ReactNode => (
+  }, [index, count]);
+  const item = (at: number, name: ReactNode, label?: string): ReactNode => (
     <li key={at}>
       <Button
         aria-label={label}
@@ -42,7 +50,15 @@ export function Strip({ title, stops, index, hasMore, children }: StripProps): R
     <nav className="tour-strip" aria-label={title}>
       <h2 title={title}>{title}</h2>
       <ol ref={list}>
-        {stops.map(({ name, state }, at) => item(at, `${at + 1} ${name}${state === "failed" ? " ✕" : ""}`))}
+        {stops.map(({ name, state }, at) =>
+          item(
+            at,
+            <>
+              {at + 1} <span title={name}>{name}</span>
+              {state === "failed" && " ✕"}
+            </>,
+          ),
+        )}
         {hasMore && item(stops.length, "…", tour.pending)}
       </ol>
       {children}

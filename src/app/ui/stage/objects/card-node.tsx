@@ -7,6 +7,7 @@ import { memo, useId } from "react";
 import type { ReactNode } from "react";
 import type { Card, ObjectNode } from "../../../../scene/objects/types";
 import { own } from "../../../../shared/data/own";
+import { InlineIcon } from "../../components/component-icon";
 import { entityMark } from "../../store/entity-mark";
 import { inspect, useNavigation } from "../../store/navigation";
 import { aroundCount, cardText, headOf, linesOf } from "./card-text";
@@ -74,6 +75,7 @@ function ObjectCard({ card, lit, before, describedBy }: CardProps): ReactNode {
       aria-disabled={card.missing && true}
     >
       <span className="object-kind">
+        <InlineIcon name={card.kind === "HorizontalPodAutoscaler" ? "autoscaler" : card.kind.toLowerCase()} />
         {isLow && card.note !== "ending" ? [kind, ...linesOf(card)].join(" · ") : headOf({ ...card, kind })}
       </span>
       <ObjectName name={card.shortName || "{}"} />

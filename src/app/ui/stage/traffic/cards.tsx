@@ -5,6 +5,7 @@ import { objectsMessages } from "../../../i18n/objects";
 import { trafficMessages } from "../../../i18n/traffic";
 import type { TrafficNode } from "../../../../scene/traffic/types";
 import { compareText } from "../../../../shared/text/compare";
+import { ComponentIcon, InlineIcon } from "../../components/component-icon";
 import { useCluster } from "../../store/cluster-store";
 import { entityMark } from "../../store/entity-mark";
 import { useNavigation } from "../../store/navigation";
@@ -60,12 +61,19 @@ export function Card({ node, name, isFailing, style }: CardProps): ReactNode {
   );
   const detail = detailOf(node);
   const title = [...publishes, name, detail].join("\n");
+  const kind = (
+    <>
+      <InlineIcon name="service" />
+      Service{" "}
+    </>
+  );
   const heading = (
     <>
+      {role === "users" && <ComponentIcon name="users" />}
       {publishes.length > 0 && <b>{publishes.join(", ")}</b>}
-      {hasLongServiceName(node) && <span>Service</span>}
+      {hasLongServiceName(node) && <span>{kind}</span>}
       <span>
-        {role === "service" && !hasLongServiceName(node) && "Service "}
+        {role === "service" && !hasLongServiceName(node) && kind}
         <b>{name}</b>
       </span>
       {detail !== "" && <small>{detail}</small>}

@@ -18,9 +18,9 @@ const STUB = 0.5;
 const CROSSING_WIDTH = 3;
 const UNCONNECTED_PER_ROW = 4;
 
-/** True if the name does not fit beside the word "Service" and needs its own line. */
+/** True if the name does not fit beside the icon and the word "Service", and needs its own line. */
 export const hasLongServiceName = ({ role, name }: TrafficNode): boolean =>
-  role === "service" && name.length > 9;
+  role === "service" && name.length > 7;
 
 export interface Box {
   readonly x: number;
