@@ -50,11 +50,19 @@ test("a click describes each part of the stage", async ({ page }) => {
     ["[data-host=workstation]", "kubectl", "No known problems"],
     ["[data-host=load-balancer]", "Provides one address", "3 of 3"],
     ['[data-wire="rail"]', "replicate", "3 of 3"],
-    ["[data-rules=worker-1]", "no request passes through kube-proxy", "kube-proxy is running"],
   ]) {
     await page.keyboard.press("Escape");
     await expectDescription(page, target, definition, state);
   }
+  await page.keyboard.press("Escape");
+  await expect(page.locator("[data-rules]:visible")).toHaveCount(0);
+  await page.locator("section[data-host=worker-1] .name").click();
+  await expectDescription(
+    page,
+    "[data-rules=worker-1]",
+    "no request passes through kube-proxy",
+    "kube-proxy is running",
+  );
   expect(await faults(page)).toEqual([]);
 
   await page.locator('[data-process="worker-1/kube-proxy"]').click();

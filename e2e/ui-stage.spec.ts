@@ -28,6 +28,8 @@ test("shows both the reported and the actual state of a failed worker", async ({
   const dead = page.locator("section[data-host=worker-2]");
   await expect(dead).toHaveAttribute("data-believed", "Ready");
   await expect(dead).toHaveAttribute("data-actual", "off");
+  await expect(dead.locator(".word")).toHaveText("reported Ready");
+  await expect(dead.getByRole("button", { name: "Power on" })).toHaveText("off");
   const ghost = page.locator('[data-pod="default/web-6d4cf56db6-q3v8t"]');
   await expect(ghost).toHaveAttribute("data-believed", "Running");
   await expect(ghost).toHaveAttribute("data-actual", "none");
@@ -44,6 +46,7 @@ test("shows both the reported and the actual state of a failed worker", async ({
 
   await page.keyboard.press("h");
   await expect(ghost).toHaveAttribute("data-fill", "full");
+  await expect(dead.locator(".word")).toHaveText("Ready");
   await expect(page.locator('[data-workload="Deployment/default/web"]')).not.toContainText("Running");
 });
 
@@ -201,6 +204,15 @@ test("single-letter keys are switched off in Help, and stay off", async ({ page 
   await page.keyboard.press("Enter");
   await page.keyboard.press("h");
   await expect(await menuItem(page, "view", /^Actual stateH$/)).not.toBeChecked();
+});
+
+test("the + beside a row of machines appears on focus, and adds one", async ({ page }) => {
+  await open(page);
+  await expect(page.locator(".add-machine:visible")).toHaveCount(0);
+  await page.locator("section[data-host=worker-3] .name").focus();
+  for (const row of ["masters", "workers"]) await page.locator(`[data-frame=${row}] .add-machine`).click();
+  for (const command of [{ type: "add-master", independent: true }, { type: "add-worker" }])
+    expect(await sent(page)).toContainEqual({ t: "command", command });
 });
 
 test("dragging across a network link cuts it", async ({ page }) => {

@@ -41,7 +41,7 @@ export interface EtcdView {
   readonly revision: number;
   /** Write latency through this member in microseconds; set only when slow. */
   readonly writeTime?: number;
-  /** The object of the newest write that this member has applied, leaving out heartbeats and Events. */
+  /** The object of the newest write that this member has applied, except heartbeats, Events and kube-system. */
   readonly newest?: { readonly kind: string; readonly name: string };
   /** The last 14 entries at most, oldest first, with their commit state on this member. */
   readonly log: readonly { readonly index: number; readonly committed: boolean }[];

@@ -2,6 +2,7 @@
 import { StoredValue } from "../../kubernetes/apiserver/storage/stored-value";
 import type { KeyValue, WatchEvent } from "../../kubernetes/etcd/records";
 import type { EtcdView as Member } from "../../kubernetes/etcd/view";
+import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import type { EtcdView } from "../model/hosts";
 import { shortPodName } from "../pod-name";
 
@@ -21,6 +22,8 @@ function subjectOf({ kv, prevKv }: Pick<WatchEvent, "kv" | "prevKv">): Newest {
   if (!(value instanceof StoredValue) || HOUSEKEEPING_KEYS.test(kv.key)) return undefined;
   if (value === kv.value && value.write.quiet) return undefined;
   const { kind, metadata } = value.object;
+  // The map hides the system pods and their workloads, too.
+  if (isInSystemNamespace({ namespace: metadata.namespace ?? "" })) return undefined;
   return { kind, name: kind === "Pod" ? shortPodName(metadata.name) : metadata.name };
 }
 

@@ -36,23 +36,25 @@ export const legend: LegendMessages = {
     bar: "Viele Pods: ein Balken mit einem Teil für jeden Zustand",
     volume: "Ein Volume. Mit Schloss kann es seinen Node nicht verlassen.",
     crown: "Der Leader unter den Teilen dieses Namens",
-    standby: "Ein gestrichelter Teil ist im Standby: Er kann den Leader ablösen",
+    standby: "Ein nur umrandeter Teil ist im Standby: Er kann den Leader ablösen",
     slot: "Ein leerer Platz: Dieser Teil ist nicht gestartet. Start oder ▶ startet ihn.",
     starting: "Dieser Teil ist gestartet, läuft aber noch nicht",
-    stopped: "Dieser Teil ist gestoppt",
+    stopped: "Dieser Teil läuft nicht: Er ist gestoppt, abgestürzt oder ohne Strom",
     learner: "Ein neues etcd-Mitglied. Es kopiert das Log und zählt erst nach der Beförderung zum Quorum.",
     version:
       "Die Version von kubelet oder API-Server, solange es verschiedene gibt. Die neueste ist gefüllt.",
-    log: "Einträge im Log von etcd. Gefüllt: vom Quorum bestätigt. Gestrichelt: noch nicht.",
+    log:
+      "Die letzten Einträge im Log von etcd und das zuletzt geschriebene Objekt. " +
+      "Gestrichelte Einträge hat das Quorum noch nicht bestätigt.",
     lease:
       "Die Lease des Nodes, die sein kubelet erneuert. Gold: Sie ist überfällig, oder Pods werden bald geräumt.",
     rules:
-      "Die Netzwerkregeln des Nodes. Anfragen an einen Service durchlaufen sie; kube-proxy schreibt sie nur.",
+      "Die Netzwerkregeln des Nodes. Anfragen an einen Service durchlaufen sie; kube-proxy schreibt sie nur. " +
+      "Sichtbar, wenn die Maschine gewählt ist, eine Anfrage verfolgt wird oder sie nicht mehr aktualisiert werden.",
     fold: "Öffnet kubelet, kube-proxy und containerd eines Masters. Am Handy: Tippe auf die Maschine.",
     uninitialized: "Für Pods gesperrt, bis der Cloud-Controller den Node eingerichtet hat",
     cordon: "Gesperrt (Cordon) für neue Pods",
-    off: "Kein Strom. Die Maschine ist gestrichelt.",
-    power: "Schaltet sie wieder ein",
+    off: "Kein Strom: Die Maschine ist schraffiert. Ein Klick schaltet sie ein.",
     slowDisk: "Eine langsame Platte",
     meter:
       "Angeforderte CPU oder angeforderter Speicher, ein Abschnitt je Pod. " +

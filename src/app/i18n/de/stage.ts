@@ -65,6 +65,9 @@ export const stage: Pick<
     noNode: "kein Node",
     noWayIn: "kein Weg",
     down: "gestoppt",
+    off: "aus",
+    reportedReady: "laut API Ready",
+    maybeReady: "Ready?",
     noPower: "kein Strom",
     lease: (seconds) => (seconds > 0 ? `Lease ${seconds} s` : "Lease abgelaufen"),
     eviction: (seconds) => (seconds > 0 ? `Räumung in ${seconds} s` : "Räumung jetzt"),
@@ -112,6 +115,7 @@ export const stage: Pick<
     operations: { add: "tritt bei", remove: "tritt aus" },
     learner: "Learner",
     copied: (percent: number) => `Learner mit ${percent} % des Logs`,
+    noQuorum: (up, members) => `etcd hat kein Quorum: ${up} von ${members} Mitgliedern`,
     quorum: (members: number) =>
       `etcd: ${plural(members, "Mitglied", "Mitglieder")}, ${majorityOf(members)} nötig`,
   },
@@ -152,8 +156,8 @@ export const stage: Pick<
 
   pod: {
     words: {
-      ready: "Bereit",
-      "not-ready": "Nicht bereit",
+      ready: "Ready",
+      "not-ready": "Nicht Ready",
       creating: "Entsteht",
       pending: "Wartet",
       crash: "Absturz",
@@ -163,9 +167,9 @@ export const stage: Pick<
       believed: "weg",
       orphan: "verwaist",
       "no-image": "Kein Image",
-      failed: "Gescheitert",
+      failed: "Fehler",
     },
-    ghost: "weg, noch in etcd",
+    ghost: "läuft nicht",
     unresponsive: "hängt",
     restarts: (count) => plural(count, "Neustart", "Neustarts"),
     readyContainers: (ready, total) => `${ready} von ${total} Containern bereit`,

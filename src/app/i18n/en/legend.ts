@@ -34,21 +34,24 @@ export const legend = {
     bar: "Many pods: one bar, with a segment for each state",
     volume: "A volume. A lock means that it is local to its node.",
     crown: "The leader among the instances of this component",
-    standby: "A dashed component is on standby: it can take over from the leader",
+    standby: "An outlined component is on standby: it can take over from the leader",
     slot: "An empty slot: the component is not started. Click Start or ▶ to start it.",
     starting: "The component is starting",
-    stopped: "The component has stopped",
+    stopped: "The component is not running: it was stopped, has crashed, or has no power",
     learner:
       "A new etcd member. It copies the log, and does not count toward the quorum until it is promoted.",
     version: "The version of a kubelet or API server, shown while versions differ. The newest is filled.",
-    log: "Entries in etcd's log. Filled entries are committed; dashed ones are not yet.",
+    log:
+      "The last entries in etcd's log, and the object that was written last. " +
+      "Dashed entries are not committed yet.",
     lease: "The node's lease, which its kubelet renews. Gold: renewal is overdue, or pods will be evicted.",
-    rules: "The node's network rules, which route requests for Services. kube-proxy only writes them.",
+    rules:
+      "The node's network rules, which route requests for Services. kube-proxy only writes them. " +
+      "Shown when the machine is selected, a request is traced, or they are no longer updated.",
     fold: "Opens a master's kubelet, kube-proxy and containerd. On a phone, tap the machine.",
     uninitialized: "Tainted until the cloud controller manager initializes the node",
     cordon: "Cordoned: no new pods are scheduled here",
-    off: "Powered off. The machine has a dashed outline.",
-    power: "Powers the machine on",
+    off: "Powered off: the machine is hatched. Click to power it on.",
     slowDisk: "A slow disk",
     meter:
       "Requested CPU or memory, with a segment for each pod. " +

@@ -55,6 +55,9 @@ export const stage = {
     noNode: "no node",
     noWayIn: "no route",
     down: "stopped",
+    off: "off",
+    reportedReady: "reported Ready",
+    maybeReady: "Ready?",
     noPower: "no power",
     lease: (seconds: number) => (seconds > 0 ? `lease ${seconds} s` : "lease expired"),
     eviction: (seconds: number) => (seconds > 0 ? `evicted in ${seconds} s` : "evicted now"),
@@ -101,6 +104,7 @@ export const stage = {
     operations: { add: "joining", remove: "leaving" },
     learner: "learner",
     copied: (percent: number) => `learner with ${percent} % of the log`,
+    noQuorum: (up: number, members: number) => `etcd has no quorum: ${up} of ${members} members`,
     quorum: (members: number) => `etcd: ${plural(members, "member")}, ${majorityOf(members)} needed`,
   },
 
@@ -156,7 +160,7 @@ export const stage = {
       failed: "Failed",
     } satisfies Record<PodWord, string>,
     /** The pod exists in etcd, but is not running on its node. */
-    ghost: "gone, still in etcd",
+    ghost: "not running",
     unresponsive: "no answer",
     restarts: (count: number) => plural(count, "restart"),
     readyContainers: (ready: number, total: number) => `${ready} of ${total} containers ready`,

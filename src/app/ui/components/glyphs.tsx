@@ -30,12 +30,6 @@ export function Crown({ size = 12 }: SignProps): ReactNode {
   );
 }
 
-export function Unplugged({ size = 16 }: SignProps): ReactNode {
-  return sign(size, <path d="M5 2v3M9 2v3M3.5 5h7v2.5a3.5 3.5 0 0 1-7 0zM7 11v3M1.5 14.5l13-13" />);
-}
-
-export const PowerSign = (): ReactNode => sign(16, <path d="M8 2v6M4.8 4.2a5.2 5.2 0 1 0 6.4 0" />);
-
 export function Disk(): ReactNode {
   return (
     <svg

@@ -1,9 +1,9 @@
 /** Every symbol of the stage, with its meaning. */
 import type { ReactNode } from "react";
-import { Ban, HardDrive, Scissors, Tag, Turtle, GraduationCap } from "lucide-react";
+import { Ban, HardDrive, Power, Scissors, Tag, Turtle, GraduationCap } from "lucide-react";
 import { FAULT_SIGNS } from "../components/fault-signs";
 import { ComponentIcon } from "../components/component-icon";
-import { Cross, Crown, Disk, Lock, PodStateIcon, PowerSign, Unplugged } from "../components/glyphs";
+import { Cross, Crown, Disk, Lock, PodStateIcon } from "../components/glyphs";
 import type { PodIconName } from "../components/glyphs";
 import type { LegendMessages } from "../../i18n/en/legend";
 import { faultMessages } from "../../i18n/faults";
@@ -93,12 +93,12 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
       <Crown size={17} />
     </span>,
   ],
-  [signs.standby, <span key="standby" className="h-5 w-9 rounded border border-dashed border-mut" />],
+  [signs.standby, <span key="standby" className="h-5 w-9 rounded border border-line2" />],
   [signs.slot, <span key="slot" className="h-5 w-9 rounded border-2 border-dotted border-(--pull)" />],
   [signs.starting, <span key="starting" className="launching h-5 w-9 rounded" />],
   [
     signs.stopped,
-    <s key="stopped" className="text-bad">
+    <s key="stopped" className="hatched rounded border border-bad px-1 text-bad">
       etcd
     </s>,
   ],
@@ -124,10 +124,9 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
   [
     signs.off,
     <span key="off" className="no-power">
-      <Unplugged />
+      <Power size={14} strokeWidth={3} />
     </span>,
   ],
-  [signs.power, <PowerSign key="power" />],
   ...FAULT_SIGNS.map(([fault, Sign]): Entry => [
     faultMessages()[fault].sign,
     <Sign key={fault} size={16} className="text-gold" />,

@@ -5,6 +5,7 @@ import type { MouseEvent, ReactNode } from "react";
 import { useBoard } from "../store/board";
 import { symbolMark } from "../store/entity-mark";
 import { useNavigation } from "../store/navigation";
+import { ComponentIcon } from "../components/component-icon";
 import { Crown } from "../components/glyphs";
 import { Staggered, useAllMounted } from "../components/staggered";
 import { intoView } from "../hooks/into-view";
@@ -36,7 +37,8 @@ import { useHost, useSelectedOf, useTruth } from "./use-scene";
 import { VolumesOf } from "./volumes/volumes";
 import { WaitingRow } from "./pods/waiting-row";
 import { HostCard, HostHead, isRunning } from "./cards/host-card";
-import { useVoterCount } from "../store/quorum";
+import { EtcdLog } from "./cards/etcd-log";
+import { Quorum } from "./cards/frames";
 import { MachineVersion } from "./cards/version-label";
 
 /** With more workers, each is shown as one line with a bar. */
@@ -77,8 +79,8 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
   const leads = !dead && etcd?.role === "leader";
   return (
     <button ref={keepFocus} type="button" {...processAttributes(process, dead, process.id === selected)}>
-      <span className={clsx(leads && "lead")}>
-        {leads && <Crown />}
+      <span className={clsx("named", leads && "lead")}>
+        {leads ? <Crown /> : <ComponentIcon name="etcd" />}
         {dead && process.frozen
           ? `etcd ${text.stage.frozen}`
           : host.learner
@@ -87,13 +89,7 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
               ? text.phone.noEtcd
               : text.phone.etcd[etcd.role]}
       </span>
-      {etcd && !dead && (
-        <span className="log" aria-hidden>
-          {etcd.log.map(({ index, committed }) => (
-            <i key={index} className={committed ? undefined : "loose"} />
-          ))}
-        </span>
-      )}
+      {etcd && !dead && <EtcdLog member={etcd} learner={host.learner} withName />}
     </button>
   );
 }
@@ -228,17 +224,11 @@ function Workers(): ReactNode {
 
 function Masters({ actor }: { readonly actor: string }): ReactNode {
   const masters = useCluster((state) => listsOf(state).masters);
-  const voters = useVoterCount();
-  const quorum = voters > 0 && text.masters.quorum(voters);
   return (
     <div className="masters">
       <h2 data-entity={symbolMark("frame", "masters")}>
         {text.outline.masters}
-        {quorum && (
-          <span className="float-right font-normal normal-case tracking-normal text-mut" data-quorum>
-            {quorum}
-          </span>
-        )}
+        <Quorum />
       </h2>
       {masters.map((id) => (
         <Staggered key={id}>

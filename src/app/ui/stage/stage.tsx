@@ -21,7 +21,7 @@ import { useHoverHighlight } from "./selection/use-pointed";
 import { useBatches } from "./cards/use-batches";
 import { useStageArea } from "./camera/use-stage-area";
 import { useRow } from "./camera/use-row";
-import { VerdictNotes } from "./cards/verdicts";
+import { VerdictLoader } from "../store/verdicts";
 import { Volumes } from "./volumes/volumes";
 
 const bandOf = (zoom: number): string => (zoom >= 0.8 ? "near" : zoom >= 0.5 ? "mid" : "far");
@@ -80,7 +80,7 @@ function Graph({ around }: GraphProps): ReactNode {
           {hasMasters && <Frames layout={layout} />}
           <CutSigns layout={layout} />
           <BeatPath layout={picture} stage={around} />
-          <VerdictNotes layout={layout} />
+          <VerdictLoader />
           <Volumes layout={picture} />
         </ViewportPortal>
       </ReactFlow>

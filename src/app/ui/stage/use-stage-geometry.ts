@@ -2,7 +2,7 @@
 import { useMemo, useState } from "react";
 import { currentScene, DEFAULT_CONFIG, listsOf, sceneOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
-import { useChipRows } from "./cards/use-chip-rows";
+import { useCardExtras } from "./cards/use-card-extras";
 import type { CardPlan } from "./layout/card-plans";
 import { stageLayout, type StageLayout } from "./layout/layout";
 import { placePods, type PodNeeds, type PodPlaces } from "./layout/pod-places";
@@ -36,7 +36,7 @@ export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
     const empty = config.empty === true;
     return stageLayout({ area: { w, h }, zoom, figures, masters, zones, cloud, podsOnMasters, sized, empty });
   }, [w, h, zoom, figures, masters, workers, cloud, config, podsOnMasters]);
-  return useChipRows(layout);
+  return useCardExtras(layout);
 }
 
 /** Above this count, pods are drawn as bars. */

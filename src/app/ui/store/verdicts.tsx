@@ -28,6 +28,13 @@ export function VerdictLoader(): ReactNode {
   return isWaiting && <PodVerdicts key={uid} uid={uid} />;
 }
 
+/** The nodes for which `useRejection` has a verdict. */
+export function useRejectedNodes(): readonly string[] {
+  const explained = useUi((state) => state.explained?.verdicts) ?? [];
+  const selected = useVerdicts(({ verdicts }) => verdicts) ?? [];
+  return [...explained, ...selected].flatMap(({ node, reason }) => (reason === "" ? [] : node));
+}
+
 /** The verdict on a node that was rejected for the pod that Why explains, or else for the selected pod. */
 export function useRejection(host: string): Verdict | undefined {
   const isRejection = ({ node, reason }: Verdict): boolean => node === host && reason !== "";

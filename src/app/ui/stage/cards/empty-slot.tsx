@@ -4,6 +4,7 @@ import { text } from "../../../i18n/text";
 import type { ProcessView } from "../../../worker/protocol/protocol";
 import { contextOf, perform } from "../../actions/registry";
 import { startAction } from "../../actions/start-stop";
+import { useCluster } from "../../store/cluster-store";
 import { styleOf, type Rect } from "../layout/geometry";
 import { useHost } from "../use-scene";
 
@@ -28,6 +29,8 @@ export function keepFocus(element: HTMLElement | null): () => void {
 
 export function EmptySlot({ process, rect, children }: EmptySlotProps): ReactNode {
   const isPowered = useHost(process.host)?.powered;
+  // Outside a cluster that is being built, a stopped component is a fault.
+  const isFault = useCluster((state) => state.config.empty !== true);
   const context = contextOf({ kind: "process", id: process.id });
   const start = (event: MouseEvent): void => {
     // Keep the click from selecting the machine.
@@ -35,7 +38,12 @@ export function EmptySlot({ process, rect, children }: EmptySlotProps): ReactNod
     if (event.detail < 2) perform(startAction, contextOf(context.entity));
   };
   return (
-    <div className="empty-slot" data-slot={process.id} style={rect && styleOf(rect)}>
+    <div
+      className="empty-slot"
+      data-slot={process.id}
+      data-stopped={isFault || undefined}
+      style={rect && styleOf(rect)}
+    >
       {children}
       {isPowered && (
         <button

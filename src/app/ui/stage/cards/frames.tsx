@@ -1,53 +1,86 @@
-/** The named frames behind the machines: the control plane, the workers, and their zones. */
+/** The named surfaces behind the machines: the control plane, the workers, and their zones. */
+import { Plus } from "lucide-react";
 import type { ReactNode } from "react";
+import { addWorkerAction } from "../../actions/host-actions";
+import { addMasterAction } from "../../actions/master-actions";
+import { contextOf, perform } from "../../actions/registry";
 import { ComponentIcon } from "../../components/component-icon";
 import { text } from "../../../i18n/text";
+import { sceneOf, useCluster } from "../../store/cluster-store";
 import { symbolMark } from "../../store/entity-mark";
+import { useVoterCount } from "../../store/quorum";
 import { styleOf } from "../layout/geometry";
 import type { StageLayout } from "../layout/layout";
 import { processDisplayName } from "./process-attributes";
-import { useVoterCount } from "../../store/quorum";
-import { useVisiblePods } from "../../store/pod-visibility";
 
-export function Frames({ layout }: { readonly layout: StageLayout }): ReactNode {
+type Row = "masters" | "workers";
+
+/** A lower strip above the cards has no title. */
+const MIN_TITLE_HEIGHT = 20;
+
+export function Quorum(): ReactNode {
   const voters = useVoterCount();
-  const quorum = voters > 0 && text.masters.quorum(voters);
-  const [first = ""] = layout.masters;
-  const hasSigns = layout.plans.get(first)?.form === "signs";
-  // System pods sit on the first master's top edge, where a long title would cover them.
-  const hasPods = useVisiblePods(first).length > 0;
-  const isInTitle = hasSigns || (layout.frames.masters !== undefined && !hasPods);
+  const remaining = useCluster((state) => {
+    const health = sceneOf(state)?.health;
+    return health?.writes === "no-quorum" ? health.etcdUp : undefined;
+  });
+  if (voters === 0) return null;
   return (
-    <>
-      {quorum && !isInTitle && (
-        <p className="quorum" data-quorum style={{ top: layout.hub[1] }}>
-          {quorum.replace(/([:,]) /g, "$1\n")}
+    <span data-quorum data-lost={remaining !== undefined || undefined}>
+      {remaining === undefined ? text.masters.quorum(voters) : text.masters.noQuorum(remaining, voters)}
+    </span>
+  );
+}
+
+function AddMachine({ row }: { readonly row: Row }): ReactNode {
+  const action = row === "masters" ? addMasterAction : addWorkerAction;
+  const isAvailable = useCluster(() => action.disabledReason?.(contextOf()) === undefined);
+  const label = action.label(contextOf());
+  return (
+    isAvailable && (
+      <button
+        type="button"
+        className="add-machine nopan"
+        aria-label={label}
+        title={label}
+        onClick={() => perform(action)}
+      >
+        <Plus size={16} aria-hidden />
+      </button>
+    )
+  );
+}
+
+function Frame({ layout, row }: { readonly layout: StageLayout; readonly row: Row }): ReactNode {
+  const frame = layout.frames[row];
+  const plan = layout.plans.get(layout[row][0] ?? "");
+  const legend = plan?.form === "signs" ? [...plan.parts.keys()] : [];
+  const height = layout.rows[row].y - frame.y;
+  return (
+    <div className="frame" data-frame={row} style={styleOf(frame)}>
+      {height >= MIN_TITLE_HEIGHT && (
+        <p style={{ height }}>
+          <button type="button" data-entity={symbolMark("frame", row)}>
+            <b>{row === "masters" ? text.stage.controlPlane : text.stage.workers}</b>
+          </button>
+          {row === "masters" && <Quorum />}
+          {legend.map((part) => (
+            <span key={part} className="legend-part">
+              <ComponentIcon name={part} /> {processDisplayName(part)}
+            </span>
+          ))}
         </p>
       )}
-      {(["masters", "workers"] as const).map((row) => {
-        const frame = layout.frames[row];
-        const plan = layout.plans.get(layout[row][0] ?? "");
-        const signs = plan?.form === "signs" ? [...plan.parts.keys()] : [];
-        const title = row === "masters" && isInTitle ? quorum : undefined;
-        return (
-          frame && (
-            <div key={row} className="frame" data-frame={row} style={styleOf(frame)}>
-              <p data-long={(title && hasSigns) || undefined}>
-                <button type="button" data-entity={symbolMark("frame", row)}>
-                  <b>{row === "masters" ? text.stage.controlPlane : text.stage.workers}</b>
-                </button>
-                {title && !hasSigns && <span data-quorum>{title}</span>}
-                {signs.map((part) => (
-                  <span key={part}>
-                    <ComponentIcon name={part} />{" "}
-                    {title && part === "etcd" ? <span data-quorum>{title}</span> : processDisplayName(part)}
-                  </span>
-                ))}
-              </p>
-            </div>
-          )
-        );
-      })}
+      <AddMachine row={row} />
+    </div>
+  );
+}
+
+export function Frames({ layout }: { readonly layout: StageLayout }): ReactNode {
+  return (
+    <>
+      <Frame layout={layout} row="masters" />
+      <Frame layout={layout} row="workers" />
       {[...layout.zones].map(([zone, frame]) => (
         <div key={zone} className="zone" data-zone={zone} style={styleOf(frame)}>
           <button type="button" data-entity={symbolMark("zone", zone)}>

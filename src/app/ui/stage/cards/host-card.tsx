@@ -1,15 +1,17 @@
 /** Parts of a machine card shared by all stages: icons, name and status. */
 import { clsx } from "clsx";
-import { Ban, HardDrive } from "lucide-react";
+import { Ban, HardDrive, Power } from "lucide-react";
 import type { ComponentProps, ReactNode } from "react";
 import { UNINITIALIZED } from "../../../../shared/kubernetes/cloud-taint";
 import type { HostView } from "../../../worker/protocol/protocol";
-import { Lock, Unplugged } from "../../components/glyphs";
+import { attempt } from "../../actions/requests";
+import { Lock } from "../../components/glyphs";
 import { lazyExtra } from "../../components/lazy-extra";
 import { withShortNames } from "../../../i18n/short-names";
 import { text } from "../../../i18n/text";
 import { sizeText } from "../../../i18n/units";
 import { useCluster } from "../../store/cluster-store";
+import { run } from "../../store/session-transport";
 import { entityMark } from "../selection/entity";
 import { useSelected, useTruth } from "../use-scene";
 
@@ -35,6 +37,9 @@ export function NodeStatusLabel({
   const isManaged = useCluster((state) => state.twin !== null) && host.kind === "master" && !host.node;
   const word = nodeStatusText(host);
   const isUnregistered = useIsUnregistered(host);
+  // The Node of a machine that has stopped stays Ready until its lease expires.
+  const isOutdated = useTruth() && !isRunning(host) && word === "Ready";
+  const status = isOutdated ? text.stage[brief ? "maybeReady" : "reportedReady"] : word;
   if (host.operation)
     return (
       <span className="word" data-operation={host.operation}>
@@ -44,8 +49,13 @@ export function NodeStatusLabel({
   return (
     !isManaged &&
     !(quiet && (word === "Ready" || isUnregistered)) && (
-      <span className="word" data-word={word} data-unregistered={isUnregistered || undefined}>
-        {isUnregistered ? text.stage[brief ? "noNode" : "notANode"] : word}
+      <span
+        className="word"
+        data-word={word}
+        data-outdated={isOutdated || undefined}
+        data-unregistered={isUnregistered || undefined}
+      >
+        {isUnregistered ? text.stage[brief ? "noNode" : "notANode"] : status}
       </span>
     )
   );
@@ -77,37 +87,57 @@ export function HostName({ host }: HostProps): ReactNode {
 
 export const FaultSigns = lazyExtra(async () => (await import("../../components/fault-signs")).FaultSigns);
 
-/** Icons for cordon, the cloud's startup taint, slow disk, faults and power loss. */
+/** The taint that a worker has until the cloud controller manager initializes its Node. */
+export function StartupTaint({ host }: HostProps): ReactNode {
+  const off = useTruth() && !host.powered;
+  const isTainted =
+    host.kind === "worker" && host.node?.taints.some((taint) => taint.startsWith(UNINITIALIZED));
+  return (
+    !off &&
+    isTainted && (
+      <span className="startup-taint" role="img" title={text.stage.uninitialized}>
+        <Ban size={16} aria-hidden />
+        <span>{text.stage.uninitialized}</span>
+      </span>
+    )
+  );
+}
+
+/** Marks a machine as powered off, and powers it on. */
+function PowerButton({ host }: HostProps): ReactNode {
+  const powerOn = (): void => attempt(text.menu.powerOn, run({ type: "power-on", host: host.id }));
+  return (
+    <button
+      type="button"
+      className="no-power"
+      aria-label={text.menu.powerOn}
+      title={text.menu.powerOn}
+      onClick={powerOn}
+    >
+      <Power size="0.9em" strokeWidth={3} aria-hidden />
+      <span>{text.stage.off}</span>
+    </button>
+  );
+}
+
+/** Icons for power loss, cordon, slow disk and faults. */
 export function HostSigns({ host }: HostProps): ReactNode {
   const truth = useTruth();
   const off = truth && !host.powered;
   return (
     <>
+      {off && <PowerButton host={host} />}
       {host.node?.schedulable === false && (
         <span className="cordoned" title={text.stage.cordoned}>
           <Lock size={16} />
         </span>
       )}
-      {!off &&
-        host.kind === "worker" &&
-        host.node?.taints.some((taint) => taint.startsWith(UNINITIALIZED)) && (
-          <span className="startup-taint" role="img" title={text.stage.uninitialized}>
-            <Ban size={16} aria-hidden />
-            <span>{text.stage.uninitialized}</span>
-          </span>
-        )}
       {!off && host.diskSlowdown !== undefined && (
         <span className="slow-disk" title={text.stage.slowDisk(host.diskSlowdown)} data-slow-disk>
           <HardDrive size={16} aria-hidden /> ×{host.diskSlowdown}
         </span>
       )}
       {truth && host.faults && <FaultSigns faults={host.faults} />}
-      {off && (
-        <span className="no-power" title={text.stage.noPower}>
-          <Unplugged />
-          <span>{text.stage.noPower}</span>
-        </span>
-      )}
     </>
   );
 }
@@ -127,6 +157,7 @@ export function HostHead({ host, wordBelow = false, children }: HostHeadProps): 
       {!wordBelow && <NodeStatusLabel host={host} quiet={false} />}
       <span className="aside">
         {children}
+        <StartupTaint host={host} />
         <HostSigns host={host} />
       </span>
     </div>

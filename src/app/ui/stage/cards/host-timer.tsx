@@ -29,7 +29,7 @@ export function KubeletLease({
   const label =
     width > 240 ? "beside" : width >= text.stage.lease(0).length * LETTER_WIDTH + 4 ? "below" : "none";
   return (
-    <span className="lease" data-label={label} data-corner={width <= 96 || undefined}>
+    <span className="lease" data-label={label}>
       <LeaseRing host={host} />
     </span>
   );

@@ -2,16 +2,21 @@
 import { memo, useState } from "react";
 import type { ReactNode } from "react";
 import type { HostView, ProcessView } from "../../../worker/protocol/protocol";
-import { attempt } from "../../actions/requests";
-import { PowerSign } from "../../components/glyphs";
 import { text } from "../../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
-import { run } from "../../store/session-transport";
 import { useNavigation } from "../../store/navigation";
-import { HostCard, HostName, HostSigns, HostSize, isRunning, NodeStatusLabel } from "./host-card";
+import {
+  HostCard,
+  HostName,
+  HostSigns,
+  HostSize,
+  isRunning,
+  NodeStatusLabel,
+  StartupTaint,
+} from "./host-card";
 import { HostTimer, KubeletLease } from "./host-timer";
-import type { CardPlan } from "../layout/card-plans";
-import { bottom, styleOf, type Rect } from "../layout/geometry";
+import { CAPACITY_HEIGHT, type CardPlan } from "../layout/card-plans";
+import { styleOf, type Rect } from "../layout/geometry";
 import { MachinePods, type MachineProps } from "../pods/machine-pods";
 import { ProcessBox } from "./process-box";
 import { isStopped } from "./process-attributes";
@@ -19,6 +24,7 @@ import { Capacity } from "./capacity";
 import { NodeChips } from "./node-chips";
 import { RulesSymbol } from "./rules-symbol";
 import { useHost, useSelected, useSelectedOf, useTruth } from "../use-scene";
+import { VerdictNote } from "./verdicts";
 import { MachineVersion, VersionLabel } from "./version-label";
 
 /** Components that the plan does not place. They expand on click, or when narrated, selected or stopped. */
@@ -92,16 +98,16 @@ function CapacityRow(props: {
 }): ReactNode {
   const { host, plan, rect } = props;
   const isShort = rect.w < FULL_FIGURES_WIDTH;
-  const isOnEdge = bottom(rect) > plan.h;
+  const isThin = rect.h < CAPACITY_HEIGHT;
   return (
     <div
       className="meters"
       style={styleOf(rect)}
       data-short={isShort || undefined}
-      data-on-edge={isOnEdge || undefined}
+      data-thin={isThin || undefined}
     >
       <Capacity host={host} isShort={isShort} isDetailed={plan.form === "figures"}>
-        {!isOnEdge && <HostSize host={host} />}
+        {!isThin && <HostSize host={host} />}
       </Capacity>
     </div>
   );
@@ -110,20 +116,54 @@ function CapacityRow(props: {
 /** The minimum width for the API server's name and version. */
 const API_VERSION_WIDTH = 165;
 
+/** The minimum height of the kubelet's box for the overdue lease as a second line. */
+const LEASE_LINE_HEIGHT = 36;
+
+function PlacedParts({ host, plan }: { readonly host: HostView; readonly plan: CardPlan }): ReactNode {
+  const truth = useTruth();
+  const { form, parts, runtime } = plan;
+  return [...parts].map(([name, rect]) => {
+    const process = host.processes.find((one) => one.name === name);
+    return (
+      process && (
+        <ProcessBox
+          key={name}
+          process={process}
+          rect={name === "containerd" && truth && process.stopped ? (runtime ?? rect) : rect}
+          form={form}
+          etcd={name === "etcd" ? host.etcd : undefined}
+          learner={name === "etcd" ? host.learner : undefined}
+        >
+          {name === "kubelet" && form !== "signs" && (
+            <KubeletLease host={host} width={rect.h < LEASE_LINE_HEIGHT ? 0 : rect.w} />
+          )}
+          {name === "kube-apiserver" && rect.w >= API_VERSION_WIDTH && (
+            <VersionLabel component={name} version={host.apiServerVersion} />
+          )}
+        </ProcessBox>
+      )
+    );
+  });
+}
+
 const DENSITY = { figures: "full", names: "full", small: "medium", signs: "narrow" } as const;
 
 export const MachineCard = memo(function MachineCard({ id, plan, places }: MachineProps): ReactNode {
   const host = useHost(id);
-  const truth = useTruth();
   const isNarrated = useCluster((state) => sceneOf(state)?.beat?.about.includes(id) === true);
   if (!host) return null;
-  const { form, parts, head, capacity, runtime, countdown } = plan;
+  const { form, parts, head, tray, capacity, countdown } = plan;
   const isWorker = host.kind === "worker";
   const isCompact = isWorker && form === "signs";
-  const hasWord = isWorker && !isCompact && head.w >= 190;
-  const fitsApiVersion = (parts.get("kube-apiserver")?.w ?? 0) >= API_VERSION_WIDTH;
+  const isStatusInHead = isWorker && !isCompact && head.w >= 190;
   const folded = host.processes.filter(({ name }) => !parts.has(name));
-  const powerOn = (): void => attempt(text.menu.powerOn, run({ type: "power-on", host: id }));
+  const status = (
+    <span className="status">
+      <HostSigns host={host} />
+      <MachineVersion host={host} withApi={(parts.get("kube-apiserver")?.w ?? 0) < API_VERSION_WIDTH} />
+      <NodeStatusLabel host={host} quiet={!isStatusInHead} brief={head.w < 260} />
+    </span>
+  );
   return (
     <HostCard
       host={host}
@@ -140,50 +180,29 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
     >
       <div className="card-head" style={styleOf(head)}>
         <HostName host={host} />
-        {hasWord && <NodeStatusLabel host={host} quiet={false} brief={head.w < 240} />}
+        {isStatusInHead && status}
       </div>
-      {runtime && <div className="runtime" style={styleOf(runtime)} />}
-      {[...parts].map(([name, rect]) => {
-        const process = host.processes.find((one) => one.name === name);
-        return (
-          process && (
-            <ProcessBox
-              key={name}
-              process={process}
-              rect={name === "containerd" && truth && process.stopped ? (runtime ?? rect) : rect}
-              form={form}
-              etcd={name === "etcd" ? host.etcd : undefined}
-              learner={name === "etcd" ? host.learner : undefined}
-            >
-              {name === "kubelet" && !isCompact && <KubeletLease host={host} width={rect.w} />}
-              {name === "kube-apiserver" && fitsApiVersion && (
-                <VersionLabel component={name} version={host.apiServerVersion} />
-              )}
-            </ProcessBox>
-          )
-        );
-      })}
+      <PlacedParts host={host} plan={plan} />
       <MachinePods id={id} plan={plan} places={places} />
       {capacity && <CapacityRow host={host} plan={plan} rect={capacity} />}
       {plan.chips && host.node?.chips && <NodeChips chips={host.node.chips} area={plan.chips} />}
-      {plan.rules && <RulesSymbol host={id} rect={plan.rules} />}
-      {isWorker && (
-        <div className="countdown" style={countdown && styleOf(countdown)}>
-          <HostTimer host={host} withLease={isCompact} />
+      {plan.rejection && <VerdictNote host={id} style={styleOf(plan.rejection)} />}
+      {(isWorker || plan.runtime) && <RulesSymbol host={id} rect={plan.rules} />}
+      {countdown && isWorker && (
+        <div className="countdown" style={styleOf(countdown)}>
+          <StartupTaint host={host} />
+          <HostTimer host={host} withLease={(parts.get("kubelet")?.h ?? 0) < LEASE_LINE_HEIGHT} />
         </div>
       )}
-      <div className="tray">
+      <div className="tray" style={tray && styleOf(tray)}>
         {folded.length > 0 && <FoldedParts host={host} parts={folded} />}
-        <MachineVersion host={host} withApi={!fitsApiVersion} />
-        {!hasWord && <NodeStatusLabel host={host} quiet />}
-        <span className="done" data-alone={host.powered ? undefined : !isWorker}>
-          <HostSigns host={host} />
-          {truth && !host.powered && plan.w >= 140 && (
-            <button type="button" aria-label={text.menu.powerOn} title={text.menu.powerOn} onClick={powerOn}>
-              <PowerSign />
-            </button>
-          )}
-        </span>
+        {isCompact && (
+          <div className="countdown">
+            <StartupTaint host={host} />
+            <HostTimer host={host} />
+          </div>
+        )}
+        {!isStatusInHead && status}
       </div>
     </HostCard>
   );

@@ -5,6 +5,7 @@ import type { ReactNode } from "react";
 import { isTrafficFailing } from "../../../../shared/contracts/traffic";
 import { text } from "../../../i18n/text";
 import { detailText } from "../../../i18n/views";
+import { ComponentIcon } from "../../components/component-icon";
 import { useBuildProgress } from "../../store/build-progress";
 import { sceneOf, useCluster } from "../../store/cluster-store";
 import { entityMark } from "../selection/entity";
@@ -74,6 +75,7 @@ export const OutsideCard = memo(function OutsideCard({ id }: { readonly id: stri
       data-host={id}
       data-entity={entityMark("host", id)}
     >
+      <ComponentIcon name={id === "workstation" ? "kubectl" : id} />
       <Summary />
     </button>
   );

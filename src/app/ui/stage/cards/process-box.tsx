@@ -6,16 +6,16 @@ import type { EtcdView, HostView, ProcessView } from "../../../worker/protocol/p
 import { ComponentIcon } from "../../components/component-icon";
 import { Crown } from "../../components/glyphs";
 import { text } from "../../../i18n/text";
-import { CLOUD_NAME_WIDTH, type CardPlan } from "../layout/card-plans";
+import { CLOUD_NAME_WIDTH, NODE_PARTS, type CardPlan } from "../layout/card-plans";
 import { styleOf, type Rect } from "../layout/geometry";
 import { EmptySlot, keepFocus } from "./empty-slot";
+import { EtcdLog } from "./etcd-log";
 import { isStopped, processDisplayName, processAttributes, processStateText } from "./process-attributes";
 import { useSelected, useTruth } from "../use-scene";
 
-/** Widths of one etcd log entry with its gap, and of the name plus the crown. */
-const LOG_ENTRY_WIDTH = 16;
-const LABEL_WIDTH = 76;
-const LEARNER_LABEL_WIDTH = 60;
+/** Minimum widths for a component's icon, and for large text. A component that can lead also needs its crown. */
+const WIDTH = { master: { icon: 116, large: 158 }, node: { icon: 106, large: 136 } };
+const LEARNER_LABEL_WIDTH = 140;
 /** Minimum width for a state beside the name. */
 const STATE_WIDTH = 190;
 /** Minimum width for naming the component that this one waits for. */
@@ -24,6 +24,13 @@ const PREREQUISITE_WIDTH = 280;
 function etcdStatusText({ role, term, commit, appended }: EtcdView): string {
   const { leader, member, commit: committed } = text.stage;
   return `${role === "leader" ? leader(term) : member(role, term)} · ${committed(commit, appended)}`;
+}
+
+/** A box that flows in a row has no width, and is styled by that row. */
+function fitOf(name: string, width: number | undefined): "large" | "small" | "bare" | undefined {
+  if (width === undefined) return undefined;
+  const { icon, large } = WIDTH[NODE_PARTS.some((part) => part === name) ? "node" : "master"];
+  return width >= large ? "large" : width >= icon ? "small" : "bare";
 }
 
 interface ProcessBoxProps {
@@ -48,8 +55,7 @@ export const ProcessBox = memo(function ProcessBox({
   const selected = useSelected("process", process.id);
   const { w = 0, h = 0 } = rect ?? {};
   const member = dead ? undefined : etcd;
-  const entries = Math.floor((w - LABEL_WIDTH - (learner ? LEARNER_LABEL_WIDTH : 0)) / LOG_ENTRY_WIDTH);
-  const showsCandidate = member?.role.endsWith("candidate") === true && entries > 6;
+  const showsCandidate = member?.role.endsWith("candidate") === true && w >= STATE_WIDTH;
   const isSlot = dead && process.stopped === true;
   const fitsLongName = !isSlot && process.name === "cloud-controller-manager" && w >= CLOUD_NAME_WIDTH;
   const figures = member ? etcdStatusText(member) : processStateText(process, dead);
@@ -58,31 +64,30 @@ export const ProcessBox = memo(function ProcessBox({
       ref={keepFocus}
       type="button"
       style={rect && !isSlot ? styleOf(rect) : undefined}
+      data-fit={form === "signs" ? undefined : fitOf(process.name, rect?.w)}
       {...processAttributes(process, dead, selected)}
     >
       <span className="named">
-        {form === "signs" ? (
-          <ComponentIcon name={process.name} />
-        ) : (
-          <span className={fitsLongName ? "text-[16px]" : undefined}>
+        <ComponentIcon name={process.name} />
+        {form !== "signs" && (
+          <span className="label">
             {fitsLongName ? text.stage.cloudController : processDisplayName(process.name)}
           </span>
         )}
-        {showsCandidate && <em>{text.phone.etcd.candidate}</em>}
-        {learner && w >= 2 * LEARNER_LABEL_WIDTH && <em>{text.masters.learner}</em>}
-        {learner && entries > 0 && (
-          <span className="log" aria-hidden>
-            {Array.from({ length: entries }, (_, at) => (
-              <i key={at} className={100 * at < learner.percent * entries ? undefined : "missing"} />
-            ))}
+        {learner && (
+          <span className="lead" data-learner={learner.percent} title={text.masters.copied(learner.percent)}>
+            <GraduationCap size={17} aria-hidden />
           </span>
         )}
-        {member && !learner && entries > 0 && !showsCandidate && (
-          <span className="log" title="" aria-hidden>
-            {member.log.slice(-entries).map(({ index, committed }) => (
-              <i key={index} className={committed ? undefined : "loose"} />
-            ))}
+        {!dead && process.role === "leading" && (
+          <span className="lead" title="">
+            <Crown size={15} />
           </span>
+        )}
+        {showsCandidate && <em>{text.phone.etcd.candidate}</em>}
+        {learner && w >= LEARNER_LABEL_WIDTH && <em>{text.masters.learner}</em>}
+        {(learner ?? member) && form !== "signs" && !showsCandidate && (
+          <EtcdLog member={member} learner={learner} withName={w >= STATE_WIDTH} />
         )}
         {!isSlot && children}
         {dead && !learner && process.starting && h <= 40 && w >= STATE_WIDTH && (
@@ -94,16 +99,6 @@ export const ProcessBox = memo(function ProcessBox({
           {figures.split(/(?= · )/).map((part) => (
             <span key={part}>{part}</span>
           ))}
-        </span>
-      )}
-      {learner && (
-        <span className="lead" data-learner={learner.percent} title={text.masters.copied(learner.percent)}>
-          <GraduationCap size={17} aria-hidden />
-        </span>
-      )}
-      {!dead && process.role === "leading" && (
-        <span className="lead" title="">
-          <Crown size={17} />
         </span>
       )}
     </button>

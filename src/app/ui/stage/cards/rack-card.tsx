@@ -1,4 +1,4 @@
-/** A rack of 100 workers, one cell each: outline = believed state, fill = pod count, slash = powered off. */
+/** A rack of 100 workers, one cell each: outline = believed state, fill = pod count, hatching = powered off. */
 import { clsx } from "clsx";
 import { memo } from "react";
 import type { ReactNode } from "react";

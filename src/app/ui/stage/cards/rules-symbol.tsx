@@ -1,4 +1,4 @@
-/** A node's network rules. They are kernel state, so they are drawn whether or not kube-proxy runs. */
+/** A node's network rules. They are kernel state, so they exist whether or not kube-proxy runs. */
 import { clsx } from "clsx";
 import type { ReactNode } from "react";
 import { text } from "../../../i18n/text";
@@ -8,21 +8,28 @@ import { RULES_NAME_WIDTH } from "../layout/card-plans";
 import { styleOf, type Rect } from "../layout/geometry";
 import { useSelected } from "../use-scene";
 
-export function RulesSymbol({ host, rect }: { readonly host: string; readonly rect: Rect }): ReactNode {
+interface RulesSymbolProps {
+  readonly host: string;
+  /** Undefined while the symbol is hidden. It then keeps its `data-*` hooks. */
+  readonly rect: Rect | undefined;
+}
+
+export function RulesSymbol({ host, rect }: RulesSymbolProps): ReactNode {
   const selected = useSelected("symbol", `rules/${host}`);
   const label = text.stage.rulesOf(host);
   return (
     <button
       type="button"
       className={clsx("node-rules", selected && "selected")}
-      style={styleOf(rect)}
+      style={rect && styleOf(rect)}
+      hidden={!rect}
       data-entity={symbolMark("rules", host)}
       data-rules={host}
       aria-label={label}
       title={label}
     >
       <ComponentIcon name="rules" />
-      {rect.w >= RULES_NAME_WIDTH && text.stage.rules}
+      {rect && rect.w >= RULES_NAME_WIDTH && text.stage.rules}
     </button>
   );
 }

@@ -3,6 +3,7 @@ import { clsx } from "clsx";
 import type { ReactNode } from "react";
 import { awaitsAddress, serviceStatusText } from "../../../i18n/service-status";
 import { text } from "../../../i18n/text";
+import { ComponentIcon } from "../../components/component-icon";
 import { currentScene, listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { useUi } from "../../store/ui-store";
 import { serviceLabel } from "../../store/user-services";
@@ -40,6 +41,7 @@ export function ServiceCard({ id, isCompact = false }: ServiceCardProps): ReactN
       data-service={id}
       data-compact={isCompact || undefined}
     >
+      {!isCompact && <ComponentIcon name="service" />}
       {isEntry ? (
         <>
           <span>{text.services.loadBalancer}</span> {!isCompact && <b className="mono">{external[0]}</b>}

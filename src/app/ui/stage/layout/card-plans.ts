@@ -18,20 +18,22 @@ export interface CardPlan extends Size {
   /** `small`: smaller text. `signs`: icons only, with the legend on the frame. */
   readonly form: "figures" | "names" | "small" | "signs";
   readonly head: Rect;
-  /** Reserved for the CPU and memory bars: below the head, or on the lower edge of a low card. */
+  /** The left half of a master's footer: its status, and the button for its collapsed components. */
+  readonly tray?: Rect;
+  /** The CPU and memory bars. They have figures if the area is `CAPACITY_HEIGHT` high. */
   readonly capacity?: Rect;
   /** The area for taints and labels, on workers that have any. */
   readonly chips?: Rect;
-  /** The y coordinate of the scheduler's rejection reason, if the capacity bars occupy the lower edge. */
-  readonly verdictY?: number;
+  /** The area for the scheduler's reason, on workers that it rejected. */
+  readonly rejection?: Rect;
   /** The box of each process, by name. Processes without an entry are collapsed. */
   readonly parts: ReadonlyMap<string, Rect>;
-  /** containerd's box, which contains the pods. */
+  /** The area of containerd's label and the pods. */
   readonly runtime?: Rect;
-  /** The eviction countdown, beside containerd's name. */
+  /** The eviction countdown, beside containerd's label. */
   readonly countdown?: Rect;
   readonly pods: Rect;
-  /** The node's network rules, on the lower edge where requests enter. Absent on cards without user pods. */
+  /** The node's network rules, below kube-proxy. Absent on cards without user pods, and on the smallest. */
   readonly rules?: Rect;
 }
 
@@ -41,33 +43,32 @@ export const PAD = 8;
 const WIDE = 250;
 const TWO_COLUMN_WIDTH = { master: 228, worker: 190 };
 export const MIN_CARD_WIDTH = { master: 104, worker: 140, small: 96 };
-/** The minimum height of containerd's box with one row of named pods. */
-export const MIN_RUNTIME_HEIGHT = 58;
+const LINE_HEIGHT = 22;
+/** The minimum height of one row of named pods. */
+const MIN_PODS_HEIGHT = 28;
+export const MIN_RUNTIME_HEIGHT = LINE_HEIGHT + MIN_PODS_HEIGHT;
 /** Width for a master's components when pods are placed beside them. */
 const MASTER_PARTS_WIDTH = 300;
-const MASTER_NAME_WIDTH = 104;
+const MASTER_NAME_WIDTH = 100;
 /** The minimum width for the cloud controller's full name. */
-export const CLOUD_NAME_WIDTH = 148;
-
+export const CLOUD_NAME_WIDTH = 164;
 /** The minimum width for the network rules' icon and name. */
 export const RULES_NAME_WIDTH = 76;
 
-/** `height`: the symbol reaches 8 px below the card, and must stay clear of the pods above. */
-const rulesOn = ({ w, h }: Size, width: number, height: number): Rect =>
-  rect(w - PAD - width, h + PAD - height, width, height);
-
 type Parts = readonly (readonly [PartName, Rect])[];
 
-/** Adds containerd's box: its name and the countdown on one line, and the pods below. */
+/** Adds containerd's label, the countdown and the rules on one line, and the pods below. */
 function withRuntime(plan: Omit<CardPlan, "pods">, box: Rect): CardPlan {
-  const line = box.h > 80 && !plan.capacity ? 28 : 24;
-  const name = rect(box.x, box.y, plan.form === "small" ? 98 : 108, line);
+  const name = rect(box.x, box.y, box.w < 170 ? 90 : 108, LINE_HEIGHT - 2);
+  const countdown = { ...name, x: right(name), w: box.w - name.w };
+  const rulesWidth = countdown.w > RULES_NAME_WIDTH ? RULES_NAME_WIDTH : 24;
   return {
     ...plan,
     parts: new Map([...plan.parts, ["containerd", name]]),
     runtime: box,
-    countdown: rect(right(name), box.y, box.w - name.w - 4, line),
-    pods: rect(box.x + 6, bottom(name), box.w - 12, box.h - line - 5),
+    countdown,
+    rules: rect(right(box) - rulesWidth, box.y + 1, rulesWidth, LINE_HEIGHT - 3),
+    pods: { ...box, y: box.y + LINE_HEIGHT, h: box.h - LINE_HEIGHT },
   };
 }
 
@@ -88,7 +89,7 @@ function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
   if (w < TWO_COLUMN_WIDTH.master) {
     const head = rect(0, 0, w, 30);
     if (detail === "tight") return { form: "signs", head, parts: signsIn(names, rect(5, 30, w - 10, 24)) };
-    return { form: "small", head, parts: names.map((name, at) => [name, rect(5, 30 + at * 28, w - 10, 24)]) };
+    return { form: "small", head, parts: names.map((name, at) => [name, rect(4, 30 + at * 27, w - 8, 24)]) };
   }
   const inner = w - 2 * PAD;
   const half = (inner - 12) / 2;
@@ -96,10 +97,10 @@ function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
   // Every level of detail has the same arrangement, so that no component moves when the height changes.
   const isTight = detail === "tight";
   const form = isTight || w < WIDE ? "small" : detail;
-  const [top, h, gap] = isTight ? [26, 22, 2] : [42, form === "figures" ? 50 : 34, 8];
+  const [top, h, gap] = isTight ? [25, 21, 2] : form === "figures" ? [40, 48, 7] : [36, 30, 5];
   const cell = (x: number, row: number, wide: number): Rect => rect(x, top + row * (h + gap), wide, h);
-  const inHead = inner >= MASTER_NAME_WIDTH + CLOUD_NAME_WIDTH ? CLOUD_NAME_WIDTH : Math.min(half, 116);
-  const corner = rect(w - PAD - inHead, isTight ? 3 : 7, inHead, isTight ? 20 : 27);
+  const inHead = Math.min(CLOUD_NAME_WIDTH + 16, inner - MASTER_NAME_WIDTH);
+  const corner = rect(w - PAD - inHead, isTight ? 3 : 6, inHead, top - gap - (isTight ? 3 : 6));
   const parts = placed(
     cell(PAD, 0, inner),
     cell(PAD, 1, inner),
@@ -107,97 +108,126 @@ function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
     cell(second, 2, half),
     corner,
   );
-  return { form, head: rect(0, 0, cloud ? corner.x : w, isTight ? top : 40), parts };
+  return { form, head: rect(0, 0, cloud ? corner.x : w, top), parts };
 }
 
 /** `forPods` is the extra height for user pods, or 0 if masters run none. */
 export function masterPlan(w: number, detail: Detail, cloud: boolean, forPods: number): CardPlan {
   const isBeside = forPods > 0 && w >= 2 * MASTER_PARTS_WIDTH;
-  const { form, head, parts } = controlPlane(isBeside ? MASTER_PARTS_WIDTH : w, detail, cloud);
-  const end = Math.max(...parts.map(([, part]) => bottom(part))) + (detail === "tight" ? 6 : PAD);
+  const partsWidth = isBeside ? MASTER_PARTS_WIDTH : w;
+  const { form, head, parts } = controlPlane(partsWidth, detail, cloud);
+  const top = Math.max(...parts.map(([, part]) => bottom(part))) + 2;
+  // The footer's halves leave a gap for the API server's wire.
+  const tray = rect(PAD, top, partsWidth / 2 - PAD - 3, detail === "tight" ? 18 : 24);
+  const end = bottom(tray) + 2;
   const h = forPods === 0 ? end : end + forPods + (isBeside ? -MIN_RUNTIME_HEIGHT : PAD);
-  const plan = { form, w, h, head, parts: new Map(parts) };
-  // System pods can run on any master. They sit on its top edge and take no space.
-  if (forPods === 0)
-    return { ...plan, pods: rect(Math.max(PAD, w - 124), -23, Math.min(116, w - 2 * PAD), 28) };
+  const plan = { form, w, h, head, tray, parts: new Map(parts) };
+  // System pods can run on any master.
+  if (forPods === 0) return { ...plan, pods: { ...tray, x: w / 2 + 3 } };
   const below = rect(PAD, end, w - 2 * PAD, forPods);
-  const rules = rulesOn(plan, 24, 16);
-  if (w < MIN_CARD_WIDTH.worker || form === "signs") return { ...plan, rules, pods: below };
-  return withRuntime(
-    { ...plan, rules },
-    isBeside ? rect(MASTER_PARTS_WIDTH, PAD, w - MASTER_PARTS_WIDTH - PAD, h - 2 * PAD) : below,
-  );
+  if (w < MIN_CARD_WIDTH.worker || form === "signs") return { ...plan, pods: below };
+  return withRuntime(plan, isBeside ? rect(partsWidth, PAD, w - partsWidth - PAD, h - 2 * PAD) : below);
 }
 
-const CAPACITY_HEIGHT = 22;
-/** The minimum width for the labeled CPU and memory values in their short form. */
-const MIN_CAPACITY_WIDTH = 165;
-const CHIP_HEIGHT = 21;
-/** The minimum height of containerd's box with two rows of named pods. */
-const TWO_ROW_RUNTIME_HEIGHT = 90;
+export const CAPACITY_HEIGHT = 23;
+const NOTE_HEIGHT = 19;
+const PART_GAP = 4;
+const PROXY_NAME_WIDTH = 90;
 
-function namedWorkerPlan({ w, h }: Size, detail: Detail, hasCapacityRow: boolean): CardPlan {
-  const form = detail === "tight" || w < WIDE ? "small" : detail;
-  const head = rect(0, 0, w, form === "small" && hasCapacityRow ? 28 : 30);
-  const inner = w - 2 * PAD;
-  const row = rect(PAD, head.h - 3, inner, CAPACITY_HEIGHT);
-  const top = hasCapacityRow ? bottom(row) + 2 : head.h;
-  const [line, gap] = form === "small" && hasCapacityRow ? [24, 3] : [26, 4];
-  const isColumn = w < TWO_COLUMN_WIDTH.worker;
-  const first = isColumn ? inner : (inner - 6) * (w < WIDE ? 0.42 : 0.5);
-  const kubelet = rect(PAD, top, first, line);
+/** Fills `area` with the kubelet and kube-proxy, side by side if they fit. */
+function nodeParts(area: Rect): Parts {
+  const isColumn = area.w + 2 * PAD < TWO_COLUMN_WIDTH.worker;
+  const kubelet = isColumn
+    ? { ...area, h: (area.h - 2) / 2 }
+    : { ...area, w: Math.min((area.w - PART_GAP) / 2, area.w - PART_GAP - PROXY_NAME_WIDTH) };
   const proxy = isColumn
-    ? { ...kubelet, y: top + line + gap }
-    : rect(right(kubelet) + 6, top, inner - first - 6, line);
-  const box = rect(PAD, bottom(proxy) + gap, inner, h - bottom(proxy) - gap - 7);
-  const parts = new Map([
+    ? { ...kubelet, y: bottom(kubelet) + 2 }
+    : { ...area, x: right(kubelet) + PART_GAP, w: area.w - kubelet.w - PART_GAP };
+  return [
     ["kubelet", kubelet],
     ["kube-proxy", proxy],
-  ]);
-  const namesRules = !isColumn && (hasCapacityRow || inner - RULES_NAME_WIDTH >= MIN_CAPACITY_WIDTH);
-  const rules = rulesOn({ w, h }, namesRules ? RULES_NAME_WIDTH : 24, 20);
-  const onEdge = { capacity: rect(PAD, h - 11, rules.x - PAD - 4, CAPACITY_HEIGHT), verdictY: top };
-  return withRuntime(
-    { form, w, h, head, parts, rules, ...(hasCapacityRow ? { capacity: row } : onEdge) },
-    box,
-  );
+  ];
+}
+
+/** The components of a worker that is not low are high enough to give a row to the capacity bars. */
+function namedWorkerPlan({ w, h }: Size, detail: Detail, isLow: boolean): CardPlan {
+  const form = detail === "tight" || w < WIDE ? "small" : detail;
+  const inner = w - 2 * PAD;
+  const second = w < TWO_COLUMN_WIDTH.worker ? 24 : 0;
+  const area = isLow
+    ? rect(PAD, 28, inner, 22 + second)
+    : rect(PAD, h < 240 + second ? 36 : 42, inner, 38 + second);
+  const head = rect(0, isLow ? 0 : 3, w, isLow ? 24 : 26);
+  const capacity = isLow ? rect(PAD, 24, inner, 3) : rect(PAD, bottom(head), inner, CAPACITY_HEIGHT);
+  const top = bottom(area) + (isLow ? 1 : 5);
+  const parts = new Map(nodeParts(area));
+  return withRuntime({ form, w, h, head, parts, capacity }, rect(PAD, top, inner, h - top - 5));
 }
 
 /** Plan for a worker with named components, or undefined if they do not fit. */
 export function workerPlan(size: Size, detail: Detail): CardPlan | undefined {
-  const planWith = (hasCapacityRow: boolean, minRuntimeHeight: number): CardPlan | undefined => {
-    const plan = namedWorkerPlan(size, detail, hasCapacityRow);
-    return size.w >= MIN_CARD_WIDTH.worker && (plan.runtime?.h ?? 0) >= minRuntimeHeight ? plan : undefined;
+  const planWith = (isLow: boolean, minPodsHeight: number): CardPlan | undefined => {
+    const plan = namedWorkerPlan(size, detail, isLow);
+    return size.w >= MIN_CARD_WIDTH.worker && plan.pods.h >= minPodsHeight ? plan : undefined;
   };
-  if (detail !== "tight") return planWith(true, MIN_RUNTIME_HEIGHT + 23);
-  return planWith(true, TWO_ROW_RUNTIME_HEIGHT) ?? planWith(false, MIN_RUNTIME_HEIGHT);
+  if (detail !== "tight") return planWith(false, MIN_PODS_HEIGHT + 19);
+  return planWith(false, 2 * MIN_PODS_HEIGHT + 5) ?? planWith(true, MIN_PODS_HEIGHT);
 }
 
-/** Takes a row for chips from the bottom of containerd's box. In a low box, they go beside its name. */
-export function withChipRow(plan: CardPlan): CardPlan {
-  const { runtime, countdown, pods } = plan;
-  if (!runtime || !countdown) return plan;
-  const taken = CHIP_HEIGHT + 8;
-  if (runtime.h - taken < MIN_RUNTIME_HEIGHT) return { ...plan, chips: countdown };
-  return {
-    ...plan,
-    runtime: { ...runtime, h: runtime.h - taken },
-    pods: { ...pods, h: pods.h - taken },
-    chips: rect(runtime.x, bottom(runtime) - taken + 2, runtime.w, CHIP_HEIGHT),
-  };
+/** The optional parts of a card. */
+export const EXTRAS = ["capacity", "chips", "rejection", "rules"] as const;
+export type Extra = (typeof EXTRAS)[number];
+
+/** Gives a row above the pods to `extra`, where no wire crosses it. Undefined if the pods would lose their names. */
+function withRow(plan: CardPlan, extra: Extra, h: number): CardPlan | undefined {
+  const { pods } = plan;
+  const rest = { ...pods, y: pods.y + h + 2, h: pods.h - h - 2 };
+  return rest.h < MIN_PODS_HEIGHT ? undefined : { ...plan, pods: rest, [extra]: { ...pods, h } };
 }
 
-/** Compact worker plan: name, component icons if they fit, and pods. */
+function withCapacity(plan: CardPlan, capacity: Rect): CardPlan {
+  const { runtime, parts } = plan;
+  if (!runtime) return { ...plan, capacity };
+  if (capacity.h < CAPACITY_HEIGHT)
+    return withRow(plan, "capacity", CAPACITY_HEIGHT) ?? { ...plan, capacity };
+  const y = bottom(capacity) + 4;
+  const area = { ...runtime, y, h: runtime.y - 1 - y };
+  return { ...plan, capacity, parts: new Map([...parts, ...nodeParts(area)]) };
+}
+
+/** Keeps only the given optional parts, and makes room for them. On a low card, they share or cover other rows. */
+export function withExtras({ capacity, rules, ...bare }: CardPlan, extras: readonly Extra[]): CardPlan {
+  let plan: CardPlan = bare;
+  if (rules && extras.includes("rules")) {
+    const countdown = bare.countdown && { ...bare.countdown, w: rules.x - bare.countdown.x };
+    plan = { ...plan, rules, ...(countdown && { countdown }) };
+  }
+  if (capacity && extras.includes("capacity")) plan = withCapacity(plan, capacity);
+  if (plan.countdown && extras.includes("chips"))
+    plan = withRow(plan, "chips", NOTE_HEIGHT) ?? { ...plan, chips: plan.countdown };
+  if (!extras.includes("rejection")) return plan;
+  const over = rect(2, bottom(plan.head) + 3, plan.w - 4, LINE_HEIGHT + 1);
+  const lines = plan.w < TWO_COLUMN_WIDTH.worker ? 2 : 1;
+  return withRow(plan, "rejection", lines * NOTE_HEIGHT) ?? { ...plan, rejection: over };
+}
+
+/** Compact worker plan: name, thin capacity bars, component icons if they fit, and pods. */
 export function smallPlan({ w, h }: Size): CardPlan | undefined {
   if (w < MIN_CARD_WIDTH.small || h < 44) return undefined;
-  const isBeside = w >= 170;
-  const isBelow = !isBeside && h >= 66;
-  const signs = isBeside ? rect(w - 76, 4, 70, 20) : rect(6, 24, 70, 20);
-  const top = isBelow ? 48 : isBeside ? 28 : 24;
-  const parts = new Map(isBeside || isBelow ? signsIn(NODE_PARTS, signs) : []);
-  const head = rect(0, 0, isBeside ? signs.x : w, 24);
-  const rules = rulesOn({ w, h }, 24, 12);
-  return { form: "signs", w, h, head, parts, rules, pods: rect(6, top, w - 12, h - top - 4) };
+  const isBeside = w >= 190;
+  const hasSigns = isBeside || h >= 70;
+  const signs = isBeside ? rect(w - 94, 2, 70, 20) : rect(5, 28, 70, 20);
+  const top = hasSigns && !isBeside ? 51 : 28;
+  return {
+    form: "signs",
+    w,
+    h,
+    head: rect(0, 0, isBeside ? signs.x : w, 23),
+    capacity: rect(6, 23, w - 12, 3),
+    parts: new Map(hasSigns ? signsIn(NODE_PARTS, signs) : []),
+    ...(hasSigns && { rules: rect(right(signs) + 2, signs.y, 16, 20) }),
+    pods: rect(6, top, w - 12, h - top - 2),
+  };
 }
 
 /** Plan for a rack, whose pod area holds its machines. */

@@ -2,7 +2,7 @@
  * Lanes between the cards, shared by wires and messages. Control traffic enters from above, user traffic from below.
  */
 import { bottom, centreX, centreY, line, crossesRect, right, type Point, type Rect } from "./geometry";
-import { processRect, rulesRect, type StageLayout } from "./layout";
+import { processRect, type StageLayout } from "./layout";
 import { hasName, POD_GAP, slotRect, type StagePlaces } from "./pod-places";
 import { ROW_GAP } from "./worker-grid";
 
@@ -42,9 +42,6 @@ export function dataLane({ rows }: StageLayout, card: Rect, x: number, y: number
   return isLowest ? line(port, y) : line(port, bottom(card) + 10, right(rows.workers) + 5, y);
 }
 
-/** Distance from a pod's left edge of a wire that must pass beside the node's rules. */
-const POD_INSET = 24;
-
 /** Route from a pod to its card's bottom edge, avoiding obstacles. Squares and dots get only the point on the edge. */
 export function belowPod(layout: StagePlaces, host: string, slot: number | undefined): Point[] {
   const card = layout.hosts.get(cardOf(layout, host));
@@ -55,14 +52,12 @@ export function belowPod(layout: StagePlaces, host: string, slot: number | undef
   const parts = [...(layout.plans.get(host)?.parts.keys() ?? [])].map((name) =>
     processRect(layout, host, name),
   );
-  const rules = rulesRect(layout, host);
   const others = [
     ...parts,
-    rules,
     ...[...(layout.pods.get(host)?.keys() ?? [])].map((other) => slotRect(layout, host, other)),
   ];
   const routes = [
-    ...[centreX(pod), pod.x + POD_INSET].map((x) => line([x, bottom(pod)], bottom(card))),
+    line([centreX(pod), bottom(pod)], bottom(card)),
     line([pod.x, centreY(pod)], centreY(pod), pod.x - POD_GAP / 2, bottom(card)).slice(1),
   ];
   return routes.find((route) => !others.some((other) => other && crossesRect(route, other))) ?? edge;

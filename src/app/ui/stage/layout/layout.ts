@@ -59,7 +59,8 @@ export interface StageLayout {
   readonly rackOf: ReadonlyMap<string, string>;
   /** The area for each kind of card. */
   readonly rows: Readonly<Record<"masters" | "workers", Rect>>;
-  readonly frames: Readonly<Record<"masters" | "workers", Rect | undefined>>;
+  /** The surface behind each row, with its title above the cards if there is room. */
+  readonly frames: Readonly<Record<"masters" | "workers", Rect>>;
   readonly zones: ReadonlyMap<string, Rect>;
   /** The centre of the API load balancer, where all control wires meet. */
   readonly hub: Point;
@@ -77,7 +78,13 @@ const FEW_WORKERS = 5;
 /** A wider master card would only add empty space. */
 const MAX_MASTER_WIDTH = 480;
 const ZONE_LABEL_HEIGHT = 28;
-export const WAITING_ROW_HEIGHT = 28;
+/** The height of a frame's title, and of the masters' on a low stage. */
+const TITLE_HEIGHT = { normal: 30, tight: 22 };
+/** A narrower row wraps the masters' legend into two lines. */
+const LEGEND_WIDTH = 800;
+/** The wire to a narrower first worker would cross the frame's title. */
+const TITLE_CLEARANCE = 190;
+export const WAITING_ROW_HEIGHT = 26;
 const WAITING_BOX = { minWidth: 200, maxWidth: 340, gap: 24, minBand: 600 };
 /** The load balancer moves left of the centre to leave this width for the pods without a node. */
 const WAITING_ROW_WIDTH = 480;
@@ -86,14 +93,14 @@ const WAITING_ROW_WIDTH = 480;
 type Crossing = readonly [above: number, lane: number, below: number];
 
 function crossingOf(isFramed: boolean, height: number): Crossing {
-  if (isFramed) return [14, 34, 26];
-  return height < 440 ? [12, 28, 12] : [16, 36, 16];
+  if (isFramed) return [14, 34, 37];
+  return height < 440 ? [10, 28, 10] : [16, 36, 16];
 }
 
 function balancerRect(band: Rect, top: number, lane: number, detail: Detail): Rect {
-  const [w, h] = [Math.min(band.w - 8, detail === "figures" ? 280 : 172), Math.max(22, lane - 10)];
+  const [w, h] = [Math.min(band.w - 8, detail === "figures" ? 280 : 172), Math.max(22, lane - 8)];
   const x = Math.min(centreX(band) - w / 2, right(band) - WAITING_ROW_WIDTH - w);
-  return rect(Math.max(band.x, Math.round(x)), top + (lane - h) / 2, w, h);
+  return rect(Math.max(band.x + Math.min(16, band.w - w), Math.round(x)), top + (lane - h) / 2, w, h);
 }
 
 function racksOf(zones: readonly Zone[]): Map<string, readonly string[]> {
@@ -140,7 +147,8 @@ function placeMasters(
   const each = Math.floor((band.w + COLUMN_GAP) / Math.max(1, masters.length)) - COLUMN_GAP;
   const w = podsOnMasters ? each : Math.min(MAX_MASTER_WIDTH, each);
   const bare = masterPlan(w, detail, cloud, 0);
-  const top = detail === "tight" && bare.form !== "signs" ? 8 : 26;
+  const lines = bare.form === "signs" && band.w < LEGEND_WIDTH ? 2 : 1;
+  const top = detail === "tight" ? lines * TITLE_HEIGHT.tight : TITLE_HEIGHT.normal + 1;
   const freeHeight = band.h - top - bare.h - below;
   const share = countOf(input) === 0 ? freeHeight - 60 : (freeHeight - 110) / 2.5;
   const plan = podsOnMasters
@@ -152,9 +160,11 @@ function placeMasters(
 /** Places the external hosts in their column. The workstation is level with the load balancer. */
 function outsideHosts({ cloud }: LayoutInput, column: Rect, hubY: number, detail: Detail): Map<string, Rect> {
   const hosts = new Map<string, Rect>();
-  const usersHeight = detail === "figures" ? 66 : 46;
-  if (cloud) hosts.set("cloud", { ...column, y: column.y + 6, h: detail === "figures" ? 120 : 46 });
-  hosts.set("workstation", { ...column, y: hubY - 14, h: 46 });
+  // A low stage has no room for their icons.
+  const h = detail === "tight" ? 46 : 70;
+  const usersHeight = detail === "figures" ? h + 18 : h;
+  if (cloud) hosts.set("cloud", { ...column, y: column.y + 6, h: detail === "figures" ? h + 50 : h });
+  hosts.set("workstation", { ...column, y: hubY - 14, h });
   return hosts.set("users", { ...column, y: bottom(column) - usersHeight, h: usersHeight });
 }
 
@@ -167,13 +177,13 @@ function tryLayout(
   const size = { w: Math.floor(input.area.w / zoom), h: Math.floor(input.area.h / zoom) };
   const isTight = detail === "tight";
   const isFramed = !isTight || workerMode === "small";
-  const left = isTight ? 108 : 120;
-  const band = rect(left, 0, size.w - left - 22, size.h);
+  const left = isTight ? 108 : 112;
+  const band = rect(left, 0, size.w - left - 32, size.h);
   const racks = racksOf(workerMode === "rack" ? input.zones : []);
   const zones = workerMode === "rack" ? [{ name: "", workers: [...racks.keys()] }] : input.zones;
   const named = zones.some(({ name }) => name !== "") ? ZONE_LABEL_HEIGHT : 0;
   const [above, lane, below] = crossingOf(isFramed, size.h);
-  const [between, under] = [above + lane + below, (isFramed ? 56 : 42) + named];
+  const [between, under] = [above + lane + below, (isFramed ? 51 : 40) + named];
   const { plan, row } = placeMasters(input, mastersBand(input, band), detail, between + under);
   const area = { ...band, y: bottom(row) + between, h: size.h - bottom(row) - between - under };
   const planFor = {
@@ -203,6 +213,7 @@ function tryLayout(
   const column = rect(2, row.y, left - 22, size.h - row.y);
   for (const [id, card] of outsideHosts(input, column, centreY(balancer), detail)) hosts.set(id, card);
   hosts.set("load-balancer", balancer);
+  const isBusBelowTitle = isFramed && (workerMode === "small" || grid.plan.w < TITLE_CLEARANCE);
   return {
     zoom,
     size,
@@ -212,15 +223,15 @@ function tryLayout(
     plans,
     racks,
     hub: [centreX(balancer), centreY(balancer)],
-    busY: { masters: bottom(row) + above, workers: area.y - below },
+    busY: { masters: bottom(row) + above, workers: area.y - (isBusBelowTitle ? 8 : below) },
     services,
     rackOf: new Map([...racks].flatMap(([rack, workers]) => workers.map((id) => [id, rack]))),
     masters: input.masters,
     workers: [...grid.cards.keys()],
     rows: { masters: row, workers: area },
     frames: {
-      masters: !isTight || plan.form === "signs" ? expandRect(row, 11, 14, 9) : undefined,
-      workers: isFramed ? expandRect(area, 11, 14, 8 + named) : undefined,
+      masters: expandRect(row, 8, row.y - 1, isTight ? 4 : 8),
+      workers: expandRect(area, 8, isFramed ? TITLE_HEIGHT.normal + 1 : 4, (isFramed ? 7 : 3) + named),
     },
     zones: new Map(
       [...grid.zones].map(([name, zone]) => [name, expandRect(zone, 4, 4, ZONE_LABEL_HEIGHT + 2)]),

@@ -34,7 +34,7 @@ export interface StagePlaces extends StageLayout {
 
 export const POD_GAP = 6;
 export const VOLUME_HEIGHT = 21;
-const HEIGHT = { card: 47, name: 28 };
+const HEIGHT = { name: 28, minName: 24, minCard: 47, maxCard: 56 };
 const CHAR_WIDTH = 10.8;
 const NAME_PADDING = 12;
 /** Length of a name such as `web-x7k2p`. */
@@ -54,18 +54,22 @@ function withNames(
 ): PodPlaces | undefined {
   const columnsOf = (w: number): number => Math.floor((area.w + POD_GAP) / (w + POD_GAP));
   const whole = widthOf(letters);
-  for (let columns = Math.max(1, columnsOf(whole)); columns <= columnsOf(widthOf(0)); columns++) {
+  const spacing = 5 + (volumes ? VOLUME_HEIGHT : 0);
+  // Few pods use fewer and wider columns.
+  const first = Math.min(columnsOf(whole), Math.max(2, slots.length));
+  for (let columns = Math.max(1, first); columns <= columnsOf(widthOf(0)); columns++) {
     const w = Math.min(whole + 44, (area.w + POD_GAP) / columns - POD_GAP);
+    const rows = Math.ceil(slots.length / columns);
+    const card = Math.max(
+      HEIGHT.minCard,
+      Math.min(HEIGHT.maxCard, Math.floor((area.h + 5) / rows) - spacing),
+    );
     for (const level of ["card", "name"] as const) {
-      const step = HEIGHT[level] + 5 + (volumes ? VOLUME_HEIGHT : 0);
-      if (Math.ceil(slots.length / columns) * step - 5 > area.h) continue;
+      const h = level === "card" ? card : HEIGHT.name;
+      const step = h + spacing;
+      if (rows * step - 5 > area.h) continue;
       const place = (at: number): Rect =>
-        rect(
-          area.x + (at % columns) * (w + POD_GAP),
-          area.y + Math.floor(at / columns) * step,
-          w,
-          HEIGHT[level],
-        );
+        rect(area.x + (at % columns) * (w + POD_GAP), area.y + Math.floor(at / columns) * step, w, h);
       return new Map(slots.map((slot, at) => [slot, { ...place(at), level }]));
     }
   }
@@ -83,9 +87,10 @@ function asSquares(
   const gap = Math.ceil(side / 6) + 1;
   let { x, y } = area;
   let high = side;
+  const nameHeight = Math.max(HEIGHT.minName, Math.min(HEIGHT.name, area.h));
   for (const slot of slots) {
     const isNamed = needs.named.includes(slot);
-    const [w, h] = isNamed ? [Math.min(area.w, widthOf(needs.letters)), HEIGHT.name] : [side, side];
+    const [w, h] = isNamed ? [Math.min(area.w, widthOf(needs.letters)), nameHeight] : [side, side];
     if (x + w > right(area)) [x, y, high] = [area.x, y + high + gap, side];
     high = Math.max(high, h);
     if (y + high > bottom(area)) return undefined;

@@ -68,8 +68,8 @@ function widthOf({ services, entry }: ServiceScene, view: ServiceView, isCompact
   const name = serviceLabel(services, view).length;
   const perChar = view.readyEndpoints === 0 ? CHAR_WIDTH.boldStatus : CHAR_WIDTH.status;
   const status = view.backends ? 0 : Math.max(MIN_STATUS_WIDTH, serviceStatusText(view).length * perChar);
-  // The constants cover the border, the padding and the kind.
-  if (!isCompact) return Math.ceil(114 + name * CHAR_WIDTH.name + status);
+  // The constants cover the border, the padding, the icon and the kind.
+  if (!isCompact) return Math.ceil(122 + name * CHAR_WIDTH.name + status);
   return Math.ceil(
     (view.backends ? 98 : 28) + Math.min(MAX_COMPACT_NAME, name) * CHAR_WIDTH.compactName + status,
   );

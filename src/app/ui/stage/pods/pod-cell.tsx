@@ -28,6 +28,8 @@ interface PodCellProps {
 const DEFAULT_MAX_CHARS = 10;
 /** The width of "1/2" or "40s", in characters of the name. */
 const FIGURE_CHARS = 4;
+/** The width of "not running" and its icon, in characters of the name. */
+const GHOST_LABEL_CHARS = 10;
 
 /** The random suffix that the API server appends to a generated name. */
 const HASH = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
@@ -99,10 +101,8 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
   const maxChars = figure ? letters - FIGURE_CHARS : letters;
   const isMarked = level === "name" && maxChars >= Math.min(12, pod.shortName.length + 2);
   const name = truncatePodName(pod.shortName, isMarked ? maxChars - 2 : maxChars);
-  const word =
-    isGhost(pod, truth) && !pod.unresponsive && letters >= text.pod.ghost.length
-      ? text.pod.ghost
-      : podStatusLabel(pod, truth);
+  const isGone = isGhost(pod, truth) && !pod.unresponsive;
+  const word = isGone && letters >= GHOST_LABEL_CHARS ? text.pod.ghost : podStatusLabel(pod, truth);
   const abnormal = level === "dot" && isAbnormal(pod, truth);
   const title = podTitle(pod, truth);
   return (
@@ -117,6 +117,7 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
       hidden={hidden}
       data-away={hidden}
       data-level={level}
+      data-padded={(level === "card" && letters > name.length) || undefined}
       data-ghost={isGhost(pod, truth) || undefined}
       data-look={pod.look}
       data-fill={fillOf(pod, truth)}
@@ -149,7 +150,7 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
               <span>{word}</span> <b>{text.revisions.short[pod.revision]}</b>
             </span>
           ) : (
-            word
+            <span className="truncate">{word}</span>
           )}
         </span>
       )}

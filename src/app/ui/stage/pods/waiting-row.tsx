@@ -17,7 +17,7 @@ import { isInSystemNamespace } from "../../../../shared/kubernetes/system-namesp
 const MAX_SHOWN = 8;
 const MAX_NAME_LENGTH = 20;
 /** Width of the label plus the overflow count. */
-const LABEL_WIDTH = 190;
+const LABEL_WIDTH = 200;
 /** Width of a text such as "3 CPU · 64Mi". */
 const REQUESTS_WIDTH = 110;
 const BOX = { padding: 20, title: 38, row: 32 };

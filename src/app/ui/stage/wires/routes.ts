@@ -80,16 +80,13 @@ function toControl(layout: StageGeometry, end: RouteEnd): Point[] {
   return [...firstClearPath(end, candidates), ...lane];
 }
 
-/** Requests meet the rules at their icon, clear of the name. */
-const RULES_ICON_X = 12;
-
 const isRules = ({ name, pod }: RouteEnd): boolean => name === NODE_RULES && !pod;
 
 /** Path from a process or the rules to the lower edge of their card. */
 function toLowerEdge(end: RouteEnd): Point[] {
   const { box, card } = end;
-  if (!box) return [];
-  return isRules(end) ? [[box.x + RULES_ICON_X, bottom(card)]] : toLane(end, box, right(card) - PAD / 2);
+  const x = right(card) - PAD / 2;
+  return box ? [...toLane(end, box, x), [x, bottom(card)]] : [[centreX(card), bottom(card)]];
 }
 
 /** The last card on the path of the users' requests. */
@@ -206,7 +203,9 @@ export function createRouter(layout: StageGeometry, podsOn: PodsOn): Router {
     const key = `${from}>${via.join(">")}>${to}`;
     if (cache.has(key)) return cache.get(key);
     const [a, b] = [end(from), end(to)];
-    const rules = via.flatMap((host) => (layout.plans.has(host) ? (end(`${host}/${NODE_RULES}`) ?? []) : []));
+    const rules = via.flatMap((host) =>
+      rulesRect(layout, host) ? (end(`${host}/${NODE_RULES}`) ?? []) : [],
+    );
     const points = a && b && pointsBetween(layout, a, b, rules);
     const route = points && toRoute(points.flat());
     cache.set(key, route);

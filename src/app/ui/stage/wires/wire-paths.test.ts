@@ -75,8 +75,7 @@ it("wires a Service to each pod, or once per machine when pods are drawn as squa
   const few = testStageGeometry({}, { slots: 2 });
   const pods = [0, 1].map((slot) => slotRect(few, "worker-2", slot)!);
   expect(lines(few).map(({ points }) => points.at(-1))).toEqual(
-    // The node's rules are below the middle of the second pod.
-    pods.map((pod, slot) => [slot === 0 ? centreX(pod) : pod.x + 24, bottom(pod)]),
+    pods.map((pod) => [centreX(pod), bottom(pod)]),
   );
   expect(lines(testStageGeometry({}, { slots: 20 }))).toMatchObject([{ pods: ["pod-0", "pod-1"] }]);
 });

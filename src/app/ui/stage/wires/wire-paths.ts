@@ -53,7 +53,7 @@ export function controlWires(layout: StageLayout): Wire[] {
     const [api, below] = ["kube-apiserver", "kube-scheduler"].map((name) =>
       processRect(layout, target, name),
     );
-    const isHub = api && below && api.w > below.w && bottom(below) + 20 > port[1] && centreX(api) === port[0];
+    const isHub = api && below && api.w > below.w && bottom(below) + 40 > port[1] && centreX(api) === port[0];
     const parts: Pair[] = layout.racks.has(target) ? [] : [api ? [BALANCER, target] : [target, "*"]];
     return { ...wire, id: `wire ${target}`, points: [isHub ? [port[0], bottom(api)] : port, next], parts };
   });
