@@ -61,7 +61,7 @@ test("a phone narrates a worker failure without needing a keyboard", async ({ pa
   await expect(page.getByRole("tabpanel", { name: "Timeline" })).toContainText("worker-2 lost power");
   await page.getByRole("button", { name: /^Undo: / }).click();
   await expect(worker).toHaveAttribute("data-actual", "on");
-  await expect(captionFor(page, "")).toContainText("The desired state is 3 replicas of web");
+  await expect(captionFor(page, "")).toContainText("This is a simulated Kubernetes cluster");
 });
 
 test("a preset situation shows its failure and the responsible component, and opens its controllers", async ({

@@ -57,11 +57,8 @@ export const status: Pick<Translations["text"], "services" | "revisions" | "heal
     emptyMachines: "Diese Maschinen sind noch kein Cluster.",
     startHint: "Starte die Komponenten in beliebiger Reihenfolge und sieh, was jede bewirkt.",
     built: "Der Cluster wurde aufgebaut.",
-    welcome: (want, name) =>
-      want === 1
-        ? `Du wolltest eine Replica von ${name}. Hier ist sie.`
-        : `Du wolltest ${want} Replicas von ${name}. Hier sind sie.`,
-    hint: "Jede Replica ist ein Pod: ein grüner Kasten. Klicke auf ein Teil, um zu sehen, was es tut.",
+    welcome: "Das ist ein simulierter Kubernetes-Cluster.",
+    hint: "Jeder grüne Kasten ist ein Pod, eine laufende Kopie einer App. Ein Klick erklärt jedes Teil.",
     restored: (when) => `Dein Cluster, wie er war${when && ` (${when})`}. Jeder Pod ist, wo er stand.`,
     how: "Wie?",
     course: "Kurs beginnen",

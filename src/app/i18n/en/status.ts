@@ -58,11 +58,8 @@ export const status = {
     emptyMachines: "These machines are not a cluster yet.",
     startHint: "Start the components in any order, and see what each one adds.",
     built: "The cluster was built.",
-    welcome: (want: number, name: string) =>
-      want === 1
-        ? `The desired state is one replica of ${name}.`
-        : `The desired state is ${want} replicas of ${name}.`,
-    hint: "Each replica is a pod: a green box. Click any part to see what it does.",
+    welcome: "This is a simulated Kubernetes cluster.",
+    hint: "Each green box is a pod, a running copy of an app. Click any part to see what it does.",
     restored: (when: string) =>
       `Your cluster, as it was${when && ` on ${when}`}. Every pod is on its original node.`,
     how: "How?",

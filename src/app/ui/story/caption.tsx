@@ -132,7 +132,7 @@ function Greeting(): ReactNode {
   if (!workload || !host) return <p className="m-0">{text.story.empty}</p>;
   const welcome = twin
     ? text.story.restored(twin.takenAt === undefined ? "" : momentText(twin.takenAt))
-    : text.story.welcome(workload.want, workload.name);
+    : text.story.welcome;
   const invitation = text.story.invite(withShortNames(config)(host));
   const greeting = <GreetingText welcome={welcome} hint={text.story.hint} />;
   // No suggestion when following a class or a lesson.
