@@ -19,12 +19,12 @@ import { healthView } from "./views/health-view";
 import { addFaults } from "./views/host-faults";
 import { HostViews } from "./views/host-views";
 import { linkViews } from "./views/link-view";
-import { comparedFor } from "./narration/loops";
 import { lazyPolicyNarration } from "./narration/lazy-policy-narration";
 import { messageView } from "./views/message-view";
 import { outlookOf, type Outlook } from "./narration/outlook";
 import { cloudView, trafficView } from "./views/outside-view";
-import { pathOf, writeOf } from "./narration/path";
+import { pathOf } from "./narration/path";
+import { provenanceOf } from "./narration/provenance";
 import { PodViews } from "./views/pod-views";
 import { PolicyViews } from "./views/policy-views";
 import { problemsOf } from "./problems/problems";
@@ -409,7 +409,7 @@ export class SceneBuilder {
       const cause = this.#captionByFact.get(f.cause) ?? 0;
       this.#captionByFact.set(f.id, caption === undefined ? cause : f.id);
       if (caption !== undefined)
-        news.push(withDeleter({ ...caption, cause, ...this.#provenance(f, caption) }));
+        news.push(withDeleter({ ...caption, cause, ...provenanceOf(this.#cluster, f, caption) }));
       if (HEALTH_FACT_KINDS.has(f.kind))
         news.push(...this.#updateHealth(f, caption === undefined ? cause : f.id));
     }
@@ -441,14 +441,6 @@ export class SceneBuilder {
       if (this.narratesSystemPods || !caption.background) this.#narrator.add(caption);
     this.#unsentCaptions.push(...news);
     this.#captions = [...this.#captions, ...news].slice(-MAX_CAPTIONS);
-  }
-
-  /** The processes, write and controller comparison behind a caption. */
-  #provenance(fact: Fact, { weight, path }: CaptionView): Pick<CaptionView, "path" | "wrote" | "compared"> {
-    if (weight === 0 || path) return {};
-    const wrote = writeOf(fact);
-    const compared = comparedFor(this.#cluster, fact);
-    return { path: pathOf(this.#cluster, fact), ...(wrote && { wrote }), ...(compared && { compared }) };
   }
 
   /** A started etcd member counts only once it has read its disk, which emits no fact. */

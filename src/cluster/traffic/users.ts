@@ -8,6 +8,11 @@ import type { Recorded } from "../recorded";
 /** The default time window for request statistics. */
 const WINDOW = 10 * SECOND;
 
+/** An address counts as failing for this long after a failure, even if other requests to it succeed. */
+const FAILURE_HOLD = 3 * SECOND;
+/** After this many failures in a row, the whole target counts as down. */
+const OUTAGE_FAILURES = 12;
+
 /** Results of recent user requests. */
 export interface TrafficOutcomes {
   readonly total: number;
@@ -64,6 +69,23 @@ export class Users {
   outcomesSinceLaunch(): TrafficOutcomes {
     const counted = this.#view?.recent(WINDOW, true);
     return counted && counted.ok > 0 ? counted : this.outcomes();
+  }
+
+  /** The addresses at which recent requests failed, sorted, and whether none succeeds any more. */
+  failing(now: Micros): { readonly ips: readonly string[]; readonly isDown: boolean } {
+    const all = this.#view?.outcomes() ?? [];
+    const { retargetedAt = 0 } = this.control;
+    const recent = all
+      .slice(all.findLastIndex(({ at }) => at < now - WINDOW) + 1)
+      .filter(({ at, took }) => at - took >= retargetedAt);
+    const newest = new Map(recent.map((outcome) => [outcome.ip, outcome]));
+    const failed = recent.filter(
+      (one) => one.error !== "" && (newest.get(one.ip) === one || now - one.at < FAILURE_HOLD),
+    );
+    return {
+      ips: [...new Set(failed.map(({ ip }) => ip))].sort((a, b) => (a < b ? -1 : 1)),
+      isDown: recent.length > 0 && recent.slice(-OUTAGE_FAILURES).every(({ error }) => error !== ""),
+    };
   }
 
   hasReached(ip: string): boolean {

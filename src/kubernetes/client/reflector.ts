@@ -162,6 +162,15 @@ export class Reflector<T extends ApiObject> {
     return transportErrorOf(status) === "refused" || status.code === 429;
   }
 
+  /** Records a watch event for the rounds that it starts. Heartbeats and bookmarks are left out. */
+  #record({ exchange }: WatchStream<T>, { type, object }: WatchEvent<T>): void {
+    const { server: from, client: to } = exchange.connection;
+    const { rounds, context } = to.kernel;
+    if (!rounds || !from || context.quiet || type === "BOOKMARK" || type === "ERROR") return;
+    const { namespace = "", name = "" } = object.metadata;
+    rounds.addNotification({ from, to, type, kind: this.#def.kind, namespace, name });
+  }
+
   *#consume(stream: WatchStream<T>, started: number): Task<WatchResult> {
     const { inbox } = stream;
     const sink = this.#sink;
@@ -181,6 +190,7 @@ export class Reflector<T extends ApiObject> {
       }
       seen++;
       const obj = event.object;
+      this.#record(stream, event);
       if (event.type === "DELETED") sink.remove(obj);
       else if (event.type !== "BOOKMARK") sink.upsert(obj);
       this.#resourceVersion = obj.metadata.resourceVersion ?? this.#resourceVersion;

@@ -38,6 +38,8 @@ export class Connection {
   seenFrom: string | undefined;
   /** The client's authenticated identity. */
   readonly identity: unknown;
+  /** The address that the newest SYN was routed to, after proxies and address translation. */
+  targetIp = "";
   /** The server process; undefined until it is reached. */
   server: Process | undefined;
   /** The reason the client rejected the server's certificate. */

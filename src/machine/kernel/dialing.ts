@@ -86,6 +86,7 @@ export class Dial {
       return;
     }
     const target = translated === "drop" ? undefined : (translated ?? to);
+    this.#connection.targetIp = (target ?? to).ip;
     const isMasked = typeof translated === "object" && translated.masquerade === true;
     if (isMasked) this.#connection.seenFrom = here.ip;
     const host = target && this.#network.hostOf(target.ip, here);

@@ -2,7 +2,8 @@
  * Records the rounds of all processes for inspection. Rounds are not facts: they enter no hash, schedule nothing,
  * and no process reads them. They outlive their process.
  */
-import type { Call, Round } from "./round";
+import type { Process } from "./process";
+import type { Call, Notification, Round } from "./round";
 import { MINUTE, type Micros } from "./time";
 
 export const ROUND_LOG_LIMITS = {
@@ -10,6 +11,7 @@ export const ROUND_LOG_LIMITS = {
   quiet: 8,
   calls: 32,
   facts: 4000,
+  notifications: 4000,
   trail: 2000,
   actions: 16,
   ofDead: 60 * MINUTE,
@@ -45,6 +47,9 @@ export class RoundLog {
   trails: readonly Trail[] = [];
   /** The round on display, retained even after its ring evicts it. */
   shown: Round | undefined;
+  /** The newest notifications by the ID of the event that delivered each, and the batch before them. */
+  #notifications = new Map<number, Notification>();
+  #olderNotifications = new Map<number, Notification>();
   #lastId = 0;
   #lastQuietId = 0;
   #sweepAt = 64;
@@ -101,6 +106,20 @@ export class RoundLog {
     const call: Call = { round, request, at: round.process.now, response: undefined, respondedAt: undefined };
     round.calls[Math.min(round.callCount++, ROUND_LOG_LIMITS.calls - 1)] = call;
     return call;
+  }
+
+  /** Records that the current event delivers a notification. */
+  addNotification(notification: Notification): void {
+    if (this.#notifications.size >= ROUND_LOG_LIMITS.notifications)
+      [this.#olderNotifications, this.#notifications] = [this.#notifications, new Map()];
+    this.#notifications.set(notification.to.kernel.context.id, notification);
+  }
+
+  /** The notification that a process is handling. Work from a queue adopts the event that enqueued it. */
+  notificationOf(process: Process): Notification | undefined {
+    const { id } = process.kernel.context;
+    const found = this.#notifications.get(id) ?? this.#olderNotifications.get(id);
+    return found?.to === process ? found : undefined;
   }
 
   /** Records that the round caused the fact. */

@@ -12,6 +12,16 @@ export interface Call {
   respondedAt: Micros | undefined;
 }
 
+/** A change that a server pushed to a process that watches it. */
+export interface Notification {
+  readonly from: Process;
+  readonly to: Process;
+  readonly type: "ADDED" | "MODIFIED" | "DELETED";
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+}
+
 /**
  * One pass of a request, key or pod through one component. Each component's subclass adds the data of its steps.
  * Holds references to immutable objects, and no display text.
@@ -25,6 +35,8 @@ export abstract class Round {
   readonly at: Micros;
   /** The latest fact in the round's causal chain. */
   readonly cause: number;
+  /** The notification that started the round; undefined after a timer, a retry or a request. */
+  readonly notification: Notification | undefined;
   /** The round that sent the request that this round handles. */
   readonly caller: Round | undefined;
   /** The round's ID: positive and stable across replays if kept, negative for a sampled quiet round, otherwise 0. */
@@ -42,6 +54,7 @@ export abstract class Round {
     this.subject = subject;
     this.at = process.now;
     this.cause = process.kernel.context.story;
+    this.notification = process.kernel.rounds?.notificationOf(process);
     this.caller = caller;
   }
 }

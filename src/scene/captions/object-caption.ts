@@ -40,7 +40,7 @@ export function objectCaption(fact: Fact<"object">): Sentence | undefined {
     case "replicasets":
       return replicaSetChange(change.prev as ReplicaSet | undefined, change.next as ReplicaSet | undefined);
     case "services":
-      return serviceChange(change.prev as Service | undefined, change.next as Service | undefined);
+      return serviceChange(change.prev as Service | undefined, change.next as Service | undefined, change);
     case "endpointslices":
       return sliceChange(change.prev as EndpointSlice | undefined, change.next as EndpointSlice | undefined);
     case "namespaces":
@@ -294,7 +294,16 @@ function replicaSetChange(prev: ReplicaSet | undefined, next: ReplicaSet | undef
   return before === want ? undefined : makeSentence("replicaset-scaled", { name, want, before }, 1, [uid]);
 }
 
-function serviceChange(prev: Service | undefined, next: Service | undefined): Sentence | undefined {
+function serviceChange(
+  prev: Service | undefined,
+  next: Service | undefined,
+  { user }: ObjectFact,
+): Sentence | undefined {
+  if (next !== undefined && prev === undefined && !user.startsWith("system:")) {
+    const { name, namespace } = next.metadata;
+    const labels = Object.entries(next.spec.selector ?? {}).map(([key, value]) => `${key}=${value}`);
+    return makeSentence("service-made", { name, selector: labels.join(", ") }, 1, [`${namespace}/${name}`]);
+  }
   const addressOf = (s: Service | undefined): string => s?.status.loadBalancer?.ingress?.[0]?.ip ?? "";
   const address = addressOf(next);
   if (next === undefined || address === "" || addressOf(prev) === address) return undefined;

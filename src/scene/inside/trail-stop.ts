@@ -3,6 +3,7 @@ import { at, textIn } from "../../shared/data/record";
 import { RequestRound } from "../../kubernetes/apiserver/request-round";
 import type { Cluster } from "../../cluster/cluster";
 import type { Call, Round } from "../../machine/kernel/round";
+import { watchOfRound } from "../narration/provenance";
 import { shortPodName } from "../pod-name";
 import { headOf } from "./reader";
 import { componentOf, readerOf } from "./readers";
@@ -41,6 +42,7 @@ export function trailStopOf(cluster: Cluster, round: Round): TrailStop[] {
       endedAt,
       client: round instanceof RequestRound ? round.client.id : undefined,
       server: log?.trail?.rounds.find(({ caller }) => caller === round)?.process.id,
+      watch: watchOfRound(round),
       written: calls.flatMap(writtenBy),
       picture: reader.picture(context),
     },

@@ -1,4 +1,5 @@
 /** The inside view of a component as sent to the page: plain data, without display text. */
+import type { WatchView } from "../../shared/contracts/actors";
 import type { InsideComponent, InsidePlace } from "../../shared/contracts/components";
 import type { ApiserverPicture } from "./apiserver-types";
 import type { ControllerPicture } from "./controller-types";
@@ -46,6 +47,8 @@ export interface TrailStop {
   /** Ids of the process that sent an API request, and of the first process that the round called. */
   readonly client: string | undefined;
   readonly server: string | undefined;
+  /** The watch event that started the round. */
+  readonly watch: WatchView | undefined;
   readonly written: readonly WrittenObject[];
   readonly picture: InsidePicture;
 }

@@ -1,3 +1,4 @@
+import type { WatchView } from "../../shared/contracts/actors";
 import type { CaptionMessage } from "../narration/caption-messages";
 import type { Phrase } from "../narration/phrases";
 
@@ -44,6 +45,10 @@ export type CaptionView = CaptionMessage & {
   readonly path?: readonly string[];
   /** Paths of the simultaneous events merged into this caption. */
   readonly besides?: readonly (readonly string[])[];
+  /** The watch event that the actor reacted to. Absent if a timer, a probe or a user caused the action. */
+  readonly watch?: WatchView;
+  /** The watch events of the other actors in a merged caption, one for each. */
+  readonly otherWatches?: readonly WatchView[];
   /** The write that the caption describes. */
   readonly wrote?: WriteView;
   /** The comparison behind the controller's decision. */

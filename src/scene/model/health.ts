@@ -54,6 +54,10 @@ export interface TrafficView {
   readonly lastError: string;
   /** Set if the few failures that `okShare` still counts have ended. */
   readonly hasRecovered?: true;
+  /** The addresses at which recent requests failed, usually those of pods; absent if there are none. */
+  readonly failingIps?: readonly string[];
+  /** Set if none of the latest requests succeeded. */
+  readonly isDown?: true;
   /** NetworkPolicies that block all user traffic; empty while any gets through. */
   readonly shutOutBy: readonly string[];
 }

@@ -205,6 +205,7 @@ const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
     [...workloads.values()].some((one) =>
       one.replicaSets.some((set) => set.name === name && set.want === want),
     ),
+  "service-made": (_, { services }, [id = ""]) => services.has(id),
   "service-empty": (_, seen, about) => endpoints(seen, about) === 0,
   "service-served": (_, seen, about) => (endpoints(seen, about) ?? 0) > 0,
   "service-address": ({ address }, { services }, [id = ""]) =>

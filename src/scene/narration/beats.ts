@@ -2,7 +2,7 @@
  * Selects beats: the captions about decisions that are narrated one at a time. Merges simultaneous events and
  * suppresses repeats.
  */
-import { actorsFromPaths, actorPathsOf } from "../../shared/contracts/actors";
+import { actorsFromPaths, actorPathsOf, watchesFor, watchesOf } from "../../shared/contracts/actors";
 import { reconcileBeat } from "./reconcile-beat";
 import type { CaptionKey, CaptionMessages } from "./caption-messages";
 import type { VisibleState } from "./beat-conditions";
@@ -133,6 +133,7 @@ const BEATS: DedupKeys = {
   "workloads-settled": ({ names }) => names.join(" "),
   "deployment-gone": name,
   "replicaset-made": name,
+  "service-made": name,
   "service-empty": name,
   "service-served": name,
   "service-address": name,
@@ -190,13 +191,15 @@ function mergeCaptions(one: CaptionView, other: CaptionView): CaptionView | unde
     else if (value === more) values[field] = value;
     else return undefined;
   }
-  const { compared, path: _path, besides: _besides, ...rest } = one;
+  const { compared, path: _path, besides: _besides, watch: _watch, otherWatches: _others, ...rest } = one;
+  const actors = actorsFromPaths([...actorPathsOf(one), ...actorPathsOf(other)]);
   // A comparison for only some of the objects does not apply to the merged caption.
   const isShared = compared?.by === other.compared?.by && compared?.key === other.compared?.key;
   return {
     ...rest,
     ...(isShared && compared && { compared }),
-    ...actorsFromPaths([...actorPathsOf(one), ...actorPathsOf(other)]),
+    ...actors,
+    ...watchesFor(actors, [...watchesOf(one), ...watchesOf(other)]),
     until: other.at,
     values,
     about: [...new Set([...one.about, ...other.about])],

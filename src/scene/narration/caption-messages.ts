@@ -249,6 +249,8 @@ export interface CaptionMessages extends StartStopMessages, MasterMessages {
   "deployment-gone": OfWorkload;
   "replicaset-made": OfWorkload & { readonly want: number };
   "replicaset-scaled": OfWorkload & { readonly want: number; readonly before: number };
+  /** `selector` is empty for a Service without one. */
+  "service-made": OfWorkload & { readonly selector: string };
   /** The Service lost its last ready pod, or regained one. */
   "service-empty": OfWorkload;
   "service-served": OfWorkload;

@@ -1,5 +1,5 @@
 /** Reconciles a beat with the scene shown beside it, so that it counts only what is visible. */
-import { actorsFromPaths, actorPathsOf } from "../../shared/contracts/actors";
+import { actorsFromPaths, actorPathsOf, watchesFor, watchesOf } from "../../shared/contracts/actors";
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { firstPart } from "../../shared/text/path";
 import type { BeatKey } from "./beats";
@@ -140,11 +140,12 @@ function dropStalePods(beat: Beat, { pods }: VisibleState): Beat {
 function dropStaleActors(beat: Beat): Beat {
   if (beat.besides === undefined || !("nodes" in beat.values)) return beat;
   const { nodes } = beat.values;
-  const { path: _path, besides: _besides, ...rest } = beat;
+  const { path: _path, besides: _besides, watch: _watch, otherWatches: _others, ...rest } = beat;
   const ways = actorPathsOf(beat).filter(
     ([first = ""]) => !first.endsWith("/kubelet") || nodes.includes(firstPart(first)),
   );
-  return { ...rest, ...actorsFromPaths(ways) } as Beat;
+  const actors = actorsFromPaths(ways);
+  return { ...rest, ...actors, ...watchesFor(actors, watchesOf(beat)) } as Beat;
 }
 
 /** Controllers create and delete in batches, so take the total from the controller's comparison. */

@@ -183,6 +183,7 @@ export class StartStopCaptions {
         : data.type === "create";
       this.#freeLeases[isFree ? "add" : "delete"](name);
     }
+    if (usual?.key === "service-made" && this.isInstalling) return undefined;
     if (usual?.key === "deployment-made" && this.isInstalling) {
       if (subject.includes("/kube-system/")) return undefined;
       // Running controllers react to this write before the installer has finished.

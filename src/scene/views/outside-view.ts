@@ -18,6 +18,7 @@ export function trafficView(cluster: Cluster): TrafficView {
   const okShare = outcomes.total === 0 ? -1 : Math.round((outcomes.ok * 100) / outcomes.total) / 100;
   const hasRecovered =
     okShare >= RECOVERED_SHARE && okShare < 1 && users.outcomes(RECOVERY_TIME).lastError === "";
+  const failing = outcomes.ok < outcomes.total ? users.failing(cluster.kernel.now) : undefined;
   return {
     requestsPerSecond,
     site: host === undefined ? "" : (host || ip) + path,
@@ -25,6 +26,8 @@ export function trafficView(cluster: Cluster): TrafficView {
     ...(users.chosenTarget && { target: targetId(users.chosenTarget), ...(!site && { hasNoAddress: true }) }),
     okShare,
     ...(hasRecovered && { hasRecovered }),
+    ...(failing && failing.ips.length > 0 && { failingIps: failing.ips }),
+    ...(failing?.isDown && { isDown: true }),
     lastError: outcomes.lastError,
     shutOutBy: outcomes.ok < outcomes.total ? (policyNarrationOf(cluster)?.shutOutBy(cluster) ?? []) : [],
   };

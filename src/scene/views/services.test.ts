@@ -52,3 +52,29 @@ it("keeps a pod on a failed node among the Service's endpoints until the failure
   world.run(60 * SECOND);
   expect(targets().map(({ actual }) => actual)).toEqual(["ready", "ready"]);
 });
+
+it("captions a new Service, and reports the pods at which requests fail", () => {
+  const world = new ClusterHarness({ masters: 1, workers: 2, traffic: 10 });
+  const builder = new SceneBuilder(world.cluster);
+  const path = "/api/v1/namespaces/default/services";
+  const spec = { selector: { app: "web" }, ports: [{ port: 80 }] };
+  world.request({ method: "POST", path, body: { metadata: { name: "shop" }, spec } });
+  expect(builder.snapshot().captions.findLast(({ key }) => key === "service-made")).toMatchObject({
+    values: { name: "shop", selector: "app=web" },
+    about: ["default/shop"],
+  });
+  const setTargetPort = (value: number) => {
+    const headers = { "content-type": "application/json-patch+json" };
+    const body = [{ op: "replace", path: "/spec/ports/0/targetPort", value }];
+    world.request({ method: "PATCH", path: `${path}/web`, headers, body });
+    world.run(8 * SECOND);
+    return builder.snapshot();
+  };
+  const { traffic, services, pods } = setTargetPort(81);
+  expect(traffic.isDown).toBe(true);
+  expect(new Set(traffic.failingIps)).toEqual(
+    new Set(services["default/web"]!.pods!.map((uid) => pods[uid]!.ip)),
+  );
+  const repaired = setTargetPort(8080).traffic;
+  expect([repaired.isDown, repaired.failingIps, repaired.okShare < 1]).toEqual([undefined, undefined, true]);
+});

@@ -435,6 +435,12 @@ const captionMessages: StoryMessages["captions"] = {
     `Der Deployment-Controller hat das ReplicaSet ${name} für ${want} ${want === 1 ? "Pod" : "Pods"} erstellt.`,
   "replicaset-scaled": ({ name, want, before }) =>
     `Der Deployment-Controller skaliert ${name} von ${before} auf ${want}.`,
+  "service-made": ({ name, selector }) => [
+    `Du hast den Service ${name} erstellt.`,
+    selector
+      ? `Er führt zu den bereiten Pods mit ${selector}.`
+      : "Er hat keinen Selektor und wählt daher keine Pods aus.",
+  ],
   "service-empty": ({ name }) => [
     `Der Service ${name} hat keinen Pod, dem er Anfragen schicken kann.`,
     "Kein bereiter Pod trägt die Labels, die er auswählt: Wer ihn fragt, bekommt einen Fehler.",

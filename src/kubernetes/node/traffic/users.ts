@@ -37,6 +37,8 @@ export interface UserRequestOutcome {
   readonly took: Micros;
   /** Empty on success, else `connection refused`, `timed out`, `HTTP 503`, … */
   readonly error: string;
+  /** The address that the request was routed to: a pod's, unless it failed on the way. */
+  readonly ip: string;
   /** The request failed before any request to this Service address had succeeded. */
   readonly isPremature?: boolean;
 }
@@ -87,14 +89,14 @@ export function* requestSite(
   process: Process,
   { ip, port, host, path = "/" }: Site,
   source = process.ip,
-): Task<{ response: RpcResult; server: Process | undefined }> {
+): Task<{ response: RpcResult; server: Process | undefined; ip: string }> {
   const connection = process.connect(ip, port, { dialTimeout: REQUEST_TIMEOUT, source });
   const response = yield* connection.call(host === undefined ? REQUEST : byName(host || ip, path), {
     timeout: REQUEST_TIMEOUT,
     quiet: true,
   });
   connection.close();
-  return { response, server: connection.server };
+  return { response, server: connection.server, ip: connection.targetIp };
 }
 
 class Users implements UsersView {
@@ -151,7 +153,7 @@ class Users implements UsersView {
   *#request(site: Site): Task {
     const from = this.#process.now;
     const isNewAddress = site.host === undefined && !this.reached.has(site.ip);
-    const { response } = yield* requestSite(this.#process, site);
+    const { response, ip } = yield* requestSite(this.#process, site);
     const status = response.ok ? (response.value as ApiResponse).status : 0;
     let error = "";
     if (!response.ok) error = ERRORS[response.error];
@@ -166,6 +168,7 @@ class Users implements UsersView {
       at: now,
       took: now - from,
       error,
+      ip,
       ...(error !== "" && isNewAddress && { isPremature: true }),
     };
     this.#outcomes.push(outcome);
