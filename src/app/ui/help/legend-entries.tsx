@@ -172,6 +172,7 @@ const lines = (signs: LegendMessages["signs"]): Entry[] => [
   [signs.rail, line("rail")],
   [signs.endpoint, line("endpoint")],
   [signs.deadEndpoint, line("endpoint broken")],
+  [signs.watch, line("watch")],
   [
     signs.hop,
     <b key="hop" className="size-5 rounded-full bg-gold text-center leading-5 text-bg">

@@ -19,7 +19,7 @@ export interface Toast {
 /** The subjects and actors to highlight: those of a caption, or of a tour's stop, which has no key. */
 export type Highlighted =
   | CaptionView
-  | (Pick<CaptionView, "about" | "path" | "wrote" | "compared"> & { readonly key?: undefined });
+  | (Pick<CaptionView, "about" | "path" | "watch" | "wrote" | "compared"> & { readonly key?: undefined });
 
 /** The current explanation, whose path is highlighted on the stage. */
 export interface Explained {

@@ -3,6 +3,7 @@ import type { CaptionText } from "../../../i18n/captions";
 import { insideMessages } from "../../../i18n/inside";
 import { userActionText } from "../../../i18n/views";
 import type { InsideView, TrailStop } from "../../../../scene/inside/types";
+import type { WatchView } from "../../../../shared/contracts/actors";
 import type { InsidePlace } from "../../../../shared/contracts/components";
 import type { MarkView } from "../../../worker/protocol/protocol";
 import { requestLine } from "../apiserver/request-line";
@@ -21,6 +22,7 @@ export interface Stop {
   readonly maxTime?: number;
   /** The acting process, then the one that it called. */
   readonly path: readonly string[];
+  readonly watch?: WatchView;
   readonly about: readonly string[];
   /** Undefined for the user's action, which has no inside view. */
   readonly place?: InsidePlace;
@@ -62,7 +64,7 @@ function actionStop({ at, deed: action }: MarkView, first: TrailStop | undefined
 }
 
 function roundStop(stop: TrailStop, now: number): Stop[] {
-  const { component, host, loop, round, head, endedAt, server, written } = stop;
+  const { component, host, loop, round, head, endedAt, server, watch, written } = stop;
   const summary = summaryOf(stop);
   if (!summary) return [];
   const { name, title = name, rows, stations, success, about = [] } = summary;
@@ -80,6 +82,7 @@ function roundStop(stop: TrailStop, now: number): Stop[] {
       state: blocker?.state === "failed" ? "failed" : isUnfinished ? progress : "done",
       time: endedAt ?? (isUnfinished ? now : head.at),
       path: [stop.process, ...(server === undefined ? [] : [server])],
+      ...(watch && { watch }),
       about: [
         ...about,
         ...written.filter(({ kind, verb }) => kind === "Pod" && verb !== "status").map(({ uid }) => uid),

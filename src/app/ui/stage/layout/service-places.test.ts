@@ -8,7 +8,7 @@ import { placeServices, serviceRow, type ServiceRow } from "./service-places";
 
 function service(name: string, overrides: Partial<ServiceView> = {}): ServiceView {
   const { namespace = "default" } = overrides;
-  const rest = { type: "ClusterIP", clusterIP: "", external: [], selector: "app=a", ports: "" };
+  const rest = { type: "ClusterIP", clusterIP: "", external: [], selector: `app=${name}`, ports: "" };
   return {
     id: `${namespace}/${name}`,
     namespace,
@@ -54,11 +54,18 @@ it.each([
   [FIVE, "", "", "users>web* a b c +2"],
   [FIVE, "default/b", "", "users>web a b* c +2"],
   [FIVE, "default/e", "", "users>web a b e* +2"],
-  [FIVE, "", "default/d", "users>web* a b d +2"],
+  [FIVE, "", "default/d", "users>web a b d* +2"],
   [FIVE, "default/e", "default/d", "users>web a d e* +2"],
   [["a"], "kube-system/kube-dns", "", "users>web a kube-system/kube-dns*"],
 ])("with %j, '%s' selected and '%s' narrated, shows %s", (names, selected, narrated, expected) => {
   expect(summary(serviceRow(sceneWith(names), selected, ["a pod", narrated]))).toBe(expected);
+});
+
+it("wires a Service with the called one's selector too, until requests fail", () => {
+  const scene = sceneWith(["db", service("shop", { selector: "app=web" })]);
+  expect(summary(serviceRow(scene, "", []))).toBe("users>web* db shop*");
+  const traffic = { ...scene.traffic, failingIps: ["10.244.1.2"] };
+  expect(summary(serviceRow({ ...scene, traffic }, "", []))).toBe("users>web* db shop");
 });
 
 it("prefers a Service that awaits its address", () => {

@@ -127,7 +127,11 @@ export function serviceRow(
   const called = services[traffic.service ?? ""];
   const required = new Set([called, ...focused.map(serviceOf)].flatMap((view) => view ?? []));
   const byPriority = [...new Set([...required, ...all.filter(awaitsAddress), ...all])];
-  const wired = serviceOf(selected) ?? called;
+  const wired = focused.map(serviceOf).find(Boolean) ?? called;
+  // Services of the same pods share their lines, unless that would hide failing requests.
+  const isShared = wired === called && !scene.entry && !traffic.failingIps;
+  const sharesLines = ({ namespace, selector }: ServiceView): boolean =>
+    isShared && selector !== "" && selector === called?.selector && namespace === called.namespace;
   const rowOf = (count: number, isCompact: boolean, hasAllFrontends: boolean): ServiceRow => {
     const picked = byPriority.slice(0, count);
     const chosen = [...new Set([...all.filter((view) => picked.includes(view)), ...picked])];
@@ -138,7 +142,7 @@ export function serviceRow(
     const cards = [...sourcesOf(scene, chosen, frontends)].flatMap(([id, from]): ShownService | [] => {
       const view = services[id];
       // A load balancer forwards to nodes, so it has no lines to pods.
-      const isWired = view === wired && id !== scene.entry;
+      const isWired = view !== undefined && (view === wired || sharesLines(view)) && id !== scene.entry;
       return view ? { id, from, width: widthOf(scene, view, isCompact), isWired } : [];
     });
     return { cards, isCompact, hidden: all.filter((view) => !picked.includes(view)).map(({ id }) => id) };

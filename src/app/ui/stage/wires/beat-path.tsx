@@ -3,10 +3,12 @@ import { useStore } from "@xyflow/react";
 import { useMemo } from "react";
 import type { ReactNode, RefObject } from "react";
 import { firstPart } from "../../../../shared/text/path";
+import { ComponentIcon } from "../../components/component-icon";
 import { lazyExtra } from "../../components/lazy-extra";
+import { listsOf, useCluster } from "../../store/cluster-store";
 import { useUi, type Highlighted } from "../../store/ui-store";
 import { comparedText, wantHaveText } from "../../../i18n/views";
-import { bottom, right } from "../layout/geometry";
+import { centreY, right } from "../layout/geometry";
 import type { StageGeometry } from "./routes";
 import { useApplyHighlight, useHighlight } from "../selection/use-highlight";
 import { RADIUS, causalPathOf } from "./causal-path";
@@ -16,7 +18,9 @@ const RequestLegs = lazyExtra(async () => (await import("./request-legs")).Reque
 /** Controllers whose comparison is not a count. */
 const NO_COUNT: ReadonlySet<string> = new Set(["taint-eviction-controller-pods"]);
 
-/** Shows the deciding controller's want/have comparison below its machine. */
+const COMPARISON_WIDTH = 270;
+
+/** Shows the deciding controller's comparison beside the load balancer: on its left while pods wait on its right. */
 function Comparison({
   layout,
   beat,
@@ -26,16 +30,23 @@ function Comparison({
 }): ReactNode {
   const { compared, path = [] } = beat;
   const card = layout.hosts.get(firstPart(path[0] ?? ""));
-  if (!compared || NO_COUNT.has(compared.by) || !card) return null;
-  const end = Math.max(right(card), layout.rows.masters.x + 260);
+  const balancer = layout.hosts.get("load-balancer");
+  const hasWaiting = useCluster((state) => (listsOf(state).podsOf[""]?.length ?? 0) > 0);
+  if (!compared || NO_COUNT.has(compared.by) || !card || !balancer) return null;
+  const start = hasWaiting ? layout.rows.workers.x : right(balancer) + 8;
+  const end = hasWaiting
+    ? balancer.x - 8
+    : Math.min(right(layout.rows.workers), Math.max(right(card), start + 2 * COMPARISON_WIDTH));
+  if (end - start < COMPARISON_WIDTH) return null;
   return (
     <p
       className="compared"
       data-inside={false}
-      style={{ left: end, top: bottom(card) - 3, maxWidth: end - layout.rows.masters.x }}
+      style={{ left: end, top: centreY(balancer), maxWidth: end - start }}
       aria-hidden
     >
-      {layout.detail === "figures" ? comparedText(compared) : wantHaveText(compared)}
+      <ComponentIcon name="kube-controller-manager" />
+      {layout.detail === "figures" && !hasWaiting ? comparedText(compared) : wantHaveText(compared)}
     </p>
   );
 }
@@ -56,14 +67,36 @@ export function BeatPath(props: {
   if (request) return <RequestLegs layout={layout} path={request} />;
   const [beat] = lit?.captions ?? [];
   if (!way || !beat || way.hops.length === 0) return null;
+  const { x = 0, y = 0, w = 0, h = 0 } = layout.hosts.get("load-balancer") ?? {};
   const stop = lit?.first === undefined && beat.key === "refused" ? way.hops.at(-1) : undefined;
   return (
     <>
       <Comparison layout={layout} beat={beat} />
       <svg className="beat-path" aria-hidden>
-        {way.paths.map((path) => (
-          <path key={path} d={path} />
-        ))}
+        <marker
+          id="beat-tip"
+          viewBox="0 0 9 10"
+          refX={7}
+          refY={5}
+          markerWidth={9}
+          markerHeight={10}
+          markerUnits="userSpaceOnUse"
+          orient="auto"
+        >
+          <polygon points="0 0 9 5 0 10" />
+        </marker>
+        {/* Lines pass behind the load balancer's name. */}
+        <clipPath id="beat-clip">
+          <path clipRule="evenodd" d={`M-99 -99H1e5V1e5H-99zM${x} ${y}h${w}v${h}h${-w}z`} />
+        </clipPath>
+        <g clipPath="url(#beat-clip)" markerEnd="url(#beat-tip)">
+          {way.watches?.map((path) => (
+            <path key={path} d={path} data-watch />
+          ))}
+          {way.paths.map((path) => (
+            <path key={path} d={path} />
+          ))}
+        </g>
         {way.hops.map((hop) => (
           <g
             key={`${hop.x} ${hop.y}`}

@@ -27,10 +27,14 @@ function markOf({ kind, source, target, parts }: Wire): string {
 function WirePath({ wire }: { readonly wire: Wire }): ReactNode {
   const { kind, source, target, points, parts, pods } = wire;
   const truth = useTruth();
-  // The line to a failed pod remains until the pod is removed from the ready endpoints.
+  // The line to a failing pod remains until the pod is removed from the ready endpoints.
   const isBroken = useCluster((state) => {
     const scene = sceneOf(state);
-    if (pods) return pods.some((uid) => isDown(scene?.pods[uid]));
+    const { failingIps = [], isDown: allFail = false, service } = scene?.traffic ?? {};
+    const fails = (pod: PodView | undefined): boolean =>
+      isDown(pod) || (source === service && (allFail || failingIps.includes(pod?.ip ?? "")));
+    if (pods) return pods.some((uid) => fails(scene?.pods[uid]));
+    if (kind === "users") return allFail && (source === "users" || target === service);
     return parts !== undefined && [source, target].some((id) => scene?.hosts[id]?.powered === false);
   });
   const [x = 0, y = 0] = points.at(-1) ?? [];
