@@ -180,7 +180,37 @@ for (const { width, height, query } of SCREENS)
       }
     });
 
-test("the check reports a covered, a clipped and a truncated control", async ({ page }) => {
+const shell = (page: Page, line: string): Promise<unknown> =>
+  page.evaluate(
+    (typed) => window.kubarium.run({ type: "shell", id: typed, session: "9", line: typed, width: 80 }),
+    line,
+  );
+
+for (const { width, height, query } of SCREENS)
+  test(`no text on the map is covered while it changes at ${width}×${height}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await load(page, query);
+    await page.evaluate(() => window.kubarium.pause());
+    await shell(page, "kubectl scale deployment web --replicas=4");
+    await runFor(page, 10);
+    await page.keyboard.press("g");
+    for (let stop = 1; stop <= 7; stop++) {
+      await page.locator(`[data-stop="${stop}"]`).waitFor();
+      await expectClean(page, `scaling, stop ${stop}`);
+      await page.keyboard.press("ArrowRight");
+    }
+    await page.keyboard.press("Escape");
+    await shell(page, "kubectl taint nodes worker-1 gpu=yes:NoSchedule");
+    await runFor(page, 2);
+    await expectClean(page, "taint");
+    await shell(page, "kubectl set resources deployment web --requests=cpu=64 --limits=cpu=64");
+    await runFor(page, 5);
+    await expectClean(page, "unschedulable pod");
+    await page.locator(".waiting [data-pod]").first().click();
+    await expectClean(page, "rejected nodes");
+  });
+
+test("the check reports a covered, a clipped and a truncated control, and covered text", async ({ page }) => {
   await open(page);
   await page.keyboard.press("l");
   await page.locator("[data-legend]").waitFor();
@@ -189,6 +219,9 @@ test("the check reports a covered, a clipped and a truncated control", async ({ 
     ["[data-legend] { position: fixed; inset: auto 0 0; height: 200px }", /message .* overlaps .* "Legend/],
     [".view-bar { translate: 600px }", /"Sequence" is clipped/],
     [".view-bar .btn { width: 20px !important }", /"Machines" is narrower than its label/],
+    ['.wire[data-to="worker-2"] { translate: -100px 30px }', /a wire covers the text of .* "worker-2"/],
+    [".machines .lb { translate: 0 -160px; scale: 1 3 }", /lb .* covers the text of/],
+    ['[data-process$="/etcd"] .lucide { translate: 24px }', /lucide .* covers the text of .* "etcd"/],
   ] as const) {
     const style = await page.addStyleTag({ content: css });
     expect((await layoutProblems(page, ALL_PANELS)).join("\n")).toMatch(problem);
