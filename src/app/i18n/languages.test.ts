@@ -97,6 +97,7 @@ const ONE: Values<CaptionMessages> = {
   impact: "outage",
   exit: "no-etcd",
   needs: "etcd",
+  selector: "app=web",
   starts: true,
   leader: "master-1",
   fault: "process-frozen",
