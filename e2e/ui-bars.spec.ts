@@ -24,6 +24,7 @@ for (const [lang, healthy] of Object.entries({ en: "Healthy", de: "Gesund" })) {
     await expect(page.locator(".health-fact")).toHaveText([healthy]);
     const controls = page.locator(CONTROLS);
     expect(await controls.count()).toBeLessThanOrEqual(22);
+    await expect(page.locator('[data-milestone][tabindex="-1"]')).toHaveCount(5);
     const wordless = controls.and(page.locator("[data-play], .scaler button, [role=slider]"));
     await expect(wordless).toHaveCount(4);
     const labels = await controls.allInnerTexts();
@@ -45,11 +46,11 @@ test("a failure shows its details, a named Undo, and still offers the course", a
   await page.getByRole("button", { name: /^Power off worker-/ }).click();
   await runFor(page, 5);
   await expect(page.locator(".health")).toContainText(/worker-\d is down, not yet detected/);
-  await expect(page.locator(".ledger .squares")).toHaveCount(1);
+  await expect(page.locator("[data-milestone][aria-current]")).toHaveAttribute("data-milestone", "running");
   await expect(page.getByRole("button", { name: "Start the course" })).toBeVisible();
   await page.getByText(/^Undo: power off worker-\d$/).click();
   await expect(page.locator(".health")).toHaveText("Healthy");
-  await expect(page.locator(".ledger .squares")).toHaveCount(0);
+  await expect(page.locator("[data-milestone][aria-current]")).toHaveCount(0);
   await page.getByRole("button", { name: "Add a pod" }).click();
   await expect(page.getByText("Undo: scale web to 4")).toBeVisible();
 });

@@ -35,7 +35,7 @@ const ON_EVERY_STAGE = [
   [POD, "The smallest unit", "Status: Running, ready, on worker-1"],
   ["section[data-host=worker-2] .name", "node", "worker-2 has been ready"],
   ["section[data-host=master-1] .name", "control plane", "master-1 has been ready"],
-  ["[data-workload] dt", "pods", "3 desired, 3 reported ready"],
+  ["[data-workload] .workload-name", "pods", "3 desired, 3 reported ready"],
   ["[data-host=users]", "people", "request"],
   ["[data-host=cloud]", "provider", "Its API is up"],
   ['[data-entity="symbol:frame/masters"]', "API servers", "3 of 3"],

@@ -47,7 +47,8 @@ test("shows both the reported and the actual state of a failed worker", async ({
   await page.keyboard.press("h");
   await expect(ghost).toHaveAttribute("data-fill", "full");
   await expect(dead.locator(".word")).toHaveText("Ready");
-  await expect(page.locator('[data-workload="Deployment/default/web"]')).not.toContainText("Running");
+  await expect(page.locator("[data-count=actual]")).toHaveCount(0);
+  await expect(page.locator("[data-milestone=ready]")).toHaveAttribute("data-value", "3");
 });
 
 test("the context menu opens by mouse and keyboard, and shows each item's kubectl command", async ({

@@ -1,12 +1,13 @@
 /** Formats story captions in the current language. */
 import type { CaptionKey, CaptionMessage } from "../../scene/narration/caption-messages";
+import type { Phrase } from "../../scene/narration/phrases";
 import { story as english } from "./en/story";
 import type { StoryMessages, CaptionFormatter, CaptionLines } from "./en/story";
 import { activeTranslations } from "./text";
 
 type CaptionInput = CaptionMessage & {
   readonly insteadOf?: readonly (readonly [string, string])[];
-  readonly compared?: { readonly by: string };
+  readonly compared?: { readonly by: string; readonly action?: Phrase };
 };
 
 /** True if an autoscaler made a change that is normally made by the user. */
@@ -48,14 +49,16 @@ function subjectOf(values: object, sentence: string, subjectPattern: RegExp): st
 
 export function formatCaption(
   caption: CaptionInput,
-  { captions, who: subjectPattern, standIn }: StoryMessages = story(),
+  { captions, who: subjectPattern, standIn, autoscalerReason }: StoryMessages = story(),
 ): CaptionText {
   const { key, values, insteadOf = [] } = caption;
   const words = (captions[key] as CaptionFormatter<CaptionKey, CaptionLines>)(
     values,
     isByAutoscaler(caption),
   );
-  const [sentence, more] = typeof words === "string" ? [words, ""] : words;
+  const action = key === "deployment-scaled" ? caption.compared?.action : undefined;
+  const reason = typeof action === "object" && action[0] === "autoscale" ? autoscalerReason(action[1]) : "";
+  const [sentence, more] = typeof words === "string" ? [words, reason] : words;
   return {
     subject: subjectOf(values, sentence, subjectPattern),
     sentence,

@@ -31,6 +31,21 @@ export interface WorkloadSettings {
   readonly averageUtilization?: number;
 }
 
+/** The HorizontalPodAutoscaler that sets a workload's replicas. */
+interface AutoscalerView {
+  /** Its metrics as in kubectl's TARGETS column, such as `cpu: 85%/50%`. */
+  readonly targets: string;
+  /** Set if its only metric is CPU utilization: percent of the pods' requests. `usage` is absent until measured. */
+  readonly cpu?: { readonly usage?: number; readonly target: number };
+}
+
+/** The PodDisruptionBudget that selects a workload's pods. */
+interface BudgetView {
+  readonly name: string;
+  /** The number of pods that must stay ready. */
+  readonly desiredHealthy: number;
+}
+
 /** A workload with its desired, reported and running replicas. */
 export interface WorkloadView {
   /** The kind, namespace and name, for example `Deployment/default/web`. */
@@ -56,6 +71,8 @@ export interface WorkloadView {
   /** A system workload on which no other workload depends. */
   readonly unused?: true;
   readonly given?: WorkloadSettings;
+  readonly autoscaler?: AutoscalerView;
+  readonly budget?: BudgetView;
   /** A Job's `status.succeeded`. */
   readonly succeeded?: number;
   /** A Job's `spec.completions`. Without it, one pod that succeeds completes the Job. */

@@ -5,11 +5,12 @@ import type {
   PodDisruptionBudget,
   PodTemplateSpec,
 } from "../../kubernetes/api/types";
+import { autoscalerTargets } from "../../kubernetes/api/kinds/horizontal-pod-autoscaler";
 import { compileLabelMap, compileLabelSelector } from "../../kubernetes/api/requests/selector";
 import type { Recorded } from "../../cluster/recorded";
 import { noExecuteToleration } from "../effective-timers";
 import type { PodView } from "../model/pods";
-import type { WorkloadSettings } from "../model/workloads";
+import type { WorkloadSettings, WorkloadView } from "../model/workloads";
 
 /** The workload fields that the settings come from. */
 interface WorkloadObject {
@@ -30,14 +31,15 @@ export function budgetOf(
   );
 }
 
-/** The autoscaler that targets a Deployment. */
+/** The autoscaler that targets a workload. */
 export function autoscalerOf(
   { horizontalPodAutoscalers }: Recorded,
   { metadata: { namespace, name } }: WorkloadObject,
+  kind = "Deployment",
 ): HorizontalPodAutoscaler | undefined {
   return [...horizontalPodAutoscalers.values()].find(
     ({ metadata, spec: { scaleTargetRef: target } }) =>
-      metadata.namespace === namespace && target.kind === "Deployment" && target.name === name,
+      metadata.namespace === namespace && target.kind === kind && target.name === name,
   );
 }
 
@@ -49,6 +51,22 @@ const isSite = ({ services }: Recorded, { metadata, spec }: WorkloadObject, user
 const cpuTarget = (autoscaler: HorizontalPodAutoscaler | undefined): number | undefined =>
   autoscaler?.spec.metrics?.find(({ resource }) => resource?.name === "cpu")?.resource?.target
     .averageUtilization;
+
+/** The autoscaler and the disruption budget that apply to a workload. */
+export function attachedViews(
+  recorded: Recorded,
+  workload: WorkloadObject,
+  kind: string,
+): Pick<WorkloadView, "autoscaler" | "budget"> {
+  const [autoscaler, budget] = [autoscalerOf(recorded, workload, kind), budgetOf(recorded, workload)];
+  const target = autoscaler?.spec.metrics?.length === 1 ? cpuTarget(autoscaler) : undefined;
+  const usage = autoscaler?.status.currentMetrics?.[0]?.resource?.current.averageUtilization;
+  const cpu = target !== undefined && { cpu: { target, ...(usage !== undefined && { usage }) } };
+  return {
+    ...(autoscaler && { autoscaler: { targets: autoscalerTargets(autoscaler), ...cpu } }),
+    ...(budget && { budget: { name: budget.metadata.name, desiredHealthy: budget.status.desiredHealthy } }),
+  };
+}
 
 const periodOf = ({ readinessProbe, livenessProbe }: Container): number | undefined =>
   (readinessProbe ?? livenessProbe)?.periodSeconds;

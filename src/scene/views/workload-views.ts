@@ -1,7 +1,7 @@
 import type { Recorded } from "../../cluster/recorded";
 import { controllerOf } from "../../kubernetes/api/objects/meta";
 import type { ReplicaSet } from "../../kubernetes/api/types";
-import { workloadSettingsOf } from "./workload-settings";
+import { attachedViews, workloadSettingsOf } from "./workload-settings";
 import type { PodView } from "../model/pods";
 import type { WorkloadView } from "../model/workloads";
 import { bareSetView, daemonSetView, deploymentView, jobView } from "./workload-view";
@@ -36,6 +36,7 @@ export function workloadViews(
     rows.push({
       ...view,
       ...(unused && { unused }),
+      ...attachedViews(recorded, d, "Deployment"),
       given: workloadSettingsOf(recorded, d, usersService, podsOf.get(id)),
     });
   }
@@ -51,6 +52,7 @@ export function workloadViews(
     const view = bareSetView("StatefulSet", s, podsOf.get(idOf("StatefulSet", s)) ?? []);
     rows.push({
       ...view,
+      ...attachedViews(recorded, s, "StatefulSet"),
       given: workloadSettingsOf(recorded, s, usersService, podsOf.get(idOf("StatefulSet", s))),
     });
   }

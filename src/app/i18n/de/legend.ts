@@ -88,8 +88,15 @@ export const legend: LegendMessages = {
   },
   figures: {
     desired: { name: "Gewünscht", means: "Wie viele Pods verlangt sind" },
+    created: { name: "Erstellt", means: "Pod-Objekte, die weder beendet werden noch fertig sind" },
+    scheduled: { name: "Eingeplant", means: "Erstellte Pods, die einen Node haben" },
+    running: { name: "Laufend", means: "Eingeplante Pods, deren Container laufen" },
+    ready: { name: "Bereit", means: "Laufende Pods, die antworten und ihre Readiness-Probes bestehen" },
     believed: { name: "Gemeldet", means: "Wie viele bereit sind, soweit der Cluster weiß" },
-    actual: { name: "Laufend", means: "Wie viele wirklich laufen und bereit sind" },
+    budget: {
+      name: "Budget",
+      means: "Ein PodDisruptionBudget: So viele Pods müssen bei Evictions bereit bleiben",
+    },
     term: { name: "Term", means: "Zählt die Wahlen in etcd" },
     follower: { name: "Follower", means: "Ein Mitglied von etcd, das das Log des Leaders übernimmt" },
     log: { name: "Log", means: "Die Nummer des letzten Eintrags dieses Mitglieds" },

@@ -474,5 +474,6 @@ const captionMessages: StoryMessages["captions"] = {
 export const story: StoryMessages = {
   captions: captionMessages,
   who: /^(?:Du|Dein Controller|Nutzer|Die Lektion|Die Cloud)\b/,
+  autoscalerReason: (reason) => `Grund: ${reason}.`,
   standIn: (old, now) => `${old} gibt es in diesem Cluster nicht; ${now} steht dafür.`,
 };

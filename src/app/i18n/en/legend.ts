@@ -85,8 +85,12 @@ export const legend = {
   },
   figures: {
     desired: { name: "Desired", means: "The desired number of pods" },
+    created: { name: "Created", means: "Pod objects that are neither terminating nor finished" },
+    scheduled: { name: "Scheduled", means: "Created pods that have a node" },
+    running: { name: "Running", means: "Scheduled pods whose containers are running" },
+    ready: { name: "Ready", means: "Running pods that respond and pass their readiness probes" },
     believed: { name: "Reported", means: "The number of pods that the API reports as ready" },
-    actual: { name: "Running", means: "The number of pods that are actually running and ready" },
+    budget: { name: "Budget", means: "A PodDisruptionBudget: evictions must leave this many pods ready" },
     term: { name: "term", means: "Increases with each etcd leader election" },
     follower: { name: "follower", means: "An etcd member that replicates the leader's log" },
     log: { name: "log", means: "The index of this member's last log entry" },

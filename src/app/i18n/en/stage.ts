@@ -171,10 +171,39 @@ export const stage = {
   },
 
   ledger: {
-    title: "Desired, reported and running pods",
-    desired: "Desired",
-    believed: "Reported",
-    actual: "Running",
+    title: "Workloads",
+    milestones: {
+      desired: "Desired",
+      created: "Created",
+      scheduled: "Scheduled",
+      running: "Running",
+      ready: "Ready",
+    },
+    /** Each follows a number. */
+    counted: {
+      desired: "desired",
+      created: "created",
+      scheduled: "scheduled",
+      running: "running",
+      ready: "ready",
+      reported: "reported",
+    },
+    phrase: (milestone: string, count: number, owner: string) =>
+      `${milestone}: ${plural(count, "pod")} (${owner})`,
+    expand: (name: string) => `Milestones of ${name}`,
+    inEtcd: (kind: string) => `${kind}, in etcd`,
+    perNode: "one for each eligible node",
+    autoscaler: "autoscaler",
+    cpu: (usage: number | undefined, target: number) =>
+      `CPU ${usage === undefined ? "unknown" : `${usage} %`}, target ${target} %`,
+    controller: (kind: string) => `${kind} controller`,
+    kubelets: "kubelets",
+    probes: "readiness probes",
+    reported: (count: number) => `Reported: ${count} ready`,
+    surplus: (count: number) => `${count} more than desired`,
+    notRunning: (component: string) => `${component} is not running`,
+    budget: (name: string, count: number) => `Budget ${name}: at least ${count} ready`,
+    blocksDrain: (host: string) => `It blocks the drain of ${host}`,
     pendingScale: (now: number, desired: number) => `${now} → ${desired}, sending…`,
     tooMany: (replicas: number) => `${replicas} replicas exceed the limit`,
     replicaLimit: (max: number) =>
@@ -183,8 +212,7 @@ export const stage = {
     fewer: (name: string) => `Scale ${name} down`,
     more: (name: string) => `Scale ${name} up`,
     wantField: (name: string) => `Desired replicas of ${name}`,
-    oldSet: (revision: number) => `revision ${revision}, old`,
-    newSet: (revision: number) => `revision ${revision}, new`,
+    revisions: (old: number, current: number) => `Rollout: ${old} old, ${current} new`,
     bounds: (max: number, min: number) => `at most ${max} total · at least ${min} available`,
     image: "Click to change the image",
     pods: (count: number) => plural(count, "pod"),

@@ -27,6 +27,7 @@ export interface StoryMessages {
   readonly captions: { readonly [K in CaptionKey]: CaptionFormatter<K, CaptionLines> };
   /** Matches a subject at the start of a sentence, for captions whose values name none. */
   readonly who: RegExp;
+  readonly autoscalerReason: (reason: string) => string;
   /** Shown when a command's target has a different name in this run. */
   readonly standIn: (old: string, now: string) => string;
 }
@@ -458,5 +459,6 @@ const captionMessages: StoryMessages["captions"] = {
 export const story: StoryMessages = {
   captions: captionMessages,
   who: /^(?:Your controller|You|Users|The lesson|The cloud)\b/,
+  autoscalerReason: (reason) => `Reason: ${reason}.`,
   standIn: (old, now) => `${old} is not in this cluster; ${now} is used instead.`,
 };

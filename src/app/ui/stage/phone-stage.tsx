@@ -365,7 +365,7 @@ export function PhoneStage({ caption, first, children }: PhoneStageProps): React
               <PhoneServices />
             </Staggered>
             <Staggered>
-              <Ledger />
+              <Ledger isCompact />
             </Staggered>
             <Staggered>
               <Outside />

@@ -16,7 +16,3 @@ export const needsAttention = (
   highlighted.includes(id) ||
   (!unused && want > 0 && (believedReady === 0 || (truth && reallyReady === 0))) ||
   (want === 0 && kind !== "Job" && kind !== "DaemonSet");
-
-/** True if exactly the desired pods exist and are ready, so that the counts need no further detail. */
-export const isSteady = ({ want, pods, believedReady, reallyReady }: WorkloadView, truth: boolean): boolean =>
-  pods.length === want && believedReady === want && (!truth || reallyReady === want);

@@ -75,8 +75,8 @@ export interface UiState {
   readonly outputHeight: number | null;
   /** A file is open in the editor, at the right of the stage. */
   readonly editing: boolean;
-  /** The entity hovered elsewhere on the page, which the stage highlights. */
-  readonly pointed: Entity | null;
+  /** The entities hovered elsewhere on the page, which the stage highlights. */
+  readonly pointed: Entity | readonly Entity[] | null;
   readonly explained: Explained | null;
   /** The past instant viewed while following an explanation, which is not refreshed meanwhile. */
   readonly explainedAt: number | null;
@@ -145,7 +145,7 @@ export const toggleRemoteBlackout = (): void =>
   set(({ present, blackout }) => ({ present: true, blackout: !(present && blackout) }));
 export const stopPresenting = (): void => set({ present: false, blackout: false, spotlight: false });
 export const setEditing = (editing: boolean): void => set({ editing });
-export const highlight = (entity: Entity | null): void => set({ pointed: entity });
+export const highlight = (entities: UiState["pointed"]): void => set({ pointed: entities });
 
 export const setExplanation = (explained: Explained | null): void => set({ explained });
 export const setExplanationTime = (explainedAt: number | null): void => set({ explainedAt });

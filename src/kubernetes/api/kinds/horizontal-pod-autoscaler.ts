@@ -8,7 +8,7 @@ import type { HorizontalPodAutoscaler, HpaMetric, HpaMetricStatus } from "../typ
 const UNKNOWN = "<unknown>";
 
 /** `cpu: 5%/50%, memory: <unknown>/100Mi` (`pkg/printers/internalversion/printers.go` formatHPAMetrics). */
-function targets({ spec, status }: HorizontalPodAutoscaler): string {
+export function autoscalerTargets({ spec, status }: HorizontalPodAutoscaler): string {
   const metrics = spec.metrics ?? [];
   if (metrics.length === 0) return "<none>";
   const list = metrics.map((metric, i) => targetText(metric, status.currentMetrics?.[i]));
@@ -51,7 +51,7 @@ export const horizontalPodAutoscalers = defineResource<HorizontalPodAutoscaler>(
     column("Reference", ({ spec }) => `${spec.scaleTargetRef.kind}/${spec.scaleTargetRef.name}`, {
       description: "What is scaled.",
     }),
-    column("Targets", targets, { description: "Present and wanted values of the metrics." }),
+    column("Targets", autoscalerTargets, { description: "Present and wanted values of the metrics." }),
     column("MinPods", ({ spec }) => String(spec.minReplicas ?? "<unset>"), {
       description: "Fewest replicas.",
     }),

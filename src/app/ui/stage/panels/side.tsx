@@ -1,17 +1,22 @@
-/** Places the ledger beside the cluster, or below a lesson so that the cluster gets the full width. */
+/** Places the ledger beside the cluster, above the inspector, or below a lesson. */
 import type { ReactNode } from "react";
 import { sideScale, useWindowSize } from "../../hooks/use-media";
-import { useUi } from "../../store/ui-store";
+import { useIsOpen } from "../../store/navigation";
 import { entityHandlers } from "../selection/entity";
 import { Ledger } from "./ledger";
 
 export function Side(): ReactNode {
   const [width = 0, height = 0] = useWindowSize();
-  const present = useUi((state) => state.present);
   const isRow = height > width;
+  const isDocked = useIsOpen("inspector");
   return (
-    <aside className="side" data-row={isRow || undefined} style={{ zoom: sideScale(width) }}>
-      <Ledger brief={present || isRow} />
+    <aside
+      className="side"
+      data-row={(isRow && !isDocked) || undefined}
+      data-docked={isDocked || undefined}
+      style={{ zoom: isDocked ? 1 : sideScale(width) }}
+    >
+      <Ledger isCompact={isRow || isDocked} />
     </aside>
   );
 }
@@ -20,7 +25,7 @@ export function SideBelow(): ReactNode {
   const [width = 0] = useWindowSize();
   return (
     <aside className="side-below" style={{ zoom: sideScale(width) }} {...entityHandlers}>
-      <Ledger brief />
+      <Ledger isCompact />
     </aside>
   );
 }

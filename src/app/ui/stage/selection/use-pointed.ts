@@ -2,13 +2,18 @@ import { useEffect } from "react";
 import { useUi } from "../../store/ui-store";
 import { entityMark } from "./entity";
 
-/** Highlights every element of the entity that is hovered elsewhere on the page, such as in the terminal. */
+/** Highlights every element of the entities that are hovered elsewhere on the page, such as in the terminal. */
 export function useHoverHighlight(): void {
   const pointed = useUi((state) => state.pointed);
   useEffect(() => {
     if (!pointed) return;
-    const mark = CSS.escape(entityMark(pointed.kind, pointed.id));
-    const marked = [...document.querySelectorAll<HTMLElement>(`[data-entity=${mark}]`)];
+    const marked = [pointed]
+      .flat()
+      .flatMap(({ kind, id }) =>
+        Array.from(
+          document.querySelectorAll<HTMLElement>(`[data-entity=${CSS.escape(entityMark(kind, id))}]`),
+        ),
+      );
     for (const element of marked) element.dataset["pointed"] = "true";
     return () => {
       for (const element of marked) delete element.dataset["pointed"];

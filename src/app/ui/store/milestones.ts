@@ -1,0 +1,130 @@
+/** Counts how many pods of a workload have reached each step from the desired state to readiness. */
+import type { PodRevision, PodView } from "../../../scene/model/pods";
+import type { Problem, ProblemKey } from "../../../scene/model/problems";
+import type { WorkloadView } from "../../../scene/model/workloads";
+
+const MILESTONES = ["desired", "created", "scheduled", "running", "ready"] as const;
+export type MilestoneName = (typeof MILESTONES)[number];
+
+/** `surplus` is a pod beyond the desired number, `waiting` one that this step handles next. */
+type SlotState = "done" | "surplus" | "waiting" | "failed" | "empty";
+
+export interface Milestone {
+  readonly name: MilestoneName;
+  readonly count: number;
+  /** The number of pods that exist or are desired. */
+  readonly total: number;
+  /** The first milestone whose count differs from the one before. */
+  readonly isGap: boolean;
+  /** Empty above `MAX_SLOTS`. A pod has the same position in every milestone. */
+  readonly slots: readonly { readonly state: SlotState; readonly revision: PodRevision | undefined }[];
+  /** The pods that have reached the previous milestone, but not this one. */
+  readonly waiting: readonly PodView[];
+  /** The problem that blocks this step, or else a pod whose own status gives the reason. */
+  readonly cause: Problem | PodView | undefined;
+}
+
+const MAX_SLOTS = 10;
+const WRITE_FAILURES: ReadonlySet<ProblemKey> = new Set(["no-quorum", "no-api", "no-space"]);
+const NODE_FAILURES: ReadonlySet<ProblemKey> = new Set(["node-not-ready", "fault", "link-cut"]);
+
+/** The index of the last milestone that the pod has reached. */
+function progressOf({ node, containers, actual, believedReady }: PodView, truth: boolean): number {
+  if (node === "") return 1;
+  if (!containers.every(({ alive, state }) => (truth ? alive : state === "Running"))) return 2;
+  // Only the kubelet sets a container's readiness. The node controller clears the pod's, even if the pod still serves.
+  return (truth ? actual === "ready" && containers.every(({ ready }) => ready) : believedReady) ? 4 : 3;
+}
+
+/** The problem that stops every instance of one of the components. */
+const outageOf = (
+  problems: readonly Problem[],
+  names: readonly string[],
+  host?: string,
+): Problem | undefined =>
+  problems.find(
+    ({ key, values, severity }) =>
+      (key === "no-leader" || key === "component-down" || key === "component-frozen") &&
+      severity === "error" &&
+      names.includes(values.name) &&
+      (host === undefined || ("host" in values && values.host === host)),
+  );
+
+function podCauseOf(pod: PodView, progress: number, problems: readonly Problem[]): Milestone["cause"] {
+  if (progress === 1) return pod.why === "" ? undefined : pod;
+  const ofNode = problems.filter(({ subject }) => subject.id === pod.node);
+  return (
+    ofNode.find(({ key }) => key === "node-down") ??
+    outageOf(problems, ["kubelet", "containerd"], pod.node) ??
+    (pod.look === "crash" || pod.unresponsive || (progress === 3 && pod.why !== "") ? pod : undefined) ??
+    ofNode.find(({ key }) => NODE_FAILURES.has(key)) ??
+    problems.find(({ subject }) => subject.id === pod.uid)
+  );
+}
+
+/** The problems that block a step whatever its pods do. */
+function blockersOf(
+  { id, pods }: WorkloadView,
+  isIncomplete: boolean,
+  problems: readonly Problem[],
+): Partial<Record<MilestoneName, Problem | undefined>> {
+  return {
+    desired: problems.find(({ key }) => WRITE_FAILURES.has(key)),
+    created:
+      outageOf(problems, ["kube-controller-manager"]) ??
+      problems.find(({ key, values, subject }) =>
+        key === "pods"
+          ? isIncomplete && values.cause === "terminating" && pods.includes(subject.id)
+          : subject.id === id && key !== "updating",
+      ),
+    scheduled: outageOf(problems, ["kube-scheduler"]),
+  };
+}
+
+/** @param truth false to use only what the API reports. `problems` must be the matching list */
+export function milestonesOf(
+  workload: WorkloadView,
+  allPods: readonly PodView[],
+  problems: readonly Problem[],
+  truth: boolean,
+): readonly Milestone[] {
+  const { want, kind, rolling, maxTotal } = workload;
+  const pods = allPods
+    .filter(({ look, phase }) => look !== "terminating" && phase !== "Succeeded" && phase !== "Failed")
+    .map((pod) => {
+      const progress = progressOf(pod, truth);
+      return { pod, progress, cause: progress < 4 ? podCauseOf(pod, progress, problems) : undefined };
+    })
+    .toSorted(
+      (a, b) =>
+        b.progress - a.progress || Number(a.pod.revision === "new") - Number(b.pod.revision === "new"),
+    );
+  // A rollout may exceed the desired number. A DaemonSet's surge is at most one pod on each node.
+  const surges = kind === "DaemonSet" && pods.some(({ pod }) => pod.revision);
+  const limit = rolling ? maxTotal : surges ? 2 * want : want;
+  const counts = MILESTONES.map((_, at) => (at === 0 ? want : pods.filter((p) => p.progress >= at).length));
+  const isCreated = pods.length >= want && pods.length <= limit;
+  const gap = isCreated ? counts.findIndex((count, at) => at > 1 && count < pods.length) : 1;
+  const total = Math.max(want, pods.length);
+  const blockers = blockersOf(workload, pods.length < want, problems);
+  return MILESTONES.map((name, at) => {
+    const waiting = pods.filter(({ progress }) => progress === at - 1);
+    const stateOf = (slot: number): SlotState => {
+      const { progress = 0, cause } = pods[slot] ?? {};
+      if (progress >= at) return slot >= limit && at > 0 ? "surplus" : "done";
+      return cause ? "failed" : progress === at - 1 ? "waiting" : "empty";
+    };
+    return {
+      name,
+      count: counts[at] ?? 0,
+      total,
+      isGap: at === gap,
+      slots: Array.from({ length: total > MAX_SLOTS ? 0 : at === 0 ? want : total }, (_, slot) => ({
+        state: stateOf(slot),
+        revision: at === 0 ? undefined : pods[slot]?.pod.revision,
+      })),
+      waiting: waiting.map(({ pod }) => pod),
+      cause: blockers[name] ?? waiting.find(({ cause }) => cause)?.cause,
+    };
+  });
+}
