@@ -24,7 +24,8 @@ function subjectOf({ kv, prevKv }: Pick<WatchEvent, "kv" | "prevKv">): Newest {
   const { kind, metadata } = value.object;
   // The map hides the system pods and their workloads, too.
   if (isInSystemNamespace({ namespace: metadata.namespace ?? "" })) return undefined;
-  return { kind, name: kind === "Pod" ? shortPodName(metadata.name) : metadata.name };
+  const { name = "" } = metadata;
+  return { kind, name: kind === "Pod" ? shortPodName(name) : name };
 }
 
 function newestOf(changes: readonly Pick<WatchEvent, "kv" | "prevKv">[] = []): Newest {
