@@ -10,7 +10,7 @@ import type { Cluster } from "../cluster";
 import type { Plan } from "../plan";
 import { injectedLeaks } from "./planner";
 
-const BYTES_PER_SECOND = LEAK_MIB_PER_SECOND * 2 ** 20;
+const BYTES_PER_SECOND = LEAK_MIB_PER_SECOND * 1024 * 1024;
 
 /** When the process exceeds its limit or fills its node, if nothing else changes. */
 function expectedEnd({ host, memoryBytes, now }: Process, { container, sandbox }: MemoryContext): Micros {
