@@ -7,7 +7,7 @@ const pods = (count: number): string => `${count} ${count === 1 ? "Pod" : "Pods"
 export const tour: InsideMessages["tour"] = {
   title: (action) => `Verfolgen: ${action}`,
   close: "Tour beenden",
-  back: "Zurück zur Tour",
+  back: "Zur Tour",
   position: (at, all, isOpen) => `${at} von ${all}${isOpen ? "+" : ""}`,
   pending: "Es kann noch mehr folgen",
   you: "Du",
