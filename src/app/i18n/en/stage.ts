@@ -104,7 +104,7 @@ export const stage = {
     operations: { add: "joining", remove: "leaving" },
     learner: "learner",
     copied: (percent: number) => `learner with ${percent} % of the log`,
-    noQuorum: (up: number, members: number) => `etcd has no quorum: ${up} of ${members} members`,
+    noQuorum: (up: number, members: number) => `etcd has no quorum: ${up} of ${members} members up`,
     quorum: (members: number) => `etcd: ${plural(members, "member")}, ${majorityOf(members)} needed`,
   },
 

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import type { HostView, TimerView } from "../../../worker/protocol/protocol";
 import { text } from "../../../i18n/text";
+import type { Size } from "../layout/geometry";
 import { TimerRing } from "./timer-ring";
 import { useVisiblePods } from "../../store/pod-visibility";
 
@@ -18,18 +19,19 @@ function LeaseRing({ host: { node } }: { readonly host: HostView }): ReactNode {
 /** Average width of a letter of the lease's label, in px. */
 const LETTER_WIDTH = 8;
 
-/** The lease inside the kubelet's box. The box's width decides where its label fits. */
-export function KubeletLease({
-  host,
-  width,
-}: {
-  readonly host: HostView;
-  readonly width: number;
-}): ReactNode {
-  const label =
-    width > 240 ? "beside" : width >= text.stage.lease(0).length * LETTER_WIDTH + 4 ? "below" : "none";
+/** The minimum height of the kubelet's box for the lease's label as a second line. */
+const TWO_LINE_HEIGHT = 36;
+
+/** Where the lease's label fits in the kubelet's box. */
+export function leaseLabelPlace({ w, h }: Size): "beside" | "below" | "none" {
+  if (w > 250) return "beside";
+  return h >= TWO_LINE_HEIGHT && w >= text.stage.lease(0).length * LETTER_WIDTH + 4 ? "below" : "none";
+}
+
+/** The lease inside the kubelet's box. */
+export function KubeletLease({ host, box }: { readonly host: HostView; readonly box: Size }): ReactNode {
   return (
-    <span className="lease" data-label={label}>
+    <span className="lease" data-label={leaseLabelPlace(box)}>
       <LeaseRing host={host} />
     </span>
   );

@@ -14,7 +14,7 @@ import {
   NodeStatusLabel,
   StartupTaint,
 } from "./host-card";
-import { HostTimer, KubeletLease } from "./host-timer";
+import { HostTimer, KubeletLease, leaseLabelPlace } from "./host-timer";
 import { CAPACITY_HEIGHT, type CardPlan } from "../layout/card-plans";
 import { styleOf, type Rect } from "../layout/geometry";
 import { MachinePods, type MachineProps } from "../pods/machine-pods";
@@ -116,9 +116,6 @@ function CapacityRow(props: {
 /** The minimum width for the API server's name and version. */
 const API_VERSION_WIDTH = 165;
 
-/** The minimum height of the kubelet's box for the overdue lease as a second line. */
-const LEASE_LINE_HEIGHT = 36;
-
 function PlacedParts({ host, plan }: { readonly host: HostView; readonly plan: CardPlan }): ReactNode {
   const truth = useTruth();
   const { form, parts, runtime } = plan;
@@ -134,9 +131,7 @@ function PlacedParts({ host, plan }: { readonly host: HostView; readonly plan: C
           etcd={name === "etcd" ? host.etcd : undefined}
           learner={name === "etcd" ? host.learner : undefined}
         >
-          {name === "kubelet" && form !== "signs" && (
-            <KubeletLease host={host} width={rect.h < LEASE_LINE_HEIGHT ? 0 : rect.w} />
-          )}
+          {name === "kubelet" && form !== "signs" && <KubeletLease host={host} box={rect} />}
           {name === "kube-apiserver" && rect.w >= API_VERSION_WIDTH && (
             <VersionLabel component={name} version={host.apiServerVersion} />
           )}
@@ -191,7 +186,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       {countdown && isWorker && (
         <div className="countdown" style={styleOf(countdown)}>
           <StartupTaint host={host} />
-          <HostTimer host={host} withLease={(parts.get("kubelet")?.h ?? 0) < LEASE_LINE_HEIGHT} />
+          <HostTimer host={host} withLease={leaseLabelPlace(parts.get("kubelet") ?? head) === "none"} />
         </div>
       )}
       <div className="tray" style={tray && styleOf(tray)}>

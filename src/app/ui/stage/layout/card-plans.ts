@@ -88,7 +88,7 @@ function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
     names.flatMap((name, at) => (rects[at] ? [[name, rects[at]]] : []));
   if (w < TWO_COLUMN_WIDTH.master) {
     const head = rect(0, 0, w, 30);
-    if (detail === "tight") return { form: "signs", head, parts: signsIn(names, rect(5, 30, w - 10, 24)) };
+    if (detail === "tight") return { form: "signs", head, parts: signsIn(names, rect(5, 28, w - 10, 29)) };
     return { form: "small", head, parts: names.map((name, at) => [name, rect(4, 30 + at * 27, w - 8, 24)]) };
   }
   const inner = w - 2 * PAD;
@@ -97,10 +97,10 @@ function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
   // Every level of detail has the same arrangement, so that no component moves when the height changes.
   const isTight = detail === "tight";
   const form = isTight || w < WIDE ? "small" : detail;
-  const [top, h, gap] = isTight ? [25, 21, 2] : form === "figures" ? [40, 48, 7] : [36, 30, 5];
+  const [top, h, gap] = isTight ? [25, 21, 2] : form === "figures" ? [42, 48, 9] : [35, 29, 8];
   const cell = (x: number, row: number, wide: number): Rect => rect(x, top + row * (h + gap), wide, h);
   const inHead = Math.min(CLOUD_NAME_WIDTH + 16, inner - MASTER_NAME_WIDTH);
-  const corner = rect(w - PAD - inHead, isTight ? 3 : 6, inHead, top - gap - (isTight ? 3 : 6));
+  const corner = rect(w - PAD - inHead, isTight ? 3 : 6, inHead, top - (isTight ? 5 : 11));
   const parts = placed(
     cell(PAD, 0, inner),
     cell(PAD, 1, inner),

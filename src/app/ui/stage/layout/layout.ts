@@ -79,7 +79,8 @@ const FEW_WORKERS = 5;
 const MAX_MASTER_WIDTH = 480;
 const ZONE_LABEL_HEIGHT = 28;
 /** The height of a frame's title, and of the masters' on a low stage. */
-const TITLE_HEIGHT = { normal: 30, tight: 22 };
+const TITLE_HEIGHT = { normal: 31, low: 22 };
+const LOW_STAGE_HEIGHT = 440;
 /** A narrower row wraps the masters' legend into two lines. */
 const LEGEND_WIDTH = 800;
 /** The wire to a narrower first worker would cross the frame's title. */
@@ -94,7 +95,7 @@ type Crossing = readonly [above: number, lane: number, below: number];
 
 function crossingOf(isFramed: boolean, height: number): Crossing {
   if (isFramed) return [14, 34, 37];
-  return height < 440 ? [10, 28, 10] : [16, 36, 16];
+  return height < LOW_STAGE_HEIGHT ? [10, 28, 10] : [16, 36, 16];
 }
 
 function balancerRect(band: Rect, top: number, lane: number, detail: Detail): Rect {
@@ -148,7 +149,8 @@ function placeMasters(
   const w = podsOnMasters ? each : Math.min(MAX_MASTER_WIDTH, each);
   const bare = masterPlan(w, detail, cloud, 0);
   const lines = bare.form === "signs" && band.w < LEGEND_WIDTH ? 2 : 1;
-  const top = detail === "tight" ? lines * TITLE_HEIGHT.tight : TITLE_HEIGHT.normal + 1;
+  const isLow = detail === "tight" && band.h < LOW_STAGE_HEIGHT;
+  const top = Math.max(lines * TITLE_HEIGHT.low, isLow ? 0 : TITLE_HEIGHT.normal);
   const freeHeight = band.h - top - bare.h - below;
   const share = countOf(input) === 0 ? freeHeight - 60 : (freeHeight - 110) / 2.5;
   const plan = podsOnMasters
@@ -231,7 +233,7 @@ function tryLayout(
     rows: { masters: row, workers: area },
     frames: {
       masters: expandRect(row, 8, row.y - 1, isTight ? 4 : 8),
-      workers: expandRect(area, 8, isFramed ? TITLE_HEIGHT.normal + 1 : 4, (isFramed ? 7 : 3) + named),
+      workers: expandRect(area, 8, isFramed ? TITLE_HEIGHT.normal : 4, (isFramed ? 7 : 3) + named),
     },
     zones: new Map(
       [...grid.zones].map(([name, zone]) => [name, expandRect(zone, 4, 4, ZONE_LABEL_HEIGHT + 2)]),

@@ -37,9 +37,9 @@ describe("a volume is placed", () => {
     expect(both[0]!.x + both[0]!.w).toBeLessThan(both[1]!.x);
   });
 
-  it("at the edge of its machine if another pod has taken the slot", () => {
+  it("inside the bottom of its machine if another pod has taken the slot", () => {
     const [at] = place([volume({ state: "free", pod: "" })], [pod("web", 1)]);
-    expect(at?.y).toBeGreaterThan(card.y + card.h - 20);
+    expect(at?.y).toBe(card.y + card.h - 23);
   });
 
   it("on no card while it has no node", () => {

@@ -41,9 +41,15 @@ export function volumePlaces(
   for (const volume of volumes) {
     const card = layout.hosts.get(volume.node);
     if (!card || !layout.plans.has(volume.node)) continue;
-    // Fall back to the bottom edge of the card.
+    const pods = podsOf[volume.node] ?? [];
+    // Fall back to the bottom of the card, or to its edge if a pod is there.
     const edge = { x: card.x + 40, y: bottom(card) - 8, w: card.w - 48, h: VOLUME_HEIGHT };
-    const row = belowSlot(layout, volume, podsOf[volume.node] ?? []) ?? edge;
+    const inside = { ...edge, y: bottom(card) - VOLUME_HEIGHT - 2 };
+    const isTaken = pods.some(({ slot }) => {
+      const box = slotRect(layout, volume.node, slot);
+      return box !== undefined && overlap(box, inside);
+    });
+    const row = belowSlot(layout, volume, pods) ?? (isTaken ? edge : inside);
     const key = `${row.x} ${row.y}`;
     if (!rows.get(key)?.volumes.push(volume)) rows.set(key, { row, volumes: [volume] });
   }
