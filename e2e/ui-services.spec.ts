@@ -17,9 +17,9 @@ test("shows four Services and lists the rest, wires the selected one, and marks 
   page,
 }) => {
   await open(page);
+  await shell(page, "kubectl create deployment api --image=nginx:1.27");
   await shell(
     page,
-    "kubectl create deployment api --image=nginx:1.27",
     ...["api", "broken", "cart"].map((name) => `kubectl create service clusterip ${name} --tcp=80`),
     "kubectl expose deployment api --name=zoo --port=80",
   );
