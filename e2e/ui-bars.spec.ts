@@ -1,9 +1,11 @@
 /** The top and bottom bars have a few labeled controls, and menus for the rest. */
 import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
+import { layoutProblems } from "./fixtures/layout-problems";
 import { chooseFromMenu, menuItem } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
+import { places } from "./fixtures/visibility";
 
 /** Selects the controls outside the drawing, and the Deployment's + and −. The skip link is off screen. */
 const CONTROLS =
@@ -78,7 +80,7 @@ test("menus show system pods, open a course, and return the keyboard's focus", a
 test("bars and the selection's buttons grow with the screen", async ({ page }) => {
   await open(page);
   await page.locator("section[data-host=worker-1] .name").click();
-  for (const selector of [".top-bar .btn", ".transport .btn", ".floating-actions .btn"]) {
+  for (const selector of [".top-bar .btn", ".transport .btn", ".selection-card .btn"]) {
     await page.setViewportSize({ width: 1366, height: 768 });
     const before = await heightOf(page, selector);
     await page.setViewportSize({ width: 1920, height: 1080 });
@@ -90,12 +92,82 @@ test("Escape closes a component's card before it ends the presentation", async (
   await open(page);
   await page.getByRole("button", { name: "Present" }).click();
   await page.locator('[data-process="worker-1/kubelet"]').click();
-  await expect(page.locator(".floating-actions")).toBeVisible();
+  await expect(page.locator(".selection-card")).toBeVisible();
   await page.keyboard.press("Escape");
-  await expect(page.locator(".floating-actions")).toBeHidden();
+  await expect(page.locator(".selection-card")).toBeHidden();
   await expect(page.locator(".top-bar")).toBeHidden();
   await page.keyboard.press("Escape");
   await expect(page.locator(".top-bar")).toBeVisible();
+});
+
+test("while presenting, one button reaches the menus by mouse and by keyboard", async ({ page }) => {
+  await open(page);
+  await page.keyboard.press("p");
+  const menu = page.locator("[data-menu=all]");
+  await menu.click();
+  await expect(page.getByRole("menuitem")).toContainText([
+    "Learn",
+    "Cluster",
+    "What if",
+    "View",
+    "Share",
+    "Search",
+    "Help",
+  ]);
+  // A submenu stays open only while the pointer travels towards it.
+  await (await menuItem(page, "view", "System pods")).click({ steps: 20 });
+  await expect(page.locator('[data-workload$="/coredns"]')).toBeVisible();
+  await menu.press("Enter");
+  await page.locator("[data-menu=view]").press("ArrowRight");
+  await expect(page.getByRole("menuitemcheckbox").first()).toBeFocused();
+  await page.keyboard.press("l");
+  await expect(page.locator("[data-legend]")).toBeVisible();
+  await expect(page.getByRole("menu")).toHaveCount(0);
+});
+
+test("Fit appears after zooming, and restores the view", async ({ page }) => {
+  await open(page);
+  const fit = page.getByRole("button", { name: "Fit", exact: true });
+  await expect(fit).toHaveCount(0);
+  const before = await places(page);
+  await page.locator("section[data-host=worker-2] .name").hover();
+  await page.mouse.wheel(0, -200);
+  await expect.poll(() => places(page)).not.toEqual(before);
+  await fit.click();
+  await expect.poll(() => places(page)).toEqual(before);
+  await expect(fit).toHaveCount(0);
+});
+
+test("the selection's card moves and covers nothing, and keeps the focus after Crash", async ({ page }) => {
+  await open(page);
+  const before = await places(page);
+  await page.locator('[data-process="worker-1/kubelet"]').click();
+  await page.locator("[data-about]").waitFor();
+  expect(await layoutProblems(page, ".selection-card, .stage-view")).toEqual([]);
+  const crash = page.locator("[data-main=crash-process]");
+  const box = await crash.boundingBox();
+  await crash.press("Enter");
+  await expect(crash).toBeDisabled();
+  await expect(crash).toBeFocused();
+  await expect(page.locator(".caption .message").first()).toBeVisible();
+  expect(await crash.boundingBox()).toEqual(box);
+  expect(await places(page)).toEqual(before);
+});
+
+test("a symbol that appears under a resting pointer shows no tooltip until the pointer moves", async ({
+  page,
+}) => {
+  await open(page);
+  const tooltip = page.getByRole("tooltip");
+  const symbol = page.locator(".machine .log").first();
+  const { x = 0, y = 0 } = (await symbol.boundingBox()) ?? {};
+  const style = await page.addStyleTag({ content: ".log { display: none !important }" });
+  await page.mouse.move(x + 4, y + 4);
+  await style.evaluate((element: Element) => element.remove());
+  await page.locator(".log:hover").waitFor();
+  await expect(tooltip).toHaveCount(0);
+  await page.mouse.move(x + 5, y + 5);
+  await expect(tooltip).toBeVisible();
 });
 
 test("the dock's tabs follow the arrow keys, Home and End, but not a clicker's keys", async ({ page }) => {

@@ -85,9 +85,7 @@ test("a workload's bar and the inspector leave counts and buttons uncovered", as
   await open(page);
   await page.locator(".workload-name").click();
   await expect(page.locator("[data-definition]")).not.toBeEmpty();
-  await expect
-    .poll(() => overlaps(page.locator(".floating-actions"), page.locator(".ledger-row")))
-    .toBe(false);
+  await expect.poll(() => overlaps(page.locator(".selection-card"), page.locator(".ledger-row"))).toBe(false);
 
   await page.getByRole("button", { name: "Scale web up" }).click();
   await runFor(page, 20);

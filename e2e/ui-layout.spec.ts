@@ -101,7 +101,7 @@ const ALL_PANELS = [
   ...Object.values(PANELS).map(({ shows }) => shows),
   ...Object.keys(COLUMNS),
   RESTORE_PROMPT,
-  ".floating-actions, .tour-card, .tour-strip, .band",
+  ".selection-card, .tour-card, .tour-strip, .band",
 ].join();
 
 async function load(page: Page, query: string): Promise<void> {

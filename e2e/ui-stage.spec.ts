@@ -71,9 +71,8 @@ test("the context menu opens by mouse and keyboard, and shows each item's kubect
   await page.keyboard.press("Escape");
   await expect(pod).toBeFocused();
 
-  // The selection's description covers neighbouring pods until Escape closes it.
   await page.keyboard.press("Escape");
-  await expect(page.locator(".floating-actions")).toBeHidden();
+  await expect(page.locator(".selection-card")).toBeHidden();
 
   // A right click also works while another pod's menu is open.
   const title = page.locator(".menu-title");
@@ -117,7 +116,7 @@ test("a menu handles its shortcuts, and confirms destructive actions", async ({ 
   await expect(page.locator("[data-present]").first()).toBeAttached();
 });
 
-test("shows the common actions next to the selection", async ({ page }) => {
+test("shows the common actions in the selection's card", async ({ page }) => {
   await open(page);
   const bar = page.getByRole("region", { name: "Available actions" });
   await expect(bar).toBeHidden();
@@ -129,7 +128,14 @@ test("shows the common actions next to the selection", async ({ page }) => {
   expect(await sent(page)).toContainEqual({ t: "command", command: { type: "power-off", host: "worker-3" } });
 
   await page.locator('[data-pod="default/web-6d4cf56db6-x7k2p"]').click();
-  await expect(bar.getByRole("button")).toHaveText(["Look inside", "Crash", "Delete", "Send a request", ""]);
+  await expect(bar.getByRole("button")).toHaveText([
+    "Look inside",
+    "Crash",
+    "Delete",
+    "Send a request",
+    "",
+    "",
+  ]);
   await bar.getByRole("button", { name: "More" }).click();
   await expect(page.getByRole("menuitem", { name: /YAML/ })).toBeVisible();
 });

@@ -112,6 +112,7 @@ export const forms: FormMessages = {
   chooseImage: "Beispiel-Image wählen",
   any: "jeder",
   notSet: "nicht gesetzt",
+  builtInLabels: (count) => `Vorgegebene Labels (${count})`,
   addRow: "Hinzufügen",
   removeRow: (label, row) => `Zeile ${row} von ${label} entfernen`,
   increase: (label) => `${label} erhöhen`,

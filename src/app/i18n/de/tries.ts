@@ -78,7 +78,7 @@ export const tries: typeof english = {
     "Das Menü „Cluster“ kann eine Situation beginnen, zum Beispiel eine Version, die abstürzt.",
     "Auf dem Telefon tippst du auf eine Maschine, einen Pod oder einen Workload: Die Leiste unten zeigt, was du " +
       "damit tun kannst.",
-    "Vor Publikum drückst du `P`: Die Schrift wird groß, und nur die Leiste mit der Zeit bleibt. Das helle Design " +
+    "Vor Publikum drückst du `P`: Die Schrift wird groß, und die Menüs stehen unten. Das helle Design " +
       "ist dann schwarz auf weiß, für schwache Projektoren.",
   ],
 };

@@ -109,6 +109,7 @@ export const forms = {
   chooseImage: "Choose a sample image",
   any: "any",
   notSet: "not set",
+  builtInLabels: (count: number) => `Built-in labels (${count})`,
   addRow: "Add",
   removeRow: (label: string, row: number) => `Remove row ${row} of ${label}`,
   increase: (label: string) => `Increase ${label}`,

@@ -79,8 +79,8 @@ export const tries = {
       "checklist shows which are missing. While presenting, PageDown starts the next one.",
     "The Cluster menu can set up a problem for you, such as a version that crashes.",
     "On a phone, tap a machine, a pod or a workload to see its actions in the bottom bar.",
-    "Press `P` to present: the text is larger, and only the time controls remain. The light theme then uses " +
-      "black on white, for dim projectors.",
+    "Press `P` to present: the text is larger, and the menus move to the bottom bar. The light theme then " +
+      "uses black on white, for dim projectors.",
   ],
 };
 

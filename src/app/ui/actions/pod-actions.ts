@@ -38,6 +38,7 @@ const scaleStep = (id: string, key: string, by: 1 | -1, label: () => string): Ac
   group: "selected",
   keys: [key],
   label,
+  sign: by > 0 ? "+" : "−",
   kubectl: (context) => {
     const workload = targetWorkload(context);
     return workload ? scaleCommand(workload, Math.max(0, targetReplicasOf(workload) + by)) : "";
@@ -228,8 +229,8 @@ export const podActions: readonly Action[] = [
   crashContainerAction,
   containerFaultAction("leak-memory", () => text.menu.leakMemory),
   deletePodAction,
-  scaleUpAction,
-  scaleDownAction,
   scaleToAction,
+  scaleDownAction,
+  scaleUpAction,
   setImageAction,
 ];

@@ -133,7 +133,7 @@ export function paletteEntries(context: ActionContext): readonly PaletteEntry[] 
 /** An entity without main actions shows this many of its menu items instead. */
 const FALLBACK_ACTION_COUNT = 2;
 
-/** The actions shown next to the selection. */
+/** The actions shown in the selection's card. */
 export function mainActions(context: ActionContext): readonly Action[] {
   const all = actionsFor(context);
   const main = all.filter((action) => action.main && (action.isMain?.(context) ?? true));

@@ -27,12 +27,17 @@ export function sendUsersCommand({ scene, entity }: ActionContext): Command | un
   };
 }
 
+const isCalledAlready = ({ scene, entity }: ActionContext): boolean =>
+  scene !== null &&
+  scene.traffic.requestsPerSecond > 0 &&
+  (scene.traffic.target ?? scene.traffic.service) === entity?.id;
+
 export const sendUsersAction: Action = {
   id: "send-users",
   group: "selected",
   label: () => text.menu.sendUsers,
   main: () => text.menu.sendUsers,
-  shown: (context) => sendUsersCommand(context) !== undefined,
+  shown: (context) => sendUsersCommand(context) !== undefined && !isCalledAlready(context),
   perform: (context) => {
     const command = sendUsersCommand(context);
     if (command) attempt(text.menu.sendUsers, run(command));

@@ -20,12 +20,14 @@ export interface Action {
   readonly keys?: readonly string[];
   /** Builds a label with the entity's name. If set, the palette offers the action for every entity. */
   readonly of?: (label: string, name: string) => string;
-  /** Short label next to the selection. Only the two or three most common actions have one. */
+  /** Short label in the selection's card. Only the two or three most common actions have one. */
   readonly main?: (context: ActionContext) => string;
   /** Limits `main` to some entities. */
   readonly isMain?: (context: ActionContext) => boolean;
   /** Replaces `main` where there is space for plainer wording. */
   readonly plain?: (context: ActionContext) => string;
+  /** Menus show this sign instead of the label, in the row of the previous item. At most two share a row. */
+  readonly sign?: string;
   /** The equivalent kubectl command, if any. */
   readonly kubectl?: (context: ActionContext) => string;
   /** A one-line description. */

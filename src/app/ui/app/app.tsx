@@ -8,7 +8,9 @@ import { lazyExtra } from "../components/lazy-extra";
 import { Staggered } from "../components/staggered";
 import { useMedia } from "../hooks/use-media";
 import { SideBelow } from "../stage/panels/side";
-import { FloatingActions } from "../stage/selection/floating-actions";
+import { usePodFlight } from "../stage/pods/use-pod-flight";
+import { installCardPhases } from "../stage/selection/card-phase";
+import { SelectionCard } from "../stage/selection/selection-card";
 import { useClasses } from "../store/classes";
 import { useCluster, type ClusterState } from "../store/cluster-store";
 import { openLayer, useIsOpen, useLayer, useNavigation, useViewName } from "../store/navigation";
@@ -27,7 +29,7 @@ import { Overlays } from "./overlays";
 import { PresentLayer } from "./present-layer";
 import { Starting } from "./starting";
 import { Toasts } from "./toasts";
-import { TopBar } from "./top-bar";
+import { PresenterMenu, TopBar } from "./top-bar";
 import { UnresponsiveNote } from "./unresponsive-note";
 import { useKeys } from "./use-keys";
 import { ViewBar } from "./view-bar";
@@ -108,6 +110,9 @@ const MACHINES: View = { name: "machines" };
 /** Only these views can be shown while the cluster starts or is broken. */
 const NEEDS_NO_CLUSTER: ReadonlySet<View["name"]> = new Set(["list", "tests", "terminal"]);
 
+/** The views whose elements can be selected, and that show no details of their own. */
+const WITH_SELECTION_CARD: ReadonlySet<View["name"]> = new Set(["machines", "objects", "traffic", "compare"]);
+
 function MainView({ isListForced, ...props }: ViewProps & { readonly isListForced: boolean }): ReactNode {
   const running = useCluster((state) => state.status === "running");
   const requested = useNavigation(useShallow(viewOf));
@@ -142,6 +147,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   useKeys();
   useEffect(installAddressSync, []);
   useEffect(installBackNavigation, []);
+  useEffect(installCardPhases, []);
   useDivergenceToast();
   const small = useMedia(embedded ? FRAMED : SMALL);
   const enlarged = useMedia(ENLARGED);
@@ -164,6 +170,10 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   // In narrow windows the browser panel covers the stage, and the terminal stays visible.
   const isTight = useMedia(`(width < ${taught || writing ? 1500 : 900}px)`);
   const isNarrow = useMedia(NARROW);
+  const hasCard = !small && hasStage && !touring && WITH_SELECTION_CARD.has(view);
+  // An open dock takes the caption's row, and the selection's card with it.
+  const isCardInDock = useIsOpen("dock") && !present;
+  usePodFlight(!small);
   const watched = useClasses(({ offer, console }) => offer !== null || console);
   return (
     <div
@@ -193,7 +203,9 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
             data-browsing={(browsing && isTight) || undefined}
             data-panels={(hasPanels && isPanelOpen) || undefined}
           >
-            {hasStage && isDiagram(view) && <ViewBar withExport={present || embedded || top !== undefined} />}
+            {hasStage && isDiagram(view) && (
+              <ViewBar withExport={(present && small) || embedded || top !== undefined} />
+            )}
             {showsResults ? (
               area(results)
             ) : (
@@ -212,10 +224,12 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
             <SeekProgress />
             {browsing && isTight && overlay(<BrowserPanel />)}
             {touring && overlay(<Tour />)}
-            {!small && hasStage && !isInside && !touring && view !== "what-if" && <FloatingActions />}
+            {hasCard && !isCardInDock && <SelectionCard />}
             {!taught && !isNarrow && <Toasts />}
           </main>
-          <Dock captioned={hasStage && !small && !present && !isInside && !touring} />
+          <Dock captioned={hasStage && !small && !present && !isInside && !touring}>
+            {hasCard && isCardInDock && <SelectionCard />}
+          </Dock>
         </div>
         <div id="editor-place" className="editor-place">
           {browsing && !isTight && overlay(<BrowserPanel />)}
@@ -234,6 +248,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
       <TransportBar>
         {(present || small) && !embedded && <ConnectMark />}
         {aside ?? (watched && !embedded && part(<ClassButtons />))}
+        {present && !small && !embedded && top === undefined && <PresenterMenu forcedList={enlarged} />}
       </TransportBar>
       <ContextMenu />
       <Overlays />

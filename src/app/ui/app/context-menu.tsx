@@ -8,6 +8,7 @@ import { keyOf, menuActionForKey } from "../actions/keys";
 import { nameOf } from "../actions/names";
 import { actionsFor, contextOf, isEnabled, perform } from "../actions/registry";
 import type { Action, ActionContext } from "../actions/types";
+import { Submenu } from "../components/menu";
 import { closeLayer, isLayerOpen, useLayer } from "../store/navigation";
 import type { LayerOf } from "../store/navigation/layers";
 import { useUi } from "../store/ui-store";
@@ -31,20 +32,15 @@ function Row({ action, context }: RowProps): ReactNode {
   const typeahead = action.harms?.(context) === undefined ? {} : { textValue: "" };
   if (children && children.length > 0) {
     return (
-      <DropdownMenu.Sub>
-        <DropdownMenu.SubTrigger className="menu-item" {...typeahead}>
-          {action.label(context)}
-          <span aria-hidden>›</span>
-          <KubectlLine action={action} context={context} />
-        </DropdownMenu.SubTrigger>
-        <DropdownMenu.Portal>
-          <DropdownMenu.SubContent className="menu" collisionPadding={8}>
-            {children.map((child) => (
-              <Row key={child.id} action={child} context={context} />
-            ))}
-          </DropdownMenu.SubContent>
-        </DropdownMenu.Portal>
-      </DropdownMenu.Sub>
+      <Submenu
+        label={action.label(context)}
+        note={<KubectlLine action={action} context={context} />}
+        {...typeahead}
+      >
+        {children.map((child) => (
+          <Row key={child.id} action={child} context={context} />
+        ))}
+      </Submenu>
     );
   }
   return (
@@ -53,11 +49,22 @@ function Row({ action, context }: RowProps): ReactNode {
       disabled={!isEnabled(action, context)}
       onSelect={() => perform(action, context)}
       data-action={action.id}
+      data-sign={action.sign}
+      title={action.sign && action.kubectl?.(context)}
       {...typeahead}
     >
-      {action.label(context)}
-      <kbd>{keyOf(action)}</kbd>
-      <KubectlLine action={action} context={context} />
+      {action.sign ? (
+        <>
+          <span aria-hidden>{action.sign}</span>
+          <span className="sr-only">{action.label(context)}</span>
+        </>
+      ) : (
+        <>
+          {action.label(context)}
+          <kbd>{keyOf(action)}</kbd>
+          <KubectlLine action={action} context={context} />
+        </>
+      )}
     </DropdownMenu.Item>
   );
 }

@@ -1,7 +1,14 @@
 /** The dock below the stage: the story, kubectl and the gap. The terminal stays as it was when the dock is closed. */
 import { clsx } from "clsx";
 import { lazy, useLayoutEffect, useRef, useState } from "react";
-import type { ComponentProps, CSSProperties, KeyboardEvent, MouseEvent, ReactNode } from "react";
+import type {
+  ComponentProps,
+  CSSProperties,
+  KeyboardEvent,
+  MouseEvent,
+  PropsWithChildren,
+  ReactNode,
+} from "react";
 import { ChevronsDown, ChevronsUp, Ear, Globe, X } from "lucide-react";
 import { pressKey } from "../actions/keys";
 import { Loading } from "../components/loading";
@@ -143,7 +150,8 @@ function SizeButtons(): ReactNode {
   );
 }
 
-export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode {
+/** `children` go below the open tab. */
+export function Dock({ captioned, children }: PropsWithChildren<{ readonly captioned: boolean }>): ReactNode {
   const isAlone = useIsOpen("terminal");
   const dock = useDockTab();
   const around = useRef<HTMLElement>(null);
@@ -212,6 +220,7 @@ export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode 
             </LazyBoundary>
           </DockPanel>
         )}
+        {children}
       </section>
     </Tabs>
   );

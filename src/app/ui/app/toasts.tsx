@@ -1,6 +1,6 @@
 /** Toasts for hints and for the cluster's error messages. */
 import { clsx } from "clsx";
-import { useEffect } from "react";
+import { Fragment, useEffect } from "react";
 import type { ReactNode } from "react";
 import { CloseButton } from "../components/button";
 import { FloatingCard } from "../components/card";
@@ -12,6 +12,17 @@ import type { Toast } from "../store/ui-store";
 /** How long a toast is shown: enough time to read it twice. */
 const SHOWN_MS = 20_000;
 
+/** Lets a long name wrap after a dot, slash or equals sign, and between the words of a kind. */
+const breakable = (words: string): ReactNode =>
+  words
+    .split(/(?<=[./=])(?=[a-z])|(?<=[a-z]{3})(?=[A-Z])|(?<=pod|volume|role|resource)(?=[a-z]{5})/)
+    .map((part, at) => (
+      <Fragment key={at}>
+        {part}
+        <wbr />
+      </Fragment>
+    ));
+
 function Note({ toast }: { readonly toast: Toast }): ReactNode {
   const { id, tone, title, text: words } = toast;
   useEffect(() => {
@@ -21,15 +32,15 @@ function Note({ toast }: { readonly toast: Toast }): ReactNode {
   return (
     <FloatingCard
       className={clsx(
-        "grid grid-cols-[1fr_auto] gap-x-1.5 shadow-none! p-[9px_8px_10px_13px]",
+        "shadow-none! p-[6px_4px_8px_10px] wrap-anywhere in-data-present:text-[16px]/[1.25]",
         "border-l-3 border-l-pull data-[tone=bad]:border-l-(--crash)",
       )}
       data-tone={tone}
       data-toast
     >
-      <b className="self-center font-semibold wrap-anywhere">{title}</b>
-      <CloseButton small label={text.toast.dismiss} onClick={() => dismiss(id)} />
-      {words && <p className="col-span-full pr-2 text-[12.5px] wrap-anywhere text-mut">{words}</p>}
+      <CloseButton small className="float-right" label={text.toast.dismiss} onClick={() => dismiss(id)} />
+      <b className="block pt-0.5 font-semibold">{breakable(title)}</b>
+      {words && <p className="mt-0.5 pr-1 text-[0.96em] text-mut">{breakable(words)}</p>}
     </FloatingCard>
   );
 }

@@ -1,7 +1,7 @@
 /** The top bar: four menus, the cluster's health and the most used commands. */
-import { ChevronDown } from "lucide-react";
+import { Menu } from "lucide-react";
 import { lazy, useEffect, useState } from "react";
-import type { ReactNode } from "react";
+import type { KeyboardEvent, ReactNode } from "react";
 import { globalAction } from "../actions/global-actions";
 import { labelWithKey, performMenuShortcut } from "../actions/keys";
 import { perform } from "../actions/registry";
@@ -48,14 +48,9 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
   const isTwin = useCluster((state) => state.twin !== null);
   const compact = useMedia(`(width < ${isTwin ? 1200 : 800}px)`) || small;
   const menus = useMenus();
-  const menu = (name: keyof Menus): ReactNode => {
+  const menu = (name: Exclude<keyof Menus, "all">): ReactNode => {
     const Items = menus?.[name] ?? MenuLoading;
-    const trigger = (
-      <Button data-menu={name}>
-        {text.top[name]}
-        {!small && <ChevronDown size="0.9em" aria-hidden />}
-      </Button>
-    );
+    const trigger = <Button data-menu={name}>{text.top[name]}</Button>;
     return (
       <MenuButton trigger={trigger} onKey={performMenuShortcut}>
         <Items compact={compact} small={small} forcedList={forcedList} />
@@ -64,7 +59,7 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
   };
   return (
     <Bar className="top-bar relative z-30 h-[calc(3em+2px)] border-b border-line">
-      <h1 className="mr-1 flex items-center gap-2 text-[1.1em] font-[640] max-[380px]:sr-only">
+      <h1 className="mr-[0.5em] max-[640px]:mr-1 flex items-center gap-2 text-[1.1em] font-[640] max-[380px]:sr-only">
         <Logo />
         <span className={isTwin ? "max-[1500px]:sr-only" : "max-[1200px]:sr-only"}>{text.appName}</span>
       </h1>
@@ -84,5 +79,27 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
       {!compact && command("palette", text.top.search)}
       {command("help", text.help.title)}
     </Bar>
+  );
+}
+
+/** Looks up the shortcut in the submenu that has the focus. */
+function onSubmenuKey(event: KeyboardEvent): boolean {
+  const menu = event.target instanceof Element ? event.target.closest(".menu") : null;
+  return performMenuShortcut({ ...event, currentTarget: menu ?? event.currentTarget });
+}
+
+/** Replaces the top bar while presenting. */
+export function PresenterMenu({ forcedList }: Pick<TopBarProps, "forcedList">): ReactNode {
+  const Items = useMenus()?.all ?? MenuLoading;
+  const trigger = (
+    <Button data-menu="all">
+      <Menu size="1.1em" aria-hidden />
+      <span className="max-md:sr-only">{text.top.menu}</span>
+    </Button>
+  );
+  return (
+    <MenuButton trigger={trigger} side="top" align="end" onKey={onSubmenuKey}>
+      <Items compact={false} small={false} forcedList={forcedList} />
+    </MenuButton>
   );
 }

@@ -11,7 +11,7 @@ import { addAction } from "../actions/object-actions";
 import { contextOf, perform } from "../actions/registry";
 import { SITUATION_IDS, beginSituation } from "../actions/situations";
 import { LazyBoundary } from "../components/lazy-boundary";
-import { Choice, MenuItem, MenuLoading } from "../components/menu";
+import { Choice, MenuItem, MenuLoading, Submenu } from "../components/menu";
 import { useCapacitySetting } from "../store/capacity";
 import { listsOf, useCluster } from "../store/cluster-store";
 import { select, useDockTab, useIsOpen, useViewName } from "../store/navigation";
@@ -177,6 +177,37 @@ function ShareItems({ small, forcedList }: Layout): ReactNode {
   );
 }
 
-export type Menus = Readonly<Record<"learn" | "cluster" | "view" | "share", (layout: Layout) => ReactNode>>;
+/** The whole top bar as one menu. */
+function AllItems(layout: Layout): ReactNode {
+  const submenu = (name: keyof Menus & keyof typeof text.top): ReactNode => {
+    const Items = MENUS[name];
+    return (
+      <Submenu label={text.top[name]} data-menu={name}>
+        <Items {...layout} />
+      </Submenu>
+    );
+  };
+  return (
+    <>
+      {submenu("learn")}
+      {submenu("cluster")}
+      {item("what-if")}
+      {submenu("view")}
+      {submenu("share")}
+      {item("palette", { label: text.top.search })}
+      {item("help", { label: text.help.title })}
+    </>
+  );
+}
 
-export const MENUS: Menus = { learn: LearnItems, cluster: ClusterItems, view: ViewItems, share: ShareItems };
+export type Menus = Readonly<
+  Record<"learn" | "cluster" | "view" | "share" | "all", (layout: Layout) => ReactNode>
+>;
+
+export const MENUS: Menus = {
+  learn: LearnItems,
+  cluster: ClusterItems,
+  view: ViewItems,
+  share: ShareItems,
+  all: AllItems,
+};

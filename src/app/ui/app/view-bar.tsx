@@ -1,9 +1,12 @@
-/** The switch between the diagrams, and Export. */
+/** The switch between the diagrams, with Fit and Export. */
+import { Scan } from "lucide-react";
 import type { ReactNode } from "react";
 import { VIEWS } from "../../../shared/contracts/views";
 import { text } from "../../i18n/text";
 import { labelWithKey } from "../actions/keys";
 import { Button } from "../components/button";
+import { keepFocusOnStage } from "../hooks/focus";
+import { recentre, useUi } from "../store/ui-store";
 import { ExportMenu } from "./export-menu";
 import { DIAGRAMS } from "./views";
 import { showDiagram, useIsOpen, useNavigation } from "../store/navigation";
@@ -12,8 +15,21 @@ import { showDiagram, useIsOpen, useNavigation } from "../store/navigation";
 export function ViewBar({ withExport }: { readonly withExport: boolean }): ReactNode {
   const shown = useNavigation(({ diagram }) => diagram.view);
   const inspecting = useIsOpen("inspector");
+  const isMoved = useUi((state) => state.ownsCamera);
   return (
     <nav className="view-bar" aria-label={text.top.view} data-inspecting={inspecting}>
+      {isMoved && shown === "machines" && (
+        <Button
+          ref={keepFocusOnStage}
+          className="fit phone:hidden"
+          data-action="centre"
+          title={labelWithKey(text.stage.centre, "centre")}
+          onClick={recentre}
+        >
+          <Scan size="1em" aria-hidden />
+          {text.top.fit}
+        </Button>
+      )}
       {VIEWS.map((view) => (
         <Button
           key={view}

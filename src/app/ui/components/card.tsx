@@ -13,5 +13,6 @@ export const FloatingCard = styled("div", FLOATING_CARD);
 export const PromptCard = styled(
   "div",
   FLOATING_CARD,
-  "fixed top-14 left-1/2 z-50 grid w-[380px] max-w-[94vw] -translate-x-1/2 gap-3 p-4",
+  "fixed top-14 left-1/2 z-50 grid w-[420px] max-w-[94vw] -translate-x-1/2 gap-3 p-4",
+  "md:in-data-present:[zoom:1.4]",
 );

@@ -74,6 +74,29 @@ export function MenuItem({ children, shortcut, hint, ...rest }: MenuItemProps): 
   );
 }
 
+interface SubmenuProps extends ComponentProps<typeof DropdownMenu.SubTrigger> {
+  readonly label: string;
+  /** A second line below the label. */
+  readonly note?: ReactNode;
+}
+
+export function Submenu({ label, note, children, ...rest }: SubmenuProps): ReactNode {
+  return (
+    <DropdownMenu.Sub>
+      <DropdownMenu.SubTrigger className="menu-item" {...rest}>
+        {label}
+        <span aria-hidden>›</span>
+        {note}
+      </DropdownMenu.SubTrigger>
+      <DropdownMenu.Portal>
+        <DropdownMenu.SubContent className="menu" sideOffset={6} collisionPadding={8}>
+          {children}
+        </DropdownMenu.SubContent>
+      </DropdownMenu.Portal>
+    </DropdownMenu.Sub>
+  );
+}
+
 /** Placeholder for items that are still loading. */
 export const MenuLoading = (): ReactNode => <MenuItem disabled>{text.loading}</MenuItem>;
 

@@ -6,6 +6,7 @@ import { lastActText } from "../../i18n/why";
 import { text } from "../../i18n/text";
 import { shellLineOf } from "../../../shared/contracts/start-stop";
 import { startStopCommandOf } from "../actions/start-stop";
+import { styleVars } from "../components/style-vars";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { useDictionary } from "./dictionary";
@@ -20,19 +21,6 @@ interface Props {
   readonly found: Inspection | null | undefined;
   /** Includes the name, for use without a heading. */
   readonly named?: boolean;
-}
-
-/** The shell line that has the effect of the component's Start or Stop. */
-function ShellLine({ entity }: Pick<Props, "entity">): ReactNode {
-  const command = useCluster(useShallow((state) => startStopCommandOf({ scene: sceneOf(state), entity })));
-  return (
-    command && (
-      <div className="text-[0.85em]" data-shell-line>
-        {command.type === "start-component" ? text.selection.start : text.selection.stop}:{" "}
-        <code className="mono select-all">{shellLineOf(command)}</code>
-      </div>
-    )
-  );
 }
 
 function useDescription(entity: Entity, found: Props["found"]): Description | undefined {
@@ -62,15 +50,32 @@ export function EntityTitle({ entity }: Pick<Props, "entity">): ReactNode {
 
 export function About({ entity, found, named = false }: Props): ReactNode {
   const description = useDescription(entity, found);
+  // The selection's card has little room for the large text of a presentation.
+  const isBrief = useUi((state) => state.present) && named;
+  // The shell line that has the effect of the component's Start or Stop.
+  const command = useCluster(
+    useShallow((state) => (isBrief ? undefined : startStopCommandOf({ scene: sceneOf(state), entity }))),
+  );
   if (!description) return null;
-  const last = found?.activity?.last;
+  const { title, definition, state } = description;
+  const last = found?.activity?.last && lastActText(found.activity.last);
+  const line = command && shellLineOf(command);
+  const letters = {
+    "--head-letters": title.length + definition.length,
+    "--tail-letters": [...state, last, line].join(" ").length,
+  };
   return (
-    <div className="about-part" data-about>
-      {named && <b className="mono">{description.title}</b>}
-      <div data-definition>{description.definition}</div>
-      <strong data-current-state>{description.state.join(" ")}</strong>
-      {last && <div className="last-act">{lastActText(last)}</div>}
-      <ShellLine entity={entity} />
+    <div className="about-part" style={styleVars(letters)} data-about>
+      {named && <b className="mono">{title}</b>}
+      <div data-definition>{definition}</div>
+      <strong data-current-state>{state.join(" ")}</strong>
+      {last && <div className="last-act">{last}</div>}
+      {command && (
+        <div className="text-[0.85em]" data-shell-line>
+          {command.type === "start-component" ? text.selection.start : text.selection.stop}:{" "}
+          <code className="mono select-all">{line}</code>
+        </div>
+      )}
     </div>
   );
 }

@@ -64,9 +64,14 @@ export function SymbolTooltip(): ReactNode {
   useEffect(() => {
     const listeners = new AbortController();
     const options = { signal: listeners.signal, capture: true };
-    for (const type of ["pointerover", "focusin"])
-      document.addEventListener(type, (event) => setTooltip(tooltipFor(event)), options);
-    for (const type of ["pointerdown", "focusout", "keydown"])
+    document.addEventListener("focusin", (event) => setTooltip(tooltipFor(event)), options);
+    // Not `pointerover`, which also fires when a symbol appears under a resting pointer.
+    const onMove = (event: PointerEvent): void => {
+      const next = event.buttons === 0 ? tooltipFor(event) : undefined;
+      if (next) setTooltip((shown) => (shown?.anchor === next.anchor ? shown : next));
+    };
+    document.addEventListener("pointermove", onMove, options);
+    for (const type of ["pointerover", "pointerdown", "focusout", "keydown"])
       document.addEventListener(type, () => setTooltip(undefined), options);
     return () => listeners.abort();
   }, []);

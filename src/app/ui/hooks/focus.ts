@@ -18,3 +18,9 @@ export function useRestoreFocus(): void {
     };
   }, []);
 }
+
+/** A ref that passes the focus to the stage if its element is removed while it holds the focus. */
+export const keepFocusOnStage = (element: HTMLElement | null) => (): void => {
+  if (element?.contains(document.activeElement))
+    document.getElementById("stage")?.focus({ preventScroll: true });
+};

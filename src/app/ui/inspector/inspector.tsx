@@ -20,6 +20,7 @@ import { GlossaryText } from "../glossary/glossary-text";
 import type { Row } from "../../../scene/inspection/inspect-types";
 import { afterFirst } from "../../../shared/text/path";
 import { About, EntityTitle } from "../glossary/about";
+import { MainActions } from "../glossary/main-actions";
 import { CardTerms } from "./card-terms";
 import { ControlLoops } from "./loops";
 import { LogsTab } from "./logs-tab";
@@ -208,6 +209,15 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
           )}
         </TabPanel>
       </Tabs>
+      {/* The editors need the height, and have their own buttons here. */}
+      {!isSymbol && shown !== "edit" && shown !== "yaml" && (
+        <section
+          className="flex flex-wrap gap-1 border-t border-line px-4 py-2"
+          aria-label={text.selection.label}
+        >
+          <MainActions entity={entity} />
+        </section>
+      )}
     </aside>
   );
 }

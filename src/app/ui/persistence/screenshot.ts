@@ -49,10 +49,12 @@ function stageElement(): HTMLElement {
   return stage;
 }
 
-const hide = (selector: string): string => `:is(${selector}){visibility:hidden!important}`;
+/** Also restores the caption, which the selection's card may have replaced. */
+const hide = (selector: string): string =>
+  `.stage>.caption{visibility:inherit}:is(${selector}){visibility:hidden!important}`;
 
 /** Page controls that share the stage's grid but are excluded from screenshots. */
-const PAGE_CONTROLS = ".view-bar, .toasts, .floating-actions";
+const PAGE_CONTROLS = ".view-bar, .toasts, .selection-card";
 
 /** Captures the stage as it is at the time of the call. */
 export const screenshotOfStage = async (): Promise<Blob> =>

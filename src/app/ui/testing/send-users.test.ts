@@ -8,7 +8,7 @@ import { ClusterHarness } from "../../../testing/harness/cluster-harness";
 import { PageTerminal } from "../../../testing/harness/page-terminal";
 import { userActionOf } from "../../worker/host/user-actions";
 import { defaultRequest } from "../actions/default-request";
-import { sendUsersCommand } from "../actions/send-users";
+import { sendUsersAction, sendUsersCommand } from "../actions/send-users";
 import { serviceRow } from "../stage/layout/service-places";
 
 const INGRESS_NGINX =
@@ -101,6 +101,9 @@ describe("in a cluster with idle users", () => {
     sendUsers("shop/store");
     const { traffic, problems, services } = builder.snapshot();
     expect(traffic).toMatchObject({ service: "shop/store", target: "shop/store", okShare: 1, lastError: "" });
+    const isOffered = (id: string) =>
+      sendUsersAction.shown?.({ scene: builder.snapshot(), entity: { kind: "service", id } });
+    expect(["shop/store", "default/web"].map(isOffered)).toEqual([false, true]);
     expect(problems.map(({ key }) => key)).not.toContain("requests");
     expect(whyUsers()).toMatchObject([{ key: "users-served" }]);
     expect(wires()).toEqual(["users>shop/store"]);

@@ -10,10 +10,12 @@ import { Button } from "../components/button";
 import { FloatingCard } from "../components/card";
 import { clockText, text } from "../../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
+import { useUi } from "../store/ui-store";
 import { sendToWorker } from "../store/worker-connection";
 import { compareWith, switchToBranch } from "../store/time-navigation";
 import type { BranchView } from "../../worker/protocol/protocol";
 import { branchName } from "../../i18n/branch-name";
+import { splitUndoSteps } from "./undo-steps";
 
 function rename(branch: BranchView): void {
   void prompt({ title: text.branches.namePrompt, value: branchName(branch), type: "text" }).then((input) => {
@@ -38,7 +40,7 @@ function Row(props: {
         type="button"
         className={clsx(
           "flex min-h-8 min-w-0 flex-1 items-center justify-between gap-2.5 rounded-[7px] px-2 text-left",
-          current ? "text-gold" : "hover:bg-card2",
+          current ? "bg-card2 font-semibold opacity-100" : "hover:bg-card2",
         )}
         aria-current={current}
         disabled={current}
@@ -49,7 +51,7 @@ function Row(props: {
         }}
       >
         <span className="truncate">{name}</span>
-        <span className="mono text-[11px] text-dim">
+        <span className="mono flex-none text-[11px] text-mut">
           {current
             ? text.branches.current
             : text.branches.until(clockText(from), clockText(branch.to - opened))}
@@ -95,44 +97,61 @@ function Row(props: {
 
 export function BranchesMenu(): ReactNode {
   const [open, setOpen] = useState(false);
-  const { current, branches } = useCluster((state) => state.branches);
+  const view = useCluster((state) => state.branches);
+  const { listed, steps } = splitUndoSteps(view);
+  const present = useUi((state) => state.present);
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
+  const list = (branches: readonly BranchView[]): ReactNode => (
+    <ul className="m-0 grid list-none grid-cols-1 gap-0.5 p-0">
+      {branches.map((branch) => (
+        <Row
+          key={branch.id}
+          branch={branch}
+          current={branch.id === view.current}
+          opened={opened}
+          close={() => setOpen(false)}
+        />
+      ))}
+    </ul>
+  );
   return (
     <Popover.Root open={open} onOpenChange={setOpen}>
       <Popover.Trigger asChild>
         <Button
-          aria-label={text.branches.open(branches.length)}
+          aria-label={text.branches.open(listed.length)}
           title={text.branches.title}
           className="flex-none gap-1"
         >
           <GitBranch size="1em" aria-hidden />
           <span className="max-lg:hidden">{text.branches.title}</span>
-          {branches.length}
+          {listed.length}
         </Button>
       </Popover.Trigger>
       <Popover.Portal>
         <FloatingCard
           as={Popover.Content}
-          className="z-50 w-[460px] max-w-[96vw] p-4"
+          className="z-50 max-w-[96vw] p-4"
           side="top"
           align="end"
           sideOffset={10}
           collisionPadding={8}
           aria-label={text.branches.title}
         >
-          <h2 className="mb-2 text-[13.5px] font-semibold">{text.branches.title}</h2>
-          <ul className="m-0 grid max-h-[50vh] list-none gap-0.5 overflow-y-auto p-0">
-            {branches.map((branch) => (
-              <Row
-                key={branch.id}
-                branch={branch}
-                current={branch.id === current}
-                opened={opened}
-                close={() => setOpen(false)}
-              />
-            ))}
-          </ul>
-          <p className="mt-3 text-[11.5px] leading-snug text-dim">{text.branches.hint}</p>
+          <div className="w-[428px] max-w-full" style={{ zoom: present ? 1.4 : 1 }}>
+            <h2 className="mb-2 text-[13.5px] font-semibold">{text.branches.title}</h2>
+            <div className="max-h-[40vh] overflow-y-auto">
+              {list(listed)}
+              {steps.length > 0 && (
+                <details>
+                  <summary className="cursor-pointer px-2 py-1.5 text-mut">
+                    {text.branches.undoSteps(steps.length)}
+                  </summary>
+                  {list(steps)}
+                </details>
+              )}
+            </div>
+            <p className="mt-3 text-[11.5px] leading-snug text-dim">{text.branches.hint}</p>
+          </div>
         </FloatingCard>
       </Popover.Portal>
     </Popover.Root>

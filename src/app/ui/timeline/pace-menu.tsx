@@ -1,5 +1,5 @@
 /** Menu for the speed of virtual time relative to wall time, and for single steps. */
-import { ChevronDown, Gauge } from "lucide-react";
+import { Gauge } from "lucide-react";
 import type { ComponentProps, ReactNode } from "react";
 import { nextAction, restartAction, setPace, stepAction } from "../actions/global-actions";
 import { keyOf as shortcutOf, performMenuShortcut } from "../actions/keys";
@@ -43,7 +43,6 @@ export function PaceMenu(): ReactNode {
         {text.transport.pace}: {nameOf(pace)}
       </span>
       <span className="mono w-[6ch] text-right text-[0.85em] text-dim max-lg:hidden">{now}</span>
-      <ChevronDown size="0.9em" className="max-md:hidden" aria-hidden />
     </Button>
   );
   return (

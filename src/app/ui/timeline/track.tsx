@@ -14,6 +14,7 @@ import { lookAt, lookAtTime, switchToBranch } from "../store/time-navigation";
 import { useIsOpen } from "../store/navigation";
 import { attempt } from "../actions/requests";
 import type { BranchView, MarkView } from "../../worker/protocol/protocol";
+import { splitUndoSteps } from "./undo-steps";
 import { branchName } from "../../i18n/branch-name";
 
 const MINUTE = 60e6;
@@ -113,8 +114,10 @@ function Branch({
 }
 
 const Branches = memo(function Branches({ opened, span }: Scale): ReactNode {
-  const { current, branches } = useCluster((state) => state.branches);
-  const others = branches.filter(({ id }) => id !== current).slice(-MAX_BRANCH_LANES);
+  const view = useCluster((state) => state.branches);
+  const others = splitUndoSteps(view)
+    .listed.filter(({ id }) => id !== view.current)
+    .slice(-MAX_BRANCH_LANES);
   return others.map((branch, lane) => (
     <Branch key={branch.id} branch={branch} lane={lane} scale={{ opened, span }} />
   ));

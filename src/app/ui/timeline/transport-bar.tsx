@@ -134,7 +134,7 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
       {/* A long Undo label is truncated before the track gets short. On a phone, the clock is below the track. */}
       <div
         className={clsx(
-          "relative ml-[0.5em] flex flex-1 items-center gap-[0.6em]",
+          "relative mx-[0.5em] flex flex-1 items-center gap-[0.6em]",
           "max-sm:m-[0_4px_10px_8px] md:basis-[30vw]",
         )}
       >

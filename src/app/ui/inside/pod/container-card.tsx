@@ -81,6 +81,7 @@ export function ContainerCard({ pod, container, showsActual, isCurrent }: Contai
   const isRunning = showsActual ? hasProcess(container) : reported?.state === "running";
   const isActive = { crash: false, hang: actual.kind === "hung", leak: container.isLeaking };
   const hasButtons = useCanAct() && pod.goneAt === undefined && (isRunning || role !== "init");
+  const canInject = (fault: keyof typeof isActive): boolean => isRunning && !(showsActual && isActive[fault]);
   return (
     <li
       className="box"
@@ -131,8 +132,9 @@ export function ContainerCard({ pod, container, showsActual, isCurrent }: Contai
                 data-action={one.id}
                 aria-label={`${words.buttons[one.fault]} ${name}`}
                 title={words.hints[one.fault]}
-                disabled={!isRunning || (showsActual && isActive[one.fault])}
-                onClick={ignoreDoubleClick(() => injectFault(pod, name, one))}
+                // Not `disabled`, which would drop the keyboard's focus.
+                aria-disabled={!canInject(one.fault)}
+                onClick={ignoreDoubleClick(() => canInject(one.fault) && injectFault(pod, name, one))}
               >
                 {words.buttons[one.fault]}
               </Button>

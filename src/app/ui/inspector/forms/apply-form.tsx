@@ -40,7 +40,7 @@ const unbroken = (line: string): ReactNode =>
       ));
 
 export const ERROR = "text-[11.5px] whitespace-pre-line text-bad wrap-anywhere empty:hidden";
-const BLOCK = "mono overflow-auto rounded-lg px-2 py-1 text-[11.5px]/[1.35]";
+const BLOCK = "mono overflow-auto px-2 text-[11.5px]/[16px]";
 const COLOURS: Readonly<Record<string, string | undefined>> = { "+": "text-good", "-": "text-bad" };
 
 function YamlDiff({ before, after }: Pick<ApplyFormProps, "before" | "after">): ReactNode {
@@ -50,19 +50,25 @@ function YamlDiff({ before, after }: Pick<ApplyFormProps, "before" | "after">): 
   );
   const lines = useMemo(() => changedLines(old, now), [old, now]);
   return (
-    <pre
-      role="group"
-      aria-label={formMessages().diff}
-      tabIndex={0}
-      className={`${BLOCK} min-h-[5em] shrink-[1000] border border-line2 bg-card2`}
-      data-diff
+    <div
+      className="preview relative min-h-[58px] shrink-[1000] rounded-lg border border-line2 bg-card2"
+      style={{ height: 16 * lines.length + 10 }}
     >
-      {lines.map((line, at) => (
-        <div key={at} className={COLOURS[line.charAt(0)]}>
-          {line}
-        </div>
-      ))}
-    </pre>
+      {/* Only whole lines show, however much the form shrinks the box. */}
+      <pre
+        role="group"
+        aria-label={formMessages().diff}
+        tabIndex={0}
+        className={`${BLOCK} absolute inset-x-0 top-1 h-[calc(100%-8px)] max-h-[round(down,100%-7px,1lh)]`}
+        data-diff
+      >
+        {lines.map((line, at) => (
+          <div key={at} className={COLOURS[line.charAt(0)]}>
+            {line}
+          </div>
+        ))}
+      </pre>
+    </div>
   );
 }
 
@@ -115,7 +121,7 @@ export function ApplyForm({
           role="group"
           aria-label={words.command}
           tabIndex={0}
-          className={`${BLOCK} max-h-[4.5em] flex-none whitespace-pre-wrap wrap-anywhere`}
+          className={`${BLOCK} preview max-h-[3lh] flex-none whitespace-pre-wrap wrap-anywhere`}
           data-command
         >
           <span aria-hidden className="select-none text-mut">
@@ -124,7 +130,7 @@ export function ApplyForm({
           {unbroken(line)}
         </pre>
       )}
-      <p role="alert" className={`${ERROR} max-h-24 flex-none overflow-auto`}>
+      <p role="alert" className={`${ERROR} max-h-[5lh] flex-none overflow-auto`}>
         {error}
       </p>
       <div className="flex flex-none items-center gap-2">
@@ -134,7 +140,7 @@ export function ApplyForm({
           type="submit"
           data-action="apply"
           aria-disabled={!canApply}
-          className="flex-none aria-disabled:opacity-45"
+          className="flex-none"
         >
           {words.apply}
         </Button>

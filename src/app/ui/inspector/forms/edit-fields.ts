@@ -1,4 +1,5 @@
 /** The editable fields of each kind. */
+import { isBuiltInKey } from "../../../../shared/kubernetes/built-in-keys";
 import { isRecord, listIn } from "../../../../shared/data/record";
 import { decodeBase64, encodeBase64 } from "../../../../shared/encoding/base64";
 import {
@@ -251,6 +252,7 @@ const secretDataField: FormField = {
 };
 
 const labelsField = pairsField("labels", "metadata.labels");
+const nodeLabelsField = pairsField("labels", "metadata.labels", false, isBuiltInKey);
 
 const taintsField: FormField = {
   ...listField("taints", "spec.taints", {
@@ -275,7 +277,7 @@ export function editFieldsOf(object: unknown, container = 0): readonly FormField
     case "/Pod":
       return [labelsField];
     case "/Node":
-      return [taintsField, labelsField];
+      return [taintsField, nodeLabelsField];
     case "/Service":
       return serviceFields;
     case "/ConfigMap":

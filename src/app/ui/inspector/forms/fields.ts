@@ -27,6 +27,8 @@ export type Control =
       readonly columns: readonly Column[];
       readonly newRow: readonly string[];
       readonly max?: number;
+      /** Tests a row's first cell. Matching rows are collapsed. */
+      readonly isBuiltIn?: (key: string) => boolean;
     };
 
 export interface FormField {
@@ -68,10 +70,20 @@ export function scalarField(
 const filledRows = (value: Value): Rows => rowsOf(value).filter((row) => row.some(Boolean));
 
 /** A map of strings, such as labels. */
-export function pairsField(id: FieldId, path: string, isMultiline = false): FormField {
+export function pairsField(
+  id: FieldId,
+  path: string,
+  isMultiline = false,
+  isBuiltIn?: (key: string) => boolean,
+): FormField {
   return {
     id,
-    control: { type: "rows", columns: [{ id: "key" }, { id: "value", isMultiline }], newRow: ["", ""] },
+    control: {
+      type: "rows",
+      columns: [{ id: "key" }, { id: "value", isMultiline }],
+      newRow: ["", ""],
+      ...(isBuiltIn && { isBuiltIn }),
+    },
     errorPaths: [path],
     read(object) {
       const map = getAt(object, path);

@@ -1,6 +1,6 @@
 /** A table of inputs, for labels, taints, ports and other lists. */
-import { Plus } from "lucide-react";
-import { useRef, type ReactNode } from "react";
+import { ChevronRight, Plus } from "lucide-react";
+import { useRef, useState, type ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { formMessages } from "../../../i18n/forms";
 import { Button, CloseButton } from "../../components/button";
@@ -56,9 +56,16 @@ const widthOf = ({ format, options }: Column): string =>
   `minmax(0, ${isNumeric(format) ? 2 : options ? 5 : 3}fr)`;
 
 export function RowsControl({ label, control, rows, onChange }: RowsControlProps): ReactNode {
-  const { columns, newRow, max = Infinity } = control;
+  const { columns, newRow, max = Infinity, isBuiltIn } = control;
   const words = formMessages();
   const table = useRef<HTMLDivElement>(null);
+  // Only the first keys count, so that a row does not disappear while its key is typed.
+  const [builtInKeys] = useState(() => rows.map(([key = ""]) => key).filter((key) => isBuiltIn?.(key)));
+  const [isExpanded, setExpanded] = useState(false);
+  const builtIn = rows.filter(
+    (row, at) => builtInKeys.includes(row[0] ?? "") && rows.findIndex(([key]) => key === row[0]) === at,
+  );
+  const shown = [...rows.entries()].filter(([, row]) => isExpanded || !builtIn.includes(row));
   /** Moves the focus, since the pressed button may be gone afterwards. */
   const changeRows = (next: Rows, focused: string): void => {
     flushSync(() => onChange(next));
@@ -70,13 +77,25 @@ export function RowsControl({ label, control, rows, onChange }: RowsControlProps
       className="grid items-start gap-1"
       style={{ gridTemplateColumns: `${columns.map(widthOf).join(" ")} auto` }}
     >
-      {rows.length > 0 &&
+      {builtInKeys.length > 0 && (
+        <Button
+          tone="plain"
+          className="col-span-full justify-self-start px-0"
+          aria-expanded={isExpanded}
+          data-built-in
+          onClick={() => setExpanded(!isExpanded)}
+        >
+          <ChevronRight size={13} className={isExpanded ? "rotate-90" : undefined} aria-hidden />
+          {words.builtInLabels(builtIn.length)}
+        </Button>
+      )}
+      {shown.length > 0 &&
         columns.map(({ id }) => (
           <span key={id} aria-hidden className="truncate text-[11px] text-mut">
             {words.columns[id]}
           </span>
         ))}
-      {rows.map((row, at) => (
+      {shown.map(([at, row]) => (
         <div key={at} className="col-span-full grid grid-cols-subgrid items-start">
           {columns.map((column, i) => (
             <Cell

@@ -7,7 +7,6 @@ import type { CaptionView } from "../../../../scene/model/captions";
 import { objectsMessages } from "../../../i18n/objects";
 import { clearSelection } from "../selection/entity";
 import { useBatches } from "../cards/use-batches";
-import { requestSlowPaint } from "../../store/ticker";
 import { onArrowKey } from "./arrow-keys";
 import { NODE_TYPES } from "./card-node";
 import { elementsOf, type Elements } from "./elements";
@@ -90,10 +89,6 @@ function Flow(props: FlowProps): ReactNode {
     if (lit !== undefined)
       flow.current?.querySelector("button[data-lit]")?.scrollIntoView({ block: "nearest" });
   }, [lit]);
-  // Reposition the action bar when its card moves.
-  useEffect(() => {
-    if (nodes.length > 0) requestSlowPaint();
-  }, [nodes]);
   const words = objectsMessages();
   const minWidth = MIN_WIDTH * zoom;
   const { finders } = layout.columns;
@@ -122,7 +117,6 @@ function Flow(props: FlowProps): ReactNode {
           viewport={viewport}
           onPaneClick={clearSelection}
           onKeyDownCapture={onArrowKey}
-          onTransitionEnd={requestSlowPaint}
           {...READ_ONLY}
         />
       </div>
@@ -156,7 +150,7 @@ export function Graph(props: GraphProps): ReactNode {
   const container = useRef<HTMLDivElement>(null);
   const area = useAvailableArea(container);
   return (
-    <div ref={container} className="objects" onScroll={requestSlowPaint}>
+    <div ref={container} className="objects">
       {area && <Flow {...props} area={area} />}
     </div>
   );

@@ -2,11 +2,16 @@ import { useEffect } from "react";
 import { useNavigation } from "../../store/navigation";
 
 /** Records pod positions just before the view changes, and animates the pods from there. */
-export function usePodFlight(): void {
+export function usePodFlight(isEnabled: boolean): void {
   useEffect(
     () =>
       useNavigation.subscribe(({ diagram: { view } }, { diagram: before }) => {
-        if (view === before.view || view === "sequence" || matchMedia("(prefers-reduced-motion)").matches)
+        if (
+          !isEnabled ||
+          view === before.view ||
+          view === "sequence" ||
+          matchMedia("(prefers-reduced-motion)").matches
+        )
           return;
         const pods = [
           ...document.querySelectorAll("#stage .pod[data-entity]:not([hidden], [data-level=dot])"),
@@ -17,6 +22,6 @@ export function usePodFlight(): void {
           () => undefined,
         );
       }),
-    [],
+    [isEnabled],
   );
 }

@@ -3,11 +3,11 @@ import { Ellipsis } from "lucide-react";
 import { useEffect, useState } from "react";
 import type { MouseEvent, ReactNode } from "react";
 import { firstPart } from "../../../../shared/text/path";
-import { useDrains } from "../../actions/draining";
 import { nameOf } from "../../actions/names";
-import { actionsFor, contextOf, isEnabled, mainActions, perform } from "../../actions/registry";
-import { Button, ignoreDoubleClick } from "../../components/button";
+import { actionsFor, contextOf } from "../../actions/registry";
+import { Button } from "../../components/button";
 import { lazyExtra } from "../../components/lazy-extra";
+import { MainActions } from "../../glossary/main-actions";
 import { text } from "../../../i18n/text";
 import { sceneOf, useCluster } from "../../store/cluster-store";
 import type { ClusterState } from "../../store/cluster-store";
@@ -47,8 +47,6 @@ const About = lazyExtra(async () => (await import("../../glossary/about")).About
 interface LabelOptions {
   /** Uses the longer, plain-language labels. */
   readonly plain?: boolean;
-  /** False omits the name, for entities that already display it. */
-  readonly named?: boolean;
   /** False omits the description. */
   readonly described?: boolean;
 }
@@ -56,10 +54,8 @@ interface LabelOptions {
 export function Actions({
   entity,
   plain = false,
-  named = true,
   described = true,
 }: LabelOptions & { readonly entity: Entity }): ReactNode {
-  useDrains();
   const inspecting = useIsOpen("inspector");
   const context = contextOf(entity);
   const name = nameOf(entity);
@@ -69,27 +65,14 @@ export function Actions({
   };
   return (
     <>
-      {named && (
-        <b className="mono block truncate text-[12.5px]" title={name}>
-          {name}
-        </b>
-      )}
+      <b
+        className="mono overflow-hidden text-ellipsis phone:block phone:text-[12.5px] phone:whitespace-nowrap"
+        title={name}
+      >
+        {name}
+      </b>
       <div className="action-bar">
-        {mainActions(context).map((action) => {
-          const words = plain ? action.plain?.(context) : undefined;
-          return (
-            <Button
-              key={action.buttonKey ?? action.id}
-              data-main={action.id}
-              disabled={!isEnabled(action, context)}
-              aria-label={words ?? action.label(context)}
-              title={action.kubectl?.(context) || action.label(context)}
-              onClick={ignoreDoubleClick(() => perform(action, contextOf(entity)))}
-            >
-              {words ?? (action.main ?? action.label)(context)}
-            </Button>
-          );
-        })}
+        <MainActions entity={entity} plain={plain} />
         {actionsFor(context).length > 0 && (
           <Button icon label={text.selection.more} onClick={more}>
             <Ellipsis size={14} aria-hidden />
@@ -98,7 +81,7 @@ export function Actions({
       </div>
       {/* Loaded lazily, so it goes last: buttons must not shift under the pointer. */}
       {described && !inspecting && entity.kind !== "link" && (
-        <div className="description">
+        <div className="description" role="group" aria-label={name} tabIndex={0}>
           <About key={entity.id} entity={entity} />
         </div>
       )}

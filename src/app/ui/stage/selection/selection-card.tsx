@@ -1,0 +1,33 @@
+/** The selection's description and actions. The card takes the caption's place, so it covers no machine. */
+import type { ReactNode } from "react";
+import { text } from "../../../i18n/text";
+import { CloseButton } from "../../components/button";
+import { keepFocusOnStage } from "../../hooks/focus";
+import { useCluster } from "../../store/cluster-store";
+import { select, useNavigation } from "../../store/navigation";
+import { hasLayer } from "../../store/navigation/layers";
+import { useCardPhase } from "./card-phase";
+import { Actions, viewOf } from "./selection-bar";
+
+/** The inspector has the actions itself, and the others need the map and its caption. */
+const HIDDEN_BY = ["inspector", "create", "cutting"] as const;
+
+export function SelectionCard(): ReactNode {
+  const selected = useNavigation((state) =>
+    HIDDEN_BY.some((name) => hasLayer(state, name)) ? null : state.selected,
+  );
+  const exists = useCluster((state) => viewOf(state, selected)) !== undefined;
+  const { phase } = useCardPhase();
+  if (!selected || !exists || phase === "dismissed") return null;
+  return (
+    <section
+      ref={keepFocusOnStage}
+      className="selection-card"
+      aria-label={text.selection.label}
+      data-brief={phase === "brief" || undefined}
+    >
+      <Actions entity={selected} />
+      <CloseButton small label={text.selection.deselect} onClick={() => select(null)} />
+    </section>
+  );
+}
