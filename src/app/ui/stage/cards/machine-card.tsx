@@ -141,6 +141,10 @@ function PlacedParts({ host, plan }: { readonly host: HostView; readonly plan: C
   });
 }
 
+/** The width of a head with "off" and "reported Ready", and with further signs. */
+const fullStatusWidth = ({ node, faults }: HostView): number =>
+  faults || node?.schedulable === false ? 300 : 262;
+
 const DENSITY = { figures: "full", names: "full", small: "medium", signs: "narrow" } as const;
 
 export const MachineCard = memo(function MachineCard({ id, plan, places }: MachineProps): ReactNode {
@@ -156,7 +160,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
     <span className="status">
       <HostSigns host={host} />
       <MachineVersion host={host} withApi={(parts.get("kube-apiserver")?.w ?? 0) < API_VERSION_WIDTH} />
-      <NodeStatusLabel host={host} quiet={!isStatusInHead} brief={head.w < 260} />
+      <NodeStatusLabel host={host} quiet={!isStatusInHead} brief={head.w < fullStatusWidth(host)} />
     </span>
   );
   return (

@@ -16,6 +16,8 @@ import { useSelected, useTruth } from "../use-scene";
 /** Minimum widths for a component's icon, and for large text. A component that can lead also needs its crown. */
 const WIDTH = { master: { icon: 116, large: 158 }, node: { icon: 106, large: 136 } };
 const LEARNER_LABEL_WIDTH = 140;
+/** Minimum width for the name of etcd's newest entry. */
+const NEWEST_WIDTH = 220;
 /** Minimum width for a state beside the name. */
 const STATE_WIDTH = 190;
 /** Minimum width for naming the component that this one waits for. */
@@ -87,7 +89,7 @@ export const ProcessBox = memo(function ProcessBox({
         {showsCandidate && <em>{text.phone.etcd.candidate}</em>}
         {learner && w >= LEARNER_LABEL_WIDTH && <em>{text.masters.learner}</em>}
         {(learner ?? member) && form !== "signs" && !showsCandidate && (
-          <EtcdLog member={member} learner={learner} withName={w >= STATE_WIDTH} />
+          <EtcdLog member={member} learner={learner} withName={w >= NEWEST_WIDTH} />
         )}
         {!isSlot && children}
         {dead && !learner && process.starting && h <= 40 && w >= STATE_WIDTH && (
