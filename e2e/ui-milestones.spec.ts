@@ -38,7 +38,7 @@ test("a milestone highlights and opens its owner, and the card follows the last 
     "4",
   );
 
-  await page.getByTitle("Deployment zoo").dblclick();
+  await page.getByTitle("Deployment zoo", { exact: true }).dblclick();
   await expect(page.locator("[data-inspector]")).toContainText("zoo");
   await expect(page.locator("[data-milestone]")).toHaveCount(0);
   expect(await layoutProblems(page, ".panels")).toEqual([]);

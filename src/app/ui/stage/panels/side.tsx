@@ -14,7 +14,7 @@ export function Side(): ReactNode {
       className="side"
       data-row={(isRow && !isDocked) || undefined}
       data-docked={isDocked || undefined}
-      style={{ zoom: isDocked ? 1 : sideScale(width) }}
+      style={{ zoom: sideScale(width) }}
     >
       <Ledger isCompact={isRow || isDocked} />
     </aside>

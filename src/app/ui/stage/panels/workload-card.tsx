@@ -1,5 +1,4 @@
 /** The content of a workload's card: its name, its counts and its scaling control, above its milestones. */
-import { clsx } from "clsx";
 import { useState } from "react";
 import type { ReactNode } from "react";
 import { ChevronDown } from "lucide-react";
@@ -50,7 +49,7 @@ export function JobCard({ workload }: OfWorkload): ReactNode {
   return (
     <div className="ledger-head">
       <Title workload={workload} />
-      <p className="truncate text-mut">{text.ledger.job(done, workload.want)}</p>
+      <p className="text-mut">{text.ledger.job(done, workload.want)}</p>
     </div>
   );
 }
@@ -71,7 +70,7 @@ function Summary({ workload, milestones, hidden }: SummaryProps): ReactNode {
     !truth || (believedReady !== reallyReady && believedReady !== milestones.at(-1)?.count);
   const showsGap = gap && gap.name !== (truth ? "running" : "ready") && !(truth && showsReported);
   return (
-    <p hidden={hidden} className={clsx("truncate", gap ? "font-semibold text-gold" : "text-mut")}>
+    <p hidden={hidden} className={gap ? "font-semibold text-gold" : "text-mut"}>
       {truth && (
         <>
           <span data-count="actual">{reallyReady}</span> {counted.running}
