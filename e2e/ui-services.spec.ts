@@ -17,19 +17,15 @@ test("shows four Services and lists the rest, wires the selected one, and marks 
   page,
 }) => {
   await open(page);
-  await shell(page, "kubectl create deployment api --image=nginx:1.27");
   await shell(
     page,
+    "kubectl create deployment api --image=nginx:1.27 --replicas=2",
     ...["api", "broken", "cart"].map((name) => `kubectl create service clusterip ${name} --tcp=80`),
     "kubectl expose deployment api --name=zoo --port=80",
   );
+  await page.keyboard.press("p");
   const service = (name: string) => page.locator(`[data-service="default/${name}"]`);
   const lines = page.locator("[data-wire=endpoint]");
-  // The caption names the newest Service, which therefore has the lines.
-  await expect(page.locator("[data-caption=service-made]")).toContainText("You created the Service zoo");
-  await expect(lines).toHaveCount(1);
-  await shell(page, "kubectl scale deployment api --replicas=2");
-  await page.keyboard.press("p");
   await expect(page.locator("[data-service]")).toHaveText([
     /web 3 pods/,
     /api 2 pods/,

@@ -38,8 +38,8 @@ export function placeCard({ width, height }: Box, area: Box, anchor: Box, avoid:
   return best.card;
 }
 
-/** The ends of the line between a card and its component. */
+/** The ends of the line between a card and its component. It passes below the step number at the side. */
 export function connector(card: Box, anchor: Box): readonly [Point, Point] {
-  const from = nearestPoint(card, centreOf(anchor));
+  const from = nearestPoint(card, [centreOf(anchor)[0], anchor.y + anchor.height - 3]);
   return [from, nearestPoint(anchor, from)];
 }
