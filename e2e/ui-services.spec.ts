@@ -17,15 +17,18 @@ test("shows four Services and lists the rest, wires the selected one, and marks 
   page,
 }) => {
   await open(page);
-  await shell(
-    page,
-    "kubectl create deployment api --image=nginx:1.27 --replicas=2",
-    ...["api", "broken", "cart"].map((name) => `kubectl create service clusterip ${name} --tcp=80`),
-    "kubectl expose deployment api --name=zoo --port=80",
-  );
-  await page.keyboard.press("p");
   const service = (name: string) => page.locator(`[data-service="default/${name}"]`);
   const lines = page.locator("[data-wire=endpoint]");
+  await shell(page, "kubectl create deployment api --image=nginx:1.27 --replicas=2");
+  await shell(page, "kubectl expose deployment api --name=zoo --port=80");
+  await expect(page.locator("[data-caption=service-made]")).toContainText("You created the Service zoo");
+  await expect(lines).toHaveCount(2);
+
+  await shell(
+    page,
+    ...["api", "broken", "cart"].map((name) => `kubectl create service clusterip ${name} --tcp=80`),
+  );
+  await page.keyboard.press("p");
   await expect(page.locator("[data-service]")).toHaveText([
     /web 3 pods/,
     /api 2 pods/,

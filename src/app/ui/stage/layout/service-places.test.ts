@@ -68,6 +68,11 @@ it("wires a Service with the called one's selector too, until requests fail", ()
   expect(summary(serviceRow({ ...scene, traffic }, "", []))).toBe("users>web* db shop");
 });
 
+it("keeps the users' lines while the caption names a Service without pods", () => {
+  const scene = sceneWith([service("empty", { readyEndpoints: 0, pods: [] })]);
+  expect(summary(serviceRow(scene, "", ["default/empty"]))).toBe("users>web* empty");
+});
+
 it("prefers a Service that awaits its address", () => {
   const pending = service("z", { type: "LoadBalancer", external: ["pending"] });
   expect(summary(serviceRow(sceneWith([...FIVE, pending]), "", []))).toBe("users>web* a b z +3");

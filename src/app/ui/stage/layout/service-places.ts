@@ -127,7 +127,8 @@ export function serviceRow(
   const called = services[traffic.service ?? ""];
   const required = new Set([called, ...focused.map(serviceOf)].flatMap((view) => view ?? []));
   const byPriority = [...new Set([...required, ...all.filter(awaitsAddress), ...all])];
-  const wired = focused.map(serviceOf).find(Boolean) ?? called;
+  const [ofSelection, ofCaption] = focused.map(serviceOf);
+  const wired = ofSelection ?? (ofCaption?.readyEndpoints ? ofCaption : called);
   // Services of the same pods share their lines, unless that would hide failing requests.
   const isShared = wired === called && !scene.entry && !traffic.failingIps;
   const sharesLines = ({ namespace, selector }: ServiceView): boolean =>
