@@ -4,7 +4,7 @@ import type { Problem, ProblemKey } from "../../../scene/model/problems";
 import type { WorkloadView } from "../../../scene/model/workloads";
 
 const MILESTONES = ["desired", "created", "scheduled", "running", "ready"] as const;
-export type MilestoneName = (typeof MILESTONES)[number];
+type MilestoneName = (typeof MILESTONES)[number];
 
 /** `surplus` is a pod beyond the desired number, `waiting` one that this step handles next. */
 type SlotState = "done" | "surplus" | "waiting" | "failed" | "empty";
