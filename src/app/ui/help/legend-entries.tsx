@@ -104,7 +104,7 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
   ],
   [
     signs.log,
-    <span key="log" className="log w-8">
+    <span key="log" className="log w-6">
       <i />
       <i className="loose" />
     </span>,

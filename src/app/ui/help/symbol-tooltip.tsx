@@ -10,7 +10,7 @@ const SYMBOLS: Readonly<Record<string, keyof LegendMessages["signs"]>> = {
   ".lead": "crown",
   ".proc.standby": "standby",
   ".proc.dead": "stopped",
-  ".log, .newest": "log",
+  ".log": "log",
   ".lease, .countdown, .timer": "lease",
   ".node-rules": "rules",
   ".cordoned": "cordon",

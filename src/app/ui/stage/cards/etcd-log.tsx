@@ -19,17 +19,11 @@ export function EtcdLog({ member, learner, withName }: EtcdLogProps): ReactNode 
   const newest = withName && !learner && member?.newest;
   // The entries flow from right to left, so that the oldest are clipped first.
   return (
-    <>
-      <span className="log" title="" aria-hidden>
-        {entries?.toReversed().map((state, at) => (
-          <i key={at} className={state} />
-        ))}
-      </span>
-      {newest && (
-        <span className="newest" title="">
-          {newest.kind} {newest.name}
-        </span>
-      )}
-    </>
+    <span className="log" title="" aria-hidden>
+      {newest && <span className="newest">{`${newest.kind} ${newest.name}`}</span>}
+      {entries?.toReversed().map((state, at) => (
+        <i key={at} className={state} />
+      ))}
+    </span>
   );
 }

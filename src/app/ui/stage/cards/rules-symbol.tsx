@@ -20,7 +20,7 @@ export function RulesSymbol({ host, rect }: RulesSymbolProps): ReactNode {
   return (
     <button
       type="button"
-      className={clsx("node-rules", selected && "selected")}
+      className={clsx("proc node-rules", selected && "selected")}
       style={rect && styleOf(rect)}
       hidden={!rect}
       data-entity={symbolMark("rules", host)}

@@ -123,7 +123,7 @@ export function masterPlan(w: number, detail: Detail, cloud: boolean, forPods: n
   const h = forPods === 0 ? end : end + forPods + (isBeside ? -MIN_RUNTIME_HEIGHT : PAD);
   const plan = { form, w, h, head, tray, parts: new Map(parts) };
   // System pods can run on any master.
-  if (forPods === 0) return { ...plan, pods: { ...tray, x: w / 2 + 3 } };
+  if (forPods === 0) return { ...plan, pods: { ...tray, x: w / 2 + 6, w: tray.w - 3 } };
   const below = rect(PAD, end, w - 2 * PAD, forPods);
   if (w < MIN_CARD_WIDTH.worker || form === "signs") return { ...plan, pods: below };
   return withRuntime(plan, isBeside ? rect(partsWidth, PAD, w - partsWidth - PAD, h - 2 * PAD) : below);
