@@ -87,7 +87,7 @@ function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
   const placed = (...rects: readonly Rect[]): Parts =>
     names.flatMap((name, at) => (rects[at] ? [[name, rects[at]]] : []));
   if (w < TWO_COLUMN_WIDTH.master) {
-    const head = rect(0, 0, w, 30);
+    const head = rect(0, 0, w, detail === "tight" ? 28 : 30);
     if (detail === "tight") return { form: "signs", head, parts: signsIn(names, rect(5, 28, w - 10, 29)) };
     return { form: "small", head, parts: names.map((name, at) => [name, rect(4, 30 + at * 27, w - 8, 24)]) };
   }
