@@ -134,7 +134,7 @@ function deletion(pods: readonly string[], pod: Pod, change: ObjectFact): Senten
   const seconds = pod.metadata.deletionGracePeriodSeconds ?? 0;
   if (disruption?.reason === "EvictionByEvictionAPI")
     return makeSentence("pods-moved-on", { pods, host, isBare: !controllerOf(pod) }, 1, about);
-  const byYou = change.user === "kubernetes-admin";
+  const byYou = isByYou(change);
   // A controller is cleaning up a pod that is not running.
   if (seconds === 0 && !byYou) return undefined;
   return makeSentence("pods-deleted", { pods, seconds, byYou, ...byController(change) }, 1, about);
@@ -294,12 +294,14 @@ function replicaSetChange(prev: ReplicaSet | undefined, next: ReplicaSet | undef
   return before === want ? undefined : makeSentence("replicaset-scaled", { name, want, before }, 1, [uid]);
 }
 
+const isByYou = ({ user }: Pick<ObjectFact, "user">): boolean => user === "kubernetes-admin";
+
 function serviceChange(
   prev: Service | undefined,
   next: Service | undefined,
-  { user }: ObjectFact,
+  change: ObjectFact,
 ): Sentence | undefined {
-  if (next !== undefined && prev === undefined && !user.startsWith("system:")) {
+  if (next !== undefined && prev === undefined && isByYou(change)) {
     const { name, namespace } = next.metadata;
     const labels = Object.entries(next.spec.selector ?? {}).map(([key, value]) => `${key}=${value}`);
     return makeSentence("service-made", { name, selector: labels.join(", ") }, 1, [`${namespace}/${name}`]);
