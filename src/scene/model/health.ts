@@ -56,7 +56,7 @@ export interface TrafficView {
   readonly hasRecovered?: true;
   /** The addresses at which recent requests failed, usually those of pods; absent if there are none. */
   readonly failingIps?: readonly string[];
-  /** Set if none of the latest requests succeeded. */
+  /** Set if all requests of the last 10 s failed, or the last 12 of them. */
   readonly isDown?: true;
   /** NetworkPolicies that block all user traffic; empty while any gets through. */
   readonly shutOutBy: readonly string[];
