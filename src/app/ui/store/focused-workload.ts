@@ -23,7 +23,7 @@ function lastActedOn(
     const name = action.key === "scale" || action.key === "image" ? action.values.name : undefined;
     const named = own.filter((workload) => workload.name === name);
     if (named.length === 1) return named[0]?.id;
-    for (const { about } of story.filter((caption) => caption.at >= at)) {
+    for (const { about } of story.filter((caption) => caption.at >= at && caption.at <= scene.time)) {
       const found = about.map((id) => workloadOf(scene, id)).find(isFollowed);
       if (found) return found.id;
     }
@@ -42,10 +42,17 @@ export function useFocusedWorkload(): string {
   const scene = useCluster(sceneOf);
   const ids = useCluster((state) => listsOf(state).workloads);
   const marks = useCluster((state) => state.clock.marks);
+  // While the past is displayed, later actions have not happened yet.
+  const pastCount = useCluster(
+    (state) => marks.findLastIndex(({ at }) => at <= (sceneOf(state)?.time ?? 0)) + 1,
+  );
   const story = useCluster((state) => state.story);
   const unselected = useMemo(
-    () => scene && (lastActedOn(scene, marks, story) ?? ids.find((id) => isFollowed(scene.workloads[id]))),
-    [scene, ids, marks, story],
+    () =>
+      scene &&
+      (lastActedOn(scene, marks.slice(0, pastCount), story) ??
+        ids.find((id) => isFollowed(scene.workloads[id]))),
+    [scene, ids, marks, pastCount, story],
   );
   return selected ?? unselected ?? "";
 }

@@ -1,7 +1,8 @@
 /** Decides how long the selection's card keeps the caption's place. */
 import { create } from "zustand";
-import { currentScene, useCluster } from "../../store/cluster-store";
+import { currentScene } from "../../store/cluster-store";
 import { useNavigation } from "../../store/navigation";
+import { onAction } from "../../store/on-action";
 import { isUserInteracting } from "../camera/user-activity";
 
 /** `described`: in place of the caption. `brief`: only the actions, beside the caption. */
@@ -21,8 +22,7 @@ function trackSelection(): () => void {
   const selectedAt = performance.now();
   let beat = beatId();
   let hasActed = false;
-  const stop = useCluster.subscribe(({ clock }, before) => {
-    if (clock.marks.length <= before.clock.marks.length) return;
+  const stop = onAction(() => {
     hasActed = true;
     beat = beatId();
     if (useCardPhase.getState().phase === "described") enter("brief");
@@ -34,7 +34,7 @@ function trackSelection(): () => void {
         enter("dismissed");
     } else if (
       performance.now() - selectedAt > MIN_READING_MS &&
-      !document.querySelector(".selection-card:hover")
+      !document.querySelector(".selection-card:is(:hover, :focus-within)")
     )
       enter("brief");
   }, POLL_MS);
