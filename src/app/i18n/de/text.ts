@@ -240,6 +240,7 @@ export const text: Translations["text"] = {
     lookInside: "Hineinsehen",
     sendRequest: "Anfrage senden",
     sendUsers: "Nutzer hierher schicken",
+    usersAlreadyHere: "Die Nutzer schicken ihre Anfragen schon hierher",
     followIt: "Verfolgen",
     followItHint: "Deine letzte Aktion durch die Komponenten verfolgen",
     bind: "Binden an…",

@@ -239,6 +239,7 @@ export const text = {
     lookInside: "Look inside",
     sendRequest: "Send a request",
     sendUsers: "Send users here",
+    usersAlreadyHere: "Users already send their requests here",
     followIt: "Follow it",
     followItHint: "Follow your last action through the components",
     bind: "Bind to…",

@@ -37,7 +37,9 @@ export const sendUsersAction: Action = {
   group: "selected",
   label: () => text.menu.sendUsers,
   main: () => text.menu.sendUsers,
-  shown: (context) => sendUsersCommand(context) !== undefined && !isCalledAlready(context),
+  isMain: (context) => !isCalledAlready(context),
+  shown: (context) => sendUsersCommand(context) !== undefined,
+  disabledReason: (context) => (isCalledAlready(context) ? text.menu.usersAlreadyHere : undefined),
   perform: (context) => {
     const command = sendUsersCommand(context);
     if (command) attempt(text.menu.sendUsers, run(command));

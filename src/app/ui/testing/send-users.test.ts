@@ -101,9 +101,12 @@ describe("in a cluster with idle users", () => {
     sendUsers("shop/store");
     const { traffic, problems, services } = builder.snapshot();
     expect(traffic).toMatchObject({ service: "shop/store", target: "shop/store", okShare: 1, lastError: "" });
-    const isOffered = (id: string) =>
-      sendUsersAction.shown?.({ scene: builder.snapshot(), entity: { kind: "service", id } });
-    expect(["shop/store", "default/web"].map(isOffered)).toEqual([false, true]);
+    const stateOf = (id: string) => {
+      const context = { scene: builder.snapshot(), entity: { kind: "service", id } } as const;
+      return [sendUsersAction.shown?.(context), sendUsersAction.disabledReason?.(context)];
+    };
+    expect(stateOf("shop/store")).toEqual([true, "Users already send their requests here"]);
+    expect(stateOf("default/web")).toEqual([true, undefined]);
     expect(problems.map(({ key }) => key)).not.toContain("requests");
     expect(whyUsers()).toMatchObject([{ key: "users-served" }]);
     expect(wires()).toEqual(["users>shop/store"]);
