@@ -56,6 +56,7 @@ function Controls({ missing }: Pick<ChecklistView, "missing">): ReactNode {
     <footer>
       <p>{next && (isRunning || present) && nextStartText(next)}</p>
       <Button
+        tone="filled"
         data-action="start-rest"
         data-running={isRunning}
         disabled={!next}
@@ -64,6 +65,7 @@ function Controls({ missing }: Pick<ChecklistView, "missing">): ReactNode {
         {isRunning ? words.pause : words.startRest}
       </Button>
       <Button
+        tone="filled"
         data-action="clear"
         title={words.clearHint}
         disabled={!hasActed}
@@ -102,7 +104,7 @@ export function ChecklistPanel(): ReactNode {
         <span className="sr-only" aria-live="polite">
           {progress}
         </span>
-        <Button aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>
+        <Button tone="filled" aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>
           {progress} <span aria-hidden>{expanded ? "▾" : "▸"}</span>
         </Button>
       </header>

@@ -20,7 +20,7 @@ function BareButton({ label, ...rest }: BareButtonProps): ReactNode {
 }
 
 interface ButtonProps extends BareButtonProps {
-  readonly tone?: "normal" | "primary" | "plain";
+  readonly tone?: "normal" | "primary" | "filled" | "plain";
   /** A square button for an icon. */
   readonly icon?: boolean;
   /** Reduces an icon button to the minimum target size. */

@@ -7,7 +7,7 @@ import { Button, ignoreDoubleClick } from "../components/button";
 import { useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 
-/** `plain` uses the longer, plain-language labels. */
+/** `plain` uses the longer, plain-language labels, on unfilled buttons. */
 export function MainActions({
   entity,
   plain,
@@ -29,6 +29,8 @@ export function MainActions({
     return (
       <Button
         key={action.buttonKey ?? action.id}
+        tone={plain ? "normal" : "filled"}
+        className={plain ? undefined : "font-semibold"}
         data-main={action.id}
         // Not `disabled`, which would drop the keyboard's focus.
         aria-disabled={!isEnabled(action, context)}

@@ -100,7 +100,7 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
           {host.processes.map((process) => (
             <Button
               key={process.id}
-              className="border-transparent bg-card2 text-ink"
+              tone="filled"
               data-process={process.id}
               data-actual={process.frozen ? "frozen" : process.alive ? "on" : "off"}
               onClick={(event) => openFrom(event, { kind: "process", id: process.id })}

@@ -142,13 +142,13 @@ function Greeting(): ReactNode {
       <div>{greeting}</div>
       <button
         type="button"
-        className="btn invitation"
+        className="btn filled invitation"
         onClick={ignoreDoubleClick(() => attempt(text.menu.powerOff, run({ type: "power-off", host })))}
       >
         {invitation}
       </button>
       {!twin && isScalable(workload.kind) && (
-        <Button className="invitation" onClick={ignoreDoubleClick(() => scaleBy(workload, 1))}>
+        <Button tone="filled" className="invitation" onClick={ignoreDoubleClick(() => scaleBy(workload, 1))}>
           {text.story.addPod}
         </Button>
       )}

@@ -20,7 +20,7 @@ export function useCanOfferCourse(): boolean {
   return !useUi((state) => state.present) && !embedded && !hasSidePanel;
 }
 
-export function CourseOffer({ tone }: { readonly tone: "normal" | "primary" }): ReactNode {
+export function CourseOffer({ tone }: { readonly tone: "filled" | "primary" }): ReactNode {
   if (!useCanOfferCourse()) return null;
   return (
     <Button tone={tone} className="course-offer" title={text.story.courseHint} onClick={startCourse}>

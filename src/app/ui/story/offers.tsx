@@ -94,11 +94,11 @@ export function Offers(): ReactNode {
     <div className="offers" role="group" aria-label={text.story.offers}>
       {showsRepair && <RepairOffer />}
       {offers.map(({ label, act }) => (
-        <Button key={label} onClick={ignoreDoubleClick(() => attempt(label, act()))}>
+        <Button key={label} tone="filled" onClick={ignoreDoubleClick(() => attempt(label, act()))}>
           {label}
         </Button>
       ))}
-      {showsCourse && count < MAX_OFFERS && <CourseOffer tone="normal" />}
+      {showsCourse && count < MAX_OFFERS && <CourseOffer tone="filled" />}
     </div>
   );
 }

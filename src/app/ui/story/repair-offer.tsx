@@ -17,5 +17,11 @@ export function RepairOffer(): ReactNode {
     const action = firstRepairAction(useCluster.getState());
     if (action) perform(action);
   };
-  return label && <Button onClick={ignoreDoubleClick(repair)}>{label}</Button>;
+  return (
+    label && (
+      <Button tone="filled" onClick={ignoreDoubleClick(repair)}>
+        {label}
+      </Button>
+    )
+  );
 }

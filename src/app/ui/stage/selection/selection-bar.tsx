@@ -13,6 +13,7 @@ import { sceneOf, useCluster } from "../../store/cluster-store";
 import type { ClusterState } from "../../store/cluster-store";
 import type { Entity } from "../../store/entity-mark";
 import { openMenu, useIsOpen, useNavigation } from "../../store/navigation";
+import { onAction } from "../../store/on-action";
 
 /** The view that the action labels depend on; undefined if the entity is gone. */
 export function viewOf(state: ClusterState, entity: Entity | null): object | undefined {
@@ -74,7 +75,7 @@ export function Actions({
       <div className="action-bar">
         <MainActions entity={entity} plain={plain} />
         {actionsFor(context).length > 0 && (
-          <Button icon label={text.selection.more} onClick={more}>
+          <Button icon tone={plain ? "normal" : "filled"} label={text.selection.more} onClick={more}>
             <Ellipsis size={14} aria-hidden />
           </Button>
         )}
@@ -92,13 +93,7 @@ export function Actions({
 /** True from the user's next action on, until something is selected again. */
 function useHasActedOn(selected: Entity | null): boolean {
   const [actedOn, setActedOn] = useState<Entity | null>(null);
-  useEffect(
-    () =>
-      useCluster.subscribe(({ clock }, before) => {
-        if (clock.marks.length > before.clock.marks.length) setActedOn(selected);
-      }),
-    [selected],
-  );
+  useEffect(() => onAction(() => setActedOn(selected)), [selected]);
   return selected !== null && actedOn === selected;
 }
 
