@@ -1,29 +1,38 @@
 /** Short reasons why a workload's pods do not reach a milestone. */
+import type { HostView } from "../../scene/model/hosts";
 import type { PodView } from "../../scene/model/pods";
 import type { Problem } from "../../scene/model/problems";
 import { problemText } from "./problems";
+import { schedulerReasons } from "./refusal";
 import { text } from "./text";
 
+type Hosts = Readonly<Record<string, HostView>>;
+
 /**
- * Shortens the scheduler's `0/6 nodes are available: 3 Insufficient cpu, 3 node(s) had untolerated taint(s). …`
- * to its reasons. The masters' taints reject nearly every pod, so they are listed only if nothing else does.
+ * Shortens the scheduler's `0/6 nodes are available: 3 Insufficient cpu, 3 node(s) had untolerated taint(s). …`.
+ * The masters' taints reject nearly every pod, so taints are listed only if a worker has one, or nothing else rejects.
  */
-function schedulingReasons(message: string, masters: number): string {
-  const list = /^0\/\d+ nodes are available: (.*?)\.(?: |$)/.exec(message)?.[1] ?? message;
-  const all = list.split(/, (?=\d)/);
-  const others = all.filter((reason) => !reason.startsWith(`${masters} node(s) had untolerated taint`));
+function pendingReason(message: string, hosts: Hosts): string {
+  const all = schedulerReasons(message)
+    .replace(/^0\/\d+ nodes are available: |\.$/g, "")
+    .split(/, (?=\d)/);
+  const hasTaintedWorker = Object.values(hosts).some(
+    ({ kind, node }) =>
+      kind === "worker" && node?.taints.some((taint) => !taint.endsWith(":PreferNoSchedule")),
+  );
+  const others = all.filter((reason) => hasTaintedWorker || !reason.includes("untolerated taint"));
   return (others.length > 0 ? others : all).map((reason) => reason.replace(/^\d+ (?=[A-Z])/, "")).join(", ");
 }
 
-function podReason({ node, look, status, why, unresponsive, shortName }: PodView, masters: number): string {
-  if (node === "") return schedulingReasons(why, masters);
+function podReason({ node, look, status, why, unresponsive, shortName }: PodView, hosts: Hosts): string {
+  if (node === "") return pendingReason(why, hosts);
   if (look === "crash") return status;
   // A probe's message continues with the whole request and response.
   return unresponsive && why === "" ? `${shortName}: ${text.pod.unresponsive}` : why.replace(/:.*/s, "");
 }
 
-export function milestoneReason(cause: Problem | PodView, masters: number): string {
-  if ("uid" in cause) return podReason(cause, masters);
+export function milestoneReason(cause: Problem | PodView, hosts: Hosts): string {
+  if ("uid" in cause) return podReason(cause, hosts);
   if (cause.key === "create-failed" && cause.message)
     return cause.message.replace(/^.* is forbidden: |, requested: .*$/g, "");
   // A control plane component blocks a step only if it runs on no master.

@@ -55,6 +55,7 @@ export const legend: LegendMessages = {
     uninitialized: "Für Pods gesperrt, bis der Cloud-Controller den Node eingerichtet hat",
     cordon: "Gesperrt (Cordon) für neue Pods",
     off: "Kein Strom: Die Maschine ist schraffiert. Ein Klick schaltet sie ein.",
+    reportedReady: "Die Maschine steht still, aber ihr Node ist noch als Ready gemeldet",
     slowDisk: "Eine langsame Platte",
     meter:
       "Angeforderte CPU oder angeforderter Speicher, ein Abschnitt je Pod. " +
@@ -92,6 +93,7 @@ export const legend: LegendMessages = {
     scheduled: { name: "Eingeplant", means: "Erstellte Pods, die einen Node haben" },
     running: { name: "Laufend", means: "Eingeplante Pods, deren Container laufen" },
     ready: { name: "Bereit", means: "Laufende Pods, die antworten und ihre Readiness-Probes bestehen" },
+    actual: { name: "Erreichbar", means: "Pods, die wirklich bereit sind und antworten, auch beim Beenden" },
     believed: { name: "Gemeldet", means: "Wie viele bereit sind, soweit der Cluster weiß" },
     budget: {
       name: "Budget",

@@ -52,6 +52,7 @@ export const legend = {
     uninitialized: "Tainted until the cloud controller manager initializes the node",
     cordon: "Cordoned: no new pods are scheduled here",
     off: "Powered off: the machine is hatched. Click to power it on.",
+    reportedReady: "The machine has stopped, but its Node is still reported as Ready",
     slowDisk: "A slow disk",
     meter:
       "Requested CPU or memory, with a segment for each pod. " +
@@ -89,6 +90,7 @@ export const legend = {
     scheduled: { name: "Scheduled", means: "Created pods that have a node" },
     running: { name: "Running", means: "Scheduled pods whose containers are running" },
     ready: { name: "Ready", means: "Running pods that respond and pass their readiness probes" },
+    actual: { name: "Responding", means: "Pods that are actually ready and respond, even if terminating" },
     believed: { name: "Reported", means: "The number of pods that the API reports as ready" },
     budget: { name: "Budget", means: "A PodDisruptionBudget: evictions must leave this many pods ready" },
     term: { name: "term", means: "Increases with each etcd leader election" },

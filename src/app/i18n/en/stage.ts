@@ -58,6 +58,7 @@ export const stage = {
     off: "off",
     reportedReady: "reported Ready",
     maybeReady: "Ready?",
+    newestWrite: (object: string) => `Newest write: ${object}`,
     noPower: "no power",
     lease: (seconds: number) => (seconds > 0 ? `lease ${seconds} s` : "lease expired"),
     eviction: (seconds: number) => (seconds > 0 ? `evicted in ${seconds} s` : "evicted now"),
@@ -186,6 +187,7 @@ export const stage = {
       scheduled: "scheduled",
       running: "running",
       ready: "ready",
+      responding: "responding",
       reported: "reported",
     },
     phrase: (milestone: string, count: number, owner: string) =>
@@ -213,8 +215,9 @@ export const stage = {
     more: (name: string) => `Scale ${name} up`,
     wantField: (name: string) => `Desired replicas of ${name}`,
     revisions: (old: number, current: number) => `Rollout: ${old} old, ${current} new`,
-    bounds: (max: number, min: number) => `at most ${max} total · at least ${min} available`,
+    newImage: "New:",
+    maxTotal: (count: number) => `At most ${plural(count, "pod")}`,
+    minAvailable: (count: number) => `At least ${count} available`,
     image: "Click to change the image",
-    pods: (count: number) => plural(count, "pod"),
   },
 };

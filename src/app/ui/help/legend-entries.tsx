@@ -127,6 +127,7 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
       <Power size={14} strokeWidth={3} />
     </span>,
   ],
+  [signs.reportedReady, text.stage.maybeReady],
   ...FAULT_SIGNS.map(([fault, Sign]): Entry => [
     faultMessages()[fault].sign,
     <Sign key={fault} size={16} className="text-gold" />,

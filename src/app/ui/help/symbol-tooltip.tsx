@@ -14,6 +14,7 @@ const SYMBOLS: Readonly<Record<string, keyof LegendMessages["signs"]>> = {
   ".lease, .countdown, .timer": "lease",
   ".node-rules": "rules",
   ".cordoned": "cordon",
+  ".word[data-outdated]": "reportedReady",
   ".ticks": "restarts",
   ".pod .sign": "letter",
   ".just-left": "left",

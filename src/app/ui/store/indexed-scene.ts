@@ -178,8 +178,28 @@ function applyHosts(scene: MutableScene, lists: SceneLists, delta: SceneDelta): 
   if (applyTo(scene.hosts, delta.upsert.hosts, delta.remove.hosts)) listHosts(scene, lists);
 }
 
+/** The number of deltas that have changed a scene's pods. */
+const podChanges = new WeakMap<MutableScene, number>();
+
+/** Returns a selector for these pods. It looks them up only after a pod has changed, and keeps an equal result. */
+export function podsSelector(
+  uids: readonly string[],
+): (scene: MutableScene | null | undefined) => readonly PodView[] {
+  let seen: readonly [MutableScene, number | undefined] | undefined;
+  let pods = NO_PODS;
+  return (scene) => {
+    if (!scene) return NO_PODS;
+    if (seen?.[0] === scene && seen[1] === podChanges.get(scene)) return pods;
+    seen = [scene, podChanges.get(scene)];
+    const next = uids.map((uid) => scene.pods[uid]).filter((pod) => pod !== undefined);
+    if (next.length !== pods.length || next.some((pod, at) => pod !== pods[at])) pods = next;
+    return pods;
+  };
+}
+
 function applyPods(scene: MutableScene, lists: SceneLists, delta: SceneDelta): void {
   if (delta.upsert.pods === undefined && delta.remove.pods === undefined) return;
+  podChanges.set(scene, (podChanges.get(scene) ?? 0) + 1);
   const dirty = new Map<string, Map<string, PodView>>();
   const groupOf = (host: string): Map<string, PodView> => {
     let group = dirty.get(host);

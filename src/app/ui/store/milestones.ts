@@ -75,56 +75,78 @@ function blockersOf(
       problems.find(({ key, values, subject }) =>
         key === "pods"
           ? isIncomplete && values.cause === "terminating" && pods.includes(subject.id)
-          : subject.id === id && key !== "updating",
+          : key === "create-failed" && subject.id === id,
       ),
     scheduled: outageOf(problems, ["kube-scheduler"]),
   };
 }
 
-/** @param truth false to use only what the API reports. `problems` must be the matching list */
+export interface Tally {
+  /** The pods that are neither terminating nor finished, by the index of their last milestone. */
+  readonly byProgress: readonly (readonly PodView[])[];
+  /** The number of pods above which further ones are surplus. */
+  readonly limit: number;
+  readonly rows: readonly Pick<Milestone, "name" | "count" | "isGap">[];
+}
+
+/** Counts in one pass, which is all that a collapsed card needs. @param truth false to use only the API's data */
+export function tallyOf(workload: WorkloadView, pods: readonly PodView[], truth: boolean): Tally {
+  const { want, kind, rolling, maxTotal } = workload;
+  const byProgress = MILESTONES.map((): PodView[] => []);
+  for (const pod of pods)
+    if (pod.look !== "terminating" && pod.phase !== "Succeeded" && pod.phase !== "Failed")
+      byProgress[progressOf(pod, truth)]?.push(pod);
+  const reached = (at: number): number => byProgress.slice(at).reduce((sum, { length }) => sum + length, 0);
+  // A rollout may exceed the desired number. A DaemonSet's surge is at most one pod on each node.
+  const surges = kind === "DaemonSet" && byProgress.flat().some(({ revision }) => revision);
+  const limit = rolling ? maxTotal : surges ? 2 * want : want;
+  const created = reached(1);
+  const gap =
+    created >= want && created <= limit ? MILESTONES.findIndex((_, at) => reached(at) < created) : 1;
+  const rows = MILESTONES.map((name, at) => ({
+    name,
+    count: at === 0 ? want : reached(at),
+    isGap: at === gap,
+  }));
+  return { byProgress, limit, rows };
+}
+
+/** @param problems the reported ones, if the tally uses only the API's data */
 export function milestonesOf(
   workload: WorkloadView,
-  allPods: readonly PodView[],
+  { byProgress, limit, rows }: Tally,
   problems: readonly Problem[],
-  truth: boolean,
 ): readonly Milestone[] {
-  const { want, kind, rolling, maxTotal } = workload;
-  const pods = allPods
-    .filter(({ look, phase }) => look !== "terminating" && phase !== "Succeeded" && phase !== "Failed")
-    .map((pod) => {
-      const progress = progressOf(pod, truth);
-      return { pod, progress, cause: progress < 4 ? podCauseOf(pod, progress, problems) : undefined };
-    })
+  const created = rows[1]?.count ?? 0;
+  const total = Math.max(workload.want, created);
+  const causeOf = (pod: PodView, progress: number): Milestone["cause"] =>
+    progress < 4 ? podCauseOf(pod, progress, problems) : undefined;
+  const slotted = (total > MAX_SLOTS ? [] : byProgress)
+    .flatMap((pods, progress) => pods.map((pod) => ({ pod, progress, cause: causeOf(pod, progress) })))
     .toSorted(
       (a, b) =>
         b.progress - a.progress || Number(a.pod.revision === "new") - Number(b.pod.revision === "new"),
     );
-  // A rollout may exceed the desired number. A DaemonSet's surge is at most one pod on each node.
-  const surges = kind === "DaemonSet" && pods.some(({ pod }) => pod.revision);
-  const limit = rolling ? maxTotal : surges ? 2 * want : want;
-  const counts = MILESTONES.map((_, at) => (at === 0 ? want : pods.filter((p) => p.progress >= at).length));
-  const isCreated = pods.length >= want && pods.length <= limit;
-  const gap = isCreated ? counts.findIndex((count, at) => at > 1 && count < pods.length) : 1;
-  const total = Math.max(want, pods.length);
-  const blockers = blockersOf(workload, pods.length < want, problems);
-  return MILESTONES.map((name, at) => {
-    const waiting = pods.filter(({ progress }) => progress === at - 1);
+  const blockers = blockersOf(workload, created < workload.want, problems);
+  return rows.map(({ name, count, isGap }, at) => {
+    const waiting = byProgress[at - 1] ?? [];
     const stateOf = (slot: number): SlotState => {
-      const { progress = 0, cause } = pods[slot] ?? {};
+      const { progress = 0, cause } = slotted[slot] ?? {};
       if (progress >= at) return slot >= limit && at > 0 ? "surplus" : "done";
       return cause ? "failed" : progress === at - 1 ? "waiting" : "empty";
     };
+    const blocked = waiting.find((pod) => causeOf(pod, at - 1));
     return {
       name,
-      count: counts[at] ?? 0,
+      count,
       total,
-      isGap: at === gap,
-      slots: Array.from({ length: total > MAX_SLOTS ? 0 : at === 0 ? want : total }, (_, slot) => ({
+      isGap,
+      slots: Array.from({ length: total > MAX_SLOTS ? 0 : at === 0 ? count : total }, (_, slot) => ({
         state: stateOf(slot),
-        revision: at === 0 ? undefined : pods[slot]?.pod.revision,
+        revision: at === 0 ? undefined : slotted[slot]?.pod.revision,
       })),
-      waiting: waiting.map(({ pod }) => pod),
-      cause: blockers[name] ?? waiting.find(({ cause }) => cause)?.cause,
+      waiting,
+      cause: blockers[name] ?? (blocked && causeOf(blocked, at - 1)),
     };
   });
 }

@@ -7,7 +7,8 @@ import { ClusterHarness } from "../../../testing/harness/cluster-harness";
 import { PageTerminal } from "../../../testing/harness/page-terminal";
 import { captionToString } from "../../i18n/captions";
 import { milestoneReason } from "../../i18n/milestones";
-import { milestonesOf } from "../store/milestones";
+import { applyDelta, fromSnapshot, podsSelector } from "../store/indexed-scene";
+import { milestonesOf, tallyOf } from "../store/milestones";
 
 const WEB = "Deployment/default/web";
 
@@ -17,14 +18,14 @@ function start() {
   const terminal = new PageTerminal(harness.cluster, "test");
   /** The five counts. The highlighted one is in brackets, and a reason follows its count. */
   function card(truth = true, id = WEB): string {
-    const { workloads, pods, problems, reportedProblems } = builder.snapshot();
+    const { hosts, workloads, pods, problems, reportedProblems } = builder.snapshot();
     const workload = workloads[id];
     if (!workload) throw new Error(`no ${id}`);
     const own = workload.pods.flatMap((uid) => pods[uid] ?? []);
-    return milestonesOf(workload, own, truth ? problems : reportedProblems, truth)
+    return milestonesOf(workload, tallyOf(workload, own, truth), truth ? problems : reportedProblems)
       .map(
         ({ count, isGap, cause }) =>
-          (isGap ? `[${count}]` : count) + (cause ? ` (${milestoneReason(cause, 1)})` : ""),
+          (isGap ? `[${count}]` : count) + (cause ? ` (${milestoneReason(cause, hosts)})` : ""),
       )
       .join(" ");
   }
@@ -65,6 +66,12 @@ it.each([
   ["set image deploy/web '*=missing'", /^3 4 4 \[3\] \((ErrImagePull|ImagePullBackOff)\) 3$/],
   [`patch deploy/web --type json -p '${PROBE}'`, /^3 4 4 4 \[3\] \(Readiness probe failed\)$/],
   [
+    "taint node master-1 node-role.kubernetes.io/control-plane-; kubectl taint node worker-1 gpu:NoSchedule; " +
+      "kubectl set resources deploy/web --requests cpu=99 --limits cpu=99",
+    /^3 4 \[3\] \(1 node\(s\) had untolerated taint\(s\), Insufficient cpu\) 3 3$/,
+  ],
+  ["rollout pause deploy/web; kubectl set image deploy/web '*=missing'", /^3 3 3 3 3$/],
+  [
     "create quota q --hard pods=3; sleep 5; kubectl scale deploy/web --replicas 4",
     /^4 \[3\] \(exceeded quota: q\) 3 3 3$/,
   ],
@@ -91,6 +98,18 @@ it("counts a dead worker's pod as running only in the API's data, and names a st
   harness.do({ type: "stop-component", host: "master-1", component: "etcd" });
   harness.run(30 * SECOND);
   expect(card()).toMatch(/^4 \(etcd has no quorum/);
+});
+
+it("selects the same list of pods until one of them changes", () => {
+  const indexed = fromSnapshot(start().builder.snapshot());
+  const [own, other] = Object.values(indexed.scene.pods);
+  if (!own || !other) throw new Error("no pods");
+  const select = podsSelector([own.uid]);
+  const first = select(indexed.scene);
+  applyDelta(indexed, { time: 1, upsert: { pods: [{ ...other, restarts: 1 }] }, remove: {} });
+  expect(select(indexed.scene)).toBe(first);
+  applyDelta(indexed, { time: 2, upsert: { pods: [{ ...own, restarts: 2 }] }, remove: {} });
+  expect(select(indexed.scene)).toEqual([{ ...own, restarts: 2 }]);
 });
 
 it("counts the pods of a StatefulSet and a DaemonSet", () => {

@@ -17,7 +17,7 @@ export function EtcdLog({ member, learner, withName }: EtcdLogProps): ReactNode 
       )
     : member?.log.slice(-ENTRIES.member).map(({ committed }) => (committed ? undefined : "loose"));
   const newest = withName && !learner && member?.newest;
-  // The entries flow from right to left, so that the oldest are clipped first.
+  // The entries flow from right to left, so that the oldest are clipped first. The button's description has `newest`.
   return (
     <span className="log" title="" aria-hidden>
       {newest && <span className="newest">{`${newest.kind} ${newest.name}`}</span>}

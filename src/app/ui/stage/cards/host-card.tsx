@@ -28,7 +28,7 @@ export const nodeStatusText = (host: HostView): string => host.node?.word ?? "Un
 const useIsUnregistered = (host: HostView): boolean =>
   useCluster((state) => state.config.empty === true) && !host.node;
 
-/** Node status as in the API. `quiet` hides it while Ready. In a twin, a managed master has no Node. */
+/** Node status as in the API. `quiet` hides it while truly Ready. In a twin, a managed master has no Node. */
 export function NodeStatusLabel({
   host,
   quiet,
@@ -48,7 +48,7 @@ export function NodeStatusLabel({
     );
   return (
     !isManaged &&
-    !(quiet && (word === "Ready" || isUnregistered)) && (
+    !(quiet && !isOutdated && (word === "Ready" || isUnregistered)) && (
       <span
         className="word"
         data-word={word}
@@ -110,7 +110,7 @@ function PowerButton({ host }: HostProps): ReactNode {
     <button
       type="button"
       className="no-power"
-      aria-label={text.menu.powerOn}
+      aria-label={`${text.stage.off}: ${text.menu.powerOn}`}
       title={text.menu.powerOn}
       onClick={powerOn}
     >

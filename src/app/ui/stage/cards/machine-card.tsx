@@ -160,7 +160,11 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
     <span className="status">
       <HostSigns host={host} />
       <MachineVersion host={host} withApi={(parts.get("kube-apiserver")?.w ?? 0) < API_VERSION_WIDTH} />
-      <NodeStatusLabel host={host} quiet={!isStatusInHead} brief={head.w < fullStatusWidth(host)} />
+      <NodeStatusLabel
+        host={host}
+        quiet={!isStatusInHead}
+        brief={!isStatusInHead || head.w < fullStatusWidth(host)}
+      />
     </span>
   );
   return (

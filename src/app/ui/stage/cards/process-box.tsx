@@ -67,7 +67,7 @@ export const ProcessBox = memo(function ProcessBox({
       type="button"
       style={rect && !isSlot ? styleOf(rect) : undefined}
       data-fit={form === "signs" ? undefined : fitOf(process.name, rect?.w)}
-      {...processAttributes(process, dead, selected)}
+      {...processAttributes(process, dead, selected, etcd?.newest)}
     >
       <span className="named">
         <ComponentIcon name={process.name} />

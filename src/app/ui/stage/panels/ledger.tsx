@@ -1,6 +1,6 @@
 /** The ledger: a card for each workload. The focused one shows its milestones, and the others take one line. */
 import { clsx } from "clsx";
-import { createContext, memo, useContext, useState } from "react";
+import { createContext, memo, useContext, useMemo, useRef, useState } from "react";
 import type { PointerEvent, ReactNode } from "react";
 import { Plus } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
@@ -19,21 +19,24 @@ import { useShowsSystemPods } from "../../store/system-pods";
 import { useSelected, useTruth } from "../use-scene";
 import { JobCard, WorkloadCard } from "./workload-card";
 
-const FocusedContext = createContext("");
-const CompactContext = createContext(false);
+/** `open` has the ids of the cards that count as focused. */
+const CardsContext = createContext<{ readonly open: readonly string[]; readonly isCompact: boolean }>({
+  open: [],
+  isCompact: false,
+});
 
 interface RowProps {
   readonly id: string;
   /** The list is long, so render the content only while it is visible. */
   readonly isOfMany: boolean;
   readonly isFocused: boolean;
+  readonly isCompact: boolean;
 }
 
-const WorkloadRow = memo(function WorkloadRow({ id, isOfMany, isFocused }: RowProps): ReactNode {
+const WorkloadRow = memo(function WorkloadRow({ id, isOfMany, isFocused, isCompact }: RowProps): ReactNode {
   const [row, isNear] = useInViewport<HTMLLIElement>(isOfMany);
   const workload = useCluster((state) => sceneOf(state)?.workloads[id]);
   const selected = useSelected("workload", id);
-  const isCompact = useContext(CompactContext);
   const truth = useTruth();
   if (!workload) return null;
   const Card = workload.kind === "Job" ? JobCard : WorkloadCard;
@@ -55,9 +58,9 @@ const BATCH_SIZE = 20;
 
 function Rows({ ids }: { readonly ids: readonly string[] }): ReactNode {
   const isOfMany = useCluster((state) => listsOf(state).workloads.length > BATCH_SIZE);
-  const focused = useContext(FocusedContext);
+  const { open, isCompact } = useContext(CardsContext);
   const rows = ids.map((id) => (
-    <WorkloadRow key={id} id={id} isOfMany={isOfMany} isFocused={id === focused} />
+    <WorkloadRow key={id} id={id} isOfMany={isOfMany} isFocused={open.includes(id)} isCompact={isCompact} />
   ));
   const later = Array.from(
     { length: Math.max(0, Math.ceil(rows.length / BATCH_SIZE) - 1) },
@@ -122,16 +125,35 @@ function SystemRows({ ids }: { readonly ids: readonly string[] }): ReactNode {
 
 const DOUBLE_CLICK_MS = 400;
 
+/** A new focus moves the cards. It waits for the second click of a double click, and leaves + and − in place. */
+function useOpenCards(): readonly [
+  open: readonly string[],
+  hold: (event: PointerEvent) => void,
+  release: () => void,
+] {
+  const focused = useFocusedWorkload();
+  const [held, setHeld] = useState<readonly string[]>();
+  const open = useMemo(() => held ?? [focused], [held, focused]);
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const release = (): void => setHeld(undefined);
+  const hold = ({ target, currentTarget }: PointerEvent): void => {
+    const rows = [...currentTarget.querySelectorAll<HTMLElement>("[data-workload]")];
+    const scaler = target instanceof Element ? target.closest(".scaler") : null;
+    const scaled = rows.findIndex((row) => row.contains(scaler));
+    const ids = rows.slice(0, scaled + 1).map(({ dataset }) => dataset["workload"] ?? "");
+    // The scaled card opens. Those above it stay open until the pointer leaves.
+    const next = ids.filter((id, at) => at === scaled || open.includes(id));
+    setHeld(open);
+    clearTimeout(timer.current);
+    timer.current = setTimeout(() => setHeld((now) => (now && scaler ? next : undefined)), DOUBLE_CLICK_MS);
+  };
+  return [open, hold, release];
+}
+
 /** @param isCompact every card takes one line until it is expanded, and namespaces have no headings */
 export function Ledger({ isCompact }: { readonly isCompact: boolean }): ReactNode {
-  const focused = useFocusedWorkload();
-  // A new focus moves the cards, so it waits for the second click of a double click, or for the last click on + or −.
-  const [held, setHeld] = useState<string>();
-  const release = (): void => setHeld(undefined);
-  const hold = ({ target }: PointerEvent): void => {
-    setHeld(held ?? focused);
-    if (!(target instanceof Element && target.closest(".scaler"))) setTimeout(release, DOUBLE_CLICK_MS);
-  };
+  const [open, hold, release] = useOpenCards();
+  const cards = useMemo(() => ({ open, isCompact }), [open, isCompact]);
   const ids = useCluster((state) => listsOf(state).workloads);
   const isTwin = useCluster((state) => state.twin !== null);
   const showsStandInNote = useCluster((state) => sceneOf(state)?.health.mostStandIn === true);
@@ -152,16 +174,14 @@ export function Ledger({ isCompact }: { readonly isCompact: boolean }): ReactNod
         {text.ledger.title}
       </h2>
       {showsStandInNote && <p className="stand-ins">{text.pod.standInNote}</p>}
-      <FocusedContext value={held ?? focused}>
-        <CompactContext value={isCompact}>
-          {isTwin && !isCompact ? <ByNamespace ids={own} /> : <Rows ids={own} />}
-          {system.length > 0 && (
-            <Staggered last>
-              <SystemRows ids={system} />
-            </Staggered>
-          )}
-        </CompactContext>
-      </FocusedContext>
+      <CardsContext value={cards}>
+        {isTwin && !isCompact ? <ByNamespace ids={own} /> : <Rows ids={own} />}
+        {system.length > 0 && (
+          <Staggered last>
+            <SystemRows ids={system} />
+          </Staggered>
+        )}
+      </CardsContext>
       <Button className="add-object" data-action="add" onClick={() => perform(addAction)}>
         <Plus size="1em" aria-hidden /> {text.menu.add}
       </Button>

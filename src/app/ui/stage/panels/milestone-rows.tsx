@@ -12,9 +12,9 @@ import { changeImage } from "../../actions/pod-actions";
 import { isScalable } from "../../actions/requests";
 import { usePendingReplicas } from "../../actions/scaling";
 import { ComponentIcon } from "../../components/component-icon";
-import { currentLists, currentScene, listsOf, useCluster } from "../../store/cluster-store";
+import { currentLists, currentScene, sceneOf, useCluster } from "../../store/cluster-store";
 import type { Entity } from "../../store/entity-mark";
-import type { Milestone } from "../../store/milestones";
+import { milestonesOf, type Milestone, type Tally } from "../../store/milestones";
 import { inspect } from "../../store/navigation";
 import { useProblems } from "../../store/problems";
 import { highlight } from "../../store/ui-store";
@@ -23,10 +23,9 @@ import { useSelected } from "../use-scene";
 interface RowsProps {
   readonly workload: WorkloadView;
   readonly pods: readonly PodView[];
-  readonly milestones: readonly Milestone[];
 }
 
-type RowProps = RowsProps & { readonly milestone: Milestone };
+type RowProps = RowsProps & { readonly milestone: Milestone; readonly milestones: readonly Milestone[] };
 
 /** `place` is absent if the user owns the step. */
 function ownerOf({ workload, pods, milestone }: RowProps): {
@@ -84,7 +83,7 @@ function useNotes({ workload, milestone, milestones }: RowProps): readonly (read
   const { id, want, autoscaler, budget, believedReady } = workload;
   const { name, count, cause, isGap } = milestone;
   const pending = usePendingReplicas((byWorkload) => byWorkload[id]) ?? want;
-  const masters = useCluster((state) => listsOf(state).masters.length);
+  const reason = useCluster((state) => cause && milestoneReason(cause, sceneOf(state)?.hosts ?? {}));
   const drain = useProblems()?.find(
     ({ key, values }) => key === "drain-blocked" && values.name === budget?.name,
   );
@@ -94,7 +93,7 @@ function useNotes({ workload, milestone, milestones }: RowProps): readonly (read
     add(autoscaler.cpu ? ledger.cpu(autoscaler.cpu.usage, autoscaler.cpu.target) : autoscaler.targets);
   if (name === "desired" && pending !== want) add(ledger.pendingScale(want, pending));
   if (name === "created" && isGap && count > want) add(ledger.surplus(count - want));
-  if (cause) add(milestoneReason(cause, masters), "line-clamp-4 font-semibold text-bad");
+  if (reason) add(reason, "line-clamp-4 font-semibold text-bad");
   if (milestone !== milestones.at(-1)) return notes;
   if (believedReady !== count) add(ledger.reported(believedReady));
   if (budget) add(ledger.budget(budget.name, budget.desiredHealthy), drain ? "font-semibold text-gold" : "");
@@ -156,35 +155,42 @@ function Row(props: RowProps): ReactNode {
 const unpoint = (): void => highlight(null);
 
 function Rollout({ workload, pods }: RowsProps): ReactNode {
-  const { kind, rolling, images, maxTotal, minAvailable } = workload;
+  const { kind, rolling, images, maxTotal, minAvailable, blockedBy } = workload;
+  const lookOf = (bound: typeof blockedBy): string =>
+    blockedBy === bound || blockedBy === "both" ? "m-0 font-semibold text-ink" : "m-0";
   const countOf = (revision: PodView["revision"]): number =>
     pods.filter((pod) => pod.revision === revision && pod.look !== "terminating").length;
   if (!rolling && countOf("old") === 0) return null;
   return (
-    <div className="mx-[0.9em] border-t border-line pt-1.5 pb-2 text-[0.9em] text-mut">
-      <b className="block text-ink">{text.ledger.revisions(countOf("old"), countOf("new"))}</b>
+    <div className="mx-[0.9em] border-t border-line py-2 leading-[1.35] text-mut">
+      <b className="block font-[650] text-ink">{text.ledger.revisions(countOf("old"), countOf("new"))}</b>
       <button
         type="button"
-        className="mono block min-h-6 max-w-full truncate hover:text-ink"
+        className="block min-h-6 max-w-full truncate hover:text-ink"
         title={text.ledger.image}
         disabled={!isScalable(kind)}
         onClick={() => changeImage(workload)}
       >
-        {baseName(images[0] ?? "")}
+        {text.ledger.newImage} <span className="mono">{baseName(images[0] ?? "")}</span>
       </button>
-      {rolling && text.ledger.bounds(maxTotal, minAvailable)}
-      <p className="m-0">{workload.blockedBy !== "paused" && rolloutBlockerText(workload)}</p>
+      {rolling && (
+        <div title={rolloutBlockerText(workload)}>
+          <p className={lookOf("new")}>{text.ledger.maxTotal(maxTotal)}</p>
+          <p className={lookOf("old")}>{text.ledger.minAvailable(minAvailable)}</p>
+        </div>
+      )}
     </div>
   );
 }
 
-export function MilestoneRows(props: RowsProps): ReactNode {
+export function MilestoneRows({ tally, ...props }: RowsProps & { readonly tally: Tally }): ReactNode {
+  const milestones = milestonesOf(props.workload, tally, useProblems() ?? []);
   useEffect(() => unpoint, []);
   return (
     <>
       <div className="p-[0.4em] pt-[0.2em]">
-        {props.milestones.map((milestone) => (
-          <Row key={milestone.name} {...props} milestone={milestone} />
+        {milestones.map((milestone) => (
+          <Row key={milestone.name} {...props} milestone={milestone} milestones={milestones} />
         ))}
       </div>
       <Rollout {...props} />

@@ -1,17 +1,16 @@
 /** The content of a workload's card: its name, its counts and its scaling control, above its milestones. */
-import { useState } from "react";
+import { useMemo, useState } from "react";
 import type { ReactNode } from "react";
 import { ChevronDown } from "lucide-react";
-import { useShallow } from "zustand/react/shallow";
 import { text } from "../../../i18n/text";
 import type { WorkloadView } from "../../../worker/protocol/protocol";
 import { isScalable } from "../../actions/requests";
 import { usePendingReplicas } from "../../actions/scaling";
 import { Button } from "../../components/button";
 import { sceneOf, useCluster } from "../../store/cluster-store";
-import { milestonesOf, type Milestone } from "../../store/milestones";
+import { podsSelector } from "../../store/indexed-scene";
+import { tallyOf, type Tally } from "../../store/milestones";
 import { inspect } from "../../store/navigation";
-import { useProblems } from "../../store/problems";
 import { useWorkloadLetter } from "../pods/workload-letters";
 import { entityMark } from "../selection/entity";
 import { useTruth } from "../use-scene";
@@ -55,11 +54,11 @@ export function JobCard({ workload }: OfWorkload): ReactNode {
 }
 
 interface SummaryProps extends OfWorkload {
-  readonly milestones: readonly Milestone[];
+  readonly milestones: Tally["rows"];
   readonly hidden: boolean;
 }
 
-/** "2 running · 3 reported": the actual count, and the one that explains a difference. */
+/** "2 responding · 3 reported": the actual count, and the one that explains a difference. */
 function Summary({ workload, milestones, hidden }: SummaryProps): ReactNode {
   const truth = useTruth();
   const { id, want, believedReady, reallyReady } = workload;
@@ -68,12 +67,13 @@ function Summary({ workload, milestones, hidden }: SummaryProps): ReactNode {
   const gap = milestones.find(({ isGap }) => isGap);
   const showsReported =
     !truth || (believedReady !== reallyReady && believedReady !== milestones.at(-1)?.count);
-  const showsGap = gap && gap.name !== (truth ? "running" : "ready") && !(truth && showsReported);
+  const repeatsCount = truth ? gap?.count === reallyReady && gap.name === "running" : gap?.name === "ready";
+  const showsGap = gap && !repeatsCount && !(truth && showsReported);
   return (
     <p hidden={hidden} className={gap ? "font-semibold text-gold" : "text-mut"}>
       {truth && (
         <>
-          <span data-count="actual">{reallyReady}</span> {counted.running}
+          <span data-count="actual">{reallyReady}</span> {counted.responding}
         </>
       )}
       <span hidden={!showsReported}>
@@ -95,15 +95,15 @@ interface CardProps extends OfWorkload {
 export function WorkloadCard({ workload, isCompact, isFocused }: CardProps): ReactNode {
   const [isExpanded, setIsExpanded] = useState(false);
   const isOpen = isCompact ? isExpanded : isFocused;
-  const pods = useCluster(
-    useShallow((state) => workload.pods.flatMap((uid) => sceneOf(state)?.pods[uid] ?? [])),
-  );
-  const milestones = milestonesOf(workload, pods, useProblems() ?? [], useTruth());
+  const selectPods = useMemo(() => podsSelector(workload.pods), [workload.pods]);
+  const pods = useCluster((state) => selectPods(sceneOf(state)));
+  const truth = useTruth();
+  const tally = useMemo(() => tallyOf(workload, pods, truth), [workload, pods, truth]);
   return (
     <>
       <div className="ledger-head">
         <Title workload={workload} />
-        <Summary workload={workload} milestones={milestones} hidden={isOpen} />
+        <Summary workload={workload} milestones={tally.rows} hidden={isOpen} />
 
         <span className="flex items-center">
           <span data-count="desired">
@@ -129,7 +129,7 @@ export function WorkloadCard({ workload, isCompact, isFocused }: CardProps): Rea
           )}
         </span>
       </div>
-      {isOpen && <MilestoneRows workload={workload} pods={pods} milestones={milestones} />}
+      {isOpen && <MilestoneRows workload={workload} pods={pods} tally={tally} />}
     </>
   );
 }
