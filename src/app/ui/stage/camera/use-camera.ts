@@ -6,10 +6,6 @@ import { takeCamera, useUi, type Camera } from "../../store/ui-store";
 import { cameraInLink, cameraOnStage } from "../layout/camera";
 import type { StageLayout } from "../layout/layout";
 
-const onMove: OnMove = (event) => {
-  if (event) takeCamera(null);
-};
-
 export function useCamera(layout: StageLayout): Readonly<Record<"onMove" | "onMoveEnd", OnMove>> {
   const { setViewport } = useReactFlow();
   const w = useStore((state) => state.width);
@@ -24,6 +20,12 @@ export function useCamera(layout: StageLayout): Readonly<Record<"onMove" | "onMo
     const { x, y, zoom } = cameraOnStage(layout, camera);
     void setViewport({ x: w / 2 - x * zoom, y: h / 2 - y * zoom, zoom });
   }, [owns, camera, layout, w, h, setViewport]);
+  // Until a wheel gesture times out, React Flow reports its last event with our own moves too.
+  const lastEvent = useRef<Event>(null);
+  const onMove: OnMove = (event) => {
+    if (event && event !== lastEvent.current) takeCamera(null);
+    lastEvent.current = event;
+  };
   const onMoveEnd: OnMove = (event, { x, y, zoom }) => {
     if (!event || !useUi.getState().ownsCamera) return;
     lastUserCamera.current = cameraInLink(layout, { x: (w / 2 - x) / zoom, y: (h / 2 - y) / zoom, zoom });

@@ -120,7 +120,7 @@ function Row(props: RowProps): ReactNode {
       className="milestone"
       data-milestone={name}
       data-value={count}
-      aria-current={isGap ? "step" : undefined}
+      aria-current={isGap || undefined}
       aria-label={[text.ledger.phrase(title, count, label), ...notes.map(([line]) => line)].join(". ")}
       tabIndex={isTabStop ? 0 : -1}
       onPointerEnter={point}
