@@ -25,8 +25,8 @@ export const legend: LegendMessages = {
     unknown: "Schraffiert: unbekannt oder verwaist (gelöscht, läuft aber noch)",
     believed: "Läuft nicht, wird aber noch als laufend gemeldet",
     letter: "Pods mit demselben Buchstaben gehören zu einem Workload",
-    oldRevision: "Spitze Ecken: während eines Rollouts ein Pod einer alten Revision",
-    newRevision: "Eine gefüllte Ecke: während eines Rollouts ein Pod der neuen Revision",
+    oldRevision: "„alt“ und spitze Ecken: während eines Rollouts ein Pod einer alten Revision",
+    newRevision: "„neu“ oder eine gefüllte Ecke: während eines Rollouts ein Pod der neuen Revision",
     restarts: "Ein Strich für jeden Neustart, oder ihre Zahl",
     readyContainers:
       "Einer von zwei Containern ist bereit, wie in der Spalte READY von kubectl. Sidecars zählen mit.",

@@ -70,7 +70,7 @@ export const stage: Pick<
     maybeReady: "Ready?",
     newestWrite: (object) => `Zuletzt geschrieben: ${object}`,
     noPower: "kein Strom",
-    lease: (seconds) => (seconds > 0 ? `Lease ${seconds} s` : "Lease abgelaufen"),
+    lease: (seconds) => (seconds > 0 ? `Lease noch ${seconds} s` : "Lease abgelaufen"),
     eviction: (seconds) => (seconds > 0 ? `Räumung in ${seconds} s` : "Räumung jetzt"),
     frozen: "eingefroren",
     cordoned: "gesperrt",

@@ -4,6 +4,7 @@ import type { HostView, TimerView } from "../../../worker/protocol/protocol";
 import { text } from "../../../i18n/text";
 import type { Size } from "../layout/geometry";
 import { TimerRing } from "./timer-ring";
+import { sceneOf, useCluster } from "../../store/cluster-store";
 import { useVisiblePods } from "../../store/pod-visibility";
 
 /** With less than this fraction left, renewal is overdue: it happens every quarter of the lease. */
@@ -52,6 +53,19 @@ export function HostTimer({
   ) : (
     withLease && <LeaseRing host={host} />
   );
+}
+
+/** True if a pod awaits eviction, and neither a Service's line nor a volume is drawn below the host's pods. */
+export function useIsEvictionBelow(host: string): boolean {
+  const pods = useVisiblePods(host);
+  const isEvicting = pods.some(({ timers }) => timers.some(isToleration));
+  return useCluster((state) => {
+    const scene = isEvicting ? sceneOf(state) : undefined;
+    if (!scene || Object.values(scene.volumes).some(({ node }) => node === host)) return false;
+    return !Object.values(scene.services).some((service) =>
+      pods.some(({ uid }) => service.pods?.includes(uid)),
+    );
+  });
 }
 
 const isToleration = ({ name }: TimerView): boolean => name === "toleration";

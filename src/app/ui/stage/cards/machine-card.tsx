@@ -14,9 +14,9 @@ import {
   NodeStatusLabel,
   StartupTaint,
 } from "./host-card";
-import { HostTimer, KubeletLease, leaseLabelPlace } from "./host-timer";
+import { HostTimer, KubeletLease, leaseLabelPlace, useIsEvictionBelow } from "./host-timer";
 import { CAPACITY_HEIGHT, type CardPlan } from "../layout/card-plans";
-import { styleOf, type Rect } from "../layout/geometry";
+import { bottom, styleOf, type Rect } from "../layout/geometry";
 import { MachinePods, type MachineProps } from "../pods/machine-pods";
 import { ProcessBox } from "./process-box";
 import { isStopped } from "./process-attributes";
@@ -141,6 +141,25 @@ function PlacedParts({ host, plan }: { readonly host: HostView; readonly plan: C
   });
 }
 
+/** The time until eviction stands below the pods if that row is free, or else beside containerd's label. */
+function WorkerCountdown({
+  host,
+  plan,
+  places,
+}: Omit<MachineProps, "id"> & { readonly host: HostView }): ReactNode {
+  const { countdown, pods, parts, head } = plan;
+  const isFree = useIsEvictionBelow(host.id) && places.size > 0;
+  if (!countdown) return null;
+  const below = { ...pods, y: Math.max(pods.y, ...[...places.values()].map(bottom)) + 3, h: countdown.h };
+  const isBelow = isFree && bottom(below) <= bottom(pods);
+  return (
+    <div className="countdown" style={styleOf(isBelow ? below : countdown)} data-below={isBelow || undefined}>
+      <StartupTaint host={host} />
+      <HostTimer host={host} withLease={leaseLabelPlace(parts.get("kubelet") ?? head) === "none"} />
+    </div>
+  );
+}
+
 /** The width of a head with "off" and "reported Ready", and with further signs. */
 const fullStatusWidth = ({ node, faults }: HostView): number =>
   faults || node?.schedulable === false ? 300 : 262;
@@ -151,7 +170,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
   const host = useHost(id);
   const isNarrated = useCluster((state) => sceneOf(state)?.beat?.about.includes(id) === true);
   if (!host) return null;
-  const { form, parts, head, tray, capacity, countdown } = plan;
+  const { form, parts, head, tray, capacity } = plan;
   const isWorker = host.kind === "worker";
   const isCompact = isWorker && form === "signs";
   const isStatusInHead = isWorker && !isCompact && head.w >= 190;
@@ -191,12 +210,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       {plan.chips && host.node?.chips && <NodeChips chips={host.node.chips} area={plan.chips} />}
       {plan.rejection && <VerdictNote host={id} style={styleOf(plan.rejection)} />}
       {(isWorker || plan.runtime) && <RulesSymbol host={id} rect={plan.rules} />}
-      {countdown && isWorker && (
-        <div className="countdown" style={styleOf(countdown)}>
-          <StartupTaint host={host} />
-          <HostTimer host={host} withLease={leaseLabelPlace(parts.get("kubelet") ?? head) === "none"} />
-        </div>
-      )}
+      {isWorker && <WorkerCountdown host={host} plan={plan} places={places} />}
       <div className="tray" style={tray && styleOf(tray)}>
         {folded.length > 0 && <FoldedParts host={host} parts={folded} />}
         {isCompact && (

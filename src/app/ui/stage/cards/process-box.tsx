@@ -58,6 +58,8 @@ export const ProcessBox = memo(function ProcessBox({
   const { w = 0, h = 0 } = rect ?? {};
   const member = dead ? undefined : etcd;
   const showsCandidate = member?.role.endsWith("candidate") === true && w >= STATE_WIDTH;
+  const showsLog = (learner ?? member) && form !== "signs" && !showsCandidate;
+  const leads = !dead && process.role === "leading";
   const isSlot = dead && process.stopped === true;
   const fitsLongName = !isSlot && process.name === "cloud-controller-manager" && w >= CLOUD_NAME_WIDTH;
   const figures = member ? etcdStatusText(member) : processStateText(process, dead);
@@ -81,16 +83,15 @@ export const ProcessBox = memo(function ProcessBox({
             <GraduationCap size={17} aria-hidden />
           </span>
         )}
-        {!dead && process.role === "leading" && (
-          <span className="lead" title="">
+        {/* Followers reserve the crown's width, so that all members show as many log entries. */}
+        {(leads || (showsLog && !learner)) && (
+          <span className={leads ? "lead" : "invisible flex-none"} title="">
             <Crown size={15} />
           </span>
         )}
         {showsCandidate && <em>{text.phone.etcd.candidate}</em>}
         {learner && w >= LEARNER_LABEL_WIDTH && <em>{text.masters.learner}</em>}
-        {(learner ?? member) && form !== "signs" && !showsCandidate && (
-          <EtcdLog member={member} learner={learner} withName={w >= NEWEST_WIDTH} />
-        )}
+        {showsLog && <EtcdLog member={member} learner={learner} withName={w >= NEWEST_WIDTH} />}
         {!isSlot && children}
         {dead && !learner && process.starting && h <= 40 && w >= STATE_WIDTH && (
           <em>{process.waitsFor && w < PREREQUISITE_WIDTH ? text.stage.waits : figures}</em>

@@ -31,6 +31,7 @@ interface Trace {
   readonly ends: Ends;
   readonly shape: MessageShape;
   readonly code: number;
+  readonly dropped: boolean;
   count: number;
   start: number;
   /** Sequence number, shown with reduced motion. */
@@ -168,7 +169,9 @@ export class ScenePainter {
     const sprites = spritesAt(messages, time, this.#isShown, this.#route);
     this.#hadSprites = sprites.length > 0;
     this.#surface.clear();
-    if (!this.#hadSprites && !this.#hasRemains) return false;
+    // The displayed time trails the worker's, so a buffered message may be sent before the next slow frame.
+    if (!this.#hadSprites && !this.#hasRemains)
+      return displayClock.gliding(now) && messages.some((one) => one.sent > time && this.#isShown(one));
     const size = 5.5 * Math.max(0.7, Math.min(1.8, this.#zoom));
     const context = this.#surface.begin(this.#bounds(sprites, size), now);
     if (!context) return false;
@@ -241,10 +244,9 @@ export class ScenePainter {
   }
 
   #leaveTrace(message: MessageView, now: number): void {
-    const route = this.#route(message.from, message.to, message.via);
-    if (!route || route.length === 0) return;
-    const { shape, code, from, to, via } = message;
-    const key = `${from}>${via.join(">")}>${to}`;
+    if (!this.#routeOf(message)?.length) return;
+    const { shape, code, from, to, via, dropped } = message;
+    const key = `${from}>${via.join(">")}>${to} ${dropped}`;
     const known = this.#traces.get(key);
     if (known && known.shape === shape) {
       known.count = now - known.start < this.#traceMs ? known.count + 1 : 1;
@@ -252,15 +254,14 @@ export class ScenePainter {
     } else if (this.#traces.size < MAX_TRACES) {
       const number = (this.#traceNumber % MAX_TRACE_NUMBER) + 1;
       this.#traceNumber = number;
-      this.#traces.set(key, { ends: { from, to, via }, shape, code, count: 1, start: now, number });
+      this.#traces.set(key, { ends: message, shape, code, dropped, count: 1, start: now, number });
     }
   }
 
   #recordDropped(messages: readonly MessageView[], now: number, time: number): void {
     for (const message of messages) {
       const over = message.dropped && message.received < time && message.id <= this.#newest;
-      if (!over || !this.#isShown(message)) continue;
-      if (!this.#routeOf(message)) continue;
+      if (!over || !this.#isShown(message) || !this.#routeOf(message)) continue;
       if (message.stopped) this.#recordBlock(message.stopped, message, now);
       else this.#drops.push({ ends: message, start: now });
     }
@@ -299,11 +300,12 @@ export class ScenePainter {
         this.#traces.delete(key);
         continue;
       }
+      if (hasSprite(trace.shape) && !isBackground(trace)) this.#strokeTrace(to, trace, route, left);
+      if (trace.dropped) continue;
       const end = pointAlongRoute(route, 1, this.#spot);
       const x = end.x * zoom + dx;
       const y = end.y * zoom + dy;
       if (hasSprite(trace.shape)) {
-        if (!isBackground(trace)) this.#strokeTrace(to, trace, route, left);
         const alpha = Math.min(1, left * 1.6);
         to.globalAlpha = alpha;
         drawShape(to, trace.shape, trace.code, x, y, size * 0.9, this.#ink);
@@ -311,7 +313,7 @@ export class ScenePainter {
       } else {
         to.globalAlpha = left;
         to.beginPath();
-        to.arc(x, y, size * (1 + 2.2 * (1 - left)), 0, Math.PI * 2);
+        to.arc(x, y, size * (1.1 - 0.7 * left), 0, Math.PI * 2);
         to.strokeStyle = this.#ink.write;
         to.lineWidth = 2;
         to.stroke();
@@ -369,7 +371,7 @@ export class ScenePainter {
       const route = this.#routeOf(ends);
       if (!route) continue;
       const { x, y } = pointAlongRoute(route, DROP_FRACTION, this.#spot);
-      drawCross(to, x * zoom + dx, y * zoom + dy, size, this.#ink);
+      drawCross(to, x * zoom + dx, y * zoom + dy, size * 0.8, this.#ink);
     }
   }
 

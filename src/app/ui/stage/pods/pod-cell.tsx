@@ -26,10 +26,13 @@ interface PodCellProps {
 }
 
 const DEFAULT_MAX_CHARS = 10;
-/** The width of "1/2" or "40s", in characters of the name. */
-const FIGURE_CHARS = 4;
+/** The width of "1/2", "40s" or "new", in characters of the name. */
+export const FIGURE_CHARS = 4;
 /** The width of "not running" and its icon, in characters of the name. */
 const GHOST_LABEL_CHARS = 10;
+
+/** The width of a letter of the status, and of the icon, in characters of the name. */
+const STATUS_CHARS = { letter: 0.8, icon: 1.8 };
 
 /** The random suffix that the API server appends to a generated name. */
 const HASH = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
@@ -96,13 +99,22 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
     </b>
   );
   // A single line has room for one figure. A full count is not worth shortening the name.
-  const showsReady = look !== "ready" || letters >= pod.shortName.length + FIGURE_CHARS;
-  const figure = level === "name" && (countdown ?? (showsReady && ready));
+  const revision = pod.revision && (
+    <b className="pod-figure revision">{text.revisions.short[pod.revision]}</b>
+  );
+  const fitsFigure = letters >= pod.shortName.length + FIGURE_CHARS;
+  const figure =
+    level === "name" &&
+    (countdown ?? (ready ? (look !== "ready" || fitsFigure) && ready : fitsFigure && revision));
   const maxChars = figure ? letters - FIGURE_CHARS : letters;
   const isMarked = level === "name" && maxChars >= Math.min(12, pod.shortName.length + 2);
   const name = truncatePodName(pod.shortName, isMarked ? maxChars - 2 : maxChars);
   const isGone = isGhost(pod, truth) && !pod.unresponsive;
   const word = isGone && letters >= GHOST_LABEL_CHARS ? text.pod.ghost : podStatusLabel(pod, truth);
+  // The icon repeats the status, so it gives way to a countdown or a revision.
+  const noteChars = (countdown ? FIGURE_CHARS + 1 : 0) + (revision ? FIGURE_CHARS : 0);
+  const fitsIcon =
+    noteChars === 0 || (word.length + noteChars) * STATUS_CHARS.letter + STATUS_CHARS.icon <= letters;
   const abnormal = level === "dot" && isAbnormal(pod, truth);
   const title = podTitle(pod, truth);
   return (
@@ -123,6 +135,7 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
       data-fill={fillOf(pod, truth)}
       data-recorded={pod.recorded}
       data-revision={pod.revision}
+      data-corner={(level === "name" && pod.revision === "new" && figure !== revision) || undefined}
       data-stands-in={pod.standsIn}
       tabIndex={level === "dot" && !abnormal ? -1 : 0}
       title={title}
@@ -139,19 +152,11 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
       )}
       {level === "card" && (
         <span className="podword">
-          {mark}
-          {ready || countdown ? (
-            <span className="with-figures">
-              {ready} {countdown} <span>{word}</span>{" "}
-              {pod.revision && <b>{text.revisions.short[pod.revision]}</b>}
-            </span>
-          ) : pod.revision ? (
-            <span className="with-revision">
-              <span>{word}</span> <b>{text.revisions.short[pod.revision]}</b>
-            </span>
-          ) : (
-            <span className="truncate">{word}</span>
-          )}
+          {(fitsIcon || ready || look === "ready") && mark}
+          <span className="pod-notes">
+            {ready} {ready && countdown} <span className="truncate">{word}</span> {!ready && countdown}{" "}
+            {revision}
+          </span>
         </span>
       )}
     </button>

@@ -7,7 +7,7 @@ import { isUnschedulable } from "../../store/capacity";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { symbolMark } from "../../store/entity-mark";
 import { WAITING_ROW_HEIGHT } from "../layout/layout";
-import { PodCell } from "./pod-cell";
+import { FIGURE_CHARS, PodCell } from "./pod-cell";
 import { usePodsOf, useSelectedOf, useTruth } from "../use-scene";
 import { VolumesOf } from "../volumes/volumes";
 import { useVisiblePods } from "../../store/pod-visibility";
@@ -67,8 +67,9 @@ function WaitingPods({
   // Neighbours with equal requests share one text, which replaces the row's label if space is short.
   const requestsWidth = REQUESTS_WIDTH * requests.filter((one, at) => one && one !== requests[at + 1]).length;
   const hasLabel = isBox || requestsWidth === 0 || width >= LABEL_WIDTH + requestsWidth + 11 * letters + 44;
+  const revisionChars = pods.slice(0, MAX_SHOWN).some(({ revision }) => revision) ? FIGURE_CHARS : 0;
   const columns = Math.floor(
-    (width - requestsWidth - (isBox ? BOX.padding : LABEL_WIDTH)) / (11 * letters + 44),
+    (width - requestsWidth - (isBox ? BOX.padding : LABEL_WIDTH)) / (11 * (letters + revisionChars) + 44),
   );
   const rows = isBox ? Math.floor((height - BOX.title) / BOX.row) : 1;
   const shown = Math.min(MAX_SHOWN, Math.max(1, columns) * rows);
@@ -90,7 +91,7 @@ function WaitingPods({
               truth={truth}
               selected={pod.uid === selected}
               born={false}
-              letters={letters + 2}
+              letters={letters + 2 + (pod.revision ? FIGURE_CHARS : 0)}
             />
           </div>
           {requests[at] && (at === shown - 1 || requests[at] !== requests[at + 1]) && (
