@@ -12,6 +12,7 @@ import { CutSigns } from "./wires/cut-signs";
 import { EDGE_TYPES, useEdges } from "./wires/edges";
 import { clearSelection, entityHandlers } from "./selection/entity";
 import { Frames } from "./cards/frames";
+import { right } from "./layout/geometry";
 import { MessageCanvas } from "./messages/message-canvas";
 import { NODE_TYPES, nodesOf } from "./cards/nodes";
 import { Side } from "./panels/side";
@@ -23,6 +24,9 @@ import { useStageArea } from "./camera/use-stage-area";
 import { useRow } from "./camera/use-row";
 import { VerdictLoader } from "../store/verdicts";
 import { Volumes } from "./volumes/volumes";
+
+/** The width of React Flow's attribution, in px. */
+const ATTRIBUTION_WIDTH = 50;
 
 const bandOf = (zoom: number): string => (zoom >= 0.8 ? "near" : zoom >= 0.5 ? "mid" : "far");
 
@@ -44,6 +48,8 @@ function Graph({ around }: GraphProps): ReactNode {
   const colours = useUi(({ theme, present }) => `${theme} ${present}`);
   const cutting = useIsOpen("cutting");
   const band = useStore((state) => bandOf(state.transform[2]));
+  const lastService = (picture.moreServices ?? picture.shown.at(-1))?.rect;
+  const isRowFull = lastService && (layout.size.w - right(lastService)) * layout.zoom < ATTRIBUTION_WIDTH;
   useEffect(() => {
     around.current?.setAttribute("data-band", band);
   }, [band, around]);
@@ -54,6 +60,7 @@ function Graph({ around }: GraphProps): ReactNode {
         data-detail={layout.detail}
         data-picture={row}
         data-shown={isShown || undefined}
+        attributionPosition={isRowFull ? "top-left" : "bottom-right"}
         nodes={nodes}
         edges={edges}
         nodeTypes={NODE_TYPES}
