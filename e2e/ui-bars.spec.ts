@@ -17,7 +17,7 @@ const heightOf = async (page: Page, selector: string): Promise<number> =>
 test.use({ viewport: { width: 1366, height: 768 } });
 
 for (const [lang, healthy] of Object.entries({ en: "Healthy", de: "Gesund" })) {
-  test(`the first screen has at most 22 controls, with words, and the bars fit every screen: ${lang}`, async ({
+  test(`the first screen has at most 23 controls, with words, and the bars fit every screen: ${lang}`, async ({
     page,
   }) => {
     await page.goto(`/?lang=${lang}`);
@@ -25,7 +25,7 @@ for (const [lang, healthy] of Object.entries({ en: "Healthy", de: "Gesund" })) {
     await expect(page.locator(".welcome button:visible")).toHaveCount(3);
     await expect(page.locator(".health-fact")).toHaveText([healthy]);
     const controls = page.locator(CONTROLS);
-    expect(await controls.count()).toBeLessThanOrEqual(22);
+    expect(await controls.count()).toBeLessThanOrEqual(23);
     await expect(page.locator('[data-milestone][tabindex="-1"]')).toHaveCount(5);
     const wordless = controls.and(page.locator("[data-play], .scaler button, [role=slider]"));
     await expect(wordless).toHaveCount(4);

@@ -1,6 +1,6 @@
 /** The names of a cluster's views, as used in URLs, lessons and classes. */
 
-export const VIEWS = ["machines", "objects", "traffic", "sequence"] as const;
+export const VIEWS = ["machines", "loops", "objects", "traffic", "sequence"] as const;
 export type ViewName = (typeof VIEWS)[number];
 
 /** The detail levels of the Sequence view. */

@@ -22,6 +22,11 @@ interface DiagramDefinition {
 /** The views of the view bar, by their address: `?view=NAME`, and `show: NAME` in a lesson. */
 export const DIAGRAMS: Readonly<Record<ViewName, DiagramDefinition>> = {
   machines: { label: () => text.top.views.machines, key: "M", Component: MachinesView, hasOwnFrame: true },
+  loops: {
+    label: () => text.top.views.loops,
+    key: "D",
+    Component: lazyComponent(() => import("../stage/loops/loops").then((m) => m.Loops)),
+  },
   objects: {
     label: () => text.top.views.objects,
     key: "O",
