@@ -75,7 +75,11 @@ function ObjectCard({ card, lit, before, describedBy }: CardProps): ReactNode {
       aria-disabled={card.missing && true}
     >
       <span className="object-kind">
-        <InlineIcon name={card.kind === "HorizontalPodAutoscaler" ? "autoscaler" : card.kind.toLowerCase()} />
+        {!isLow && (
+          <InlineIcon
+            name={card.kind === "HorizontalPodAutoscaler" ? "autoscaler" : card.kind.toLowerCase()}
+          />
+        )}
         {isLow && card.note !== "ending" ? [kind, ...linesOf(card)].join(" · ") : headOf({ ...card, kind })}
       </span>
       <ObjectName name={card.shortName || "{}"} />
