@@ -26,6 +26,8 @@ import { lazyTracer } from "./tracing/lazy-tracer";
 import type { RequestTracer } from "./tracing/request-tracer";
 import { PodRecorder } from "./pod-records/pod-recorder";
 import type { MasterProcedure } from "../shared/contracts/masters";
+import { LoopLog } from "../kubernetes/client/loop-log";
+import { podProblem } from "./diagnosis/pod";
 
 /** The stage opens after this time even if the cluster has not settled. */
 const BOOT_TIMEOUT = 240 * SECOND;
@@ -62,6 +64,8 @@ export class Cluster {
   readonly callCounter: CallCounter;
   /** Undefined unless rounds are recorded. */
   readonly podRecorder: PodRecorder | undefined;
+  /** Undefined unless rounds are recorded. */
+  readonly loopLog: LoopLog | undefined;
   readonly #entries: HistoryEntry[] = [];
   readonly #checkpoints = new Checkpoints();
   readonly #responseListeners = new Map<string, (response: WorkstationResponse) => void>();
@@ -87,6 +91,7 @@ export class Cluster {
     this.recorded = new Recorded(this.kernel.network);
     this.kernel.callObserver = this.callCounter = new CallCounter(this.recorded);
     this.podRecorder = options.rounds ? new PodRecorder(this.kernel, this.recorded) : undefined;
+    this.loopLog = options.rounds ? new LoopLog(this.kernel, podProblem) : undefined;
     this.machines = new Machines(this.kernel, config, this.recorded);
     this.calls = new ExternalCalls(this.machines.workstation, this.kernel);
     if (this.machines.restored === undefined) new Installer(this).begin();

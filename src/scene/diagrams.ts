@@ -1,11 +1,13 @@
 import { Lazy } from "../shared/lazy";
 import type { gapOf } from "./gap/gap";
+import type { loopsOf } from "./loops/loops";
 import type { objectsOf } from "./objects/objects";
 import type { sequenceOf } from "./sequence/sequence";
 import type { trafficOf } from "./traffic/traffic";
 
 interface Diagrams {
   readonly gapOf: typeof gapOf;
+  readonly loopsOf: typeof loopsOf;
   readonly objectsOf: typeof objectsOf;
   readonly sequenceOf: typeof sequenceOf;
   readonly trafficOf: typeof trafficOf;

@@ -16,6 +16,7 @@ import { forGuest, get, list } from "./reads";
 import type { GuestCall, Reply, Sandbox } from "./sandbox";
 import type { ApiAccess, Caches } from "./watches";
 import { parseWrite, type Write } from "./writes";
+import { openLoop, type LoopRun } from "../../kubernetes/client/loop-log";
 
 interface Dependencies extends ApiAccess {
   readonly instance: ControllerInstance;
@@ -33,6 +34,8 @@ interface QueuedWrite {
 /** Computing takes virtual time, so that a busy controller cannot stop the cluster's clock. */
 const TIME_PER_RECONCILE = 5 * MS;
 const TIME_PER_WORK_UNIT = 5 * MS;
+/** The template hash and random suffix in the name of a Deployment's pod. */
+const GENERATED_SUFFIX = /-[4-9bcdf]{6,10}-\w{5}$/;
 const REQUEUE_SECONDS = { min: 0.1, max: 365 * 24 * 3600 };
 
 export const formatProblem = ({ message, line }: ControllerProblem): string =>
@@ -55,16 +58,20 @@ export class Reconciler {
   readonly #deps: Dependencies;
   /** The last error of each failing key. */
   readonly #failures = new Map<string, ControllerProblem>();
+  readonly #loop: LoopRun | undefined;
   #createTimes: Micros[] = [];
 
   constructor(deps: Dependencies) {
     this.#deps = deps;
+    const { process, pod } = deps.instance;
+    this.#loop = openLoop(process, `custom/${pod.replace(GENERATED_SUFFIX, "")}`);
   }
 
   /** Returns false to retry the key with back-off. */
   *reconcile(key: string): Task<boolean> {
     const { instance, sandbox, queue, log } = this.#deps;
     const record = this.#beginRecord(key);
+    this.#report("working");
     const result = yield* this.#runGuest(record);
     const delay = result.ok ? requeueDelay(result.value) : result;
     this.#failures.delete(key);
@@ -76,10 +83,20 @@ export class Reconciler {
     }
     instance.problem = record.problem ?? [...this.#failures.values()].at(-1);
     yield TIME_PER_RECONCILE + Math.floor(sandbox.work) * TIME_PER_WORK_UNIT;
+    this.#report("settled");
     if (record.requeueAfter === undefined)
       return result.ok && delay.ok && at(result.value, "requeue") !== true;
     queue.addAfter(key, record.requeueAfter);
     return true;
+  }
+
+  /** Reports to the loop log. The loop is blocked while any key fails. */
+  #report(state: "working" | "settled"): void {
+    const { problem } = this.#deps.instance;
+    this.#loop?.report(
+      "reconcile",
+      problem ? { state: "working", problem: { message: formatProblem(problem) } } : { state },
+    );
   }
 
   #beginRecord(key: string): Reconcile {

@@ -40,7 +40,7 @@ export class PodRecorder implements KernelRecorder, PodObserver {
   constructor(kernel: Kernel, recorded: Recorded) {
     this.#kernel = kernel;
     this.#recorded = recorded;
-    kernel.recorder = this;
+    kernel.recorders.push(this);
     podObservers.set(kernel, this);
   }
 

@@ -22,6 +22,8 @@ export class WorkQueue {
   readonly name: string;
   /** The controller's name. Differs from `name` for a controller's second queue. */
   readonly loop: string;
+  /** Called whenever a key is added, for the loop log. It must not influence the run. */
+  onAdd: ((key: string) => void) | undefined;
   readonly #introspection: ClientIntrospection | undefined;
   /** The change that enqueued each key, for its round. */
   readonly #changes = new Map<string, WatchChange>();
@@ -65,6 +67,7 @@ export class WorkQueue {
   add(key: string): void {
     const context = this.#kernel.context;
     const known = this.#dirty.get(key);
+    this.onAdd?.(key);
     this.#noteChange(key);
     if (known !== undefined) {
       // Prefer a cause that is part of a story to a quiet one.

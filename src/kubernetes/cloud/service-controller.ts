@@ -14,6 +14,7 @@ import { SECOND } from "../../machine/kernel/time";
 import type { LoadBalancerSpec } from "./cloud-api";
 import { isOfProvider } from "./node-controller";
 import type { CloudTools } from "./tools";
+import { openLoop, type LoopRun } from "../client/loop-log";
 
 export const CLEANUP_FINALIZER = "service.kubernetes.io/load-balancer-cleanup";
 const EXCLUDED = "node.kubernetes.io/exclude-from-external-load-balancers";
@@ -32,6 +33,7 @@ export class ServiceController {
   readonly #services: Informer<Service>;
   /** The machines last sent to each load balancer. */
   readonly #syncedMachines = new Map<string, readonly string[]>();
+  #loop: LoopRun | undefined;
 
   constructor(tools: CloudTools, services: Informer<Service>) {
     this.#tools = tools;
@@ -58,6 +60,21 @@ export class ServiceController {
   }
 
   start(): void {
+    const loop = (this.#loop = openLoop(this.#tools.process, this.queue.name));
+    const report = (service: Service): void => {
+      const desired = Number(wantsBalancer(service) && !isDeleting(service));
+      const observed = service.status.loadBalancer?.ingress?.length ? 1 : 0;
+      const state = desired === observed ? "settled" : "working";
+      loop?.report(
+        objectKey(service),
+        desired || hasFinalizer(service) ? { desired, observed, state } : undefined,
+      );
+    };
+    this.#services.addHandler({
+      onAdd: report,
+      onUpdate: (_old, service) => report(service),
+      onDelete: (service) => loop?.report(objectKey(service)),
+    });
     this.#tools.process.spawn(
       "service",
       this.queue.work((key) => this.#sync(key)),
@@ -102,6 +119,7 @@ export class ServiceController {
       balancerName(service),
       specOf(service, machines),
     );
+    this.#loop?.reportError(key, made.ok ? undefined : made.error);
     if (!made.ok) {
       const why = `Error syncing load balancer: failed to ensure load balancer: ${made.error.message}`;
       this.#tools.recorder.event(service, "Warning", "SyncLoadBalancerFailed", why);
@@ -153,6 +171,7 @@ export class ServiceController {
     syncRound(this.#tools.process)?.compare("none", ["data", "LoadBalancer"], "delete it");
     this.#tools.recorder.event(service, "Normal", "DeletingLoadBalancer", "Deleting load balancer");
     const gone = yield* this.#tools.cloud.deleteLoadBalancer(balancerName(service));
+    this.#loop?.reportError(key, gone.ok ? undefined : gone.error);
     if (!gone.ok) {
       const why = `Error syncing load balancer: failed to delete load balancer: ${gone.error.message}`;
       this.#tools.recorder.event(service, "Warning", "SyncLoadBalancerFailed", why);

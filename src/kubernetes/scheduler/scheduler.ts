@@ -38,6 +38,7 @@ import type { QueuedPod } from "./queue/queued-pod";
 import { SchedulingQueue } from "./queue/scheduling-queue";
 import { schedulingQueues, SchedulingRound } from "./scheduling-round";
 import { PodVolumes, type Reservation, type VolumeTools } from "./volumes/pod-volumes";
+import { openLoop, type LoopRun } from "../client/loop-log";
 
 export interface SchedulerOptions {
   /** Address of the API server; default: the process's own, port 6443. */
@@ -115,6 +116,7 @@ class Scheduler {
   /** Pending volume reservations by pod UID. */
   readonly #awaited = new Map<string, Reservation>();
   readonly #decisions: Decision[] = [];
+  #loop: LoopRun | undefined;
 
   constructor(process: Process, options: SchedulerOptions) {
     this.#process = process;
@@ -169,7 +171,7 @@ class Scheduler {
         name: options.leaseName ?? "kube-scheduler",
         identity: candidateName(process),
         recorder,
-        onStartedLeading: () => this.#lead(),
+        onStartedLeading: () => this.#lead(name),
       },
     );
   }
@@ -205,8 +207,24 @@ class Scheduler {
     yield* this.#elector.run();
   }
 
-  #lead(): void {
+  #lead(name: string): void {
+    this.#loop = openLoop(this.#process, `scheduler/${name}`);
+    this.#watcher.pods.addHandler({
+      onAdd: (pod) => this.#report(pod),
+      onUpdate: (_old, pod) => this.#report(pod),
+      onDelete: (pod) => this.#loop?.reportPod(pod),
+    });
     this.#process.spawn("schedule", this.#schedule());
+  }
+
+  /** Reports a cached pod to the loop log. */
+  #report(pod: Pod, isBinding = false): void {
+    const loop = this.#loop;
+    if (!loop || pod.metadata.deletionTimestamp !== undefined) return loop?.reportPod(pod);
+    if (pod.spec.nodeName) return loop.reportPod(pod, { desired: 1, observed: 1, state: "settled" });
+    const problem = isBinding ? undefined : loop.log.diagnose(pod);
+    const state = pod.spec.schedulingGates?.length ? "paused" : "working";
+    loop.reportPod(pod, { desired: 1, observed: 0, state, problem });
   }
 
   *#flush(period: Micros): Task {
@@ -254,6 +272,7 @@ class Scheduler {
     }
     const info = new PodInfo(pod);
     const attempt = this.#algorithm.schedule(info);
+    this.#report(current, attempt.chosen !== undefined);
     if (attempt.chosen === undefined) {
       this.#noNode(item, info, attempt);
       return;

@@ -64,7 +64,7 @@ export interface KernelRecorder {
   factAdded(fact: Fact): void;
   /** Like `KernelObserver.changed`, and also called when CPU or memory usage changes. */
   processChanged(process: Process): void;
-  processEnded(process: Process, status: ExitStatus): void;
+  processEnded?(process: Process, status: ExitStatus): void;
 }
 
 /**
@@ -83,7 +83,7 @@ export class Kernel {
   /** Timers that fell due while their process was frozen. */
   readonly overdue = new WeakSet<KernelEvent>();
   observer: KernelObserver | undefined;
-  recorder: KernelRecorder | undefined;
+  readonly recorders: KernelRecorder[] = [];
   /** The span of the running code, if it works for a traced request. */
   span: Span | undefined;
   /** Returns the request tracer, which may load lazily. */
@@ -258,7 +258,7 @@ export class Kernel {
     this.rounds?.attributeFact(fact.id, this.rounds.current);
     this.#mixText(kind);
     this.#mixText(subject);
-    this.recorder?.factAdded(fact);
+    for (const recorder of this.recorders) recorder.factAdded(fact);
     return fact;
   }
 

@@ -125,7 +125,7 @@ export class Process {
     this.#cpuTime = this.cpuTime;
     this.#cpuSince = this.kernel.now;
     this.#cpuMilli = milli;
-    this.kernel.recorder?.processChanged(this);
+    for (const recorder of this.kernel.recorders) recorder.processChanged(this);
   }
 
   /** Current memory usage, in bytes. */
@@ -135,7 +135,7 @@ export class Process {
 
   set memoryBytes(bytes: number) {
     this.#memoryBytes = bytes;
-    this.kernel.recorder?.processChanged(this);
+    for (const recorder of this.kernel.recorders) recorder.processChanged(this);
   }
 
   /** Total CPU time used since the process started. */
@@ -362,7 +362,7 @@ export class Process {
   /** Notifies the kernel's observer. Does not affect the run. */
   changed(): void {
     this.kernel.observer?.changed(this);
-    this.kernel.recorder?.processChanged(this);
+    for (const recorder of this.kernel.recorders) recorder.processChanged(this);
   }
 
   /** Reports that the process needed a feature or resource that is not modeled. Does not affect the run. */
@@ -395,7 +395,7 @@ export class Process {
   #end(status: ExitStatus, silent: boolean): void {
     if (!this.#alive) return;
     this.#alive = false;
-    this.kernel.recorder?.processEnded(this, status);
+    for (const recorder of this.kernel.recorders) recorder.processEnded?.(this, status);
     this.changed();
     // An exit is never quiet, even during a heartbeat.
     this.kernel.setQuiet(false);

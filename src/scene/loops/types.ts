@@ -10,7 +10,7 @@ export interface LoopsQuery {
   readonly at?: number | undefined;
   /** The focused workload's id, such as `Deployment/default/web`; "" for none. */
   readonly workload: string;
-  /** Ids from the caption's `about`, and the selection. These pods and workers are never folded. */
+  /** Ids from the caption's `about`, and the selection. These pods and workers are the last to be folded. */
   readonly narratedIds?: readonly string[] | undefined;
 }
 
@@ -75,7 +75,8 @@ export type LoopState = "settled" | "working" | "blocked" | "stopped";
 export interface BlockedReason {
   /**
    * The first five are the shared diagnosis of a pod. `pod-not-ready`: the loop waits for a pod that fails.
-   * `paused`: a Deployment is paused, or a Job suspended. `request-failed`: the loop's last attempt returned an error.
+   * `paused`: a Deployment is paused, a Job suspended, or a pod has scheduling gates. `request-failed`: the loop's last
+   * attempt returned an error.
    */
   readonly cause:
     | "unschedulable"
@@ -105,7 +106,7 @@ export interface ReconcilerView {
   readonly state: LoopState;
   /** The time at which the numbers or the state last changed. */
   readonly changedAt: number;
-  /** The process runs, but cannot reach an API server. */
+  /** The process runs, but its machine is cut off from the API servers. */
   readonly isDisconnected?: true;
   /** Set if `state` is `blocked`. */
   readonly blockedBy?: BlockedReason;
@@ -120,11 +121,11 @@ export interface LoopsView {
   readonly workload: string;
   /** In drawing order: autoscaler, workload, ReplicaSets, pods, folded pods, Service, Nodes. */
   readonly records: readonly RecordView[];
-  /** In the order of `LoopKind`. Each of `workers` has a kubelet, and a kube-proxy if the workload has a Service. */
+  /** In the order of `LoopKind`. Each of `workers` has a kubelet, and a kube-proxy if the Service has an address. */
   readonly loops: readonly ReconcilerView[];
   /** The number of kube-controller-manager's controllers that are not in `loops`. */
   readonly otherControllers: number;
-  /** The names of the workers to draw: at most four, those involved first chosen, in the map's order. */
+  /** The names of the workers to draw: at most four, preferring those involved, in the map's order. */
   readonly workers: readonly string[];
   readonly otherWorkers: number;
   /** Set if the time is beyond the retained history. The lists are then empty. */

@@ -18,6 +18,7 @@ import type {
   SequenceView,
   PodDetail,
   TrafficGraph,
+  LoopsView,
   ObjectsView,
   Inspection,
   LineEnd,
@@ -47,6 +48,7 @@ interface ReplyValues {
   readonly "controller-status": ControllerStatus;
   readonly "controller-result": ControllerResult | undefined;
   readonly traffic: TrafficGraph;
+  readonly loops: LoopsView;
   readonly objects: ObjectsView | null;
   readonly sequence: SequenceView | null;
   readonly gap: GapView | null;

@@ -40,6 +40,7 @@ function partsOfRequest(request: PageRequest): Parts {
     case "gap":
     case "sequence":
     case "traffic":
+    case "loops":
     case "objects":
       return ["diagrams"];
     case "shell":

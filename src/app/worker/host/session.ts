@@ -263,6 +263,7 @@ export class Session {
     "shell-state": ({ session }) => shellState(this.#requireCluster(), session),
     unfinished: ({ line }) => this.#terminals.unfinished(line),
     inspect: ({ target, at, isBrief }) => inspector.get()(this.#requireCluster(), target, at, isBrief),
+    loops: ({ query }) => diagrams.get().loopsOf(this.#requireCluster(), query),
     objects: ({ query }) => diagrams.get().objectsOf(this.#requireCluster(), query),
     traffic: ({ query }) => diagrams.get().trafficOf(this.#requireCluster(), query),
     sequence: ({ query }) => diagrams.get().sequenceOf(this.#requireCluster(), query, this.#publisher.marks),

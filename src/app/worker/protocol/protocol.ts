@@ -9,6 +9,7 @@ import type { RequestFailure } from "../../../shared/contracts/request-failure";
 import type { GapQuery } from "../../../scene/gap/types";
 import type { PodQuery } from "../../../scene/pod/types";
 import type { TrafficQuery } from "../../../scene/traffic/types";
+import type { LoopsQuery } from "../../../scene/loops/types";
 import type { ObjectsQuery } from "../../../scene/objects/types";
 import type { SequenceQuery } from "../../../scene/sequence/types";
 import type { SandboxMessage } from "./sandbox";
@@ -46,6 +47,7 @@ export type * from "../../../scene/model/workloads";
 export type { Places };
 export type { PodDetail } from "../../../scene/pod/types";
 export type { TrafficGraph } from "../../../scene/traffic/types";
+export type { LoopsView } from "../../../scene/loops/types";
 export type { ObjectsView } from "../../../scene/objects/types";
 export type { SequenceView } from "../../../scene/sequence/types";
 export type { GapView } from "../../../scene/gap/types";
@@ -188,6 +190,7 @@ export type PageRequest =
       /** Returns only the stored object if the other details are expensive to compute. */
       readonly isBrief?: boolean;
     }
+  | { readonly t: "loops"; readonly query: LoopsQuery }
   | { readonly t: "objects"; readonly query: ObjectsQuery }
   | { readonly t: "traffic"; readonly query: TrafficQuery }
   | { readonly t: "sequence"; readonly query: SequenceQuery }

@@ -109,8 +109,20 @@ export class DaemonSetSync {
     );
   }
 
-  #decide({ owned, desired }: Seen, action: Phrase): void {
+  #decide({ owned, desired, hash }: Seen, action: Phrase): void {
     this.#tools.engine.decide(this.#key, ["on-nodes", desired], ["have", owned.active.size, "pod"], action);
+    const { loop } = this.#tools.engine;
+    if (!loop) return;
+    const isRolling = this.#set.spec.updateStrategy?.type === "RollingUpdate";
+    const observed = owned.active.size;
+    const hasWork =
+      observed < desired ||
+      (isRolling && [...owned.active.values()].some((pod) => pod.metadata.labels?.[REVISION_HASH] !== hash));
+    loop.report(this.#key, {
+      desired,
+      observed,
+      state: action !== "nothing" ? "working" : hasWork ? "waiting" : "settled",
+    });
   }
 
   #byNode(owned: PodSet): Map<string, Pod[]> {

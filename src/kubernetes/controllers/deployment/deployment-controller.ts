@@ -19,9 +19,10 @@ import { desiredAnnotation, rollbackRevision } from "./annotations";
 import { syncRevision } from "./new-replica-set";
 import { condition, hasProgressDeadline, progressing, TIMED_OUT, withCondition } from "./progress";
 import { rolloutRecreate } from "./recreate";
-import { activeOnes } from "./replica-sets";
+import { activeOnes, findNew, replicasOf, totalReplicas } from "./replica-sets";
 import { Rollout, type RolloutTools } from "./rollout";
 import { rolloutRolling } from "./rolling";
+import type { LoopReport } from "../../client/loop-log";
 
 const NAME = "deployment-controller";
 const WORKERS = 5;
@@ -49,6 +50,7 @@ class DeploymentController implements Controller {
       name: NAME,
       workers: WORKERS,
       sync: (key) => this.#sync(key),
+      measure: (key) => this.#measure(key),
       maxRetries: MAX_RETRIES,
     });
     this.#tools = {
@@ -102,6 +104,18 @@ class DeploymentController implements Controller {
       if (this.#pods.countIndex(BY_CONTROLLER, set.metadata.uid) > 0) return;
     }
     this.engine.enqueue(deployment);
+  }
+
+  #measure(key: string): LoopReport | undefined {
+    const deployment = this.#deployments.get(key);
+    if (deployment === undefined || isDeleting(deployment)) return undefined;
+    const { replicas: desired = 1, paused } = deployment.spec;
+    const sets = this.#sets.byIndex(BY_CONTROLLER, deployment.metadata.uid);
+    const newest = findNew(deployment, sets);
+    const observed = newest ? replicasOf(newest) : 0;
+    if (!newest || totalReplicas(sets) > observed)
+      return { desired, observed, state: paused ? "paused" : "waiting" };
+    return { desired, observed, state: desired === observed ? "settled" : "working" };
   }
 
   *#sync(key: string): Task<SyncError> {

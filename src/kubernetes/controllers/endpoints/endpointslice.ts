@@ -77,6 +77,7 @@ class EndpointSlices {
   #sliceSeen(slice: EndpointSlice): void {
     const service = serviceOf(slice);
     if (service === undefined) return;
+    this.#report(service);
     const seen = this.#written.seen(service, slice);
     if (seen === "foreign") this.engine.queue.addAfter(service, FOREIGN_CHANGE_DELAY);
     else if (seen === "caught-up") this.engine.queue.add(service);
@@ -84,8 +85,17 @@ class EndpointSlices {
 
   #sliceGone(slice: EndpointSlice): void {
     const service = serviceOf(slice);
+    if (service !== undefined) this.#report(service);
     if (service === undefined || this.#written.gone(service, slice)) return;
     this.engine.queue.addAfter(service, FOREIGN_CHANGE_DELAY);
+  }
+
+  #report(key: string, isWriting = false): void {
+    const { loop } = this.engine;
+    const desired = this.#wanted.get(key)?.planned;
+    if (!loop || desired === undefined) return loop?.report(key);
+    const observed = readyIn(this.#slices.byIndex(BY_SERVICE, key)).length;
+    loop.report(key, { desired, observed, state: isWriting || desired !== observed ? "working" : "settled" });
   }
 
   *#sync(key: string): Task<SyncError> {
@@ -95,10 +105,14 @@ class EndpointSlices {
       this.#wanted.delete(key);
       this.#changed.take(key);
       this.#written.forget(key);
+      this.#report(key);
       return undefined;
     }
     const members = this.#members.of(key);
-    if (members === undefined || service.spec.type === "ExternalName") return undefined;
+    if (members === undefined || service.spec.type === "ExternalName") {
+      this.engine.loop?.report(key);
+      return undefined;
+    }
     this.engine.round?.count(members.values(), members.size);
     // Wait until the cache has our last write. Syncing from stale slices would undo it.
     if (this.#written.waits(key)) {
@@ -143,8 +157,9 @@ class EndpointSlices {
     service: Service,
     plan: SlicePlan,
     existing: readonly EndpointSlice[],
-    { size: want, trigger }: SliceEndpoints,
+    wanted: SliceEndpoints,
   ): Task<Status | undefined> {
+    const { size: want, trigger } = wanted;
     const labels = sliceLabels(service);
     const updates = [...plan.updates];
     const handled = new Set([...plan.deletions, ...updates.map(({ slice }) => slice)]);
@@ -157,10 +172,10 @@ class EndpointSlices {
     const { round } = this.engine;
     if (round) {
       const kept = existing.filter((slice) => !handled.has(slice));
-      round.addresses = diffAddresses(
-        readyIn([...kept, ...plan.updates, ...plan.creations]),
-        readyIn(existing),
-      );
+      const planned = readyIn([...kept, ...plan.updates, ...plan.creations]);
+      round.addresses = diffAddresses(planned, readyIn(existing));
+      wanted.planned = planned.length;
+      this.#report(key, count > 0);
     }
     if (count === 0) return undefined;
     const have = existing.reduce((n, slice) => n + slice.endpoints.length, 0);

@@ -17,6 +17,8 @@ export type ZoneOf = (pod: Pod) => { readonly zone: string | undefined } | undef
 /** The desired endpoints of one Service, updated incrementally. */
 export class SliceEndpoints {
   readonly trigger = new TriggerTime();
+  /** The number of ready endpoints in the last plan. Set only while rounds are recorded. */
+  planned = 0;
   readonly #groups = new Map<string, Group>();
   readonly #byPod = new Map<string, { readonly uid: string; readonly group: Group }>();
 

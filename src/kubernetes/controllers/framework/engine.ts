@@ -14,6 +14,7 @@ import type { Micros } from "../../../machine/kernel/time";
 import { objectKey } from "../../api/objects/meta";
 import { logFailure, type EngineName } from "./failures";
 import type { Phrase } from "../../client/phrases";
+import { openLoop, type LoopReport, type LoopRun } from "../../client/loop-log";
 
 const DECISIONS_KEPT = 64;
 
@@ -51,6 +52,8 @@ export interface EngineOptions {
   readonly describe?: (key: string) => string;
   /** Reconciles one key. */
   readonly sync: (key: string) => Task<SyncError>;
+  /** Reads a key's state from the caches, for the loop log. Called when the key is enqueued, and around its sync. */
+  readonly measure?: (key: string) => LoopReport | undefined;
   readonly limiter?: RateLimiter | undefined;
   /** Drops a key after this many consecutive retries. Unlimited by default. */
   readonly maxRetries?: number | undefined;
@@ -62,6 +65,8 @@ export class Engine implements ControllerView {
   readonly #process: Process;
   readonly #options: EngineOptions;
   readonly decisions: Decision[] = [];
+  /** Undefined until the caches have synced, and if loops are not recorded. */
+  loop: LoopRun | undefined;
   #syncs = 0;
 
   constructor(process: Process, options: EngineOptions) {
@@ -69,6 +74,7 @@ export class Engine implements ControllerView {
     this.#options = options;
     this.name = options.name;
     this.queue = new WorkQueue(process, options.name, options.limiter);
+    this.queue.onAdd = this.measure;
   }
 
   get queueLength(): number {
@@ -97,6 +103,11 @@ export class Engine implements ControllerView {
     this.queue.add(objectKey(obj));
   };
 
+  readonly measure = (key: string): void => {
+    const { measure } = this.#options;
+    if (measure) this.loop?.report(key, measure(key));
+  };
+
   /** Records a decision for display. */
   decide(key: string, want: Phrase, have: Phrase, action: Phrase): void {
     this.round?.compare(want, have, action);
@@ -111,6 +122,7 @@ export class Engine implements ControllerView {
 
   *#begin(synced: readonly Future<void>[]): Task {
     for (const future of synced) yield* future;
+    this.loop = openLoop(this.#process, this.name);
     for (let i = 0; i < this.#options.workers; i++) this.#process.spawn(this.name, this.#work());
   }
 
@@ -119,6 +131,7 @@ export class Engine implements ControllerView {
     const { name, sync, describe, maxRetries = Infinity } = this.#options;
     for (;;) {
       const key = yield* queue.get();
+      this.measure(key);
       const error = yield* sync(key);
       this.#syncs++;
       const failed = error !== undefined && !isNamespaceTerminating(error);
@@ -126,6 +139,8 @@ export class Engine implements ControllerView {
       if (failed && queue.numRequeues(key) < maxRetries) queue.addRateLimited(key);
       else queue.forget(key);
       queue.done(key);
+      this.measure(key);
+      if (this.loop?.series.has(key)) this.loop.reportError(key, failed ? error : undefined);
     }
   }
 }

@@ -137,6 +137,8 @@ class JobController implements Controller {
     const owned = this.#managed.of(job);
     const { isFinished, JobLook } = lazyWork.get();
     if (isFinished(job)) {
+      const { completions: desired = 1 } = job.spec;
+      this.#jobEngine.loop?.report(key, { desired, observed: job.status.succeeded ?? 0, state: "settled" });
       this.#failures.delete(key);
       return yield* this.#releaseAll([...owned.members()]);
     }

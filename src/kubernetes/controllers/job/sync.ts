@@ -34,6 +34,7 @@ import { isTracked } from "../../api/objects/job-tracking";
 import { uncountedStatus, withCount, withOutcome, withSuspension } from "./status";
 import { countPods, indexTexts, type Count } from "./tally";
 import type { Phrase } from "../../client/phrases";
+import type { LoopReport } from "../../client/loop-log";
 
 /** Maximum pod creations or deletions per sync. */
 const MAX_PODS = 500;
@@ -84,6 +85,7 @@ export class JobSync {
     let outcome = announced(job) ?? failureOf(job, this.#count, this.#now);
     outcome ??= successByPolicy(job, this.#count);
     const settled = this.#tools.control.settled(job);
+    this.#report(job.spec.suspend === true ? "paused" : "waiting");
     let failure: SyncError;
     if (outcome !== undefined) {
       failure = yield* this.#removePods(this.#count.active, "stop");
@@ -95,9 +97,15 @@ export class JobSync {
     // A suspended Job never completes.
     if (job.spec.suspend !== true) outcome ??= completion(job, this.#count, this.#active);
     const written = yield* this.#writeDown(outcome);
+    if (isFinished(this.#job)) this.#report("settled");
     const left = deadlineLeft(this.#job, this.#now);
     if (left !== undefined && left > 0) this.#tools.engine.queue.addAfter(this.#key, left);
     return failure ?? written;
+  }
+
+  #report(state: LoopReport["state"], deadline?: Micros): void {
+    const desired = this.#job.spec.completions ?? 1;
+    this.#tools.engine.loop?.report(this.#key, { desired, observed: this.#count.succeeded, state, deadline });
   }
 
   #decide(action: Phrase): void {
@@ -132,6 +140,7 @@ export class JobSync {
     const wait = perIndex ? 0 : remaining(this.#record, this.#now);
     if (wait > 0) {
       this.#decide("wait after a failure");
+      this.#report("working", this.#tools.process.now + wait);
       this.#tools.engine.queue.addAfter(this.#key, wait);
       return undefined;
     }
@@ -162,6 +171,7 @@ export class JobSync {
   *#create(count: number, indexes: readonly number[] | undefined): Task<SyncError> {
     const { control } = this.#tools;
     this.#decide(["create", count, "pod"]);
+    this.#report("working");
     const job = this.#job;
     const failures =
       job.spec.backoffLimitPerIndex === undefined ? undefined : failuresByIndex(job, this.#count.pods);

@@ -10,6 +10,7 @@ import type { ControllerContext } from "../framework/context";
 import { Engine, type SyncError } from "../framework/engine";
 import { ensureCreated } from "../framework/ensure";
 import type { Controller } from "../table";
+import type { LoopReport } from "../../client/loop-log";
 
 const NAME = "serviceaccount-controller";
 
@@ -17,9 +18,22 @@ export function serviceAccountController(context: ControllerContext): Controller
   const client = context.client(NAME);
   const spaces = context.informers.informer(namespaces);
   const accounts = context.informers.informer(serviceAccounts);
-  const engine = new Engine(context.process, { name: NAME, workers: 1, sync });
-  spaces.addHandler({ onAdd: engine.enqueue, onUpdate: (_old, namespace) => engine.enqueue(namespace) });
-  accounts.addHandler({ onDelete: (account) => engine.queue.add(account.metadata.namespace) });
+  const engine = new Engine(context.process, { name: NAME, workers: 1, sync, measure });
+  spaces.addHandler({
+    onAdd: engine.enqueue,
+    onUpdate: (_old, namespace) => engine.enqueue(namespace),
+    onDelete: (namespace) => engine.measure(namespace.metadata.name),
+  });
+  accounts.addHandler({
+    onAdd: (account) => engine.measure(account.metadata.namespace),
+    onDelete: (account) => engine.queue.add(account.metadata.namespace),
+  });
+
+  function measure(namespace: string): LoopReport | undefined {
+    if (spaces.get(namespace)?.status.phase !== "Active") return undefined;
+    const observed = accounts.get(`${namespace}/default`) ? 1 : 0;
+    return { desired: 1, observed, state: observed ? "settled" : "working" };
+  }
 
   function* sync(namespace: string): Task<SyncError> {
     const found = spaces.get(namespace);

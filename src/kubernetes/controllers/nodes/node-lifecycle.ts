@@ -40,6 +40,8 @@ const NODE_WORKERS = 8;
 const POD_WORKERS = 4;
 /** Limits concurrent node updates. */
 const MONITOR_WORKERS = 8;
+/** A kubelet renews its Lease every 10 s, so a monitor pass finds a heartbeat this old only if one is missing. */
+const LATE_HEARTBEAT = 15 * SECOND;
 const EXCLUDED = "node.kubernetes.io/exclude-disruption";
 
 export function nodeLifecycleController(context: ControllerContext): Controller {
@@ -69,6 +71,7 @@ class NodeLifecycle {
   /** The event that last changed each node's Ready condition, recorded as the cause of its taints. */
   readonly #causes = new Map<string, KernelEvent>();
   readonly #queued: Signal;
+  #monitoredAt: Micros = 0;
 
   constructor(context: ControllerContext) {
     const { process, informers } = context;
@@ -110,6 +113,7 @@ class NodeLifecycle {
       onAdd: mirror,
       onUpdate: (old, node) => {
         if (old.status.conditions !== node.status.conditions) this.#noteCause(old, node);
+        if (old.spec.taints?.length !== node.spec.taints?.length) this.#report();
         mirror(node);
       },
       onDelete: (node) => this.#causes.delete(node.metadata.name),
@@ -179,6 +183,7 @@ class NodeLifecycle {
   *#monitor(): Task {
     this.#greet();
     const { now } = this.#process;
+    this.#monitoredAt = now;
     const zones = new Map<string, ZoneCount>();
     const unhealthy: Node[] = [];
     for (const node of this.#nodes.values()) {
@@ -192,6 +197,7 @@ class NodeLifecycle {
       if (observed === "True" && !silent && !this.#isMarked(node)) this.#count(zones, node, true);
       else unhealthy.push(node);
     }
+    if (unhealthy.length > 0) this.#report();
     // Record a round only for the node with the oldest heartbeat.
     const { rounds } = this.#process.kernel;
     const quietest = rounds && this.#healths.quietest();
@@ -207,6 +213,36 @@ class NodeLifecycle {
       for (const thread of threads) yield* thread.done;
     }
     yield* this.#handleDisruption(zones);
+    this.#report();
+  }
+
+  /** Reports to the loop log. A silent node needs no more work once it is tainted, or if its zone gets no taints. */
+  #report(): void {
+    const { loop } = this.nodeEngine;
+    if (!loop) return;
+    const { now } = this.#process;
+    let observed = 0;
+    let isWorking = false;
+    let deadline = this.#nextTurn() ?? Infinity;
+    for (const node of this.#nodes.values()) {
+      const { name } = node.metadata;
+      const { age, limit } = this.#healths.silence(name, this.#monitoredAt);
+      const status = conditionStatus(node.status.conditions, "Ready");
+      if (status !== "Unknown") {
+        if (age < Math.min(LATE_HEARTBEAT, limit)) observed++;
+        else deadline = Math.min(deadline, this.#monitoredAt - age + limit);
+      }
+      isWorking ||=
+        status === "True"
+          ? hasNoExecute(node)
+          : status !== undefined && !hasNoExecute(node) && this.#queues.get(this.#zone(node))?.rate !== 0;
+    }
+    loop.report("nodes", {
+      desired: this.#nodes.size,
+      observed,
+      state: isWorking || deadline < Infinity ? "working" : "settled",
+      deadline: deadline > now && deadline < Infinity ? deadline : undefined,
+    });
   }
 
   #noteLook(round: SyncRound | undefined, node: Node): SyncRound | undefined {
@@ -415,6 +451,7 @@ class NodeLifecycle {
       const rest = (this.#process.now + delay) % TAINT_PERIOD;
       yield* within(this.#queued.wait(), delay + (rest === 0 ? 0 : TAINT_PERIOD - rest));
       for (const queue of this.#queues.values()) yield* this.#taintZone(queue);
+      this.#report();
     }
   }
 

@@ -46,7 +46,10 @@ class Autoscaling implements Controller {
     };
     this.#informer.addHandler({
       onAdd: (hpa) => this.engine.queue.addAfter(objectKey(hpa), SYNC_PERIOD),
-      onDelete: (hpa) => this.#memories.delete(objectKey(hpa)),
+      onDelete: (hpa) => {
+        this.#memories.delete(objectKey(hpa));
+        this.engine.loop?.report(objectKey(hpa));
+      },
     });
   }
 

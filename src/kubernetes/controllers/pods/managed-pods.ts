@@ -54,6 +54,8 @@ export class ManagedPods<T extends PodOwner> {
     this.owners.addHandler({
       onDelete: (owner) => {
         options.expectations?.delete(objectKey(owner));
+        options.engine.loop?.report(objectKey(owner));
+        options.engine.loop?.reportError(objectKey(owner));
         this.#owned.forget(owner.metadata.uid);
       },
     });

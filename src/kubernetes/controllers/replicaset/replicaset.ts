@@ -17,6 +17,7 @@ import { podsToDelete } from "./pod-ranking";
 import { REPLICA_SET, REPLICATION_CONTROLLER, type ReplicaKind, type ReplicaObject } from "./replica-kinds";
 import { replicaCounts, replicaStatus, sameReplicaStatus, type ReplicaStatus } from "./replicaset-status";
 import type { Phrase } from "../../client/phrases";
+import type { LoopReport } from "../../client/loop-log";
 
 /** Maximum pod creations or deletions per sync. */
 export const BURST_REPLICAS = 500;
@@ -39,7 +40,12 @@ export class ReplicaSetController {
     const client = context.client(name);
     this.#client = client;
     this.#control = new PodControl(process, name, client, context.recorder(kind.component));
-    this.engine = new Engine(process, { name, workers: WORKERS, sync: (key) => this.#sync(key) });
+    this.engine = new Engine(process, {
+      name,
+      workers: WORKERS,
+      sync: (key) => this.#sync(key),
+      measure: (key) => this.#measure(key),
+    });
     const { engine } = this;
     const { expectations } = this.#control;
     this.#managed = new ManagedPods(context, { def, selectorOf, client, engine, expectations });
@@ -54,6 +60,20 @@ export class ReplicaSetController {
 
   start(): void {
     this.engine.start(this.#managed.synced);
+  }
+
+  #measure(key: string): LoopReport | undefined {
+    const owner = this.#managed.owners.get(key);
+    if (owner === undefined || owner.metadata.deletionTimestamp !== undefined) return undefined;
+    const { replicas: desired = 1 } = owner.spec;
+    const observed = this.#managed.of(owner).active.size;
+    const isSettled = desired === observed && this.#control.settled(owner);
+    return {
+      desired,
+      observed,
+      state: isSettled ? "settled" : "working",
+      owner: controllerOf(owner)?.uid ?? owner.metadata.uid,
+    };
   }
 
   *#sync(key: string): Task<SyncError> {

@@ -103,9 +103,27 @@ export class StatefulPodSync {
     return yield* this.#rollingUpdate();
   }
 
-  #decide(action: Phrase): void {
+  #decide(action: Phrase, isActing = false): void {
     const have = this.#places.filter(({ pod }) => pod !== undefined).length + this.#condemned.length;
     this.#tools.engine.decide(this.#key, ["have", this.#places.length, "pod"], ["have", have, "pod"], action);
+    this.#tools.engine.loop?.report(this.#key, {
+      desired: this.#places.length,
+      observed: have,
+      state: isActing ? "working" : this.#hasWork() ? "waiting" : "settled",
+    });
+  }
+
+  /** Whether a pod remains to be created, removed or replaced. */
+  #hasWork(): boolean {
+    const { type, rollingUpdate } = this.#set.spec.updateStrategy ?? {};
+    const first = type === "OnDelete" ? Infinity : startOrdinal(this.#set) + (rollingUpdate?.partition ?? 0);
+    return (
+      this.#condemned.length > 0 ||
+      this.#places.some(
+        ({ ordinal, pod }) =>
+          !pod || isDeleting(pod) || (ordinal >= first && revisionOf(pod) !== this.#update.metadata.name),
+      )
+    );
   }
 
   /** Runs steps sequentially until one stops, or concurrently with the Parallel policy. */
@@ -204,7 +222,7 @@ export class StatefulPodSync {
 
   *#create(ordinal: number): Task<SyncError> {
     const name = podNameOf(this.#set, ordinal);
-    this.#decide(["make", name]);
+    this.#decide(["make", name], true);
     const claimed = yield* this.#tools.claims.ensure(this.#set, ordinal, name);
     if (claimed !== undefined) return claimed;
     const revision = this.#revisionFor(ordinal);
@@ -220,7 +238,7 @@ export class StatefulPodSync {
 
   *#delete(pod: Pod): Task<SyncError> {
     const { namespace, name } = pod.metadata;
-    this.#decide(["drop", name]);
+    this.#decide(["drop", name], true);
     const gone = yield* this.#tools.client.delete(podKind, namespace, name);
     if (!gone.ok && isNotFound(gone.error)) return undefined;
     this.#recordPodEvent("delete", name, gone.ok ? undefined : gone.error);

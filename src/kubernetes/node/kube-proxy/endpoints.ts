@@ -58,6 +58,24 @@ export function distinct(endpoints: readonly Endpoint[]): readonly Endpoint[] {
   return found.size === endpoints.length ? endpoints : [...found.values()];
 }
 
+const counts = new WeakMap<EndpointSlice, readonly [ready: number, usable: number]>();
+
+/** The number of usable endpoints of a Service's first port. Each slice is counted once for all nodes. */
+export function countUsable(slices: readonly EndpointSlice[]): number {
+  let [ready, all] = [0, 0];
+  for (const slice of slices) {
+    let count = counts.get(slice);
+    if (!count) {
+      const [first = []] = endpointsOf(slice).values();
+      const list = usable(first);
+      counts.set(slice, (count = [list[0]?.ready ? list.length : 0, list.length]));
+    }
+    ready += count[0];
+    all += count[1];
+  }
+  return ready || all;
+}
+
 /**
  * The endpoints that get traffic: the ready ones, or else terminating ones that are still serving
  * (`pkg/proxy/topology.go`).

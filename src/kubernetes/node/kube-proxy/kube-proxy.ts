@@ -21,6 +21,8 @@ import { HealthPorts } from "./health-ports";
 import { RuleTable } from "./rule-table";
 import { servicePorts } from "./service-ports";
 import { RulesRound } from "./rounds";
+import { countUsable } from "./endpoints";
+import { openLoop, type LoopRun } from "../../client/loop-log";
 
 /** pkg/proxy/apis/config/v1alpha1/defaults.go: MinSyncPeriod. The full sync each 30 s would change nothing here. */
 const MIN_SYNC: Micros = 1 * SECOND;
@@ -78,6 +80,7 @@ class KubeProxy implements KubeProxyView {
   /** Keys of changed Services, with the watch event if rounds are being recorded. */
   readonly #dirty = new Map<string, WatchChange | undefined>();
   readonly #mode: string;
+  #loop: LoopRun | undefined;
   #syncing = false;
   #ready = false;
   #installed = false;
@@ -130,13 +133,25 @@ class KubeProxy implements KubeProxyView {
       controller: "endpoint slice config",
     });
     this.#ready = true;
+    this.#loop = openLoop(process, `kube-proxy/${process.host.name}`);
+    for (const key of this.#dirty.keys()) this.#reportChange(key);
     this.#schedule();
     yield* new Future<void>(process.kernel);
   }
 
   #touch(key: string): void {
     this.#dirty.set(key, introspectionOf(this.#process)?.change);
+    this.#reportChange(key);
     if (this.#ready) this.#schedule();
+  }
+
+  /** Reports to the loop log. Until the first sync, the host's rules are those of the previous process. */
+  #reportChange(key: string): void {
+    this.#loop?.report(key, {
+      desired: countUsable(this.#slices.byIndex("service", key)),
+      observed: RuleTable.of(this.#process.host)?.portsOf(key)[0]?.cluster.length ?? 0,
+      state: "working",
+    });
   }
 
   #schedule(): void {
@@ -165,12 +180,14 @@ class KubeProxy implements KubeProxyView {
       const service = this.#services.get(key);
       const ports = service === undefined ? NO_PORTS : servicePorts(service, this.#slicesOf(key));
       this.#checks.update(key, service, Math.max(0, ...ports.map((port) => this.#table.readyHere(port))));
+      const count = ports[0]?.cluster.length ?? 0;
+      this.#loop?.report(key, service && { desired: count, observed: count, state: "settled" });
       const before = this.#table.portsOf(key);
       if (!this.#table.program(key, ports)) continue;
       rounds?.end(
         rounds.keep(Object.assign(new RulesRound(this.#process, "", key), { change, before, ports })),
       );
-      changed.push({ service: key, endpoints: ports[0]?.cluster.length ?? 0 });
+      changed.push({ service: key, endpoints: count });
     }
     this.#dirty.clear();
     if (!this.#installed) {

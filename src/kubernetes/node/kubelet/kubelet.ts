@@ -49,6 +49,7 @@ import { StatusManager } from "./status/status-manager";
 import { viewOf, type KubeletView } from "./view";
 import { VolumeManager } from "./volumes/volume-manager";
 import { podRounds } from "./pod-round";
+import { reportPods } from "./pod-reports";
 
 /** Needed only by a user-edited configuration. */
 export const servingCertificate = new Lazy<(process: Process, client: RestClient, node: string) => Task>(
@@ -242,6 +243,7 @@ export class Kubelet {
 
   *#sourcesReady(): Task {
     yield* this.#podInformer.synced;
+    reportPods(this.#process, this.#podInformer, this.#podManager, this.#statuses);
     this.#mirrors.podsListed();
     const isKnown = (uid: string): boolean => this.#podManager.pods.has(uid);
     this.#allocations.forgetAllBut(isKnown);

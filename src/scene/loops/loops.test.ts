@@ -1,0 +1,597 @@
+import { expect, it } from "vitest";
+import { Cluster } from "../../cluster/cluster";
+import type { ClusterConfig } from "../../cluster/commands";
+import { MAX_LOOP_ENTRIES } from "../../kubernetes/client/loop-log";
+import { Rng } from "../../machine/kernel/rng";
+import { MS, SECOND } from "../../machine/kernel/time";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
+import { SceneBuilder } from "../scene-builder";
+import { loopsOf } from "./loops";
+import type { LoopsView, RecordField } from "./types";
+
+const WEB = "Deployment/default/web";
+const APPS = "/apis/apps/v1/namespaces/default";
+const OPTIONS = { rounds: true };
+const SMALL = { masters: 1, workers: 2 };
+
+/** Each loop as `desired observed state`, followed by its marks. */
+const loopsIn = ({ loops }: LoopsView): Record<string, string> =>
+  Object.fromEntries(
+    loops.map(({ id, desired, observed, state, blockedBy, isDisconnected, deadline }) => [
+      id,
+      [desired, observed, state, blockedBy?.cause, isDisconnected && "disconnected", deadline && "countdown"]
+        .filter((part) => part !== undefined)
+        .join(" "),
+    ]),
+  );
+
+const textOf = ({ value }: RecordField): string =>
+  value.key === "text" ? value.text : `${value.count} ${value.key}`;
+const rowsIn = ({ records }: LoopsView): string[] =>
+  records.map(({ kind, spec, status }) => `${kind}: ${textOf(spec)}, ${textOf(status)}`);
+
+/** A cluster that remembers each view that a test looked at. */
+class World extends ClusterHarness {
+  workload = WEB;
+  readonly #seen: LoopsView[] = [];
+
+  constructor(config: Partial<ClusterConfig> = SMALL) {
+    super(config, OPTIONS);
+  }
+
+  look(): LoopsView {
+    this.run(0);
+    const view = loopsOf(this.cluster, { workload: this.workload });
+    this.#seen.push(view);
+    // A command at the same instant would change this view afterwards.
+    this.run(1);
+    return view;
+  }
+
+  get loops(): Record<string, string> {
+    return loopsIn(this.look());
+  }
+
+  /** Runs a change, and returns the successive values of each loop that changed. */
+  follow(seconds: number, change: () => void): Record<string, string[]> {
+    const from = this.now;
+    this.run(1);
+    change();
+    this.run(seconds * SECOND);
+    const times = [...(this.cluster.loopLog?.runs.values() ?? [])]
+      .flat()
+      .flatMap(({ series }) => [...series.values()].flat().map(({ at }) => at))
+      .filter((at) => at > from);
+    const values: Record<string, string[]> = {};
+    for (const at of [from, ...new Set(times)].sort((a, b) => a - b))
+      for (const [id, value] of Object.entries(
+        loopsIn(loopsOf(this.cluster, { at, workload: this.workload })),
+      ))
+        if (values[id]?.at(-1) !== value) (values[id] ??= []).push(value);
+    this.look();
+    return Object.fromEntries(Object.entries(values).filter(([, all]) => all.length > 1));
+  }
+
+  create(kind: string, spec: object, container: object = {}, podSpec: object = {}): void {
+    const labels = { app: "x" };
+    const containers = [{ name: "x", image: "kubarium/web:1.0", ...container }];
+    const template = { metadata: { labels }, spec: { containers, ...podSpec } };
+    const apiVersion = kind === "Job" ? "batch/v1" : "apps/v1";
+    const selector = kind === "Job" ? undefined : { matchLabels: labels };
+    const body = {
+      apiVersion,
+      kind,
+      metadata: { name: "x" },
+      spec: { ...(selector && { selector }), template, ...spec },
+    };
+    this.post(`/apis/${apiVersion}/namespaces/default/${kind.toLowerCase()}s`, body);
+  }
+
+  post(path: string, body: object): void {
+    expect(this.request({ method: "POST", path, body }).status).toBe(201);
+  }
+
+  setImage(image: string): void {
+    this.patch(`${APPS}/deployments/web`, {
+      spec: { template: { spec: { containers: [{ name: "web", image }] } } },
+    });
+  }
+
+  /** Checks that each view is the same when viewed later and after a replay, and that recording keeps the hash. */
+  verify(): void {
+    this.run(3 * SECOND);
+    const { cluster, now } = this;
+    for (const one of [cluster, Cluster.replay(cluster.history, now, OPTIONS)])
+      for (const view of this.#seen)
+        expect(loopsOf(one, { at: view.time, workload: view.workload })).toEqual(view);
+    expect(Cluster.replay(cluster.history, now).hash()).toBe(cluster.hash());
+  }
+}
+
+it("opens with every loop settled, and hands a scale from loop to loop", () => {
+  const world = new World({});
+  const opening = world.look();
+  expect(loopsIn(opening)).toMatchInlineSnapshot(`
+    {
+      "cloud": "1 1 settled",
+      "deployment": "3 3 settled",
+      "endpointslice": "3 3 settled",
+      "kube-proxy/worker-1": "3 3 settled",
+      "kube-proxy/worker-2": "3 3 settled",
+      "kube-proxy/worker-3": "3 3 settled",
+      "kubelet/worker-1": "1 1 settled",
+      "kubelet/worker-2": "1 1 settled",
+      "kubelet/worker-3": "1 1 settled",
+      "node": "6 6 settled",
+      "replicaset": "3 3 settled",
+      "scheduler": "3 3 settled",
+      "serviceaccount": "4 4 settled",
+    }
+  `);
+  expect(rowsIn(opening)).toMatchInlineSnapshot(`
+    [
+      "Deployment: 3 replicas, 3 ready",
+      "ReplicaSet: 3 replicas, 3 ready",
+      "Pod: worker-1, Ready",
+      "Pod: worker-2, Ready",
+      "Pod: worker-3, Ready",
+      "Service: app=web, 3 endpoints",
+      "Node: 6 nodes, 6 ready",
+    ]
+  `);
+  expect(opening.loops.map(({ process }) => process)).toMatchInlineSnapshot(`
+    [
+      "master-3/kube-controller-manager",
+      "master-3/kube-controller-manager",
+      "master-3/kube-controller-manager",
+      "master-3/kube-controller-manager",
+      "master-3/kube-controller-manager",
+      "master-3/kube-scheduler",
+      "master-3/cloud-controller-manager",
+      "worker-1/kubelet",
+      "worker-2/kubelet",
+      "worker-3/kubelet",
+      "worker-1/kube-proxy",
+      "worker-2/kube-proxy",
+      "worker-3/kube-proxy",
+    ]
+  `);
+  const builder = new SceneBuilder(world.cluster);
+  const from = world.now;
+  expect(world.follow(8, () => world.scale("web", 4))).toMatchInlineSnapshot(`
+    {
+      "deployment": [
+        "3 3 settled",
+        "4 3 working",
+        "4 4 settled",
+      ],
+      "endpointslice": [
+        "3 3 settled",
+        "3 3 working",
+        "3 3 settled",
+        "4 3 working",
+        "4 4 settled",
+      ],
+      "kube-proxy/worker-1": [
+        "3 3 settled",
+        "3 3 working",
+        "4 3 working",
+        "4 4 settled",
+      ],
+      "kube-proxy/worker-2": [
+        "3 3 settled",
+        "3 3 working",
+        "4 3 working",
+        "4 4 settled",
+      ],
+      "kube-proxy/worker-3": [
+        "3 3 settled",
+        "3 3 working",
+        "4 3 working",
+        "4 4 settled",
+      ],
+      "kubelet/worker-2": [
+        "1 1 settled",
+        "2 1 working",
+        "2 2 working",
+        "2 2 settled",
+        "2 2 working",
+        "2 2 settled",
+      ],
+      "replicaset": [
+        "3 3 settled",
+        "4 3 working",
+        "4 4 settled",
+      ],
+      "scheduler": [
+        "3 3 settled",
+        "4 3 working",
+        "4 4 settled",
+      ],
+    }
+  `);
+  const captions = builder.snapshot().captions.filter(({ at, weight }) => at > from && weight > 0);
+  const working = captions.map(({ key, at }) => {
+    const { loops, records } = loopsOf(world.cluster, { at, workload: WEB });
+    const changed = records.filter(({ spec, status }) => spec.changedAt === at || status.changedAt === at);
+    const acting = loops
+      .filter(({ state }) => state === "working")
+      .map((one) => `${one.id} ${one.desired} ${one.observed}`);
+    return `${key} (${changed.map(({ kind }) => kind).join()}): ${acting.join(", ")}`;
+  });
+  expect(working).toMatchInlineSnapshot(`
+    [
+      "deployment-scaled (Deployment): ",
+      "replicaset-scaled (ReplicaSet): deployment 4 3",
+      "pods-created (Pod): replicaset 4 3",
+      "pods-placed (Pod): scheduler 4 3",
+      "pods-found (Pod): kubelet/worker-2 2 1",
+      "pods-ready (Pod): kubelet/worker-2 2 2, kube-proxy/worker-1 3 3, kube-proxy/worker-2 3 3, kube-proxy/worker-3 3 3",
+      "deployments-done (Deployment): kube-proxy/worker-1 4 3, kube-proxy/worker-2 4 3, kube-proxy/worker-3 4 3",
+    ]
+  `);
+  world.verify();
+});
+
+it("keeps the Deployment's loop working until the old ReplicaSet has reached 0, and blocked by a bad image", () => {
+  const world = new World();
+  expect(world.follow(40, () => world.setImage("kubarium/web:2.0"))["deployment"]).toMatchInlineSnapshot(`
+    [
+      "3 3 settled",
+      "3 0 working",
+      "3 1 working",
+      "3 2 working",
+      "3 3 working",
+      "3 3 settled",
+    ]
+  `);
+  expect(rowsIn(world.look())).toMatchInlineSnapshot(`
+    [
+      "Deployment: 3 replicas, 3 ready",
+      "ReplicaSet: 0 replicas, 0 ready",
+      "ReplicaSet: 3 replicas, 3 ready",
+      "Pod: worker-1, Ready",
+      "Pod: worker-2, Ready",
+      "Pod: worker-1, Ready",
+      "Service: app=web, 3 endpoints",
+      "Node: 3 nodes, 3 ready",
+    ]
+  `);
+  world.setImage("kubarium/absent:1.0");
+  world.run(20 * SECOND);
+  const view = world.look();
+  expect(loopsIn(view)).toMatchInlineSnapshot(`
+    {
+      "cloud": "1 1 settled",
+      "deployment": "3 1 blocked pod-not-ready",
+      "endpointslice": "3 3 settled",
+      "kube-proxy/worker-1": "3 3 settled",
+      "kube-proxy/worker-2": "3 3 settled",
+      "kubelet/worker-1": "3 2 blocked image",
+      "kubelet/worker-2": "1 1 settled",
+      "node": "3 3 settled",
+      "replicaset": "4 4 settled",
+      "scheduler": "4 4 settled",
+      "serviceaccount": "4 4 settled",
+    }
+  `);
+  expect(view.loops[0]?.blockedBy?.reason).toMatch(/^(ErrImagePull|ImagePullBackOff)$/);
+  expect(view.records.filter(({ health }) => health === "failing")).toMatchObject([{ kind: "Pod" }]);
+  world.verify();
+});
+
+it("keeps a stopped controller manager's numbers while etcd changes, and catches up after its start", () => {
+  const world = new World();
+  world.do({ type: "stop-component", host: "master-1", component: "kube-controller-manager" });
+  world.run(5 * SECOND);
+  world.scale("web", 4);
+  const view = world.look();
+  expect(rowsIn(view).slice(0, 2)).toEqual([
+    "Deployment: 4 replicas, 3 ready",
+    "ReplicaSet: 3 replicas, 3 ready",
+  ]);
+  expect(loopsIn(view)).toMatchObject({
+    deployment: "3 3 stopped",
+    replicaset: "3 3 stopped",
+    scheduler: "3 3 settled",
+  });
+  const start = { type: "start-component", host: "master-1", component: "kube-controller-manager" } as const;
+  expect(world.follow(40, () => world.do(start))["deployment"]).toEqual([
+    "3 3 stopped",
+    "4 3 working",
+    "4 4 settled",
+  ]);
+  world.verify();
+});
+
+it("leaves a new pod without a node while the scheduler is stopped", () => {
+  const world = new World();
+  world.do({ type: "stop-component", host: "master-1", component: "kube-scheduler" });
+  world.run(5 * SECOND);
+  world.scale("web", 4);
+  world.run(SECOND);
+  expect(world.loops).toMatchObject({
+    deployment: "4 4 settled",
+    replicaset: "4 4 settled",
+    scheduler: "3 3 stopped",
+  });
+  expect(rowsIn(world.look())).toContain("Pod: , Pending");
+  world.verify();
+});
+
+it("keeps a cut-off worker's numbers, and counts down until its Node is marked and tainted", () => {
+  const world = new World({ masters: 1 });
+  const from = world.now;
+  expect(
+    world.follow(70, () => world.do({ type: "cut", a: "worker-1", b: "*", direction: "both" })),
+  ).toMatchInlineSnapshot(`
+    {
+      "endpointslice": [
+        "3 3 settled",
+        "2 3 working",
+        "2 2 settled",
+      ],
+      "kube-proxy/worker-1": [
+        "3 3 settled",
+        "3 3 settled disconnected",
+      ],
+      "kube-proxy/worker-2": [
+        "3 3 settled",
+        "2 3 working",
+        "2 2 settled",
+      ],
+      "kube-proxy/worker-3": [
+        "3 3 settled",
+        "2 3 working",
+        "2 2 settled",
+      ],
+      "kubelet/worker-1": [
+        "1 1 settled",
+        "1 1 settled disconnected",
+      ],
+      "node": [
+        "4 4 settled",
+        "4 3 working countdown",
+        "4 3 working",
+        "4 3 settled",
+      ],
+    }
+  `);
+  const { deadline = 0 } =
+    loopsOf(world.cluster, { at: from + 30 * SECOND, workload: WEB }).loops.find(({ id }) => id === "node") ??
+    {};
+  expect(Math.abs((world.look().records.at(-1)?.status.changedAt ?? 0) - deadline)).toBeLessThan(200 * MS);
+  world.scale("web", 0);
+  world.run(10 * SECOND);
+  expect(world.loops).toMatchObject({
+    "kubelet/worker-1": "1 1 settled disconnected",
+    "kubelet/worker-2": "0 0 settled",
+  });
+  world.verify();
+});
+
+it("keeps a frozen kube-proxy's numbers until it resumes", () => {
+  const world = new World();
+  const freeze = { type: "fault", fault: "process-frozen", target: "worker-1/kube-proxy" } as const;
+  world.do({ ...freeze, on: true });
+  world.scale("web", 4);
+  world.run(8 * SECOND);
+  expect(world.loops).toMatchObject({
+    "kube-proxy/worker-1": "3 3 stopped",
+    "kube-proxy/worker-2": "4 4 settled",
+  });
+  expect(world.follow(3, () => world.do({ ...freeze, on: false }))).toMatchInlineSnapshot(`
+    {
+      "kube-proxy/worker-1": [
+        "3 3 stopped",
+        "4 3 working",
+        "4 4 settled",
+      ],
+    }
+  `);
+  world.verify();
+});
+
+it("stops the leaders' loops after quorum is lost, and follows the next leader", () => {
+  const world = new World({ workers: 2 });
+  const leader = world.look().loops[0]?.process ?? "";
+  const others = ["master-1", "master-2", "master-3"].filter((host) => !leader.startsWith(host));
+  for (const host of others) world.do({ type: "power-off", host });
+  world.run(25 * SECOND);
+  expect(world.loops).toMatchInlineSnapshot(`
+    {
+      "cloud": "1 1 stopped",
+      "deployment": "3 3 stopped",
+      "endpointslice": "3 3 stopped",
+      "kube-proxy/worker-1": "3 3 settled",
+      "kube-proxy/worker-2": "3 3 settled",
+      "kubelet/worker-1": "2 2 settled",
+      "kubelet/worker-2": "1 1 settled",
+      "node": "5 5 stopped",
+      "replicaset": "3 3 stopped",
+      "scheduler": "3 3 stopped",
+      "serviceaccount": "4 4 stopped",
+    }
+  `);
+  expect(world.look().loops[0]?.process).toBe(leader);
+  world.do({ type: "power-off", host: leader.split("/")[0] ?? "" });
+  for (const host of others) world.do({ type: "power-on", host });
+  world.run(70 * SECOND);
+  expect(world.loops).toMatchObject({
+    deployment: "3 3 settled",
+    scheduler: "3 3 settled",
+    cloud: "1 1 settled",
+  });
+  expect(world.look().loops[0]?.process).not.toBe(leader);
+  world.verify();
+});
+
+it("follows a StatefulSet, a DaemonSet and a Job", () => {
+  const world = new World();
+  const follow = (kind: string, spec: object, container?: object, podSpec?: object) => {
+    world.workload = `${kind}/default/x`;
+    const values = world.follow(25, () => world.create(kind, spec, container, podSpec));
+    return [values[kind.toLowerCase()], rowsIn(world.look())];
+  };
+  expect(follow("StatefulSet", { replicas: 2, serviceName: "x" })).toMatchInlineSnapshot(`
+    [
+      [
+        "0 0 settled",
+        "2 0 working",
+        "2 1 working",
+        "2 2 settled",
+      ],
+      [
+        "StatefulSet: 2 replicas, 2 ready",
+        "Pod: worker-1, Ready",
+        "Pod: worker-2, Ready",
+        "Node: 3 nodes, 3 ready",
+      ],
+    ]
+  `);
+  expect(follow("DaemonSet", {})).toMatchInlineSnapshot(`
+    [
+      [
+        "0 0 settled",
+        "2 0 working",
+        "2 2 settled",
+      ],
+      [
+        "DaemonSet: 2 nodes, 2 ready",
+        "Pod: worker-1, Ready",
+        "Pod: worker-2, Ready",
+        "Node: 3 nodes, 3 ready",
+      ],
+    ]
+  `);
+  const sleep = { image: "busybox:1.37", command: ["sleep", "2"] };
+  expect(follow("Job", { completions: 2 }, sleep, { restartPolicy: "Never" })).toMatchInlineSnapshot(`
+    [
+      [
+        "0 0 settled",
+        "2 0 working",
+        "2 1 working",
+        "2 2 working",
+        "2 2 settled",
+      ],
+      [
+        "Job: 2 completions, 2 succeeded",
+        "Pod: worker-1, Completed",
+        "Pod: worker-1, Completed",
+        "Node: 3 nodes, 3 ready",
+      ],
+    ]
+  `);
+  world.verify();
+});
+
+it("blocks the scheduler on an unschedulable pod, the ReplicaSet on a quota and the autoscaler without metrics", () => {
+  const world = new World();
+  world.workload = "Deployment/default/x";
+  world.create("Deployment", {}, { resources: { requests: { cpu: "999" } } });
+  const scaleTargetRef = { apiVersion: "apps/v1", kind: "Deployment", name: "x" };
+  world.post("/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers", {
+    metadata: { name: "x" },
+    spec: { scaleTargetRef, maxReplicas: 5 },
+  });
+  world.post("/api/v1/namespaces/default/resourcequotas", {
+    metadata: { name: "x" },
+    spec: { hard: { pods: "1" } },
+  });
+  world.run(SECOND);
+  world.scale("x", 2);
+  world.run(20 * SECOND);
+  const { loops } = world.look();
+  expect(
+    loops.flatMap(({ id, desired, observed, blockedBy: by }) =>
+      by ? `${id} ${desired} ${observed} ${by.cause} ${by.reason}` : [],
+    ),
+  ).toMatchInlineSnapshot(`
+    [
+      "autoscaler 2 2 request-failed FailedGetResourceMetric",
+      "replicaset 2 1 request-failed Forbidden",
+      "scheduler 1 0 unschedulable Unschedulable",
+    ]
+  `);
+  expect(loops.find(({ id }) => id === "scheduler")?.blockedBy?.message).toContain("Insufficient cpu");
+  world.verify();
+});
+
+it("folds pods and workers, and keeps the narrated ones", () => {
+  const world = new World({ masters: 1, workers: 6 });
+  world.scale("web", 9);
+  world.run(10 * SECOND);
+  const pod = [...world.cluster.recorded.pods.values()].find(({ metadata }) =>
+    metadata.name.startsWith("web-"),
+  );
+  const narratedIds = [pod?.metadata.uid ?? "", "worker-6/kubelet"];
+  const { records, workers, otherWorkers } = loopsOf(world.cluster, { workload: WEB, narratedIds });
+  const pods = records.filter(({ kind }) => kind === "Pod");
+  expect(pods).toHaveLength(6);
+  expect(pods[0]?.id).toBe(`Pod/default/${pod?.metadata.name}`);
+  expect(pods[5]).toMatchObject({
+    id: "Pod/default/*",
+    count: 4,
+    status: { value: { key: "ready", count: 4 } },
+  });
+  expect(workers).toEqual(expect.arrayContaining(["worker-6", pod?.spec.nodeName]));
+  expect([workers.length, otherWorkers]).toEqual([4, 2]);
+});
+
+it("drops the older half of a full log, and keeps the present numbers", () => {
+  const world = new World();
+  const before = world.look();
+  const run = world.cluster.loopLog?.runs.get("deployment-controller")?.[0];
+  for (let desired = 0; desired < MAX_LOOP_ENTRIES; desired++) {
+    if (desired % 10_000 === 0) world.run(MS);
+    run?.report("default/other", { desired, observed: 0, state: "working" });
+  }
+  expect(world.cluster.loopLog?.size).toBeLessThan(0.6 * MAX_LOOP_ENTRIES);
+  expect(loopsOf(world.cluster, { at: before.time, workload: WEB })).toMatchObject({
+    forgotten: true,
+    loops: [],
+  });
+  expect(world.look().loops).toEqual(before.loops);
+});
+
+it.each([1, 2, 3])("has only settled or blocked loops at rest after random changes (seed %i)", (seed) => {
+  const world = new World({ ...SMALL, seed });
+  const rng = new Rng(seed, "loops");
+  const kind = rng.pick(["StatefulSet", "DaemonSet", "Deployment"]);
+  world.create(kind, {});
+  const host = (): string => rng.pick(["worker-1", "worker-2"]);
+  const actions: readonly (() => unknown)[] = [
+    () => world.scale("web", rng.below(6)),
+    () => world.setImage(rng.pick(["kubarium/web:1.1", "kubarium/web:2.0", "kubarium/absent:1.0"])),
+    () =>
+      world.request({
+        method: "DELETE",
+        path: `/api/v1/namespaces/default/pods?labelSelector=app%3D${rng.pick(["web", "x"])}`,
+      }),
+    () => world.do({ type: "cut", a: host(), b: "*", direction: "both" }),
+    () =>
+      world.cluster.apply({
+        type: "crash-process",
+        host: host(),
+        process: rng.pick(["kubelet", "kube-proxy"]),
+      }),
+    () =>
+      world.cluster.apply({
+        type: "crash-process",
+        host: "master-1",
+        process: rng.pick(["kube-scheduler", "kube-controller-manager"]),
+      }),
+  ];
+  for (let step = 0; step < 10; step++) {
+    rng.pick(actions)();
+    world.run(rng.below(rng.pick([50 * MS, 20 * SECOND])));
+  }
+  for (const a of ["worker-1", "worker-2"]) world.do({ type: "heal", a, b: "*" });
+  world.run(240 * SECOND);
+  for (const workload of [WEB, `${kind}/default/x`])
+    for (const { id, state, desired, observed } of loopsOf(world.cluster, { workload }).loops)
+      expect(
+        state === "blocked" ? "settled" : `${state}${desired === observed ? "" : " with a gap"}`,
+        `${workload} ${id}`,
+      ).toBe("settled");
+});

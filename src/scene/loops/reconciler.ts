@@ -1,0 +1,150 @@
+/** Reads one loop's numbers and state from the loop log. */
+import { deepEqual } from "../../shared/data/deep-equal";
+import {
+  ERROR_PREFIX,
+  PROCESS_KEY,
+  type LoopEntry,
+  type LoopLog,
+  type LoopProblem,
+  type LoopReport,
+  type LoopRun,
+} from "../../kubernetes/client/loop-log";
+import { TRANSPORT } from "../../kubernetes/client/transport-error";
+import type { BlockedReason, LoopKind, ReconcilerView } from "./types";
+
+/** Describes a loop to read. */
+export interface LoopSpec {
+  readonly kind: LoopKind;
+  /** Defaults to the kind. */
+  readonly id?: string;
+  /** The loop's name in the log. */
+  readonly name: string;
+  readonly controller?: string;
+  /** The process to name, if it is fixed. */
+  readonly process?: string;
+  /** Selects the reports to add up: one key, or the reports with these owners. Default: all. */
+  readonly key?: string | undefined;
+  readonly owners?: ReadonlySet<string>;
+  /** The reason that blocks the loop if it waits for a pod, and the reason that blocks it in any case. */
+  readonly podFailure?: BlockedReason | undefined;
+  readonly failure?: BlockedReason | undefined;
+}
+
+/** The index of the entry that is valid at a time, or -1. */
+function indexAt(entries: readonly LoopEntry[], time: number): number {
+  let [low, high] = [0, entries.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((entries[middle]?.at ?? 0) <= time) low = middle + 1;
+    else high = middle;
+  }
+  return low - 1;
+}
+
+function entryAt({ series }: LoopRun, key: string, time: number): LoopEntry | undefined {
+  const entries = series.get(key);
+  return entries?.[indexAt(entries, time)];
+}
+
+/** The newest run whose process runs, else the newest that had started. */
+export function runAt(log: LoopLog | undefined, name: string, time: number): LoopRun | undefined {
+  const started = (log?.runs.get(name) ?? []).filter((run) => entryAt(run, PROCESS_KEY, time));
+  return (
+    started.findLast((run) => entryAt(run, PROCESS_KEY, time)?.report?.state !== "stopped") ?? started.at(-1)
+  );
+}
+
+interface Known {
+  readonly reports: readonly (LoopReport & { readonly error: LoopProblem | undefined })[];
+  readonly changedAt: number;
+}
+
+/** A conflict is retried at once, and an undelivered request is shown as a missing connection. */
+const isBlocking = ({ code, reason }: LoopProblem): boolean => code !== 409 && reason !== TRANSPORT;
+
+/** The entry with which a key last changed. Entries of one instant that cancel each other do not count. */
+function lastChange(entries: readonly LoopEntry[], index: number): number {
+  const { report, at = 0 } = entries[index] ?? {};
+  let since = at;
+  for (let i = index - 1; i >= 0; i--) {
+    const entry = entries[i];
+    if (entry?.at === entries[i + 1]?.at) continue;
+    if (!entry || !deepEqual(entry.report, report)) break;
+    since = entry.at;
+  }
+  return since;
+}
+
+function knownAt(run: LoopRun, { key, owners }: LoopSpec, time: number): Known {
+  const reports: Known["reports"][number][] = [];
+  let changedAt = 0;
+  for (const one of key === undefined ? run.series.keys() : [key]) {
+    if (one === PROCESS_KEY || one.startsWith(ERROR_PREFIX)) continue;
+    const entries = run.series.get(one) ?? [];
+    const index = indexAt(entries, time);
+    const report = entries[index]?.report;
+    // A removed key still dates the loop's last change.
+    const owner = (report ?? entries[index - 1]?.report)?.owner ?? "";
+    if (index < 0 || owners?.has(owner) === false) continue;
+    changedAt = Math.max(changedAt, lastChange(entries, index));
+    if (!report) continue;
+    const isOpen = report.state !== "settled";
+    const error = isOpen ? entryAt(run, ERROR_PREFIX + one, time)?.report?.problem : undefined;
+    reports.push({ ...report, error: error && isBlocking(error) ? error : undefined });
+  }
+  return { reports, changedAt };
+}
+
+export function blockedBy(
+  cause: BlockedReason["cause"],
+  { reason = "", message = "" }: LoopProblem = {},
+): BlockedReason {
+  return { cause, reason, message };
+}
+
+function reasonOf(
+  { state, problem, error }: Known["reports"][number],
+  spec: LoopSpec,
+): BlockedReason | undefined {
+  const failure = problem ?? error;
+  if (failure) return blockedBy(failure.cause ?? "request-failed", failure);
+  return state === "paused" ? blockedBy("paused") : state === "waiting" ? spec.podFailure : undefined;
+}
+
+/** A loop is blocked only if none of its open work can proceed. */
+function decisionOf(
+  { reports }: Known,
+  spec: LoopSpec,
+): Pick<ReconcilerView, "state" | "blockedBy" | "deadline"> {
+  const open = reports.filter(({ state }) => state !== "settled");
+  const reasons = open.map((report) => reasonOf(report, spec));
+  if (reasons.includes(undefined)) {
+    const deadline = open.find((report) => report.deadline !== undefined)?.deadline;
+    return { state: "working", ...(deadline !== undefined && { deadline }) };
+  }
+  const reason = reasons[0] ?? (reports.length > 0 ? spec.failure : undefined);
+  return reason ? { state: "blocked", blockedBy: reason } : { state: "settled" };
+}
+
+export function reconcilerAt(log: LoopLog | undefined, spec: LoopSpec, time: number): ReconcilerView {
+  const { kind, id = kind, controller = "" } = spec;
+  const run = runAt(log, spec.name, time);
+  if (!run) return { id, kind, controller, process: "", state: "stopped", changedAt: 0 };
+  const { at = 0, report: process } = entryAt(run, PROCESS_KEY, time) ?? {};
+  const known = knownAt(run, spec, time);
+  const sum = (field: "desired" | "observed"): number =>
+    known.reports.reduce((total, report) => total + (report[field] ?? 0), 0);
+  // The autoscaler has no numbers until its first sync, 15 s after it has seen the object.
+  const isFirstSync = kind === "autoscaler" && known.reports.length === 0;
+  const decision = isFirstSync ? ({ state: "working" } as const) : decisionOf(known, spec);
+  return {
+    id,
+    kind,
+    controller,
+    process: spec.process ?? run.processId,
+    ...(kind !== "custom" && !isFirstSync && { desired: sum("desired"), observed: sum("observed") }),
+    ...(process?.state === "stopped" ? { state: "stopped" } : decision),
+    ...(process?.state === "disconnected" && { isDisconnected: true }),
+    changedAt: Math.max(at, known.changedAt),
+  };
+}
