@@ -75,7 +75,7 @@ function ObjectCard({ card, lit, before, describedBy }: CardProps): ReactNode {
       aria-disabled={card.missing && true}
     >
       <span className="object-kind">
-        {!isLow && (
+        {!card.note && (
           <InlineIcon
             name={card.kind === "HorizontalPodAutoscaler" ? "autoscaler" : card.kind.toLowerCase()}
           />
