@@ -268,7 +268,8 @@ function scrollToHighlighted(cluster: HTMLElement): void {
     const box = element.getBoundingClientRect();
     return box.top >= top && box.bottom <= bottom;
   });
-  if (!seen) wanted[0]?.scrollIntoView({ block: "center" });
+  const target = wanted.find((element) => element.closest(".selected")) ?? wanted[0];
+  if (!seen) target?.scrollIntoView({ block: "center" });
 }
 
 /** The parts that a lesson's explanation may refer to, least important first. */
