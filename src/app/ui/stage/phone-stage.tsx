@@ -329,7 +329,12 @@ export function PhoneStage({ caption, first, children }: PhoneStageProps): React
   const host = useSelectedOf("host");
   const areAllThere = useAllMounted();
   useEffect(() => {
-    if (host !== "" && areAllThere) intoView(cluster.current?.querySelector(".card.selected") ?? null);
+    const list = cluster.current;
+    if (host === "" || !areAllThere || !list) return;
+    // The selection's description loads later, and takes its height from the list.
+    const observer = new ResizeObserver(() => intoView(list.querySelector(".card.selected")));
+    observer.observe(list);
+    return () => observer.disconnect();
   }, [host, areAllThere]);
   // A lesson leaves little height, so scroll to the row that its step is about.
   const picture = useBoard(({ board, shown }) => board && (shown?.picture ?? "workers"));
