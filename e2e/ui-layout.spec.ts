@@ -58,6 +58,7 @@ const openBadLink: Step = (page) => page.evaluate(() => (location.hash = "s=1.in
 // prettier-ignore
 const VIEWS: Readonly<Record<string, Part>> = {
   machines: { shows: "[data-view=machines] [data-host=worker-3]", open: press("m") },
+  loops: { shows: "[data-view=loops] [data-reconciler]", open: press("d"), panels: ["description", "inspector"] },
   objects: { shows: "[data-view=objects] [data-object]", open: press("o") },
   sequence: { shows: "[data-view=sequence] [data-arrow]", open: press("e") },
   traffic: { shows: "[data-view=traffic] [data-traffic-node^=Service]", open: press("r") },

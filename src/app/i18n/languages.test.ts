@@ -20,6 +20,7 @@ import { inside } from "./en/inside/messages";
 import { persistence } from "./en/persistence";
 import { legend } from "./en/legend";
 import { lessons } from "./en/lessons";
+import { loops } from "./en/loops";
 import { objects } from "./en/objects";
 import { phrases } from "./en/phrases";
 import { sequence } from "./en/sequence";
@@ -58,6 +59,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     lessonFiles: {},
     classroom,
     inside,
+    loops,
     traffic,
     objects,
     sequence,

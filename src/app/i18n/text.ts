@@ -30,6 +30,7 @@ import type { EditorMessages } from "./en/controller-editor";
 import type { TwinMessages } from "./en/twin";
 import type { views } from "./en/views";
 import type { WhyMessages } from "./en/why";
+import type { LoopsMessages } from "./en/loops";
 import type { PodMessages } from "./en/pod";
 
 export * from "./units";
@@ -53,6 +54,7 @@ export interface Translations {
   readonly lessonFiles: Readonly<Record<string, string>>;
   readonly classroom: ClassroomMessages;
   readonly inside: InsideMessages;
+  readonly loops: LoopsMessages;
   readonly traffic: TrafficMessages;
   readonly objects: ObjectsMessages;
   readonly sequence: SequenceMessages;

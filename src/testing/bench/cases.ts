@@ -14,6 +14,7 @@ import { idlePageCase } from "./idle";
 import { busyKernel } from "./kernel";
 import { measureCost, heapMb, type Measurement } from "./measure";
 import { podCase } from "./pod";
+import { loopsViewCase } from "./loops-view";
 import { objectsCase } from "./objects";
 import { openingCase } from "./opening";
 import { crowdCase, formsCase, insideCase, pageCase, timeCase } from "./page";
@@ -148,6 +149,7 @@ export const CASES: readonly Case[] = [
   { name: "page", run: pageCase },
   { name: "opening", run: openingCase },
   { name: "pod", run: podCase },
+  { name: "loops-view", run: loopsViewCase },
   { name: "objects", run: objectsCase },
   { name: "crowd", run: crowdCase },
   { name: "gap", run: gapCase },

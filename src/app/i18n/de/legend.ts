@@ -10,6 +10,7 @@ export const legend: LegendMessages = {
     pods: "Pods: Jede Box ist einer und enthält Container",
     machines: "Maschinen",
     lines: "Linien",
+    loops: "Die Ansicht Loops",
     parts: "Teile, wo Namen keinen Platz haben",
     messages: "Auf den Leitungen",
     figures: "Zahlen",
@@ -72,6 +73,14 @@ export const legend: LegendMessages = {
     refused: "Am API-Server: Er hat die Anfrage abgelehnt",
     cut: "Das Netzwerk ist getrennt. Ein Klick verbindet es.",
     bad: "Das Netzwerk ist langsam oder verliert Nachrichten",
+    settled: "Abgeglichen: Der Loop hat nichts zu tun. Seine zwei Zahlen stammen aus seinem eigenen Cache.",
+    working: "Aktiv: Der Loop hat etwas zu tun, oder wartet auf einen Countdown",
+    blocked: "Blockiert: Der Loop kann seine Arbeit nicht erledigen",
+    loopStopped: "Gestoppt: Der Prozess des Loops läuft nicht, also ändern sich seine Zahlen nicht",
+    disconnected: "Der Prozess läuft, erreicht aber keinen API-Server",
+    loopPath:
+      "Ein Watch (gepunktet) meldet die Änderung, der Loop schreibt an den API-Server (Write), " +
+      "und etcd speichert (Store)",
   },
   shapes: {
     write: "Schreiben",

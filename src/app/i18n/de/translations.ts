@@ -24,6 +24,7 @@ import { sequence } from "./sequence";
 import { simulated } from "./simulated";
 import { story } from "./story";
 import { text } from "./text";
+import { loops } from "./loops";
 import { traffic } from "./traffic";
 import { tries } from "./tries";
 import { twin } from "./twin";
@@ -43,6 +44,7 @@ export const german: Translations = {
   lessonFiles,
   classroom,
   inside,
+  loops,
   traffic,
   objects,
   sequence,

@@ -9,6 +9,7 @@ export const legend = {
     pods: "Pods: each box is one pod",
     machines: "Machines",
     lines: "Lines",
+    loops: "The Loops view",
     parts: "Component icons",
     messages: "Messages",
     figures: "Numbers",
@@ -69,6 +70,13 @@ export const legend = {
     refused: "The API server rejected the request",
     cut: "The link is cut. Click to restore it.",
     bad: "The network is slow or loses packets",
+    settled: "Settled: the loop has nothing to do. Its two numbers come from its own cache.",
+    working: "Working: the loop has something to do, or waits for a countdown",
+    blocked: "Blocked: the loop cannot do its work",
+    loopStopped: "Stopped: the loop's process does not run, so its numbers do not change",
+    disconnected: "The process runs, but cannot reach an API server",
+    loopPath:
+      "A watch (dotted) notifies a loop, the loop writes to the API server, and etcd stores the change",
   },
   shapes: {
     write: "write",

@@ -11,7 +11,7 @@ import { text } from "../../i18n/text";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { rulesWriterOf, type Entity } from "../store/entity-mark";
 import { insideLayer } from "../store/inside";
-import { closeLayer, openLayer, updateDiagram } from "../store/navigation";
+import { closeLayer, openLayer, updateDiagram, useNavigation } from "../store/navigation";
 import { returnToPresent } from "../store/time-navigation";
 import { isOfLastAction, openRequestTour } from "./request-actions";
 import type { Action } from "./types";
@@ -87,7 +87,7 @@ export const followItAction: Action = {
       return openRequestTour(trace.id);
     }
     if (useCluster.getState().looking) returnToPresent();
-    updateDiagram({ view: "machines" });
+    if (useNavigation.getState().diagram.view !== "loops") updateDiagram({ view: "machines" });
     openLayer({ name: "tour", stop: 0 });
   },
 };

@@ -111,7 +111,13 @@ const MACHINES: View = { name: "machines" };
 const NEEDS_NO_CLUSTER: ReadonlySet<View["name"]> = new Set(["list", "tests", "terminal"]);
 
 /** The views whose elements can be selected, and that show no details of their own. */
-const WITH_SELECTION_CARD: ReadonlySet<View["name"]> = new Set(["machines", "objects", "traffic", "compare"]);
+const WITH_SELECTION_CARD: ReadonlySet<View["name"]> = new Set([
+  "machines",
+  "loops",
+  "objects",
+  "traffic",
+  "compare",
+]);
 
 function MainView({ isListForced, ...props }: ViewProps & { readonly isListForced: boolean }): ReactNode {
   const running = useCluster((state) => state.status === "running");

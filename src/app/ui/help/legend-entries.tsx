@@ -1,8 +1,9 @@
 /** Every symbol of the stage, with its meaning. */
 import type { ReactNode } from "react";
-import { Ban, HardDrive, Power, Scissors, Tag, Turtle, GraduationCap } from "lucide-react";
+import { Ban, HardDrive, Power, Scissors, Tag, Turtle, GraduationCap, Unplug } from "lucide-react";
 import { FAULT_SIGNS } from "../components/fault-signs";
 import { ComponentIcon } from "../components/component-icon";
+import { LoopStateIcon } from "../components/loop-state-icon";
 import { Cross, Crown, Disk, Lock, PodStateIcon } from "../components/glyphs";
 import type { PodIconName } from "../components/glyphs";
 import type { LegendMessages } from "../../i18n/en/legend";
@@ -185,10 +186,26 @@ const lines = (signs: LegendMessages["signs"]): Entry[] => [
   [signs.bad, <Turtle key="bad" size={16} className="text-gold" />],
 ];
 
+const loops = (signs: LegendMessages["signs"]): Entry[] => [
+  ...(["settled", "working", "blocked"] as const).map((state): Entry => [
+    signs[state],
+    <LoopStateIcon key={state} state={state} />,
+  ]),
+  [signs.loopStopped, <LoopStateIcon key="stopped" state="stopped" />],
+  [signs.disconnected, <Unplug key="disconnected" size={16} className="text-bad" />],
+  [
+    signs.loopPath,
+    <b key="path" className="text-gold">
+      1 2 3
+    </b>,
+  ],
+];
+
 export const legendGroups = ({ groups, signs, shapes, figures }: LegendMessages): readonly Group[] => [
   { title: groups.pods, entries: pods(signs) },
   { title: groups.machines, entries: machines(signs) },
   { title: groups.lines, entries: lines(signs) },
+  { title: groups.loops, entries: loops(signs) },
   { title: groups.messages, entries: SHAPE_SIGNS.map((one) => [shapes[one.shape], one.sign]) },
   {
     title: groups.parts,

@@ -1,5 +1,7 @@
 /** Display settings and transient UI state. Views, panels and the selection are in `navigation.ts`. */
 import { create } from "zustand";
+import type { WrittenObject } from "../../../scene/inside/types";
+import type { InsidePlace } from "../../../shared/contracts/components";
 import type { CaptionView, Verdict } from "../../worker/protocol/protocol";
 import type { Entity } from "./entity-mark";
 import { loadPreference, savePreference } from "./preferences";
@@ -19,7 +21,13 @@ export interface Toast {
 /** The subjects and actors to highlight: those of a caption, or of a tour's stop, which has no key. */
 export type Highlighted =
   | CaptionView
-  | (Pick<CaptionView, "about" | "path" | "watch" | "wrote" | "compared"> & { readonly key?: undefined });
+  | (Pick<CaptionView, "about" | "path" | "watch" | "wrote" | "compared"> & {
+      readonly key?: undefined;
+      /** The round of a tour's stop, the objects that it wrote, and when they were stored. */
+      readonly place?: InsidePlace;
+      readonly written?: readonly WrittenObject[];
+      readonly resultAt?: number;
+    });
 
 /** The current explanation, whose path is highlighted on the stage. */
 export interface Explained {

@@ -18,12 +18,15 @@ export interface Stop {
   readonly state: "done" | "failed" | "running" | "stalled";
   /** The time at which the stop's result becomes visible. */
   readonly time: number;
+  /** The exact time at which its writes are stored, and those of the next stop are not. */
+  readonly resultAt?: number;
   /** The latest time that the map may show, because a later stop then begins to create or delete pods. */
   readonly maxTime?: number;
   /** The acting process, then the one that it called. */
   readonly path: readonly string[];
   readonly watch?: WatchView;
   readonly about: readonly string[];
+  readonly written?: TrailStop["written"];
   /** Undefined for the user's action, which has no inside view. */
   readonly place?: InsidePlace;
 }
@@ -63,7 +66,10 @@ function actionStop({ at, deed: action }: MarkView, first: TrailStop | undefined
   };
 }
 
-function roundStop(stop: TrailStop, now: number): Stop[] {
+/** A round that starts within this time after another has ended reacts directly to it (µs). */
+const MAX_HANDOVER = 100_000;
+
+function roundStop(stop: TrailStop, now: number, nextAt = Infinity): Stop[] {
   const { component, host, loop, round, head, endedAt, server, watch, written } = stop;
   const summary = summaryOf(stop);
   if (!summary) return [];
@@ -73,6 +79,7 @@ function roundStop(stop: TrailStop, now: number): Stop[] {
   if (!last) return [];
   const isUnfinished = blocker !== undefined || (head.state === "open" && stations.at(-1)?.state === "ahead");
   const progress = now - head.at < STALL_TIMEOUT ? "running" : "stalled";
+  const time = endedAt ?? (isUnfinished ? now : head.at);
   return [
     {
       name,
@@ -80,13 +87,15 @@ function roundStop(stop: TrailStop, now: number): Stop[] {
       rows: rows.filter(({ value }) => value !== ""),
       caption: success && !isUnfinished ? { ...success, more: success.more || last.more } : last,
       state: blocker?.state === "failed" ? "failed" : isUnfinished ? progress : "done",
-      time: endedAt ?? (isUnfinished ? now : head.at),
+      time,
+      resultAt: nextAt > head.at && nextAt < time + MAX_HANDOVER ? nextAt : time,
       path: [stop.process, ...(server === undefined ? [] : [server])],
       ...(watch && { watch }),
       about: [
         ...about,
         ...written.filter(({ kind, verb }) => kind === "Pod" && verb !== "status").map(({ uid }) => uid),
       ],
+      written,
       place: { component, host, loop, round },
     },
   ];
@@ -103,7 +112,9 @@ export function stopsOf(action: MarkView, { trail, time }: InsideView): Stop[] {
   return [
     { ...actionStop(action, trail[0]), ...limit },
     ...trail.flatMap((round, at) =>
-      roundStop(round, time).map((stop) => (at < first ? { ...stop, ...limit } : stop)),
+      roundStop(round, time, trail[at + 1]?.head.at).map((stop) =>
+        at < first ? { ...stop, ...limit } : stop,
+      ),
     ),
   ];
 }

@@ -14,7 +14,7 @@ import { StopCounter, useStopCount } from "../stop-counter";
 import { useHistoryEvents } from "../use-history-events";
 import { useCluster } from "../../store/cluster-store";
 import { leaveInside, registerStepper, showTourStop } from "../../store/inside";
-import { useIsOpen, useLayer } from "../../store/navigation";
+import { useIsOpen, useLayer, useNavigation } from "../../store/navigation";
 import { returnToPresent } from "../../store/time-navigation";
 import { setExplanation, toast } from "../../store/ui-store";
 import { useQuery } from "../../store/use-query";
@@ -51,6 +51,8 @@ function MapTour({ action, stops, trailState }: MapTourProps): ReactNode {
   const { tour } = insideMessages();
   const index = Math.min(useLayer("tour")?.stop ?? 0, stops.length);
   const stop = stops[index];
+  // The Loops view shows a stop's input and output itself.
+  const isOnMap = useNavigation(({ diagram }) => diagram.view === "machines");
   const hasMore = trailState !== "over";
   const lastIndex = hasMore ? stops.length : stops.length - 1;
   const isRunning = stop ? stop.state === "running" : trailState === "open";
@@ -81,7 +83,7 @@ function MapTour({ action, stops, trailState }: MapTourProps): ReactNode {
       data-loop={stop?.place?.loop}
     >
       <Strip title={tour.title(userActionText(action.deed))} stops={stops} index={index} hasMore={hasMore} />
-      {stop && <Card stop={stop} />}
+      {stop && isOnMap && <Card stop={stop} />}
       <InsideCaptionBar
         caption={stop?.caption ?? tour[trailState === "open" ? "waiting" : trailState]}
         canGoBack={index > 0}

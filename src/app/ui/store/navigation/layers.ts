@@ -158,7 +158,14 @@ export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
   lesson: { level: "lesson", closedBy: "back" },
   dock: { level: "dock" },
   list: { level: "list", isView: true, closedBy: "nothing" },
-  tour: { level: "tour", perSession: true, requires: ({ diagram }) => diagram.view === "machines" },
+  tour: {
+    level: "tour",
+    perSession: true,
+    // The Loops view does not draw the network, so it shows only the tour of an action.
+    requires: (state) =>
+      state.diagram.view === "machines" ||
+      (state.diagram.view === "loops" && findLayer(state, "tour")?.trace === undefined),
+  },
   inside: { level: "inside", isView: true, perSession: true },
   tests: {
     level: "tests",

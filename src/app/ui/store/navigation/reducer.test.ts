@@ -149,6 +149,12 @@ describe("the inside view and the tour", () => {
     expect(after(tour, etcd, showStation, { type: "escape" }, showStation)).toEqual(after(tour));
   });
 
+  it("keeps the tour of an action in the Loops view, but not that of a request", () => {
+    const showLoops = { type: "update-diagram", changes: { view: "loops" } } as const;
+    expect(after(tour, showLoops).layers).toEqual([{ name: "tour", stop: 3 }]);
+    expect(after(open({ name: "tour", stop: 0, trace: 1 }), showLoops).layers).toEqual([]);
+  });
+
   it("restarts the tour after an action, and ends it on another branch or diagram", () => {
     expect(after(tour, { type: "user-action" }).layers).toEqual([{ name: "tour", stop: 0 }]);
     expect(after(tour, etcd, { type: "branch-change" }).layers).toEqual([]);

@@ -1,0 +1,91 @@
+/** The diagram below the masters' chips, at a known size. */
+import { useMemo, type ReactNode } from "react";
+import type { LoopsView, ReconcilerView } from "../../../../scene/loops/types";
+import { afterFirst } from "../../../../shared/text/path";
+import { loopsMessages } from "../../../i18n/loops";
+import { showDiagram } from "../../store/navigation";
+import { useUi, type Highlighted } from "../../store/ui-store";
+import { styleOf, type Size } from "../layout/geometry";
+import { useTruth } from "../use-scene";
+import { Hub, ManagerCard } from "./control-plane";
+import { EtcdTable } from "./etcd-table";
+import { isInManager, isOnWorker, layOutLoops, MANAGER, USER } from "./layout";
+import { LoopRow } from "./loop-row";
+import { asReported } from "./loop-text";
+import { recordRows } from "./record-rows";
+import { stepOf } from "./step";
+import { RECENT } from "./use-loops";
+import { UserCard } from "./user-card";
+import { LEG_SECONDS, legsOf, StepPath, Wires } from "./wires";
+import { Worker } from "./worker";
+
+interface BoardProps {
+  readonly view: LoopsView;
+  readonly frame: Size;
+  readonly caption: Highlighted | undefined;
+  readonly pointedMaster: string;
+}
+
+export function Board({ view, frame, caption, pointedMaster }: BoardProps): ReactNode {
+  const minFont = useUi((state) => (state.present ? 16 : 14));
+  const { workers, otherWorkers, workload } = view;
+  const loops = useTruth() ? view.loops : view.loops.map(asReported);
+  const layout = useMemo(
+    () => layOutLoops({ frame, minFont, loops: view.loops, workers, hasOtherWorkers: otherWorkers > 0 }),
+    [frame, minFont, view.loops, workers, otherWorkers],
+  );
+  const { font, boxes } = layout;
+  // A controller without a row acts as its manager.
+  const drawn = loops.filter((loop) => boxes.has(loop.id) || !isInManager(loop));
+  const step = caption && stepOf(caption, { ...view, loops: drawn });
+  const isActing = (id: string): boolean => step?.actors.some((actor) => actor.id === id) ?? false;
+  const rows = recordRows(view.records, layout.recordSlots, step?.written ?? []);
+  const written = rows.find(({ record }) => step?.written.includes(record.id));
+  const legs = step ? legsOf(layout, step, written?.box) : [];
+  const renderLoop = (loop: ReconcilerView): ReactNode => {
+    const box = boxes.get(loop.id);
+    const state = {
+      isActing: isActing(loop.id),
+      isRecent: view.time - loop.changedAt < RECENT,
+      pointedMaster,
+    };
+    return box && <LoopRow key={loop.id} loop={loop} box={box} font={font} {...state} />;
+  };
+  return (
+    <div
+      className="loops-board"
+      style={{ width: layout.size.w, height: layout.size.h, fontSize: font }}
+      data-shape={layout.shape}
+      data-stepping={legs.length > 0 || undefined}
+    >
+      <div className="loops-zone" style={styleOf(layout.controlPlane)} />
+      <Wires layout={layout} loops={loops} />
+      <EtcdTable view={view} layout={layout} rows={rows} step={step} delay={legs.length * LEG_SECONDS} />
+      <Hub layout={layout} isActing={step?.at === "kube-apiserver" && !step.isStored} />
+      <ManagerCard layout={layout} view={view} isActing={isActing(MANAGER)} />
+      {loops.filter((loop) => !isOnWorker(loop)).map(renderLoop)}
+      <UserCard box={layout.user} workloadId={workload} isActing={isActing(USER)} />
+      {[...layout.workers].map(([name, place]) => (
+        <Worker key={name} name={name} place={place} font={font} workload={workload}>
+          {loops.filter((loop) => isOnWorker(loop) && afterFirst(loop.id) === name).map(renderLoop)}
+        </Worker>
+      ))}
+      {otherWorkers > 0 && (
+        <button
+          type="button"
+          className="loops-card loops-worker text-mut"
+          style={styleOf(layout.otherWorkers)}
+          title={loopsMessages().otherWorkers(otherWorkers)}
+          onClick={() => showDiagram("machines")}
+        >
+          +{otherWorkers}
+        </button>
+      )}
+      <StepPath
+        key={JSON.stringify([caption?.path, caption?.about, caption?.key, step?.actors])}
+        layout={layout}
+        legs={legs}
+      />
+    </div>
+  );
+}

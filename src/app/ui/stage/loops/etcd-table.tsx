@@ -1,0 +1,130 @@
+/** etcd as a table of records. */
+import { m } from "framer-motion";
+import type { ReactNode } from "react";
+import type { LoopsView, RecordField, RecordView } from "../../../../scene/loops/types";
+import { loopsMessages } from "../../../i18n/loops";
+import { ComponentIcon } from "../../components/component-icon";
+import { sceneOf, useCluster } from "../../store/cluster-store";
+import { entityMark } from "../../store/entity-mark";
+import { isStopped } from "../cards/process-attributes";
+import { styleOf } from "../layout/geometry";
+import { useTruth } from "../use-scene";
+import type { LoopsLayout } from "./layout";
+import type { RecordRow } from "./record-rows";
+import { changedAt, type Step } from "./step";
+import { useInstance, useSelectedMark } from "./use-instance";
+import { RECENT } from "./use-loops";
+
+function valueText({ value }: RecordField, { kind }: RecordView): string {
+  const words = loopsMessages();
+  if (value.key !== "text") return words.values[value.key](value.count);
+  if (value.text === "ContainerCreating") return "Creating";
+  return value.text || (kind === "Pod" ? words.noNode : "–");
+}
+
+interface RowProps extends RecordRow {
+  readonly isWritten: boolean;
+  /** Marks the field that changed last. */
+  readonly isChanged: boolean;
+  /** The time after the write has reached etcd (s). */
+  readonly delay: number;
+}
+
+function Row({ record, box, isWritten, isChanged, delay }: RowProps): ReactNode {
+  const { id, kind, shortName, entity, count, health } = record;
+  const words = loopsMessages();
+  const isSelected = useSelectedMark() === entity && entity !== "";
+  const title = count === undefined ? kind : `${kind}s`;
+  const name = count !== undefined && kind === "Pod" ? `+${count}` : shortName;
+  const label = words.record(
+    `${title} ${name}`.trim(),
+    valueText(record.spec, record),
+    valueText(record.status, record),
+  );
+  const Tag = entity === "" ? "div" : "button";
+  return (
+    <Tag
+      className="loops-record"
+      style={styleOf(box)}
+      role={entity === "" ? "img" : undefined}
+      data-record={id}
+      data-entity={entity || undefined}
+      data-record-health={health}
+      data-acting={isWritten || undefined}
+      data-selected={isSelected || undefined}
+      aria-label={label}
+      title={label}
+    >
+      <span className="loops-key">
+        <span>{title}</span> <code>{name}</code>
+      </span>
+      {(["spec", "status"] as const).map((part) => {
+        const field = record[part];
+        const isNew = isChanged && field.changedAt === changedAt(record);
+        return (
+          <span key={part} data-part={part} data-changed={isNew || undefined}>
+            <m.span
+              key={`${isNew && field.changedAt} ${isWritten}`}
+              animate={isNew ? { scale: [1, 1.25, 1] } : {}}
+              transition={{ duration: 0.6, delay: isWritten ? delay : 0 }}
+            >
+              {valueText(field, record)}
+            </m.span>
+          </span>
+        );
+      })}
+    </Tag>
+  );
+}
+
+interface EtcdProps {
+  readonly view: LoopsView;
+  readonly layout: LoopsLayout;
+  readonly rows: readonly RecordRow[];
+  readonly step: Step | undefined;
+  readonly delay: number;
+}
+
+/** Below these widths (em) the names follow their kinds directly, and then the spec is left out. */
+const MIN_WIDTH = { aligned: 27, inline: 18.5 };
+
+export function EtcdTable({ view, layout, rows, step, delay }: EtcdProps): ReactNode {
+  const words = loopsMessages();
+  const member = useInstance("etcd");
+  const mark = member && entityMark("process", member.id);
+  const isSelected = useSelectedMark() === mark;
+  const isDown = useTruth() && (!member || isStopped(member));
+  const lacksQuorum = useCluster((state) => sceneOf(state)?.health.writes === "no-quorum");
+  const hidden = view.records.length - rows.length;
+  const width = layout.etcd.w / layout.font;
+  const columns = width >= MIN_WIDTH.aligned ? "aligned" : width >= MIN_WIDTH.inline ? "inline" : "brief";
+  const failure = isDown ? words.states.stopped : lacksQuorum && words.noQuorum;
+  return (
+    <section className="contents" aria-label="etcd" data-columns={columns}>
+      <div
+        className="loops-card grid place-items-center text-mut"
+        style={styleOf(layout.etcd)}
+        data-entity={mark}
+        data-selected={isSelected || undefined}
+        data-failing={Boolean(failure) || undefined}
+      >
+        {view.records.length === 0 && words.noRecords}
+      </div>
+      <button type="button" className="loops-record" style={styleOf(layout.etcdHead)} data-entity={mark}>
+        <span className="loops-key">
+          <b className="loops-title" data-gold={step?.at === "etcd" || undefined}>
+            <ComponentIcon name="etcd" /> etcd
+          </b>{" "}
+          {failure ? <b className="text-bad">{failure}</b> : hidden > 0 && <i>{words.more(hidden)}</i>}
+        </span>
+        <i data-part="spec">spec</i>
+        <i data-part="status">status</i>
+      </button>
+      {rows.map(({ record, box }) => {
+        const isWritten = step?.written.includes(record.id) ?? false;
+        const isChanged = step?.isStored ? isWritten : view.time - changedAt(record) < RECENT;
+        return <Row key={record.id} {...{ record, box, isWritten, isChanged, delay }} />;
+      })}
+    </section>
+  );
+}

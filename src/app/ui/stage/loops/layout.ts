@@ -1,0 +1,217 @@
+/** Places the parts of the Loops view. The result depends only on the frame and the list of loops. */
+import type { LoopKind, ReconcilerView } from "../../../../scene/loops/types";
+import { bottom, rect, right, type Rect, type Size } from "../layout/geometry";
+
+type Loop = Pick<ReconcilerView, "id" | "kind">;
+
+export interface LayoutInput {
+  /** The available space and the smallest font size, in pixels. */
+  readonly frame: Size;
+  readonly minFont: number;
+  /** The loops to draw, in order. */
+  readonly loops: readonly Loop[];
+  readonly workers: readonly string[];
+  readonly hasOtherWorkers: boolean;
+}
+
+/** Besides the loops, a path can start from these two. */
+export const MANAGER = "kube-controller-manager";
+export const USER = "user";
+
+export interface WorkerPlace {
+  readonly box: Rect;
+  readonly head: Rect;
+  readonly pods: Rect;
+}
+
+/** All boxes are in pixels, relative to the diagram. */
+export interface LoopsLayout {
+  readonly shape: "wide" | "low" | "stacked";
+  readonly font: number;
+  /** Exceeds the frame only if the diagram does not fit at the smallest font size. */
+  readonly size: Size;
+  readonly controlPlane: Rect;
+  readonly etcd: Rect;
+  readonly etcdHead: Rect;
+  readonly recordSlots: readonly Rect[];
+  readonly hub: Rect;
+  readonly user: Rect;
+  /** The card around the controller manager's loops, if any is drawn. */
+  readonly manager: Rect | undefined;
+  /** By a loop's id, `MANAGER` (the card's head) or `USER`. A loop that does not fit has no box. */
+  readonly boxes: ReadonlyMap<string, Rect>;
+  readonly workers: ReadonlyMap<string, WorkerPlace>;
+  readonly otherWorkers: Rect;
+}
+
+const STANDALONE: readonly LoopKind[] = ["scheduler", "cloud", "custom"];
+export const isOnWorker = ({ kind }: Loop): boolean => kind === "kubelet" || kind === "kube-proxy";
+export const isInManager = (loop: Loop): boolean => !isOnWorker(loop) && !STANDALONE.includes(loop.kind);
+
+/** Without room for all loops, these are left out first. */
+const OPTIONAL: readonly LoopKind[] = ["serviceaccount", "cloud", "node", "custom", "endpointslice"];
+
+// Lengths are in em.
+const MIN_ROW = 1.36;
+const MAX_RECORD_ROW = 2.05;
+const MAX_LOOP_ROW = 2.6;
+/** A row's height leaves room for this many records, so that it does not change when pods are added. */
+const RECORD_ROWS = 10;
+const MAX_FONT = 24;
+/** Below this width the parts are stacked, and below this height they are packed. */
+const MIN_WIDE = { w: 36, h: 21 };
+const MIN_HEIGHT = { wide: 0, low: 14, stacked: 29 };
+
+const clamp = (min: number, value: number, max: number): number => Math.max(min, Math.min(value, max));
+
+interface Regions extends Pick<LoopsLayout, "controlPlane" | "etcd" | "hub" | "user"> {
+  readonly column: Rect;
+  readonly workers: Rect;
+}
+
+function sideBySide({ w, h }: Size, isLow: boolean): Regions {
+  const [margin, padding, band] = isLow ? [0.4, 0.3, 1.25] : [0.8, 0.6, 2.3];
+  const workersHeight = isLow ? clamp(4.4, h * 0.3, 5.4) : clamp(5.4, h * 0.27, 9);
+  const controlPlane = rect(margin, 0, w - 2 * margin, h - workersHeight - band - 0.25);
+  const inner = controlPlane.w - 2 * padding;
+  const [y, height] = [padding, controlPlane.h - 2 * padding];
+  const gap = inner < 54 ? 1.9 : clamp(4.1, (inner - 38) / 6, 7);
+  const hubWidth = clamp(4.6, (inner - 42) / 3.6, 9.5);
+  const rest = inner - 2 * gap - hubWidth;
+  const etcd = rect(margin + padding, y, rest * (isLow ? 0.548 : 0.535), height);
+  const hub = rect(right(etcd) + gap, y, hubWidth, height);
+  const user = rect(margin, bottom(controlPlane) + band, clamp(6.6, w * 0.115, 9), workersHeight);
+  const x = right(user) + padding;
+  return {
+    controlPlane,
+    etcd,
+    hub,
+    column: rect(right(hub) + gap, y, rest - etcd.w, height),
+    user,
+    workers: rect(x, user.y, w - margin - x, workersHeight),
+  };
+}
+
+/** The user is beside the API server, and the wires to the loops run down the left side. */
+function stacked({ w, h }: Size): Regions {
+  const [margin, padding, band, hubHeight, userWidth, gutter] = [0.4, 0.4, 1.6, 3.9, 8.4, 2];
+  const workersHeight = clamp(4.4, h * 0.17, 7.4);
+  const controlPlane = rect(margin, 0, w - 2 * margin, h - workersHeight - band - 0.3);
+  const [x, inner] = [margin + padding, controlPlane.w - 2 * padding];
+  const lists = controlPlane.h - 2 * padding - 2 * band - hubHeight;
+  const etcd = rect(x, padding, inner, lists * 0.5);
+  const hub = rect(x, bottom(etcd) + band, inner - userWidth - 2, hubHeight);
+  return {
+    controlPlane,
+    etcd,
+    hub,
+    column: rect(x + gutter, bottom(hub) + band, inner - gutter, lists - etcd.h),
+    user: rect(right(etcd) - userWidth, hub.y, userWidth, hubHeight),
+    workers: rect(margin, bottom(controlPlane) + band, controlPlane.w, workersHeight),
+  };
+}
+
+function placeRecords(etcd: Rect): Pick<LoopsLayout, "etcdHead" | "recordSlots"> {
+  const padding = etcd.h > 14 ? 0.4 : 0.15;
+  const height = etcd.h - 2 * padding;
+  const rows = Math.max(
+    2,
+    Math.floor(height / clamp(MIN_ROW, height / (RECORD_ROWS + 1), MAX_RECORD_ROW) + 0.01),
+  );
+  const row = (at: number): Rect =>
+    rect(etcd.x + padding, etcd.y + padding + (at * height) / rows, etcd.w - 2 * padding, height / rows);
+  return { etcdHead: row(0), recordSlots: Array.from({ length: rows - 1 }, (_, at) => row(at + 1)) };
+}
+
+const rowCount = (loops: readonly Loop[]): number => loops.length + Number(loops.some(isInManager));
+
+/** Adds the control plane's loops to `boxes`. @returns the controller manager's card */
+function placeLoops(column: Rect, all: readonly Loop[], boxes: Map<string, Rect>): Rect | undefined {
+  const capacity = Math.floor(column.h / (MIN_ROW + 0.06));
+  const loops = OPTIONAL.reduce(
+    (kept, kind) => (rowCount(kept) > capacity ? kept.filter((loop) => loop.kind !== kind) : kept),
+    all,
+  );
+  const [inside, outside] = [loops.filter(isInManager), loops.filter((loop) => !isInManager(loop))];
+  const count = Math.max(1, rowCount(loops));
+  const gap = clamp(0.06, (column.h / count - MIN_ROW) / 3, 0.25);
+  const spacing = gap * (outside.length + 2);
+  const pitch = Math.min(MAX_LOOP_ROW, (column.h - spacing + gap) / count);
+  let y = column.y + (column.h - (pitch * count + spacing - gap)) / 2;
+  const manager =
+    inside.length > 0 ? rect(column.x, y, column.w, pitch * (inside.length + 1) + gap) : undefined;
+  if (manager) {
+    const inset = 2 * gap;
+    for (const [at, id] of [MANAGER, ...inside.map((loop) => loop.id)].entries())
+      boxes.set(id, rect(column.x + inset, y + at * pitch, column.w - 2 * inset, pitch - gap));
+    y = bottom(manager);
+  }
+  for (const [at, { id }] of outside.entries())
+    boxes.set(id, rect(column.x, y + 2 * gap + at * (pitch + gap), column.w, pitch - gap));
+  return manager;
+}
+
+/** The pods are beside the worker's loops, else below them, else in its head. */
+function placeWorker(box: Rect, loops: readonly Loop[], boxes: Map<string, Rect>): WorkerPlace {
+  const padding = box.h > 6.5 && box.w > 11 ? 0.45 : 0.2;
+  const gap = padding * 0.6;
+  const [x, w] = [box.x + padding, box.w - 2 * padding];
+  const headHeight = clamp(1.45, box.h * 0.23, 2.1);
+  const [y, h] = [box.y + headHeight, box.h - headHeight - padding];
+  const isBeside = w >= 19 && h >= 3;
+  const isBelow = !isBeside && h >= MIN_ROW * (loops.length + 1);
+  const pitch = Math.min((h + gap) / Math.max(1, loops.length + Number(isBelow)), 3.4);
+  const podsWidth = isBeside ? w * 0.36 : Math.min(w - 5, 3.6);
+  const loopWidth = isBeside ? w - podsWidth - padding : w;
+  for (const [at, { id }] of loops.entries()) boxes.set(id, rect(x, y + at * pitch, loopWidth, pitch - gap));
+  const head = rect(x, box.y, w, headHeight);
+  if (isBeside) return { box, head, pods: rect(x + w - podsWidth, y, podsWidth, h) };
+  if (isBelow) return { box, head, pods: rect(x, y + loops.length * pitch, w, h - loops.length * pitch) };
+  const pods = rect(x + w - podsWidth, box.y + 0.2, podsWidth, headHeight - 0.35);
+  return { box, head: { ...head, w: w - podsWidth }, pods };
+}
+
+const mapValues = <From, To>(map: ReadonlyMap<string, From>, to: (value: From) => To): Map<string, To> =>
+  new Map([...map].map(([key, value]) => [key, to(value)]));
+
+export function layOutLoops({ frame, minFont, loops, workers, hasOtherWorkers }: LayoutInput): LoopsLayout {
+  const font = Math.max(minFont, Math.min(Math.floor(Math.min(frame.w / 64, frame.h / 31)), MAX_FONT));
+  const [w, h] = [frame.w / font, frame.h / font];
+  const shape = w < MIN_WIDE.w ? "stacked" : h < MIN_WIDE.h ? "low" : "wide";
+  const size = { w, h: Math.max(h, MIN_HEIGHT[shape]) };
+  const regions = shape === "stacked" ? stacked(size) : sideBySide(size, shape === "low");
+  const boxes = new Map([[USER, regions.user]]);
+  const central = loops.filter((loop) => !isOnWorker(loop));
+  const manager = placeLoops(regions.column, central, boxes);
+
+  const row = regions.workers;
+  const [gap, countWidth] = [shape === "wide" ? 0.6 : 0.3, hasOtherWorkers ? 3 : 0];
+  const pitch = Math.min(30, (row.w - countWidth + gap) / Math.max(1, workers.length));
+  const places = new Map(
+    workers.map((name, at) => {
+      const own = loops.filter(({ id, kind }) => id === `${kind}/${name}` && isOnWorker({ id, kind }));
+      return [name, placeWorker(rect(row.x + at * pitch, row.y, pitch - gap, row.h), own, boxes)];
+    }),
+  );
+
+  const px = (box: Rect): Rect => {
+    const [x, y] = [Math.round(box.x * font), Math.round(box.y * font)];
+    return rect(x, y, Math.round(right(box) * font) - x, Math.round(bottom(box) * font) - y);
+  };
+  const { etcdHead, recordSlots } = placeRecords(regions.etcd);
+  return {
+    shape,
+    font,
+    size: { w: frame.w, h: Math.max(frame.h, MIN_HEIGHT[shape] * font) },
+    controlPlane: px(regions.controlPlane),
+    etcd: px(regions.etcd),
+    etcdHead: px(etcdHead),
+    recordSlots: recordSlots.map(px),
+    hub: px(regions.hub),
+    user: px(regions.user),
+    manager: manager && px(manager),
+    boxes: mapValues(boxes, px),
+    workers: mapValues(places, ({ box, head, pods }) => ({ box: px(box), head: px(head), pods: px(pods) })),
+    otherWorkers: px(rect(right(row) - countWidth + gap, row.y, Math.max(0, countWidth - gap), row.h)),
+  };
+}

@@ -1,0 +1,116 @@
+/** One loop: its name, two numbers and its state. */
+import { m } from "framer-motion";
+import { Unplug } from "lucide-react";
+import { useId, type ReactNode, type SyntheticEvent } from "react";
+import type { ReconcilerView } from "../../../../scene/loops/types";
+import { placeOfPath, USER_CONTROLLER } from "../../../../shared/contracts/components";
+import { afterFirst, firstPart } from "../../../../shared/text/path";
+import { openInside } from "../../actions/inside-actions";
+import { ComponentIcon } from "../../components/component-icon";
+import { LoopStateIcon } from "../../components/loop-state-icon";
+import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
+import { entityMark } from "../../store/entity-mark";
+import { styleOf, type Rect } from "../layout/geometry";
+import { Countdown } from "../pods/backoff";
+import { isInManager, isOnWorker, MANAGER } from "./layout";
+import { labelsOf, sentenceOf } from "./loop-text";
+import { useInstance, useSelectedMark } from "./use-instance";
+
+interface LoopRowProps {
+  readonly loop: ReconcilerView;
+  readonly box: Rect;
+  readonly font: number;
+  readonly isActing: boolean;
+  /** The loop has just changed, so its state is animated. */
+  readonly isRecent: boolean;
+  readonly pointedMaster: string;
+}
+
+function componentOf(loop: ReconcilerView): string {
+  if (isOnWorker(loop)) return loop.kind;
+  if (loop.kind === "scheduler") return "kube-scheduler";
+  return loop.kind === "cloud" ? "cloud-controller-manager" : MANAGER;
+}
+
+/** The loop's process, or the pod of a user's controller. */
+function useMark(loop: ReconcilerView): string | undefined {
+  const instance = useInstance(componentOf(loop))?.id;
+  const pod = useCluster((state) =>
+    loop.kind === "custom"
+      ? listsOf(state).podsOf[firstPart(loop.process)]?.find(({ name }) =>
+          loop.process.split("/").includes(name),
+        )?.uid
+      : undefined,
+  );
+  const own = isOnWorker(loop) ? `${afterFirst(loop.id)}/${loop.kind}` : loop.process;
+  const exists = useCluster((state) => sceneOf(state)?.hosts[firstPart(own)] !== undefined);
+  if (loop.kind === "custom") return pod && entityMark("pod", pod);
+  const process = exists ? own : instance;
+  return process && entityMark("process", process);
+}
+
+/** Below this width (em) a row drops its padding, and its icon unless that replaces the name. */
+const NARROW = 11;
+
+export function LoopRow({ loop, box, font, isActing, isRecent, pointedMaster }: LoopRowProps): ReactNode {
+  const { id, kind, state, process, controller, deadline, isDisconnected } = loop;
+  const mark = useMark(loop);
+  const isSelected = useSelectedMark() === mark && !isInManager(loop);
+  const countdownId = useId();
+  const isNarrow = box.w / font < NARROW;
+  const hasCountdown = deadline !== undefined && state === "working" && !isNarrow;
+  const icons = (isNarrow ? 2.1 : 4.1) + (hasCountdown ? 2.6 : 0) + (isDisconnected ? 1.3 : 0);
+  const { name, numbers, note } = labelsOf(loop, box.w / font - icons);
+  const sentence = sentenceOf(loop);
+  // The stage's own handlers know only the process, and would open its most recent controller.
+  const openController = (event: SyntheticEvent): void => {
+    const place = kind === "custom" ? ({ component: USER_CONTROLLER } as const) : placeOfPath(process);
+    if (!place || (controller === "" && kind !== "custom")) return;
+    event.preventDefault();
+    event.stopPropagation();
+    openInside(kind === "custom" ? place : { ...place, loop: controller });
+  };
+  return (
+    <button
+      type="button"
+      className="loops-loop"
+      style={styleOf(box)}
+      data-reconciler={id}
+      data-desired={loop.desired}
+      data-observed={loop.observed}
+      data-state={state}
+      data-entity={mark}
+      data-disconnected={isDisconnected}
+      data-narrow={isNarrow || undefined}
+      data-standalone={(!isInManager(loop) && !isOnWorker(loop)) || undefined}
+      data-acting={isActing || undefined}
+      data-selected={isSelected || undefined}
+      data-led={
+        (pointedMaster !== "" && firstPart(process) === pointedMaster && state !== "stopped") || undefined
+      }
+      aria-label={sentence}
+      aria-describedby={hasCountdown ? countdownId : undefined}
+      title={sentence}
+      onDoubleClick={openController}
+      onKeyDown={(event) => event.key === "Enter" && openController(event)}
+    >
+      {(!isNarrow || name === "") && (
+        <ComponentIcon name={kind === "autoscaler" ? kind : componentOf(loop)} />
+      )}
+      <span className="loops-name">{name}</span>
+      {note !== "" && <span className="loops-note">{note}</span>}
+      {isDisconnected && <Unplug size="1em" className="flex-none text-bad" aria-hidden />}
+      {hasCountdown && <Countdown id={countdownId} end={deadline} />}
+      <span className="loops-numbers">{numbers}</span>
+      <m.span
+        key={`${state} ${loop.desired} ${loop.observed}`}
+        className="flex-none"
+        initial={isRecent && { scale: 2, rotate: state === "working" ? -360 : -45 }}
+        animate={{ scale: 1, rotate: 0 }}
+        transition={{ type: "spring", duration: 0.7, bounce: 0.35 }}
+      >
+        <LoopStateIcon state={state} />
+      </m.span>
+    </button>
+  );
+}

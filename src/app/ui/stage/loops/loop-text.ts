@@ -1,0 +1,92 @@
+/** A loop's name, numbers and state as text. */
+import type { ReconcilerView } from "../../../../scene/loops/types";
+import { afterFirst } from "../../../../shared/text/path";
+import { loopsMessages } from "../../../i18n/loops";
+import { isInManager, isOnWorker } from "./layout";
+
+const NAMES: Readonly<Record<Exclude<ReconcilerView["kind"], "custom">, readonly string[]>> = {
+  autoscaler: ["Autoscaler"],
+  deployment: ["Deployment"],
+  replicaset: ["ReplicaSet"],
+  statefulset: ["StatefulSet"],
+  daemonset: ["DaemonSet"],
+  job: ["Job"],
+  endpointslice: ["EndpointSlice"],
+  node: ["Node"],
+  serviceaccount: ["ServiceAccount"],
+  scheduler: ["kube-scheduler", "scheduler"],
+  cloud: ["cloud-controller-manager", "cloud"],
+  kubelet: ["kubelet", ""],
+  "kube-proxy": ["kube-proxy", "proxy", ""],
+};
+
+const namesOf = ({ id, kind }: ReconcilerView): readonly string[] =>
+  kind === "custom" ? [afterFirst(id)] : NAMES[kind];
+
+/** The wordings of the two numbers, the longest first. */
+function numbersOf({ kind, desired, observed }: ReconcilerView): readonly string[] {
+  if (kind === "custom" || desired === undefined || observed === undefined) return [""];
+  const words = loopsMessages();
+  return [
+    ...words.numbers[kind](desired, observed),
+    words.ofTotal(desired, observed),
+    `${observed}/${desired}`,
+  ];
+}
+
+/** Explains a state other than plain progress; else "". */
+export function noteOf({ state, blockedBy, isDisconnected, process }: ReconcilerView): string {
+  const words = loopsMessages();
+  if (state === "stopped") return process === "" ? words.notStarted : words.states.stopped;
+  if (isDisconnected) return words.noConnection;
+  return blockedBy ? words.causes[blockedBy.cause] : "";
+}
+
+/** Average widths of a letter, in em. */
+const LETTER = { name: 0.55, text: 0.475 };
+
+/** The widths that a note, and words between the numbers, need at least (em). */
+const MIN_WIDTH = { note: 12.5, words: 7.5 };
+
+/** The longest name, numbers and note that fit in `width` em. A note takes priority over long numbers. */
+export function labelsOf(loop: ReconcilerView, width: number): Record<"name" | "numbers" | "note", string> {
+  const numbers = numbersOf(loop).slice(width < MIN_WIDTH.words ? -1 : 0);
+  const note = width < MIN_WIDTH.note ? "" : noteOf(loop);
+  const candidates = namesOf(loop).flatMap((name) =>
+    numbers.map((figures) => ({ name, numbers: figures, note })),
+  );
+  const fitting = candidates.find(
+    (one) =>
+      one.name.length * LETTER.name +
+        (one.numbers.length + one.note.length) * LETTER.text +
+        (one.note ? 0.5 : 0) <=
+      width,
+  );
+  return fitting ?? candidates.at(-1) ?? { name: "", numbers: "", note };
+}
+
+/** The loop as a sentence, for screen readers and the tooltip. */
+export function sentenceOf(loop: ReconcilerView): string {
+  const words = loopsMessages();
+  const [name = ""] = namesOf(loop);
+  const subject = isOnWorker(loop)
+    ? words.onNode(name, afterFirst(loop.id))
+    : isInManager(loop) || loop.kind === "custom"
+      ? words.controller(name)
+      : name;
+  const [numbers = ""] = numbersOf(loop);
+  const { blockedBy } = loop;
+  const details = [
+    numbers,
+    loop.state === "stopped" ? "" : noteOf(loop),
+    blockedBy?.message || blockedBy?.reason,
+  ];
+  return words.sentence(subject, words.states[loop.state], details.filter(Boolean).join("; "));
+}
+
+/** Only the actual state reveals that a process has stopped or is cut off. */
+export function asReported(loop: ReconcilerView): ReconcilerView {
+  const { isDisconnected: _hidden, ...rest } = loop;
+  if (loop.state !== "stopped" || loop.process === "") return rest;
+  return { ...rest, state: loop.desired === loop.observed ? "settled" : "working" };
+}

@@ -1,0 +1,43 @@
+/** Places a worker's pods in their area, as large as their number allows. */
+import { rect, type Rect } from "../layout/geometry";
+import type { PodLevel } from "../layout/pod-places";
+
+export interface PodGrid {
+  readonly level: PodLevel;
+  /** The number of characters that fit in a pod's name. */
+  readonly letters: number;
+  readonly cells: readonly Rect[];
+  /** The place for the number of pods that have no cell. */
+  readonly rest?: Rect;
+}
+
+/** The smallest and the largest cell of each level, in em. */
+const LEVELS = [
+  { level: "card", min: { w: 6.5, h: 2.75 }, max: { w: 9, h: 3.2 } },
+  { level: "name", min: { w: 6.5, h: 1.4 }, max: { w: 9, h: 2.2 } },
+  { level: "square", min: { w: 1, h: 1 }, max: { w: 1.5, h: 1.5 } },
+] as const;
+const GAP = 0.22;
+/** The width of a character of a name, and of a cell's padding and border, in em. */
+const [LETTER, PADDING] = [0.6, 1];
+/** The count takes the place of this many squares. */
+const COUNT_CELLS = 2;
+
+export function podGrid(area: Rect, font: number, count: number): PodGrid {
+  const gap = GAP * font;
+  const grids = LEVELS.map(({ level, min, max }) => {
+    const columns = Math.floor((area.w + gap) / (min.w * font + gap));
+    const rows = Math.floor((area.h + gap) / (min.h * font + gap));
+    const w = Math.min(max.w * font, (area.w + gap) / columns - gap);
+    const h = Math.min(max.h * font, (area.h + gap) / rows - gap);
+    const cell = (at: number): Rect =>
+      rect(area.x + (at % columns) * (w + gap), area.y + Math.floor(at / columns) * (h + gap), w, h);
+    return { level, capacity: columns * rows, cell, letters: Math.floor((w / font - PADDING) / LETTER) };
+  });
+  const grid = grids.find(({ capacity }) => capacity >= count) ?? grids.at(-1);
+  if (!grid) return { level: "square", letters: 0, cells: [] };
+  const { level, letters, capacity, cell } = grid;
+  const length = capacity >= count ? count : Math.max(0, capacity - COUNT_CELLS);
+  const cells = Array.from({ length }, (_, at) => cell(at));
+  return { level, letters, cells, ...(length < count && capacity > 0 && { rest: cell(length) }) };
+}

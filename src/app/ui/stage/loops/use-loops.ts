@@ -1,0 +1,71 @@
+/** The view's data at the displayed instant. */
+import { useCallback, useRef } from "react";
+import type { LoopsView } from "../../../../scene/loops/types";
+import { currentScene, listsOf, sceneOf, useCluster } from "../../store/cluster-store";
+import { useFocusedWorkload } from "../../store/focused-workload";
+import { useNavigation } from "../../store/navigation";
+import type { Highlighted } from "../../store/ui-store";
+import { useQuery } from "../../store/use-query";
+import { sendToWorker } from "../../store/worker-connection";
+import { useHighlight } from "../selection/use-highlight";
+import { changedAt } from "./step";
+
+/** How long a change stays marked (µs). */
+export const RECENT = 2e6;
+
+/** The workload that the user chose, else the page's focused one, else a Job; or "". */
+function useWorkloadId(): string {
+  const chosen = useNavigation(({ diagram }) => diagram.workload ?? "");
+  const focused = useFocusedWorkload();
+  return useCluster((state) => {
+    const workloads = sceneOf(state)?.workloads ?? {};
+    if (workloads[chosen]) return chosen;
+    return focused || (listsOf(state).workloads.find((id) => workloads[id]?.system === false) ?? "");
+  });
+}
+
+export interface Narrated {
+  readonly caption: Highlighted | undefined;
+  /** The caption's own time. The page's recording is coarser, and may include the next loop's work. */
+  readonly exactTime: number | undefined;
+}
+
+/** The recording's first instant after a caption is at most this much later (µs). */
+const MAX_RECORDING_LAG = 300_000;
+
+/** The caption whose path is drawn. Unlike on the map, a new caption keeps its path while the clock is paused. */
+export function useNarrated(): Narrated {
+  const highlighted = useHighlight()?.captions.at(-1);
+  const beat = useCluster((state) => {
+    const { beat: last, time = 0 } = sceneOf(state) ?? {};
+    return last && time - (last.until ?? last.at) < RECENT ? last : undefined;
+  });
+  const exactTime = useCluster((state) => {
+    if (highlighted?.key === undefined) return highlighted?.resultAt;
+    const at = highlighted.until ?? highlighted.at;
+    const lag = (sceneOf(state)?.time ?? 0) - at;
+    return lag >= 0 && lag < MAX_RECORDING_LAG ? at : undefined;
+  });
+  return { caption: highlighted ?? beat, exactTime };
+}
+
+/** Without a recent change, the view keeps its reference while time passes, so an idle page is not redrawn. */
+export function useLoops({ caption, exactTime }: Narrated): LoopsView | Error | undefined {
+  const workload = useWorkloadId();
+  const selected = useNavigation((state) => state.selected?.id ?? "");
+  const last = useRef<{ readonly view: LoopsView; readonly json: string }>(undefined);
+  return useQuery(
+    useCallback(
+      async (past) => {
+        const narratedIds = [...(caption?.about ?? []), selected];
+        const at = exactTime ?? past ?? currentScene()?.time;
+        const view = await sendToWorker({ t: "loops", query: { at, workload, narratedIds } });
+        const changes = [...view.records.map(changedAt), ...view.loops.map((loop) => loop.changedAt)];
+        const json = JSON.stringify({ ...view, time: Math.min(view.time, Math.max(...changes) + RECENT) });
+        if (last.current?.json !== json) last.current = { view, json };
+        return last.current.view;
+      },
+      [workload, caption, exactTime, selected],
+    ),
+  );
+}

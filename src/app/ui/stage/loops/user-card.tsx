@@ -1,0 +1,72 @@
+/** The user, as one more client of the API server: chooses the workload, and scales it. */
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { groupBy } from "../../../../shared/data/group-by";
+import { loopsMessages } from "../../../i18n/loops";
+import { text } from "../../../i18n/text";
+import { isScalable } from "../../actions/requests";
+import { ComponentIcon } from "../../components/component-icon";
+import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
+import { entityMark } from "../../store/entity-mark";
+import { updateDiagram } from "../../store/navigation";
+import { useShowsSystemPods } from "../../store/system-pods";
+import { styleOf, type Rect } from "../layout/geometry";
+import { Scaler } from "../panels/scaler";
+
+interface UserCardProps {
+  readonly box: Rect;
+  readonly workloadId: string;
+  readonly isActing: boolean;
+}
+
+function WorkloadChoice({ workloadId }: Pick<UserCardProps, "workloadId">): ReactNode {
+  const words = loopsMessages();
+  const showsSystem = useShowsSystemPods();
+  const ids = useCluster(
+    useShallow((state) =>
+      listsOf(state).workloads.filter(
+        (id) => showsSystem || id === workloadId || sceneOf(state)?.workloads[id]?.system === false,
+      ),
+    ),
+  );
+  const nameOf = (id: string): string => id.split("/").at(-1) ?? "";
+  if (ids.length === 0) return <span className="text-mut">{words.noWorkload}</span>;
+  if (ids.length === 1)
+    return (
+      <button type="button" className="loops-workload" data-entity={entityMark("workload", workloadId)}>
+        {nameOf(workloadId)}
+      </button>
+    );
+  return (
+    <select
+      className="loops-workload"
+      aria-label={words.workload}
+      data-action="focus-workload"
+      value={workloadId}
+      onChange={({ target }) => updateDiagram({ workload: target.value })}
+    >
+      {[...groupBy(ids, (id) => id.split("/", 2).join(" · "))].map(([label, group]) => (
+        <optgroup key={label} label={label}>
+          {group.map((id) => (
+            <option key={id} value={id}>
+              {nameOf(id)}
+            </option>
+          ))}
+        </optgroup>
+      ))}
+    </select>
+  );
+}
+
+export function UserCard({ box, workloadId, isActing }: UserCardProps): ReactNode {
+  const workload = useCluster((state) => sceneOf(state)?.workloads[workloadId]);
+  return (
+    <div className="loops-card loops-user" style={styleOf(box)} data-acting={isActing || undefined}>
+      <b className="loops-title">
+        <ComponentIcon name="kubectl" /> <span>{text.stage.you}</span>
+      </b>
+      <WorkloadChoice workloadId={workloadId} />
+      {workload && isScalable(workload.kind) && <Scaler workload={workload} />}
+    </div>
+  );
+}
