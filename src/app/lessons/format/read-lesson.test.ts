@@ -273,7 +273,7 @@ it("parses the show directive and removes it from the text", () => {
         values: {
           field: "show",
           takes:
-            "masters, workers, hands, system, machines, objects, traffic, sequence, gap, request, inside …",
+            "masters, workers, hands, system, machines, loops, objects, traffic, sequence, gap, request, inside …",
         },
       },
     ],

@@ -39,7 +39,8 @@ export function Board({ view, frame, caption, pointedMaster }: BoardProps): Reac
   const drawn = loops.filter((loop) => boxes.has(loop.id) || !isInManager(loop));
   const step = caption && stepOf(caption, { ...view, loops: drawn });
   const isActing = (id: string): boolean => step?.actors.some((actor) => actor.id === id) ?? false;
-  const rows = recordRows(view.records, layout.recordSlots, step?.written ?? []);
+  const records = view.records.filter(({ count }) => count !== 0);
+  const rows = recordRows(records, layout.recordSlots, step?.written ?? []);
   const written = rows.find(({ record }) => step?.written.includes(record.id));
   const legs = step ? legsOf(layout, step, written?.box) : [];
   const renderLoop = (loop: ReconcilerView): ReactNode => {
@@ -59,8 +60,14 @@ export function Board({ view, frame, caption, pointedMaster }: BoardProps): Reac
       data-stepping={legs.length > 0 || undefined}
     >
       <div className="loops-zone" style={styleOf(layout.controlPlane)} />
-      <Wires layout={layout} loops={loops} />
-      <EtcdTable view={view} layout={layout} rows={rows} step={step} delay={legs.length * LEG_SECONDS} />
+      <Wires layout={layout} loops={loops} step={step} />
+      <EtcdTable
+        view={{ ...view, records }}
+        layout={layout}
+        rows={rows}
+        step={step}
+        delay={legs.length * LEG_SECONDS}
+      />
       <Hub layout={layout} isActing={step?.at === "kube-apiserver" && !step.isStored} />
       <ManagerCard layout={layout} view={view} isActing={isActing(MANAGER)} />
       {loops.filter((loop) => !isOnWorker(loop)).map(renderLoop)}

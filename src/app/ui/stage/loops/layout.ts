@@ -54,7 +54,7 @@ const OPTIONAL: readonly LoopKind[] = ["serviceaccount", "cloud", "node", "custo
 // Lengths are in em.
 const MIN_ROW = 1.36;
 const MAX_RECORD_ROW = 2.05;
-const MAX_LOOP_ROW = 2.6;
+const MAX_LOOP_ROW = 3;
 /** A row's height leaves room for this many records, so that it does not change when pods are added. */
 const RECORD_ROWS = 10;
 const MAX_FONT = 24;

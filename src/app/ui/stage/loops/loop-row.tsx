@@ -59,8 +59,11 @@ export function LoopRow({ loop, box, font, isActing, isRecent, pointedMaster }: 
   const countdownId = useId();
   const isNarrow = box.w / font < NARROW;
   const hasCountdown = deadline !== undefined && state === "working" && !isNarrow;
-  const icons = (isNarrow ? 2.1 : 4.1) + (hasCountdown ? 2.6 : 0) + (isDisconnected ? 1.3 : 0);
+  const isStandalone = !isInManager(loop) && !isOnWorker(loop);
+  const icons =
+    (isNarrow ? 2.1 : isStandalone ? 4.5 : 4.1) + (hasCountdown ? 2.6 : 0) + (isDisconnected ? 1.3 : 0);
   const { name, numbers, note } = labelsOf(loop, box.w / font - icons);
+  const isLed = !isOnWorker(loop) && state !== "stopped" && firstPart(process) === pointedMaster;
   const sentence = sentenceOf(loop);
   // The stage's own handlers know only the process, and would open its most recent controller.
   const openController = (event: SyntheticEvent): void => {
@@ -82,12 +85,10 @@ export function LoopRow({ loop, box, font, isActing, isRecent, pointedMaster }: 
       data-entity={mark}
       data-disconnected={isDisconnected}
       data-narrow={isNarrow || undefined}
-      data-standalone={(!isInManager(loop) && !isOnWorker(loop)) || undefined}
+      data-standalone={isStandalone || undefined}
       data-acting={isActing || undefined}
       data-selected={isSelected || undefined}
-      data-led={
-        (pointedMaster !== "" && firstPart(process) === pointedMaster && state !== "stopped") || undefined
-      }
+      data-led={isLed || undefined}
       aria-label={sentence}
       aria-describedby={hasCountdown ? countdownId : undefined}
       title={sentence}

@@ -50,17 +50,15 @@ const MIN_WIDTH = { note: 12.5, words: 7.5 };
 
 /** The longest name, numbers and note that fit in `width` em. A note takes priority over long numbers. */
 export function labelsOf(loop: ReconcilerView, width: number): Record<"name" | "numbers" | "note", string> {
-  const numbers = numbersOf(loop).slice(width < MIN_WIDTH.words ? -1 : 0);
   const note = width < MIN_WIDTH.note ? "" : noteOf(loop);
+  // The last two wordings are "3 of 4" and "3/4".
+  const numbers = numbersOf(loop).slice(width < MIN_WIDTH.words ? -1 : note === "" ? 0 : -2);
   const candidates = namesOf(loop).flatMap((name) =>
     numbers.map((figures) => ({ name, numbers: figures, note })),
   );
+  const rest = width - (note === "" ? 0 : (note.length + 1) * LETTER.name);
   const fitting = candidates.find(
-    (one) =>
-      one.name.length * LETTER.name +
-        (one.numbers.length + one.note.length) * LETTER.text +
-        (one.note ? 0.5 : 0) <=
-      width,
+    (one) => one.name.length * LETTER.name + one.numbers.length * LETTER.text <= rest,
   );
   return fitting ?? candidates.at(-1) ?? { name: "", numbers: "", note };
 }

@@ -9,17 +9,20 @@ import { isInManager, isOnWorker, USER, type LoopsLayout } from "./layout";
 import { arrowsOf, storeArrow, wireBelow, wireBeside, wireTo, type Arrow } from "./routes";
 import type { Step } from "./step";
 
-export function Wires({
-  layout,
-  loops,
-}: {
+interface WiresProps {
   readonly layout: LoopsLayout;
   readonly loops: readonly ReconcilerView[];
-}): ReactNode {
+  /** The step's arrows replace the wires to etcd and to a loop outside the controller manager. */
+  readonly step: Step | undefined;
+}
+
+export function Wires({ layout, loops, step }: WiresProps): ReactNode {
   const { manager, workers, size } = layout;
-  const standalone = loops.filter((loop) => !isInManager(loop) && !isOnWorker(loop));
+  const hasArrows = ({ id }: ReconcilerView): boolean =>
+    step?.actors.some((actor) => actor.id === id && (actor.watches || actor.writes)) ?? false;
+  const standalone = loops.filter((loop) => !isInManager(loop) && !isOnWorker(loop) && !hasArrows(loop));
   const wires: readonly (readonly [readonly Point[], (ReconcilerView | undefined)?])[] = [
-    [storeArrow(layout).points],
+    [step?.isStored ? [] : storeArrow(layout).points],
     [wireTo(layout, USER)],
     [manager ? wireBeside(layout, manager) : [], loops.find(isInManager)],
     ...standalone.map((loop) => [wireTo(layout, loop.id), loop] as const),
