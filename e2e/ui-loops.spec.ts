@@ -53,6 +53,9 @@ test("a stopped controller manager keeps its numbers, while etcd has the change"
   await openLoops(page);
   await loop(page, "deployment").click({ button: "right" });
   await page.getByRole("menuitem", { name: /^Stop/ }).first().click();
+  await page.locator(".transport .undo").waitFor();
+  // The kubelet needs a moment to stop the static pod, and another master takes over after the lease's 15 seconds.
+  await runFor(page, 3);
   await expect(loop(page, "deployment")).toHaveAttribute("data-state", "stopped");
   await scaleUp(page);
   await expect(page.locator('[data-record="Deployment/default/web"]')).toContainText("4 replicas");

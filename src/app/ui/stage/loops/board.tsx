@@ -18,6 +18,7 @@ import { RECENT } from "./use-loops";
 import { UserCard } from "./user-card";
 import { LEG_SECONDS, legsOf, StepPath, Wires } from "./wires";
 import { Worker } from "./worker";
+import "./board.css";
 
 interface BoardProps {
   readonly view: LoopsView;

@@ -44,9 +44,9 @@ export interface LoopsLayout {
   readonly otherWorkers: Rect;
 }
 
-const STANDALONE: readonly LoopKind[] = ["scheduler", "cloud", "custom"];
+const STANDALONE: ReadonlySet<LoopKind> = new Set(["scheduler", "cloud", "custom"]);
 export const isOnWorker = ({ kind }: Loop): boolean => kind === "kubelet" || kind === "kube-proxy";
-export const isInManager = (loop: Loop): boolean => !isOnWorker(loop) && !STANDALONE.includes(loop.kind);
+export const isInManager = (loop: Loop): boolean => !isOnWorker(loop) && !STANDALONE.has(loop.kind);
 
 /** Without room for all loops, these are left out first. */
 const OPTIONAL: readonly LoopKind[] = ["serviceaccount", "cloud", "node", "custom", "endpointslice"];

@@ -87,7 +87,7 @@ function writtenRecords(caption: Highlighted, { records, time }: LoopsView): str
 
 export function stepOf(caption: Highlighted, view: LoopsView): Step {
   const paths = actorPathsOf(caption);
-  const watching = watchesOf(caption).map(({ to }) => to);
+  const watching = new Set(watchesOf(caption).map(({ to }) => to));
   const first = afterFirst(paths[0]?.[0] ?? "");
   const at = first === "kube-apiserver" || first === "etcd" ? first : undefined;
   const hasWritten = writtenKind(caption) !== undefined;
@@ -95,7 +95,7 @@ export function stepOf(caption: Highlighted, view: LoopsView): Step {
     const id = actorOf(process, caption, view.loops);
     if (id === undefined) return [];
     const writes = id === USER ? server !== undefined : hasWritten;
-    return { id, watches: watching.includes(process), writes };
+    return { id, watches: watching.has(process), writes };
   });
   const isStored = hasWritten || at === "etcd";
   return {

@@ -8,6 +8,7 @@ import { bottom, svgPath, type Point, type Rect } from "../layout/geometry";
 import { isInManager, isOnWorker, USER, type LoopsLayout } from "./layout";
 import { arrowsOf, storeArrow, wireBelow, wireBeside, wireTo, type Arrow } from "./routes";
 import type { Step } from "./step";
+import "./wires.css";
 
 interface WiresProps {
   readonly layout: LoopsLayout;
