@@ -71,7 +71,7 @@ export class Reconciler {
   *reconcile(key: string): Task<boolean> {
     const { instance, sandbox, queue, log } = this.#deps;
     const record = this.#beginRecord(key);
-    this.#report("working");
+    this.#reportLoop("working");
     const result = yield* this.#runGuest(record);
     const delay = result.ok ? requeueDelay(result.value) : result;
     this.#failures.delete(key);
@@ -83,7 +83,7 @@ export class Reconciler {
     }
     instance.problem = record.problem ?? [...this.#failures.values()].at(-1);
     yield TIME_PER_RECONCILE + Math.floor(sandbox.work) * TIME_PER_WORK_UNIT;
-    this.#report("settled");
+    this.#reportLoop("settled");
     if (record.requeueAfter === undefined)
       return result.ok && delay.ok && at(result.value, "requeue") !== true;
     queue.addAfter(key, record.requeueAfter);
@@ -91,7 +91,7 @@ export class Reconciler {
   }
 
   /** Reports to the loop log. The loop is blocked while any key fails. */
-  #report(state: "working" | "settled"): void {
+  #reportLoop(state: "working" | "settled"): void {
     const { problem } = this.#deps.instance;
     this.#loop?.report(
       "reconcile",

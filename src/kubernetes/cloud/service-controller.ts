@@ -61,7 +61,7 @@ export class ServiceController {
 
   start(): void {
     const loop = (this.#loop = openLoop(this.#tools.process, this.queue.name));
-    const report = (service: Service): void => {
+    const reportLoop = (service: Service): void => {
       const desired = Number(wantsBalancer(service) && !isDeleting(service));
       const observed = service.status.loadBalancer?.ingress?.length ? 1 : 0;
       const state = desired === observed ? "settled" : "working";
@@ -71,8 +71,8 @@ export class ServiceController {
       );
     };
     this.#services.addHandler({
-      onAdd: report,
-      onUpdate: (_old, service) => report(service),
+      onAdd: reportLoop,
+      onUpdate: (_old, service) => reportLoop(service),
       onDelete: (service) => loop?.report(objectKey(service)),
     });
     this.#tools.process.spawn(

@@ -210,15 +210,15 @@ class Scheduler {
   #lead(name: string): void {
     this.#loop = openLoop(this.#process, `scheduler/${name}`);
     this.#watcher.pods.addHandler({
-      onAdd: (pod) => this.#report(pod),
-      onUpdate: (_old, pod) => this.#report(pod),
+      onAdd: (pod) => this.#reportLoop(pod),
+      onUpdate: (_old, pod) => this.#reportLoop(pod),
       onDelete: (pod) => this.#loop?.reportPod(pod),
     });
     this.#process.spawn("schedule", this.#schedule());
   }
 
   /** Reports a cached pod to the loop log. */
-  #report(pod: Pod, isBinding = false): void {
+  #reportLoop(pod: Pod, isBinding = false): void {
     const loop = this.#loop;
     if (!loop || pod.metadata.deletionTimestamp !== undefined) return loop?.reportPod(pod);
     if (pod.spec.nodeName) return loop.reportPod(pod, { desired: 1, observed: 1, state: "settled" });
@@ -272,7 +272,7 @@ class Scheduler {
     }
     const info = new PodInfo(pod);
     const attempt = this.#algorithm.schedule(info);
-    this.#report(current, attempt.chosen !== undefined);
+    this.#reportLoop(current, attempt.chosen !== undefined);
     if (attempt.chosen === undefined) {
       this.#noNode(item, info, attempt);
       return;

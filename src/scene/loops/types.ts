@@ -20,7 +20,7 @@ export type RecordValue =
   | { readonly key: "text"; readonly text: string }
   | {
       /**
-       * Specs: `replicas`, `completions`, `nodes` (a DaemonSet's, or the workers), `scheduled` (folded pods that have a
+       * Specs: `replicas`, `completions`, `nodes` (a DaemonSet's, or all Nodes), `scheduled` (folded pods that have a
        * node). Statuses: `ready`, `succeeded`, `endpoints` (ready ones, in a Service's slices).
        */
       readonly key: "replicas" | "completions" | "nodes" | "scheduled" | "ready" | "succeeded" | "endpoints";
@@ -42,7 +42,7 @@ export interface RecordView {
   readonly shortName: string;
   /** The `data-entity` value. Empty for a row of several objects. */
   readonly entity: string;
-  /** The ids by which a caption's `about` names the row: a pod's UID, a workload's id, the workers' names. */
+  /** The ids by which a caption's `about` names the row: a pod's UID, a workload's id, the Nodes' names. */
   readonly about: readonly string[];
   /** The number of objects in a row of several. */
   readonly count?: number;

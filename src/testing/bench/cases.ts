@@ -9,6 +9,7 @@ import { tryCase } from "./try";
 import { twinCase } from "./twin";
 import { gapCase } from "./gap";
 import { hourCase } from "./hour";
+import { loopLogHourCase, loopLogQueryCase } from "./loop-log";
 import { createsCase, loadCase, tableCase } from "./http";
 import { idlePageCase } from "./idle";
 import { busyKernel } from "./kernel";
@@ -136,6 +137,8 @@ export const CASES: readonly Case[] = [
   { name: "kernel", run: kernelCase },
   { name: "replay", run: replayCase },
   { name: "replay.hour", run: hourCase },
+  { name: "loop-log.hour", run: loopLogHourCase },
+  { name: "loop-log.query", run: loopLogQueryCase },
   { name: "futures", run: scenariosCase },
   ...EXERCISE_IDS.map((id) => ({ name: `controller-tests.${id}`, run: () => controllerTestsCase(id) })),
   { name: "try", run: tryCase },

@@ -4,7 +4,7 @@ import { MINUTE, SECOND } from "../../machine/kernel/time";
 import { config, createDeployment, scaleDeployment } from "./drive";
 import { measureCost, type Measurement } from "./measure";
 
-const HOUR = 3600 * SECOND;
+export const HOUR = 3600 * SECOND;
 
 /** The twelve user actions of the reference hour, one every five minutes. */
 const ACTIONS: readonly ((session: Cluster) => void)[] = [
@@ -39,7 +39,7 @@ function podOf(session: Cluster, deployment: string): string {
 }
 
 /** The reference hour: 3 masters, 3 workers, the opening workload and twelve actions. */
-function hour(): Cluster {
+export function hour(): Cluster {
   const session = new Cluster(config({ workload: "web" }));
   session.boot();
   for (const [i, action] of ACTIONS.entries()) {

@@ -77,7 +77,7 @@ class EndpointSlices {
   #sliceSeen(slice: EndpointSlice): void {
     const service = serviceOf(slice);
     if (service === undefined) return;
-    this.#report(service);
+    this.#reportLoop(service);
     const seen = this.#written.seen(service, slice);
     if (seen === "foreign") this.engine.queue.addAfter(service, FOREIGN_CHANGE_DELAY);
     else if (seen === "caught-up") this.engine.queue.add(service);
@@ -85,12 +85,12 @@ class EndpointSlices {
 
   #sliceGone(slice: EndpointSlice): void {
     const service = serviceOf(slice);
-    if (service !== undefined) this.#report(service);
+    if (service !== undefined) this.#reportLoop(service);
     if (service === undefined || this.#written.gone(service, slice)) return;
     this.engine.queue.addAfter(service, FOREIGN_CHANGE_DELAY);
   }
 
-  #report(key: string, isWriting = false): void {
+  #reportLoop(key: string, isWriting = false): void {
     const { loop } = this.engine;
     const desired = this.#wanted.get(key)?.planned;
     if (!loop || desired === undefined) return loop?.report(key);
@@ -105,7 +105,7 @@ class EndpointSlices {
       this.#wanted.delete(key);
       this.#changed.take(key);
       this.#written.forget(key);
-      this.#report(key);
+      this.#reportLoop(key);
       return undefined;
     }
     const members = this.#members.of(key);
@@ -175,7 +175,7 @@ class EndpointSlices {
       const planned = readyIn([...kept, ...plan.updates, ...plan.creations]);
       round.addresses = diffAddresses(planned, readyIn(existing));
       wanted.planned = planned.length;
-      this.#report(key, count > 0);
+      this.#reportLoop(key, count > 0);
     }
     if (count === 0) return undefined;
     const have = existing.reduce((n, slice) => n + slice.endpoints.length, 0);

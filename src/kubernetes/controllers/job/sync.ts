@@ -85,7 +85,7 @@ export class JobSync {
     let outcome = announced(job) ?? failureOf(job, this.#count, this.#now);
     outcome ??= successByPolicy(job, this.#count);
     const settled = this.#tools.control.settled(job);
-    this.#report(job.spec.suspend === true ? "paused" : "waiting");
+    this.#reportLoop(job.spec.suspend === true ? "paused" : "waiting");
     let failure: SyncError;
     if (outcome !== undefined) {
       failure = yield* this.#removePods(this.#count.active, "stop");
@@ -97,13 +97,13 @@ export class JobSync {
     // A suspended Job never completes.
     if (job.spec.suspend !== true) outcome ??= completion(job, this.#count, this.#active);
     const written = yield* this.#writeDown(outcome);
-    if (isFinished(this.#job)) this.#report("settled");
+    if (isFinished(this.#job)) this.#reportLoop("settled");
     const left = deadlineLeft(this.#job, this.#now);
     if (left !== undefined && left > 0) this.#tools.engine.queue.addAfter(this.#key, left);
     return failure ?? written;
   }
 
-  #report(state: LoopReport["state"], deadline?: Micros): void {
+  #reportLoop(state: LoopReport["state"], deadline?: Micros): void {
     const desired = this.#job.spec.completions ?? 1;
     this.#tools.engine.loop?.report(this.#key, { desired, observed: this.#count.succeeded, state, deadline });
   }
@@ -140,7 +140,7 @@ export class JobSync {
     const wait = perIndex ? 0 : remaining(this.#record, this.#now);
     if (wait > 0) {
       this.#decide("wait after a failure");
-      this.#report("working", this.#tools.process.now + wait);
+      this.#reportLoop("working", this.#tools.process.now + wait);
       this.#tools.engine.queue.addAfter(this.#key, wait);
       return undefined;
     }
@@ -171,7 +171,7 @@ export class JobSync {
   *#create(count: number, indexes: readonly number[] | undefined): Task<SyncError> {
     const { control } = this.#tools;
     this.#decide(["create", count, "pod"]);
-    this.#report("working");
+    this.#reportLoop("working");
     const job = this.#job;
     const failures =
       job.spec.backoffLimitPerIndex === undefined ? undefined : failuresByIndex(job, this.#count.pods);

@@ -113,7 +113,7 @@ class NodeLifecycle {
       onAdd: mirror,
       onUpdate: (old, node) => {
         if (old.status.conditions !== node.status.conditions) this.#noteCause(old, node);
-        if (old.spec.taints?.length !== node.spec.taints?.length) this.#report();
+        if (old.spec.taints?.length !== node.spec.taints?.length) this.#reportLoop();
         mirror(node);
       },
       onDelete: (node) => this.#causes.delete(node.metadata.name),
@@ -197,7 +197,7 @@ class NodeLifecycle {
       if (observed === "True" && !silent && !this.#isMarked(node)) this.#count(zones, node, true);
       else unhealthy.push(node);
     }
-    if (unhealthy.length > 0) this.#report();
+    if (unhealthy.length > 0) this.#reportLoop();
     // Record a round only for the node with the oldest heartbeat.
     const { rounds } = this.#process.kernel;
     const quietest = rounds && this.#healths.quietest();
@@ -213,11 +213,11 @@ class NodeLifecycle {
       for (const thread of threads) yield* thread.done;
     }
     yield* this.#handleDisruption(zones);
-    this.#report();
+    this.#reportLoop();
   }
 
   /** Reports to the loop log. A silent node needs no more work once it is tainted, or if its zone gets no taints. */
-  #report(): void {
+  #reportLoop(): void {
     const { loop } = this.nodeEngine;
     if (!loop) return;
     const { now } = this.#process;
@@ -451,7 +451,7 @@ class NodeLifecycle {
       const rest = (this.#process.now + delay) % TAINT_PERIOD;
       yield* within(this.#queued.wait(), delay + (rest === 0 ? 0 : TAINT_PERIOD - rest));
       for (const queue of this.#queues.values()) yield* this.#taintZone(queue);
-      this.#report();
+      this.#reportLoop();
     }
   }
 

@@ -79,7 +79,7 @@ export class AutoscalerSync {
   }
 
   /** Reports to the loop log. `failedCondition` is the type of the condition that explains a failure. */
-  #report({ hpa, status }: Draft, desired: number, observed: number, failedCondition?: string): void {
+  #reportLoop({ hpa, status }: Draft, desired: number, observed: number, failedCondition?: string): void {
     const { reason, message } = status.conditions?.find(({ type }) => type === failedCondition) ?? {};
     const problem = failedCondition === undefined ? undefined : { reason, message };
     const state = problem || desired !== observed ? "working" : "settled";
@@ -97,7 +97,7 @@ export class AutoscalerSync {
       this.#warn(hpa, "FailedGetScale", found.error);
       const text = `the HPA controller was unable to get the target's current scale: ${found.error}`;
       this.#set(draft, "AbleToScale", "False", "FailedGetScale", text);
-      this.#report(draft, 0, 0, "AbleToScale");
+      this.#reportLoop(draft, 0, 0, "AbleToScale");
       return;
     }
     const { scale } = found.value;
@@ -110,11 +110,11 @@ export class AutoscalerSync {
     const wanted = yield* this.#wantedReplicas(draft, memory, scale, current);
     if (wanted === undefined) {
       draft.status = { ...draft.status, currentReplicas: current };
-      this.#report(draft, current, current, "ScalingActive");
+      this.#reportLoop(draft, current, current, "ScalingActive");
       return;
     }
     const { replicas, reason } = wanted;
-    this.#report(draft, replicas, current);
+    this.#reportLoop(draft, replicas, current);
     this.#tools.engine.decide(
       objectKey(hpa),
       ["have", replicas, "replica"],
@@ -242,12 +242,12 @@ export class AutoscalerSync {
       this.#warn(hpa, "FailedRescale", `New size: ${replicas}; reason: ${reason}; error: ${why}`);
       const text = `the HPA controller was unable to update the target scale: ${why}`;
       this.#set(draft, "AbleToScale", "False", "FailedUpdateScale", text);
-      this.#report(draft, replicas, before, "AbleToScale");
+      this.#reportLoop(draft, replicas, before, "AbleToScale");
       return;
     }
     const text = `the HPA controller was able to update the target scale to ${replicas}`;
     this.#set(draft, "AbleToScale", "True", "SucceededRescale", text);
-    this.#report(draft, replicas, replicas);
+    this.#reportLoop(draft, replicas, replicas);
     klogS(this.#tools.process, "I", "horizontal.go:881", "Successfully rescaled", {
       HPA: objectKey(hpa),
       currentReplicas: before,

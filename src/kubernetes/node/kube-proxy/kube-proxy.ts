@@ -134,19 +134,19 @@ class KubeProxy implements KubeProxyView {
     });
     this.#ready = true;
     this.#loop = openLoop(process, `kube-proxy/${process.host.name}`);
-    for (const key of this.#dirty.keys()) this.#reportChange(key);
+    for (const key of this.#dirty.keys()) this.#reportLoop(key);
     this.#schedule();
     yield* new Future<void>(process.kernel);
   }
 
   #touch(key: string): void {
     this.#dirty.set(key, introspectionOf(this.#process)?.change);
-    this.#reportChange(key);
+    this.#reportLoop(key);
     if (this.#ready) this.#schedule();
   }
 
   /** Reports to the loop log. Until the first sync, the host's rules are those of the previous process. */
-  #reportChange(key: string): void {
+  #reportLoop(key: string): void {
     this.#loop?.report(key, {
       desired: countUsable(this.#slices.byIndex("service", key)),
       observed: RuleTable.of(this.#process.host)?.portsOf(key)[0]?.cluster.length ?? 0,

@@ -17,7 +17,7 @@ export function reportPods(
 ): void {
   const loop = openLoop(process, `kubelet/${process.host.name}`);
   if (!loop) return;
-  const report = (cached: Pod | undefined): void => {
+  const reportLoop = (cached: Pod | undefined): void => {
     if (!cached || isMirror(cached) || isStatic(cached)) return;
     const pod = { ...cached, status: statuses.previous(cached) };
     const { phase, containerStatuses = [] } = pod.status;
@@ -32,11 +32,11 @@ export function reportPods(
   const { onChange } = statuses;
   statuses.onChange = (uid) => {
     onChange?.(uid);
-    report(pods.get(uid));
+    reportLoop(pods.get(uid));
   };
   informer.addHandler({
-    onAdd: report,
-    onUpdate: (_old, pod) => report(pod),
+    onAdd: reportLoop,
+    onUpdate: (_old, pod) => reportLoop(pod),
     onDelete: (pod) => loop.reportPod(pod),
   });
 }
