@@ -4,6 +4,7 @@ import { controllerManifests } from "../../shared/kubernetes/controller-manifest
 import { SECOND } from "../../machine/kernel/time";
 import { ClusterHarness } from "../../testing/harness/cluster-harness";
 import { inspect } from "../inspection/inspect";
+import { loopsOf } from "../loops/loops";
 import { objectsOf } from "../objects/objects";
 import { SceneBuilder } from "../scene-builder";
 import { controllerStatusOf } from "./custom-status";
@@ -59,6 +60,9 @@ function start(body: string, options: Parameters<typeof controllerManifests>[1] 
 it("shows each call with its line, from a caption and on the trail, and keeps the rounds of replaced code", () => {
   const { cluster, look, apply, scene } = start(CREATE);
   const { reconcile, round } = look();
+  const loop = loopsOf(cluster, { workload: "" }).loops.at(-1);
+  expect(loop).toMatchObject({ id: "custom/my-controller", state: "settled" });
+  expect(loop).not.toHaveProperty("desired");
   expect(reconcile).toMatchObject({
     change: { kind: "Site", type: "added" },
     outcome: "returned",

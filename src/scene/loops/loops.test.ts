@@ -322,9 +322,8 @@ it("leaves a new pod without a node while the scheduler is stopped", () => {
 it("keeps a cut-off worker's numbers, and counts down until its Node is marked and tainted", () => {
   const world = new World({ masters: 1 });
   const from = world.now;
-  expect(
-    world.follow(70, () => world.do({ type: "cut", a: "worker-1", b: "*", direction: "both" })),
-  ).toMatchInlineSnapshot(`
+  expect(world.follow(70, () => world.do({ type: "cut", a: "worker-1", b: "*", direction: "both" })))
+    .toMatchInlineSnapshot(`
     {
       "endpointslice": [
         "3 3 settled",

@@ -47,7 +47,7 @@ function controllerSpecs(workload: Workload): LoopSpec[] {
   const loop = WORKLOAD_LOOPS.get(kind);
   const ended = hasKind(object, "Job") ? findCondition(object.status.conditions, "Failed") : undefined;
   const failure = ended?.status === "True" ? blockedBy("failed", ended) : undefined;
-  const podFailure = podFailureOf(workload);
+  const podFailure = (): BlockedReason | undefined => podFailureOf(workload);
   return [
     autoscaler &&
       controller("autoscaler", "horizontal-pod-autoscaler-controller", { key: objectKey(autoscaler) }),

@@ -26,7 +26,7 @@ export interface LoopSpec {
   readonly key?: string | undefined;
   readonly owners?: ReadonlySet<string>;
   /** The reason that blocks the loop if it waits for a pod, and the reason that blocks it in any case. */
-  readonly podFailure?: BlockedReason | undefined;
+  readonly podFailure?: () => BlockedReason | undefined;
   readonly failure?: BlockedReason | undefined;
 }
 
@@ -55,14 +55,15 @@ export function runAt(log: LoopLog | undefined, name: string, time: number): Loo
 }
 
 interface Known {
-  readonly reports: readonly (LoopReport & { readonly error: LoopProblem | undefined })[];
+  /** A report's `problem` includes the error of its key's last sync. */
+  readonly reports: readonly LoopReport[];
   readonly changedAt: number;
 }
 
 /** A conflict is retried at once, and an undelivered request is shown as a missing connection. */
 const isBlocking = ({ code, reason }: LoopProblem): boolean => code !== 409 && reason !== TRANSPORT;
 
-/** The entry with which a key last changed. Entries of one instant that cancel each other do not count. */
+/** The time at which a key last changed. Entries of one instant that cancel each other do not count. */
 function lastChange(entries: readonly LoopEntry[], index: number): number {
   const { report, at = 0 } = entries[index] ?? {};
   let since = at;
@@ -76,7 +77,7 @@ function lastChange(entries: readonly LoopEntry[], index: number): number {
 }
 
 function knownAt(run: LoopRun, { key, owners }: LoopSpec, time: number): Known {
-  const reports: Known["reports"][number][] = [];
+  const reports: LoopReport[] = [];
   let changedAt = 0;
   for (const one of key === undefined ? run.series.keys() : [key]) {
     if (one === PROCESS_KEY || one.startsWith(ERROR_PREFIX)) continue;
@@ -86,11 +87,11 @@ function knownAt(run: LoopRun, { key, owners }: LoopSpec, time: number): Known {
     // A removed key still dates the loop's last change.
     const owner = (report ?? entries[index - 1]?.report)?.owner ?? "";
     if (index < 0 || owners?.has(owner) === false) continue;
-    changedAt = Math.max(changedAt, lastChange(entries, index));
+    if ((entries[index]?.at ?? 0) > changedAt) changedAt = Math.max(changedAt, lastChange(entries, index));
     if (!report) continue;
-    const isOpen = report.state !== "settled";
-    const error = isOpen ? entryAt(run, ERROR_PREFIX + one, time)?.report?.problem : undefined;
-    reports.push({ ...report, error: error && isBlocking(error) ? error : undefined });
+    const error =
+      report.state === "settled" ? undefined : entryAt(run, ERROR_PREFIX + one, time)?.report?.problem;
+    reports.push(error && isBlocking(error) ? { ...report, problem: report.problem ?? error } : report);
   }
   return { reports, changedAt };
 }
@@ -102,13 +103,9 @@ export function blockedBy(
   return { cause, reason, message };
 }
 
-function reasonOf(
-  { state, problem, error }: Known["reports"][number],
-  spec: LoopSpec,
-): BlockedReason | undefined {
-  const failure = problem ?? error;
-  if (failure) return blockedBy(failure.cause ?? "request-failed", failure);
-  return state === "paused" ? blockedBy("paused") : state === "waiting" ? spec.podFailure : undefined;
+function reasonOf({ state, problem }: LoopReport, spec: LoopSpec): BlockedReason | undefined {
+  if (problem) return blockedBy(problem.cause ?? "request-failed", problem);
+  return state === "paused" ? blockedBy("paused") : state === "waiting" ? spec.podFailure?.() : undefined;
 }
 
 /** A loop is blocked only if none of its open work can proceed. */

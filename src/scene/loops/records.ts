@@ -1,5 +1,4 @@
 /** Builds etcd's rows for one workload. */
-import { deepEqual } from "../../shared/data/deep-equal";
 import { at } from "../../shared/data/record";
 import { findKind } from "../../kubernetes/api/registry";
 import { conditionHolds, isDeleting, isPodReady, objectKey } from "../../kubernetes/api/objects/meta";
@@ -78,23 +77,31 @@ const podStatus = (pod: Pod): string =>
 class Rows {
   readonly #cluster: Cluster;
   readonly #time: number;
+  readonly #versions = new Map<ApiObject, ReturnType<typeof versionsOf>>();
 
   constructor(cluster: Cluster, time: number) {
     this.#cluster = cluster;
     this.#time = time;
   }
 
+  /** The retained versions of an object up to the time, oldest first. */
+  #versionsOf(object: ApiObject): ReturnType<typeof versionsOf> {
+    let versions = this.#versions.get(object);
+    if (!versions) {
+      const all = versionsOf(this.#cluster, subjectOf(object));
+      versions = (all.at(-1)?.at ?? 0) > this.#time ? all.filter((one) => one.at <= this.#time) : all;
+      this.#versions.set(object, versions);
+    }
+    return versions;
+  }
+
   /** The time of the write that gave `read(object)` its value. */
-  #changedAt<T extends ApiObject>(object: T, read: (version: T) => unknown): number {
+  #changedAt<T extends ApiObject>(object: T, read: (version: T) => string | number): number {
     const value = read(object);
     const isVersion = (one: ApiObject | undefined): one is T => one?.metadata.uid === object.metadata.uid;
-    let since = 0;
-    for (const version of versionsOf(this.#cluster, subjectOf(object)).toReversed()) {
-      if (version.at > this.#time) continue;
-      if (!isVersion(version.object) || !deepEqual(read(version.object), value)) break;
-      since = version.at;
-    }
-    return since;
+    const versions = this.#versionsOf(object);
+    const differing = versions.findLastIndex((one) => !isVersion(one.object) || read(one.object) !== value);
+    return versions[differing + 1]?.at ?? 0;
   }
 
   #text<T extends ApiObject>(object: T, read: (version: T) => string): RecordField {
@@ -105,7 +112,8 @@ class Rows {
     let [count, changedAt] = [0, 0];
     for (const object of objects) {
       count += read(object);
-      changedAt = Math.max(changedAt, this.#changedAt(object, read));
+      if ((this.#versionsOf(object).at(-1)?.at ?? 0) > changedAt)
+        changedAt = Math.max(changedAt, this.#changedAt(object, read));
     }
     return { value: { key, count }, changedAt };
   }
@@ -151,24 +159,20 @@ class Rows {
 
   /** Lists the narrated pods first, then those that are not ready, then those that changed last. */
   pods(pods: readonly Pod[], narrated: ReadonlySet<string>): RecordView[] {
-    const ranked = pods.map((pod) => {
-      const versions = versionsOf(this.#cluster, subjectOf(pod));
-      return {
-        pod,
-        createdAt: this.#changedAt(pod, () => true),
-        changedAt: versions.findLast((one) => one.at <= this.#time)?.at ?? 0,
-        rank: 2 * Number(narrated.has(pod.metadata.uid)) + Number(podHealth(pod) !== "ok"),
-      };
+    const ranked = pods.map((pod, index) => {
+      const health = podHealth(pod);
+      const rank = 2 * Number(narrated.has(pod.metadata.uid)) + Number(health !== "ok");
+      return { pod, index, health, rank, changedAt: this.#versionsOf(pod).at(-1)?.at ?? 0 };
     });
     ranked.sort((a, b) => b.rank - a.rank || b.changedAt - a.changedAt);
-    const rest = ranked
-      .splice(pods.length > MAX_POD_ROWS ? MAX_POD_ROWS - 1 : Infinity)
-      .map(({ pod }) => pod);
+    const unlisted = ranked.splice(pods.length > MAX_POD_ROWS ? MAX_POD_ROWS - 1 : Infinity);
+    const createdAt = (pod: Pod): number => this.#changedAt(pod, () => 0);
     const rows = ranked
-      .sort((a, b) => a.createdAt - b.createdAt || pods.indexOf(a.pod) - pods.indexOf(b.pod))
+      .sort((a, b) => createdAt(a.pod) - createdAt(b.pod) || a.index - b.index)
       .map(({ pod }) => this.#pod(pod));
+    const rest = unlisted.map(({ pod }) => pod);
     if (rest[0] === undefined) return rows;
-    const healths = new Set(rest.map(podHealth));
+    const healths = new Set(unlisted.map(({ health }) => health));
     const folded: RecordView = {
       ...several("Pod", rest[0].metadata.namespace, rest.length),
       about: [],

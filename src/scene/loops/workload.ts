@@ -66,8 +66,9 @@ function ownersOf(cluster: Cluster, object: ApiObject | undefined, time: number)
   const { uid, namespace } = object?.metadata ?? {};
   const owners = new Set(uid === undefined ? [] : [uid]);
   if (!hasKind(object, "Deployment")) return owners;
+  const prefix = `replicasets/${namespace}/`;
   for (const subject of subjectsOf(cluster)) {
-    if (!subject.startsWith(`replicasets/${namespace}/`)) continue;
+    if (!subject.startsWith(prefix)) continue;
     const set = versionsOf(cluster, subject).findLast((one) => one.at <= time && one.object)?.object;
     if (set && controllerOf(set)?.uid === uid) owners.add(set.metadata.uid ?? "");
   }
