@@ -106,8 +106,8 @@ function workerLoops(
     const rank = 4 * Number(narratedHosts.has(name)) + 2 * Number(isNotable) + (kubelet.desired ? 1 : 0);
     return { name, kubelet, proxy, rank };
   });
-  const chosen = all.toSorted((a, b) => b.rank - a.rank).slice(0, MAX_WORKERS);
-  const drawn = all.filter((one) => chosen.includes(one));
+  const chosen = new Set(all.toSorted((a, b) => b.rank - a.rank).slice(0, MAX_WORKERS));
+  const drawn = all.filter((one) => chosen.has(one));
   const loops: ReconcilerView[] = [
     ...drawn.map(({ kubelet }) => kubelet),
     ...drawn.flatMap(({ proxy }) => proxy ?? []),

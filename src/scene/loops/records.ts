@@ -145,11 +145,11 @@ class Rows {
   /** A ReplicaSet without replicas is listed only if it is the last one that changed. */
   replicaSets({ replicaSets }: Workload): RecordView[] {
     const rows = replicaSets.map((set) => ({ row: this.counted(set), isEmpty: set.spec.replicas === 0 }));
-    const dropped = rows
+    const empty = rows
       .filter(({ isEmpty }) => isEmpty)
-      .sort((a, b) => lastChangeOf(b.row) - lastChangeOf(a.row))
-      .slice(MAX_EMPTY_SETS);
-    return rows.filter((one) => !dropped.includes(one)).map(({ row }) => row);
+      .sort((a, b) => lastChangeOf(b.row) - lastChangeOf(a.row));
+    const dropped = new Set(empty.slice(MAX_EMPTY_SETS));
+    return rows.filter((one) => !dropped.has(one)).map(({ row }) => row);
   }
 
   #pod(pod: Pod): RecordView {

@@ -61,17 +61,12 @@ function partsOfRequest(request: PageRequest): Parts {
       return partsOfCommand(request.command);
     case "init":
     case "prepare":
-      return partsOfReplay([], request.config);
     case "go":
-      return partsOfReplay([{ entries: request.at?.more ?? [] }]);
     case "follow":
-      return partsOfReplay([request.lead], request.lead.config);
     case "led":
-      return partsOfReplay([request]);
     case "recover":
-      return ["sessions", ...partsOfReplay(request.branches, request.config)];
     case "open":
-      return partsOfSavedSession(request.text);
+      return partsOfReplayRequest(request);
     case "play":
     case "pause":
     case "pace":
@@ -100,6 +95,29 @@ function partsOfRequest(request: PageRequest): Parts {
     case "bridge":
     case "focus":
       return [];
+  }
+}
+
+type ReplayRequest = Extract<
+  PageRequest,
+  { t: "init" | "prepare" | "go" | "follow" | "led" | "recover" | "open" }
+>;
+
+function partsOfReplayRequest(request: ReplayRequest): Parts {
+  switch (request.t) {
+    case "init":
+    case "prepare":
+      return partsOfReplay([], request.config);
+    case "go":
+      return partsOfReplay([{ entries: request.at?.more ?? [] }]);
+    case "follow":
+      return partsOfReplay([request.lead], request.lead.config);
+    case "led":
+      return partsOfReplay([request]);
+    case "recover":
+      return ["sessions", ...partsOfReplay(request.branches, request.config)];
+    case "open":
+      return partsOfSavedSession(request.text);
   }
 }
 

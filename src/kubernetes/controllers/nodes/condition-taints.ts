@@ -1,4 +1,4 @@
-import { addTaint, removeTaint, sameTaint } from "../../api/objects/taints";
+import { findTaint, addTaint, removeTaint, sameTaint } from "../../api/objects/taints";
 import { formatTime } from "../../../shared/time/time";
 import { nodes } from "../../api/kinds/node";
 import type { Node, Status, Taint } from "../../api/types";
@@ -82,4 +82,12 @@ export function* writeTaintChange(
     if (!fresh.ok) return isNotFound(fresh.error) ? undefined : fresh.error;
     current = fresh.value;
   }
+}
+
+/** Whether a node has a NoExecute taint of this controller, or the one with this key. */
+export function hasNoExecute(node: Node, key?: string): boolean {
+  const { taints } = node.spec;
+  if (taints === undefined || taints.length === 0) return false;
+  if (key !== undefined) return findTaint(taints, key, "NoExecute") !== undefined;
+  return hasNoExecute(node, NOT_READY) || hasNoExecute(node, UNREACHABLE);
 }

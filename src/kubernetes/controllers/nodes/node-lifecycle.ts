@@ -7,7 +7,6 @@ import { leases } from "../../api/kinds/lease";
 import { nodes } from "../../api/kinds/node";
 import { pods } from "../../api/kinds/pod";
 import { conditionStatus, podCondition } from "../../api/objects/meta";
-import { findTaint } from "../../api/objects/taints";
 import { formatTime } from "../../../shared/time/time";
 import type { Lease, Node, Pod } from "../../api/types";
 import type { EventRecorder } from "../../client/event-recorder";
@@ -19,10 +18,11 @@ import { inRound, SyncRound } from "../../client/sync-round";
 import type { Process } from "../../../machine/kernel/process";
 import { Signal, within, type Task } from "../../../machine/kernel/task";
 import { MS, SECOND, type Micros } from "../../../machine/kernel/time";
-import { NOT_READY, UNREACHABLE, noScheduleChange, writeTaintChange } from "./condition-taints";
+import { NOT_READY, UNREACHABLE, hasNoExecute, noScheduleChange, writeTaintChange } from "./condition-taints";
 import type { ControllerContext } from "../framework/context";
 import { Engine, type SyncError } from "../framework/engine";
 import { NodeHealths, silencedConditions, type ReadyStatus } from "./node-health";
+import { measureNodes } from "./node-report";
 import { PODS_BY_NODE, podsByNode } from "../pods/pods-by-node";
 import type { Controller } from "../table";
 import { clearCause } from "../../client/clear-cause";
@@ -40,8 +40,6 @@ const NODE_WORKERS = 8;
 const POD_WORKERS = 4;
 /** Limits concurrent node updates. */
 const MONITOR_WORKERS = 8;
-/** A kubelet renews its Lease every 10 s, so a monitor pass finds a heartbeat this old only if one is missing. */
-const LATE_HEARTBEAT = 15 * SECOND;
 const EXCLUDED = "node.kubernetes.io/exclude-disruption";
 
 export function nodeLifecycleController(context: ControllerContext): Controller {
@@ -216,33 +214,10 @@ class NodeLifecycle {
     this.#reportLoop();
   }
 
-  /** Reports to the loop log. A silent node needs no more work once it is tainted, or if its zone gets no taints. */
   #reportLoop(): void {
-    const { loop } = this.nodeEngine;
-    if (!loop) return;
-    const { now } = this.#process;
-    let observed = 0;
-    let isWorking = false;
-    let deadline = this.#nextTurn() ?? Infinity;
-    for (const node of this.#nodes.values()) {
-      const { name } = node.metadata;
-      const { age, limit } = this.#healths.silence(name, this.#monitoredAt);
-      const status = conditionStatus(node.status.conditions, "Ready");
-      if (status !== "Unknown") {
-        if (age < Math.min(LATE_HEARTBEAT, limit)) observed++;
-        else deadline = Math.min(deadline, this.#monitoredAt - age + limit);
-      }
-      isWorking ||=
-        status === "True"
-          ? hasNoExecute(node)
-          : status !== undefined && !hasNoExecute(node) && this.#queues.get(this.#zone(node))?.rate !== 0;
-    }
-    loop.report("nodes", {
-      desired: this.#nodes.size,
-      observed,
-      state: isWorking || deadline < Infinity ? "working" : "settled",
-      deadline: deadline > now && deadline < Infinity ? deadline : undefined,
-    });
+    const isTainting = (node: Node): boolean => this.#queues.get(this.#zone(node))?.rate !== 0;
+    const pass = { at: this.#monitoredAt, now: this.#process.now, healths: this.#healths, isTainting };
+    this.nodeEngine.loop?.report("nodes", measureNodes(this.#nodes.values(), pass, this.#nextTurn()));
   }
 
   #noteLook(round: SyncRound | undefined, node: Node): SyncRound | undefined {
@@ -507,12 +482,4 @@ class NodeLifecycle {
     this.#recorder.event(pod, "Warning", "NodeNotReady", "Node is not ready");
     return undefined;
   }
-}
-
-/** Whether a node has a NoExecute taint of this controller, or the one with this key. */
-function hasNoExecute(node: Node, key?: string): boolean {
-  const { taints } = node.spec;
-  if (taints === undefined || taints.length === 0) return false;
-  if (key !== undefined) return findTaint(taints, key, "NoExecute") !== undefined;
-  return hasNoExecute(node, NOT_READY) || hasNoExecute(node, UNREACHABLE);
 }
