@@ -62,6 +62,7 @@ function examples(now: number): Examples {
     "shell-input": [{ t: "shell-input", id: "line-1", input: { kind: "end" } }],
     complete: [{ t: "complete", session: "1", text: "l", width: 80 }],
     unfinished: [{ t: "unfinished", line: "ls |" }],
+    loops: [{ t: "loops", query: { workload: "Deployment/default/web" } }],
     objects: [{ t: "objects", query: {} }],
     traffic: [{ t: "traffic", query: {} }],
     trace: [{ t: "trace", request: { from: "users", url: "http://web/" } }],

@@ -91,7 +91,7 @@ export class LoopLog implements KernelRecorder {
   size = 0;
   /** The compaction threshold. Each known key keeps at least one entry. */
   limit = MAX_LOOP_ENTRIES;
-  readonly #live = new Map<Process, LoopRun[]>();
+  readonly #runsByProcess = new Map<Process, LoopRun[]>();
 
   constructor(kernel: Kernel, diagnose: LoopLog["diagnose"]) {
     this.kernel = kernel;
@@ -103,17 +103,17 @@ export class LoopLog implements KernelRecorder {
   open(process: Process, name: string): LoopRun {
     const run = new LoopRun(this, process);
     this.runs.set(name, [...(this.runs.get(name) ?? []), run]);
-    this.#live.set(process, [...(this.#live.get(process) ?? []), run]);
+    this.#runsByProcess.set(process, [...(this.#runsByProcess.get(process) ?? []), run]);
     this.processChanged(process);
     return run;
   }
 
   factAdded({ kind }: Fact): void {
-    if (kind === "link") for (const process of this.#live.keys()) this.processChanged(process);
+    if (kind === "link") for (const process of this.#runsByProcess.keys()) this.processChanged(process);
   }
 
   processChanged(process: Process): void {
-    const runs = this.#live.get(process);
+    const runs = this.#runsByProcess.get(process);
     if (!runs) return;
     const { alive, frozen, hangs, host, now } = process;
     const state = !alive || frozen || hangs ? "stopped" : isCutOff(host) ? "disconnected" : "running";
@@ -121,7 +121,7 @@ export class LoopLog implements KernelRecorder {
       run.report(PROCESS_KEY, { state });
       if (!alive) run.endedAt = now;
     }
-    if (!alive) this.#live.delete(process);
+    if (!alive) this.#runsByProcess.delete(process);
   }
 
   entryAdded(): void {

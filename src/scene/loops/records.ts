@@ -15,7 +15,7 @@ import { hasKind, type Workload } from "./workload";
 
 /** With more pods than this, the last row stands for all that are not listed. */
 const MAX_POD_ROWS = 6;
-/** Only the most recently changed ReplicaSets that are scaled to zero are listed. */
+/** The number of listed ReplicaSets without replicas. */
 const MAX_EMPTY_SETS = 1;
 
 type CountKey = Exclude<RecordValue["key"], "text">;
@@ -57,9 +57,6 @@ const countIn = (object: ApiObject, [, path, fallback = 0]: Counter): number =>
 function subjectOf(object: ApiObject): string {
   return `${findKind(object.apiVersion, object.kind)?.resource}/${objectKey(object)}`;
 }
-
-const lastChangeOf = ({ spec, status }: Pick<RecordView, "spec" | "status">): number =>
-  Math.max(spec.changedAt, status.changedAt);
 
 function podHealth(pod: Pod): Health {
   if (isDeleting(pod)) return "pending";
@@ -142,12 +139,12 @@ class Rows {
     return this.#row(object, field(spec), field(status), health);
   }
 
-  /** A ReplicaSet without replicas is listed only if it is the last one that changed. */
+  /** A ReplicaSet without replicas is listed only if it is the last one that was scaled to zero. */
   replicaSets({ replicaSets }: Workload): RecordView[] {
     const rows = replicaSets.map((set) => ({ row: this.counted(set), isEmpty: set.spec.replicas === 0 }));
     const empty = rows
       .filter(({ isEmpty }) => isEmpty)
-      .sort((a, b) => lastChangeOf(b.row) - lastChangeOf(a.row));
+      .sort((a, b) => b.row.spec.changedAt - a.row.spec.changedAt);
     const dropped = new Set(empty.slice(MAX_EMPTY_SETS));
     return rows.filter((one) => !dropped.has(one)).map(({ row }) => row);
   }
