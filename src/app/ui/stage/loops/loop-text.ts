@@ -42,8 +42,13 @@ export function noteOf({ state, blockedBy, isDisconnected, process }: Reconciler
   return blockedBy ? words.causes[blockedBy.cause] : "";
 }
 
-/** Average widths of a letter, in em. */
-const LETTER = { name: 0.55, text: 0.475 };
+/** Average widths of a character, in em. */
+const CHARACTER = { letter: 0.545, digit: 0.62, space: 0.27 };
+
+const widthOf = (label: string): number =>
+  label
+    .split("")
+    .reduce((sum, one) => sum + CHARACTER[one === " " ? "space" : /\d/.test(one) ? "digit" : "letter"], 0);
 
 /** The widths that a note, and words between the numbers, need at least (em). */
 const MIN_WIDTH = { note: 12.5, words: 7.5 };
@@ -56,10 +61,8 @@ export function labelsOf(loop: ReconcilerView, width: number): Record<"name" | "
   const candidates = namesOf(loop).flatMap((name) =>
     numbers.map((figures) => ({ name, numbers: figures, note })),
   );
-  const rest = width - (note === "" ? 0 : (note.length + 1) * LETTER.name);
-  const fitting = candidates.find(
-    (one) => one.name.length * LETTER.name + one.numbers.length * LETTER.text <= rest,
-  );
+  const rest = width - (note === "" ? 0 : widthOf(note) + 0.6);
+  const fitting = candidates.find((one) => widthOf(one.name + one.numbers) <= rest);
   return fitting ?? candidates.at(-1) ?? { name: "", numbers: "", note };
 }
 

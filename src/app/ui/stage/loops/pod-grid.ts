@@ -15,7 +15,8 @@ export interface PodGrid {
 const LEVELS = [
   { level: "card", min: { w: 6.5, h: 2.75 }, max: { w: 9, h: 3.2 } },
   { level: "name", min: { w: 6.5, h: 1.4 }, max: { w: 9, h: 2.2 } },
-  { level: "square", min: { w: 1, h: 1 }, max: { w: 1.5, h: 1.5 } },
+  { level: "square", min: { w: 1.4, h: 1.4 }, max: { w: 1.4, h: 1.4 } },
+  { level: "square", min: { w: 1, h: 1 }, max: { w: 1, h: 1 } },
 ] as const;
 const GAP = 0.22;
 /** The width of a character of a name, and of a cell's padding and border, in em. */
