@@ -30,6 +30,12 @@ const count = (of: string, value: number): Evidence => [
 ];
 const slots = (empty: number): Evidence => ["#stage [data-slot]", empty];
 const reportedDown = (process: string): Evidence => [".health", new RegExp(`${process} is down`)];
+const loop = (id: string, state: string, value: number): Evidence => [
+  `[data-reconciler="${id}"][data-state=${state}][data-desired="${value}"][data-observed="${value}"]`,
+  1,
+];
+const specOf = (kind: string, text: RegExp): Evidence => [`[data-record^="${kind}/"] [data-part=spec]`, text];
+const ALL_SETTLED: Evidence = ["[data-reconciler]:not([data-state=settled])", 0];
 const PENDING: Evidence = [`${WEB_PODS}[data-believed=Pending]`, 3];
 const USERS_SERVED: Evidence = ["#stage", /100 % ok/];
 
@@ -95,6 +101,29 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
     ],
     ["no pod is created", stopped("kube-controller-manager"), [WEB_PODS, 3], [".caption", /to 4 replicas/]],
     ["reconcile it", slots(0), running(4)],
+  ],
+  "79-reconcile-loops": [
+    [
+      "through its own watch",
+      ...["deployment", "replicaset", "scheduler"].map((id) => loop(id, "settled", 4)),
+      ALL_SETTLED,
+      running(4),
+    ],
+    [
+      "The change waits in etcd",
+      specOf("Deployment", /^5 replicas/),
+      specOf("ReplicaSet", /^4 replicas/),
+      loop("deployment", "stopped", 4),
+      loop("scheduler", "settled", 4),
+    ],
+    [
+      "as far as the first stopped loop",
+      loop("replicaset", "settled", 5),
+      loop("scheduler", "stopped", 4),
+      specOf("Pod", /no node/),
+      running(4),
+    ],
+    ["found a pod without a node", loop("scheduler", "settled", 5), ALL_SETTLED, running(5)],
   ],
   "46-the-scheduler": [
     [
@@ -223,15 +252,18 @@ async function checkStep(page: Page, name: string, [claim, ...evidence]: Step): 
 if (IS_PHONE) test.use({ viewport: { width: 390, height: 844 } });
 
 const LESSONS = Object.entries(COURSE);
-/** The course is split so that its parts can run in parallel. */
-const LESSONS_PER_TEST = 3;
+/** Index ranges of `LESSONS`, which run in parallel. Each lies within one course, because a course ends in a recap. */
+const PARTS = [
+  [0, 3],
+  [3, 6],
+  [6, 10],
+  [10, LESSONS.length],
+] as const;
 
-for (let first = 0; first < LESSONS.length; first += LESSONS_PER_TEST)
-  test(`each picture shows what Why says: lessons ${first + 1} to ${first + LESSONS_PER_TEST}`, async ({
-    page,
-  }) => {
+for (const [first, end] of PARTS)
+  test(`each picture shows what Why says: lessons ${first + 1} to ${end}`, async ({ page }) => {
     test.setTimeout(20 * 60_000);
-    const lessons = LESSONS.slice(first, first + LESSONS_PER_TEST);
+    const lessons = LESSONS.slice(first, end);
     await page.goto(first === 0 ? "/" : `/?lesson=${lessons[0]?.[0]}`);
     if (first === 0) await button(page, /^Start the course/).click();
     for (const [offset, [id, steps]] of lessons.entries()) {
@@ -246,7 +278,7 @@ for (let first = 0; first < LESSONS.length; first += LESSONS_PER_TEST)
         });
       }
     }
-    const next = LESSONS[first + LESSONS_PER_TEST];
+    const next = LESSONS[end];
     if (next && next[0] !== "57-the-control-plane")
       await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", next[0]);
     else await expect(page.locator("[data-recap]")).toBeVisible();

@@ -177,5 +177,5 @@ test("an inside view opens by button, Enter, How? and URL, and closes with Esc a
 test("the first page offers the first course", async ({ page }) => {
   await open(page, "");
   await page.getByRole("button", { name: "Start the course" }).click();
-  await expect(page.locator(".taught")).toContainText("1 of 9");
+  await expect(page.locator(".taught")).toContainText("1 of 10");
 });

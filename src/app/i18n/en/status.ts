@@ -64,7 +64,7 @@ export const status = {
       `Your cluster, as it was${when && ` on ${when}`}. Every pod is on its original node.`,
     how: "How?",
     course: "Start the course",
-    courseHint: "The parts of a cluster: nine short lessons",
+    courseHint: "The parts of a cluster: ten short lessons",
     offers: "Suggested actions",
     addPod: "Add a pod",
     invite: (host: string) => `Power off ${host}`,

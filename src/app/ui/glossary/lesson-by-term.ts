@@ -10,7 +10,7 @@ export const lessonByTerm: { readonly [W in Word]?: string } = {
   commit: "21-two-of-three-masters-die",
   configMap: "14-nobody-reads-the-new-configmap",
   container: "02-a-crash-is-not-a-delete",
-  controller: "04-switch-the-brain-off",
+  controller: "79-reconcile-loops",
   controlPlane: "04-switch-the-brain-off",
   cordon: "09-drain-asks",
   coreDns: "35-a-name-for-a-service",

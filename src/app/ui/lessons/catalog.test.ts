@@ -41,7 +41,11 @@ it("lists each lesson once, under a course", () => {
     byCourse()
       .flatMap(({ of }) => of.map(({ id }) => id))
       .toSorted(),
-  ).toEqual(allLessons().map(({ id }) => id));
+  ).toEqual(
+    allLessons()
+      .map(({ id }) => id)
+      .toSorted(),
+  );
 });
 
 it.each([

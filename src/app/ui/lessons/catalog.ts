@@ -67,6 +67,11 @@ function stepsIn(id: string, text: string): Lesson["steps"] {
 
 type Files = Readonly<Record<string, string>>;
 
+/** Lessons that follow another one instead of their number. Ids are in links and saved progress, so they are fixed. */
+const PLACED_AFTER: Readonly<Record<string, string>> = { "79-reconcile-loops": "45-the-controllers" };
+
+const sortKeyOf = (id: string): string => (own(PLACED_AFTER, id) ?? "") + id;
+
 /**
  * @param files the English sources, by path
  * @param translations the sources in the current language
@@ -75,13 +80,13 @@ export function buildCatalog(files: Files, translations: Files): readonly Catalo
   const originals = Object.entries(files).map(([path, text]) => [idOf(path), text] as const);
   const translated = new Map(Object.entries(translations).map(([path, text]) => [idOf(path), text]));
   return originals
-    .toSorted(([a], [b]) => compareText(a, b))
+    .toSorted(([a], [b]) => compareText(sortKeyOf(a), sortKeyOf(b)))
     .map(([id, text]) => read(id, translated.get(id) ?? text, !translated.has(id)));
 }
 
 const catalogs = new Map<string, readonly CatalogLesson[]>();
 
-/** All lessons, in the order of their numbers. */
+/** All lessons, in the order of their numbers, except for those in `PLACED_AFTER`. */
 export function allLessons(): readonly CatalogLesson[] {
   const { language } = useLanguage.getState();
   const found = catalogs.get(language) ?? buildCatalog(FILES, activeTranslations?.lessonFiles ?? FILES);

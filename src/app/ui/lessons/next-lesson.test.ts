@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { lessonFromUrl, defaultCourseOf, syncLessonToUrl } from "./lesson-url";
 import { lessonAfter } from "./player";
 import { usePlayer } from "./player-state";
-import { ALL_LESSONS, allLessons, lessonsOf, positionInCourse } from "./catalog";
+import { ALL_LESSONS, allLessons, lessonsOf, numberOf, positionInCourse } from "./catalog";
 
 vi.mock("../store/session-startup", () => ({ startSession: () => Promise.resolve() }));
 vi.mock("../store/session-transport", () => ({ send: () => Promise.resolve() }));
@@ -22,11 +22,15 @@ it("defaults to all lessons, in the list's group order", () => {
   expect(lessonsOf(ALL_LESSONS)[0]?.id).toBe("42-masters-and-workers");
 });
 
+it.each([ALL_LESSONS, "The parts of a cluster"])("places a lesson regardless of its number: %s", (course) => {
+  expect(lessonsOf(course).slice(0, 10).map(numberOf)).toEqual([42, 43, 44, 45, 79, 46, 47, 48, 49, 50]);
+});
+
 it("gives a lesson's position in its course, unless the list shows only part of it", () => {
   expect(positionInCourse("44-etcd", ALL_LESSONS)).toEqual({
     course: "The parts of a cluster",
     at: 3,
-    all: 9,
+    all: 10,
   });
   expect(positionInCourse("04-switch-the-brain-off", ALL_LESSONS)).toBeUndefined();
   expect(positionInCourse("04-switch-the-brain-off", "a day")).toMatchObject({ at: 4 });
