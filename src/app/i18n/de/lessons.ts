@@ -16,7 +16,7 @@ export const lessons: LessonMessages = {
   moreCourses: "Weitere Kurse",
   plan: "Plan dieses Kurses drucken",
   courseNames: {
-    "The parts of a cluster": "Die Teile eines Clusters",
+    "The parts of a cluster": "Teile eines Clusters",
     "Build a cluster": "Einen Cluster bauen",
     "45 minutes": "In 45 Minuten",
     "a day": "An einem Tag",
