@@ -108,11 +108,12 @@ function reasonOf({ state, problem }: LoopReport, spec: LoopSpec): BlockedReason
   return state === "paused" ? blockedBy("paused") : state === "waiting" ? spec.podFailure?.() : undefined;
 }
 
+interface Decision extends Pick<ReconcilerView, "blockedBy" | "deadline"> {
+  readonly state: NonNullable<ReconcilerView["lastState"]>;
+}
+
 /** A loop is blocked only if none of its open work can proceed. */
-function decisionOf(
-  { reports }: Known,
-  spec: LoopSpec,
-): Pick<ReconcilerView, "state" | "blockedBy" | "deadline"> {
+function decisionOf({ reports }: Known, spec: LoopSpec): Decision {
   const open = reports.filter(({ state }) => state !== "settled");
   const reasons = open.map((report) => reasonOf(report, spec));
   if (reasons.includes(undefined)) {
@@ -140,7 +141,7 @@ export function reconcilerAt(log: LoopLog | undefined, spec: LoopSpec, time: num
     controller,
     process: spec.process ?? run.processId,
     ...(kind !== "custom" && !isFirstSync && { desired: sum("desired"), observed: sum("observed") }),
-    ...(process?.state === "stopped" ? { state: "stopped" } : decision),
+    ...(process?.state === "stopped" ? { state: "stopped", lastState: decision.state } : decision),
     ...(process?.state === "disconnected" && { isDisconnected: true }),
     changedAt: Math.max(at, known.changedAt),
   };

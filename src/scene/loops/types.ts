@@ -104,6 +104,8 @@ export interface ReconcilerView {
   readonly desired?: number;
   readonly observed?: number;
   readonly state: LoopState;
+  /** The loop's last decision. Set if `state` is `stopped` and the loop has run. */
+  readonly lastState?: Exclude<LoopState, "stopped">;
   /** The time at which the numbers or the state last changed. */
   readonly changedAt: number;
   /** The process runs, but its machine is cut off from the API servers. */
