@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { DEFAULT_SCENARIO_DURATION } from "../../../engine/scenarios/experiment";
 import { attempt } from "../actions/requests";
+import { withUnbrokenUnits } from "../../i18n/units";
 import { Button } from "../components/button";
 import { TwinFaultList } from "../components/twin-fault-list";
 import { useRestoreFocus } from "../hooks/focus";
@@ -93,7 +94,9 @@ function Row({ variation, result }: ScenarioRow): ReactNode {
         {result && <b>{findingText(result.finding)}</b>}
         <small>
           {result
-            ? [...result.grounds.map(scenarioReasonText), chanceText(result, others)].join(" ")
+            ? withUnbrokenUnits(
+                [...result.grounds.map(scenarioReasonText), chanceText(result, others)].join(" "),
+              )
             : words.waiting}
         </small>
       </p>

@@ -11,6 +11,15 @@ const MARGIN = 10;
 const elementOf = (mark: string): Element | undefined =>
   document.querySelector(`.stage [data-entity="${CSS.escape(mark)}"]:not([hidden], [hidden] *)`) ?? undefined;
 
+/** A clip path that leaves out the labels between masters and workers, so that the line passes behind them. */
+function behindLabels(view: DOMRect): string {
+  const labels = [...document.querySelectorAll(".stage :is(.waiting, .lb)")];
+  const boxes = [view, ...labels.map((label) => label.getBoundingClientRect())].map(
+    ({ x, y, width, height }) => `M${x - view.x} ${y - view.y}h${width}v${height}h${-width}Z`,
+  );
+  return `path(evenodd, "${boxes.join("")}") view-box`;
+}
+
 function position(
   card: HTMLElement,
   line: SVGPathElement,
@@ -32,6 +41,7 @@ function position(
   card.style.left = `${Math.round(box.x - view.x)}px`;
   card.style.top = `${Math.round(box.y - view.y)}px`;
   const ends = anchor && connector(box, anchor).map(([x, y]) => `${x - view.x} ${y - view.y}`);
+  line.style.clipPath = behindLabels(view);
   line.setAttribute("d", ends ? `M${ends.join(" ")}` : "");
 }
 
