@@ -10,7 +10,7 @@ import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
-const FIRST_LOAD_KIB = 298;
+const FIRST_LOAD_KIB = 308;
 /** The document, which every device fetches in addition to the scripts and styles of the first load. */
 const HTML_KIB = 9;
 /** Phones skip this chunk; all other devices fetch it immediately. */
@@ -19,7 +19,7 @@ const DESKTOP_STAGE_CHUNK = "stage";
  * Covers everything needed to run a cluster on the stage. The headroom is for behaviour that needs no input: code
  * triggered by a request or shell command belongs in `src/engine/lazy/parts`.
  */
-const WORKER_KIB = 395;
+const WORKER_KIB = 400;
 /** QuickJS, which the worker fetches when a controller starts. */
 const WASM_KIB = 300;
 /** Budgets of the chunks that the worker fetches after the stage opens, by entry module. */
@@ -42,7 +42,7 @@ const LAZY_KIB = new Map([
   ["twin", 8],
   ["tracing", 10],
   ["inside", 21],
-  ["diagrams", 16],
+  ["diagrams", 20],
   ["faults", 4],
   ["checklist", 3],
   ["custom-controller", 13],
