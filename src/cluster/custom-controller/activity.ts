@@ -11,6 +11,8 @@ export interface ControllerInstance {
   readonly process: Process;
   /** `namespace/name`. */
   readonly pod: string;
+  /** `namespace/name` of the pod's Deployment, or else of the pod. */
+  readonly workload: string;
   readonly source: string;
   readonly startedAt: Micros;
   /** The watched kinds, `watch.for` first. Empty until their caches have synced. */

@@ -4,6 +4,7 @@ import { ControllerTimeout } from "../../shared/controller-timeout";
 import { CONTROLLER_NAME } from "../../shared/kubernetes/controller-manifests";
 import { EPOCH_MICROS } from "../../shared/time/time";
 import { joinKey } from "../../kubernetes/api/objects/meta";
+import { POD_TEMPLATE_HASH } from "../../kubernetes/api/objects/pod-template";
 import { podClient } from "../../kubernetes/client/pod-client";
 import { WorkQueue } from "../../kubernetes/client/work-queue";
 import type { Task } from "../../machine/kernel/task";
@@ -23,9 +24,14 @@ const KEPT = { instances: 2 * LIMITS.instances, outputLines: 100 };
 
 function register({ process, context: { sandbox }, files }: Call): ControllerInstance {
   const { instances } = controllerActivityOf(process.kernel);
+  const { namespace, name, labels } = sandbox;
+  // A Deployment's pod is named `DEPLOYMENT-HASH-SUFFIX`.
+  const hash = labels?.[POD_TEMPLATE_HASH];
+  const end = hash === undefined ? -1 : name.lastIndexOf(`-${hash}-`);
   const instance: ControllerInstance = {
     process,
-    pod: joinKey(sandbox.namespace, sandbox.name),
+    pod: joinKey(namespace, name),
+    workload: joinKey(namespace, end < 0 ? name : name.slice(0, end)),
     source: files.read(SOURCE_PATH) ?? "",
     startedAt: process.now,
     kinds: [],

@@ -34,8 +34,6 @@ interface QueuedWrite {
 /** Computing takes virtual time, so that a busy controller cannot stop the cluster's clock. */
 const TIME_PER_RECONCILE = 5 * MS;
 const TIME_PER_WORK_UNIT = 5 * MS;
-/** The template hash and random suffix in the name of a Deployment's pod. */
-const GENERATED_SUFFIX = /-[4-9bcdf]{6,10}-\w{5}$/;
 const REQUEUE_SECONDS = { min: 0.1, max: 365 * 24 * 3600 };
 
 export const formatProblem = ({ message, line }: ControllerProblem): string =>
@@ -63,8 +61,8 @@ export class Reconciler {
 
   constructor(deps: Dependencies) {
     this.#deps = deps;
-    const { process, pod } = deps.instance;
-    this.#loop = openLoop(process, `custom/${pod.replace(GENERATED_SUFFIX, "")}`);
+    const { process, workload } = deps.instance;
+    this.#loop = openLoop(process, `custom/${workload}`);
   }
 
   /** Returns false to retry the key with back-off. */

@@ -50,6 +50,8 @@ export class LoopRun {
   readonly processId: string;
   readonly series = new Map<string, LoopEntry[]>();
   endedAt: Micros = Infinity;
+  /** The time at which the loop had synced the keys that were queued at its start. */
+  caughtUpAt: Micros = 0;
 
   constructor(log: LoopLog, process: Process) {
     this.log = log;

@@ -13,6 +13,8 @@ const WEB = "Deployment/default/web";
 const APPS = "/apis/apps/v1/namespaces/default";
 const OPTIONS = { rounds: true };
 const SMALL = { masters: 1, workers: 2 };
+const FAILING_PROBE = { readinessProbe: { tcpSocket: { port: 9 }, periodSeconds: 5 } };
+const TAINT = { spec: { taints: [{ key: "reserved", effect: "NoSchedule" }] } };
 
 /** Each loop as `desired observed state`, followed by its marks. */
 const loopsIn = ({ loops }: LoopsView): Record<string, string> =>
@@ -95,6 +97,24 @@ class World extends ClusterHarness {
     this.patch(`${APPS}/deployments/web`, {
       spec: { template: { spec: { containers: [{ name: "web", image }] } } },
     });
+  }
+
+  /** Starts a rollout of the workload that `create` made. */
+  update(kind: string, container: object): void {
+    const containers = [{ name: "x", image: "kubarium/web:1.0", ...container }];
+    const { status } = this.patch(`${APPS}/${kind.toLowerCase()}s/x`, {
+      spec: { template: { spec: { containers } } },
+    });
+    expect(status).toBe(200);
+  }
+
+  limitPods(pods: number): void {
+    const body = { metadata: { name: `pods-${pods}` }, spec: { hard: { pods: String(pods) } } };
+    this.request({ method: "POST", path: "/api/v1/namespaces/default/resourcequotas", body });
+  }
+
+  delete(path: string): void {
+    expect(this.request({ method: "DELETE", path }).status).toBe(200);
   }
 
   /** Checks that each view is the same when viewed later and after a replay, and that recording keeps the hash. */
@@ -516,6 +536,133 @@ it("blocks the scheduler on an unschedulable pod, the ReplicaSet on a quota and 
   world.verify();
 });
 
+/** The first loop's state, and the cause and reason that block it. */
+function decisionIn(world: World): string {
+  const { state, blockedBy } = world.look().loops[0] ?? {};
+  return [state, blockedBy?.cause, blockedBy?.reason].filter(Boolean).join(" ");
+}
+
+it.each(["Deployment", "StatefulSet", "DaemonSet"])(
+  "blocks a %s's rollout once the readiness probe has failed, but not while the pod starts",
+  (kind) => {
+    const world = new World();
+    world.workload = `${kind}/default/x`;
+    world.create(kind, kind === "DaemonSet" ? {} : { replicas: 2 });
+    world.run(15 * SECOND);
+    world.update(kind, FAILING_PROBE);
+    world.run(10 * SECOND);
+    expect(decisionIn(world)).toBe("working");
+    world.run(30 * SECOND);
+    expect(decisionIn(world)).toBe("blocked pod-not-ready ContainersNotReady");
+  },
+);
+
+it("blocks a rollout whose surge pod a quota refuses, and one that has passed its deadline", () => {
+  const world = new World();
+  world.workload = "Deployment/default/x";
+  world.create("Deployment", { progressDeadlineSeconds: 10 });
+  world.run(8 * SECOND);
+  world.update("Deployment", { readinessProbe: { tcpSocket: { port: 9 }, initialDelaySeconds: 100 } });
+  world.run(15 * SECOND);
+  expect(decisionIn(world)).toBe("blocked pod-not-ready ProgressDeadlineExceeded");
+  world.workload = WEB;
+  world.limitPods(3);
+  world.run(SECOND);
+  world.setImage("kubarium/web:2.0");
+  world.run(5 * SECOND);
+  expect(decisionIn(world)).toBe("blocked request-failed FailedCreate");
+  world.verify();
+});
+
+it("blocks a StatefulSet and a Recreate Deployment on a pod that terminates on a dead node", () => {
+  const world = new World();
+  const pinned = { nodeName: "worker-1" };
+  world.create("StatefulSet", {}, {}, pinned);
+  world.create("Deployment", { strategy: { type: "Recreate" } }, {}, pinned);
+  world.run(10 * SECOND);
+  world.update("Deployment", { image: "kubarium/web:1.1" });
+  world.run(20 * SECOND);
+  world.do({ type: "power-off", host: "worker-1" });
+  world.update("StatefulSet", { image: "kubarium/web:2.0" });
+  // The Deployment returns to its first ReplicaSet, and then needs a new one.
+  for (const image of ["kubarium/web:1.0", "kubarium/web:2.0"]) {
+    world.update("Deployment", { image });
+    world.run(60 * SECOND);
+    for (const kind of ["StatefulSet", "Deployment"]) {
+      world.workload = `${kind}/default/x`;
+      expect(decisionIn(world), `${kind} ${image}`).toBe("blocked pod-not-ready NodeStatusUnknown");
+    }
+  }
+});
+
+it.each(["tainted", "off"])("settles a DaemonSet's rollout that skips a worker that is %s", (state) => {
+  const world = new World();
+  world.workload = "DaemonSet/default/x";
+  world.create("DaemonSet", {});
+  world.run(10 * SECOND);
+  if (state === "off") world.do({ type: "power-off", host: "worker-1" });
+  else world.patch("/api/v1/nodes/worker-1", TAINT);
+  world.run(60 * SECOND);
+  world.update("DaemonSet", { image: "kubarium/web:2.0" });
+  world.run(30 * SECOND);
+  expect(world.loops["daemonset"]).toBe("1 1 settled");
+});
+
+it("keeps the numbers of stopped and cut-off loops when the workload's objects are replaced", () => {
+  const world = new World();
+  world.do({ type: "stop-component", host: "master-1", component: "kube-scheduler" });
+  world.do({ type: "cut", a: "worker-1", b: "*", direction: "both" });
+  world.run(5 * SECOND);
+  const stale = { scheduler: "3 3 stopped", "kubelet/worker-1": "2 2 settled disconnected" };
+  expect(world.loops).toMatchObject(stale);
+  world.delete(`${APPS}/replicasets`);
+  world.run(5 * SECOND);
+  expect(world.loops).toMatchObject(stale);
+  world.do({ type: "stop-component", host: "master-1", component: "kube-controller-manager" });
+  world.run(5 * SECOND);
+  world.delete(`${APPS}/deployments/web`);
+  const labels = { app: "web" };
+  const template = {
+    metadata: { labels },
+    spec: { containers: [{ name: "web", image: "kubarium/web:1.0" }] },
+  };
+  world.post(`${APPS}/deployments`, {
+    metadata: { name: "web" },
+    spec: { selector: { matchLabels: labels }, template },
+  });
+  expect(world.loops).toMatchObject({ ...stale, deployment: "3 3 stopped", replicaset: "3 3 stopped" });
+  expect(world.look().loops[0]?.lastState).toBe("settled");
+  world.verify();
+});
+
+it("gives a new leader no numbers until it has measured the workload", () => {
+  const world = new World();
+  world.workload = "StatefulSet/default/x";
+  const manager = { host: "master-1", component: "kube-controller-manager" } as const;
+  world.do({ type: "stop-component", ...manager });
+  world.run(5 * SECOND);
+  world.create("StatefulSet", {});
+  const values = world.follow(40, () => world.do({ type: "start-component", ...manager }));
+  expect(values["statefulset"]?.slice(0, 3)).toEqual(["0 0 stopped", "working", "1 0 working"]);
+  expect(values["node"]).not.toContain("0 0 settled");
+  world.verify();
+});
+
+it("lists worker machines with or without a Node, and masters that hold a pod", () => {
+  const world = new World();
+  world.delete("/api/v1/nodes/worker-1");
+  world.post("/api/v1/nodes", { metadata: { name: "no-machine" } });
+  expect(world.look()).toMatchObject({ workers: ["worker-1", "worker-2"], otherWorkers: 0 });
+  world.workload = "Deployment/default/x";
+  world.create("Deployment", {}, {}, { nodeName: "master-1" });
+  world.run(10 * SECOND);
+  expect(world.loops["kubelet/master-1"]).toBe("1 1 settled");
+  world.do({ type: "add-worker" });
+  world.do({ type: "remove-worker", host: "worker-2" });
+  expect(world.look().workers).toEqual(["worker-1", "worker-3", "master-1"]);
+  world.verify();
+});
+
 it("folds pods and workers, and keeps the narrated ones", () => {
   const world = new World({ masters: 1, workers: 6 });
   world.scale("web", 9);
@@ -553,44 +700,57 @@ it("drops the older half of a full log, and keeps the present numbers", () => {
   expect(world.look().loops).toEqual(before.loops);
 });
 
-it.each([1, 2, 3])("has only settled or blocked loops at rest after random changes (seed %i)", (seed) => {
-  const world = new World({ ...SMALL, seed });
-  const rng = new Rng(seed, "loops");
-  const kind = rng.pick(["StatefulSet", "DaemonSet", "Deployment"]);
-  world.create(kind, {});
-  const host = (): string => rng.pick(["worker-1", "worker-2"]);
-  const actions: readonly (() => unknown)[] = [
-    () => world.scale("web", rng.below(6)),
-    () => world.setImage(rng.pick(["kubarium/web:1.1", "kubarium/web:2.0", "kubarium/absent:1.0"])),
-    () =>
-      world.request({
-        method: "DELETE",
-        path: `/api/v1/namespaces/default/pods?labelSelector=app%3D${rng.pick(["web", "x"])}`,
-      }),
-    () => world.do({ type: "cut", a: host(), b: "*", direction: "both" }),
-    () =>
-      world.cluster.apply({
-        type: "crash-process",
-        host: host(),
-        process: rng.pick(["kubelet", "kube-proxy"]),
-      }),
-    () =>
-      world.cluster.apply({
-        type: "crash-process",
-        host: "master-1",
-        process: rng.pick(["kube-scheduler", "kube-controller-manager"]),
-      }),
-  ];
-  for (let step = 0; step < 10; step++) {
-    rng.pick(actions)();
-    world.run(rng.below(rng.pick([50 * MS, 20 * SECOND])));
-  }
-  for (const a of ["worker-1", "worker-2"]) world.do({ type: "heal", a, b: "*" });
-  world.run(240 * SECOND);
-  for (const workload of [WEB, `${kind}/default/x`])
-    for (const { id, state, desired, observed } of loopsOf(world.cluster, { workload }).loops)
-      expect(
-        state === "blocked" ? "settled" : `${state}${desired === observed ? "" : " with a gap"}`,
-        `${workload} ${id}`,
-      ).toBe("settled");
-});
+it.each([1, 2, 3, 4, 5, 6])(
+  "has only settled or blocked loops at rest after random changes (seed %i)",
+  (seed) => {
+    const world = new World({ ...SMALL, seed });
+    const rng = new Rng(seed, "loops");
+    const kind = rng.pick(["StatefulSet", "DaemonSet", "Deployment"]);
+    world.create(
+      kind,
+      kind === "Deployment" ? { strategy: { type: rng.pick(["Recreate", "RollingUpdate"]) } } : {},
+    );
+    const host = (): string => rng.pick(["worker-1", "worker-2"]);
+    const actions: readonly (() => unknown)[] = [
+      () => world.scale("web", rng.below(6)),
+      () => world.setImage(rng.pick(["kubarium/web:1.1", "kubarium/web:2.0", "kubarium/absent:1.0"])),
+      () =>
+        world.request({
+          method: "DELETE",
+          path: `/api/v1/namespaces/default/pods?labelSelector=app%3D${rng.pick(["web", "x"])}`,
+        }),
+      () => world.update(kind, rng.pick([FAILING_PROBE, { image: "kubarium/web:2.0" }])),
+      () => world.limitPods(3 + rng.below(3)),
+      () => world.patch(`/api/v1/nodes/${host()}`, TAINT),
+      () => world.cluster.apply({ type: "power-off", host: "worker-2" }),
+      () => world.do({ type: "cut", a: host(), b: "*", direction: "both" }),
+      () =>
+        world.cluster.apply({
+          type: "crash-process",
+          host: host(),
+          process: rng.pick(["kubelet", "kube-proxy"]),
+        }),
+      () =>
+        world.cluster.apply({
+          type: "crash-process",
+          host: "master-1",
+          process: rng.pick(["kube-scheduler", "kube-controller-manager"]),
+        }),
+    ];
+    for (let step = 0; step < 10; step++) {
+      rng.pick(actions)();
+      world.run(rng.below(rng.pick([50 * MS, 20 * SECOND])));
+    }
+    for (const a of ["worker-1", "worker-2"]) world.do({ type: "heal", a, b: "*" });
+    world.run(240 * SECOND);
+    const isOff = world.cluster.kernel.network.hosts.get("worker-2")?.powered === false;
+    for (const workload of [WEB, `${kind}/default/x`])
+      for (const { id, state, desired, observed } of loopsOf(world.cluster, { workload }).loops) {
+        // The node controller settles with a gap once it has marked a dead Node.
+        const hasGap = desired !== observed && !(isOff && id === "node");
+        const actual =
+          state === "blocked" ? "settled" : `${state}${state === "settled" && hasGap ? " with a gap" : ""}`;
+        expect(actual, `${workload} ${id}`).toBe(isOff && id.endsWith("/worker-2") ? "stopped" : "settled");
+      }
+  },
+);

@@ -1,18 +1,19 @@
 /** Answers the query of the Loops view. */
-import { controllerOf, findCondition, isDeleting, objectKey } from "../../kubernetes/api/objects/meta";
-import { findNew } from "../../kubernetes/controllers/deployment/replica-sets";
+import { compareText } from "../../shared/text/compare";
+import { findCondition, objectKey } from "../../kubernetes/api/objects/meta";
 import { CONTROLLERS } from "../../kubernetes/controllers/table";
 import type { Cluster } from "../../cluster/cluster";
-import { podProblem } from "../../cluster/diagnosis/pod";
 import { updateArchive } from "../inspection/archive";
 import { storedAt, type StoredObjects } from "../objects/stored";
 import { blockedBy, reconcilerAt, runAt, type LoopSpec } from "./reconciler";
 import { recordsOf } from "./records";
+import { stallOf } from "./stall";
 import type { BlockedReason, LoopKind, LoopsQuery, LoopsView, ReconcilerView } from "./types";
 import { hasKind, isHeadless, workloadIn, type Workload } from "./workload";
 
 const MAX_WORKERS = 4;
 const CUSTOM = "custom/";
+const CONTROL_PLANE_LABEL = "node-role.kubernetes.io/control-plane";
 
 /** The loop that reconciles each kind of workload. Its controller is named after the kind. */
 const WORKLOAD_LOOPS: ReadonlyMap<string, LoopKind> = new Map([
@@ -31,23 +32,13 @@ const controller = (kind: LoopKind, name: string, more?: Partial<LoopSpec>): Loo
   ...more,
 });
 
-/** The problem of a pod that the workload's controller waits for. A pod that has ended is replaced instead. */
-function podFailureOf({ object, replicaSets, pods }: Workload): BlockedReason | undefined {
-  const owner = hasKind(object, "Deployment") ? findNew(object, replicaSets) : object;
-  for (const pod of pods) {
-    const problem = !isDeleting(pod) && controllerOf(pod)?.uid === owner?.metadata.uid && podProblem(pod);
-    if (problem && problem.cause !== "failed") return blockedBy("pod-not-ready", problem);
-  }
-  return undefined;
-}
-
 /** The loops of kube-controller-manager. */
-function controllerSpecs(workload: Workload): LoopSpec[] {
+function controllerSpecs(workload: Workload, time: number): LoopSpec[] {
   const { kind, key, object, owners, autoscaler, service } = workload;
   const loop = WORKLOAD_LOOPS.get(kind);
   const ended = hasKind(object, "Job") ? findCondition(object.status.conditions, "Failed") : undefined;
   const failure = ended?.status === "True" ? blockedBy("failed", ended) : undefined;
-  const podFailure = (): BlockedReason | undefined => podFailureOf(workload);
+  const podFailure = (): BlockedReason | undefined => stallOf(workload, time);
   return [
     autoscaler &&
       controller("autoscaler", "horizontal-pod-autoscaler-controller", { key: objectKey(autoscaler) }),
@@ -74,15 +65,27 @@ function customSpecs({ loopLog }: Cluster, stored: StoredObjects, time: number):
   });
 }
 
-/** The workers that have a Node. While none has one, as in an empty cluster, the machines. */
-function workersOf(cluster: Cluster, { nodes }: Workload): string[] {
-  const { hosts } = cluster.kernel.network;
-  const machines = [...hosts.values()].filter(({ kind }) => kind === "worker").map(({ name }) => name);
-  const registered = nodes
-    .map(({ metadata }) => metadata.name)
-    .filter((name) => hosts.get(name)?.kind !== "master");
-  const indexOf = (name: string): number => hosts.get(name)?.index ?? Number.MAX_SAFE_INTEGER;
-  return (registered.length > 0 ? registered : machines).sort((a, b) => indexOf(a) - indexOf(b));
+interface Machine {
+  readonly name: string;
+  readonly isMaster: boolean;
+}
+
+/** The workers at a time, then the masters. A machine that was removed since is known by its Node and its kubelet. */
+function machinesAt({ kernel, loopLog }: Cluster, { nodes }: Workload, time: number): Machine[] {
+  const { hosts } = kernel.network;
+  const present = [...hosts.values()]
+    .filter(({ kind }) => kind === "worker" || kind === "master")
+    .filter(({ boots, bootedAt }) => boots > 1 || bootedAt <= time)
+    .map(({ name, kind }) => ({ name, isMaster: kind === "master" }));
+  const removed = nodes.flatMap(({ metadata: { name, labels } }): Machine | [] =>
+    !hosts.has(name) && (runAt(loopLog, `kubelet/${name}`, time)?.endedAt ?? 0) > time
+      ? { name, isMaster: labels?.[CONTROL_PLANE_LABEL] !== undefined }
+      : [],
+  );
+  return [...present, ...removed].sort(
+    (a, b) =>
+      Number(a.isMaster) - Number(b.isMaster) || a.name.length - b.name.length || compareText(a.name, b.name),
+  );
 }
 
 /** Each worker's loops. Prefers narrated workers, then those with something to report, then those that run a pod. */
@@ -95,8 +98,9 @@ function workerLoops(
   const { owners, service, pods } = workload;
   const narratedHosts = new Set([...narrated].map((id) => id.split("/", 1)[0]));
   for (const { metadata, spec } of pods) if (narrated.has(metadata.uid)) narratedHosts.add(spec.nodeName);
-  const all = workersOf(cluster, workload).map((name) => {
+  const all = machinesAt(cluster, workload, time).flatMap(({ name, isMaster }) => {
     const kubelet = reconcilerAt(cluster.loopLog, workerSpec("kubelet", name, { owners }), time);
+    if (isMaster && !kubelet.desired && !pods.some(({ spec }) => spec.nodeName === name)) return [];
     const spec =
       service && !isHeadless(service) && workerSpec("kube-proxy", name, { key: objectKey(service) });
     const proxy = spec ? reconcilerAt(cluster.loopLog, spec, time) : undefined;
@@ -104,7 +108,7 @@ function workerLoops(
     const isNotable =
       kubelet.state !== "settled" || kubelet.isDisconnected === true || proxy?.state === "stopped";
     const rank = 4 * Number(narratedHosts.has(name)) + 2 * Number(isNotable) + (kubelet.desired ? 1 : 0);
-    return { name, kubelet, proxy, rank };
+    return { name, isMaster, kubelet, proxy, rank };
   });
   const chosen = new Set(all.toSorted((a, b) => b.rank - a.rank).slice(0, MAX_WORKERS));
   const drawn = all.filter((one) => chosen.has(one));
@@ -112,7 +116,8 @@ function workerLoops(
     ...drawn.map(({ kubelet }) => kubelet),
     ...drawn.flatMap(({ proxy }) => proxy ?? []),
   ];
-  return { loops, workers: drawn.map(({ name }) => name), otherWorkers: all.length - drawn.length };
+  const otherWorkers = all.filter((one) => !one.isMaster && !chosen.has(one)).length;
+  return { loops, workers: drawn.map(({ name }) => name), otherWorkers };
 }
 
 export function loopsOf(cluster: Cluster, query: LoopsQuery): LoopsView {
@@ -134,7 +139,7 @@ export function loopsOf(cluster: Cluster, query: LoopsQuery): LoopsView {
   const workload = workloadIn(cluster, stored, query.workload, time);
   const narrated = new Set(query.narratedIds);
   const read = (spec: LoopSpec): ReconcilerView => reconcilerAt(log, spec, time);
-  const controllers = controllerSpecs(workload).map(read);
+  const controllers = controllerSpecs(workload, time).map(read);
   const { loops, ...workers } = workerLoops(cluster, workload, time, narrated);
   return {
     ...head,

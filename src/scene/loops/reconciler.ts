@@ -132,8 +132,9 @@ export function reconcilerAt(log: LoopLog | undefined, spec: LoopSpec, time: num
   const known = knownAt(run, spec, time);
   const sum = (field: "desired" | "observed"): number =>
     known.reports.reduce((total, report) => total + (report[field] ?? 0), 0);
-  // The autoscaler has no numbers until its first sync, 15 s after it has seen the object.
-  const isFirstSync = kind === "autoscaler" && known.reports.length === 0;
+  // The autoscaler and the node controller first measure on a timer, not when they see an object.
+  const isFirstSync =
+    known.reports.length === 0 && (kind === "autoscaler" || kind === "node" || time < run.caughtUpAt);
   const decision = isFirstSync ? ({ state: "working" } as const) : decisionOf(known, spec);
   return {
     id,

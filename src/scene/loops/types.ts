@@ -74,7 +74,8 @@ export type LoopState = "settled" | "working" | "blocked" | "stopped";
 /** Why a loop cannot do its work. */
 export interface BlockedReason {
   /**
-   * The first five are the shared diagnosis of a pod. `pod-not-ready`: the loop waits for a pod that fails.
+   * The first five are the shared diagnosis of a pod. `pod-not-ready`: the loop waits for a pod that fails, stays
+   * unready or does not terminate.
    * `paused`: a Deployment is paused, a Job suspended, or a pod has scheduling gates. `request-failed`: the loop's last
    * attempt returned an error.
    */
@@ -100,7 +101,7 @@ export interface ReconcilerView {
   readonly process: string;
   /** The name in a caption's `compared.by` and the inside view, such as `deployment-controller`; else "". */
   readonly controller: string;
-  /** The numbers that the process last knew. Absent for a user's controller, and if the loop has never run. */
+  /** The numbers that the process last knew. Absent for a user's controller, and until the loop has measured them. */
   readonly desired?: number;
   readonly observed?: number;
   readonly state: LoopState;
@@ -127,7 +128,7 @@ export interface LoopsView {
   readonly loops: readonly ReconcilerView[];
   /** The number of kube-controller-manager's controllers that are not in `loops`. */
   readonly otherControllers: number;
-  /** The names of the workers to draw: at most four, preferring those involved, in the map's order. */
+  /** The machines to draw: at most four, preferring those involved. Masters with the workload's pods come last. */
   readonly workers: readonly string[];
   readonly otherWorkers: number;
   /** Set if the time is beyond the retained history. The lists are then empty. */

@@ -49,7 +49,7 @@ export interface Workload {
   readonly key: string;
   /** Undefined if etcd has no such object. */
   readonly object: ApiObject | undefined;
-  /** The UIDs of the workload and its ReplicaSets, including deleted ones, which a stale cache may still name. */
+  /** The UIDs of the workload and its ReplicaSets, including former ones, which a stale cache may still name. */
   readonly owners: ReadonlySet<string>;
   readonly autoscaler: HorizontalPodAutoscaler | undefined;
   readonly replicaSets: readonly ReplicaSet[];
@@ -62,17 +62,24 @@ export interface Workload {
 
 export const isHeadless = ({ spec }: Service): boolean => spec.clusterIP === "None";
 
-function ownersOf(cluster: Cluster, object: ApiObject | undefined, time: number): Set<string> {
-  const { uid, namespace } = object?.metadata ?? {};
-  const owners = new Set(uid === undefined ? [] : [uid]);
-  if (!hasKind(object, "Deployment")) return owners;
-  const prefix = `replicasets/${namespace}/`;
-  for (const subject of subjectsOf(cluster)) {
-    if (!subject.startsWith(prefix)) continue;
-    const set = versionsOf(cluster, subject).findLast((one) => one.at <= time && one.object)?.object;
-    if (set && controllerOf(set)?.uid === uid) owners.add(set.metadata.uid ?? "");
-  }
-  return owners;
+/** Each object that has had a name up to a time, by UID, in its last retained version. */
+function incarnationsOf(cluster: Cluster, subject: string, time: number): Map<string, ApiObject> {
+  const objects = new Map<string, ApiObject>();
+  for (const { at, object } of versionsOf(cluster, subject))
+    if (at <= time && object) objects.set(object.metadata.uid ?? "", object);
+  return objects;
+}
+
+/** A namespace's ReplicaSets up to a time, including deleted ones. */
+const replicaSetsUpTo = (cluster: Cluster, namespace: string, time: number): ApiObject[] =>
+  subjectsOf(cluster)
+    .filter((subject) => subject.startsWith(`replicasets/${namespace}/`))
+    .flatMap((subject) => [...incarnationsOf(cluster, subject, time).values()]);
+
+/** The UIDs, and those of the ReplicaSets that they control. */
+function withControlled(uids: readonly string[], sets: readonly ApiObject[]): Set<string> {
+  const controlled = sets.filter((set) => uids.includes(controllerOf(set)?.uid ?? ""));
+  return new Set([...uids, ...controlled.map(({ metadata }) => metadata.uid ?? "")]);
 }
 
 /** Among the Services that select the workload's pods, prefers one with an address, and then one of the same name. */
@@ -95,11 +102,15 @@ const byAge = (a: ApiObject, b: ApiObject): number =>
 
 export function workloadIn(cluster: Cluster, stored: StoredObjects, id: string, time: number): Workload {
   const [kind = "", namespace = "", name = ""] = id.split("/");
-  const object = stored.get(subjectOf(kind, namespace, name));
+  const subject = subjectOf(kind, namespace, name);
+  const object = stored.get(subject);
   const all = [...stored.values()];
   const near = all.filter(({ metadata }) => metadata.namespace === namespace);
-  const owners = ownersOf(cluster, object, time);
-  const owned = near.filter((one) => owners.has(controllerOf(one)?.uid ?? "") || one === object).sort(byAge);
+  const sets = kind === "Deployment" ? replicaSetsUpTo(cluster, namespace, time) : [];
+  const uids = object?.metadata.uid === undefined ? [] : [object.metadata.uid];
+  const owners = withControlled([...uids, ...incarnationsOf(cluster, subject, time).keys()], sets);
+  const current = withControlled(uids, sets);
+  const owned = near.filter((one) => current.has(controllerOf(one)?.uid ?? "") || one === object).sort(byAge);
   const service = serviceOf(
     near.filter((one) => hasKind(one, "Service")),
     object,

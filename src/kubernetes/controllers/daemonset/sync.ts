@@ -109,15 +109,16 @@ export class DaemonSetSync {
     );
   }
 
-  #decide({ owned, desired, hash }: Seen, action: Phrase): void {
+  #decide({ owned, desired, hash, places }: Seen, action: Phrase): void {
     this.#tools.engine.decide(this.#key, ["on-nodes", desired], ["have", owned.active.size, "pod"], action);
     const { loop } = this.#tools.engine;
     if (!loop) return;
     const isRolling = this.#set.spec.updateStrategy?.type === "RollingUpdate";
-    const observed = owned.active.size;
+    // As in `#rollingUpdate`, pods that may only stay on their node do not count.
+    const pods = [...owned.active.values()].filter((pod) => places.get(targetNode(pod))?.run);
+    const observed = pods.length;
     const hasWork =
-      observed < desired ||
-      (isRolling && [...owned.active.values()].some((pod) => pod.metadata.labels?.[REVISION_HASH] !== hash));
+      observed < desired || (isRolling && pods.some((pod) => pod.metadata.labels?.[REVISION_HASH] !== hash));
     loop.report(this.#key, {
       desired,
       observed,

@@ -109,11 +109,16 @@ class DeploymentController implements Controller {
   #measure(key: string): LoopReport | undefined {
     const deployment = this.#deployments.get(key);
     if (deployment === undefined || isDeleting(deployment)) return undefined;
-    const { replicas: desired = 1, paused } = deployment.spec;
+    const { replicas: desired = 1, paused, strategy } = deployment.spec;
     const sets = this.#sets.byIndex(BY_CONTROLLER, deployment.metadata.uid);
     const newest = findNew(deployment, sets);
     const observed = newest ? replicasOf(newest) : 0;
-    if (!newest || totalReplicas(sets) > observed)
+    // Recreate scales a reused ReplicaSet up only after the old pods are gone.
+    if (
+      !newest ||
+      totalReplicas(sets) > observed ||
+      (strategy?.type === "Recreate" && desired > 0 && observed === 0)
+    )
       return { desired, observed, state: paused ? "paused" : "waiting" };
     return { desired, observed, state: desired === observed ? "settled" : "working" };
   }

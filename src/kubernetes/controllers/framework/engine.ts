@@ -123,6 +123,7 @@ export class Engine implements ControllerView {
   *#begin(synced: readonly Future<void>[]): Task {
     for (const future of synced) yield* future;
     this.loop = openLoop(this.#process, this.name);
+    if (this.loop && this.queue.length > 0) this.loop.caughtUpAt = Infinity;
     for (let i = 0; i < this.#options.workers; i++) this.#process.spawn(this.name, this.#work());
   }
 
@@ -141,6 +142,8 @@ export class Engine implements ControllerView {
       queue.done(key);
       this.measure(key);
       if (this.loop?.series.has(key)) this.loop.reportError(key, failed ? error : undefined);
+      if (this.loop?.caughtUpAt === Infinity && queue.length + this.processing.length === 0)
+        this.loop.caughtUpAt = this.#process.now;
     }
   }
 }
