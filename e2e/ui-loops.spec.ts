@@ -59,6 +59,7 @@ test("a stopped controller manager keeps its numbers, while etcd has the change"
   await expect(loop(page, "deployment")).toHaveAttribute("data-state", "stopped");
   await scaleUp(page);
   await expect(page.locator('[data-record="Deployment/default/web"]')).toContainText("4 replicas");
+  await expect(page.locator("[data-record] [data-unmet]")).toHaveText(["3 ready"]);
   await expect(loop(page, "deployment")).toHaveAttribute("data-desired", "3");
   expect(await faults(page, "#stage")).toEqual([]);
   await runFor(page, 30);
@@ -79,6 +80,9 @@ test("the diagram fits 700×400 and a phone, without scrolling or small text", a
     await expect(page.locator(".loops-board")).toHaveCSS("font-size", "14px");
     await expect(page.locator(".loops-board")).toBeInViewport({ ratio: 1 });
     await expect(loop(page, "kube-proxy/worker-3")).toBeInViewport({ ratio: 1 });
+    expect(await page.locator(".loops-board").ariaSnapshot()).toContain(
+      "cloud-controller-manager is settled",
+    );
     await expect.poll(() => layoutProblems(page, ".panels")).toEqual([]);
   }
 });

@@ -8,7 +8,7 @@ import { Button } from "../components/button";
 import { keepFocusOnStage } from "../hooks/focus";
 import { recentre, useUi } from "../store/ui-store";
 import { ExportMenu } from "./export-menu";
-import { DIAGRAMS } from "./views";
+import { DIAGRAMS, preloadDiagram } from "./views";
 import { showDiagram, useIsOpen, useNavigation } from "../store/navigation";
 
 /** `withExport` is for layouts without the Share menu. */
@@ -35,6 +35,8 @@ export function ViewBar({ withExport }: { readonly withExport: boolean }): React
           key={view}
           title={labelWithKey(DIAGRAMS[view].label(), `view-${view}`)}
           aria-pressed={view === shown}
+          onPointerEnter={() => preloadDiagram(view)}
+          onFocus={() => preloadDiagram(view)}
           onClick={() => showDiagram(view)}
         >
           {DIAGRAMS[view].label()}

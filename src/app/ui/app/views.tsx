@@ -1,9 +1,10 @@
 /** The registry of views. The view bar, shortcuts, palette and help are generated from it. */
-import type { ComponentType, ReactNode } from "react";
+import { useEffect, type ComponentType, type ReactNode } from "react";
 import { VIEWS, type ViewName } from "../../../shared/contracts/views";
 import { text } from "../../i18n/text";
 import { registerViewAction } from "../actions/global-actions";
 import { lazyComponent } from "../components/lazy-component";
+import { preloadable, type Preloadable } from "../components/preloadable";
 import { showDiagram } from "../store/navigation";
 import { isDetailView, type LayerOf, type View } from "../store/navigation/layers";
 import { ExportMenu } from "./export-menu";
@@ -14,7 +15,7 @@ interface DiagramDefinition {
   readonly label: () => string;
   /** The shortcut, as the help shows it. */
   readonly key: string;
-  readonly Component: ComponentType<ViewProps>;
+  readonly Component: Preloadable<ViewProps>;
   /** The view renders its own frame. Otherwise `Diagram` adds the caption and handles the selection. */
   readonly hasOwnFrame?: true;
 }
@@ -25,22 +26,22 @@ export const DIAGRAMS: Readonly<Record<ViewName, DiagramDefinition>> = {
   loops: {
     label: () => text.top.views.loops,
     key: "D",
-    Component: lazyComponent(() => import("../stage/loops/loops").then((m) => m.Loops)),
+    Component: preloadable(() => import("../stage/loops/loops").then((m) => m.Loops)),
   },
   objects: {
     label: () => text.top.views.objects,
     key: "O",
-    Component: lazyComponent(() => import("../stage/objects/objects").then((m) => m.Objects)),
+    Component: preloadable(() => import("../stage/objects/objects").then((m) => m.Objects)),
   },
   traffic: {
     label: () => text.top.views.traffic,
     key: "R",
-    Component: lazyComponent(() => import("../stage/traffic/traffic").then((m) => m.Traffic)),
+    Component: preloadable(() => import("../stage/traffic/traffic").then((m) => m.Traffic)),
   },
   sequence: {
     label: () => text.top.views.sequence,
     key: "E",
-    Component: lazyComponent(() => import("../sequence/sequence").then((m) => m.Sequence)),
+    Component: preloadable(() => import("../sequence/sequence").then((m) => m.Sequence)),
   },
 };
 
@@ -53,9 +54,15 @@ for (const name of VIEWS)
     perform: () => showDiagram(name),
   });
 
-const Diagram = lazyComponent(() => import("./diagram").then((m) => m.Diagram));
+const Diagram = preloadable(() => import("./diagram").then((m) => m.Diagram));
 const Inside = lazyComponent(() => import("../inside/inside").then((m) => m.Inside));
 const PodInside = lazyComponent(() => import("../inside/pod/pod").then((m) => m.PodInside));
+
+/** Loads a diagram and its frame in parallel. A failure is reported when the diagram is rendered. */
+export function preloadDiagram(name: ViewName): void {
+  const { preload } = DIAGRAMS[name].Component;
+  if (preload) void Promise.allSettled([preload(), Diagram.preload?.()]);
+}
 
 type DetailName = Exclude<View["name"], ViewName>;
 
@@ -81,6 +88,8 @@ function renderDetail<Name extends DetailName>(name: Name, layer: LayerOf<Name>)
 }
 
 export function CurrentView({ view, ...props }: ViewProps & { readonly view: View }): ReactNode {
+  const diagram = isDetailView(view) ? "machines" : view.name;
+  useEffect(() => preloadDiagram(diagram), [diagram]);
   if (isDetailView(view)) return renderDetail(view.name, view);
   const { Component, hasOwnFrame } = DIAGRAMS[view.name];
   const content = <Component {...props} />;

@@ -11,7 +11,7 @@ import { Hub, ManagerCard } from "./control-plane";
 import { EtcdTable } from "./etcd-table";
 import { isInManager, isOnWorker, layOutLoops, MANAGER, USER } from "./layout";
 import { LoopRow } from "./loop-row";
-import { asReported } from "./loop-text";
+import { asReported, sentenceOf } from "./loop-text";
 import { recordRows } from "./record-rows";
 import { stepOf } from "./step";
 import { RECENT } from "./use-loops";
@@ -25,9 +25,10 @@ interface BoardProps {
   readonly frame: Size;
   readonly caption: Highlighted | undefined;
   readonly pointedMaster: string;
+  readonly onChoose: (workloadId: string) => void;
 }
 
-export function Board({ view, frame, caption, pointedMaster }: BoardProps): ReactNode {
+export function Board({ view, frame, caption, pointedMaster, onChoose }: BoardProps): ReactNode {
   const minFont = useUi((state) => (state.present ? 16 : 14));
   const { workers, otherWorkers, workload } = view;
   const loops = useTruth() ? view.loops : view.loops.map(asReported);
@@ -51,7 +52,13 @@ export function Board({ view, frame, caption, pointedMaster }: BoardProps): Reac
       isRecent: view.time - loop.changedAt < RECENT,
       pointedMaster,
     };
-    return box && <LoopRow key={loop.id} loop={loop} box={box} font={font} {...state} />;
+    if (!box)
+      return (
+        <p key={loop.id} className="sr-only">
+          {sentenceOf(loop)}
+        </p>
+      );
+    return <LoopRow key={loop.id} loop={loop} box={box} font={font} {...state} />;
   };
   return (
     <div
@@ -72,7 +79,7 @@ export function Board({ view, frame, caption, pointedMaster }: BoardProps): Reac
       <Hub layout={layout} isActing={step?.at === "kube-apiserver" && !step.isStored} />
       <ManagerCard layout={layout} view={view} isActing={isActing(MANAGER)} />
       {loops.filter((loop) => !isOnWorker(loop)).map(renderLoop)}
-      <UserCard box={layout.user} workloadId={workload} isActing={isActing(USER)} />
+      <UserCard box={layout.user} workloadId={workload} isActing={isActing(USER)} onChoose={onChoose} />
       {[...layout.workers].map(([name, place]) => (
         <Worker key={name} name={name} place={place} font={font} workload={workload}>
           {loops.filter((loop) => isOnWorker(loop) && afterFirst(loop.id) === name).map(renderLoop)}

@@ -99,14 +99,13 @@ const MIN_FULL_NAME_WIDTH = 18;
 
 export function ManagerCard({ layout, isActing, view }: PartProps & { readonly view: LoopsView }): ReactNode {
   const words = loopsMessages();
-  const loops = view.loops.filter(isInManager);
   const instance = useInstance(MANAGER);
-  const process = loops[0]?.process || instance?.id;
+  const process = view.loops.find(isInManager)?.process || instance?.id;
   const mark = process && entityMark("process", process);
   const isSelected = useSelectedMark() === mark;
   const head = layout.boxes.get(MANAGER);
   if (!layout.manager || !head) return null;
-  const others = view.otherControllers + loops.filter(({ id }) => !layout.boxes.has(id)).length;
+  const others = view.otherControllers + view.loops.filter(({ id }) => !layout.boxes.has(id)).length;
   return (
     <>
       <div

@@ -22,6 +22,9 @@ function valueText({ value }: RecordField, { kind }: RecordView): string {
   return value.text || (kind === "Pod" ? words.noNode : "–");
 }
 
+const lacksNode = ({ kind, spec: { value } }: RecordView): boolean =>
+  kind === "Pod" && value.key === "text" && value.text === "";
+
 interface RowProps extends RecordRow {
   readonly isWritten: boolean;
   /** Marks the field that changed last. */
@@ -61,8 +64,14 @@ function Row({ record, box, isWritten, isChanged, delay }: RowProps): ReactNode 
       {(["spec", "status"] as const).map((part) => {
         const field = record[part];
         const isNew = isChanged && field.changedAt === changedAt(record);
+        const isUnmet = health !== "ok" && (part === "status" || lacksNode(record));
         return (
-          <span key={part} data-part={part} data-changed={isNew || undefined}>
+          <span
+            key={part}
+            data-part={part}
+            data-changed={isNew || undefined}
+            data-unmet={isUnmet || undefined}
+          >
             <m.span
               key={`${isNew && field.changedAt} ${isWritten}`}
               animate={isNew ? { scale: [1, 1.25, 1] } : {}}

@@ -4,7 +4,7 @@ import { bottom, crossesRect, overlap, rect, right } from "../layout/geometry";
 import { layOutLoops, USER, type LayoutInput } from "./layout";
 import { podGrid } from "./pod-grid";
 import { recordRows } from "./record-rows";
-import { arrowsOf } from "./routes";
+import { arrowsOf, wireTo } from "./routes";
 
 const CENTRAL: readonly LoopKind[] = [
   "deployment",
@@ -63,6 +63,13 @@ describe.each([
         expect([layout.etcd, ...layout.boxes.values()].filter((box) => crossesRect(points, box))).toEqual([]);
     }
   });
+});
+
+it("puts a single arrow on its wire, and a kubelet's watch to the left of its write", () => {
+  const layout = layOutLoops(input(1366, 570, 14));
+  expect(arrowsOf(layout, USER, false)?.write.points).toEqual(wireTo(layout, USER).toReversed());
+  const arrows = arrowsOf(layout, "kubelet/worker-2");
+  expect(arrows?.watch.label[0]).toBeLessThan(arrows?.write.label[0] ?? 0);
 });
 
 it("draws only the listed loops, and no controller manager without one of its own", () => {

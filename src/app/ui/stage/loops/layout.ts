@@ -75,7 +75,7 @@ function sideBySide({ w, h }: Size, isLow: boolean): Regions {
   const controlPlane = rect(margin, 0, w - 2 * margin, h - workersHeight - band - 0.25);
   const inner = controlPlane.w - 2 * padding;
   const [y, height] = [padding, controlPlane.h - 2 * padding];
-  const gap = inner < 54 ? 1.9 : clamp(4.1, (inner - 38) / 6, 7);
+  const gap = inner < 54 ? 1.9 : clamp(4.7, (inner - 38) / 6, 7);
   const hubWidth = clamp(4.6, (inner - 42) / 3.6, 9.5);
   const rest = inner - 2 * gap - hubWidth;
   const etcd = rect(margin + padding, y, rest * (isLow ? 0.548 : 0.535), height);

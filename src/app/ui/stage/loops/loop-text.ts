@@ -88,6 +88,5 @@ export function sentenceOf(loop: ReconcilerView): string {
 /** Only the actual state reveals that a process has stopped or is cut off. */
 export function asReported(loop: ReconcilerView): ReconcilerView {
   const { isDisconnected: _hidden, ...rest } = loop;
-  if (loop.state !== "stopped" || loop.process === "") return rest;
-  return { ...rest, state: loop.desired === loop.observed ? "settled" : "working" };
+  return { ...rest, state: loop.lastState ?? loop.state };
 }

@@ -8,7 +8,7 @@ import { SelectionBar } from "../selection/selection-bar";
 import { useSelectedOf } from "../use-scene";
 import { Board } from "./board";
 import { Masters } from "./control-plane";
-import { useLoops, useNarrated } from "./use-loops";
+import { useLoops, useNarrated, useWorkload } from "./use-loops";
 import "./loops.css";
 
 /** The content size of the element that receives the ref. */
@@ -26,7 +26,8 @@ function useSize(): readonly [Size | undefined, RefCallback<HTMLElement>] {
 
 export function Loops({ small }: { readonly small: boolean }): ReactNode {
   const narrated = useNarrated();
-  const view = useLoops(narrated);
+  const [workload, choose] = useWorkload();
+  const view = useLoops(workload, narrated);
   const [frame, observe] = useSize();
   const [pointed, setPointed] = useState("");
   const selectedHost = useSelectedOf("host");
@@ -50,6 +51,7 @@ export function Loops({ small }: { readonly small: boolean }): ReactNode {
                 frame={frame}
                 caption={narrated.caption}
                 pointedMaster={pointed || selectedHost}
+                onChoose={choose}
               />
             )
           )}

@@ -14,8 +14,8 @@ export interface Arrow {
 
 /** The width of a label with its word, in em. */
 const LABEL_WIDTH = 4;
-/** The distance of the watch and the write from their wire, in em. */
-const OFFSET = 0.32;
+/** The distance of the watch and the write from their wire, in em: beside the API server, and below it. */
+const OFFSET = { beside: 0.32, below: 0.45 };
 
 const withoutRepeats = (points: readonly Point[]): Point[] =>
   points.filter(([x, y], at) => x !== points[at - 1]?.[0] || y !== points[at - 1]?.[1]);
@@ -61,27 +61,34 @@ function parallel(wire: readonly Point[], by: number): Point[] {
   });
 }
 
-/** An actor's watch, which leads to it, and its write, which leads back. */
-export function arrowsOf(layout: LoopsLayout, actor: string): Record<"watch" | "write", Arrow> | undefined {
+/** An actor's watch, which leads to it, and its write, which leads back. A single arrow lies on the wire. */
+export function arrowsOf(
+  layout: LoopsLayout,
+  actor: string,
+  isPair = true,
+): Record<"watch" | "write", Arrow> | undefined {
   const { font, shape, hub } = layout;
   const wire = wireTo(layout, actor);
   const [from, to] = [wire[0], wire.at(-1)];
   if (!from || !to) return undefined;
   const isBelow = to[1] > bottom(layout.controlPlane);
+  // Going down, the watch is on the left, so that the labels read in order.
+  const offset =
+    isBelow && shape !== "stacked" ? -OFFSET[shape === "wide" ? "below" : "beside"] : OFFSET.beside;
   const arrow = (side: 1 | -1): Arrow => {
-    const along = parallel(wire, side * Math.round(OFFSET * font));
+    const along = parallel(wire, isPair ? side * Math.round(offset * font) : 0);
     const points = side < 0 ? along : along.toReversed();
     if (from[1] === to[1]) {
-      const label: Point = [(from[0] + to[0]) / 2, to[1] + side * font * 1.25];
-      return { points, label, anchor: "middle", hasWord: to[0] - from[0] >= LABEL_WIDTH * font };
+      const end = shape === "stacked" ? to[0] : (layout.manager?.x ?? to[0]);
+      const label: Point = [(from[0] + end) / 2, to[1] + (isPair ? side * 1.25 : -0.95) * font];
+      return { points, label, anchor: "middle", hasWord: end - from[0] >= LABEL_WIDTH * font };
     }
     if (shape === "stacked") {
       const label: Point = [hub.x + font * (side < 0 ? 2 : 7), bottom(hub) + font * 0.8];
       return { points, label, anchor: "start", hasWord: true };
     }
-    // Going down, the watch is on the right.
-    const label: Point = [to[0] - side * font * 0.85, to[1] - font * 0.66];
-    return { points, label, anchor: side < 0 ? "start" : "end", hasWord: isBelow && shape === "wide" };
+    const label: Point = [to[0] + side * font * (isPair ? 1.1 : 0.6), to[1] - font * 0.62];
+    return { points, label, anchor: side < 0 ? "end" : "start", hasWord: isBelow && shape === "wide" };
   };
   return { watch: arrow(-1), write: arrow(1) };
 }

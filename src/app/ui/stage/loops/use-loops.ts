@@ -1,5 +1,5 @@
 /** The view's data at the displayed instant. */
-import { useCallback, useRef } from "react";
+import { useCallback, useRef, useState } from "react";
 import type { LoopsView } from "../../../../scene/loops/types";
 import { currentScene, listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { useFocusedWorkload } from "../../store/focused-workload";
@@ -13,15 +13,32 @@ import { changedAt } from "./step";
 /** How long a change stays marked (µs). */
 export const RECENT = 2e6;
 
-/** The workload that the user chose, else the page's focused one, else a Job; or "". */
-function useWorkloadId(): string {
-  const chosen = useNavigation(({ diagram }) => diagram.workload ?? "");
-  const focused = useFocusedWorkload();
+/** Changes with the page's focus, and when the user selects, scales or updates the workload that already has it. */
+function useFocusKey(focused: string): string {
+  const selected = useNavigation((state) => state.selected?.id ?? "");
   return useCluster((state) => {
+    const scene = sceneOf(state);
+    const isSelected = (scene?.pods[selected]?.workload ?? selected) === focused;
+    const name = scene?.workloads[focused]?.name;
+    const lastAction = state.clock.marks.findLast(
+      ({ deed: action }) => (action.key === "scale" || action.key === "image") && action.values.name === name,
+    );
+    return `${focused} ${isSelected} ${lastAction?.at}`;
+  });
+}
+
+/** The workload that the user chose since the focus last changed, else the focused one, else a Job; or "". */
+export function useWorkload(): readonly [id: string, choose: (id: string) => void] {
+  const focused = useFocusedWorkload();
+  const focusKey = useFocusKey(focused);
+  const [choice, setChoice] = useState({ id: "", focusKey });
+  if (choice.focusKey !== focusKey) setChoice({ id: "", focusKey });
+  const shown = useCluster((state) => {
     const workloads = sceneOf(state)?.workloads ?? {};
-    if (workloads[chosen]) return chosen;
+    if (workloads[choice.id]) return choice.id;
     return focused || (listsOf(state).workloads.find((id) => workloads[id]?.system === false) ?? "");
   });
+  return [shown, (id) => setChoice({ id, focusKey })];
 }
 
 export interface Narrated {
@@ -50,8 +67,7 @@ export function useNarrated(): Narrated {
 }
 
 /** Without a recent change, the view keeps its reference while time passes, so an idle page is not redrawn. */
-export function useLoops({ caption, exactTime }: Narrated): LoopsView | Error | undefined {
-  const workload = useWorkloadId();
+export function useLoops(workload: string, { caption, exactTime }: Narrated): LoopsView | Error | undefined {
   const selected = useNavigation((state) => state.selected?.id ?? "");
   const last = useRef<{ readonly view: LoopsView; readonly json: string }>(undefined);
   return useQuery(

@@ -8,7 +8,6 @@ import { isScalable } from "../../actions/requests";
 import { ComponentIcon } from "../../components/component-icon";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { entityMark } from "../../store/entity-mark";
-import { updateDiagram } from "../../store/navigation";
 import { useShowsSystemPods } from "../../store/system-pods";
 import { styleOf, type Rect } from "../layout/geometry";
 import { Scaler } from "../panels/scaler";
@@ -17,9 +16,10 @@ interface UserCardProps {
   readonly box: Rect;
   readonly workloadId: string;
   readonly isActing: boolean;
+  readonly onChoose: (workloadId: string) => void;
 }
 
-function WorkloadChoice({ workloadId }: Pick<UserCardProps, "workloadId">): ReactNode {
+function WorkloadChoice({ workloadId, onChoose }: Pick<UserCardProps, "workloadId" | "onChoose">): ReactNode {
   const words = loopsMessages();
   const showsSystem = useShowsSystemPods();
   const ids = useCluster(
@@ -43,7 +43,7 @@ function WorkloadChoice({ workloadId }: Pick<UserCardProps, "workloadId">): Reac
       aria-label={words.workload}
       data-action="focus-workload"
       value={workloadId}
-      onChange={({ target }) => updateDiagram({ workload: target.value })}
+      onChange={({ target }) => onChoose(target.value)}
     >
       {[...groupBy(ids, (id) => id.split("/", 2).join(" · "))].map(([label, group]) => (
         <optgroup key={label} label={label}>
@@ -58,14 +58,14 @@ function WorkloadChoice({ workloadId }: Pick<UserCardProps, "workloadId">): Reac
   );
 }
 
-export function UserCard({ box, workloadId, isActing }: UserCardProps): ReactNode {
+export function UserCard({ box, workloadId, isActing, onChoose }: UserCardProps): ReactNode {
   const workload = useCluster((state) => sceneOf(state)?.workloads[workloadId]);
   return (
     <div className="loops-card loops-user" style={styleOf(box)} data-acting={isActing || undefined}>
       <b className="loops-title">
         <ComponentIcon name="kubectl" /> <span>{text.stage.you}</span>
       </b>
-      <WorkloadChoice workloadId={workloadId} />
+      <WorkloadChoice workloadId={workloadId} onChoose={onChoose} />
       {workload && isScalable(workload.kind) && <Scaler workload={workload} />}
     </div>
   );

@@ -5,7 +5,7 @@ import type { ReconcilerView } from "../../../../scene/loops/types";
 import { loopsMessages } from "../../../i18n/loops";
 import { useReducedMotion } from "../../hooks/use-media";
 import { bottom, svgPath, type Point, type Rect } from "../layout/geometry";
-import { isInManager, isOnWorker, USER, type LoopsLayout } from "./layout";
+import { isInManager, isOnWorker, MANAGER, USER, type LoopsLayout } from "./layout";
 import { arrowsOf, storeArrow, wireBelow, wireBeside, wireTo, type Arrow } from "./routes";
 import type { Step } from "./step";
 import "./wires.css";
@@ -13,19 +13,26 @@ import "./wires.css";
 interface WiresProps {
   readonly layout: LoopsLayout;
   readonly loops: readonly ReconcilerView[];
-  /** The step's arrows replace the wires to etcd and to a loop outside the controller manager. */
+  /** The step's arrows replace the wires that they would run beside or cross. */
   readonly step: Step | undefined;
 }
 
 export function Wires({ layout, loops, step }: WiresProps): ReactNode {
   const { manager, workers, size } = layout;
-  const hasArrows = ({ id }: ReconcilerView): boolean =>
-    step?.actors.some((actor) => actor.id === id && (actor.watches || actor.writes)) ?? false;
-  const standalone = loops.filter((loop) => !isInManager(loop) && !isOnWorker(loop) && !hasArrows(loop));
+  const actors = step?.actors.filter(({ watches, writes }) => watches || writes) ?? [];
+  const hasArrows = (id: string): boolean => actors.some((actor) => actor.id === id);
+  const isBelow = (points: readonly Point[]): boolean =>
+    (points.at(-1)?.[1] ?? 0) > bottom(layout.controlPlane);
+  const hasPairBelow = actors.some(
+    ({ id, watches, writes }) => watches && writes && isBelow(wireTo(layout, id)),
+  );
+  const inManager = loops.filter(isInManager);
+  const isManagerActing = hasArrows(MANAGER) || inManager.some(({ id }) => hasArrows(id));
+  const standalone = loops.filter((loop) => !isInManager(loop) && !isOnWorker(loop) && !hasArrows(loop.id));
   const wires: readonly (readonly [readonly Point[], (ReconcilerView | undefined)?])[] = [
     [step?.isStored ? [] : storeArrow(layout).points],
     [wireTo(layout, USER)],
-    [manager ? wireBeside(layout, manager) : [], loops.find(isInManager)],
+    [manager && !isManagerActing ? wireBeside(layout, manager) : [], inManager[0]],
     ...standalone.map((loop) => [wireTo(layout, loop.id), loop] as const),
     ...[...workers].map(
       ([name, { box }]) =>
@@ -40,8 +47,8 @@ export function Wires({ layout, loops, step }: WiresProps): ReactNode {
         return (
           points.length > 0 && (
             <g key={at} data-down={isIdle || undefined}>
-              <path d={svgPath(points)} />
-              {loop?.isDisconnected && y > bottom(layout.controlPlane) && (
+              <path d={svgPath(points)} opacity={hasPairBelow && isBelow(points) ? 0 : 1} />
+              {loop?.isDisconnected && isBelow(points) && (
                 <text x={x} y={y - layout.font * 0.66} textAnchor="middle">
                   {loopsMessages().noConnection}
                 </text>
@@ -67,7 +74,7 @@ export interface Leg {
 export function legsOf(layout: LoopsLayout, { actors, isStored }: Step, row: Rect | undefined): Leg[] {
   const arrows = (kind: "watch" | "write"): Arrow[] =>
     actors.flatMap(({ id, watches, writes }) =>
-      (kind === "watch" ? watches : writes) ? (arrowsOf(layout, id)?.[kind] ?? []) : [],
+      (kind === "watch" ? watches : writes) ? (arrowsOf(layout, id, watches && writes)?.[kind] ?? []) : [],
     );
   const legs: Leg[] = [
     { kind: "watch", arrows: arrows("watch") },

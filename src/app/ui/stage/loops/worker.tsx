@@ -51,8 +51,8 @@ function Pods({
   );
 }
 
-/** Below these widths (em) the head has no room for a long status, and then for any. */
-const MIN_HEAD_WIDTH = { full: 17, brief: 11 };
+/** Below these widths (em) the head has no room for a long status, then for any, and then for the word "off". */
+const MIN_HEAD_WIDTH = { full: 17, brief: 11, off: 8 };
 
 export function Worker({ name, place, font, workload, children }: WorkerProps): ReactNode {
   const host = useHost(name);
@@ -77,9 +77,14 @@ export function Worker({ name, place, font, workload, children }: WorkerProps): 
         data-selected={selected === mark || undefined}
         data-failing={isDown || (isTight && host.node?.word === "NotReady") || undefined}
       />
-      <div className="loops-head loops-worker-head" style={styleOf(place.head)} data-entity={mark}>
+      <div
+        className="loops-head loops-worker-head"
+        style={styleOf(place.head)}
+        data-entity={mark}
+        data-narrow={width < MIN_HEAD_WIDTH.off || undefined}
+      >
         <HostName host={host} />
-        {!isTight && <HostSigns host={host} />}
+        {(!isTight || !host.powered) && <HostSigns host={host} />}
         {!isTight && <NodeStatusLabel host={host} quiet={false} brief={width < MIN_HEAD_WIDTH.full} />}
       </div>
       {children}

@@ -1,0 +1,28 @@
+import { useEffect, useState, type ComponentType, type ReactNode } from "react";
+import { Loading } from "./loading";
+
+export type Preloadable<Props> = ComponentType<Props> & { readonly preload?: () => Promise<unknown> };
+
+/** Like `lazyComponent`, but can be loaded early, and does not suspend: React shows a fallback for at least 300 ms. */
+export function preloadable<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+): Preloadable<Props> {
+  let loaded: ComponentType<Props> | undefined;
+  const preload = async (): Promise<ComponentType<Props>> => (loaded = await load());
+  function Component(props: Props): ReactNode {
+    const [Loaded, setLoaded] = useState(() => loaded);
+    useEffect(() => {
+      preload().then(
+        (component) => setLoaded(() => component),
+        // An error in an updater reaches the nearest boundary.
+        (error: unknown) =>
+          setLoaded(() => {
+            throw error;
+          }),
+      );
+    }, []);
+    return Loaded ? <Loaded {...props} /> : <Loading />;
+  }
+  Component.preload = preload;
+  return Component;
+}
