@@ -435,18 +435,6 @@ const captionMessages: StoryMessages["captions"] = {
     `Der Deployment-Controller hat das ReplicaSet ${name} für ${want} ${want === 1 ? "Pod" : "Pods"} erstellt.`,
   "replicaset-scaled": ({ name, want, before }) =>
     `Der Deployment-Controller skaliert ${name} von ${before} auf ${want}.`,
-  "service-made": ({ name, selector }) => [
-    `Du hast den Service ${name} erstellt.`,
-    selector
-      ? `Er führt zu den bereiten Pods mit ${selector}.`
-      : "Er hat keinen Selektor und wählt daher keine Pods aus.",
-  ],
-  "service-empty": ({ name }) => [
-    `Der Service ${name} hat keinen Pod, dem er Anfragen schicken kann.`,
-    "Kein bereiter Pod trägt die Labels, die er auswählt: Wer ihn fragt, bekommt einen Fehler.",
-  ],
-  "service-served": ({ name }) => `Der Service ${name} hat wieder einen bereiten Pod für Anfragen.`,
-  "service-address": ({ name, address }) => `Die Cloud hat ${name} die Adresse ${address} gegeben.`,
   "namespace-ending": ({ name }) => [
     `Der Namespace ${name} wird gelöscht, und mit ihm alles, was darin ist.`,
     "Der Namespace-Controller löscht eins nach dem anderen. Wenn nichts übrig ist, verschwindet auch der Namespace.",

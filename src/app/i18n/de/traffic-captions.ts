@@ -1,4 +1,4 @@
-/** German captions for NetworkPolicies and failed requests. */
+/** German captions for Services, NetworkPolicies and failed requests. */
 import { nameList } from "../name-list";
 import type { TrafficCaptions } from "../en/traffic-captions";
 
@@ -14,6 +14,18 @@ const policy = (names: readonly string[]): string =>
       )} lassen`;
 
 export const trafficCaptions: TrafficCaptions = {
+  "service-made": ({ name, selector }) => [
+    `Du hast den Service ${name} erstellt.`,
+    selector
+      ? `Er führt zu den bereiten Pods mit ${selector}.`
+      : "Er hat keinen Selektor und wählt daher keine Pods aus.",
+  ],
+  "service-empty": ({ name }) => [
+    `Der Service ${name} hat keinen Pod, dem er Anfragen schicken kann.`,
+    "Kein bereiter Pod trägt die Labels, die er auswählt: Wer ihn fragt, bekommt einen Fehler.",
+  ],
+  "service-served": ({ name }) => `Der Service ${name} hat wieder einen bereiten Pod für Anfragen.`,
+  "service-address": ({ name, address }) => `Die Cloud hat ${name} die Adresse ${address} gegeben.`,
   "policy-made": ({ name }) => [
     `Es gibt eine NetworkPolicy ${name}.`,
     "Jeder Node setzt sie für seine eigenen Pods durch, sobald er von ihr hört.",

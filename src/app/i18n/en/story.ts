@@ -419,18 +419,6 @@ const captionMessages: StoryMessages["captions"] = {
     `The Deployment controller created the ReplicaSet ${name} for ${plural(want, "pod", "pods")}.`,
   "replicaset-scaled": ({ name, want, before }) =>
     `The Deployment controller scales ${name} from ${before} to ${want}.`,
-  "service-made": ({ name, selector }) => [
-    `You created the Service ${name}.`,
-    selector
-      ? `It leads to the ready pods that match ${selector}.`
-      : "It has no selector, so it selects no pods.",
-  ],
-  "service-empty": ({ name }) => [
-    `The Service ${name} has no ready endpoints.`,
-    "No ready pod matches its selector, so every request fails.",
-  ],
-  "service-served": ({ name }) => `The Service ${name} has a ready endpoint.`,
-  "service-address": ({ name, address }) => `The cloud assigned ${name} the address ${address}.`,
   "namespace-ending": ({ name }) => [
     `The namespace ${name} and all its objects are being deleted.`,
     "The namespace controller deletes the objects first. The namespace is removed once it is empty.",

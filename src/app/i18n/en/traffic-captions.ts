@@ -1,9 +1,13 @@
-/** English captions for NetworkPolicies and failed requests. */
+/** English captions for Services, NetworkPolicies and failed requests. */
 import { nameList } from "../name-list";
 import type { StoryMessages } from "./story";
 
 export type TrafficCaptions = Pick<
   StoryMessages["captions"],
+  | "service-made"
+  | "service-empty"
+  | "service-served"
+  | "service-address"
   | "policy-made"
   | "policy-gone"
   | "users-shut-out"
@@ -25,6 +29,18 @@ const policy = (names: readonly string[], one: string, many: string): string =>
       )} ${many}`;
 
 export const trafficCaptions: TrafficCaptions = {
+  "service-made": ({ name, selector }) => [
+    `You created the Service ${name}.`,
+    selector
+      ? `It leads to the ready pods that match ${selector}.`
+      : "It has no selector, so it selects no pods.",
+  ],
+  "service-empty": ({ name }) => [
+    `The Service ${name} has no ready endpoints.`,
+    "No ready pod matches its selector, so every request fails.",
+  ],
+  "service-served": ({ name }) => `The Service ${name} has a ready endpoint.`,
+  "service-address": ({ name, address }) => `The cloud assigned ${name} the address ${address}.`,
   "policy-made": ({ name }) => [
     `The NetworkPolicy ${name} was created.`,
     "Each node enforces it for its own pods as soon as it sees the change.",
