@@ -32,6 +32,7 @@ describe.each([
   ["1366×768", 1366, 570, 14, "wide"],
   ["1280×720 presenting, beside a lesson", 960, 540, 16, "wide"],
   ["700×400", 700, 228, 14, "low"],
+  ["820×1180", 820, 990, 14, "stacked"],
   ["390×844", 390, 594, 14, "stacked"],
 ] as const)("the layout for a window of %s", (_, w, h, minFont, shape) => {
   it.each([0, 1, 3, 4])("fits legible boxes that do not overlap, with %i workers", (workerCount) => {

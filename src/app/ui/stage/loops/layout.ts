@@ -58,6 +58,10 @@ const MAX_LOOP_ROW = 3;
 /** A row's height leaves room for this many records, so that it does not change when pods are added. */
 const RECORD_ROWS = 10;
 const MAX_FONT = 24;
+/** The font grows until the frame has this size. */
+const IDEAL_SIZE = { landscape: { w: 64, h: 31 }, portrait: { w: 44, h: 48 } };
+/** Above this ratio of height to width, the parts are stacked. */
+const PORTRAIT_RATIO = 1.1;
 /** Below this width the parts are stacked, and below this height they are packed. */
 const MIN_WIDE = { w: 36, h: 21 };
 const MIN_HEIGHT = { wide: 0, low: 14, stacked: 29 };
@@ -175,9 +179,11 @@ const mapValues = <From, To>(map: ReadonlyMap<string, From>, to: (value: From) =
   new Map([...map].map(([key, value]) => [key, to(value)]));
 
 export function layOutLoops({ frame, minFont, loops, workers, hasOtherWorkers }: LayoutInput): LoopsLayout {
-  const font = Math.max(minFont, Math.min(Math.floor(Math.min(frame.w / 64, frame.h / 31)), MAX_FONT));
+  const isPortrait = frame.h > PORTRAIT_RATIO * frame.w;
+  const ideal = isPortrait ? IDEAL_SIZE.portrait : IDEAL_SIZE.landscape;
+  const font = clamp(minFont, Math.floor(Math.min(frame.w / ideal.w, frame.h / ideal.h)), MAX_FONT);
   const [w, h] = [frame.w / font, frame.h / font];
-  const shape = w < MIN_WIDE.w ? "stacked" : h < MIN_WIDE.h ? "low" : "wide";
+  const shape = isPortrait || w < MIN_WIDE.w ? "stacked" : h < MIN_WIDE.h ? "low" : "wide";
   const size = { w, h: Math.max(h, MIN_HEIGHT[shape]) };
   const regions = shape === "stacked" ? stacked(size) : sideBySide(size, shape === "low");
   const boxes = new Map([[USER, regions.user]]);
