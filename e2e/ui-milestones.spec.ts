@@ -28,15 +28,16 @@ test("a milestone highlights and opens its owner, and the card follows the last 
   await expect(page.locator("[data-milestone]")).toHaveCount(5);
   expect(await faults(page, ".ledger")).toEqual([]);
 
-  // The buttons stay under the pointer until it leaves.
-  await page.getByRole("button", { name: "Scale web up" }).click();
+  // The scaled card opens, and its buttons stay under the pointer.
+  const scaleUp = page.getByRole("button", { name: "Scale web up" });
+  const before = await scaleUp.boundingBox();
+  await scaleUp.click();
   await runFor(page, 5);
-  await expect(gap).toBeVisible();
+  const desired = page.locator('[data-workload$="/web"] [data-milestone=desired]');
+  await expect(desired).toHaveAttribute("data-value", "4");
+  expect(await scaleUp.boundingBox()).toEqual(before);
   await page.mouse.move(0, 0);
-  await expect(page.locator('[data-workload$="/web"] [data-milestone=desired]')).toHaveAttribute(
-    "data-value",
-    "4",
-  );
+  await expect(gap).toHaveCount(0);
 
   await page.getByTitle("Deployment zoo", { exact: true }).dblclick();
   await expect(page.locator("[data-inspector]")).toContainText("zoo");
