@@ -194,7 +194,7 @@ test("a new image rolls out", async ({ page }) => {
       Object.values(scene.workloads).some(({ name, rolling }) => name === "web" && rolling),
     ),
   );
-  await expect(page.locator('[data-workload="Deployment/default/web"]')).toContainText("at most");
+  await expect(page.locator('[data-workload="Deployment/default/web"]')).toContainText("At most 4");
   await runFor(page, 90);
   await expect(readyWeb(page)).toHaveCount(3);
   const { status } = await get<Deployment>(page, WEB);
