@@ -12,7 +12,7 @@ export interface ViewState {
   readonly view: ViewName;
   /** The namespace of the Objects and Traffic views; null follows the selection or the caption. */
   readonly namespace: string | null;
-  /** The workload that the Loops view follows, and that the Objects view expands in a namespace with many. */
+  /** The expanded workload in a namespace that has many. */
   readonly workload: string | null;
   readonly depth: Depth;
   /** The root of the Sequence view; null means the last action. */

@@ -40,8 +40,7 @@ export async function fragmentOf(text: string, view: LinkedView): Promise<string
   if (camera) parts.push(`eye=${Math.round(camera.x)},${Math.round(camera.y)},${camera.zoom.toFixed(2)}`);
   if (inside) parts.push(`inside=${encodePath(pathOfPlace(inside))}`);
   if (diagram && diagram.view !== "machines") parts.push(`view=${encodePath(pathOfView(diagram))}`);
-  if (diagram?.workload && (diagram.view === "objects" || diagram.view === "loops"))
-    parts.push(`workload=${encodePath(diagram.workload)}`);
+  if (diagram?.view === "objects" && diagram.workload) parts.push(`workload=${encodePath(diagram.workload)}`);
   if (gap) parts.push("gap=1");
   if (tour?.trace !== undefined) parts.push(`trace=${tour.trace},${tour.stop}`);
   return `#${parts.join("&")}`;
