@@ -20,6 +20,7 @@ const structureOf = ({
   task,
   hint,
   why,
+  followUp,
   say,
   question,
   checks,
@@ -28,7 +29,7 @@ const structureOf = ({
   ...rest
 }: Step): object => ({
   ...rest,
-  has: [title, see, task, hint, why, say].map((text) => text !== ""),
+  has: [title, see, task, hint, why, followUp?.answer ?? "", say].map((text) => text !== ""),
   hints: hintsIn(hint).length,
   wrongWays: wrongWays.map(({ moves }) => moves),
   answers: question?.answers.map(({ right, moves }) => ({ right, moves })),

@@ -158,6 +158,7 @@ export const lessons: LessonMessages = {
   skip: "Überspringen",
   skipLesson: "Nächste Lektion",
   why: "Warum",
+  followUp: { title: "Anschlussfrage:", reveal: "Antwort zeigen", inNotes: "Danach fragen:" },
   next: "Nächster Schritt",
   nextLesson: "Nächste Lektion",
   finished: "Das war die Lektion.",
@@ -197,6 +198,7 @@ export const lessons: LessonMessages = {
     "second-block": ({ block }) =>
       `der Schritt hat schon einen Block „${block}“; ein neuer Schritt beginnt mit ##`,
     "no-answers": () => "eine Frage braucht mindestens zwei Antworten, jede als: - [ ] Text",
+    "no-follow-up-answer": () => "schreibe die Frage, dann eine leere Zeile, dann die Antwort",
     "right-answers": ({ count }) => `genau eine Antwort muss [x] haben; es sind ${count}`,
     "same-answer": ({ text }) => `die Antwort „${text}“ steht zweimal da; ändere eine davon`,
     "no-condition": ({ text }) =>

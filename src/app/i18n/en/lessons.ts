@@ -166,6 +166,7 @@ export const lessons = {
   skip: "Skip",
   skipLesson: "Next lesson",
   why: "Why",
+  followUp: { title: "Follow-up question:", reveal: "Show the answer", inNotes: "Then ask:" },
   next: "Next step",
   nextLesson: "Next lesson",
   finished: "Lesson complete.",
@@ -204,6 +205,7 @@ export const lessons = {
     "open-block": ({ block }) => `the block "${block}" is not closed: add a line with \`\`\` after it`,
     "second-block": ({ block }) => `the step already has a "${block}" block; a new step begins with ##`,
     "no-answers": () => "a question needs at least two answers, each as: - [ ] text",
+    "no-follow-up-answer": () => "write the question, then an empty line, then its answer",
     "right-answers": ({ count }) => `mark exactly one answer with [x]; found ${count}`,
     "same-answer": ({ text }) => `the answer "${text}" appears twice; change one of them`,
     "no-condition": ({ text }) =>

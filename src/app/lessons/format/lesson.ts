@@ -31,6 +31,12 @@ export interface Question {
 export const isBreakQuestion = ({ answers }: Question): boolean =>
   answers.some(({ moves }) => moves !== undefined);
 
+/** A question for after the explanation. Both texts are Markdown. */
+export interface FollowUp {
+  readonly question: string;
+  readonly answer: string;
+}
+
 export interface Check {
   /** The learner-facing label, in Markdown. */
   readonly text: string;
@@ -129,6 +135,7 @@ export interface Step extends StepView {
   readonly moves: readonly Move[];
   /** The explanation, shown once all checks are met. */
   readonly why: string;
+  readonly followUp: FollowUp | undefined;
   /** Speaker notes, shown only on the teacher's console. */
   readonly say: string;
 }
@@ -155,6 +162,7 @@ export const EMPTY_STEP: Step = {
   hint: "",
   moves: [],
   why: "",
+  followUp: undefined,
   say: "",
 };
 

@@ -71,6 +71,17 @@ it("parses an ask block", () => {
   expect(asking("colour of web")).toMatchObject({ problems: [{ key: "wrong-field" }] });
 });
 
+it("parses a follow-up question, and rejects one without an answer", () => {
+  const read = (text: string) =>
+    readLesson(`${FILE}\n## More\n\nText.\n\n\`\`\`follow-up\n${text}\n\`\`\`\n`);
+  const parsed = read("Why\nnot?\n\nBecause.\n\nReally.");
+  expect(parsed.ok && parsed.lesson.steps.at(-1)?.followUp).toEqual({
+    question: "Why\nnot?",
+    answer: "Because.\n\nReally.",
+  });
+  expect(read("Why not? Because.")).toMatchObject({ problems: [{ key: "no-follow-up-answer" }] });
+});
+
 it("parses a break block", () => {
   const breaking = (text: string) =>
     readLesson(FILE.replace(/```question[^]*?```/, `\`\`\`break\n${text}\n\`\`\``));

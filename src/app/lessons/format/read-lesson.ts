@@ -9,6 +9,7 @@ import {
   type Answer,
   type KnobQuestion,
   type Check,
+  type FollowUp,
   type Lesson,
   type Question,
   type Step,
@@ -55,6 +56,8 @@ const BLOCKS = {
   evidence: (step: StepDraft, { text, line }: Part, findings: ProblemCollector) =>
     void (step.evidence = readEvidence(text, line, findings)),
   why: (step: StepDraft, { text }: Part) => void (step.why = text),
+  "follow-up": (step: StepDraft, { text, line }: Part, findings: ProblemCollector) =>
+    void (step.followUp = readFollowUp(text, line, findings)),
   say: (step: StepDraft, { text }: Part) => void (step.say = text),
 };
 /** Mutually exclusive within a step. */
@@ -152,6 +155,13 @@ function readFailedApproaches(
     if (rows.length === 0) findings.add(at, "wrong-field", misfit);
     return { text: input, moves: readMoves(rows.join("\n"), at + 1, findings) };
   });
+}
+
+/** The first paragraph is the question, and the rest is its answer. */
+function readFollowUp(text: string, line: number, findings: ProblemCollector): FollowUp | undefined {
+  const [question = "", ...rest] = text.trim().split(/\n\s*\n/);
+  if (rest.length === 0) return findings.add(line, "no-follow-up-answer", {});
+  return { question, answer: rest.join("\n\n") };
 }
 
 function readWait(text: string, line: number, findings: ProblemCollector): Wait | undefined {

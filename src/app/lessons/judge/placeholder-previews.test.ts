@@ -12,10 +12,15 @@ it("previews every placeholder in questions, tasks and speaker notes", () => {
       const reading = readLesson(readFileSync(`${FOLDER}/${name}`, "utf8"));
       if (!reading.ok) throw new Error(name);
       const { lesson } = reading;
-      return lesson.steps.flatMap(({ question, say, task }) =>
-        [question?.text ?? "", say, task, ...(question?.answers ?? []).map(({ text }) => text)].map((text) =>
-          withPlaceholderPreviews(text, lesson),
-        ),
+      return lesson.steps.flatMap(({ question, followUp, say, task }) =>
+        [
+          question?.text ?? "",
+          followUp?.question ?? "",
+          followUp?.answer ?? "",
+          say,
+          task,
+          ...(question?.answers ?? []).map(({ text }) => text),
+        ].map((text) => withPlaceholderPreviews(text, lesson)),
       );
     });
   expect(texts.filter((text) => /\{[a-z]+\}/.test(text))).toEqual([]);

@@ -9,6 +9,7 @@ import { sceneOf, useCluster } from "../store/cluster-store";
 import { lookAtCaption, lookAtTime } from "../store/time-navigation";
 import { sendToWorker as ask } from "../store/worker-connection";
 import { EvidenceBlocks } from "./evidence/evidence-blocks";
+import { FollowUpQuestion } from "./follow-up";
 import { ContinueButtons } from "./lesson-step";
 import { currentStepActions, currentConditionContext } from "./player";
 import type { PlayerState } from "./player-state";
@@ -106,6 +107,7 @@ export function Debrief({ step, state }: { readonly step: Step; readonly state: 
         <h3>{over}</h3>
         <EvidenceBlocks step={step} state={state} />
         <LessonText text={step.why} />
+        <FollowUpQuestion step={step} />
       </div>
       <h3>{story}</h3>
       <Timeline from={from} />

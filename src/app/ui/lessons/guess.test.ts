@@ -81,7 +81,7 @@ const line = (shown: string): string => /<summary.*?<\/summary>/s.exec(shown)?.[
 /** Answers a step's question and checks the result. */
 async function play(shelved: CatalogLesson, at: number, chosen: number | null | undefined): Promise<void> {
   const { steps } = shelved.lesson;
-  const { question, why } = steps[at] as Step;
+  const { question, why, followUp } = steps[at] as Step;
   useProgress.setState({ done: [] });
   showNextScene(false, shelved);
   await toStep(at);
@@ -108,6 +108,8 @@ async function play(shelved: CatalogLesson, at: number, chosen: number | null | 
     for (const part of [...expected, render(happened.text)]) expect(line(shown)).toContain(part);
   }
   expect(shown).toContain(render(why));
+  expect(before).not.toContain("data-follow-up");
+  if (followUp) expect(shown).toContain(`</summary>${render(followUp.answer)}</details>`);
   const isLast = at === steps.length - 1;
   expect(useProgress.getState().done).toEqual(isLast ? [shelved.id] : []);
   expect(shown).toContain(isLast ? lessonMessages().finished : lessonMessages().next);

@@ -8,6 +8,7 @@ import { Button } from "../components/button";
 import { useUi } from "../store/ui-store";
 import { EvidenceBlocks, StepExcerpts, useIsExplained } from "./evidence/evidence-blocks";
 import { useEvidence } from "./evidence/show-evidence";
+import { FollowUpQuestion } from "./follow-up";
 import { Notes } from "./notes";
 import { endingCourse, lessonAfter } from "./next-lesson";
 import { showRecap, showLessonList, openLesson, toStep } from "./player";
@@ -179,6 +180,7 @@ export function LessonStep({ state }: Props): ReactNode {
         <div className="lesson-why" role="status">
           <h3>{why}</h3>
           <LessonText text={step.why} />
+          <FollowUpQuestion step={step} />
           <ContinueButtons state={state} />
         </div>
       )}

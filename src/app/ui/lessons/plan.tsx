@@ -7,6 +7,7 @@ import { withPlaceholderPreviews } from "../../lessons/judge/placeholder-preview
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
 import { lessonsOf, type CatalogLesson } from "./catalog";
+import { speakerNotesOf } from "./follow-up";
 import { lessonMessages } from "./messages";
 import "../theme/plan.css";
 
@@ -49,7 +50,7 @@ const PlannedStep = ({ step, lesson }: { readonly step: Step; readonly lesson: L
       {step.question && <PlanQuestion question={step.question} lesson={lesson} />}
     </div>
     <div>
-      <PlanText text={step.say} lesson={lesson} />
+      <PlanText text={speakerNotesOf(step)} lesson={lesson} />
     </div>
   </div>
 );

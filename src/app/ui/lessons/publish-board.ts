@@ -3,6 +3,7 @@ import type { Board, Goals } from "../../class/board";
 import { isBreakQuestion, type Step } from "../../lessons/format/lesson";
 import { withNames } from "../../lessons/judge/check-evaluator";
 import { hideCause, publishLessonContent, type LessonContent } from "../store/board";
+import { speakerNotesOf } from "./follow-up";
 import { currentStepOf, usePlayer, type PlayerState } from "./player-state";
 
 const goalsOf = (
@@ -53,7 +54,7 @@ function boardUpdateOf(state: PlayerState): LessonContent {
   const picture = ready ? (result ?? step.show) : undefined;
   return {
     board,
-    speakerNotes: interpolate(step.say),
+    speakerNotes: interpolate(speakerNotesOf(step)),
     right,
     shown: picture ? { at: result ? `${questionId} solved` : questionId, picture } : null,
   };
