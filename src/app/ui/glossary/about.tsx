@@ -11,6 +11,8 @@ import { sceneOf, useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
 import { useDictionary } from "./dictionary";
 import { describeEntity } from "./description";
+import { GlossaryTermButton } from "./glossary-term";
+import { termOfStatus } from "./status-terms";
 import type { Description } from "./symbol-description";
 import { useUi } from "../store/ui-store";
 import { useInspection } from "../store/use-inspection";
@@ -48,6 +50,24 @@ export function EntityTitle({ entity }: Pick<Props, "entity">): ReactNode {
   return useDescription(entity, undefined)?.title;
 }
 
+/** Links a pod's status to its definition. Running is the normal case, and stays plain text. */
+function StateText({ entity, state }: Pick<Props, "entity"> & { readonly state: string }): ReactNode {
+  const glossary = useDictionary()?.glossary;
+  const status = useCluster((cluster) => sceneOf(cluster)?.pods[entity.id]?.status ?? "");
+  const word = termOfStatus(status);
+  const at = state.indexOf(status);
+  if (!glossary || word === undefined || word === "running" || at < 0) return state;
+  return (
+    <>
+      {state.slice(0, at)}
+      <GlossaryTermButton glossary={glossary} word={word}>
+        {status}
+      </GlossaryTermButton>
+      {state.slice(at + status.length)}
+    </>
+  );
+}
+
 export function About({ entity, found, named = false }: Props): ReactNode {
   const description = useDescription(entity, found);
   // The selection's card has little room for the large text of a presentation.
@@ -68,7 +88,9 @@ export function About({ entity, found, named = false }: Props): ReactNode {
     <div className="about-part" style={styleVars(letters)} data-about>
       {named && <b className="mono">{title}</b>}
       <div data-definition>{definition}</div>
-      <strong data-current-state>{state.join(" ")}</strong>
+      <strong data-current-state>
+        <StateText entity={entity} state={state.join(" ")} />
+      </strong>
       {last && <div className="last-act">{last}</div>}
       {command && (
         <div className="text-[0.85em]" data-shell-line>

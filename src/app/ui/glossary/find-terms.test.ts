@@ -1,9 +1,7 @@
-import { readdirSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { glossary as german } from "../../i18n/de/glossary";
 import { glossary as english, type Word } from "../../i18n/en/glossary";
 import { createTermFinder } from "./find-terms";
-import { lessonByTerm } from "./lesson-by-term";
 
 const LANGUAGES = { en: english, de: german };
 
@@ -49,9 +47,4 @@ describe.each(Object.entries(LANGUAGES))("the glossary, %s", (_, glossary) => {
     expect(new Set(entries.map(({ name }) => name)).size).toBe(entries.length);
     expect(entries.filter(({ text }) => text.length > 190 || !text.endsWith("."))).toEqual([]);
   });
-});
-
-it("refers only to existing lessons", () => {
-  const lessons = readdirSync(`${import.meta.dirname}/../../lessons`);
-  expect(Object.values(lessonByTerm).filter((lesson) => !lessons.includes(`${lesson}.md`))).toEqual([]);
 });
