@@ -1,0 +1,67 @@
+/** The file in which a student hands in an assignment. */
+import { own } from "../../../shared/data/own";
+import { readJson } from "../../../shared/data/read-json";
+import { isRecord } from "../../../shared/data/record";
+import { RESULT_KIND } from "../../../shared/contracts/result-kind";
+import { isLessonId, isLessonRecord, isTime, type LessonRecord, type LessonRecords } from "./record";
+
+const RESULT_FORMAT = 1;
+export const MAX_NAME_LENGTH = 100;
+const MAX_LESSONS = 500;
+
+export interface ResultLesson extends LessonRecord {
+  readonly id: string;
+  readonly done: boolean;
+}
+
+export interface Result {
+  readonly name: string;
+  /** The time at which the student saved the file, in ISO 8601. */
+  readonly saved: string;
+  /** All lessons of the assignment, in its order. */
+  readonly lessons: readonly ResultLesson[];
+}
+
+export type ResultError =
+  | { readonly key: "not-a-result" | "damaged" }
+  | { readonly key: "other-format"; readonly format: number };
+
+/** Replaces line breaks and the characters that reorder text, which could disguise a name in a table. */
+export const cleanName = (name: string): string =>
+  name
+    .normalize()
+    .replaceAll(/[\s\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu, " ")
+    .trim();
+
+export const resultLessonsOf = (
+  assignment: readonly string[],
+  done: readonly string[],
+  records: LessonRecords,
+): readonly ResultLesson[] =>
+  assignment.map((id) => ({ id, done: done.includes(id), steps: [], ...own(records, id) }));
+
+export const writeResult = (result: Result): string =>
+  `${JSON.stringify({ format: RESULT_FORMAT, kind: RESULT_KIND, ...result }, null, 1)}\n`;
+
+const isResultLesson = (value: unknown): value is ResultLesson =>
+  isRecord(value) && isLessonId(value["id"]) && typeof value["done"] === "boolean" && isLessonRecord(value);
+
+export function readResult(text: string): Result | ResultError {
+  const file = readJson(text);
+  if (!isRecord(file))
+    return { key: text.trim() === "" || text.includes(RESULT_KIND) ? "damaged" : "not-a-result" };
+  const { kind, format, name, saved, lessons } = file;
+  if (kind !== RESULT_KIND) return { key: "not-a-result" };
+  if (typeof format === "number" && format !== RESULT_FORMAT) return { key: "other-format", format };
+  const student = typeof name === "string" && name.length <= MAX_NAME_LENGTH ? cleanName(name) : "";
+  const isWhole =
+    format === RESULT_FORMAT &&
+    student !== "" &&
+    isTime(saved) &&
+    Array.isArray(lessons) &&
+    lessons.length > 0 &&
+    lessons.length <= MAX_LESSONS &&
+    lessons.every(isResultLesson) &&
+    new Set(lessons.map(({ id }) => id)).size === lessons.length;
+  return isWhole ? { name: student, saved, lessons } : { key: "damaged" };
+}

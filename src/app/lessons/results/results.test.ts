@@ -1,0 +1,111 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { fc } from "../../../testing/harness/property";
+import { asText, toCsv } from "./csv";
+import { assignmentsIn, reportOf } from "./report";
+import { readResult, resultLessonsOf, writeResult, type Result } from "./result-file";
+
+const FORMAT_1 = readFileSync(new URL("testdata/format-1.json", import.meta.url), "utf8");
+
+describe("a result file", () => {
+  it("of format 1 is read whole, and written the same way", () => {
+    const result = readResult(FORMAT_1) as Result;
+    expect(result.name).toBe("Zoë Müller");
+    expect(JSON.parse(writeResult(result))).toEqual(JSON.parse(FORMAT_1));
+  });
+
+  it("has only the assigned lessons", () => {
+    const records = { a: { steps: [{ solved: true }] }, other: { steps: [] } };
+    expect(resultLessonsOf(["a", "constructor"], ["a", "other"], records)).toEqual([
+      { id: "a", done: true, steps: [{ solved: true }] },
+      { id: "constructor", done: false, steps: [] },
+    ]);
+  });
+
+  it.each([
+    ["empty", "", "damaged"],
+    ["truncated", FORMAT_1.slice(0, 200), "damaged"],
+    ["without a name", FORMAT_1.replace("Zoë Müller", " "), "damaged"],
+    ["with a long name", FORMAT_1.replace("Zoë", "x".repeat(100)), "damaged"],
+    ["with a wrong date", FORMAT_1.replace("2026-03-02T", "2026-13-02T"), "damaged"],
+    ["with a negative count", FORMAT_1.replace('"shown": 2', '"shown": -2'), "damaged"],
+    [
+      "with a lesson twice",
+      FORMAT_1.replace("02-a-crash-is-not-a-delete", "01-want-three-have-three"),
+      "damaged",
+    ],
+    ["of a later format", FORMAT_1.replace('"format": 1', '"format": 2'), "other-format"],
+    ["a manifest", '{"kind": "Pod"}', "not-a-result"],
+    ["text", "Dear teacher", "not-a-result"],
+  ])("is rejected if it is %s", (_, text, key) => expect(readResult(text)).toMatchObject({ key }));
+
+  it("never throws, whatever a member holds", () => {
+    const members = ["name", "saved", "lessons", "id", "done", "steps", "guess", "choice", "shown"];
+    fc.assert(
+      fc.property(fc.constantFrom(...members), fc.jsonValue(), (member, value) => {
+        const text = JSON.stringify(JSON.parse(FORMAT_1), (key, old: unknown) =>
+          key === member ? value : old,
+        );
+        const content = readResult(text);
+        const { results, problems } = reportOf(
+          [{ path: "a", content }],
+          ["01-want-three-have-three"],
+          () => true,
+        );
+        expect(results.length + problems.length).toBeGreaterThan(0);
+      }),
+    );
+  });
+});
+
+describe("a report", () => {
+  const isKnown = (id: string) => id !== "gone";
+  const file = (path: string, name: string, ids: string[], day = 1) => ({
+    path,
+    content: { name, saved: `2026-03-0${day}T12:00:00.000Z`, lessons: resultLessonsOf(ids, [], {}) },
+  });
+  const files = [
+    file("other", "Eve", ["a"]),
+    file("ann", "Ann", ["a", "b"]),
+    file("ann again", "Ann", ["a", "b"]),
+    file("bob old", "bob", ["a", "b"]),
+    file("bob new", "Bob", ["b", "a"], 2),
+    file("cy", "Cy", ["a", "gone", "b"]),
+    { path: "broken", content: readResult("") },
+  ];
+
+  it("takes the most frequent assignment first", () =>
+    expect(assignmentsIn(files, isKnown)).toEqual([["a", "b"], ["a"]]));
+
+  it("names each bad file, and counts the others", () => {
+    const { results, problems } = reportOf(files, ["a", "b"], isKnown);
+    expect(results.map(({ name }) => name)).toEqual(["Ann", "Bob", "Cy"]);
+    expect(problems).toEqual([
+      { path: "other", key: "other-assignment", name: "Eve", lessons: ["a"] },
+      { path: "broken", key: "damaged" },
+      { path: "ann again", key: "duplicate", name: "Ann", counted: "ann" },
+      { path: "bob old", key: "replaced", name: "bob", counted: "bob new" },
+      { path: "cy", key: "unknown-lessons", lessons: ["gone"] },
+    ]);
+  });
+});
+
+describe("CSV", () => {
+  it("has a byte order mark, quotes text, and leaves numbers bare", () =>
+    expect(toCsv([['Zoë "Z"; M', 2], ["a\nb"]], ";")).toBe('\uFEFF"Zoë ""Z""; M";2\r\n"a\nb"\r\n'));
+
+  it.each(["=1+1", "+1", "-1+1", "@SUM(A1)", "\t=1", "＝1"])(
+    "never starts a cell with the formula %j",
+    (text) => {
+      expect(toCsv([[text, asText(text)]], ",")).toBe(`\uFEFF"'${text}","'${text}"\r\n`);
+    },
+  );
+
+  it.each(["007", "1/2", "1e5", "3.5 %", "TRUE"])("keeps the name %j as text", (name) =>
+    expect(asText(name)).toBe(`'${name}`),
+  );
+
+  it.each(["Anne-Marie", "O'Neill", "Group 2", "李"])("leaves the name %j as it is", (name) =>
+    expect(asText(name)).toBe(name),
+  );
+});
