@@ -1,6 +1,7 @@
 import { Lazy } from "../shared/lazy";
 import type { gapOf } from "./gap/gap";
 import type { loopsOf } from "./loops/loops";
+import type { objectNamesOf } from "./objects/names";
 import type { objectsOf } from "./objects/objects";
 import type { sequenceOf } from "./sequence/sequence";
 import type { trafficOf } from "./traffic/traffic";
@@ -8,6 +9,7 @@ import type { trafficOf } from "./traffic/traffic";
 interface Diagrams {
   readonly gapOf: typeof gapOf;
   readonly loopsOf: typeof loopsOf;
+  readonly objectNamesOf: typeof objectNamesOf;
   readonly objectsOf: typeof objectsOf;
   readonly sequenceOf: typeof sequenceOf;
   readonly trafficOf: typeof trafficOf;

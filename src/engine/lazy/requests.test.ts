@@ -64,6 +64,7 @@ function examples(now: number): Examples {
     unfinished: [{ t: "unfinished", line: "ls |" }],
     loops: [{ t: "loops", query: { workload: "Deployment/default/web" } }],
     objects: [{ t: "objects", query: {} }],
+    "object-names": [{ t: "object-names", at: undefined }],
     traffic: [{ t: "traffic", query: {} }],
     trace: [{ t: "trace", request: { from: "users", url: "http://web/" } }],
     traces: [{ t: "traces" }],

@@ -108,3 +108,13 @@ export interface ObjectsView {
   /** Set if records for the requested time are no longer retained. */
   readonly forgotten?: true;
 }
+
+/** A stored object, as search lists it. */
+export interface ObjectName {
+  readonly kind: string;
+  readonly name: string;
+  /** Empty for a cluster-scoped object. */
+  readonly namespace: string;
+  /** The `data-entity` value. */
+  readonly mark: string;
+}

@@ -19,6 +19,7 @@ import type {
   PodDetail,
   TrafficGraph,
   LoopsView,
+  ObjectName,
   ObjectsView,
   Inspection,
   LineEnd,
@@ -50,6 +51,7 @@ interface ReplyValues {
   readonly traffic: TrafficGraph;
   readonly loops: LoopsView;
   readonly objects: ObjectsView | null;
+  readonly "object-names": readonly ObjectName[];
   readonly sequence: SequenceView | null;
   readonly gap: GapView | null;
   readonly history: HistoryResponse;

@@ -12,6 +12,7 @@ const QUERIES: ReadonlySet<RequestType> = new Set([
   "controller-result",
   "loops",
   "objects",
+  "object-names",
   "traffic",
   "sequence",
   "gap",

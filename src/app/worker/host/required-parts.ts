@@ -42,6 +42,7 @@ function partsOfRequest(request: PageRequest): Parts {
     case "traffic":
     case "loops":
     case "objects":
+    case "object-names":
       return ["diagrams"];
     case "shell":
       return partsOfLine(request.line);

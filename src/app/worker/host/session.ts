@@ -265,6 +265,7 @@ export class Session {
     inspect: ({ target, at, isBrief }) => inspector.get()(this.#requireCluster(), target, at, isBrief),
     loops: ({ query }) => diagrams.get().loopsOf(this.#requireCluster(), query),
     objects: ({ query }) => diagrams.get().objectsOf(this.#requireCluster(), query),
+    "object-names": ({ at }) => diagrams.get().objectNamesOf(this.#requireCluster(), at),
     traffic: ({ query }) => diagrams.get().trafficOf(this.#requireCluster(), query),
     sequence: ({ query }) => diagrams.get().sequenceOf(this.#requireCluster(), query, this.#publisher.marks),
     gap: ({ query }) =>

@@ -48,7 +48,7 @@ export type { Places };
 export type { PodDetail } from "../../../scene/pod/types";
 export type { TrafficGraph } from "../../../scene/traffic/types";
 export type { LoopsView } from "../../../scene/loops/types";
-export type { ObjectsView } from "../../../scene/objects/types";
+export type { ObjectName, ObjectsView } from "../../../scene/objects/types";
 export type { SequenceView } from "../../../scene/sequence/types";
 export type { GapView } from "../../../scene/gap/types";
 export type { ControllerStatus } from "../../../scene/inside/custom-types";
@@ -194,6 +194,7 @@ export type PageRequest =
     }
   | { readonly t: "loops"; readonly query: LoopsQuery }
   | { readonly t: "objects"; readonly query: ObjectsQuery }
+  | { readonly t: "object-names"; readonly at: number | undefined }
   | { readonly t: "traffic"; readonly query: TrafficQuery }
   | { readonly t: "sequence"; readonly query: SequenceQuery }
   | { readonly t: "gap"; readonly query: GapQuery }

@@ -1,8 +1,9 @@
 import { diagrams } from "../../../scene/diagrams";
 import { gapOf } from "../../../scene/gap/gap";
 import { loopsOf } from "../../../scene/loops/loops";
+import { objectNamesOf } from "../../../scene/objects/names";
 import { objectsOf } from "../../../scene/objects/objects";
 import { sequenceOf } from "../../../scene/sequence/sequence";
 import { trafficOf } from "../../../scene/traffic/traffic";
 
-diagrams.provide({ gapOf, loopsOf, objectsOf, sequenceOf, trafficOf });
+diagrams.provide({ gapOf, loopsOf, objectNamesOf, objectsOf, sequenceOf, trafficOf });
