@@ -77,8 +77,8 @@ test("Help lists all glossary terms, and the command palette finds them", async 
   await page.getByRole("option", { name: "Glossar: Lease" }).click();
   const help = page.getByRole("dialog", { name: "Hilfe" });
   await expect(help.getByRole("term").first()).toHaveText("Lease");
-  await help.getByRole("searchbox").fill("gibtesnicht");
-  await expect(help.getByRole("status")).toHaveText("Kein passender Begriff.");
+  await help.getByRole("searchbox").fill("xyzzyq");
+  await expect(help.getByRole("status")).toHaveText("Kein Begriff und keine Lektion passt.");
   await help.getByRole("searchbox").fill("");
   await help.getByRole("button", { name: "English" }).click();
   await expect(page.getByRole("dialog", { name: "Help" }).getByRole("term")).toContainText(["quorum"]);

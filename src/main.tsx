@@ -10,6 +10,7 @@ import { registerServiceWorker } from "./app/ui/app/offline";
 import { isFigure } from "./app/ui/store/address";
 import { claimClients, joinBridge } from "./app/ui/store/bridge";
 import { awaitConsole, followsClass } from "./app/ui/store/classes";
+import { hasProgress } from "./app/ui/store/lesson-request";
 import { deferWorkerUntil } from "./app/ui/store/worker-connection";
 import "./app/ui/theme/main.css";
 
@@ -54,6 +55,11 @@ function beginStage(firstPictureLoaded: Promise<unknown>): void {
   void stageReady
     .then(() => import("./app/ui/persistence/startup"))
     .then(({ initPersistence }) => initPersistence());
+  if (hasProgress())
+    void stageReady
+      .then(() => import("./app/ui/lessons/continuation"))
+      .then(({ startPublishingNextTitle }) => startPublishingNextTitle())
+      .catch(() => undefined);
   // Cache for offline use after the stage has opened. The page also works if storage is denied.
   void stageReady.then(registerServiceWorker).catch(() => undefined);
 }

@@ -20,6 +20,7 @@ import { pod } from "./en/pod";
 import { gap } from "./en/gap";
 import { inside } from "./en/inside/messages";
 import { persistence } from "./en/persistence";
+import { learning } from "./en/learning";
 import { legend } from "./en/legend";
 import { lessons } from "./en/lessons";
 import { figure } from "./en/figure";
@@ -27,6 +28,7 @@ import { loops } from "./en/loops";
 import { moves } from "./en/moves";
 import { objects } from "./en/objects";
 import { phrases } from "./en/phrases";
+import { search } from "./en/search";
 import { sequence } from "./en/sequence";
 import { simulated } from "./en/simulated";
 import { story } from "./en/story";
@@ -78,6 +80,8 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     testResults,
     checklist,
     deck,
+    learning,
+    search,
     exporting,
     teacherConsole,
     controllerEditor,

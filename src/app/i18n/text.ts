@@ -4,6 +4,8 @@
  * Names of components, kinds, reasons and kubectl are never translated.
  */
 import type { DeckMessages } from "./en/deck";
+import type { SearchMessages } from "./en/search";
+import type { LearningMessages } from "./en/learning";
 import type { ExportMessages } from "./en/exporting";
 import type { FaultMessages } from "./en/faults";
 import type { TestResultMessages } from "./en/test-results";
@@ -73,6 +75,8 @@ export interface Translations {
   readonly gap: GapMessages;
   readonly controllerTests: ControllerTestMessages;
   readonly deck: DeckMessages;
+  readonly learning: LearningMessages;
+  readonly search: SearchMessages;
   readonly exporting: ExportMessages;
   readonly teacherConsole: TeacherConsoleMessages;
   readonly controllerEditor: EditorMessages;

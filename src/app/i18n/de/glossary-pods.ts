@@ -196,6 +196,12 @@ export const podTerms = {
     also: "maxSurge|maxUnavailable",
     text: "Neue Pods lösen die alten ab, immer nur wenige auf einmal. So sind die ganze Zeit genug bereit.",
   },
+  containerLogs: {
+    name: "Container-Logs",
+    as: "",
+    also: "container logs|Logs|Pod-Logs|Logs sehen|Logs lesen|Logs anzeigen|kubectl logs",
+    text: "Die Ausgabe des Programms in einem Container. Lies sie mit kubectl logs, oder wähle den Pod und dann Logs.",
+  },
   sidecar: {
     name: "Sidecar",
     text: "Ein Container, der die Anwendung im selben Pod unterstützt, etwa ihre Logs weiterleitet.",

@@ -29,8 +29,8 @@ export const lessons: LessonMessages = {
       action: (name) => `die Schaltfläche „${name}“`,
     },
   },
-  search: "Lektionen suchen",
-  noMatch: "Keine Lektion in dieser Liste enthält diese Wörter.",
+  search: "Lektionen suchen oder eine Frage stellen",
+  noMatch: "Keine Lektion passt zu deiner Suche.",
   alsoAbove: (count) =>
     `Zu diesem Kurs ${count === 1 ? "gehört auch eine Lektion" : `gehören auch ${count} Lektionen`} von weiter oben.`,
   all: "Alle Lektionen",
@@ -158,7 +158,7 @@ export const lessons: LessonMessages = {
   skip: "Überspringen",
   skipLesson: "Nächste Lektion",
   why: "Warum",
-  followUp: { title: "Anschlussfrage:", reveal: "Antwort zeigen", inNotes: "Danach fragen:" },
+  followUp: { title: "Anschlussfrage", reveal: "Antwort zeigen", inNotes: "Danach fragen:" },
   next: "Nächster Schritt",
   nextLesson: "Nächste Lektion",
   finished: "Das war die Lektion.",
@@ -198,7 +198,7 @@ export const lessons: LessonMessages = {
     "second-block": ({ block }) =>
       `der Schritt hat schon einen Block „${block}“; ein neuer Schritt beginnt mit ##`,
     "no-answers": () => "eine Frage braucht mindestens zwei Antworten, jede als: - [ ] Text",
-    "no-follow-up-answer": () => "schreibe die Frage, dann eine leere Zeile, dann die Antwort",
+    "follow-up-shape": () => "schreibe die Frage, dann eine leere Zeile, dann die Antwort",
     "right-answers": ({ count }) => `genau eine Antwort muss [x] haben; es sind ${count}`,
     "same-answer": ({ text }) => `die Antwort „${text}“ steht zweimal da; ändere eine davon`,
     "no-condition": ({ text }) =>

@@ -62,6 +62,7 @@ export const status: Pick<Translations["text"], "services" | "revisions" | "heal
     restored: (when) => `Dein Cluster, wie er war${when && ` (${when})`}. Jeder Pod ist, wo er stand.`,
     how: "Wie?",
     course: "Kurs beginnen",
+    continueWith: (title: string) => `Weiter: ${title}`,
     courseHint: "Teile eines Clusters: zehn kurze Lektionen",
     offers: "Was du jetzt tun könntest",
     addPod: "Ein Pod mehr",

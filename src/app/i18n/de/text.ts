@@ -58,7 +58,9 @@ export const text: Translations["text"] = {
     shareHint: "Ein Link, eine Datei oder deine gespeicherten Sitzungen",
     systemPods: "System-Pods",
     controller: "Einen Controller schreiben",
-    lessonCount: (count) => plural(count, "Lektion", "Lektionen"),
+    progress: "Mein Fortschritt",
+    myHomework: "Meine Hausaufgabe",
+    homework: "Hausaufgaben stellen oder prüfen…",
     view: "Ansicht",
     views: {
       machines: "Maschinen",
@@ -233,15 +235,9 @@ export const text: Translations["text"] = {
     singleKeysOn: "Einzelne Buchstaben als Tasten einschalten",
     close: "Schließen",
     words: "Glossar",
-    findWord: "Im Glossar suchen",
-    noWord: "Kein passender Begriff.",
+    findWord: "Im Glossar und in den Lektionen suchen",
+    noWord: "Kein Begriff und keine Lektion passt.",
     wordLesson: "In einer Lektion ansehen",
-  },
-
-  palette: {
-    label: "Nach einem Ding oder einer Aktion suchen",
-    placeholder: "Suchen…",
-    empty: "Nichts mit diesem Namen.",
   },
 
   menu: {

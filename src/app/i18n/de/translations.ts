@@ -17,12 +17,14 @@ import { gap } from "./gap";
 import { inside } from "./inside/messages";
 import { lessonFiles } from "./lesson-files";
 import { persistence } from "./persistence";
+import { learning } from "./learning";
 import { legend } from "./legend";
 import { lessons } from "./lessons";
 import { moves } from "./moves";
 import { objects } from "./objects";
 import { phrases } from "./phrases";
 import { pod } from "./pod";
+import { search } from "./search";
 import { sequence } from "./sequence";
 import { simulated } from "./simulated";
 import { story } from "./story";
@@ -63,6 +65,8 @@ export const german: Translations = {
   testResults,
   checklist,
   deck,
+  learning,
+  search,
   exporting,
   teacherConsole,
   controllerEditor,

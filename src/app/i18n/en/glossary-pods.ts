@@ -176,6 +176,12 @@ export const podTerms = {
     also: "maxSurge|maxUnavailable",
     text: "New pods replace the old ones a few at a time, so that enough pods are always ready.",
   },
+  containerLogs: {
+    name: "container logs",
+    as: "",
+    also: "logs|pod logs|see logs|read logs|view logs|kubectl logs",
+    text: "The output of a container's program. Read it with kubectl logs, or select the pod and choose Logs.",
+  },
   sidecar: {
     name: "sidecar",
     text: "A container that supports the application in the same pod, for example by forwarding its logs.",

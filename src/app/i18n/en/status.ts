@@ -64,6 +64,7 @@ export const status = {
       `Your cluster, as it was${when && ` on ${when}`}. Every pod is on its original node.`,
     how: "How?",
     course: "Start the course",
+    continueWith: (title: string) => `Continue: ${title}`,
     courseHint: "The parts of a cluster: ten short lessons",
     offers: "Suggested actions",
     addPod: "Add a pod",

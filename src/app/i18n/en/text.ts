@@ -57,7 +57,9 @@ export const text = {
     shareHint: "A link, a file, or your saved sessions",
     systemPods: "System pods",
     controller: "Write a controller",
-    lessonCount: (count: number) => plural(count, "lesson"),
+    progress: "My progress",
+    myHomework: "My homework",
+    homework: "Set or check homework…",
     view: "View",
     views: {
       machines: "Machines",
@@ -232,15 +234,9 @@ export const text = {
     singleKeysOn: "Turn on single-key shortcuts",
     close: "Close",
     words: "Glossary",
-    findWord: "Search the glossary",
-    noWord: "No matching term.",
+    findWord: "Search the glossary and the lessons",
+    noWord: "No matching term or lesson.",
     wordLesson: "See it in a lesson",
-  },
-
-  palette: {
-    label: "Search for an object or an action",
-    placeholder: "Search…",
-    empty: "No results.",
   },
 
   menu: {

@@ -13,7 +13,7 @@ export interface Problems {
   readonly "open-block": { readonly block: string };
   readonly "second-block": { readonly block: string };
   readonly "no-answers": object;
-  readonly "no-follow-up-answer": object;
+  readonly "follow-up-shape": object;
   /** Exactly one answer must be correct. */
   readonly "right-answers": { readonly count: number };
   readonly "same-answer": { readonly text: string };

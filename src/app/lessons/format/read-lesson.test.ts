@@ -79,7 +79,7 @@ it("parses a follow-up question, and rejects one without an answer", () => {
     question: "Why\nnot?",
     answer: "Because.\n\nReally.",
   });
-  expect(read("Why not? Because.")).toMatchObject({ problems: [{ key: "no-follow-up-answer" }] });
+  expect(read("Why not? Because.")).toMatchObject({ problems: [{ key: "follow-up-shape" }] });
 });
 
 it("parses a break block", () => {

@@ -160,7 +160,7 @@ function readFailedApproaches(
 /** The first paragraph is the question, and the rest is its answer. */
 function readFollowUp(text: string, line: number, findings: ProblemCollector): FollowUp | undefined {
   const [question = "", ...rest] = text.trim().split(/\n\s*\n/);
-  if (rest.length === 0) return findings.add(line, "no-follow-up-answer", {});
+  if (rest.length === 0) return findings.add(line, "follow-up-shape", {});
   return { question, answer: rest.join("\n\n") };
 }
 

@@ -3,6 +3,7 @@ import type { Pace, StepKind } from "../../worker/protocol/protocol";
 import { spanText, text } from "../../i18n/text";
 import { userActionText } from "../../i18n/views";
 import { EMPTY_CONFIG } from "../store/build-address";
+import { requestLesson } from "../store/lesson-request";
 import { followsClass, ownConsoleOpened } from "../store/classes";
 import { playbackOf, useCluster } from "../store/cluster-store";
 import type { ClusterState } from "../store/cluster-store";
@@ -83,6 +84,7 @@ export const undoAction: Action = {
   id: "undo",
   group: "time",
   keys: ["Z", "←"],
+  discards: true,
   label: () => (isLayerOpen("terminal") ? text.transport.undo : undoLabel(useCluster.getState())),
   enabled: () => {
     const { clock, rewinding } = useCluster.getState();
@@ -95,6 +97,7 @@ export const restartAction: Action = {
   id: "restart",
   group: "time",
   keys: ["Home"],
+  discards: true,
   label: () => text.transport.restart,
   perform: () => attempt(text.transport.restart, goBack("restart")),
 };
@@ -183,6 +186,7 @@ const pageActions: readonly Action[] = [
     id: "build-cluster",
     group: "cluster",
     label: () => text.scenario.build,
+    discards: true,
     perform: () => {
       select(null);
       recentre();
@@ -256,6 +260,20 @@ const pageActions: readonly Action[] = [
     label: () => text.top.lessons,
     enabled: () => !followsClass(),
     perform: () => openLayer({ name: "lesson" }),
+  },
+  ...(["progress", "homework"] as const).map((name): Action => ({
+    id: name,
+    group: "view",
+    label: () => text.top[name],
+    enabled: () => !followsClass(),
+    perform: () => openLayer({ name }),
+  })),
+  {
+    id: "my-homework",
+    group: "view",
+    label: () => text.top.myHomework,
+    enabled: () => !followsClass(),
+    perform: () => requestLesson("homework"),
   },
   { id: "controller", group: "view", label: () => text.top.controller, perform: () => writeController() },
   {

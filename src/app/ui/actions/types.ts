@@ -42,6 +42,8 @@ export interface Action {
    * trigger such an action, so its shortcut needs confirmation and menu typeahead skips it.
    */
   readonly harms?: (context: ActionContext) => string | undefined;
+  /** The action rewinds or replaces the cluster, so the palette treats it like one that harms. */
+  readonly discards?: true;
   readonly perform: (context: ActionContext) => void;
   /** Submenu items. */
   readonly children?: (context: ActionContext) => readonly Action[];

@@ -12,6 +12,7 @@ import type {
 } from "../../worker/protocol/protocol";
 import { whenAllMounted } from "../components/staggered";
 import type { ExportOptions } from "../export/api";
+import type { PublicResult } from "../search/search";
 import { hasSession, isFigure } from "../store/address";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { requestApi, run, send, traceRequest } from "../store/session-transport";
@@ -76,6 +77,8 @@ export interface Kubarium {
   goTo(time: number): Promise<PublicScene>;
   /** The session's branches. `current` is the active one. */
   branches(): Promise<PublicBranches>;
+  /** Searches lessons, glossary, actions and objects in the page's language, as the palette does. */
+  search(text: string): Promise<readonly PublicResult[]>;
   readonly deck: DeckApi;
   /** Renders the steps of a source off screen, as a zip of pictures, a PowerPoint file or a GIF. */
   export(options: ExportOptions): Promise<Blob>;
@@ -188,6 +191,7 @@ export const automation: Kubarium = {
   open: (text) => share().then(({ openAny }) => openAny(text)),
   link: () => share().then(({ currentSessionLink }) => currentSessionLink()),
   goTo,
+  search: (text) => import("../search/search").then((m) => m.publicSearch(text)),
   deck,
   export: (options) => import("../export/entry").then((m) => m.exportFile(options)),
   branches: () => Promise.resolve(toPublicBranches(useCluster.getState().branches)),

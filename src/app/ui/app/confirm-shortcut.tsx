@@ -34,7 +34,7 @@ function keyHandler(panel: HTMLElement | null): (event: KeyboardEvent) => void {
   };
 }
 
-export function ConfirmShortcut({ label, subject: name, confirm }: LayerOf<"confirmation">): ReactNode {
+export function ConfirmShortcut({ label, subject: name, hint, confirm }: LayerOf<"confirmation">): ReactNode {
   const panel = useRef<HTMLDivElement>(null);
   useRestoreFocus();
   useEffect(() => {
@@ -62,7 +62,7 @@ export function ConfirmShortcut({ label, subject: name, confirm }: LayerOf<"conf
         <span className="mono">{name}</span>: {label}?
       </p>
       <p id="harm-typed" className="m-0 text-mut">
-        {text.prompts.typed}
+        {hint ?? text.prompts.typed}
       </p>
       <ButtonRow>
         <Button onClick={cancel}>

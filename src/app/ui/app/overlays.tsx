@@ -1,17 +1,24 @@
 /** Renders the dialogs of the navigation stack, in its order. Prompts and confirmations are in `InputLayers`. */
 import { Fragment, type ComponentType, type ReactNode } from "react";
 import { lazyComponent } from "../components/lazy-component";
+import { Loading } from "../components/loading";
+import { preloadable } from "../components/preloadable";
 import { useNavigation } from "../store/navigation";
 import type { LayerName, LayerOf } from "../store/navigation/layers";
-import { overlay, part } from "./lazy-parts";
-
-const CommandPalette = lazyComponent(() => import("../help/command-palette").then((m) => m.CommandPalette));
-const LessonSearch = lazyComponent(() => import("../lessons/lesson-search").then((m) => m.LessonSearch));
+import { overlay } from "./lazy-parts";
 
 /** Each dialog receives its layer as props. */
 const DIALOGS: { readonly [Name in LayerName]?: ComponentType<LayerOf<Name>> } = {
   help: lazyComponent(() => import("../help/help-overlay").then((m) => m.HelpOverlay)),
-  palette: () => <CommandPalette>{part(<LessonSearch />)}</CommandPalette>,
+  palette: preloadable(
+    () => import("../search/command-palette").then((m) => m.CommandPalette),
+    <Loading floating />,
+  ),
+  progress: lazyComponent(() => import("../lessons/my-progress").then((m) => m.MyProgress)),
+  homework: preloadable(
+    () => import("../homework/homework-dialog").then((m) => m.HomeworkDialog),
+    <Loading floating />,
+  ),
   share: lazyComponent(() => import("../persistence/share-dialog").then((m) => m.ShareDialog)),
   export: lazyComponent(() => import("../export/entry").then((m) => m.loadDialog())),
   embed: lazyComponent(() => import("../embed/embed-dialog").then((m) => m.EmbedDialog)),

@@ -19,7 +19,7 @@ import { listsOf, useCluster } from "../store/cluster-store";
 import { select, useDockTab, useIsOpen, useViewName } from "../store/navigation";
 import { isDiagram } from "../store/navigation/layers";
 import { DENSITIES, recentre, setDensity, useUi } from "../store/ui-store";
-import { startCourse } from "../story/course-offer";
+import { continueLearning, useCourseLabel } from "../story/course-offer";
 import { onPartError } from "./part-error";
 import { ExportItems } from "./export-menu";
 
@@ -63,12 +63,13 @@ function toggle(id: string, checked: boolean, label?: string): ReactNode {
 
 function LearnItems(): ReactNode {
   const learning = useIsOpen("lesson");
+  const { label, hint } = useCourseLabel();
   return (
     <>
       {!learning && (
         <>
-          <MenuItem hint={text.story.courseHint} onSelect={startCourse}>
-            {text.story.course}
+          <MenuItem hint={hint} onSelect={continueLearning}>
+            {label}
           </MenuItem>
           {SEPARATOR}
         </>
@@ -77,6 +78,8 @@ function LearnItems(): ReactNode {
         <CourseItems />
       </LazyBoundary>
       {SEPARATOR}
+      {item("progress")}
+      {item("homework")}
       <ExampleItem />
       {item("controller")}
     </>

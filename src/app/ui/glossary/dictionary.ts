@@ -18,10 +18,11 @@ const FILES: Readonly<Record<Language, () => Promise<{ readonly glossary: Glossa
 
 const useFetched = create<{ readonly [L in Language]?: Dictionary }>()(() => ({}));
 
-async function loadGlossary(language: Language): Promise<void> {
+export async function loadGlossary(language: Language): Promise<Glossary> {
   const { glossary } = await FILES[language]();
   if (!useFetched.getState()[language])
     useFetched.setState({ [language]: { glossary, find: createTermFinder(glossary) } });
+  return glossary;
 }
 
 /** Undefined until loaded. If loading fails, texts render without glossary terms. */

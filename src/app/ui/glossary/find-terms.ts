@@ -22,9 +22,13 @@ function patternOf(form: string): string {
 
 const formsOf = ({ name, as = name }: Entry): readonly string[] => as.split("|").filter(Boolean);
 
+// The keys of a glossary are its words.
+export const entriesOf = (glossary: Glossary): readonly (readonly [Word, Entry])[] =>
+  Object.entries(glossary) as [Word, Entry][];
+
 export function createTermFinder(glossary: Glossary): TermFinder {
-  const forms = (Object.keys(glossary) as Word[])
-    .flatMap((word) => formsOf(glossary[word]).map((form) => ({ word, form })))
+  const forms = entriesOf(glossary)
+    .flatMap(([word, entry]) => formsOf(entry).map((form) => ({ word, form })))
     // Longest first, so "static pod" wins over "pod".
     .toSorted((a, b) => b.form.length - a.form.length);
   const pattern = new RegExp(

@@ -29,6 +29,7 @@ export const lessonByTerm: { readonly [W in Word]?: string } = {
   containerCreating: "48-the-container-runtime",
   containerd: "48-the-container-runtime",
   containerRuntime: "48-the-container-runtime",
+  containerLogs: "13-running-is-not-ready",
   controller: "45-the-controllers",
   controllerManager: "45-the-controllers",
   controlPlane: "42-masters-and-workers",

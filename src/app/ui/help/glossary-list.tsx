@@ -1,17 +1,38 @@
-/** The searchable glossary. */
+/** The glossary. Its search also finds lessons. */
 import type { ReactNode } from "react";
 import { SearchInput } from "../components/field";
 import { text } from "../../i18n/text";
 import { useDictionary } from "../glossary/dictionary";
+import { entriesOf } from "../glossary/find-terms";
+import { ResultList, useContentSearch } from "../search/content-results";
 import { LessonLink } from "../glossary/lesson-link";
 import { setGlossaryQuery, useHelpStore } from "./help-store";
-import { searchGlossary } from "./search-glossary";
+
+const Definitions = ({ terms }: { readonly terms: ReturnType<typeof entriesOf> }): ReactNode => (
+  <dl className="grid gap-3.5">
+    {terms.map(([word, { name, text: definition }]) => (
+      <div key={word} data-result="term" className="grid grid-cols-[1fr_auto] gap-x-3 gap-y-px">
+        <dt className="font-[640]">{name}</dt>
+        <dd className="col-span-full leading-[1.45]">{definition}</dd>
+        <dd className="col-2 row-1 text-[12px] leading-[1.45]">
+          <LessonLink word={word} name={name} />
+        </dd>
+      </div>
+    ))}
+  </dl>
+);
 
 export function GlossaryList(): ReactNode {
   const dictionary = useDictionary();
   const query = useHelpStore((state) => state.word);
+  const { results, status } = useContentSearch(query, true);
   if (dictionary === undefined) return null;
-  const found = searchGlossary(dictionary.glossary, query);
+  const isSearching = query.trim() !== "";
+  const terms = isSearching
+    ? results.flatMap((result) => (result.kind === "term" ? [[result.id, result.entry] as const] : []))
+    : entriesOf(dictionary.glossary).toSorted(([, a], [, b]) => a.name.localeCompare(b.name));
+  // The lessons keep their rank: after the definitions of the typed name, and before related terms.
+  const exact = results.filter(({ kind, isExact }) => kind === "term" && isExact).length;
   return (
     <>
       <SearchInput
@@ -21,20 +42,14 @@ export function GlossaryList(): ReactNode {
         onChange={({ target }) => setGlossaryQuery(target.value)}
       />
       <p role="status" className="text-mut">
-        {found.length === 0 && text.help.noWord}
+        {isSearching && (status || (results.length === 0 && text.help.noWord))}
       </p>
-      {/* The minimum height keeps the layout stable while filtering. */}
-      <dl className="mt-2.5 grid min-h-[56vh] content-start gap-3.5">
-        {found.map(([word, { name, text: definition }]) => (
-          <div key={word} className="grid grid-cols-[1fr_auto] gap-x-3 gap-y-px">
-            <dt className="font-[640]">{name}</dt>
-            <dd className="col-span-full leading-[1.45]">{definition}</dd>
-            <dd className="col-2 row-1 text-[12px] leading-[1.45]">
-              <LessonLink word={word} name={name} />
-            </dd>
-          </div>
-        ))}
-      </dl>
+      {/* The minimum height keeps the layout stable while typing. */}
+      <div className="mt-2.5 grid min-h-[56vh] content-start gap-3.5 *:empty:hidden">
+        <Definitions terms={terms.slice(0, exact)} />
+        <ResultList results={results.filter(({ kind }) => kind === "lesson")} />
+        <Definitions terms={terms.slice(exact)} />
+      </div>
     </>
   );
 }

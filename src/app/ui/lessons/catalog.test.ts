@@ -4,7 +4,7 @@ import { afterEach, expect, it, vi } from "vitest";
 import { useLanguage } from "../actions/language";
 import { activateLanguage } from "../../i18n/text";
 import { LessonList } from "./lesson-list";
-import { allLessons, byCourse, matchesSearch, numberOf, buildCatalog } from "./catalog";
+import { allLessons, byCourse, buildCatalog } from "./catalog";
 
 vi.mock("../store/session-startup", () => ({ startSession: () => Promise.resolve() }));
 vi.mock("../store/session-transport", () => ({ send: () => Promise.resolve() }));
@@ -48,18 +48,5 @@ it("lists each lesson once, under a course", () => {
   );
 });
 
-it.each([
-  ["en", "authentication", 33],
-  ["en", " Owner ref", 19],
-  ["de", "authentication", 33],
-  ["de", "besitzer", 19],
-] as const)("finds a lesson by its subject: %s, %s", async (language, query, number) => {
-  await activateLanguage(language);
-  useLanguage.setState({ language });
-  expect(allLessons().filter(({ lesson }) => !lesson.subject)).toEqual([]);
-  expect(
-    allLessons()
-      .filter((one) => matchesSearch(one, query))
-      .map(numberOf),
-  ).toEqual([number]);
-});
+it("gives every lesson a subject", () =>
+  expect(allLessons().filter(({ lesson }) => !lesson.subject)).toEqual([]));

@@ -1,11 +1,14 @@
 /** The lesson catalog: built-in lessons, translated where possible, and parsing of custom lessons. */
 import type { Lesson } from "../../lessons/format/lesson";
 import { frontMatterOf, readLesson } from "../../lessons/format/read-lesson";
+import { once } from "../../../shared/data/memoize";
 import { own } from "../../../shared/data/own";
 import { compareText } from "../../../shared/text/compare";
 import { useLanguage } from "../actions/language";
 import { activeTranslations } from "../../i18n/text";
+import { learningMessages } from "../../i18n/learning";
 import { lessonMessages } from "./messages";
+import { useProgress } from "./progress";
 
 export interface CatalogLesson {
   /** The file name without `.md`. Used in links and saved progress. */
@@ -46,17 +49,22 @@ export function parseCustomLesson(name: string, source: string): CatalogLesson |
   }));
 }
 
-/** Reads a built-in lesson's header. Its steps are parsed lazily. */
+/** A built-in lesson's header and steps are each parsed when they are first used. */
 function read(id: string, text: string, isUntranslated: boolean): CatalogLesson {
-  let steps: Lesson["steps"] | undefined;
-  const lesson = {
+  const steps = once(() => stepsIn(id, text));
+  const lesson = once(() => ({
     ...frontMatterOf(text),
     get steps() {
-      steps ??= stepsIn(id, text);
-      return steps;
+      return steps();
     },
+  }));
+  return {
+    id,
+    get lesson() {
+      return lesson();
+    },
+    ...(isUntranslated && { lang: "en" }),
   };
-  return { id, lesson, ...(isUntranslated && { lang: "en" }) };
 }
 
 function stepsIn(id: string, text: string): Lesson["steps"] {
@@ -94,6 +102,16 @@ export function allLessons(): readonly CatalogLesson[] {
   return found;
 }
 
+export const findLesson = (id: string | undefined): CatalogLesson | undefined =>
+  allLessons().find((entry) => entry.id === id);
+
+/** The course to use when none is chosen. */
+export const defaultCourseOf = ({ lesson }: CatalogLesson): string => lesson.courses[0]?.name ?? ALL_LESSONS;
+
+/** The preferred course if it has the lesson, else the lesson's default course. */
+export const courseFor = (entry: CatalogLesson, preferred: string): string =>
+  preferred !== ALL_LESSONS && lessonsOf(preferred).includes(entry) ? preferred : defaultCourseOf(entry);
+
 /** The courses for a beginner, in the recommended order. */
 const LEARNING_PATH: readonly string[] = ["The parts of a cluster", "Pods", "Networking", "Build a cluster"];
 
@@ -121,7 +139,14 @@ export const courseGroups = (): readonly { readonly label: string; readonly name
   { label: lessonMessages().moreCourses, names: courses().slice(LEARNING_PATH.length) },
 ];
 
-export const courseTitle = (course: string): string => own(lessonMessages().courseNames, course) ?? course;
+export const courseTitle = (course: string): string =>
+  course === HOMEWORK
+    ? learningMessages().assignment.title
+    : (own(lessonMessages().courseNames, course) ?? course);
+
+/** The title of one of `partsOf(course)`. */
+export const partTitle = (course: string, part: string): string =>
+  course === ALL_LESSONS ? courseTitle(part) : (own(lessonMessages().parts, part) ?? part);
 
 /** The next course in the list, wrapping around, that has a lesson whose id is not in `done`. */
 export function courseAfter(course: string, done: readonly string[]): string | undefined {
@@ -134,6 +159,9 @@ export function courseAfter(course: string, done: readonly string[]): string | u
 
 /** Pseudo course name that selects all lessons. */
 export const ALL_LESSONS = "all";
+
+/** Pseudo course name that selects the lessons of the latest homework link. */
+export const HOMEWORK = "homework";
 
 /** A course's lessons in display order. */
 export const lessonsOf = (course: string): readonly CatalogLesson[] =>
@@ -148,6 +176,8 @@ export interface CoursePart {
 /** Groups a course's lessons by part. Parts that have a translated name come first, in the order of the messages. */
 export function partsOf(course: string): readonly CoursePart[] {
   if (course === ALL_LESSONS) return byCourse();
+  if (course === HOMEWORK)
+    return [{ name: "", of: useProgress.getState().assignment.flatMap((id) => findLesson(id) ?? []) }];
   const parts = new Map<string, CatalogLesson[]>(
     Object.keys(lessonMessages().parts).map((name) => [name, []]),
   );
@@ -180,19 +210,10 @@ export function positionInCourse(
 }
 
 /** The number in the lesson's id. Search finds it, but the page shows only positions in a course. */
-export const numberOf = ({ id }: CatalogLesson): number => Number.parseInt(id, 10);
+export const numberOf = ({ id }: Pick<CatalogLesson, "id">): number => Number.parseInt(id, 10);
 
-/** The text that search matches against. Includes the English subject in every language. */
-export function searchText(entry: CatalogLesson): string {
-  const { id, lesson } = entry;
-  const english = /^subject: (.*)$/m.exec(FILES[`../../lessons/${id}.md`] ?? "")?.[1];
-  return [...new Set([lesson.title, lesson.subject, english, numberOf(entry)])].join(" ");
-}
-
-export function matchesSearch(entry: CatalogLesson, query: string): boolean {
-  const text = searchText(entry).toLowerCase();
-  return query
-    .toLowerCase()
-    .split(/\s+/)
-    .every((word) => text.includes(word));
+/** The title and subject, also in English, and the number. */
+export function titleTextOf({ id, lesson }: CatalogLesson): string {
+  const english = (FILES[`../../lessons/${id}.md`] ?? "").match(/(?<=^(?:title|subject): ).*$/gm) ?? [];
+  return [...new Set([lesson.title, lesson.subject, ...english, numberOf({ id })])].join(" ");
 }

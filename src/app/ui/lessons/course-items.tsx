@@ -1,12 +1,14 @@
-/** Items of the Learn menu: one for each course of the catalog. */
+/** Items of the Learn menu: one for each course, with the number of its finished lessons. */
 import type { ReactNode } from "react";
+import { learningMessages } from "../../i18n/learning";
 import { text } from "../../i18n/text";
 import { MenuItem } from "../components/menu";
 import { openLayer } from "../store/navigation";
-import { ALL_LESSONS, courseGroups, courseTitle, lessonsOf } from "./catalog";
+import { ALL_LESSONS, courseGroups, courseTitle, HOMEWORK, lessonsOf } from "./catalog";
 import { lessonMessages } from "./messages";
 import { showLessonList } from "./player";
 import { selectCourse } from "./player-state";
+import { useProgress } from "./progress";
 
 function showCourse(course: string): void {
   showLessonList();
@@ -15,10 +17,19 @@ function showCourse(course: string): void {
 }
 
 function CourseItem({ course, title }: { readonly course: string; readonly title: string }): ReactNode {
+  const done = useProgress((progress) => progress.done);
+  const lessons = lessonsOf(course);
+  const finished = lessons.filter(({ id }) => done.includes(id)).length;
+  const { countOf, lessonsDone } = learningMessages();
   return (
     <MenuItem onSelect={() => showCourse(course)}>
       <span>{title}</span>
-      <span className="text-dim">{text.top.lessonCount(lessonsOf(course).length)}</span>
+      <span
+        className={finished === lessons.length ? "text-good" : "text-dim"}
+        title={lessonsDone(finished, lessons.length)}
+      >
+        {countOf(finished, lessons.length)}
+      </span>
     </MenuItem>
   );
 }
@@ -26,6 +37,7 @@ function CourseItem({ course, title }: { readonly course: string; readonly title
 export function CourseItems(): ReactNode {
   return (
     <>
+      {lessonsOf(HOMEWORK).length > 0 && <CourseItem course={HOMEWORK} title={text.top.myHomework} />}
       {courseGroups().map(({ label, names }) => (
         <div key={label} role="group" aria-label={label}>
           <div className="px-2.5 pt-2 pb-0.5 text-xs font-semibold text-dim" aria-hidden>

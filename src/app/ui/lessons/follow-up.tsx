@@ -18,7 +18,7 @@ export function FollowUpQuestion({ step: { followUp } }: { readonly step: Step }
   return (
     <div className="self-stretch border-t border-line2 pt-2.5" data-follow-up>
       <div className="[&_p]:inline">
-        <strong>{title}</strong> <LessonText text={followUp.question} />
+        <strong>{title}:</strong> <LessonText text={followUp.question} />
       </div>
       <details
         className="scroll-mb-16"
@@ -28,5 +28,41 @@ export function FollowUpQuestion({ step: { followUp } }: { readonly step: Step }
         <LessonText text={followUp.answer} />
       </details>
     </div>
+  );
+}
+
+/** A ref that hides the cue unless the pinned buttons, its parent, cover the follow-up question. */
+function showWhileCovered(cue: HTMLElement | null): (() => void) | undefined {
+  const buttons = cue?.parentElement;
+  const question = buttons?.parentElement?.querySelector("[data-follow-up]");
+  const column = buttons?.closest(".lesson");
+  if (!cue || !buttons || !question || !column) return undefined;
+  const update = (): void => {
+    cue.hidden = question.getBoundingClientRect().bottom <= buttons.getBoundingClientRect().top + 1;
+  };
+  const observer = new ResizeObserver(update);
+  for (const element of [column, ...column.children]) observer.observe(element);
+  column.addEventListener("scroll", update);
+  return () => {
+    observer.disconnect();
+    column.removeEventListener("scroll", update);
+  };
+}
+
+/** Points to the follow-up question below. Place it among the buttons that end the explanation. */
+export function FollowUpCue({ step }: { readonly step: Step | undefined }): ReactNode {
+  const present = useUi((ui) => ui.present);
+  if (step?.followUp === undefined || present) return null;
+  return (
+    // Keyboards and screen readers reach the question before the buttons.
+    <span
+      ref={showWhileCovered}
+      hidden
+      aria-hidden
+      className="absolute right-0 bottom-full cursor-pointer rounded-full border bg-card2 px-2.5 text-[0.87em]"
+      onClick={({ currentTarget }) => currentTarget.closest(".lesson-why")?.scrollIntoView({ block: "end" })}
+    >
+      {lessonMessages().followUp.title} ↓
+    </span>
   );
 }

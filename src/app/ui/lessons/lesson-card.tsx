@@ -1,6 +1,11 @@
 import { Check } from "lucide-react";
 import type { ReactNode } from "react";
+import { attempt } from "../actions/requests";
 import { Card } from "../components/card";
+import { HOMEWORK, lessonsOf, type CatalogLesson } from "./catalog";
+import { lessonMessages } from "./messages";
+import { openLesson } from "./player";
+import { useProgress } from "./progress";
 
 interface LessonCardProps {
   readonly description: ReactNode;
@@ -29,3 +34,36 @@ export const LessonCard = ({ description, done, onOpen, children }: LessonCardPr
     </Card>
   </li>
 );
+
+interface EntryProps {
+  readonly entry: CatalogLesson;
+  /** The course under which the lesson is listed. */
+  readonly course: string;
+}
+
+export function LessonEntry({ entry, course }: EntryProps): ReactNode {
+  const { id, lesson, lang } = entry;
+  const isDone = useProgress((state) => state.done.includes(id));
+  const position = lessonsOf(course).indexOf(entry) + 1;
+  const { minutes, done, cures, untranslated } = lessonMessages();
+  return (
+    <LessonCard
+      description={
+        // The misconception would give away a guess that the teacher counts.
+        lesson.cures !== "" &&
+        course !== HOMEWORK && (
+          <>
+            {cures} <q lang={lang}>{lesson.cures}</q>
+          </>
+        )
+      }
+      done={isDone && done}
+      onOpen={() => attempt(lesson.title, openLesson(entry))}
+    >
+      <strong lang={lang}>
+        {position}. {lesson.title} <span className="block text-[13px] font-normal">{lesson.subject}</span>
+      </strong>
+      <small>{[minutes(lesson.minutes), lang && untranslated].filter(Boolean).join(" · ")}</small>
+    </LessonCard>
+  );
+}

@@ -1,69 +1,31 @@
 /** The lessons to choose from, by course. */
 import { Link } from "lucide-react";
 import { Fragment, useState, type ReactNode } from "react";
-import { own } from "../../../shared/data/own";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
-import { Field, SearchInput, Select } from "../components/field";
+import { SearchInput } from "../components/field";
+import { searchMessages } from "../../i18n/search";
+import { ResultList, useContentSearch } from "../search/content-results";
 import { text } from "../../i18n/text";
 import { isLoopbackUrl } from "../store/address";
 import { resume } from "./lesson-sources";
 import { TemplateButton } from "./author";
 import { progressLink } from "./links";
-import { openLesson } from "./player";
 import { PrintPlanButton } from "./plan";
 import { selectCourse, usePlayer } from "./player-state";
 import { useProgress } from "./progress";
-import {
-  ALL_LESSONS,
-  allLessons,
-  courseGroups,
-  lessonsOf,
-  matchesSearch,
-  partsOf,
-  type CatalogLesson,
-} from "./catalog";
+import { ALL_LESSONS, courseTitle, findLesson, lessonsOf, partsOf, partTitle } from "./catalog";
+import { CourseSelect } from "./course-select";
 import { CONTROLLER_COURSE, ControllerExercises } from "./controller-exercises";
-import { LessonCard } from "./lesson-card";
+import { LessonEntry } from "./lesson-card";
 import { useClipboardLink } from "./use-clipboard-link";
 import { lessonMessages } from "./messages";
 
-interface EntryProps {
-  readonly shelved: CatalogLesson;
-  /** The course under which the lesson is listed. */
-  readonly course: string;
-}
-
-function Entry({ shelved, course }: EntryProps): ReactNode {
-  const { id, lesson, lang } = shelved;
-  const isDone = useProgress((state) => state.done.includes(id));
-  const position = lessonsOf(course).indexOf(shelved) + 1;
-  const { minutes, done, cures, untranslated } = lessonMessages();
-  return (
-    <LessonCard
-      description={
-        lesson.cures !== "" && (
-          <>
-            {cures} <q lang={lang}>{lesson.cures}</q>
-          </>
-        )
-      }
-      done={isDone && done}
-      onOpen={() => attempt(lesson.title, openLesson(shelved))}
-    >
-      <strong lang={lang}>
-        {position}. {lesson.title} <span className="block text-[13px] font-normal">{lesson.subject}</span>
-      </strong>
-      <small>{[minutes(lesson.minutes), lang && untranslated].filter(Boolean).join(" · ")}</small>
-    </LessonCard>
-  );
-}
-
-function ResumeButton(): ReactNode {
+export function ResumeButton(): ReactNode {
   const place = useProgress((state) => state.place);
   if (place === null) return null;
   // The stored title may be outdated, or in another language.
-  const builtIn = place.source === undefined ? allLessons().find(({ id }) => id === place.id) : undefined;
+  const builtIn = place.source === undefined ? findLesson(place.id) : undefined;
   const { goOn, atStep } = lessonMessages();
   return (
     <div className="lesson-actions">
@@ -79,7 +41,7 @@ function ResumeButton(): ReactNode {
 function ListFooter(): ReactNode {
   const { done: all, place } = useProgress();
   // Custom lessons do not exist on the other device.
-  const done = all.filter((id) => allLessons().some((shelved) => shelved.id === id));
+  const done = all.filter(findLesson);
   const [status, setStatus] = useState("");
   const [copyLink, linkField] = useClipboardLink();
   const { take, taken, own } = lessonMessages();
@@ -105,52 +67,48 @@ function ListFooter(): ReactNode {
   );
 }
 
+function CourseLessons({ course }: { readonly course: string }): ReactNode {
+  return partsOf(course).map(({ name, of }) => {
+    const above = course === ALL_LESSONS ? lessonsOf(name).length - of.length : 0;
+    return (
+      <Fragment key={name}>
+        {name !== "" && <h3>{partTitle(course, name)}</h3>}
+        {above > 0 && <small>{lessonMessages().alsoAbove(above)}</small>}
+        <ol className="grid gap-2" data-lessons>
+          {of.map((entry) => (
+            <LessonEntry key={entry.id} entry={entry} course={course === ALL_LESSONS ? name : course} />
+          ))}
+        </ol>
+        {[name, course].includes(CONTROLLER_COURSE) && <ControllerExercises />}
+      </Fragment>
+    );
+  });
+}
+
 export function LessonList(): ReactNode {
   const course = usePlayer((state) => state.course);
-  const { intro, courses, all, courseNames, parts, search, noMatch, alsoAbove } = lessonMessages();
+  const { intro, search, noMatch } = lessonMessages();
   const [query, setQuery] = useState("");
-  const groups = partsOf(course)
-    .map(({ name, of }) => ({
-      name,
-      of: of.filter((one) => matchesSearch(one, query)),
-      above: course === ALL_LESSONS && query === "" ? lessonsOf(name).length - of.length : 0,
-    }))
-    .filter(({ of, above }) => of.length + above > 0);
+  const [wasFocused, setFocused] = useState(false);
+  const isSearching = query.trim() !== "";
+  // A question can be answered by any course.
+  const { results, status } = useContentSearch(query, wasFocused || isSearching);
   return (
     <>
       <p>{intro}</p>
       <ResumeButton />
-      <Field label={courses} layout="inline" className="self-start">
-        <Select className="font-sans" value={course} onChange={(event) => selectCourse(event.target.value)}>
-          <option value={ALL_LESSONS}>{all}</option>
-          {courseGroups().map(({ label, names }) => (
-            <optgroup key={label} label={label}>
-              {names.map((name) => (
-                <option key={name} value={name}>
-                  {own(courseNames, name) ?? name}
-                </option>
-              ))}
-            </optgroup>
-          ))}
-        </Select>
-      </Field>
-      {course !== ALL_LESSONS && (
-        <PrintPlanButton course={course} name={own(courseNames, course) ?? course} />
-      )}
-      <SearchInput label={search} value={query} onChange={(event) => setQuery(event.target.value)} />
-      {groups.length === 0 && <p role="status">{noMatch}</p>}
-      {groups.map(({ name, of, above }) => (
-        <Fragment key={name}>
-          {name !== "" && <h3>{own(course === ALL_LESSONS ? courseNames : parts, name) ?? name}</h3>}
-          {above > 0 && <small>{alsoAbove(above)}</small>}
-          <ol className="grid gap-2" data-lessons>
-            {of.map((shelved) => (
-              <Entry key={shelved.id} shelved={shelved} course={course === ALL_LESSONS ? name : course} />
-            ))}
-          </ol>
-          {[name, course].includes(CONTROLLER_COURSE) && <ControllerExercises />}
-        </Fragment>
-      ))}
+      <CourseSelect course={course} onChange={selectCourse} />
+      {course !== ALL_LESSONS && <PrintPlanButton course={course} name={courseTitle(course)} />}
+      <SearchInput
+        label={search}
+        value={query}
+        onFocus={() => setFocused(true)}
+        onChange={(event) => setQuery(event.target.value)}
+      />
+      <p role="status" className={isSearching && results.length === 0 ? "" : "sr-only"}>
+        {isSearching && (status || (results.length === 0 ? noMatch : searchMessages().found(results.length)))}
+      </p>
+      {isSearching ? <ResultList results={results} /> : <CourseLessons course={course} />}
       <ListFooter />
     </>
   );

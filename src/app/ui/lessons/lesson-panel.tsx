@@ -1,6 +1,7 @@
 /** The lesson panel beside the stage: introduction, prediction, task and explanation. */
 import { ArrowLeft, X } from "lucide-react";
 import { useEffect, useLayoutEffect, useRef, type ReactNode, type RefObject } from "react";
+import { learningMessages } from "../../i18n/learning";
 import { Button } from "../components/button";
 import { FloatingCard } from "../components/card";
 import { isTyping, useRestoreFocus } from "../hooks/focus";
@@ -9,6 +10,7 @@ import { useCluster } from "../store/cluster-store";
 import { closeLayer, useIsOpen } from "../store/navigation";
 import { useUi } from "../store/ui-store";
 import { watchLessonSources } from "./lesson-sources";
+import { Assignment } from "./assignment";
 import { AuthorTools, LessonErrors } from "./author";
 import { Pointers } from "./evidence/pointers";
 import { Incident } from "./incident";
@@ -18,7 +20,7 @@ import { showLessonList } from "./player";
 import { usePlayer } from "./player-state";
 import { usePreparedLesson } from "./use-prepared-lesson";
 import { Recap } from "./recap";
-import { courseTitle, positionInCourse } from "./catalog";
+import { courseTitle, HOMEWORK, positionInCourse } from "./catalog";
 import "./publish-board";
 import "../theme/lesson.css";
 import "../theme/votes.css";
@@ -60,6 +62,7 @@ export function LessonPanel(): ReactNode {
   usePreparedLesson();
   const titleRef = useTitleFocus();
   const { playing, recap } = state;
+  const isHomework = state.course === HOMEWORK;
   // The controls that recover a failed worker must stay usable.
   const hasFailed = useCluster(({ status, silent }) => status === "broken" || silent);
   const isPreparing = playing !== null && !state.ready && !hasFailed;
@@ -70,7 +73,9 @@ export function LessonPanel(): ReactNode {
   const present = useUi((ui) => ui.present);
   // The author tools would reveal an incident's cause.
   const stageHidden = useIsOpen("terminal");
-  const { title, close, back, minutes, untranslated } = lessonMessages();
+  const { close, minutes, untranslated } = lessonMessages();
+  const back = isHomework ? learningMessages().assignment.back : lessonMessages().back;
+  const title = isHomework ? courseTitle(HOMEWORK) : lessonMessages().title;
   return (
     <aside
       className="lesson"
@@ -119,7 +124,7 @@ export function LessonPanel(): ReactNode {
       ) : (
         <>
           {state.faulty && <LessonErrors faulty={state.faulty} />}
-          {recap === null ? <LessonList /> : <Recap course={recap} />}
+          {recap === null ? isHomework ? <Assignment /> : <LessonList /> : <Recap course={recap} />}
         </>
       )}
     </aside>

@@ -1,19 +1,40 @@
 /** Opens lessons from the URL, from dropped files and from saved progress. */
 import { attempt } from "../actions/requests";
-import { hasLesson, setAddress } from "../store/address";
+import { hasLesson, setAddress, setQueryParam } from "../store/address";
+import { takeLessonRequest, useLessonRequest } from "../store/lesson-request";
+import { onLayerClosed } from "../store/navigation";
 import { setPendingLesson, toast, useUi } from "../store/ui-store";
 import { setLessonFromFile } from "../store/code-consent";
-import { lessonFromUrl, defaultCourseOf, syncLessonToUrl } from "./lesson-url";
+import { continuationOf, startPublishingNextTitle } from "./continuation";
+import { assignmentFromUrl, lessonFromUrl, syncLessonToUrl } from "./lesson-url";
 import { parseLessonLink } from "./links";
-import { changeLesson, openLesson, startSavingResumeState, reopenLesson } from "./player";
+import { changeLesson, openLesson, startSavingResumeState, reopenLesson, showLessonList } from "./player";
 import { rejectLessonFile, selectCourse, usePlayer } from "./player-state";
-import { markLessonsDone, saveLessonPosition, useProgress, type LessonPosition } from "./progress";
-import { allLessons, parseCustomLesson, type CatalogLesson } from "./catalog";
+import {
+  markLessonsDone,
+  saveAssignment,
+  saveLessonPosition,
+  useProgress,
+  type LessonPosition,
+} from "./progress";
+import {
+  ALL_LESSONS,
+  courseFor,
+  defaultCourseOf,
+  findLesson,
+  HOMEWORK,
+  lessonsOf,
+  parseCustomLesson,
+  type CatalogLesson,
+} from "./catalog";
 import { lessonMessages } from "./messages";
+import "./record-progress";
 
 usePlayer.subscribe(({ playing }, before) => {
   if (playing?.source !== before.playing?.source) setLessonFromFile(playing?.source !== undefined);
 });
+
+onLayerClosed("lesson", () => setQueryParam("assign", null));
 
 const open = (entry: CatalogLesson, step?: number): void =>
   attempt(entry.lesson.title, openLesson(entry, step));
@@ -33,9 +54,43 @@ export function openLessonFile(name: string, source: string, step = 0): void {
 
 /** Resumes a lesson at its saved position. */
 export function resume({ id, step, source }: LessonPosition): void {
-  const entry = allLessons().find((one) => one.id === id);
+  const entry = findLesson(id);
   if (source !== undefined) openLessonFile(id, source, step);
   else if (entry !== undefined) open(entry, step);
+}
+
+/** Opens the lesson that another feature has requested. A new learner continues with the first lesson. */
+function openRequested(): void {
+  const request = takeLessonRequest();
+  if (request === null) return;
+  if (request === "homework") {
+    showLessonList();
+    selectCourse(HOMEWORK);
+  } else if (request === "continue") {
+    const [first] = lessonsOf(ALL_LESSONS);
+    const next =
+      continuationOf(useProgress.getState()) ??
+      (first && { id: first.id, title: "", step: 0, course: defaultCourseOf(first) });
+    if (next === undefined) return;
+    selectCourse(next.course);
+    resume(next);
+  } else {
+    const entry = findLesson(request.id);
+    if (entry === undefined) return;
+    selectCourse(courseFor(entry, usePlayer.getState().course));
+    attempt(entry.lesson.title, openLesson(entry, request.step, true));
+  }
+}
+
+/** The link that was opened last. The panel mounts again after a change of language. */
+let openedAssignment: string | undefined;
+
+function openAssignment(): void {
+  const ids = assignmentFromUrl()?.ids;
+  if (ids === undefined || ids.join(",") === openedAssignment) return;
+  openedAssignment = ids.join(",");
+  if (ids.length > 0) saveAssignment(ids);
+  selectCourse(HOMEWORK);
 }
 
 /** Imports the lesson or progress in the URL fragment, and clears the fragment. */
@@ -47,7 +102,7 @@ async function consumeHash(): Promise<void> {
     markLessonsDone(...done);
     toast("info", lessonMessages().brought(done.length), "");
   }
-  const entry = allLessons().find(({ id }) => id === at?.id);
+  const entry = findLesson(at?.id);
   // Do not overwrite a position saved on this device.
   if (at && entry && useProgress.getState().place === null)
     saveLessonPosition({ ...at, title: entry.lesson.title });
@@ -66,7 +121,9 @@ export function watchLessonSources(): () => void {
     openLessonFile(lesson.name, lesson.content);
   };
   const requested = lessonFromUrl();
-  const entry = allLessons().find(({ id }) => id === requested?.id);
+  const entry = findLesson(requested?.id);
+  openAssignment();
+  void startPublishingNextTitle();
   const stopUrlSync = syncLessonToUrl();
   if (requested && entry && usePlayer.getState().playing === null) {
     selectCourse(requested.course || defaultCourseOf(entry));
@@ -75,12 +132,15 @@ export function watchLessonSources(): () => void {
   const stopSaving = startSavingResumeState();
   onHash();
   file();
+  openRequested();
+  const stopRequests = useLessonRequest.subscribe(openRequested);
   window.addEventListener("hashchange", onHash);
   const stop = useUi.subscribe(file);
   return () => {
     window.removeEventListener("hashchange", onHash);
     stopUrlSync();
     stopSaving();
+    stopRequests();
     stop();
   };
 }

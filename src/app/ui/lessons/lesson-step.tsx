@@ -1,6 +1,7 @@
 /** Renders a step (introduction, prediction, task, explanation) and the navigation between steps. */
 import { ChevronLeft, ChevronRight, RotateCcw } from "lucide-react";
 import { useEffect, useRef, type ReactNode } from "react";
+import { learningMessages } from "../../i18n/learning";
 import { text } from "../../i18n/text";
 import { attempt } from "../actions/requests";
 import { writeController } from "../actions/write-controller";
@@ -8,13 +9,13 @@ import { Button } from "../components/button";
 import { useUi } from "../store/ui-store";
 import { EvidenceBlocks, StepExcerpts, useIsExplained } from "./evidence/evidence-blocks";
 import { useEvidence } from "./evidence/show-evidence";
-import { FollowUpQuestion } from "./follow-up";
+import { FollowUpCue, FollowUpQuestion } from "./follow-up";
 import { Notes } from "./notes";
 import { endingCourse, lessonAfter } from "./next-lesson";
 import { showRecap, showLessonList, openLesson, toStep } from "./player";
 import { currentStepOf, type PlayerState } from "./player-state";
 import { QuestionForm, AnsweredQuestion } from "./question";
-import type { CatalogLesson } from "./catalog";
+import { HOMEWORK, type CatalogLesson } from "./catalog";
 import { LessonText } from "./lesson-text";
 import { CONTROLLER_COURSE } from "./controller-exercises";
 import { lessonMessages } from "./messages";
@@ -61,9 +62,11 @@ export function ContinueButtons({ state }: Props): ReactNode {
         <Button tone="primary" onClick={() => attempt(next, toStep(step + 1))}>
           {next}
         </Button>
+        <FollowUpCue step={currentStepOf(state)} />
       </div>
     );
-  const ending = endingCourse();
+  const isHomework = state.course === HOMEWORK;
+  const ending = isHomework ? undefined : endingCourse();
   const following = ending === undefined ? lessonAfter() : undefined;
   return (
     <>
@@ -87,8 +90,9 @@ export function ContinueButtons({ state }: Props): ReactNode {
           </Button>
         )}
         <Button tone={following || ending ? "normal" : "primary"} onClick={showLessonList}>
-          {back}
+          {isHomework ? learningMessages().assignment.back : back}
         </Button>
+        <FollowUpCue step={currentStepOf(state)} />
       </div>
     </>
   );

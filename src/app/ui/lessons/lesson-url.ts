@@ -1,10 +1,7 @@
 /** Keeps the current lesson and step in the URL, so that a reload resumes there, including during a class. */
 import { LESSON_PARAMS, setAddress } from "../store/address";
 import { usePlayer, type PlayerState } from "./player-state";
-import { ALL_LESSONS, type CatalogLesson } from "./catalog";
-
-/** The course to use when the URL names none. */
-export const defaultCourseOf = ({ lesson }: CatalogLesson): string => lesson.courses[0]?.name ?? ALL_LESSONS;
+import { defaultCourseOf, findLesson } from "./catalog";
 
 function updateUrl({ playing, step, course }: PlayerState): void {
   const address = new URL(location.href);
@@ -28,6 +25,14 @@ export function lessonFromUrl(): {
   const id = params.get("lesson");
   const step = Math.max(0, Math.floor(Number(params.get("step") ?? 1)) - 1) || 0;
   return id === null ? null : { id, step, course: params.get("course") ?? "" };
+}
+
+/** The lessons of a homework link (`?assign=ID,ID`), and its ids that name no lesson. */
+export function assignmentFromUrl(): { readonly ids: string[]; readonly unknown: string[] } | undefined {
+  const list = new URLSearchParams(globalThis.location?.search).get("assign");
+  if (list === null) return undefined;
+  const ids = [...new Set(list.split(/[\s,]+/))].filter((id) => id !== "");
+  return { ids: ids.filter(findLesson), unknown: ids.filter((id) => !findLesson(id)) };
 }
 
 /** @returns a function that unsubscribes */

@@ -1,8 +1,8 @@
 import { expect, it, vi } from "vitest";
-import { lessonFromUrl, defaultCourseOf, syncLessonToUrl } from "./lesson-url";
+import { lessonFromUrl, syncLessonToUrl } from "./lesson-url";
 import { lessonAfter } from "./next-lesson";
 import { usePlayer } from "./player-state";
-import { ALL_LESSONS, allLessons, lessonsOf, numberOf, positionInCourse } from "./catalog";
+import { ALL_LESSONS, allLessons, defaultCourseOf, lessonsOf, numberOf, positionInCourse } from "./catalog";
 
 vi.mock("../store/session-startup", () => ({ startSession: () => Promise.resolve() }));
 vi.mock("../store/session-transport", () => ({ send: () => Promise.resolve() }));

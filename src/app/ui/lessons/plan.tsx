@@ -1,15 +1,12 @@
 /** Printable course plan with lessons, questions and speaker notes. It is printed instead of the page. */
-import { Printer } from "lucide-react";
-import { useEffect, useState, type ReactNode } from "react";
-import { createPortal } from "react-dom";
+import type { ReactNode } from "react";
 import { isBreakQuestion, type Lesson, type Question, type Step } from "../../lessons/format/lesson";
 import { withPlaceholderPreviews } from "../../lessons/judge/placeholder-previews";
-import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
 import { lessonsOf, type CatalogLesson } from "./catalog";
 import { speakerNotesOf } from "./follow-up";
 import { lessonMessages } from "./messages";
-import "../theme/plan.css";
+import { PrintButton, Printout } from "./print-button";
 
 interface PlanTextProps {
   readonly text: string;
@@ -87,14 +84,14 @@ const totalMinutes = (lessons: readonly CatalogLesson[]): number =>
 function PrintablePlan({ course, name }: PlanProps): ReactNode {
   const lessons = lessonsOf(course);
   return (
-    <article className="plan">
+    <Printout>
       <h1>
         {name} <small>{lessonMessages().inAll(lessons.length, clockOf(totalMinutes(lessons)))}</small>
       </h1>
       {lessons.map((shelved, i) => (
         <PlannedLesson key={shelved.id} shelved={shelved} begins={totalMinutes(lessons.slice(0, i))} />
       ))}
-    </article>
+    </Printout>
   );
 }
 
@@ -103,21 +100,10 @@ interface PlanProps {
   readonly name: string;
 }
 
-export function PrintPlanButton(props: PlanProps): ReactNode {
-  const [isPrinting, setPrinting] = useState(false);
-  useEffect(() => {
-    if (!isPrinting) return;
-    const done = (): void => setPrinting(false);
-    window.addEventListener("afterprint", done);
-    window.print();
-    return () => window.removeEventListener("afterprint", done);
-  }, [isPrinting]);
-  return (
-    <div className="lesson-actions">
-      <Button onClick={() => setPrinting(true)}>
-        <Printer size={14} aria-hidden /> {lessonMessages().plan}
-      </Button>
-      {isPrinting && createPortal(<PrintablePlan {...props} />, document.body)}
-    </div>
-  );
-}
+export const PrintPlanButton = (props: PlanProps): ReactNode => (
+  <div className="lesson-actions">
+    <PrintButton label={lessonMessages().plan}>
+      <PrintablePlan {...props} />
+    </PrintButton>
+  </div>
+);

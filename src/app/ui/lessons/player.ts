@@ -37,7 +37,7 @@ import { passTime, LESSON_WAIT_TIMEOUT, sceneNow, SECOND } from "../moves/moves"
 import { currentStepOf, dispatch, selectCourse, usePlayer } from "./player-state";
 import { markLessonsDone, saveLessonPosition, useProgress } from "./progress";
 import { LessonNavigator } from "./lesson-navigator";
-import { lessonsOf, type CatalogLesson } from "./catalog";
+import { HOMEWORK, lessonsOf, type CatalogLesson } from "./catalog";
 import { showEvidence } from "./evidence/show-evidence";
 import { resetView, showViewOf } from "./step-view";
 import type { StepWatch } from "./step-watch";
@@ -76,7 +76,8 @@ function leaveLesson(recap: string | null): void {
 }
 
 export const showLessonList = (): void => leaveLesson(null);
-export const showRecap = (course: string): void => leaveLesson(course);
+/** Homework has no recap: its list has the form for handing it in. */
+export const showRecap = (course: string): void => leaveLesson(course === HOMEWORK ? null : course);
 
 /** Opens the course's first unfinished lesson. */
 export async function startCourse(course: string): Promise<void> {
@@ -97,7 +98,11 @@ onLayerClosed("lesson", () => {
   lastPlayed = undefined;
 });
 
-export async function openLesson(entry: CatalogLesson, step = 0): Promise<void> {
+/** A step that was only looked up. It does not replace the position at which the learner continues. */
+let lookedUp: number | undefined;
+
+export async function openLesson(entry: CatalogLesson, step = 0, isLookup = false): Promise<void> {
+  lookedUp = isLookup ? step : undefined;
   releaseLesson();
   mustClearTerminal = true;
   select(null);
@@ -157,10 +162,11 @@ export const currentConditionContext = (): CheckContext | undefined =>
   lessonNavigator?.watch?.conditionContext(sceneNow());
 
 function rememberPlace(): void {
-  const { playing, step } = get();
-  if (playing === null) return;
+  const { playing, step, course } = get();
+  if (playing === null || step === lookedUp) return;
+  lookedUp = undefined;
   const { id, lesson, source } = playing;
-  saveLessonPosition({ id, title: lesson.title, step, ...(source === undefined ? {} : { source }) });
+  saveLessonPosition({ id, title: lesson.title, step, ...(source === undefined ? {} : { source }) }, course);
 }
 
 /** Whether the list view was active when the step began. Restored when the step is restarted. */
@@ -387,7 +393,7 @@ function onSolved({ id, lesson }: CatalogLesson): void {
   endFastForward();
   if (get().step < lesson.steps.length - 1) return;
   markLessonsDone(id);
-  saveLessonPosition(null);
+  if (useProgress.getState().place?.id === id) saveLessonPosition(null);
 }
 
 /** `StepWatch.hasBegun` as of the previous scene. */

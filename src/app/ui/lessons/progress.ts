@@ -1,8 +1,18 @@
-/** Finished lessons and the current position, stored only in this browser. */
+/**
+ * The learner's progress, stored only in this browser. Format 1 has the finished lessons and the position, each under
+ * its own key. Format 2 keeps those, and adds the log.
+ */
 import { create } from "zustand";
+import { own } from "../../../shared/data/own";
+import { readJson } from "../../../shared/data/read-json";
+import { isRecord, textIn, textsIn } from "../../../shared/data/record";
+import { isLessonRecord, type LessonRecords, type StepRecord } from "../../lessons/results/record";
+import { loadPreference, savePreference } from "../store/preferences";
 
-const DONE_KEY = "kubarium.lessons";
-const POSITION_KEY = "kubarium.lesson";
+const DONE_KEY = "lessons";
+const POSITION_KEY = "lesson";
+const LOG_KEY = "progress";
+const LOG_FORMAT = 2;
 
 export interface LessonPosition {
   readonly id: string;
@@ -12,51 +22,121 @@ export interface LessonPosition {
   readonly source?: string;
 }
 
-interface Progress {
+interface Log {
+  /** Of built-in lessons only. */
+  readonly records: LessonRecords;
+  /** The course of the latest lesson; "" if it is unknown. */
+  readonly course: string;
+  /** The lessons of the latest homework link. */
+  readonly assignment: readonly string[];
+}
+
+export interface Progress extends Log {
+  /** In the order in which they were finished. */
   readonly done: readonly string[];
   /** The position to resume at. */
   readonly place: LessonPosition | null;
 }
 
-function load(key: string): unknown {
-  try {
-    return JSON.parse(localStorage.getItem(key) ?? "null");
-  } catch {
-    return null;
-  }
-}
+const EMPTY_LOG: Log = { records: {}, course: "", assignment: [] };
 
-function save(key: string, value: unknown): void {
-  try {
-    localStorage.setItem(key, JSON.stringify(value));
-  } catch {
-    // If storage is unavailable, progress lasts until the page closes.
-  }
-}
+const load = (key: string): unknown => readJson(loadPreference(key) ?? "null");
+const save = (key: string, value: unknown): void => savePreference(key, JSON.stringify(value));
 
 function loadPosition(): LessonPosition | null {
-  const found = load(POSITION_KEY) as Partial<LessonPosition> | null;
-  const { id, title, step, source } = found ?? {};
-  if (typeof id !== "string" || typeof title !== "string" || !Number.isInteger(step)) return null;
-  return { id, title, step: step as number, ...(typeof source === "string" ? { source } : {}) };
+  const found = load(POSITION_KEY);
+  const { id, title, step, source } = isRecord(found) ? found : {};
+  if (typeof id !== "string" || typeof title !== "string" || typeof step !== "number") return null;
+  if (!Number.isInteger(step) || step < 0) return null;
+  return { id, title, step, ...(typeof source === "string" ? { source } : {}) };
 }
 
-const namesIn = (found: unknown): readonly string[] =>
-  Array.isArray(found) ? found.filter((id) => typeof id === "string") : [];
+/** Undefined if there is none, as in format 1. A damaged record does not affect the others. */
+function loadLog(): Log | undefined {
+  const log = load(LOG_KEY);
+  if (!isRecord(log) || log["format"] !== LOG_FORMAT) return undefined;
+  const records = Object.entries(isRecord(log["records"]) ? log["records"] : {}).flatMap(([id, record]) =>
+    isLessonRecord(record) ? [[id, record] as const] : [],
+  );
+  return {
+    records: Object.fromEntries(records),
+    course: textIn(log, "course"),
+    assignment: textsIn(log["assignment"]),
+  };
+}
 
-export const useProgress = create<Progress>()(() => ({
-  done: namesIn(load(DONE_KEY)),
+export const loadProgress = (): Progress => ({
+  done: textsIn(load(DONE_KEY)),
   place: loadPosition(),
-}));
+  ...(loadLog() ?? EMPTY_LOG),
+});
+
+export const useProgress = create<Progress>()(loadProgress);
+
+// Follows the other tabs, so that a change here does not overwrite theirs.
+globalThis.addEventListener?.("storage", ({ key }) => {
+  if (key === null || [DONE_KEY, POSITION_KEY, LOG_KEY].some((name) => key === `kubarium.${name}`))
+    // A tab keeps the homework that it shows.
+    useProgress.setState(({ assignment }) => ({
+      ...loadProgress(),
+      ...(assignment.length > 0 && { assignment }),
+    }));
+});
+
+function saveLog(): void {
+  const stored = load(LOG_KEY);
+  // The log of a newer version is kept. Changes then last until the page closes, as without storage.
+  if (isRecord(stored) && Number(stored["format"]) > LOG_FORMAT) return;
+  const { records, course, assignment } = useProgress.getState();
+  save(LOG_KEY, { format: LOG_FORMAT, records, course, assignment });
+}
 
 export function markLessonsDone(...ids: readonly string[]): void {
-  // Merge with storage, since another tab may have finished lessons meanwhile.
-  const done = [...new Set([...namesIn(load(DONE_KEY)), ...useProgress.getState().done, ...ids])];
+  const done = [...new Set([...textsIn(load(DONE_KEY)), ...useProgress.getState().done, ...ids])];
   useProgress.setState({ done });
   save(DONE_KEY, done);
 }
 
-export function saveLessonPosition(place: LessonPosition | null): void {
-  useProgress.setState({ place });
+/** @param course the course that the position is in, if known */
+export function saveLessonPosition(place: LessonPosition | null, course?: string): void {
+  useProgress.setState({ place, ...(course !== undefined && { course }) });
   save(POSITION_KEY, place);
+  if (course !== undefined) saveLog();
+}
+
+export function saveAssignment(assignment: readonly string[]): void {
+  useProgress.setState({ assignment });
+  saveLog();
+}
+
+export type StepOutcome =
+  | { readonly type: "guessed"; readonly choice: number; readonly right: boolean }
+  | { readonly type: "shown" }
+  | { readonly type: "solved"; readonly isLast: boolean };
+
+function withOutcome(step: StepRecord, outcome: StepOutcome): StepRecord {
+  if (outcome.type === "shown") return { ...step, shown: (step.shown ?? 0) + 1 };
+  if (outcome.type === "solved") return { ...step, solved: true };
+  const { choice, right } = outcome;
+  return { guess: { choice, right }, ...step, known: right };
+}
+
+/** The first guess and the first dates are never overwritten. */
+export function recordStep(id: string, index: number, outcome: StepOutcome): void {
+  const { records } = useProgress.getState();
+  const before = own(records, id) ?? { steps: [] };
+  const now = new Date().toISOString();
+  const steps = Array.from({ length: Math.max(before.steps.length, index + 1) }, (_, i) => {
+    const step = before.steps[i] ?? {};
+    return i === index ? withOutcome(step, outcome) : step;
+  });
+  const isFinished = outcome.type === "solved" && outcome.isLast;
+  const record = { started: now, ...(isFinished && { finished: now }), ...before, steps };
+  useProgress.setState({ records: { ...records, [id]: record } });
+  saveLog();
+}
+
+export function clearProgress(): void {
+  useProgress.setState({ done: [], place: null, ...EMPTY_LOG });
+  for (const key of [DONE_KEY, POSITION_KEY, LOG_KEY]) save(key, null);
 }

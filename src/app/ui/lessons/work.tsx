@@ -64,7 +64,9 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
       <ul className="lesson-checks" tabIndex={-1}>
         {step.checks.map(({ text, condition }, i) => {
           const verdict = verdicts[i];
-          const is = verdict?.met && counts ? "met" : verdict?.lost ? "lost" : "missing";
+          // After a reload, a solved step has no verdicts.
+          const isMet = state.phase === "why" || (verdict?.met && counts);
+          const is = isMet ? "met" : verdict?.lost ? "lost" : "missing";
           const value = sight && verdict && !verdict.met ? formatConditionProgress(condition, sight) : "";
           return (
             <li key={text} data-check={is}>

@@ -1,22 +1,18 @@
 /** Entry point for dropped or picked files. Detects each file's type from its content. */
 import { persistenceMessages } from "../../i18n/persistence";
 import { toastError } from "../actions/requests";
-import { openLayer } from "../store/navigation";
+import { isLayerOpen, openLayer } from "../store/navigation";
+import type { PickedFile } from "../store/navigation/layers";
 import { setPendingLesson } from "../store/ui-store";
 import { decode } from "./decode";
 import { openWithConsent } from "./sensitive-content";
 import { uploadFiles, uploadFolders, type TextFile } from "./manifests";
 import { isDeck, isLesson, sessionIn } from "./file-types";
+import { MAX_RESULT_BYTES, RESULT_ENDING, RESULT_KIND } from "../../../shared/contracts/result-kind";
 import { MAX_FILE_BYTES } from "../../../shared/contracts/file-limit";
 
 /** Larger files are treated as possible dumps and read off the main thread. */
 const DUMP_THRESHOLD_BYTES = 1024 * 1024;
-
-/** A file and its path within the picked folder. */
-export interface PickedFile {
-  readonly path: string;
-  readonly file: File;
-}
 
 export async function readTextFile(file: File): Promise<TextFile> {
   if (file.size > MAX_FILE_BYTES)
@@ -32,8 +28,26 @@ async function mayBeDump({ path, file }: PickedFile): Promise<boolean> {
   return /\bkind["']?\s*:\s*["']?Node(?:List)?\b/.test((await readTextFile(file)).content);
 }
 
-/** A session or dump replaces the cluster. Other text files, except lessons and decks, go to the workstation. */
+/** Detects a homework result by its name, or by its content if it was renamed. */
+async function hasResult(chosen: readonly PickedFile[]): Promise<boolean> {
+  if (chosen.some(({ path }) => path.endsWith(RESULT_ENDING))) return true;
+  const mark = new RegExp(`"kind"\\s*:\\s*"${RESULT_KIND}"`);
+  for (const { path, file } of chosen) {
+    if (file.size > MAX_RESULT_BYTES || !/\.(?:json|txt)$/i.test(path)) continue;
+    const text = await readTextFile(file).catch(() => undefined);
+    if (text && mark.test(text.content)) return true;
+  }
+  return false;
+}
+
+/**
+ * A session or dump replaces the cluster. Other text files, except lessons, decks and homework results, go to the
+ * workstation.
+ */
 async function open(chosen: readonly PickedFile[]): Promise<void> {
+  // The dialog names each file that is no result.
+  if (isLayerOpen("homework") || (await hasResult(chosen)))
+    return openLayer({ name: "homework", files: chosen });
   for (const one of chosen) {
     // An unreadable file must not block the others.
     if (!(await mayBeDump(one).catch(() => chosen.length > 1))) continue;

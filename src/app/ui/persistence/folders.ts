@@ -1,5 +1,5 @@
 /** Recursively lists the files of dropped folders. */
-import type { PickedFile } from "./files";
+import type { PickedFile } from "../store/navigation/layers";
 
 const isFolder = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => entry.isDirectory;
 const isFile = (entry: FileSystemEntry): entry is FileSystemFileEntry => entry.isFile;

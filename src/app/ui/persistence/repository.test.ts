@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { readTar } from "../../../shared/encoding/tar";
-import type { PickedFile } from "./files";
+import type { PickedFile } from "../store/navigation/layers";
 import { MAX_WORKSTATION_FILE_CHARS } from "./manifests";
 import { isRepository, pack } from "./repository";
 

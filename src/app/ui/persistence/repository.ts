@@ -1,7 +1,7 @@
 /** Packs a course or project folder for the workstation as one archive, so that it takes one history entry. */
 import { writeTar, type TarEntry } from "../../../shared/encoding/tar";
 import { textOf } from "../../../engine/twin/reading/text";
-import type { PickedFile } from "./files";
+import type { PickedFile } from "../store/navigation/layers";
 import { MAX_WORKSTATION_FILE_CHARS, shellSafeName, normalizeNewlines } from "./manifests";
 
 const IGNORED_PATHS = /(?:^|\/)(?:\.git|node_modules)\//;

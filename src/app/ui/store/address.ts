@@ -5,9 +5,6 @@ export const LESSON_PARAMS = ["lesson", "step", "course"] as const;
 /** True in a figure, which uses no storage, bridge or standby clusters. */
 export const isFigure = new URLSearchParams(globalThis.location?.search).has("figure");
 
-/** The lesson offered on the start page. */
-export const FIRST_LESSON = "42-masters-and-workers";
-
 /** True if a URL or fragment contains a session. */
 export const hasSession = (link: string): boolean => /^[^\s{]*#(?:[^\s]*&)?s=/.test(link);
 
@@ -17,7 +14,7 @@ export const hasLesson = (hash: string): boolean => /[#&](?:lesson|done)=/.test(
 /** The current URL with this fragment, and without the lesson and view parameters. */
 export function addressWith(fragment: string): string {
   const address = new URL(location.href);
-  for (const part of [...LESSON_PARAMS, "inside", "view"]) address.searchParams.delete(part);
+  for (const part of [...LESSON_PARAMS, "assign", "inside", "view"]) address.searchParams.delete(part);
   address.hash = fragment;
   return address.href;
 }

@@ -1,18 +1,18 @@
-/** Button that starts the first lesson of the first course. */
+/** Button that starts the first course, or continues where the learner left off. */
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { text } from "../../i18n/text";
-import { FIRST_LESSON, setAddress } from "../store/address";
-import { openLayer, useIsOpen, useNavigation } from "../store/navigation";
+import { requestLesson, useLessonRequest } from "../store/lesson-request";
+import { useIsOpen, useNavigation } from "../store/navigation";
 import { sidePanelOf } from "../store/navigation/layers";
 import { embedded, useUi } from "../store/ui-store";
 
-/** The lesson panel reads the URL when it opens. */
-export function startCourse(): void {
-  const address = new URL(location.href);
-  address.searchParams.set("lesson", FIRST_LESSON);
-  setAddress(address);
-  openLayer({ name: "lesson" });
+export const continueLearning = (): void => requestLesson("continue");
+
+export function useCourseLabel(): { readonly label: string; readonly hint?: string } {
+  const title = useLessonRequest((state) => state.nextTitle);
+  const { course, courseHint, continueWith } = text.story;
+  return title === "" ? { label: course, hint: courseHint } : { label: continueWith(title) };
 }
 
 export function useCanOfferCourse(): boolean {
@@ -22,10 +22,11 @@ export function useCanOfferCourse(): boolean {
 }
 
 export function CourseOffer({ tone }: { readonly tone: "filled" | "primary" }): ReactNode {
+  const { label, hint = label } = useCourseLabel();
   if (!useCanOfferCourse()) return null;
   return (
-    <Button tone={tone} className="course-offer" title={text.story.courseHint} onClick={startCourse}>
-      {text.story.course}
+    <Button tone={tone} className="course-offer" title={hint} onClick={continueLearning}>
+      <span className="max-w-[15em] truncate">{label}</span>
     </Button>
   );
 }

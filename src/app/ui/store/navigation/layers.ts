@@ -39,6 +39,12 @@ export interface PromptOptions {
   readonly choices?: readonly PromptChoice[];
 }
 
+/** A file and its path within the picked folder. */
+export interface PickedFile {
+  readonly path: string;
+  readonly file: File;
+}
+
 export type SandboxPrompt =
   /** `session` is the serialized session that brought the code, if one did. */
   { readonly source: string; readonly session: string | undefined } | { readonly loadError: string };
@@ -74,6 +80,7 @@ type Overlay =
         | "moment"
         | "help"
         | "palette"
+        | "progress"
         | "share"
         | "export"
         | "embed"
@@ -106,6 +113,8 @@ type Overlay =
     }
   /** The panel opens `file`, which was dropped on the page. */
   | { readonly name: "deck"; readonly file?: { readonly name: string; readonly content: string } }
+  /** The dialog opens `files`, which were dropped on the page. */
+  | { readonly name: "homework"; readonly files?: readonly PickedFile[] }
   /** An empty `url` keeps the last page. */
   | { readonly name: "browser"; readonly url: string }
   | { readonly name: "menu"; readonly entity: Entity; readonly x: number; readonly y: number }
@@ -114,6 +123,7 @@ type Overlay =
       readonly name: "confirmation";
       readonly subject: string;
       readonly label: string;
+      readonly hint?: string;
       readonly confirm: () => void;
     }
   | { readonly name: "sandbox"; readonly prompt: SandboxPrompt };
@@ -204,6 +214,8 @@ export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
   create: { level: "panel", perSession: true, excludes: ["inspector", "legend"] },
   help: { level: "dialog" },
   palette: { level: "dialog" },
+  progress: { level: "dialog", excludes: ["homework"] },
+  homework: { level: "dialog" },
   share: { level: "dialog" },
   export: { level: "dialog", perSession: true },
   embed: { level: "dialog", perSession: true },

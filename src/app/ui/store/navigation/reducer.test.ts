@@ -29,6 +29,8 @@ const LAYERS: Layer[] = [
   inside({ component: "etcd" }),
   inside({ component: "kube-controller-manager", host: "master-2", loop: "job-controller", round: 7 }),
   { name: "create" },
+  { name: "progress" },
+  { name: "homework" },
   { name: "tour", stop: 2 },
   { name: "compare", branch: 1 },
   { name: "inspector", tab: "why" },

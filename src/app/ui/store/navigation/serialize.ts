@@ -24,7 +24,7 @@ export function navigationOfAddress(search: string, hash: string): NavigationSta
   const exercise = EXERCISE_CHOICES.find((id) => id === params.get("controller")) ?? "site";
   const layers: Layer[] = [];
   if (params.has("controller")) layers.push({ name: "controller", exercise });
-  if (params.has("lesson") || hasLesson(hash)) layers.push({ name: "lesson" });
+  if (params.has("lesson") || params.has("assign") || hasLesson(hash)) layers.push({ name: "lesson" });
   if (place) layers.push({ name: "inside", place, station: null, showsDetails: false });
   return { diagram: viewOfPath(params.get("view") ?? "") ?? DEFAULT_VIEW, selected: null, layers };
 }

@@ -1,0 +1,179 @@
+/** Learning alone: search, progress, and homework from the link to the teacher's tables. */
+import { readFileSync } from "node:fs";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { faults } from "./fixtures/faults";
+import { button } from "./fixtures/learner";
+import { chooseFromMenu, menuItem } from "./fixtures/menu";
+import { test } from "./fixtures/tab";
+
+const LESSONS = ["01-want-three-have-three", "02-a-crash-is-not-a-delete"] as const;
+
+/** Clicks a button that saves a file. */
+async function saved(page: Page, control: Locator): Promise<[name: string, content: string]> {
+  const [download] = await Promise.all([page.waitForEvent("download"), control.click()]);
+  return [download.suggestedFilename(), readFileSync(await download.path(), "utf8")];
+}
+
+/** Guesses, then deletes a pod by hand or presses Show me. */
+async function solve(page: Page, choice: number, byHand = false): Promise<void> {
+  await page.locator(".lesson[data-ready=true][data-phase=predict]").getByRole("radio").nth(choice).check();
+  await button(page, "Submit guess").click();
+  await page.evaluate(() => window.kubarium.setPace({ mode: "speed", speed: 10 }));
+  if (byHand) {
+    await page.locator('[data-pod^="default/web-"]').first().click({ button: "right" });
+    await page.getByRole("menuitem", { name: "Delete pod" }).click();
+  } else await button(page, "Show me").click();
+  await expect(page.getByText("Lesson complete.")).toBeVisible();
+}
+
+async function doHomework(page: Page, link: string, name: string, choice: number): Promise<[string, string]> {
+  await page.evaluate(() => localStorage.clear());
+  await page.goto(link);
+  const panel = page.locator(".lesson");
+  await expect(panel).toContainText("0 of 2 lessons done");
+  await panel.getByRole("button", { name: /Replicas and self-healing/ }).click();
+  await solve(page, choice, choice === 1);
+  await panel.getByRole("button", { name: /^Next lesson: Container restarts/ }).click();
+  await expect(panel).toContainText("Homework: 2 of 2");
+  await solve(page, 1);
+  // The pinned buttons cover the end of this explanation.
+  await panel.getByText("Follow-up question ↓").click();
+  await panel.getByText("Show the answer").click();
+  await expect(panel.locator("[data-follow-up] details p")).toBeInViewport();
+  await button(panel, "Back to the homework").last().click();
+  await expect(panel).toContainText("2 of 2 lessons done");
+  await button(panel, "Save my result").click();
+  await expect(panel.locator("form").getByRole("alert")).toContainText("Type your name");
+  await panel.getByLabel("Your full name").fill(name);
+  return saved(page, button(panel, "Save my result"));
+}
+
+const rowsOf = (table: Locator): Promise<string[][]> =>
+  table
+    .locator("tbody tr")
+    .evaluateAll((rows) => rows.map((row) => [...row.children].map((cell) => cell.textContent)));
+
+test("a teacher sets two lessons, two students solve them, and the tables count their files", async ({
+  page,
+}) => {
+  test.slow();
+  await page.goto("/");
+  await chooseFromMenu(page, "learn", "Set or check homework…");
+  const dialog = page.getByRole("dialog", { name: "Homework" });
+  for (const title of [/^Replicas and self-healing/, /^Container restarts/])
+    await dialog.getByLabel(title).check();
+  const link = await dialog.getByLabel("Link for your students").inputValue();
+  expect(new URL(link).search).toBe(`?assign=${LESSONS.join(",")}`);
+  expect(await faults(page, "[data-homework]")).toEqual([]);
+
+  const zoe = await doHomework(page, link, "Zoë Müller", 1);
+  const other = await doHomework(page, `${link},nonsense`, "=1+1", 0);
+  await expect(page.locator("[data-assignment]")).toContainText("do not exist: nonsense");
+  expect(await faults(page, ".lesson")).toEqual([]);
+
+  await page.evaluate(() => localStorage.clear());
+  await page.goto("/");
+  const files = [
+    zoe,
+    other,
+    ["again.json", zoe[1]],
+    ["cut.json", zoe[1].slice(0, 150)],
+    ["last-week.json", zoe[1].replace(LESSONS[1], "44-etcd")],
+  ] as const;
+  // The page accepts drops soon after it has started.
+  await expect(async () => {
+    await page.evaluate((all) => {
+      const dataTransfer = new DataTransfer();
+      for (const [name, content] of all) dataTransfer.items.add(new File([content], name));
+      if (window.dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true })))
+        throw new Error("ignored");
+    }, files);
+  }).toPass();
+  await expect(dialog).toContainText("2 students, from 5 files");
+  await expect(dialog).toContainText("self-reported and can be forged");
+  await expect(dialog.locator("[data-reason]")).toHaveText([
+    /^cut.json.*damaged/,
+    /^last-week.*another/,
+    /^again.*duplicate/,
+  ]);
+  const students = dialog.locator("[data-results=students]");
+  expect((await rowsOf(students)).map((row) => row.slice(0, 5))).toEqual([
+    ["=1+1", "2 of 2", "2 of 2", "1 of 2", "2"],
+    ["Zoë Müller", "2 of 2", "2 of 2", "2 of 2", "1"],
+  ]);
+  expect((await rowsOf(dialog.locator("[data-results=questions]"))).map((row) => row.slice(4))).toEqual([
+    ["1 of 2", "Two pods (1)", "1"],
+    ["2 of 2", "–", "2"],
+  ]);
+  const [, csv] = await saved(page, button(students, "Save as CSV"));
+  expect(csv).toMatch(/^\uFEFF"Name",.*\r\n"'=1\+1",2,2,2,2,1,2,2,.*\r\n"Zoë Müller",2,/);
+  expect(await faults(page, "[data-homework]")).toEqual([]);
+});
+
+test("a returning learner continues, retries a wrong guess, and prints all progress on two pages", async ({
+  page,
+}) => {
+  await page.goto("/manifest.json");
+  await page.evaluate(() =>
+    localStorage.setItem("kubarium.lessons", '["42-masters-and-workers","43-the-api-server"]'),
+  );
+  await page.goto("/");
+  await expect(await menuItem(page, "learn", /^The parts of a cluster/)).toContainText("2 of 10");
+  await page.keyboard.press("Escape");
+  await button(page, "Continue: etcd").click();
+  const panel = page.locator("[data-lesson='44-etcd']");
+  await panel.getByLabel("Exactly one").check();
+  await button(panel, "Submit guess").click();
+  await chooseFromMenu(page, "learn", "My progress");
+  await expect(page.locator("[data-missed]")).toContainText("How many entries are written?");
+  expect(await faults(page, "[data-progress]")).toEqual([]);
+  await button(page, "Try again").click();
+  await expect(panel.getByLabel("Several")).toBeVisible();
+
+  await chooseFromMenu(page, "learn", "Set or check homework…");
+  await page.locator("[data-assign]").first().waitFor();
+  await page.locator("[data-assign]").evaluateAll((boxes) => {
+    const steps = Array.from({ length: 8 }, () => ({ guess: { choice: 0, right: false } }));
+    const record = { started: "2026-03-01T12:00:00Z", steps };
+    const records = Object.fromEntries(boxes.map((box) => [box.dataset["assign"] ?? "", record]));
+    localStorage.setItem("kubarium.progress", JSON.stringify({ format: 2, records }));
+  });
+  await page.goto("/");
+  await chooseFromMenu(page, "learn", "My progress");
+  await expect(page.locator(".plan tbody tr")).toHaveCount(84);
+  const paper = await page.pdf({ format: "A4" });
+  expect(paper.toString("latin1").match(/\/Type\s*\/Page\b/g)).toHaveLength(2);
+});
+
+test("the palette preselects a definition, confirms a destructive action, and opens the answering step", async ({
+  page,
+}) => {
+  await page.goto("/");
+  await page.evaluate(() => window.kubarium.ready);
+  await page.keyboard.press("Control+k");
+  const input = page.getByRole("combobox");
+  await input.fill("etcd");
+  await expect(page.getByRole("option", { selected: true })).toContainText("Glossary: etcd");
+  expect(await faults(page, "[cmdk-root]")).toEqual([]);
+  await page.getByRole("option", { name: "Stop etcd on master-1" }).hover();
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("alertdialog")).toContainText("did not spell it out");
+  await page.keyboard.press("Escape");
+  expect(await page.evaluate(async () => (await window.kubarium.history()).history.entries)).toEqual([]);
+
+  const question = "Can the old etcd members accept writes on their own without a quorum?";
+  const [{ id, step = 0 } = { id: "" }] = await page.evaluate(
+    (text) => window.kubarium.search(text),
+    question,
+  );
+  expect(step).toBeGreaterThan(1);
+  await page.keyboard.press("Control+k");
+  await input.fill(question);
+  await expect(page.getByRole("option", { selected: true })).toContainText(`step ${step}`);
+  await page.keyboard.press("Enter");
+  await expect(page).toHaveURL(new RegExp(`lesson=${id}&step=${step}`));
+  // A lookup does not replace the learner's position.
+  await button(page, "Close the lessons").click();
+  await chooseFromMenu(page, "learn", "Start the course");
+  await expect(page).toHaveURL(/lesson=42-/);
+});

@@ -1,0 +1,111 @@
+import type { LearningMessages } from "../en/learning";
+import { plural } from "./plural";
+
+export const learning: LearningMessages = {
+  countOf: (count, all) => `${count} von ${all}`,
+  lessonsDone: (count, all) => `${count} von ${plural(all, "Lektion", "Lektionen")} erledigt`,
+  columns: {
+    lesson: "Lektion",
+    finished: "Abgeschlossen",
+    solved: "Schritte gelöst",
+    right: "Erste Vermutung richtig",
+    shown: "Vormachen genutzt",
+  },
+  progress: {
+    title: "Mein Fortschritt",
+    empty: "Noch leer. Deine Lektionen und Vermutungen erscheinen, sobald du eine Lektion beginnst.",
+    totals: (right, guesses, shown) =>
+      `Erste Vermutung richtig: ${right} von ${guesses} · Vormachen ${shown}-mal genutzt`,
+    started: (date) => `begonnen am ${date}`,
+    withoutDate: "erledigt",
+    missed: "Fragen zum Wiederholen",
+    missedHint:
+      "Eine Frage verschwindet aus dieser Liste, sobald du sie richtig beantwortest. " +
+      "Deine erste Vermutung bleibt gespeichert.",
+    moreMissed: (count) => `… und ${count} weitere.`,
+    retry: "Wiederholen",
+    stored: "Dein Fortschritt ist nur in diesem Browser gespeichert.",
+    print: "Drucken",
+    clear: "Meinen Fortschritt löschen",
+    confirmClear:
+      "Alle erledigten Lektionen, Vermutungen und Hausaufgaben aus diesem Browser löschen? Das lässt sich nicht " +
+      "rückgängig machen.",
+    cancel: "Abbrechen",
+  },
+  assignment: {
+    title: "Hausaufgabe",
+    intro: "Bearbeite diese Lektionen. Speichere dann dein Ergebnis und schicke die Datei deiner Lehrkraft.",
+    unknown: (ids) =>
+      `Diese Lektionen des Links gibt es nicht: ${ids}. Bitte deine Lehrkraft um einen neuen Link.`,
+    none: "Hier gibt es keine Hausaufgabe. Öffne den Link, den deine Lehrkraft dir geschickt hat.",
+    back: "Zurück zur Hausaufgabe",
+    name: "Dein vollständiger Name",
+    noName: "Gib deinen Namen ein, damit deine Lehrkraft weiß, von wem das Ergebnis ist.",
+    save: "Mein Ergebnis speichern",
+    saved: (file) => `Als ${file} gespeichert. Es wurde nichts gesendet: Gib diese Datei selbst ab.`,
+    unfinished: "Du kannst dein Ergebnis auch speichern, bevor alle Lektionen erledigt sind.",
+    contents:
+      "Die Datei enthält deinen Namen und für diese Lektionen das Datum, deine ersten Vermutungen und wie oft du " +
+      "Vormachen genutzt hast. Ergebnisse sind Selbstauskünfte und lassen sich fälschen. Nichts verlässt dieses " +
+      "Gerät von selbst.",
+  },
+  homework: {
+    title: "Hausaufgaben",
+    assign: "Lektionen auswählen",
+    assignHint:
+      "Wähle die Lektionen der Reihe nach aus und schicke den Link an deine Klasse. Niemand braucht ein Konto.",
+    selectAll: "Alle auswählen",
+    selectNone: "Auswahl aufheben",
+    chosen: (lessons, minutes) => `${plural(lessons, "Lektion", "Lektionen")}, etwa ${minutes} min`,
+    noneChosen: "Keine Lektion ist ausgewählt.",
+    link: "Link für deine Klasse",
+    clipboard: "Link kopieren",
+    copied: "Link kopiert.",
+    results: "Ergebnisse",
+    drop: "Ziehe die Ergebnisdateien deiner Klasse oder ihren Ordner auf diese Seite.",
+    pick: "Dateien auswählen…",
+    reading: "Die Dateien werden gelesen…",
+    removeAll: "Alle Dateien entfernen",
+    selfReported:
+      "Ergebnisse sind Selbstauskünfte und lassen sich fälschen; benote also nicht danach. Die Dateien bleiben auf " +
+      "diesem Gerät und werden verworfen, wenn du die Seite schließt.",
+    tooMany: (max) =>
+      `Höchstens ${max} Ergebnisdateien können geöffnet sein. Keine der neuen wurde hinzugefügt.`,
+    which: "Hausaufgabe",
+    counted: (students, files) =>
+      `${plural(students, "Person", "Personen")}, aus ${plural(files, "Datei", "Dateien")}`,
+    byStudent: "Nach Person",
+    byQuestion: "Nach Frage",
+    csv: "Als CSV speichern",
+    csvSeparator: ";",
+    csvNames: { students: "Ergebnisse-nach-Person", questions: "Ergebnisse-nach-Frage" },
+    problemsTitle: (count) => `${plural(count, "Datei", "Dateien")} mit Problemen`,
+    problems: {
+      "not-a-result": () => "Nicht gezählt: Das ist keine Ergebnisdatei.",
+      damaged: () => "Nicht gezählt: Die Datei ist beschädigt. Lass sie noch einmal speichern.",
+      "other-format": (format) =>
+        `Nicht gezählt: Sie hat Format ${format}, und dieses Kubarium liest Format 1.`,
+      duplicate: (name, counted) => `Nicht gezählt: Sie ist ein Duplikat von ${counted}, von ${name}.`,
+      replaced: (name, counted) =>
+        `Nicht gezählt: ${counted} trägt auch den Namen ${name} und ist neuer. Sind es zwei Personen, brauchen sie ` +
+        "verschiedene Namen.",
+      "other-assignment": (name, lessons) =>
+        `Nicht gezählt: ${name} hat eine andere Hausaufgabe bearbeitet (${lessons}).`,
+      "unknown-lessons": (lessons) => `Gezählt ohne diese Lektionen, die es nicht gibt: ${lessons}.`,
+    },
+    columns: {
+      name: "Name",
+      done: "Lektionen erledigt",
+      lessons: "Lektionen insgesamt",
+      steps: "Schritte insgesamt",
+      guesses: "Erste Vermutungen",
+      saved: "Gespeichert",
+      step: "Schritt",
+      question: "Frage",
+      correct: "Richtige Antwort",
+      mistake: "Häufigste falsche Antwort",
+      mistakeCount: "Gewählt von",
+    },
+    states: { done: "erledigt", started: "begonnen", open: "nicht begonnen" },
+  },
+};

@@ -1,0 +1,109 @@
+/** English messages for a learner's progress, and for homework. */
+import { plural } from "./plural";
+
+export const learning = {
+  countOf: (count: number, all: number) => `${count} of ${all}`,
+  lessonsDone: (count: number, all: number) => `${count} of ${plural(all, "lesson")} done`,
+  columns: {
+    lesson: "Lesson",
+    finished: "Finished",
+    solved: "Steps solved",
+    right: "First guess right",
+    shown: "Show me used",
+  },
+  progress: {
+    title: "My progress",
+    empty: "Nothing here yet. Your lessons, dates and guesses appear once you start a lesson.",
+    totals: (right: number, guesses: number, shown: number) =>
+      `${right} of ${plural(guesses, "first guess", "first guesses")} right · Show me used ${plural(shown, "time")}`,
+    started: (date: string) => `started ${date}`,
+    withoutDate: "done",
+    missed: "Questions to try again",
+    missedHint: "A question leaves this list once you guess it right. Your first guess stays on record.",
+    moreMissed: (count: number) => `… and ${count} more.`,
+    retry: "Try again",
+    stored: "Your progress is stored only in this browser.",
+    print: "Print",
+    clear: "Delete my progress",
+    confirmClear:
+      "Delete all finished lessons, guesses and homework from this browser? This cannot be undone.",
+    cancel: "Cancel",
+  },
+  assignment: {
+    title: "Homework",
+    intro: "Finish these lessons. Then save your result, and send the file to your teacher.",
+    unknown: (ids: string) =>
+      `These lessons of the link do not exist: ${ids}. Ask your teacher for a new link.`,
+    none: "There is no homework here. Open the link that your teacher sent you.",
+    back: "Back to the homework",
+    name: "Your full name",
+    noName: "Type your name, so that your teacher knows whose result this is.",
+    save: "Save my result",
+    saved: (file: string) => `Saved as ${file}. Nothing was sent: hand in this file yourself.`,
+    unfinished: "You can save your result before you have finished all lessons.",
+    contents:
+      "The file has your name and, for these lessons, your dates, first guesses and uses of Show me. " +
+      "Results are self-reported and can be forged. Nothing leaves this device by itself.",
+  },
+  homework: {
+    title: "Homework",
+    assign: "Set lessons",
+    assignHint: "Tick the lessons in their order, and send the link to your students. They need no account.",
+    selectAll: "Tick all",
+    selectNone: "Untick all",
+    chosen: (lessons: number, minutes: number) => `${plural(lessons, "lesson")}, about ${minutes} min`,
+    noneChosen: "No lesson is ticked.",
+    link: "Link for your students",
+    clipboard: "Copy the link",
+    copied: "Link copied.",
+    results: "Results",
+    drop: "Drop your students' result files, or their folder, anywhere on this page.",
+    pick: "Choose files…",
+    reading: "Reading the files…",
+    removeAll: "Remove all files",
+    selfReported:
+      "Results are self-reported and can be forged, so do not grade by them. The files stay on this device, " +
+      "and are forgotten when you close the page.",
+    tooMany: (max: number) => `At most ${max} result files can be open. None of the new ones was added.`,
+    which: "Assignment",
+    counted: (students: number, files: number) =>
+      `${plural(students, "student")}, from ${plural(files, "file")}`,
+    byStudent: "By student",
+    byQuestion: "By question",
+    csv: "Save as CSV",
+    /** The list separator that spreadsheets expect where this language is spoken. */
+    csvSeparator: ",",
+    csvNames: { students: "results-by-student", questions: "results-by-question" },
+    problemsTitle: (count: number) => `${count === 1 ? "1 file needs" : `${count} files need`} attention`,
+    problems: {
+      "not-a-result": () => "Not counted: it is not a result file.",
+      damaged: () => "Not counted: it is damaged. Ask the student to save it again.",
+      "other-format": (format: number) =>
+        `Not counted: it has format ${format}, and this Kubarium reads format 1.`,
+      duplicate: (name: string, counted: string) =>
+        `Not counted: it is a duplicate of ${counted}, by ${name}.`,
+      replaced: (name: string, counted: string) =>
+        `Not counted: ${counted} also has the name ${name}, and is newer. If these are two students, they must ` +
+        "use different names.",
+      "other-assignment": (name: string, lessons: string) =>
+        `Not counted: ${name} did another assignment (${lessons}).`,
+      "unknown-lessons": (lessons: string) =>
+        `Counted without these lessons, which do not exist: ${lessons}.`,
+    },
+    columns: {
+      name: "Name",
+      done: "Lessons done",
+      lessons: "Lessons set",
+      steps: "Steps set",
+      guesses: "First guesses",
+      saved: "Saved",
+      step: "Step",
+      question: "Question",
+      correct: "Correct answer",
+      mistake: "Most common wrong answer",
+      mistakeCount: "Chosen by",
+    },
+    states: { done: "done", started: "started", open: "not started" },
+  },
+};
+export type LearningMessages = typeof learning;

@@ -1,0 +1,4 @@
+import { search as english, type SearchMessages } from "./en/search";
+import { activeTranslations } from "./text";
+
+export const searchMessages = (): SearchMessages => activeTranslations?.search ?? english;

@@ -1,0 +1,117 @@
+/** Builds the tables of results. A file has a column for each number, since a spreadsheet reads "2/3" as a date. */
+import { dayOf, learningMessages } from "../../i18n/learning";
+import { asText, type Cell } from "../../lessons/results/csv";
+import { totalsOf } from "../../lessons/results/record";
+import { questionTotalsOf, type FileProblem } from "../../lessons/results/report";
+import type { Result } from "../../lessons/results/result-file";
+import { useLanguage } from "../actions/language";
+import { findLesson, type CatalogLesson } from "../lessons/catalog";
+import { plainTextOf } from "../lessons/plain-text";
+
+/** Each has its head in the first row. */
+export interface ResultTable {
+  readonly screen: readonly (readonly string[])[];
+  readonly file: readonly (readonly Cell[])[];
+}
+
+/** An unknown lesson is named by its id. */
+export const titlesOf = (ids: readonly string[]): string =>
+  ids.map((id) => findLesson(id)?.lesson.title ?? id).join("; ");
+
+export function problemText(problem: FileProblem): string {
+  const { problems } = learningMessages().homework;
+  switch (problem.key) {
+    case "other-format":
+      return problems["other-format"](problem.format);
+    case "duplicate":
+    case "replaced":
+      return problems[problem.key](problem.name, problem.counted);
+    case "other-assignment":
+      return problems["other-assignment"](problem.name, titlesOf(problem.lessons));
+    case "unknown-lessons":
+      return problems["unknown-lessons"](titlesOf(problem.lessons));
+    default:
+      return problems[problem.key]();
+  }
+}
+
+export function studentTable(results: readonly Result[], lessons: readonly CatalogLesson[]): ResultTable {
+  const { countOf, columns: common, homework } = learningMessages();
+  const { columns, states } = homework;
+  const titles = lessons.map(({ lesson }) => lesson.title);
+  const steps = lessons.reduce((sum, { lesson }) => sum + lesson.steps.length, 0);
+  const collator = new Intl.Collator(useLanguage.getState().language, { numeric: true });
+  const rows = results
+    .toSorted((a, b) => collator.compare(a.name, b.name))
+    .map(({ name, saved, lessons: handedIn }) => {
+      const records = lessons.map(({ id }) => handedIn.find((one) => one.id === id));
+      // Steps that a lesson does not have are ignored.
+      const attempts = lessons.flatMap(
+        ({ lesson }, i) => records[i]?.steps.slice(0, lesson.steps.length) ?? [],
+      );
+      const cells = records.map((record) => {
+        if (record?.done) return record.finished ? dayOf(record.finished) : states.done;
+        return record?.started ? states.started : states.open;
+      });
+      const done = records.filter((record) => record?.done).length;
+      return { name, done, cells, saved: dayOf(saved), ...totalsOf(attempts) };
+    });
+  return {
+    screen: [
+      [columns.name, columns.done, common.solved, common.right, common.shown, columns.saved, ...titles],
+      ...rows.map(({ name, done, solved, right, guesses, shown, saved, cells }) => {
+        const counts = [countOf(done, lessons.length), countOf(solved, steps), countOf(right, guesses)];
+        return [name, ...counts, String(shown), saved, ...cells];
+      }),
+    ],
+    file: [
+      [columns.name, columns.done, columns.lessons, common.solved, columns.steps].concat(
+        common.right,
+        columns.guesses,
+        common.shown,
+        columns.saved,
+        titles,
+      ),
+      ...rows.map(({ name, done, solved, right, guesses, shown, saved, cells }) => {
+        return [asText(name), done, lessons.length, solved, steps, right, guesses, shown, saved, ...cells];
+      }),
+    ],
+  };
+}
+
+export function questionTable(results: readonly Result[], lessons: readonly CatalogLesson[]): ResultTable {
+  const { countOf, columns: common, homework } = learningMessages();
+  const { columns } = homework;
+  const rows = lessons.flatMap(({ id, lesson }) =>
+    questionTotalsOf(results, id, lesson).map(({ step, question, commonMistake, ...totals }) => {
+      const [wrong, count = 0] = commonMistake ?? [];
+      const texts = [question, question.answers.find(({ right }) => right), wrong];
+      const [asked = "", correct = "", mistake = ""] = texts.map((one) =>
+        plainTextOf(one?.text ?? "", lesson),
+      );
+      return {
+        title: lesson.title,
+        step: step + 1,
+        texts: [asked, correct, mistake] as const,
+        count,
+        ...totals,
+      };
+    }),
+  );
+  const head = [common.lesson, columns.step, columns.question, columns.correct];
+  return {
+    screen: [
+      [...head, common.right, columns.mistake, common.shown],
+      ...rows.map(({ title, step, texts: [question, correct, mistake], count, right, guesses, shown }) => {
+        const wrong = count > 0 ? `${mistake} (${count})` : "–";
+        return [title, String(step), question, correct, countOf(right, guesses), wrong, String(shown)];
+      }),
+    ],
+    file: [
+      [...head, common.right, columns.guesses, columns.mistake, columns.mistakeCount, common.shown],
+      ...rows.map(({ title, step, texts: [question, correct, mistake], count, right, guesses, shown }) => {
+        return [title, step, question, asText(correct), right, guesses, asText(mistake), count, shown];
+      }),
+    ],
+  };
+}

@@ -1,0 +1,138 @@
+import { beforeEach, describe, expect, it, vi } from "vitest";
+import { findLesson, HOMEWORK, lessonsOf } from "./catalog";
+import { continuationOf } from "./continuation";
+import { missedQuestions, progressRows } from "./my-progress";
+import { dispatch } from "./player-state";
+import { clearProgress, loadProgress, recordStep, saveAssignment, useProgress } from "./progress";
+import "./record-progress";
+
+const stored = new Map<string, string>();
+vi.stubGlobal("localStorage", {
+  getItem: (key: string) => stored.get(key) ?? null,
+  setItem: (key: string, value: string) => stored.set(key, value),
+});
+
+function start(items: Record<string, string> = {}): void {
+  stored.clear();
+  for (const [key, value] of Object.entries(items)) stored.set(key, value);
+  useProgress.setState(loadProgress());
+}
+beforeEach(() => start());
+
+/** As format 1 stored it. */
+const FORMAT_1 = {
+  "kubarium.lessons": '["42-masters-and-workers","43-the-api-server","mine"]',
+  "kubarium.lesson": '{"id":"04-switch-the-brain-off","title":"An old title","step":1}',
+};
+
+describe("stored progress", () => {
+  it("of format 1 opens whole, and survives the first change", () => {
+    start(FORMAT_1);
+    recordStep("44-etcd", 1, { type: "shown" });
+    expect(Object.fromEntries(stored)).toMatchObject(FORMAT_1);
+    const progress = loadProgress();
+    expect(progress.records["44-etcd"]?.steps).toEqual([{}, { shown: 1 }]);
+    expect(progressRows(progress).map(([title, date]) => [title, date])).toEqual([
+      ["Masters and workers", "done"],
+      ["The API server", "done"],
+      ["etcd", expect.stringMatching(/^started \d{4}-\d\d-\d\d$/)],
+      ["mine", "done"],
+    ]);
+    expect(continuationOf(progress)).toMatchObject({
+      title: "Stopping the scheduler and controllers",
+      step: 1,
+    });
+  });
+
+  it("loses only the damaged record", () => {
+    start({
+      "kubarium.lessons": "{",
+      "kubarium.progress": '{"format":2,"records":{"a":{"steps":[1]},"b":{"steps":[]}}}',
+    });
+    expect(loadProgress()).toMatchObject({ done: [], assignment: [] });
+    expect(Object.keys(loadProgress().records)).toEqual(["b"]);
+  });
+
+  it("of a later format is not overwritten", () => {
+    start({ "kubarium.progress": '{"format":3}' });
+    recordStep("44-etcd", 0, { type: "shown" });
+    expect(stored.get("kubarium.progress")).toBe('{"format":3}');
+  });
+
+  it("can be deleted", () => {
+    start(FORMAT_1);
+    saveAssignment(["44-etcd"]);
+    clearProgress();
+    expect(loadProgress()).toEqual({ done: [], place: null, records: {}, course: "", assignment: [] });
+  });
+});
+
+describe("the player", () => {
+  let visits = 0;
+  function visit(step: number, answer: number | null, entry = findLesson("44-etcd")!): void {
+    dispatch({ type: "lesson-opened", entry });
+    dispatch({ type: "step-started", step, questionId: String(++visits), names: {} });
+    dispatch({ type: "setup-finished", names: {}, failures: [] });
+    dispatch({ type: "answered", answer });
+  }
+  const solve = () =>
+    dispatch({ type: "goals-checked", verdicts: [], acted: true, mistake: null, isSolved: true });
+  const record = () => loadProgress().records["44-etcd"];
+
+  it("keeps the first guess, and offers the question until a later guess is right", () => {
+    visit(0, 0);
+    visit(0, 1);
+    expect(missedQuestions(loadProgress())).toEqual([
+      { id: "44-etcd", step: 0, title: "etcd", question: "You add one pod. How many entries are written?" },
+    ]);
+    visit(0, 2);
+    expect(missedQuestions(loadProgress())).toEqual([]);
+    expect(record()?.steps).toEqual([{ guess: { choice: 0, right: false }, known: true }]);
+  });
+
+  it("counts Show me, and dates a lesson when its last step is solved", () => {
+    visit(0, null);
+    solve();
+    expect(record()?.finished).toBeUndefined();
+    visit(2, 1);
+    dispatch({ type: "demo-requested" });
+    solve();
+    expect(progressRows(loadProgress())).toEqual([
+      ["etcd", expect.stringMatching(/^\d{4}-\d\d-\d\d$/), "2 of 3", "1 of 1", "1"],
+    ]);
+  });
+
+  it("does not record a lesson file that has a built-in lesson's name", () => {
+    visit(0, 0, { ...findLesson("44-etcd")!, source: "edited" });
+    expect(record()).toBeUndefined();
+  });
+});
+
+describe("the lesson to continue with", () => {
+  const idsOf = (course: string) => lessonsOf(course).map(({ id }) => id);
+  const next = (progress: object) => continuationOf({ ...loadProgress(), ...progress })?.id;
+  const first = idsOf("The parts of a cluster");
+
+  it("is none for a new learner, or after all lessons", () => {
+    expect(next({})).toBeUndefined();
+    expect(next({ done: idsOf("all") })).toBeUndefined();
+  });
+
+  it("is the course's first unfinished lesson, also after a look at a finished one", () => {
+    expect(next({ done: first.slice(0, 2) })).toBe("44-etcd");
+    expect(next({ done: first.slice(0, 2), place: { id: first[0], title: "", step: 1 } })).toBe("44-etcd");
+  });
+
+  it("begins the next course after a finished one", () =>
+    expect(next({ done: first })).toBe(idsOf("Pods")[0]));
+
+  it("stays in the course after a lesson of another one was looked up", () =>
+    expect(next({ done: [...first.slice(0, 2), "22-why-odd"], course: "The parts of a cluster" })).toBe(
+      "44-etcd",
+    ));
+
+  it("follows the homework", () => {
+    saveAssignment(["44-etcd", "unknown", "08-taints-repel"]);
+    expect(next({ done: ["44-etcd"], course: HOMEWORK })).toBe("08-taints-repel");
+  });
+});

@@ -1,0 +1,123 @@
+/** The search over a running cluster: actions and objects beside lessons and terms. */
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { activateLanguage } from "../../i18n/text";
+import { useLanguage } from "../actions/language";
+import { CommandIndex } from "../search/command-index";
+import { loadContentIndex, publicSearch, search } from "../search/search";
+import { hideCause } from "../store/board";
+import { DEFAULT_CONFIG } from "../store/cluster-store";
+import { startSession } from "../store/session-startup";
+import { requestApi, run, send } from "../store/session-transport";
+
+vi.mock("../store/worker-connection", () => import("./same-thread"));
+vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.stubGlobal("matchMedia", () => ({ matches: true }));
+vi.stubGlobal("requestAnimationFrame", () => 0);
+vi.stubGlobal("document", { querySelector: () => null });
+
+async function useLanguageOf(language: "en" | "de"): Promise<void> {
+  await activateLanguage(language);
+  useLanguage.setState({ language });
+}
+
+beforeAll(async () => {
+  await startSession({ ...DEFAULT_CONFIG, masters: 1, workers: 2 });
+  await send({ t: "play" });
+  const body = { metadata: { name: "db-password" } };
+  await requestApi({ method: "POST", path: "/api/v1/namespaces/default/secrets", body });
+  await loadContentIndex();
+}, 60_000);
+afterAll(() => useLanguageOf("en"));
+
+it.each([
+  ["etcd", { kind: "term", id: "etcd" }],
+  ["What is a kubelet?", { kind: "term", id: "kubelet" }],
+  ["web", { kind: "object", id: "workload:Deployment/default/web" }],
+  ["worker-2", { kind: "object", id: "host:worker-2" }],
+  ["db-password", { kind: "object", id: "object:secrets/default/db-password" }],
+  ["power off worker-2", { kind: "action", id: "power worker-2" }],
+  ["cordno worker-1", { kind: "action", id: "cordon worker-1" }],
+  ["what if", { kind: "action", id: "what-if" }],
+  ["dark mode", { kind: "action", id: "theme" }],
+  ["stop", { kind: "action", id: "play" }],
+  ["undo", { kind: "action", id: "undo" }],
+  ["send-request", { kind: "action", id: "send-request" }],
+  ["Sizing an etcd cluster", { kind: "lesson", id: "22-why-odd", step: 1 }],
+])("ranks first for %j: %j", async (query, first) => expect((await publicSearch(query))[0]).toEqual(first));
+
+it.each(["how do I build a cluster?", "what happens if I cordon worker-1", "how to add a worker?"])(
+  "does not rank an action first for the question %j",
+  async (query) => expect((await publicSearch(query))[0]?.kind).not.toBe("action"),
+);
+
+it("finds objects that are not drawn, by kind and name", async () => {
+  expect(await publicSearch("clusterrole cluster-admin")).toContainEqual({
+    kind: "object",
+    id: "object:clusterroles/cluster-admin",
+  });
+});
+
+it("rejects a query that is no string", () =>
+  expect(publicSearch(undefined)).rejects.toThrow("must be a string"));
+
+describe("destructive actions", () => {
+  /** The labels of the destructive actions that Enter would perform at once. */
+  const unconfirmed = (query: string): string[] =>
+    search(query, undefined, new CommandIndex()).flatMap((result) =>
+      result.kind === "action" &&
+      (result.action.discards ?? result.action.harms?.(result.context)) &&
+      !result.needsConfirmation
+        ? result.label
+        : [],
+    );
+
+  it.each([
+    ["en", "etcd"],
+    ["en", "worker-1"],
+    ["en", "disk"],
+    ["en", "worker-1 off"],
+    ["en", "stap etcd"],
+    ["en", "stop"],
+    ["en", "power off"],
+    ["en", "add 2 workers"],
+    ["en", "slow disk master-1"],
+    ["en", "start"],
+    ["en", "how do I build a cluster?"],
+    ["de", "ein"],
+    ["en", "what happens if I stop etcd on master-1"],
+    ["en", "power off worker-1?"],
+    ["de", "etcd"],
+    ["de", "Festplatte"],
+    ["de", "master-1 lassen"],
+    ["de", "soll ich worker-1 ausschalten"],
+  ] as const)("need confirmation in %s for %j", async (language, query) => {
+    await useLanguageOf(language);
+    expect(search(query, undefined, new CommandIndex())).not.toEqual([]);
+    expect(unconfirmed(query)).toEqual([]);
+  });
+
+  it.each([
+    ["en", "stop etcd", "Stop etcd on master-1"],
+    ["en", "power worker-1", "Power off worker-1"],
+    ["en", "freeze worker-1", "Freeze worker-1"],
+    ["de", "worker-1 ausschalten", "worker-1: Ausschalten"],
+  ] as const)("run at once in %s for %j", async (language, query, label) => {
+    await useLanguageOf(language);
+    expect(unconfirmed(query)).toEqual([label]);
+  });
+
+  it("are not found by the words for their opposite", async () => {
+    await useLanguageOf("en");
+    expect(unconfirmed("power on worker-1")).toEqual([]);
+  });
+});
+
+it("does not name a fault during an incident", async () => {
+  await useLanguageOf("en");
+  await run({ type: "fault", fault: "disk-full", target: "worker-1", on: true });
+  const hasRepair = async () => (await publicSearch("worker-1")).some(({ id }) => id.startsWith("mend-"));
+  await expect.poll(hasRepair).toBe(true);
+  hideCause(true);
+  expect(await hasRepair()).toBe(false);
+  hideCause(false);
+});
