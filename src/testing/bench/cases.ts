@@ -16,6 +16,7 @@ import { busyKernel } from "./kernel";
 import { measureCost, heapMb, type Measurement } from "./measure";
 import { podCase } from "./pod";
 import { exportCase } from "./export";
+import { homeworkCase, searchCase } from "./learning";
 import { loopsViewCase } from "./loops-view";
 import { deckCase } from "./deck";
 import { objectsCase } from "./objects";
@@ -156,6 +157,8 @@ export const CASES: readonly Case[] = [
   { name: "opening", run: openingCase },
   { name: "pod", run: podCase },
   { name: "loops-view", run: loopsViewCase },
+  { name: "search", run: searchCase },
+  { name: "homework", run: homeworkCase },
   { name: "deck", run: deckCase },
   { name: "export", run: exportCase },
   { name: "objects", run: objectsCase },
