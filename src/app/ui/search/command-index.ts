@@ -215,7 +215,6 @@ export class CommandIndex {
         ...item,
         match: matchOf(item, wordsInName, { words, key, isQuestion }),
         needsConfirmation: isDestructive(item) && (isQuestion || !isSpelledOut(item, words)),
-      }))
-      .toSorted((a, b) => Number(a.needsConfirmation) - Number(b.needsConfirmation));
+      }));
   }
 }

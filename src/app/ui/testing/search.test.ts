@@ -39,7 +39,7 @@ it.each([
   ["cordno worker-1", { kind: "action", id: "cordon worker-1" }],
   ["what if", { kind: "action", id: "what-if" }],
   ["dark mode", { kind: "action", id: "theme" }],
-  ["stop", { kind: "action", id: "play" }],
+  ["pause", { kind: "action", id: "play" }],
   ["undo", { kind: "action", id: "undo" }],
   ["send-request", { kind: "action", id: "send-request" }],
   ["Sizing an etcd cluster", { kind: "lesson", id: "22-why-odd", step: 1 }],
