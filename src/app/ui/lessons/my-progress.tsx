@@ -8,7 +8,7 @@ import { ModalDialog } from "../components/dialog";
 import { Table } from "../components/table";
 import { requestLesson } from "../store/lesson-request";
 import { closeLayer } from "../store/navigation";
-import { byCourse, findLesson, type CatalogLesson } from "./catalog";
+import { ALL_LESSONS, findLesson, lessonsOf } from "./catalog";
 import { lessonMessages } from "./messages";
 import { plainTextOf } from "./plain-text";
 import { PrintButton, Printout } from "./print-button";
@@ -17,12 +17,10 @@ import { clearProgress, useProgress, type Progress } from "./progress";
 /** With all lessons, this many questions fill the second page. */
 const MAX_PRINTED_QUESTIONS = 30;
 
-const catalog = (): readonly CatalogLesson[] => byCourse().flatMap(({ of }) => of);
-
 /** The lessons that were started or finished. A custom lesson is listed by its file's name. */
 export function progressRows({ done, records }: Progress): readonly (readonly string[])[] {
   const { countOf, progress } = learningMessages();
-  const builtIn = catalog().flatMap(({ id, lesson }) => {
+  const builtIn = lessonsOf(ALL_LESSONS).flatMap(({ id, lesson }) => {
     const record = own(records, id);
     if (record === undefined)
       return done.includes(id) ? [[lesson.title, progress.withoutDate, "–", "–", "–"]] : [];
@@ -47,7 +45,7 @@ interface MissedQuestion {
 
 /** The questions whose latest guess was wrong. */
 export const missedQuestions = ({ records }: Progress): readonly MissedQuestion[] =>
-  catalog().flatMap(({ id, lesson }) =>
+  lessonsOf(ALL_LESSONS).flatMap(({ id, lesson }) =>
     (own(records, id)?.steps ?? []).flatMap(({ guess, known }, step) => {
       const question = guess && !known ? lesson.steps[step]?.question : undefined;
       return question
@@ -150,7 +148,7 @@ export function MyProgress(): ReactNode {
   const rows = progressRows(progress);
   const missed = missedQuestions(progress);
   const { right, guesses, shown } = totalsOf(Object.values(progress.records).flatMap(({ steps }) => steps));
-  const finished = lessonsDone(progress.done.filter(findLesson).length, catalog().length);
+  const finished = lessonsDone(progress.done.filter(findLesson).length, lessonsOf(ALL_LESSONS).length);
   const summary = `${finished} · ${words.totals(right, guesses, shown)}`;
   const hasRows = rows.length > 0;
   return (

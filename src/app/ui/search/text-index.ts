@@ -42,7 +42,8 @@ export class TextIndex<Item> {
     this.#index = new MiniSearch({
       fields: ["name", "text"],
       tokenize,
-      // Queries consist of single stems, which are combined here.
+      // Queries consist of single stems, which are combined here. The text includes the name, so the name's own
+      // field only reports whether it matched.
       searchOptions: { tokenize: (stem) => [stem], boost: { name: 0.01 }, bm25: { k: 1.2, b: 0.5, d: 0 } },
     });
   }
