@@ -24,7 +24,7 @@ export function FollowUpQuestion({ step: { followUp } }: { readonly step: Step }
         className="scroll-mb-16"
         onToggle={({ currentTarget }) => currentTarget.scrollIntoView({ block: "nearest" })}
       >
-        <summary className="cursor-pointer py-1 text-mut">{reveal}</summary>
+        <summary className="cursor-pointer py-1 text-mut -outline-offset-2">{reveal}</summary>
         <LessonText text={followUp.answer} />
       </details>
     </div>
