@@ -1,4 +1,5 @@
 /** The names of a cluster's views, as used in URLs, lessons and classes. */
+import type { Component } from "./components";
 
 export const VIEWS = ["machines", "loops", "objects", "traffic", "sequence"] as const;
 export type ViewName = (typeof VIEWS)[number];
@@ -7,8 +8,37 @@ export type ViewName = (typeof VIEWS)[number];
 export const DEPTHS = ["decisions", "writes", "messages"] as const;
 export type Depth = (typeof DEPTHS)[number];
 
+/** The loops that a figure or a slide can choose. */
+export const LOOP_KINDS = [
+  "autoscaler",
+  "cronjob",
+  "deployment",
+  "replicaset",
+  "statefulset",
+  "daemonset",
+  "job",
+  "endpointslice",
+  "node",
+  "serviceaccount",
+  "scheduler",
+  "cloud",
+  "kubelet",
+  "kube-proxy",
+  "custom",
+] as const;
+
+/** Reduces the Loops view. A part that is not drawn still runs. */
+export interface DiagramParts {
+  /** The components to draw, besides the workers and their pods. Each keeps its place. Default: all. */
+  readonly parts?: readonly Component[] | undefined;
+  /** The parts that are highlighted while no caption is. */
+  readonly newParts?: readonly Component[] | undefined;
+  /** Default: all that concern the workload. */
+  readonly loops?: readonly (typeof LOOP_KINDS)[number][] | undefined;
+}
+
 /** The state that two pages must share to show the same view. */
-export interface ViewState {
+export interface ViewState extends DiagramParts {
   readonly view: ViewName;
   /** The namespace of the Objects and Traffic views; null follows the selection or the caption. */
   readonly namespace: string | null;

@@ -1,5 +1,6 @@
 /** A moment: one branch of a session up to an instant, and the view of it. Import this from lazy code only. */
 import { pathOfPlace, placeOfPath, type InsideState } from "../../../shared/contracts/components";
+import type { SlideQuestion, SlideText } from "../../../shared/contracts/slides";
 import type { ViewState } from "../../../shared/contracts/views";
 import { SeekCancelledError } from "../../worker/client/client";
 import { prepareSession, type PreparedSession } from "../../worker/client/prepared-session";
@@ -47,17 +48,35 @@ export interface MomentView extends MapDetails {
   readonly truth: boolean;
 }
 
+/** One press of a moment that plays. With neither `beat` nor `time`, it keeps the instant of the step before. */
+export interface MomentStep {
+  /** Shows the next beat with this key, after the step before. */
+  readonly beat?: string | undefined;
+  /** Shows this time, in virtual microseconds, without a beat. */
+  readonly time?: number | undefined;
+  /** Replaces these members of the moment's view, for this step only. */
+  readonly view?: Partial<MomentView> | undefined;
+  /** Replaces the caption. */
+  readonly text?: SlideText | undefined;
+}
+
 export interface Moment {
   readonly title: string;
   /** Speaker notes, as plain text. */
   readonly notes: string;
-  /** A saved session with one branch. It ends at `time`, except with a tour, whose later stops need the rest. */
+  /** A saved session with one branch. It ends at `time`, unless a tour or `plays` needs the rest. */
   readonly session: string;
   /** The displayed time, in virtual microseconds. */
   readonly time: number;
   readonly view: MomentView;
   /** A controller in an external moment runs only after the user agrees. */
   readonly origin: "own" | "external";
+  /** Displayed in the caption's place until the moment plays. */
+  readonly text?: SlideText | undefined;
+  /** Asked before the moment plays. Its last step names the correct answer. */
+  readonly question?: SlideQuestion | undefined;
+  /** The moment opens after `done` commands, and the rest of its session follows in steps: by default, every beat. */
+  readonly plays?: { readonly done: number; readonly steps?: readonly MomentStep[] | undefined } | undefined;
 }
 
 export function currentView(): MomentView {

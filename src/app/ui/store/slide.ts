@@ -1,0 +1,22 @@
+/** The displayed step of a deck, as the page and the export's frame draw it. */
+import { create } from "zustand";
+import type { SlideQuestion } from "../../../shared/contracts/slides";
+import type { CaptionText } from "../../i18n/captions";
+
+export interface Slide {
+  readonly title: string;
+  /** The moment's position in its deck, from 0. */
+  readonly index: number;
+  readonly count: number;
+  /** 0 as the moment opens. */
+  readonly step: number;
+  readonly stepCount: number;
+  /** The moment's or the step's own sentences. If null, the caption is that of the station, stop or beat. */
+  readonly caption: CaptionText | null;
+  readonly question: (SlideQuestion & { readonly state: "asked" | "playing" | "answered" }) | null;
+}
+
+export const useSlide = create<{ readonly slide: Slide | null }>()(() => ({ slide: null }));
+
+export const slideShown = (slide: Slide): void => useSlide.setState({ slide });
+export const slideClosed = (): void => useSlide.setState({ slide: null });
