@@ -18,6 +18,7 @@ export const embed: EmbedMessages = {
     service: "Endpoints eines Service",
     node: "Ausfall eines Nodes",
     all: "Alle",
+    shown: "Wie auf der Seite",
   },
   tooManyWorkers: (max) => `Eine Abbildung kann höchstens ${max} Worker haben. Wähle einen neuen Cluster.`,
   tooLong: "Diese Sitzung ist zu lang für eine Adresse. Wähle einen neuen Cluster.",
@@ -55,5 +56,5 @@ export const embed: EmbedMessages = {
   fixFirst: "Korrigiere zuerst die markierten Felder.",
   toClipboard: "HTML kopieren",
   denied: "Der Browser verweigert den Zugriff auf die Zwischenablage. Kopiere das markierte HTML von Hand.",
-  article: "Beispielartikel mit vier Abbildungen (Englisch)",
+  article: "Beispielartikel mit Abbildungen",
 };

@@ -40,6 +40,9 @@ export const figure: FigureMessages = {
       `„${value}“ braucht Beschriftung, Doppelpunkt und Aktion, etwa „Skalieren:scale web to 4“.`,
     "beside-session": (value) =>
       `Die Sitzung nach „#s=“ legt den Cluster bereits fest, daher kann „${value}“ nicht gelten.`,
+    "needs-loops": () =>
+      "Nur die Ansicht „loops“ hat Teile. Entferne diesen Parameter oder „view“ und „inside“.",
+    "not-drawn": (value) => `„${value}“ wird nicht gezeichnet. Ergänze es in „parts“.`,
     noMachine: (host) => `Der Cluster hat keine Maschine „${host}“.`,
     largeSession: (max) => `Eine Abbildung zeigt höchstens ${max} Worker.`,
   },

@@ -17,6 +17,7 @@ export const embed = {
     service: "A Service's endpoints",
     node: "A node failure",
     all: "All",
+    shown: "As on the page",
   },
   tooManyWorkers: (max: number) => `A figure can have at most ${max} workers. Choose a new cluster instead.`,
   tooLong: "This session is too long for an address. Choose a new cluster instead.",
@@ -54,7 +55,7 @@ export const embed = {
   fixFirst: "Correct the marked fields first.",
   toClipboard: "Copy HTML",
   denied: "The browser denied access to the clipboard. The HTML is selected, so you can copy it by hand.",
-  article: "Example article with four figures",
+  article: "Example article with figures",
 };
 
 export type EmbedMessages = typeof embed;

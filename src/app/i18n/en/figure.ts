@@ -41,6 +41,9 @@ export const figure = {
       `“${value}” needs a label, a colon and a move, as in “Scale to 4:scale web to 4”.`,
     "beside-session": (value: string): string =>
       `The session after “#s=” already defines the cluster, so “${value}” cannot apply.`,
+    "needs-loops": (): string =>
+      "Only the view “loops” has parts. Remove this parameter, or “view” and “inside”.",
+    "not-drawn": (value: string): string => `“${value}” is not drawn. Add it to “parts”.`,
     noMachine: (host: string): string => `The cluster has no machine “${host}”.`,
     largeSession: (max: number): string => `A figure can show at most ${max} workers.`,
   },

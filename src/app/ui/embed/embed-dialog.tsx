@@ -1,5 +1,6 @@
 /** Previews a figure of the current view, and copies its `<iframe>`. */
 import { useEffect, useRef, useState, type ReactNode } from "react";
+import { articleAddress } from "../../i18n/article-address";
 import { embedMessages } from "../../i18n/embed";
 import { persistenceMessages } from "../../i18n/persistence";
 import { text } from "../../i18n/text";
@@ -9,7 +10,7 @@ import { Button } from "../components/button";
 import { copyText } from "../components/copy-text";
 import { ModalDialog } from "../components/dialog";
 import { Field, Input, TextArea } from "../components/field";
-import { MAX_FIGURE_WORKERS, writeFigureAddress, type Figure } from "../figure/address";
+import { figureOfView, MAX_FIGURE_WORKERS, writeFigureAddress, type Figure } from "../figure/address";
 import { fragmentOf } from "../persistence/link";
 import { findSensitiveContent, type SensitiveContent } from "../persistence/sensitive-content";
 import { isLoopbackUrl } from "../store/address";
@@ -37,9 +38,12 @@ const FIRST_MOVE = "delete a pod of web";
 function initialFigure(): Figure {
   const { masters, workers, seed, cloud, controlPlane } = useCluster.getState().config;
   const inside = getLayer("inside")?.place;
+  const shown: Figure = inside
+    ? { inside }
+    : figureOfView({ ...useNavigation.getState().diagram, root: null });
   return {
-    ...(inside ? { inside } : { view: { ...useNavigation.getState().diagram, root: null } }),
-    loops: LOOP_CHOICES.deployment,
+    ...shown,
+    loops: shown.loops ?? LOOP_CHOICES.deployment,
     masters: MASTER_COUNTS.includes(masters) ? masters : 1,
     workers: Math.max(controlPlane === "shared" ? 0 : 1, Math.min(workers, MAX_FIGURE_WORKERS)),
     seed: seed === DEFAULT_CONFIG.seed ? undefined : seed,
@@ -109,7 +113,7 @@ function Code({ html, placeholder }: CodeProps): ReactNode {
         />
       </Field>
       <div className="flex flex-wrap items-center gap-2.5">
-        <a className="mr-auto underline" href="article.html" target="_blank" rel="noopener" hrefLang="en">
+        <a className="mr-auto underline" href={articleAddress()} target="_blank" rel="noopener">
           {words.article}
         </a>
         <span role="status">{isCopied && persistenceMessages().copied}</span>
@@ -160,8 +164,15 @@ export function EmbedDialog(): ReactNode {
   const place = getLayer("inside")?.place;
   const { buttons = [] } = figure;
   const valid = buttons.filter((button) => buttonProblem(button) === undefined);
-  const loops = figure.view?.view === "loops" ? figure.loops : undefined;
-  const query = writeFigureAddress({ ...figure, loops, buttons: valid, session: session?.fragment });
+  const { loops, parts, newParts }: Figure = figure.view?.view === "loops" ? figure : {};
+  const query = writeFigureAddress({
+    ...figure,
+    loops,
+    parts,
+    newParts,
+    buttons: valid,
+    session: session?.fragment,
+  });
   const here = location.origin + location.pathname;
   const needsHost = isLoopbackUrl(here) || followsClass();
   const page = needsHost ? pageAddressOf(host.trim()) : here;
@@ -169,7 +180,7 @@ export function EmbedDialog(): ReactNode {
   const isComplete = page !== undefined && valid.length === buttons.length && !problem;
   const chooseSession = (isOn: boolean): void => {
     // The session's workload may involve other loops.
-    change({ loops: isOn ? undefined : LOOP_CHOICES.deployment });
+    change({ loops: useNavigation.getState().diagram.loops ?? (isOn ? undefined : LOOP_CHOICES.deployment) });
     if (isOn) attempt(text.top.embed, linkSession().then(setSession));
     else setSession(undefined);
   };

@@ -7,6 +7,7 @@ import { text } from "../../i18n/text";
 import { Field, Select } from "../components/field";
 import { MAX_FIGURE_WORKERS, type Figure } from "../figure/address";
 import { MASTER_COUNTS } from "../store/build-address";
+import { useNavigation } from "../store/navigation";
 
 interface ChoiceProps<Value> {
   readonly label: string;
@@ -46,12 +47,14 @@ export const LOOP_CHOICES = {
 
 function LoopsChoice({ figure, onChange }: Pick<FigureFieldsProps, "figure" | "onChange">): ReactNode {
   const { loops: label, loopChoices } = embedMessages();
+  const shown = useNavigation(({ diagram }) => diagram.loops);
   const names = ["replicaset", "deployment", "service", "node"] as const;
   return (
     <Choice<Figure["loops"]>
       label={label}
       value={figure.loops}
       options={[
+        ...(shown ? [[shown, loopChoices.shown] as const] : []),
         ...names.map((name) => [LOOP_CHOICES[name], loopChoices[name]] as const),
         [undefined, loopChoices.all],
       ]}

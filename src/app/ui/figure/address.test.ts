@@ -2,7 +2,14 @@ import { describe, expect, it } from "vitest";
 import { DEFAULT_VIEW } from "../../../shared/contracts/views";
 import { fc } from "../../../testing/harness/property";
 import { normalizeAddress } from "../store/normalize-address";
-import { FigureAddressError, parseFigureAddress, writeFigureAddress, type Figure } from "./address";
+import {
+  FigureAddressError,
+  figureOfView,
+  parseFigureAddress,
+  viewOfFigure,
+  writeFigureAddress,
+  type Figure,
+} from "./address";
 
 function parse(address: string): Figure | FigureAddressError {
   const { search, hash } = new URL(normalizeAddress(new URL(address, "https://example.org/").href));
@@ -47,6 +54,33 @@ describe("a figure's address", () => {
   ])("round-trips the layout %j, and omits it beside a session", (figure) => {
     expect(parse(writeFigureAddress(figure))).toMatchObject(figure);
     expect(writeFigureAddress({ ...figure, session: "#s=1.abc" })).toBe("?figure#s=1.abc");
+  });
+
+  it.each<Figure>([
+    { parts: [] },
+    { parts: ["kube-apiserver", "etcd"], newParts: ["etcd"] },
+    { newParts: ["kubelet"] },
+  ])("round-trips %j, and shows it in Loops also beside a linked view", (figure) => {
+    expect(parse(writeFigureAddress(figure))).toMatchObject(figure);
+    expect(viewOfFigure(figure, DEFAULT_VIEW)).toMatchObject({ ...figure, view: "loops" });
+  });
+
+  it.each([
+    ["parts=etcd,scheduler", "parts", "scheduler", "choice"],
+    ["newParts=constructor", "newParts", "constructor", "choice"],
+    ["parts=&newParts=etcd", "newParts", "etcd", "not-drawn"],
+    ["view=machines&parts=etcd", "parts", "etcd", "needs-loops"],
+    ["inside=etcd&newParts=etcd", "newParts", "etcd", "needs-loops"],
+  ])("names the mistake in %s", (query, parameter, value, kind) => {
+    expect(parse(`?figure&${query}`)).toMatchObject({ parameter, value, problem: { kind } });
+  });
+
+  it.each([
+    ["loops", "?figure&view=loops&parts=etcd&newParts=etcd"],
+    ["machines", "?figure&view=machines"],
+  ] as const)("carries only the parts that the view %s draws", (view, address) => {
+    const figure = figureOfView({ ...DEFAULT_VIEW, view, parts: ["etcd"], newParts: ["etcd", "kubelet"] });
+    expect(writeFigureAddress(figure)).toBe(address);
   });
 
   it("writes a session instead of the cluster's parameters", () => {

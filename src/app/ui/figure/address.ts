@@ -1,7 +1,20 @@
 /** Parses and writes a figure's address. Unlike the app's, it is strict: its author must notice a mistake. */
-import type { LoopKind } from "../../../scene/loops/types";
-import { pathOfPlace, placeOfPath, type InsidePlace } from "../../../shared/contracts/components";
-import { DEFAULT_VIEW, pathOfView, viewOfPath, VIEWS, type ViewState } from "../../../shared/contracts/views";
+import {
+  COMPONENTS,
+  isComponent,
+  pathOfPlace,
+  placeOfPath,
+  type InsidePlace,
+} from "../../../shared/contracts/components";
+import {
+  DEFAULT_VIEW,
+  LOOP_KINDS,
+  pathOfView,
+  viewOfPath,
+  VIEWS,
+  type DiagramParts,
+  type ViewState,
+} from "../../../shared/contracts/views";
 import type { Language } from "../../i18n/text";
 import { readMoves, type Move } from "../../lessons/format/move";
 import { nearest } from "../../lessons/format/nearest";
@@ -26,7 +39,7 @@ export interface FigureButton {
 }
 
 /** The content of an address. An absent member has its default. */
-export interface Figure {
+export interface Figure extends DiagramParts {
   readonly view?: ViewState | undefined;
   readonly inside?: InsidePlace | undefined;
   readonly theme?: Theme | undefined;
@@ -36,7 +49,6 @@ export interface Figure {
   readonly seed?: number | undefined;
   readonly cloud?: boolean | undefined;
   readonly controlPlane?: ControlPlaneMode | undefined;
-  readonly loops?: readonly LoopKind[] | undefined;
   readonly setup?: readonly string[] | undefined;
   readonly buttons?: readonly FigureButton[] | undefined;
   readonly play?: readonly string[] | undefined;
@@ -46,13 +58,25 @@ export interface Figure {
 
 export const DEFAULT_FIGURE_VIEW: ViewState = { ...DEFAULT_VIEW, view: "loops" };
 
+/** The view that a figure shows. @param linked the view of its linked session */
+export function viewOfFigure({ view, loops, parts, newParts }: Figure, linked?: ViewState): ViewState {
+  const fallback = parts || newParts ? undefined : linked;
+  return { ...(view ?? fallback ?? DEFAULT_FIGURE_VIEW), loops, parts, newParts };
+}
+
+/** The inverse of `viewOfFigure`. Only Loops has parts, and only a drawn part can be new. */
+export function figureOfView({ loops, parts, newParts, ...view }: ViewState): Figure {
+  if (view.view !== "loops") return { view };
+  return { view, loops, parts, newParts: newParts?.filter((part) => parts?.includes(part) ?? true) };
+}
+
 export type FigureProblem =
   /** `near` is a suggestion, or "". */
   | { readonly kind: "unknown-parameter" | "move"; readonly near: string }
   | { readonly kind: "choice"; readonly choices: readonly string[] }
   | { readonly kind: "range" | "too-many"; readonly max: number }
   | { readonly kind: "conflict"; readonly field: ControlPlaneConflict }
-  | { readonly kind: "place" | "button" | "beside-session" };
+  | { readonly kind: "place" | "button" | "beside-session" | "needs-loops" | "not-drawn" };
 
 export class FigureAddressError extends Error {
   readonly parameter: string;
@@ -67,26 +91,10 @@ export class FigureAddressError extends Error {
   }
 }
 
-const LOOP_KINDS = [
-  "autoscaler",
-  "cronjob",
-  "deployment",
-  "replicaset",
-  "statefulset",
-  "daemonset",
-  "job",
-  "endpointslice",
-  "node",
-  "serviceaccount",
-  "scheduler",
-  "cloud",
-  "kubelet",
-  "kube-proxy",
-  "custom",
-] as const satisfies readonly LoopKind[];
+const PARTS = Object.keys(COMPONENTS).filter(isComponent);
 
 const CLUSTER_PARAMS = ["masters", "workers", "seed", "cloud", "controlPlane"] as const;
-const SINGLE_PARAMS = ["view", "inside", "loops", "theme", "lang", ...CLUSTER_PARAMS];
+const SINGLE_PARAMS = ["view", "inside", "loops", "parts", "newParts", "theme", "lang", ...CLUSTER_PARAMS];
 const PARAMS = ["figure", ...SINGLE_PARAMS, "setup", "button", "play"];
 /** The app's parameters, from which an author would expect an effect. */
 const APP_PARAMS = new Set([...LESSON_PARAMS, "assign", "build", "controller", "present"]);
@@ -125,6 +133,9 @@ function buttonOf(text: string): FigureButton {
 const choiceOf = <Choice extends string>(name: string, text: string, choices: readonly Choice[]): Choice =>
   choices.find((choice) => choice === text) ?? reject(name, text, { kind: "choice", choices });
 
+const choicesOf = <Choice extends string>(name: string, text: string, choices: readonly Choice[]): Choice[] =>
+  text.split(",").map((item) => choiceOf(name, item.trim(), choices));
+
 const integerOf = (name: string, text: string, max: number): number =>
   /^\d+$/.test(text) && Number(text) <= max ? Number(text) : reject(name, text, { kind: "range", max });
 
@@ -155,11 +166,24 @@ function figureOf(params: URLSearchParams, hash: string): Figure {
     const text = params.get(name);
     return text === null ? undefined : parse(text);
   };
+  const view = read(
+    "view",
+    (text) => viewOfPath(text) ?? reject("view", text, { kind: "choice", choices: VIEWS }),
+  );
+  const readParts = (name: string): Figure["parts"] =>
+    read(name, (text) => {
+      if (params.has("inside") || (view && view.view !== "loops"))
+        reject(name, text, { kind: "needs-loops" });
+      return text.trim() === "" ? [] : choicesOf(name, text, PARTS);
+    });
+  const parts = readParts("parts");
+  const newParts = readParts("newParts");
+  const hidden = parts && newParts?.find((part) => !parts.includes(part));
+  if (hidden) reject("newParts", hidden, { kind: "not-drawn" });
   return {
-    view: read(
-      "view",
-      (text) => viewOfPath(text) ?? reject("view", text, { kind: "choice", choices: VIEWS }),
-    ),
+    view,
+    parts,
+    newParts,
     inside: read("inside", (text) => placeOfPath(text) ?? reject("inside", text, { kind: "place" })),
     theme: read("theme", (text) => choiceOf<Theme>("theme", text, ["light", "dark"])),
     lang: read("lang", (text) => choiceOf<Language>("lang", text, ["en", "de"])),
@@ -168,7 +192,7 @@ function figureOf(params: URLSearchParams, hash: string): Figure {
     seed: read("seed", (text) => integerOf("seed", text, MAX_SEED)),
     cloud: read("cloud", (text) => choiceOf("cloud", text, ["true", "false"]) === "true"),
     controlPlane: read("controlPlane", (text) => choiceOf("controlPlane", text, CONTROL_PLANE_MODES)),
-    loops: read("loops", (text) => text.split(",").map((kind) => choiceOf("loops", kind.trim(), LOOP_KINDS))),
+    loops: read("loops", (text) => choicesOf("loops", text, LOOP_KINDS)),
     setup: params.getAll("setup").map((text) => checkedMove("setup", text)),
     buttons: params.getAll("button").map(buttonOf),
     play: params.getAll("play").map((text) => checkedMove("play", text)),
@@ -201,6 +225,8 @@ export function writeFigureAddress(figure: Figure): string {
     ["view", view && pathOfView(view)],
     ["inside", inside && pathOfPlace(inside)],
     ["loops", loops?.join(",") || undefined],
+    ["parts", figure.parts?.join(",")],
+    ["newParts", figure.newParts?.join(",") || undefined],
     ...(session ? [] : CLUSTER_PARAMS.map((name) => [name, figure[name]] as const)),
     ["theme", theme],
     ["lang", lang],

@@ -14,6 +14,8 @@ export interface FigureState {
   /** `waiting`: not visible yet, so there is no worker. `stopped`: only Open remains. */
   readonly phase: "waiting" | "starting" | "ready" | "resetting" | "stopped";
   readonly isVisible: boolean;
+  /** The parent page has asked for the cluster to start off screen. */
+  readonly isPreloading: boolean;
   readonly mode: PlaybackMode;
   /** The number of requested captions that have not appeared yet. */
   readonly pendingSteps: number;
@@ -31,6 +33,7 @@ export interface FigureState {
 export const useFigure = create<FigureState>()(() => ({
   phase: "waiting",
   isVisible: false,
+  isPreloading: false,
   mode: "playing",
   pendingSteps: 0,
   start: null,
@@ -48,6 +51,7 @@ function update(changes: Partial<FigureState>): void {
 }
 
 export const visibilityChanged = (isVisible: boolean): void => set({ isVisible });
+export const preloadRequested = (): void => set({ isPreloading: true });
 export const startupBegan = (): void => update({ phase: "starting" });
 export const startReached = (start: Instant): void => update({ phase: "ready", start });
 export const resetBegan = (): void =>

@@ -18,7 +18,7 @@ import { openSession, restartWorker } from "../store/session-startup";
 import { send } from "../store/session-transport";
 import { branchAtViewedInstant, goTo, lookAtTime, returnToPresent } from "../playback/time-navigation";
 import { sendToWorker } from "../store/worker-connection";
-import { DEFAULT_FIGURE_VIEW, MAX_FIGURE_WORKERS, movesOf, type Figure, type FigureButton } from "./address";
+import { MAX_FIGURE_WORKERS, movesOf, viewOfFigure, type Figure, type FigureButton } from "./address";
 import { reasonToSkipAll, runUntilFailure } from "./figure-moves";
 import {
   buttonFinished,
@@ -84,8 +84,8 @@ async function openLinkedSession(figure: Figure, link: string): Promise<void> {
     throw new Error(figureMessages().address.largeSession(MAX_FIGURE_WORKERS));
   if (view.at !== undefined) lookAtTime(view.at);
   await branchAtViewedInstant();
-  updateDiagram(figure.view ?? view.diagram ?? DEFAULT_FIGURE_VIEW);
-  const place = figure.inside ?? (figure.view ? undefined : view.inside);
+  updateDiagram(viewOfFigure(figure, view.diagram));
+  const place = figure.inside ?? (figure.view || figure.parts || figure.newParts ? undefined : view.inside);
   if (place) lookInside(place);
 }
 
@@ -127,14 +127,14 @@ function awaitActionsInside(since: number): void {
   if (place && !place.pod) lookInside({ ...place, since });
 }
 
-/** Starts the cluster when the figure first becomes visible. */
+/** Starts the cluster when the figure first becomes visible, or the parent page preloads it. */
 export async function runFigure(figure: Figure): Promise<void> {
   const script = allMoves("play", figure.play);
   if (script.length > 0 && prefersReducedMotion()) modeChosen("paused");
-  updateDiagram(figure.view ?? DEFAULT_FIGURE_VIEW);
+  updateDiagram(viewOfFigure(figure));
   installPlayback();
   stopWhenBlocked();
-  await waitUntil(() => useFigure.getState().isVisible);
+  await waitUntil(() => useFigure.getState().isVisible || useFigure.getState().isPreloading);
   startupBegan();
   const isCurrent = currentRun();
   try {

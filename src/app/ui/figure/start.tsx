@@ -6,7 +6,7 @@ import { initLanguage } from "../actions/language";
 import { applyTheme } from "../store/ui-store";
 import { FigureAddressError, parseFigureAddress } from "./address";
 import { FigurePage } from "./figure-page";
-import { figureStopped, modeChosen, visibilityChanged } from "./figure-store";
+import { figureStopped, modeChosen, preloadRequested, visibilityChanged } from "./figure-store";
 import { stepFigure } from "./playback";
 import { resetFigure, runFigure } from "./player";
 import { text } from "../../i18n/text";
@@ -17,6 +17,7 @@ const COMMANDS: ReadonlyMap<unknown, () => void> = new Map([
   ["pause", () => modeChosen("paused")],
   ["play", () => modeChosen("playing")],
   ["reset", resetFigure],
+  ["preload", preloadRequested],
 ]);
 
 /** Any origin may send these commands, since they reveal nothing and do no more than the figure's own buttons. */
