@@ -15,6 +15,8 @@ export interface Board {
   readonly why: string;
   /** Undefined before the task starts, and for steps without goals. */
   readonly goals?: Goals;
+  /** The question is that of a deck's slide, which has no task and no explanation. */
+  readonly isSlide?: true;
 }
 
 /** The goals of a step. A device that works independently evaluates them on its own cluster. */

@@ -31,7 +31,7 @@ import { PresenterMenu, TopBar } from "./top-bar";
 import { UnresponsiveNote } from "./unresponsive-note";
 import { useKeys } from "./use-keys";
 import { ViewBar } from "./view-bar";
-import { CurrentView } from "./views";
+import { CurrentView, SlideFrame } from "./views";
 import { SeekProgress } from "./seek-progress";
 
 const Inspector = lazyComponent(() => import("../inspector/inspector").then((m) => m.Inspector));
@@ -169,6 +169,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const browsing = useIsOpen("browser");
   const isPanelOpen = useNavigation((state) => PANELS.some((name) => hasLayer(state, name)));
   const present = useUi((state) => state.present);
+  const isSlide = present && showsMoment;
   const isInside = view === "inside";
   const writing = sidePanel === "controller";
   const showsResults = Boolean(results) && view !== "what-if";
@@ -191,6 +192,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
     <div
       className="flex h-full flex-col"
       data-present={present || undefined}
+      data-slide={isSlide || undefined}
       data-touring={(touring && !isInside) || undefined}
       data-small={small || undefined}
       data-stage-hidden={view === "terminal" || undefined}
@@ -207,6 +209,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
       </button>
       {!present && !embedded && (top ?? <TopBar forcedList={enlarged} small={small} />)}
       {showsMoment && part(<DeckBar />)}
+      {isSlide && part(<SlideFrame />)}
       <div className="work">
         {writing && overlay(<ControllerPane />)}
         <div className="relative flex min-w-0 flex-1 flex-col">

@@ -57,13 +57,16 @@ function Answers({
 /** Announces changes to screen readers. */
 function Announcement({ board }: { readonly board: Board }): ReactNode {
   const shown = useStudent(({ tally }) => tally !== null && tally.question === board.question?.id);
-  const { questionNews, answeredNews, task, why } = classroomMessages();
+  const { questionNews, answeredNews, task, why, right } = classroomMessages();
   const { phase, question } = board;
+  const solution = board.isSlide
+    ? `${right}: ${question?.answers[question.right ?? -1]}`
+    : `${why}: ${board.why}`;
   const news =
     phase === "why"
-      ? `${why}: ${board.why}`
+      ? solution
       : phase === "work"
-        ? `${task}: ${board.task}`
+        ? board.task && `${task}: ${board.task}`
         : shown
           ? answeredNews
           : question

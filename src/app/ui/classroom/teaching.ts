@@ -63,6 +63,14 @@ export function beginCounting(): void {
       syncQuestion();
       // The next phase shows what the students chose to break.
     } else if (board?.question?.breaks && board.phase !== before.board?.phase) showAnswers();
+    // A teacher with only a clicker cannot press "Show answers".
+    else if (
+      board?.isSlide &&
+      board !== before.board &&
+      board.phase === "why" &&
+      useTeaching.getState().answered > 0
+    )
+      showAnswers();
   });
   setInterval(count, COUNT_INTERVAL_MS);
 }

@@ -75,7 +75,7 @@ function SpeakerNotes(): ReactNode {
   const board = useConsoleStore((state) => state.board);
   const speakerNotes = useConsoleStore((state) => state.stageState?.say ?? "");
   const { speakerNotes: title, phases, untaught } = consoleMessages();
-  if (board === null)
+  if (board === null || board.isSlide)
     return (
       <Section title={title}>
         {/* A deck's notes are plain text. */}

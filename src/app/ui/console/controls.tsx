@@ -97,7 +97,7 @@ export function Controls(): ReactNode {
         {...off}
         onClick={commandHandler("blackout")}
       />
-      {phase && (
+      {phase && !inDeck && (
         <>
           <Control
             icon={WandSparkles}

@@ -1,49 +1,86 @@
-/** The bar above a moment: its position and title, and the buttons that step, reset and leave. */
+/** The bar above a moment, with the buttons that step, reset and leave. A slide draws the title itself. */
 import { ChevronLeft, ChevronRight, RotateCcw } from "lucide-react";
-import type { ReactNode } from "react";
+import { useEffect, useState, type ReactNode } from "react";
 import { deckMessages } from "../../i18n/deck";
 import { attempt } from "../actions/requests";
 import { Bar } from "../components/bar";
 import { Button } from "../components/button";
+import { step } from "../playback/tracks";
+import { useSlide } from "../store/slide";
+import { useUi } from "../store/ui-store";
 import { goBy, leaveDeck, resetMoment, usePresentation } from "./presentation";
-import "./deck.css";
+import { useControlsOnActivity } from "./use-controls";
+import { startVoting } from "./voting";
+
+/** A quicker switch shows no progress. */
+const PROGRESS_DELAY_MS = 300;
+
+function OpeningProgress(): ReactNode {
+  const [isShown, setShown] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setShown(true), PROGRESS_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  return (
+    isShown && (
+      <label className="flex min-w-0 items-center gap-2 text-mut">
+        <span className="max-md:sr-only">{deckMessages().opening}</span>
+        <progress className="w-[2.2em] animate-pulse" />
+      </label>
+    )
+  );
+}
 
 export function DeckBar(): ReactNode {
   const words = deckMessages();
   const { shown, moments, isNextReady, isSwitching } = usePresentation();
+  const slide = useSlide((state) => state.slide);
+  const present = useUi((state) => state.present);
+  useControlsOnActivity();
+  useEffect(() => (present ? startVoting() : undefined), [present]);
   if (!shown) return null;
   const index = moments.findIndex(({ id }) => id === shown.id);
   const { title } = moments[index] ?? shown;
+  const isLast = index === moments.length - 1;
+  const isEnd = isLast && slide?.index === index && slide.step >= slide.stepCount - 1;
+  // While presenting, the arrows act like a clicker. While editing, they go from moment to moment.
+  const { previous, next } = present ? words.slide : words;
+  const move = (by: 1 | -1): void => void (present ? step(by) : goBy(by));
   return (
     <Bar
       as="nav"
-      className="deck-bar"
+      className={present ? "" : "border-b border-line py-1 max-sm:flex-wrap"}
       aria-label={words.title}
       data-moment={index}
+      data-slide-step={slide?.step}
       data-next-ready={isNextReady || undefined}
+      data-end={isEnd || undefined}
     >
-      <h2 aria-live="polite" aria-atomic title={title}>
-        <span>{words.position(index + 1, moments.length)}</span> {title}
-      </h2>
-      {isSwitching && <progress aria-label={words.opening} />}
-      <Button icon label={words.previous} aria-disabled={index <= 0} onClick={() => void goBy(-1)}>
-        <ChevronLeft size="1.2em" />
-      </Button>
-      <Button
-        icon
-        label={words.next}
-        aria-disabled={index === moments.length - 1}
-        onClick={() => void goBy(1)}
+      <h2
+        className={present ? "sr-only" : "min-w-0 flex-auto truncate text-[1.1em] font-semibold"}
+        aria-live="polite"
+        aria-atomic
+        title={title}
       >
-        <ChevronRight size="1.2em" />
-      </Button>
-      <Button title={words.resetHint} onClick={() => attempt(words.reset, resetMoment())}>
-        <RotateCcw size="1em" aria-hidden />
-        {words.reset}
-      </Button>
-      <Button title={words.leaveHint} onClick={() => attempt(words.leave, leaveDeck())}>
-        {words.leave}
-      </Button>
+        <span className="mr-[0.5em] font-normal text-mut">{words.position(index + 1, moments.length)}</span>{" "}
+        {title}
+      </h2>
+      {isSwitching && <OpeningProgress />}
+      <div className="flex flex-none items-center gap-1" data-slide-controls>
+        <Button icon label={previous} aria-disabled={!present && index <= 0} onClick={() => move(-1)}>
+          <ChevronLeft size="1.2em" />
+        </Button>
+        <Button icon label={next} aria-disabled={!present && isLast} onClick={() => move(1)}>
+          <ChevronRight size="1.2em" />
+        </Button>
+        <Button title={words.resetHint} onClick={() => attempt(words.reset, resetMoment())}>
+          <RotateCcw size="1em" aria-hidden />
+          {words.reset}
+        </Button>
+        <Button title={words.leaveHint} onClick={() => attempt(words.leave, leaveDeck())}>
+          {words.leave}
+        </Button>
+      </div>
     </Bar>
   );
 }

@@ -36,7 +36,7 @@ export function useWalk(
   useEffect(() => (isHeld ? claimClock({ held: true }) : undefined), [isHeld]);
 
   // A lesson pauses at its goal, and explains the round's result.
-  const isSolved = useBoard(({ board }) => board?.phase === "why");
+  const isSolved = useBoard(({ board }) => board?.phase === "why" && !board.isSlide);
   const showsResult = isSolved && !plays && !isLed && requested.round === undefined;
   const evidenceAt = walk.steps.findIndex(({ id }) => id === evidence);
   const resultAt = evidenceAt < 0 ? walk.steps.length : evidenceAt;

@@ -6,8 +6,9 @@ import { styleVars } from "../components/style-vars";
 import { sequenceMessages } from "../../i18n/sequence";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { updateDiagram, useNavigation } from "../store/navigation";
+import { useIsOnSlide } from "../store/on-slide";
 import { LaneHeaders } from "./heads";
-import { HEADER_HEIGHT, layoutOf, topOfRow, type Layout, type Section } from "./layout";
+import { HEADER_HEIGHT, layoutOf, scaleToFit, topOfRow, type Layout, type Section } from "./layout";
 import { Legend } from "./legend";
 import { SequenceRow, type RowState } from "./row";
 import { useViewport, type Viewport } from "./use-viewport";
@@ -90,6 +91,17 @@ function timeAt({ rows, began, depth }: SequenceView, index: number): string {
   return own === (before || earlier) ? "" : own;
 }
 
+/** On a slide, the em is scaled so that the whole diagram fills the viewport. */
+function useScaledViewport(ref: RefObject<HTMLElement | null>, { lanes, rows }: SequenceView): Viewport {
+  const { width, height, top, em } = useViewport(ref);
+  const isOnSlide = useIsOnSlide();
+  const scale = useMemo(
+    () => (isOnSlide ? scaleToFit(lanes, rows, { width, height }) : 1),
+    [isOnSlide, lanes, rows, width, height],
+  );
+  return { width: width / scale, height: height / scale, top: top / scale, em: em * scale };
+}
+
 interface Scrolling extends Viewport {
   readonly layout: Layout;
   /** When viewing the past, the last row at or before that instant. */
@@ -102,7 +114,7 @@ function useScrolling(
   current: number | undefined,
 ): Scrolling {
   const { rows, lanes } = view;
-  const viewport = useViewport(ref);
+  const viewport = useScaledViewport(ref, view);
   const { width, height, top } = viewport;
   const layout = useMemo(() => layoutOf(lanes, rows, { width, height }), [lanes, rows, width, height]);
   const reached = useCluster(({ looking }) =>
@@ -154,7 +166,10 @@ export function Chart({ view, current, onOpen }: ChartProps): ReactNode {
       role="presentation"
       onKeyDown={(event) => move(event, current, rows.length)}
     >
-      <div style={styleVars(sizes)} data-roomy={layout.rowHeight > 2.4 && layout.times > 0}>
+      <div
+        style={{ ...styleVars(sizes), fontSize: em || undefined }}
+        data-roomy={layout.rowHeight > 2.4 && layout.times > 0}
+      >
         {drawn.map(({ section, shown }) => (
           <div
             key={section.start}

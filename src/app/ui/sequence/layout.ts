@@ -110,6 +110,20 @@ export function layoutOf(lanes: readonly Lane[], rows: readonly Row[], size: Siz
   return { sections, rowHeight, times, width: size.width, height: top };
 }
 
+/** The range of a slide's text size, in percent. Smaller text would be illegible, so a longer diagram scrolls. */
+const SLIDE_SCALE = { max: 140, min: 70, step: 2 };
+
+/** The largest scale at which the diagram is one section that needs no scrolling, or 1 if there is none. */
+export function scaleToFit(lanes: readonly Lane[], rows: readonly Row[], { width, height }: Size): number {
+  for (let percent = SLIDE_SCALE.max; percent >= SLIDE_SCALE.min; percent -= SLIDE_SCALE.step) {
+    const scale = percent / 100;
+    if (rows.length * ROW.min * scale > height) continue;
+    const layout = layoutOf(lanes, rows, { width: width / scale, height: height / scale });
+    if (layout.sections.length === 1 && layout.height * scale <= height) return scale;
+  }
+  return 1;
+}
+
 export function topOfRow({ sections, rowHeight }: Layout, row: number): number {
   const { top = 0, start = 0 } = sections.findLast((section) => section.start <= row) ?? {};
   return top + HEADER_HEIGHT + (row - start) * rowHeight;

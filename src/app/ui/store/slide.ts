@@ -11,6 +11,8 @@ export interface Slide {
   /** 0 as the moment opens. */
   readonly step: number;
   readonly stepCount: number;
+  /** Virtual microseconds since the step before. */
+  readonly elapsed?: number;
   /** The moment's or the step's own sentences. If null, the caption is that of the station, stop or beat. */
   readonly caption: CaptionText | null;
   readonly question: (SlideQuestion & { readonly state: "asked" | "playing" | "answered" }) | null;

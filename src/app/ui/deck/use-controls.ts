@@ -1,0 +1,43 @@
+import { useEffect } from "react";
+import { onAction } from "../store/on-action";
+import { usePresentation } from "./presentation";
+
+const SHOWN_MS = 3000;
+const CONTROLS = ":is(.transport, .view-bar, .offers, [data-slide-controls]):hover";
+
+/** Shows a slide's controls for a while after the pointer moves, the screen is touched, or the teacher acts. */
+export function useControlsOnActivity(): void {
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const mark = (isShown: boolean): void => {
+      clearTimeout(timer);
+      document.body.toggleAttribute("data-shows-controls", isShown);
+    };
+    const show = (): void => {
+      mark(true);
+      timer = setTimeout(() => {
+        if (matchMedia("(hover: hover)").matches && document.querySelector(CONTROLS)) show();
+        else mark(false);
+      }, SHOWN_MS);
+    };
+    const listeners = new AbortController();
+    const options = { signal: listeners.signal, capture: true };
+    addEventListener("pointermove", ({ pointerType }) => pointerType !== "touch" && show(), options);
+    // Not on `pointerdown`: the same touch would then click a control that it has only just revealed.
+    addEventListener(
+      "click",
+      ({ target }) => {
+        const isPhoneStep = target instanceof Element && target.closest("[data-small] [data-moment]");
+        if (isPhoneStep) mark(false);
+        else show();
+      },
+      options,
+    );
+    const unsubscribe = onAction(() => usePresentation.getState().isSwitching || show());
+    return () => {
+      listeners.abort();
+      unsubscribe();
+      mark(false);
+    };
+  }, []);
+}
