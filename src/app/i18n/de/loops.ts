@@ -11,6 +11,9 @@ const pods = (desired: number, observed: number): readonly string[] => [
 export const loops: LoopsMessages = {
   controlPlane: "Control Plane",
   runByProvider: "vom Cloud-Anbieter betrieben",
+  noControlPlane: "Etwas muss sie verwalten.",
+  newPart: "Neu in diesem Diagramm",
+  titles: { manager: "Controller-Manager", scheduler: "Scheduler", cloud: "Cloud-Controller" },
   runsOn: "läuft auf",
   onlyPath: "der einzige Weg zu etcd",
   unreachable: "keine Antwort",

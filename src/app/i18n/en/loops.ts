@@ -48,6 +48,9 @@ const byKind: Record<keyof typeof numbers, Numbers> = numbers;
 export const loops = {
   controlPlane: "Control plane",
   runByProvider: "run by the cloud provider",
+  noControlPlane: "Something has to manage them.",
+  newPart: "New in this diagram",
+  titles: { manager: "Controller manager", scheduler: "Scheduler", cloud: "Cloud controller" },
   runsOn: "runs on",
   onlyPath: "the only path to etcd",
   unreachable: "does not respond",

@@ -155,7 +155,7 @@ export function FigurePage({ figure }: FigureProps): ReactNode {
   const hasOwnCaption = place !== undefined && !place.pod;
   return (
     <main className="figure" data-figure-state={phase} data-figure-mode={mode} data-figure-view={view}>
-      {isDrawn && <Picture loops={figure.loops} captionSlot={captionSlot} />}
+      {isDrawn && <Picture captionSlot={captionSlot} />}
       {phase === "starting" && <Loading />}
       {error && <ErrorMessage error={error} isFatal={phase === "stopped"} />}
       {phase !== "stopped" && (

@@ -39,11 +39,11 @@ function View(): ReactNode {
   );
 }
 
-export function Picture({ loops, captionSlot }: FigurePicture): ReactNode {
+export function Picture({ captionSlot }: FigurePicture): ReactNode {
   const [size, observe] = useSize();
   const place = useLayer("inside")?.place;
   const view = useNavigation(({ diagram }) => diagram.view);
-  const context = useMemo(() => ({ loops, captionSlot }), [loops, captionSlot]);
+  const context = useMemo(() => ({ captionSlot }), [captionSlot]);
   const fit = size && size.w > 0 && size.h > 0 ? fitView(place ? "inside" : view, size) : undefined;
   return (
     <div ref={observe} className="figure-picture" role="img" aria-label={figureMessages().picture}>

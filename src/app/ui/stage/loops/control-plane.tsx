@@ -1,4 +1,4 @@
-/** The masters' chips, the API server and the controller manager's card. */
+/** The control plane's frame, the masters' chips, the API server and the controller manager's card. */
 import { clsx } from "clsx";
 import { Lock, Power } from "lucide-react";
 import type { ReactNode } from "react";
@@ -15,28 +15,44 @@ import { entityMark } from "../../store/entity-mark";
 import { useHidesMasters } from "../../store/map-details";
 import { isRunning } from "../cards/host-card";
 import { transitionText } from "../cards/process-attributes";
-import { styleOf } from "../layout/geometry";
+import { rect, right, styleOf, type Rect } from "../layout/geometry";
 import { useTruth } from "../use-scene";
-import { isInManager, MANAGER, type LoopsLayout } from "./layout";
+import { hasPart, isInManager, MANAGER, type LoopsLayout } from "./layout";
+import { useNewPart } from "./new-part";
 import { mastersOf, useInstance, useSelectedMark } from "./use-instance";
 import { OMIT_FROM_PICTURES } from "../../components/picture-role";
 
-/** `onPoint` receives the master under the pointer or the focus, or "". */
-export function Masters({ onPoint }: { readonly onPoint: (master: string) => void }): ReactNode {
+interface MastersProps {
+  /** Receives the master under the pointer or the focus, or "". */
+  readonly onPoint: (master: string) => void;
+  /** The place within a slide's diagram, where a single master has no chip. */
+  readonly box?: Rect;
+}
+
+export function Masters({ onPoint, box }: MastersProps): ReactNode {
   const words = loopsMessages();
   const masters = useCluster(useShallow(mastersOf));
   const shorten = withShortNames(useCluster((state) => state.config));
   const [truth, selected] = [useTruth(), useSelectedMark()];
+  const isShared = useCluster((state) => state.config?.controlPlane === "shared");
+  const style = box && styleOf(box);
   if (useHidesMasters())
     return (
-      <div className="loops-masters" role="group" aria-label={words.controlPlane}>
+      <div className="loops-masters" style={style} role="group" aria-label={words.controlPlane}>
         <b>{words.controlPlane}</b>
         <Lock size="0.9em" className="flex-none" aria-hidden />
         {words.runByProvider}
       </div>
     );
+  if (box && masters.length <= 1)
+    return (
+      <div className="loops-masters" style={style}>
+        <b>{words.controlPlane}</b>
+        {isShared && masters[0] && `${words.runsOn} ${shorten(masters[0].id)}`}
+      </div>
+    );
   return (
-    <div className="loops-masters" role="group" aria-label={words.controlPlane}>
+    <div className="loops-masters" style={style} role="group" aria-label={words.controlPlane}>
       <b>{words.controlPlane}</b>
       <span className="@max-[62em]:hidden">{words.runsOn}</span>
       {masters.map((host) => {
@@ -67,6 +83,38 @@ export function Masters({ onPoint }: { readonly onPoint: (master: string) => voi
   );
 }
 
+const CONTROL_PLANE = [
+  "kube-apiserver",
+  "etcd",
+  "kube-scheduler",
+  MANAGER,
+  "cloud-controller-manager",
+] as const;
+
+/** Without any of its components, a question mark stands above the workers instead. */
+export function ControlPlaneFrame({
+  layout,
+  onPoint,
+}: Pick<MastersProps, "onPoint"> & { readonly layout: LoopsLayout }): ReactNode {
+  const { controlPlane, etcd, workers, variant } = layout;
+  if (!CONTROL_PLANE.some((part) => hasPart(layout, part))) {
+    const { x } = [...workers.values()][0]?.box ?? controlPlane;
+    return (
+      <p className="loops-placeholder" style={styleOf({ ...controlPlane, x, w: right(controlPlane) - x })}>
+        <b aria-hidden>?</b>
+        <span>{loopsMessages().noControlPlane}</span>
+      </p>
+    );
+  }
+  const head = rect(etcd.x, controlPlane.y, right(controlPlane) - etcd.x, etcd.y - controlPlane.y);
+  return (
+    <>
+      <div className="loops-zone" style={styleOf(controlPlane)} />
+      {variant === "slide" && <Masters box={head} onPoint={onPoint} />}
+    </>
+  );
+}
+
 interface PartProps {
   readonly layout: LoopsLayout;
   readonly isActing: boolean;
@@ -75,8 +123,9 @@ interface PartProps {
 /** Below this width (em) the hub has no room for its description. */
 const MIN_DESCRIBED_WIDTH = 6;
 
-export function Hub({ layout: { hub, font }, isActing }: PartProps): ReactNode {
+export function Hub({ layout: { hub, font, variant }, isActing }: PartProps): ReactNode {
   const words = loopsMessages();
+  const newPart = useNewPart("kube-apiserver");
   const server = useInstance("kube-apiserver");
   const mark = server && entityMark("process", server.id);
   const isSelected = useSelectedMark() === mark;
@@ -89,6 +138,7 @@ export function Hub({ layout: { hub, font }, isActing }: PartProps): ReactNode {
       type="button"
       className={clsx("loops-card loops-hub", isDown && "hatched")}
       style={styleOf(hub)}
+      {...newPart}
       data-entity={mark}
       data-writes={writes}
       data-acting={isActing || undefined}
@@ -100,7 +150,7 @@ export function Hub({ layout: { hub, font }, isActing }: PartProps): ReactNode {
       {state ? (
         <strong>{state}</strong>
       ) : (
-        hub.w / font >= MIN_DESCRIBED_WIDTH && <span>{words.onlyPath}</span>
+        variant !== "slide" && hub.w / font >= MIN_DESCRIBED_WIDTH && <span>{words.onlyPath}</span>
       )}
     </button>
   );
@@ -111,26 +161,36 @@ const MIN_FULL_NAME_WIDTH = 18;
 
 export function ManagerCard({ layout, isActing, view }: PartProps & { readonly view: LoopsView }): ReactNode {
   const words = loopsMessages();
+  const newPart = useNewPart(MANAGER);
   const instance = useInstance(MANAGER);
   const process = view.loops.find(isInManager)?.process || instance?.id;
   const mark = process && entityMark("process", process);
   const isSelected = useSelectedMark() === mark;
   const head = layout.boxes.get(MANAGER);
   if (!layout.manager || !head) return null;
+  const isOnSlide = layout.variant === "slide";
+  const name = head.w / layout.font >= MIN_FULL_NAME_WIDTH ? MANAGER : text.stage.parts[MANAGER];
   const others = view.otherControllers + view.loops.filter(({ id }) => !layout.boxes.has(id)).length;
   return (
     <>
       <div
         className="loops-card"
         style={styleOf(layout.manager)}
+        {...newPart}
         data-entity={mark}
         data-selected={isSelected || undefined}
       />
       <div className="loops-head" style={styleOf(head)} data-acting={isActing || undefined}>
-        <button type="button" className="truncate font-semibold" data-entity={mark} data-process={process}>
-          {head.w / layout.font >= MIN_FULL_NAME_WIDTH ? MANAGER : text.stage.parts[MANAGER]}
+        <button
+          type="button"
+          className="truncate font-semibold"
+          data-entity={mark}
+          data-process={process}
+          aria-description={newPart && words.newPart}
+        >
+          {isOnSlide ? words.titles.manager : name}
         </button>
-        {others > 0 && (
+        {others > 0 && !isOnSlide && (
           <button
             type="button"
             className="loops-link"

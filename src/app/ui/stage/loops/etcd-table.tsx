@@ -11,6 +11,7 @@ import { isStopped, transitionText } from "../cards/process-attributes";
 import { styleOf } from "../layout/geometry";
 import { useTruth } from "../use-scene";
 import type { LoopsLayout } from "./layout";
+import { useNewPart } from "./new-part";
 import type { RecordRow } from "./record-rows";
 import { columnsOf, isSlice, keyOf, recordLabel, splitName, valueText, type Part } from "./record-text";
 import { changedAt, type Step } from "./step";
@@ -91,6 +92,7 @@ interface EtcdProps {
 
 export function EtcdTable({ view, layout, rows, step, delay }: EtcdProps): ReactNode {
   const words = loopsMessages();
+  const newPart = useNewPart("etcd");
   const member = useInstance("etcd");
   const mark = member && entityMark("process", member.id);
   const isSelected = useSelectedMark() === mark;
@@ -103,12 +105,14 @@ export function EtcdTable({ view, layout, rows, step, delay }: EtcdProps): React
     <section
       className="contents"
       aria-label="etcd"
+      aria-description={newPart && words.newPart}
       data-columns={mode}
       style={styleVars({ "--key": `${key}em`, "--spec": `${spec}em` })}
     >
       <div
         className="loops-card grid place-items-center text-mut"
         style={styleOf(layout.etcd)}
+        {...newPart}
         data-entity={mark}
         data-selected={isSelected || undefined}
         data-failing={Boolean(failure) || undefined}

@@ -1,26 +1,41 @@
-/** Places the parts of the Loops view. The result depends only on the frame and the list of loops. */
+/** Places the parts of the Loops view. Their places depend only on the frame and the list of loops. */
 import type { LoopKind, ReconcilerView } from "../../../../scene/loops/types";
+import type { Component } from "../../../../shared/contracts/components";
+import type { DiagramParts } from "../../../../shared/contracts/views";
 import { bottom, rect, right, type Rect, type Size } from "../layout/geometry";
+import { clamp, stackedSlide, wideSlide, type Regions, type RowCounts } from "./slide-regions";
 
 type Loop = Pick<ReconcilerView, "id" | "kind">;
 
-/** A figure has no card for the user. With `chosen` loops, it has none for the controller manager either. */
-export type LoopsVariant = "app" | "figure" | "chosen";
+/**
+ * A figure has no card for the user. With `chosen` loops, it has none for the controller manager either.
+ * With `parts`, it is laid out as a slide.
+ */
+export type LoopsVariant = "app" | "figure" | "chosen" | "slide";
 
-export interface LayoutInput {
+type Parts = Pick<DiagramParts, "parts">;
+
+export const hasPart = ({ parts }: Parts, part: Component): boolean => parts?.includes(part) ?? true;
+
+export interface LayoutInput extends Parts {
   readonly variant?: LoopsVariant;
   /** The available space and the smallest font size, in pixels. */
   readonly frame: Size;
   readonly minFont: number;
-  /** The loops to draw, in order. */
+  /** The loops to make room for, in order. */
   readonly loops: readonly Loop[];
   readonly workers: readonly string[];
   readonly hasOtherWorkers: boolean;
+  /** On a slide, etcd's rows are taller while there are few records. */
+  readonly recordCount?: number;
 }
 
 /** Besides the loops, a path can start from these two. */
 export const MANAGER = "kube-controller-manager";
 export const USER = "user";
+
+/** The id of a worker's row for containerd, which is drawn only if `parts` names it. */
+export const runtimeOf = (worker: string): string => `containerd/${worker}`;
 
 export interface WorkerPlace {
   readonly box: Rect;
@@ -29,7 +44,8 @@ export interface WorkerPlace {
 }
 
 /** All boxes are in pixels, relative to the diagram. */
-export interface LoopsLayout {
+export interface LoopsLayout extends Parts {
+  readonly variant: LoopsVariant;
   readonly shape: "wide" | "low" | "stacked";
   readonly font: number;
   /** Exceeds the frame only if the diagram does not fit at the smallest font size. */
@@ -42,15 +58,22 @@ export interface LoopsLayout {
   readonly user: Rect;
   /** The card around the controller manager's loops, if any is drawn. */
   readonly manager: Rect | undefined;
-  /** By a loop's id, `MANAGER` (the card's head) or `USER`. A loop that does not fit has no box. */
+  /** By a loop's id, `MANAGER` (the card's head) or `USER`. A loop that does not fit, or is not drawn, has none. */
   readonly boxes: ReadonlyMap<string, Rect>;
   readonly workers: ReadonlyMap<string, WorkerPlace>;
   readonly otherWorkers: Rect;
 }
 
 const STANDALONE: ReadonlySet<LoopKind> = new Set(["scheduler", "cloud", "custom"]);
-export const isOnWorker = ({ kind }: Loop): boolean => kind === "kubelet" || kind === "kube-proxy";
+export const isOnWorker = ({ kind }: Pick<Loop, "kind">): boolean =>
+  kind === "kubelet" || kind === "kube-proxy";
 export const isInManager = (loop: Loop): boolean => !isOnWorker(loop) && !STANDALONE.has(loop.kind);
+
+export function componentOf({ kind }: Pick<Loop, "kind">): Component {
+  if (kind === "kubelet" || kind === "kube-proxy") return kind;
+  if (kind === "scheduler") return "kube-scheduler";
+  return kind === "cloud" ? "cloud-controller-manager" : MANAGER;
+}
 
 /** Without room for all loops, these are left out first. */
 const OPTIONAL: readonly LoopKind[] = ["serviceaccount", "cloud", "node", "custom", "endpointslice"];
@@ -58,24 +81,21 @@ const OPTIONAL: readonly LoopKind[] = ["serviceaccount", "cloud", "node", "custo
 // Lengths are in em.
 const MIN_ROW = 1.36;
 const MAX_RECORD_ROW = 2.05;
-const MAX_LOOP_ROW = { listed: 3, chosen: 6 };
+const MAX_LOOP_ROW = { app: 3, figure: 3, chosen: 6, slide: 4 };
 /** A row's height leaves room for this many records, so that it does not change when pods are added. */
 const RECORD_ROWS = 11;
+/** A slide has two heights of rows, for this many records. */
+const SLIDE_RECORD_ROWS = { few: 6, many: 9 };
 const MAX_FONT = 24;
 /** The font grows until the frame has this size. */
 const IDEAL_SIZE = { landscape: { w: 64, h: 31 }, portrait: { w: 44, h: 48 } };
+/** Without `parts`, a slide may hold every loop and record. */
+const IDEAL_SLIDE_SIZE = { reduced: { w: 62, h: 24.5 }, whole: { w: 64, h: 28 } };
 /** Above this ratio of height to width, the parts are stacked. */
 const PORTRAIT_RATIO = 1.1;
 /** Below this width the parts are stacked, and below this height they are packed. */
 const MIN_WIDE = { w: 36, h: 21 };
 const MIN_HEIGHT = { wide: 0, low: 14, stacked: 29 };
-
-const clamp = (min: number, value: number, max: number): number => Math.max(min, Math.min(value, max));
-
-interface Regions extends Pick<LoopsLayout, "controlPlane" | "etcd" | "hub" | "user"> {
-  readonly column: Rect;
-  readonly workers: Rect;
-}
 
 function sideBySide({ w, h }: Size, isLow: boolean): Regions {
   const [margin, padding, band] = isLow ? [0.4, 0.3, 1.25] : [0.8, 0.6, 2.3];
@@ -138,13 +158,12 @@ function stacked({ w, h }: Size): Regions {
   };
 }
 
-function placeRecords(etcd: Rect): Pick<LoopsLayout, "etcdHead" | "recordSlots"> {
-  const padding = etcd.h > 14 ? 0.4 : 0.15;
+/** @param wanted the number of rows below the head, if they fit */
+function placeRecords(etcd: Rect, wanted?: number): Pick<LoopsLayout, "etcdHead" | "recordSlots"> {
+  const padding = etcd.h > 14 ? 0.4 : wanted === SLIDE_RECORD_ROWS.few ? 0.3 : 0.15;
   const height = etcd.h - 2 * padding;
-  const rows = Math.max(
-    2,
-    Math.floor(height / clamp(MIN_ROW, height / (RECORD_ROWS + 1), MAX_RECORD_ROW) + 0.01),
-  );
+  const pitch = clamp(MIN_ROW, height / ((wanted ?? RECORD_ROWS) + 1), MAX_RECORD_ROW);
+  const rows = Math.max(2, Math.floor(height / pitch + 0.01));
   const row = (at: number): Rect =>
     rect(etcd.x + padding, etcd.y + padding + (at * height) / rows, etcd.w - 2 * padding, height / rows);
   return { etcdHead: row(0), recordSlots: Array.from({ length: rows - 1 }, (_, at) => row(at + 1)) };
@@ -155,9 +174,9 @@ function placeLoops(
   column: Rect,
   all: readonly Loop[],
   boxes: Map<string, Rect>,
-  isChosen: boolean,
+  variant: LoopsVariant,
 ): Rect | undefined {
-  const isGrouped = (loop: Loop): boolean => !isChosen && isInManager(loop);
+  const isGrouped = (loop: Loop): boolean => variant !== "chosen" && isInManager(loop);
   const rowCount = (loops: readonly Loop[]): number => loops.length + Number(loops.some(isGrouped));
   const capacity = Math.floor(column.h / (MIN_ROW + 0.06));
   const loops = OPTIONAL.reduce(
@@ -168,7 +187,7 @@ function placeLoops(
   const count = Math.max(1, rowCount(loops));
   const gap = clamp(0.06, (column.h / count - MIN_ROW) / 3, 0.25);
   const spacing = gap * (outside.length + 2);
-  const pitch = Math.min(MAX_LOOP_ROW[isChosen ? "chosen" : "listed"], (column.h - spacing + gap) / count);
+  const pitch = Math.min(MAX_LOOP_ROW[variant], (column.h - spacing + gap) / count);
   let y = column.y + (column.h - (pitch * count + spacing - gap)) / 2;
   const manager =
     inside.length > 0 ? rect(column.x, y, column.w, pitch * (inside.length + 1) + gap) : undefined;
@@ -208,44 +227,103 @@ function placeWorker(
   return { box, head: { ...head, w: w - podsWidth }, pods };
 }
 
+/** The kubelet, the runtime and kube-proxy are rows. The pods are beside them, else below them. */
+function placeSlideWorker(box: Rect, rows: readonly string[], boxes: Map<string, Rect>): WorkerPlace {
+  const [padding, gap, headHeight] = box.w > 18 && box.h > 7 ? [0.5, 0.24, 1.85] : [0.3, 0.2, 1.65];
+  const [x, y] = [box.x + padding, box.y + headHeight];
+  const [w, h] = [box.w - 2 * padding, box.h - headHeight - padding];
+  const isBeside = w >= 15.6;
+  // From the second width, two columns of pods fit.
+  const rowWidth = !isBeside ? w : w < 22.6 ? Math.min(11.6, w - 7.1) : Math.min(w - 13.9, w * 0.48);
+  const pitch = isBeside
+    ? (h + gap) / Math.max(2, rows.length)
+    : Math.min(h / (rows.length + 1), Math.max(1.5, (h - 3.2) / rows.length));
+  for (const [at, id] of rows.entries()) boxes.set(id, rect(x, y + at * pitch, rowWidth, pitch - gap));
+  const [dx, dy] = isBeside ? [rowWidth + padding, 0] : [0, rows.length * pitch];
+  return { box, head: rect(x, box.y, w, headHeight), pods: rect(x + dx, y + dy, w - dx, h - dy) };
+}
+
 const mapValues = <From, To>(map: ReadonlyMap<string, From>, to: (value: From) => To): Map<string, To> =>
   new Map([...map].map(([key, value]) => [key, to(value)]));
 
-function regionsOf(size: Size, shape: LoopsLayout["shape"], variant: LoopsVariant): Regions {
+function regionsOf(size: Size, shape: LoopsLayout["shape"], variant: LoopsVariant, rows: RowCounts): Regions {
+  if (variant === "slide") return shape === "stacked" ? stackedSlide(size, rows) : wideSlide(size);
   if (variant !== "app") return figureRegions(size, shape === "stacked", variant);
   return shape === "stacked" ? stacked(size) : sideBySide(size, shape === "low");
 }
 
+function fontOf({ frame, minFont, variant, parts }: LayoutInput, isPortrait: boolean): number {
+  const landscape =
+    variant === "slide" ? IDEAL_SLIDE_SIZE[parts ? "reduced" : "whole"] : IDEAL_SIZE.landscape;
+  const ideal = isPortrait ? IDEAL_SIZE.portrait : landscape;
+  const fitting = Math.floor(Math.min(frame.w / ideal.w, frame.h / ideal.h));
+  return clamp(minFont, fitting, variant === "slide" ? Infinity : MAX_FONT);
+}
+
+/** The ids of the boxes whose places stay empty. */
+function hiddenIds(input: LayoutInput): string[] {
+  const owners: (readonly [string, Component])[] = [
+    [USER, "kube-apiserver"],
+    [MANAGER, MANAGER],
+    ...input.loops.map((loop) => [loop.id, componentOf(loop)] as const),
+    ...input.workers.map((name) => [runtimeOf(name), "containerd"] as const),
+  ];
+  return owners.flatMap(([id, part]) => (hasPart(input, part) ? [] : id));
+}
+
+function slideRecordRows(recordCount = 0): number {
+  const { few, many } = SLIDE_RECORD_ROWS;
+  return recordCount <= few ? few : Math.max(many, recordCount);
+}
+
 export function layOutLoops(input: LayoutInput): LoopsLayout {
-  const { frame, minFont, loops, workers, hasOtherWorkers, variant = "app" } = input;
-  const isChosen = variant === "chosen";
+  const { frame, loops, parts, workers, hasOtherWorkers, variant = "app" } = input;
+  const [isChosen, isSlide] = [variant === "chosen", variant === "slide"];
   const isPortrait = frame.h > PORTRAIT_RATIO * frame.w;
-  const ideal = isPortrait ? IDEAL_SIZE.portrait : IDEAL_SIZE.landscape;
-  const font = clamp(minFont, Math.floor(Math.min(frame.w / ideal.w, frame.h / ideal.h)), MAX_FONT);
+  const font = fontOf(input, isPortrait);
   const [w, h] = [frame.w / font, frame.h / font];
   const shape = isPortrait || w < MIN_WIDE.w ? "stacked" : h < MIN_WIDE.h ? "low" : "wide";
   const size = { w, h: Math.max(h, MIN_HEIGHT[shape]) };
-  const regions = regionsOf(size, shape, variant);
-  const boxes = new Map<string, Rect>(variant === "app" ? [[USER, regions.user]] : []);
   const central = loops.filter((loop) => !isOnWorker(loop));
-  const manager = placeLoops(regions.column, central, boxes, isChosen);
+  const loopsOn = (name: string): Loop[] =>
+    loops.filter((loop) => isOnWorker(loop) && loop.id === `${loop.kind}/${name}`);
+  const rowsOn = (name: string): string[] =>
+    loopsOn(name).flatMap(({ id, kind }) => (parts && kind === "kubelet" ? [id, runtimeOf(name)] : id));
+  const regions = regionsOf(size, shape, variant, {
+    central: central.length,
+    worker: rowsOn(workers[0] ?? "").length,
+  });
+  const boxes = new Map<string, Rect>(variant === "app" || isSlide ? [[USER, regions.user]] : []);
+  const manager = placeLoops(regions.column, central, boxes, variant);
 
   const row = regions.workers;
-  const [gap, countWidth] = [shape === "wide" || isChosen ? 0.6 : 0.3, hasOtherWorkers ? 3 : 0];
-  const pitch = Math.min(30, (row.w - countWidth + gap) / Math.max(1, workers.length));
+  const gap = isSlide ? row.x - right(regions.user) : shape === "wide" || isChosen ? 0.6 : 0.3;
+  const countWidth = hasOtherWorkers ? 3 : 0;
+  const pitch = Math.min(isSlide ? Infinity : 30, (row.w - countWidth + gap) / Math.max(1, workers.length));
   const places = new Map(
     workers.map((name, at) => {
-      const own = loops.filter(({ id, kind }) => id === `${kind}/${name}` && isOnWorker({ id, kind }));
-      return [name, placeWorker(rect(row.x + at * pitch, row.y, pitch - gap, row.h), own, boxes, isChosen)];
+      const box = rect(row.x + at * pitch, row.y, pitch - gap, row.h);
+      return [
+        name,
+        isSlide
+          ? placeSlideWorker(box, rowsOn(name), boxes)
+          : placeWorker(box, loopsOn(name), boxes, isChosen),
+      ];
     }),
   );
+  for (const id of hiddenIds(input)) boxes.delete(id);
 
   const px = (box: Rect): Rect => {
     const [x, y] = [Math.round(box.x * font), Math.round(box.y * font)];
     return rect(x, y, Math.round(right(box) * font) - x, Math.round(bottom(box) * font) - y);
   };
-  const { etcdHead, recordSlots } = placeRecords(regions.etcd);
+  const { etcdHead, recordSlots } = placeRecords(
+    regions.etcd,
+    isSlide ? slideRecordRows(input.recordCount) : undefined,
+  );
   return {
+    variant,
+    parts,
     shape,
     font,
     size: { w: frame.w, h: Math.max(frame.h, MIN_HEIGHT[shape] * font) },
@@ -255,7 +333,7 @@ export function layOutLoops(input: LayoutInput): LoopsLayout {
     recordSlots: recordSlots.map(px),
     hub: px(regions.hub),
     user: px(regions.user),
-    manager: manager && px(manager),
+    manager: manager && boxes.has(MANAGER) ? px(manager) : undefined,
     boxes: mapValues(boxes, px),
     workers: mapValues(places, ({ box, head, pods }) => ({ box: px(box), head: px(head), pods: px(pods) })),
     otherWorkers: px(rect(right(row) - countWidth + gap, row.y, Math.max(0, countWidth - gap), row.h)),

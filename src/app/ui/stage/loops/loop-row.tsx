@@ -13,8 +13,9 @@ import { entityMark } from "../../store/entity-mark";
 import { transitionText } from "../cards/process-attributes";
 import { styleOf, type Rect } from "../layout/geometry";
 import { Countdown } from "../pods/backoff";
-import { isInManager, isOnWorker, MANAGER } from "./layout";
-import { labelsOf, sentenceOf } from "./loop-text";
+import { componentOf, isInManager, isOnWorker } from "./layout";
+import { labelsOf, sentenceOf, slideNamesOf } from "./loop-text";
+import { useNewPart } from "./new-part";
 import { useInstance, useSelectedMark } from "./use-instance";
 
 interface LoopRowProps {
@@ -27,12 +28,7 @@ interface LoopRowProps {
   readonly pointedMaster: string;
   /** The loop has a card of its own. */
   readonly isStandalone: boolean;
-}
-
-function componentOf(loop: ReconcilerView): string {
-  if (isOnWorker(loop)) return loop.kind;
-  if (loop.kind === "scheduler") return "kube-scheduler";
-  return loop.kind === "cloud" ? "cloud-controller-manager" : MANAGER;
+  readonly isOnSlide: boolean;
 }
 
 /** The loop's process, or the pod of a user's controller. */
@@ -64,23 +60,30 @@ function useTransitionText(loop: ReconcilerView): string {
 }
 
 /** Below this width (em) a row drops its padding, and its icon unless that replaces the name. */
-const NARROW = 11;
+export const NARROW = 11;
 /** From this height (em) a standalone loop has a second line for its numbers. */
 const TALL = 3.3;
 
 export function LoopRow(props: LoopRowProps): ReactNode {
-  const { loop, box, font, isActing, isRecent, pointedMaster, isStandalone } = props;
+  const { loop, box, font, isActing, isRecent, pointedMaster, isStandalone, isOnSlide } = props;
   const { id, kind, state, process, controller, deadline, isDisconnected } = loop;
   const mark = useMark(loop);
   const transition = useTransitionText(loop);
   const isSelected = useSelectedMark() === mark && !isInManager(loop);
+  const newPart = useNewPart(componentOf(loop));
   const countdownId = useId();
   const isNarrow = box.w / font < NARROW;
   const hasCountdown = deadline !== undefined && state === "working" && !isNarrow;
-  const isTall = isStandalone && box.h / font >= TALL;
+  const isTall = isStandalone && !isOnSlide && box.h / font >= TALL;
   const icons =
     (isNarrow ? 2.1 : isStandalone ? 4.5 : 4.1) + (hasCountdown ? 2.6 : 0) + (isDisconnected ? 1.3 : 0);
-  const { name, numbers, note } = labelsOf(loop, box.w / font - icons, isTall, transition);
+  const { name, numbers, note } = labelsOf(
+    loop,
+    box.w / font - icons,
+    isTall,
+    transition,
+    isOnSlide ? slideNamesOf(loop) : undefined,
+  );
   const isLed = !isOnWorker(loop) && state !== "stopped" && firstPart(process) === pointedMaster;
   const sentence = sentenceOf(loop, transition);
   // The stage's own handlers know only the process, and would open its most recent controller.
@@ -96,6 +99,7 @@ export function LoopRow(props: LoopRowProps): ReactNode {
       type="button"
       className="loops-loop"
       style={styleOf(box)}
+      {...(!isInManager(loop) && newPart)}
       data-reconciler={id}
       data-controller={controller || undefined}
       data-desired={loop.desired}

@@ -27,6 +27,13 @@ function namesOf({ id, kind, schedulerName }: ReconcilerView): readonly string[]
   return kind === "custom" ? [afterFirst(id)] : NAMES[kind];
 }
 
+/** A slide names a component as its sentences do, and never by its icon alone. */
+export function slideNamesOf(loop: ReconcilerView): readonly string[] {
+  const { kind, schedulerName } = loop;
+  const hasTitle = kind === "cloud" || (kind === "scheduler" && schedulerName === undefined);
+  return hasTitle ? [loopsMessages().titles[kind]] : namesOf(loop).slice(0, 1);
+}
+
 /** The wordings that say what the numbers count, the longest first. */
 function wordedNumbers(loop: ReconcilerView): readonly string[] {
   const { kind, desired, observed, workloadName, isRollingOut } = loop;
@@ -100,8 +107,14 @@ const [MIN_WORDED_WIDTH, GAP] = [7.5, 0.6];
 type Labels = Record<"name" | "numbers" | "note", string>;
 
 /** The longest name, numbers and note that fit in `width` em. A note or `transitionText` has priority. */
-export function labelsOf(loop: ReconcilerView, width: number, hasTwoLines = false, transition = ""): Labels {
-  const [names, notes] = [namesOf(loop), transition ? [transition] : notesOf(loop)];
+export function labelsOf(
+  loop: ReconcilerView,
+  width: number,
+  hasTwoLines = false,
+  transition = "",
+  names = namesOf(loop),
+): Labels {
+  const notes = transition ? [transition] : notesOf(loop);
   const isStopped = loop.state === "stopped";
   if (hasTwoLines) {
     const longest = (labels: readonly string[], max: number): string =>

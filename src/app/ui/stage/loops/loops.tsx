@@ -7,11 +7,14 @@ import { useSize } from "../../hooks/use-size";
 import { listsOf, useCluster } from "../../store/cluster-store";
 import { FigurePictureContext } from "../../store/figure-picture";
 import { isManaged } from "../../store/map-details";
+import { useNavigation } from "../../store/navigation";
+import { useSlide } from "../../store/slide";
 import { SelectionBar } from "../selection/selection-bar";
 import { useSelectedOf } from "../use-scene";
 import { Board } from "./board";
-import { withChosenLoops } from "./chosen-loops";
 import { Masters } from "./control-plane";
+import { NewPartsContext } from "./new-part";
+import { reduceView } from "./parts";
 import { useLoops, useNarrated, useWorkload } from "./use-loops";
 import "./loops.css";
 
@@ -25,26 +28,29 @@ export function Loops({ small, status }: LoopsProps): ReactNode {
   const [workload, choose] = useWorkload();
   const whole = useLoops(workload, narrated);
   const figure = use(FigurePictureContext);
-  const chosen = figure?.loops;
+  const { loops, parts, newParts } = useNavigation(({ diagram }) => diagram);
   const view = useMemo(
-    () => (whole && chosen && !(whole instanceof Error) ? withChosenLoops(whole, chosen) : whole),
-    [whole, chosen],
+    () => (whole && !(whole instanceof Error) ? reduceView(whole, { loops, parts }) : whole),
+    [whole, loops, parts],
   );
-  const showsMasters =
-    useCluster((state) => listsOf(state).masters.length > 1 || isManaged(state)) || !figure;
+  const isPresented = useSlide(({ slide }) => slide !== null);
+  const figureVariant = loops ? "chosen" : "figure";
+  const variant = isPresented || parts ? "slide" : figure ? figureVariant : "app";
+  const hasMasters = useCluster((state) => listsOf(state).masters.length > 1 || isManaged(state));
+  const hasTop = figure ? hasMasters && !parts : !isPresented;
   const [frame, observe] = useSize();
   const [pointed, setPointed] = useState("");
   const selectedHost = useSelectedOf("host");
   return (
     <LazyMotion features={domAnimation} strict>
       <MotionConfig reducedMotion="user">
-        {showsMasters && (
+        {hasTop && (
           <div className="loops-top">
-            <Masters onPoint={setPointed} />
+            {!parts && <Masters onPoint={setPointed} />}
             {!small && status}
           </div>
         )}
-        <div ref={observe} className="loops-frame">
+        <div ref={observe} className={hasTop && parts ? "loops-frame mx-[0.8em]" : "loops-frame"}>
           {view === undefined ? (
             <Loading />
           ) : view instanceof Error || view.forgotten ? (
@@ -53,14 +59,18 @@ export function Loops({ small, status }: LoopsProps): ReactNode {
             </p>
           ) : (
             frame && (
-              <Board
-                view={view}
-                frame={frame}
-                variant={chosen ? "chosen" : figure ? "figure" : "app"}
-                caption={narrated.caption}
-                pointedMaster={pointed || selectedHost}
-                onChoose={choose}
-              />
+              <NewPartsContext value={narrated.caption ? undefined : newParts}>
+                <Board
+                  view={view}
+                  frame={frame}
+                  variant={variant}
+                  parts={parts}
+                  caption={narrated.caption}
+                  pointedMaster={pointed || selectedHost}
+                  onPoint={setPointed}
+                  onChoose={choose}
+                />
+              </NewPartsContext>
             )
           )}
         </div>

@@ -24,15 +24,24 @@ const [LETTER, PADDING] = [0.6, 1];
 /** The count takes the place of this many squares. */
 const COUNT_CELLS = 2;
 
-export function podGrid(area: Rect, font: number, count: number): PodGrid {
+const MAX_WIDE_CELL = 14.5;
+
+/** @param isWide fills column by column, so that few pods get wide cells */
+export function podGrid(area: Rect, font: number, count: number, isWide = false): PodGrid {
   const gap = GAP * font;
   const grids = LEVELS.map(({ level, min, max }) => {
     const columns = Math.floor((area.w + gap) / (min.w * font + gap));
     const rows = Math.floor((area.h + gap) / (min.h * font + gap));
-    const w = Math.min(max.w * font, (area.w + gap) / columns - gap);
+    const isByColumn = isWide && level !== "square";
+    const used = isByColumn ? Math.min(columns, Math.ceil(count / rows)) : columns;
+    const w = Math.min((isByColumn ? MAX_WIDE_CELL : max.w) * font, (area.w + gap) / used - gap);
     const h = Math.min(max.h * font, (area.h + gap) / rows - gap);
-    const cell = (at: number): Rect =>
-      rect(area.x + (at % columns) * (w + gap), area.y + Math.floor(at / columns) * (h + gap), w, h);
+    const cell = (at: number): Rect => {
+      const [column, row] = isByColumn
+        ? [Math.floor(at / rows), at % rows]
+        : [at % columns, Math.floor(at / columns)];
+      return rect(area.x + column * (w + gap), area.y + row * (h + gap), w, h);
+    };
     return { level, capacity: columns * rows, cell, letters: Math.floor((w / font - PADDING) / LETTER) };
   });
   const grid = grids.find(({ capacity }) => capacity >= count) ?? grids.at(-1);

@@ -1,7 +1,7 @@
 /** The wires between the API server and the other parts, and the arrows of a step along them. */
 import { afterFirst } from "../../../../shared/text/path";
 import { bottom, centreX, centreY, line, right, type Point, type Rect } from "../layout/geometry";
-import { USER, type LoopsLayout } from "./layout";
+import { hasPart, USER, type LoopsLayout } from "./layout";
 
 export interface Arrow {
   readonly points: readonly Point[];
@@ -29,8 +29,11 @@ const stemOf = ({ shape, hub, font }: LoopsLayout): Point => [
 export function wireBelow(layout: LoopsLayout, box: Rect): Point[] {
   const { controlPlane, font, shape } = layout;
   const stem = stemOf(layout);
-  const isAbove = shape !== "stacked" && Math.abs(stem[0] - centreX(box)) < box.w / 2 - font;
-  const bus = bottom(controlPlane) + Math.round(font * (shape === "wide" ? 0.55 : 0.1));
+  const isSlide = layout.variant === "slide";
+  const reach = Math.min(box.w / 2 - font, isSlide ? 4 * font : Infinity);
+  const isAbove = (isSlide || shape !== "stacked") && Math.abs(stem[0] - centreX(box)) < reach;
+  const drop = shape === "wide" ? (isSlide ? 0.75 : 0.55) : isSlide ? 0.45 : 0.1;
+  const bus = bottom(controlPlane) + Math.round(font * drop);
   return isAbove ? line(stem, box.y) : line(stem, bus, Math.round(centreX(box)), box.y);
 }
 
@@ -47,7 +50,7 @@ export function wireBeside(layout: LoopsLayout, box: Rect): Point[] {
 /** The wire from the API server to an actor; empty if that is not drawn. */
 export function wireTo(layout: LoopsLayout, actor: string): Point[] {
   const box = layout.boxes.get(actor);
-  if (!box) return [];
+  if (!box || !hasPart(layout, "kube-apiserver")) return [];
   const card = actor === USER ? box : layout.workers.get(afterFirst(actor))?.box;
   return card && card.y > bottom(layout.controlPlane) ? wireBelow(layout, card) : wireBeside(layout, box);
 }
@@ -74,7 +77,9 @@ export function arrowsOf(
   const isBelow = to[1] > bottom(layout.controlPlane);
   // Going down, the watch is on the left, so that the labels read in order.
   const offset =
-    isBelow && shape !== "stacked" ? -OFFSET[shape === "wide" ? "below" : "beside"] : OFFSET.beside;
+    isBelow && shape !== "stacked"
+      ? -OFFSET[shape === "wide" && layout.variant !== "slide" ? "below" : "beside"]
+      : OFFSET.beside;
   const arrow = (side: 1 | -1): Arrow => {
     const along = parallel(wire, isPair ? side * Math.round(offset * font) : 0);
     const points = side < 0 ? along : along.toReversed();

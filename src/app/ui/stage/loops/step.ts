@@ -88,6 +88,15 @@ function writtenRecords(caption: Highlighted, { records, time }: LoopsView): str
   return (named.length > 0 && (row === "pod" || named.length === 1) ? named : newest).map(({ id }) => id);
 }
 
+/** These captions report that a kubelet had its runtime start containers. */
+const CONTAINER_STARTS: ReadonlySet<Highlighted["key"]> = new Set(["pods-found", "pods-restarted"] as const);
+
+export function isRuntimeActing(caption: Highlighted, host: string): boolean {
+  const processes = actorPathsOf(caption).flat();
+  const startsContainer = CONTAINER_STARTS.has(caption.key) && processes.includes(`${host}/kubelet`);
+  return startsContainer || processes.includes(`${host}/containerd`);
+}
+
 export function stepOf(caption: Highlighted, view: LoopsView): Step {
   const paths = actorPathsOf(caption);
   if (caption.key === "kubelet-called") {

@@ -1,4 +1,5 @@
 /** The user, as one more client of the API server: chooses the workload, and scales it. */
+import { User } from "lucide-react";
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { groupBy } from "../../../../shared/data/group-by";
@@ -6,6 +7,7 @@ import { loopsMessages } from "../../../i18n/loops";
 import { text } from "../../../i18n/text";
 import { isScalable } from "../../actions/requests";
 import { ComponentIcon } from "../../components/component-icon";
+import { OMIT_FROM_PICTURES } from "../../components/picture-role";
 import { listsOf, sceneOf, useCluster } from "../../store/cluster-store";
 import { entityMark } from "../../store/entity-mark";
 import { isBarePod } from "../../store/focus";
@@ -18,6 +20,7 @@ interface UserCardProps {
   readonly box: Rect;
   readonly workloadId: string;
   readonly isActing: boolean;
+  readonly isOnSlide: boolean;
   readonly onChoose: (workloadId: string) => void;
 }
 
@@ -63,15 +66,33 @@ function WorkloadChoice({ workloadId, onChoose }: Pick<UserCardProps, "workloadI
   );
 }
 
-export function UserCard({ box, workloadId, isActing, onChoose }: UserCardProps): ReactNode {
+export function UserCard({ box, workloadId, isActing, isOnSlide, onChoose }: UserCardProps): ReactNode {
   const workload = useCluster((state) => sceneOf(state)?.workloads[workloadId]);
-  return (
-    <div className="loops-card loops-user" style={styleOf(box)} data-acting={isActing || undefined}>
-      <b className="loops-title">
-        <ComponentIcon name="kubectl" /> <span>{text.stage.you}</span>
-      </b>
+  const controls = (
+    <>
       <WorkloadChoice workloadId={workloadId} onChoose={onChoose} />
       {workload && isScalable(workload.kind) && <Scaler workload={workload} />}
+    </>
+  );
+  return (
+    <div className="loops-card loops-user" style={styleOf(box)} data-acting={isActing || undefined}>
+      {isOnSlide ? (
+        <>
+          <User size="1em" aria-hidden />
+          <b className="text-[1.15em]">{text.stage.you}</b>
+          <span className="text-mut">kubectl</span>
+          <div className="loops-user-controls" {...OMIT_FROM_PICTURES}>
+            {controls}
+          </div>
+        </>
+      ) : (
+        <>
+          <b className="loops-title">
+            <ComponentIcon name="kubectl" /> <span>{text.stage.you}</span>
+          </b>
+          {controls}
+        </>
+      )}
     </div>
   );
 }

@@ -5,7 +5,7 @@ import type { ReconcilerView } from "../../../../scene/loops/types";
 import { loopsMessages } from "../../../i18n/loops";
 import { useReducedMotion } from "../../hooks/use-media";
 import { bottom, svgPath, type Point, type Rect } from "../layout/geometry";
-import { isInManager, isOnWorker, MANAGER, USER, type LoopsLayout } from "./layout";
+import { hasPart, isInManager, isOnWorker, MANAGER, USER, type LoopsLayout } from "./layout";
 import { arrowsOf, storeArrow, wireBelow, wireBeside, wireTo, type Arrow } from "./routes";
 import type { Step } from "./step";
 import "./wires.css";
@@ -13,33 +13,32 @@ import "./wires.css";
 interface WiresProps {
   readonly layout: LoopsLayout;
   readonly loops: readonly ReconcilerView[];
-  /** The step's arrows replace the wires that they would run beside or cross. */
+  /** The step's arrows replace the wires that they run along. */
   readonly step: Step | undefined;
 }
 
 export function Wires({ layout, loops, step }: WiresProps): ReactNode {
+  if (!hasPart(layout, "kube-apiserver")) return null;
   const { manager, workers, size } = layout;
   const actors = step?.actors.filter(({ watches, writes }) => watches || writes) ?? [];
   const hasArrows = (id: string): boolean => actors.some((actor) => actor.id === id);
   const isBelow = (points: readonly Point[]): boolean =>
     (points.at(-1)?.[1] ?? 0) > bottom(layout.controlPlane);
-  const hasPairBelow = actors.some(
-    ({ id, watches, writes }) => watches && writes && isBelow(wireTo(layout, id)),
-  );
   const inManager = loops.filter(isInManager);
   const isManagerActing = hasArrows(MANAGER) || inManager.some(({ id }) => hasArrows(id));
   const standalone = loops.filter(
     (loop) => !(manager && isInManager(loop)) && !isOnWorker(loop) && !hasArrows(loop.id),
   );
   const wires: readonly (readonly [readonly Point[], (ReconcilerView | undefined)?])[] = [
-    [step?.isStored ? [] : storeArrow(layout).points],
+    [step?.isStored || !hasPart(layout, "etcd") ? [] : storeArrow(layout).points],
     [wireTo(layout, USER)],
     [manager && !isManagerActing ? wireBeside(layout, manager) : [], inManager[0]],
     ...standalone.map((loop) => [wireTo(layout, loop.id), loop] as const),
-    ...[...workers].map(
-      ([name, { box }]) =>
-        [wireBelow(layout, box), loops.find(({ id }) => id === `kubelet/${name}`)] as const,
-    ),
+    ...[...workers].map(([name, { box }]) => {
+      const own = loops.filter((loop) => isOnWorker(loop) && loop.id === `${loop.kind}/${name}`);
+      const hasWire = own.length > 0 && !own.some(({ id }) => hasArrows(id));
+      return [hasWire ? wireBelow(layout, box) : [], own[0]] as const;
+    }),
   ];
   return (
     <svg className="loops-wires" width={size.w} height={size.h} aria-hidden>
@@ -49,7 +48,7 @@ export function Wires({ layout, loops, step }: WiresProps): ReactNode {
         return (
           points.length > 0 && (
             <g key={at} data-down={isIdle || undefined}>
-              <path d={svgPath(points)} opacity={hasPairBelow && isBelow(points) ? 0 : 1} />
+              <path d={svgPath(points)} />
               {loop?.isDisconnected && isBelow(points) && (
                 <text x={x} y={y - layout.font * 0.66} textAnchor="middle">
                   {loopsMessages().noConnection}
@@ -82,10 +81,11 @@ export function legsOf(
     actors.flatMap(({ id, watches, writes }) =>
       (kind === "watch" ? watches : writes) ? (arrowsOf(layout, id, watches && writes)?.[kind] ?? []) : [],
     );
+  const reachesEtcd = isStored && hasPart(layout, "etcd") && hasPart(layout, "kube-apiserver");
   const legs: Leg[] = [
     { kind: isCall ? "call" : "watch", arrows: arrows("watch") },
     { kind: isCall ? "call" : "write", arrows: arrows("write") },
-    { kind: "store", arrows: isStored ? [storeArrow(layout, row)] : [] },
+    { kind: "store", arrows: reachesEtcd ? [storeArrow(layout, row)] : [] },
   ];
   return legs.filter((leg) => leg.arrows.length > 0);
 }
@@ -157,7 +157,7 @@ export function StepPath({
           <m.g
             key={kind}
             data-leg={kind}
-            initial={!isStill && { opacity: 0 }}
+            initial={!isStill && layout.variant !== "slide" && { opacity: 0 }}
             animate={{ opacity: 1 }}
             transition={{ delay: delay ?? 0, duration: 0.15 }}
           >

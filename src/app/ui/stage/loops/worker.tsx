@@ -1,7 +1,10 @@
 /** A worker: its name, its loops, and the focused workload's pods on it. */
 import { clsx } from "clsx";
-import type { ReactNode } from "react";
+import { RotateCw } from "lucide-react";
+import { Fragment, type ReactNode } from "react";
 import type { LoopsView } from "../../../../scene/loops/types";
+import { text } from "../../../i18n/text";
+import type { PodView } from "../../../worker/protocol/protocol";
 import { entityMark } from "../../store/entity-mark";
 import { HostName, HostSigns, isRunning, nodeStatusText, NodeStatusLabel } from "../cards/host-card";
 import { styleOf, type Rect } from "../layout/geometry";
@@ -17,26 +20,56 @@ interface WorkerProps {
   readonly place: WorkerPlace;
   readonly font: number;
   readonly view: LoopsView;
+  readonly isOnSlide: boolean;
   /** The worker's loops. */
   readonly children: ReactNode;
 }
 
+interface RestartsProps {
+  readonly pod: PodView;
+  readonly cell: Rect;
+  readonly letters: number;
+}
+
+/** The width of the icon and a digit, in characters of a pod's name. */
+const BRIEF_RESTARTS = 3;
+
+/** The restart count beside a pod's name. Without room, the pod keeps its ticks. */
+function Restarts({ pod: { restarts, shortName }, cell, letters }: RestartsProps): ReactNode {
+  const [label, room] = [text.pod.restarts(restarts), letters - shortName.length];
+  if (restarts === 0 || room < BRIEF_RESTARTS) return null;
+  return (
+    <span className="loops-restarts" style={styleOf({ ...cell, h: cell.h * 0.58 })} aria-hidden>
+      <RotateCw size="0.85em" strokeWidth={2.6} />
+      {room > label.length ? label : restarts}
+    </span>
+  );
+}
+
 function Pods({
+  isOnSlide,
   name,
   area,
   font,
   view,
-}: Pick<WorkerProps, "name" | "font" | "view"> & { readonly area: Rect }): ReactNode {
+}: Pick<WorkerProps, "name" | "font" | "view" | "isOnSlide"> & { readonly area: Rect }): ReactNode {
   const truth = useTruth();
   const selected = useSelectedOf("pod");
   const pods = followedPods(view, usePodsOf(name), truth);
-  const { level, letters, cells, rest } = podGrid(area, font, pods.length);
+  const { level, letters, cells, rest } = podGrid(area, font, pods.length, isOnSlide);
   return (
     <>
       {cells.map((cell, at) => {
         const pod = pods[at];
         const common = { level, letters, truth, born: true, keepsSuffix: true, style: styleOf(cell) };
-        return pod && <PodCell key={pod.uid} pod={pod} selected={selected === pod.uid} {...common} />;
+        return (
+          pod && (
+            <Fragment key={pod.uid}>
+              <PodCell pod={pod} selected={selected === pod.uid} {...common} />
+              {isOnSlide && level === "card" && <Restarts pod={pod} cell={cell} letters={letters} />}
+            </Fragment>
+          )
+        );
       })}
       {rest && (
         <span className="loops-count" style={styleOf(rest)}>
@@ -50,7 +83,7 @@ function Pods({
 /** Below these widths (em) the head drops the long status, "off" beside a status, the status, and "off". */
 const MIN_HEAD_WIDTH = { full: 17, both: 15, brief: 11, off: 8 };
 
-export function Worker({ name, place, font, view, children }: WorkerProps): ReactNode {
+export function Worker({ name, place, font, view, isOnSlide, children }: WorkerProps): ReactNode {
   const host = useHost(name);
   const [truth, selected] = [useTruth(), useSelectedMark()];
   if (!host) return null;
@@ -81,10 +114,10 @@ export function Worker({ name, place, font, view, children }: WorkerProps): Reac
       >
         <HostName host={host} />
         {(!isTight || !host.powered) && <HostSigns host={host} />}
-        {!isTight && <NodeStatusLabel host={host} quiet={false} brief={width < MIN_HEAD_WIDTH.full} />}
+        {!isTight && <NodeStatusLabel host={host} quiet={isOnSlide} brief={width < MIN_HEAD_WIDTH.full} />}
       </div>
       {children}
-      <Pods name={name} area={place.pods} font={font} view={view} />
+      <Pods name={name} area={place.pods} font={font} view={view} isOnSlide={isOnSlide} />
     </section>
   );
 }

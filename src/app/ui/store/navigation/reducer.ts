@@ -21,6 +21,7 @@ export type NavigationAction =
   | { readonly type: "close"; readonly names: readonly LayerName[] }
   | { readonly type: "select"; readonly selected: Entity | null }
   | { readonly type: "show-diagram"; readonly view: ViewName }
+  /** Changes that name a view also replace its `DiagramParts`. */
   | { readonly type: "update-diagram"; readonly changes: Partial<ViewState> }
   | { readonly type: "update-inside"; readonly changes: Partial<LayerOf<"inside">> }
   /** Adopts the inside view and tour of a class's teacher. */
@@ -122,8 +123,10 @@ function transition(state: NavigationState, action: NavigationAction): Navigatio
         ),
         diagram: { ...state.diagram, view: action.view, row: null },
       };
-    case "update-diagram":
-      return { ...state, diagram: { ...state.diagram, ...action.changes } };
+    case "update-diagram": {
+      const { parts: _parts, newParts: _newParts, loops: _loops, ...whole } = state.diagram;
+      return { ...state, diagram: { ...(action.changes.view ? whole : state.diagram), ...action.changes } };
+    }
     case "update-inside":
       return updateInside(state, action.changes);
     case "mirror-inside":
