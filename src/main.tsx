@@ -49,7 +49,7 @@ const FollowingPage = lazy(async () => {
 
 function beginStage(firstPictureLoaded: Promise<unknown>): void {
   deferWorkerUntil(firstPictureLoaded);
-  startFirstSession();
+  startFirstSession(firstPictureLoaded);
   window.addEventListener("focus", claimClients);
   window.addEventListener("hashchange", () => void joinBridge());
   window.addEventListener("storage", () => void joinBridge());

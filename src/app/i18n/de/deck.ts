@@ -1,73 +1,4 @@
 import type { DeckMessages } from "../en/deck";
-import { moment } from "../moment-text";
-
-const moments: DeckMessages["example"]["moments"] = {
-  cluster: moment(
-    "Ein Cluster besteht aus der Control Plane und Worker-Nodes",
-    "Auf den drei Mastern läuft die Control Plane: API-Server, etcd, Scheduler und Controller-Manager.",
-    "Auf den Workern laufen die Pods der Anwendung, dazu je ein kubelet, eine Container-Runtime und kube-proxy.",
-    "\n\nFrage: Welche dieser Maschinen braucht die Anfrage eines Nutzers? Der letzte Moment gibt die Antwort.",
-  ),
-  objects: moment(
-    "Objekte beschreiben den gewünschten Zustand",
-    "Dem Deployment web gehört ein ReplicaSet, und diesem gehören drei Pods. Der Service",
-    "findet sie über ihre Labels.",
-    "Alle diese Objekte sind Datensätze, die der API-Server in etcd speichert.",
-    "\n\nZum Vorführen: das Deployment auswählen und im Inspektor Spec und Status zeigen.",
-  ),
-  loops: moment(
-    "Controller gleichen den Ist-Zustand an den gewünschten an",
-    "Jeder Controller wiederholt eine Schleife: beobachten, vergleichen, handeln.",
-    "Drei Pods sind gewünscht und drei existieren, also ist nichts zu tun.",
-    "\n\nZum Vorführen: ein Replikat hinzufügen und zusehen, wie die Schleifen nacheinander handeln.",
-    "„Zurücksetzen“ führt zu diesem Moment zurück.",
-  ),
-  scale: moment(
-    "Von einer geänderten Zahl zum laufenden Pod",
-    "Wir haben web von 3 auf 4 Replikate skaliert. Jeder Klick zeigt die nächste beteiligte Komponente.",
-    "Der API-Server speichert die Änderung, die Controller erzeugen einen Pod, der Scheduler weist ihm einen Node zu,",
-    "und dessen kubelet startet den Container.\n\nFrage vor jedem Klick: Welche Komponente handelt als nächste?",
-  ),
-  watch: moment(
-    "Die Komponenten stimmen sich über den API-Server ab",
-    "Das ist dieselbe Änderung als Sequenzdiagramm. Jeder Klick zeigt eine Zeile.",
-    "Controller, Scheduler und kubelet rufen einander nie auf: Alle beobachten den API-Server",
-    "und schreiben ihr Ergebnis dorthin zurück. Nur der API-Server spricht mit etcd.",
-  ),
-  scheduler: moment(
-    "Der Scheduler wählt für jeden neuen Pod einen Node",
-    "Der Scheduler filtert die Nodes aus, auf denen der Pod nicht laufen kann, bewertet die übrigen",
-    "und bindet den Pod an den besten. Er startet selbst nichts: Ein Binding setzt nur den nodeName des Pods.",
-    "\n\nFrage: Warum wurden die Master ausgefiltert?",
-  ),
-  request: moment(
-    "Ein Service leitet jede Anfrage zu einem bereiten Pod",
-    "Jeder Klick zeigt eine Station der Anfrage. Der Load Balancer wählt einen Node,",
-    "und dessen Regeln wählen einen Pod.",
-    "kube-proxy hat diese Regeln geschrieben,",
-    "aber die Anfrage läuft weder durch kube-proxy noch durch die Control Plane.",
-  ),
-  failure: moment(
-    "Ein Node fällt aus, und die Control Plane bemerkt es",
-    "worker-2 ist seit 70 Sekunden ohne Strom. Sein kubelet erneuert die Lease nicht mehr. Deshalb gilt der Node als",
-    "nicht bereit, und seine Pods wurden aus den Endpunkten des Service entfernt.",
-    "\n\nFrage: Warum sind sie noch nicht ersetzt? Der Node könnte nur vom Netz getrennt sein,",
-    "daher tolerieren Pods das 5 Minuten lang.",
-  ),
-  recovery: moment(
-    "Fünf Minuten später sind die Pods ersetzt",
-    "Die Toleration ist abgelaufen, und die Pods von worker-2 wurden gelöscht. Das ReplicaSet hat neue erzeugt,",
-    "die auf anderen Nodes laufen. Pods ziehen nie um. Die alten bleiben Terminating,",
-    "weil ihr kubelet ihr Ende nicht bestätigen kann.\n\nZum Vorführen: worker-2",
-    "einschalten. Kehren die Pods zurück?",
-  ),
-  quorum: moment(
-    "Ohne Control Plane antworten laufende Pods weiter",
-    "Zwei von drei Mastern sind aus. etcd hat sein Quorum verloren, und nichts lässt sich mehr ändern. Die Nutzer",
-    "erhalten trotzdem Antworten, denn die Pods und die Regeln der Nodes hängen nicht von der Control Plane ab.",
-    "\n\nZum Vorführen: web skalieren, was fehlschlägt. Dann einen Master einschalten und es erneut versuchen.",
-  ),
-};
 
 export const deck: DeckMessages = {
   title: "Präsentation",
@@ -127,7 +58,6 @@ export const deck: DeckMessages = {
     "Hier haben seine Pods andere Nodes oder Zustände.",
   notStored: "Die Präsentation konnte in diesem Browser nicht gespeichert werden",
   notStoredHint: "Deine letzten Änderungen gibt es nur in diesem Tab. Lade die Präsentation herunter.",
-  preparing: "Das Beispiel wird simuliert…",
   errors: {
     storageFull: "Sein Speicher ist voll.",
     damaged: "Diese Präsentationsdatei ist unvollständig oder beschädigt. Lade oder kopiere sie erneut.",
@@ -140,9 +70,11 @@ export const deck: DeckMessages = {
     noSuchMoment: (index, count) =>
       `Es gibt keinen Moment mit dem Index ${index}. Der erste Index ist 0, die Länge der Präsentation ${count}.`,
   },
-  example: {
-    title: "Die Kubernetes-Architektur in zehn Momenten",
-    hint: "Eine Beispielpräsentation mit Sprechernotizen",
-    moments,
+  lecture: {
+    present: "Vorlesung präsentieren",
+    hint: "Kubernetes-Architektur in 45 Minuten",
+    article: "Artikel lesen",
+    articleHint: "Kubernetes-Architektur mit interaktiven Abbildungen",
+    time: (from, to) => `Minute ${from} bis ${to}.`,
   },
 };

@@ -1,7 +1,22 @@
 /** The parsed lecture, from which the deck and the article are made. */
-import type { ControlPlaneMode } from "../../../shared/contracts/control-plane";
+import type { Component } from "../../../shared/contracts/components";
 import type { SlideQuestion, SlideText } from "../../../shared/contracts/slides";
 import type { ViewState } from "../../../shared/contracts/views";
+import type { ClusterConfig } from "../../worker/protocol/protocol";
+import type { Condition } from "../format/condition";
+import type { Move } from "../format/move";
+
+export interface LectureStep {
+  /** `start`, `end`, `same`, or the key of a beat. */
+  readonly at: string;
+  readonly text: SlideText | undefined;
+  readonly view: ViewState;
+  readonly inside: { readonly component: Component; readonly station: number } | undefined;
+  /** A stop of the traced request. */
+  readonly stop: number | undefined;
+  /** What the step's words say about the cluster. */
+  readonly claims: readonly Condition[];
+}
 
 export interface LectureSlide {
   /** The section's anchor in the article, the same in each language. */
@@ -17,12 +32,10 @@ export interface LectureSlide {
   readonly minutes: number;
   /** The id of the lesson on this subject, as in `?lesson=`. */
   readonly lesson: string;
-  readonly cluster: {
-    readonly masters: number;
-    readonly workers: number;
-    readonly cloud?: boolean | undefined;
-    readonly controlPlane?: ControlPlaneMode | undefined;
-  };
+  readonly cluster: ClusterConfig;
+  readonly moves: Readonly<Record<"setup" | "played", readonly Move[]>>;
+  /** The first is the opening picture. */
+  readonly steps: readonly LectureStep[];
   readonly view: ViewState;
   /** Moves, as in a figure's address. */
   readonly setup: readonly string[];

@@ -11,6 +11,7 @@ import { coverStageDuring } from "../store/startup-progress";
 import { stageReady } from "./automation";
 import { toast } from "../store/ui-store";
 import { text } from "../../i18n/text";
+import { attempt } from "../actions/requests";
 
 /** Reads the snapshot that `.config/opening-scene.mjs` embeds. */
 function embeddedSnapshot(): Snapshot | undefined {
@@ -37,9 +38,11 @@ function syncBuildAddress({ config }: ClusterState, before: ClusterState): void 
   setAddress(address);
 }
 
-export function startFirstSession(): void {
+export function startFirstSession(languageLoaded: Promise<unknown>): void {
   const isLinked = hasSession(location.hash) || hasTwin();
-  const isDefault = !isLinked && !isLayerOpen("lesson");
+  const isFree = !isLinked && !isLayerOpen("lesson");
+  const isLecture = isFree && new URLSearchParams(location.search).has("lecture");
+  const isDefault = isFree && !isLecture;
   const problem = isDefault ? controlPlaneProblem(location.search) : undefined;
   // The language has loaded once the stage is ready.
   if (problem)
@@ -49,4 +52,11 @@ export function startFirstSession(): void {
   startDefaultSession(isDefault && !config ? embeddedSnapshot() : undefined, config).catch(() => undefined);
   useCluster.subscribe(syncBuildAddress);
   if (isLinked) coverStageDuring(openLinkedSession()).catch(() => undefined);
+  if (isLecture)
+    attempt(
+      text.top.present,
+      coverStageDuring(
+        Promise.all([import("../lecture/open"), languageLoaded]).then(([{ openLecture }]) => openLecture()),
+      ),
+    );
 }

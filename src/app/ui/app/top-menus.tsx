@@ -13,7 +13,7 @@ import { contextOf, perform } from "../actions/registry";
 import { SITUATION_IDS, beginSituation } from "../actions/situations";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { Choice, MenuItem, MenuLoading, Submenu } from "../components/menu";
-import { DeckItems, ExampleItem } from "../deck/menu-items";
+import { DeckItems } from "../deck/menu-items";
 import { useCapacitySetting } from "../store/capacity";
 import { listsOf, useCluster } from "../store/cluster-store";
 import { select, useDockTab, useIsOpen, useViewName } from "../store/navigation";
@@ -23,6 +23,7 @@ import { continueLearning, useCourseLabel } from "../story/course-offer";
 import { onPartError } from "./part-error";
 import { ExportItems } from "./export-menu";
 import { isManaged } from "../store/map-details";
+import { LectureItem, ArticleItem } from "../lecture/menu-items";
 
 const CourseItems = lazy(() => import("../lessons/course-items").then((m) => ({ default: m.CourseItems })));
 
@@ -75,13 +76,16 @@ function LearnItems(): ReactNode {
           {SEPARATOR}
         </>
       )}
+      <LectureItem />
+      <ArticleItem />
+      {SEPARATOR}
       <LazyBoundary failed={onPartError} fallback={<MenuLoading />}>
         <CourseItems />
       </LazyBoundary>
       {SEPARATOR}
       {item("progress")}
       {item("homework")}
-      <ExampleItem />
+
       {item("controller")}
     </>
   );

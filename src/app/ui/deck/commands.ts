@@ -2,11 +2,10 @@
 import { formatCaption } from "../../i18n/captions";
 import { deckMessages } from "../../i18n/deck";
 import { text } from "../../i18n/text";
-import { attempt } from "../actions/requests";
 import { currentScene } from "../store/cluster-store";
 import { captureMoment, type Moment } from "../store/moment";
 import { isLayerOpen, openLayer, useNavigation } from "../store/navigation";
-import { dismiss, toast } from "../store/ui-store";
+import { toast } from "../store/ui-store";
 import { readDeck, writeDeck } from "./deck-file";
 import { addMoments, editDeck, loadDeck, replaceMoment, showOpenedDeck, useDeck } from "./deck-store";
 import { addThumbnail, MAX_TITLE_LENGTH, newMomentId, type DeckMoment } from "./edits";
@@ -56,23 +55,6 @@ export function openDeckFile(name: string, content: string, origin: Moment["orig
 export async function presentOrExplain(): Promise<void> {
   if ((await loadDeck()).length > 0) await presentDeck();
   else openLayer({ name: "deck" });
-}
-
-/** Shows the example's first moment as soon as it exists, and lists the others as they are simulated. */
-export async function openExample(): Promise<void> {
-  const { example, preparing } = deckMessages();
-  const onProgress = (moments: readonly DeckMoment[], isComplete: boolean): void => {
-    const isFirst = moments.length === 1;
-    if (isFirst || useDeck.getState().opened?.moments[0] === moments[0])
-      showOpenedDeck(example.title, moments, isComplete);
-    if (!isFirst) return;
-    openLayer({ name: "deck" });
-    attempt(example.title, showMomentAt(0));
-  };
-  const note = toast("info", preparing, "");
-  await import("./example")
-    .then(({ simulateExample }) => simulateExample(onProgress))
-    .finally(() => dismiss(note));
 }
 
 /** `kubarium.deck`. All but `keep` refer to the deck that the panel lists. */

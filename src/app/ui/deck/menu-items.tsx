@@ -5,30 +5,17 @@ import { attempt } from "../actions/requests";
 import { MenuItem } from "../components/menu";
 import { openLayer } from "../store/navigation";
 
-function commandItem(command: "presentOrExplain" | "openExample", label: string, hint?: string): ReactNode {
-  const run = (): void =>
-    attempt(
-      label,
-      import("./commands").then((commands) => commands[command]()),
-    );
-  return (
-    <MenuItem hint={hint} onSelect={run}>
-      {label}
-    </MenuItem>
-  );
-}
-
 export function DeckItems(): ReactNode {
   const { edit, present } = deckMessages();
+  const run = (): void =>
+    attempt(
+      present,
+      import("./commands").then(({ presentOrExplain }) => presentOrExplain()),
+    );
   return (
     <>
       <MenuItem onSelect={() => openLayer({ name: "deck" })}>{edit}</MenuItem>
-      {commandItem("presentOrExplain", present)}
+      <MenuItem onSelect={run}>{present}</MenuItem>
     </>
   );
-}
-
-export function ExampleItem(): ReactNode {
-  const { title, hint } = deckMessages().example;
-  return commandItem("openExample", title, hint);
 }

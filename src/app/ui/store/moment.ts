@@ -56,6 +56,8 @@ export interface MomentStep {
   readonly time?: number | undefined;
   /** Replaces these members of the moment's view, for this step only. */
   readonly view?: Partial<MomentView> | undefined;
+  /** Shows this station of the round that `view.inside` opens. */
+  readonly station?: number | undefined;
   /** Replaces the caption. */
   readonly text?: SlideText | undefined;
 }

@@ -1,9 +1,6 @@
-/** Tests moments and the example deck against a real cluster. */
+/** Tests moments against a real cluster. */
 import { expect, it, vi } from "vitest";
-import type { ClientHandlers } from "../../worker/client/client";
-import type { DeckMoment } from "../deck/edits";
 import { scaleRequest } from "../actions/requests";
-import { simulateExample } from "../deck/example";
 import { outlineOf } from "../deck/outline";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
 import { currentRecording } from "../store/displayed-scene";
@@ -12,12 +9,8 @@ import { select, showDiagram, useNavigation } from "../store/navigation";
 import { startSession } from "../store/session-startup";
 import { run, send } from "../store/session-transport";
 import { goBack, lookAtTime } from "../playback/time-navigation";
-import { connectWorker, sendToWorker } from "./same-thread";
-
-const scripted = vi.hoisted(() => ({ startClient: vi.fn() }));
 
 vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../../worker/client/client", async (original) => ({ ...(await original<object>()), ...scripted }));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve() }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
@@ -69,37 +62,3 @@ it("records a kept tour's action in detail, and replays it to the same state", a
   });
   expect(states).toContain("4 desired, 3 exist");
 });
-
-it("simulates ten example moments whose last run shows what the notes say", async () => {
-  scripted.startClient.mockImplementation((handlers: ClientHandlers) => {
-    connectWorker(handlers);
-    return { send: sendToWorker, close: vi.fn() };
-  });
-  let moments: readonly DeckMoment[] = [];
-  await simulateExample((all) => (moments = all));
-  expect(new Set(moments.map(({ title }) => title)).size).toBe(10);
-
-  // Each moment is a prefix of the last one, whose recording therefore has them all.
-  await startSession(DEFAULT_CONFIG);
-  await showMoment(moments[9]!);
-  const podsAt = (index: number): Record<string, number> => {
-    lookAtTime(moments[index]!.time);
-    const counts: Record<string, number> = {};
-    for (const { workload, status, believedReady } of Object.values(currentScene()!.pods)) {
-      const state = believedReady ? "Ready" : status;
-      if (workload === "Deployment/default/web") counts[state] = (counts[state] ?? 0) + 1;
-    }
-    return counts;
-  };
-  expect(podsAt(2)).toEqual({ Ready: 3 });
-  expect(podsAt(5)).toEqual({ Ready: 4 });
-  const lost = podsAt(7)["Running"];
-  expect(lost).toBeGreaterThan(0);
-  expect(podsAt(8)).toEqual({ Ready: 4, Terminating: lost });
-  expect(podsAt(9)).toEqual({ Ready: 4 });
-  const [trace] = await send({ t: "traces" });
-  expect(trace).toMatchObject({ id: moments[6]!.view.tour?.trace, ok: true });
-  expect(await send({ t: "trace", request: { from: trace!.from, url: trace!.url } })).toMatchObject({
-    ok: true,
-  });
-}, 120_000);
