@@ -17,7 +17,7 @@ type Substitute = (command: Command) => Command;
 export const podSubstitution = new Lazy<(cluster: Cluster) => Substitute>("substitutes for missing pods");
 
 /** Virtual time between yields. */
-const STEP = 100 * MS;
+export const REPLAY_STEP = 100 * MS;
 /** How long a diverged run retries a rejected command, e.g. while the previous command line is still running. */
 const RETRY_TIMEOUT = 5 * SECOND;
 
@@ -68,14 +68,14 @@ function* attempt(
     const resolved = substitute(command);
     if (cluster.apply(resolved).ok) return first && resolved === command;
     if (cluster.kernel.now >= limit) return false;
-    yield* advanceTo(cluster, Math.min(limit, cluster.kernel.now + STEP));
+    yield* advanceTo(cluster, Math.min(limit, cluster.kernel.now + REPLAY_STEP));
   }
 }
 
 /** Runs until a time, unless that time has passed. */
 function* advanceTo({ kernel }: Cluster, until: Micros): Generator<void, void, undefined> {
   while (kernel.now < until) {
-    kernel.runUntil(Math.min(until, kernel.now + STEP));
+    kernel.runUntil(Math.min(until, kernel.now + REPLAY_STEP));
     yield;
   }
 }

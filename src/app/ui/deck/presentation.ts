@@ -1,19 +1,23 @@
 /** Shows a deck's moments in place of the user's session, and returns to that session afterwards. */
 import { create } from "zustand";
+import { deepEqual } from "../../../shared/data/deep-equal";
 import { deckMessages } from "../../i18n/deck";
 import { attempt, failureText, toastError } from "../actions/requests";
 import { excludeFromAutosave } from "../persistence/autosave";
 import { confirmSharingWithClass } from "../persistence/sensitive-content";
 import { publishLessonContent, useBoard } from "../store/board";
 import { currentScene, useCluster } from "../store/cluster-store";
-import { currentView, prepareMoment, showMoment, showMomentView } from "../store/moment";
-import { closeLayer, openLayer } from "../store/navigation";
+import { currentView, openMoment, prepareMoment, retainPrepared, showMomentView } from "../store/moment";
+import { showMomentStep, slideOf, stepsOfMoment, type SlideStep } from "../store/moment-steps";
+import { closeLayer, isLayerOpen, openLayer, useNavigation } from "../store/navigation";
+import { sessionSource, startSession } from "../store/session-startup";
+import { slideClosed, slideShown, useSlide } from "../store/slide";
 import { createTaskQueue } from "../store/task-queue";
 import { stopPresenting, toast, togglePresenting, useUi } from "../store/ui-store";
 import { sendToWorker } from "../store/worker-connection";
 import { beginDetour } from "../playback/detour";
 import { pause } from "../playback/controls";
-import { addTrack, type Track } from "../playback/tracks";
+import { addTrack, emptyTrack, keptPresses, type Track } from "../playback/tracks";
 import { loadDeck, useDeck } from "./deck-store";
 import { engineOf } from "./deck-file";
 import type { DeckMoment } from "./edits";
@@ -40,14 +44,42 @@ export const usePresentation = create<Presentation>()(() => ({
 /** Leaves CPU time for the first frames of the moment that has just opened. */
 const PREPARE_DELAY_MS = 300;
 
-let restoreSession: (() => Promise<void>) | undefined;
-let removeTrack: (() => void) | undefined;
-let prepareTimer: ReturnType<typeof setTimeout> | undefined;
-/** The `workDone` when the shown moment opened. */
-let workAtOpening = "";
+/** The step on the stage, and the page's state just after it was shown. */
+interface ShownStep {
+  readonly steps: readonly SlideStep[];
+  readonly step: number;
+  readonly history: string;
+  readonly time: number;
+  readonly walk: string;
+}
 
-/** Runs one switch at a time. */
-const enqueue = createTaskQueue();
+let current: ShownStep | undefined;
+let restoreSession: (() => Promise<void>) | undefined;
+let removeTracks: readonly (() => void)[] = [];
+let prepareTimer: ReturnType<typeof setTimeout> | undefined;
+let pendingTasks = 0;
+/** Lets a burst of presses pass a moment that has played before, without replaying it. */
+const stepCounts = new WeakMap<DeckMoment, number>();
+
+const queue = createTaskQueue();
+
+/** Runs one task at a time. Presses are kept meanwhile, and applied after the last task. */
+function enqueue(task: () => Promise<void>): Promise<void> {
+  pendingTasks++;
+  syncTracks();
+  return queue(task).finally(() => {
+    pendingTasks--;
+    if (pendingTasks === 0 && keptPresses.length > 0) void enqueue(applyPresses);
+    syncTracks();
+  });
+}
+
+function syncTracks(): void {
+  const isActive = pendingTasks > 0 || current !== undefined;
+  if (isActive === removeTracks.length > 0) return;
+  for (const remove of removeTracks) remove();
+  removeTracks = isActive ? [addTrack("slide", slideTrack), addTrack("deck", deckTrack)] : [];
+}
 
 const isSwitching = (): boolean => usePresentation.getState().isSwitching;
 
@@ -56,16 +88,30 @@ async function switchSession(work: () => Promise<void>): Promise<void> {
   await work().finally(() => usePresentation.setState({ isSwitching: false }));
 }
 
-/** Ends the wait for a moment that is still being prepared. */
+/** Ends the wait for a moment that is still being prepared, and drops the presses behind it. */
 function cancelSwitch(): void {
-  if (isSwitching()) void prepareMoment(undefined);
+  keptPresses.length = 0;
+  if (isSwitching()) retainPrepared([]);
 }
 
-/** A text that changes when the user acts, undoes or chooses another view. */
-function workDone(): string {
-  const { clock, branches } = useCluster.getState();
-  return [clock.done, branches.current, currentView().diagram.view].join();
+/** A text that changes when the user acts or undoes. */
+function historyState(): string {
+  const { clock, epoch, rewinding } = useCluster.getState();
+  return [clock.marks.length, epoch, rewinding].join();
 }
+
+/** A text that changes with the displayed stop, station or row. */
+function walkState(): string {
+  const { tour, inside, diagram } = currentView();
+  return JSON.stringify([tour, inside?.path, inside?.station, diagram.row]);
+}
+
+function displayedTime(): number {
+  const { looking, clock } = useCluster.getState();
+  return (looking ?? clock).time;
+}
+
+const hasActed = (): boolean => current?.history !== historyState();
 
 const presented = (): readonly DeckMoment[] => usePresentation.getState().moments;
 
@@ -78,43 +124,83 @@ function followDeck(): void {
   const { own, opened } = useDeck.getState();
   const moments = [own, opened?.moments ?? []].find((deck) => shownIndex(deck) >= 0);
   if (moments) usePresentation.setState({ moments });
+  const { shown } = usePresentation.getState();
+  const { text } = presented()[shownIndex()] ?? {};
+  if (shown && current && !deepEqual(text, current.steps[0]?.text) && !hasActed()) {
+    const steps = stepsOfMoment({ ...shown, text });
+    current = { ...current, steps, step: Math.min(current.step, steps.length - 1) };
+  }
+  publishSlide();
   publishNotes();
-  prepareNext();
+  prepareNeighbors();
+}
+
+const position = (): { index: number; count: number } => ({ index: shownIndex(), count: presented().length });
+
+/** Keeps the slide true after an edit, or when the teacher departs from its step. */
+function publishSlide(): void {
+  const { shown } = usePresentation.getState();
+  if (!current || !shown || isSwitching()) return;
+  const { title } = presented()[shownIndex()] ?? shown;
+  // A tour sets the time of each stop itself.
+  const isLive = hasActed() || (displayedTime() !== current.time && !isLayerOpen("tour"));
+  const slide = {
+    ...slideOf({ ...shown, title }, current.steps, current.step, position()),
+    ...(isLive && { isLive, isRecorded: false, elapsed: 0 }),
+    ...((isLive || walkState() !== current.walk) && { caption: null, question: null }),
+  };
+  if (!deepEqual(slide, useSlide.getState().slide)) slideShown(slide);
 }
 
 function publishNotes(): void {
-  if (useBoard.getState().board) return;
+  if (isLayerOpen("lesson")) return;
   const index = shownIndex();
   const [moment, next] = index < 0 ? [] : presented().slice(index);
   const words = deckMessages();
   const heading = moment && `${words.position(index + 1, presented().length)}: ${moment.title}`;
   const parts = [heading, moment?.notes, next && words.upNext(next.title)];
   const speakerNotes = parts.filter(Boolean).join("\n\n");
-  publishLessonContent({ board: null, speakerNotes, right: null, shown: null });
+  publishLessonContent({ ...useBoard.getState(), speakerNotes });
 }
 
-function prepareNext(): void {
-  const { shown } = usePresentation.getState();
+/** The moments that a press may need, the likeliest first. After an action, the shown one must open again. */
+function neighbors(): readonly DeckMoment[] {
+  if (!current) return [];
+  const { step, steps } = current;
+  const changed = [step < steps.length - 1 ? 0 : 1, step > 0 ? 0 : -1];
+  return (hasActed() ? changed : [1, -1]).flatMap((by) => presented()[shownIndex() + by] ?? []);
+}
+
+/** Prepares one moment at a time, so that the next one is ready as early as possible. */
+function prepareNeighbors(): void {
+  const prepare = async (): Promise<void> => {
+    // Discarding a moment could cancel the switch, which calls this again when it ends.
+    const isStale = (): boolean => isSwitching() || prepareTimer !== timer;
+    if (isStale()) return;
+    const [moments, next] = [neighbors(), presented()[shownIndex() + 1]];
+    retainPrepared(current && next ? [...moments, next] : moments);
+    for (const moment of moments) {
+      const isReady = await prepareMoment(moment);
+      if (isStale()) return;
+      if (moment === next) usePresentation.setState({ isNextReady: isReady });
+    }
+  };
   clearTimeout(prepareTimer);
-  prepareTimer = setTimeout(() => {
-    // Preparing another moment would cancel the switch, which calls this again when it ends.
-    if (isSwitching()) return;
-    void prepareMoment(shown ? presented()[shownIndex() + 1] : undefined).then((isNextReady) => {
-      if (usePresentation.getState().shown === shown) usePresentation.setState({ isNextReady });
-    });
-  }, PREPARE_DELAY_MS);
+  const timer = (prepareTimer = setTimeout(() => void prepare(), PREPARE_DELAY_MS));
 }
 
 function markShown(shown: DeckMoment | null): void {
+  current = undefined;
   usePresentation.setState({ shown, isNextReady: false });
-  removeTrack?.();
-  if (shown) removeTrack = addTrack("deck", deckTrack);
   if (shown) openLayer({ name: "moment" });
   else closeLayer("moment");
   followDeck();
 }
 
-function suspend(): Promise<() => Promise<void>> {
+async function suspend(): Promise<() => Promise<void>> {
+  const { config } = sessionSource();
+  // The page's first cluster has nothing to save before its first scene, so a slide need not wait for it.
+  if (!currentScene()) return () => startSession(config);
   const shown = { view: currentView(), time: useCluster.getState().looking?.time ?? Infinity };
   return beginDetour(() => showMomentView(shown));
 }
@@ -126,71 +212,149 @@ async function warnIfDifferent({ outline, session, title }: DeckMoment, shown: s
   if (engineOf(session) !== engine) toast("info", deckMessages().differs(title), deckMessages().differsHint);
 }
 
-async function show(moment: DeckMoment): Promise<void> {
+function draw(moment: DeckMoment, steps: readonly SlideStep[], step: number): void {
+  // The changes that follow are not the teacher's.
+  current = undefined;
+  showMomentStep(moment, steps, step, position());
+  current = { steps, step, history: historyState(), time: displayedTime(), walk: walkState() };
+  publishSlide();
+}
+
+/** Consumes the kept presses until one leaves the moment. @returns the step that they reach */
+function takePresses(from: number, stepCount: number): number {
+  let step = Math.min(from, stepCount - 1);
+  for (let by = keptPresses[0]; by && step + by >= 0 && step + by < stepCount; by = keptPresses[0]) {
+    step += by;
+    keptPresses.shift();
+  }
+  return step;
+}
+
+/** Opens a moment at a step, or at its last one. The stage keeps its picture until then. */
+async function show(moment: DeckMoment, step = 0): Promise<void> {
   confirmSharingWithClass(moment.session);
-  const restore = restoreSession ?? (await suspend());
-  const closePanels = (): void => closeLayer("lesson", "controller");
-  await switchSession(() => showMoment(moment, closePanels)).finally(prepareNext);
-  workAtOpening = workDone();
-  restoreSession = restore;
-  // Experiments during a talk must not evict the user's own sessions from the browser's storage.
-  excludeFromAutosave();
-  markShown(moment);
+  await switchSession(async () => {
+    restoreSession = await open(moment);
+    closeLayer("lesson", "controller");
+    // Those components unmount in a microtask, and may change the view as they do.
+    await Promise.resolve();
+    // Experiments during a talk must not evict the user's own sessions from the browser's storage.
+    excludeFromAutosave();
+    markShown(moment);
+    const steps = stepsOfMoment(moment);
+    stepCounts.set(moment, steps.length);
+    draw(moment, steps, takePresses(step, steps.length));
+  }).finally(prepareNeighbors);
   const outline = outlineOf(currentScene());
   await pause({ untilAction: true });
   await warnIfDifferent(moment, outline);
 }
 
-/** Shows a moment of the listed deck. Rejects without changing anything if it cannot be opened. */
-export const showMomentAt = (index: number): Promise<void> =>
-  enqueue(async () => {
-    const moments = await loadDeck();
-    const moment = moments[index];
-    if (!moment) throw new Error(deckMessages().errors.noSuchMoment(String(index), moments.length));
-    await show(moment);
-  });
-
-/** Shows the moment `by` positions away. One that cannot be opened is reported and skipped. */
-export async function goBy(by: number): Promise<void> {
-  // An impatient second press must not skip a moment.
-  if (isSwitching() || by === 0) return;
-  await enqueue(async () => {
-    if (!usePresentation.getState().shown) return;
-    const index = shownIndex() + by;
-    const candidates =
-      by > 0
-        ? presented().slice(index)
-        : presented()
-            .slice(0, Math.max(0, index + 1))
-            .toReversed();
-    if (candidates.length === 0 && by > 0) toast("info", deckMessages().end, "");
-    for (const moment of candidates) {
-      try {
-        return await show(moment);
-      } catch (error) {
-        // The user cancelled the replay.
-        if (failureText(error) === undefined) return;
-        toastError(deckMessages().notShown(moment.title), error);
-      }
-    }
-  });
+/** @returns a function that reopens the user's session */
+async function open(moment: DeckMoment): Promise<() => Promise<void>> {
+  const index = presented().indexOf(moment);
+  retainPrepared(index < 0 ? [moment] : presented().slice(Math.max(0, index - 1), index + 2));
+  void prepareMoment(moment);
+  const restore = restoreSession ?? (await suspend());
+  await openMoment(moment);
+  return restore;
 }
 
+/** Shows a step of the moment on the stage, and discards what the teacher has done there. */
+async function showStep(step: number): Promise<void> {
+  const { shown } = usePresentation.getState();
+  if (!shown || !current) return;
+  const hasRun = !shown.plays && displayedTime() !== current.time;
+  if (hasActed() || hasRun) await show(presented()[shownIndex()] ?? shown, step);
+  else draw(shown, current.steps, step);
+}
+
+/** Shows a moment of the listed deck. Rejects without changing anything if it cannot be opened. */
+export const showMomentAt = (index: number): Promise<void> => enqueue(() => showListed(() => index));
+
+async function showListed(choose: (moments: readonly DeckMoment[]) => number): Promise<void> {
+  const moments = useDeck.getState().opened?.moments ?? (await loadDeck());
+  const index = choose(moments);
+  const moment = moments[index];
+  if (!moment) throw new Error(deckMessages().errors.noSuchMoment(String(index), moments.length));
+  await show(moment);
+}
+
+const knownStepCount = (moment: DeckMoment | undefined): number | undefined =>
+  moment && (moment.plays ? stepCounts.get(moment) : stepsOfMoment(moment).length);
+
+/** Consumes the kept presses, up to a moment whose steps are unknown until it is open. */
+function takeTarget(from: ShownStep): { index: number; step: number } {
+  let [index, step] = [shownIndex(), from.step];
+  for (let count: number | undefined = from.steps.length; count; count = knownStepCount(presented()[index])) {
+    step = takePresses(step, count);
+    const by = keptPresses.shift();
+    if (!by) break;
+    if (presented()[index + by]) [index, step] = [index + by, by > 0 ? 0 : Infinity];
+    else if (by > 0) toast("info", deckMessages().end, "");
+  }
+  return { index, step };
+}
+
+/** Shows the step that the kept presses lead to. A moment that cannot be opened is reported and skipped. */
+async function applyPresses(): Promise<void> {
+  if (!current) return cancelSwitch();
+  let { index, step } = takeTarget(current);
+  const by = Math.sign(index - shownIndex());
+  if (by === 0 && step === current.step) return;
+  for (let moment = presented()[index]; moment; moment = by === 0 ? undefined : presented()[index]) {
+    try {
+      await (by === 0 ? showStep(step) : show(moment, step));
+      break;
+    } catch (error) {
+      // The user cancelled the replay.
+      if (failureText(error) === undefined) return cancelSwitch();
+      toastError(deckMessages().notShown(moment.title), error);
+      [index, step] = [index + by, by > 0 ? 0 : Infinity];
+    }
+  }
+  // Presses that arrived during the drawing are then applied together.
+  await new Promise((resolve) => setTimeout(resolve));
+}
+
+/** Shows the deck's next or previous step, whatever else is open. */
+export function goBy(by: 1 | -1): true {
+  keptPresses.push(by);
+  if (pendingTasks === 0) void enqueue(applyPresses);
+  return true;
+}
+
+/** The steps of the shown moment if it has several, or else the deck's moments. */
 function deckTrack(): Track | undefined {
+  if (!current) return undefined;
+  const { steps, step } = current;
+  const isChanged = hasActed() || currentView().diagram.view !== steps[step]?.view.diagram.view;
   // While editing, a key must not discard changes that are meant for Replace.
-  if (!isSwitching() && !useUi.getState().present && workDone() !== workAtOpening) return undefined;
+  if (isChanged && !useUi.getState().present) return undefined;
+  const presses = { takesAllPresses: true, onEnd: goBy };
+  if (steps.length > 1) return { ...presses, steps, index: step, show: (at) => enqueue(() => showStep(at)) };
   return {
+    ...presses,
     steps: presented().map(({ title, time }) => ({
       caption: { subject: "", sentence: title, more: "" },
       at: time,
     })),
     index: shownIndex(),
-    show: (index) => goBy(index - shownIndex()),
-    onEnd(by) {
-      void goBy(by);
-      return true;
-    },
+    show: (index) =>
+      enqueue(async () => {
+        const moment = presented()[index];
+        if (moment && index !== shownIndex()) await show(moment);
+      }),
   };
+}
+
+/** Takes the presses from the views that a step has opened. One that the teacher opens keeps its own steps. */
+function slideTrack(): Track | undefined {
+  const { plays, question } = usePresentation.getState().shown ?? {};
+  const view = current?.steps[current.step]?.view;
+  const isTeachers = (["tour", "inside"] as const).some((name) => isLayerOpen(name) && !view?.[name]);
+  const track = (plays ?? question) && !isTeachers ? deckTrack() : undefined;
+  return track ?? (pendingTasks > 0 ? emptyTrack(goBy) : undefined);
 }
 
 /** Discards what was done since the moment opened. */
@@ -202,16 +366,22 @@ export function resetMoment(): Promise<void> {
   });
 }
 
-/** Enters presenter mode at the moment on the stage, or else at the first. Leaving that mode leaves the deck. */
-export async function presentDeck(): Promise<void> {
-  await showMomentAt(Math.max(0, shownIndex(await loadDeck())));
-  closeLayer("deck", "dock");
-  if (!useUi.getState().present) togglePresenting();
-}
+/**
+ * Enters presenter mode. Leaving that mode leaves the deck.
+ * @param index the nearest moment is shown; by default the one on the stage, or else the first
+ */
+export const presentDeck = (index?: number): Promise<void> =>
+  enqueue(async () => {
+    await showListed((moments) => Math.max(0, Math.min(index ?? shownIndex(moments), moments.length - 1)));
+    closeLayer("deck", "dock");
+    if (!useUi.getState().present) togglePresenting();
+  });
 
 function forget(): void {
   restoreSession = undefined;
+  slideClosed();
   markShown(null);
+  syncTracks();
 }
 
 /** Returns to the session that the first moment replaced. */
@@ -230,8 +400,13 @@ useUi.subscribe(({ present }, before) => {
 });
 
 // A lesson, a file or a new cluster ends the presentation. The user's session remains among the saved ones.
-useCluster.subscribe(({ session }, before) => {
+useCluster.subscribe(({ session, epoch, clock }, before) => {
   if (session !== before.session && !isSwitching() && restoreSession) forget();
+  publishSlide();
+  if (current && (epoch !== before.epoch || clock.marks.length !== before.clock.marks.length))
+    prepareNeighbors();
 });
+
+useNavigation.subscribe(publishSlide);
 
 useDeck.subscribe(() => restoreSession && followDeck());

@@ -49,15 +49,18 @@ useCluster.subscribe(({ looking, clock }, previous) => {
   restTimer = setTimeout(() => void sendToWorker({ t: "viewing", at }).catch(() => undefined), REST_MS);
 });
 
-/** Shows a recorded instant and pauses the cluster. The latest instant returns to the present. */
-export function lookAt(instant: Instant, beat?: CaptionView): void {
+/**
+ * Shows a recorded instant and pauses the cluster.
+ * @param beat replaces the recorded one. If it is omitted, the latest instant returns to the present.
+ */
+export function lookAt(instant: Instant, beat?: CaptionView | null): void {
   const recording = currentRecording();
   const { rewinding } = useCluster.getState();
   // A pending seek or a lesson's setup takes precedence.
   if (!recording || rewinding > 0 || actionLock()) return;
   stopPlayback();
   const found = recording.find(instant);
-  if (!beat && found.time >= recording.end.time && found.done >= recording.end.done) {
+  if (beat === undefined && found.time >= recording.end.time && found.done >= recording.end.done) {
     returnToPresent();
     return;
   }

@@ -21,13 +21,25 @@ export interface Track {
   readonly hooks?: Readonly<Record<`data-${string}`, string | number>>;
   /** Displayed while no step is. */
   readonly idleCaption?: CaptionText;
+  /** `onEnd` handles every press. */
+  readonly takesAllPresses?: boolean;
   readonly show: (index: number) => unknown;
   /** Handles a press that has no neighboring step. @returns false to leave it to the next track */
   readonly onEnd: (by: 1 | -1) => boolean;
 }
 
 /** From the top. */
-const LEVELS = ["stations", "figure", "tour", "rows", "deck", "lesson", "checklist", "story"] as const;
+const LEVELS = [
+  "slide",
+  "stations",
+  "figure",
+  "tour",
+  "rows",
+  "deck",
+  "lesson",
+  "checklist",
+  "story",
+] as const;
 type Level = (typeof LEVELS)[number];
 
 /** Returns the track as it is now, or nothing while it takes no presses. */
@@ -56,13 +68,16 @@ export const emptyTrack = (onEnd: Track["onEnd"]): Track => ({
   onEnd,
 });
 
+/** Presses that wait for a deck's slide, oldest first. */
+export const keptPresses: (1 | -1)[] = [];
+
 /** True if an open view needs a track at this level. */
 export const isExpected = (level: Level): boolean =>
   !isPodOpen() &&
   ((level === "stations" && isLayerOpen("inside")) || (level === "tour" && isLayerOpen("tour")));
 
 /** True if the arrow keys step a track even outside presenter mode. */
-export const hasSteps = (): boolean => hasTrack("rows") || hasTrack("deck") || LEVELS.some(isExpected);
+export const hasSteps = (): boolean => hasTrack("rows") || hasTrack("slide") || LEVELS.some(isExpected);
 
 /** The track whose caption is displayed. */
 export const topTrack = (): Track =>
@@ -74,7 +89,7 @@ export const step = (by: 1 | -1): Level | undefined =>
     const track = trackAt(level);
     // A view that is still loading swallows the press.
     if (!track) return isExpected(level);
-    if (track.index < 0 || !track.steps[track.index + by]) return track.onEnd(by);
+    if (track.takesAllPresses || track.index < 0 || !track.steps[track.index + by]) return track.onEnd(by);
     track.show(track.index + by);
     return true;
   });

@@ -172,11 +172,11 @@ export function onBranches(branches: BranchesView): void {
 }
 
 /** Shows a recorded instant instead of the present. */
-export function showInstant(instant: Instant, looking: PastView | null, beat?: CaptionView): void {
+export function showInstant(instant: Instant, looking: PastView | null, beat?: CaptionView | null): void {
   const recording = currentRecording();
   if (!recording) return;
   const { folded, messages } = recording.at(instant);
-  if (beat) folded.scene.beat = beat;
+  if (beat !== undefined) folded.scene.beat = beat;
   reuseEqualLists(folded, listsOf(useCluster.getState()));
   clearMessages();
   displayClock.reset(instant, performance.now());

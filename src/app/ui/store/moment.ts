@@ -2,14 +2,17 @@
 import { pathOfPlace, placeOfPath, type InsideState } from "../../../shared/contracts/components";
 import type { SlideQuestion, SlideText } from "../../../shared/contracts/slides";
 import type { ViewState } from "../../../shared/contracts/views";
+import { deepEqual } from "../../../shared/data/deep-equal";
 import { SeekCancelledError } from "../../worker/client/client";
 import { prepareSession, type PreparedSession } from "../../worker/client/prepared-session";
 import type { CaptionView } from "../../worker/protocol/protocol";
+import type { RecordingDetail } from "../../worker/protocol/recording-detail";
 import { currentScene, isHeld, useCluster } from "./cluster-store";
 import { sandboxHandler } from "./code-consent";
 import { currentRecording, showPresent } from "./displayed-scene";
 import { ENTITY_KINDS, type Entity } from "./entity-mark";
 import {
+  closeLayer,
   getDockTab,
   getLayer,
   navigate,
@@ -20,7 +23,7 @@ import {
   useNavigation,
 } from "./navigation";
 import type { LayerOf } from "./navigation/layers";
-import { adoptSession, allowsStandby, openSession } from "./session-startup";
+import { adoptSession, openSession } from "./session-startup";
 import { lookAtExactTime } from "../playback/time-navigation";
 import { recentre, showSystemPods, takeCamera, toggleTruth, useUi, type Camera } from "./ui-store";
 import { sendToWorker } from "./worker-connection";
@@ -117,30 +120,43 @@ export async function captureMoment(): Promise<Moment> {
 }
 
 /** A replay ends with its latest caption, which need not be the one that was displayed. */
-function restoreBeat(wanted: MomentView["beat"]): void {
+function restoreBeat(wanted: MomentView["beat"], hasOwnText: boolean): void {
   const recording = currentRecording();
   const matches = (caption: CaptionView | null): boolean =>
     caption?.key === wanted?.key && caption?.at === wanted?.at;
   if (!recording || useCluster.getState().looking || matches(recording.head.scene.beat)) return;
-  const beat = [...recording.captions, ...recording.beatsBetween(0, Infinity)].findLast(matches);
+  const beat =
+    hasOwnText && !wanted
+      ? null
+      : [...recording.captions, ...recording.beatsBetween(0, Infinity)].findLast(matches);
   if (beat === undefined) return;
   recording.head.scene.beat = beat;
   showPresent();
 }
 
 /** Restores a moment's time and view. Its session must be open. */
-export function showMomentView({ time, view }: Pick<Moment, "time" | "view">): void {
+export function showMomentView({
+  time,
+  view,
+  text,
+  question,
+}: Pick<Moment, "time" | "view" | "text" | "question">): void {
+  // A tour sets the time of each stop itself.
+  if (!view.tour) lookAtExactTime(time);
+  restoreBeat(view.beat, (text ?? question) !== undefined);
+  showView(view);
+}
+
+export function showView(view: MomentView): void {
   const { diagram, selected, camera, tour, inside } = view;
+  closeLayer("tour");
   showDiagram(diagram.view);
-  updateDiagram(diagram);
+  updateDiagram({ parts: undefined, newParts: undefined, loops: undefined, ...diagram });
   showGap(view.gap);
   showSystemPods(view.systemPods);
   restoreMapDetails(view);
   if (useUi.getState().truth !== view.truth) toggleTruth();
-  // A tour sets the time of each stop itself.
   if (tour) navigate({ type: "open", layer: { name: "tour", ...tour } });
-  else lookAtExactTime(time);
-  restoreBeat(view.beat);
   const place = inside && placeOfPath(inside.path);
   if (inside && place) {
     const { round, detail, station, showsDetails } = inside;
@@ -157,46 +173,55 @@ export function showMomentView({ time, view }: Pick<Moment, "time" | "view">): v
 /** A tour's stops are milliseconds apart, so its session needs a detailed recording. */
 export const hasTour = ({ view }: Moment): boolean => view.tour !== null;
 
-let prepared: (PreparedSession & { readonly moment: Moment }) | undefined;
+function detailOf(moment: Moment): RecordingDetail {
+  const { plays, time } = moment;
+  if (!plays) return { forTour: hasTour(moment) };
+  const { done, steps = [] } = plays;
+  return {
+    forTour: [moment, ...steps].some(({ view }) => view?.tour && view.tour.trace === undefined),
+    beatsFrom: { done, time },
+    times: [time, ...steps.flatMap((step) => step.time ?? [])].toSorted((a, b) => a - b),
+  };
+}
 
-const isPrepared = (moment: Moment): boolean =>
-  prepared?.moment.session === moment.session &&
-  prepared.moment.origin === moment.origin &&
-  hasTour(prepared.moment) === hasTour(moment);
+let prepared: readonly (PreparedSession & { readonly moment: Moment })[] = [];
 
-/**
- * Replays a moment in a second worker, so that `showMoment` need not. Discards the one prepared before.
- * @returns whether it is ready
- */
-export async function prepareMoment(moment: Moment | undefined): Promise<boolean> {
-  if (!moment || !isPrepared(moment)) {
-    prepared?.discard();
-    prepared = moment && {
-      ...prepareSession(
-        { t: "open", text: moment.session, withStandby: allowsStandby(), forTour: hasTour(moment) },
-        moment.origin === "external",
-      ),
-      moment,
-    };
-  }
-  return prepared?.opened ?? false;
+const isSameReplay = (a: Moment, b: Moment): boolean =>
+  a.session === b.session && a.origin === b.origin && deepEqual(detailOf(a), detailOf(b));
+
+const findPrepared = (moment: Moment): PreparedSession | undefined =>
+  prepared.find((one) => isSameReplay(one.moment, moment));
+
+/** Replays a moment in a worker of its own, so that `openMoment` need not. @returns whether it is ready */
+export function prepareMoment(moment: Moment): Promise<boolean> {
+  const known = findPrepared(moment);
+  if (known) return known.opened;
+  const session = prepareSession(
+    { t: "open", text: moment.session, withStandby: false, detail: detailOf(moment) },
+    moment.origin === "external",
+  );
+  prepared = [...prepared, { ...session, moment }];
+  return session.opened;
+}
+
+/** Ends the workers of all other prepared moments. */
+export function retainPrepared(moments: readonly Moment[]): void {
+  const retained = new Set(moments.map(findPrepared));
+  for (const one of prepared) if (!retained.has(one)) one.discard();
+  prepared = prepared.filter((one) => retained.has(one));
 }
 
 /**
- * Replaces the session with a moment, paused. Rejects without changing anything if the moment is invalid, or is
- * discarded while it is still being prepared.
- * @param onOpened runs before the view is restored
+ * Replaces the session with a moment's, paused at its end. Rejects without changing anything if the moment is
+ * invalid, or is discarded while it is still being prepared.
  */
-export async function showMoment(moment: Moment, onOpened?: () => void): Promise<void> {
+export async function openMoment(moment: Moment): Promise<void> {
   const { session, origin } = moment;
-  const ready = isPrepared(moment) ? prepared : undefined;
-  const isOpened = ready && (await ready.opened);
-  if (ready && ready !== prepared) throw new SeekCancelledError("the prepared moment was discarded");
-  if (ready) prepared = undefined;
+  const ready = findPrepared(moment);
+  const isOpened = await ready?.opened;
+  if (ready && ready !== findPrepared(moment))
+    throw new SeekCancelledError("the prepared moment was discarded");
+  prepared = prepared.filter((one) => one !== ready);
   if (ready && isOpened) await adoptSession(session, origin, ready.handOver);
-  else await openSession(session, origin, hasTour(moment));
-  onOpened?.();
-  // Components that `onOpened` has closed unmount in a microtask, and may change the view as they do.
-  await Promise.resolve();
-  showMomentView(moment);
+  else await openSession(session, origin, { withStandby: false, detail: detailOf(moment) });
 }

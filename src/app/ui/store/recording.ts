@@ -19,10 +19,7 @@ export interface Instant {
   readonly done: number;
 }
 
-interface Step extends Instant {
-  readonly delta: SceneDelta;
-  readonly messages: readonly MessageView[];
-}
+interface Step extends Instant, Moment {}
 
 /** A full scene and the steps that follow it. */
 interface Segment {
@@ -60,7 +57,7 @@ const isAtOrBefore = (one: Instant, other: Instant): boolean =>
 /** The length of the history when a beat was shown. It tells apart the stories of actions at one instant. */
 const entriesBefore = new WeakMap<CaptionView, number>();
 
-const isAfterAction = (beat: CaptionView, { at, done }: MarkView): boolean =>
+const isAfterAction = (beat: CaptionView, { at, done }: Pick<MarkView, "at" | "done">): boolean =>
   beat.at > at || (beat.at === at && (entriesBefore.get(beat) ?? Infinity) > done);
 
 /** Copies the records that are mutated in place. */
@@ -129,7 +126,7 @@ export class Recording {
     return this.#steps + this.#parts.length;
   }
 
-  add({ delta, done, messages }: Moment): void {
+  add({ delta, done, messages, isPinned }: Moment): void {
     applyDelta(this.head, delta);
     if (delta.captions !== undefined && delta.captions.length > 0)
       this.#captions = [...this.#captions, ...delta.captions].slice(-MAX_CAPTIONS);
@@ -140,7 +137,13 @@ export class Recording {
     this.#done = done;
     this.#steps++;
     const part = this.#parts.at(-1) as Segment;
-    part.steps.push({ time: delta.time, done, delta, messages: messages.filter(({ quiet }) => !quiet) });
+    part.steps.push({
+      time: delta.time,
+      done,
+      delta,
+      isPinned,
+      messages: messages.filter(({ quiet }) => !quiet),
+    });
     if (part.steps.length < STEPS_PER_SEGMENT) return;
     this.#thin();
     this.#parts.push({ fresh: false, start: copyScene(this.head), done, steps: [], spacing: 0 });
@@ -185,7 +188,7 @@ export class Recording {
   }
 
   /** The beats of an action's story. Without an action, those from the beginning. */
-  beatsOf(action?: MarkView, next?: MarkView): readonly CaptionView[] {
+  beatsOf(action?: Pick<MarkView, "at" | "done">, next?: MarkView): readonly CaptionView[] {
     return this.#beats.filter(
       (beat) => (!action || isAfterAction(beat, action)) && !(next && isAfterAction(beat, next)),
     );
@@ -267,7 +270,8 @@ export class Recording {
         part.steps = thinSteps(
           part,
           spacing,
-          (last, step) => !force && (beatTimes.has(last.time) || isSignificant(last, step)),
+          (last, step) =>
+            last.isPinned ?? (!force && (beatTimes.has(last.time) || isSignificant(last, step))),
         );
         part.spacing = spacing;
       }

@@ -38,12 +38,11 @@ let twin: { readonly hash: string; readonly text: string } | undefined;
 /**
  * Replaces the session with a serialized one. Rejects invalid text without changing anything.
  * @param origin a controller in an external session runs only after the user agrees
- * @param forTour records the last action in enough detail for its tour
  */
 export async function openSession(
   text: string,
   origin: "own" | "external" = "external",
-  forTour = false,
+  options?: Pick<Extract<PageRequest, { t: "open" }>, "detail" | "withStandby">,
 ): Promise<void> {
   await leave();
   const neededConsent = sandboxHandler.needsConsent();
@@ -52,7 +51,7 @@ export async function openSession(
   setUpcomingCluster(text);
   const cancelOpening = openingBegan();
   try {
-    await sendToWorker({ t: "open", text, forTour });
+    await sendToWorker({ t: "open", text, withStandby: allowsStandby(), ...options });
   } catch (error) {
     if (neededConsent) requireCodeConsent(true);
     cancelOpening();

@@ -11,6 +11,12 @@ export interface Slide {
   /** 0 as the moment opens. */
   readonly step: number;
   readonly stepCount: number;
+  /** The last step of the last moment. */
+  readonly isEnd?: boolean;
+  /** The step chooses the displayed instant, from the recording. */
+  readonly isRecorded?: boolean;
+  /** The teacher has acted or moved in time, so the stage no longer shows the step. */
+  readonly isLive?: boolean;
   /** Virtual microseconds since the step before. */
   readonly elapsed?: number;
   /** The moment's or the step's own sentences. If null, the caption is that of the station, stop or beat. */

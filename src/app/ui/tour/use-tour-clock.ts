@@ -3,16 +3,18 @@ import { useEffect } from "react";
 import { isHeld, sceneOf, useCluster } from "../store/cluster-store";
 import { currentRecording } from "../store/displayed-scene";
 import { leaveInside } from "../store/inside";
+import { useSlide } from "../store/slide";
 import { holdBeat, lookAt, returnToPresent } from "../playback/time-navigation";
 import { claimClock } from "../playback/clock";
 
-/** Returns to the present when the tour ends. Playing the recording ends the tour. */
+/** Returns to the present when the tour ends, unless a slide sets the time. Playing the recording ends the tour. */
 export function useRestoredClock(): void {
   useEffect(() => {
     const start = useCluster.getState();
     const unsubscribe = useCluster.subscribe(({ looking }) => looking?.playing && leaveInside());
     return () => {
       unsubscribe();
+      if (useSlide.getState().slide?.isRecorded) return;
       const { session, clock, looking } = useCluster.getState();
       if (session === start.session && !clock.led && !looking?.playing) returnToPresent();
     };

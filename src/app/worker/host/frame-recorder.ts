@@ -150,12 +150,23 @@ export class FrameRecorder implements PlaybackObserver {
     kernel.runUntil(end);
   }
 
-  capture(selectsBeats = !this.#collects): void {
+  /** Runs the cluster until `time`, and captures a frame that is never thinned out. */
+  captureAt(time: Micros): void {
+    this.#cluster.kernel.runUntil(time);
+    this.capture(!this.#collects, true);
+  }
+
+  capture(selectsBeats = !this.#collects, isPinned = false): void {
     const delta = this.#delta(selectsBeats);
     // A check for problems also runs in real time, where the next frame must get the quiet messages.
     const isCheck = selectsBeats && this.#collects && !this.#builder.beats.isCollecting;
     const messages = isCheck ? [] : this.#builder.messages().messages.filter(({ quiet }) => !quiet);
-    this.#passed.push({ done: this.#cluster.history.entries.length, delta, messages });
+    this.#passed.push({
+      done: this.#cluster.history.entries.length,
+      delta,
+      messages,
+      ...(isPinned && { isPinned }),
+    });
     this.#markCaptured();
   }
 

@@ -6,6 +6,7 @@ import { sessionReader, writeSession, type SavedBranch } from "../../../cluster/
 import { gapLogOf } from "../../../scene/gap/recorder";
 import type { GapLog } from "../../../scene/gap/types";
 import type { BranchesView, BranchRecord, ClusterConfig, PageRequest } from "../protocol/protocol";
+import type { RecordingDetail } from "../protocol/recording-detail";
 import { isAction, isChange } from "./actions";
 import { Branches, type BranchState } from "./branches";
 import { runToEnd, type Replayer, type ReplayResult, type ReplayTarget } from "./replayer";
@@ -118,7 +119,7 @@ export class HistoryNavigator {
    * Replaces the session with a serialized one. Nothing changes unless the replay succeeds. With `until`, a new branch
    * starts at that time, and the saved one is kept whole.
    */
-  open(text: string, until?: number, withStandby?: boolean, forTour?: boolean): NavigationResult {
+  open(text: string, until?: number, withStandby?: boolean, detail?: RecordingDetail): NavigationResult {
     const read = sessionReader.get()(text);
     if (!read.ok) throw new RequestError(read.error);
     const { config, lines, current } = read.value;
@@ -128,7 +129,7 @@ export class HistoryNavigator {
       const entries = chosen.entries.filter(({ at }) => at <= until);
       chosen = { ...chosen, id: this.#branches.newId(), name: "", entries, time: until };
     }
-    const arrival = this.#replayUntrusted(config, { ...chosen, forTour });
+    const arrival = this.#replayUntrusted(config, { ...chosen, detail });
     const others = records.filter((one) => one !== chosen);
     this.#branches.reset(chosen, others);
     return { ...this.#activate(arrival, withStandby), records: others };

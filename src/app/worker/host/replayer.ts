@@ -2,11 +2,13 @@ import { gapLogOf } from "../../../scene/gap/recorder";
 import { updateArchive } from "../../../scene/inspection/archive";
 import { canBeFollowed, Cluster, type ClusterOptions } from "../../../cluster/cluster";
 import { ENGINE, HISTORY_VERSION } from "../../../cluster/history/engine";
+import { REPLAY_STEP } from "../../../cluster/history/replay-history";
 import { isUncomparable } from "../../../cluster/history/saved-session";
 import { lazyStandbyPool } from "../../../cluster/standby/lazy-pool";
 import type { StandbyPool } from "../../../cluster/standby/standby-pool";
 import { SECOND } from "../../../machine/kernel/time";
 import type { ClusterConfig, History, Moment, Places, Scene } from "../protocol/protocol";
+import type { RecordingDetail } from "../protocol/recording-detail";
 import { isAction } from "./actions";
 import type { BranchState } from "./branches";
 import { FrameRecorder } from "./frame-recorder";
@@ -17,10 +19,10 @@ const STANDBY_BUDGET_MB = 180;
 /** Covers the stops of a tour that are only milliseconds apart. */
 const TOUR_WINDOW = 5 * SECOND;
 
-/** Without `time`, the replay ends at the last entry. `forTour` records the last action in detail. */
+/** Without `time`, the replay ends at the last entry. */
 export type ReplayTarget = Omit<BranchState, "time"> & {
   readonly time: number | undefined;
-  readonly forTour?: boolean | undefined;
+  readonly detail?: RecordingDetail | undefined;
 };
 
 export interface ReplayResult {
@@ -42,13 +44,34 @@ export function runToEnd(replay: Replay): ReplayResult {
   }
 }
 
-/** Records each beat of the action at this index, as automatic speed would show it. */
+/** Records each beat of the actions from this index on, as automatic speed would show it. */
 function recordBeatsFrom(index: number, cluster: Cluster, recorder: FrameRecorder): void {
-  cluster.onEntry(() => {
-    if (cluster.history.entries.length !== index + 1) return;
+  cluster.onEntry((entry) => {
+    if (cluster.history.entries.length <= index || !isAction(entry)) return;
     recorder.acted();
     recorder.setMode("recorded");
   });
+}
+
+/** Records the frames that lie before the replay's next step, by running the cluster ahead of it. */
+function recordAhead(
+  { entries, time = 0, detail }: ReplayTarget,
+  cluster: Cluster,
+  recorder: FrameRecorder,
+): void {
+  if (!detail) return;
+  const { kernel } = cluster;
+  const { forTour, beatsFrom, times = [] } = detail;
+  const done = cluster.history.entries.length;
+  const limit = Math.min(entries[done]?.at ?? Infinity, time);
+  const action = forTour ? entries.findLast(({ command }) => canBeFollowed(command)) : undefined;
+  const tourEnd = action && kernel.now >= action.at ? Math.min(action.at + TOUR_WINDOW, limit) : 0;
+  for (const at of [...times, Infinity].filter((one) => one >= kernel.now)) {
+    if (kernel.now < tourEnd) recorder.captureInDetail(Math.min(at, tourEnd));
+    if (at > Math.min(kernel.now + REPLAY_STEP, limit)) break;
+    recorder.captureAt(at);
+  }
+  if (beatsFrom && done >= beatsFrom.done && kernel.now >= beatsFrom.time) recorder.setMode("recorded");
 }
 
 /** Builds the cluster of an instant, from a standby cluster or from the start. */
@@ -81,7 +104,6 @@ export class Replayer {
     const { entries, time, engine = ENGINE, checkpoints = [] } = target;
     const history: History = { version: HISTORY_VERSION, config, engine, entries, checkpoints };
     const mayDiffer = isUncomparable(history);
-    const action = target.forTour ? entries.findLast(({ command }) => canBeFollowed(command)) : undefined;
     let recorder: FrameRecorder | undefined;
     let scene: Scene | undefined;
     const onOpen = (cluster: Cluster): void => {
@@ -89,7 +111,7 @@ export class Replayer {
       if (!recorded) return;
       recorder = new FrameRecorder(cluster);
       scene = recorder.begin();
-      recordBeatsFrom(entries.findLastIndex(isAction), cluster, recorder);
+      recordBeatsFrom(target.detail?.beatsFrom?.done ?? entries.findLastIndex(isAction), cluster, recorder);
     };
     const replay = Cluster.replayInSteps(history, time, { ...this.#options, onOpen });
     for (;;) {
@@ -98,11 +120,7 @@ export class Replayer {
       // An action at the opening instant needs a frame at that instant.
       if (cluster.kernel.now === cluster.openedAt) recorder?.capture();
       recorder?.captureIfDue();
-      if (action && cluster.kernel.now >= action.at) {
-        const nextEntry = entries[cluster.history.entries.length];
-        const end = Math.min(action.at + TOUR_WINDOW, nextEntry?.at ?? Infinity, time ?? 0);
-        if (cluster.kernel.now < end) recorder?.captureInDetail(end);
-      }
+      if (recorder) recordAhead(target, cluster, recorder);
       if (done !== true) yield cluster;
       else if (recorder === undefined || scene === undefined)
         return { cluster, mayDiffer, recorder: new FrameRecorder(cluster, places) };

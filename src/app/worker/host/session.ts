@@ -192,8 +192,8 @@ export class Session {
       this.#publisher.recover(request.branches.find(({ id }) => id === request.branch)?.entries ?? []);
       this.#activate(this.#navigator.recover(request), reply);
     },
-    open: ({ text, until, withStandby, forTour }, reply) => {
-      this.#activate(this.#navigator.open(text, until, withStandby, forTour), reply);
+    open: ({ text, until, withStandby, detail }, reply) => {
+      this.#activate(this.#navigator.open(text, until, withStandby, detail), reply);
       this.pacer.chosen.playing = false;
     },
     go: (request, reply) => this.#activate(this.#navigator.go(request), reply),

@@ -5,6 +5,7 @@
  * per animation frame, and the next only after the page's `ack`, so a slow or hidden tab coalesces changes
  * instead of queueing them.
  */
+import type { RecordingDetail } from "./recording-detail";
 import type { GapQuery } from "../../../scene/gap/types";
 import type { PodQuery } from "../../../scene/pod/types";
 import type { TrafficQuery } from "../../../scene/traffic/types";
@@ -129,7 +130,7 @@ export type PageRequest =
       readonly twin?: string;
     }
   /** Opens a serialized session. If it is rejected, nothing changes. `until` ends the replay early. */
-  | Readonly<{ t: "open"; text: string; until?: number; withStandby?: boolean; forTour?: boolean }>
+  | Readonly<{ t: "open"; text: string; until?: number; withStandby?: boolean; detail?: RecordingDetail }>
   /** Records another branch without moving the cluster. */
   | { readonly t: "recording"; readonly branch: number }
   /** Serializes all branches, or the current one up to `upTo`. `brief` keeps at most one checkpoint per branch. */
@@ -360,6 +361,8 @@ export interface MarkView extends Pick<Command, "setup"> {
 
 /** A recorded instant: the scene delta and the messages since the previous one. */
 export interface Moment {
+  /** A step of a slide shows this frame, so a recording must keep it. */
+  readonly isPinned?: boolean | undefined;
   /** Number of history entries up to this instant. */
   readonly done: number;
   readonly delta: SceneDelta;

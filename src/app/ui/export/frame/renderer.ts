@@ -16,7 +16,7 @@ async function open({ moment, requestConsent, recording }: CaptureJob): Promise<
     requestConsent: async (source: string): Promise<Consent> =>
       (consent = moment.origin === "own" ? "source" : await requestConsent(source)),
   });
-  await openSession(moment.session, moment.origin, hasTour(moment) && !recording);
+  await openSession(moment.session, moment.origin, { detail: { forTour: hasTour(moment) && !recording } });
   // Without consent the session opens only up to the controller's start, which is not the moment.
   if (consent === "none") throw new Error(exportMessages().noConsent(moment.title));
 }

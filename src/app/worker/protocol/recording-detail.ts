@@ -1,0 +1,9 @@
+/** What a replay records, besides a frame every 250 ms and the beats of the last action. */
+export interface RecordingDetail {
+  /** A frame for each stop of the last action's tour. */
+  readonly forTour?: boolean;
+  /** Every beat after this instant, as automatic speed shows them. */
+  readonly beatsFrom?: { readonly done: number; readonly time: number };
+  /** A frame at exactly each of these times, in ascending order. */
+  readonly times?: readonly number[];
+}
