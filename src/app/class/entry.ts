@@ -30,7 +30,7 @@ export type ClusterEntry =
   | {
       readonly t: "stand";
       readonly stand: LeaderPosition;
-      readonly looking?: { readonly time: number; readonly beat: CaptionView | null };
+      readonly looking?: { readonly time: number; readonly done?: number; readonly beat: CaptionView | null };
     };
 
 export type ClassEntry =

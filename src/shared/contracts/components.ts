@@ -82,8 +82,8 @@ export interface InsideState {
   readonly trace?: number | undefined;
   /** Whether **Details** is pressed; defaults to false. */
   readonly showsDetails?: boolean | undefined;
-  /** The round and station being narrated. Any other round starts at its first station. */
-  readonly told: { readonly round: number; readonly station: number } | null;
+  /** The round and station being narrated. Any other round starts at its first station. Default: any round. */
+  readonly told: { readonly round?: number | undefined; readonly station: number } | null;
 }
 
 /** Controllers that captions name in their own words, as in `--controllers`. */

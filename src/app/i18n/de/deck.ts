@@ -11,6 +11,9 @@ export const deck: DeckMessages = {
     "und eine Ansicht her, und wähle dann „Moment festhalten“.",
   kept: (position) => `Als Moment ${position} deiner Präsentation festgehalten`,
   keptHint: "Umbenennen und starten kannst du unter Teilen → Präsentation bearbeiten.",
+  keepWithSteps: "Mit seinen Schritten festhalten",
+  playsHint: "Der Moment beginnt vor seiner Aktion, und jeder Klick zeigt den nächsten Schritt",
+  sentences: { title: "Text auf der Folie", sentence: "Erster Satz", more: "Zweite, kleinere Zeile" },
   show: (position, title) => `Moment ${position} zeigen: ${title}`,
   titleOf: (position) => `Titel von Moment ${position}`,
   notes: "Sprechernotizen",
@@ -64,6 +67,7 @@ export const deck: DeckMessages = {
     foreign: "Diese Datei ist keine Kubarium-Präsentation.",
     newer: (found, known) =>
       `Diese Präsentation hat Format ${found}, dieses Kubarium liest Format ${known}. Versuche eine neuere Version.`,
+    noAction: "Nur ein Moment nach einer Aktion hat Schritte.",
     tooMany: (max) => `Eine Präsentation kann höchstens ${max} Momente haben.`,
     badMoment: (position, field) =>
       `Das Feld „${field}“ von Moment ${position} fehlt, ist zu lang oder ungültig.`,

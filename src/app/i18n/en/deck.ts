@@ -11,6 +11,9 @@ export const deck = {
     "then choose “Keep this moment”.",
   kept: (position: number) => `Kept as moment ${position} of your deck`,
   keptHint: "To rename or present it, choose Share → Edit the deck.",
+  keepWithSteps: "Keep with its steps",
+  playsHint: "The moment opens before its action, and each press shows the next step",
+  sentences: { title: "Text on the slide", sentence: "Main sentence", more: "Second, smaller line" },
   show: (position: number, title: string) => `Show moment ${position}: ${title}`,
   titleOf: (position: number) => `Title of moment ${position}`,
   notes: "Speaker notes",
@@ -62,6 +65,7 @@ export const deck = {
     foreign: "This file is not a Kubarium deck.",
     newer: (found: number, known: number) =>
       `This deck uses format ${found}, but this Kubarium reads format ${known}. Try a newer version.`,
+    noAction: "Only a moment after an action has steps.",
     tooMany: (max: number) => `A deck can have at most ${max} moments.`,
     badMoment: (position: number, field: string) =>
       `The field “${field}” of moment ${position} is missing, too long or invalid.`,

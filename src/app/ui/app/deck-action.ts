@@ -9,7 +9,7 @@ import { embedded } from "../store/ui-store";
 const load = () => import("../deck/commands");
 
 export const deck: DeckApi = {
-  keep: async (title) => (await load()).deckApi.keep(title),
+  keep: async (...args) => (await load()).deckApi.keep(...args),
   list: async () => (await load()).deckApi.list(),
   show: async (index) => (await load()).deckApi.show(index),
   save: async () => (await load()).deckApi.save(),

@@ -2,7 +2,7 @@
 import { clsx } from "clsx";
 import { Fragment, useEffect } from "react";
 import type { ReactNode } from "react";
-import { CloseButton } from "../components/button";
+import { Button, CloseButton } from "../components/button";
 import { FloatingCard } from "../components/card";
 import { sideScale, useWindowSize } from "../hooks/use-media";
 import { text } from "../../i18n/text";
@@ -38,7 +38,7 @@ function useCaptionedError(): string {
 }
 
 function Note({ toast }: { readonly toast: Toast }): ReactNode {
-  const { id, tone, title, text: words } = toast;
+  const { id, tone, title, text: words, button } = toast;
   const captioned = useCaptionedError();
   const isRepeated = tone === "bad" && captioned !== "" && words.startsWith(captioned);
   useEffect(() => {
@@ -60,6 +60,17 @@ function Note({ toast }: { readonly toast: Toast }): ReactNode {
       <CloseButton small className="float-right" label={text.toast.dismiss} onClick={() => dismiss(id)} />
       <b className="block pt-0.5 font-semibold">{breakable(title)}</b>
       {words && <p className="mt-0.5 pr-1 text-[0.96em] text-mut">{breakable(words)}</p>}
+      {button && (
+        <Button
+          className="mt-1.5"
+          onClick={() => {
+            dismiss(id);
+            button.onClick();
+          }}
+        >
+          {button.label}
+        </Button>
+      )}
     </FloatingCard>
   );
 }

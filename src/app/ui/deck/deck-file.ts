@@ -1,21 +1,33 @@
 /** The deck file, which docs/slides.md describes. */
-import { DEFAULT_VIEW, DEPTHS, VIEWS, type ViewState } from "../../../shared/contracts/views";
+import { COMPONENTS, type Component } from "../../../shared/contracts/components";
+import type { SlideQuestion, SlideText } from "../../../shared/contracts/slides";
+import { DEFAULT_VIEW, DEPTHS, LOOP_KINDS, VIEWS, type ViewState } from "../../../shared/contracts/views";
 import { isRecord } from "../../../shared/data/record";
 import { unwrapJson } from "../../../shared/data/unwrap-json";
 import { deckMessages } from "../../i18n/deck";
 import { isDeck } from "../../../shared/contracts/deck-header";
 import { entityOfMark } from "../store/entity-mark";
-import type { Moment, MomentView } from "../store/moment";
-import { MAX_MOMENTS, MAX_NOTES_LENGTH, MAX_TITLE_LENGTH, newMomentId, type DeckMoment } from "./edits";
+import type { Moment, MomentStep, MomentView } from "../store/moment";
+import {
+  MAX_MOMENTS,
+  MAX_NOTES_LENGTH,
+  MAX_SENTENCE_LENGTH,
+  MAX_TITLE_LENGTH,
+  newMomentId,
+  type DeckMoment,
+} from "./edits";
 
 export const FORMAT = 1;
 const KIND = "kubarium deck";
+const MAX_STEPS = 200;
+const MAX_ANSWERS = 6;
 /** Any other URL would make the page send a request. */
 const THUMBNAIL = /^data:image\/(?:jpeg|png|webp);base64,[\w+/=]+$/;
 
 export function writeDeck(moments: readonly DeckMoment[]): string {
-  const rows = moments.map(({ title, notes, time, view, outline, session, thumbnail }) =>
-    JSON.stringify({ title, notes, time, view, outline, session, thumbnail }),
+  const rows = moments.map(
+    ({ title, notes, time, view, text, question, plays, outline, session, thumbnail }) =>
+      JSON.stringify({ title, notes, time, view, text, question, plays, outline, session, thumbnail }),
   );
   return `{"format":${FORMAT},"kind":"${KIND}","moments":[\n${rows.join(",\n")}\n]}\n`;
 }
@@ -45,13 +57,29 @@ function isSession(text: string): boolean {
   return isNumber(version) && isRecord(config) && Array.isArray(lines);
 }
 
-const diagramOf = ({ view, namespace, workload, depth, root, row }: Fields): ViewState => ({
+const isComponent = (name: unknown): name is Component =>
+  typeof name === "string" && Object.hasOwn(COMPONENTS, name);
+
+const diagramOf = ({
+  view,
+  namespace,
+  workload,
+  depth,
+  root,
+  row,
+  parts,
+  newParts,
+  loops,
+}: Fields): ViewState => ({
   view: VIEWS.find((name) => name === view) ?? DEFAULT_VIEW.view,
   depth: DEPTHS.find((name) => name === depth) ?? DEFAULT_VIEW.depth,
   namespace: stringOf(namespace),
   workload: stringOf(workload),
   root: countOf(root) ?? null,
   row: countOf(row) ?? null,
+  ...(Array.isArray(parts) && { parts: parts.filter(isComponent) }),
+  ...(Array.isArray(newParts) && { newParts: newParts.filter(isComponent) }),
+  ...(Array.isArray(loops) && { loops: loops.flatMap((loop) => LOOP_KINDS.filter((kind) => kind === loop)) }),
 });
 
 function insideOf({ path, round, detail, station: position, showsDetails }: Fields): MomentView["inside"] {
@@ -61,7 +89,7 @@ function insideOf({ path, round, detail, station: position, showsDetails }: Fiel
     path,
     round: countOf(round),
     detail: stringOf(detail) ?? undefined,
-    station: of === undefined || station === undefined ? null : { round: of, station },
+    station: station === undefined ? null : { round: of, station },
     showsDetails: showsDetails === true,
   };
 }
@@ -91,6 +119,46 @@ export function viewOf(input: unknown): MomentView {
   };
 }
 
+const isSentence = (value: unknown): value is string =>
+  typeof value === "string" && value.length <= MAX_SENTENCE_LENGTH;
+
+/** Reads an optional member. @returns undefined if it is absent, and null if it is invalid */
+const optional = <T>(value: unknown, read: (fields: Fields) => T | null): T | null | undefined =>
+  value === undefined || value === null ? undefined : read(fieldsOf(value));
+
+const textOf = ({ sentence, more = "" }: Fields): SlideText | null =>
+  isSentence(sentence) && isSentence(more) ? { sentence, more } : null;
+
+function questionOf({ text, answers, right }: Fields): SlideQuestion | null {
+  if (!isSentence(text) || !Array.isArray(answers) || !answers.every(isSentence)) return null;
+  return isNumber(right) && right in answers && answers.length <= MAX_ANSWERS
+    ? { text, answers, right }
+    : null;
+}
+
+function stepOf(input: unknown): MomentStep | null {
+  if (!isRecord(input)) return null;
+  const { beat, time, view } = input;
+  const text = optional(input["text"], textOf);
+  if (text === null || time !== countOf(time) || (beat !== undefined && typeof beat !== "string"))
+    return null;
+  const changes = Object.entries(viewOf(view)).filter(([name]) => name in fieldsOf(view));
+  return {
+    beat,
+    time: countOf(time),
+    text,
+    view: changes.length > 0 ? Object.fromEntries(changes) : undefined,
+  };
+}
+
+function playsOf({ done: count, steps: list }: Fields): Moment["plays"] | null {
+  const done = countOf(count);
+  if (done === undefined) return null;
+  if (list === undefined) return { done };
+  const steps = Array.isArray(list) && list.length <= MAX_STEPS ? list.map(stepOf) : undefined;
+  return steps?.every((step) => step !== null) ? { done, steps } : null;
+}
+
 function momentOf(input: unknown, index: number, origin: Moment["origin"]): DeckMoment {
   const { title, notes = "", time, view, outline, session, thumbnail } = fieldsOf(input);
   const invalid = (field: string): Error => new Error(deckMessages().errors.badMoment(index + 1, field));
@@ -99,6 +167,11 @@ function momentOf(input: unknown, index: number, origin: Moment["origin"]): Deck
   if (typeof notes !== "string" || notes.length > MAX_NOTES_LENGTH) throw invalid("notes");
   if (at === undefined) throw invalid("time");
   if (typeof session !== "string" || !isSession(session)) throw invalid("session");
+  const member = <T>(name: string, read: (fields: Fields) => T | null): T | undefined => {
+    const value = optional(fieldsOf(input)[name], read);
+    if (value === null) throw invalid(name);
+    return value;
+  };
   const picture = typeof thumbnail === "string" && THUMBNAIL.test(thumbnail) ? thumbnail : "";
   return {
     id: newMomentId(),
@@ -106,6 +179,9 @@ function momentOf(input: unknown, index: number, origin: Moment["origin"]): Deck
     notes,
     time: at,
     view: viewOf(view),
+    text: member("text", textOf),
+    question: member("question", questionOf),
+    plays: member("plays", playsOf),
     session,
     outline: stringOf(outline) ?? "",
     thumbnail: picture,

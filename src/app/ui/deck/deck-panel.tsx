@@ -8,11 +8,13 @@ import { Button, CloseButton } from "../components/button";
 import { usePresentScale } from "../help/present-scale";
 import { useRestoreFocus } from "../hooks/focus";
 import { readTextFile } from "../persistence/files";
+import { useCluster } from "../store/cluster-store";
 import { closeLayer, openLayer, useLayer } from "../store/navigation";
-import { keepMoment, openDeckFile } from "./commands";
+import { keepMoment, keepWithSteps, openDeckFile } from "./commands";
 import { addMoments, closeOpenedDeck, loadDeck, momentsOf, undoEdit, useDeck } from "./deck-store";
 import { newMomentId, type DeckMoment } from "./edits";
 import { MomentRow } from "./moment-row";
+import { displayedAction } from "./moment-with-steps";
 import { presentDeck } from "./presentation";
 import { downloadDeck, sensitiveContentOf } from "./sharing";
 import "./deck.css";
@@ -63,7 +65,7 @@ function FileButtons({ moments }: { readonly moments: readonly DeckMoment[] }): 
   const words = deckMessages();
   const picker = useRef<HTMLInputElement>(null);
   const sensitive = sensitiveContentOf(moments);
-  const canSave = useDeck(({ opened }) => opened?.isComplete ?? true) && moments.length > 0;
+  const canSave = moments.length > 0;
   const { inside, readable } = persistenceMessages();
   return (
     <>
@@ -100,6 +102,7 @@ export function DeckPanel(): ReactNode {
   const words = deckMessages();
   const { opened, isLoaded, storageError } = useDeck();
   const moments = useDeck(momentsOf);
+  const hasAction = useCluster((state) => displayedAction(state) !== undefined);
   const panel = useRef<HTMLElement>(null);
   useRestoreFocus();
   useDroppedFile();
@@ -132,13 +135,18 @@ export function DeckPanel(): ReactNode {
         </Button>
         {opened ? (
           <>
-            <Button disabled={!opened.isComplete} onClick={copy}>
-              {words.add}
-            </Button>
+            <Button onClick={copy}>{words.add}</Button>
             <Button onClick={closeOpenedDeck}>{words.backToOwn}</Button>
           </>
         ) : (
-          <Button onClick={() => attempt(text.top.keepMoment, keepMoment())}>{text.top.keepMoment}</Button>
+          <>
+            <Button onClick={() => attempt(text.top.keepMoment, keepMoment())}>{text.top.keepMoment}</Button>
+            {hasAction && (
+              <Button title={words.playsHint} onClick={() => attempt(words.keepWithSteps, keepWithSteps())}>
+                {words.keepWithSteps}
+              </Button>
+            )}
+          </>
         )}
       </div>
       {storageError !== null && (

@@ -6,12 +6,10 @@ import { toast } from "../store/ui-store";
 import { FORMAT } from "./deck-file";
 import { change, insert, MAX_MOMENTS, remove, type DeckMoment, type Edit } from "./edits";
 
-/** A deck from a file, or the example. It is read-only and not stored. */
+/** A deck from a file, or the lecture. It is read-only and not stored. */
 interface OpenedDeck {
   readonly name: string;
   readonly moments: readonly DeckMoment[];
-  /** False while more moments of the example follow. */
-  readonly isComplete: boolean;
 }
 
 interface DeckState {
@@ -148,12 +146,21 @@ function editUndoably(kind: "deleted" | "replaced", id: string, edit: Edit): Pro
 
 export const deleteMoment = (id: string): Promise<void> => editUndoably("deleted", id, remove(id));
 
-type Content = Omit<DeckMoment, "id" | "title" | "notes">;
-const contentOf = ({ session, time, view, origin, thumbnail, outline }: Content): Content => ({
-  ...{ session, time, view, origin, thumbnail, outline },
+type Content = Omit<DeckMoment, "id" | "title" | "notes" | "text">;
+const contentOf = ({
+  session,
+  time,
+  view,
+  origin,
+  thumbnail,
+  outline,
+  plays,
+  question,
+}: Content): Content => ({
+  ...{ session, time, view, origin, thumbnail, outline, plays, question },
 });
 
-/** Keeps the moment's position, title and notes. */
+/** Keeps the moment's position, title, sentences and notes. */
 export const replaceMoment = (id: string, by: Content): Promise<void> =>
   editUndoably("replaced", id, change(id, contentOf(by)));
 
@@ -168,6 +175,6 @@ export async function undoEdit(): Promise<void> {
   await editDeck(kind === "deleted" ? insert(moment, index) : change(moment.id, contentOf(moment)));
 }
 
-export const showOpenedDeck = (name: string, moments: readonly DeckMoment[], isComplete = true): void =>
-  useDeck.setState({ opened: { name, moments, isComplete } });
+export const showOpenedDeck = (name: string, moments: readonly DeckMoment[]): void =>
+  useDeck.setState({ opened: { name, moments } });
 export const closeOpenedDeck = (): void => useDeck.setState({ opened: null });

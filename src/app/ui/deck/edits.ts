@@ -3,6 +3,7 @@ import type { Moment } from "../store/moment";
 
 export const MAX_MOMENTS = 100;
 export const MAX_TITLE_LENGTH = 200;
+export const MAX_SENTENCE_LENGTH = 300;
 export const MAX_NOTES_LENGTH = 10_000;
 
 export interface DeckMoment extends Moment {

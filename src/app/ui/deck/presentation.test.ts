@@ -55,7 +55,7 @@ beforeEach(async () => {
 });
 
 async function stepToUnpreparedMoment(): Promise<void> {
-  void prepareMoment(moments[1]);
+  void prepareMoment(moments[1]!);
   step(1);
   await settle();
   expect([shown(), usePresentation.getState().isSwitching]).toEqual(["a", true]);

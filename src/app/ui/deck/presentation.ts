@@ -125,9 +125,9 @@ function followDeck(): void {
   const moments = [own, opened?.moments ?? []].find((deck) => shownIndex(deck) >= 0);
   if (moments) usePresentation.setState({ moments });
   const { shown } = usePresentation.getState();
-  const { text } = presented()[shownIndex()] ?? {};
-  if (shown && current && !deepEqual(text, current.steps[0]?.text) && !hasActed()) {
-    const steps = stepsOfMoment({ ...shown, text });
+  const edited = presented()[shownIndex()];
+  if (current && edited && edited.session === shown?.session && edited.time === shown.time && !hasActed()) {
+    const steps = stepsOfMoment(edited);
     current = { ...current, steps, step: Math.min(current.step, steps.length - 1) };
   }
   publishSlide();
@@ -317,8 +317,17 @@ async function applyPresses(): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve));
 }
 
-/** Shows the deck's next or previous step, whatever else is open. */
-export function goBy(by: 1 | -1): true {
+const showPresented = (indexOf: () => number): Promise<void> =>
+  enqueue(async () => {
+    const moment = current && presented()[indexOf()];
+    if (moment)
+      await show(moment).catch((error: unknown) => toastError(deckMessages().notShown(moment.title), error));
+  });
+
+/** Opens the next or previous moment, whatever steps remain in this one. */
+export const goBy = (by: 1 | -1): Promise<void> => showPresented(() => shownIndex() + by);
+
+function press(by: 1 | -1): true {
   keptPresses.push(by);
   if (pendingTasks === 0) void enqueue(applyPresses);
   return true;
@@ -331,7 +340,7 @@ function deckTrack(): Track | undefined {
   const isChanged = hasActed() || currentView().diagram.view !== steps[step]?.view.diagram.view;
   // While editing, a key must not discard changes that are meant for Replace.
   if (isChanged && !useUi.getState().present) return undefined;
-  const presses = { takesAllPresses: true, onEnd: goBy };
+  const presses = { takesAllPresses: true, onEnd: press };
   if (steps.length > 1) return { ...presses, steps, index: step, show: (at) => enqueue(() => showStep(at)) };
   return {
     ...presses,
@@ -340,11 +349,7 @@ function deckTrack(): Track | undefined {
       at: time,
     })),
     index: shownIndex(),
-    show: (index) =>
-      enqueue(async () => {
-        const moment = presented()[index];
-        if (moment && index !== shownIndex()) await show(moment);
-      }),
+    show: (index) => index !== shownIndex() && showPresented(() => index),
   };
 }
 
@@ -354,7 +359,7 @@ function slideTrack(): Track | undefined {
   const view = current?.steps[current.step]?.view;
   const isTeachers = (["tour", "inside"] as const).some((name) => isLayerOpen(name) && !view?.[name]);
   const track = (plays ?? question) && !isTeachers ? deckTrack() : undefined;
-  return track ?? (pendingTasks > 0 ? emptyTrack(goBy) : undefined);
+  return track ?? (pendingTasks > 0 ? emptyTrack(press) : undefined);
 }
 
 /** Discards what was done since the moment opened. */

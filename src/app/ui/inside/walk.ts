@@ -31,7 +31,7 @@ export function initialWalk(
   shouldNarrate: boolean,
 ): Walk {
   const steps = stations.filter(({ caption }) => caption !== undefined);
-  if (position?.round === round) return walkAt(steps, position.station);
+  if (position && (position.round ?? round) === round) return walkAt(steps, position.station);
   return walkAt(steps, shouldNarrate ? 0 : steps.length);
 }
 

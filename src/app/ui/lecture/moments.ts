@@ -15,10 +15,11 @@ function momentStepOf({ at, text, view, inside, stop }: LectureStep, end: number
   return {
     ...(at === "end" ? { time: end } : at !== "same" && { beat: at }),
     text,
-    station: inside?.station,
     view: {
       diagram: view,
-      ...(inside && { inside: { path: inside.component, station: null, showsDetails: false } }),
+      ...(inside && {
+        inside: { path: inside.component, station: { station: inside.station }, showsDetails: false },
+      }),
       ...(stop !== undefined && { tour: { trace: FIRST_TRACE, stop } }),
     },
   };

@@ -36,6 +36,7 @@ const watchedValues = (state: ClusterState): readonly unknown[] => [
   state.clock.playing,
   state.clock.speed === 0,
   state.looking?.time,
+  state.looking?.done,
   sceneOf(state)?.beat?.id,
 ];
 
@@ -92,7 +93,11 @@ export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
     kept = entries.length;
     publishedLength = entries.length;
     const beat = sceneOf(state)?.beat ?? null;
-    emit({ t: "stand", stand, ...(state.looking && { looking: { time: state.looking.time, beat } }) });
+    emit({
+      t: "stand",
+      stand,
+      ...(state.looking && { looking: { time: state.looking.time, done: state.looking.done, beat } }),
+    });
   };
 
   const publishTimeIfDue = (): void => {
@@ -177,7 +182,7 @@ async function catchUp(): Promise<void> {
       else if (useLockstep.getState().otherEngine === null)
         await ask({ t: "led", ...news, places: currentPodPlaces(useCluster.getState().folded) });
       // Follow the leader into the past too.
-      if (looking) lookAt({ time: looking.time, done: Infinity }, looking.beat ?? undefined);
+      if (looking) lookAt({ time: looking.time, done: looking.done ?? Infinity }, looking.beat);
       isViewingPast = looking !== undefined;
     } catch (error) {
       useLockstep.setState({ error: error instanceof Error ? error.message : String(error) });

@@ -23,6 +23,7 @@ import {
   useNavigation,
 } from "./navigation";
 import type { LayerOf } from "./navigation/layers";
+import type { Instant } from "./recording";
 import { adoptSession, openSession } from "./session-startup";
 import { lookAtExactTime } from "../playback/time-navigation";
 import { recentre, showSystemPods, takeCamera, toggleTruth, useUi, type Camera } from "./ui-store";
@@ -59,8 +60,6 @@ export interface MomentStep {
   readonly time?: number | undefined;
   /** Replaces these members of the moment's view, for this step only. */
   readonly view?: Partial<MomentView> | undefined;
-  /** Shows this station of the round that `view.inside` opens. */
-  readonly station?: number | undefined;
   /** Replaces the caption. */
   readonly text?: SlideText | undefined;
 }
@@ -107,8 +106,8 @@ export function currentView(): MomentView {
   };
 }
 
-/** The displayed state as a moment without title and notes. Changes nothing. */
-export async function captureMoment(): Promise<Moment> {
+/** The displayed state as a moment without title and notes. Changes nothing. Its session lasts until `end`. */
+export async function captureMoment(end?: Instant): Promise<Moment> {
   const state = useCluster.getState();
   const { clock, looking } = state;
   const view = currentView();
@@ -116,7 +115,14 @@ export async function captureMoment(): Promise<Moment> {
   const time = Math.floor(looking?.time ?? (isBehind ? currentScene()?.time : undefined) ?? clock.time);
   const upTo = view.tour ? { done: clock.done, time: clock.time } : { done: (looking ?? clock).done, time };
   const origin = sandboxHandler.needsConsent() ? "external" : "own";
-  return { title: "", notes: "", session: await sendToWorker({ t: "save", upTo }), time, view, origin };
+  return {
+    title: "",
+    notes: "",
+    session: await sendToWorker({ t: "save", upTo: end ?? upTo }),
+    time,
+    view,
+    origin,
+  };
 }
 
 /** A replay ends with its latest caption, which need not be the one that was displayed. */
@@ -151,7 +157,7 @@ export function showView(view: MomentView): void {
   const { diagram, selected, camera, tour, inside } = view;
   closeLayer("tour");
   showDiagram(diagram.view);
-  updateDiagram({ parts: undefined, newParts: undefined, loops: undefined, ...diagram });
+  updateDiagram(diagram);
   showGap(view.gap);
   showSystemPods(view.systemPods);
   restoreMapDetails(view);

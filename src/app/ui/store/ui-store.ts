@@ -16,6 +16,8 @@ export interface Toast {
   readonly tone: "info" | "bad";
   readonly title: string;
   readonly text: string;
+  /** Displayed below the text. A click on it dismisses the toast. */
+  readonly button?: { readonly label: string; readonly onClick: () => void } | undefined;
 }
 
 /** The subjects and actors to highlight: those of a caption, or of a tour's stop, which has no key. */
@@ -188,8 +190,8 @@ let nextToast = 1;
  * Shows a toast. Replaces an identical one, and evicts the oldest at the limit.
  * @returns the id for `dismiss`
  */
-export function toast(tone: Toast["tone"], title: string, text: string): number {
-  const added: Toast = { id: nextToast++, tone, title, text };
+export function toast(tone: Toast["tone"], title: string, text: string, button?: Toast["button"]): number {
+  const added: Toast = { id: nextToast++, tone, title, text, button };
   set(({ toasts }) => {
     const others = toasts.filter((one) => one.title !== title || one.text !== text);
     return { toasts: [...others, added].slice(-MAX_TOASTS) };

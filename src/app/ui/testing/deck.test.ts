@@ -4,7 +4,7 @@ import { scaleRequest } from "../actions/requests";
 import { outlineOf } from "../deck/outline";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
 import { currentRecording } from "../store/displayed-scene";
-import { captureMoment, showMoment } from "../store/moment";
+import { captureMoment, openMoment, showMomentView } from "../store/moment";
 import { select, showDiagram, useNavigation } from "../store/navigation";
 import { startSession } from "../store/session-startup";
 import { run, send } from "../store/session-transport";
@@ -33,7 +33,8 @@ it("keeps the displayed branch up to the displayed time, with its view", async (
   expect(useCluster.getState().looking?.time).toBe(moment.time);
 
   showDiagram("machines");
-  await showMoment(moment);
+  await openMoment(moment);
+  showMomentView(moment);
   const { clock, branches, looking } = useCluster.getState();
   expect([clock.time, clock.playing, clock.marks.length, looking]).toEqual([moment.time, false, 1, null]);
   expect([branches.branches.length, outlineOf(currentScene())]).toEqual([1, outline]);
@@ -52,7 +53,7 @@ it("records a kept tour's action in detail, and replays it to the same state", a
   });
   await runFor(6);
   const [{ hash }, moment] = [await send({ t: "history" }), await captureMoment()];
-  await showMoment({ ...moment, view: { ...moment.view, tour: { stop: 0 } } });
+  await openMoment({ ...moment, view: { ...moment.view, tour: { stop: 0 } } });
   expect((await send({ t: "history" })).hash).toBe(hash);
   const recording = currentRecording()!;
   const states = Array.from({ length: 100 }, (_, step) => {

@@ -1,6 +1,7 @@
 /** Each player shows the same captions for an action. */
 import { beforeAll, describe, expect, it, vi } from "vitest";
 import { scaleRequest } from "../actions/requests";
+import { captureWithSteps } from "../deck/moment-with-steps";
 import { planStory } from "../export/sources";
 import { modeChosen, startReached, visibilityChanged } from "../figure/figure-store";
 import { installPlayback, stepFigure } from "../figure/playback";
@@ -8,6 +9,8 @@ import { pause, play, runToTime } from "../playback/controls";
 import { captionTextOf } from "../playback/story";
 import { step, topTrack } from "../playback/tracks";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
+import { openMoment } from "../store/moment";
+import { showMomentStep, stepsOfMoment } from "../store/moment-steps";
 import { startSession } from "../store/session-startup";
 import { requestApi, run, send } from "../store/session-transport";
 import { queryTrail } from "../tour/trail";
@@ -96,7 +99,7 @@ beforeAll(async () => {
 }, 600_000);
 
 it.each(DEMONSTRATIONS)(
-  "a clicker, an export and Follow it show the captions of $name",
+  "a clicker, an export, Follow it and a kept moment show the captions of $name",
   async (demonstration) => {
     const expected = automatic.get(demonstration.name)!;
     const sentences = expected.map(withoutTime);
@@ -121,6 +124,14 @@ it.each(DEMONSTRATIONS)(
       step(1);
       expect(shown()).toBe(line);
     }
+
+    const moment = (await captureWithSteps())!;
+    await openMoment(moment);
+    const played = stepsOfMoment(moment).map((_, at, all) => {
+      showMomentStep(moment, all, at, { index: 0, count: 1 });
+      return currentScene()?.beat && shown();
+    });
+    expect(played).toEqual([null, ...expected]);
   },
 );
 

@@ -78,7 +78,16 @@ export class ClassSync {
     kernel.runUntil(kernel.now);
     const { speed } = this.#host.pacer;
     const beat = recorder?.beat ?? null;
-    return { time: kernel.now, hash: shortHash(kernel), playing, speed, beat, engine: ENGINE };
+    const { detail } = this.#navigator;
+    return {
+      ...(detail?.beatsFrom && { detail }),
+      time: kernel.now,
+      hash: shortHash(kernel),
+      playing,
+      speed,
+      beat,
+      engine: ENGINE,
+    };
   }
 
   /** Replays the leader's history from the beginning, and starts following. */

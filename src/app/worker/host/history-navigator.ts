@@ -39,6 +39,8 @@ function truncate(branch: BranchState, { done, time }: NonNullable<Request<"save
  * as a branch.
  */
 export class HistoryNavigator {
+  /** How the displayed cluster was recorded, if it comes straight from a saved session. */
+  detail: RecordingDetail | undefined;
   readonly #replayer: Replayer;
   readonly #branches = new Branches();
   /** Replays that have begun before their request is handled. */
@@ -110,7 +112,8 @@ export class HistoryNavigator {
 
   /** Replays a leader's run up to its current position. */
   follow({ lead: { config, entries, stand }, withStandby }: Request<"follow">): NavigationResult {
-    const arrival = this.#replayUntrusted(config, { entries, time: stand.time }, false);
+    const { time, detail } = stand;
+    const arrival = this.#replayUntrusted(config, { entries, time, detail }, detail !== undefined);
     this.#branches.reset();
     return this.#activate(arrival, withStandby);
   }
@@ -132,7 +135,7 @@ export class HistoryNavigator {
     const arrival = this.#replayUntrusted(config, { ...chosen, detail });
     const others = records.filter((one) => one !== chosen);
     this.#branches.reset(chosen, others);
-    return { ...this.#activate(arrival, withStandby), records: others };
+    return { ...this.#activate(arrival, withStandby, detail), records: others };
   }
 
   /** An external history may contain commands that are impossible in this build. */
@@ -248,7 +251,12 @@ export class HistoryNavigator {
     return runToEnd(this.#replayer.fromStart(config, target, recorded));
   }
 
-  #activate(arrival: NavigationResult, withStandby = this.#replayer.allowsStandbys): NavigationResult {
+  #activate(
+    arrival: NavigationResult,
+    withStandby = this.#replayer.allowsStandbys,
+    detail?: RecordingDetail,
+  ): NavigationResult {
+    this.detail = detail;
     this.#replayer.allowsStandbys = withStandby;
     this.#prepared = undefined;
     this.#cluster = arrival.cluster;

@@ -262,6 +262,8 @@ export const OTHER_ENGINE = "this cluster is simulated by another build";
 
 /** The point that a leader's cluster has reached. */
 export interface LeaderPosition {
+  /** Set for a moment that plays. A follower records the same frames, so that it can show each step. */
+  readonly detail?: RecordingDetail | undefined;
   readonly time: number;
   /** Hash of the run up to `time`. */
   readonly hash: string;
