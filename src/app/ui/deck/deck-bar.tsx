@@ -1,35 +1,18 @@
 /** The bar above a moment, with the buttons that step, reset and leave. A slide draws the title itself. */
 import { ChevronLeft, ChevronRight, RotateCcw } from "lucide-react";
-import { useEffect, useState, type ReactNode } from "react";
+import { useEffect, type ReactNode } from "react";
 import { deckMessages } from "../../i18n/deck";
+import { exportMessages } from "../../i18n/exporting";
 import { attempt } from "../actions/requests";
 import { Bar } from "../components/bar";
 import { Button } from "../components/button";
 import { step } from "../playback/tracks";
+import { openLayer } from "../store/navigation";
 import { useSlide } from "../store/slide";
 import { useUi } from "../store/ui-store";
 import { goBy, leaveDeck, resetMoment, usePresentation } from "./presentation";
 import { useControlsOnActivity } from "./use-controls";
 import { startVoting } from "./voting";
-
-/** A quicker switch shows no progress. */
-const PROGRESS_DELAY_MS = 300;
-
-function OpeningProgress(): ReactNode {
-  const [isShown, setShown] = useState(false);
-  useEffect(() => {
-    const timer = setTimeout(() => setShown(true), PROGRESS_DELAY_MS);
-    return () => clearTimeout(timer);
-  }, []);
-  return (
-    isShown && (
-      <label className="flex min-w-0 items-center gap-2 text-mut">
-        <span className="max-md:sr-only">{deckMessages().opening}</span>
-        <progress className="w-[2.2em] animate-pulse" />
-      </label>
-    )
-  );
-}
 
 export function DeckBar(): ReactNode {
   const words = deckMessages();
@@ -42,7 +25,6 @@ export function DeckBar(): ReactNode {
   const index = moments.findIndex(({ id }) => id === shown.id);
   const { title } = moments[index] ?? shown;
   const isLast = index === moments.length - 1;
-  const isEnd = isLast && slide?.index === index && slide.step >= slide.stepCount - 1;
   // While presenting, the arrows act like a clicker. While editing, they go from moment to moment.
   const { previous, next } = present ? words.slide : words;
   const move = (by: 1 | -1): void => void (present ? step(by) : goBy(by));
@@ -54,7 +36,7 @@ export function DeckBar(): ReactNode {
       data-moment={index}
       data-slide-step={slide?.step}
       data-next-ready={isNextReady || undefined}
-      data-end={isEnd || undefined}
+      data-end={slide?.isEnd === true || undefined}
     >
       <h2
         className={present ? "sr-only" : "min-w-0 flex-auto truncate text-[1.1em] font-semibold"}
@@ -65,7 +47,6 @@ export function DeckBar(): ReactNode {
         <span className="mr-[0.5em] font-normal text-mut">{words.position(index + 1, moments.length)}</span>{" "}
         {title}
       </h2>
-      {isSwitching && <OpeningProgress />}
       <div className="flex flex-none items-center gap-1" data-slide-controls>
         <Button icon label={previous} aria-disabled={!present && index <= 0} onClick={() => move(-1)}>
           <ChevronLeft size="1.2em" />
@@ -77,10 +58,14 @@ export function DeckBar(): ReactNode {
           <RotateCcw size="1em" aria-hidden />
           {words.reset}
         </Button>
+        <Button className="phone:hidden" onClick={() => openLayer({ name: "export" })}>
+          {exportMessages().menuItem}
+        </Button>
         <Button title={words.leaveHint} onClick={() => attempt(words.leave, leaveDeck())}>
           {words.leave}
         </Button>
       </div>
+      {isSwitching && <span className="loading flex-none" role="progressbar" aria-label={words.opening} />}
     </Bar>
   );
 }

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Lane, Row } from "../../../scene/sequence/types";
 import { useNavigation } from "../store/navigation";
-import { layoutOf } from "./layout";
+import { layoutOf, scaleToFit } from "./layout";
 import { toMermaid } from "./mermaid";
 import { stepRow } from "./use-walk";
 
@@ -69,4 +69,15 @@ it("passes the key on when stepping past the first or last row", () => {
     stepRow(by, 2) ? useNavigation.getState().diagram.row : "passes",
   );
   expect(walk).toEqual(["passes", 0, 1, "passes", "passes", 1, 0, null, "passes"]);
+});
+
+it("scales a slide's diagram to its height, unless the text would become illegible", () => {
+  const lanes = [lane("a"), lane("b")];
+  const scaleOf = (length: number): number =>
+    scaleToFit(
+      lanes,
+      Array.from({ length }, () => arrow("a", "b")),
+      { width: 74, height: 31 },
+    );
+  expect([3, 12, 20, 200].map(scaleOf)).toEqual([1.4, 1.26, 0.8, 1]);
 });

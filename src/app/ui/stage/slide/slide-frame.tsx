@@ -27,7 +27,9 @@ export function SlideFrame(): ReactNode {
           <>
             <Title title={slide.title} />
             <SlideStatus />
-            <p className="flex-none text-mut">{deckMessages().position(slide.index + 1, slide.count)}</p>
+            {slide.count > 0 && (
+              <p className="flex-none text-mut">{deckMessages().position(slide.index + 1, slide.count)}</p>
+            )}
           </>
         )}
       </header>

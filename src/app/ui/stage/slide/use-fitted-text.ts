@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, type RefObject } from "react";
 
-const MIN_PERCENT = 56;
+const MIN_PERCENT = 44;
 const STEP_PERCENT = 4;
 
 /** Lowers an element's `--fit` from 1 until its text fits. `content` must change whenever that text does. */
