@@ -1,6 +1,7 @@
 import tailwindcss from "@tailwindcss/vite";
 import react from "@vitejs/plugin-react";
 import { defineConfig, type TestProjectConfiguration } from "vitest/config";
+import { article } from "./.config/article.mjs";
 import { engine } from "./.config/engine.mjs";
 import { pageHtml } from "./.config/html.mjs";
 import { sharedPageTests } from "./.ci/isolation.mjs";
@@ -90,6 +91,7 @@ export default defineConfig({
     engine(),
     collectLibraries(libraries),
     notices(libraries, INDIRECT_PACKAGES),
+    article(),
     offline(),
     prebuiltSimulation(),
   ],

@@ -5,10 +5,11 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants } from "node:zlib";
+import { ARTICLE_FILE } from "./article.mjs";
 
 const WORKER = "service-worker.js";
-/** Files that are not needed offline. The page is listed under its addresses, and no other HTML can be cached. */
-const NOT_CACHED = /^(?:service-worker\.js|index\.html|article\.html|notices\.txt|preview\.png)$|\.br$/;
+/** Files that are not needed offline. HTML is listed separately, as pages. */
+const NOT_CACHED = /^(?:service-worker\.js|notices\.txt|preview\.png)$|\.(?:br|html)$/;
 const COMPRESSED = /\.(?:js|css|json|svg|txt|wasm)$/;
 
 /** @param {string} folder @returns {string[]} */
@@ -25,11 +26,18 @@ const filesIn = (folder) =>
 function injectBuildManifest(folder) {
   const read = (/** @type {string} */ file) => readFileSync(path.join(folder, file));
   const files = filesIn(folder).filter((file) => !NOT_CACHED.test(file));
-  const hash = createHash("sha256").update(read("index.html"));
-  for (const file of files) hash.update(`\n${file}\n`).update(read(file));
-  const entry = /<script type="module"[^>]* src="\.\/([^"]+)"/.exec(read("index.html").toString())?.[1];
-  if (!entry) throw new Error("index.html has no script");
-  const build = { id: hash.digest("hex").slice(0, 12), entry, files };
+  const articles = readdirSync(folder).filter((file) => ARTICLE_FILE.test(file));
+  const hash = createHash("sha256");
+  for (const file of ["index.html", ...articles, ...files]) hash.update(`\n${file}\n`).update(read(file));
+  const assetsOf = (/** @type {string} */ file) => {
+    const assets = read(file)
+      .toString()
+      .match(/assets\/[^"]+\.(?:js|css)(?=")/g);
+    if (!assets) throw new Error(`${file} has no script`);
+    return assets;
+  };
+  const pages = Object.fromEntries(["index.html", ...articles].map((file) => [file, assetsOf(file)]));
+  const build = { id: hash.digest("hex").slice(0, 12), pages, files };
   writeFileSync(path.join(folder, WORKER), `const BUILD=${JSON.stringify(build)};${read(WORKER).toString()}`);
 }
 

@@ -8,7 +8,7 @@ export const PAGE_HEADERS = {
   "x-content-type-options": "nosniff",
 };
 
-/** The example article, the Embed dialog and exports show the page with `?figure` in a frame of the same origin. */
+/** The article, the Embed dialog and exports show the page with `?figure` in a frame of the same origin. */
 function isFigure(request: Request, pathname: string): boolean {
   return (pathname === "/" || pathname === "/index.html") && new URL(request.url).searchParams.has("figure");
 }

@@ -105,36 +105,27 @@ export function idlePageCase(against?: string, rounds = DEFAULT_ROUNDS): Promise
   });
 }
 
-const FIGURES = [
-  "loops=replicaset,scheduler&masters=1&workers=2&button=Scale:scale+web+to+4",
-  "view=machines&button=Power+off:power+off+worker-2",
-  "view=objects&play=scale+web+to+5",
-  "inside=kube-scheduler&play=scale+web+to+4",
-  "play=power+off+worker-1",
-];
+const FIGURE_COUNT = 5;
 const FIGURE_PLAYING_MS = 3000;
 
-/** Scrolls past five figures, each of which starts and plays, and measures the page when none is visible. */
+/** Scrolls past five of the article's figures, plays each, and measures the page when none is visible. */
 export const idleFiguresCase = (): Promise<Measurement[]> =>
   inBrowser(async (page, url) => {
     const browser = assertDefined(page.context().browser(), "no browser");
     await page.emulateMedia({ reducedMotion: "no-preference" });
     await page.addInitScript(countAnimationFrames);
-    const frames = FIGURES.map(
-      (query) =>
-        `<iframe src="?figure&${query}" width="700" height="400"></iframe><p style="height: 200vh"></p>`,
-    );
-    const article = new URL("article", url).href;
-    await page.route(article, (route) =>
-      route.fulfill({ contentType: "text/html", body: frames.join("").replaceAll('"?', `"${url}?`) }),
-    );
-    await page.goto(article);
-    for (const frame of await page.locator("iframe").all()) {
-      await frame.scrollIntoViewIfNeeded();
-      await frame.contentFrame().locator('[data-figure-state="ready"]').waitFor();
+    await page.goto(new URL("article.html", url).href);
+    const slots = await page.locator("[data-figure-address*='button=']").all();
+    // Backwards, so that the figures that still have a cluster at the top of the page have all played.
+    for (const slot of slots.slice(0, FIGURE_COUNT).toReversed()) {
+      await slot.scrollIntoViewIfNeeded();
+      await slot
+        .frameLocator("iframe")
+        .locator('[data-figure-state="ready"] [data-figure-button="0"]')
+        .click();
       await wait(FIGURE_PLAYING_MS);
     }
-    await page.keyboard.press("End");
+    await page.evaluate(() => scrollTo(0, 0));
     await wait(2 * SETTLE_MS);
     const { cpu_pct: value = NaN } = await measureRates(browser, page, 2 * PAUSED_MS);
     return [{ name: "idle.figures.cpu_pct", value, unit: UNITS.cpu_pct }];

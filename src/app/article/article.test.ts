@@ -1,0 +1,77 @@
+import { describe, expect, it } from "vitest";
+import { assertDefined } from "../../shared/assert";
+import english from "../lessons/lecture/en.md?raw";
+import type { LectureSlide } from "../lessons/lecture/lecture";
+import { readLecture } from "../lessons/lecture/read-lecture";
+import { chooseFigures } from "./choose-figures";
+import { articlePages } from "./pages";
+import { renderArticles } from "./render";
+
+const ASSETS = { script: "a.js", style: "a.css", fonts: [] };
+const LECTURE = readLecture(english);
+
+function render(changes: Partial<LectureSlide>, text = "Text"): string | undefined {
+  const slides = [{ ...assertDefined(LECTURE.slides[0], "no slide"), ...changes }];
+  const lecture = { ...LECTURE, title: text, description: text, intro: text, slides };
+  return renderArticles({ en: lecture, de: lecture }, ASSETS).get("article.html");
+}
+
+describe("the article's HTML", () => {
+  it.each([
+    ["article.html", "en", "article.de.html"],
+    ["article.de.html", "de", "article.html"],
+  ])("%s has each section with its figure and relative links", (file, lang, other) => {
+    const html = articlePages(ASSETS).get(file) ?? "";
+    expect(html).toContain(`<html lang="${lang}"`);
+    expect(html).toContain(`href="${other}"`);
+    expect(html).not.toMatch(/(?:href|src|address)="\//);
+    expect(html.match(/data-figure-address=/g)).toHaveLength(LECTURE.slides.length);
+    for (const [index, { id, lesson }] of LECTURE.slides.entries()) {
+      expect(html.split(` id="${id}"`)).toHaveLength(2);
+      expect(html).toContain(`?lesson=${lesson}&amp;lang=${lang}`);
+      expect(html).toContain(`?lecture&amp;slide=${index + 1}&amp;lang=${lang}`);
+    }
+  });
+
+  it("shows markup in any text as text", () => {
+    const text = 'a "><u>b</u> & c';
+    const question = { text, answers: [text], right: 0 };
+    const buttons = [{ label: text, move: "scale web to 4" }];
+    const html = render({ title: text, prose: text, alt: text, question, buttons }, text);
+    expect(html).not.toContain("<u>");
+    expect(html).toContain("a &quot;&gt;&lt;u&gt;b&lt;/u&gt; &amp; c");
+  });
+
+  it("puts the correct answer in <details>", () => {
+    const html = render({ question: { text: "Why?", answers: ["One", "Two"], right: 1 } });
+    expect(html).toMatch(/<details.*B\. Two.*<\/details>/);
+  });
+
+  it("names the section of an invalid figure", () => {
+    expect(() => render({ id: "broken", setup: ["scael web to 4"] })).toThrow(/section broken .*scael/);
+  });
+});
+
+describe("chooseFigures", () => {
+  it.each([
+    { name: "none far from the window", scroll: -3000, height: 700, chosen: [] },
+    { name: "a figure before it is visible", scroll: -1200, height: 700, chosen: [0] },
+    { name: "the visible one, then its neighbours", scroll: 5000, height: 700, chosen: [5, 6, 4] },
+    { name: "the middle three in a tall window", scroll: 0, height: 8600, chosen: [4, 5, 3] },
+    { name: "the focused one first", scroll: 0, height: 8600, used: 0, chosen: [0, 4, 5] },
+    {
+      name: "near ones over a focused one off screen",
+      scroll: 5000,
+      height: 700,
+      used: 0,
+      chosen: [5, 6, 4],
+    },
+    { name: "a running one while there is capacity", scroll: -3000, height: 700, used: 0, chosen: [0] },
+  ])("chooses $name", ({ scroll, height, used, chosen }) => {
+    const places = Array.from({ length: 20 }, (_, index) => {
+      const top = index * 1000 - scroll;
+      return { index, top, bottom: top + 500, isRunning: index === used, hasFocus: index === used };
+    });
+    expect(chooseFigures(places, height).map(({ index }) => index)).toEqual(chosen);
+  });
+});

@@ -1,0 +1,160 @@
+/** Renders the lecture as static HTML. Runs in Node, during the build. */
+import { clsx } from "clsx";
+import type { ReactNode } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
+import { articleAddress } from "../i18n/article-address";
+import { article as german } from "../i18n/de/article";
+import { article as english } from "../i18n/en/article";
+import type { Language } from "../i18n/text";
+import type { Lecture } from "../lessons/lecture/lecture";
+import themeScript from "../ui/theme/before-paint.js?raw";
+import { BUTTON, HEADING, LINK, Prose, Section, type Locale } from "./section";
+
+/** Addresses, relative to the article. */
+export interface ArticleAssets {
+  readonly script: string;
+  readonly style: string;
+  readonly fonts: readonly string[];
+}
+
+interface ArticleProps extends Locale {
+  readonly lecture: Lecture;
+  readonly assets: ArticleAssets;
+}
+
+const LOCALES: readonly Locale[] = [
+  { lang: "en", words: english },
+  { lang: "de", words: german },
+];
+const WORDS_PER_MINUTE = 200;
+
+const minutesOf = ({ intro, slides }: Lecture): number =>
+  Math.ceil([intro, ...slides.map(({ prose }) => prose)].join(" ").split(/\s+/).length / WORDS_PER_MINUTE);
+
+const Head = ({ lecture: { title, description }, assets }: ArticleProps): ReactNode => (
+  <head>
+    <meta charSet="utf-8" />
+    <meta name="viewport" content="width=device-width, initial-scale=1" />
+    <title>{`${title} · Kubarium`}</title>
+    <meta name="description" content={description} />
+    <meta property="og:type" content="article" />
+    <meta property="og:site_name" content="Kubarium" />
+    <meta property="og:title" content={title} />
+    <meta property="og:description" content={description} />
+    <meta property="og:image" content="./preview.png" />
+    <meta name="twitter:card" content="summary_large_image" />
+    <link rel="icon" type="image/svg+xml" href="favicon.svg" />
+    {LOCALES.map(({ lang }) => (
+      <link key={lang} rel="alternate" hrefLang={lang} href={articleAddress(lang)} />
+    ))}
+    {assets.fonts.map((font) => (
+      <link key={font} rel="preload" as="font" href={font} crossOrigin="" />
+    ))}
+    <script>{themeScript}</script>
+    <link rel="stylesheet" href={assets.style} />
+    <script type="module" src={assets.script} />
+  </head>
+);
+
+const Masthead = ({ lang: current }: Locale): ReactNode => (
+  <header className="flex items-center justify-between py-4 text-base *:py-2 print:hidden">
+    <a href={`./?lang=${current}`} className="flex items-center gap-2.5 font-semibold">
+      <img src="favicon.svg" width={28} height={28} alt="" /> Kubarium
+    </a>
+    {LOCALES.filter(({ lang }) => lang !== current).map(({ lang, words }) => (
+      <a
+        key={lang}
+        className={clsx(LINK, "text-(--mut)")}
+        href={articleAddress(lang)}
+        hrefLang={lang}
+        lang={lang}
+      >
+        {words.language}
+      </a>
+    ))}
+  </header>
+);
+
+const AppLinks = ({ lang, words }: Locale): ReactNode => (
+  <p className="mt-6 flex flex-wrap gap-3 print:hidden">
+    <a className={clsx(BUTTON, "bg-(--ink) text-(--bg)")} href={`./?lecture&lang=${lang}`}>
+      {words.present}
+    </a>
+    <a className={clsx(BUTTON, "bg-(--card2)")} href={`./?lang=${lang}`}>
+      {words.openApp}
+    </a>
+  </p>
+);
+
+const Contents = ({ lecture, words }: ArticleProps): ReactNode => (
+  <nav aria-label={words.contents} className="mt-10 rounded-2xl bg-(--zone) p-6 text-[0.94rem]/snug">
+    <h2 className="text-base font-semibold">{words.contents}</h2>
+    <ol className="mt-3 gap-6 sm:columns-2">
+      {lecture.slides.map(({ id, title }, index) => (
+        <li key={id} className="break-inside-avoid">
+          <a href={`#${id}`} className="flex gap-2.5 py-1.5 hover:text-(--gold)">
+            <span className="w-5 flex-none text-right text-(--dim) tabular-nums">{index + 1}</span> {title}
+          </a>
+        </li>
+      ))}
+    </ol>
+  </nav>
+);
+
+const BODY = clsx(
+  "mx-auto max-w-180 bg-(--bg) px-5 font-(family-name:--sans) wrap-break-word text-(--ink) antialiased",
+  "text-[1.0625rem]/[1.65] sm:text-lg/[1.7]",
+  // Paper is white in both themes.
+  "print:text-[10.5pt]/normal print:[--bg:#fff] print:[--card2:#eee] print:[--zone:#fff] print:[--ready-text:#000]",
+  "print:[--dim:#444] print:[--gold:#444] print:[--ink:#000] print:[--line:#bbb] print:[--mut:#444]",
+);
+
+function Article(props: ArticleProps): ReactNode {
+  const { lecture, lang, words } = props;
+  return (
+    <html lang={lang} data-theme="light" className="print:scheme-light!">
+      <Head {...props} />
+      <body className={BODY}>
+        <Masthead {...props} />
+        <main>
+          <header className="mb-8 border-b border-(--line) py-8 sm:pt-14 sm:pb-10 print:pt-0">
+            <p className="text-sm font-semibold text-(--gold) print:hidden">
+              {words.summary(minutesOf(lecture), lecture.slides.length)}
+            </p>
+            <h1 className="mt-3 text-4xl/[1.08] font-bold tracking-[-0.03em] text-balance sm:text-[3.5rem]">
+              {lecture.title}
+            </h1>
+            <p className="mt-5 text-[1.2em]/normal text-pretty text-(--mut)">{lecture.description}</p>
+            <AppLinks {...props} />
+          </header>
+          <Prose text={lecture.intro} />
+          <noscript>
+            <p className="mt-5 text-(--mut)">{words.needsScript}</p>
+          </noscript>
+          <Contents {...props} />
+          {lecture.slides.map((slide, index) => (
+            <Section key={slide.id} slide={slide} number={index + 1} lang={lang} words={words} />
+          ))}
+        </main>
+        <footer className="mt-20 border-t border-(--line) pt-12 pb-24 print:hidden">
+          <h2 className={HEADING}>{words.closingTitle}</h2>
+          <Prose text={words.closing} />
+          <AppLinks {...props} />
+        </footer>
+      </body>
+    </html>
+  );
+}
+
+/** @returns each language's HTML, by file name */
+export function renderArticles(
+  lectures: Readonly<Record<Language, Lecture>>,
+  assets: ArticleAssets,
+): ReadonlyMap<string, string> {
+  return new Map(
+    LOCALES.map((locale) => [
+      articleAddress(locale.lang),
+      `<!doctype html>${renderToStaticMarkup(<Article {...locale} lecture={lectures[locale.lang]} assets={assets} />)}`,
+    ]),
+  );
+}

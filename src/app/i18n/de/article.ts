@@ -1,0 +1,20 @@
+import type { ArticleMessages } from "../en/article";
+
+export const article: ArticleMessages = {
+  language: "Deutsch",
+  contents: "Inhalt",
+  summary: (minutes, figures) => `${minutes} Min. Lesezeit · ${figures} interaktive Abbildungen`,
+  present: "Als Folien präsentieren",
+  openApp: "Kubarium öffnen",
+  figure: (number) => `Abbildung ${number}`,
+  start: "Diese Abbildung starten",
+  needsScript: "Die interaktiven Abbildungen brauchen JavaScript. Stattdessen siehst du ihre Beschreibungen.",
+  question: "Was erwartest du?",
+  answer: "Antwort anzeigen",
+  lesson: "In einer Lektion üben",
+  slide: (number) => `Folie ${number} öffnen`,
+  closingTitle: "Probiere es selbst aus",
+  closing:
+    "Kubarium simuliert einen ganzen Cluster in deinem Browser, mit kubectl, Lektionen und Maschinen, die du " +
+    "ausfallen lassen kannst. Für eine Abbildung auf deiner eigenen Seite wählst du dort **Teilen → Einbetten…**.",
+};
