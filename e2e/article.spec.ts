@@ -1,18 +1,21 @@
-/** The example article and the Embed dialog, on a static host and on Kubarium's own server. */
+/** The article and the Embed dialog, on a static host and on Kubarium's own server. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, test, type FrameLocator, type Locator } from "@playwright/test";
+import { expect, test, type FrameLocator, type Locator, type Page } from "@playwright/test";
 import { startBridgeServer } from "./fixtures/bridge-server";
 import { chooseFromMenu } from "./fixtures/menu";
 import { startStaticHost } from "./fixtures/static-host";
-import { soakUnless } from "./fixtures/soak";
+import { SOAK } from "./fixtures/soak";
 
 const SECOND = 1e6;
 
-async function scrollTo(frame: Locator): Promise<FrameLocator> {
-  await frame.scrollIntoViewIfNeeded();
-  const figure = frame.contentFrame();
+const SLOT = "[data-figure-address]";
+
+/** @param holder an element that contains one figure */
+async function scrollTo(holder: Locator): Promise<FrameLocator> {
+  await holder.scrollIntoViewIfNeeded();
+  const figure = holder.frameLocator("iframe");
   await expect(figure.locator("[data-figure-state=ready]")).toBeVisible();
   return figure;
 }
@@ -32,77 +35,78 @@ async function press(figure: FrameLocator, label: string, seconds: number): Prom
   await expect(figure.locator("[data-figure-error]")).toHaveCount(0);
 }
 
-const podsOf = (figure: FrameLocator, inside = ""): Locator =>
-  figure.locator(`${inside} [data-pod^='default/web']`);
+const podsOf = (figure: FrameLocator): Locator => figure.locator("[data-pod^='default/web']");
 
-const podNames = (figure: FrameLocator): Promise<(string | null)[]> =>
-  podsOf(figure).evaluateAll((pods) => pods.map((pod) => pod.getAttribute("data-pod")));
+const sizeOf = (page: Page): Promise<number[]> =>
+  page
+    .locator("html")
+    .evaluate((root) => document.fonts.ready.then(() => [root.scrollWidth, root.scrollHeight]));
 
-/** Waits until three pods are drawn, of which `count` are not in `before`. */
-async function expectNewPods(figure: FrameLocator, before: readonly unknown[], count: number): Promise<void> {
-  const counts = async (): Promise<number[]> => {
-    const names = await podNames(figure);
-    return [names.length, names.filter((name) => !before.includes(name)).length];
-  };
-  await expect.poll(counts).toEqual([3, count]);
-}
+test("a figure of the article works in a frame of another origin, under a subpath", async ({ page }) => {
+  const folder = mkdtempSync(path.join(tmpdir(), "kubarium-course-"));
+  const host = await startStaticHost("/some/path/", "dist");
+  const course = await startStaticHost("/", folder);
+  try {
+    const html = `<iframe src="${host.url}article.html" width="900" height="680"></iframe>`;
+    writeFileSync(path.join(folder, "index.html"), html);
+    await page.goto(course.url);
+    const figure = await scrollTo(page.frameLocator("iframe").locator(`#scaling ${SLOT}`));
+    await expect(podsOf(figure)).toHaveCount(2);
+    await press(figure, "Scale to 3", 10);
+    await expect(podsOf(figure)).toHaveCount(3);
+  } finally {
+    await Promise.all([host.stop(), course.stop()]);
+    rmSync(folder, { recursive: true });
+  }
+});
 
-/** One round for each figure: presses each of its buttons, and checks the picture. */
-const ROUNDS: readonly ((figure: FrameLocator) => Promise<void>)[] = [
-  async (figure) => {
-    const before = await podNames(figure);
-    await press(figure, "Delete a Pod", 40);
-    await expectNewPods(figure, before, 1);
-  },
-  async (figure) => {
-    for (const replicas of [4, 2]) {
-      await press(figure, `Scale to ${replicas}`, 40);
-      await expect(podsOf(figure)).toHaveCount(replicas);
-    }
-  },
-  async (figure) => {
-    await press(figure, "Power off worker-2", 400);
-    await expect(podsOf(figure, "[data-host=worker-1]")).toHaveCount(3);
-    await expect(figure.locator("section[data-host=worker-2]")).toContainText("NotReady");
-    await press(figure, "Power on", 60);
-    await expect(figure.locator("section[data-host=worker-2]")).not.toContainText("NotReady");
-    await expect(podsOf(figure, "[data-host=worker-2]")).toHaveCount(0);
-  },
-  async (figure) => {
-    for (const label of ["Update the image", "Roll back"]) {
-      const before = await podNames(figure);
-      await press(figure, label, 90);
-      await expectNewPods(figure, before, 3);
-    }
-  },
-];
+test("on a phone, figures start off screen and shift nothing; a tall window runs only three", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto("/article.de.html");
+  const [, height] = await sizeOf(page);
+  const first = page.locator(SLOT).first();
+  await first.evaluate((slot) => scrollBy(0, slot.getBoundingClientRect().top - innerHeight - 300));
+  await expect(first.frameLocator("iframe").locator("[data-figure-state=ready]")).toBeAttached();
+  await expect(first).not.toBeInViewport();
+  expect(await sizeOf(page)).toEqual([360, height]);
 
-for (const [name, repeated] of Object.entries({ "the first figure's": 1, "every figure's": ROUNDS.length }))
-  test(
-    `the article's buttons work in a frame of another origin, under a subpath, and ${name} work twice`,
-    soakUnless(repeated === 1),
-    async ({ page }) => {
-      const folder = mkdtempSync(path.join(tmpdir(), "kubarium-course-"));
-      const host = await startStaticHost("/some/path/", "dist");
-      const course = await startStaticHost("/", folder);
-      try {
-        const html = `<iframe src="${host.url}article.html" width="900" height="680"></iframe>`;
-        writeFileSync(path.join(folder, "index.html"), html);
-        await page.goto(course.url);
-        const frames = page.frameLocator("iframe").locator("iframe");
-        await expect(frames).toHaveCount(ROUNDS.length);
-        for (const [index, round] of ROUNDS.entries()) {
-          const figure = await scrollTo(frames.nth(index));
-          await expect(podsOf(figure)).toHaveCount(3);
-          await round(figure);
-          if (index < repeated) await round(figure);
-        }
-      } finally {
-        await Promise.all([host.stop(), course.stop()]);
-        rmSync(folder, { recursive: true });
-      }
-    },
-  );
+  let maxFigures = 0;
+  page.on("frameattached", () => (maxFigures = Math.max(maxFigures, page.mainFrame().childFrames().length)));
+  await page.setViewportSize({ width: 360, height: 7000 });
+  for (const slot of await page.locator(SLOT).all()) await slot.evaluate((one) => one.scrollIntoView());
+  await expect(first.locator("iframe")).toHaveCount(0);
+  await expect(page.locator("iframe")).toHaveCount(3);
+  const last = page.locator(SLOT).last();
+  await last.getByRole("button").click();
+  await expect(last.locator("iframe")).toBeFocused();
+  expect(maxFigures).toBe(3);
+});
+
+test.describe("without JavaScript", () => {
+  test.use({ javaScriptEnabled: false });
+  test("the article has its contents, descriptions and answers", async ({ page }) => {
+    await page.goto("/article.html");
+    await page.getByRole("navigation").getByRole("link", { name: "Without the scheduler" }).click();
+    const section = page.locator("section:target");
+    await expect(section.getByRole("heading")).toBeInViewport();
+    await expect(section.locator("figure p")).toBeVisible();
+    await expect(section.locator("details p")).toBeHidden();
+    await section.getByText("Show the answer").click();
+    await expect(section.locator("details p")).toBeVisible();
+  });
+});
+
+test("every button of the article's figures has an effect", SOAK, async ({ page }) => {
+  test.slow();
+  await page.goto("/article.html");
+  for (const slot of await page.locator(SLOT).all()) {
+    const figure = await scrollTo(slot);
+    for (const label of await figure.locator("[data-figure-button]").allTextContents())
+      await test.step(label, () => press(figure, label, 30));
+  }
+});
 
 test("on Kubarium's own server, Embed previews a figure and leads to the article", async ({
   page,
@@ -117,7 +121,7 @@ test("on Kubarium's own server, Embed previews a figure and leads to the article
       kubarium.run({ type: "write-file", path: "/root/a.yaml", text: "kind: Secret" }),
     );
     await chooseFromMenu(page, "share", "Embed…");
-    const preview = await scrollTo(page.locator("[data-embed-preview]"));
+    const preview = await scrollTo(page.getByRole("dialog"));
     await expect(preview.getByRole("button", { name: "Delete a pod" })).toBeVisible();
 
     const copy = page.getByRole("button", { name: "Copy HTML" });
@@ -147,7 +151,7 @@ test("on Kubarium's own server, Embed previews a figure and leads to the article
     await page.getByRole("link", { name: "Example article" }).click();
     const article = await opened;
     await page.close();
-    await expect(podsOf(await scrollTo(article.locator("iframe").first()))).toHaveCount(3);
+    await expect(podsOf(await scrollTo(article.locator(SLOT).first()))).toHaveCount(2);
   } finally {
     await server.stop();
   }

@@ -39,12 +39,12 @@ test("works under any path, works offline after one visit, and updates to a new 
   }));
   const another = anotherBuild();
   try {
-    await page.goto(host.url);
-    await page.evaluate(() => kubarium.ready);
+    // The article alone caches the whole build.
+    await page.goto(`${host.url}article.html`);
     await expect.poll(async () => (await builds(page)).length).toBe(1);
 
     host.deploy(another);
-    await page.reload();
+    await page.goto(host.url);
     await expect(page).toHaveTitle("Kubarium 2");
     await page.evaluate(() => kubarium.ready);
     // Chromium sometimes keeps a new service worker waiting for minutes despite `skipWaiting`, until the page is
@@ -55,8 +55,6 @@ test("works under any path, works offline after one visit, and updates to a new 
     await page.goto("about:blank");
     await page.goto(host.url);
     await expect.poll(async () => (await builds(page)).at(-1)).toBe("another");
-    await page.goto(`${host.url}article.html`);
-    await expect(page).toHaveTitle(/^How Kubernetes/);
   } finally {
     await host.stop();
     rmSync(another, { recursive: true });
@@ -69,4 +67,10 @@ test("works under any path, works offline after one visit, and updates to a new 
   // Like an export, the preview is a frame, which the app's cached headers would forbid.
   await chooseFromMenu(page, "share", "Embed…");
   await expect(page.frameLocator("[data-embed-preview]").locator("[data-figure-state=ready]")).toBeVisible();
+  await page.goto(`${host.url}article.html?from=mail`);
+  await page.getByRole("link", { name: "Deutsch" }).click();
+  await expect(page.locator("html")).toHaveAttribute("lang", "de");
+  const slot = page.locator("[data-figure-address]").first();
+  await slot.scrollIntoViewIfNeeded();
+  await expect(slot.frameLocator("iframe").locator("[data-figure-state=ready]")).toBeVisible();
 });

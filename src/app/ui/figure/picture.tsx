@@ -42,7 +42,7 @@ function View(): ReactNode {
 export function Picture({ captionSlot }: FigurePicture): ReactNode {
   const [size, observe] = useSize();
   const place = useLayer("inside")?.place;
-  const view = useNavigation(({ diagram }) => diagram.view);
+  const view = useNavigation(({ diagram }) => (diagram.parts ? "parts" : diagram.view));
   const context = useMemo(() => ({ captionSlot }), [captionSlot]);
   const fit = size && size.w > 0 && size.h > 0 ? fitView(place ? "inside" : view, size) : undefined;
   return (

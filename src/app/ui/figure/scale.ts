@@ -3,12 +3,19 @@ import type { ViewName } from "../../../shared/contracts/views";
 
 type Size = readonly [w: number, h: number];
 
+/** `parts` is Loops with chosen parts, which is drawn as on a slide. */
+type Layout = ViewName | "inside" | "parts";
+
 /** The sizes that each view can be laid out for, in pixels, the preferred one first. */
-const LAYOUT_SIZES: Readonly<Record<ViewName | "inside", readonly Size[]>> = {
+const LAYOUT_SIZES: Readonly<Record<Layout, readonly Size[]>> = {
   loops: [
     [640, 262],
     [340, 430],
     [510, 230],
+  ],
+  parts: [
+    [760, 350],
+    [340, 560],
   ],
   machines: [[560, 320]],
   objects: [
@@ -31,7 +38,7 @@ const FONT = 14;
 /** The view is laid out for `width` × `height` with this font size, and then scaled. */
 export type Fit = Readonly<Record<"width" | "height" | "font" | "scale", number>>;
 
-export function fitView(view: ViewName | "inside", area: Readonly<Record<"w" | "h", number>>): Fit {
+export function fitView(view: Layout, area: Readonly<Record<"w" | "h", number>>): Fit {
   const scales = LAYOUT_SIZES[view].map(([w, h]) => Math.min(area.w / w, area.h / h));
   const best = scales.find((one) => one >= MIN_PREFERRED_SCALE) ?? Math.max(...scales);
   // React Flow measures the Objects view's handles on the screen, so that view must zoom by its font size.
