@@ -60,10 +60,15 @@ export async function buildArticle() {
 
 /** @returns {import("vite").Plugin} */
 export function article() {
+  /** @type {Map<string, string | Uint8Array>} */
+  let files = new Map();
   return {
     name: "kubarium:article",
-    async generateBundle(_, bundle) {
-      for (const [fileName, source] of await buildArticle())
+    async buildStart() {
+      if (this.environment.mode === "build") files = await buildArticle();
+    },
+    generateBundle(_, bundle) {
+      for (const [fileName, source] of files)
         if (!bundle[fileName]) this.emitFile({ type: "asset", fileName, source });
     },
     configureServer(server) {
