@@ -17,6 +17,7 @@ import { measureCost, heapMb, type Measurement } from "./measure";
 import { podCase } from "./pod";
 import { exportCase } from "./export";
 import { homeworkCase, searchCase } from "./learning";
+import { lectureCase } from "./lecture";
 import { loopsViewCase } from "./loops-view";
 import { deckCase } from "./deck";
 import { objectsCase } from "./objects";
@@ -163,6 +164,7 @@ export const CASES: readonly Case[] = [
   { name: "search", run: searchCase },
   { name: "homework", run: homeworkCase },
   { name: "deck", run: deckCase },
+  { name: "lecture", run: lectureCase },
   { name: "export", run: exportCase },
   { name: "objects", run: objectsCase },
   { name: "crowd", run: crowdCase },

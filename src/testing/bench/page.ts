@@ -186,14 +186,19 @@ async function interact(page: Page): Promise<void> {
   await wait(5000);
 }
 
-/** Measures the time from navigation to the first handled click, then a user session, then a reload. */
+/** Time from navigation to the first handled click. */
+export async function firstClickMs(page: Page, url: string): Promise<number> {
+  const began = performance.now();
+  await page.goto(url, { waitUntil: "commit" });
+  await page.locator("section[data-host=worker-1] .name").click();
+  await page.locator("section[data-host=worker-1].selected").waitFor();
+  return performance.now() - began;
+}
+
+/** Measures the first click, then a user session, then a reload. */
 export const pageCase = (): Promise<Measurement[]> =>
   inBrowser(async (page, url) => {
-    const began = performance.now();
-    await page.goto(url, { waitUntil: "commit" });
-    await page.locator("section[data-host=worker-1] .name").click();
-    await page.locator("section[data-host=worker-1].selected").waitFor();
-    const firstClick = performance.now() - began;
+    const firstClick = await firstClickMs(page, url);
     await wait(3000);
     const used = await longestTaskMs(page, () => interact(page));
     const opened = await longestTaskMs(page, async () => {

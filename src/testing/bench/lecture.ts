@@ -1,0 +1,108 @@
+/** Benchmarks the lecture: its first slide, the wait after a clicker's press, and the renderer's memory. */
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import type { Browser, CDPSession, Page } from "@playwright/test";
+import { assertDefined } from "../../shared/assert";
+import type { Measurement } from "./measure";
+import { firstClickMs, inBrowser, percentile, VIEWPORT, wait } from "./page";
+
+const VISITS = 3;
+/** The limit on a press applies after this time on a slide. */
+const SLIDE_MS = 5000;
+const SAMPLE_MS = 250;
+const PRESS_TIMEOUT_MS = 60_000;
+
+async function firstSlideMs(page: Page, url: string): Promise<number> {
+  const began = performance.now();
+  await page.goto(`${url}?lecture`, { waitUntil: "commit" });
+  await page.waitForFunction(() => document.querySelector("[data-slide] main [data-pod]") !== null);
+  return performance.now() - began;
+}
+
+/** Alternates between the first screen and the lecture, each with an empty cache. */
+async function measureOpening(browser: Browser, url: string): Promise<Measurement[]> {
+  const visit = async (measure: typeof firstSlideMs): Promise<number> => {
+    const page = await browser.newPage({ viewport: VIEWPORT });
+    return measure(page, url).finally(() => page.close());
+  };
+  const clicks: number[] = [];
+  const slides: number[] = [];
+  for (let round = 0; round < VISITS; round++) {
+    clicks.push(await visit(firstClickMs));
+    slides.push(await visit(firstSlideMs));
+  }
+  return [
+    { name: "lecture.first_slide_ms", value: percentile(slides), unit: "ms" },
+    { name: "lecture.first_slide_ratio", value: percentile(slides) / percentile(clicks), unit: "x" },
+  ];
+}
+
+interface Press {
+  readonly ms: number;
+  readonly isNewSlide: boolean;
+}
+
+/** Runs in the page. Measures from the key until a frame has been painted with another step, and nothing loads. */
+async function press({ key, timeout }: { key: string; timeout: number }): Promise<Press> {
+  const bar = (): DOMStringMap => document.querySelector<HTMLElement>("[data-moment]")?.dataset ?? {};
+  const { moment, slideStep } = bar();
+  const isUnchanged = (): boolean => bar()["moment"] === moment && bar()["slideStep"] === slideStep;
+  const began = performance.now();
+  window.dispatchEvent(new KeyboardEvent("keydown", { key }));
+  while (isUnchanged() || document.querySelector("main .loading, [data-moment] progress")) {
+    if (performance.now() - began > timeout) throw new Error(`${key} did not leave ${moment}.${slideStep}`);
+    await new Promise(requestAnimationFrame);
+  }
+  await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  return { ms: performance.now() - began, isNewSlide: bar()["moment"] !== moment };
+}
+
+/** Presses `key` until an element matches `end`. */
+async function measurePresses(page: Page, name: string, key: string, end: string): Promise<Measurement[]> {
+  const presses: Press[] = [];
+  while ((await page.locator(end).count()) === 0) {
+    if (presses.at(-1)?.isNewSlide ?? true) await wait(SLIDE_MS);
+    presses.push(await page.evaluate(press, { key, timeout: PRESS_TIMEOUT_MS }));
+  }
+  return ["slide", "step"].flatMap((kind) => {
+    const times = presses.filter(({ isNewSlide }) => isNewSlide === (kind === "slide")).map(({ ms }) => ms);
+    return [
+      { name: `lecture.${name}_${kind}_ms`, value: percentile(times), unit: "ms" },
+      { name: `lecture.${name}_${kind}_max_ms`, value: Math.max(0, ...times), unit: "ms" },
+    ];
+  });
+}
+
+/** The resident memory of the largest renderer, which runs the page and its workers. */
+async function residentMb(system: CDPSession): Promise<number> {
+  const { processInfo } = await system.send("SystemInfo.getProcessInfo");
+  const ids = processInfo.filter(({ type }) => type === "renderer").map(({ id }) => id);
+  const { stdout } = await promisify(execFile)("ps", ["-o", "rss=", "-p", ids.join()]);
+  return Math.max(...stdout.split("\n").map(Number)) / 1024;
+}
+
+async function peakResidentMb(browser: Browser, work: Promise<unknown>): Promise<number> {
+  const system = await browser.newBrowserCDPSession();
+  const done = work.then(() => true);
+  let peak = 0;
+  do peak = Math.max(peak, await residentMb(system));
+  while (!(await Promise.race([done, wait(SAMPLE_MS).then(() => false)])));
+  return peak;
+}
+
+async function presentAndReturn(page: Page, url: string): Promise<Measurement[]> {
+  await firstSlideMs(page, url);
+  return [
+    ...(await measurePresses(page, "next", "PageDown", "[data-moment][data-end]")),
+    ...(await measurePresses(page, "previous", "PageUp", '[data-moment="0"]')),
+  ];
+}
+
+export const lectureCase = (): Promise<Measurement[]> =>
+  inBrowser(async (page, url) => {
+    const browser = assertDefined(page.context().browser(), "no browser");
+    const opening = await measureOpening(browser, url);
+    const presenting = presentAndReturn(page, url);
+    const [presses, peak] = await Promise.all([presenting, peakResidentMb(browser, presenting)]);
+    return [...opening, ...presses, { name: "lecture.peak_resident_mb", value: peak, unit: "MB" }];
+  });
