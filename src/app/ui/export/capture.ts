@@ -3,7 +3,7 @@ import { exportMessages } from "../../i18n/exporting";
 import { useCapacitySetting } from "../store/capacity";
 import type { Theme } from "../store/ui-store";
 import type { CapturePlan } from "./sources";
-import { FRAME, type Renderer, type Slide } from "./types";
+import { FRAME, type CaptureJob, type Renderer, type Slide } from "./types";
 
 const POLL_MS = 50;
 const LOAD_TIMEOUT_MS = 60_000;
@@ -13,10 +13,16 @@ const STEP_TIMEOUT_S = 180;
 interface CaptureOptions {
   readonly theme: Theme;
   readonly signal?: AbortSignal;
-  /** Reports the slides so far, and their final number if it is known. */
-  readonly onProgress?: (slides: readonly Slide[], count: number | undefined) => void;
+  /** Reports the slides so far, and their final number as far as it is known. */
+  readonly onProgress?: (slides: readonly Slide[], count: number) => void;
   /** Reports a deck's moment that failed, and lets the others continue. Without it, the capture rejects. */
   readonly onFailure?: (title: string, error: unknown) => void;
+}
+
+interface JobResult {
+  readonly job: CaptureJob;
+  slides: Slide[];
+  count: number;
 }
 
 function createFrame(theme: Theme): HTMLIFrameElement {
@@ -69,20 +75,35 @@ function untilStalled<T>(
   return untilAborted(Promise.race([work, stalled]), signal).finally(() => clearInterval(timer));
 }
 
+/** The exact number of a job's steps is known only once its moment is open. */
+function estimateSteps({ steps, moment: { plays, text, question } }: CaptureJob): number {
+  if (typeof steps !== "string") return steps.length;
+  return (text && question ? 2 : 1) + (plays?.steps?.length ?? 0);
+}
+
 export async function captureSlides(plan: CapturePlan, options: CaptureOptions): Promise<readonly Slide[]> {
   const { theme, signal, onProgress, onFailure } = options;
   signal?.throwIfAborted();
   let frame: HTMLIFrameElement | undefined;
   let drawn = Promise.resolve();
-  let slides: readonly Slide[] = [];
-  const add = (slide: Slide, count?: number): void => {
-    // The clone belongs to this page, so the frame can be collected.
-    slides = [...slides, structuredClone(slide)];
-    onProgress?.(slides, plan.count ?? count);
-  };
-  const waitFor = <T>(work: Promise<T>): Promise<T> => untilStalled(work, () => slides.length, signal);
+  const results = plan.jobs.map((job): JobResult => ({ job, slides: [], count: estimateSteps(job) }));
+  const allSlides = (): readonly Slide[] => results.flatMap(({ slides }) => slides);
+  const report = (): void =>
+    onProgress?.(
+      allSlides(),
+      results.reduce((sum, { count }) => sum + count, 0),
+    );
+  const waitFor = <T>(work: Promise<T>): Promise<T> => untilStalled(work, () => allSlides().length, signal);
+  report();
   try {
-    for (const job of plan.jobs) {
+    for (const result of results) {
+      const { job } = result;
+      const add = (slide: Slide, count: number): void => {
+        // The clone belongs to this page, so the frame can be collected.
+        result.slides.push(structuredClone(slide));
+        result.count = count;
+        report();
+      };
       frame ??= document.body.appendChild(createFrame(theme));
       const render = await untilAborted(rendererOf(frame), signal);
       try {
@@ -93,11 +114,13 @@ export async function captureSlides(plan: CapturePlan, options: CaptureOptions):
         onFailure(job.moment.title, structuredClone(error));
         // The frame's worker may hang, or its view may have crashed.
         frame.remove();
+        [result.slides, result.count] = [[], 0];
+        report();
         [frame, drawn] = [undefined, Promise.resolve()];
       }
     }
     await waitFor(drawn);
-    return slides;
+    return allSlides();
   } catch (error) {
     // Only a clone of the frame's error is an instance of this page's `Error`.
     throw structuredClone(error);

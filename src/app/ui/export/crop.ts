@@ -1,13 +1,14 @@
 import { canvasToPng, dataUrl } from "../persistence/screenshot";
-import { FRAME, PICTURE_SCALE, type Slide } from "./types";
+import { PICTURE_SCALE, type Slide } from "./types";
 
-/** A slide's picture without its caption, as a data URL, for formats that have the caption as text. */
-export async function pictureWithoutCaption({ picture }: Slide): Promise<string> {
+/** A slide's view alone, as a data URL, for formats that have the rest as text. */
+export async function pictureOfView({ picture, layout: { view } }: Slide): Promise<string> {
   const bitmap = await createImageBitmap(picture);
+  const toPixels = (length: number): number => Math.round(length * PICTURE_SCALE);
   const canvas = document.createElement("canvas");
-  canvas.width = bitmap.width;
-  canvas.height = bitmap.height - FRAME.captionHeight * PICTURE_SCALE;
-  canvas.getContext("2d")?.drawImage(bitmap, 0, 0);
+  canvas.width = toPixels(view.width);
+  canvas.height = toPixels(view.height);
+  canvas.getContext("2d")?.drawImage(bitmap, -toPixels(view.x), -toPixels(view.y));
   bitmap.close();
   return dataUrl(await canvasToPng(canvas));
 }

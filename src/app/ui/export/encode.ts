@@ -22,17 +22,20 @@ async function encodeZip(slides: readonly Slide[]): Promise<Blob> {
   const { zipPictures } = await import("./zip");
   const digits = Math.max(2, String(slides.length).length);
   return zipPictures(
-    slides.map(({ picture, caption }, at) => ({
-      name: fileName(`${String(at + 1).padStart(digits, "0")} ${shorten(caption.sentence)}`, "png"),
+    slides.map(({ picture, caption, title }, at) => ({
+      name: fileName(`${String(at + 1).padStart(digits, "0")} ${shorten(title || caption.sentence)}`, "png"),
       picture,
     })),
   );
 }
 
+const displayTime = ({ caption, answers = [] }: Slide): number =>
+  Math.max(MIN_FRAME_MS, readingTime({ ...caption, more: [caption.more, ...answers].join(" ") }));
+
 function encodeGif(slides: readonly Slide[], signal: AbortSignal | undefined): Promise<Blob> {
-  const frames = slides.map(({ picture, caption }, at): GifFrame => ({
-    picture,
-    delay: Math.max(MIN_FRAME_MS, readingTime(caption)) + (at === slides.length - 1 ? LOOP_PAUSE_MS : 0),
+  const frames = slides.map((slide, at): GifFrame => ({
+    picture: slide.picture,
+    delay: displayTime(slide) + (at === slides.length - 1 ? LOOP_PAUSE_MS : 0),
   }));
   const worker = new Worker(new URL("./gif.worker.ts", import.meta.url), { type: "module" });
   const encoded = new Promise<Blob>((resolve, reject) => {
@@ -52,5 +55,5 @@ export async function encodeSlides(
   if (format === "gif") return encodeGif(slides, signal);
   if (format === "png") return untilAborted(encodeZip(slides), signal);
   const { encodePptx } = await import("./pptx");
-  return untilAborted(encodePptx(slides, title), signal);
+  return untilAborted(encodePptx(slides, title, signal), signal);
 }

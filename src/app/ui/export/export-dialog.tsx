@@ -52,7 +52,13 @@ interface PreviewProps {
   readonly onToggle: () => void;
 }
 
-function Preview({ slide: { picture, caption }, number, isChosen, onToggle }: PreviewProps): ReactNode {
+function Preview({
+  slide: { picture, caption, title },
+  number,
+  isChosen,
+  onToggle,
+}: PreviewProps): ReactNode {
+  const label = title && title !== caption.sentence ? `${title}: ${caption.sentence}` : caption.sentence;
   const show = useCallback(
     (image: HTMLImageElement) => {
       const url = URL.createObjectURL(picture);
@@ -64,10 +70,10 @@ function Preview({ slide: { picture, caption }, number, isChosen, onToggle }: Pr
   return (
     <li data-export-step={number} data-chosen={isChosen}>
       <label className="flex cursor-pointer flex-wrap items-center gap-x-2 gap-y-1.5">
-        <img className={PREVIEW} ref={show} alt="" decoding="async" />
+        <img className={PREVIEW} ref={show} alt="" decoding="async" loading="lazy" />
         <Checkbox checked={isChosen} onChange={onToggle} />
-        <span className="w-0 flex-1 truncate" title={caption.sentence}>
-          {number}. {caption.sentence}
+        <span className="w-0 flex-1 truncate" title={label}>
+          {number}. {label}
         </span>
       </label>
     </li>
@@ -169,10 +175,7 @@ function Steps({ source, format, theme }: StepsProps): ReactNode {
           {isSaving ? words.writing : !capture.error && statusOf(capture, chosen.length, saved)}
         </output>
         {(isRendering || isSaving) && (
-          <progress
-            aria-label={words.title}
-            value={count === undefined || isSaving ? undefined : slides.length / count}
-          />
+          <progress aria-label={words.title} value={!count || isSaving ? undefined : slides.length / count} />
         )}
         <Button onClick={isSaving ? cancel : close}>
           {isRendering || isSaving ? text.prompts.cancel : text.help.close}

@@ -11,7 +11,7 @@ import { isLoopbackUrl } from "../store/address";
 import { dismiss, toast } from "../store/ui-store";
 import { sendToWorker } from "../store/worker-connection";
 import { captureSlides } from "./capture";
-import { pictureWithoutCaption } from "./crop";
+import { pictureOfView } from "./crop";
 import { handoutPage, type HandoutStep } from "./handout-page";
 import { planStory, type StoryPlan } from "./sources";
 
@@ -28,13 +28,12 @@ async function stepsOf(plan: StoryPlan): Promise<readonly HandoutStep[]> {
     dismiss(note);
     note = toast("info", exportMessages().progress(Math.min(length + 1, beats.length), beats.length), "");
   };
-  onProgress([]);
   const slides = await captureSlides(plan, { theme: "light", onProgress }).finally(() => dismiss(note));
   return Promise.all(
     slides.map(async (slide, at) => ({
       ...slide.caption,
       time: clockText((beats[at]?.beat ?? action).at - action.at),
-      picture: await pictureWithoutCaption(slide),
+      picture: await pictureOfView(slide),
     })),
   );
 }

@@ -2,17 +2,23 @@ import { posix } from "node:path";
 import { strFromU8, unzipSync } from "fflate";
 import { expect, it, vi } from "vitest";
 import { encodePptx } from "./pptx";
-import type { Slide } from "./types";
+import type { Slide, TextBox } from "./types";
 
 // Node has no canvas.
-vi.mock("./crop", () => ({ pictureWithoutCaption: () => Promise.resolve("data:image/png;base64,AAAA") }));
+vi.mock("./crop", () => ({ pictureOfView: () => Promise.resolve("data:image/png;base64,AAAA") }));
 
-const COLOR = "rgb(10, 15, 28)";
-const slideOf = (sentence: string, subject = ""): Slide => ({
+const BOX = { x: 48, y: 96, width: 960, height: 48 };
+const textBoxOf = (...paragraphs: readonly (readonly string[])[]): TextBox => ({
+  box: BOX,
+  paragraphs: paragraphs.map((runs) =>
+    runs.map((text) => ({ text, color: "0a0f1c", size: 20, isBold: false })),
+  ),
+});
+const slideOf = (title: string, caption: TextBox, labels: readonly TextBox[] = []): Slide => ({
   picture: new Blob(),
-  caption: { subject, sentence, more: subject },
-  notes: subject,
-  colors: { background: COLOR, text: COLOR, subject: COLOR, muted: COLOR },
+  caption: { subject: "", sentence: title, more: "" },
+  notes: title,
+  layout: { background: "ffffff", view: BOX, title: textBoxOf([title]), caption, labels },
 });
 
 async function partsOf(slides: readonly Slide[]): Promise<ReadonlyMap<string, string>> {
@@ -24,9 +30,11 @@ const captures = (xml: string | undefined, pattern: RegExp): string[] =>
   Array.from((xml ?? "").matchAll(pattern), ([, value = ""]) => value);
 
 const parts = await partsOf([
-  slideOf("The scheduler binds a pod", "scheduler"),
-  slideOf("kubelet starts it", "kubelet"),
-  slideOf(""),
+  slideOf("Scaling", textBoxOf(["The ", "scheduler", " binds a pod"], ["It scores nodes"])),
+  slideOf("Quiz", { ...textBoxOf(["Who starts it?"], []), box: { ...BOX, x: 192 } }, [
+    { ...textBoxOf(["A", " The kubelet"]), fill: "eeeeee", outline: "00aa00" },
+  ]),
+  slideOf("", textBoxOf([], [])),
 ]);
 const TYPES = "[Content_Types].xml";
 const names = [...parts.keys()].filter((name) => name !== TYPES);
@@ -67,22 +75,23 @@ it.each(names.filter((name) => name.endsWith(".xml")))("has valid ids and paragr
   }
 });
 
-it("keeps all runs of a title with a subject", () => {
-  const texts = captures(parts.get("ppt/slides/slide1.xml"), /<a:t>(.*?)<\/a:t>/g);
-  expect(texts).toEqual(["The ", "scheduler", " binds a pod", "scheduler"]);
+const shapesOf = (slide: number): string[] =>
+  captures(parts.get(`ppt/slides/slide${slide}.xml`), /<p:sp>(.*?)<\/p:sp>/gs);
+const describeShape = (xml: string): string[] => [
+  ...captures(xml, /<p:ph\b[^>]*type="(\w+)"/g),
+  ...captures(xml, /<a:p>(.*?)<\/a:p>/gs).map((runs) => captures(runs, /<a:t>(.*?)<\/a:t>/g).join("|")),
+];
+
+it("writes the title and the caption into placeholders, and an answer as text", () => {
+  expect([...shapesOf(1), ...shapesOf(2)].map(describeShape)).toEqual([
+    ["title", "Scaling"],
+    ["body", "The |scheduler| binds a pod", "It scores nodes"],
+    ["title", "Quiz"],
+    ["body", "Who starts it?"],
+    ["A| The kubelet"],
+  ]);
 });
 
-it.each([
-  ["n", 46, 26],
-  ["e\u0301", 46, 26],
-  ["N", 60, 20],
-  ["調", 46, 19],
-  ["한", 46, 19],
-  ["🚀", 40, 17],
-  ["n", 200, 16],
-  ["調", 200, 10],
-])("sets a title of %s × %i in %i points", async (character, count, points) => {
-  const slide = (await partsOf([slideOf(character.repeat(count))])).get("ppt/slides/slide1.xml");
-  const size = Number(captures(slide, / sz="(\d+)"/g)[0]) / 100;
-  expect(size).toBe(points);
+it("moves a caption that is not where the first slide has it", () => {
+  expect(captures(shapesOf(2).join(""), /<a:off x="(\d+)"/g)).toEqual(["457200", "1828800", "457200"]);
 });

@@ -1,8 +1,12 @@
-/** Corrects the defects of PptxGenJS's packages that make PowerPoint offer a repair. */
+/** Corrects the defects of PptxGenJS's packages, most of which make PowerPoint offer a repair. */
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 
 type Parts = Map<string, Uint8Array>;
 
+/** In inches. */
+export type Placement = Readonly<Record<"x" | "y" | "w" | "h", number>>;
+
+const EMU_PER_INCH = 914_400;
 const CONTENT_TYPES = "[Content_Types].xml";
 
 function edit(parts: Parts, name: string, change: (xml: string) => string): void {
@@ -37,10 +41,27 @@ function addNotesTheme(parts: Parts): void {
   );
 }
 
-export function repairPackage(zip: Uint8Array): Uint8Array<ArrayBuffer> {
+/** The library puts each placeholder where the layout has it, even if a label needs some of that space. */
+function movePlaceholders(xml: string, placements: readonly Placement[]): string {
+  const remaining = [...placements];
+  return xml.replaceAll(/(<p:ph\b.*?)<a:off [^>]*>\s*<a:ext [^>]*>/gs, (shape, start: string) => {
+    const to = remaining.shift();
+    if (!to) return shape;
+    const [x, y, w, h] = [to.x, to.y, to.w, to.h].map((inches) => Math.round(inches * EMU_PER_INCH));
+    return `${start}<a:off x="${x}" y="${y}"/><a:ext cx="${w}" cy="${h}"/>`;
+  });
+}
+
+/** @param placements for each slide, those of its placeholders in order */
+export function repairPackage(
+  zip: Uint8Array,
+  placements: readonly (readonly Placement[])[],
+): Uint8Array<ArrayBuffer> {
   // Folders are not parts.
   const parts: Parts = new Map(Object.entries(unzipSync(zip, { filter: ({ name }) => !name.endsWith("/") })));
   addNotesTheme(parts);
+  for (const [at, ofSlide] of placements.entries())
+    edit(parts, `ppt/slides/slide${at + 1}.xml`, (xml) => movePlaceholders(xml, ofSlide));
   const names = [...parts.keys()];
   edit(parts, CONTENT_TYPES, (xml) => dropUnusedTypes(xml, names));
   for (const name of names) if (name.endsWith(".xml")) edit(parts, name, dropRepeatedProperties);

@@ -1,19 +1,30 @@
 import { strFromU8, unzipSync } from "fflate";
 import { expect, it, vi } from "vitest";
 import { encodePptx } from "./pptx";
+import type { TextBox } from "./types";
 
 // Node has no canvas.
-vi.mock("./crop", () => ({ pictureWithoutCaption: () => Promise.resolve("data:image/png;base64,AAAA") }));
+vi.mock("./crop", () => ({ pictureOfView: () => Promise.resolve("data:image/png;base64,AAAA") }));
 
 it("keeps markup and emoji in titles and notes as text, and drops characters that XML forbids", async () => {
   const words = `</a:t><b a="1">&amp; 🚀\u0000\u001b\ud800!`;
   const escaped = "&lt;/a:t&gt;&lt;b a=&quot;1&quot;&gt;&amp;amp; 🚀!";
-  const color = "rgb(10, 15, 28)";
+  const box = { x: 0, y: 0, width: 96, height: 96 };
+  const textBoxOf = (name: string): TextBox => ({
+    box,
+    paragraphs: [[{ text: `${name} ${words}`, color: "0a0f1c", size: 20, isBold: false }]],
+  });
   const slide = {
     picture: new Blob(),
     caption: { subject: "", sentence: `title ${words}`, more: `more ${words}` },
     notes: `notes ${words}`,
-    colors: { background: color, text: color, subject: color, muted: color },
+    layout: {
+      background: "ffffff",
+      view: box,
+      title: textBoxOf("title"),
+      caption: textBoxOf("more"),
+      labels: [],
+    },
   };
   const file = await encodePptx([slide], words);
   const parts = unzipSync(new Uint8Array(await file.arrayBuffer()));

@@ -2,7 +2,7 @@
 import { exportMessages } from "../../i18n/exporting";
 import { userActionText } from "../../i18n/views";
 import type { MarkView } from "../../worker/protocol/protocol";
-import { loadDeck } from "../deck/deck-store";
+import { loadDeck, useDeck } from "../deck/deck-store";
 import { useCluster } from "../store/cluster-store";
 import { sandboxHandler } from "../store/code-consent";
 import { currentRecording, sceneAtBeat } from "../store/displayed-scene";
@@ -18,8 +18,6 @@ const MAX_BEATS = 60;
 export interface CapturePlan {
   readonly title: string;
   readonly jobs: readonly CaptureJob[];
-  /** The number of steps, if it is known before they are captured. */
-  readonly count?: number;
   /** The number of beats that a long story omits before its last one. */
   readonly omitted?: number;
 }
@@ -49,10 +47,10 @@ export async function planStory(maxBeats = MAX_BEATS): Promise<StoryPlan> {
     sendToWorker({ t: "save", upTo: { time, done } }),
   ]);
   const view = { ...shown.view, tour: null, inside: keepsInside ? shown.view.inside : null };
+  const title = userActionText(action.deed);
   return {
-    ...{ action, beats, count: beats.length, omitted: all.length - beats.length },
-    title: userActionText(action.deed),
-    jobs: [{ moment: { ...shown, session, time, view }, steps: beats, requestConsent }],
+    ...{ title, action, beats, omitted: all.length - beats.length },
+    jobs: [{ moment: { ...shown, title, session, time, view }, steps: beats, requestConsent }],
   };
 }
 
@@ -86,22 +84,28 @@ async function planTour(): Promise<CapturePlan> {
   const { tour, inside } = shown.view;
   const view = { ...shown.view, inside: tour || !inside ? null : { ...inside, station: null } };
   const action = tour && tour.trace === undefined ? marks.at(-1) : undefined;
+  const title = action ? userActionText(action.deed) : tour || !component ? words.sources.tour : component;
   return {
-    title: action ? userActionText(action.deed) : tour || !component ? words.sources.tour : component,
-    jobs: [{ moment: { ...shown, view }, steps: "track", requestConsent, recording: action && recording }],
+    title,
+    jobs: [
+      { moment: { ...shown, title, view }, steps: "track", requestConsent, recording: action && recording },
+    ],
   };
 }
 
 async function planDeck(): Promise<CapturePlan> {
   const moments = await loadDeck();
   if (moments.length === 0) throw new Error(exportMessages().noDeck);
+  const name = useDeck.getState().opened?.name.replace(/\.json$/i, "");
   // Consent for the displayed session does not cover a deck from a file.
-  const jobs = moments.map((moment): CaptureJob => ({
+  const jobs = moments.map((moment, index): CaptureJob => ({
     moment,
     steps: "moment",
+    position: { index, count: moments.length },
+    next: moments[index + 1],
     requestConsent: () => Promise.resolve("none"),
   }));
-  return { title: exportMessages().sources.deck, jobs, count: jobs.length };
+  return { title: name || exportMessages().sources.deck, jobs };
 }
 
 export const planCapture = (source: ExportSource): Promise<CapturePlan> =>

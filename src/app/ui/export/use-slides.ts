@@ -8,7 +8,7 @@ import type { ExportSource, Slide } from "./types";
 
 export interface Capture {
   readonly slides: readonly Slide[];
-  /** The final number of slides, if it is known. */
+  /** The final number of slides, as far as it is known. */
   readonly count?: number | undefined;
   readonly plan?: CapturePlan;
   readonly isDone?: boolean;
@@ -35,9 +35,7 @@ export function useSlides(source: ExportSource, theme: Theme): Capture {
     };
     const capture = async (): Promise<void> => {
       const plan = await planned;
-      report({ plan, slides: [], count: plan.count });
-      const onProgress = (slides: readonly Slide[], count: number | undefined): void =>
-        report({ plan, slides, count: count && count - failures.length });
+      const onProgress = (slides: readonly Slide[], count: number): void => report({ plan, slides, count });
       report({
         plan,
         slides: await captureSlides(plan, { theme, signal, onProgress, onFailure }),

@@ -83,9 +83,13 @@ export async function screenshotOfView(withCaption: boolean): Promise<Blob> {
   return draw(stage.parentElement ?? stage, new DOMRect(x, y, width, (end ?? bottom) - y));
 }
 
-/** Captures the whole window of a page that has only the stage and a caption. */
+/** Captures the whole window of a page that has only a slide. */
 export const screenshotOfPage = async (scale: number): Promise<Blob> =>
-  draw(stageElement().parentElement ?? stageElement(), new DOMRect(0, 0, innerWidth, innerHeight), scale);
+  draw(
+    stageElement().closest<HTMLElement>("[data-slide]") ?? stageElement(),
+    new DOMRect(0, 0, innerWidth, innerHeight),
+    scale,
+  );
 
 export const canvasToPng = (canvas: HTMLCanvasElement): Promise<Blob> =>
   new Promise((resolve, reject) => {

@@ -3,10 +3,11 @@ import { exportMessages } from "../../../i18n/exporting";
 import type { Consent } from "../../../worker/protocol/sandbox";
 import { screenshotOfPage } from "../../persistence/screenshot";
 import { sandboxHandler } from "../../store/code-consent";
-import { hasTour } from "../../store/moment";
+import { openMoment, prepareMoment } from "../../store/moment";
 import { openSession } from "../../store/session-startup";
+import { useSlide } from "../../store/slide";
 import { PICTURE_SCALE, type CaptureJob, type Renderer } from "../types";
-import { captionColors, showSlideCaption } from "./slide-caption";
+import { readCaption, readLayout } from "./slide-text";
 import { stepsOf } from "./steps";
 
 async function open({ moment, requestConsent, recording }: CaptureJob): Promise<void> {
@@ -16,7 +17,7 @@ async function open({ moment, requestConsent, recording }: CaptureJob): Promise<
     requestConsent: async (source: string): Promise<Consent> =>
       (consent = moment.origin === "own" ? "source" : await requestConsent(source)),
   });
-  await openSession(moment.session, moment.origin, { detail: { forTour: hasTour(moment) && !recording } });
+  await (recording ? openSession(moment.session, moment.origin) : openMoment(moment));
   // Without consent the session opens only up to the controller's start, which is not the moment.
   if (consent === "none") throw new Error(exportMessages().noConsent(moment.title));
 }
@@ -26,12 +27,17 @@ let previous: Promise<void> = Promise.resolve();
 
 export const render: Renderer = async (job, onSlide) => {
   await open(job);
-  for await (const { caption, count } of stepsOf(job)) {
-    showSlideCaption(caption);
-    // The caption may be the first text that needs one of the fonts.
-    await document.fonts.ready;
+  if (job.next) void prepareMoment(job.next);
+  for await (const count of stepsOf(job)) {
     await previous;
-    const slide = { caption, notes: job.moment.notes, colors: captionColors() };
+    const question = useSlide.getState().slide?.question;
+    const slide = {
+      layout: readLayout(),
+      caption: readCaption(),
+      title: job.position && job.moment.title,
+      answers: question?.state === "asked" ? question.answers : undefined,
+      notes: job.moment.notes,
+    };
     // The page is copied at once, so its picture can be drawn while the next step opens and settles.
     previous = screenshotOfPage(PICTURE_SCALE).then((picture) => onSlide({ ...slide, picture }, count));
   }

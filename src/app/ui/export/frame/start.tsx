@@ -1,21 +1,18 @@
-/** Starts the page as a capture frame: only the view, a tour and a caption, for the page that created the frame. */
+/** Starts the page as a capture frame: only a slide, for the page that created the frame. */
 import { MotionGlobalConfig } from "framer-motion";
 import { Suspense, type ReactNode } from "react";
 import { useShallow } from "zustand/shallow";
 import { assertDefined } from "../../../../shared/assert";
 import { initLanguage } from "../../actions/language";
-import { CurrentView } from "../../app/views";
+import { CurrentView, SlideFrame } from "../../app/views";
 import { Loading } from "../../components/loading";
-import { styleVars } from "../../components/style-vars";
 import { Tour } from "../../tour/tour";
 import { toggleCapacity } from "../../store/capacity";
 import { useCluster } from "../../store/cluster-store";
 import { useIsOpen, useNavigation } from "../../store/navigation";
 import { viewOf } from "../../store/navigation/layers";
 import { startDefaultSession } from "../../store/session-startup";
-import { FRAME } from "../types";
 import { render } from "./renderer";
-import { SlideCaption } from "./slide-caption";
 import "./frame.css";
 
 function CapturePage(): ReactNode {
@@ -25,18 +22,22 @@ function CapturePage(): ReactNode {
   const session = useCluster((state) => (state.status === "running" ? state.session : undefined));
   return (
     <div
-      className="capture"
-      style={styleVars({ "--slide-caption": `${FRAME.captionHeight}px` })}
+      className="capture flex h-full flex-col"
+      data-slide
       data-present
       data-touring={(isTouring && view.name !== "inside") || undefined}
     >
-      <main className="stage-grid">
-        <Suspense key={session} fallback={<Loading />}>
-          {session !== undefined && <CurrentView view={view} small={false} hasSidePanel={false} />}
-          {session !== undefined && isTouring && <Tour />}
-        </Suspense>
-      </main>
-      <SlideCaption />
+      <Suspense fallback={<Loading />}>
+        <SlideFrame />
+      </Suspense>
+      <div className="work">
+        <main className="stage-grid flex-1">
+          <Suspense key={session} fallback={<Loading />}>
+            {session !== undefined && <CurrentView view={view} small={false} hasSidePanel={false} />}
+            {session !== undefined && isTouring && <Tour />}
+          </Suspense>
+        </main>
+      </div>
     </div>
   );
 }

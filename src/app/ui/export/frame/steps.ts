@@ -1,21 +1,17 @@
-/** Shows the steps of a job one after another. Each generator yields once its step has been rendered. */
-import type { CaptionText } from "../../../i18n/captions";
+/** Shows the steps of a job one after another. A generator yields their number after rendering each. */
 import { whenAllMounted } from "../../components/staggered";
-import { currentScene, instantShown, useCluster } from "../../store/cluster-store";
+import { instantShown, useCluster } from "../../store/cluster-store";
 import { onRecordedFrames, showPresent } from "../../store/displayed-scene";
 import { fromSnapshot } from "../../store/indexed-scene";
-import { showMomentView, type Moment } from "../../store/moment";
+import { showMomentView } from "../../store/moment";
+import { showMomentStep, slideOf, stepsOfMoment } from "../../store/moment-steps";
+import { slideShown, type Slide } from "../../store/slide";
 import { displayClock, requestPaint } from "../../store/ticker";
 import { sendToWorker } from "../../store/worker-connection";
 import type { CaptureJob, RecordedBeat } from "../types";
 import { setBreakpoint } from "../../playback/controls";
-import { captionTextOf, shortCaption } from "../../playback/story";
-import { topTrack, trackAt } from "../../playback/tracks";
-
-interface Step {
-  readonly caption: CaptionText;
-  readonly count?: number;
-}
+import { captionTextOf } from "../../playback/story";
+import { trackAt, type Track } from "../../playback/tracks";
 
 /** Longer than the intervals at which views query the worker and a tour's card finds its place. */
 const QUIET_MS = 220;
@@ -23,6 +19,9 @@ const QUIET_MS = 220;
 const MAX_CHANGES = 12;
 /** A tour's cluster runs ahead for at most this long (µs). Covers the eviction of a lost node's pods. */
 const MAX_TOUR_TIME = 420e6;
+
+/** A story or a tour is not part of a deck. */
+const NO_POSITION = { index: 0, count: 0 };
 
 const wait = (ms: number): Promise<unknown> => new Promise((resolve) => void setTimeout(resolve, ms));
 const nextFrame = (): Promise<unknown> => new Promise((resolve) => void requestAnimationFrame(resolve));
@@ -36,8 +35,8 @@ async function settle(): Promise<void> {
     await Promise.all([whenAllMounted(), document.fonts.ready]);
     await nextFrame();
     await nextFrame();
-    const now = document.querySelector("main")?.innerHTML ?? "";
-    const isLoading = document.querySelector("main :is(.loading, progress)") !== null;
+    const now = document.querySelector(".capture")?.innerHTML ?? "";
+    const isLoading = document.querySelector(".capture :is(.loading, progress)") !== null;
     if (now === before && !isLoading) return;
     if (!isLoading) changes++;
     before = now;
@@ -45,51 +44,62 @@ async function settle(): Promise<void> {
   }
 }
 
-function displayedCaption(): CaptionText {
-  const track = trackAt("stations") ?? trackAt("tour");
-  const own = track?.steps[track.index]?.caption ?? track?.idleCaption;
-  const beat = currentScene()?.beat;
-  return own ? shortCaption(own) : beat ? captionTextOf(beat) : { subject: "", sentence: "", more: "" };
-}
-
-async function* beatSteps(beats: readonly RecordedBeat[]): AsyncGenerator<Step> {
+async function* beatSteps(slide: Slide, beats: readonly RecordedBeat[]): AsyncGenerator<number> {
   const { done } = useCluster.getState().clock;
-  for (const { beat, scene } of structuredClone(beats)) {
+  for (const [step, { beat, scene }] of structuredClone(beats).entries()) {
     const time = beat.until ?? beat.at;
     const looking = { time, done, playing: false, speed: 0 };
     displayClock.reset(looking, performance.now());
     instantShown(fromSnapshot(scene), looking);
+    slideShown({ ...slide, step, stepCount: beats.length, caption: captionTextOf(beat) });
     requestPaint();
     await settle();
-    yield { caption: captionTextOf(beat) };
+    yield beats.length;
   }
 }
 
-/** An open track is first played to its end, so that each picture lists all of a tour's stops. */
-async function* trackSteps(): AsyncGenerator<Step> {
+/** The view's own steps, which a clicker shows before it leaves a moment that does not play. */
+const viewTrack = (): Track | undefined => trackAt("stations") ?? trackAt("tour") ?? trackAt("rows");
+
+/** Plays an open tour to its end, so that the number of its stops is known. */
+async function completeTour(): Promise<void> {
   const end = useCluster.getState().clock.time + MAX_TOUR_TIME;
-  setBreakpoint({ time: null, skipIdle: true });
-  await settle();
-  while (trackAt("tour")?.isOpen && !useCluster.getState().fatal && useCluster.getState().clock.time < end) {
-    topTrack().show(topTrack().steps.length);
+  while (viewTrack()?.isOpen && !useCluster.getState().fatal && useCluster.getState().clock.time < end) {
+    setBreakpoint({ time: null, skipIdle: true });
+    const track = viewTrack();
+    track?.show(track.steps.length);
     await wait(QUIET_MS);
   }
-  for (let index = 0; index < Math.max(1, topTrack().steps.length); index++) {
-    topTrack().show(index);
+}
+
+/** Shows the view's steps from the index `first` on. `others` is the number of the job's other steps. */
+async function* trackSteps(first: number, others: number): AsyncGenerator<number> {
+  await completeTour();
+  const length = (): number => viewTrack()?.steps.length ?? 0;
+  for (let index = first; index < length(); index++) {
+    viewTrack()?.show(index);
     await settle();
-    yield { caption: displayedCaption(), count: Math.max(1, topTrack().steps.length) };
+    yield others + length() - first;
   }
 }
 
-async function* momentStep({ title }: Moment): AsyncGenerator<Step> {
-  await settle();
-  const shown = displayedCaption();
-  const isOwnTitle = title !== "" && title !== shown.sentence;
-  yield { caption: isOwnTitle ? { subject: "", sentence: title, more: shown.sentence } : shown };
+async function* momentSteps({ moment, position = NO_POSITION }: CaptureJob): AsyncGenerator<number> {
+  const steps = stepsOfMoment(moment);
+  for (const step of steps.keys()) {
+    showMomentStep(moment, steps, step, position);
+    await settle();
+    yield steps.length;
+  }
+  const track = viewTrack();
+  if (moment.plays || !track) return;
+  slideShown({ ...slideOf(moment, steps, 0, position), caption: null, question: null });
+  yield* trackSteps(track.index + 1, steps.length);
 }
 
 /** The moment's session must be open. */
-export async function* stepsOf({ moment, steps, recording }: CaptureJob): AsyncGenerator<Step> {
+export async function* stepsOf(job: CaptureJob): AsyncGenerator<number> {
+  const { moment, steps, recording } = job;
+  if (steps === "moment") return yield* momentSteps(job);
   if (recording) {
     onRecordedFrames({
       ...structuredClone(recording),
@@ -99,6 +109,11 @@ export async function* stepsOf({ moment, steps, recording }: CaptureJob): AsyncG
     showPresent();
   }
   showMomentView(moment);
-  if (steps === "moment") yield* momentStep(moment);
-  else yield* steps === "track" ? trackSteps() : beatSteps(steps);
+  const slide = slideOf(moment, [], 0, NO_POSITION);
+  if (steps !== "track") return yield* beatSteps(slide, steps);
+  slideShown(slide);
+  await settle();
+  await completeTour();
+  // A component that has done nothing yet still has a picture.
+  yield* viewTrack()?.steps.length ? trackSteps(0, 0) : [1];
 }
