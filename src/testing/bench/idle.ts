@@ -14,6 +14,8 @@ const WARM_UP_MS = 20_000;
 const PLAYING_MS = 10_000;
 /** Time for the last messages to fade after pausing. */
 const SETTLE_MS = 2000;
+/** V8 compacts the heaps of a page and its worker some seconds after they become idle, which is no lasting cost. */
+const IDLE_GC_MS = 20_000;
 const PAUSED_MS = 5000;
 
 const UNITS = { cpu_pct: "%", main_pct: "%", restyles_per_s: "1/s", frames_per_s: "1/s" };
@@ -72,7 +74,7 @@ const measureBuild = (browser: Browser, folder: string): Promise<Visit> =>
     await wait(WARM_UP_MS);
     const playing = await measureRates(browser, page, PLAYING_MS);
     await page.evaluate(() => kubarium.pause());
-    await wait(SETTLE_MS);
+    await wait(IDLE_GC_MS);
     const paused = await measureRates(browser, page, PAUSED_MS);
     await page.close();
     return { playing, paused };
