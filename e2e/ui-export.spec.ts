@@ -26,6 +26,16 @@ const inspectPng = (page: Page, bytes: Uint8Array | undefined): Promise<string> 
     Buffer.from(bytes ?? []).toString("base64"),
   );
 
+/** The text of each shape on each slide of a PowerPoint file: the title, the caption, and then the labels. */
+const textsOf = (parts: Readonly<Record<string, Uint8Array>>): string[][] =>
+  Object.entries(parts)
+    .filter(([name]) => /^ppt\/slides\/slide\d+\.xml$/.test(name))
+    .map(([, xml]) =>
+      Array.from(strFromU8(xml).matchAll(/<p:txBody>.*?<\/p:txBody>/gs), ([body]) =>
+        body.replaceAll(/<[^>]*>/g, "").trim(),
+      ),
+    );
+
 const sessionState = (page: Page): Promise<unknown> =>
   page.evaluate(async () => [await window.kubarium.link(), document.documentElement.dataset["theme"]]);
 
@@ -67,11 +77,7 @@ test("exports a scale in Loops in all three formats, and leaves the session as i
 
   const parts = unzipSync(await exported(page, "PowerPoint"));
   const xmlOf = (name: string): string => strFromU8(parts[name] ?? new Uint8Array());
-  const slides = Object.keys(parts).filter((name) => /^ppt\/slides\/slide\d+\.xml$/.test(name));
-  const texts = slides.map((name) =>
-    [...xmlOf(name).matchAll(/<a:t>(.*?)<\/a:t>/g)].map(([, run]) => run).join(""),
-  );
-  expect(texts).toEqual([
+  expect(textsOf(parts).map(([, caption]) => caption)).toEqual([
     "You scaled web from 3 to 4 replicas.",
     expect.stringMatching(/^The scheduler chose .*It writes the binding/),
     expect.stringMatching(/^The kubelet on/),
@@ -81,7 +87,7 @@ test("exports a scale in Loops in all three formats, and leaves the session as i
   const media = Object.keys(parts).filter((name) => /^ppt\/media\/.*\.png$/.test(name));
   // Without their captions, the pictures differ only if each shows its own step.
   expect(new Set(media.map((name) => parts[name]?.length)).size).toBe(3);
-  expect(await inspectPng(page, parts[media[0] ?? ""])).toBe("1920×930 255,255,255,255");
+  expect(await inspectPng(page, parts[media[0] ?? ""])).toBe("1794×762 255,255,255,255");
 
   const animation = await exported(page, "Animation");
   expect(decode(animation)).toMatchObject({ width: 1280, height: 720, looped: true });
@@ -92,4 +98,37 @@ test("exports a scale in Loops in all three formats, and leaves the session as i
   await page.keyboard.press("Escape");
   await expect(page.locator("[data-export], iframe")).toHaveCount(0);
   expect(await sessionState(page)).toEqual(before);
+});
+
+test("exports the steps that a clicker shows, of a moment with a question and of a kept tour", async ({
+  page,
+}) => {
+  test.slow();
+  await page.goto("/?lecture");
+  const bar = page.locator("[data-moment]");
+  await bar.waitFor({ state: "attached" });
+  await page.evaluate(async () => {
+    const { deck } = window.kubarium;
+    // The page has just written this file.
+    const file = JSON.parse(await deck.save()) as { moments: { question?: object; view: object }[] };
+    const asking = file.moments.find(({ question }) => question);
+    const still = { plays: undefined, question: undefined, text: undefined };
+    const tour = { ...asking, ...still, title: "A tour", view: { tour: { stop: 4 } } };
+    await deck.open(JSON.stringify({ ...file, moments: [asking, tour] }));
+    await deck.show(0);
+  });
+  await bar.getByRole("button", { name: "Export…" }).click();
+  await expect(page.locator("[data-export] output")).toContainText("Selected", { timeout: 120_000 });
+  const slides = textsOf(unzipSync(await exported(page, "PowerPoint")));
+  expect(slides.flat()).toContainEqual(expect.stringMatching(/^✓ [A-D] \S/));
+  expect(slides.filter(([title]) => title === "A tour").length).toBeGreaterThan(1);
+
+  await page.keyboard.press("Escape");
+  const shownText = (): Promise<string[]> =>
+    page.locator("[data-slide-title], [data-slide-caption] > p").allTextContents();
+  for (const [title, caption] of slides) {
+    const expected = `${title}${caption}`.replaceAll("&apos;", "'").replaceAll("&quot;", '"');
+    await expect.poll(async () => (await shownText()).join(""), { timeout: 30_000 }).toBe(expected);
+    await page.keyboard.press("PageDown");
+  }
 });
