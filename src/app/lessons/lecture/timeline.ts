@@ -34,6 +34,8 @@ export function timelineOf({ moves }: LectureSlide): Timeline {
   };
   for (const move of moves.setup) add(move, { setup: true });
   const start = { done: entries.length, time };
+  // Views query the cluster by time alone, so the opening must precede the first action.
+  time += 1;
   for (const move of moves.played) add(move);
   return { entries, start, end: time };
 }

@@ -1,0 +1,42 @@
+/** The lecture, presented with a clicker. */
+import { expect, test, type Page } from "@playwright/test";
+import { chooseFromMenu } from "./fixtures/menu";
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+const positionOf = (page: Page): Promise<string> =>
+  page.locator("[data-moment]").evaluate(({ dataset }) => `${dataset["moment"]}/${dataset["slideStep"]}`);
+
+async function press(page: Page, key: string): Promise<string> {
+  const before = await positionOf(page);
+  await page.keyboard.press(key);
+  await expect.poll(() => positionOf(page), { intervals: [50], timeout: 60_000 }).not.toBe(before);
+  await expect(page.locator("[data-slide-caption]")).not.toBeEmpty();
+  return positionOf(page);
+}
+
+test("steps from the first slide to the last, and back through three", async ({ page }) => {
+  test.setTimeout(400_000);
+  const errors: Error[] = [];
+  page.on("pageerror", (error) => errors.push(error));
+  await page.goto("/");
+  await chooseFromMenu(page, "learn", "Present the lecture");
+  await expect(page.locator("[data-slide-title]")).toHaveText("Workers run your containers");
+  const visited = [await positionOf(page)];
+  while ((await page.locator("[data-moment][data-end]").count()) === 0) {
+    expect(visited.push(await press(page, "PageDown"))).toBeLessThanOrEqual(101);
+    expect(await page.locator("[data-toast]").allTextContents()).toEqual([]);
+  }
+  expect(visited.filter((position) => position.endsWith("/0"))).toHaveLength(20);
+  await expect(page).toHaveURL(/\?lecture&slide=20$/);
+  for (const position of visited.slice(visited.indexOf("15/0"), -1).toReversed())
+    expect(await press(page, "PageUp")).toBe(position);
+  expect(errors).toEqual([]);
+});
+
+test("opens the nearest slide in German, and keeps a press made while it loads", async ({ page }) => {
+  await page.goto("/?lecture&slide=99&lang=de");
+  await page.keyboard.press("PageDown");
+  await expect(page.locator("[data-slide-title]")).toHaveText("Der Abgleich hört nie auf");
+  await expect(page.locator("[data-slide-caption]")).toContainText("Ein Rolling Update beginnt.");
+});
