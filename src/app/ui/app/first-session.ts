@@ -8,6 +8,8 @@ import { followsClass } from "../store/classes";
 import { useCluster, type ClusterState } from "../store/cluster-store";
 import { startDefaultSession } from "../store/session-startup";
 import { coverStageDuring } from "../store/startup-progress";
+import { deferWorkerUntil } from "../store/worker-connection";
+import { keptPresses } from "../playback/tracks";
 import { stageReady } from "./automation";
 import { toast } from "../store/ui-store";
 import { text } from "../../i18n/text";
@@ -38,11 +40,32 @@ function syncBuildAddress({ config }: ClusterState, before: ClusterState): void 
   setAddress(address);
 }
 
+/** Neither the page's shortcuts nor the deck exist yet. */
+function keepPress(event: KeyboardEvent): void {
+  if (!/^(?:Page|Arrow[LR])/.test(event.key)) return;
+  event.stopPropagation();
+  keptPresses.push(/Down|Right/.test(event.key) ? 1 : -1);
+}
+
+/** A slide brings its own worker, so the default cluster starts only if none opens. */
+async function startLecture(languageLoaded: Promise<unknown>): Promise<void> {
+  deferWorkerUntil(undefined);
+  addEventListener("keydown", keepPress, true);
+  try {
+    const [{ openLecture }] = await Promise.all([import("../lecture/open"), languageLoaded]);
+    await openLecture();
+  } finally {
+    removeEventListener("keydown", keepPress, true);
+    if (useCluster.getState().session === 0) await startDefaultSession(undefined);
+  }
+}
+
 export function startFirstSession(languageLoaded: Promise<unknown>): void {
   const isLinked = hasSession(location.hash) || hasTwin();
-  const isFree = !isLinked && !isLayerOpen("lesson");
-  const isLecture = isFree && new URLSearchParams(location.search).has("lecture");
-  const isDefault = isFree && !isLecture;
+  const isDefault = !isLinked && !isLayerOpen("lesson");
+  useCluster.subscribe(syncBuildAddress);
+  if (isDefault && new URLSearchParams(location.search).has("lecture"))
+    return attempt(text.top.present, coverStageDuring(startLecture(languageLoaded)));
   const problem = isDefault ? controlPlaneProblem(location.search) : undefined;
   // The language has loaded once the stage is ready.
   if (problem)
@@ -50,13 +73,5 @@ export function startFirstSession(languageLoaded: Promise<unknown>): void {
   const config = isDefault && !problem ? buildConfigOf(location.search) : undefined;
   // A startup failure reaches the store as `fatal`, which the page displays.
   startDefaultSession(isDefault && !config ? embeddedSnapshot() : undefined, config).catch(() => undefined);
-  useCluster.subscribe(syncBuildAddress);
   if (isLinked) coverStageDuring(openLinkedSession()).catch(() => undefined);
-  if (isLecture)
-    attempt(
-      text.top.present,
-      coverStageDuring(
-        Promise.all([import("../lecture/open"), languageLoaded]).then(([{ openLecture }]) => openLecture()),
-      ),
-    );
 }

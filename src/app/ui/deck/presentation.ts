@@ -12,6 +12,7 @@ import { showMomentStep, slideOf, stepsOfMoment, type SlideStep } from "../store
 import { closeLayer, isLayerOpen, openLayer, useNavigation } from "../store/navigation";
 import { sessionSource, startSession } from "../store/session-startup";
 import { slideClosed, slideShown, useSlide } from "../store/slide";
+import { coverStageDuring } from "../store/startup-progress";
 import { createTaskQueue } from "../store/task-queue";
 import { stopPresenting, toast, togglePresenting, useUi } from "../store/ui-store";
 import { sendToWorker } from "../store/worker-connection";
@@ -199,7 +200,7 @@ function markShown(shown: DeckMoment | null): void {
 
 async function suspend(): Promise<() => Promise<void>> {
   const { config } = sessionSource();
-  // The page's first cluster has nothing to save before its first scene, so a slide need not wait for it.
+  // A page that opens with a deck has no session yet.
   if (!currentScene()) return () => startSession(config);
   const shown = { view: currentView(), time: useCluster.getState().looking?.time ?? Infinity };
   return beginDetour(() => showMomentView(shown));
@@ -231,10 +232,12 @@ function takePresses(from: number, stepCount: number): number {
 }
 
 /** Opens a moment at a step, or at its last one. The stage keeps its picture until then. */
-async function show(moment: DeckMoment, step = 0): Promise<void> {
+async function show(moment: DeckMoment, step = 0, onOpened?: () => void): Promise<void> {
   confirmSharingWithClass(moment.session);
   await switchSession(async () => {
-    restoreSession = await open(moment);
+    // Before the first moment, there is no bar to show the progress.
+    restoreSession = await (current ? open(moment) : coverStageDuring(open(moment)));
+    onOpened?.();
     closeLayer("lesson", "controller");
     // Those components unmount in a microtask, and may change the view as they do.
     await Promise.resolve();
@@ -272,12 +275,15 @@ async function showStep(step: number): Promise<void> {
 /** Shows a moment of the listed deck. Rejects without changing anything if it cannot be opened. */
 export const showMomentAt = (index: number): Promise<void> => enqueue(() => showListed(() => index));
 
-async function showListed(choose: (moments: readonly DeckMoment[]) => number): Promise<void> {
+async function showListed(
+  choose: (moments: readonly DeckMoment[]) => number,
+  onOpened?: () => void,
+): Promise<void> {
   const moments = useDeck.getState().opened?.moments ?? (await loadDeck());
   const index = choose(moments);
   const moment = moments[index];
   if (!moment) throw new Error(deckMessages().errors.noSuchMoment(String(index), moments.length));
-  await show(moment);
+  await show(moment, 0, onOpened);
 }
 
 const knownStepCount = (moment: DeckMoment | undefined): number | undefined =>
@@ -375,12 +381,15 @@ export function resetMoment(): Promise<void> {
  * Enters presenter mode. Leaving that mode leaves the deck.
  * @param index the nearest moment is shown; by default the one on the stage, or else the first
  */
-export const presentDeck = (index?: number): Promise<void> =>
-  enqueue(async () => {
-    await showListed((moments) => Math.max(0, Math.min(index ?? shownIndex(moments), moments.length - 1)));
+export function presentDeck(index?: number): Promise<void> {
+  const nearest = (moments: readonly DeckMoment[]): number =>
+    Math.max(0, Math.min(index ?? shownIndex(moments), moments.length - 1));
+  const enter = (): void => {
     closeLayer("deck", "dock");
     if (!useUi.getState().present) togglePresenting();
-  });
+  };
+  return enqueue(() => showListed(nearest, enter));
+}
 
 function forget(): void {
   restoreSession = undefined;

@@ -241,7 +241,9 @@ export class Recording {
     const newest = deltas.findLast(({ captions = [] }) => captions.length > 0)?.captions;
     const lastCaptionId = (newest ?? last.start.captions).at(-1)?.id ?? 0;
     const isPast = ({ id }: CaptionView): boolean => id <= lastCaptionId;
-    const [captions, beats] = [this.#captions.filter(isPast), this.#beats.filter(isPast)];
+    const captions = this.#captions.filter(isPast);
+    // A story's closing beat is not among the captions.
+    const beats = this.#beats.filter((one) => isPast(one) || one.at < from.time);
     return new Recording(scene, done, { parts, captions, beats, beat });
   }
 

@@ -8,7 +8,7 @@ let client: ClusterClient | null = null;
 let startCondition: Promise<unknown> | undefined;
 
 /** Delays the next worker's download. Requests sent meanwhile are queued in order. */
-export function deferWorkerUntil(condition: Promise<unknown>): void {
+export function deferWorkerUntil(condition: Promise<unknown> | undefined): void {
   startCondition = condition;
 }
 
