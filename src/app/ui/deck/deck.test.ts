@@ -60,6 +60,46 @@ describe("a deck file", () => {
     expect(readDeck(content, "own")).toEqual([{ ...moment, id: expect.any(String) }]);
   });
 
+  it("round-trips sentences, a question, steps and a diagram's parts", () => {
+    const diagram = { ...moment.view.diagram, parts: ["etcd"], newParts: [], loops: ["job"] } as const;
+    const inside = { path: "etcd", station: { station: 2 }, showsDetails: false };
+    const sentences = { sentence: "One.", more: "Two." };
+    const playing: DeckMoment = {
+      ...moment,
+      text: sentences,
+      question: { text: "Why?", answers: ["a", "b"], right: 1 },
+      plays: {
+        done: 1,
+        steps: [
+          { beat: "you-scaled", text: sentences },
+          { time: 9, view: { diagram, inside } },
+        ],
+      },
+    };
+    expect(readDeck(writeDeck([playing]), "own")).toEqual([{ ...playing, id: expect.any(String) }]);
+  });
+
+  it("rewrites a file without these members unchanged", () => {
+    const { title, notes, time, view, outline, session, thumbnail } = moment;
+    const old = {
+      format: 1,
+      kind: "kubarium deck",
+      moments: [{ title, notes, time, view, outline, session, thumbnail }],
+    };
+    expect(JSON.parse(writeDeck(readDeck(JSON.stringify(old), "own")))).toEqual(old);
+  });
+
+  it.each([
+    ["text", "plain"],
+    ["text", { sentence: "x".repeat(301) }],
+    ["question", { text: "Why?", answers: ["a", "b"], right: 2 }],
+    ["plays", { done: -1 }],
+    ["plays", { done: 0, steps: [{ time: "soon" }] }],
+    ["plays", { done: 0, steps: [null] }],
+  ])("names an invalid %s (%#)", (name, value) => {
+    expect(() => readDeck(withField({ [name]: value }), "own")).toThrow(`“${name}” of moment 2`);
+  });
+
   it("is not detected in a session that contains one as a file", () => {
     expect(isDeck(JSON.stringify({ format: "kubarium session", text }))).toBe(false);
   });

@@ -1,5 +1,4 @@
 import { beforeEach, expect, it, vi } from "vitest";
-import { prepareMoment } from "../store/moment";
 import { isLayerOpen, openLayer, showDiagram } from "../store/navigation";
 import { step } from "../playback/tracks";
 import { viewOf } from "./deck-file";
@@ -10,7 +9,7 @@ import { leaveDeck, showMomentAt, usePresentation } from "./presentation";
 const worker = vi.hoisted(() => {
   vi.stubGlobal("BroadcastChannel", vi.fn());
   vi.stubGlobal("matchMedia", () => ({ matches: true }));
-  return { finish: (_isOpened: boolean): void => undefined };
+  return { slow: "", running: new Set<object>(), finish: (_isOpened: boolean): void => undefined };
 });
 
 vi.mock("idb-keyval", () => ({ createStore: vi.fn(), get: vi.fn() }));
@@ -20,15 +19,25 @@ vi.mock("../persistence/autosave", () => ({
 }));
 vi.mock("../store/worker-connection", () => ({ sendToWorker: async () => undefined }));
 vi.mock("../store/session-startup", () => ({
-  allowsStandby: () => false,
-  adoptSession: vi.fn(),
+  sessionSource: () => ({}),
+  startSession: async () => undefined,
+  adoptSession: (_text: string, _origin: string, handOver: () => void) => handOver(),
   openSession: (text: string) => (text === "damaged" ? Promise.reject(new Error(text)) : Promise.resolve()),
 }));
 vi.mock("../../worker/client/prepared-session", () => ({
-  prepareSession() {
-    const opened = new Promise<boolean>((resolve) => (worker.finish = resolve));
-    const { finish } = worker;
-    return { opened, discard: () => finish(false) };
+  prepareSession(request: { readonly text: string }) {
+    let finish: typeof worker.finish;
+    const opened = new Promise<boolean>((resolve) => {
+      finish = resolve;
+      if (request.text === worker.slow) worker.finish = resolve;
+      else resolve(request.text !== "damaged");
+    });
+    const end = (): void => {
+      worker.running.delete(request);
+      finish(false);
+    };
+    if (request.text !== "damaged") worker.running.add(request);
+    return { opened, discard: end, handOver: end };
   },
 }));
 
@@ -46,27 +55,38 @@ const moments = ["a", "b", "c", "damaged"].map((id): DeckMoment => ({
   },
 }));
 const shown = (): string | undefined => usePresentation.getState().shown?.id;
-const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
+vi.useFakeTimers();
+const settle = (ms = 10): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
 
 beforeEach(async () => {
+  worker.slow = "";
   await leaveDeck();
   showOpenedDeck("talk", moments);
   await showMomentAt(0);
 });
 
 async function stepToUnpreparedMoment(): Promise<void> {
-  void prepareMoment(moments[1]!);
+  worker.slow = "b";
   step(1);
   await settle();
   expect([shown(), usePresentation.getState().isSwitching]).toEqual(["a", true]);
 }
 
-it("ignores presses while the next moment is still being prepared", async () => {
+it("keeps presses while the next moment is still being prepared", async () => {
   await stepToUnpreparedMoment();
   step(1);
   worker.finish(true);
   await settle();
-  expect(shown()).toBe("b");
+  expect(shown()).toBe("c");
+});
+
+it("prepares both neighbors without standbys, and ends their workers on exit", async () => {
+  await showMomentAt(1);
+  await settle(1000);
+  expect([...worker.running]).toMatchObject(["c", "a"].map((text) => ({ text, withStandby: false })));
+  await leaveDeck();
+  await settle(1000);
+  expect(worker.running.size).toBe(0);
 });
 
 it("exits without waiting for that moment", async () => {

@@ -1,0 +1,169 @@
+/** Presents moments that play, against a real cluster. */
+import { beforeAll, beforeEach, expect, it, vi } from "vitest";
+import type { ClusterEntry } from "../../class/entry";
+import { scaleRequest } from "../actions/requests";
+import { keepMoment, replaceWithDisplayed } from "../deck/commands";
+import { viewOf } from "../deck/deck-file";
+import { loadDeck, showOpenedDeck, undoEdit } from "../deck/deck-store";
+import type { DeckMoment } from "../deck/edits";
+import { presentDeck, showMomentAt } from "../deck/presentation";
+import { pause, runToTime } from "../playback/controls";
+import { keptPresses, step, topTrack } from "../playback/tracks";
+import { useBoard } from "../store/board";
+import { currentScene, DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
+import { followEntry, startLeading } from "../store/lockstep";
+import { captureMoment } from "../store/moment";
+import { getLayer, showDiagram } from "../store/navigation";
+import { startSession } from "../store/session-startup";
+import { requestApi, run } from "../store/session-transport";
+import { useSlide, type Slide } from "../store/slide";
+import { useUi } from "../store/ui-store";
+
+const disk = vi.hoisted(() => {
+  vi.stubGlobal(
+    "BroadcastChannel",
+    class {
+      postMessage = vi.fn();
+    },
+  );
+  return new Map<string, unknown>();
+});
+vi.stubGlobal("requestAnimationFrame", () => 0);
+vi.stubGlobal("addEventListener", vi.fn());
+vi.stubGlobal("matchMedia", () => ({ matches: true }));
+vi.mock("../store/worker-connection", () => import("./same-thread"));
+vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve() }));
+vi.mock("../deck/thumbnail", () => ({ captureThumbnail: async () => "" }));
+vi.mock("../../worker/client/prepared-session", () => ({
+  prepareSession: () => ({ opened: Promise.resolve(false), discard: vi.fn() }),
+}));
+vi.mock("idb-keyval", () => ({
+  createStore: vi.fn(),
+  get: async (key: string) => disk.get(key),
+  update: async (key: string, next: (old: unknown) => unknown) => disk.set(key, next(disk.get(key))),
+}));
+
+const now = (): number => useCluster.getState().clock.time;
+const slide = (): Slide => useSlide.getState().slide!;
+const desired = (): number | undefined => currentScene()?.workloads["Deployment/default/web"]?.want;
+const scale = (to: number): Promise<unknown> =>
+  requestApi(scaleRequest({ kind: "Deployment", namespace: "default", name: "web" }, to));
+
+async function press(...presses: readonly (1 | -1)[]): Promise<void> {
+  for (const by of presses) step(by);
+  do await new Promise((resolve) => setTimeout(resolve));
+  while (keptPresses.length > 0);
+}
+
+const text = { sentence: "Watch the pod.", more: "" };
+const question = { text: "Does it start?", answers: ["Yes", "No"], right: 1 };
+let moments: readonly DeckMoment[];
+let time: number;
+let waitedUntil: number;
+
+beforeAll(async () => {
+  await startSession({ ...DEFAULT_CONFIG, masters: 1, workers: 2, traffic: 0 });
+  await pause();
+  await scale(2);
+  await runToTime((time = now() + 5e6));
+  await run({ type: "stop-component", host: "master-1", component: "kube-scheduler" });
+  await runToTime(now() + 25e6);
+  await scale(3);
+  waitedUntil = now() + 7_000_123;
+  await runToTime(now() + 15e6);
+  await run({ type: "start-component", host: "master-1", component: "kube-scheduler" });
+  await runToTime(now() + 45e6);
+  const base = { ...(await captureMoment()), time, view: viewOf({}), thumbnail: "", outline: "" };
+  const inside = { path: "kube-scheduler", station: { station: 1 }, showsDetails: false };
+  const steps = [
+    { beat: "quorum-lost" },
+    { beat: "you-scaled" },
+    { view: { inside } },
+    { time: waitedUntil, text },
+  ];
+  moments = [
+    { ...base, id: "a", notes: "Ask first.", text, question, plays: { done: 1, steps } },
+    { ...base, id: "b", plays: { done: 1 } },
+  ];
+});
+
+beforeEach(async () => {
+  showOpenedDeck("talk", moments);
+  await presentDeck(0);
+});
+
+it("shows the text, the question and each chosen step, and skips a missing beat", async () => {
+  expect(currentScene()).toMatchObject({ time, beat: null });
+  expect(slide()).toMatchObject({ step: 0, stepCount: 5, caption: text, question: null });
+  expect(useBoard.getState().speakerNotes).toContain("Ask first.");
+  await press(1);
+  expect([slide().question?.state, desired()]).toEqual(["asked", 2]);
+  await press(1);
+  expect([currentScene()?.beat?.key, desired()]).toEqual(["you-scaled", 3]);
+  await press(1);
+  expect(getLayer("inside")?.station).toEqual({ station: 1 });
+  await press(1);
+  expect(currentScene()).toMatchObject({ time: waitedUntil, beat: null });
+  expect([slide().question?.state, getLayer("inside")]).toEqual(["answered", undefined]);
+});
+
+it("plays the beats of several actions, and goes back to the previous moment's last step", async () => {
+  await presentDeck(99);
+  const { steps, show } = topTrack();
+  expect(steps.map(({ caption }) => caption.sentence).join(" ")).toMatch(
+    /You stopped.*You scaled.*stays Pending.*You started.*scheduler chose/,
+  );
+  await show(steps.length - 1);
+  expect(slide().isEnd).toBe(true);
+  await press(...steps.map(() => -1 as const));
+  expect(slide()).toMatchObject({ index: 0, step: 4, isEnd: false });
+});
+
+it("draws only the last step of a burst", async () => {
+  const drawn: unknown[] = [];
+  const stop = useSlide.subscribe(() => drawn.push(slide().step));
+  await press(-1, 1, 1, 1, 1, -1);
+  stop();
+  expect(drawn).toEqual([3]);
+});
+
+it("runs the cluster after an action on a step, and continues with the next press", async () => {
+  await press(1);
+  await scale(5);
+  expect(slide()).toMatchObject({ isLive: true, caption: null, question: null });
+  expect([useCluster.getState().clock.playing, desired()]).toEqual([true, 5]);
+  await press(1);
+  expect([slide().step, slide().isLive, desired()]).toEqual([2, undefined, 3]);
+});
+
+it("adopts an edit of the shown sentences", () => {
+  showOpenedDeck("talk", [{ ...moments[0]!, text: { ...text, more: "Now." } }]);
+  expect(slide()).toMatchObject({ count: 1, caption: { more: "Now." } });
+});
+
+it("offers to keep an action with its steps, which Replace and Undo preserve", async () => {
+  await press(1, 1);
+  await keepMoment();
+  useUi.getState().toasts.at(-1)?.button?.onClick();
+  const kept = (await loadDeck())[0]!;
+  expect(kept).toMatchObject({ title: "You scaled web from 2 to 3 replicas.", plays: { done: 2 } });
+  await showMomentAt(0);
+  expect(desired()).toBe(2);
+  showDiagram("loops");
+  await replaceWithDisplayed(kept.id);
+  expect(await loadDeck()).toMatchObject([{ plays: kept.plays, view: { diagram: { view: "loops" } } }]);
+  await undoEdit();
+  expect(await loadDeck()).toEqual([kept]);
+});
+
+it("shows the same step to a follower", async () => {
+  const log: ClusterEntry[] = [];
+  const stop = startLeading((entry) => log.push(entry));
+  await press(1, 1);
+  stop();
+  const { pods, beat, time: at } = currentScene()!;
+  for (const entry of log) followEntry(entry);
+  await press();
+  expect(useCluster.getState().clock.led).toBeDefined();
+  expect(currentScene()).toMatchObject({ pods, beat, time: at });
+});
