@@ -73,3 +73,23 @@ test("keeps three moments, presents them after a reload, and finds the second un
   await expect(bar).toHaveCount(0);
   expect(await hash(page)).toBe(own);
 });
+
+test("keeps an action with its steps, and continues them after another action", async ({ page }) => {
+  await page.goto("/");
+  await pause(page);
+  await scaleUp(page, 4);
+  await page.keyboard.press("a");
+  await page.getByRole("button", { name: "Keep with its steps" }).click();
+  await chooseFromMenu(page, "share", "Edit the deck");
+  await page.locator("[data-plays]").getByRole("button", { name: "Text on the slide" }).click();
+  await page.getByLabel("Main sentence").fill("Three pods run.");
+  await page.getByRole("button", { name: "Present the deck" }).click();
+  const caption = page.locator("[data-slide-caption]");
+  await expect(caption).toContainText("Three pods run.");
+  await page.keyboard.press("PageDown");
+  await expect(caption).toContainText("You scaled web from 3 to 4");
+  await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
+  await expect(caption).toContainText("lost power");
+  await page.keyboard.press("PageDown");
+  await expect(caption).toContainText("The Deployment controller scales");
+});

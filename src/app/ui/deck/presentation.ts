@@ -8,7 +8,7 @@ import { confirmSharingWithClass } from "../persistence/sensitive-content";
 import { publishLessonContent, useBoard } from "../store/board";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { currentView, openMoment, prepareMoment, retainPrepared, showMomentView } from "../store/moment";
-import { showMomentStep, slideOf, stepsOfMoment, type SlideStep } from "../store/moment-steps";
+import { showMomentStep, slideOf, stepsOfMoment, type SlideStep } from "../playback/moment-steps";
 import { closeLayer, isLayerOpen, openLayer, useNavigation } from "../store/navigation";
 import { sessionSource, startSession } from "../store/session-startup";
 import { slideClosed, slideShown, useSlide } from "../store/slide";
@@ -18,6 +18,7 @@ import { stopPresenting, toast, togglePresenting, useUi } from "../store/ui-stor
 import { sendToWorker } from "../store/worker-connection";
 import { beginDetour } from "../playback/detour";
 import { pause } from "../playback/controls";
+import { returnToPresent } from "../playback/time-navigation";
 import { addTrack, emptyTrack, keptPresses, type Track } from "../playback/tracks";
 import { loadDeck, useDeck } from "./deck-store";
 import { engineOf } from "./deck-file";
@@ -417,8 +418,11 @@ useUi.subscribe(({ present }, before) => {
 useCluster.subscribe(({ session, epoch, clock }, before) => {
   if (session !== before.session && !isSwitching() && restoreSession) forget();
   publishSlide();
-  if (current && (epoch !== before.epoch || clock.marks.length !== before.clock.marks.length))
-    prepareNeighbors();
+  if (!current || isSwitching()) return;
+  const hasNewAction = clock.marks.length > before.clock.marks.length;
+  // A real client acts on the cluster's present, whichever step is shown.
+  if (hasNewAction) returnToPresent();
+  if (hasNewAction || epoch !== before.epoch) prepareNeighbors();
 });
 
 useNavigation.subscribe(publishSlide);

@@ -1,7 +1,6 @@
 /** The displayed step of a deck, as the page and the export's frame draw it. */
 import { create } from "zustand";
-import type { SlideQuestion } from "../../../shared/contracts/slides";
-import type { CaptionText } from "../../i18n/captions";
+import type { SlideQuestion, SlideText } from "../../../shared/contracts/slides";
 
 export interface Slide {
   readonly title: string;
@@ -20,7 +19,7 @@ export interface Slide {
   /** Virtual microseconds since the step before. */
   readonly elapsed?: number;
   /** The moment's or the step's own sentences. If null, the caption is that of the station, stop or beat. */
-  readonly caption: CaptionText | null;
+  readonly caption: (SlideText & { readonly subject: string }) | null;
   readonly question: (SlideQuestion & { readonly state: "asked" | "playing" | "answered" }) | null;
 }
 

@@ -12,7 +12,7 @@ import { findLesson } from "../lessons/catalog";
 import { sceneNow } from "../moves/moves";
 import { lookAtTime } from "../playback/time-navigation";
 import { openMoment } from "../store/moment";
-import { showMomentStep, stepsOfMoment } from "../store/moment-steps";
+import { showMomentStep, stepsOfMoment } from "../playback/moment-steps";
 import { startSession } from "../store/session-startup";
 import { sendToWorker } from "./same-thread";
 

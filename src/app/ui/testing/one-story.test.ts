@@ -10,7 +10,7 @@ import { captionTextOf } from "../playback/story";
 import { step, topTrack } from "../playback/tracks";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
 import { openMoment } from "../store/moment";
-import { showMomentStep, stepsOfMoment } from "../store/moment-steps";
+import { showMomentStep, stepsOfMoment } from "../playback/moment-steps";
 import { startSession } from "../store/session-startup";
 import { requestApi, run, send } from "../store/session-transport";
 import { queryTrail } from "../tour/trail";

@@ -1,12 +1,11 @@
 /** Presents moments that play, against a real cluster. */
 import { beforeAll, beforeEach, expect, it, vi } from "vitest";
-import type { ClusterEntry } from "../../class/entry";
 import { scaleRequest } from "../actions/requests";
 import { keepMoment, replaceWithDisplayed } from "../deck/commands";
 import { viewOf } from "../deck/deck-file";
 import { loadDeck, showOpenedDeck, undoEdit } from "../deck/deck-store";
 import type { DeckMoment } from "../deck/edits";
-import { presentDeck, showMomentAt } from "../deck/presentation";
+import { presentDeck, showMomentAt, usePresentation } from "../deck/presentation";
 import { pause, runToTime } from "../playback/controls";
 import { keptPresses, step, topTrack } from "../playback/tracks";
 import { useBoard } from "../store/board";
@@ -89,7 +88,8 @@ beforeAll(async () => {
 
 beforeEach(async () => {
   showOpenedDeck("talk", moments);
-  await presentDeck(0);
+  const { shown } = usePresentation.getState();
+  await (shown === moments[0] ? topTrack().show(0) : presentDeck(0));
 });
 
 it("shows the text, the question and each chosen step, and skips a missing beat", async () => {
@@ -157,7 +157,7 @@ it("offers to keep an action with its steps, which Replace and Undo preserve", a
 });
 
 it("shows the same step to a follower", async () => {
-  const log: ClusterEntry[] = [];
+  const log: Parameters<typeof followEntry>[0][] = [];
   const stop = startLeading((entry) => log.push(entry));
   await press(1, 1);
   stop();

@@ -4,7 +4,7 @@ import { instantShown, useCluster } from "../../store/cluster-store";
 import { onRecordedFrames, showPresent } from "../../store/displayed-scene";
 import { fromSnapshot } from "../../store/indexed-scene";
 import { showMomentView } from "../../store/moment";
-import { showMomentStep, slideOf, stepsOfMoment } from "../../store/moment-steps";
+import { showMomentStep, slideOf, stepsOfMoment } from "../../playback/moment-steps";
 import { slideShown, type Slide } from "../../store/slide";
 import { displayClock, requestPaint } from "../../store/ticker";
 import { sendToWorker } from "../../store/worker-connection";

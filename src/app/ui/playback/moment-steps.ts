@@ -2,13 +2,13 @@
 import type { SlideText } from "../../../shared/contracts/slides";
 import { formatCaption } from "../../i18n/captions";
 import type { CaptionView } from "../../worker/protocol/protocol";
-import { lookAt } from "../playback/time-navigation";
-import type { Step } from "../playback/tracks";
-import { beatStepped, useCluster } from "./cluster-store";
-import { currentRecording } from "./displayed-scene";
-import { showMomentView, showView, type Moment, type MomentStep, type MomentView } from "./moment";
-import type { Instant, Recording } from "./recording";
-import { slideShown, type Slide } from "./slide";
+import { lookAt } from "./time-navigation";
+import type { Step } from "./tracks";
+import { beatStepped, useCluster } from "../store/cluster-store";
+import { currentRecording } from "../store/displayed-scene";
+import { showMomentView, showView, type Moment, type MomentStep, type MomentView } from "../store/moment";
+import type { Instant, Recording } from "../store/recording";
+import { slideShown, type Slide } from "../store/slide";
 
 interface Picture {
   readonly instant: Instant;
