@@ -71,7 +71,7 @@ describe("a deck file", () => {
       plays: {
         done: 1,
         steps: [
-          { beat: "you-scaled", text: sentences },
+          { beat: "deployment-scaled", text: sentences },
           { time: 9, view: { diagram, inside } },
         ],
       },

@@ -76,7 +76,7 @@ beforeAll(async () => {
   const inside = { path: "kube-scheduler", station: { station: 1 }, showsDetails: false };
   const steps = [
     { beat: "quorum-lost" },
-    { beat: "you-scaled" },
+    { beat: "deployment-scaled" },
     { view: { inside } },
     { time: waitedUntil, text },
   ];
@@ -99,7 +99,7 @@ it("shows the text, the question and each chosen step, and skips a missing beat"
   await press(1);
   expect([slide().question?.state, desired()]).toEqual(["asked", 2]);
   await press(1);
-  expect([currentScene()?.beat?.key, desired()]).toEqual(["you-scaled", 3]);
+  expect([currentScene()?.beat?.key, desired()]).toEqual(["deployment-scaled", 3]);
   await press(1);
   expect(getLayer("inside")?.station).toEqual({ station: 1 });
   await press(1);
