@@ -2,6 +2,7 @@
 import { clsx } from "clsx";
 import type { ReactNode } from "react";
 import type { SlideQuestion } from "../../shared/contracts/slides";
+import type { ViewName } from "../../shared/contracts/views";
 import type { ArticleMessages } from "../i18n/en/article";
 import type { Language } from "../i18n/text";
 import type { LectureSlide } from "../lessons/lecture/lecture";
@@ -24,7 +25,7 @@ export const BUTTON =
 export const HEADING = "text-2xl/tight font-bold tracking-tight text-balance sm:text-3xl/tight";
 
 const PROSE = clsx(
-  "text-pretty *:mt-5 max-sm:hyphens-auto [&_:is(strong,h4,th)]:font-semibold",
+  "*:mt-5 max-sm:hyphens-auto [&_:is(strong,h4,th)]:font-semibold",
   "[&_a]:underline [&_a]:decoration-(--gold) [&_a]:underline-offset-4",
   "[&_:is(code,pre)]:rounded-md [&_:is(code,pre)]:font-(family-name:--mono) [&_:is(code,pre)]:text-[0.86em]",
   "[&_code]:bg-(--card2)/70 [&_code]:px-1 [&_code]:py-0.5 [&_code]:hyphens-none",
@@ -41,8 +42,12 @@ export const Prose = ({ text }: { readonly text: string }): ReactNode => (
 );
 
 /** @throws if the figure would show an error in place of its picture */
-function figureAddressOf({ id, view, cluster, setup, buttons }: LectureSlide, lang: Language): string {
-  const query = writeFigureAddress({ ...figureOfView(view), ...cluster, lang, setup, buttons });
+function figureAddressOf(slide: LectureSlide, lang: Language): string {
+  const { id, view, cluster, buttons, text, question } = slide;
+  // A figure has no parameter for its traffic.
+  const setup = [`users ${cluster.traffic}`, ...slide.setup];
+  const introduction = text?.sentence ?? question?.text;
+  const query = writeFigureAddress({ ...figureOfView(view), ...cluster, lang, introduction, setup, buttons });
   const parsed = parseFigureAddress(query);
   if (parsed instanceof FigureAddressError) throw new Error(`section ${id} (${lang}): ${parsed.message}`);
   return `./${query}`;
@@ -54,13 +59,17 @@ interface SectionProps extends Locale {
   readonly number: number;
 }
 
+/** In a narrow frame, Loops stacks its parts, and the other views shrink. */
+const PHONE_HEIGHTS: Partial<Record<ViewName, string>> = { loops: "h-160", machines: "h-120" };
+
 /** Reserves the figure's space. `main.ts` adds the frame. */
 const FigureSlot = ({ slide, number, lang, words }: SectionProps): ReactNode => (
   <figure className="mt-8 break-inside-avoid" aria-label={words.figure(number)}>
     <div
       data-figure-address={figureAddressOf(slide, lang)}
       className={clsx(
-        "relative -mx-3 grid h-160 place-content-center justify-items-center gap-4 rounded-2xl bg-(--zone) p-6",
+        "relative -mx-3 grid place-content-center justify-items-center gap-4 rounded-2xl bg-(--zone) p-6",
+        PHONE_HEIGHTS[slide.view.view] ?? "h-90",
         "sm:h-125 sm:max-h-[max(94svh,340px)] lg:-mx-24 lg:h-135",
         "not-print:has-[iframe]:*:not-[iframe]:invisible",
         "noscript:mx-0! noscript:h-auto! print:mx-0! print:h-auto! print:border print:border-(--line) print:p-3",

@@ -83,6 +83,11 @@ describe("a figure's address", () => {
     expect(writeFigureAddress(figure)).toBe(address);
   });
 
+  it("keeps the final punctuation of an introduction", () => {
+    const figure: Figure = { introduction: "Two pods run. What happens next?" };
+    expect(parse(writeFigureAddress(figure))).toMatchObject(figure);
+  });
+
   it("writes a session instead of the cluster's parameters", () => {
     expect(writeFigureAddress({ workers: 2, session: "#s=1.abc&at=5" })).toBe("?figure#s=1.abc&at=5");
   });

@@ -49,6 +49,8 @@ export interface Figure extends DiagramParts {
   readonly seed?: number | undefined;
   readonly cloud?: boolean | undefined;
   readonly controlPlane?: ControlPlaneMode | undefined;
+  /** The caption before the first move, as plain text. */
+  readonly introduction?: string | undefined;
   readonly setup?: readonly string[] | undefined;
   readonly buttons?: readonly FigureButton[] | undefined;
   readonly play?: readonly string[] | undefined;
@@ -94,7 +96,17 @@ export class FigureAddressError extends Error {
 const PARTS = Object.keys(COMPONENTS).filter(isComponent);
 
 const CLUSTER_PARAMS = ["masters", "workers", "seed", "cloud", "controlPlane"] as const;
-const SINGLE_PARAMS = ["view", "inside", "loops", "parts", "newParts", "theme", "lang", ...CLUSTER_PARAMS];
+const SINGLE_PARAMS = [
+  "view",
+  "inside",
+  "loops",
+  "parts",
+  "newParts",
+  "theme",
+  "lang",
+  "introduction",
+  ...CLUSTER_PARAMS,
+];
 const PARAMS = ["figure", ...SINGLE_PARAMS, "setup", "button", "play"];
 /** The app's parameters, from which an author would expect an effect. */
 const APP_PARAMS = new Set([...LESSON_PARAMS, "assign", "build", "controller", "present"]);
@@ -193,6 +205,7 @@ function figureOf(params: URLSearchParams, hash: string): Figure {
     cloud: read("cloud", (text) => choiceOf("cloud", text, ["true", "false"]) === "true"),
     controlPlane: read("controlPlane", (text) => choiceOf("controlPlane", text, CONTROL_PLANE_MODES)),
     loops: read("loops", (text) => choicesOf("loops", text, LOOP_KINDS)),
+    introduction: read("introduction", (text) => text.trim() || undefined),
     setup: params.getAll("setup").map((text) => checkedMove("setup", text)),
     buttons: params.getAll("button").map(buttonOf),
     play: params.getAll("play").map((text) => checkedMove("play", text)),
@@ -230,6 +243,7 @@ export function writeFigureAddress(figure: Figure): string {
     ...(session ? [] : CLUSTER_PARAMS.map((name) => [name, figure[name]] as const)),
     ["theme", theme],
     ["lang", lang],
+    ["introduction", figure.introduction],
     ...setup.map((move) => ["setup", move] as const),
     ...buttons.map(({ label, move }) => ["button", `${label}:${move}`] as const),
     ...play.map((move) => ["play", move] as const),

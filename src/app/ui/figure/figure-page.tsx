@@ -43,12 +43,12 @@ function Beat({ beat }: { readonly beat: CaptionView }): ReactNode {
   );
 }
 
-function Introduction({ figure: { buttons, play } }: FigureProps): ReactNode {
+function Introduction({ figure: { buttons, play, introduction: own } }: FigureProps): ReactNode {
   const { introduction, pressButton: buttonHint, pressPlay } = figureMessages();
   const workers = useCluster((state) => listsOf(state).workers.length);
   const awaitsPlay = useFigure(({ mode }) => mode === "paused") && Boolean(play?.length);
   const mode = useCluster((state) => state.config.controlPlane ?? "dedicated");
-  const sentence = mode === "dedicated" ? introduction(workers) : text.story.layouts[mode].welcome;
+  const sentence = own ?? (mode === "dedicated" ? introduction(workers) : text.story.layouts[mode].welcome);
   return (
     <div data-caption="">
       <p className="message" style={styleVars({ "--letters": sentence.length })}>
@@ -154,7 +154,13 @@ export function FigurePage({ figure }: FigureProps): ReactNode {
   const isDrawn = phase === "ready" || phase === "resetting";
   const hasOwnCaption = place !== undefined && !place.pod;
   return (
-    <main className="figure" data-figure-state={phase} data-figure-mode={mode} data-figure-view={view}>
+    <main
+      className="figure"
+      data-figure-state={phase}
+      data-figure-mode={mode}
+      data-figure-view={view}
+      data-figure-parts={figure.parts?.join(",")}
+    >
       {isDrawn && <Picture captionSlot={captionSlot} />}
       {phase === "starting" && <Loading />}
       {error && <ErrorMessage error={error} isFatal={phase === "stopped"} />}

@@ -14,7 +14,7 @@ const LAYOUT_SIZES: Readonly<Record<Layout, readonly Size[]>> = {
     [510, 230],
   ],
   parts: [
-    [760, 350],
+    [820, 350],
     [340, 560],
   ],
   machines: [[560, 320]],

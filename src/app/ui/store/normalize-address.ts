@@ -15,11 +15,15 @@ const TRAILING = new RegExp(`(?:${PUNCTUATION.source}|${ENCODED_PUNCTUATION.sour
 /** Moves in which punctuation has a meaning: commands, URLs and conditions. */
 const FREE_FORM_MOVE = /^[^\S\n\r\u2028\u2029]*(?:\$|wait until|let) |:\/\//im;
 
-/** True if the parameter ends with a user's own text: a lesson's name, or such a move. */
+/** True if the parameter ends with a user's own text: a lesson's name, a figure's introduction, or such a move. */
 function endsWithText(parameter: string): boolean {
   const [name, value = ""] = [...new URLSearchParams(parameter)][0] ?? [];
   if (name === "button") return FREE_FORM_MOVE.test(value.slice(value.indexOf(":") + 1));
-  return name === "name" || ((name === "setup" || name === "play") && FREE_FORM_MOVE.test(value));
+  return (
+    name === "name" ||
+    name === "introduction" ||
+    ((name === "setup" || name === "play") && FREE_FORM_MOVE.test(value))
+  );
 }
 
 /** Separates a query that was appended with a second `?`. In text, only tracking parameters count as one. */
