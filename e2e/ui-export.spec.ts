@@ -77,6 +77,7 @@ test("exports a scale in Loops in all three formats, and leaves the session as i
 
   const parts = unzipSync(await exported(page, "PowerPoint"));
   const xmlOf = (name: string): string => strFromU8(parts[name] ?? new Uint8Array());
+  expect(textsOf(parts)[0]?.[0]).toMatch(/^Step by step: scale web/);
   expect(textsOf(parts).map(([, caption]) => caption)).toEqual([
     "You scaled web from 3 to 4 replicas.",
     expect.stringMatching(/^The scheduler chose .*It writes the binding/),
@@ -120,7 +121,7 @@ test("exports the steps that a clicker shows, of a moment with a question and of
   await bar.getByRole("button", { name: "Export…" }).click();
   await expect(page.locator("[data-export] output")).toContainText("Selected", { timeout: 120_000 });
   const slides = textsOf(unzipSync(await exported(page, "PowerPoint")));
-  expect(slides.flat()).toContainEqual(expect.stringMatching(/^✓ [A-D] \S/));
+  expect(slides.flat()).toContainEqual(expect.stringMatching(/^✓ [A-D] +\S/));
   expect(slides.filter(([title]) => title === "A tour").length).toBeGreaterThan(1);
 
   await page.keyboard.press("Escape");
@@ -128,7 +129,7 @@ test("exports the steps that a clicker shows, of a moment with a question and of
     page.locator("[data-slide-title], [data-slide-caption] > p").allTextContents();
   for (const [title, caption] of slides) {
     const expected = `${title}${caption}`.replaceAll("&apos;", "'").replaceAll("&quot;", '"');
-    await expect.poll(async () => (await shownText()).join(""), { timeout: 30_000 }).toBe(expected);
+    await expect.poll(async () => (await shownText()).join("")).toBe(expected);
     await page.keyboard.press("PageDown");
   }
 });

@@ -20,6 +20,8 @@ export const exporting: ExportMessages = {
   chosen: (chosen, all) => `Ausgewählte Schritte: ${chosen} von ${all}.`,
   writing: "Die Datei wird geschrieben…",
   exported: (name) => `Exportiert als ${name}`,
+  slideTitle: (subject) => `Schritt für Schritt: ${subject}`,
+  request: "eine Anfrage",
   altText: (caption) => `Diagramm eines simulierten Kubernetes-Clusters: ${caption}`,
   noTour: "Es ist keine Tour offen. Verfolge eine Aktion, oder sieh in eine Komponente hinein.",
   noDeck: "Die Präsentation ist leer. Füge einen Moment hinzu, oder exportiere die Geschichte einer Aktion.",

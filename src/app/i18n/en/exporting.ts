@@ -18,6 +18,8 @@ export const exporting = {
   chosen: (chosen: number, all: number) => `Selected steps: ${chosen} of ${all}.`,
   writing: "Writing the file…",
   exported: (name: string) => `Exported as ${name}`,
+  slideTitle: (subject: string) => `Step by step: ${subject}`,
+  request: "a request",
   altText: (caption: string) => `Diagram of a simulated Kubernetes cluster: ${caption}`,
   noTour: "No tour is open. Choose “Follow it” after an action, or look inside a component.",
   noDeck: "The deck is empty. Choose “Keep this moment” to add to it, or export the story of an action.",

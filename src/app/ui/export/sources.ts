@@ -50,7 +50,13 @@ export async function planStory(maxBeats = MAX_BEATS): Promise<StoryPlan> {
   const title = userActionText(action.deed);
   return {
     ...{ title, action, beats, omitted: all.length - beats.length },
-    jobs: [{ moment: { ...shown, title, session, time, view }, steps: beats, requestConsent }],
+    jobs: [
+      {
+        moment: { ...shown, title: exportMessages().slideTitle(title), session, time, view },
+        steps: beats,
+        requestConsent,
+      },
+    ],
   };
 }
 
@@ -84,11 +90,16 @@ async function planTour(): Promise<CapturePlan> {
   const { tour, inside } = shown.view;
   const view = { ...shown.view, inside: tour || !inside ? null : { ...inside, station: null } };
   const action = tour && tour.trace === undefined ? marks.at(-1) : undefined;
-  const title = action ? userActionText(action.deed) : tour || !component ? words.sources.tour : component;
+  const title = action ? userActionText(action.deed) : tour || !component ? words.request : component;
   return {
     title,
     jobs: [
-      { moment: { ...shown, title, view }, steps: "track", requestConsent, recording: action && recording },
+      {
+        moment: { ...shown, title: words.slideTitle(title), view },
+        steps: "track",
+        requestConsent,
+        recording: action && recording,
+      },
     ],
   };
 }

@@ -30,8 +30,17 @@ function runsOf(element: Element): readonly TextRun[] {
   const style = { color: hexOf(color), size: Number.parseFloat(fontSize), isBold: Number(fontWeight) >= 600 };
   // Dots and the check mark become characters.
   if (element.matches("i:empty"))
-    return [{ text: "● ", color: hexOf(backgroundColor), size: 1.8 * element.clientHeight, isBold: false }];
+    return [
+      {
+        text: "● ",
+        color: hexOf(backgroundColor) ?? style.color,
+        size: 1.8 * element.clientHeight,
+        isBold: false,
+      },
+    ];
   if (element.matches("[data-right] > svg")) return [{ ...style, text: "✓ " }];
+  // A second space stands in for the gap after an answer's letter.
+  if (element.matches("[data-slide-answer] > b")) return [{ ...style, text: `${element.textContent} ` }];
   return [...element.childNodes].flatMap((node) =>
     node instanceof Element ? runsOf(node) : [{ ...style, text: node.textContent ?? "" }],
   );
