@@ -201,9 +201,9 @@ function markShown(shown: DeckMoment | null): void {
 
 async function suspend(): Promise<() => Promise<void>> {
   const { config } = sessionSource();
-  // A page that opens with a deck has no session yet.
-  if (!currentScene()) return () => startSession(config);
   const shown = { view: currentView(), time: useCluster.getState().looking?.time ?? Infinity };
+  // A page that opens with a deck has no session yet.
+  if (!currentScene()) return () => startSession(config).then(() => showMomentView(shown));
   return beginDetour(() => showMomentView(shown));
 }
 
@@ -415,10 +415,17 @@ useUi.subscribe(({ present }, before) => {
 });
 
 // A lesson, a file or a new cluster ends the presentation. The user's session remains among the saved ones.
-useCluster.subscribe(({ session, epoch, clock }, before) => {
+useCluster.subscribe(({ session, epoch, clock, folded }, before) => {
   if (session !== before.session && !isSwitching() && restoreSession) forget();
   publishSlide();
   if (!current || isSwitching()) return;
+  // A branch inherits the recorded caption, which would replace the step's until the action has its own.
+  if (
+    epoch !== before.epoch &&
+    usePresentation.getState().shown?.plays &&
+    folded?.scene.time === current.time
+  )
+    folded.scene.beat = current.steps[current.step]?.beat ?? null;
   const hasNewAction = clock.marks.length > before.clock.marks.length;
   // A real client acts on the cluster's present, whichever step is shown.
   if (hasNewAction) returnToPresent();

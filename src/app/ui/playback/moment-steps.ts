@@ -29,16 +29,18 @@ function instantAt(time: number, previous: Instant): Instant {
 
 function playedPictures({ plays, view }: Moment, opening: Picture, recording: Recording): Picture[] {
   let beats = recording.beatsOf({ at: opening.instant.time, done: opening.instant.done });
-  let { instant } = opening;
+  let { instant, beat } = opening;
   const pictures: Picture[] = [];
   const steps: readonly MomentStep[] = plays?.steps ?? beats.map(({ key }) => ({ beat: key }));
   for (const { beat: wanted, time, view: changes, text } of steps) {
-    const beat = beats.find(({ key }) => key === wanted) ?? null;
-    if (beat) {
+    const found = beats.find(({ key }) => key === wanted);
+    if (found) {
+      beat = found;
       instant = recording.instantOfBeat(beat);
       beats = beats.slice(beats.indexOf(beat) + 1);
     } else if (wanted !== undefined) continue;
     else if (time !== undefined) {
+      beat = null;
       instant = recording.find(instantAt(time, instant));
       beats = beats.filter(({ at }) => at >= time);
     }

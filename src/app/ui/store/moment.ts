@@ -52,7 +52,7 @@ export interface MomentView extends MapDetails {
   readonly truth: boolean;
 }
 
-/** One press of a moment that plays. With neither `beat` nor `time`, it keeps the instant of the step before. */
+/** One press of a moment that plays. With neither `beat` nor `time`, it keeps those of the step before. */
 export interface MomentStep {
   /** Shows the next beat with this key, after the step before. */
   readonly beat?: string | undefined;

@@ -7,6 +7,7 @@ import { loadDeck, showOpenedDeck, undoEdit } from "../deck/deck-store";
 import type { DeckMoment } from "../deck/edits";
 import { presentDeck, showMomentAt, usePresentation } from "../deck/presentation";
 import { pause, runToTime } from "../playback/controls";
+import { branchAtViewedInstant } from "../playback/time-navigation";
 import { keptPresses, step, topTrack } from "../playback/tracks";
 import { useBoard } from "../store/board";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
@@ -102,6 +103,7 @@ it("shows the text, the question and each chosen step, and skips a missing beat"
   expect([currentScene()?.beat?.key, desired()]).toEqual(["deployment-scaled", 3]);
   await press(1);
   expect(getLayer("inside")?.station).toEqual({ station: 1 });
+  expect(currentScene()?.beat?.key).toBe("deployment-scaled");
   await press(1);
   expect(currentScene()).toMatchObject({ time: waitedUntil, beat: null });
   expect([slide().question?.state, getLayer("inside")]).toEqual(["answered", undefined]);
@@ -129,6 +131,8 @@ it("draws only the last step of a burst", async () => {
 
 it("runs the cluster after an action on a step, and continues with the next press", async () => {
   await press(1);
+  await branchAtViewedInstant();
+  expect(currentScene()?.beat).toBeNull();
   await scale(5);
   expect(slide()).toMatchObject({ isLive: true, caption: null, question: null });
   expect([useCluster.getState().clock.playing, desired()]).toEqual([true, 5]);
