@@ -28,14 +28,19 @@ test.afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Runs in the page. Counts the outlines that cross a light picture of the map, below the workers' pods. */
-async function countOutlines(base64: string): Promise<number> {
+/** Runs in the page. Counts the wide white areas between the margins of a light slide, beside the workers' names. */
+async function countCards(base64: string): Promise<number> {
   const image = await createImageBitmap(new Blob([Uint8Array.from(atob(base64), (c) => c.charCodeAt(0))]));
   const context = new OffscreenCanvas(image.width, 1).getContext("2d");
-  context?.drawImage(image, 0, -Math.round(image.height * 0.74));
+  context?.drawImage(image, 0, -Math.round(image.height * 0.535));
   const row = context?.getImageData(0, 0, image.width, 1).data ?? [];
-  const isOutline = (x: number): boolean => String(row.slice(x * 4, x * 4 + 3)) === "58,69,92";
-  return Array.from({ length: image.width }).filter((_, x) => isOutline(x) && !isOutline(x - 1)).length;
+  const pixels = Array.from({ length: image.width }, (_, x) => (row[x * 4] === 255 ? " " : "#"));
+  return (
+    pixels
+      .join("")
+      .trim()
+      .match(/ {200,}/g)?.length ?? 0
+  );
 }
 
 type Step = (user: User, driver: Driver) => Promise<void>;
@@ -62,8 +67,8 @@ const STEPS: Record<string, Step> = {
     expect(pictures.length).toBeGreaterThan(3);
     const last = Buffer.from(pictures.at(-1) ?? []);
     writeFileSync(test.info().outputPath("exported.png"), last);
-    // Three workers, none cut off, each with an outline on both sides.
-    expect(await driver.evaluate(`(${String(countOutlines)})("${last.toString("base64")}")`)).toBe(6);
+    // Three workers, none cut off.
+    expect(await driver.evaluate(`(${String(countCards)})("${last.toString("base64")}")`)).toBe(3);
   },
   async "powers off a worker"(user) {
     await user.click("[role=dialog] [data-close]");

@@ -88,7 +88,7 @@ test("exports a scale in Loops in all three formats, and leaves the session as i
   const media = Object.keys(parts).filter((name) => /^ppt\/media\/.*\.png$/.test(name));
   // Without their captions, the pictures differ only if each shows its own step.
   expect(new Set(media.map((name) => parts[name]?.length)).size).toBe(3);
-  expect(await inspectPng(page, parts[media[0] ?? ""])).toBe("1794×762 255,255,255,255");
+  expect(await inspectPng(page, parts[media[0] ?? ""])).toBe("1848×762 255,255,255,255");
 
   const animation = await exported(page, "Animation");
   expect(decode(animation)).toMatchObject({ width: 1280, height: 720, looped: true });

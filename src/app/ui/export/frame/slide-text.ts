@@ -3,8 +3,8 @@ import { assertDefined } from "../../../../shared/assert";
 import type { CaptionText } from "../../../i18n/captions";
 import type { Box, SlideLayout, TextBox, TextRun } from "../types";
 
-/** Outlines and shadows reach this far beyond the view (px). */
-const VIEW_BLEED = 6;
+/** Arrows, outlines and shadows reach this far beyond the view (px). */
+const VIEW_BLEED = { x: 24, y: 6 };
 
 const find = (selector: string): Element =>
   assertDefined(document.querySelector(selector), `the slide has no ${selector}`);
@@ -20,9 +20,9 @@ function hexOf(color: string): string | undefined {
   return channels.pop() ? channels.map((value) => value.toString(16).padStart(2, "0")).join("") : undefined;
 }
 
-function boxOf(element: Element, bleed = 0): Box {
+function boxOf(element: Element, bleed = { x: 0, y: 0 }): Box {
   const { x, y, width, height } = element.getBoundingClientRect();
-  return { x: x - bleed, y: y - bleed, width: width + 2 * bleed, height: height + 2 * bleed };
+  return { x: x - bleed.x, y: y - bleed.y, width: width + 2 * bleed.x, height: height + 2 * bleed.y };
 }
 
 function runsOf(element: Element): readonly TextRun[] {
