@@ -37,7 +37,7 @@ export interface LectureSlide {
   /** The first is the opening picture. */
   readonly steps: readonly LectureStep[];
   readonly view: ViewState;
-  /** Moves, as in a figure's address. */
+  /** The moves that lead to the opening picture, as in a figure's address. */
   readonly setup: readonly string[];
   /** The figure's buttons. A `move` can have several lines. */
   readonly buttons: readonly { readonly label: string; readonly move: string }[];

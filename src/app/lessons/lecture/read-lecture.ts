@@ -126,7 +126,7 @@ export function readLecture(english: string, translation?: string): Lecture {
       notes: unwrap(blockOf(words, "say").text),
       cluster: cluster.text ? readClusterBlock(cluster.text, cluster.line, findings) : SMALL_CLUSTER,
       view: { ...viewOf(fields, parts), ...(adds && { newParts }) },
-      setup: paragraphsOf(setup.text),
+      setup: paragraphsOf(steps[0]?.at === "end" ? `${setup.text}\n\n${moves.text}` : setup.text),
       moves: {
         setup: readMoves(setup.text, setup.line, findings),
         played: readMoves(moves.text, moves.line, findings),

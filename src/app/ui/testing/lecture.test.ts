@@ -44,6 +44,9 @@ async function open(id: string) {
 it.each(slides)("shows what the slide $id claims", async (slide) => {
   const { steps, show } = await open(slide.id);
   expect(steps).toHaveLength(slide.steps.length);
+  expect(steps.filter(({ text, beat, question }) => !text && !beat && question?.state !== "asked")).toEqual(
+    [],
+  );
   const begin = show(0);
   expect(begin.openedAt).toBe(BOOT_TIME);
   for (const [index, { claims }] of slide.steps.entries())
