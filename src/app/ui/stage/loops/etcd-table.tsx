@@ -99,7 +99,11 @@ export function EtcdTable({ view, layout, rows, step, delay }: EtcdProps): React
   const isDown = useTruth() && (!member || isStopped(member));
   const lacksQuorum = useCluster((state) => sceneOf(state)?.health.writes === "no-quorum");
   const hidden = view.records.length - rows.length;
-  const { mode, key, spec } = columnsOf(view.records, layout.etcd.w / layout.font);
+  const { mode, key, spec } = columnsOf(
+    view.records,
+    layout.etcd.w / layout.font,
+    layout.variant === "slide",
+  );
   const failure = isDown ? words.states.stopped : lacksQuorum && words.noQuorum;
   return (
     <section

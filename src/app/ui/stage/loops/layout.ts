@@ -85,7 +85,7 @@ const MAX_LOOP_ROW = { app: 3, figure: 3, chosen: 6, slide: 4 };
 /** A row's height leaves room for this many records, so that it does not change when pods are added. */
 const RECORD_ROWS = 11;
 /** A slide has two heights of rows, for this many records. */
-const SLIDE_RECORD_ROWS = { few: 6, many: 9 };
+const SLIDE_RECORD_ROWS = { few: 6, many: 8 };
 const MAX_FONT = 24;
 /** The font grows until the frame has this size. */
 const IDEAL_SIZE = { landscape: { w: 64, h: 31 }, portrait: { w: 44, h: 48 } };
@@ -160,7 +160,7 @@ function stacked({ w, h }: Size): Regions {
 
 /** @param wanted the number of rows below the head, if they fit */
 function placeRecords(etcd: Rect, wanted?: number): Pick<LoopsLayout, "etcdHead" | "recordSlots"> {
-  const padding = etcd.h > 14 ? 0.4 : wanted === SLIDE_RECORD_ROWS.few ? 0.3 : 0.15;
+  const padding = etcd.h > 14 ? 0.4 : wanted ? 0.3 : 0.15;
   const height = etcd.h - 2 * padding;
   const pitch = clamp(MIN_ROW, height / ((wanted ?? RECORD_ROWS) + 1), MAX_RECORD_ROW);
   const rows = Math.max(2, Math.floor(height / pitch + 0.01));
@@ -195,6 +195,9 @@ function placeLoops(
     const inset = 2 * gap;
     for (const [at, id] of [MANAGER, ...inside.map((loop) => loop.id)].entries())
       boxes.set(id, rect(column.x + inset, y + at * pitch, column.w - 2 * inset, pitch - gap));
+    // An acting head would touch the top of its card.
+    if (variant === "slide")
+      boxes.set(MANAGER, rect(column.x + inset, y + gap, column.w - 2 * inset, pitch - 2 * gap));
     y = bottom(manager);
   }
   for (const [at, { id }] of outside.entries())

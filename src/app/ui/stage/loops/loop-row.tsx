@@ -14,7 +14,7 @@ import { transitionText } from "../cards/process-attributes";
 import { styleOf, type Rect } from "../layout/geometry";
 import { Countdown } from "../pods/backoff";
 import { componentOf, isInManager, isOnWorker } from "./layout";
-import { labelsOf, sentenceOf, slideNamesOf } from "./loop-text";
+import { labelsOf, sentenceOf, slideLabelsOf } from "./loop-text";
 import { useNewPart } from "./new-part";
 import { useInstance, useSelectedMark } from "./use-instance";
 
@@ -77,13 +77,10 @@ export function LoopRow(props: LoopRowProps): ReactNode {
   const isTall = isStandalone && !isOnSlide && box.h / font >= TALL;
   const icons =
     (isNarrow ? 2.1 : isStandalone ? 4.5 : 4.1) + (hasCountdown ? 2.6 : 0) + (isDisconnected ? 1.3 : 0);
-  const { name, numbers, note } = labelsOf(
-    loop,
-    box.w / font - icons,
-    isTall,
-    transition,
-    isOnSlide ? slideNamesOf(loop) : undefined,
-  );
+  const width = box.w / font - icons;
+  const { name, numbers, note } = isOnSlide
+    ? slideLabelsOf(loop, width, transition)
+    : labelsOf(loop, width, isTall, transition);
   const isLed = !isOnWorker(loop) && state !== "stopped" && firstPart(process) === pointedMaster;
   const sentence = sentenceOf(loop, transition);
   // The stage's own handlers know only the process, and would open its most recent controller.

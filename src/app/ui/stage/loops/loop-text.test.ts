@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { ReconcilerView } from "../../../../scene/loops/types";
-import { labelsOf, sentenceOf } from "./loop-text";
+import { labelsOf, sentenceOf, slideLabelsOf } from "./loop-text";
 
 it.each([
   [1, 20, "runs 1 of 2 pods"],
@@ -44,3 +44,16 @@ it.each<[Partial<ReconcilerView>, number, string]>([
 
 it("ends a sentence with one full stop", () =>
   expect(sentenceOf({ ...LOOP, state: "blocked", blockedBy: NOT_READY })).toMatch(/timed out\.$/));
+
+it("leaves out the numbers on a slide if they are stale or do not fit", () => {
+  expect(slideLabelsOf({ ...LOOP, kind: "scheduler", state: "stopped" }, 20)).toEqual({
+    name: "Scheduler",
+    note: "stopped",
+    numbers: "",
+  });
+  expect(slideLabelsOf({ ...LOOP, kind: "kubelet", observed: 4 }, 7)).toEqual({
+    name: "kubelet",
+    note: "",
+    numbers: "",
+  });
+});

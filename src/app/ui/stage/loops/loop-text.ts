@@ -27,13 +27,6 @@ function namesOf({ id, kind, schedulerName }: ReconcilerView): readonly string[]
   return kind === "custom" ? [afterFirst(id)] : NAMES[kind];
 }
 
-/** A slide names a component as its sentences do, and never by its icon alone. */
-export function slideNamesOf(loop: ReconcilerView): readonly string[] {
-  const { kind, schedulerName } = loop;
-  const hasTitle = kind === "cloud" || (kind === "scheduler" && schedulerName === undefined);
-  return hasTitle ? [loopsMessages().titles[kind]] : namesOf(loop).slice(0, 1);
-}
-
 /** The wordings that say what the numbers count, the longest first. */
 function wordedNumbers(loop: ReconcilerView): readonly string[] {
   const { kind, desired, observed, workloadName, isRollingOut } = loop;
@@ -142,6 +135,21 @@ export function labelsOf(
   const fits = ({ name, numbers, note }: Labels): boolean =>
     widthOf(name + numbers + note) + (note === "" ? 0 : GAP) <= width;
   return [...noted, ...plain].find(fits) ?? plain.at(-1) ?? { name: "", numbers: "", note: "" };
+}
+
+/** Numbers that exceed a slide's row by more than this (em) are left out. */
+const MAX_EXCESS = 0.5;
+
+/** A slide names a component as its sentences do, never by its icon alone, and omits a stopped loop's numbers. */
+export function slideLabelsOf(loop: ReconcilerView, width: number, transition = ""): Labels {
+  const { observed: _stale, ...unmeasured } = loop;
+  const { kind, state, schedulerName } = loop;
+  const hasTitle = kind === "cloud" || (kind === "scheduler" && schedulerName === undefined);
+  const [name = ""] = hasTitle ? [loopsMessages().titles[kind]] : namesOf(loop);
+  const { numbers, note } = labelsOf(state === "stopped" ? unmeasured : loop, width, false, transition, [
+    name,
+  ]);
+  return { name, note, numbers: widthOf(name + numbers) <= width + MAX_EXCESS ? numbers : "" };
 }
 
 function reasonsOf(loop: ReconcilerView): readonly (string | undefined)[] {

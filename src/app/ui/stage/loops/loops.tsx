@@ -8,7 +8,7 @@ import { listsOf, useCluster } from "../../store/cluster-store";
 import { FigurePictureContext } from "../../store/figure-picture";
 import { isManaged } from "../../store/map-details";
 import { useNavigation } from "../../store/navigation";
-import { useSlide } from "../../store/slide";
+import { useIsOnSlide } from "../../store/on-slide";
 import { SelectionBar } from "../selection/selection-bar";
 import { useSelectedOf } from "../use-scene";
 import { Board } from "./board";
@@ -33,7 +33,7 @@ export function Loops({ small, status }: LoopsProps): ReactNode {
     () => (whole && !(whole instanceof Error) ? reduceView(whole, { loops, parts }) : whole),
     [whole, loops, parts],
   );
-  const isPresented = useSlide(({ slide }) => slide !== null);
+  const isPresented = useIsOnSlide();
   const figureVariant = loops ? "chosen" : "figure";
   const variant = isPresented || parts ? "slide" : figure ? figureVariant : "app";
   const hasMasters = useCluster((state) => listsOf(state).masters.length > 1 || isManaged(state));

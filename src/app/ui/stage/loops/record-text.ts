@@ -74,7 +74,7 @@ const STATUS = { min: 3.9, aligned: 5.8, max: 9 };
 const MIN_INLINE_WIDTH = 18.5;
 
 /** The names get their width first. The result does not depend on a status, so that no column moves during a story. */
-export function columnsOf(records: readonly RecordView[], width: number): Columns {
+export function columnsOf(records: readonly RecordView[], width: number, isOnSlide = false): Columns {
   const room = width - SPACING;
   const rows = records.filter((record) => !isSlice(record));
   const widest = (measure: (key: ReturnType<typeof keyOf>) => number): number =>
@@ -90,6 +90,9 @@ export function columnsOf(records: readonly RecordView[], width: number): Column
   const mode = aligned + longestSpec + STATUS.aligned <= room ? "aligned" : "inline";
   const key = Math.min(mode === "aligned" ? aligned : inline, room - SPEC.min - STATUS.min);
   const spec = Math.min(longestSpec, room - key - STATUS.min);
-  const spare = Math.max(0, room - key - spec - STATUS.max) / 3;
+  // A slide prefers space between the columns to room for the longest status.
+  const free = room - key - spec;
+  const gap = isOnSlide ? Math.min(1, (free - STATUS.aligned) / 2) : 0;
+  const spare = Math.max(0, gap, (free - STATUS.max) / 3);
   return { mode, key: key + spare, spec: spec + spare };
 }

@@ -34,10 +34,10 @@ export function wideSlide(size: Size): Regions {
   const user = { w: isRoomy ? 7 : 5, h: clamp(6.2, size.h * 0.34, WORKER_HEIGHT) };
   const outer = outerRegions(size, user, size.h < 21 ? 1.6 : 2.3, isRoomy ? 0.9 : 0.6);
   const { x, y, w, h } = outer.controlPlane;
-  const gap = size.w < 53 ? 1.9 : clamp(4.2, w * 0.071, 6);
-  const hubWidth = isRoomy ? w * 0.116 : 4.8;
+  const gap = size.w < 53 ? 1.9 : clamp(4.2, w * 0.068, 6);
+  const hubWidth = isRoomy ? w * 0.112 : 4.8;
   const rest = w - 2 * padding - 2 * gap - hubWidth;
-  const etcd = rect(x + padding, y + head, rest * (isRoomy ? 0.555 : 0.6), h - head - padding);
+  const etcd = rect(x + padding, y + head, rest * (isRoomy ? 0.562 : 0.6), h - head - padding);
   const hub = { ...etcd, x: right(etcd) + gap, w: hubWidth };
   return { ...outer, etcd, hub, column: { ...etcd, x: right(hub) + gap, w: rest - etcd.w } };
 }

@@ -58,6 +58,11 @@ export function Wires({ layout, loops, step }: WiresProps): ReactNode {
           )
         );
       })}
+      {/* A watch and a write run on both sides of the shared wire, which is covered between them. */}
+      {actors.map(({ id, watches, writes }) => {
+        const points = wireTo(layout, id);
+        return watches && writes && isBelow(points) && <path key={id} d={svgPath(points)} data-covered />;
+      })}
     </svg>
   );
 }

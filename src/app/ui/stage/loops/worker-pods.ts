@@ -6,6 +6,7 @@ import { isGhost } from "../pods/pod-level";
 /** A pod that is only bound to the node is not there until its kubelet has acted. */
 function isPresent(pod: PodView, truth: boolean): boolean {
   if (!truth) return pod.recorded && pod.status !== "Pending";
+  if (pod.recorded && pod.status === "ContainerCreating") return true;
   return pod.actual !== "none" || isGhost(pod, truth) || pod.look === "terminating" || pod.look === "crash";
 }
 
