@@ -85,7 +85,7 @@ const MAX_LOOP_ROW = { app: 3, figure: 3, chosen: 6, slide: 4 };
 /** A row's height leaves room for this many records, so that it does not change when pods are added. */
 const RECORD_ROWS = 11;
 /** A slide has two heights of rows, for this many records. */
-const SLIDE_RECORD_ROWS = { few: 6, many: 8 };
+export const SLIDE_RECORD_ROWS = { few: 6, many: 8 };
 const MAX_FONT = 24;
 /** The font grows until the frame has this size. */
 const IDEAL_SIZE = { landscape: { w: 64, h: 31 }, portrait: { w: 44, h: 48 } };

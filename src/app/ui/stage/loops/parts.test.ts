@@ -36,7 +36,7 @@ const legsFor = (layout: LoopsLayout, id: string): Leg[] =>
   legsOf(
     layout,
     { actors: [{ id, watches: true, writes: true }], at: undefined, isStored: true, written: [] },
-    undefined,
+    layout.recordSlots[0],
   );
 
 describe.each([

@@ -86,7 +86,9 @@ export function legsOf(
     actors.flatMap(({ id, watches, writes }) =>
       (kind === "watch" ? watches : writes) ? (arrowsOf(layout, id, watches && writes)?.[kind] ?? []) : [],
     );
-  const reachesEtcd = isStored && hasPart(layout, "etcd") && hasPart(layout, "kube-apiserver");
+  // With neither its writer nor its record drawn, the arrow would seem to point at another record.
+  const isUnseen = layout.parts !== undefined && !row && arrows("write").length === 0;
+  const reachesEtcd = isStored && !isUnseen && hasPart(layout, "etcd") && hasPart(layout, "kube-apiserver");
   const legs: Leg[] = [
     { kind: isCall ? "call" : "watch", arrows: arrows("watch") },
     { kind: isCall ? "call" : "write", arrows: arrows("write") },

@@ -55,7 +55,11 @@ function Pods({
 }: Pick<WorkerProps, "name" | "font" | "view" | "isOnSlide"> & { readonly area: Rect }): ReactNode {
   const truth = useTruth();
   const selected = useSelectedOf("pod");
-  const pods = followedPods(view, usePodsOf(name), truth);
+  const followed = followedPods(view, usePodsOf(name), truth);
+  // etcd lists the oldest pod first, so in its order a new pod displaces none.
+  const rowOf = ({ uid }: PodView): number => view.records.findIndex(({ about }) => about.includes(uid));
+  const isOrdered = isOnSlide && followed.every((pod) => !pod.recorded || rowOf(pod) >= 0);
+  const pods = isOrdered ? followed.toSorted((a, b) => rowOf(a) - rowOf(b)) : followed;
   const { level, letters, cells, rest } = podGrid(area, font, pods.length, isOnSlide);
   return (
     <>
