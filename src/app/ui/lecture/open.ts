@@ -1,5 +1,6 @@
 /** Presents the lecture, and keeps the address and the language in line with it. */
 import english from "../../lessons/lecture/en.md?raw";
+import type { Lecture } from "../../lessons/lecture/lecture";
 import { readLecture } from "../../lessons/lecture/read-lecture";
 import { useLanguage } from "../actions/language";
 import { showOpenedDeck, useDeck } from "../deck/deck-store";
@@ -11,18 +12,24 @@ import { slideIndexOf } from "./slide-number";
 
 let moments: readonly DeckMoment[] = [];
 
-async function listLecture(): Promise<void> {
-  const isGerman = useLanguage.getState().language === "de";
-  const translation = isGerman ? await import("../../lessons/lecture/de.md?raw") : undefined;
-  const lecture = readLecture(english, translation?.default);
+/** The lecture in the page's language, even if that changes while the translation loads. */
+async function loadLecture(): Promise<Lecture> {
+  const isGerman = (): boolean => useLanguage.getState().language === "de";
+  const translation = isGerman() ? await import("../../lessons/lecture/de.md?raw") : undefined;
+  return readLecture(english, isGerman() ? translation?.default : undefined);
+}
+
+function list(lecture: Lecture): void {
   moments = momentsOfLecture(lecture);
   showOpenedDeck(lecture.title, moments);
 }
 
+const isListed = (): boolean => useDeck.getState().opened?.moments === moments;
+
 /** Opens the slide that the address names, or else the first. */
 export async function openLecture(): Promise<void> {
   const slide = new URLSearchParams(location.search).get("slide");
-  await listLecture();
+  list(await loadLecture());
   await presentDeck(slideIndexOf(slide, moments.length));
 }
 
@@ -35,5 +42,8 @@ usePresentation.subscribe(({ shown }, before) => {
 
 // If the translation cannot be loaded, the slides keep their language.
 useLanguage.subscribe(() => {
-  if (useDeck.getState().opened?.moments === moments) listLecture().catch(() => undefined);
+  if (!isListed()) return;
+  loadLecture()
+    .then((lecture) => isListed() && list(lecture))
+    .catch(() => undefined);
 });
