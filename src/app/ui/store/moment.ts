@@ -177,7 +177,7 @@ export function showView(view: MomentView): void {
 }
 
 /** A tour's stops are milliseconds apart, so its session needs a detailed recording. */
-export const hasTour = ({ view }: Moment): boolean => view.tour !== null;
+const hasTour = ({ view }: Moment): boolean => view.tour !== null;
 
 function detailOf(moment: Moment): RecordingDetail {
   const { plays, time } = moment;
