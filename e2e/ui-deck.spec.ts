@@ -13,7 +13,7 @@ const hash = (page: Page): Promise<string> =>
   page.evaluate(async () => (await window.kubarium.history()).hash);
 
 async function scaleUp(page: Page, to: number): Promise<void> {
-  await page.locator(".scaler button").last().click();
+  await page.keyboard.press("+");
   await page.locator(".transport .undo", { hasText: `scale web to ${to}` }).waitFor();
   await runFor(page, 5);
 }

@@ -42,7 +42,7 @@ function syncBuildAddress({ config }: ClusterState, before: ClusterState): void 
 
 /** Neither the page's shortcuts nor the deck exist yet. */
 function keepPress(event: KeyboardEvent): void {
-  if (!/^(?:Page|Arrow[LR])/.test(event.key)) return;
+  if (event.altKey || event.metaKey || event.ctrlKey || !/^(?:Page|Arrow[LR])/.test(event.key)) return;
   event.stopPropagation();
   keptPresses.push(/Down|Right/.test(event.key) ? 1 : -1);
 }
@@ -56,7 +56,10 @@ async function startLecture(languageLoaded: Promise<unknown>): Promise<void> {
     await openLecture();
   } finally {
     removeEventListener("keydown", keepPress, true);
-    if (useCluster.getState().session === 0) await startDefaultSession(undefined);
+    if (useCluster.getState().session === 0) {
+      keptPresses.length = 0;
+      await startDefaultSession(undefined);
+    }
   }
 }
 

@@ -1,5 +1,5 @@
 /** The deck file, which docs/slides.md describes. */
-import { COMPONENTS, type Component } from "../../../shared/contracts/components";
+import { isComponent } from "../../../shared/contracts/components";
 import type { SlideQuestion, SlideText } from "../../../shared/contracts/slides";
 import { DEFAULT_VIEW, DEPTHS, LOOP_KINDS, VIEWS, type ViewState } from "../../../shared/contracts/views";
 import { isRecord } from "../../../shared/data/record";
@@ -56,9 +56,6 @@ function isSession(text: string): boolean {
   const { version, config, lines } = fieldsOf(parseJson(text));
   return isNumber(version) && isRecord(config) && Array.isArray(lines);
 }
-
-const isComponent = (name: unknown): name is Component =>
-  typeof name === "string" && Object.hasOwn(COMPONENTS, name);
 
 const diagramOf = ({
   view,

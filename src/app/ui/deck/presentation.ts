@@ -1,5 +1,6 @@
 /** Shows a deck's moments in place of the user's session, and returns to that session afterwards. */
 import { create } from "zustand";
+import { DEFAULT_VIEW } from "../../../shared/contracts/views";
 import { deepEqual } from "../../../shared/data/deep-equal";
 import { deckMessages } from "../../i18n/deck";
 import { attempt, failureText, toastError } from "../actions/requests";
@@ -9,7 +10,7 @@ import { publishLessonContent, useBoard } from "../store/board";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { currentView, openMoment, prepareMoment, retainPrepared, showMomentView } from "../store/moment";
 import { showMomentStep, slideOf, stepsOfMoment, type SlideStep } from "../playback/moment-steps";
-import { closeLayer, isLayerOpen, openLayer, useNavigation } from "../store/navigation";
+import { closeLayer, isLayerOpen, openLayer, showDiagram, useNavigation } from "../store/navigation";
 import { sessionSource, startSession } from "../store/session-startup";
 import { slideClosed, slideShown, useSlide } from "../store/slide";
 import { coverStageDuring } from "../store/startup-progress";
@@ -203,13 +204,15 @@ async function suspend(): Promise<() => Promise<void>> {
   const { config } = sessionSource();
   const shown = { view: currentView(), time: useCluster.getState().looking?.time ?? Infinity };
   // A page that opens with a deck has no session yet.
-  if (!currentScene()) return () => startSession(config).then(() => showMomentView(shown));
+  if (!currentScene()) return () => startSession(config).then(() => showDiagram(DEFAULT_VIEW.view));
   return beginDetour(() => showMomentView(shown));
 }
 
 /** Checkpoints end at a moment's last action, so they miss a difference that arises later. */
-async function warnIfDifferent({ outline, session, title }: DeckMoment, shown: string): Promise<void> {
-  if (outline === "" || outline === shown) return;
+async function warnIfDifferent({ outline, session, title, plays }: DeckMoment, shown: string): Promise<void> {
+  const beats = new Set(current?.steps.flatMap(({ beat }) => beat ?? []));
+  const lacksBeats = beats.size < (plays?.steps?.filter(({ beat }) => beat !== undefined).length ?? 0);
+  if (!lacksBeats && (outline === "" || outline === shown)) return;
   const { engine } = await sendToWorker({ t: "stand" });
   if (engineOf(session) !== engine) toast("info", deckMessages().differs(title), deckMessages().differsHint);
 }
@@ -255,12 +258,13 @@ async function show(moment: DeckMoment, step = 0, onOpened?: () => void): Promis
 }
 
 /** @returns a function that reopens the user's session */
-async function open(moment: DeckMoment): Promise<() => Promise<void>> {
+async function open(moment: DeckMoment): Promise<typeof restoreSession> {
   const index = presented().indexOf(moment);
   retainPrepared(index < 0 ? [moment] : presented().slice(Math.max(0, index - 1), index + 2));
   void prepareMoment(moment);
-  const restore = restoreSession ?? (await suspend());
-  await openMoment(moment);
+  let restore = restoreSession;
+  // The user may still act while the moment is prepared.
+  await openMoment(moment, async () => (restore ??= await suspend()));
   return restore;
 }
 

@@ -220,11 +220,13 @@ export function retainPrepared(moments: readonly Moment[]): void {
 /**
  * Replaces the session with a moment's, paused at its end. Rejects without changing anything if the moment is
  * invalid, or is discarded while it is still being prepared.
+ * @param onPrepared runs while the old session still exists
  */
-export async function openMoment(moment: Moment): Promise<void> {
+export async function openMoment(moment: Moment, onPrepared?: () => Promise<unknown>): Promise<void> {
   const { session, origin } = moment;
   const ready = findPrepared(moment);
   const isOpened = await ready?.opened;
+  await onPrepared?.();
   if (ready && ready !== findPrepared(moment))
     throw new SeekCancelledError("the prepared moment was discarded");
   prepared = prepared.filter((one) => one !== ready);
