@@ -74,8 +74,10 @@ const diagramOf = ({
   workload: stringOf(workload),
   root: countOf(root) ?? null,
   row: countOf(row) ?? null,
-  ...(Array.isArray(parts) && { parts: parts.filter(isComponent) }),
-  ...(Array.isArray(newParts) && { newParts: newParts.filter(isComponent) }),
+  ...(Array.isArray(parts) && { parts: parts.flatMap((name) => stringOf(name) ?? []).filter(isComponent) }),
+  ...(Array.isArray(newParts) && {
+    newParts: newParts.flatMap((name) => stringOf(name) ?? []).filter(isComponent),
+  }),
   ...(Array.isArray(loops) && { loops: loops.flatMap((loop) => LOOP_KINDS.filter((kind) => kind === loop)) }),
 });
 
