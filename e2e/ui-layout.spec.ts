@@ -104,7 +104,7 @@ const ALL_PANELS = [
   ...Object.values(PANELS).map(({ shows }) => shows),
   ...Object.keys(COLUMNS),
   RESTORE_PROMPT,
-  ".selection-card, .tour-card, .tour-strip, .band",
+  ".selection-card, .tour-card, .tour-strip, .band, [data-slide-caption] > *",
 ].join();
 
 async function load(page: Page, query: string): Promise<void> {
@@ -244,6 +244,32 @@ for (const { width, height, query } of SCREENS)
       await expectClean(page, "unschedulable pod");
       await page.locator(".waiting [data-pod]").first().click();
       await expectClean(page, "rejected nodes");
+    },
+  );
+
+/** The lecture's slides with a question on the map, and with Sequence. */
+const SLIDES = { 15: "[data-view=machines] [data-host=worker-2]", 8: "[data-view=sequence] [data-arrow]" };
+
+for (const [slide, shows] of Object.entries(SLIDES))
+  test(
+    `slide ${slide} fits each projector, and its controls move nothing`,
+    soakUnless(slide === "15"),
+    async ({ page }) => {
+      await load(page, `lang=de&lecture&slide=${slide}`);
+      await page.locator(`[data-slide] ${shows}`).first().waitFor();
+      await expect(page.locator(".transport")).toHaveCSS("opacity", "0");
+      const picture = await page.locator("main").boundingBox();
+      await page.locator(".view-bar").hover();
+      await expect(page.locator(".transport")).toHaveCSS("opacity", "1");
+      expect(await page.locator("main").boundingBox()).toEqual(picture);
+      for (const [width, height] of [
+        [1280, 720],
+        [1024, 768],
+        [1920, 1080],
+      ] as const) {
+        await page.setViewportSize({ width, height });
+        await expectClean(page, `${width}×${height}`);
+      }
     },
   );
 

@@ -3,7 +3,7 @@ import { onAction } from "../store/on-action";
 import { usePresentation } from "./presentation";
 
 const SHOWN_MS = 3000;
-const CONTROLS = ":is(.transport, .view-bar, .offers, [data-slide-controls]):hover";
+const CONTROLS = ":is(.transport, .view-bar, .offers, .side, [data-slide-controls]):hover";
 
 /** Shows a slide's controls for a while after the pointer moves, the screen is touched, or the teacher acts. */
 export function useControlsOnActivity(): void {

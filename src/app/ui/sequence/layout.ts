@@ -111,7 +111,7 @@ export function layoutOf(lanes: readonly Lane[], rows: readonly Row[], size: Siz
 }
 
 /** The range of a slide's text size, in percent. Smaller text would be illegible, so a longer diagram scrolls. */
-const SLIDE_SCALE = { max: 140, min: 70, step: 2 };
+const SLIDE_SCALE = { max: 126, min: 70, step: 2 };
 
 /** The largest scale at which the diagram is one section that needs no scrolling, or 1 if there is none. */
 export function scaleToFit(lanes: readonly Lane[], rows: readonly Row[], { width, height }: Size): number {

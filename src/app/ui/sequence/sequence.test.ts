@@ -79,5 +79,5 @@ it("scales a slide's diagram to its height, unless the text would become illegib
       Array.from({ length }, () => arrow("a", "b")),
       { width: 74, height: 31 },
     );
-  expect([3, 12, 20, 200].map(scaleOf)).toEqual([1.4, 1.26, 0.8, 1]);
+  expect([3, 12, 20, 200].map(scaleOf)).toEqual([1.26, 1.26, 0.8, 1]);
 });

@@ -59,6 +59,7 @@ function Graph({ around }: GraphProps): ReactNode {
       <ReactFlow
         className="machines"
         data-detail={layout.detail}
+        data-cropped={layout.croppedTop}
         data-picture={row}
         data-shown={isShown || undefined}
         attributionPosition={isRowFull ? "top-left" : "bottom-right"}

@@ -4,13 +4,15 @@ import { currentScene, DEFAULT_CONFIG, listsOf, sceneOf, useCluster } from "../s
 import type { ClusterState } from "../store/cluster-store";
 import { useCardExtras } from "./cards/use-card-extras";
 import type { CardPlan } from "./layout/card-plans";
-import { stageLayout, type StageLayout } from "./layout/layout";
+import { stageLayout, type LayoutInput, type StageLayout } from "./layout/layout";
 import { placePods, type PodNeeds, type PodPlaces } from "./layout/pod-places";
 import { NO_SERVICES, placeServices, serviceRow, withEntry, type ServiceRow } from "./layout/service-places";
+import { slideLayout } from "./layout/slide-layout";
 import { zonesOf } from "./layout/worker-grid";
 import { podNameLength, podNeeds } from "./pods/pod-needs";
 import type { StageGeometry } from "./wires/routes";
 import { isPodVisible, useVisibility } from "../store/pod-visibility";
+import { useIsOnSlide } from "../store/on-slide";
 import { useUi } from "../store/ui-store";
 import type { StageArea } from "./camera/use-stage-area";
 import { maxUsedSlots, useSlots } from "./pods/use-slots";
@@ -30,6 +32,10 @@ export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
   const shared = useCluster(isShared);
   const podsOnMasters = shared || isUsed || usedIn === cluster;
   const masterCards = useHidesMasters() ? "provider" : shared ? "shared" : undefined;
+  const isOnSlide = useIsOnSlide();
+  const isUserRequest = useUi(
+    ({ explained }) => isOnSlide && explained?.request?.shown.includes("users") === true,
+  );
   const layout = useMemo(() => {
     const zones = zonesOf(
       config,
@@ -37,7 +43,7 @@ export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
     );
     const sized = config.machines !== undefined;
     const empty = config.empty === true;
-    return stageLayout({
+    const input: LayoutInput = {
       area: { w, h },
       zoom,
       figures,
@@ -48,8 +54,22 @@ export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
       sized,
       empty,
       masterCards,
-    });
-  }, [w, h, zoom, figures, masters, workers, cloud, config, podsOnMasters, masterCards]);
+    };
+    return isOnSlide ? slideLayout(input, isUserRequest) : stageLayout(input);
+  }, [
+    w,
+    h,
+    zoom,
+    figures,
+    masters,
+    workers,
+    cloud,
+    config,
+    podsOnMasters,
+    masterCards,
+    isOnSlide,
+    isUserRequest,
+  ]);
   return useCardExtras(layout);
 }
 

@@ -23,7 +23,7 @@ export function EtcdLog({ host, member, learner, withName }: EtcdLogProps): Reac
   const newest = withName && !learner && member && (highlightedWrite(host, caption) ?? member.newest);
   // The entries flow from right to left, so that the oldest are clipped first. The button's description has `newest`.
   return (
-    <span className="log" title="" aria-hidden>
+    <span className="log" data-idle={!learner && !highlightedWrite(host, caption)} title="" aria-hidden>
       {newest && <span className="newest">{`${newest.kind} ${newest.name}`}</span>}
       {entries?.toReversed().map((state, at) => (
         <i key={at} className={state} />

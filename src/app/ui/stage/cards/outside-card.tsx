@@ -50,7 +50,11 @@ export function UsersSummary(): ReactNode {
   return (
     <>
       {text.stage.users}
-      <b className={failing ? "text-bad" : ""} title={traffic?.lastError ?? ""}>
+      <b
+        className={failing ? "text-bad" : ""}
+        data-served={known ? !failing : undefined}
+        title={traffic?.lastError ?? ""}
+      >
         {known ? text.stage.served(Math.floor(traffic.okShare * 100)) : idle}
       </b>
       <small className="truncate" title={traffic?.site}>

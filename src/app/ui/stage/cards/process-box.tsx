@@ -99,7 +99,11 @@ export const ProcessBox = memo(function ProcessBox({
         )}
         {/* Followers reserve the crown's width, so that all members show as many log entries. */}
         {(leads || (showsLog && !learner && !isSummary)) && (
-          <span className={leads ? "lead" : "invisible flex-none"} title="">
+          <span
+            className={leads ? "lead" : "invisible flex-none"}
+            title=""
+            data-label={member && w >= STATE_WIDTH ? text.stage.leading : undefined}
+          >
             <Crown size={15} />
           </span>
         )}

@@ -48,6 +48,8 @@ type WorkerMode = "card" | "small" | "rack";
 export interface StageLayout {
   readonly zoom: number;
   readonly size: Size;
+  /** The height that lies above the visible area, in screen pixels. */
+  readonly croppedTop?: number;
   readonly detail: Detail;
   readonly workerMode: WorkerMode;
   /** The cards of the control plane: the masters, or the provider's card. */

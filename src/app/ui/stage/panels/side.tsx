@@ -2,13 +2,15 @@
 import type { ReactNode } from "react";
 import { sideScale, useWindowSize } from "../../hooks/use-media";
 import { useIsOpen } from "../../store/navigation";
+import { useIsOnSlide } from "../../store/on-slide";
 import { entityHandlers } from "../selection/entity";
 import { Ledger } from "./ledger";
 
 export function Side(): ReactNode {
   const [width = 0, height = 0] = useWindowSize();
   const isRow = height > width;
-  const isDocked = useIsOpen("inspector");
+  const isOnSlide = useIsOnSlide();
+  const isDocked = useIsOpen("inspector") || isOnSlide;
   return (
     <aside
       className="side"

@@ -33,7 +33,11 @@ export function SlideFrame(): ReactNode {
           </>
         )}
       </header>
-      <section className="slide-footer" aria-label={deckMessages().slide.caption}>
+      <section
+        className="slide-footer"
+        data-own-text={Boolean(slide?.caption)}
+        aria-label={deckMessages().slide.caption}
+      >
         {slide && <SlideCaption slide={slide} />}
       </section>
     </>
