@@ -5,6 +5,7 @@ import { useShallow } from "zustand/shallow";
 import { clockText, text } from "../../i18n/text";
 import { lazyComponent } from "../components/lazy-component";
 import { lazyExtra } from "../components/lazy-extra";
+import { Loading } from "../components/loading";
 import { preloadable } from "../components/preloadable";
 import { Staggered } from "../components/staggered";
 import { useMedia } from "../hooks/use-media";
@@ -31,7 +32,7 @@ import { PresenterMenu, TopBar } from "./top-bar";
 import { UnresponsiveNote } from "./unresponsive-note";
 import { useKeys } from "./use-keys";
 import { ViewBar } from "./view-bar";
-import { CurrentView, SlideFrame } from "./views";
+import { CurrentView, preloadSlideViews, SlideFrame } from "./views";
 import { SeekProgress } from "./seek-progress";
 
 const Inspector = lazyComponent(() => import("../inspector/inspector").then((m) => m.Inspector));
@@ -40,7 +41,7 @@ const BrowserPanel = lazyComponent(() => import("../browser/browser-panel").then
 const Legend = lazyComponent(() => import("../help/legend").then((m) => m.Legend));
 const DeckPanel = lazyComponent(() => import("../deck/deck-panel").then((m) => m.DeckPanel));
 const DeckBar = lazyComponent(() => import("../deck/deck-panel").then((m) => m.DeckBar));
-const Tour = lazyComponent(() => import("../tour/tour").then((m) => m.Tour));
+const Tour = preloadable<object>(() => import("../tour/tour").then((m) => m.Tour), <Loading floating />);
 const loadEditor = () => import("../controller/controller-pane");
 const ControllerPane = lazyComponent(() => loadEditor().then((m) => m.ControllerPane));
 const TestRunBar = lazyComponent(() => loadEditor().then((m) => m.TestRunBar));
@@ -77,6 +78,18 @@ function useDivergenceToast(): void {
   useEffect(() => {
     if (unsure !== null) toast("info", text.keep.mayDiffer, "");
   }, [unsure]);
+}
+
+/** Lets the first slide appear before the other views load. */
+const PRELOAD_DELAY_MS = 1500;
+
+/** Preloads the views, so that a press does not wait for their code. */
+function PresentedSlide(): ReactNode {
+  useEffect(() => {
+    const timer = setTimeout(() => preloadSlideViews(Tour), PRELOAD_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  return part(<SlideFrame />);
 }
 
 const PANELS = ["inspector", "create", "legend", "deck"] as const;
@@ -209,7 +222,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
       </button>
       {!present && !embedded && (top ?? <TopBar forcedList={enlarged} small={small} />)}
       {showsMoment && part(<DeckBar />)}
-      {isSlide && part(<SlideFrame />)}
+      {isSlide && <PresentedSlide />}
       <div className="work">
         {writing && overlay(<ControllerPane />)}
         <div className="relative flex min-w-0 flex-1 flex-col">

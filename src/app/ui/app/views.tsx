@@ -55,7 +55,7 @@ for (const name of VIEWS)
   });
 
 const Diagram = preloadable(() => import("./diagram").then((m) => m.Diagram));
-const Inside = lazyComponent(() => import("../inside/inside").then((m) => m.Inside));
+const Inside = preloadable(() => import("../inside/inside").then((m) => m.Inside));
 const PodInside = lazyComponent(() => import("../inside/pod/pod").then((m) => m.PodInside));
 
 /** A slide's title and caption. It precedes `.work` in a flex column that has `data-slide`. */
@@ -65,6 +65,11 @@ export const SlideFrame = lazyComponent(() => import("../stage/slide/slide-frame
 export function preloadDiagram(name: ViewName): void {
   const { preload } = DIAGRAMS[name].Component;
   if (preload) void Promise.allSettled([preload(), Diagram.preload?.()]);
+}
+
+export function preloadSlideViews(tour: Preloadable<object>): void {
+  for (const name of VIEWS) preloadDiagram(name);
+  void Promise.allSettled([Inside.preload?.(), tour.preload?.()]);
 }
 
 type DetailName = Exclude<View["name"], ViewName>;

@@ -364,7 +364,7 @@ export function PhoneStage({ caption, first, children }: PhoneStageProps): React
     return () => observer.disconnect();
   }, [host, areAllThere]);
   // A lesson leaves little height, so scroll to the row that its step is about.
-  const picture = useBoard(({ board, shown }) => board && (shown?.picture ?? "workers"));
+  const picture = useBoard(({ board, shown }) => board && !board.isSlide && (shown?.picture ?? "workers"));
   const hasPods = useCluster((state) => listsOf(state).podCount > 0);
   useEffect(() => {
     if (!picture || !hasPods || !areAllThere) return;
@@ -373,7 +373,7 @@ export function PhoneStage({ caption, first, children }: PhoneStageProps): React
   }, [picture, hasPods, areAllThere]);
   const isSolved = useBoard(({ board }) => board?.phase === "why");
   useEffect(() => {
-    if (isSolved && picture !== "masters" && cluster.current) scrollToResult(cluster.current);
+    if (isSolved && picture && picture !== "masters" && cluster.current) scrollToResult(cluster.current);
   }, [isSolved, picture]);
   const actor = lit?.captions.length === 1 ? lit.captions[0]?.path?.[0] : undefined;
   // Mount from the top down, so that incremental rendering does not shift content.

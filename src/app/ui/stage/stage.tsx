@@ -3,11 +3,11 @@ import { ReactFlow, ReactFlowProvider, ViewportPortal, useStore } from "@xyflow/
 import { useEffect, useMemo, useRef } from "react";
 import type { ReactNode, RefObject } from "react";
 import { text } from "../../i18n/text";
+import { preloadable } from "../components/preloadable";
 import { useCluster } from "../store/cluster-store";
 import { useIsOpen } from "../store/navigation";
 import { useIsNarrowed, useUi } from "../store/ui-store";
 import { BeatPath } from "./wires/beat-path";
-import { CutLayer } from "./wires/cut-layer";
 import { CutSigns } from "./wires/cut-signs";
 import { EDGE_TYPES, useEdges } from "./wires/edges";
 import { clearSelection, entityHandlers } from "./selection/entity";
@@ -25,6 +25,8 @@ import { useStageArea } from "./camera/use-stage-area";
 import { useRow } from "./camera/use-row";
 import { VerdictLoader } from "../store/verdicts";
 import { Volumes } from "./volumes/volumes";
+
+const CutLayer = preloadable(async () => (await import("./wires/cut-layer")).CutLayer, null);
 
 /** The width of React Flow's attribution, in px. */
 const ATTRIBUTION_WIDTH = 50;

@@ -4,7 +4,7 @@ import { useMemo } from "react";
 import type { ReactNode, RefObject } from "react";
 import { firstPart } from "../../../../shared/text/path";
 import { ComponentIcon } from "../../components/component-icon";
-import { lazyExtra } from "../../components/lazy-extra";
+import { preloadable } from "../../components/preloadable";
 import { listsOf, useCluster } from "../../store/cluster-store";
 import { useUi, type Highlighted } from "../../store/ui-store";
 import { comparedText, wantHaveText } from "../../../i18n/views";
@@ -13,7 +13,11 @@ import type { StageGeometry } from "./routes";
 import { useApplyHighlight, useHighlight } from "../selection/use-highlight";
 import { RADIUS, causalPathOf } from "./causal-path";
 
-const RequestLegs = lazyExtra(async () => (await import("./request-legs")).RequestLegs);
+/** The map works without the path if its code cannot be loaded. */
+const RequestLegs = preloadable(
+  () => import("./request-legs").then((m) => m.RequestLegs).catch(() => () => null),
+  null,
+);
 
 /** Controllers whose comparison is not a count. */
 const NO_COUNT: ReadonlySet<string> = new Set(["taint-eviction-controller-pods"]);
