@@ -28,13 +28,18 @@ function replicaSetChange({ key, values }: CaptionView): LoopChange | undefined 
 /** Takes the loop as it was at the time of the caption's first write. */
 export function changeOf(
   caption: CaptionView,
-  { kind, controller, observed }: ReconcilerView,
+  { kind, controller, process, desired = 0, observed }: ReconcilerView,
   { key, pods, service }: Workload,
   time: number,
 ): LoopChange | undefined {
   const { at, until = at, about, compared, values } = caption;
   if (time < until || time > until + MAX_AGE || observed === undefined) return undefined;
   if (kind === "deployment") return compared?.key === key ? replicaSetChange(caption) : undefined;
+  if (kind === "cloud") {
+    const addsAddress =
+      caption.key === "service-address" && caption.path?.[0] === process && observed < desired;
+    return addsAddress ? { from: observed, to: observed + 1 } : undefined;
+  }
   if (kind !== "scheduler" && ("by" in values ? values.by : compared?.by) !== controller) return undefined;
   if (kind === "endpointslice" && !(service && about.includes(objectKey(service)))) return undefined;
   const sign = PER_POD[caption.key]?.[kind];

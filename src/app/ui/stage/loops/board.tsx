@@ -115,7 +115,7 @@ export function Board(props: BoardProps): ReactNode {
           layout={layout}
           rows={rows}
           step={step}
-          delay={legs.length * LEG_SECONDS}
+          delay={isOnSlide ? undefined : legs.length * LEG_SECONDS}
         />
       )}
       {hasPart(layout, "kube-apiserver") && (

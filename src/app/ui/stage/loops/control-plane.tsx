@@ -27,9 +27,11 @@ interface MastersProps {
   readonly onPoint: (master: string) => void;
   /** The place within a slide's diagram, where a single master has no chip. */
   readonly box?: Rect;
+  /** The diagram counts the Nodes, so it must name a single master too. */
+  readonly countsNodes?: boolean;
 }
 
-export function Masters({ onPoint, box }: MastersProps): ReactNode {
+export function Masters({ onPoint, box, countsNodes = false }: MastersProps): ReactNode {
   const words = loopsMessages();
   const masters = useCluster(useShallow(mastersOf));
   const shorten = withShortNames(useCluster((state) => state.config));
@@ -48,7 +50,7 @@ export function Masters({ onPoint, box }: MastersProps): ReactNode {
     return (
       <div className="loops-masters" style={style}>
         <b>{words.controlPlane}</b>
-        {isShared && masters[0] && `${words.runsOn} ${shorten(masters[0].id)}`}
+        {(isShared || countsNodes) && masters[0] && `${words.runsOn} ${shorten(masters[0].id)}`}
       </div>
     );
   return (
@@ -110,7 +112,7 @@ export function ControlPlaneFrame({
   return (
     <>
       <div className="loops-zone" style={styleOf(controlPlane)} />
-      {variant === "slide" && <Masters box={head} onPoint={onPoint} />}
+      {variant === "slide" && <Masters box={head} countsNodes={layout.boxes.has("node")} onPoint={onPoint} />}
     </>
   );
 }

@@ -25,8 +25,8 @@ interface RowProps extends RecordRow {
   readonly isWritten: boolean;
   /** Marks the field that changed last. */
   readonly isChanged: boolean;
-  /** The time after the write has reached etcd (s). */
-  readonly delay: number;
+  /** The time after the write has reached etcd (s). Without it, the changed field does not pulse. */
+  readonly delay: number | undefined;
 }
 
 function Row({ record, box, isWritten, isChanged, delay }: RowProps): ReactNode {
@@ -70,8 +70,8 @@ function Row({ record, box, isWritten, isChanged, delay }: RowProps): ReactNode 
           >
             <m.span
               key={`${isNew && field.changedAt} ${isWritten}`}
-              animate={isNew ? { scale: [1, 1.25, 1] } : {}}
-              transition={{ duration: 0.6, delay: isWritten ? delay : 0 }}
+              animate={isNew && delay !== undefined ? { scale: [1, 1.25, 1] } : {}}
+              transition={{ duration: 0.6, delay: isWritten ? (delay ?? 0) : 0 }}
             >
               {valueText(record, part)}
             </m.span>
@@ -87,7 +87,7 @@ interface EtcdProps {
   readonly layout: LoopsLayout;
   readonly rows: readonly RecordRow[];
   readonly step: Step | undefined;
-  readonly delay: number;
+  readonly delay: RowProps["delay"];
 }
 
 export function EtcdTable({ view, layout, rows, step, delay }: EtcdProps): ReactNode {

@@ -237,7 +237,7 @@ function placeSlideWorker(box: Rect, rows: readonly string[], boxes: Map<string,
   const [w, h] = [box.w - 2 * padding, box.h - headHeight - padding];
   const isBeside = w >= 15.6;
   // From the second width, two columns of pods fit.
-  const rowWidth = !isBeside ? w : w < 22.6 ? Math.min(11.6, w - 7.1) : Math.min(w - 13.9, w * 0.48);
+  const rowWidth = !isBeside ? w : w < 22.6 ? Math.min(11.8, w - 7.1) : Math.min(w - 13.9, w * 0.48);
   const pitch = isBeside
     ? (h + gap) / Math.max(2, rows.length)
     : Math.min(h / (rows.length + 1), Math.max(1.5, (h - 3.2) / rows.length));
