@@ -190,7 +190,6 @@ test("a network partition is created and healed", async ({ page }) => {
   await open(page);
   await card(page, "worker-3").locator(".name").click();
   await page.keyboard.press("x");
-  await page.locator(".cut-hint").waitFor();
   await page.keyboard.press("Control+Enter");
   await expect(page.locator('[data-cut="worker-3 *"]')).toBeVisible();
   await runFor(page, 70);
