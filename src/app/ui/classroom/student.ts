@@ -10,7 +10,7 @@ import { DEFAULT_VIEW } from "../../../shared/contracts/views";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
 import { leaveInside } from "../store/inside";
-import { navigate, select, showGap, updateDiagram } from "../store/navigation";
+import { navigate, select, showGap, updateDiagram, useNavigation } from "../store/navigation";
 import { dismiss, showSystemPods, toast } from "../store/ui-store";
 import { followEntry, stopFollowing, useLockstep } from "../store/lockstep";
 import { startSession } from "../store/session-startup";
@@ -130,9 +130,15 @@ function onEntry(entry: ClassEntry): void {
   }
 }
 
+/** Also restores the whole diagram, since a student has no control that adds the parts which a slide leaves out. */
+function markAlone(): void {
+  set({ alone: true });
+  updateDiagram({ view: useNavigation.getState().diagram.view });
+}
+
 /** Detaches from the class at the current state. */
 export function goAlone(): void {
-  set({ alone: true });
+  markAlone();
   void stopFollowing().catch(() => undefined);
 }
 
@@ -151,7 +157,7 @@ function noticeOtherBuild(): void {
 
 /** Starts a fresh cluster, for a build that cannot replay the class's. */
 export function beginAlone(): void {
-  set({ alone: true });
+  markAlone();
   void startSession(useCluster.getState().config).catch(() => undefined);
 }
 
@@ -173,7 +179,7 @@ function noticeLeaving(): void {
     const followed = before.clock.led !== undefined && before.session === now.session;
     if (!followed || now.clock.led !== undefined || now.status !== "running") return;
     if (useStudent.getState().alone) return;
-    set({ alone: true });
+    markAlone();
     leftToastId = toast("info", classroomMessages().left, classroomMessages().leftHint);
   });
 }

@@ -5,6 +5,7 @@ import { deckMessages } from "../../../i18n/deck";
 import { statusOf } from "../../../i18n/problems";
 import { sceneOf, useCluster, type ClusterState } from "../../store/cluster-store";
 import { useProblems } from "../../store/problems";
+import { useSlide } from "../../store/slide";
 
 function areUsersServed(state: ClusterState): boolean {
   const traffic = sceneOf(state)?.traffic;
@@ -14,9 +15,11 @@ function areUsersServed(state: ClusterState): boolean {
 export function SlideStatus(): ReactNode {
   const { tone, title } = statusOf(useProblems() ?? []);
   const isServing = useCluster(areUsersServed);
+  // A step's caption already describes the change that is in progress.
+  const isLive = useSlide(({ slide }) => slide?.isLive === true);
   return (
     <div className="slide-status" role="status" data-slide-status={tone}>
-      {tone !== "good" && (
+      {tone !== "good" && (tone !== "busy" || isLive) && (
         <p data-tone={tone}>
           <i className={`dot ${tone}`} />
           {title}
