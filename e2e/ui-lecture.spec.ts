@@ -40,3 +40,23 @@ test("opens the nearest slide in German, and keeps a press made while it loads",
   await expect(page.locator("[data-slide-title]")).toHaveText("Der Abgleich hört nie auf");
   await expect(page.locator("[data-slide-caption]")).toContainText("Ein Rolling Update beginnt.");
 });
+
+test("continues with the focus on the timeline, changes its language, and can be copied", async ({
+  page,
+}) => {
+  await page.goto("/?lecture&slide=7&lang=de");
+  await expect(page.locator("[data-slide-title]")).toContainText("Skalieren");
+  await page.locator(".transport [role=slider]").first().focus();
+  expect(await press(page, "PageDown")).toBe("6/1");
+  await page.keyboard.press("?");
+  await page.locator("[data-language=en]").click();
+  await expect(page.locator("[data-slide-title]")).toContainText("Scaling");
+  expect(await positionOf(page)).toBe("6/1");
+  await page.getByRole("dialog").press("Escape");
+  await expect(page.getByRole("dialog")).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  await expect(page).toHaveURL(/\/$/);
+  await chooseFromMenu(page, "share", "Edit the deck");
+  await page.getByRole("button", { name: "Copy to your deck" }).click();
+  await expect(page.locator("[data-deck=own] > ol > li")).toHaveCount(20);
+});

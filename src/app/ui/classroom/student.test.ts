@@ -3,9 +3,9 @@ import { LOG_FORMAT, type ClassEntry } from "../../class/entry";
 import { DEFAULT_VIEW, type ViewState } from "../../../shared/contracts/views";
 import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
 import { useMapDetails } from "../store/map-details";
-import { getLayer, resetNavigation, useNavigation } from "../store/navigation";
+import { getLayer, resetNavigation, updateDiagram, useNavigation } from "../store/navigation";
 import { useTestReports } from "../store/test-report";
-import { joinClass, useStudent } from "./student";
+import { goAlone, joinClass, useStudent } from "./student";
 
 const view: ViewState = { ...DEFAULT_VIEW, view: "sequence", namespace: "shop", root: 4, row: 2 };
 const place = { component: "kube-apiserver" } as const;
@@ -46,6 +46,16 @@ it("restores the teacher's view when the cluster starts after the view was recei
   useStudent.setState({ alone: true });
   anotherSession();
   expect([useNavigation.getState().diagram.root, getLayer("inside")?.place]).toEqual([null, undefined]);
+});
+
+it("draws the parts that a slide hid once the student works alone", async () => {
+  vi.useFakeTimers().stubGlobal("document", new EventTarget());
+  useStudent.setState({ alone: false });
+  await joinClass();
+  const whole: ViewState = { ...DEFAULT_VIEW, view: "loops" };
+  updateDiagram({ ...whole, parts: ["etcd"], newParts: ["etcd"], loops: ["scheduler"] });
+  goAlone();
+  expect(useNavigation.getState().diagram).toEqual(whole);
 });
 
 it("shows the teacher's tests, and drops them when a cluster begins without any", async () => {
