@@ -146,11 +146,11 @@ function publishSlide(): void {
   if (!current || !shown || isSwitching()) return;
   const { title } = presented()[shownIndex()] ?? shown;
   // A tour sets the time of each stop itself.
-  const isLive = hasActed() || (displayedTime() !== current.time && !isLayerOpen("tour"));
+  const isInterrupted = hasActed() || (displayedTime() !== current.time && !isLayerOpen("tour"));
   const slide = {
     ...slideOf({ ...shown, title }, current.steps, current.step, position()),
-    ...(isLive && { isLive, isRecorded: false, elapsed: 0 }),
-    ...((isLive || walkState() !== current.walk) && { caption: null, question: null }),
+    ...(isInterrupted && { isInterrupted, isRecorded: false, elapsed: 0 }),
+    ...((isInterrupted || walkState() !== current.walk) && { caption: null, question: null }),
   };
   if (!deepEqual(slide, useSlide.getState().slide)) slideShown(slide);
 }

@@ -15,7 +15,7 @@ export interface Slide {
   /** The step chooses the displayed instant, from the recording. */
   readonly isRecorded?: boolean;
   /** The teacher has acted or moved in time, so the stage no longer shows the step. */
-  readonly isLive?: boolean;
+  readonly isInterrupted?: boolean;
   /** Virtual microseconds since the step before. */
   readonly elapsed?: number;
   /** The moment's or the step's own sentences. If null, the caption is that of the station, stop or beat. */

@@ -134,10 +134,10 @@ it("runs the cluster after an action on a step, and continues with the next pres
   await branchAtViewedInstant();
   expect(currentScene()?.beat).toBeNull();
   await scale(5);
-  expect(slide()).toMatchObject({ isLive: true, caption: null, question: null });
+  expect(slide()).toMatchObject({ isInterrupted: true, caption: null, question: null });
   expect([useCluster.getState().clock.playing, desired()]).toEqual([true, 5]);
   await press(1);
-  expect([slide().step, slide().isLive, desired()]).toEqual([2, undefined, 3]);
+  expect([slide().step, slide().isInterrupted, desired()]).toEqual([2, undefined, 3]);
 });
 
 it("adopts an edit of the shown sentences", () => {

@@ -1,4 +1,4 @@
-/** What a replay records, besides a frame every 250 ms and the beats of the last action. */
+/** The frames that a replay records, besides one every 250 ms and the beats of the last action. */
 export interface RecordingDetail {
   /** A frame for each stop of the last action's tour. */
   readonly forTour?: boolean;

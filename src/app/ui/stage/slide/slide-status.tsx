@@ -16,10 +16,10 @@ export function SlideStatus(): ReactNode {
   const { tone, title } = statusOf(useProblems() ?? []);
   const isServing = useCluster(areUsersServed);
   // A step's caption already describes the change that is in progress.
-  const isLive = useSlide(({ slide }) => slide?.isLive === true);
+  const isInterrupted = useSlide(({ slide }) => slide?.isInterrupted === true);
   return (
     <div className="slide-status" role="status" data-slide-status={tone}>
-      {tone !== "good" && (tone !== "busy" || isLive) && (
+      {tone !== "good" && (tone !== "busy" || isInterrupted) && (
         <p data-tone={tone}>
           <i className={`dot ${tone}`} />
           {title}
