@@ -60,6 +60,7 @@ const PROPERTY_SCOPE =
 const ALLOWED_NAMES: readonly (readonly [names: string, ...prefixes: string[]])[] = [
   // Answers of a quiz.
   ["answer answers", "app/ui/lessons/"],
+  ["answers", "app/ui/deck/deck-file.ts"],
   ["answered show-answers", "app/ui/classroom/"],
   ["answered", "app/i18n/*/console.ts", "app/i18n/*/lessons.ts"],
   ["answeredNews", "app/i18n/*/classroom.ts"],
