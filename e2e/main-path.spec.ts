@@ -114,11 +114,10 @@ const STEPS: Record<string, Step> = {
     await user.click("[data-figure-state=ready] [data-figure-button]");
     await user.see(".figure-caption", "ReplicaSet");
   },
-  async "preloads a figure of the article"(user, driver) {
+  async "starts a figure of the article"(user) {
     await user.open(`${server.url}/article.html`);
-    await driver.evaluate("scrollTo(0, 300)");
+    await user.see("[data-figure-address]");
     await user.until(`!!frames[0]?.document.querySelector("[data-figure-state=ready]")`);
-    await user.see("iframe");
     await user.until(`!!frames[0].document.querySelector("[data-pod]")`);
   },
 };

@@ -104,7 +104,7 @@ function Question({
         ))}
       </ol>
       <details className="mt-2 print:details-content:[content-visibility:visible]">
-        <summary className="cursor-pointer py-1 text-(--mut) print:hidden">{words.answer}</summary>
+        <summary className="cursor-pointer py-1 text-(--mut) print:hidden">{words.reveal}</summary>
         <p className="font-semibold text-(--ready-text)">
           ✓ {letterOf(question.right)}. {question.answers[question.right]}
         </p>

@@ -10,7 +10,7 @@ export const article: ArticleMessages = {
   start: "Diese Abbildung starten",
   needsScript: "Die interaktiven Abbildungen brauchen JavaScript. Stattdessen siehst du ihre Beschreibungen.",
   question: "Was erwartest du?",
-  answer: "Antwort anzeigen",
+  reveal: "Antwort anzeigen",
   lesson: "In einer Lektion üben",
   slide: (number) => `Folie ${number} öffnen`,
   closingTitle: "Probiere es selbst aus",

@@ -9,7 +9,7 @@ export const article = {
   start: "Start this figure",
   needsScript: "The live figures need JavaScript. Their descriptions are shown instead.",
   question: "Make a prediction",
-  answer: "Show the answer",
+  reveal: "Show the answer",
   lesson: "Practice in a lesson",
   slide: (number: number): string => `Open slide ${number}`,
   closingTitle: "Try it yourself",
