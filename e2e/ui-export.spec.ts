@@ -114,10 +114,12 @@ test("exports the steps that a clicker shows, of a moment with a question and of
     const file = JSON.parse(await deck.save()) as { moments: { question?: object; view: object }[] };
     const asking = file.moments.find(({ question }) => question);
     const still = { plays: undefined, question: undefined, text: undefined };
-    const tour = { ...asking, ...still, title: "A tour", view: { tour: { stop: 4 } } };
+    const tour = { ...asking, ...still, title: "A tour", view: { tour: { stop: 6 } } };
     await deck.open(JSON.stringify({ ...file, moments: [asking, tour] }));
     await deck.show(0);
   });
+  await page.locator("[data-deck] > header button").click();
+  await page.evaluate(() => window.kubarium.deck.keep("Not part of the presented deck"));
   await bar.getByRole("button", { name: "Export…" }).click();
   await expect(page.locator("[data-export] output")).toContainText("Selected", { timeout: 120_000 });
   const slides = textsOf(unzipSync(await exported(page, "PowerPoint")));

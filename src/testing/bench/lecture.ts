@@ -23,7 +23,9 @@ async function firstSlideMs(page: Page, url: string): Promise<number> {
 async function measureOpening(browser: Browser, url: string): Promise<Measurement[]> {
   const visit = async (measure: typeof firstSlideMs): Promise<number> => {
     const page = await browser.newPage({ viewport: VIEWPORT });
-    return measure(page, url).finally(() => page.close());
+    const ms = await measure(page, url);
+    await page.close();
+    return ms;
   };
   const clicks: number[] = [];
   const slides: number[] = [];
@@ -49,7 +51,7 @@ async function press({ key, timeout }: { key: string; timeout: number }): Promis
   const isUnchanged = (): boolean => bar()["moment"] === moment && bar()["slideStep"] === slideStep;
   const began = performance.now();
   window.dispatchEvent(new KeyboardEvent("keydown", { key }));
-  while (isUnchanged() || document.querySelector("main .loading, [data-moment] progress")) {
+  while (isUnchanged() || document.querySelector("main .loading, [data-moment] .loading")) {
     if (performance.now() - began > timeout) throw new Error(`${key} did not leave ${moment}.${slideStep}`);
     await new Promise(requestAnimationFrame);
   }

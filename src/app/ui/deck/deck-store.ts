@@ -42,6 +42,12 @@ export const useDeck = create<DeckState>()(() => ({
 /** The deck that the panel lists. */
 export const momentsOf = ({ own, opened }: DeckState): readonly DeckMoment[] => opened?.moments ?? own;
 
+let presented: OpenedDeck | undefined;
+
+/** The deck that was on the stage last. The user's own has no name. */
+export const lastPresentedDeck = (): OpenedDeck | undefined => presented;
+export const deckPresented = (deck: OpenedDeck): void => void (presented = deck);
+
 const KEY = "deck";
 let database: ReturnType<typeof createStore> | undefined;
 const store = (): ReturnType<typeof createStore> => (database ??= createStore("kubarium-deck", "decks"));

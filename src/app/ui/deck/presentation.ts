@@ -21,7 +21,7 @@ import { beginDetour } from "../playback/detour";
 import { pause } from "../playback/controls";
 import { returnToPresent } from "../playback/time-navigation";
 import { addTrack, emptyTrack, keptPresses, type Track } from "../playback/tracks";
-import { loadDeck, useDeck } from "./deck-store";
+import { deckPresented, loadDeck, useDeck } from "./deck-store";
 import { engineOf } from "./deck-file";
 import type { DeckMoment } from "./edits";
 import { outlineOf } from "./outline";
@@ -126,7 +126,10 @@ const shownIndex = (moments = presented()): number =>
 function followDeck(): void {
   const { own, opened } = useDeck.getState();
   const moments = [own, opened?.moments ?? []].find((deck) => shownIndex(deck) >= 0);
-  if (moments) usePresentation.setState({ moments });
+  if (moments) {
+    usePresentation.setState({ moments });
+    deckPresented(moments === opened?.moments ? opened : { name: "", moments });
+  }
   const { shown } = usePresentation.getState();
   const edited = presented()[shownIndex()];
   if (current && edited && edited.session === shown?.session && edited.time === shown.time && !hasActed()) {

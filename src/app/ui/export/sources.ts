@@ -2,13 +2,14 @@
 import { exportMessages } from "../../i18n/exporting";
 import { userActionText } from "../../i18n/views";
 import type { MarkView } from "../../worker/protocol/protocol";
-import { loadDeck, useDeck } from "../deck/deck-store";
+import { lastPresentedDeck, loadDeck, useDeck } from "../deck/deck-store";
 import { useCluster } from "../store/cluster-store";
 import { sandboxHandler } from "../store/code-consent";
 import { currentRecording, sceneAtBeat } from "../store/displayed-scene";
 import { isPodOpen } from "../store/inside";
 import { captureMoment } from "../store/moment";
 import { getLayer, isLayerOpen } from "../store/navigation";
+import { useUi } from "../store/ui-store";
 import { sendToWorker } from "../store/worker-connection";
 import { storyOf } from "../playback/story";
 import type { CaptureJob, ExportSource, RecordedBeat } from "./types";
@@ -105,9 +106,11 @@ async function planTour(): Promise<CapturePlan> {
 }
 
 async function planDeck(): Promise<CapturePlan> {
-  const moments = await loadDeck();
+  const listed = { moments: await loadDeck(), name: useDeck.getState().opened?.name ?? "" };
+  // Keeping a moment during a talk lists the user's own deck, while the other one stays on the stage.
+  const isPresenting = useUi.getState().present && isLayerOpen("moment") && !isLayerOpen("deck");
+  const { name, moments } = (isPresenting && lastPresentedDeck()) || listed;
   if (moments.length === 0) throw new Error(exportMessages().noDeck);
-  const name = useDeck.getState().opened?.name.replace(/\.json$/i, "");
   // Consent for the displayed session does not cover a deck from a file.
   const jobs = moments.map((moment, index): CaptureJob => ({
     moment,
@@ -116,7 +119,7 @@ async function planDeck(): Promise<CapturePlan> {
     next: moments[index + 1],
     requestConsent: () => Promise.resolve("none"),
   }));
-  return { title: name || exportMessages().sources.deck, jobs };
+  return { title: name.replace(/\.json$/i, "") || exportMessages().sources.deck, jobs };
 }
 
 export const planCapture = (source: ExportSource): Promise<CapturePlan> =>

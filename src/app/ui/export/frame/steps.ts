@@ -91,7 +91,7 @@ async function* momentSteps({ moment, position = NO_POSITION }: CaptureJob): Asy
     yield steps.length;
   }
   const track = viewTrack();
-  if (moment.plays || !track?.steps.length) return;
+  if (moment.plays || moment.question || !track?.steps.length) return;
   // A finished round is not narrated again.
   if (track.index < 0 && !track.onEnd(1)) return;
   slideShown({ ...slideOf(moment, steps, 0, position), caption: null, question: null });
