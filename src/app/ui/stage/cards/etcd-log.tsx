@@ -20,7 +20,7 @@ export function EtcdLog({ host, member, learner, withName }: EtcdLogProps): Reac
       )
     : member?.log.slice(-ENTRIES.member).map(({ committed }) => (committed ? undefined : "loose"));
   const caption = useHighlight()?.captions.at(-1);
-  const newest = withName && !learner && member && (highlightedWrite(host, caption) ?? member.newest);
+  const newest = withName && !learner && member && highlightedWrite(host, caption);
   // The entries flow from right to left, so that the oldest are clipped first. The button's description has `newest`.
   return (
     <span className="log" data-idle={!learner && !highlightedWrite(host, caption)} title="" aria-hidden>
