@@ -66,6 +66,8 @@ const ALLOWED_NAMES: readonly (readonly [names: string, ...prefixes: string[]])[
   ["answeredNews", "app/i18n/*/classroom.ts"],
   ["no-answers right-answers same-answer", "app/i18n/*/lessons.ts"],
   [".lesson-answered .lesson-answers", "app/ui/theme/"],
+  [".slide-answers", "app/ui/stage/slide/"],
+  ["asked answered answers", "app/ui/deck/voting.ts"],
   // The answer section of a DNS response.
   ["answer", "machine/userland/tools/dns-tools.ts", "app/i18n/*/inside/request.ts"],
   // Copying to the clipboard.
