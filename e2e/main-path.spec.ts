@@ -114,10 +114,11 @@ const STEPS: Record<string, Step> = {
     await user.click("[data-figure-state=ready] [data-figure-button]");
     await user.see(".figure-caption", "ReplicaSet");
   },
-  async "starts a figure of the article"(user) {
+  async "preloads a figure of the article"(user, driver) {
     await user.open(`${server.url}/article.html`);
-    await user.see("[data-figure-address]");
+    await driver.evaluate("scrollTo(0, 300)");
     await user.until(`!!frames[0]?.document.querySelector("[data-figure-state=ready]")`);
+    await user.see("iframe");
     await user.until(`!!frames[0].document.querySelector("[data-pod]")`);
   },
 };

@@ -24,7 +24,10 @@ function start(slot: HTMLElement): void {
   frame.src = `${slot.dataset["figureAddress"]}&theme=${document.documentElement.dataset["theme"]}`;
   frame.title = slot.querySelector("p")?.textContent ?? "";
   frame.className = "absolute inset-0 size-full rounded-2xl print:hidden";
-  frame.addEventListener("load", () => frame.contentWindow?.postMessage({ kubarium: "preload" }, "/"));
+  frame.addEventListener("load", () => {
+    // Must not be a tail call: WebKit takes the message's source from the caller's stack frame.
+    frame.contentWindow?.postMessage({ kubarium: "preload" }, "/");
+  });
   running.set(slot, { frame, since: performance.now() });
   slot.append(frame);
   if (hadFocus) frame.focus({ preventScroll: true });
