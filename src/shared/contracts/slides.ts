@@ -1,4 +1,4 @@
-/** What a slide shows besides its title and its picture. All text is plain. */
+/** A slide's sentences and question. All text is plain. */
 
 export interface SlideText {
   readonly sentence: string;

@@ -11,6 +11,8 @@ const MAX_PROSE = 132;
 const UNWRAPPED = /^(?:\||!\[| {4}|\$ )/;
 const MAX_LINES = 500;
 const MAX_TEST_LINES = 800;
+/** The lecture is one document in each language, like its article. */
+const LECTURE_TEXT = /^src\/app\/lessons\/lecture\/\w\w\.md$/;
 /** The fuzzer is exempt: it drives the simulation from outside. */
 const IN_SIMULATION =
   /^src\/(?:shared|machine|kubernetes|tools|cluster|world|scene|testing\/harness(?!\/fuzz))\//;
@@ -48,7 +50,8 @@ function inspectText(file: string, source: string): string[] {
   const found: string[] = [];
   const lines = source.split("\n");
   const most = file.includes(".test.") || file.includes(".spec.") ? MAX_TEST_LINES : MAX_LINES;
-  if (lines.length > most) found.push(`${file}: ${lines.length} lines, at most ${most}`);
+  if (lines.length > most && !LECTURE_TEXT.test(file))
+    found.push(`${file}: ${lines.length} lines, at most ${most}`);
   for (const [i, line] of lines.entries()) {
     const at = `${file}:${i + 1}`;
     const columns = !file.endsWith(".md") ? MAX_COLUMNS : UNWRAPPED.test(line) ? Infinity : MAX_PROSE;

@@ -14,7 +14,7 @@ export interface LectureStep {
   readonly inside: { readonly component: Component; readonly station: number } | undefined;
   /** A stop of the traced request. */
   readonly stop: number | undefined;
-  /** What the step's words say about the cluster. */
+  /** The conditions that the step's caption states. */
   readonly claims: readonly Condition[];
 }
 
