@@ -1,5 +1,5 @@
 /** The diagram below the masters' chips, at a known size. */
-import { useMemo, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import type { LoopsView, ReconcilerView } from "../../../../scene/loops/types";
 import type { DiagramParts } from "../../../../shared/contracts/views";
 import { afterFirst } from "../../../../shared/text/path";
@@ -53,21 +53,16 @@ export function Board(props: BoardProps): ReactNode {
     hasPart(props, componentOf(loop)),
   );
   const records = view.records.filter(({ count }) => count !== 0);
-  const [recordCount, hasOtherWorkers] = [records.length, otherWorkers > 0];
-  const layout = useMemo(
-    () =>
-      layOutLoops({
-        frame,
-        minFont,
-        variant,
-        parts,
-        loops: view.loops,
-        workers,
-        hasOtherWorkers,
-        recordCount,
-      }),
-    [frame, minFont, variant, parts, view.loops, workers, hasOtherWorkers, recordCount],
-  );
+  const layout = layOutLoops({
+    frame,
+    minFont,
+    variant,
+    parts,
+    loops: view.loops,
+    workers,
+    hasOtherWorkers: otherWorkers > 0,
+    recordCount: records.length,
+  });
   const { font, boxes } = layout;
   // A controller without a row acts as its manager.
   const drawn = loops.filter((loop) => boxes.has(loop.id) || !isInManager(loop));

@@ -188,7 +188,7 @@ export function ManagerCard({ layout, isActing, view }: PartProps & { readonly v
           className="truncate font-semibold"
           data-entity={mark}
           data-process={process}
-          aria-description={newPart && words.newPart}
+          title={newPart && words.newPart}
         >
           {isOnSlide ? words.titles.manager : name}
         </button>

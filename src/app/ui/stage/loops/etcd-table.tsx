@@ -108,8 +108,7 @@ export function EtcdTable({ view, layout, rows, step, delay }: EtcdProps): React
   return (
     <section
       className="contents"
-      aria-label="etcd"
-      aria-description={newPart && words.newPart}
+      aria-label={newPart ? `etcd. ${words.newPart}` : "etcd"}
       data-columns={mode}
       style={styleVars({ "--key": `${key}em`, "--spec": `${spec}em` })}
     >

@@ -92,9 +92,9 @@ function writtenRecords(caption: Highlighted, { records, time }: LoopsView): str
 const CONTAINER_STARTS: ReadonlySet<Highlighted["key"]> = new Set(["pods-found", "pods-restarted"] as const);
 
 export function isRuntimeActing(caption: Highlighted, host: string): boolean {
-  const processes = actorPathsOf(caption).flat();
-  const startsContainer = CONTAINER_STARTS.has(caption.key) && processes.includes(`${host}/kubelet`);
-  return startsContainer || processes.includes(`${host}/containerd`);
+  const processes = new Set(actorPathsOf(caption).flat());
+  const startsContainer = CONTAINER_STARTS.has(caption.key) && processes.has(`${host}/kubelet`);
+  return startsContainer || processes.has(`${host}/containerd`);
 }
 
 export function stepOf(caption: Highlighted, view: LoopsView): Step {
