@@ -29,8 +29,8 @@ async function encodeZip(slides: readonly Slide[]): Promise<Blob> {
   );
 }
 
-const displayTime = ({ caption, answers = [] }: Slide): number =>
-  Math.max(MIN_FRAME_MS, readingTime({ ...caption, more: [caption.more, ...answers].join(" ") }));
+const displayTime = ({ caption, choices = [] }: Slide): number =>
+  Math.max(MIN_FRAME_MS, readingTime({ ...caption, more: [caption.more, ...choices].join(" ") }));
 
 function encodeGif(slides: readonly Slide[], signal: AbortSignal | undefined): Promise<Blob> {
   const frames = slides.map((slide, at): GifFrame => ({

@@ -73,7 +73,7 @@ export interface Slide {
   /** The title of a deck's moment. */
   readonly title?: string | undefined;
   /** The answers of a question that the slide asks. */
-  readonly answers?: readonly string[] | undefined;
+  readonly choices?: readonly string[] | undefined;
   readonly notes: string;
 }
 

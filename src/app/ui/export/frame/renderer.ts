@@ -35,7 +35,7 @@ export const render: Renderer = async (job, onSlide) => {
       layout: readLayout(),
       caption: readCaption(),
       title: job.position && job.moment.title,
-      answers: question?.state === "asked" ? question.answers : undefined,
+      choices: question?.state === "asked" ? question.answers : undefined,
       notes: job.moment.notes,
     };
     // The page is copied at once, so its picture can be drawn while the next step opens and settles.
