@@ -7,7 +7,7 @@ export const exporting = {
   format: "Format",
   formats: { pptx: "PowerPoint", png: "Pictures (PNG)", gif: "Animation (GIF)" },
   formatHints: {
-    pptx: "One 16:9 slide for each step. Titles and captions are editable, and a deck's notes become speaker notes.",
+    pptx: "One 16:9 slide for each step, with editable text. A deck's notes become speaker notes.",
     png: "A zip file with one numbered picture for each step, 1920×1080.",
     gif: "The steps in a loop, each shown long enough to read, 1280×720.",
   },
