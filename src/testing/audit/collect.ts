@@ -21,7 +21,7 @@ const LOOP_WIDTH = 100;
 const etcdLabelsOf = ({ hosts }: Scene, beat: CaptionView | undefined): Picture["etcdLabels"] =>
   Object.values(hosts)
     .filter(({ id }) => beat?.path?.at(-1)?.startsWith(`${id}/`))
-    .flatMap(({ id, etcd }) => (etcd && (highlightedWrite(id, beat) ?? etcd.newest)) ?? []);
+    .flatMap(({ id, etcd }) => (etcd && highlightedWrite(id, beat)) ?? []);
 
 export interface PictureSource {
   readonly moment: Picture["moment"];

@@ -45,7 +45,7 @@ export const legend: LegendMessages = {
     version:
       "Die Version von kubelet oder API-Server, solange es verschiedene gibt. Die neueste ist gefüllt.",
     log:
-      "Die letzten Einträge im Log von etcd und das zuletzt geschriebene Objekt. " +
+      "Die letzten Einträge im Log von etcd. Beim Schreiben nennt der neue Eintrag sein Objekt. " +
       "Gestrichelte Einträge hat das Quorum noch nicht bestätigt.",
     lease:
       "Die Lease des Nodes, die sein kubelet erneuert. Gold: Sie ist überfällig, oder Pods werden bald geräumt.",

@@ -76,7 +76,6 @@ export const stage: Pick<
     off: "aus",
     reportedReady: "laut API Ready",
     maybeReady: "Ready?",
-    newestWrite: (object) => `Zuletzt geschrieben: ${object}`,
     noPower: "kein Strom",
     lease: (seconds) => (seconds > 0 ? `Lease noch ${seconds} s` : "Lease abgelaufen"),
     eviction: (seconds) => (seconds > 0 ? `Räumung in ${seconds} s` : "Räumung jetzt"),

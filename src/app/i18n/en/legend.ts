@@ -43,7 +43,7 @@ export const legend = {
       "A new etcd member. It copies the log, and does not count toward the quorum until it is promoted.",
     version: "The version of a kubelet or API server, shown while versions differ. The newest is filled.",
     log:
-      "The last entries in etcd's log, and the object that was written last. " +
+      "The last entries in etcd's log. During a write, the new entry names its object. " +
       "Dashed entries are not committed yet.",
     lease: "The node's lease, which its kubelet renews. Gold: renewal is overdue, or pods will be evicted.",
     rules:

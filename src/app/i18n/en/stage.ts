@@ -66,7 +66,6 @@ export const stage = {
     off: "off",
     reportedReady: "reported Ready",
     maybeReady: "Ready?",
-    newestWrite: (object: string) => `Newest write: ${object}`,
     noPower: "no power",
     lease: (seconds: number) => (seconds > 0 ? `lease ${seconds} s left` : "lease expired"),
     eviction: (seconds: number) => (seconds > 0 ? `evicted in ${seconds} s` : "evicted now"),

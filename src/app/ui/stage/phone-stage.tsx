@@ -81,11 +81,7 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
     return <ProcessBox process={process} rect={undefined} form="small" />;
   const leads = !dead && etcd?.role === "leader";
   return (
-    <button
-      ref={keepFocus}
-      type="button"
-      {...processAttributes(process, dead, process.id === selected, etcd?.newest)}
-    >
+    <button ref={keepFocus} type="button" {...processAttributes(process, dead, process.id === selected)}>
       <span className={clsx("named", leads && "lead")}>
         {leads ? <Crown /> : <ComponentIcon name="etcd" />}
         {dead && process.frozen

@@ -19,11 +19,11 @@ export function EtcdLog({ host, member, learner, withName }: EtcdLogProps): Reac
         100 * at < learner.percent * ENTRIES.learner ? undefined : "missing",
       )
     : member?.log.slice(-ENTRIES.member).map(({ committed }) => (committed ? undefined : "loose"));
-  const caption = useHighlight()?.captions.at(-1);
-  const newest = withName && !learner && member && highlightedWrite(host, caption);
-  // The entries flow from right to left, so that the oldest are clipped first. The button's description has `newest`.
+  const write = highlightedWrite(host, useHighlight()?.captions.at(-1));
+  const newest = withName && !learner && member && write;
+  // The entries flow from right to left, so that the oldest are clipped first.
   return (
-    <span className="log" data-idle={!learner && !highlightedWrite(host, caption)} title="" aria-hidden>
+    <span className="log" data-idle={!learner && !write} title="" aria-hidden>
       {newest && <span className="newest">{`${newest.kind} ${newest.name}`}</span>}
       {entries?.toReversed().map((state, at) => (
         <i key={at} className={state} />

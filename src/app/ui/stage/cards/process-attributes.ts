@@ -1,6 +1,6 @@
 /** Display name and DOM attributes of a process, shared by all stages. */
 import { clsx } from "clsx";
-import type { EtcdView, ProcessView } from "../../../worker/protocol/protocol";
+import type { ProcessView } from "../../../worker/protocol/protocol";
 import { text } from "../../../i18n/text";
 import { detailText } from "../../../i18n/views";
 import { entityMark } from "../selection/entity";
@@ -40,7 +40,6 @@ export function processAttributes(
   process: ProcessView,
   dead: boolean,
   selected: boolean,
-  newest?: EtcdView["newest"],
 ): Record<string, string> {
   const state = processStateText(process, dead);
   return {
@@ -55,7 +54,6 @@ export function processAttributes(
     "data-actual": process.frozen ? "frozen" : process.alive ? "on" : "off",
     "data-role": process.role,
     "aria-label": [process.id, state].filter(Boolean).join(", "),
-    ...(newest && !dead && { "aria-description": text.stage.newestWrite(`${newest.kind} ${newest.name}`) }),
     title: [process.name, state].filter(Boolean).join(" · "),
   };
 }

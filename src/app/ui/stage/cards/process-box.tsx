@@ -86,7 +86,7 @@ export const ProcessBox = memo(function ProcessBox({
       type="button"
       style={rect && !isSlot ? styleOf(rect) : undefined}
       data-fit={form === "signs" ? undefined : fitOf(process.name, rect?.w)}
-      {...processAttributes(process, dead, selected, etcd?.newest)}
+      {...processAttributes(process, dead, selected)}
       {...(isSummary && summaryAttributes(process, dead))}
     >
       <span className={transition && !rect ? "named flex-wrap" : "named"}>
