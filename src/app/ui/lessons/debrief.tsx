@@ -6,7 +6,6 @@ import { formatCaption } from "../../i18n/captions";
 import { clockText } from "../../i18n/text";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { lookAtCaption, lookAtTime } from "../playback/time-navigation";
-import { sendToWorker as ask } from "../store/worker-connection";
 import { EvidenceBlocks } from "./evidence/evidence-blocks";
 import { FollowUpQuestion } from "./follow-up";
 import { ContinueButtons } from "./lesson-step";
@@ -14,10 +13,11 @@ import { currentStepActions, currentConditionContext } from "./player";
 import type { PlayerState } from "./player-state";
 import { faultTime, isUserAction } from "./debrief-story";
 import { LessonText } from "./lesson-text";
-import { linesOf, type TypedLine } from "./typed-lines";
+import { linesOf } from "./typed-lines";
 import { useGapFrom } from "./use-incident-view";
 import { lessonMessages } from "./messages";
-import type { CaptionView, HistoryEntry, MarkView } from "../../worker/protocol/protocol";
+import type { CaptionView, MarkView } from "../../worker/protocol/protocol";
+import { knownHistory } from "../store/session-history";
 
 /** Deduplicates by sentence, because a persistent fault repeats its captions. */
 function mainCaptions(story: readonly CaptionView[], from: number): readonly CaptionView[] {
@@ -29,6 +29,11 @@ function mainCaptions(story: readonly CaptionView[], from: number): readonly Cap
   return [...bySentence.values()].filter((caption) => !isUserAction(caption));
 }
 
+function setupMarks(): readonly MarkView[] {
+  const changes = useCluster.getState().clock.marks.filter(({ isRead }) => !isRead);
+  return changes.slice(0, changes.length - currentStepActions().length);
+}
+
 interface Row {
   readonly at: number;
   readonly content: string | CaptionView;
@@ -37,26 +42,19 @@ interface Row {
 function Timeline({ from }: { readonly from: number }): ReactNode {
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
   // Snapshot taken when the incident ends.
-  const [{ sentences, marks, actions, calledAt }] = useState(() => ({
-    sentences: mainCaptions(useCluster.getState().story, from),
-    marks: useCluster.getState().clock.marks.filter(({ isRead }) => !isRead),
-    actions: currentStepActions(),
-    calledAt: currentConditionContext()?.begin.time ?? from,
-  }));
+  const [{ sentences, setupLines, ownLines, calledAt }] = useState(() => {
+    const context = currentConditionContext();
+    return {
+      sentences: mainCaptions(useCluster.getState().story, from),
+      setupLines: linesOf(setupMarks(), knownHistory()),
+      ownLines: linesOf(currentStepActions(), knownHistory(), context?.entries),
+      calledAt: context?.begin.time ?? from,
+    };
+  });
   const { call, setup, action, story } = lessonMessages().incident;
-  const [entries, setEntries] = useState<readonly HistoryEntry[]>([]);
-  useEffect(() => {
-    ask({ t: "history" }).then(
-      ({ history }) => setEntries(history.entries),
-      () => undefined,
-    );
-  }, []);
-  const linesIn = (some: readonly MarkView[]): readonly TypedLine[] =>
-    some.flatMap((mark) => linesOf(mark, entries));
-  const setupLines = linesIn(marks.slice(0, marks.length - actions.length));
   const rows: readonly Row[] = [
     { at: calledAt, content: call },
-    ...linesIn(actions).map(({ at, text }) => ({ at, content: `${action} ${text}` })),
+    ...ownLines.map(({ at, text }) => ({ at, content: `${action} ${text}` })),
     ...sentences.map((content) => ({ at: content.at, content })),
   ].toSorted((a, b) => a.at - b.at);
   return (
@@ -91,11 +89,7 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
 }
 
 export function Debrief({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
-  const [from] = useState(() => {
-    const { clock, story: captions } = useCluster.getState();
-    const changes = clock.marks.filter(({ isRead }) => !isRead);
-    return faultTime(changes.slice(0, changes.length - currentStepActions().length), captions);
-  });
+  const [from] = useState(() => faultTime(setupMarks(), useCluster.getState().story));
   useGapFrom(from);
   const cause = useRef<HTMLDivElement>(null);
   useEffect(() => scrollColumnToTop(cause.current), []);
