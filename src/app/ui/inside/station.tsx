@@ -33,10 +33,10 @@ export function useStation(id: string): ShownStation {
   return { ...station, state, isCurrent, isReached: state !== "ahead", marks };
 }
 
-/** A plain-language title above the upstream term. */
+/** A plain-language title above the upstream term, which is omitted if it repeats the title. */
 export const Heading = ({ title, term }: Pick<Station, "title" | "term">): ReactNode => (
   <h3 className="heading">
-    {title} <small>{term}</small>
+    {title} {term.toLowerCase() !== title.toLowerCase() && <small>{term}</small>}
   </h3>
 );
 

@@ -112,7 +112,8 @@ function deletionLanes({ deletion, goneAt, time }: PodDetail): readonly Lane[] {
     from: deletion.requestedAt,
     to: end > time ? undefined : end,
     text: timeline.grace,
-    tone: "warning",
+    // It spans the preStop hook and SIGTERM, so it has the color of neither.
+    tone: "idle",
   };
   const left: Label | undefined =
     end > time ? { text: timeline.left(timeLeft(end, time)), tone: "warning" } : undefined;
