@@ -13,9 +13,9 @@ test("an incident hides its cause, is resolved in the terminal, and has a debrie
   await expect(page.locator("[data-pod]")).toHaveCount(0);
   expect(await page.locator("body").ariaSnapshot()).not.toMatch(/budget|pdb/i);
   expect(await faults(page, ".lesson")).toEqual([]);
-  await press("Show the stage");
+  await press("Show the cluster");
   await expect(page.locator('[data-pod^="default/web-"]').first()).toBeVisible();
-  await press("Hide the stage");
+  await press("Hide the cluster");
 
   await page.locator(".xterm").click();
   await page.keyboard.type("ssh worker-2\n");

@@ -46,7 +46,7 @@ test("a lesson, including Show me, works by keyboard", async ({ page }) => {
   await panel(page).getByRole("radio").first().focus();
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
-  const show = panel(page).getByRole("button", { name: "Vormachen" });
+  const show = panel(page).getByRole("button", { name: "Vorführen" });
   await expect(show).toBeVisible();
   await hurry(page);
   await show.press("Enter");

@@ -37,7 +37,7 @@ export const teacherConsole: TeacherConsoleMessages = {
   undo: "Rückgängig",
   dark: "Dunkel",
   nextStep: "Nächster Schritt",
-  showMe: "Vormachen",
+  showMe: "Vorführen",
   picture: "Was die Bühne zeigt",
   coming: "Das Bild der Bühne kommt in ein paar Sekunden. Die Steuerung geht schon.",
   seeking: "Sucht die Bühne…",

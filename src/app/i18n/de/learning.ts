@@ -10,13 +10,13 @@ export const learning: LearningMessages = {
     finished: "Abgeschlossen",
     solved: "Schritte gelöst",
     right: "Erste Vermutung richtig",
-    shown: "Vormachen genutzt",
+    shown: "Vorführen genutzt",
   },
   progress: {
     title: "Mein Fortschritt",
     empty: "Noch leer. Deine Lektionen und Vermutungen erscheinen, sobald du eine Lektion beginnst.",
     totals: (right, guesses, shown) =>
-      `Erste Vermutung richtig: ${right} von ${guesses} · Vormachen ${shown}-mal genutzt`,
+      `Erste Vermutung richtig: ${right} von ${guesses} · Vorführen ${shown}-mal genutzt`,
     started: (date) => `begonnen am ${date}`,
     startedWithoutDate: "begonnen",
     unfinished: "Die Lektion ist erledigt, wenn alle ihre Schritte gelöst sind.",
@@ -56,7 +56,7 @@ export const learning: LearningMessages = {
     unfinished: "Du kannst dein Ergebnis auch speichern, bevor alle Lektionen erledigt sind.",
     contents:
       "Die Datei enthält deinen Namen und für diese Lektionen das Datum, deine ersten Vermutungen und wie oft du " +
-      "Vormachen genutzt hast. Ergebnisse sind Selbstauskünfte und lassen sich fälschen. Nichts verlässt dieses " +
+      "Vorführen genutzt hast. Ergebnisse sind Selbstauskünfte und lassen sich fälschen. Nichts verlässt dieses " +
       "Gerät von selbst.",
   },
   homework: {

@@ -24,13 +24,14 @@ export const lessons = {
     notSet: (fields: string) => `not set: ${fields}`,
     noOutput: "(no output)",
     outlined: (targets: string) => `Outlined on the page: ${targets}`,
+    onMachine: (component: string, machine: string) => `${component} on ${machine}`,
+    unnamedButton: "the button that the task names",
     targets: {
       masters: () => "the masters",
       workers: () => "the workers",
       users: () => "the users",
       terminal: () => "the terminal",
       machine: (name: string) => name,
-      component: (name: string) => name,
       pod: (name: string) => `the pod ${name}`,
       pods: (name: string) => `the pods of ${name}`,
       service: (name: string) => `the Service ${name}`,
@@ -105,8 +106,8 @@ export const lessons = {
   incident: {
     clock: "Time since the alert",
     overWhen: (seconds: number) => `Resolved when these goals hold${seconds > 0 ? ` for ${seconds} s` : ""}`,
-    showStage: "Show the stage",
-    hideStage: "Hide the stage",
+    showStage: "Show the cluster",
+    hideStage: "Hide the cluster",
     hint: (at: number, all: number) => `Hint ${at} of ${all}`,
     giveUp: "Show the solution",
     tools:

@@ -59,10 +59,10 @@ export function FollowUpCue({ step }: { readonly step: Step | undefined }): Reac
       ref={showWhileCovered}
       hidden
       aria-hidden
-      className="absolute right-0 bottom-full cursor-pointer rounded-full border bg-card2 px-2.5 text-[0.87em]"
+      className="flex-1 cursor-pointer self-center text-right text-[0.87em] leading-tight text-mut underline"
       onClick={({ currentTarget }) => currentTarget.closest(".lesson-why")?.scrollIntoView({ block: "end" })}
     >
-      {lessonMessages().followUp.title} ↓
+      {lessonMessages().followUp.title}&nbsp;↓
     </span>
   );
 }

@@ -13,6 +13,7 @@ import { Legend } from "./legend";
 import { SequenceRow, type RowState } from "./row";
 import { useViewport, type Viewport } from "./use-viewport";
 import { timeText } from "./labels";
+import { useBoard } from "../store/board";
 
 /** Extra height rendered above and below the viewport, in em. */
 const OVERSCAN = 12;
@@ -122,7 +123,11 @@ function useScrolling(
   );
   const plays = useCluster(({ clock }) => clock.playing);
   const seesEnd = top + height > layout.height - 1;
-  useScrollToRow(ref, layout, viewport, current ?? reached);
+  // A lesson can outline only the rows that are rendered.
+  const lastPointed = useBoard(({ pointed }) =>
+    rows.findLastIndex(({ about }) => about.some((id) => pointed.includes(id))),
+  );
+  useScrollToRow(ref, layout, viewport, current ?? reached ?? (lastPointed < 0 ? undefined : lastPointed));
   useFollow(ref, rows.length, plays && seesEnd && current === undefined && view.depth !== "messages");
   useRovingFocus(ref, current);
   return { ...viewport, layout, reached };

@@ -49,6 +49,7 @@ export const SequenceRow = memo(function SequenceRow(props: RowProps): ReactNode
         data-arrow={from && row.kind}
         data-way={from && way}
         data-lost={row.isLost || undefined}
+        data-about={row.about.join(" ")}
         data-about-selected={isSelected || undefined}
         data-step={state}
         aria-current={state === "current" ? "step" : undefined}

@@ -58,7 +58,7 @@ const pods = (views: readonly PodView[]): Location =>
     ),
   );
 
-/** A small card draws no components, so its machine is the last resort. */
+/** In the sequence diagram, the rows about it. A small card draws no components, so its machine is the last resort. */
 function component({ component: name, host, loop }: InsidePlace, scene: Scene, names: Names): Location {
   const all = Object.values(scene.hosts)
     .filter(({ id }) => host === undefined || id === withNames(host, names))
@@ -77,10 +77,8 @@ function component({ component: name, host, loop }: InsidePlace, scene: Scene, n
       instances.map((one) => one.host),
     ),
   );
-  return {
-    entities,
-    selectors: loop === undefined ? selectors : [withData("controller", [loop]), ...selectors],
-  };
+  const rows = `[data-row]:is(${ids.map((id) => `[data-about~=${JSON.stringify(id)}]`).join(",")})`;
+  return { entities, selectors: [loop === undefined ? rows : withData("controller", [loop]), ...selectors] };
 }
 
 export function locate(target: Target, scene: Scene, names: Names): Location {
@@ -108,7 +106,10 @@ export function locate(target: Target, scene: Scene, names: Names): Location {
     }
     case "workload": {
       const ids = idsOf(workloads);
-      return locationOf("workload", ids, `${withData("workload", ids)},${withData("traffic-node", ids)}`);
+      const hook = `${withData("workload", ids)},${withData("traffic-node", ids)}`;
+      const { entities, selectors } = locationOf("workload", ids, hook);
+      // Loops names a workload in several places, but only its record in etcd has the numbers.
+      return { entities, selectors: [`[data-record]:is(${selectors.join(",")})`, ...selectors] };
     }
     case "scale-up":
     case "scale-down": {

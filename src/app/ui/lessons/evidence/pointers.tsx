@@ -2,14 +2,14 @@
 import { useEffect, useState, type ReactNode } from "react";
 import { createPortal } from "react-dom";
 import type { Target } from "../../../lessons/format/target";
-import { withNames, type Names } from "../../../lessons/judge/check-evaluator";
-import { allActions, contextOf } from "../../actions/registry";
+import type { Names } from "../../../lessons/judge/check-evaluator";
 import { useCluster } from "../../store/cluster-store";
 import { lessonMessages } from "../messages";
 import { currentStepActions } from "../player";
 import { currentStepOf, type PlayerState } from "../player-state";
 import { PointerTracker, type Outline, type PointerPurpose } from "./pointer-tracker";
 import "./pointers.css";
+import { targetLabels } from "./target-labels";
 
 /** Elements move without any event, such as when the camera pans. While they do, they are measured in every frame. */
 const POLL_MS = 200;
@@ -69,12 +69,6 @@ function Outlines(props: OutlinesProps): ReactNode {
   );
 }
 
-function labelOf(target: Target, names: Names): string {
-  const name = withNames("name" in target ? target.name : target.text, names);
-  const action = target.kind === "action" ? allActions().find(({ id }) => id === name) : undefined;
-  return lessonMessages().evidence.targets[target.kind](action?.label(contextOf(null)) || name);
-}
-
 const NO_TARGETS: readonly Target[] = [];
 
 /** A pointer shows with the task, since it could give away the answer to the question. */
@@ -94,7 +88,7 @@ function usePointing(state: PlayerState): Omit<OutlinesProps, "names"> {
 export function Pointers({ state }: { readonly state: PlayerState }): ReactNode {
   const { targets, purpose } = usePointing(state);
   const { names } = state;
-  const labels = targets.map((target) => labelOf(target, names)).join(", ");
+  const labels = targetLabels(targets, names);
   return (
     <>
       <p className="sr-only" aria-live="polite" data-outlined>

@@ -95,6 +95,7 @@ async function showKnobResults({ knob, workload }: NonNullable<Step["ask"]>): Pr
 }
 
 function showScenarios({ ask }: Step): void {
+  closeDemoTerminal();
   if (isLayerOpen("what-if")) return;
   if (ask) attempt("", showKnobResults(ask));
   else showFaultPollResults();
