@@ -19,7 +19,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 
 for (const [lang, healthy] of Object.entries({ en: "Healthy", de: "Gesund" })) {
   test(
-    `the first screen has at most 23 controls, with words, and the bars fit every screen: ${lang}`,
+    `the first screen has at most 24 controls, with words, and the bars fit every screen: ${lang}`,
     soakUnless(lang === "de"),
     async ({ page }) => {
       await page.goto(`/?lang=${lang}`);
@@ -27,7 +27,7 @@ for (const [lang, healthy] of Object.entries({ en: "Healthy", de: "Gesund" })) {
       await expect(page.locator(".welcome button:visible")).toHaveCount(3);
       await expect(page.locator(".health-fact")).toHaveText([healthy]);
       const controls = page.locator(CONTROLS);
-      expect(await controls.count()).toBeLessThanOrEqual(23);
+      expect(await controls.count()).toBeLessThanOrEqual(24);
       await expect(page.locator('[data-milestone][tabindex="-1"]')).toHaveCount(5);
       const wordless = controls.and(page.locator("[data-play], .scaler button, [role=slider]"));
       await expect(wordless).toHaveCount(4);
@@ -36,7 +36,7 @@ for (const [lang, healthy] of Object.entries({ en: "Healthy", de: "Gesund" })) {
 
       await page.locator(".invitation").first().click();
       await page.locator(".transport .undo").waitFor();
-      for (const width of [1024, 820, 640, 390, 360]) {
+      for (const width of [1024, 870, 820, 640, 390, 360]) {
         await page.setViewportSize({ width, height: 900 });
         for (const bar of await page.locator(".top-bar, .transport").all())
           await expect.poll(() => bar.evaluate((element) => element.scrollWidth)).toBe(width);
@@ -80,6 +80,17 @@ test("menus show system pods, open a course, and return the keyboard's focus", a
   await expect(page.locator(".lesson").getByRole("combobox")).toHaveValue("45 minutes");
 });
 
+test("the submenu of failures fits a phone, and acts on the running cluster", async ({ page }) => {
+  await open(page);
+  await page.setViewportSize({ width: 360, height: 800 });
+  await page.locator("[data-menu=cluster]").click();
+  await page.locator("[data-menu=failures]").press("ArrowRight");
+  const item = page.getByRole("menuitem", { name: "Power off a worker" });
+  await expect(item).toBeInViewport({ ratio: 0.99 });
+  await item.press("Enter");
+  await expect(page.locator(".health")).toContainText(/worker-\d is down/);
+});
+
 test("bars and the selection's buttons grow with the screen", async ({ page }) => {
   await open(page);
   await page.locator("section[data-host=worker-1] .name").click();
@@ -110,6 +121,7 @@ test("while presenting, one button reaches the menus by mouse and by keyboard", 
   await menu.click();
   await expect(page.getByRole("menuitem")).toContainText([
     "Learn",
+    "Teach",
     "Cluster",
     "What if",
     "View",

@@ -81,7 +81,7 @@ test("a preset situation shows its failure and the responsible component, and op
 }) => {
   await page.goto("/");
   await page.evaluate(() => window.kubarium.ready);
-  await chooseFromMenu(page, "cluster", "A Service that selects no pods");
+  await chooseFromMenu(page, "failures", "A Service that selects no pods");
   await expect(captionFor(page, "service-empty")).toContainText("The Service web has no ready endpoints");
   await expect(page.locator(".compared")).toContainText(/desired 0 \w+.* actual 3 \w+/);
   await page.locator("[data-process$=kube-controller-manager][data-role=leading]").click();

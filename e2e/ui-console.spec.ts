@@ -8,7 +8,7 @@ test("the console previews upcoming captions and controls the stage", async ({ p
   await stage.goto("/");
   await stage.evaluate(() => window.kubarium.ready);
   const opening = context.waitForEvent("page");
-  await chooseFromMenu(stage, "share", "Teacher's console");
+  await chooseFromMenu(stage, "teach", "Teacher's console");
   const desk = await opening;
   const controls = desk.getByRole("contentinfo", { name: "Stage controls" });
 

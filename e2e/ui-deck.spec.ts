@@ -24,10 +24,10 @@ test("keeps three moments, presents them after a reload, and finds the second un
   await page.goto("/");
   await pause(page);
   const rows = page.locator("[data-deck-moment]");
-  await chooseFromMenu(page, "share", "Keep this moment");
+  await chooseFromMenu(page, "teach", "Keep this moment");
   await expect(page.locator("[data-toast]")).toContainText("Kept as moment 1");
   await scaleUp(page, 4);
-  await chooseFromMenu(page, "share", "Edit the deck");
+  await chooseFromMenu(page, "teach", "Edit the deck");
   await page.getByRole("button", { name: "Keep this moment" }).click();
   await page.getByLabel("Title of moment 2").fill("<b>Four</b> replicas");
   const kept = await hash(page);
@@ -45,7 +45,7 @@ test("keeps three moments, presents them after a reload, and finds the second un
   await page.reload();
   await pause(page);
   const own = await hash(page);
-  await chooseFromMenu(page, "share", "Present the deck");
+  await chooseFromMenu(page, "teach", "Present the deck");
   const bar = page.locator("[data-moment]");
   const lastAction = page.locator(".transport .undo");
   const click = async (key: string, position: string): Promise<void> => {
@@ -80,7 +80,7 @@ test("keeps an action with its steps, and continues them after another action", 
   await scaleUp(page, 4);
   await page.keyboard.press("a");
   await page.getByRole("button", { name: "Keep with its steps" }).click();
-  await chooseFromMenu(page, "share", "Edit the deck");
+  await chooseFromMenu(page, "teach", "Edit the deck");
   await page.locator("[data-plays]").getByRole("button", { name: "Text on the slide" }).click();
   await page.getByLabel("Main sentence").fill("Three pods run.");
   await page.getByRole("button", { name: "Present the deck" }).click();

@@ -52,22 +52,6 @@ test("a caption stays while the definition of one of its terms is open", async (
   await expect(caption).not.toHaveText(told ?? "");
 });
 
-test("Help lists suggested actions and runs them", async ({ page }) => {
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
-  await page.getByRole("button", { name: "Help" }).click();
-  const help = page.getByRole("dialog", { name: "Help" });
-  await expect(help.locator("[data-try]")).toHaveCount(8);
-  for (const one of await help.locator("[data-try]").all())
-    await expect(one.getByRole("button").first()).toBeEnabled();
-  expect(await faults(page, "[data-help]")).toEqual([]);
-  const off = help.getByRole("button", { name: /^Power off worker-/ });
-  const worker = (await off.textContent())?.replace("Power off ", "");
-  await off.click();
-  await expect(help).toBeHidden();
-  await expect(page.locator(`section[data-host=${worker}]`)).toHaveAttribute("data-actual", "off");
-});
-
 test("Help lists all glossary terms, and the command palette finds them", async ({ page }) => {
   await page.goto("/?lang=de");
   // Translations load lazily, and shortcuts work only afterwards.

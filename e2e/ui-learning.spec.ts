@@ -59,7 +59,7 @@ test("a teacher sets two lessons, two students solve them, and the tables count 
 }) => {
   test.slow();
   await page.goto("/");
-  await chooseFromMenu(page, "learn", "Set or check homework…");
+  await chooseFromMenu(page, "teach", "Set or check homework…");
   const dialog = page.getByRole("dialog", { name: "Homework" });
   for (const title of [/^Replicas and self-healing/, /^Container restarts/])
     await dialog.getByLabel(title).check();
@@ -170,7 +170,7 @@ test("a returning learner continues, retries a wrong guess, and prints all progr
   await button(page, "Try again").click();
   await expect(panel.getByLabel("Several")).toBeVisible();
 
-  await chooseFromMenu(page, "learn", "Set or check homework…");
+  await chooseFromMenu(page, "teach", "Set or check homework…");
   await page.locator("[data-assign]").first().waitFor();
   await page.locator("[data-assign]").evaluateAll((boxes) => {
     const steps = Array.from({ length: 8 }, () => ({ guess: { choice: 0, right: false } }));

@@ -20,7 +20,7 @@ test("steps from the first slide to the last, and back through three", async ({ 
   const errors: Error[] = [];
   page.on("pageerror", (error) => errors.push(error));
   await page.goto("/");
-  await chooseFromMenu(page, "learn", "Present the lecture");
+  await chooseFromMenu(page, "teach", "Present the lecture");
   await expect(page.locator("[data-slide-title]")).toHaveText("Workers run your containers");
   const visited = [await positionOf(page)];
   while ((await page.locator("[data-moment][data-end]").count()) === 0) {
@@ -56,7 +56,7 @@ test("continues with the focus on the timeline, changes its language, and can be
   await expect(page.getByRole("dialog")).toHaveCount(0);
   await page.keyboard.press("Escape");
   await expect(page).toHaveURL(/\/$/);
-  await chooseFromMenu(page, "share", "Edit the deck");
+  await chooseFromMenu(page, "teach", "Edit the deck");
   await page.getByRole("button", { name: "Copy to your deck" }).click();
   await expect(page.locator("[data-deck=own] > ol > li")).toHaveCount(20);
 });

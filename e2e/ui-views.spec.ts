@@ -1,13 +1,18 @@
 /** Switching between views, and exporting them. */
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
+import { chooseFromMenu } from "./fixtures/menu";
 import { test } from "./fixtures/tab";
 
-async function exported(page: Page, name: string): Promise<Buffer> {
-  const saved = page.waitForEvent("download");
-  await page.getByRole("button", { name: /^(Share|Export)$/ }).click();
-  await page.getByRole("menuitem", { name }).click();
-  return readFileSync(await (await saved).path());
+async function exported(page: Page, format: string): Promise<Buffer> {
+  await chooseFromMenu(page, "share", "Export…");
+  const dialog = page.getByRole("dialog");
+  await dialog.getByRole("radio", { name: format }).check();
+  const button = dialog.getByRole("button", { name: "Export" });
+  await expect(button).toBeEnabled({ timeout: 90_000 });
+  const [saved] = await Promise.all([page.waitForEvent("download"), button.click()]);
+  await page.keyboard.press("Escape");
+  return readFileSync(await saved.path());
 }
 
 test("the address names the view, and a handout opens the run in it", async ({ page }) => {
@@ -15,8 +20,8 @@ test("the address names the view, and a handout opens the run in it", async ({ p
   await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
   const stage = page.locator("#stage");
   await expect(stage).toContainText("ReplicaSet");
-  expect(String(await exported(page, "Save as Mermaid text"))).toMatch(/^flowchart[^]*ReplicaSet/);
-  expect((await exported(page, "Save as an image")).toString("latin1", 1, 4)).toBe("PNG");
+  expect(String(await exported(page, "Mermaid text"))).toMatch(/^flowchart[^]*ReplicaSet/);
+  expect((await exported(page, "Picture")).toString("latin1", 1, 4)).toBe("PNG");
   await page.keyboard.press("m");
   await expect(stage).toHaveAttribute("data-view", "machines");
   await expect(page).not.toHaveURL(/view=/);
@@ -29,7 +34,7 @@ test("the address names the view, and a handout opens the run in it", async ({ p
 
   const handout = await page.context().newPage();
   await page.bringToFront();
-  await handout.setContent(String(await exported(page, "Save as a handout")));
+  await handout.setContent(String(await exported(page, "Handout")));
   await expect(handout.getByRole("listitem").first()).toContainText("worker-1 lost power.");
   await expect(handout.locator("li", { hasText: "NotReady" }).locator("img").first()).toBeVisible();
   await handout.getByRole("link", { name: "Open this run" }).click();

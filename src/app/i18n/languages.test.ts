@@ -34,7 +34,7 @@ import { simulated } from "./en/simulated";
 import { story } from "./en/story";
 import { text as english } from "./en/text";
 import { traffic } from "./en/traffic";
-import { tries } from "./en/tries";
+import { menus } from "./en/menus";
 import { browser } from "./en/browser";
 import { controllerEditor } from "./en/controller-editor";
 import { twin } from "./en/twin";
@@ -59,7 +59,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     story,
     why,
     simulated,
-    tries,
+    menus,
     legend,
     lessons,
     moves,

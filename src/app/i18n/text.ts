@@ -30,7 +30,7 @@ import type { MoveMessages } from "./en/moves";
 import type { PhraseMessages } from "./en/phrases";
 import type { simulated } from "./en/simulated";
 import type { StoryMessages } from "./en/story";
-import type { tries } from "./en/tries";
+import type { MenuMessages } from "./en/menus";
 import type { EditorMessages } from "./en/controller-editor";
 import type { TwinMessages } from "./en/twin";
 import type { views } from "./en/views";
@@ -53,7 +53,7 @@ export interface Translations {
   readonly story: StoryMessages;
   readonly why: WhyMessages;
   readonly simulated: typeof simulated;
-  readonly tries: typeof tries;
+  readonly menus: MenuMessages;
   readonly legend: LegendMessages;
   readonly lessons: LessonMessages;
   readonly embed: EmbedMessages;

@@ -113,7 +113,7 @@ const ALLOWED_NAMES: readonly (readonly [names: string, ...prefixes: string[]])[
   ["both-copies", "app/i18n/*/controller-tests.ts"],
   ["two-copies", "app/i18n/*/controller-tests.ts", "app/i18n/controller-tests.ts"],
   // Values of `data-*` attributes.
-  ["room", "app/ui/actions/situations.ts", "app/i18n/*/sharing.ts"],
+  ["room", "app/ui/actions/situations.ts", "app/i18n/*/menus.ts"],
   ["copy", "app/i18n/*/inside/controller.ts", "app/i18n/*/inside/proxy.ts"],
   ["late", "app/i18n/*/inside/etcd.ts"],
   ["answer", "app/ui/sequence/mermaid.ts", "app/i18n/*/sequence.ts"],

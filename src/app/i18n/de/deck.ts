@@ -10,7 +10,7 @@ export const deck: DeckMessages = {
     "Eine Präsentation ist eine Folge von Momenten, die du mit einem Presenter durchgehst. Stelle eine Situation " +
     "und eine Ansicht her, und wähle dann „Moment festhalten“.",
   kept: (position) => `Als Moment ${position} deiner Präsentation festgehalten`,
-  keptHint: "Umbenennen und starten kannst du unter Teilen → Präsentation bearbeiten.",
+  keptHint: "Umbenennen und starten kannst du unter Lehren → Präsentation bearbeiten.",
   keepWithSteps: "Mit seinen Schritten festhalten",
   playsHint: "Der Moment beginnt vor seiner Aktion, und jeder Klick zeigt den nächsten Schritt",
   sentences: { title: "Text auf der Folie", sentence: "Erster Satz", more: "Zweite, kleinere Zeile" },
@@ -75,10 +75,6 @@ export const deck: DeckMessages = {
       `Es gibt keinen Moment mit dem Index ${index}. Der erste Index ist 0, die Länge der Präsentation ${count}.`,
   },
   lecture: {
-    present: "Vorlesung präsentieren",
-    hint: "Kubernetes-Architektur in 45 Minuten",
-    article: "Artikel lesen",
-    articleHint: "Kubernetes-Architektur mit interaktiven Abbildungen",
     time: (from, to) => `Minute ${from} bis ${to}.`,
   },
 };

@@ -1,7 +1,6 @@
 import type { EmbedMessages } from "../en/embed";
 
 export const embed: EmbedMessages = {
-  hint: "Eine interaktive Abbildung für deine Seite",
   title: "Eine Abbildung einbetten",
   preview: "Vorschau der Abbildung",
   theme: "Farbschema",

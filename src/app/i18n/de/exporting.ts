@@ -1,17 +1,26 @@
 import type { ExportMessages } from "../en/exporting";
 
 export const exporting: ExportMessages = {
-  menuItem: "Exportieren…",
-  menuHint: "Geschichte, Tour oder Präsentation als PowerPoint, Bilder oder GIF",
   title: "Exportieren",
   source: "Quelle",
-  sources: { story: "Letzte Aktion", tour: "Offene Tour", deck: "Präsentation" },
+  sources: { view: "Aktuelle Ansicht", story: "Letzte Aktion", tour: "Offene Tour", deck: "Präsentation" },
   format: "Format",
-  formats: { pptx: "PowerPoint", png: "Bilder (PNG)", gif: "Animation (GIF)" },
+  formats: {
+    pptx: "PowerPoint",
+    png: "Bilder (PNG)",
+    gif: "Animation (GIF)",
+    handout: "Handout",
+    picture: "Bild (PNG)",
+    mermaid: "Mermaid-Text",
+  },
   formatHints: {
     pptx: "Eine 16:9-Folie pro Schritt. Die Texte sind bearbeitbar, Notizen werden zu Sprechernotizen.",
     png: "Eine Zip-Datei mit einem nummerierten Bild pro Schritt, 1920×1080.",
     gif: "Die Schritte in einer Schleife, jeder lange genug zum Lesen, 1280×720.",
+    handout: "Eine Seite zum Drucken, mit einem Bild pro Schritt und einem Link zu diesem Lauf.",
+    picture:
+      "Die Ansicht ohne ihre Schaltflächen. Objekte, Traffic und Ablauf gibt es auch als Mermaid-Text.",
+    mermaid: "Das Diagramm als Text, für Markdown-Dateien und Wikis.",
   },
   theme: "Farbschema",
   themes: { light: "Hell", dark: "Dunkel" },
@@ -33,20 +42,13 @@ export const exporting: ExportMessages = {
   noConsent: (title) =>
     `${title ? `Der Moment „${title}“` : "Die Sitzung"} enthält einen Controller aus einer Datei oder einem Link. ` +
     "Zeige ihn an und erlaube seinen Code, dann speichere oder exportiere erneut.",
-  savePicture: "Bild speichern",
-  copyPicture: "Bild kopieren",
-  saveMermaid: "Als Mermaid-Text speichern",
-  copyMermaid: "Als Mermaid-Text kopieren",
+  copy: "Kopieren",
   copied: "Kopiert.",
-  handout: "Geschichte als Handout speichern",
-  actFirst: "tu zuerst etwas",
   noStory:
     "Es gibt noch keine Geschichte. Führe eine Aktion aus, etwa ein Deployment skalieren, und lass die Zeit laufen.",
-  progress: (done, all) => `Handout: Bild ${done} von ${all}`,
   withLink: "Soll der Link auf das Handout?",
   leftOut: (count) => `Ausgelassene Schritte vor dem letzten: ${count}.`,
   simulated: "Simuliert mit Kubarium. Die Zeiten zählen ab der Aktion.",
   noLink: "Zu diesem Lauf gibt es keinen Link. Er lässt sich als Datei speichern.",
   open: "Diesen Lauf öffnen",
-  saved: "Das Handout ist gespeichert. Öffne die Datei, um es zu drucken.",
 };

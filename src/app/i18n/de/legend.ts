@@ -37,6 +37,7 @@ export const legend: LegendMessages = {
     bar: "Viele Pods: ein Balken mit einem Teil für jeden Zustand",
     volume: "Ein Volume. Mit Schloss kann es seinen Node nicht verlassen.",
     crown: "Der Leader unter den Teilen dieses Namens",
+    active: "Eine ausgefüllte Komponente läuft und ist aktiv",
     standby: "Ein nur umrandeter Teil ist im Standby: Er kann den Leader ablösen",
     slot: "Ein leerer Platz: Dieser Teil ist nicht gestartet. Start oder ▶ startet ihn.",
     starting: "Dieser Teil startet oder stoppt gerade",

@@ -4,21 +4,7 @@ import type { panels as english } from "../en/panels";
 export const panels: typeof english = {
   connect: {
     title: "kubectl verbinden",
-    shutOut: "kubectl verbinden: Diese Seite ist nicht verbunden",
-    none: "Der Server dieser Seite kann kubectl nicht verbinden. Starte sie dafür mit npm start.",
-    locked:
-      "kubectl und eine Klasse können diese Seite nicht erreichen. " +
-      "Öffne die letzte Adresse, die npm start ausgegeben hat, mit allem, was hinter dem # steht.",
-    connecting: "Nicht verbunden. Läuft npm start noch?",
-    connected: "Verbunden. kubectl spricht mit dem Cluster in diesem Tab.",
-    elsewhere: "kubectl spricht gerade mit einem anderen Tab: mit dem, den du zuletzt angesehen hast.",
-    sh: "bash, zsh",
-    powershell: "PowerShell",
-    copy: (shell) => `Zeile für ${shell} kopieren`,
-    copied: "Kopiert",
-    hint:
-      "Füge die Zeile dort ein, wo du kubectl oder Helm benutzt. " +
-      "Ist der Cluster angehalten, vergeht so viel Zeit, wie eine Antwort braucht.",
+    shutOut: "kubectl verbinden: Diese Seite ist nicht mit deiner Shell verbunden",
   },
 
   drain: {

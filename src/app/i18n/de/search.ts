@@ -23,6 +23,7 @@ export const search: SearchMessages = {
     "zur im am auf aus bei beim mit für über zwischen und oder aber wenn ob dass als dann auch nur noch " +
     "denn eigentlich genau bitte wird werden wurde hat haben habe gibt brauche braucht",
   actionKeywords: {
+    export: "speichern kopieren Bild PNG PowerPoint GIF Mermaid Text Handout",
     theme: "Modus dark mode",
     restart: "zurücksetzen",
     undo: "letzte Aktion machen",

@@ -1,9 +1,5 @@
-/** German messages for "Save and share" and the starting situations. */
-import type {
-  compare as englishCompare,
-  sharing as english,
-  situations as englishSituations,
-} from "../en/sharing";
+/** German messages for "Save and share" and the comparison of branches. */
+import type { compare as englishCompare, sharing as english } from "../en/sharing";
 
 export const sharing: typeof english = {
   title: "Speichern und teilen",
@@ -13,23 +9,6 @@ export const sharing: typeof english = {
     "Diese Sitzung stammt aus einer anderen Version von Kubarium. Pods können hier auf anderen Nodes " +
     "laufen, und sie kann anders verlaufen.",
   stay: "Beim Bisherigen bleiben",
-};
-
-export const situations: typeof englishSituations = {
-  title: "Was geht schief?",
-  worker: { label: "Ein Worker fällt aus", about: "Wer merkt es, und wer ersetzt seine Pods?" },
-  leader: { label: "Der Leader fällt aus", about: "Die anderen müssen sich auf einen neuen einigen." },
-  quorum: { label: "Zwei von drei Mastern fallen aus", about: "Was geht noch, und was nicht mehr?" },
-  image: {
-    label: "Ein Image, das es nicht gibt",
-    about: "Das Update bleibt stecken. Merken es die Nutzer?",
-  },
-  crash: { label: "Eine Version, die abstürzt", about: "Sie startet, endet und startet wieder." },
-  selector: {
-    label: "Ein Service, der keine Pods findet",
-    about: "Alle Pods sind bereit, die Nutzer sehen Fehler.",
-  },
-  room: { label: "Pods, die nirgends passen", about: "Sie verlangen mehr, als ein Node hat." },
 };
 
 export const compare: typeof englishCompare = {

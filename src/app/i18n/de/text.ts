@@ -1,6 +1,6 @@
 /** Core German UI messages. */
 import type { Translations } from "../text";
-import { compare, sharing, situations } from "./sharing";
+import { compare, sharing } from "./sharing";
 import { panels } from "./panels";
 import { plural } from "./plural";
 import { status } from "./status";
@@ -30,21 +30,7 @@ export const text: Translations["text"] = {
   },
 
   scenario: {
-    managedLabel: (workers) => `Verwaltete Control Plane, ${workers} Worker`,
-    label: (masters, workers) =>
-      `${plural(masters, "Master", "Master")}, ${plural(workers, "Worker", "Worker")}`,
     title: "Neuer Cluster",
-    masters: "Master",
-    workers: "Worker",
-    place: "Wo die Control Plane läuft",
-    layouts: {
-      cloud: { label: "Cloud", hint: "deine eigenen Master" },
-      "on-premises": { label: "Eigene Server", hint: "kein Cloud-Controller" },
-      managed: { label: "Verwaltet", hint: "wie EKS, GKE oder AKS" },
-      "one-machine": { label: "Eine Maschine", hint: "wie kind oder minikube" },
-    },
-    providerMasters: "Master des Anbieters",
-    sharedMasters: "Master, auf denen auch Pods laufen",
     badAddress: "Die Adresse ist ungültig, daher läuft der Standard-Cluster",
     conflicts: {
       unknown: "controlPlane muss dedicated, managed oder shared sein.",
@@ -53,24 +39,17 @@ export const text: Translations["text"] = {
       empty: "Ein verwalteter Cluster kann nicht leer starten: Seine Control Plane startet der Anbieter.",
       machines: "Die Master eines verwalteten Clusters wählt der Anbieter. Gib nur Worker an.",
     },
-    machines: "Besondere Maschinen",
-    seed: "Seed",
-    create: "Aufbauen",
     build: "Einen Cluster bauen",
-    buildHint: "Leere Maschinen: Du startest jede Komponente",
-    empty: "Leer: Ich starte jede Komponente selbst",
-    reset: "Zurücksetzen",
   },
 
   compare,
   keep: sharing,
-  situations,
 
   top: {
     learn: "Lernen",
+    teach: "Lehren",
     cluster: "Cluster",
     share: "Teilen",
-    shareHint: "Ein Link, eine Datei oder deine gespeicherten Sitzungen",
     systemPods: "System-Pods",
     controller: "Einen Controller schreiben",
     progress: "Mein Fortschritt",
@@ -94,11 +73,9 @@ export const text: Translations["text"] = {
     lessons: "Lektionen",
     keepMoment: "Moment festhalten",
     present: "Präsentieren",
-    presentHint: "Große Schrift, eine Leiste und ein Menü",
     lighten: "Ein Klick oder eine Taste holt das Bild zurück",
     console: "Pult",
     embed: "Einbetten…",
-    consoleHint: "Ein zweites Fenster: was zu sagen ist, und was als Nächstes kommt",
     help: "Hilfe und Tasten",
     legend: "Legende",
     list: "Als Liste zeigen",

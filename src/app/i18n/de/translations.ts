@@ -32,7 +32,7 @@ import { text } from "./text";
 import { figure } from "./figure";
 import { loops } from "./loops";
 import { traffic } from "./traffic";
-import { tries } from "./tries";
+import { menus } from "./menus";
 import { twin } from "./twin";
 import { views } from "./views";
 import { why } from "./why";
@@ -44,7 +44,7 @@ export const german: Translations = {
   story,
   why,
   simulated,
-  tries,
+  menus,
   legend,
   lessons,
   moves,

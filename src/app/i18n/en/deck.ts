@@ -10,7 +10,7 @@ export const deck = {
     "A deck is a sequence of moments that you present with a clicker. Set up a situation and a view, " +
     "then choose “Keep this moment”.",
   kept: (position: number) => `Kept as moment ${position} of your deck`,
-  keptHint: "To rename or present it, choose Share → Edit the deck.",
+  keptHint: "To rename or present it, choose Teach → Edit the deck.",
   keepWithSteps: "Keep with its steps",
   playsHint: "The moment opens before its action, and each press shows the next step",
   sentences: { title: "Text on the slide", sentence: "Main sentence", more: "Second, smaller line" },
@@ -73,10 +73,6 @@ export const deck = {
       `There is no moment with index ${index}. The first index is 0, and the deck's length is ${count}.`,
   },
   lecture: {
-    present: "Present the lecture",
-    hint: "Kubernetes architecture in 45 minutes",
-    article: "Read the article",
-    articleHint: "Kubernetes architecture, with live figures",
     time: (from: number, to: number) => `Minutes ${from} to ${to}.`,
   },
 };

@@ -1,6 +1,5 @@
 /** The Embed dialog. */
 export const embed = {
-  hint: "A live figure for your own page",
   title: "Embed a figure",
   preview: "Preview of the figure",
   theme: "Theme",

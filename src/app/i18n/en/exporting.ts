@@ -1,15 +1,24 @@
 export const exporting = {
-  menuItem: "Export…",
-  menuHint: "A story, a tour or the deck as PowerPoint, pictures or GIF",
   title: "Export",
   source: "Source",
-  sources: { story: "Last action", tour: "Open tour", deck: "Deck" },
+  sources: { view: "Current view", story: "Last action", tour: "Open tour", deck: "Deck" },
   format: "Format",
-  formats: { pptx: "PowerPoint", png: "Pictures (PNG)", gif: "Animation (GIF)" },
+  formats: {
+    pptx: "PowerPoint",
+    png: "Pictures (PNG)",
+    gif: "Animation (GIF)",
+    handout: "Handout",
+    picture: "Picture (PNG)",
+    mermaid: "Mermaid text",
+  },
   formatHints: {
     pptx: "One 16:9 slide for each step, with editable text. A deck's notes become speaker notes.",
     png: "A zip file with one numbered picture for each step, 1920×1080.",
     gif: "The steps in a loop, each shown long enough to read, 1280×720.",
+    handout: "A page to print, with a picture for each step and a link to this run.",
+    picture:
+      "The view as you see it, without its buttons. Objects, Traffic and Sequence also offer Mermaid text.",
+    mermaid: "The diagram as text, for Markdown files and wikis.",
   },
   theme: "Theme",
   themes: { light: "Light", dark: "Dark" },
@@ -31,21 +40,14 @@ export const exporting = {
   noConsent: (title: string) =>
     `${title ? `The moment “${title}”` : "The session"} contains a controller from a file or link. ` +
     "Show it and allow its code to run, then keep or export it again.",
-  savePicture: "Save as an image",
-  copyPicture: "Copy as an image",
-  saveMermaid: "Save as Mermaid text",
-  copyMermaid: "Copy as Mermaid text",
+  copy: "Copy",
   copied: "Copied.",
-  handout: "Save as a handout",
-  actFirst: "needs an action",
   noStory: "There is no story yet. Perform an action, such as scaling a Deployment, and let time run.",
-  progress: (done: number, all: number) => `Handout: image ${done} of ${all}`,
   withLink: "Include the link in the handout?",
   leftOut: (count: number) => `Steps omitted before the last one: ${count}.`,
   simulated: "Simulated with Kubarium. Times are relative to the action.",
   noLink: "There is no link to this run. “Save and share” saves it as a file.",
   open: "Open this run",
-  saved: "The handout is saved. Open the file to print it.",
 };
 
 export type ExportMessages = typeof exporting;

@@ -35,6 +35,7 @@ export const legend = {
     bar: "Many pods: one bar, with a segment for each state",
     volume: "A volume. A lock means that it is local to its node.",
     crown: "The leader among the instances of this component",
+    active: "A filled component is running and active",
     standby: "An outlined component is on standby: it can take over from the leader",
     slot: "An empty slot: the component is not started. Click Start or ▶ to start it.",
     starting: "The component is starting or stopping",

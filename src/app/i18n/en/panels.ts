@@ -2,19 +2,7 @@
 export const panels = {
   connect: {
     title: "Connect kubectl",
-    shutOut: "Connect kubectl: this page is not connected",
-    none: "This page's server does not support kubectl. Start the page with npm start to use kubectl and Helm.",
-    locked:
-      "kubectl and students cannot connect to this page. " +
-      "Open the last address that npm start printed, with everything after the #.",
-    connecting: "Not connected. Is npm start still running?",
-    connected: "Connected. kubectl talks to the cluster in this tab.",
-    elsewhere: "kubectl is connected to another tab: the one that was active most recently.",
-    sh: "bash, zsh",
-    powershell: "PowerShell",
-    copy: (shell: string) => `Copy the command for ${shell}`,
-    copied: "Copied",
-    hint: "Paste it into your shell. While the cluster is paused, time advances only until each response arrives.",
+    shutOut: "Connect kubectl: this page is not connected to your shell",
   },
 
   drain: {

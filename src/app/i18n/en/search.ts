@@ -25,6 +25,7 @@ export const search = {
     "some any kubernetes k8s work works need use used",
   /** Further words for an action, by its id. */
   actionKeywords: {
+    export: "save copy picture image PNG PowerPoint GIF Mermaid text handout",
     theme: "mode",
     restart: "reset",
     undo: "last action",

@@ -1,4 +1,4 @@
-/** English messages for "Save and share" and the starting situations. */
+/** English messages for "Save and share" and the comparison of branches. */
 
 export const sharing = {
   title: "Save and share",
@@ -8,17 +8,6 @@ export const sharing = {
     "This session comes from another version of Kubarium. Pods may run on other nodes here, " +
     "so the results may differ.",
   stay: "Keep the previous cluster",
-};
-
-export const situations = {
-  title: "Common failures",
-  worker: { label: "A worker fails", about: "How is it detected, and what replaces its pods?" },
-  leader: { label: "The leader fails", about: "The other members must elect a new one." },
-  quorum: { label: "Two of three masters fail", about: "What still works, and what does not?" },
-  image: { label: "An image that does not exist", about: "The rollout stalls. Do users notice?" },
-  crash: { label: "A version that crashes", about: "The container keeps exiting and restarting." },
-  selector: { label: "A Service that selects no pods", about: "All pods are ready, but users get errors." },
-  room: { label: "Unschedulable pods", about: "They request more than any node has." },
 };
 
 export const compare = {

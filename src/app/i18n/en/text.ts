@@ -1,6 +1,6 @@
 /** Core English UI messages. */
 
-import { compare, sharing, situations } from "./sharing";
+import { compare, sharing } from "./sharing";
 import { panels } from "./panels";
 import { plural } from "./plural";
 import { status } from "./status";
@@ -30,20 +30,7 @@ export const text = {
   },
 
   scenario: {
-    managedLabel: (workers: number) => `Managed control plane, ${plural(workers, "worker")}`,
-    label: (masters: number, workers: number) => `${plural(masters, "master")}, ${plural(workers, "worker")}`,
     title: "New cluster",
-    masters: "Masters",
-    workers: "Workers",
-    place: "Where the control plane runs",
-    layouts: {
-      cloud: { label: "Cloud", hint: "your own masters" },
-      "on-premises": { label: "On-premises", hint: "no cloud controller" },
-      managed: { label: "Managed", hint: "like EKS, GKE or AKS" },
-      "one-machine": { label: "One machine", hint: "like kind or minikube" },
-    },
-    providerMasters: "The provider's masters",
-    sharedMasters: "Masters, which also run pods",
     badAddress: "The address is invalid, so the default cluster was started",
     conflicts: {
       unknown: "controlPlane must be dedicated, managed or shared.",
@@ -52,24 +39,17 @@ export const text = {
       empty: "A managed cluster cannot start empty: the provider starts its control plane.",
       machines: "The provider chooses the masters of a managed cluster. List only workers.",
     },
-    machines: "Mixed machines",
-    seed: "Seed",
-    create: "Create",
     build: "Build a cluster",
-    buildHint: "Empty machines: you start each component",
-    empty: "Empty: start each component manually",
-    reset: "Reset this cluster",
   },
 
   compare,
   keep: sharing,
-  situations,
 
   top: {
     learn: "Learn",
+    teach: "Teach",
     cluster: "Cluster",
     share: "Share",
-    shareHint: "A link, a file, or your saved sessions",
     systemPods: "System pods",
     controller: "Write a controller",
     progress: "My progress",
@@ -93,11 +73,9 @@ export const text = {
     lessons: "Lessons",
     keepMoment: "Keep this moment",
     present: "Present",
-    presentHint: "Large text, with one bar and one menu",
     lighten: "Click or press a key to show the screen again",
     console: "Teacher's console",
     embed: "Embed…",
-    consoleHint: "A second window with notes and upcoming events",
     help: "Help and shortcuts",
     legend: "Legend",
     list: "List view",

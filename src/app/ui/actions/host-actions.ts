@@ -28,28 +28,34 @@ const isDraining = (node: string | undefined): boolean =>
 const commandOn = (label: string, command: Command): void => attempt(label, run(command));
 
 /** True if any link of the host is cut. */
-export const hasCuts = ({ scene }: ActionContext, host: string): boolean =>
+const hasCuts = ({ scene }: ActionContext, host: string): boolean =>
   scene !== null &&
   Object.values(scene.links).some(({ a, b, cutAB, cutBA }) => (cutAB || cutBA) && (a === host || b === host));
+
+/** Cuts the link between the context's host and `peer`, which is "*" for all others. */
+const cutFrom = (peer: string, label: () => string): Action => ({
+  id: `cut-${peer === "*" ? "all" : peer}`,
+  group: "selected",
+  label,
+  harms: ({ entity }) => entity?.id,
+  perform: ({ entity }) => {
+    if (entity) commandOn(text.menu.cut, { type: "cut", a: entity.id, b: peer, direction: "both" });
+  },
+});
+
+export const isolateAction: Action = cutFrom("*", () => text.menu.cutAll);
 
 function cutChoices(context: ActionContext): readonly Action[] {
   const host = hostOf(context);
   if (!host || !context.scene) return [];
-  const cut = (id: string, label: string, b: string, direction: "both" | "a-to-b"): Action => ({
-    id,
-    group: "selected",
-    label: () => label,
-    harms: () => host.id,
-    perform: () => commandOn(text.menu.cut, { type: "cut", a: host.id, b, direction }),
-  });
   const others = Object.values(context.scene.hosts).filter(
     (other) => other.id !== host.id && (isMachine(other) || other.kind === "load-balancer"),
   );
-  const choices = [cut("cut-all", text.menu.cutAll, "*", "both")];
+  const choices = [isolateAction];
   if (others.length <= MAX_HOSTS_IN_MENU) {
     for (const { id, kind } of others) {
       const label = kind === "load-balancer" ? text.menu.cutFromApi : text.menu.cutFrom(id);
-      choices.push(cut(`cut-${id}`, label, id, "both"));
+      choices.push(cutFrom(id, () => label));
     }
   }
   choices.push({
@@ -68,7 +74,7 @@ export function toggleCut(context: ActionContext): void {
   const host = hostOf(context);
   if (!host) return;
   if (hasCuts(context, host.id)) healAll(host.id);
-  else commandOn(text.menu.cut, { type: "cut", a: host.id, b: "*", direction: "both" });
+  else isolateAction.perform(context);
 }
 
 export function togglePower(host: HostView): void {
@@ -106,7 +112,8 @@ async function openBreakMenu(context: ActionContext): Promise<void> {
   const { faultActions } = await import("./fault-actions");
   if (!entity) return;
   const menu = { name: "menu", entity, x, y } as const;
-  menuRows.set(menu, faultActions(context));
+  const network = [healAction, cutAction].filter((action) => action.shown?.(context));
+  menuRows.set(menu, [...network, ...faultActions(context)]);
   openLayer(menu);
 }
 

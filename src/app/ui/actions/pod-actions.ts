@@ -127,7 +127,7 @@ const containerFaultAction = (type: "crash-container" | "leak-memory", label: ()
   },
 });
 
-const crashContainerAction: Action = {
+export const crashContainerAction: Action = {
   ...containerFaultAction("crash-container", () => text.menu.crashContainer),
   main: () => text.selection.crash,
   keys: ["K"],

@@ -1,6 +1,6 @@
 /** Preset failures in a fresh cluster, for a class to watch, explain and fix. */
 import type { Command, HttpRequestSpec, Scene } from "../../worker/protocol/protocol";
-import { text } from "../../i18n/text";
+import { menuMessages } from "../../i18n/menus";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { startSession } from "../store/session-startup";
 import { run } from "../store/session-transport";
@@ -8,7 +8,7 @@ import { requestOrToast, attempt, setImage } from "./requests";
 
 const WEB = { kind: "Deployment", namespace: "default", name: "web" } as const;
 
-export const SITUATION_IDS = ["worker", "leader", "quorum", "image", "crash", "selector", "room"] as const;
+export const SITUATION_IDS = ["quorum", "image", "crash", "selector", "room"] as const;
 type SituationId = (typeof SITUATION_IDS)[number];
 type Step = (scene: Scene) => Promise<unknown>;
 
@@ -22,12 +22,10 @@ const mastersOf = ({ hosts }: Scene): string[] =>
     .map(({ id }) => id);
 
 const request = (id: SituationId, spec: HttpRequestSpec): Promise<unknown> =>
-  requestOrToast(text.situations[id].label, spec);
+  requestOrToast(menuMessages().failures[id].label, spec);
 
 /** The faults of each preset. They are applied as user actions, so that they can be undone. */
 const SITUATIONS: Readonly<Record<SituationId, Step>> = {
-  worker: () => off("worker-2"),
-  leader: (scene) => off(mastersOf(scene)[0]),
   quorum: async (scene) => {
     const [first, second] = mastersOf(scene);
     await off(first);
@@ -71,4 +69,5 @@ async function begin(id: SituationId): Promise<void> {
   if (scene) await SITUATIONS[id](scene);
 }
 
-export const beginSituation = (id: SituationId): void => attempt(text.situations[id].label, begin(id));
+export const beginSituation = (id: SituationId): void =>
+  attempt(menuMessages().failures[id].label, begin(id));

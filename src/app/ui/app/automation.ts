@@ -202,7 +202,7 @@ export const automation: Kubarium = {
   open: (text) => share().then(({ openAny }) => openAny(text)),
   link: () => share().then(({ currentSessionLink }) => currentSessionLink()),
   goTo,
-  search: (text) => import("../search/search").then((m) => m.publicSearch(text)),
+  search: (text) => import("./search").then((m) => m.publicSearch(text)),
   steps() {
     const { steps, index } = topTrack();
     const listed = steps.map(({ caption, at }) => ({ text: shortCaption(caption).sentence, at }));

@@ -8,6 +8,7 @@ import { Button } from "../components/button";
 import { PanelDialog } from "../components/dialog";
 import { GroupLabel } from "../components/field";
 import { copyText } from "../components/copy-text";
+import { menuMessages } from "../../i18n/menus";
 import { text } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { closeLayer } from "../store/navigation";
@@ -28,7 +29,7 @@ function Line({ name, line }: { readonly name: string; readonly line: string }):
   }, [copied]);
   const copy = (): void =>
     attempt(
-      text.connect.copy(name),
+      menuMessages().connect.copy(name),
       copyText(line).then(() => setCopied(true)),
     );
   return (
@@ -36,23 +37,27 @@ function Line({ name, line }: { readonly name: string; readonly line: string }):
       <GroupLabel as="span">{name}</GroupLabel>
       <div className="flex items-start gap-1.5">
         <code className={LINE}>{line}</code>
-        <Button icon label={copied ? text.connect.copied : text.connect.copy(name)} onClick={copy}>
+        <Button
+          icon
+          label={copied ? menuMessages().connect.copied : menuMessages().connect.copy(name)}
+          onClick={copy}
+        >
           {copied ? <Check size={14} /> : <Copy size={14} />}
         </Button>
       </div>
       <span role="status" className="sr-only">
-        {copied ? text.connect.copied : ""}
+        {copied ? menuMessages().connect.copied : ""}
       </span>
     </div>
   );
 }
 
 function stateOf(bridge: BridgeState): { readonly words: string; readonly tone: string } {
-  if (bridge.status === "none") return { words: text.connect.none, tone: "bg-dim" };
-  if (bridge.status === "locked") return { words: text.connect.locked, tone: "bg-gold" };
-  if (bridge.status === "connecting") return { words: text.connect.connecting, tone: "bg-gold" };
-  if (!bridge.active) return { words: text.connect.elsewhere, tone: "bg-gold" };
-  return { words: text.connect.connected, tone: "bg-ready" };
+  if (bridge.status === "none") return { words: menuMessages().connect.none, tone: "bg-dim" };
+  if (bridge.status === "locked") return { words: menuMessages().connect.locked, tone: "bg-gold" };
+  if (bridge.status === "connecting") return { words: menuMessages().connect.connecting, tone: "bg-gold" };
+  if (!bridge.active) return { words: menuMessages().connect.elsewhere, tone: "bg-gold" };
+  return { words: menuMessages().connect.connected, tone: "bg-ready" };
 }
 
 function Connection({ bridge }: { readonly bridge: BridgeState }): ReactNode {
@@ -65,9 +70,9 @@ function Connection({ bridge }: { readonly bridge: BridgeState }): ReactNode {
       </p>
       {bridge.status === "connected" && (
         <>
-          <Line name={text.connect.sh} line={bridge.commands.sh} />
-          <Line name={text.connect.powershell} line={bridge.commands.powershell} />
-          <p className="m-0 text-[11.5px] leading-snug text-dim">{text.connect.hint}</p>
+          <Line name={menuMessages().connect.sh} line={bridge.commands.sh} />
+          <Line name={menuMessages().connect.powershell} line={bridge.commands.powershell} />
+          <p className="m-0 text-[11.5px] leading-snug text-dim">{menuMessages().connect.hint}</p>
         </>
       )}
     </div>

@@ -7,6 +7,7 @@ import type { ClusterConfig } from "../../worker/protocol/protocol";
 import { Button } from "../components/button";
 import { PanelDialog } from "../components/dialog";
 import { Checkbox, Field, GroupLabel, Input, TextArea } from "../components/field";
+import { menuMessages } from "../../i18n/menus";
 import { text } from "../../i18n/text";
 import { MASTER_COUNTS, MAX_SEED, MAX_WORKERS } from "../store/build-address";
 import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
@@ -105,8 +106,11 @@ function MachinesField(props: {
 }): ReactNode {
   return (
     <details open={props.value !== "" || props.error !== ""}>
-      <GroupLabel as="summary">{text.scenario.machines}</GroupLabel>
-      <Field label={<span className="sr-only">{text.scenario.machines}</span>} error={props.error}>
+      <GroupLabel as="summary">{menuMessages().newCluster.machines}</GroupLabel>
+      <Field
+        label={<span className="sr-only">{menuMessages().newCluster.machines}</span>}
+        error={props.error}
+      >
         <TextArea
           rows={4}
           spellCheck={false}
@@ -177,7 +181,7 @@ function NewClusterForm(): ReactNode {
       close();
       select(null);
       recentre();
-      attempt(text.scenario.create, startSession(next));
+      attempt(menuMessages().newCluster.create, startSession(next));
     } catch (error) {
       setErrorText(error instanceof Error ? error.message : String(error));
     }
@@ -185,15 +189,15 @@ function NewClusterForm(): ReactNode {
   return (
     <form className="grid gap-3" onSubmit={(event) => void build(event)}>
       <Segments
-        legend={text.scenario.place}
+        legend={menuMessages().newCluster.place}
         className="grid grid-cols-2 gap-1"
-        options={LAYOUT_NAMES.map((value) => ({ value, ...text.scenario.layouts[value] }))}
+        options={LAYOUT_NAMES.map((value) => ({ value, ...menuMessages().newCluster.layouts[value] }))}
         value={layout}
         onChange={chooseLayout}
       />
       <Segments
         legend={
-          text.scenario[
+          menuMessages().newCluster[
             isManaged ? "providerMasters" : layout === "one-machine" ? "sharedMasters" : "masters"
           ]
         }
@@ -203,10 +207,15 @@ function NewClusterForm(): ReactNode {
         onChange={setMasters}
       />
       <div className="flex gap-2">
-        <NumberField label={text.scenario.workers} max={MAX_WORKERS} value={workers} onChange={setWorkers} />
-        <NumberField label={text.scenario.seed} max={MAX_SEED} value={seed} onChange={setSeed} />
+        <NumberField
+          label={menuMessages().newCluster.workers}
+          max={MAX_WORKERS}
+          value={workers}
+          onChange={setWorkers}
+        />
+        <NumberField label={menuMessages().newCluster.seed} max={MAX_SEED} value={seed} onChange={setSeed} />
       </div>
-      <Field label={text.scenario.empty} layout="checkbox">
+      <Field label={menuMessages().newCluster.empty} layout="checkbox">
         <Checkbox
           checked={empty && !isManaged}
           disabled={isManaged}
@@ -216,7 +225,7 @@ function NewClusterForm(): ReactNode {
       {isManaged && <small className="text-mut">{text.scenario.conflicts.empty}</small>}
       <MachinesField value={machines} onChange={setMachines} error={errorText} />
       <Button tone="primary" type="submit">
-        {text.scenario.create}
+        {menuMessages().newCluster.create}
       </Button>
     </form>
   );

@@ -10,10 +10,7 @@ import { overlay } from "./lazy-parts";
 /** Each dialog receives its layer as props. */
 const DIALOGS: { readonly [Name in LayerName]?: ComponentType<LayerOf<Name>> } = {
   help: lazyComponent(() => import("../help/help-overlay").then((m) => m.HelpOverlay)),
-  palette: preloadable(
-    () => import("../search/command-palette").then((m) => m.CommandPalette),
-    <Loading floating />,
-  ),
+  palette: preloadable(() => import("./search").then((m) => m.CommandPalette), <Loading floating />),
   progress: lazyComponent(() => import("../lessons/my-progress").then((m) => m.MyProgress)),
   homework: preloadable(
     () => import("../homework/homework-dialog").then((m) => m.HomeworkDialog),

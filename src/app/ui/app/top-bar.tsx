@@ -1,4 +1,4 @@
-/** The top bar: four menus, the cluster's health and the most used commands. */
+/** The top bar: five menus, the cluster's health and the most used commands. */
 import { Menu } from "lucide-react";
 import { lazy, useEffect, useState } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
@@ -46,13 +46,13 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
   // Subscribe, since the tooltips include shortcuts.
   useUi((state) => state.singleKeys);
   const isTwin = useCluster((state) => state.twin !== null);
-  const compact = useMedia(`(width < ${isTwin ? 1200 : 800}px)`) || small;
+  const compact = useMedia(`(width < ${isTwin ? 1270 : 870}px)`) || small;
   const menus = useMenus();
   const menu = (name: Exclude<keyof Menus, "all">): ReactNode => {
     const Items = menus?.[name];
     const trigger = <Button data-menu={name}>{text.top[name]}</Button>;
     return (
-      <MenuButton trigger={trigger} onKey={performMenuShortcut}>
+      <MenuButton trigger={trigger} onKey={onMenuKey}>
         {({ MenuLoading }) =>
           Items ? <Items compact={compact} small={small} forcedList={forcedList} /> : <MenuLoading />
         }
@@ -60,12 +60,13 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
     );
   };
   return (
-    <Bar className="top-bar relative z-30 h-[calc(3em+2px)] border-b border-line">
-      <h1 className="mr-[0.5em] max-[640px]:mr-1 flex items-center gap-2 text-[1.1em] font-[640] max-[380px]:sr-only">
+    <Bar className="top-bar relative z-30 h-[calc(3em+2px)] border-b border-line max-[400px]:*:px-[0.2em]! max-[400px]:*:grow">
+      <h1 className="mr-[0.5em] max-[640px]:mr-1 flex items-center gap-2 text-[1.1em] font-[640] max-[440px]:sr-only">
         <Logo />
         <span className={isTwin ? "max-[1500px]:sr-only" : "max-[1200px]:sr-only"}>{text.appName}</span>
       </h1>
       {menu("learn")}
+      {menu("teach")}
       {menu("cluster")}
       {!compact && command("what-if", text.top.whatIf)}
       {isTwin && !small && (
@@ -84,8 +85,8 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
   );
 }
 
-/** Looks up the shortcut in the submenu that has the focus. */
-function onSubmenuKey(event: KeyboardEvent): boolean {
+/** Looks up the shortcut in the menu or submenu that has the focus. */
+function onMenuKey(event: KeyboardEvent): boolean {
   const menu = event.target instanceof Element ? event.target.closest(".menu") : null;
   return performMenuShortcut({ ...event, currentTarget: menu ?? event.currentTarget });
 }
@@ -100,7 +101,7 @@ export function PresenterMenu({ forcedList }: Pick<TopBarProps, "forcedList">): 
     </Button>
   );
   return (
-    <MenuButton trigger={trigger} side="top" align="end" onKey={onSubmenuKey}>
+    <MenuButton trigger={trigger} side="top" align="end" onKey={onMenuKey}>
       {({ MenuLoading }) =>
         Items ? <Items compact={false} small={false} forcedList={forcedList} /> : <MenuLoading />
       }

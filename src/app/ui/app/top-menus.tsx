@@ -2,7 +2,7 @@
 import { DropdownMenu } from "radix-ui";
 import { lazy } from "react";
 import type { ReactNode } from "react";
-import { embedMessages } from "../../i18n/embed";
+import { menuMessages } from "../../i18n/menus";
 import { text } from "../../i18n/text";
 import { globalAction } from "../actions/global-actions";
 import { addWorkerAction } from "../actions/host-actions";
@@ -10,20 +10,17 @@ import { addMasterAction } from "../actions/master-actions";
 import { keyOf } from "../actions/keys";
 import { addAction } from "../actions/object-actions";
 import { contextOf, perform } from "../actions/registry";
-import { SITUATION_IDS, beginSituation } from "../actions/situations";
+import { currentClusterFailures, newClusterFailures, type FailureAction } from "../actions/failure-actions";
 import { LazyBoundary } from "../components/lazy-boundary";
-import { Choice, MenuItem, MenuLoading, Submenu } from "../components/menu";
-import { DeckItems } from "../deck/menu-items";
+import { Choice, MenuItem, MenuLoading, MenuTitle, Submenu } from "../components/menu";
 import { useCapacitySetting } from "../store/capacity";
 import { listsOf, useCluster } from "../store/cluster-store";
-import { select, useDockTab, useIsOpen, useViewName } from "../store/navigation";
-import { isDiagram } from "../store/navigation/layers";
-import { DENSITIES, recentre, setDensity, useUi } from "../store/ui-store";
-import { continueLearning, useCourseLabel } from "../story/course-offer";
+import { useDockTab, useIsOpen, useViewName } from "../store/navigation";
+import { DENSITIES, setDensity, useUi } from "../store/ui-store";
+import { useCourseLabel } from "../story/course-offer";
 import { onPartError } from "./part-error";
-import { ExportItems } from "./export-menu";
 import { isManaged } from "../store/map-details";
-import { LectureItem, ArticleItem } from "../lecture/menu-items";
+import "./menu-actions";
 
 const CourseItems = lazy(() => import("../lessons/course-items").then((m) => ({ default: m.CourseItems })));
 
@@ -38,7 +35,7 @@ const SEPARATOR = <DropdownMenu.Separator className="menu-line" />;
 
 function item(
   id: string,
-  { label, hint }: { readonly label?: string; readonly hint?: string } = {},
+  { label, hint }: { readonly label?: string; readonly hint?: string | undefined } = {},
 ): ReactNode {
   const action = globalAction(id);
   return (
@@ -48,7 +45,7 @@ function item(
   );
 }
 
-function toggle(id: string, checked: boolean, label?: string): ReactNode {
+function toggle(id: string, checked: boolean, label?: string, hint?: string): ReactNode {
   const action = globalAction(id);
   return (
     <DropdownMenu.CheckboxItem
@@ -59,6 +56,7 @@ function toggle(id: string, checked: boolean, label?: string): ReactNode {
     >
       {label ?? action.label(contextOf())}
       <kbd>{keyOf(action)}</kbd>
+      {hint && <small className="none">{hint}</small>}
     </DropdownMenu.CheckboxItem>
   );
 }
@@ -68,45 +66,81 @@ function LearnItems(): ReactNode {
   const { label, hint } = useCourseLabel();
   return (
     <>
-      {!learning && (
-        <>
-          <MenuItem hint={hint} onSelect={continueLearning}>
-            {label}
-          </MenuItem>
-          {SEPARATOR}
-        </>
-      )}
-      <LectureItem />
-      <ArticleItem />
-      {SEPARATOR}
+      {!learning && item("continue", { label, hint })}
       <LazyBoundary failed={onPartError} fallback={<MenuLoading />}>
         <CourseItems />
       </LazyBoundary>
       {SEPARATOR}
+      {item("article", { hint: menuMessages().articleHint })}
       {item("progress")}
-      {item("homework")}
-
       {item("controller")}
     </>
   );
 }
 
-function ClusterItems({ compact, small }: Layout): ReactNode {
+function TeachItems({ small }: Layout): ReactNode {
+  const words = menuMessages();
+  return (
+    <>
+      {item("lecture", { hint: words.lectureHint })}
+      {SEPARATOR}
+      {item("keep-moment", { hint: words.keepHint })}
+      {item("edit-deck")}
+      {item("present-deck")}
+      {SEPARATOR}
+      {!small && item("console", { hint: words.consoleHint })}
+      {item("homework")}
+    </>
+  );
+}
+
+function FailureItem({ action }: { readonly action: FailureAction }): ReactNode {
+  const reason = useCluster(() => action.disabledReason?.(contextOf()));
+  return (
+    <MenuItem
+      data-situation={action.name}
+      disabled={reason !== undefined}
+      hint={reason ?? action.note}
+      onSelect={() => perform(action)}
+    >
+      {menuMessages().failures[action.name].label}
+    </MenuItem>
+  );
+}
+
+const failureItem = (action: FailureAction): ReactNode => <FailureItem key={action.id} action={action} />;
+
+function FailuresMenu({ small }: Pick<Layout, "small">): ReactNode {
+  const { title, hint, here, fresh } = menuMessages().failures;
   const cutting = useIsOpen("cutting");
+  return (
+    <Submenu label={title} note={<small className="none">{hint}</small>} data-menu="failures">
+      <MenuTitle>{here}</MenuTitle>
+      {currentClusterFailures().map(failureItem)}
+      {!small && toggle("cutting", cutting, text.top.cut, text.stage.cutHint)}
+      {SEPARATOR}
+      <MenuTitle>{fresh}</MenuTitle>
+      {newClusterFailures().map(failureItem)}
+    </Submenu>
+  );
+}
+
+function ClusterItems({ compact, small }: Layout): ReactNode {
+  const words = menuMessages();
   const addMasterHint = useCluster(() => addMasterAction.disabledReason?.(contextOf()));
   const size = useCluster((state) => {
     const { masters, workers } = listsOf(state);
-    if (isManaged(state)) return text.scenario.managedLabel(workers.length);
+    if (isManaged(state)) return words.managedSize(workers.length);
     // During boot, only the configured counts are known.
     return masters.length === 0
-      ? text.scenario.label(state.config.masters, state.config.workers)
-      : text.scenario.label(masters.length, workers.length);
+      ? words.size(state.config.masters, state.config.workers)
+      : words.size(masters.length, workers.length);
   });
   return (
     <>
-      <DropdownMenu.Label className="menu-title">{size}</DropdownMenu.Label>
-      {item("new-cluster")}
-      {item("build-cluster", { hint: text.scenario.buildHint })}
+      <MenuTitle>{size}</MenuTitle>
+      {item("new-cluster", { hint: words.newClusterHint })}
+      {item("build-cluster", { hint: words.buildHint })}
       <MenuItem onSelect={() => perform(addWorkerAction)}>{text.menu.addWorker}</MenuItem>
       <MenuItem
         {...(addMasterHint && { disabled: true, hint: addMasterHint })}
@@ -115,26 +149,11 @@ function ClusterItems({ compact, small }: Layout): ReactNode {
         {text.masters.add}
       </MenuItem>
       <MenuItem onSelect={() => perform(addAction)}>{text.menu.addObject}</MenuItem>
-      {item("restart", { label: text.scenario.reset })}
+      {item("restart", { label: words.reset })}
       {item("connect")}
-      {!small && toggle("cutting", cutting)}
-      {compact && item("what-if")}
       {SEPARATOR}
-      <DropdownMenu.Label className="menu-title">{text.situations.title}</DropdownMenu.Label>
-      {SITUATION_IDS.map((id) => (
-        <MenuItem
-          key={id}
-          data-situation={id}
-          hint={text.situations[id].about}
-          onSelect={() => {
-            select(null);
-            recentre();
-            beginSituation(id);
-          }}
-        >
-          {text.situations[id].label}
-        </MenuItem>
-      ))}
+      <FailuresMenu small={small} />
+      {compact && item("what-if")}
     </>
   );
 }
@@ -155,12 +174,12 @@ function ViewItems({ compact, small, forcedList }: Layout): ReactNode {
       {view !== "terminal" && toggle("story", dock === "story")}
       {view !== "terminal" && toggle("gap", dock === "gap", text.transport.gap)}
       {toggle("theme", theme === "dark", text.top.toDark)}
-      {compact && !small && item("present", { hint: text.top.presentHint })}
+      {compact && !small && item("present", { hint: menuMessages().presentHint })}
       {compact && item("palette")}
       {!small && (
         <>
           {SEPARATOR}
-          <DropdownMenu.Label className="menu-title">{text.top.density}</DropdownMenu.Label>
+          <MenuTitle>{text.top.density}</MenuTitle>
           <Choice
             value={density}
             options={DENSITIES.map((value) => ({ value, label: text.top.densities[value] }))}
@@ -172,21 +191,13 @@ function ViewItems({ compact, small, forcedList }: Layout): ReactNode {
   );
 }
 
-function ShareItems({ small, forcedList }: Layout): ReactNode {
-  const view = useViewName();
-  const hasPicture = view === "inside" || isDiagram(view);
+function ShareItems(): ReactNode {
+  const words = menuMessages();
   return (
     <>
-      {item("share", { hint: text.top.shareHint })}
-      {item("embed", { hint: embedMessages().hint })}
-      {!small && item("console", { hint: text.top.consoleHint })}
-      {SEPARATOR}
-      {item("keep-moment")}
-      <DeckItems />
-      <LazyBoundary failed={onPartError} fallback={<MenuLoading />}>
-        {SEPARATOR}
-        <ExportItems hasPicture={hasPicture && !forcedList} />
-      </LazyBoundary>
+      {item("share", { hint: words.shareHint })}
+      {item("export", { hint: words.exportHint })}
+      {item("embed", { hint: words.embedHint })}
     </>
   );
 }
@@ -204,6 +215,7 @@ function AllItems(layout: Layout): ReactNode {
   return (
     <>
       {submenu("learn")}
+      {submenu("teach")}
       {submenu("cluster")}
       {item("what-if")}
       {submenu("view")}
@@ -216,11 +228,12 @@ function AllItems(layout: Layout): ReactNode {
 }
 
 export type Menus = Readonly<
-  Record<"learn" | "cluster" | "view" | "share" | "all", (layout: Layout) => ReactNode>
+  Record<"learn" | "teach" | "cluster" | "view" | "share" | "all", (layout: Layout) => ReactNode>
 >;
 
 export const MENUS: Menus = {
   learn: LearnItems,
+  teach: TeachItems,
   cluster: ClusterItems,
   view: ViewItems,
   share: ShareItems,

@@ -7,7 +7,7 @@ import { labelWithKey } from "../actions/keys";
 import { Button } from "../components/button";
 import { keepFocusOnStage } from "../hooks/focus";
 import { recentre, useUi } from "../store/ui-store";
-import { ExportMenu } from "./export-menu";
+import { ExportButton } from "./export-button";
 import { DIAGRAMS, preloadDiagram } from "./views";
 import { showDiagram, useIsOpen, useNavigation } from "../store/navigation";
 import { OMIT_FROM_PICTURES } from "../components/picture-role";
@@ -43,7 +43,7 @@ export function ViewBar({ withExport }: { readonly withExport: boolean }): React
           {DIAGRAMS[view].label()}
         </Button>
       ))}
-      {withExport && <ExportMenu />}
+      {withExport && <ExportButton />}
     </nav>
   );
 }

@@ -7,7 +7,7 @@ import { lazyComponent } from "../components/lazy-component";
 import { preloadable, type Preloadable } from "../components/preloadable";
 import { showDiagram } from "../store/navigation";
 import { isDetailView, type LayerOf, type View } from "../store/navigation/layers";
-import { ExportMenu } from "./export-menu";
+import { ExportButton } from "./export-button";
 import { ListView } from "./list-view";
 import { MachinesView, StatusLine, type ViewProps } from "./machines-view";
 
@@ -79,9 +79,9 @@ const DETAIL_VIEWS: { readonly [Name in DetailName]: ComponentType<LayerOf<Name>
   list: ListView,
   inside: ({ place }) =>
     place.pod ? (
-      <PodInside target={place.pod} tools={<ExportMenu />} />
+      <PodInside target={place.pod} tools={<ExportButton />} />
     ) : (
-      <Inside place={place} tools={<ExportMenu />} />
+      <Inside place={place} tools={<ExportButton />} />
     ),
   tests: lazyComponent(() => import("../controller/controller-pane").then((m) => m.PaneTestResults)),
   compare: lazyComponent(() => import("../stage/panels/compare").then((m) => m.Compare)),

@@ -96,6 +96,11 @@ interface SubmenuProps extends ComponentProps<typeof DropdownMenu.SubTrigger> {
   readonly note?: ReactNode;
 }
 
+/** Radix only flips a submenu. If neither side has space, as on a phone, it narrows and then covers its parent. */
+const SUBMENU =
+  "menu [--free:var(--radix-popper-available-width)] max-w-[clamp(19em,var(--free),32em)]! " +
+  "data-[side=right]:translate-x-[min(0px,var(--free)-100%)] data-[side=left]:translate-x-[max(0px,100%-var(--free))]";
+
 export function Submenu({ label, note, children, ...rest }: SubmenuProps): ReactNode {
   return (
     <DropdownMenu.Sub>
@@ -105,7 +110,7 @@ export function Submenu({ label, note, children, ...rest }: SubmenuProps): React
         {note}
       </DropdownMenu.SubTrigger>
       <DropdownMenu.Portal>
-        <DropdownMenu.SubContent className="menu" sideOffset={6} collisionPadding={8}>
+        <DropdownMenu.SubContent className={SUBMENU} sideOffset={6} collisionPadding={8}>
           {children}
         </DropdownMenu.SubContent>
       </DropdownMenu.Portal>

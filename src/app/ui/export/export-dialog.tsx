@@ -1,5 +1,5 @@
 /** The Export dialog: chooses a source, a format and a theme, and previews the steps. */
-import { useCallback, useEffect, useId, useRef, useState, type ReactNode } from "react";
+import { useEffect, useId, useRef, useState, type ReactNode } from "react";
 import { exportMessages } from "../../i18n/exporting";
 import { text } from "../../i18n/text";
 import { Button } from "../components/button";
@@ -7,9 +7,13 @@ import { ModalDialog } from "../components/dialog";
 import { download } from "../components/download";
 import { Checkbox } from "../components/field";
 import { useCluster } from "../store/cluster-store";
-import { closeLayer, isLayerOpen } from "../store/navigation";
+import { useMermaid } from "../store/mermaid-export";
+import { closeLayer, isLayerOpen, useViewName } from "../store/navigation";
+import { isDiagram } from "../store/navigation/layers";
 import { useUi, type Theme } from "../store/ui-store";
+import { BlobImage, CurrentViewExport } from "./current-view";
 import { encodeSlides, exportFileName } from "./encode";
+import { encodeHandout } from "./handout";
 import { hasTour } from "./sources";
 import { FORMATS, SOURCES, type ExportFormat, type ExportSource, type Slide } from "./types";
 import { messageOf, useSlides, type Capture } from "./use-slides";
@@ -17,6 +21,9 @@ import { messageOf, useSlides, type Capture } from "./use-slides";
 /** The size is fixed, so that nothing moves while the previews arrive. */
 const DIALOG = "top-[4dvh] flex h-[min(92dvh,780px)] w-[1040px] flex-col gap-3 px-5 py-4";
 const PREVIEW = "aspect-video w-full rounded-md border border-line2 in-data-[chosen=false]:opacity-30";
+
+type Source = ExportSource | "view";
+type Format = ExportFormat | "handout" | "picture" | "mermaid";
 
 const THEMES: readonly Theme[] = ["light", "dark"];
 
@@ -59,18 +66,10 @@ function Preview({
   onToggle,
 }: PreviewProps): ReactNode {
   const label = title && title !== caption.sentence ? `${title}: ${caption.sentence}` : caption.sentence;
-  const show = useCallback(
-    (image: HTMLImageElement) => {
-      const url = URL.createObjectURL(picture);
-      image.src = url;
-      return () => URL.revokeObjectURL(url);
-    },
-    [picture],
-  );
   return (
     <li data-export-step={number} data-chosen={isChosen}>
       <label className="flex cursor-pointer flex-wrap items-center gap-x-2 gap-y-1.5">
-        <img className={PREVIEW} ref={show} alt="" decoding="async" loading="lazy" />
+        <BlobImage className={PREVIEW} blob={picture} />
         <Checkbox checked={isChosen} onChange={onToggle} />
         <span className="w-0 flex-1 truncate" title={label}>
           {number}. {label}
@@ -81,7 +80,7 @@ function Preview({
 }
 
 interface Saving {
-  readonly save: (slides: readonly Slide[], format: ExportFormat, title: string) => void;
+  readonly save: (name: string, encode: (signal: AbortSignal) => Promise<Blob>) => void;
   readonly cancel: () => void;
   readonly isSaving: boolean;
   /** The name of the file that was saved last. */
@@ -94,14 +93,13 @@ function useSaving(): Saving {
   const [state, setState] = useState<Omit<Saving, "save" | "cancel">>({ isSaving: false });
   const controller = useRef<AbortController>(undefined);
   useEffect(() => () => controller.current?.abort(), []);
-  const save: Saving["save"] = (slides, format, title) => {
+  const save: Saving["save"] = (saved, encode) => {
     const { signal } = (controller.current = new AbortController());
-    const saved = exportFileName(title, format);
     setState({ isSaving: true });
-    encodeSlides(slides, format, title, signal).then(
+    encode(signal).then(
       (file) => {
-        download(saved, file);
-        setState({ isSaving: false, saved });
+        if (!signal.aborted) download(saved, file);
+        setState({ isSaving: false, ...(!signal.aborted && { saved }) });
       },
       (error: unknown) => setState({ isSaving: false, ...(!signal.aborted && { error: messageOf(error) }) }),
     );
@@ -122,7 +120,7 @@ function statusOf(
 
 interface StepsProps {
   readonly source: ExportSource;
-  readonly format: ExportFormat;
+  readonly format: ExportFormat | "handout";
   readonly theme: Theme;
 }
 
@@ -137,6 +135,12 @@ function Steps({ source, format, theme }: StepsProps): ReactNode {
   const chosen = slides.filter((_, at) => !unticked.includes(at));
   const isRendering = !isDone && capture.error === undefined;
   const canSave = isDone && chosen.length > 0 && !isSaving;
+  const onSave = (): void => {
+    if (!canSave || !plan) return;
+    if (format !== "handout")
+      save(exportFileName(plan.title, format), (signal) => encodeSlides(chosen, format, plan.title, signal));
+    else if ("beats" in plan) save("kubarium-handout.html", () => encodeHandout(plan, slides, chosen));
+  };
   const pending = isRendering ? Math.max(0, (count ?? slides.length + 1) - slides.length) : 0;
   return (
     <>
@@ -180,11 +184,7 @@ function Steps({ source, format, theme }: StepsProps): ReactNode {
         <Button onClick={isSaving ? cancel : close}>
           {isRendering || isSaving ? text.prompts.cancel : text.help.close}
         </Button>
-        <Button
-          tone="primary"
-          aria-disabled={!canSave}
-          onClick={() => canSave && save(chosen, format, plan?.title ?? "")}
-        >
+        <Button tone="primary" aria-disabled={!canSave} onClick={onSave}>
           {words.title}
         </Button>
       </footer>
@@ -192,44 +192,61 @@ function Steps({ source, format, theme }: StepsProps): ReactNode {
   );
 }
 
-function defaultSource(): ExportSource {
+function defaultSource(hasPicture: boolean): Source {
   if (isLayerOpen("deck") || isLayerOpen("moment")) return "deck";
   if (hasTour()) return "tour";
-  return useCluster.getState().clock.marks.length > 0 ? "story" : "deck";
+  return useCluster.getState().clock.marks.length > 0 || !hasPicture ? "story" : "view";
+}
+
+function formatsOf(source: Source, hasMermaid: boolean): readonly [Format, ...Format[]] {
+  if (source === "view") return hasMermaid ? ["picture", "mermaid"] : ["picture"];
+  return source === "story" ? [...FORMATS, "handout"] : FORMATS;
 }
 
 export function ExportDialog(): ReactNode {
   const words = exportMessages();
-  const [source, setSource] = useState(defaultSource);
-  const [format, setFormat] = useState<ExportFormat>("pptx");
+  const view = useViewName();
+  const hasPicture = view === "inside" || isDiagram(view);
+  const hasMermaid = useMermaid((state) => state.toMermaid !== null);
+  const sources: readonly Source[] = hasPicture ? ["view", ...SOURCES] : SOURCES;
+  const [source, setSource] = useState(() => defaultSource(hasPicture));
+  const [chosenFormat, setFormat] = useState<Format>("pptx");
+  const formats = formatsOf(source, hasMermaid);
+  const format = formats.includes(chosenFormat) ? chosenFormat : formats[0];
   const [theme, setTheme] = useState(useUi((state) => state.theme));
   return (
     <ModalDialog title={words.title} onClose={close} className={DIALOG} data-export>
       <div className="flex flex-wrap gap-x-8 gap-y-1.5 accent-gold">
         <Options
           label={words.source}
-          values={SOURCES}
+          values={sources}
           labels={words.sources}
           value={source}
           onChange={setSource}
         />
         <Options
           label={words.format}
-          values={FORMATS}
+          values={formats}
           labels={words.formats}
           value={format}
           onChange={setFormat}
         />
-        <Options
-          label={words.theme}
-          values={THEMES}
-          labels={words.themes}
-          value={theme}
-          onChange={setTheme}
-        />
+        {source !== "view" && format !== "handout" && (
+          <Options
+            label={words.theme}
+            values={THEMES}
+            labels={words.themes}
+            value={theme}
+            onChange={setTheme}
+          />
+        )}
         <p className="w-full text-mut">{words.formatHints[format]}</p>
       </div>
-      <Steps key={source} source={source} format={format} theme={theme} />
+      {source === "view" || format === "picture" || format === "mermaid" ? (
+        <CurrentViewExport key={format} isMermaid={format === "mermaid"} />
+      ) : (
+        <Steps key={source} source={source} format={format} theme={format === "handout" ? "light" : theme} />
+      )}
     </ModalDialog>
   );
 }

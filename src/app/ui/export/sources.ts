@@ -31,12 +31,12 @@ export interface StoryPlan extends CapturePlan {
 /** The displayed session's consent is the page's to give, as for any other worker. */
 const { requestConsent } = sandboxHandler;
 
-export async function planStory(maxBeats = MAX_BEATS): Promise<StoryPlan> {
+export async function planStory(): Promise<StoryPlan> {
   const recording = currentRecording();
   const { action, beats: all } = storyOf(useCluster.getState());
   const last = all.at(-1);
   if (!action || !recording || !last) throw new Error(exportMessages().noStory);
-  const beats = [...all.slice(0, Math.min(maxBeats, all.length) - 1), last].map((beat) => ({
+  const beats = [...all.slice(0, Math.min(MAX_BEATS, all.length) - 1), last].map((beat) => ({
     beat,
     scene: sceneAtBeat(recording, beat).scene,
   }));

@@ -3,14 +3,14 @@ import { useEffect, useState } from "react";
 import { exportMessages } from "../../i18n/exporting";
 import type { Theme } from "../store/ui-store";
 import { captureSlides } from "./capture";
-import { planCapture, type CapturePlan } from "./sources";
+import { planCapture, type CapturePlan, type StoryPlan } from "./sources";
 import type { ExportSource, Slide } from "./types";
 
 export interface Capture {
   readonly slides: readonly Slide[];
   /** The final number of slides, as far as it is known. */
   readonly count?: number | undefined;
-  readonly plan?: CapturePlan;
+  readonly plan?: CapturePlan | StoryPlan;
   readonly isDone?: boolean;
   readonly error?: string;
   /** A message for each moment that is left out. */

@@ -16,7 +16,6 @@ import { setSingleKeys, useUi } from "../store/ui-store";
 import { usePresentScale } from "./present-scale";
 import { Simulated } from "./simulated";
 import { resetHelpStore, setHelpTab, useHelpStore } from "./help-store";
-import { TryList, tryMessages } from "./try-list";
 import { GlossaryList } from "./glossary-list";
 
 function KeyList({ rows }: { readonly rows: readonly KeyRow[] }): ReactNode {
@@ -111,10 +110,7 @@ function close(): void {
 }
 
 export function HelpOverlay(): ReactNode {
-  const chosenTab = useHelpStore((state) => state.tab);
-  const present = useUi((state) => state.present);
-  // A presenter most likely wants the shortcuts.
-  const tab = chosenTab ?? (present ? "keys" : "tries");
+  const tab = useHelpStore((state) => state.tab);
   const zoom = usePresentScale();
   return (
     <ModalDialog
@@ -128,14 +124,10 @@ export function HelpOverlay(): ReactNode {
     >
       <Tabs value={tab} onValueChange={setHelpTab}>
         <TabList aria-label={text.help.title}>
-          <Tab value="tries">{tryMessages().tab}</Tab>
           <Tab value="keys">{text.help.keys}</Tab>
           <Tab value="words">{text.help.words}</Tab>
           <Tab value="simulated">{(activeTranslations?.simulated ?? inEnglish).tab}</Tab>
         </TabList>
-        <TabPanel value="tries">
-          <TryList close={close} />
-        </TabPanel>
         <TabPanel value="keys">
           <Keys />
         </TabPanel>

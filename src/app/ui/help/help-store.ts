@@ -2,15 +2,14 @@
 import { create } from "zustand";
 import { openLayer } from "../store/navigation";
 
-export type HelpTab = "tries" | "keys" | "words" | "simulated";
+export type HelpTab = "keys" | "words" | "simulated";
 
-/** `tab` is null until the user picks one. */
-export const useHelpStore = create<{ readonly tab: HelpTab | null; readonly word: string }>()(() => ({
-  tab: null,
+export const useHelpStore = create<{ readonly tab: HelpTab; readonly word: string }>()(() => ({
+  tab: "keys",
   word: "",
 }));
 
-export const resetHelpStore = (): void => useHelpStore.setState({ tab: null, word: "" });
+export const resetHelpStore = (): void => useHelpStore.setState({ tab: "keys", word: "" });
 
 export function openGlossaryTerm(word: string): void {
   useHelpStore.setState({ tab: "words", word });

@@ -8,6 +8,9 @@ import "./symbol-tooltip.css";
 /** Legend entries by selector. */
 const SYMBOLS: Readonly<Record<string, keyof LegendMessages["signs"]>> = {
   ".lead": "crown",
+  ".proc[data-process]:not(.standby, .dead, .frozen, .vacant, .launching)": "active",
+  ".proc.vacant": "slot",
+  ".proc.launching": "starting",
   ".proc.standby": "standby",
   ".proc.dead": "stopped",
   ".log": "log",

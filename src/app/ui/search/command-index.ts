@@ -3,6 +3,7 @@ import { own } from "../../../shared/data/own";
 import type { ObjectName } from "../../worker/protocol/protocol";
 import { searchMessages } from "../../i18n/search";
 import { text } from "../../i18n/text";
+import { currentClusterFailures, newClusterFailures } from "../actions/failure-actions";
 import { allFaultActions } from "../actions/fault-actions";
 import { contextOf, isEnabled, paletteEntries, type PaletteEntry } from "../actions/registry";
 import { useBoard } from "../store/board";
@@ -80,7 +81,14 @@ const commonActions = (): ActionItem[] =>
 /** Empty during an incident, whose cause the recovery actions would name. */
 function faultActions(): ActionItem[] {
   const context = contextOf();
-  return Array.from(useBoard.getState().hidesCause ? [] : allFaultActions(context), ([label, action]) => {
+  if (useBoard.getState().hidesCause) return [];
+  const actions = [
+    ...allFaultActions(context).values(),
+    ...currentClusterFailures(),
+    ...newClusterFailures(),
+  ];
+  return actions.map((action) => {
+    const label = action.label(context);
     return { kind: "action", id: `${action.id} ${label}`, label, action, context, isFault: true };
   });
 }

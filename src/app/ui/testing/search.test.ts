@@ -2,6 +2,10 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { activateLanguage } from "../../i18n/text";
 import { useLanguage } from "../actions/language";
+import { currentClusterFailures, newClusterFailures } from "../actions/failure-actions";
+import { globalActions } from "../actions/global-actions";
+import { contextOf, perform } from "../actions/registry";
+import "../app/menu-actions";
 import { CommandIndex } from "../search/command-index";
 import { loadContentIndex, publicSearch, search } from "../search/search";
 import { hideCause } from "../store/board";
@@ -57,6 +61,33 @@ it("finds objects that are not drawn, by kind and name", async () => {
   });
 });
 
+it.each([
+  ["lecture", "lecture"],
+  ["article", "article"],
+  ["deck", "edit-deck"],
+  ["deck", "present-deck"],
+  ["continue learning", "continue"],
+  ["copy as an image", "export"],
+  ["save as Mermaid text", "export"],
+  ["handout", "export"],
+  ["cut links", "cutting"],
+])("finds for %j the action %s", async (query, id) =>
+  expect(await publicSearch(query)).toContainEqual({ kind: "action", id }),
+);
+
+it.each(["de", "en"] as const)("finds each action of the menus by its label in %s", async (language) => {
+  await useLanguageOf(language);
+  const index = new CommandIndex();
+  const missing = [...globalActions(), ...currentClusterFailures(), ...newClusterFailures()].filter(
+    ({ id, label }) =>
+      !search(label(contextOf()), undefined, index).some(
+        (one) => one.kind === "action" && one.action.id === id,
+      ),
+  );
+  // Undo's label quotes the last action, so it is indexed by a shorter name.
+  expect(missing.map(({ id }) => id)).toEqual(["undo", "palette"]);
+});
+
 it("rejects a query that is no string", () =>
   expect(publicSearch(undefined)).rejects.toThrow("must be a string"));
 
@@ -82,6 +113,8 @@ describe("destructive actions", () => {
     ["en", "add 2 workers"],
     ["en", "slow disk master-1"],
     ["en", "start"],
+    ["en", "unschedulable pods"],
+    ["en", "delete a pod"],
     ["en", "how do I build a cluster?"],
     ["de", "ein"],
     ["en", "what happens if I stop etcd on master-1"],
@@ -121,3 +154,22 @@ it("does not name a fault during an incident", async () => {
   expect(await hasRepair()).toBe(false);
   hideCause(false);
 });
+
+it.each([
+  ["network", 2],
+  ["worker", 2],
+  ["leader", 1],
+] as const)(
+  "the failure %s takes each of its %i targets in turn, and is then disabled",
+  async (name, count) => {
+    await startSession({ ...DEFAULT_CONFIG, masters: 1, workers: 2 });
+    const action = currentClusterFailures().find((one) => one.name === name);
+    const target = (): string | undefined => action?.harms?.(contextOf());
+    for (let done = 0; action && done < count; done++) {
+      const before = target();
+      perform(action);
+      await expect.poll(target).not.toBe(before);
+    }
+    expect(action?.disabledReason?.(contextOf())).toBeDefined();
+  },
+);

@@ -99,8 +99,6 @@ function powerOnAll() {
 }
 
 const SITUATIONS: Record<(typeof SITUATION_IDS)[number], [actual: RegExp, reported: RegExp]> = {
-  worker: [/^worker-2 is down$/, /^worker-2 is NotReady$/],
-  leader: [/^master-\d is down$/, /^master-\d is NotReady$/],
   quorum: [/^etcd has no quorum: 1 of 3 members up$/, /^the API is unavailable$/],
   image: [/^rollout of web: 1 pod cannot pull its image$/, /cannot pull/],
   crash: [/^rollout of web: 1 pod is crashing$/, /is crashing/],

@@ -1,0 +1,88 @@
+import type { MenuMessages } from "../en/menus";
+import { plural } from "./plural";
+
+export const menus: MenuMessages = {
+  managedSize: (workers) => `Verwaltete Control Plane, ${workers} Worker`,
+  size: (masters, workers) =>
+    `${plural(masters, "Master", "Master")}, ${plural(workers, "Worker", "Worker")}`,
+  buildHint: "Leere Maschinen: Du startest jede Komponente",
+  reset: "Zurücksetzen",
+  shareHint: "Ein Link, eine Datei oder deine gespeicherten Sitzungen",
+  presentHint: "Große Schrift, eine Leiste und ein Menü",
+  consoleHint: "Ein zweites Fenster: was zu sagen ist, und was als Nächstes kommt",
+  embedHint: "Eine interaktive Abbildung für deine Seite",
+  lecture: "Vorlesung präsentieren",
+  lectureHint: "Kubernetes-Architektur in 45 Minuten",
+  article: "Artikel lesen",
+  articleHint: "Kubernetes-Architektur mit interaktiven Abbildungen",
+  newClusterHint: "Verwaltet (wie EKS), eigene Server, eine Maschine oder andere Größe",
+  exportHint: "Bild, PowerPoint, GIF, Mermaid-Text oder Handout",
+  continue: "Kurs beginnen oder weiterlernen",
+  keepHint: "Fügt die Ansicht deiner Präsentation hinzu",
+  failures: {
+    title: "Ausfälle",
+    hint: "Maschine ausschalten, Netzwerk trennen, Anwendung stören",
+    here: "In diesem Cluster",
+    fresh: "In einem neuen Cluster",
+    named: (label) => `Ausfall simulieren: ${label}`,
+    noTarget: "Dieser Cluster hat gerade kein passendes Ziel.",
+    worker: { label: "Einen Worker ausschalten", about: "Wie wird das erkannt, und was ersetzt seine Pods?" },
+    leader: {
+      label: "Den etcd-Leader ausschalten",
+      about: "Können die anderen Mitglieder einen neuen wählen?",
+    },
+    network: {
+      label: "Einen Worker vom Netzwerk trennen",
+      about: "Seine Pods laufen weiter, aber er kann das nicht melden.",
+    },
+    pod: { label: "Einen Pod löschen", about: "Sein Controller erstellt einen Ersatz." },
+    container: {
+      label: "Einen Container abstürzen lassen",
+      about: "Das Kubelet startet ihn im selben Pod neu.",
+    },
+    quorum: { label: "Zwei von drei Mastern fallen aus", about: "Was geht noch, und was nicht mehr?" },
+    image: {
+      label: "Ein Image, das es nicht gibt",
+      about: "Das Update bleibt stecken. Merken es die Nutzer?",
+    },
+    crash: { label: "Eine Version, die abstürzt", about: "Sie startet, endet und startet wieder." },
+    selector: {
+      label: "Ein Service, der keine Pods findet",
+      about: "Alle Pods sind bereit, die Nutzer sehen Fehler.",
+    },
+    room: { label: "Pods, die nirgends passen", about: "Sie verlangen mehr, als ein Node hat." },
+  },
+  newCluster: {
+    masters: "Master",
+    workers: "Worker",
+    place: "Wo die Control Plane läuft",
+    layouts: {
+      cloud: { label: "Cloud", hint: "deine eigenen Master" },
+      "on-premises": { label: "Eigene Server", hint: "kein Cloud-Controller" },
+      managed: { label: "Verwaltet", hint: "wie EKS, GKE oder AKS" },
+      "one-machine": { label: "Eine Maschine", hint: "wie kind oder minikube" },
+    },
+    providerMasters: "Master des Anbieters",
+    sharedMasters: "Master, auf denen auch Pods laufen",
+    machines: "Besondere Maschinen",
+    seed: "Seed",
+    create: "Aufbauen",
+    empty: "Leer: Ich starte jede Komponente selbst",
+  },
+  connect: {
+    none: "Der Server dieser Seite kann kubectl nicht verbinden. Starte sie dafür mit npm start.",
+    locked:
+      "kubectl und eine Klasse können diese Seite nicht erreichen. " +
+      "Öffne die letzte Adresse, die npm start ausgegeben hat, mit allem, was hinter dem # steht.",
+    connecting: "Nicht verbunden. Läuft npm start noch?",
+    connected: "Verbunden. kubectl spricht mit dem Cluster in diesem Tab.",
+    elsewhere: "kubectl spricht gerade mit einem anderen Tab: mit dem, den du zuletzt angesehen hast.",
+    sh: "bash, zsh",
+    powershell: "PowerShell",
+    copy: (shell) => `Zeile für ${shell} kopieren`,
+    copied: "Kopiert",
+    hint:
+      "Füge die Zeile dort ein, wo du kubectl oder Helm benutzt. " +
+      "Ist der Cluster angehalten, vergeht so viel Zeit, wie eine Antwort braucht.",
+  },
+};

@@ -1,0 +1,72 @@
+/** English messages of the top bar's menus, and of the Cluster menu's dialogs. */
+import { plural } from "./plural";
+
+export const menus = {
+  managedSize: (workers: number) => `Managed control plane, ${plural(workers, "worker")}`,
+  size: (masters: number, workers: number) => `${plural(masters, "master")}, ${plural(workers, "worker")}`,
+  buildHint: "Empty machines: you start each component",
+  reset: "Reset this cluster",
+  shareHint: "A link, a file, or your saved sessions",
+  presentHint: "Large text, with one bar and one menu",
+  consoleHint: "A second window with notes and upcoming events",
+  embedHint: "A live figure for your own page",
+  lecture: "Present the lecture",
+  lectureHint: "Kubernetes architecture in 45 minutes",
+  article: "Read the article",
+  articleHint: "Kubernetes architecture, with live figures",
+  newClusterHint: "Managed (like EKS), on-premises, one machine or another size",
+  exportHint: "A picture, PowerPoint, GIF, Mermaid text or a handout",
+  continue: "Start the course, or continue learning",
+  keepHint: "Adds what you see to your deck",
+  failures: {
+    title: "Failures",
+    hint: "Fail a machine, cut the network, break an application",
+    here: "In this cluster",
+    fresh: "In a new cluster",
+    named: (label: string) => `Simulate a failure: ${label}`,
+    noTarget: "This cluster has no suitable target now.",
+    worker: { label: "Power off a worker", about: "How is it detected, and what replaces its pods?" },
+    leader: { label: "Power off the etcd leader", about: "Can the other members elect a new one?" },
+    network: { label: "Cut a worker's network", about: "Its pods keep running, but it cannot report that." },
+    pod: { label: "Delete a pod", about: "Its controller creates a replacement." },
+    container: { label: "Crash a container", about: "The kubelet restarts it in the same pod." },
+    quorum: { label: "Two of three masters fail", about: "What still works, and what does not?" },
+    image: { label: "An image that does not exist", about: "The rollout stalls. Do users notice?" },
+    crash: { label: "A version that crashes", about: "The container keeps exiting and restarting." },
+    selector: { label: "A Service that selects no pods", about: "All pods are ready, but users get errors." },
+    room: { label: "Unschedulable pods", about: "They request more than any node has." },
+  },
+  newCluster: {
+    masters: "Masters",
+    workers: "Workers",
+    place: "Where the control plane runs",
+    layouts: {
+      cloud: { label: "Cloud", hint: "your own masters" },
+      "on-premises": { label: "On-premises", hint: "no cloud controller" },
+      managed: { label: "Managed", hint: "like EKS, GKE or AKS" },
+      "one-machine": { label: "One machine", hint: "like kind or minikube" },
+    },
+    providerMasters: "The provider's masters",
+    sharedMasters: "Masters, which also run pods",
+    machines: "Mixed machines",
+    seed: "Seed",
+    create: "Create",
+    empty: "Empty: start each component manually",
+  },
+  connect: {
+    none: "This page's server does not support kubectl. Start the page with npm start to use kubectl and Helm.",
+    locked:
+      "kubectl and students cannot connect to this page. " +
+      "Open the last address that npm start printed, with everything after the #.",
+    connecting: "Not connected. Is npm start still running?",
+    connected: "Connected. kubectl talks to the cluster in this tab.",
+    elsewhere: "kubectl is connected to another tab: the one that was active most recently.",
+    sh: "bash, zsh",
+    powershell: "PowerShell",
+    copy: (shell: string) => `Copy the command for ${shell}`,
+    copied: "Copied",
+    hint: "Paste it into your shell. While the cluster is paused, time advances only until each response arrives.",
+  },
+};
+
+export type MenuMessages = typeof menus;
