@@ -368,6 +368,7 @@ test("icons show a tooltip on hover and on focus", async ({ page }) => {
   }).toPass();
   await page.mouse.move(0, 0);
   for (const [selector, name] of Object.entries({
+    ".proc:has(.lead)": /filled component/,
     ".proc.standby": /on standby/,
     ".proc:has(.log)": /etcd's log/,
     ".proc:has(.lease)": /lease/,

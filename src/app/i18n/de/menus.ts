@@ -15,7 +15,7 @@ export const menus: MenuMessages = {
   lectureHint: "Kubernetes-Architektur in 45 Minuten",
   article: "Artikel lesen",
   articleHint: "Kubernetes-Architektur mit interaktiven Abbildungen",
-  newClusterHint: "Verwaltet (wie EKS), eigene Server, eine Maschine oder andere Größe",
+  newClusterHint: "Verwaltet (wie EKS), eigene Server oder eine Maschine",
   exportHint: "Bild, PowerPoint, GIF, Mermaid-Text oder Handout",
   continue: "Kurs beginnen oder weiterlernen",
   keepHint: "Fügt die Ansicht deiner Präsentation hinzu",

@@ -14,7 +14,7 @@ export const menus = {
   lectureHint: "Kubernetes architecture in 45 minutes",
   article: "Read the article",
   articleHint: "Kubernetes architecture, with live figures",
-  newClusterHint: "Managed (like EKS), on-premises, one machine or another size",
+  newClusterHint: "Managed (like EKS), on-premises or one machine",
   exportHint: "A picture, PowerPoint, GIF, Mermaid text or a handout",
   continue: "Start the course, or continue learning",
   keepHint: "Adds what you see to your deck",

@@ -94,7 +94,7 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
       <Crown size={17} />
     </span>,
   ],
-  [signs.active, <span key="active" className="h-5 w-9 rounded bg-line2" />],
+  [signs.active, <span key="active" className="h-5 w-9 rounded border border-line2 bg-card2" />],
   [signs.standby, <span key="standby" className="h-5 w-9 rounded border border-line2" />],
   [signs.slot, <span key="slot" className="h-5 w-9 rounded border-2 border-dotted border-(--pull)" />],
   [signs.starting, <span key="starting" className="launching h-5 w-9 rounded" />],

@@ -87,7 +87,7 @@ export function NetworkList({ host }: { readonly host: string }): ReactNode {
       <p className="m-0 text-mut">{text.inspector.networkOf(host)}</p>
       <ul className="m-0 list-none p-0">
         {row("*", text.inspector.everyone)}
-        {others.map((other) => row(other, other))}
+        {others.map((other) => row(other, other === "load-balancer" ? text.stage.loadBalancer : other))}
       </ul>
     </div>
   );
