@@ -8,12 +8,13 @@ import { followsClass } from "../store/classes";
 import { useCluster, type ClusterState } from "../store/cluster-store";
 import { startDefaultSession } from "../store/session-startup";
 import { coverStageDuring } from "../store/startup-progress";
-import { deferWorkerUntil } from "../store/worker-connection";
+import { deferWorkerUntil, prepareWorker } from "../store/worker-connection";
 import { keptPresses } from "../playback/tracks";
 import { stageReady } from "./automation";
 import { toast } from "../store/ui-store";
 import { text } from "../../i18n/text";
 import { attempt } from "../actions/requests";
+import { preloadDiagram } from "./views";
 
 /** Reads the snapshot that `.config/opening-scene.mjs` embeds. */
 function embeddedSnapshot(): Snapshot | undefined {
@@ -50,9 +51,11 @@ function keepPress(event: KeyboardEvent): void {
 /** A slide brings its own worker, so the default cluster starts only if none opens. */
 async function startLecture(languageLoaded: Promise<unknown>): Promise<void> {
   deferWorkerUntil(undefined);
+  prepareWorker();
   addEventListener("keydown", keepPress, true);
   try {
     const [{ openLecture }] = await Promise.all([import("../lecture/open"), languageLoaded]);
+    preloadDiagram("loops");
     await openLecture();
   } finally {
     removeEventListener("keydown", keepPress, true);

@@ -1,6 +1,6 @@
 /** A second worker that opens a saved session in advance. Its messages are buffered until a client takes it over. */
 import type { FromWorker, PageRequest, ToWorker, Visibility } from "../protocol/protocol";
-import { offerWorker } from "./prepared-worker";
+import { offerWorker, takePreparedWorker } from "./prepared-worker";
 import { startWorker } from "./start-worker";
 
 export interface PreparedSession {
@@ -12,11 +12,14 @@ export interface PreparedSession {
   readonly discard: () => void;
 }
 
+/** Differs from the ids of a client, and from that of a spare worker's boot. */
+const REQUEST_ID = -1;
+
 export function prepareSession(
   request: Extract<PageRequest, { t: "open" }>,
   needsConsent: boolean,
 ): PreparedSession {
-  const worker = startWorker("prepared session");
+  const worker = takePreparedWorker() ?? startWorker("prepared session");
   const buffered: MessageEvent<FromWorker>[] = [];
   let isHandedOver = false;
   let settle: (isOpened: boolean) => void;
@@ -28,13 +31,14 @@ export function prepareSession(
   worker.onerror = discard;
   worker.onmessage = (event: MessageEvent<FromWorker>) => {
     const { data } = event;
+    if (data.t === "reply" && data.id !== REQUEST_ID) return;
     if (data.t === "reply" && data.ok) settle(true);
     else if (data.t === "reply" || data.t === "fatal" || data.t === "consent-request") discard();
     else if (data.t !== "alive") buffered.push(event);
   };
   // Standby clusters wait until the client reports that the tab is visible.
   worker.postMessage({ hidden: true } satisfies Visibility);
-  worker.postMessage({ id: 0, request, needsConsent } satisfies ToWorker);
+  worker.postMessage({ id: REQUEST_ID, request, needsConsent } satisfies ToWorker);
   const handOver = (connect: () => void): void => {
     isHandedOver = true;
     offerWorker(worker);

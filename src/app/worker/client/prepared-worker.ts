@@ -4,8 +4,11 @@ import { startWorker } from "./start-worker";
 
 let prepared: Worker | undefined;
 
-/** Replaces the spare worker. @returns a function that terminates it, unless it was taken meanwhile */
-export function prepareWorker(config: ClusterConfig): () => void {
+/**
+ * Replaces the spare worker. Without a configuration, it only loads its code.
+ * @returns a function that terminates it, unless it was taken meanwhile
+ */
+export function prepareWorker(config?: ClusterConfig): () => void {
   takePreparedWorker()?.terminate();
   const worker = (prepared = startWorker("prepared cluster"));
   const discard = (): void => {
@@ -14,7 +17,7 @@ export function prepareWorker(config: ClusterConfig): () => void {
   worker.onerror = discard;
   worker.onmessage = ({ data }: MessageEvent<FromWorker>) => data.t === "fatal" && discard();
   // A client's ids start at 1, so it ignores the reply if it takes over before that.
-  worker.postMessage({ id: 0, request: { t: "prepare", config } } satisfies ToWorker);
+  if (config) worker.postMessage({ id: 0, request: { t: "prepare", config } } satisfies ToWorker);
   return discard;
 }
 
