@@ -109,8 +109,9 @@ export function reportOf(
 export interface QuestionTotals extends Totals {
   readonly step: number;
   readonly question: Question;
-  /** The wrong answer that was chosen most often, and how often. */
-  readonly commonMistake: readonly [Answer, number] | undefined;
+  /** The wrong answers that were chosen most often, and how often each was. */
+  readonly commonMistakes: readonly Answer[];
+  readonly mistakeCount: number;
 }
 
 /** One row for each question of a lesson that has a correct answer. */
@@ -125,10 +126,9 @@ export function questionTotalsOf(
     const attempts = records.flatMap((record) => record.steps[step] ?? []);
     const countOf = (choice: number): number =>
       attempts.filter(({ guess }) => guess?.choice === choice && !guess.right).length;
-    const [commonMistake] = question.answers
-      .map((option, choice) => [option, option.right ? 0 : countOf(choice)] as const)
-      .filter(([, count]) => count > 0)
-      .toSorted(([, a], [, b]) => b - a);
-    return [{ step, question, commonMistake, ...totalsOf(attempts) }];
+    const counts = question.answers.map(({ right }, choice) => (right ? 0 : countOf(choice)));
+    const mistakeCount = Math.max(...counts);
+    const commonMistakes = question.answers.filter((_, i) => mistakeCount > 0 && counts[i] === mistakeCount);
+    return [{ step, question, commonMistakes, mistakeCount, ...totalsOf(attempts) }];
   });
 }

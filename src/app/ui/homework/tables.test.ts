@@ -42,6 +42,14 @@ it("has a row for each question, with its most common wrong answer", () => {
   expect(file[0]).toHaveLength(9);
 });
 
+it("names a question's step, and shows tied wrong answers", () => {
+  const { title, question } = lessons[0]!.lesson.steps[0]!;
+  const { screen, file } = questionTable([result("Al", [wrong(0)]), result("Bo", [wrong(1)])], lessons);
+  const [first, second] = question!.answers.map(({ text }) => text);
+  expect([screen[1]?.[1], screen[1]?.[5]]).toEqual([`1. ${title}`, `${first} (1); ${second} (1)`]);
+  expect(file[1]?.slice(6, 8)).toEqual([`${first}; ${second}`, 1]);
+});
+
 it("shows the steps of a lesson that is done without all of them, and a lesson that a file lacks", () => {
   const old = {
     id: "44-etcd",

@@ -100,34 +100,39 @@ export function questionTable(results: readonly Result[], lessons: readonly Cata
   const { countOf, columns: common, homework } = learningMessages();
   const { columns } = homework;
   const rows = lessons.flatMap(({ id, lesson }) =>
-    questionTotalsOf(results, id, lesson).map(({ step, question, commonMistake, ...totals }) => {
-      const [wrong, count = 0] = commonMistake ?? [];
-      const texts = [question, question.answers.find(({ right }) => right), wrong];
-      const [asked = "", correct = "", mistake = ""] = texts.map((one) =>
-        plainTextOf(one?.text ?? "", lesson),
-      );
-      return {
-        title: lesson.title,
-        step: step + 1,
-        texts: [asked, correct, mistake] as const,
-        count,
-        ...totals,
-      };
-    }),
+    questionTotalsOf(results, id, lesson).map(({ step, question, commonMistakes, ...totals }) => ({
+      title: lesson.title,
+      step: step + 1,
+      stepTitle: plainTextOf(lesson.steps[step]?.title ?? "", lesson),
+      question: plainTextOf(question.text, lesson),
+      correct: plainTextOf(question.answers.find(({ right }) => right)?.text ?? "", lesson),
+      mistakes: commonMistakes.map(({ text }) => plainTextOf(text, lesson)),
+      ...totals,
+    })),
   );
   const head = [common.lesson, columns.step, columns.question, columns.correct];
   return {
     screen: [
       [...head, common.right, columns.mistake, common.shown],
-      ...rows.map(({ title, step, texts: [question, correct, mistake], count, right, guesses, shown }) => {
-        const wrong = count > 0 ? `${mistake} (${count})` : "–";
-        return [title, String(step), question, correct, countOf(right, guesses), wrong, String(shown)];
+      ...rows.map(({ title, step, stepTitle, question, correct, mistakes, mistakeCount, ...totals }) => {
+        const wrong = mistakes.map((mistake) => `${mistake} (${mistakeCount})`).join("; ") || "–";
+        const place = `${step}${stepTitle && `. ${stepTitle}`}`;
+        return [
+          title,
+          place,
+          question,
+          correct,
+          countOf(totals.right, totals.guesses),
+          wrong,
+          String(totals.shown),
+        ];
       }),
     ],
     file: [
       [...head, common.right, columns.guesses, columns.mistake, columns.mistakeCount, common.shown],
-      ...rows.map(({ title, step, texts: [question, correct, mistake], count, right, guesses, shown }) => {
-        return [title, step, question, asText(correct), right, guesses, asText(mistake), count, shown];
+      ...rows.map(({ title, step, question, correct, mistakes, mistakeCount, right, guesses, shown }) => {
+        const wrong = asText(mistakes.join("; "));
+        return [title, step, question, asText(correct), right, guesses, wrong, mistakeCount, shown];
       }),
     ],
   };
