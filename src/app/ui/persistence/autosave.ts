@@ -8,6 +8,7 @@ import { attempt } from "../actions/requests";
 import { persistenceMessages } from "../../i18n/persistence";
 import { spanText } from "../../i18n/text";
 import { userActionText } from "../../i18n/views";
+import { useBoard } from "../store/board";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { sandboxHandler } from "../store/code-consent";
 import { beforeLeaving, openSession } from "../store/session-startup";
@@ -52,6 +53,7 @@ export const useAutosave = create<AutosaveState>()(() => ({ own: null, offered: 
 
 let last = { session: 0, done: 0, branches: useCluster.getState().branches, at: 0 };
 let cooldownMs = 0;
+let inLesson = false;
 let place: { readonly session: number; readonly id: string } | undefined;
 /** The latest serialized session, until it has been stored. */
 let pendingSave: PendingSave | undefined;
@@ -146,6 +148,7 @@ export async function autosaveNow(): Promise<void> {
   const { clock, branches, status, session } = useCluster.getState();
   const scene = currentScene();
   if (embedded || status !== "running" || !scene || !needsSaving()) return;
+  if (last.session !== session || last.done !== clock.done) inLesson = useBoard.getState().board !== null;
   last = { session, done: clock.done, branches, at: performance.now() };
   const summed = summary(branches, clock.time, scene);
   // If the worker has died there is nothing to save. That failure is reported elsewhere.
@@ -153,7 +156,7 @@ export async function autosaveNow(): Promise<void> {
   // The session may have been replaced meanwhile.
   if (saved === undefined || useCluster.getState().session !== session) return;
   cooldownMs = Math.floor(saved.length / CHARS_PER_COOLDOWN) * COOLDOWN_MS;
-  const snapshot = { about: { id: idOf(session), saved: Date.now(), ...summed }, text: saved };
+  const snapshot = { about: { id: idOf(session), saved: Date.now(), inLesson, ...summed }, text: saved };
   pendingSave = snapshot;
   if (sandboxHandler.needsConsent()) setCleanExit(snapshot.about.id, false);
   await enqueue(() => write(session, snapshot));

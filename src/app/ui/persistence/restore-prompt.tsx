@@ -4,6 +4,7 @@ import { Button } from "../components/button";
 import { persistenceMessages } from "../../i18n/persistence";
 import { useBoard } from "../store/board";
 import { useCluster } from "../store/cluster-store";
+import { useLessonRequest } from "../store/lesson-request";
 import { useUi } from "../store/ui-store";
 import { dismissOffer, savedSessionSummary, openSavedSession, useAutosave } from "./autosave";
 import { OMIT_FROM_PICTURES } from "../components/picture-role";
@@ -15,7 +16,9 @@ export function RestorePrompt(): ReactNode {
   const hasLesson = useBoard((state) => state.board !== null);
   // Nothing may cover the cluster in presenter mode.
   const present = useUi((state) => state.present);
-  if (!offered || begun || hasLesson || present) return null;
+  // A learner has the button "Continue". Resuming would restore the lesson's cluster without the lesson.
+  const canContinue = useLessonRequest((state) => state.nextTitle !== "");
+  if (!offered || begun || hasLesson || present || (offered.inLesson && canContinue)) return null;
   return (
     <div className="note" {...OMIT_FROM_PICTURES} role="status" data-kept-offer>
       <p className="m-0">

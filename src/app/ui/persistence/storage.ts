@@ -15,6 +15,8 @@ export interface StoredSessionInfo {
   readonly actions: number;
   /** Short description of the last action. */
   readonly last?: string;
+  /** The last action was made in a lesson. */
+  readonly inLesson?: boolean;
 }
 
 /** Beyond this count, the oldest unnamed sessions are evicted. */
