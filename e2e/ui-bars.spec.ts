@@ -76,8 +76,8 @@ test("menus show system pods, open a course, and return the keyboard's focus", a
   await page.keyboard.press("Escape");
   await expect(cluster).toBeFocused();
 
-  await chooseFromMenu(page, "learn", "45 minutes");
-  await expect(page.locator(".lesson").getByRole("combobox")).toHaveValue("45 minutes");
+  await chooseFromMenu(page, "learn", "Incidents");
+  await expect(page.locator(".lesson").getByRole("combobox")).toHaveValue("Incidents");
 });
 
 test("the submenu of failures fits a phone, and acts on the running cluster", async ({ page }) => {

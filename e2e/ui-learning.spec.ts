@@ -158,7 +158,7 @@ test("a returning learner continues, retries a wrong guess, and prints all progr
     localStorage.setItem("kubarium.lessons", '["42-masters-and-workers","43-the-api-server"]'),
   );
   await page.goto("/");
-  await expect(await menuItem(page, "learn", /^The parts of a cluster/)).toContainText("2 of 10");
+  await expect(await menuItem(page, "learn", /^All lessons/)).toContainText("2 of 88");
   await page.keyboard.press("Escape");
   await button(page, "Continue: etcd").click();
   const panel = page.locator("[data-lesson='44-etcd']");

@@ -34,11 +34,18 @@ test("a lesson waits for a guess, detects the completed task, and shows the expl
   await expect(panel(page).getByRole("button", { name: /Replicas and self-healing/ })).toContainText("done");
 
   // The course plan prints on one page.
-  await panel(page).getByLabel("Course").selectOption("45 minutes");
+  await panel(page).getByLabel("Filter").selectOption("45 minutes");
   await page.evaluate(() => (window.print = () => undefined));
   await panel(page).getByRole("button", { name: "Print the course plan" }).click();
   const paper = await page.pdf({ format: "A4" });
   expect(paper.toString("latin1").match(/\/Type\s*\/Page\b/g)).toHaveLength(1);
+
+  // On the next visit, the lesson's cluster is among the saved sessions, but only the next lesson is offered.
+  await page.goto("/");
+  await expect(page.getByRole("button", { name: /^Continue: / })).toBeVisible();
+  await chooseFromMenu(page, "share", "Save and share");
+  await expect(page.getByRole("dialog")).toContainText("1 action");
+  await expect(page.locator("[data-kept-offer]")).toHaveCount(0);
 });
 
 test("a lesson, including Show me, works by keyboard", async ({ page }) => {
@@ -74,11 +81,11 @@ test("a step stops at its goal, and the terminal follows the steps", async ({ pa
   await expect(rows).not.toContainText("web.yaml");
 });
 
-test("a course ends with a recap that offers the next course", async ({ page }) => {
+test("a topic ends with a recap that offers the next topic", async ({ page }) => {
   await page.goto("/?present=1&lesson=50-the-cloud-controller-manager&step=99");
   await panel(page).getByRole("button", { name: "Skip" }).click();
   await expect(panel(page)).toContainText("Masters run the control plane.");
-  const next = panel(page).getByRole("button", { name: "Next course: Pods" });
+  const next = panel(page).getByRole("button", { name: "Next topic: Pods" });
   await expect(next).toBeInViewport({ ratio: 1 });
   await next.click();
   await expect(panel(page)).toHaveAttribute("data-lesson", "02-a-crash-is-not-a-delete");
@@ -261,7 +268,7 @@ test("Skip and Back change the step, and a later visit offers to resume it", asy
   await page.goto("/");
   await chooseFromMenu(page, "learn", "All lessons");
   await panel(page)
-    .getByRole("button", { name: /^Resume: .*step 2/ })
+    .getByRole("button", { name: /^Continue: .*step 2/ })
     .click();
   await expect(heading).toHaveText("Without controllers");
 });

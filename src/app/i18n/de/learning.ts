@@ -6,6 +6,7 @@ export const learning: LearningMessages = {
   lessonsDone: (count, all) => `${count} von ${plural(all, "Lektion", "Lektionen")} erledigt`,
   stepsSolved: (count, all) => `${count} von ${plural(all, "Schritt", "Schritten")}`,
   columns: {
+    topic: "Thema",
     lesson: "Lektion",
     finished: "Abgeschlossen",
     solved: "Schritte gelöst",

@@ -4,7 +4,7 @@ import type { recap as english } from "../en/recap";
 export const recap: typeof english = {
   title: "Das hast du gelernt",
   progress: (done, all) => `Du hast ${done} von ${all} Lektionen geschafft.`,
-  next: (course) => `Nächster Kurs: ${course}`,
+  next: (course) => `Nächstes Thema: ${course}`,
   points: {
     "The parts of a cluster": [
       "Master entscheiden. Auf Workern laufen deine Pods.",
@@ -52,6 +52,29 @@ export const recap: typeof english = {
       "Ein Ingress leitet nach Host und Pfad weiter.",
       "port-forward umgeht die Regeln des Service.",
       "Verfolge einen Fehler bis zur letzten Station.",
+    ],
+    Workloads: [
+      "Ein Deployment ersetzt verlorene Pods und aktualisiert sie schrittweise.",
+      "Ein DaemonSet startet einen Pod je Node. Ein Job läuft bis zum Abschluss.",
+      "Quotas begrenzen, was angelegt wird, und Taints, wo es läuft.",
+      "Auf einem PersistentVolume überdauern Daten den Pod.",
+    ],
+    Failures: [
+      "Ein unerreichbarer Node kann ausgefallen oder nur vom Netz getrennt sein.",
+      "Seine Pods werden nach fast sechs Minuten ersetzt.",
+      "Ohne Quorum in etcd laufen Pods weiter, aber Schreibzugriffe scheitern.",
+      "Verteile Master und Pods auf drei Zonen.",
+    ],
+    Administration: [
+      "Verwaltete Master sind keine Nodes.",
+      "401 heißt nicht authentifiziert, 403 nicht autorisiert.",
+      "Räume Nodes einzeln, mit einem Disruption Budget.",
+      "Aktualisiere erst die Control Plane, dann die Kubelets.",
+    ],
+    Internals: [
+      "Der Cache eines Informers kann veraltet sein.",
+      "CRI, CNI und CSI binden Runtime, Netzwerk und Speicher an.",
+      "Eine Custom Resource wirkt erst, wenn ein Controller sie liest.",
     ],
     Architecture: [
       "Verwaltete Master sind keine Nodes.",

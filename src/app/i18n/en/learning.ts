@@ -6,6 +6,7 @@ export const learning = {
   lessonsDone: (count: number, all: number) => `${count} of ${plural(all, "lesson")} done`,
   stepsSolved: (count: number, all: number) => `${count} of ${plural(all, "step")}`,
   columns: {
+    topic: "Topic",
     lesson: "Lesson",
     finished: "Finished",
     solved: "Steps solved",

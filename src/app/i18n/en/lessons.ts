@@ -18,7 +18,7 @@ interface Instead {
 export const lessons = {
   title: "Lessons",
   intro: "Each lesson takes a few minutes: predict the result, try it, and read the explanation.",
-  courses: "Course",
+  filter: "Filter",
   evidence: {
     notFound: "does not exist",
     notSet: (fields: string) => `not set: ${fields}`,
@@ -43,13 +43,16 @@ export const lessons = {
   },
   search: "Search lessons, or ask a question",
   noMatch: "No lessons match your search.",
-  alsoAbove: (count: number) => `This course also has ${plural(count, "lesson")} listed above.`,
   all: "All lessons",
-  learningPath: "Learning path",
-  moreCourses: "More courses",
+  topics: "Topics",
+  selections: "Selections",
   plan: "Print the course plan",
   /** Display names, where they differ from the names in lesson files and URLs. */
   courseNames: {
+    Workloads: "Workloads and storage",
+    Failures: "Failures and high availability",
+    Administration: "Cluster administration",
+    Internals: "Internals and extensions",
     "45 minutes": "Intro in 45 minutes",
     "a day": "Kubernetes in a day",
     "distributed systems": "Distributed systems",
@@ -62,15 +65,6 @@ export const lessons = {
     "services and networking": "Services and networking · 20 %",
     "workloads and scheduling": "Workloads and scheduling · 15 %",
     storage: "Storage · 10 %",
-    "pods and containers": "Pods and containers",
-    probes: "Probes",
-    resources: "Resources",
-    "configuration and images": "Configuration and images",
-    termination: "Termination",
-    services: "Services",
-    dns: "DNS",
-    "external access": "External access",
-    "policies and failures": "Policies and failures",
   } as Readonly<Record<string, string>>,
   minutes: (count: number) => `${count} min`,
   /** Totals of a printed course plan. `time` has the form 1:05. */
@@ -176,7 +170,6 @@ export const lessons = {
   badLink: "This link cannot be opened:",
   brought: (count: number) =>
     count === 1 ? "One finished lesson was added." : `${count} finished lessons were added.`,
-  goOn: "Resume",
   atStep: (step: number) => `step ${step}`,
   take: "Continue on another device",
   taken: "Link copied. Open it on the other device to merge your progress.",

@@ -2,8 +2,8 @@
 export const recap = {
   title: "What you have learned",
   progress: (done: number, all: number) => `You have finished ${done} of ${all} lessons.`,
-  next: (course: string) => `Next course: ${course}`,
-  /** Key points, keyed by the course's name in the lesson files. */
+  next: (course: string) => `Next topic: ${course}`,
+  /** Key points, keyed by the name of the topic or course. */
   points: {
     "The parts of a cluster": [
       "Masters run the control plane. Workers run your pods.",
@@ -51,6 +51,29 @@ export const recap = {
       "An Ingress routes by host and path.",
       "port-forward bypasses the Service's rules.",
       "Follow a failed request to its last hop.",
+    ],
+    Workloads: [
+      "A Deployment replaces lost pods, and updates them step by step.",
+      "A DaemonSet runs a pod on each node. A Job runs pods to completion.",
+      "Quotas limit what is created. Taints limit where it runs.",
+      "Data outlives a pod on a persistent volume.",
+    ],
+    Failures: [
+      "An unreachable node may be down or only partitioned.",
+      "Its pods are replaced after almost six minutes.",
+      "Without etcd quorum, pods keep running, but all writes fail.",
+      "Spread masters and pods over three zones.",
+    ],
+    Administration: [
+      "A managed control plane has the same components, but no Nodes.",
+      "401 means not authenticated. 403 means not authorized.",
+      "Drain one node at a time, with a disruption budget.",
+      "Upgrade the control plane first, then the kubelets.",
+    ],
+    Internals: [
+      "Controllers read an informer's cache, which can be stale.",
+      "Runtimes, networks and storage plug in through CRI, CNI and CSI.",
+      "A custom resource has no effect until a controller reads it.",
     ],
     Architecture: [
       "A managed control plane has the same components, but no Nodes.",

@@ -59,11 +59,7 @@ export function AssignForm(): ReactNode {
       </div>
       <div className="min-h-28 flex-1! overflow-auto rounded-lg border border-line px-3 py-1">
         {partsOf(course).map(({ name, of }) => (
-          <fieldset
-            key={name}
-            className="grid gap-x-6 pb-2 empty:hidden sm:grid-cols-2"
-            hidden={of.length === 0}
-          >
+          <fieldset key={name} className="grid gap-x-6 pb-2 sm:grid-cols-2">
             <legend className="py-1 font-semibold">{partTitle(course, name) || courseTitle(course)}</legend>
             {of.map(({ id, lesson }) => (
               <Field

@@ -8,8 +8,9 @@ import { download, fileName } from "../components/download";
 import { Field, Input } from "../components/field";
 import { intoView } from "../hooks/into-view";
 import { ALL_LESSONS, HOMEWORK, lessonsOf } from "./catalog";
+import { continuationOf } from "./continuation";
 import { LessonEntry } from "./lesson-card";
-import { ResumeButton } from "./lesson-list";
+import { ContinueButton } from "./lesson-list";
 import { assignmentFromUrl } from "./lesson-url";
 import { lessonMessages } from "./messages";
 import { selectCourse } from "./player-state";
@@ -72,12 +73,15 @@ function ResultForm({ ids }: { readonly ids: readonly string[] }): ReactNode {
 
 export function Assignment(): ReactNode {
   const { assignment: words, lessonsDone } = learningMessages();
-  const { done, place } = useProgress();
+  const progress = useProgress();
+  const { done, place } = progress;
   const link = assignmentFromUrl();
   // A link without lessons must not show an earlier assignment as its own.
   const lessons = link?.ids.length === 0 ? [] : lessonsOf(HOMEWORK);
   const unknown = link?.unknown ?? [];
   const ids = lessons.map(({ id }) => id);
+  const next = continuationOf({ ...progress, course: HOMEWORK });
+  const isBegun = next?.course === HOMEWORK && next.id === place?.id;
   return (
     <section className="grid gap-3" data-assignment>
       {(unknown.length > 0 || ids.length === 0) && (
@@ -88,7 +92,7 @@ export function Assignment(): ReactNode {
       {ids.length > 0 && (
         <>
           <p>{words.intro}</p>
-          {place && ids.includes(place.id) && <ResumeButton />}
+          {next && isBegun && <ContinueButton next={next} />}
           <h3>{lessonsDone(ids.filter((id) => done.includes(id)).length, ids.length)}</h3>
           <ol className="grid gap-2" data-lessons>
             {lessons.map((entry) => (

@@ -4,7 +4,10 @@ import { afterEach, expect, it, vi } from "vitest";
 import { useLanguage } from "../actions/language";
 import { activateLanguage } from "../../i18n/text";
 import { LessonList } from "./lesson-list";
-import { allLessons, byCourse, buildCatalog } from "./catalog";
+import { allLessons, ALL_LESSONS, buildCatalog, courseFor, lessonsOf, numberOf } from "./catalog";
+import { continuationOf } from "./continuation";
+import { lessonMessages } from "./messages";
+import { loadProgress } from "./progress";
 
 vi.mock("../store/session-startup", () => ({ startSession: () => Promise.resolve() }));
 vi.mock("../store/session-transport", () => ({ send: () => Promise.resolve() }));
@@ -36,16 +39,38 @@ it("marks untranslated lessons", () => {
   ]);
 });
 
-it("lists each lesson once, under a course", () => {
+it("lists each lesson under exactly one topic", () =>
   expect(
-    byCourse()
-      .flatMap(({ of }) => of.map(({ id }) => id))
-      .toSorted(),
-  ).toEqual(
-    allLessons()
-      .map(({ id }) => id)
-      .toSorted(),
-  );
+    lessonsOf(ALL_LESSONS)
+      .map(numberOf)
+      .toSorted((a, b) => a - b),
+  ).toEqual(allLessons().map(numberOf)));
+
+it.each([
+  ["The parts of a cluster", 42, 10],
+  ["Pods", 2, 13],
+  ["Networking", 12, 9],
+  ["Build a cluster", 57, 3],
+  ["45 minutes", 1, 6],
+  ["a day", 1, 32],
+  ["Architecture", 85, 4],
+  ["Maintain a cluster", 75, 3],
+  ["Interfaces", 80, 5],
+  ["Extend Kubernetes", 60, 1],
+  ["distributed systems", 16, 10],
+  ["towards the CKA", 11, 33],
+  ["Incidents", 51, 9],
+])("keeps the lessons, recap and stored position of course=%s", (course, number, count) => {
+  const lessons = lessonsOf(course);
+  const first = lessons[0]!;
+  expect([numberOf(first), lessons.length, courseFor(first, course)]).toEqual([number, count, course]);
+  expect(Object.keys(lessonMessages().recap.points)).toContain(course);
+  const place = { id: first.id, title: "", step: 1 };
+  expect(continuationOf({ ...loadProgress(), place, course })).toMatchObject({
+    id: first.id,
+    step: 1,
+    course,
+  });
 });
 
 it("gives every lesson a subject", () =>

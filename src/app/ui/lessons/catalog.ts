@@ -9,6 +9,7 @@ import { activeTranslations } from "../../i18n/text";
 import { learningMessages } from "../../i18n/learning";
 import { lessonMessages } from "./messages";
 import { useProgress } from "./progress";
+import { TOPIC_NAMES, TOPICS } from "./topics";
 
 export interface CatalogLesson {
   /** The file name without `.md`. Used in links and saved progress. */
@@ -75,11 +76,6 @@ function stepsIn(id: string, text: string): Lesson["steps"] {
 
 type Files = Readonly<Record<string, string>>;
 
-/** Lessons that follow another one instead of their number. Ids are in links and saved progress, so they are fixed. */
-const PLACED_AFTER: Readonly<Record<string, string>> = { "79-reconcile-loops": "45-the-controllers" };
-
-const sortKeyOf = (id: string): string => (own(PLACED_AFTER, id) ?? "") + id;
-
 /**
  * @param files the English sources, by path
  * @param translations the sources in the current language
@@ -88,13 +84,13 @@ export function buildCatalog(files: Files, translations: Files): readonly Catalo
   const originals = Object.entries(files).map(([path, text]) => [idOf(path), text] as const);
   const translated = new Map(Object.entries(translations).map(([path, text]) => [idOf(path), text]));
   return originals
-    .toSorted(([a], [b]) => compareText(sortKeyOf(a), sortKeyOf(b)))
+    .toSorted(([a], [b]) => compareText(a, b))
     .map(([id, text]) => read(id, translated.get(id) ?? text, !translated.has(id)));
 }
 
 const catalogs = new Map<string, readonly CatalogLesson[]>();
 
-/** All lessons, in the order of their numbers, except for those in `PLACED_AFTER`. */
+/** All lessons, in the order of their numbers. */
 export function allLessons(): readonly CatalogLesson[] {
   const { language } = useLanguage.getState();
   const found = catalogs.get(language) ?? buildCatalog(FILES, activeTranslations?.lessonFiles ?? FILES);
@@ -105,40 +101,13 @@ export function allLessons(): readonly CatalogLesson[] {
 export const findLesson = (id: string | undefined): CatalogLesson | undefined =>
   allLessons().find((entry) => entry.id === id);
 
-/** The course to use when none is chosen. */
-export const defaultCourseOf = ({ lesson }: CatalogLesson): string => lesson.courses[0]?.name ?? ALL_LESSONS;
+/** The lesson's topic, which is its course unless another is chosen. */
+export const defaultCourseOf = (entry: Pick<CatalogLesson, "id">): string =>
+  TOPIC_NAMES.find((name) => TOPICS[name]?.includes(numberOf(entry))) ?? ALL_LESSONS;
 
 /** The preferred course if it has the lesson, else the lesson's default course. */
 export const courseFor = (entry: CatalogLesson, preferred: string): string =>
   preferred !== ALL_LESSONS && lessonsOf(preferred).includes(entry) ? preferred : defaultCourseOf(entry);
-
-/** The courses for a beginner, in the recommended order. */
-const LEARNING_PATH: readonly string[] = ["The parts of a cluster", "Pods", "Networking", "Build a cluster"];
-
-/** The courses that are listed first, in this order. */
-const FIRST_COURSES = [
-  ...LEARNING_PATH,
-  "45 minutes",
-  "a day",
-  "Architecture",
-  "Maintain a cluster",
-  "Interfaces",
-  "Extend Kubernetes",
-  "distributed systems",
-];
-
-export const courses = (): readonly string[] => [
-  ...new Set([
-    ...FIRST_COURSES,
-    ...allLessons().flatMap(({ lesson }) => lesson.courses.map(({ name }) => name)),
-  ]),
-];
-
-/** The learning path, followed by all other courses. */
-export const courseGroups = (): readonly { readonly label: string; readonly names: readonly string[] }[] => [
-  { label: lessonMessages().learningPath, names: LEARNING_PATH },
-  { label: lessonMessages().moreCourses, names: courses().slice(LEARNING_PATH.length) },
-];
 
 export const courseTitle = (course: string): string =>
   course === HOMEWORK
@@ -149,11 +118,10 @@ export const courseTitle = (course: string): string =>
 export const partTitle = (course: string, part: string): string =>
   course === ALL_LESSONS ? courseTitle(part) : (own(lessonMessages().parts, part) ?? part);
 
-/** The next course in the list, wrapping around, that has a lesson whose id is not in `done`. */
-export function courseAfter(course: string, done: readonly string[]): string | undefined {
-  const all = courses();
-  const at = all.indexOf(course);
-  return [...all.slice(at + 1), ...all.slice(0, at)].find((name) =>
+/** The next topic, wrapping around, with a lesson that is not in `done`. Other courses lead to the first such topic. */
+export function topicAfter(course: string, done: readonly string[]): string | undefined {
+  const at = TOPIC_NAMES.indexOf(course);
+  return [...TOPIC_NAMES.slice(at + 1), ...TOPIC_NAMES.slice(0, at)].find((name) =>
     lessonsOf(name).some(({ id }) => !done.includes(id)),
   );
 }
@@ -176,7 +144,11 @@ export interface CoursePart {
 
 /** Groups a course's lessons by part. Parts that have a translated name come first, in the order of the messages. */
 export function partsOf(course: string): readonly CoursePart[] {
-  if (course === ALL_LESSONS) return byCourse();
+  if (course === ALL_LESSONS) return TOPIC_NAMES.map((name) => ({ name, of: lessonsOf(name) }));
+  const topic = own(TOPICS, course)?.flatMap(
+    (number) => allLessons().find((entry) => numberOf(entry) === number) ?? [],
+  );
+  if (topic) return [{ name: "", of: topic }];
   if (course === HOMEWORK)
     return [{ name: "", of: useProgress.getState().assignment.flatMap((id) => findLesson(id) ?? []) }];
   const parts = new Map<string, CatalogLesson[]>(
@@ -188,26 +160,15 @@ export function partsOf(course: string): readonly CoursePart[] {
   return [...parts].map(([name, of]) => ({ name, of })).filter(({ of }) => of.length > 0);
 }
 
-/** Each lesson once, under the first course that has it. */
-export function byCourse(): readonly CoursePart[] {
-  const remaining = new Set(allLessons());
-  return courses().map((name) => ({
-    name,
-    of: lessonsOf(name).filter((entry) => remaining.delete(entry)),
-  }));
-}
-
-/** A lesson's 1-based position in its course. In the list of all lessons, only fully listed courses count. */
+/** A lesson's 1-based position in its course. In the list of all lessons, that is its topic. */
 export function positionInCourse(
   id: string,
   chosen: string,
 ): { course: string; at: number; all: number } | undefined {
-  const groups = chosen === ALL_LESSONS ? byCourse() : [{ name: chosen, of: lessonsOf(chosen) }];
-  for (const { name, of } of groups) {
-    const at = of.findIndex((one) => one.id === id) + 1;
-    if (at > 0 && of.length === lessonsOf(name).length) return { course: name, at, all: of.length };
-  }
-  return undefined;
+  const course = chosen === ALL_LESSONS ? defaultCourseOf({ id }) : chosen;
+  const lessons = lessonsOf(course);
+  const at = lessons.findIndex((one) => one.id === id) + 1;
+  return at > 0 ? { course, at, all: lessons.length } : undefined;
 }
 
 /** The number in the lesson's id. Search finds it, but the page shows only positions in a course. */

@@ -2,7 +2,7 @@
 import { useLanguage } from "../actions/language";
 import { publishNextTitle } from "../store/lesson-request";
 import { forEachInSlices } from "../store/slices";
-import { ALL_LESSONS, allLessons, courseAfter, courseFor, findLesson, lessonsOf } from "./catalog";
+import { ALL_LESSONS, allLessons, topicAfter, courseFor, findLesson, lessonsOf } from "./catalog";
 import { useProgress, type LessonPosition, type Progress } from "./progress";
 
 export interface Continuation extends LessonPosition {
@@ -23,7 +23,7 @@ export function continuationOf({ done, place, course: latest }: Progress): Conti
   const own = hasCourse ? latest : courseFor(last, latest);
   if (place && placed && !done.includes(place.id))
     return { ...place, title: placed.lesson.title, course: own };
-  for (const course of [own, courseAfter(own, done) ?? own]) {
+  for (const course of [own, topicAfter(own, done) ?? own]) {
     const next = lessonsOf(course).find(({ id }) => !done.includes(id));
     if (next) return { id: next.id, title: next.lesson.title, step: 0, course };
   }

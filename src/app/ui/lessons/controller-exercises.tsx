@@ -4,10 +4,12 @@ import { editorMessages } from "../../i18n/controller-editor";
 import { writeController } from "../actions/write-controller";
 import { useController } from "../store/controller";
 import { EXERCISE_CHOICES } from "../store/navigation/layers";
+import { lessonsOf } from "./catalog";
 import { LessonCard } from "./lesson-card";
 
-/** The course that the exercises continue. */
-export const CONTROLLER_COURSE = "Extend Kubernetes";
+/** True if the course ends with the lesson on custom resources, which the exercises continue. */
+export const leadsToExercises = (course: string): boolean =>
+  lessonsOf(course).at(-1)?.id === "60-a-kind-of-your-own";
 
 export function ControllerExercises(): ReactNode {
   const messages = editorMessages();

@@ -1,14 +1,15 @@
-/** Items of the Learn menu: one for each course, with the number of its finished lessons. */
+/** Items of the Learn menu: the lists of lessons, each with the number of finished ones. */
 import type { ReactNode } from "react";
 import { learningMessages } from "../../i18n/learning";
 import { text } from "../../i18n/text";
 import { MenuItem } from "../components/menu";
 import { openLayer } from "../store/navigation";
-import { ALL_LESSONS, courseGroups, courseTitle, HOMEWORK, lessonsOf } from "./catalog";
+import { ALL_LESSONS, courseTitle, HOMEWORK, lessonsOf } from "./catalog";
 import { lessonMessages } from "./messages";
 import { showLessonList } from "./player";
 import { selectCourse } from "./player-state";
 import { useProgress } from "./progress";
+import { INCIDENTS } from "./topics";
 
 function showCourse(course: string): void {
   showLessonList();
@@ -38,17 +39,8 @@ export function CourseItems(): ReactNode {
   return (
     <>
       {lessonsOf(HOMEWORK).length > 0 && <CourseItem course={HOMEWORK} title={text.top.myHomework} />}
-      {courseGroups().map(({ label, names }) => (
-        <div key={label} role="group" aria-label={label}>
-          <div className="px-2.5 pt-2 pb-0.5 text-xs font-semibold text-dim" aria-hidden>
-            {label}
-          </div>
-          {names.map((name) => (
-            <CourseItem key={name} course={name} title={courseTitle(name)} />
-          ))}
-        </div>
-      ))}
       <CourseItem course={ALL_LESSONS} title={lessonMessages().all} />
+      <CourseItem course={INCIDENTS} title={courseTitle(INCIDENTS)} />
     </>
   );
 }

@@ -1,26 +1,28 @@
 import type { ReactNode } from "react";
 import { Field, Select } from "../components/field";
-import { ALL_LESSONS, courseGroups, courseTitle } from "./catalog";
+import { ALL_LESSONS, courseTitle } from "./catalog";
 import { lessonMessages } from "./messages";
+import { SELECTIONS, TOPIC_NAMES } from "./topics";
 
 interface Props {
   readonly course: string;
   readonly onChange: (course: string) => void;
 }
 
+const optionOf = (name: string): ReactNode => (
+  <option key={name} value={name}>
+    {courseTitle(name)}
+  </option>
+);
+
+/** Filters the lessons by topic or selection. A course that a link has named is listed while it is selected. */
 export const CourseSelect = ({ course, onChange }: Props): ReactNode => (
-  <Field label={lessonMessages().courses} layout="inline" className="self-start">
+  <Field label={lessonMessages().filter} layout="inline" className="self-start">
     <Select className="font-sans" value={course} onChange={(event) => onChange(event.target.value)}>
       <option value={ALL_LESSONS}>{lessonMessages().all}</option>
-      {courseGroups().map(({ label, names }) => (
-        <optgroup key={label} label={label}>
-          {names.map((name) => (
-            <option key={name} value={name}>
-              {courseTitle(name)}
-            </option>
-          ))}
-        </optgroup>
-      ))}
+      <optgroup label={lessonMessages().topics}>{TOPIC_NAMES.map(optionOf)}</optgroup>
+      <optgroup label={lessonMessages().selections}>{SELECTIONS.map(optionOf)}</optgroup>
+      {![ALL_LESSONS, ...TOPIC_NAMES, ...SELECTIONS].includes(course) && optionOf(course)}
     </Select>
   </Field>
 );

@@ -1,9 +1,10 @@
-/** The lessons to choose from, by course. */
+/** The lessons to choose from, by topic. */
 import { Link } from "lucide-react";
 import { Fragment, useState, type ReactNode } from "react";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { SearchInput } from "../components/field";
+import { learningMessages } from "../../i18n/learning";
 import { searchMessages } from "../../i18n/search";
 import { ResultList, useContentSearch } from "../search/content-results";
 import { text } from "../../i18n/text";
@@ -14,24 +15,20 @@ import { progressLink } from "./links";
 import { PrintPlanButton } from "./plan";
 import { selectCourse, usePlayer } from "./player-state";
 import { useProgress } from "./progress";
-import { ALL_LESSONS, courseTitle, findLesson, lessonsOf, partsOf, partTitle } from "./catalog";
+import { ALL_LESSONS, courseTitle, findLesson, partsOf, partTitle } from "./catalog";
+import { continuationOf, type Continuation } from "./continuation";
 import { CourseSelect } from "./course-select";
-import { CONTROLLER_COURSE, ControllerExercises } from "./controller-exercises";
+import { ControllerExercises, leadsToExercises } from "./controller-exercises";
 import { LessonEntry } from "./lesson-card";
 import { useClipboardLink } from "./use-clipboard-link";
 import { lessonMessages } from "./messages";
 
-export function ResumeButton(): ReactNode {
-  const place = useProgress((state) => state.place);
-  if (place === null) return null;
-  // The stored title may be outdated, or in another language.
-  const builtIn = place.source === undefined ? findLesson(place.id) : undefined;
-  const { goOn, atStep } = lessonMessages();
+export function ContinueButton({ next }: { readonly next: Continuation }): ReactNode {
   return (
     <div className="lesson-actions">
-      <Button tone="primary" onClick={() => resume(place)}>
-        {goOn}: {builtIn?.lesson.title ?? place.title}
-        {place.step > 0 && `, ${atStep(place.step + 1)}`}
+      <Button tone="primary" onClick={() => resume(next)}>
+        {text.story.continueWith(next.title)}
+        {next.step > 0 && `, ${lessonMessages().atStep(next.step + 1)}`}
       </Button>
     </div>
   );
@@ -68,18 +65,22 @@ function ListFooter(): ReactNode {
 }
 
 function CourseLessons({ course }: { readonly course: string }): ReactNode {
+  const done = useProgress((state) => state.done);
   return partsOf(course).map(({ name, of }) => {
-    const above = course === ALL_LESSONS ? lessonsOf(name).length - of.length : 0;
+    const listedUnder = course === ALL_LESSONS ? name : course;
+    const finished = of.filter(({ id }) => done.includes(id)).length;
     return (
       <Fragment key={name}>
-        {name !== "" && <h3>{partTitle(course, name)}</h3>}
-        {above > 0 && <small>{lessonMessages().alsoAbove(above)}</small>}
+        <div>
+          <h3>{partTitle(course, name) || courseTitle(course)}</h3>
+          <small>{learningMessages().lessonsDone(finished, of.length)}</small>
+        </div>
         <ol className="grid gap-2" data-lessons>
           {of.map((entry) => (
-            <LessonEntry key={entry.id} entry={entry} course={course === ALL_LESSONS ? name : course} />
+            <LessonEntry key={entry.id} entry={entry} course={listedUnder} />
           ))}
         </ol>
-        {[name, course].includes(CONTROLLER_COURSE) && <ControllerExercises />}
+        {leadsToExercises(listedUnder) && <ControllerExercises />}
       </Fragment>
     );
   });
@@ -87,6 +88,7 @@ function CourseLessons({ course }: { readonly course: string }): ReactNode {
 
 export function LessonList(): ReactNode {
   const course = usePlayer((state) => state.course);
+  const next = continuationOf(useProgress());
   const { intro, search, noMatch } = lessonMessages();
   const [query, setQuery] = useState("");
   const [wasFocused, setFocused] = useState(false);
@@ -96,7 +98,7 @@ export function LessonList(): ReactNode {
   return (
     <>
       <p>{intro}</p>
-      <ResumeButton />
+      {next && <ContinueButton next={next} />}
       <CourseSelect course={course} onChange={selectCourse} />
       {course !== ALL_LESSONS && <PrintPlanButton course={course} name={courseTitle(course)} />}
       <SearchInput
@@ -105,7 +107,10 @@ export function LessonList(): ReactNode {
         onFocus={() => setFocused(true)}
         onChange={(event) => setQuery(event.target.value)}
       />
-      <p role="status" className={isSearching && results.length === 0 ? "" : "sr-only"}>
+      <p
+        role="status"
+        className={isSearching && (status || results.length === 0) ? "wrap-anywhere" : "sr-only"}
+      >
         {isSearching && (status || (results.length === 0 ? noMatch : searchMessages().found(results.length)))}
       </p>
       {isSearching ? <ResultList results={results} /> : <CourseLessons course={course} />}

@@ -5,18 +5,12 @@ import { takeLessonRequest, useLessonRequest } from "../store/lesson-request";
 import { onLayerClosed } from "../store/navigation";
 import { setPendingLesson, toast, useUi } from "../store/ui-store";
 import { setLessonFromFile } from "../store/code-consent";
-import { continuationOf, startPublishingNextTitle } from "./continuation";
+import { continuationOf, startPublishingNextTitle, type Continuation } from "./continuation";
 import { assignmentFromUrl, lessonFromUrl, syncLessonToUrl } from "./lesson-url";
 import { parseLessonLink } from "./links";
 import { changeLesson, openLesson, startSavingResumeState, reopenLesson, showLessonList } from "./player";
 import { rejectLessonFile, selectCourse, usePlayer } from "./player-state";
-import {
-  importPosition,
-  markLessonsDone,
-  saveAssignment,
-  useProgress,
-  type LessonPosition,
-} from "./progress";
+import { importPosition, markLessonsDone, saveAssignment, useProgress } from "./progress";
 import {
   ALL_LESSONS,
   courseFor,
@@ -52,7 +46,8 @@ export function openLessonFile(name: string, source: string, step = 0): void {
 }
 
 /** Resumes a lesson at its saved position. */
-export function resume({ id, step, source }: LessonPosition): void {
+export function resume({ id, step, source, course }: Continuation): void {
+  selectCourse(course);
   const entry = findLesson(id);
   if (source !== undefined) openLessonFile(id, source, step);
   else if (entry !== undefined) open(entry, step);
@@ -70,9 +65,7 @@ function openRequested(): void {
     const next =
       continuationOf(useProgress.getState()) ??
       (first && { id: first.id, title: "", step: 0, course: defaultCourseOf(first) });
-    if (next === undefined) return;
-    selectCourse(next.course);
-    resume(next);
+    if (next) resume(next);
   } else {
     const entry = findLesson(request.id);
     if (entry === undefined) return;
@@ -123,7 +116,8 @@ export function watchLessonSources(): () => void {
   void startPublishingNextTitle();
   const stopUrlSync = syncLessonToUrl();
   if (requested && entry && usePlayer.getState().playing === null) {
-    selectCourse(requested.course || defaultCourseOf(entry));
+    const isKnown = lessonsOf(requested.course).length > 0;
+    selectCourse(isKnown ? requested.course : defaultCourseOf(entry));
     attempt(entry.lesson.title, reopenLesson(entry, requested.step));
   }
   const stopSaving = startSavingResumeState();

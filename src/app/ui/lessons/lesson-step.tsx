@@ -18,7 +18,7 @@ import { QuestionForm, AnsweredQuestion } from "./question";
 import { remainingSteps } from "./record-progress";
 import { HOMEWORK, type CatalogLesson } from "./catalog";
 import { LessonText } from "./lesson-text";
-import { CONTROLLER_COURSE } from "./controller-exercises";
+import { leadsToExercises } from "./controller-exercises";
 import { lessonMessages } from "./messages";
 import { Work } from "./work";
 
@@ -68,6 +68,7 @@ export function ContinueButtons({ state }: Props): ReactNode {
     );
   const isHomework = state.course === HOMEWORK;
   const ending = isHomework ? undefined : endingCourse();
+  const hasExercises = ending !== undefined && leadsToExercises(ending);
   const following = ending === undefined ? lessonAfter() : undefined;
   const remaining = state.playing ? remainingSteps(state.playing) : [];
   const [unsolved] = remaining;
@@ -77,13 +78,13 @@ export function ContinueButtons({ state }: Props): ReactNode {
     <>
       <p className="lesson-over">{unsolved === undefined ? finished : unfinished}</p>
       <div className="lesson-actions">
-        {ending === CONTROLLER_COURSE && (
+        {hasExercises && (
           <Button tone="primary" onClick={() => writeController("site")}>
             {text.top.controller}
           </Button>
         )}
-        {ending !== undefined && ending !== CONTROLLER_COURSE && (
-          <Button tone="primary" onClick={() => showRecap(ending)}>
+        {ending !== undefined && (
+          <Button tone={hasExercises ? "normal" : "primary"} onClick={() => showRecap(ending)}>
             {recap.title}
           </Button>
         )}

@@ -8,7 +8,7 @@ import { ModalDialog } from "../components/dialog";
 import { Table } from "../components/table";
 import { requestLesson } from "../store/lesson-request";
 import { closeLayer } from "../store/navigation";
-import { ALL_LESSONS, findLesson, lessonsOf } from "./catalog";
+import { ALL_LESSONS, courseTitle, defaultCourseOf, findLesson, lessonsOf } from "./catalog";
 import { lessonMessages } from "./messages";
 import { plainTextOf } from "./plain-text";
 import { PrintButton, Printout } from "./print-button";
@@ -23,17 +23,20 @@ export function progressRows({ done, records }: Progress): readonly (readonly st
   const { countOf, progress } = learningMessages();
   const builtIn = lessonsOf(ALL_LESSONS).flatMap(({ id, lesson }) => {
     const record = own(records, id);
+    const names = [lesson.title, courseTitle(defaultCourseOf({ id }))];
     if (record === undefined)
-      return done.includes(id) ? [[lesson.title, progress.withoutDate, "–", "–", "–"]] : [];
+      return done.includes(id) ? [[...names, progress.withoutDate, "–", "–", "–"]] : [];
     const { solved, right, guesses, shown } = totalsOf(record.steps);
     const { started, finished } = record;
     const unfinished = started ? progress.started(dayOf(started)) : progress.startedWithoutDate;
     const undated = done.includes(id) ? progress.withoutDate : unfinished;
     const date = finished ? dayOf(finished) : undated;
     const guessed = guesses > 0 ? countOf(right, guesses) : "–";
-    return [[lesson.title, date, countOf(solved, lesson.steps.length), guessed, String(shown)]];
+    return [[...names, date, countOf(solved, lesson.steps.length), guessed, String(shown)]];
   });
-  const custom = done.filter((id) => !findLesson(id)).map((id) => [id, progress.withoutDate, "–", "–", "–"]);
+  const custom = done
+    .filter((id) => !findLesson(id))
+    .map((id) => [id, "–", progress.withoutDate, "–", "–", "–"]);
   return [...builtIn, ...custom];
 }
 
@@ -63,7 +66,14 @@ interface ReportProps {
 
 function LessonTable({ rows }: Pick<ReportProps, "rows">): ReactNode {
   const { columns, progress } = learningMessages();
-  const head = [columns.lesson, columns.finished, columns.solved, columns.right, columns.shown];
+  const head = [
+    columns.lesson,
+    columns.topic,
+    columns.finished,
+    columns.solved,
+    columns.right,
+    columns.shown,
+  ];
   return <Table label={progress.title} head={head} rows={rows} className="[&_td]:whitespace-nowrap" />;
 }
 
@@ -157,7 +167,7 @@ export function MyProgress(): ReactNode {
       title={words.title}
       tools={hasRows && <PrintButton label={words.print} />}
       onClose={() => closeLayer("progress")}
-      className="top-[6%] flex max-h-[88%] w-[760px] flex-col gap-4 p-6 *:flex-none phone:p-4"
+      className="top-[6%] flex max-h-[88%] w-[900px] flex-col gap-4 p-6 *:flex-none phone:p-4"
       data-progress
     >
       <StorageWarning />

@@ -26,13 +26,14 @@ it.each([ALL_LESSONS, "The parts of a cluster"])("places a lesson regardless of 
   expect(lessonsOf(course).slice(0, 10).map(numberOf)).toEqual([42, 43, 44, 45, 79, 46, 47, 48, 49, 50]);
 });
 
-it("gives a lesson's position in its course, unless the list shows only part of it", () => {
+it("gives a lesson's position in its topic, or in the chosen course", () => {
   expect(positionInCourse("44-etcd", ALL_LESSONS)).toEqual({
     course: "The parts of a cluster",
     at: 3,
     all: 10,
   });
-  expect(positionInCourse("04-switch-the-brain-off", ALL_LESSONS)).toBeUndefined();
+  expect(positionInCourse("04-switch-the-brain-off", ALL_LESSONS)).toMatchObject({ course: "Failures" });
+  expect(positionInCourse("04-a-custom-lesson", ALL_LESSONS)).toBeUndefined();
   expect(positionInCourse("04-switch-the-brain-off", "a day")).toMatchObject({ at: 4 });
 });
 

@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { recap as german } from "../../i18n/de/recap";
 import { recap as english } from "../../i18n/en/recap";
-import { allLessons, courseAfter, courses, lessonsOf } from "./catalog";
+import { allLessons, topicAfter, lessonsOf } from "./catalog";
+import { TOPIC_NAMES } from "./topics";
 import { INITIAL_PLAYER_STATE, reducePlayer, type PlayerEvent, type PlayerState } from "./player-reducer";
 
 const entry = allLessons()[0]!;
@@ -57,17 +58,16 @@ it("ignores step events in a recap, and leaves it when a lesson opens", () => {
   expect(reducePlayer(recap, { type: "lesson-opened", entry }).recap).toBeNull();
 });
 
-it("has a recap for every course in both languages", () => {
+it("has a recap for every topic in both languages", () => {
   for (const { points } of [english, german])
-    expect(new Set(Object.keys(points))).toEqual(new Set(courses()));
+    expect(Object.keys(points)).toEqual(expect.arrayContaining([...TOPIC_NAMES]));
 });
 
-it("offers the next course that has an unfinished lesson", () => {
+it("offers the next topic that has an unfinished lesson", () => {
   const idsOf = (course: string): string[] => lessonsOf(course).map(({ id }) => id);
-  expect(courseAfter("The parts of a cluster", [])).toBe("Pods");
-  expect(courseAfter("Pods", [])).toBe("Networking");
-  expect(courseAfter("Networking", [])).toBe("Build a cluster");
-  expect(courseAfter("Build a cluster", idsOf("45 minutes"))).toBe("a day");
-  expect(courseAfter("Incidents", [])).toBe("The parts of a cluster");
-  expect(courseAfter("Incidents", idsOf("all"))).toBeUndefined();
+  expect(topicAfter("The parts of a cluster", [])).toBe("Pods");
+  expect(topicAfter("Pods", idsOf("Workloads"))).toBe("Networking");
+  expect(topicAfter("45 minutes", [])).toBe("The parts of a cluster");
+  expect(topicAfter("Incidents", [])).toBe("The parts of a cluster");
+  expect(topicAfter("Incidents", idsOf("all"))).toBeUndefined();
 });

@@ -54,7 +54,7 @@ describe("stored progress", () => {
     const progress = loadProgress();
     expect(progress.records["44-etcd"]?.steps).toEqual([{}, { shown: 1 }]);
     expect(progress.records["04-switch-the-brain-off"]?.steps).toEqual([{ solved: true }]);
-    expect(progressRows(progress).map(([title, date]) => [title, date])).toEqual([
+    expect(progressRows(progress).map(([title, , date]) => [title, date])).toEqual([
       ["Masters and workers", "done"],
       ["The API server", "done"],
       ["etcd", expect.stringMatching(/^started \d{4}-\d\d-\d\d$/)],
@@ -175,7 +175,7 @@ describe("the player", () => {
     }
     expect(loadProgress().done).toEqual(["44-etcd"]);
     expect(progressRows(loadProgress())).toEqual([
-      ["etcd", expect.stringMatching(/^\d{4}-\d\d-\d\d$/), "4 of 4", "1 of 1", "1"],
+      ["etcd", "The parts of a cluster", expect.stringMatching(/^\d{4}-\d\d-\d\d$/), "4 of 4", "1 of 1", "1"],
     ]);
   });
 

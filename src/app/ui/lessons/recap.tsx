@@ -1,10 +1,10 @@
-/** The end of a course: its main points, unfinished lessons, and the course to take next. */
+/** The end of a course: its main points, unfinished lessons, and the topic to take next. */
 import type { ReactNode } from "react";
 import { own } from "../../../shared/data/own";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
-import { courseAfter, courseTitle, lessonsOf } from "./catalog";
-import { CONTROLLER_COURSE, ControllerExercises } from "./controller-exercises";
+import { topicAfter, courseTitle, lessonsOf } from "./catalog";
+import { ControllerExercises, leadsToExercises } from "./controller-exercises";
 import { lessonMessages } from "./messages";
 import { showLessonList, startCourse } from "./player";
 import { useProgress } from "./progress";
@@ -14,7 +14,7 @@ export function Recap({ course }: { readonly course: string }): ReactNode {
   const done = useProgress((progress) => progress.done);
   const lessons = lessonsOf(course);
   const finished = lessons.filter(({ id }) => done.includes(id)).length;
-  const next = courseAfter(course, done);
+  const next = topicAfter(course, done);
   return (
     <section className="lesson-recap" data-recap={course}>
       <ul>
@@ -22,7 +22,7 @@ export function Recap({ course }: { readonly course: string }): ReactNode {
           <li key={point}>{point}</li>
         ))}
       </ul>
-      {course === CONTROLLER_COURSE && <ControllerExercises />}
+      {leadsToExercises(course) && <ControllerExercises />}
       <p className="lesson-over">{recap.progress(finished, lessons.length)}</p>
       <div className="lesson-actions">
         {next !== undefined && (
