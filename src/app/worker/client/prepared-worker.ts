@@ -10,7 +10,7 @@ let prepared: Worker | undefined;
  */
 export function prepareWorker(config?: ClusterConfig): () => void {
   takePreparedWorker()?.terminate();
-  const worker = (prepared = startWorker("prepared cluster"));
+  const worker = (prepared = startWorker(config ? "prepared cluster" : "prepared session"));
   const discard = (): void => {
     if (prepared === worker) takePreparedWorker()?.terminate();
   };
