@@ -1,4 +1,5 @@
 import { assert } from "../shared/assert";
+import type { CommandOutcome } from "../shared/contracts/command-outcome";
 import type { StartStopCommand } from "../shared/contracts/start-stop";
 import { FNV_START, hex8, mixText } from "../shared/encoding/hash";
 import { Lazy } from "../shared/lazy";
@@ -69,6 +70,8 @@ export class Cluster {
   /** Set while the API requests that start or stop kube-proxy are in flight. */
   pendingProxyCommand: "start" | "stop" | undefined;
   readonly #entries: HistoryEntry[] = [];
+  /** The outcomes of the user's command lines and writes, in the order in which they ended. */
+  readonly outcomes: CommandOutcome[] = [];
   readonly #checkpoints = new Checkpoints();
   readonly #responseListeners = new Map<string, (response: WorkstationResponse) => void>();
   /** External clients' requests, whose responses may stream. */
@@ -201,6 +204,14 @@ export class Cluster {
       planned.value();
     });
     return ok(undefined);
+  }
+
+  /** Returns a function that records the outcome of the command being applied, if that is one of the user's. */
+  outcomeRecorder(): ((code: number) => void) | undefined {
+    const entry = this.#entries.length - 1;
+    const command = this.#entries[entry]?.command;
+    if (command === undefined || command.setup || !canBeFollowed(command)) return undefined;
+    return (code) => void this.outcomes.push({ entry, at: this.kernel.now, code });
   }
 
   /** Sets a listener for new history entries. It is called before the command executes. */

@@ -326,9 +326,15 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
     validate: (c) => requestError(c.request),
     subject: (c) => c.request.path,
     plan: (cluster, { id, request, stream }) =>
-      stream === true
-        ? ok(() => cluster.calls.begin(id, request))
-        : ok(() => cluster.submit(request, (response) => cluster.deliverResponse(id, response))),
+      ok(() => {
+        const record = cluster.outcomeRecorder();
+        const onStatus = (status: number): void => record?.(status >= 200 && status < 300 ? 0 : 1);
+        if (stream === true) return cluster.calls.begin(id, request, onStatus);
+        cluster.submit(request, (response) => {
+          onStatus(response.status);
+          cluster.deliverResponse(id, response);
+        });
+      }),
   },
   "http-input": {
     ...ID,

@@ -58,13 +58,13 @@ function pathError(path: string): string | undefined {
 }
 
 /** Returns a function that executes a terminal command, or the reason it cannot run. */
-export function planTerminal({ machines }: Cluster, command: TerminalCommand): Result<() => void, string> {
-  const { terminals, workstationFiles: files } = machines;
+export function planTerminal(cluster: Cluster, command: TerminalCommand): Result<() => void, string> {
+  const { terminals, workstationFiles: files } = cluster.machines;
   switch (command.type) {
     case "shell": {
       const { session, id, line, width, hidden } = command;
       if (terminals.session(session).busy !== undefined) return err(`terminal ${session} is busy`);
-      return ok(() => terminals.run(session, id, line, width, hidden === true));
+      return ok(() => terminals.run(session, id, line, width, hidden === true, cluster.outcomeRecorder()));
     }
     case "shell-input": {
       const session = terminals.running(command.id);

@@ -6,6 +6,7 @@ import { SECOND } from "../../machine/kernel/time";
 import { PageTerminal } from "../harness/page-terminal";
 import type { Lesson, Step } from "../../app/lessons/format/lesson";
 import type { Move } from "../../app/lessons/format/move";
+import { succeededEntries } from "../../app/lessons/judge/read-property";
 import { moveCommand } from "../../app/lessons/judge/move-command";
 import {
   findLearnerMistake,
@@ -90,6 +91,10 @@ export class Student {
       begin: this.#begin,
       scene,
       entries,
+      succeeded: succeededEntries(
+        this.#cluster.history.entries,
+        this.#cluster.outcomes.filter(({ entry }) => entry >= this.#entriesBefore),
+      ),
       names: this.#names,
       printed: this.#printed,
       outputOf: (line) => this.#outputOf(line),

@@ -40,6 +40,9 @@ export type ShellInput =
 /** The state of a command line. `waiting` means that it is blocked on user input. */
 export type LineState = "running" | "waiting" | "done";
 
+/** Unlike a sink, this does not collect the output, so a replay can afford it. */
+type ExitListener = (code: number) => void;
+
 interface Job {
   readonly id: string;
   readonly line: string;
@@ -48,6 +51,7 @@ interface Job {
   readonly hidden: boolean;
   readonly keyboard: Pipe;
   readonly context: KernelEvent;
+  readonly onExit: ExitListener | undefined;
   sink: TerminalSink | undefined;
   editor: Future<string | undefined> | undefined;
   written: number;
@@ -74,7 +78,14 @@ export class TerminalSession {
     return this.#job?.id;
   }
 
-  run(id: string, line: string, width: number, hidden: boolean, sink: TerminalSink | undefined): void {
+  run(
+    id: string,
+    line: string,
+    width: number,
+    hidden: boolean,
+    sink: TerminalSink | undefined,
+    onExit?: ExitListener,
+  ): void {
     const { kernel } = this.#machine.host;
     const keyboard = new Pipe(kernel, false);
     this.#job = {
@@ -84,6 +95,7 @@ export class TerminalSession {
       hidden,
       keyboard,
       context: kernel.context,
+      onExit,
       sink,
       editor: undefined,
       written: 0,
@@ -153,6 +165,7 @@ export class TerminalSession {
 
   #done(job: Job, code: number): void {
     if (this.#job === job) this.#job = undefined;
+    job.onExit?.(code);
     job.sink?.exit(code, this.shell.state.cwd, job.keyboard.takeUnread());
     job.sink = undefined;
   }
@@ -211,10 +224,17 @@ export class Terminals {
     return undefined;
   }
 
-  run(session: string, id: string, line: string, width: number, hidden: boolean): void {
+  run(
+    session: string,
+    id: string,
+    line: string,
+    width: number,
+    hidden: boolean,
+    onExit?: ExitListener,
+  ): void {
     const sink = this.#awaited.get(id);
     this.#awaited.delete(id);
-    this.session(session).run(id, line, width, hidden, sink);
+    this.session(session).run(id, line, width, hidden, sink, onExit);
   }
 
   state(id: string): LineState {

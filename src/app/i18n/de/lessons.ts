@@ -109,7 +109,6 @@ export const lessons: LessonMessages = {
   met: "erreicht",
   missing: "noch nicht",
   lost: "verpasst",
-  lostHint: "Von hier aus kannst du das nicht mehr erreichen. Geh mit Z zurück und versuch es noch einmal.",
   stopped: "Die Uhr steht.",
   resume: "Laufen lassen",
   compareValues: "Schätzen, dann vergleichen",
@@ -126,17 +125,24 @@ export const lessons: LessonMessages = {
   mistakes: {
     unplanned: (starts, component, host) =>
       `**${component}**${host && ` auf **${host}**`} zu ${starts ? "starten" : "stoppen"} ` +
-      "gehört nicht zu diesem Schritt. Mit **Noch einmal** nimmst du es zurück.",
+      "gehört nicht zu diesem Schritt.",
     image: ({ is, wanted }) =>
       `Ein Image \`${is}\` gibt es nicht. Gebraucht wird \`${wanted}\`: Drücke **Noch einmal** und tippe das.`,
-    other: ({ is, wanted }) =>
-      `Das war **${is}**. In diesem Schritt geht es um **${wanted}**: Mach dort dasselbe.`,
+    other: ({ is, wanted }) => `Das war **${is}**. In diesem Schritt geht es um **${wanted}**.`,
     podActions: { delete: "Löschen", crash: "Absturz", hang: "Hänger", leak: "Speicherleck" },
-    action: ({ is, wanted }) =>
-      `Das war **${is}**. Gebraucht wird **${wanted}**: Drücke **Noch einmal** und wähle dann das.`,
+    action: ({ is, wanted }) => `Das war **${is}**. Gebraucht wird **${wanted}**.`,
     direction: (name, is, wanted) =>
-      `Du hast **${name}** auf ${is} ${is < wanted ? "verkleinert" : "vergrößert"}. Gebraucht werden ${wanted} ` +
-      `Replicas: Drücke **${is < wanted ? "+" : "−"}**, bis es so viele sind.`,
+      `Du hast **${name}** auf ${is} skaliert. Dieser Schritt braucht ${wanted}.`,
+    stray: (action) => `Deine Aktion „${action}“ gehört nicht zu diesem Schritt.`,
+    recover: (button) => `Drücke **${button}** und setze dann die Aufgabe fort.`,
+    lost: (goal) =>
+      `Das Ziel „${goal}“ wurde verfehlt und ist nicht mehr erreichbar. ` +
+      "Starte den Schritt mit **Noch einmal** neu.",
+    overdue: (goal) =>
+      `Das Ziel „${goal}“ ist nach der erwarteten Zeit noch offen. ` +
+      "Führe die Aufgabe zu Ende. Falls du das schon getan hast, starte den Schritt mit **Noch einmal** neu.",
+    failed:
+      "Der Befehl ist fehlgeschlagen. Lies die Meldung im Terminal, korrigiere ihn und führe ihn erneut aus.",
     name: ({ is, wanted }) =>
       `Der Name ist **${is}**. Gebraucht wird **${wanted}**: Tippe deine Zeile noch einmal, mit diesem Namen.`,
   },
@@ -149,6 +155,7 @@ export const lessons: LessonMessages = {
   hurries: "Die Zeit vergeht schnell",
   stop: "Anhalten",
   before: "Zurück",
+  undo: "Rückgängig",
   again: "Noch einmal",
   skip: "Überspringen",
   skipLesson: "Nächste Lektion",

@@ -117,7 +117,6 @@ export const lessons = {
   met: "reached",
   missing: "not yet",
   lost: "missed",
-  lostHint: "This goal can no longer be reached. Press Z to undo, and try again.",
   stopped: "The simulation is paused.",
   resume: "Resume the clock",
   compareValues: "Guess, then see all values",
@@ -134,16 +133,22 @@ export const lessons = {
   mistakes: {
     unplanned: (starts: boolean, component: string, host: string) =>
       `You pressed ${starts ? "Start" : "Stop"} at **${component}**${host && ` on **${host}**`}. ` +
-      "That is not part of this step. Press **Again** to undo it.",
+      "That is not part of this step.",
     image: ({ is, wanted }: Instead) =>
       `There is no image \`${is}\`. This step needs \`${wanted}\`: press **Again**, and use that image.`,
-    other: ({ is, wanted }: Instead) => `You chose **${is}**. Repeat the action on **${wanted}**.`,
+    other: ({ is, wanted }: Instead) => `You chose **${is}**. This step needs **${wanted}**.`,
     podActions: { delete: "Delete", crash: "Crash", hang: "Hang", leak: "Leak memory" },
-    action: ({ is, wanted }: Instead) =>
-      `That was **${is}**. This step needs **${wanted}**: press **Again**, and then choose that.`,
+    action: ({ is, wanted }: Instead) => `That was **${is}**. This step needs **${wanted}**.`,
     direction: (name: string, is: number, wanted: number) =>
-      `You scaled **${name}** ${is < wanted ? "down" : "up"} to ${is}. This step needs ${wanted} replicas: ` +
-      `press **${is < wanted ? "+" : "−"}** until it has that many.`,
+      `You scaled **${name}** to ${is}. This step needs ${plural(wanted, "replica")}.`,
+    stray: (action: string) => `Your action “${action}” is not part of this step.`,
+    recover: (button: string) => `Press **${button}**, and then continue with the task.`,
+    lost: (goal: string) =>
+      `The goal “${goal}” was missed, and can no longer be reached. Press **Again** to restart the step.`,
+    overdue: (goal: string) =>
+      `The goal “${goal}” is still open after the expected time. ` +
+      "Finish the task. If you already have, press **Again** to restart the step.",
+    failed: "The command failed. Read the error in the terminal, correct the command, and run it again.",
     name: ({ is, wanted }: Instead) =>
       `The name is **${is}**. This step needs **${wanted}**: repeat the command with that name.`,
   },
@@ -157,6 +162,7 @@ export const lessons = {
   hurries: "Fast-forwarding",
   stop: "Stop",
   before: "Back",
+  undo: "Undo",
   again: "Again",
   skip: "Skip",
   skipLesson: "Next lesson",

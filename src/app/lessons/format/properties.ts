@@ -103,6 +103,10 @@ export const PROPERTIES = {
     printed: "text",
     /** Attempts to scale, by button or by `kubectl scale`. */
     scaled: "number",
+    /** Like `typed`, `terminal` and `scaled`, but only for commands that succeeded. */
+    ran: "text",
+    ranInTerminal: "text",
+    scalings: "number",
     /** Single requests sent to a Service. */
     requests: "number",
   },

@@ -35,6 +35,8 @@ export interface CheckContext {
   readonly outputOf: CommandOutputLookup;
   /** The history since the step began. */
   readonly entries?: readonly HistoryEntry[];
+  /** The entries whose command has succeeded. */
+  readonly succeeded?: readonly HistoryEntry[];
   /** The output of the learner's commands since the step began. */
   readonly printed?: string;
 }

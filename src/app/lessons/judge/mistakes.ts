@@ -6,13 +6,24 @@ import { suggestPod, type PodSuggestion } from "../../../shared/kubernetes/pod-s
 import type { MarkView, Scene } from "../../worker/protocol/protocol";
 import type { Value } from "../format/condition";
 import type { Step } from "../format/lesson";
-import type { Move } from "../format/move";
+import { scalingOf, type Move } from "../format/move";
 import { nearest } from "../format/nearest";
-import { holds, withNames, type CheckContext } from "./check-evaluator";
+import { holds, withNames, type CheckContext, type Verdict } from "./check-evaluator";
 import { createdInstead } from "./read-property";
 import type { UnplannedStartStop } from "./unplanned-start-stop";
 
-export type LearnerMistake =
+export type LearnerMistake = MistakeDetail & {
+  /** The first wrong action, if it is known. Undoing it and all later ones corrects the mistake. */
+  readonly cause?: MarkView | undefined;
+};
+
+type MistakeDetail =
+  /** The goal with this index can no longer be reached, or is still open after the step's wait. */
+  | { readonly key: "lost" | "overdue"; readonly goal: number }
+  /** A command that the step needs has failed. */
+  | { readonly key: "failed" }
+  /** A fault that the step does not ask for, such as Crash for Stop. */
+  | { readonly key: "stray"; readonly cause: MarkView }
   /** Declared by the lesson's author. */
   | { readonly key: "foreseen"; readonly text: string }
   /** There is no such image. */
@@ -21,7 +32,7 @@ export type LearnerMistake =
   | { readonly key: "other"; readonly is: string; readonly wanted: string }
   /** Another action than the step's on a pod, such as Crash for Hang. */
   | { readonly key: "action"; readonly is: PodAction; readonly wanted: PodAction }
-  /** Scaling in the wrong direction. */
+  /** Scaling in the wrong direction, or too far. */
   | { readonly key: "direction"; readonly name: string; readonly is: number; readonly wanted: number }
   | PodSuggestion
   | UnplannedStartStop
@@ -61,7 +72,7 @@ function wrongImage({ setup, moves }: Step, { scene, begin }: CheckContext): Lea
 /** Actions on a pod or machine, whether from a move, the terminal or the stage. */
 type Verb = "delete" | "crash" | "hang" | "leak" | "off";
 const VERBS: readonly (readonly [Verb, RegExp])[] = [
-  ["delete", /^kubectl delete pods?\b/],
+  ["delete", /^(?:kubectl delete|delete a) pods?\b/],
   ["crash", /^crash\b/],
   ["hang", /^hang\b/],
   ["leak", /^leak memory\b/],
@@ -88,62 +99,115 @@ function targetOfMark({ deed: { key, values } }: MarkView): TargetedAction | und
   return isPod ? { verb: "delete", words: values.object.split("/") } : undefined;
 }
 
-/** Identifies a target up to interchangeable replicas: a pod's workload, or a machine's name. */
+/** Identifies a target up to interchangeable replicas: a pod's workload, a machine, or `MACHINE/PROCESS`. */
 function familyOf(words: readonly string[], { pods, workloads, hosts }: Scene): string | undefined {
   const pod = Object.values(pods).find(({ name }) => words.includes(name));
-  return pod ? workloads[pod.workload]?.name : words.find((word) => Object.hasOwn(hosts, word));
+  if (pod) return workloads[pod.workload]?.name ?? pod.name;
+  const host = Object.values(hosts).find(({ id }) => words.includes(id));
+  return host?.processes.find(({ name }) => words.includes(name))?.id ?? host?.id;
 }
+
+/** The faults that the learner caused, except for machines that have been powered on again. */
+const faultsOf = (
+  { scene }: CheckContext,
+  { actions }: LearnerActivity,
+): readonly (TargetedAction & { readonly cause: MarkView })[] =>
+  actions.flatMap((cause) => {
+    const target = targetOfMark(cause);
+    const isReverted = cause.deed.key === "power-off" && scene.hosts[cause.deed.values.host]?.powered;
+    return target && !isReverted ? { ...target, cause } : [];
+  });
 
 /** The value bound to a name, such as `web.pod` in `let pod = web.pod`. */
 const letIn = (moves: readonly Move[], name: string): Value | undefined =>
   moves.flatMap((move) => (move.kind === "let" && move.name === name ? [move.value] : []))[0];
 
-/** Detects that the last action had the right verb but the wrong target. */
-function wrongTarget(
-  { moves }: Step,
-  { begin, names }: CheckContext,
-  { actions }: LearnerActivity,
-): LearnerMistake | undefined {
-  const last = actions.map(targetOfMark).findLast((aim) => aim !== undefined);
-  const is = last && familyOf(last.words, begin);
-  if (is === undefined) return undefined;
-  const wanted = linesOf(moves).flatMap((line) => {
+const plannedTargets = ({ moves }: Step, { begin, names }: CheckContext, verb: Verb): readonly string[] =>
+  linesOf(moves).flatMap((line) => {
     const aim = targetOfLine(withNames(line, names));
-    if (aim?.verb !== last?.verb) return [];
+    if (aim?.verb !== verb) return [];
     const open = /\{(\w+)\}/.exec(withNames(line, names))?.[1];
     const from = open === undefined ? undefined : letIn(moves, open);
-    const family = from?.kind === "read" ? withNames(from.name, names) : familyOf(aim?.words ?? [], begin);
-    return family === undefined ? [] : [family];
+    return (from?.kind === "read" ? withNames(from.name, names) : familyOf(aim.words, begin)) ?? [];
   });
-  return wanted.length === 0 || wanted.includes(is)
-    ? undefined
-    : { key: "other", is, wanted: [...new Set(wanted)].join(", ") };
+
+/** Detects an action with the right verb but the wrong target, even if correct actions followed it. */
+function wrongTarget(
+  step: Step,
+  context: CheckContext,
+  activity: LearnerActivity,
+): LearnerMistake | undefined {
+  const { begin, names } = context;
+  const instructions = [step.see, step.task, ...step.checks.map(({ condition }) => condition.text)].join(" ");
+  for (const { verb, words, cause } of faultsOf(context, activity)) {
+    const is = familyOf(words, begin);
+    const wanted = plannedTargets(step, context, verb);
+    if (is === undefined || wanted.length === 0 || wanted.includes(is)) continue;
+    // A machine that only the solution names stands for any machine of its kind.
+    const kind = begin.hosts[is]?.kind;
+    const isAlternative = (name: string): boolean =>
+      begin.hosts[name]?.kind === kind && !withNames(instructions, names).includes(name);
+    if (kind === undefined || !wanted.some(isAlternative))
+      return { key: "other", is, wanted: [...new Set(wanted)].join(", "), cause };
+  }
+  return undefined;
 }
 
-/** Detects that a step with one kind of action on a pod has only seen other kinds. */
-function wrongAction({ moves }: Step, { actions }: LearnerActivity): LearnerMistake | undefined {
+/** Detects a kind of fault that the step's solution does not have. */
+function wrongAction(
+  { moves }: Step,
+  context: CheckContext,
+  activity: LearnerActivity,
+): LearnerMistake | undefined {
   const planned = new Set(linesOf(moves).map((line) => targetOfLine(line)?.verb));
+  const fault = faultsOf(context, activity).find(({ verb }) => !planned.has(verb));
+  if (fault === undefined || planned.size === 0) return undefined;
   const [wanted] = planned;
-  const done = actions.flatMap((mark) => targetOfMark(mark)?.verb ?? []);
-  const is = done.at(-1);
-  if (planned.size !== 1 || !wanted || !is || wanted === "off" || is === "off") return undefined;
-  return done.includes(wanted) ? undefined : { key: "action", is, wanted };
+  const { verb: is, cause } = fault;
+  if (planned.size === 1 && wanted && wanted !== "off" && is !== "off")
+    return { key: "action", is, wanted, cause };
+  // A fault can replace a command, as deleting the pods replaces a restart.
+  return moves.some(({ kind }) => kind === "typed") ? undefined : { key: "stray", cause };
 }
 
-const SCALE_LINE = /^(?:scale (\S+) to |kubectl scale \w+[ /](\S+) --replicas[= ])(\d+)$/;
+const SCALE_LINE = /^kubectl scale \w+[ /](\S+) --replicas[= ](\d+)$/;
 
-/** Detects that a workload was scaled down in a step that only scales it up, or the reverse. */
-function wrongDirection({ moves }: Step, { scene, begin }: CheckContext): LearnerMistake | undefined {
-  const [line = "", ...others] = linesOf(moves);
-  const [, moved, name = moved, replicas] = SCALE_LINE.exec(line) ?? [];
+function scalingOfLine(line: string): ReturnType<typeof scalingOf> {
+  const [, name, replicas] = SCALE_LINE.exec(line) ?? [];
+  return name === undefined ? scalingOf(line) : { name, replicas: Number(replicas) };
+}
+
+function scalingOfMark({ deed: { key, values } }: MarkView): ReturnType<typeof scalingOf> {
+  if (key === "typed") return scalingOfLine(values.line);
+  return key === "scale" ? values : undefined;
+}
+
+/** Detects that a workload was scaled away from the step's replica count, or beyond one that a goal needs exactly. */
+function wrongScale(
+  { moves, checks }: Step,
+  { scene, begin }: CheckContext,
+  { actions }: LearnerActivity,
+): LearnerMistake | undefined {
+  // Any other move, except for a Stop, may change the count too.
+  const [line = "", ...others] = new Set(linesOf(moves).filter((one) => !one.startsWith("stop ")));
+  const { name, replicas: wanted = 0 } = scalingOfLine(line) ?? {};
   const before = Object.values(begin.workloads).find(
     (one) => one.name === name && one.namespace === "default",
   );
   const is = before && scene.workloads[before.id]?.want;
   if (others.length > 0 || before === undefined || is === undefined) return undefined;
-  const wanted = Number(replicas);
-  const isOpposite = (is - before.want) * (wanted - before.want) < 0;
-  return isOpposite ? { key: "direction", name: before.name, is, wanted } : undefined;
+  const isExact = checks.some(
+    ({ condition: { comparison, right } }) =>
+      comparison === "is" && right.kind === "plain" && right.value === wanted,
+  );
+  const change = wanted - before.want;
+  const isWrong = (count: number): boolean =>
+    (count - before.want) * change < 0 || (isExact && (count - wanted) * change > 0);
+  const cause = actions.find((mark) => {
+    const scaling = scalingOfMark(mark);
+    return scaling?.name === before.name && isWrong(scaling.replicas);
+  });
+  return isWrong(is) ? { key: "direction", name: before.name, is, wanted, cause } : undefined;
 }
 
 /** Detects that a required object was created in this step with the wrong name or namespace. */
@@ -165,20 +229,28 @@ function misplaced({ checks }: Step, context: CheckContext): LearnerMistake | un
   return undefined;
 }
 
-function anticipatedMistake({ mistakes }: Step, context: CheckContext): LearnerMistake | undefined {
+export function anticipatedMistake({ mistakes }: Step, context: CheckContext): LearnerMistake | undefined {
   const found = mistakes.find(({ condition }) => holds(condition, context));
   return found && { key: "foreseen", text: found.text };
 }
 
+export function lostGoal(verdicts: readonly Verdict[]): LearnerMistake | undefined {
+  const goal = verdicts.findIndex(({ lost }) => lost);
+  return goal < 0 ? undefined : { key: "lost", goal };
+}
+
+/** Mistakes that need a rewind come before those that another command corrects. */
 export const findLearnerMistake = (
   step: Step,
   context: CheckContext,
   activity: LearnerActivity,
+  verdicts: readonly Verdict[] = [],
 ): LearnerMistake | undefined =>
   anticipatedMistake(step, context) ??
-  suggestPod(activity.printed, Object.values(context.scene.pods)) ??
-  wrongImage(step, context) ??
-  misplaced(step, context) ??
-  wrongAction(step, activity) ??
+  wrongAction(step, context, activity) ??
   wrongTarget(step, context, activity) ??
-  wrongDirection(step, context);
+  wrongScale(step, context, activity) ??
+  wrongImage(step, context) ??
+  lostGoal(verdicts) ??
+  suggestPod(activity.printed, Object.values(context.scene.pods)) ??
+  misplaced(step, context);

@@ -1,5 +1,6 @@
 /** Reads the properties used by lesson conditions from a scene. */
 import { displayName, type NamespacedName } from "../../../shared/kubernetes/namespaced-name";
+import type { CommandOutcome } from "../../../shared/contracts/command-outcome";
 import type { RequestTrace } from "../../../shared/contracts/request-trace";
 import { isMouseSession } from "../../../shared/contracts/shell-sessions";
 import { own } from "../../../shared/data/own";
@@ -22,6 +23,7 @@ interface ReadContext {
   readonly scene: Scene;
   readonly begin: Scene;
   readonly entries?: readonly HistoryEntry[];
+  readonly succeeded?: readonly HistoryEntry[];
   readonly printed?: string;
 }
 
@@ -250,6 +252,24 @@ const shellLines = (entries: readonly HistoryEntry[]): string =>
     )
     .join("\n");
 
+const terminalLines = (entries: readonly HistoryEntry[]): string =>
+  shellLines(entries.filter(({ command }) => command.type === "shell" && !isMouseSession(command.session)));
+
+const scaleCount = (entries: readonly HistoryEntry[]): number =>
+  entries.reduce((sum, entry) => sum + scaleAttempts(entry), 0);
+
+/** A command that exits with 0 without doing its work. A dry run may still feed a pipe or a file. */
+const HELP_OR_DRY_RUN =
+  /(?:\s--help|^\s*k(?:ubectl)?\s(?:(?!--\s)[^|;&\n])*\s-h|\s--dry-run(?!=none))\b[^|>;&\n]*$/;
+
+export const succeededEntries = (
+  history: readonly HistoryEntry[],
+  outcomes: readonly CommandOutcome[],
+): readonly HistoryEntry[] =>
+  outcomes
+    .flatMap(({ entry, code }) => (code === 0 ? (history[entry] ?? []) : []))
+    .filter(({ command }) => command.type !== "shell" || !HELP_OR_DRY_RUN.test(command.line));
+
 const YOU: Kind<"you", object> = {
   find: one,
   read: {
@@ -258,12 +278,12 @@ const YOU: Kind<"you", object> = {
       return last?.key === "refused" ? last.values.status : undefined;
     },
     typed: (_, { entries = [] }) => shellLines(entries),
-    terminal: (_, { entries = [] }) =>
-      shellLines(
-        entries.filter(({ command }) => command.type === "shell" && !isMouseSession(command.session)),
-      ),
+    terminal: (_, { entries = [] }) => terminalLines(entries),
     printed: (_, { printed = "" }) => printed,
-    scaled: (_, { entries = [] }) => entries.reduce((sum, entry) => sum + scaleAttempts(entry), 0),
+    scaled: (_, { entries = [] }) => scaleCount(entries),
+    ran: (_, { succeeded = [] }) => shellLines(succeeded),
+    ranInTerminal: (_, { succeeded = [] }) => terminalLines(succeeded),
+    scalings: (_, { succeeded = [] }) => scaleCount(succeeded),
     requests: (_, { entries = [] }) =>
       entries.filter(({ command }) => command.type === "send-request").length,
   },

@@ -14,6 +14,7 @@ export interface UnplannedStartStop {
   readonly component: string;
   /** Empty for kube-proxy, which starts and stops on all nodes at once. */
   readonly host: string;
+  readonly cause: MarkView;
 }
 
 const plannedCommands = ({ moves }: Step, names: Names): readonly StartStopCommand[] =>
@@ -31,7 +32,8 @@ export function findUnplannedStartStop(
   names: Names,
   actions: readonly MarkView[],
 ): UnplannedStartStop | undefined {
-  for (const { deed: action } of actions) {
+  for (const cause of actions) {
+    const action = cause.deed;
     if (action.key !== "start-component" && action.key !== "stop-component") continue;
     const { component } = action.values;
     const host = component === "kube-proxy" ? "" : action.values.host;
@@ -41,7 +43,8 @@ export function findUnplannedStartStop(
         command.component === component &&
         (host === "" || command.host === host),
     );
-    if (!isPlanned) return { key: "unplanned", starts: action.key === "start-component", component, host };
+    if (!isPlanned)
+      return { key: "unplanned", starts: action.key === "start-component", component, host, cause };
   }
   return undefined;
 }

@@ -240,6 +240,11 @@ export class LessonNavigator {
     return entryBefore(newest.watch.done) !== newest.last;
   }
 
+  /** Makes the next navigation solve the earlier steps anew, without the learner's actions in them. */
+  requireRestart(): void {
+    this.#hasDiverged = true;
+  }
+
   /** Brings the cluster to the start of a step. Stops midway if `shouldContinue` returns false. */
   toStep(at: number, shouldContinue: () => boolean): Promise<void> {
     return this.#enqueue(() => this.#toStep(at, shouldContinue), shouldContinue);

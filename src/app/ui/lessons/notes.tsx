@@ -6,9 +6,11 @@ import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
 import { revealAndKeepInView } from "../hooks/into-view";
 import { formatNameHint } from "../../i18n/name-hint";
+import { userActionText } from "../../i18n/views";
+import { withNames } from "../../lessons/judge/check-evaluator";
 import { LESSON_WAIT_TIMEOUT, SECOND, type MoveFailure } from "../moves/moves";
-import { restoreLearnerBranch } from "./player";
-import type { PlayerState } from "./player-state";
+import { recoverFrom, restoreLearnerBranch } from "./player";
+import { currentStepOf, type PlayerState } from "./player-state";
 import { LessonText } from "./lesson-text";
 import { formatConditionValue } from "./value";
 import { lessonMessages } from "./messages";
@@ -30,9 +32,22 @@ function failureText(failure: MoveFailure): string {
   }
 }
 
-function mistakeText(mistake: Exclude<LearnerMistake, { readonly key: "foreseen" }>): string {
-  const { image, other, name, unplanned, action, podActions, direction } = lessonMessages().mistakes;
+function mistakeText(
+  mistake: Exclude<LearnerMistake, { readonly key: "foreseen" }>,
+  state: PlayerState,
+): string {
+  const { image, other, name, unplanned, action, podActions, direction, stray, failed } =
+    lessonMessages().mistakes;
   switch (mistake.key) {
+    case "lost":
+    case "overdue": {
+      const goal = currentStepOf(state)?.checks[mistake.goal]?.text ?? "";
+      return lessonMessages().mistakes[mistake.key](withNames(goal, state.names));
+    }
+    case "failed":
+      return failed;
+    case "stray":
+      return stray(userActionText(mistake.cause.deed));
     case "image":
       return image(mistake);
     case "other":
@@ -50,20 +65,44 @@ function mistakeText(mistake: Exclude<LearnerMistake, { readonly key: "foreseen"
   }
 }
 
+/** Explains a mistake, with the button that corrects it. */
+function MistakeHint({
+  mistake,
+  state,
+}: {
+  readonly mistake: LearnerMistake;
+  readonly state: PlayerState;
+}): ReactNode {
+  const { undo, again, mistakes } = lessonMessages();
+  const label = mistake.cause ? undo : again;
+  // The other hints have their own advice.
+  const advice = mistake.cause || mistake.key === "direction" ? ` ${mistakes.recover(label)}` : "";
+  return (
+    <div
+      className="lesson-hint grid scroll-mb-6 justify-items-start gap-2"
+      data-mistake={mistake.key}
+      ref={revealAndKeepInView}
+    >
+      {mistake.key === "foreseen" ? (
+        <LessonText text={mistake.text} />
+      ) : (
+        <Markdown text={mistakeText(mistake, state) + advice} />
+      )}
+      {mistake.key !== "failed" && (
+        <Button onClick={() => attempt(label, recoverFrom(mistake))}>{label}</Button>
+      )}
+    </div>
+  );
+}
+
 export function Notes({ state }: { readonly state: PlayerState }): ReactNode {
   const { failures, aside, phase, mistake } = state;
   const { faulty, putAside, takeUp: back } = lessonMessages();
   return (
     <>
       <div role="status">
-        {mistake !== null && phase === "work" && (
-          <div className="lesson-hint" ref={revealAndKeepInView}>
-            {mistake.key === "foreseen" ? (
-              <LessonText text={mistake.text} />
-            ) : (
-              <Markdown text={mistakeText(mistake)} />
-            )}
-          </div>
+        {mistake !== null && phase === "work" && !state.astray && (
+          <MistakeHint key={mistake.key} mistake={mistake} state={state} />
         )}
       </div>
       {failures.length > 0 && phase !== "why" && (

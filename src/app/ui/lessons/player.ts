@@ -15,7 +15,7 @@ import { isLayerOpen, navigate, onLayerClosed, select, setLayerOpen } from "../s
 import { toast, useUi } from "../store/ui-store";
 import { currentRecording, onSceneRecorded } from "../store/displayed-scene";
 import { onTerminalEvent } from "../store/terminal-events";
-import { switchToBranch, isSeekCancelled } from "../playback/time-navigation";
+import { goTo, switchToBranch, isSeekCancelled } from "../playback/time-navigation";
 import { lessonMessages } from "./messages";
 import { isQuiet } from "./narration";
 import { isCheckingGoals, type PlayerState } from "./player-reducer";
@@ -389,12 +389,16 @@ registerLessonActions({
   "show-me": () => attempt("", showMe()),
 });
 
-/** Built-in hints for mistakes reveal the solution, so incidents show only their author's hints. */
-const showableMistake = (
-  mistake: LearnerMistake | undefined,
-  { lesson }: CatalogLesson,
-): LearnerMistake | null =>
-  mistake && (lesson.kind !== "incident" || mistake.key === "foreseen") ? mistake : null;
+/** Rewinds to just before a mistake's cause, or else restarts the step. */
+export async function recoverFrom({ key, cause }: LearnerMistake): Promise<void> {
+  endFastForward();
+  if (cause) return goTo({ done: cause.done, time: cause.at });
+  const { step } = get();
+  // The reason may be an action in an earlier step, which the step's checkpoint includes.
+  if (step > 0 && (key === "overdue" || lessonNavigator?.milestones.at(-1)?.isStray))
+    lessonNavigator?.requireRestart();
+  await toStep(step);
+}
 
 function onSolved(entry: CatalogLesson): void {
   explainedAt = performance.now();
@@ -420,7 +424,8 @@ function onScene(scene: MutableScene): void {
   const mustSync = hasBegun !== hadBegun && !hasEnteredBranch && !showing;
   hadBegun = hasBegun;
   if (isCheckingGoals(get())) {
-    const mistake = isSolved || showing ? null : showableMistake(watch.findMistake(scene), playing);
+    const mistake =
+      isSolved || showing ? null : (watch.findMistake(scene, playing.lesson.kind === "incident") ?? null);
     dispatch({ type: "goals-checked", verdicts, acted: watch.since !== undefined, mistake, isSolved });
     if (isSolved) onSolved(playing);
     else if (mustSync) syncPlayback();
@@ -454,7 +459,8 @@ onTerminalEvent(({ t }) => {
   if (t === "output" && lessonNavigator?.watch?.readsOutput) queueMicrotask(checkGoals);
 });
 useCluster.subscribe(({ clock }, before) => {
-  // Actions arrive after their frame, and a paused cluster sends no frame after an undo.
-  if (clock.marks !== before.clock.marks) checkGoals();
+  // Actions and outcomes arrive after their frame, and a paused cluster sends no frame after an undo.
+  if (clock.marks !== before.clock.marks || clock.outcomes?.length !== before.clock.outcomes?.length)
+    checkGoals();
   else if (clock !== before.clock) updateBreakpoint();
 });

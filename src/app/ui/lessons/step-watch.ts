@@ -1,4 +1,6 @@
 /** Evaluates a step's checks on every frame from the start of the step. */
+import type { CommandOutcome } from "../../../shared/contracts/command-outcome";
+import { isMouseSession } from "../../../shared/contracts/shell-sessions";
 import type { Check, Step } from "../../lessons/format/lesson";
 import {
   hasWaited,
@@ -8,7 +10,13 @@ import {
   type CheckContext,
   type Verdict,
 } from "../../lessons/judge/check-evaluator";
-import { findLearnerMistake, type LearnerMistake } from "../../lessons/judge/mistakes";
+import {
+  anticipatedMistake,
+  findLearnerMistake,
+  lostGoal,
+  type LearnerMistake,
+} from "../../lessons/judge/mistakes";
+import { succeededEntries } from "../../lessons/judge/read-property";
 import { findUnplannedStartStop } from "../../lessons/judge/unplanned-start-stop";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
@@ -28,6 +36,9 @@ import { isAction, SECOND } from "../moves/moves";
 const CHECK_INTERVAL = 5 * SECOND;
 /** Virtual time between checks of command output and traffic, whose changes trigger no breakpoint. */
 const POLL_INTERVAL = SECOND;
+/** Virtual time that the goals of a step without a wait may take after the learner's last command. */
+const DEFAULT_WAIT = 60 * SECOND;
+const EXIT_NOT_FOUND = 127;
 
 const isAboutLearner = ({ condition: { left } }: Check): boolean =>
   left.kind === "read" && left.subjects.includes("you");
@@ -144,19 +155,56 @@ export class StepWatch {
       .slice(this.done)
       .filter(({ at }) => at <= scene.time);
     const printed = printedSince(this.#transcriptStart);
-    return { begin, scene, names, entries, printed, outputOf: (line) => cachedOutputOf(line, scene.time) };
+    const succeeded = succeededEntries(knownHistory(), this.#outcomesUntil(scene.time));
+    return {
+      begin,
+      scene,
+      names,
+      entries,
+      succeeded,
+      printed,
+      outputOf: (line) => cachedOutputOf(line, scene.time),
+    };
   }
 
-  /** Detects a common mistake that the learner has just made. */
-  findMistake(scene: MutableScene): LearnerMistake | undefined {
-    if (this.#unplanned !== undefined) return this.#unplanned;
-    const { actions } = this;
-    return actions.length === 0
-      ? undefined
-      : findLearnerMistake(this.step, this.conditionContext(scene), {
-          actions,
-          printed: lastLearnerOutput(),
-        });
+  #outcomesUntil(time: number): readonly CommandOutcome[] {
+    const { outcomes = [] } = useCluster.getState().clock;
+    return outcomes.filter(({ entry, at }) => entry >= this.done && at <= time);
+  }
+
+  /** Finds the reason why the step is not solved. An incident gets no built-in hint that reveals its solution. */
+  findMistake(scene: MutableScene, isIncident: boolean): LearnerMistake | undefined {
+    const { actions, step, verdicts } = this;
+    const context = this.conditionContext(scene);
+    const ofGoals = lostGoal(verdicts) ?? this.#overdueGoal(scene.time);
+    if (isIncident) return (actions[0] && anticipatedMistake(step, context)) ?? ofGoals;
+    const activity = { actions, printed: lastLearnerOutput() };
+    const ofActions = actions[0] && findLearnerMistake(step, context, activity, verdicts);
+    return this.#unplanned ?? ofActions ?? ofGoals ?? this.#failedCommand(scene.time);
+  }
+
+  /** Finds a goal that neither is met nor has begun to hold, although the step's wait has run out. */
+  #overdueGoal(now: number): LearnerMistake | undefined {
+    const { since, actions, step, verdicts } = this;
+    const goal = verdicts.findIndex(({ met, heldSince }) => !met && heldSince === undefined);
+    const times = [actions.at(-1), this.#outcomesUntil(now).at(-1)].flatMap((last) => last?.at ?? []);
+    if (goal < 0 || since === undefined || (step.wait === undefined && times.length === 0)) return undefined;
+    const wait = step.wait ? step.wait.seconds * SECOND : DEFAULT_WAIT;
+    const start = step.wait?.isMost ? (actions.at(-1)?.at ?? since) : since;
+    // A late command still gets time to take effect.
+    const end = Math.max(start + wait, Math.max(...times) + Math.min(wait, DEFAULT_WAIT));
+    return now >= end ? { key: "overdue", goal } : undefined;
+  }
+
+  /** Detects that the last line named an unknown program, or failed where the solution's line succeeds. */
+  #failedCommand(now: number): LearnerMistake | undefined {
+    const { entry = -1, code = 0 } = this.#outcomesUntil(now).at(-1) ?? {};
+    const command = knownHistory()[entry]?.command;
+    if (code === 0 || command?.type !== "shell" || isMouseSession(command.session)) return undefined;
+    const lines = this.step.moves.flatMap((move) => (move.kind === "typed" ? move.line : []));
+    const similar = lines.filter((line) => commandIn(line) === commandIn(command.line));
+    const mustSucceed = similar.length > 0 && !similar.some((line) => line.includes("||"));
+    return mustSucceed || (code === EXIT_NOT_FOUND && lines.length > 0) ? { key: "failed" } : undefined;
   }
 
   /**

@@ -4,6 +4,17 @@ import type { PropertyValue } from "../../lessons/judge/read-property";
 import { holds, valueOf, type CheckContext } from "../../lessons/judge/check-evaluator";
 import { lessonMessages } from "./messages";
 
+/** These have no value that would show progress. */
+const TEXT_PROPERTIES: ReadonlySet<string> = new Set([
+  "typed",
+  "terminal",
+  "ran",
+  "ranInTerminal",
+  "printed",
+  "role",
+  "taints",
+]);
+
 /** Returns "" for a missing value. */
 export function formatConditionValue(value: PropertyValue, of: Value): string {
   if (value === true) return lessonMessages().yes;
@@ -19,8 +30,7 @@ export function formatConditionProgress(condition: Condition, sight: CheckContex
   const { left, right } = condition;
   // Command output is a table or a yes/no, neither of which shows progress.
   if (left.kind === "line" || holds(condition, sight)) return "";
-  if (left.kind === "read" && ["typed", "terminal", "printed", "role", "taints"].includes(left.property))
-    return "";
+  if (left.kind === "read" && TEXT_PROPERTIES.has(left.property)) return "";
   // The tour shows the result of a request.
   if (left.kind === "read" && left.subjects.includes("request")) return "";
   const value = valueOf(left, sight);

@@ -53,9 +53,8 @@ function HoldProgress({ since, seconds }: { readonly since: number; readonly sec
 }
 
 export function Checks({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
-  const { met, missing, lost, now, lostHint, checks } = lessonMessages();
+  const { met, missing, lost, now, checks } = lessonMessages();
   const verdicts = useVerdicts(state);
-  const isLost = verdicts.some((verdict) => verdict.lost);
   const isIncident = state.playing?.lesson.kind === "incident";
   const isPending = useCluster(isStartStopPending);
   // Checks do not count before the learner has acted.
@@ -66,7 +65,8 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
   const hidesResults = isPredicted && state.phase !== "why" && !isRevealed;
   const hidden = step.checks.map(({ condition }, i) => {
     const verdict = { met: counts && verdicts[i]?.met === true, lost: verdicts[i]?.lost === true };
-    return hidesResults && isGoalHidden(condition, verdict, sight);
+    const isOverdue = state.mistake?.key === "overdue" && state.mistake.goal === i;
+    return hidesResults && !isOverdue && isGoalHidden(condition, verdict, sight);
   });
   return (
     <>
@@ -97,7 +97,6 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
           );
         })}
       </ul>
-      {isLost && <p className="lesson-lost">{lostHint}</p>}
     </>
   );
 }

@@ -91,7 +91,7 @@ it("judges by output, points out wrong actions, and closes the panels for the ne
 
   await type("kubectl scale deployment web --replicas=2");
   await send({ t: "run-until", time: useCluster.getState().clock.time + 1_000_000 });
-  expect(usePlayer.getState().mistake).toEqual({ key: "direction", name: "web", is: 2, wanted: 4 });
+  expect(usePlayer.getState().mistake).toMatchObject({ key: "direction", name: "web", is: 2, wanted: 4 });
 
   await toStep(2);
   await run({
@@ -99,5 +99,5 @@ it("judges by output, points out wrong actions, and closes the panels for the ne
     namespace: "default",
     pod: String(usePlayer.getState().names["pod"]),
   });
-  expect(usePlayer.getState().mistake).toEqual({ key: "action", is: "crash", wanted: "hang" });
+  expect(usePlayer.getState().mistake).toMatchObject({ key: "action", is: "crash", wanted: "hang" });
 });

@@ -415,6 +415,7 @@ export class Session {
       canUndo: marks.length > 0 && !marks.at(-1)?.setup,
       done,
       marks,
+      ...(cluster.outcomes.length > 0 && { outcomes: [...cluster.outcomes] }),
     };
   }
 
