@@ -41,7 +41,7 @@ export const lessonKeywords: Readonly<Record<number, string>> = {
     "Tippfehler im Selektor, Label-Selector, kein Traffic",
   13:
     "läuft aber nicht bereit, Absturzschleife, Neustartschleife, stürzt ständig ab, startet immer wieder neu, " +
-    "Crashloop, Wartezeit, Bereitschaftsprüfung, Logs lesen",
+    "Crashloop, Wartezeit, Bereitschaftsprüfung, Logs lesen, Pod nicht bereit, Pod nicht ready",
   14:
     "Konfigurationsänderung wird nicht übernommen, noch alter Wert, Einstellungen neu laden, Umgebungsvariablen, " +
     "Env, Config aktualisieren, Deployment neu starten",

@@ -5,6 +5,7 @@ export const search: SearchMessages = {
   label: "Nach einer Frage, einem Objekt oder einer Aktion suchen",
   placeholder: "Stelle eine Frage, oder nenne ein Objekt oder eine Aktion…",
   empty: "Keine Ergebnisse. Versuche es mit anderen oder weniger Wörtern.",
+  unmatched: (words) => `Keine Lektion erwähnt ${words.map((word) => `„${word}“`).join(" oder ")}.`,
   found: (count) => `${count} ${count === 1 ? "Ergebnis" : "Ergebnisse"}`,
   first: (title) => `Das erste ist ${title}.`,
   notLoaded: "Die Lektionen und das Glossar konnten nicht geladen werden.",

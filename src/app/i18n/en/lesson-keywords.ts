@@ -41,7 +41,7 @@ export const lessonKeywords: Readonly<Record<number, string>> = {
     "healthy pods get no traffic, how a Service finds pods",
   13:
     "running but not ready, crash loop, keeps crashing, restarts over and over, exits at startup, restart delay, " +
-    "backoff, read the logs",
+    "backoff, read the logs, pod not ready, pod never becomes ready, unready pod",
   14:
     "config change not picked up, still the old value, reload settings, hot reload, env vars, refresh configuration, " +
     "restart a Deployment",

@@ -5,6 +5,8 @@ export const search = {
   label: "Search for a question, an object or an action",
   placeholder: "Ask a question, or name an object or an action…",
   empty: "No results. Try other words, or fewer.",
+  unmatched: (words: readonly string[]) =>
+    `No lesson mentions ${words.map((word) => `“${word}”`).join(" or ")}.`,
   found: (count: number) => plural(count, "result"),
   first: (title: string) => `The first is ${title}.`,
   notLoaded: "The lessons and the glossary could not be loaded.",

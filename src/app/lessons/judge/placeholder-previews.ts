@@ -12,17 +12,19 @@ const PREVIEWS: Readonly<Record<string, (of: string) => string>> = {
 
 type Let = Extract<Move, { readonly kind: "let" }>;
 
-function previewOf({ name, value }: Let): string {
+function previewOf({ name, value }: Let, fallback = name): string {
   if (value.kind === "plain") return String(value.value);
   const preview = value.kind === "read" ? PREVIEWS[value.property]?.(value.name) : undefined;
-  // Otherwise the author's name for the placeholder is the most informative.
-  return preview ?? name;
+  return preview ?? fallback;
 }
 
-export function withPlaceholderPreviews(text: string, { steps }: Lesson): string {
+/** @param fallback replaces a placeholder that has no generic name; by default, the placeholder's own name does */
+export function withPlaceholderPreviews(text: string, { steps }: Lesson, fallback?: string): string {
   const lets = steps.flatMap(({ setup, moves }) =>
     [...setup, ...moves].filter((move) => move.kind === "let"),
   );
-  const previews: Names = Object.fromEntries(lets.map((binding) => [binding.name, previewOf(binding)]));
+  const previews: Names = Object.fromEntries(
+    lets.map((binding) => [binding.name, previewOf(binding, fallback)]),
+  );
   return withNames(text, previews);
 }

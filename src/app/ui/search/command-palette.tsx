@@ -15,7 +15,7 @@ import { usePresentScale } from "../help/present-scale";
 import { closeLayer, inspect, setLayerOpen } from "../store/navigation";
 import { CommandIndex, initialCommands } from "./command-index";
 import { canOpen, openLessonResult, ResultText } from "./content-results";
-import { search, type SearchResult } from "./search";
+import { search, unmatchedNotice, type SearchResult } from "./search";
 import { useContentIndex } from "./use-content-index";
 
 function choose(result: SearchResult, isByKey: boolean): void {
@@ -88,7 +88,9 @@ function useResults(query: string): readonly [readonly SearchResult[], string] {
   // Weak matches wait for the lessons, which rank above them.
   if (content === undefined)
     return [results.filter((result) => "match" in result && result.match !== "related"), text.loading];
-  return [results, results.length === 0 ? empty : ""];
+  // An action or object matches all of the words.
+  const unmatched = results.some((result) => "match" in result) ? "" : unmatchedNotice(query, content);
+  return [results, results.length === 0 ? `${unmatched} ${empty}`.trim() : unmatched];
 }
 
 export function CommandPalette(): ReactNode {
@@ -145,7 +147,7 @@ export function CommandPalette(): ReactNode {
           </Command.Item>
         ))}
       </Command.List>
-      <p role="status" className={notice === "" ? "sr-only" : "px-4 pb-4 text-mut"}>
+      <p role="status" className={notice === "" ? "sr-only" : "px-4 pt-1 pb-3 wrap-anywhere text-mut"}>
         {notice ||
           (query !== "" && first && `${words.found(results.length)}. ${words.first(titleOf(first))}`)}
       </p>

@@ -8,7 +8,7 @@ import { loadGlossary } from "../glossary/dictionary";
 import { markdownToText } from "../components/markdown-to-text";
 import { allLessons, numberOf } from "../lessons/catalog";
 import type { ContentIndex } from "./content-index";
-import { loadContentIndex, search } from "./search";
+import { loadContentIndex, search, unmatchedNotice } from "./search";
 
 const questions: { q: string; lang: string; lessons: number[] }[] = JSON.parse(
   readFileSync(new URL("testdata/questions.json", import.meta.url), "utf8"),
@@ -28,6 +28,15 @@ const idsOf = (query: string) => find(query).map(({ id }) => id);
 const lessonsOf = (query: string) => find(query).filter((result) => result.kind === "lesson");
 const incidents = () => allLessons().filter(({ lesson }) => lesson.kind === "incident");
 
+// This test comes first, since each language is indexed only once.
+it("indexes a language's own lessons, even if the language changes while the code loads", async () => {
+  await activateLanguage("de");
+  useLanguage.setState({ language: "de" });
+  await Promise.all([loadContentIndex(), load("en")]);
+  await load("de");
+  expect(lessonsOf("1").map(({ entry }) => allLessons().includes(entry))).toContain(true);
+}, 60_000);
+
 /** How many questions find their lesson. Raise the numbers when the ranking improves. */
 const FOUND_QUESTIONS = { en: 95, de: 45 };
 
@@ -43,6 +52,18 @@ describe.each(["en", "de"] as const)("in %s", (language) => {
         .some(({ kind, id }) => kind === "lesson" && lessons.includes(Number.parseInt(id, 10))),
     );
     expect(found.length).toBeGreaterThanOrEqual(FOUND_QUESTIONS[language]);
+  });
+
+  it("quotes only explanations and follow-ups, and no placeholder's name", () => {
+    const queries = questions.filter(({ lang }) => lang === language).map(({ q }) => q);
+    for (const { entry, passage } of [...queries, "load balancer forwards port 80 to nodePort"].flatMap(
+      lessonsOf,
+    )) {
+      if (passage === undefined || entry.lesson.kind === "incident") continue;
+      const { why, followUp } = entry.lesson.steps[passage.step]!;
+      const source = markdownToText(`${why}\n\n${followUp?.question} ${followUp?.answer}`);
+      for (const part of passage.text.split(/…|[\w-]+-\?/)) expect(source).toContain(part.trim());
+    }
   });
 
   it("ranks each term first for its name", async () => {
@@ -106,6 +127,17 @@ describe("a query", () => {
     expect(first?.id).toBe("26-time-goes-back");
     expect(first?.passage?.step).toBeGreaterThan(0);
   });
+
+  it("about a pod that is not ready finds the lesson on readiness", () =>
+    expect(idsOf("why is my pod not ready")[0]).toBe("13-running-is-not-ready"));
+
+  it.each([
+    ["Does OpenShift or Rancher have a scheduler?", "No lesson mentions “OpenShift” or “Rancher”."],
+    ["waht exactly is the sheduler, please?", ""],
+    ["autosc", ""],
+  ])("has its unmatched words named: %s", (query, notice) =>
+    expect(unmatchedNotice(query, index)).toBe(notice),
+  );
 
   it("does not match within a word", () => expect(idsOf("odd")).not.toContain("podDisruptionBudget"));
 

@@ -26,7 +26,7 @@ export interface LessonResult {
   readonly kind: "lesson";
   readonly id: string;
   readonly entry: CatalogLesson;
-  /** The passage that matches best. Absent if only the title or subject matches. */
+  /** The explanation or follow-up that matches best. Absent if the query matches no step. */
   readonly passage: Passage | undefined;
   readonly isExact: boolean;
 }
@@ -41,6 +41,8 @@ const MIN_SCORE_SHARE = 0.35;
 const MIN_WORD_SHARE = 0.6;
 /** The weight of a lesson's best passage, relative to that of its whole text. */
 const PASSAGE_WEIGHT = 0.6;
+/** The weight of a match elsewhere in the step, relative to one in the quote itself. */
+const CONTEXT_WEIGHT = 0.5;
 /** Prefers the passage that introduces a term, unless another has more of the query. */
 const DEFINITION_BONUS = 0.3;
 /** A lesson ranks higher if the query is its title, or a term that links to it. Incidents pose questions instead. */
@@ -68,7 +70,19 @@ function best<Result>(scored: readonly Scored<Result>[], max: number): Result[] 
   return sorted.flatMap(([result, score], i) => (i < max && score >= minScore ? [result] : []));
 }
 
+/** The quotable passage that matches best. The best match in a step's question or task counts for its explanation. */
+function quoteOf(passages: readonly Passage[], matches: readonly Scored<Passage>[]): Passage | undefined {
+  const scores = new Map(matches);
+  const scored = passages.flatMap((passage) => {
+    const context = matches.find(([{ step, isQuotable }]) => step === passage.step && !isQuotable)?.[1] ?? 0;
+    const score = (scores.get(passage) ?? 0) + CONTEXT_WEIGHT * context * passage.weight;
+    return passage.isQuotable && score > 0 ? [[passage, score] as const] : [];
+  });
+  return best(scored, 1)[0];
+}
+
 export class ContentIndex {
+  readonly #passagesByLesson = new Map<CatalogLesson, readonly Passage[]>();
   readonly #vocabulary = new Vocabulary();
   readonly #terms = new TextIndex<readonly [Word, Entry]>(this.#vocabulary);
   readonly #lessons = new TextIndex<CatalogLesson>(this.#vocabulary);
@@ -94,6 +108,7 @@ export class ContentIndex {
   /** A lesson is also found by the glossary terms that link to it. */
   #addLesson(entry: CatalogLesson, terms: readonly Entry[], keywords: readonly string[]): void {
     const passages = passagesOf(entry.lesson);
+    this.#passagesByLesson.set(entry, passages);
     for (const passage of passages) this.#passages.add([entry, passage], passage.defined, passage.text);
     const { cures, steps } = entry.lesson;
     const texts = [...passages, ...terms].map(({ text }) => text);
@@ -104,11 +119,19 @@ export class ContentIndex {
     );
   }
 
+  #resolve(word: string): readonly QueryWord[] {
+    return this.#vocabulary.resolve(word, { completes: false, synonyms: true });
+  }
+
+  /** True if no lesson or term has the word, nor a completion, correction or synonym of it. */
+  lacks(word: string): boolean {
+    const query = this.#resolve(word);
+    return query.length > 0 && this.#lessons.search(query).size + this.#terms.search(query).size === 0;
+  }
+
   /** Definitions of the typed name come first, then the best lessons, related terms and further lessons. */
   search(words: readonly string[]): readonly ContentResult[] {
-    const query = keywordsOf(words).flatMap((word) =>
-      this.#vocabulary.resolve(word, { completes: false, synonyms: true }),
-    );
+    const query = keywordsOf(words).flatMap((word) => this.#resolve(word));
     const key = nameKeyOf(query.map(({ word }) => word));
     const isTyped = (name: string): boolean => nameKeyOf(wordsOf(name)) === key;
     const isLiteral = (name: string): boolean => wordsOf(name).join(" ") === words.join(" ");
@@ -150,7 +173,8 @@ export class ContentIndex {
         )
         .toSorted(byScore);
       // A lesson that was asked for by its title opens at its beginning.
-      const passage = own.find(([{ step }]) => !isExact || step === 0)?.[0];
+      const matches = own.filter(([{ step }]) => !isExact || step === 0);
+      const passage = quoteOf(this.#passagesByLesson.get(entry) ?? [], matches);
       const role = isExact ? "title" : linked.includes(entry.id) ? "linked" : (entry.lesson.kind ?? "other");
       const result: LessonResult = { kind: "lesson", id: entry.id, entry, passage, isExact };
       return [result, (score + PASSAGE_WEIGHT * (own[0]?.[1] ?? 0)) * LESSON_WEIGHTS[role]] as const;

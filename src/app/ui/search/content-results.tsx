@@ -6,7 +6,7 @@ import { Card } from "../components/card";
 import { followsClass } from "../store/classes";
 import { requestLesson } from "../store/lesson-request";
 import type { ContentResult, LessonResult } from "./content-index";
-import { search } from "./search";
+import { search, unmatchedNotice } from "./search";
 import { useContentIndex } from "./use-content-index";
 
 export const openLessonResult = ({ id, passage }: LessonResult): void =>
@@ -18,7 +18,7 @@ export const canOpen = ({ kind }: { readonly kind: string }): boolean => kind !=
 /** A result's title, and below it the sentence that answers the query. */
 export function ResultText({ result }: { readonly result: ContentResult }): ReactNode {
   const words = searchMessages();
-  const quote = "col-span-full line-clamp-4 text-[13px] leading-[1.4] font-normal text-mut";
+  const quote = "col-span-full line-clamp-6 text-[13px] leading-[1.4] font-normal text-mut";
   if (result.kind === "term")
     return (
       <>
@@ -47,7 +47,7 @@ export function ResultText({ result }: { readonly result: ContentResult }): Reac
 
 export interface ContentSearch {
   readonly results: readonly ContentResult[];
-  /** Why there are no results yet. Empty once the index is ready. */
+  /** Why there are no results yet, or which words match nothing. */
   readonly status: string;
 }
 
@@ -61,7 +61,14 @@ export function useContentSearch(query: string, isNeeded: boolean): ContentSearc
         .filter(canOpen),
     [query, index],
   );
-  return { results, status: index ? "" : index === null ? searchMessages().notLoaded : text.loading };
+  return {
+    results,
+    status: index
+      ? unmatchedNotice(query, index)
+      : index === null
+        ? searchMessages().notLoaded
+        : text.loading,
+  };
 }
 
 /** Lessons are buttons that open their step. */

@@ -1,4 +1,4 @@
-/** Extracts the parts of a lesson that a search result can quote. */
+/** Extracts the parts of a lesson that a search matches and quotes. */
 import type { Lesson, Step } from "../../lessons/format/lesson";
 import { withPlaceholderPreviews } from "../../lessons/judge/placeholder-previews";
 import { markdownToText } from "../components/markdown-to-text";
@@ -9,6 +9,8 @@ interface Excerpt {
   readonly defined: string;
   /** How likely such an excerpt is to answer a question, from 0 to 1. */
   readonly weight: number;
+  /** A result may quote it. Other excerpts only help to find the step. */
+  readonly isQuotable?: boolean;
 }
 
 export interface Passage extends Excerpt {
@@ -21,7 +23,7 @@ const SENTENCE_END = /(?<=[.?!]["“]?)(?<!\s\p{L}\.)\s+/u;
 /** Code blocks and tables cannot be quoted as a sentence. */
 const NOT_PROSE = /^(```|~~~)[^]*?^\1|^(?:\|| {4}).*/gm;
 /** A sentence is quoted with its neighbors up to this length, since it often refers to them. */
-const MAX_LENGTH = 200;
+const MAX_LENGTH = 260;
 
 function excerptsOf(markdown: string, weight: number): readonly Excerpt[] {
   const paragraphs = markdown.replaceAll(NOT_PROSE, "").split("\n\n");
@@ -46,13 +48,15 @@ const questionWithReply = (question: string, reply: string, weight: number): Exc
   weight,
 });
 
-/** Wrong answers are left out, since a result would quote them as facts. */
+const quotable = (excerpt: Excerpt): Excerpt => ({ ...excerpt, isQuotable: true });
+
+/** Wrong answers are left out, since they are not what the step teaches. */
 function excerptsOfStep({ why, followUp, question, see, task, hint }: Step): readonly Excerpt[] {
   const correct = question?.answers.find(({ right }) => right);
   return [
-    ...excerptsOf(why, 1),
+    ...excerptsOf(why, 1).map(quotable),
     ...excerptsOf(see, 0.9),
-    ...(followUp ? [questionWithReply(followUp.question, followUp.answer, 0.9)] : []),
+    ...(followUp ? [quotable(questionWithReply(followUp.question, followUp.answer, 0.9))] : []),
     ...(question ? [questionWithReply(question.text, correct?.text ?? "", 0.6)] : []),
     ...excerptsOf(`${task}\n\n${hint}`, 0.4),
   ];
@@ -61,14 +65,14 @@ function excerptsOfStep({ why, followUp, question, see, task, hint }: Step): rea
 /** An incident has only its symptom, since everything else reveals its cause. */
 export const passagesOf = (lesson: Lesson): readonly Passage[] =>
   lesson.steps.flatMap((one, step) =>
-    (lesson.kind === "incident" ? excerptsOf(one.see, 0.5) : excerptsOfStep(one))
+    (lesson.kind === "incident" ? excerptsOf(one.see, 0.5).map(quotable) : excerptsOfStep(one))
       .filter(({ text }) => text !== "")
-      .map(({ text, defined, weight }) => {
-        const previewed = withPlaceholderPreviews(text, lesson);
+      .map(({ text, weight, ...rest }) => {
+        const previewed = withPlaceholderPreviews(text, lesson, "…");
         // A text with placeholders is about one run, and reads badly without it.
         return {
           step,
-          defined,
+          ...rest,
           text: previewed.replace(/:$/, " …"),
           weight: previewed === text ? weight : weight / 2,
         };

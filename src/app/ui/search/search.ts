@@ -1,4 +1,5 @@
 /** The one ranking of lessons, glossary terms, actions and objects. */
+import { searchMessages } from "../../i18n/search";
 import type { Language } from "../../i18n/text";
 import { useLanguage } from "../actions/language";
 import { CommandIndex, type CommandResult } from "./command-index";
@@ -10,6 +11,7 @@ export type SearchResult = ContentResult | CommandResult;
 /** The rest of a longer query, such as a pasted log, is ignored. */
 const MAX_QUERY_LENGTH = 1000;
 const MAX_QUERY_WORDS = 48;
+const MAX_UNMATCHED_WORDS = 5;
 
 const contentIndexes = new Map<Language, Promise<ContentIndex>>();
 
@@ -17,7 +19,13 @@ const contentIndexes = new Map<Language, Promise<ContentIndex>>();
 export function loadContentIndex(): Promise<ContentIndex> {
   const { language } = useLanguage.getState();
   const index =
-    contentIndexes.get(language) ?? import("./content-index").then((m) => m.ContentIndex.of(language));
+    contentIndexes.get(language) ??
+    import("./content-index").then((m) => {
+      if (useLanguage.getState().language === language) return m.ContentIndex.of(language);
+      // The language changed while the code loaded, and only the new one's lessons are available.
+      contentIndexes.delete(language);
+      return loadContentIndex();
+    });
   contentIndexes.set(language, index);
   index.catch(() => contentIndexes.delete(language));
   return index;
@@ -48,6 +56,15 @@ export function search(
     ...matching("named"),
     ...(namesObject ? [...matching("related"), ...others] : [...others, ...matching("related")]),
   ];
+}
+
+/** A sentence that names the query's words that match nothing, as they were typed. Empty if there are none. */
+export function unmatchedNotice(text: string, content: ContentIndex): string {
+  const typed = text.slice(0, MAX_QUERY_LENGTH).match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+  const unmatched = [...new Set(typed.slice(0, MAX_QUERY_WORDS))]
+    .filter((one) => wordsOf(one).some((word) => content.lacks(word)))
+    .slice(0, MAX_UNMATCHED_WORDS);
+  return unmatched.length > 0 ? searchMessages().unmatched(unmatched) : "";
 }
 
 /** A result of `kubarium.search`. */
