@@ -63,6 +63,10 @@ function boardUpdateOf(state: PlayerState): LessonContent {
     speakerNotes: interpolate(speakerNotesOf(step)),
     right,
     shown: picture ? { at: result ? `${questionId} solved` : questionId, picture } : null,
+    // An incident's evidence would give away its cause.
+    components: [...step.targets, ...(isUnresolved(state) ? [] : step.evidence.targets)]
+      .flatMap((target) => (target.kind === "component" ? [target.place] : []))
+      .map((place) => ({ ...place, ...(place.host && { host: interpolate(place.host) }) })),
   };
 }
 

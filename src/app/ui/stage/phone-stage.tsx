@@ -3,7 +3,7 @@ import { clsx } from "clsx";
 import { memo, useEffect, useMemo, useRef } from "react";
 import type { MouseEvent, ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { useBoard } from "../store/board";
+import { useBoard, type BoardState } from "../store/board";
 import { symbolMark } from "../store/entity-mark";
 import { useNavigation } from "../store/navigation";
 import { ComponentIcon } from "../components/component-icon";
@@ -104,13 +104,18 @@ function MasterRole(props: { readonly host: HostView; readonly actor: string }):
   const leading = host.processes.filter(
     ({ name, role, alive }) => alive && role === "leading" && name !== "etcd",
   );
-  if (host.operation) return <b className="duty acting">{text.masters.operations[host.operation]}</b>;
-  if (acting) return <b className="duty acting">{processDisplayName(acting.name)}</b>;
+  const activity = host.operation
+    ? text.masters.operations[host.operation]
+    : acting && processDisplayName(acting.name);
+  // Both texts share a cell, so that the card keeps its height while a component acts.
   return (
     <span className="duty">
-      {leading.length > 0
-        ? text.phone.leads(leading.map(({ name }) => processDisplayName(name)).join(", "))
-        : ""}
+      {leading.length > 0 && (
+        <span className={clsx(activity && "invisible")}>
+          {text.phone.leads(leading.map(({ name }) => processDisplayName(name)).join(", "))}
+        </span>
+      )}
+      {activity && <b>{activity}</b>}
     </span>
   );
 }
@@ -128,30 +133,39 @@ function Parts({ parts }: { readonly parts: HostView["processes"] }): ReactNode 
   );
 }
 
-/** Tapping a running machine expands its components. Until then, only stopped ones are shown. */
+/** The ids of the machine's components that the lesson's step refers to. */
+function namedParts(host: HostView, { components = [], pointed }: BoardState): readonly string[] {
+  return host.processes
+    .filter(({ id, name }) =>
+      // As on the large stage, a master's node components appear only with their outline: they may be the answer.
+      host.kind === "master" && NODE_PARTS.some((part) => part === name)
+        ? pointed.includes(id)
+        : components.some((place) => place.component === name && (place.host ?? host.id) === host.id),
+    )
+    .map(({ id }) => id);
+}
+
+/** Tapping a running machine expands its components. Until then, it shows those that are stopped or in a lesson. */
 function useParts(host: HostView | undefined): Record<"opened" | "inCard", HostView["processes"]> {
   const truth = useTruth();
   const parts =
     host && (isRunning(host) || !truth) ? host.processes.filter(({ name }) => name !== "etcd") : [];
-  const isPointed = useBoard(
-    ({ pointed }) =>
-      host?.kind === "master" && NODE_PARTS.some((name) => pointed.includes(`${host.id}/${name}`)),
-  );
-  const isOpen =
-    useNavigation(
-      ({ selected }) => selected?.id === host?.id || parts.some(({ id }) => id === selected?.id),
-    ) || isPointed;
+  const named = useBoard(useShallow((state) => (host ? namedParts(host, state) : [])));
   // In a cluster that is being built, components keep the places of their slots.
-  if (useCluster((state) => state.config.empty === true)) {
-    const fixed = parts.filter(
-      ({ name }) => host?.kind === "worker" || MASTER_PARTS.some((part) => part === name),
-    );
-    return { opened: isOpen ? parts.filter((part) => !fixed.includes(part)) : [], inCard: fixed };
-  }
+  const isBuilding = useCluster((state) => state.config.empty === true);
+  const others = parts.filter(
+    ({ id, name }) =>
+      !named.includes(id) &&
+      !(isBuilding && (host?.kind === "worker" || MASTER_PARTS.some((part) => part === name))),
+  );
+  const isOpen = useNavigation(
+    ({ selected }) => selected?.id === host?.id || others.some(({ id }) => id === selected?.id),
+  );
+  const showsStopped = truth && !isBuilding && !isOpen && !host?.operation;
   return {
-    opened: isOpen ? parts : [],
+    opened: isOpen ? others : [],
     inCard: parts.filter(
-      (part) => truth && (part.stopping ?? isStopped(part)) && !isOpen && !host?.operation,
+      (part) => !others.includes(part) || (showsStopped && (part.stopping ?? isStopped(part))),
     ),
   };
 }

@@ -1,5 +1,6 @@
 /** The current lesson step and the class's votes, for components outside the lesson player. */
 import { create } from "zustand";
+import type { InsidePlace } from "../../../shared/contracts/components";
 import type { Board } from "../../class/board";
 import type { ConsoleAction } from "../../class/entry";
 
@@ -13,6 +14,8 @@ export interface BoardState {
     readonly at: string;
     readonly picture: "masters" | "workers" | "hands" | "system";
   } | null;
+  /** The components of the step's task and evidence. A phone draws them throughout the step. */
+  readonly components?: readonly InsidePlace[] | undefined;
   /** True while an incident is unresolved, so that the status does not name its cause. */
   readonly hidesCause: boolean;
   /** Ids of the entities that the step outlines, which are drawn even if they are hidden by default. */
@@ -34,10 +37,15 @@ export const useBoard = create<BoardState>()(() => ({
   devices: 0,
 }));
 
-export type LessonContent = Pick<BoardState, "board" | "speakerNotes" | "right" | "shown">;
+export type LessonContent = Pick<BoardState, "board" | "speakerNotes" | "right" | "shown" | "components">;
 
-export const publishLessonContent = ({ board, speakerNotes, right, shown }: LessonContent): void =>
-  useBoard.setState({ board, speakerNotes, right, shown });
+export const publishLessonContent = ({
+  board,
+  speakerNotes,
+  right,
+  shown,
+  components,
+}: LessonContent): void => useBoard.setState({ board, speakerNotes, right, shown, components });
 export const hideCause = (hidesCause: boolean): void => useBoard.setState({ hidesCause });
 export const revealPointed = (pointed: readonly string[]): void => useBoard.setState({ pointed });
 export const revealVotes = (tally: readonly number[]): void => useBoard.setState({ tally });
