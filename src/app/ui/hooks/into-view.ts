@@ -16,9 +16,12 @@ export function keepInView(element: HTMLElement | null): () => void {
   let height = column.clientHeight;
   const watch = new ResizeObserver(() => {
     // Allow 1 px: positions are fractional, but scroll offsets are whole pixels.
-    const before = column.getBoundingClientRect().top + height + 1;
+    const start = column.getBoundingClientRect().top;
+    const before = start + height + 1;
     height = column.clientHeight;
-    if (element.getBoundingClientRect().bottom <= before) intoView(element);
+    const { top, bottom } = element.getBoundingClientRect();
+    const isScrolledPast = top < start - 1 && bottom < start + height;
+    if (bottom <= before && !isScrolledPast) intoView(element);
   });
   watch.observe(column);
   return () => watch.disconnect();

@@ -93,14 +93,17 @@ export function joinNeighbors(boxes: readonly Box[]): readonly Box[] {
 export function scrollTo(element: HTMLElement): void {
   const margin = 12;
   for (let parent = element.parentElement; parent; parent = parent.parentElement) {
-    if (!/auto|scroll/.test(getComputedStyle(parent).overflow)) continue;
+    const { overflow, scrollPaddingBottom } = getComputedStyle(parent);
+    if (!/auto|scroll/.test(overflow)) continue;
+    // On a phone, a pinned workload card covers the end of the container.
+    const covered = Number.parseFloat(scrollPaddingBottom) || 0;
     const [own, port] = [element.getBoundingClientRect(), parent.getBoundingClientRect()];
     // The start wins if the element is larger than the container.
     const shift = (before: number, after: number): number =>
       before < 0 ? before - margin : after > 0 ? Math.min(after + margin, before) : 0;
     parent.scrollBy({
       left: shift(own.left - port.left, own.right - port.right),
-      top: shift(own.top - port.top, own.bottom - port.bottom),
+      top: shift(own.top - port.top, own.bottom - port.bottom + covered),
       behavior: "instant",
     });
   }
