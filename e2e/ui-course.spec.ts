@@ -122,7 +122,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
     ],
     [
       "The change waits in etcd",
-      specOf("Deployment", /^5 replicas/),
+      ["[data-record^=Deployment][data-pointed] [data-part=spec]", /^5 replicas/],
       specOf("ReplicaSet", /^4 replicas/),
       loop("deployment", "stopped", 4),
       loop("scheduler", "settled", 4),
@@ -178,7 +178,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       "existing ones keep running",
       stopped("containerd"),
       running(3),
-      [WEB_PODS, 4],
+      [`${WEB_PODS}[data-pointed]`, 4],
       ["section[data-host=worker-1]", /NotReady/],
     ],
     ["starts the missing container", slots(0), running(4)],

@@ -104,3 +104,10 @@ test("a lesson outlines its targets, and shows its evidence with the explanation
   await expect(page.locator("[data-station=authorization]")).toHaveAttribute("aria-current", "step");
   await expect(page.locator("[data-tab=kubectl]")).toBeVisible();
 });
+
+test("the sequence diagram scrolls to the rows about a component, and outlines them", async ({ page }) => {
+  await page.goto("/?lesson=20-three-leaders&step=2");
+  await page.locator(".lesson-why").waitFor();
+  for (const hasText of ["its kube-scheduler stops leading", "acquire Lease kube-scheduler"])
+    await expect(page.locator("[data-row][data-pointed]", { hasText })).toBeInViewport();
+});

@@ -105,6 +105,8 @@ export function rowOf(group: Group): Row {
   const [{ from, to, fact: _fact, message: _message, cause: _cause, ...content }] = group;
   const sentences = group.flatMap(({ fact, told }) => (fact && told ? fact.id : []));
   const about = group.flatMap(({ fact }) => (fact && captionOf(fact)?.about.filter(Boolean)) ?? []);
+  // A Lease is not drawn, so its row is about the new holder.
+  if (from && content.label.key === "lease") about.push(`${from.host}/${from.process}`);
   const row = {
     sentences,
     about,

@@ -26,7 +26,7 @@ function LegArrow({ leg, way }: { readonly leg: Leg; readonly way: "down" | "up"
       data-state={leg.isCut ? "failed" : state}
     >
       <i aria-hidden />
-      <span>{leg.label}</span>
+      <span className="py-[0.2em]">{leg.label}</span>
     </p>
   );
 }

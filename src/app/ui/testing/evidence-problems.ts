@@ -4,19 +4,20 @@ import type { Excerpt } from "../../lessons/format/excerpt";
 import { isBreakQuestion, type Step } from "../../lessons/format/lesson";
 import type { Target } from "../../lessons/format/target";
 import { draw } from "../inside/draw";
-import { locate } from "../lessons/evidence/locate";
+import { locate, type Location } from "../lessons/evidence/locate";
 import { fetchObject, indexOfHop, useEvidence } from "../lessons/evidence/show-evidence";
 import { pathsOf } from "../lessons/evidence/yaml-lines";
 import { usePlayer } from "../lessons/player-state";
 import { sceneNow } from "../moves/moves";
-import { getLayer } from "../store/navigation";
+import { getLayer, useNavigation } from "../store/navigation";
 import { sendToWorker } from "../store/worker-connection";
+
+const entitiesOf = (target: Target): Location["entities"] =>
+  locate(target, sceneNow(), usePlayer.getState().names).entities;
 
 /** Actions are checked against the source, in `play.test.ts`. */
 const exists = (target: Target): boolean =>
-  target.kind === "terminal" ||
-  target.kind === "action" ||
-  locate(target, sceneNow(), usePlayer.getState().names).entities.length > 0;
+  target.kind === "terminal" || target.kind === "action" || entitiesOf(target).length > 0;
 
 const missingTargets = (targets: readonly Target[]): readonly string[] =>
   targets.flatMap((target) => (exists(target) ? [] : `point ${target.text}: no such target`));
@@ -41,6 +42,17 @@ async function missingStation(station: string): Promise<readonly string[]> {
     : [`station ${station}: the open view has only [${reached.join(", ")}]`];
 }
 
+/** The sequence diagram can outline a component only if a row is about it. */
+async function missingRows(targets: readonly Target[]): Promise<readonly string[]> {
+  const { view, depth } = useNavigation.getState().diagram;
+  if (view !== "sequence") return [];
+  const sequence = await sendToWorker({ t: "sequence", query: { depth } });
+  const ids = new Set(sequence?.rows.flatMap(({ about }) => about));
+  return targets
+    .filter((target) => target.kind === "component" && !entitiesOf(target).some(({ id }) => ids.has(id)))
+    .map(({ text }) => `point ${text}: no row is about it`);
+}
+
 async function evidenceProblems({ evidence, ask, question }: Step): Promise<readonly string[]> {
   const { hop, station, targets, excerpts, showsScenarios } = evidence;
   const trace = sceneNow().lastTrace;
@@ -49,6 +61,7 @@ async function evidenceProblems({ evidence, ask, question }: Step): Promise<read
     timeout: 60_000,
     interval: 1,
   });
+  problems.push(...(await missingRows(targets)));
   for (const { line, code, printed } of outputs)
     if (code !== 0 || printed.trim() === "")
       problems.push(`$ ${line}: exits with ${code}, and prints "${printed}"`);
