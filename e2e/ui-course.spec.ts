@@ -173,7 +173,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       ["[data-station=sandbox]", 0],
       station("container", /✓/),
     ],
-    ["two separate services", stopped("containerd"), slots(1)],
+    ["two separate programs", stopped("containerd"), slots(1)],
     [
       "existing ones keep running",
       stopped("containerd"),

@@ -62,7 +62,7 @@ test("Help lists all glossary terms, and the command palette finds them", async 
   const help = page.getByRole("dialog", { name: "Hilfe" });
   await expect(help.getByRole("term").first()).toHaveText("Lease");
   await help.getByRole("searchbox").fill("xyzzyq");
-  await expect(help.getByRole("status")).toHaveText("Kein Begriff und keine Lektion passt.");
+  await expect(help.getByRole("status")).toHaveText("Keine Lektion erwähnt „xyzzyq“.");
   await help.getByRole("searchbox").fill("");
   await help.getByRole("button", { name: "English" }).click();
   await expect(page.getByRole("dialog", { name: "Help" }).getByRole("term")).toContainText(["quorum"]);

@@ -3,15 +3,11 @@ import { expect, it } from "vitest";
 import { FILES, isProduct, textOf } from "./source-files";
 
 const CLOCK_REQUEST = /\bt: [^,}]*"(?:play|pause|pace|override|breakpoint|linger|step|run-until)"/;
-/** Runs its own worker, which is never displayed. */
-const EXAMPLE_DECK = "src/app/ui/deck/example.ts";
 
 it("sends clock requests only from the playback folder", () => {
   const senders = FILES.filter(
     (file) => file.startsWith("src/app/ui/") && isProduct(file) && CLOCK_REQUEST.test(textOf(file)),
   );
   expect(senders).toContain("src/app/ui/playback/controls.ts");
-  expect(senders.filter((file) => !file.startsWith("src/app/ui/playback/") && file !== EXAMPLE_DECK)).toEqual(
-    [],
-  );
+  expect(senders.filter((file) => !file.startsWith("src/app/ui/playback/"))).toEqual([]);
 });
