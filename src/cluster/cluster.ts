@@ -70,7 +70,7 @@ export class Cluster {
   /** Set while the API requests that start or stop kube-proxy are in flight. */
   pendingProxyCommand: "start" | "stop" | undefined;
   readonly #entries: HistoryEntry[] = [];
-  /** The outcomes of the user's command lines and writes, in the order in which they ended. */
+  /** The outcomes of command lines and writes, in the order in which they ended. */
   readonly outcomes: CommandOutcome[] = [];
   readonly #checkpoints = new Checkpoints();
   readonly #responseListeners = new Map<string, (response: WorkstationResponse) => void>();
@@ -206,11 +206,11 @@ export class Cluster {
     return ok(undefined);
   }
 
-  /** Returns a function that records the outcome of the command being applied, if that is one of the user's. */
+  /** Returns a function that records the outcome of the command being applied, unless it is hidden or a GET. */
   outcomeRecorder(): ((code: number) => void) | undefined {
     const entry = this.#entries.length - 1;
     const command = this.#entries[entry]?.command;
-    if (command === undefined || command.setup || !canBeFollowed(command)) return undefined;
+    if (command === undefined || !canBeFollowed(command)) return undefined;
     return (code) => void this.outcomes.push({ entry, at: this.kernel.now, code });
   }
 

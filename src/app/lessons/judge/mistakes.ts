@@ -60,9 +60,10 @@ function wrongImage({ setup, moves }: Step, { scene, begin }: CheckContext): Lea
     [...line.matchAll(IMAGE)].map(([, image = ""]) => image),
   );
   if (named.length === 0) return undefined;
-  for (const { uid, workload, word } of Object.values(scene.pods)) {
+  for (const { uid, workload, word, containers } of Object.values(scene.pods)) {
     if (begin.pods[uid] !== undefined || word !== "no-image") continue;
-    const is = scene.workloads[workload]?.images.find((image) => !named.includes(image));
+    const images = scene.workloads[workload]?.images ?? containers.map(({ image }) => image);
+    const is = images.find((image) => !named.includes(image));
     const wanted = nearest(is ?? "", named) || named.at(-1);
     if (is !== undefined && wanted !== undefined) return { key: "image", is, wanted };
   }

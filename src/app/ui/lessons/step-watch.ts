@@ -38,6 +38,8 @@ const CHECK_INTERVAL = 5 * SECOND;
 const POLL_INTERVAL = SECOND;
 /** Virtual time that the goals of a step without a wait may take after the learner's last command. */
 const DEFAULT_WAIT = 60 * SECOND;
+/** Added to the default wait while the cluster is still reacting. It covers the eviction of a failed node's pods. */
+const MAX_SETTLING_TIME = 6 * 60 * SECOND;
 const EXIT_NOT_FOUND = 127;
 
 const isAboutLearner = ({ condition: { left } }: Check): boolean =>
@@ -193,7 +195,8 @@ export class StepWatch {
     const start = step.wait?.isMost ? (actions.at(-1)?.at ?? since) : since;
     // A late command still gets time to take effect.
     const end = Math.max(start + wait, Math.max(...times) + Math.min(wait, DEFAULT_WAIT));
-    return now >= end ? { key: "overdue", goal } : undefined;
+    const isSettling = step.wait === undefined && !useCluster.getState().clock.storyOver;
+    return now >= end + (isSettling ? MAX_SETTLING_TIME : 0) ? { key: "overdue", goal } : undefined;
   }
 
   /** Detects that the last line named an unknown program, or failed where the solution's line succeeds. */

@@ -31,7 +31,7 @@ vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 
 const { getState: player } = usePlayer;
-const waitFor = (reached: () => boolean): Promise<boolean> => passTime(200 * SECOND, reached, () => true);
+const waitFor = (reached: () => boolean): Promise<boolean> => passTime(500 * SECOND, reached, () => true);
 const isSolved = (): boolean => player().phase === "why";
 
 async function open(number: string, step = 0): Promise<CatalogLesson> {
@@ -119,7 +119,7 @@ const MISTAKES: Readonly<Record<string, readonly Case[]>> = {
   ],
   47: [
     scaleTo(2),
-    stop("kubelet on master-1"),
+    stop("containerd on worker-1"),
     ["delete a pod of web", "action"],
     ["power off worker-1", "stray"],
     ["crash kube-controller-manager on master-1", "other"],
@@ -170,9 +170,9 @@ for (const [number, cases] of Object.entries(MISTAKES))
   );
 
 it("names a goal that can no longer be reached", async () => {
-  await open("06", 1);
-  await toStep(2);
-  predict(0);
+  await open("06", 2);
+  // The skipped step has a `you.ran` goal, which its solution must meet without a timeout.
+  expect(useCluster.getState().clock.time).toBeLessThan(300 * SECOND);
   await makeMistakeAndRecover(["scale web to 0", "lost"]);
   expect(player().mistake).toBeNull();
 });
