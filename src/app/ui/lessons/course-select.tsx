@@ -17,8 +17,8 @@ const optionOf = (name: string): ReactNode => (
 
 /** Filters the lessons by topic or selection. A course that a link has named is listed while it is selected. */
 export const CourseSelect = ({ course, onChange }: Props): ReactNode => (
-  <Field label={lessonMessages().filter} layout="inline" className="self-start">
-    <Select className="font-sans" value={course} onChange={(event) => onChange(event.target.value)}>
+  <Field label={lessonMessages().filter} layout="inline" className="max-w-full self-start">
+    <Select className="min-w-0 font-sans" value={course} onChange={(event) => onChange(event.target.value)}>
       <option value={ALL_LESSONS}>{lessonMessages().all}</option>
       <optgroup label={lessonMessages().topics}>{TOPIC_NAMES.map(optionOf)}</optgroup>
       <optgroup label={lessonMessages().selections}>{SELECTIONS.map(optionOf)}</optgroup>

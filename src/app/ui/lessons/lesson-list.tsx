@@ -97,8 +97,7 @@ export function LessonList(): ReactNode {
   const { results, status } = useContentSearch(query, wasFocused || isSearching);
   return (
     <>
-      <p>{intro}</p>
-      {next && <ContinueButton next={next} />}
+      {next ? <ContinueButton next={next} /> : <p>{intro}</p>}
       <CourseSelect course={course} onChange={selectCourse} />
       {course !== ALL_LESSONS && <PrintPlanButton course={course} name={courseTitle(course)} />}
       <SearchInput
