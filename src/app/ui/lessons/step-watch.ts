@@ -41,6 +41,7 @@ const DEFAULT_WAIT = 60 * SECOND;
 /** Added to the default wait while the cluster is still reacting. It covers the eviction of a failed node's pods. */
 const MAX_SETTLING_TIME = 6 * 60 * SECOND;
 const EXIT_NOT_FOUND = 127;
+const EXIT_INTERRUPTED = 130;
 
 const isAboutLearner = ({ condition: { left } }: Check): boolean =>
   left.kind === "read" && left.subjects.includes("you");
@@ -180,7 +181,13 @@ export class StepWatch {
     const context = this.conditionContext(scene);
     const ofGoals = lostGoal(verdicts) ?? this.#overdueGoal(scene.time);
     if (isIncident) return (actions[0] && anticipatedMistake(step, context)) ?? ofGoals;
-    const activity = { actions, printed: lastLearnerOutput() };
+    const failed = new Set(
+      this.#outcomesUntil(scene.time).flatMap(({ entry, code }) => (code === 0 ? [] : entry)),
+    );
+    const activity = {
+      actions: actions.filter(({ done }) => !failed.has(done)),
+      printed: lastLearnerOutput(),
+    };
     const ofActions = actions[0] && findLearnerMistake(step, context, activity, verdicts);
     return this.#unplanned ?? ofActions ?? ofGoals ?? this.#failedCommand(scene.time);
   }
@@ -192,7 +199,7 @@ export class StepWatch {
     const times = [actions.at(-1), this.#outcomesUntil(now).at(-1)].flatMap((last) => last?.at ?? []);
     if (goal < 0 || since === undefined || (step.wait === undefined && times.length === 0)) return undefined;
     const wait = step.wait ? step.wait.seconds * SECOND : DEFAULT_WAIT;
-    const start = step.wait?.isMost ? (actions.at(-1)?.at ?? since) : since;
+    const start = step.wait?.isMost ? Math.max(since, ...times) : since;
     // A late command still gets time to take effect.
     const end = Math.max(start + wait, Math.max(...times) + Math.min(wait, DEFAULT_WAIT));
     const isSettling = step.wait === undefined && !useCluster.getState().clock.storyOver;
@@ -203,7 +210,8 @@ export class StepWatch {
   #failedCommand(now: number): LearnerMistake | undefined {
     const { entry = -1, code = 0 } = this.#outcomesUntil(now).at(-1) ?? {};
     const command = knownHistory()[entry]?.command;
-    if (code === 0 || command?.type !== "shell" || isMouseSession(command.session)) return undefined;
+    if (code === 0 || code === EXIT_INTERRUPTED) return undefined;
+    if (command?.type !== "shell" || isMouseSession(command.session)) return undefined;
     const lines = this.step.moves.flatMap((move) => (move.kind === "typed" ? move.line : []));
     const similar = lines.filter((line) => commandIn(line) === commandIn(command.line));
     const mustSucceed = similar.length > 0 && !similar.some((line) => line.includes("||"));
