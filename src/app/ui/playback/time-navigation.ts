@@ -231,7 +231,11 @@ interface Moment {
 /** Rewinds the cluster to an instant, where a new branch starts. */
 export async function goTo(at: Moment): Promise<void> {
   returnToPresent();
-  const { branches, folded } = useCluster.getState();
+  const { branches, folded, clock } = useCluster.getState();
+  // As with Undo, the stage drops the actions at once, so that a click during the replay does not count from them.
+  const action = clock.marks.find(({ done }) => done >= at.done);
+  const before = action && !action.setup && currentRecording()?.before(action);
+  if (before) showInstant(before, null);
   await seek({ t: "go", branch: branches.current, at, places: currentPodPlaces(folded) });
 }
 

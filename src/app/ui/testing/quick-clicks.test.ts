@@ -3,10 +3,10 @@ import { beforeAll, expect, it, vi } from "vitest";
 import { fc } from "../../../testing/harness/property";
 import type { WorkloadView } from "../../worker/protocol/protocol";
 import { scaleBy, targetReplicasOf, usePendingReplicas } from "../actions/scaling";
-import { currentScene, DEFAULT_CONFIG } from "../store/cluster-store";
+import { currentScene, DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
 import { startSession } from "../store/session-startup";
 import { send } from "../store/session-transport";
-import { goBack } from "../playback/time-navigation";
+import { goBack, goTo } from "../playback/time-navigation";
 import { clusterNow, delayFrames, passWallTime } from "./same-thread";
 
 vi.mock("../store/worker-connection", () => import("./same-thread"));
@@ -62,4 +62,16 @@ it("counts from the cluster's replicas after an Undo, and after kubectl has chan
   await awaitResponses();
   await send({ t: "shell", session: "test", line: "kubectl scale deployment web --replicas=20", width: 80 });
   expect(targetReplicasOf(shown())).toBe(20);
+});
+
+it("counts from the earlier replicas while a rewind to an instant is under way", async () => {
+  await startSession({ ...DEFAULT_CONFIG, masters: 1, workers: 2, traffic: 0 });
+  const { done, time } = useCluster.getState().clock;
+  scaleBy(shown(), -1);
+  await awaitResponses();
+  await passWallTime(500);
+  expect(shown().want).toBe(2);
+  const rewound = goTo({ done, time });
+  expect(targetReplicasOf(shown())).toBe(3);
+  await rewound;
 });
