@@ -104,7 +104,7 @@ test("bars and the selection's buttons grow with the screen", async ({ page }) =
 
 test("Escape closes a component's card before it ends the presentation", async ({ page }) => {
   await open(page);
-  await page.getByRole("button", { name: "Present" }).click();
+  await page.getByRole("button", { name: "Projector" }).click();
   await page.locator('[data-process="worker-1/kubelet"]').click();
   await expect(page.locator(".selection-card")).toBeVisible();
   await page.keyboard.press("Escape");
@@ -123,7 +123,6 @@ test("while presenting, one button reaches the menus by mouse and by keyboard", 
     "Learn",
     "Teach",
     "Cluster",
-    "What if",
     "View",
     "Share",
     "Search",

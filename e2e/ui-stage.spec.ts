@@ -122,7 +122,7 @@ test("a menu handles its shortcuts, and confirms destructive actions", async ({ 
   await page.keyboard.press("l");
   await expect(page.getByRole("menu")).toHaveCount(0);
   await expect(page.locator("[data-legend]")).toBeVisible();
-  await page.getByRole("button", { name: "Present" }).click();
+  await page.getByRole("button", { name: "Projector" }).click();
   await expect(page.locator("[data-present]").first()).toBeAttached();
 });
 

@@ -104,7 +104,7 @@ cold("a kubectl dump opens on the stage with each pod on its original node", asy
   await page.keyboard.press("Escape");
 
   // Simulate the failure of each machine. The worst scenario is listed first, and opens at its worst moment.
-  await page.getByRole("button", { name: "What if…" }).click();
+  await chooseFromMenu(page, "cluster", "What if…");
   const worst = page.locator("[data-future]").first();
   await expect(page.locator(".scenarios:not([data-busy])")).toContainText("2 runs simulated in");
   await expect(worst).toHaveAttribute("data-future", `lose ${WORKERS[1]}`);
@@ -154,7 +154,7 @@ test("a phone shows a twin's assumptions and runs What if", SOAK, async ({ page 
   await page.locator("[data-twin]").click();
   await expect(page.getByText("No data leaves this tab.")).toBeInViewport({ ratio: 1 });
   await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "What if…" }).click();
+  await chooseFromMenu(page, "cluster", "What if…");
   await expect(page.locator(".scenarios:not([data-busy])")).toContainText("2 runs simulated in");
   await page.locator(".scenario-strip").first().click();
   await expect(page.locator("section[data-actual=off]")).toBeInViewport({ ratio: 0.9 });
@@ -178,7 +178,7 @@ test("a twin says which pods did not start, and gives no verdict on them", async
   await page.locator("[data-twin]").click();
   await expect(page.locator("[data-twin-faults]")).toContainText(/shop\/db.*password/);
   await page.keyboard.press("Escape");
-  await page.getByRole("button", { name: "What if…" }).click();
+  await chooseFromMenu(page, "cluster", "What if…");
   await expect(page.getByRole("heading", { name: /one master at a time loses power/ })).toBeVisible();
   await expect(page.locator("[data-future]")).toHaveAttribute("data-finding", "no-verdict");
   await expect(page.locator(".scenarios [data-twin-faults]")).toContainText("shop/db");

@@ -68,7 +68,6 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
       {menu("learn")}
       {menu("teach")}
       {menu("cluster")}
-      {!compact && command("what-if", text.top.whatIf)}
       {isTwin && !small && (
         <LazyBoundary failed={onPartError}>
           <TwinMark />
@@ -78,7 +77,7 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
       {!small && <ConnectMark />}
       {menu("view")}
       {menu("share")}
-      {!compact && command("present", text.top.present)}
+      {!compact && command("present", text.top.projector)}
       {!compact && command("palette", text.top.search)}
       {command("help", text.help.title)}
     </Bar>

@@ -125,7 +125,7 @@ function FailuresMenu({ small }: Pick<Layout, "small">): ReactNode {
   );
 }
 
-function ClusterItems({ compact, small }: Layout): ReactNode {
+function ClusterItems({ small }: Layout): ReactNode {
   const words = menuMessages();
   const addMasterHint = useCluster(() => addMasterAction.disabledReason?.(contextOf()));
   const size = useCluster((state) => {
@@ -153,7 +153,7 @@ function ClusterItems({ compact, small }: Layout): ReactNode {
       {item("connect")}
       {SEPARATOR}
       <FailuresMenu small={small} />
-      {compact && item("what-if")}
+      {item("what-if", { hint: words.whatIfHint })}
     </>
   );
 }
@@ -217,7 +217,6 @@ function AllItems(layout: Layout): ReactNode {
       {submenu("learn")}
       {submenu("teach")}
       {submenu("cluster")}
-      {item("what-if")}
       {submenu("view")}
       {submenu("share")}
       {item("keep-moment")}
