@@ -73,13 +73,13 @@ const ALLOWED_NAMES: readonly (readonly [names: string, ...prefixes: string[]])[
   // Copying to the clipboard.
   [
     "copy",
-    "app/i18n/*/panels.ts",
+    "app/i18n/*/exporting.ts",
+    "app/i18n/*/menus.ts",
     "app/i18n/*/persistence.ts",
     "app/i18n/*/scenarios.ts",
     "app/i18n/*/twin.ts",
   ],
   ["copyLink", "app/i18n/*/lessons.ts"],
-  ["copyMermaid copyPicture", "app/i18n/*/exporting.ts"],
   // The controller exercise that copies ConfigMaps.
   ["copies", "app/i18n/*/controller-editor.ts"],
   [

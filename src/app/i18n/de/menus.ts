@@ -22,7 +22,7 @@ export const menus: MenuMessages = {
   keepHint: "Fügt die Ansicht deiner Präsentation hinzu",
   failures: {
     title: "Ausfälle",
-    hint: "Maschine ausschalten, Netzwerk trennen, Anwendung stören",
+    hint: "Maschine ausschalten, Netzwerk trennen, App stören",
     here: "In diesem Cluster",
     fresh: "In einem neuen Cluster",
     named: (label) => `Ausfall simulieren: ${label}`,
@@ -69,6 +69,39 @@ export const menus: MenuMessages = {
     seed: "Seed",
     create: "Aufbauen",
     empty: "Leer: Ich starte jede Komponente selbst",
+  },
+  help: {
+    intro:
+      "Alles hier lässt sich rückgängig machen. " +
+      "Rechtsklick, langes Drücken oder Umschalt+F10 öffnet zu allem ein Menü.",
+    typing:
+      "Solange das Terminal offen ist, geht alles, was du tippst, hinein, wohin du auch geklickt hast. " +
+      "Esc schließt es. Tasten, die Schaden anrichten, fragen zuerst.",
+    singleKeys: "Einzelne Buchstaben als Tasten",
+    singleKeysHint: "Aus: Buchstaben, Ziffern und Zeichen tun auf der Bühne nichts.",
+    findWord: "Im Glossar und in den Lektionen suchen",
+    noWord: "Kein Begriff und keine Lektion passt.",
+    presenting: "Während du präsentierst",
+  },
+  compare: {
+    title: "Was sich in diesem Moment unterscheidet",
+    same: "Beide sind in diesem Moment gleich.",
+    ended: (time) => `geht nur bis ${time}`,
+    take: "Damit weitermachen",
+    close: "Zurück zu einer Bühne",
+    writes: "Schreiben",
+    nodes: "Nodes bereit",
+    etcd: "führt etcd",
+    scheduler: "führt den Scheduler",
+    controllers: "führt die Controller",
+    users: "beantwortete Anfragen",
+    nobody: "niemand",
+    none: "keine",
+    term: (host, term) => `${host}, Amtszeit ${term}`,
+    replicas: (believed, really, want) =>
+      believed === really
+        ? `${believed} von ${want} bereit`
+        : `gemeldet ${believed} · laufend ${really} von ${want}`,
   },
   connect: {
     none: "Der Server dieser Seite kann kubectl nicht verbinden. Starte sie dafür mit npm start.",

@@ -1,6 +1,6 @@
 /** Core German UI messages. */
 import type { Translations } from "../text";
-import { compare, sharing } from "./sharing";
+import { sharing } from "./sharing";
 import { panels } from "./panels";
 import { plural } from "./plural";
 import { status } from "./status";
@@ -42,7 +42,6 @@ export const text: Translations["text"] = {
     build: "Einen Cluster bauen",
   },
 
-  compare,
   keep: sharing,
 
   top: {
@@ -208,7 +207,6 @@ export const text: Translations["text"] = {
     keys: "Tasten",
     selectNode: "Eine Maschine auswählen, gezählt ab dem ersten Master",
     stepEvent: "Ein Ereignis weiter",
-    presenting: "Während du präsentierst",
     nextBeat: "Nächstes Ereignis",
     previousBeat: "Voriges Ereignis",
     pause: "Anhalten oder abspielen",
@@ -216,20 +214,10 @@ export const text: Translations["text"] = {
     spotlight: "Halten: Licht nur um den Mauszeiger",
     leave: "Präsentation beenden",
     language: "Sprache",
-    intro:
-      "Alles hier lässt sich rückgängig machen. " +
-      "Rechtsklick, langes Drücken oder Umschalt+F10 öffnet zu allem ein Menü.",
-    typing:
-      "Solange das Terminal offen ist, geht alles, was du tippst, hinein, wohin du auch geklickt hast. " +
-      "Esc schließt es. Tasten, die Schaden anrichten, fragen zuerst.",
-    singleKeys: "Einzelne Buchstaben als Tasten",
-    singleKeysHint: "Aus: Buchstaben, Ziffern und Zeichen tun auf der Bühne nichts.",
     singleKeysOff: "Einzelne Buchstaben als Tasten ausschalten",
     singleKeysOn: "Einzelne Buchstaben als Tasten einschalten",
     close: "Schließen",
     words: "Glossar",
-    findWord: "Im Glossar und in den Lektionen suchen",
-    noWord: "Kein Begriff und keine Lektion passt.",
     wordLesson: "In einer Lektion ansehen",
   },
 

@@ -1,4 +1,4 @@
-/** English messages of the top bar's menus, and of the Cluster menu's dialogs. */
+/** English messages of the bars' menus, and of the dialogs and views that they open. */
 import { plural } from "./plural";
 
 export const menus = {
@@ -53,6 +53,38 @@ export const menus = {
     seed: "Seed",
     create: "Create",
     empty: "Empty: start each component manually",
+  },
+  help: {
+    intro:
+      "You can undo every action. To open an item's menu, right-click it, long-press it or press Shift+F10.",
+    typing:
+      "While the terminal is open, it receives all typed input. Esc closes it. " +
+      "Destructive shortcuts ask for confirmation.",
+    singleKeys: "Single-key shortcuts",
+    singleKeysHint: "When this is off, letter, digit and symbol keys trigger no actions.",
+    findWord: "Search the glossary and the lessons",
+    noWord: "No matching term or lesson.",
+    presenting: "While you present",
+  },
+  compare: {
+    title: "Differences at this time",
+    same: "The branches are identical at this time.",
+    ended: (time: string) => `ends at ${time}`,
+    take: "Use this branch",
+    close: "Close comparison",
+    writes: "writes",
+    nodes: "nodes ready",
+    etcd: "etcd leader",
+    scheduler: "scheduler leader",
+    controllers: "controllers' leader",
+    users: "requests served",
+    nobody: "no leader",
+    none: "none",
+    term: (host: string, term: number) => `${host}, term ${term}`,
+    replicas: (believed: number, really: number, want: number) =>
+      believed === really
+        ? `${believed} of ${want} ready`
+        : `reported ${believed} · running ${really} of ${want}`,
   },
   connect: {
     none: "This page's server does not support kubectl. Start the page with npm start to use kubectl and Helm.",

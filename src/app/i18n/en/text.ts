@@ -1,6 +1,6 @@
 /** Core English UI messages. */
 
-import { compare, sharing } from "./sharing";
+import { sharing } from "./sharing";
 import { panels } from "./panels";
 import { plural } from "./plural";
 import { status } from "./status";
@@ -42,7 +42,6 @@ export const text = {
     build: "Build a cluster",
   },
 
-  compare,
   keep: sharing,
 
   top: {
@@ -209,7 +208,6 @@ export const text = {
     keys: "Shortcuts",
     selectNode: "Select a machine, counted from the first master",
     stepEvent: "Step by one event",
-    presenting: "While you present",
     nextBeat: "Next event",
     previousBeat: "Previous event",
     pause: "Pause or play",
@@ -217,19 +215,10 @@ export const text = {
     spotlight: "Hold: spotlight around the pointer",
     leave: "End the presentation",
     language: "Language",
-    intro:
-      "You can undo every action. To open an item's menu, right-click it, long-press it or press Shift+F10.",
-    typing:
-      "While the terminal is open, it receives all typed input. Esc closes it. " +
-      "Destructive shortcuts ask for confirmation.",
-    singleKeys: "Single-key shortcuts",
-    singleKeysHint: "When this is off, letter, digit and symbol keys trigger no actions.",
     singleKeysOff: "Turn off single-key shortcuts",
     singleKeysOn: "Turn on single-key shortcuts",
     close: "Close",
     words: "Glossary",
-    findWord: "Search the glossary and the lessons",
-    noWord: "No matching term or lesson.",
     wordLesson: "See it in a lesson",
   },
 

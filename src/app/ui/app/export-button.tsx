@@ -5,7 +5,12 @@ import { Button } from "../components/button";
 import { openLayer } from "../store/navigation";
 
 export const ExportButton = (): ReactNode => (
-  <Button icon className="export" label={text.top.export} onClick={() => openLayer({ name: "export" })}>
+  <Button
+    icon
+    className="export"
+    label={text.top.export}
+    onClick={() => openLayer({ name: "export", source: "view" })}
+  >
     <Download size="1.1em" />
   </Button>
 );

@@ -35,6 +35,11 @@ const command = (id: string, label: string): ReactNode => (
   </Button>
 );
 
+/** The narrow variants fit the six German labels on a phone. */
+const BAR =
+  "top-bar relative z-30 h-[calc(3em+2px)] border-b border-line " +
+  "max-[400px]:*:px-[0.8vw]! max-[345px]:*:text-[12px]!";
+
 interface TopBarProps {
   readonly forcedList: boolean;
   /** Phone layout. */
@@ -60,7 +65,7 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
     );
   };
   return (
-    <Bar className="top-bar relative z-30 h-[calc(3em+2px)] border-b border-line max-[400px]:*:px-[0.8vw]!">
+    <Bar className={BAR}>
       <h1 className="mr-[0.5em] max-[640px]:mr-1 flex items-center gap-2 text-[1.1em] font-[640] max-[440px]:sr-only">
         <Logo />
         <span className={isTwin ? "max-[1500px]:sr-only" : "max-[1200px]:sr-only"}>{text.appName}</span>

@@ -98,7 +98,8 @@ interface SubmenuProps extends ComponentProps<typeof DropdownMenu.SubTrigger> {
 
 /** Radix only flips a submenu. If neither side has space, as on a phone, it narrows and then covers its parent. */
 const SUBMENU =
-  "menu [--free:var(--radix-popper-available-width)] max-w-[clamp(19em,var(--free),32em)]! [&_.none]:whitespace-normal! " +
+  "menu [--free:var(--radix-popper-available-width)] max-w-[clamp(19em,var(--free),32em)]! " +
+  "[&_.none]:whitespace-normal! " +
   "data-[side=right]:translate-x-[min(0px,var(--free)-100%)] data-[side=left]:translate-x-[max(0px,100%-var(--free))]";
 
 export function Submenu({ label, note, children, ...rest }: SubmenuProps): ReactNode {

@@ -9,7 +9,7 @@ import { Checkbox } from "../components/field";
 import { useCluster } from "../store/cluster-store";
 import { useMermaid } from "../store/mermaid-export";
 import { closeLayer, isLayerOpen, useViewName } from "../store/navigation";
-import { isDiagram } from "../store/navigation/layers";
+import { isDiagram, type LayerOf } from "../store/navigation/layers";
 import { useUi, type Theme } from "../store/ui-store";
 import { BlobImage, CurrentViewExport } from "./current-view";
 import { encodeSlides, exportFileName } from "./encode";
@@ -203,13 +203,13 @@ function formatsOf(source: Source, hasMermaid: boolean): readonly [Format, ...Fo
   return source === "story" ? [...FORMATS, "handout"] : FORMATS;
 }
 
-export function ExportDialog(): ReactNode {
+export function ExportDialog(layer: LayerOf<"export">): ReactNode {
   const words = exportMessages();
   const view = useViewName();
   const hasPicture = view === "inside" || isDiagram(view);
   const hasMermaid = useMermaid((state) => state.toMermaid !== null);
   const sources: readonly Source[] = hasPicture ? ["view", ...SOURCES] : SOURCES;
-  const [source, setSource] = useState(() => defaultSource(hasPicture));
+  const [source, setSource] = useState<Source>(() => layer.source ?? defaultSource(hasPicture));
   const [chosenFormat, setFormat] = useState<Format>("pptx");
   const formats = formatsOf(source, hasMermaid);
   const format = formats.includes(chosenFormat) ? chosenFormat : formats[0];

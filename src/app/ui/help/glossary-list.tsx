@@ -1,7 +1,7 @@
 /** The glossary. Its search also finds lessons. */
 import type { ReactNode } from "react";
 import { SearchInput } from "../components/field";
-import { text } from "../../i18n/text";
+import { menuMessages } from "../../i18n/menus";
 import { useDictionary } from "../glossary/dictionary";
 import { entriesOf } from "../glossary/find-terms";
 import { ResultList, useContentSearch } from "../search/content-results";
@@ -37,12 +37,12 @@ export function GlossaryList(): ReactNode {
     <>
       <SearchInput
         className="mt-3.5 mb-1 min-h-8.5"
-        label={text.help.findWord}
+        label={menuMessages().help.findWord}
         value={query}
         onChange={({ target }) => setGlossaryQuery(target.value)}
       />
       <p role="status" className="text-mut">
-        {isSearching && (status || (results.length === 0 && text.help.noWord))}
+        {isSearching && (status || (results.length === 0 && menuMessages().help.noWord))}
       </p>
       {/* The minimum height keeps the layout stable while typing. */}
       <div className="mt-2.5 grid min-h-[56vh] content-start gap-3.5 *:empty:hidden">

@@ -7,6 +7,7 @@ import { Button } from "../components/button";
 import { ModalDialog } from "../components/dialog";
 import { Checkbox, Field } from "../components/field";
 import { Tab, TabList, TabPanel, Tabs } from "../components/tabs";
+import { menuMessages } from "../../i18n/menus";
 import { activeTranslations, text } from "../../i18n/text";
 import type { Language } from "../../i18n/text";
 import { keyText } from "../../i18n/views";
@@ -38,8 +39,8 @@ function KeyList({ rows }: { readonly rows: readonly KeyRow[] }): ReactNode {
 function SingleKeys({ on }: { readonly on: boolean }): ReactNode {
   return (
     <Field
-      label={<b className="font-semibold">{text.help.singleKeys}</b>}
-      hint={text.help.singleKeysHint}
+      label={<b className="font-semibold">{menuMessages().help.singleKeys}</b>}
+      hint={menuMessages().help.singleKeysHint}
       layout="checkbox"
       className="mb-4"
     >
@@ -53,15 +54,15 @@ function Keys(): ReactNode {
   const { present, singleKeys } = useUi();
   return (
     <>
-      <p className="mb-2 mt-3 text-mut">{text.help.intro}</p>
-      <p className="mb-3 text-mut">{text.help.typing}</p>
+      <p className="mb-2 mt-3 text-mut">{menuMessages().help.intro}</p>
+      <p className="mb-3 text-mut">{menuMessages().help.typing}</p>
       <SingleKeys on={singleKeys} />
       {present ? (
         <KeyList rows={[...presentingKeys(), ...generalKeys(true)]} />
       ) : (
         <>
           <KeyList rows={generalKeys(false)} />
-          <h3 className="mb-2 mt-5 font-[600]">{text.help.presenting}</h3>
+          <h3 className="mb-2 mt-5 font-[600]">{menuMessages().help.presenting}</h3>
           <KeyList rows={presentingKeys()} />
         </>
       )}

@@ -4,7 +4,7 @@ import { activateLanguage } from "../../i18n/text";
 import { useLanguage } from "../actions/language";
 import { currentClusterFailures, newClusterFailures } from "../actions/failure-actions";
 import { globalActions } from "../actions/global-actions";
-import { contextOf, perform } from "../actions/registry";
+import { contextOf } from "../actions/registry";
 import "../app/menu-actions";
 import { CommandIndex } from "../search/command-index";
 import { loadContentIndex, publicSearch, search } from "../search/search";
@@ -154,22 +154,3 @@ it("does not name a fault during an incident", async () => {
   expect(await hasRepair()).toBe(false);
   hideCause(false);
 });
-
-it.each([
-  ["network", 2],
-  ["worker", 2],
-  ["leader", 1],
-] as const)(
-  "the failure %s takes each of its %i targets in turn, and is then disabled",
-  async (name, count) => {
-    await startSession({ ...DEFAULT_CONFIG, masters: 1, workers: 2 });
-    const action = currentClusterFailures().find((one) => one.name === name);
-    const target = (): string | undefined => action?.harms?.(contextOf());
-    for (let done = 0; action && done < count; done++) {
-      const before = target();
-      perform(action);
-      await expect.poll(target).not.toBe(before);
-    }
-    expect(action?.disabledReason?.(contextOf())).toBeDefined();
-  },
-);

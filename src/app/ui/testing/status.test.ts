@@ -8,6 +8,7 @@ import { FAULT_NAMES } from "../../../shared/contracts/faults";
 import { SECOND } from "../../../machine/kernel/time";
 import { ClusterHarness } from "../../../testing/harness/cluster-harness";
 import type { Command, HttpRequestSpec } from "../../worker/protocol/protocol";
+import { currentClusterFailures } from "../actions/failure-actions";
 import { faultActions, recoveryActions } from "../actions/fault-actions";
 import { beginSituation, SITUATION_IDS } from "../actions/situations";
 import { faults as FAULT_MESSAGES, type FaultMessages } from "../../i18n/en/faults";
@@ -125,4 +126,23 @@ it.each(SITUATION_IDS)("names the prepared failure %s until it is repaired", asy
   });
   harness.patch("/api/v1/namespaces/default/services/web", { spec: { selector: { app: "web" } } });
   expectRecovery();
+});
+
+it.each([
+  ["worker", 3],
+  ["network", 3],
+  ["leader", 2],
+] as const)("the failure %s hits %i machines in turn, and is then disabled", (name, count) => {
+  start();
+  const action = currentClusterFailures().find((one) => one.name === name);
+  const targets = Array.from({ length: count }, () => {
+    const context = { scene: scene(), entity: null };
+    const target = action?.harms?.(context);
+    action?.perform(context);
+    harness.run(5 * SECOND);
+    return target;
+  });
+  expect(new Set(targets.filter(Boolean)).size).toBe(count);
+  expect(title()).not.toBe("Healthy");
+  expect(action?.disabledReason?.({ scene: scene(), entity: null })).toBeDefined();
 });

@@ -10,6 +10,7 @@ import { sideScale, useWindowSize } from "../../hooks/use-media";
 import { branchName } from "../../../i18n/branch-name";
 import { statusOf, statusText } from "../../../i18n/problems";
 import { formatCaption } from "../../../i18n/captions";
+import { menuMessages } from "../../../i18n/menus";
 import { clockText, text } from "../../../i18n/text";
 import { ClusterStoreContext, sceneOf, useCluster } from "../../store/cluster-store";
 import type { ClusterState } from "../../store/cluster-store";
@@ -57,9 +58,10 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
   // The other branch stays on its last frame after its end.
   const ended = other === true && view.to <= time;
   const problems = status.tone === "good" ? [] : [statusText(status)];
-  const state = [...(ended ? [text.compare.ended(clockText(view.to - opened))] : []), ...problems].join(
-    " · ",
-  );
+  const state = [
+    ...(ended ? [menuMessages().compare.ended(clockText(view.to - opened))] : []),
+    ...problems,
+  ].join(" · ");
   return (
     <section
       className="half stage phone-stage"
@@ -79,7 +81,7 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
               attempt(text.branches.switchTo(name), switchToBranch(branch));
             }}
           >
-            {text.compare.take}
+            {menuMessages().compare.take}
           </Button>
         )}
       </header>
@@ -99,10 +101,10 @@ function Differences({ other }: { readonly other: StoreApi<ClusterState> }): Rea
     () => (here && there && frame >= 0 ? differences(here, there) : []),
     [here, there, frame],
   );
-  if (rows.length === 0) return <p className="differences">{text.compare.same}</p>;
+  if (rows.length === 0) return <p className="differences">{menuMessages().compare.same}</p>;
   return (
     <table className="differences">
-      <caption>{text.compare.title}</caption>
+      <caption>{menuMessages().compare.title}</caption>
       <tbody>
         {rows.map(({ what, here: one, there: another }) => (
           <tr key={what}>
@@ -129,7 +131,12 @@ export function Compare({ branch }: { readonly branch: number }): ReactNode {
   if (isObsolete) return null;
   return (
     <div className="compare" style={{ zoom: sideScale(width) }} data-compare>
-      <Button icon className="close" label={text.compare.close} onClick={() => closeLayer("compare")}>
+      <Button
+        icon
+        className="close"
+        label={menuMessages().compare.close}
+        onClick={() => closeLayer("compare")}
+      >
         <Cross />
       </Button>
       <Half branch={current} />

@@ -73,6 +73,7 @@ export type SidePanel =
   | { readonly name: "controller"; readonly exercise: ExerciseChoice };
 
 type Overlay =
+  | { readonly name: "export"; readonly source?: "view" }
   | {
       readonly name:
         | "cutting"
@@ -82,7 +83,6 @@ type Overlay =
         | "palette"
         | "progress"
         | "share"
-        | "export"
         | "embed"
         | "connect"
         | "new-cluster"
