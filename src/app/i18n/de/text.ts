@@ -17,7 +17,6 @@ export const text: Translations["text"] = {
   loading: "Wird geladen…",
   actionQueued: "Der Cluster startet. Deine Aktion kommt gleich dran.",
   catchingUp: (time) => `Holt auf: ${time}`,
-  skipToStage: "Zur Bühne springen",
   skipToList: "Zur Liste von allem springen",
 
   keys: {
@@ -82,7 +81,6 @@ export const text: Translations["text"] = {
     toLight: "Helles Design",
     toDark: "Dunkles Design",
     truth: "Ist-Zustand",
-    truthHint: "Ausgeschaltet siehst du nur den gemeldeten Zustand",
     density: "Nachrichten",
     densities: { follow: "Einer folgen", important: "Wichtige Nachrichten", everything: "Alle Nachrichten" },
     cut: "Leitungen trennen",
@@ -252,7 +250,6 @@ export const text: Translations["text"] = {
     cutAll: "von allen anderen",
     cutFromApi: "vom API-Load-Balancer",
     cutFrom: (host) => `von ${host}`,
-    cutOneWay: "in eine Richtung",
     cutMore: "Auswählen…",
     heal: "Netzwerk verbinden",
     scale: (count) => `Auf ${count} skalieren`,

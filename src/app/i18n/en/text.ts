@@ -17,7 +17,6 @@ export const text = {
   loading: "Loading…",
   actionQueued: "The cluster is starting. Your action is queued.",
   catchingUp: (time: string) => `Catching up: ${time}`,
-  skipToStage: "Skip to the stage",
   skipToList: "Skip to the list view",
 
   keys: {
@@ -82,7 +81,6 @@ export const text = {
     toLight: "Light theme",
     toDark: "Dark theme",
     truth: "Actual state",
-    truthHint: "Turn off to see only the reported state",
     density: "Messages",
     densities: { follow: "Follow one", important: "Main messages", everything: "All messages" },
     cut: "Cut links",
@@ -255,7 +253,6 @@ export const text = {
     cutAll: "from all others",
     cutFromApi: "from the API load balancer",
     cutFrom: (host: string) => `from ${host}`,
-    cutOneWay: "one way",
     cutMore: "Choose…",
     heal: "Heal network",
     scale: (count: number) => `Scale to ${count}`,
