@@ -5,7 +5,7 @@ import { learningMessages } from "../../i18n/learning";
 import { unsolvedSteps, type LessonRecord } from "../../lessons/results/record";
 import { attempt } from "../actions/requests";
 import { Card } from "../components/card";
-import { HOMEWORK, lessonsOf, type CatalogLesson } from "./catalog";
+import { lessonsOf, type CatalogLesson } from "./catalog";
 import { lessonMessages } from "./messages";
 import { openLesson } from "./player";
 import { useProgress } from "./progress";
@@ -24,7 +24,7 @@ export const LessonCard = ({ description, done, onOpen, children }: LessonCardPr
     <Card
       as="button"
       type="button"
-      className="grid w-full grid-cols-[1fr_auto] gap-x-2.5 gap-y-0.5 px-3 py-2.5 text-left hover:border-line2"
+      className="grid w-full grid-cols-[1fr_auto] gap-x-2.5 px-3 py-1.5 text-left hover:border-line2"
       onClick={onOpen}
     >
       {children}
@@ -61,23 +61,15 @@ export function LessonEntry({ entry, course }: EntryProps): ReactNode {
   const isDone = useProgress((state) => state.done.includes(id));
   const record = useProgress((state) => own(state.records, id));
   const position = lessonsOf(course).indexOf(entry) + 1;
-  const { minutes, done, cures, untranslated } = lessonMessages();
+  const { minutes, done, untranslated } = lessonMessages();
   return (
     <LessonCard
-      description={
-        // The misconception would give away a guess that the teacher counts.
-        lesson.cures !== "" &&
-        course !== HOMEWORK && (
-          <>
-            {cures} <q lang={lang}>{lesson.cures}</q>
-          </>
-        )
-      }
+      description={<span lang={lang}>{lesson.subject}</span>}
       done={isDone && done}
       onOpen={() => attempt(lesson.title, openLesson(entry))}
     >
       <strong lang={lang}>
-        {position}. {lesson.title} <span className="block text-[13px] font-normal">{lesson.subject}</span>
+        {position}. {lesson.title}
       </strong>
       <small>{[minutes(lesson.minutes), lang && untranslated].filter(Boolean).join(" · ")}</small>
       {record && !isDone && <SolvedSteps record={record} count={lesson.steps.length} />}
