@@ -1,5 +1,6 @@
 /** QuickJS loads only when a controller starts, and code from links and files waits for the user's consent. */
 import { expect, test, type Locator, type Page } from "@playwright/test";
+import { chooseFromMenu } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";
 import { replayInNode } from "./fixtures/replay";
 
@@ -127,7 +128,7 @@ test("asks for consent to run a dropped manifest's code in steps, API requests a
   for (const advance of [() => runFor(page, 15), () => page.evaluate(() => window.kubarium.step("event"))])
     await Promise.all([expect(advance()).rejects.toThrow("not allowed to run"), click(page, "Stay paused")]);
 
-  await click(page, /^What if/);
+  await chooseFromMenu(page, "cluster", "What if…");
   await expect(question(page)).toBeVisible();
   await click(page, "Stay paused");
 

@@ -240,7 +240,7 @@ export function lostGoal(verdicts: readonly Verdict[]): LearnerMistake | undefin
   return goal < 0 ? undefined : { key: "lost", goal };
 }
 
-/** Mistakes that need a rewind come before those that another command corrects. */
+/** A pod that was not found comes before wrong actions and targets, since that command had no effect. */
 export const findLearnerMistake = (
   step: Step,
   context: CheckContext,
@@ -248,10 +248,10 @@ export const findLearnerMistake = (
   verdicts: readonly Verdict[] = [],
 ): LearnerMistake | undefined =>
   anticipatedMistake(step, context) ??
+  suggestPod(activity.printed, Object.values(context.scene.pods)) ??
   wrongAction(step, context, activity) ??
   wrongTarget(step, context, activity) ??
   wrongScale(step, context, activity) ??
   wrongImage(step, context) ??
   lostGoal(verdicts) ??
-  suggestPod(activity.printed, Object.values(context.scene.pods)) ??
   misplaced(step, context);
