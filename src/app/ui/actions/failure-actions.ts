@@ -1,9 +1,7 @@
 /** The items of Cluster → Failures. Each chooses its own target, so none needs a selection. */
 import type { HostView, PodView } from "../../worker/protocol/protocol";
 import { menuMessages } from "../../i18n/menus";
-import { useCluster } from "../store/cluster-store";
 import type { Entity } from "../store/entity-mark";
-import { isManaged } from "../store/map-details";
 import { select } from "../store/navigation";
 import { recentre } from "../store/ui-store";
 import { isolateAction, powerAction } from "./host-actions";
@@ -49,7 +47,7 @@ const findWorker: FindTarget = (context) => {
 
 const findLeader: FindTarget = (context) => {
   const leader = poweredHosts(context).find(({ etcd }) => etcd?.role === "leader");
-  return leader && !isManaged(useCluster.getState()) ? { kind: "host", id: leader.id } : undefined;
+  return leader && context.scene?.controlPlane !== "managed" ? { kind: "host", id: leader.id } : undefined;
 };
 
 function describe(name: FailureAction["name"]): Omit<FailureAction, "perform"> {

@@ -23,7 +23,7 @@ vi.mock("../store/session-transport", () => ({
 }));
 vi.mock("../store/cluster-store", () => ({
   currentScene: () => scene(),
-  useCluster: { getState: () => ({ config: {} }) },
+  useCluster: { getState: () => ({ config: {} }), subscribe: () => {} },
 }));
 
 const scene = (): Scene => builder.snapshot();
