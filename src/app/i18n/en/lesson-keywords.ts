@@ -8,7 +8,7 @@ export const lessonKeywords: Readonly<Record<number, string>> = {
     "get rid of a pod for good, scale down",
   2:
     "app crashed, process dies, automatic restart, restart counter goes up, restart versus recreate, " +
-    "same name after a crash",
+    "same name after a crash, pod keeps restarting",
   3:
     "what happens behind the scenes, under the hood, deploy a first app, creation flow, step by step, end to end, " +
     "order of events",
@@ -41,7 +41,7 @@ export const lessonKeywords: Readonly<Record<number, string>> = {
     "healthy pods get no traffic, how a Service finds pods",
   13:
     "running but not ready, crash loop, keeps crashing, restarts over and over, exits at startup, restart delay, " +
-    "backoff, read the logs, pod not ready, pod never becomes ready, unready pod",
+    "backoff, read the logs, pod not ready, pod never becomes ready, unready pod, pod keeps restarting",
   14:
     "config change not picked up, still the old value, reload settings, hot reload, env vars, refresh configuration, " +
     "restart a Deployment",

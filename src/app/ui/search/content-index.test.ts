@@ -128,6 +128,11 @@ describe("a query", () => {
     expect(first?.passage?.step).toBeGreaterThan(0);
   });
 
+  it("about a restarting pod finds the lessons on restarts", () =>
+    expect(lessonsOf("why does my pod keep restarting").slice(0, 3).map(numberOf)).toEqual(
+      expect.arrayContaining([2, 13]),
+    ));
+
   it("about a pod that is not ready finds the lesson on readiness", () =>
     expect(idsOf("why is my pod not ready")[0]).toBe("13-running-is-not-ready"));
 
