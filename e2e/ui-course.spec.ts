@@ -2,14 +2,15 @@
  * Follows "The parts of a cluster" and "Build a cluster" as written, waits 30 s after each goal,
  * and checks that the picture still shows what the explanation says.
  *
- * Environment: COURSE_REAL_TIME=1 uses real clocks, COURSE_PHONE=1 a phone's screen, and COURSE_SCREENSHOTS=DIR saves
- * a picture of each step.
+ * Environment: COURSE_REAL_TIME=1 uses real clocks, and COURSE_SCREENSHOTS=DIR saves a picture of each step.
  */
-import { expect, type Page } from "@playwright/test";
+import { expect, test as base, type Page } from "@playwright/test";
 
-import { button, IS_PHONE, solveStep } from "./fixtures/learner";
+import { speedUp } from "./fixtures/fast-clocks";
+import { button, solveStep } from "./fixtures/learner";
 import { idle } from "./fixtures/page";
-import { SOAK } from "./fixtures/soak";
+import { expectLegible, expectReachable } from "./fixtures/phone";
+import { SOAK, soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 
 const { COURSE_SCREENSHOTS } = process.env;
@@ -86,8 +87,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       ["[data-entry]", /no quorum/],
       ["[data-member=no-power]", 2],
       ["[data-copy=applied]", 0],
-      // A phone has no room for the counts beside an inside view.
-      ...(IS_PHONE ? [] : [count("actual", 5)]),
+      count("actual", 5),
     ],
     ["key-value store", [".xterm-rows", /default\/web.*"kind":"Deployment"/]],
   ],
@@ -265,7 +265,6 @@ async function checkAfterReading(page: Page, name: string, [, ...evidence]: Step
 }
 
 test.use({ fastClocks: "worker and page" });
-if (IS_PHONE) test.use({ viewport: { width: 390, height: 844 } });
 
 /**
  * The number of steps that are followed outside the soak tier, by lesson. They cover each way to act, and the inside
@@ -331,3 +330,47 @@ for (const [first, end] of PARTS)
       await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", next[0]);
     else await expect(page.locator("[data-recap]")).toBeVisible();
   });
+
+/** The number of lessons in "The parts of a cluster". */
+const FIRST_COURSE_LENGTH = 10;
+const PHONE_SAMPLE = "46-the-scheduler";
+
+async function playByTaps(page: Page, id: string, steps: number): Promise<void> {
+  await speedUp(page, "worker and page");
+  await page.goto(`/?lesson=${id}`);
+  for (let step = 1; step <= steps; step++) {
+    const inspect = async (phase: string): Promise<void> => {
+      const name = `${page.viewportSize()?.width}-${id}.${step}-${phase}`;
+      await expectLegible(page, name);
+      if (COURSE_SCREENSHOTS) await page.screenshot({ path: `${COURSE_SCREENSHOTS}/${name}.png` });
+    };
+    await solveStep(page, inspect);
+    const next = page.locator(".lesson-why > .lesson-actions > .btn").first();
+    await expectReachable(next);
+    await expect.soft(page.locator(".lesson-answered")).toBeInViewport();
+    await inspect("why");
+    if (step < steps) await next.tap();
+  }
+}
+
+// The reused tab has no touch screen.
+base.describe("on a phone", () => {
+  base.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, actionTimeout: 60_000 });
+
+  for (const [id, steps] of LESSONS.slice(0, FIRST_COURSE_LENGTH))
+    base(`${id} can be read and solved by taps`, soakUnless(id === PHONE_SAMPLE), ({ page }) =>
+      playByTaps(page, id, steps.length),
+    );
+
+  base("a lesson can be solved at 360 × 640", SOAK, async ({ page }) => {
+    await page.setViewportSize({ width: 360, height: 640 });
+    await playByTaps(page, PHONE_SAMPLE, 5);
+  });
+
+  base("a component that only the evidence names is drawn throughout the step", SOAK, async ({ page }) => {
+    const component = page.locator('#stage [data-process="master-2/cloud-controller-manager"]');
+    await page.goto("/?lesson=85-where-the-control-plane-runs");
+    await solveStep(page, () => expectReachable(component));
+    await expectReachable(component);
+  });
+});
