@@ -140,7 +140,7 @@ export const lessons = {
     podActions: { delete: "Delete", crash: "Crash", hang: "Hang", leak: "Leak memory" },
     action: ({ is, wanted }: Instead) => `That was **${is}**. This step needs **${wanted}**.`,
     direction: (name: string, is: number, wanted: number) =>
-      `You scaled **${name}** to ${is}. This step needs ${plural(wanted, "replica")}.`,
+      `You scaled **${name}** to ${is}. This step needs ${plural(wanted, "pod")}.`,
     stray: (action: string) => `Your action “${action}” is not part of this step.`,
     recover: (button: string) => `Press **${button}**, and then continue with the task.`,
     lost: (goal: string) =>
