@@ -160,6 +160,7 @@ function Wait({ step, state }: { readonly step: Step; readonly state: PlayerStat
     <div className="lesson-hurry">
       <Button
         tone="primary"
+        data-wait
         disabled={isEarly}
         onClick={() => attempt(label(step.wait?.seconds ?? 0), fastForwardStep())}
       >
