@@ -38,7 +38,13 @@ async function doHomework(page: Page, link: string, name: string, choice: number
   await expect(panel).toContainText("Homework: 2 of 2");
   await solve(page, 1);
   // The pinned buttons cover the end of this explanation.
-  await panel.getByText("Follow-up question ↓").click();
+  const cue = panel.getByText("Follow-up question ↓");
+  const overhang = await cue.evaluate(
+    (element) =>
+      (element.parentElement?.getBoundingClientRect().top ?? Infinity) - element.getBoundingClientRect().top,
+  );
+  expect(overhang, "the cue stays in the row of buttons").toBeLessThanOrEqual(0);
+  await cue.click();
   await panel.getByText("Show the answer").click();
   await expect(panel.locator("[data-follow-up] details p")).toBeInViewport();
   await button(panel, "Back to the homework").last().click();

@@ -4,6 +4,7 @@ import { SECOND } from "../../../../machine/kernel/time";
 import { podDetailOf } from "../../../../scene/pod/pod-detail";
 import { ClusterHarness } from "../../../../testing/harness/cluster-harness";
 import { headlineOf } from "./headline";
+import { lanesOf } from "./lanes";
 
 const SERVER = { name: "server", image: "kubarium/web:1.0" };
 const task = (code: number, members: object = {}): object => ({
@@ -24,6 +25,7 @@ const PODS = {
   finished: { containers: [task(0, NEVER)] },
   inherited: { ...NEVER, containers: [SERVER, task(1)] },
   ruled: { ...NEVER, containers: [SERVER, task(3, RULE)] },
+  hooked: { containers: [{ ...SERVER, lifecycle: { preStop: { sleep: { seconds: 2 } } } }] },
   typo: { containers: [{ ...SERVER, image: "kubarium/web:typo" }] },
 };
 
@@ -40,7 +42,9 @@ beforeAll(() => {
       path: "/api/v1/namespaces/default/pods",
       body: { metadata: { name }, spec },
     });
-  world.run(30 * SECOND);
+  world.run(20 * SECOND);
+  world.request({ method: "DELETE", path: "/api/v1/namespaces/default/pods/hooked" });
+  world.run(10 * SECOND);
 });
 
 it.each([
@@ -66,4 +70,10 @@ it("names the restart rule that matches an exit code", () => {
 it("reports a failed pull from its first moment", () => {
   const blocked = detailOf("typo").containers[0]?.spans.find(({ kind }) => kind === "blocked");
   expect(headlineOf(detailOf("typo", blocked?.from), true).sentence).toMatch(/pull/);
+});
+
+it("draws the grace period, the preStop hook and SIGTERM in three colors", () => {
+  const bars = lanesOf(detailOf("hooked"), true).flatMap((lane) => lane.bars);
+  const shutdown = bars.filter(({ kind }) => ["grace", "pre-stop", "stopping"].includes(kind));
+  expect(new Set(shutdown.map(({ tone }) => tone)).size).toBe(3);
 });
