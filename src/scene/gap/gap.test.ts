@@ -147,3 +147,14 @@ it("downsampling keeps a one-point outage and the first and last points", () => 
   expect(folded.length).toBeLessThanOrEqual(60);
   expect(folded).toEqual(expect.arrayContaining([0, 4321, 8999]));
 });
+
+it("omits an outage that ended just before its story began", () => {
+  const world = new ClusterHarness({ masters: 1, workers: 2, traffic: 10 }, OPTIONS);
+  world.scale("web", 0);
+  world.run(3 * SECOND);
+  world.scale("web", 3);
+  world.run(20 * SECOND);
+  const outages = (from: number) => gapOf(world.cluster, { from, until: from + 1000 * SECOND }).curve.outages;
+  expect(outages(0)).not.toEqual([]);
+  expect(outages(world.now)).toEqual([]);
+});

@@ -53,7 +53,7 @@ export function gapOf(cluster: Cluster, query: GapQuery, other?: BranchLog): Gap
     ];
   };
   const points = cut(own);
-  const curve = curveOf(own, points, span, time);
+  const curve = curveOf(own, points, { ...span, origin }, time);
   return {
     ...span,
     workload,
@@ -63,7 +63,7 @@ export function gapOf(cluster: Cluster, query: GapQuery, other?: BranchLog): Gap
     origin,
     isCut: known > Math.max(wanted, openedAt),
     curve,
-    other: other && curveOf(other, cut(other), span, time),
+    other: other && curveOf(other, cut(other), { ...span, origin }, time),
     stretches: stretchesOf(points, curve.end),
     about: [workload, ...(series?.about ?? [])],
     disruptedHosts: [...(series?.disruptedAt ?? [])].flatMap(([host, at]) => (at >= origin ? host : [])),
@@ -108,7 +108,7 @@ function lastChange(branch: BranchLog, workload: string): number {
 function curveOf(
   { log, end }: BranchLog,
   points: readonly GapPoint[],
-  { from, to }: Span,
+  { from, to, origin }: Span & Pick<GapView, "origin">,
   time: number,
 ): Curve {
   const rows = points.filter((point, i) => i === 0 || !hasSameNumbers(point, points[i - 1] ?? NONE));
@@ -127,7 +127,8 @@ function curveOf(
     end: Math.max(from, Math.min(end, to)),
     current: pointAt(points, Math.max(from, time)),
     asked: within(log.asked).map(clip),
-    outages: within(log.failed).map((run) => ({
+    // An outage that ended in the margin belongs to an earlier story.
+    outages: within(log.failed.filter((run) => run.to >= origin)).map((run) => ({
       ...clip(run),
       failed: run.count,
       total: run.last - run.first + 1,
