@@ -40,3 +40,14 @@ it("resets a failed check when the action that broke it is undone", () => {
   watch.observe(scene(1_016_000, 3));
   expect(watch.verdicts[0]?.lost).toBe(false);
 });
+
+it("calls a goal overdue in a lesson, but never in an incident", () => {
+  const reading = readLesson(FILE.replace("always ", ""));
+  if (!reading.ok) throw new Error(JSON.stringify(reading.problems));
+  const watch = new StepWatch({ ...reading.lesson.steps[0]!, moves: [] }, {}, scene(0, 2), 0);
+  act(1_000_000);
+  const later = scene(3600e6, 2);
+  watch.observe(later);
+  expect(watch.findMistake(later, false)?.key).toBe("overdue");
+  expect(watch.findMistake(later, true)).toBeUndefined();
+});

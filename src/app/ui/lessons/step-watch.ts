@@ -179,8 +179,9 @@ export class StepWatch {
   findMistake(scene: MutableScene, isIncident: boolean): LearnerMistake | undefined {
     const { actions, step, verdicts } = this;
     const context = this.conditionContext(scene);
+    // An incident's goals stay open for as long as the learner investigates.
+    if (isIncident) return (actions[0] && anticipatedMistake(step, context)) ?? lostGoal(verdicts);
     const ofGoals = lostGoal(verdicts) ?? this.#overdueGoal(scene.time);
-    if (isIncident) return (actions[0] && anticipatedMistake(step, context)) ?? ofGoals;
     const failed = new Set(
       this.#outcomesUntil(scene.time).flatMap(({ entry, code }) => (code === 0 ? [] : entry)),
     );

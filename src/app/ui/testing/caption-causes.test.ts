@@ -144,6 +144,17 @@ it("closes on the evictions that are held back in an unhealthy zone", () => {
   );
 });
 
+it("blames the failed worker, and not the lost quorum, for the users' errors", () => {
+  const stage = new Stage({ masters: 3, traffic: 10 });
+  const beats = [
+    ...stage.powerOff(["worker-1"], 3),
+    ...stage.powerOff(["master-1", "master-2", "master-3"], 90),
+  ];
+  const errors = beats.filter((beat) => beat.startsWith("Users get errors"));
+  expect(errors).not.toEqual([]);
+  for (const beat of errors) expect(beat).toMatch(/^Users get errors\. [^.]*worker-1/);
+});
+
 it("reports that separate restores have split etcd", () => {
   const stage = new Stage({ masters: 3, workers: 1, workload: "none" });
   const onMasters = (command: string): string =>
