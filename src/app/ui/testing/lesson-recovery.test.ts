@@ -1,6 +1,4 @@
 /** A learner who makes a mistake gets a hint, and reaches the goal by following it. */
-import { createElement } from "react";
-import { renderToStaticMarkup } from "react-dom/server";
 import { expect, it, vi } from "vitest";
 import { soakUnless } from "../../../testing/harness/soak";
 import { readMoves, type Move } from "../../lessons/format/move";
@@ -9,7 +7,6 @@ import { withNames } from "../../lessons/judge/check-evaluator";
 import type { LearnerMistake } from "../../lessons/judge/mistakes";
 import { readProperty } from "../../lessons/judge/read-property";
 import { allLessons, type CatalogLesson } from "../lessons/catalog";
-import { Notes } from "../lessons/notes";
 import {
   currentConditionContext,
   currentStepActions,
@@ -24,6 +21,7 @@ import { goBack, goTo } from "../playback/time-navigation";
 import { useCluster } from "../store/cluster-store";
 import { openSession, startSession } from "../store/session-startup";
 import { send } from "../store/session-transport";
+import { hintOf } from "../lessons/mistake-hint";
 
 vi.mock("../store/worker-connection", () => import("./same-thread"));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
@@ -62,11 +60,11 @@ async function makeMistakeAndRecover([script, key]: Case): Promise<void> {
   await act(script);
   await waitFor(() => player().mistake !== null || isSolved());
   expect(player().mistake?.key, title).toBe(key);
-  const hint = renderToStaticMarkup(createElement(Notes, { state: player() }));
-  const button = /Press <strong>(\w+)/i.exec(hint)?.[1];
+  const hint = hintOf(player().mistake!, player());
+  const button = /Press \*\*(\w+)/i.exec(hint.text)?.[1];
   // The other hints say to repeat the command.
-  expect(button === undefined, hint).toBe(key === "failed" || key === "name");
-  expect(hint).toContain(button ? `${button}</button>` : "command");
+  expect(button === undefined, hint.text).toBe(key === "failed" || key === "name");
+  expect(button ? hint.button : hint.text).toContain(button ?? "command");
   if (button) await recoverFrom(player().mistake!);
   if (player().phase === "predict") predict(0);
   // Undo keeps the correct actions before the mistake.
