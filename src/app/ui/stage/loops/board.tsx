@@ -31,6 +31,7 @@ import { UserCard } from "./user-card";
 import { LEG_SECONDS, legsOf, StepPath, Wires } from "./wires";
 import { Worker } from "./worker";
 import "./board.css";
+import "./outlines.css";
 import "./figure-board.css";
 import "./slide-board.css";
 
