@@ -2,7 +2,6 @@
 import { ChevronLeft, ChevronRight, RotateCcw } from "lucide-react";
 import { useEffect, type ReactNode } from "react";
 import { deckMessages } from "../../i18n/deck";
-import { exportMessages } from "../../i18n/exporting";
 import { attempt } from "../actions/requests";
 import { Bar } from "../components/bar";
 import { Button } from "../components/button";
@@ -13,6 +12,7 @@ import { useUi } from "../store/ui-store";
 import { goBy, leaveDeck, resetMoment, usePresentation } from "./presentation";
 import { useControlsOnActivity } from "./use-controls";
 import { startVoting } from "./voting";
+import { text } from "../../i18n/text";
 
 export function DeckBar(): ReactNode {
   const words = deckMessages();
@@ -59,7 +59,7 @@ export function DeckBar(): ReactNode {
           {words.reset}
         </Button>
         <Button className="phone:hidden" onClick={() => openLayer({ name: "export" })}>
-          {exportMessages().menuItem}
+          {text.top.export}…
         </Button>
         <Button title={words.leaveHint} onClick={() => attempt(words.leave, leaveDeck())}>
           {words.leave}
