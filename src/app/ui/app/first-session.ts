@@ -14,7 +14,7 @@ import { stageReady } from "./automation";
 import { toast } from "../store/ui-store";
 import { text } from "../../i18n/text";
 import { attempt } from "../actions/requests";
-import { preloadDiagram } from "./views";
+import { preloadDiagram, SlideFrame } from "./views";
 
 /** Reads the snapshot that `.config/opening-scene.mjs` embeds. */
 function embeddedSnapshot(): Snapshot | undefined {
@@ -54,7 +54,11 @@ async function startLecture(languageLoaded: Promise<unknown>): Promise<void> {
   prepareWorker();
   addEventListener("keydown", keepPress, true);
   try {
-    const [{ openLecture }] = await Promise.all([import("../lecture/open"), languageLoaded]);
+    const [{ openLecture }] = await Promise.all([
+      import("../lecture/open"),
+      languageLoaded,
+      SlideFrame.preload?.(),
+    ]);
     preloadDiagram("loops");
     await openLecture();
   } finally {

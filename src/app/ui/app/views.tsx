@@ -59,7 +59,7 @@ const Inside = preloadable(() => import("../inside/inside").then((m) => m.Inside
 const PodInside = lazyComponent(() => import("../inside/pod/pod").then((m) => m.PodInside));
 
 /** A slide's title and caption. It precedes `.work` in a flex column that has `data-slide`. */
-export const SlideFrame = lazyComponent(() => import("../stage/slide/slide-frame").then((m) => m.SlideFrame));
+export const SlideFrame = preloadable(() => import("../stage/slide/slide-frame").then((m) => m.SlideFrame));
 
 /** Loads a diagram and its frame in parallel. A failure is reported when the diagram is rendered. */
 export function preloadDiagram(name: ViewName): void {

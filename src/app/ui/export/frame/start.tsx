@@ -27,9 +27,7 @@ function CapturePage(): ReactNode {
       data-present
       data-touring={(isTouring && view.name !== "inside") || undefined}
     >
-      <Suspense fallback={<Loading />}>
-        <SlideFrame />
-      </Suspense>
+      <SlideFrame />
       <div className="work">
         <main className="stage-grid flex-1">
           <Suspense key={session} fallback={<Loading />}>
