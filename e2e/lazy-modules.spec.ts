@@ -135,7 +135,7 @@ test("an inside view opens while the simulation parts are held back", async ({ p
 test("the next lesson starts in the worker that was prepared during the last step", async ({ page }) => {
   let started = 0;
   page.on("worker", () => started++);
-  await page.goto("/?lesson=01-want-three-have-three");
+  await page.goto("/?lesson=01-want-three-have-three&course=45+minutes");
   const lesson = page.locator(".lesson");
   await expect(lesson).toHaveAttribute("data-ready", "true");
   for (const last of await lesson.locator("nav [data-state]:last-child").all()) await last.click();

@@ -28,7 +28,7 @@ test("steps from the first slide to the last, and back through three", async ({ 
     expect(await page.locator("[data-toast]").allTextContents()).toEqual([]);
   }
   expect(visited.filter((position) => position.endsWith("/0"))).toHaveLength(20);
-  await expect(page).toHaveURL(/\?lecture&slide=20$/);
+  await expect(page).toHaveURL(/\?lecture&slide=20\b/);
   for (const position of visited.slice(visited.indexOf("15/0"), -1).toReversed())
     expect(await press(page, "PageUp")).toBe(position);
   expect(errors).toEqual([]);
