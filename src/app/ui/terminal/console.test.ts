@@ -78,6 +78,8 @@ class ConsoleHarness {
   stateGate: Promise<void> | undefined;
   /** The command has exited, but the console has not been notified yet. */
   hasExited = false;
+  /** Happens after a command was sent, and before it starts. */
+  beforeStart = (): void => {};
   #end: ((end: LineEnd) => void) | undefined;
 
   constructor(width = 40) {
@@ -88,6 +90,7 @@ class ConsoleHarness {
       {
         run: (line) => {
           this.lines.push(line);
+          this.beforeStart();
           this.console.handleEvent({ t: "started", session: "1", id: `l${this.lines.length}` });
           return new Promise((resolve) => void (this.#end = resolve));
         },
@@ -347,6 +350,19 @@ describe("a console", () => {
     expect(d.console.line.text).toBe("ls");
     await d.end();
     expect(d.screen.rows.at(-1)?.trimEnd()).toBe("~ $ ls");
+  });
+
+  it("runs commands that were entered at an earlier time, and shows a prompt after them", async () => {
+    const d = new ConsoleHarness(80);
+    await d.console.begin();
+    d.beforeStart = () => void d.console.handleRewind("01:02.0");
+    await d.type("echo a\recho b\r");
+    d.beforeStart = () => {};
+    d.emitOutput("a\n");
+    await d.end();
+    await d.end();
+    expect(d.lines).toEqual(["echo a", "echo b"]);
+    expect(d.screen.text).toMatch(/~ \$ echo a\n── 01:02.0 ──\na\n~ \$ echo b\n~ \$$/);
   });
 
   it("discards partial stdin on rewind, but keeps the text at the prompt", async () => {

@@ -197,8 +197,16 @@ export class Console {
     if (this.#running) void this.#shell.input(this.#running, { kind: "interrupt" }).catch(() => {});
   }
 
-  /** Discards the running command and later input after a rewind or a change of cluster, and prints `notice`. */
+  /**
+   * Prints `notice` after a rewind or a change of cluster, and discards the running command and later input. A command
+   * that has not started yet runs after the rewind, which it causes itself if it was entered at an earlier time.
+   */
   async handleRewind(notice: string): Promise<void> {
+    const separator = `${DIM}── ${notice} ──${PLAIN}\r\n`;
+    if (this.#running === "") {
+      this.#screen.write(separator);
+      return this.#loadShellState();
+    }
     this.#epoch++;
     const wasRunning = this.#running !== null;
     this.#running = null;
@@ -209,7 +217,7 @@ export class Console {
     else if (this.#midLine) this.#screen.write("\r\n");
     this.#midLine = false;
     if (wasRunning) this.line.reset();
-    this.#screen.write(`${DIM}── ${notice} ──${PLAIN}\r\n`);
+    this.#screen.write(separator);
     this.#changed();
     const epoch = this.#epoch;
     await this.#loadShellState();
@@ -231,10 +239,12 @@ export class Console {
     if (this.#running === null) this.#draw();
   }
 
+  /** If the cluster is replaced meanwhile, its successor's state is loaded next. */
   async #loadShellState(): Promise<void> {
-    const { cwd, history } = await this.#shell.state();
-    this.#cwd = cwd;
-    this.line.setHistory(history.map(oneLine));
+    const state = await this.#shell.state().catch(() => undefined);
+    if (!state) return;
+    this.#cwd = state.cwd;
+    this.line.setHistory(state.history.map(oneLine));
   }
 
   async #drainKeys(): Promise<void> {
@@ -307,11 +317,9 @@ export class Console {
       this.#prompt();
       return;
     }
-    const epoch = this.#epoch;
     // From here on there is no prompt to redraw.
     this.#running = "";
     const unfinished = await this.#shell.unfinished(whole).catch(() => false);
-    if (epoch !== this.#epoch) return;
     if (unfinished) {
       this.#running = null;
       this.#continuedLines.push(line);

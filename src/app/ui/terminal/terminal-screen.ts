@@ -186,7 +186,7 @@ function watchRewinds(console: Console): void {
     const { rewound, another } = text.terminal;
     const isReplaced = before.status === "starting" && !state.recovered;
     const word = isReplaced ? another : rewound(clockText(state.clock.time - opened));
-    void console.handleRewind(word).catch(() => {});
+    void console.handleRewind(word);
   });
 }
 
@@ -260,10 +260,7 @@ function createTerminalScreen(): TerminalScreen {
         console.offer(command);
         terminal.focus();
       });
-      void console
-        .begin()
-        .then(() => echoExternalCommands(console, beginOutput))
-        .catch(() => {});
+      void console.begin().then(() => echoExternalCommands(console, beginOutput));
     },
     focus: () => terminal.focus(),
     setReader: (on) => void (terminal.options.screenReaderMode = on),
