@@ -3,7 +3,7 @@ import { LESSON_SESSION } from "../../../shared/contracts/shell-sessions";
 import { EVIDENCE_SESSION } from "../../../shared/contracts/shell-sessions";
 import { demonstrate } from "../store/demonstration";
 import { onSessionReset } from "../store/session-reset";
-import { send } from "../store/session-transport";
+import { send, type Origin } from "../store/session-transport";
 import { onTerminalEvent } from "../store/terminal-events";
 
 export { LESSON_SESSION };
@@ -66,6 +66,8 @@ interface LineResult {
 /** `shown` echoes commands and their output in the page's terminal. `setup` keeps them out of the user's actions. */
 export type MoveMode = "hidden" | "shown" | "setup";
 
+export const originOf = (mode: MoveMode): Origin => (mode === "setup" ? "lesson" : "move");
+
 /** @param isCheck the line only observes, so it is no action even if it could change something, as `exec` can */
 export function typeLine(line: string, mode: MoveMode = "hidden", isCheck = false): Promise<LineResult> {
   const isShown = mode === "shown";
@@ -83,7 +85,7 @@ export function typeLine(line: string, mode: MoveMode = "hidden", isCheck = fals
         ...(mode === "setup" && { setup: true }),
         ...(isCheck && { hidden: true }),
       },
-      "lesson",
+      isCheck ? "lesson" : originOf(mode),
     );
     showUpTo(printed.length);
     return { code, printed };

@@ -9,9 +9,9 @@ import type { Command } from "../../worker/protocol/protocol";
 import { currentScene, useCluster } from "../store/cluster-store";
 import { fromSnapshot, type MutableScene } from "../store/indexed-scene";
 import { knownHistory } from "../store/session-history";
-import { send, traceRequest } from "../store/session-transport";
+import { send, traceRequest, type Origin } from "../store/session-transport";
 import { runToTime } from "../playback/controls";
-import { cachedOutputOf, typeLine, type MoveMode } from "./lesson-shell";
+import { cachedOutputOf, originOf, typeLine, type MoveMode } from "./lesson-shell";
 
 export const SECOND = 1_000_000;
 /** Timeout for a lesson's waits, in virtual time. */
@@ -115,16 +115,16 @@ export async function runMoves(
 /** Runs a stage action and returns its error message, or undefined on success. */
 async function tryAction(text: string, mode: MoveMode): Promise<string | undefined> {
   const command = moveCommand(text, sceneNow(), knownHistory());
-  if (command) return tryCommand(mode === "setup" ? { ...command, setup: true } : command);
+  if (command) return tryCommand(mode === "setup" ? { ...command, setup: true } : command, originOf(mode));
   const workload = workloadToDeleteFrom(text);
   return workload && moveMessages().noPodToDelete(workload);
 }
 
 /** Runs a command and returns its error message, or undefined on success. A traced request runs until it ends. */
-const tryCommand = (command: Command): Promise<string | undefined> =>
+const tryCommand = (command: Command, origin: Origin): Promise<string | undefined> =>
   (command.type === "trace-request"
-    ? traceRequest(command, "lesson")
-    : send({ t: "command", command }, "lesson")
+    ? traceRequest(command, origin)
+    : send({ t: "command", command }, origin)
   ).then(
     () => undefined,
     (error: unknown) => (error instanceof Error ? error.message : String(error)),

@@ -15,26 +15,28 @@ import type { RequestTrace, TraceRequest } from "../../../shared/contracts/reque
 
 const PLAYBACK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["pause", "pace", "step", "run-until"]);
 
-/** Only the user's actions wait for an earlier Stop or Start. Scripts and lessons keep their timing. */
-type Origin = "user" | "script" | "lesson";
+/**
+ * `move` stands for the user, as a figure's button or Show me does. Both wait for an earlier Stop or Start. Scripts,
+ * and a lesson's setup and checks, keep their timing.
+ */
+export type Origin = "user" | "move" | "script" | "lesson";
 
 /**
- * Sends a request to the worker. Mutations apply at the instant that the stage shows. All but a lesson's own
- * wait for its setup.
+ * Sends a request to the worker. Mutations apply at the instant that the stage shows. Those of the user and
+ * of scripts wait for a lesson's setup.
  */
 export function send<R extends PageRequest>(request: R, origin: Origin = "user"): Promise<ReplyTo<R>> {
   const { t } = request;
   const isMutation = t === "command" || t === "request" || t === "shell" || t === "trace";
-  if (actionLock() && isMutation && origin !== "lesson")
+  if (actionLock() && isMutation && (origin === "user" || origin === "script"))
     return waitForUnlock().then(() => send(request, origin));
   const isOrdered = isMutation || PLAYBACK_REQUESTS.has(t);
   if (isOrdered) flushDeferredActions();
   if (isMutation) void branchAtViewedInstant();
   if (t === "run-until" || t === "step") returnToPresent();
   const isInput = request.t === "shell-input" && request.input.kind !== "interrupt";
-  const reply = sendToWorker<R>(
-    origin === "user" && (isMutation || isInput) ? { ...request, byUser: true } : request,
-  );
+  const byUser = (origin === "user" || origin === "move") && (isMutation || isInput);
+  const reply = sendToWorker<R>(byUser ? { ...request, byUser } : request);
   const mustWait = useCluster.getState().precomputed || useStartupProgress.getState().queued.length > 0;
   if (mustWait && isOrdered) trackQueuedAction(reply);
   return reply;

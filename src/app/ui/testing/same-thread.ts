@@ -59,6 +59,7 @@ export async function passWallTime(ms: number): Promise<void> {
 export const delayFrames = (ms: number): void => void (framesDelayedUntil = wall + ms);
 
 export const clusterNow = (): Session["cluster"] => session?.cluster;
+export const clientsNow = (): Session["clients"] | undefined => session?.clients;
 
 export function connectWorker(newHandlers: ClientHandlers): void {
   for (const reject of pending) reject(new RewoundError(WORKER_ENDED));

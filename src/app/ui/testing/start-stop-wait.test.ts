@@ -10,7 +10,9 @@ import { runLine } from "../store/run-line";
 import { startSession } from "../store/session-startup";
 import { run, send } from "../store/session-transport";
 import { goBack, goTo } from "../playback/time-navigation";
-import { clusterNow, passWallTime } from "./same-thread";
+import { movesOf } from "../figure/address";
+import { runMoves } from "../moves/moves";
+import { clusterNow, clientsNow, passWallTime } from "./same-thread";
 
 vi.mock("../store/worker-connection", () => import("./same-thread"));
 vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
@@ -118,4 +120,25 @@ it.each(["script", "lesson"] as const)("keeps the timing of a %s", async (origin
   expect(await waitOfNextAction()).toBe(0);
   await run(stop("etcd"));
   expect(await waitOfNextAction(origin)).toBe(0);
+});
+
+const SCALE = "kubectl scale deployment web --replicas=4";
+const pendingPods = async (): Promise<number> => {
+  await send({ t: "run-until", time: now() + 5 * SECOND });
+  return Object.values(currentScene()!.pods).filter(({ node }) => node === "").length;
+};
+
+it.each(["scale web to 4", `$ ${SCALE}`])("lets a figure's Stop take effect before `%s`", async (move) => {
+  for (const text of ["stop kube-scheduler on master-1", move])
+    expect((await runMoves(movesOf("button", text), {}, () => true)).failures).toEqual([]);
+  expect(await pendingPods()).toBe(1);
+});
+
+it("lets a Stop take effect before a real client's request", async () => {
+  await run(stop("kube-scheduler"));
+  const path = "/apis/apps/v1/namespaces/default/deployments/web";
+  const headers = { "content-type": "application/merge-patch+json" };
+  const sink = { onResponse: vi.fn(), onItem: vi.fn(), onEnd: vi.fn() };
+  clientsNow()!.open(1, { method: "PATCH", path, headers, body: { spec: { replicas: 4 } } }, sink);
+  expect(await pendingPods()).toBe(1);
 });

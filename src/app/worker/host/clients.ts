@@ -29,6 +29,7 @@ export interface ClientsHost {
   readonly flowing: boolean;
   /** Called before an action, so that its effects are narrated. */
   acted(): void;
+  awaitStartStop(): void;
 }
 
 /**
@@ -83,6 +84,7 @@ export class ExternalClients {
       refuse(wrong);
       return;
     }
+    this.#host.awaitStartStop();
     const call: ClientCall = { name, sink, answered: false, over: false, heard: cluster.kernel.now };
     this.#calls.set(key, call);
     cluster.calls.subscribe(name, this.#listener(cluster, key, call));

@@ -31,7 +31,7 @@ it("resumes an external client's request, with the hash of an uninterrupted run"
   const gate = createGate();
   const cluster = blockedCluster(gate);
   const { now } = cluster.kernel;
-  const clients = new ExternalClients({ cluster, flowing: false, acted: vi.fn() });
+  const clients = new ExternalClients({ cluster, flowing: false, acted: vi.fn(), awaitStartStop: vi.fn() });
   const sink = { onResponse: vi.fn(), onItem: vi.fn(), onEnd: vi.fn() };
   const blocked = catchBlocked(() => clients.open(1, { method: "GET", path: "/version" }, sink));
   expect(cluster.kernel.now).toBe(now);

@@ -158,7 +158,7 @@ export class Session {
     try {
       if (request.t === "request" || request.t === "shell") this.#isByUser = request.byUser === true;
       this.#classSync.onRequest(request.t, this.#cluster);
-      if ("byUser" in request) this.#awaitStartStop(request);
+      if ("byUser" in request) this.awaitStartStop(request.t === "command" ? request.command : undefined);
       // The compiler cannot correlate a handler with its request type.
       const answer = this.#handlers[request.t] as (current: SessionRequest, reply: Reply) => unknown;
       const value = answer(request, once);
@@ -444,10 +444,11 @@ export class Session {
     this.pacer.reset(cluster);
   }
 
-  #awaitStartStop(request: SessionRequest): void {
+  /** Lets earlier Stops and Starts take effect. @param next is waited for in turn */
+  awaitStartStop(next?: Command): void {
     const cluster = this.#requireCluster();
     if (this.#startStopWait.run(cluster, requireStarted(this.#recorder))) this.pacer.reset(cluster);
-    if (request.t === "command") this.#startStopWait.track(request.command, cluster.kernel.now);
+    if (next) this.#startStopWait.track(next, cluster.kernel.now);
   }
 
   /** `narrate`: treat the command as a user action. */
