@@ -7,9 +7,11 @@ import { Director } from "../../worker/pace/director";
 import type { CaptionView, HistoryEntry, Pace } from "../../worker/protocol/protocol";
 import { actionLock } from "../store/action-lock";
 import {
+  isInPast,
   pastBranched,
   pastPlaybackToggled,
   playbackRequested,
+  presentPinned,
   seekBegan,
   seekEnded,
   useCluster,
@@ -55,12 +57,13 @@ useCluster.subscribe(({ looking, clock }, previous) => {
  */
 export function lookAt(instant: Instant, beat?: CaptionView | null): void {
   const recording = currentRecording();
-  const { rewinding } = useCluster.getState();
+  const { rewinding, pinned } = useCluster.getState();
   // A pending seek or a lesson's setup takes precedence.
   if (!recording || rewinding > 0 || actionLock()) return;
   stopPlayback();
   const found = recording.find(instant);
-  if (beat === undefined && found.time >= recording.end.time && found.done >= recording.end.done) {
+  const isLatest = beat === undefined && found.time >= recording.end.time && found.done >= recording.end.done;
+  if (pinned ? found.time >= pinned.time : isLatest) {
     returnToPresent();
     return;
   }
@@ -70,13 +73,30 @@ export function lookAt(instant: Instant, beat?: CaptionView | null): void {
 /** Shows the present, and resumes the cluster if it was playing. */
 export function returnToPresent(): void {
   stopPlayback();
-  if (useCluster.getState().looking) showPresent();
+  const { looking, pinned } = useCluster.getState();
+  if (!pinned) return void (looking && showPresent());
+  const { beat, ...instant } = pinned;
+  showInstant(instant, { ...instant, playing: false, speed: 0 }, beat);
+}
+
+/** Shows a recorded instant as the present, until an action or `unpinPresent`. */
+export function pinPresent(instant: Instant, beat: CaptionView | null): void {
+  const found = currentRecording()?.find(instant);
+  if (!found || useCluster.getState().rewinding > 0 || actionLock()) return;
+  presentPinned({ time: found.time, done: found.done, beat });
+  returnToPresent();
+}
+
+export function unpinPresent(): void {
+  if (!useCluster.getState().pinned) return;
+  presentPinned(null);
+  returnToPresent();
 }
 
 /** Plays or pauses the recording. When playback reaches the present, the cluster resumes. */
 export function toggleRecordingPlayback(): void {
   const { looking, folded, clock } = useCluster.getState();
-  if (!looking || !folded) return;
+  if (!looking || !folded || !isInPast(useCluster.getState())) return;
   pastPlaybackToggled(looking);
   if (!clock.led)
     sendToWorker(looking.playing ? { t: "pause", keepsBeat: true } : { t: "play" }).catch(() => undefined);
@@ -94,7 +114,7 @@ export function toggleRecordingPlayback(): void {
 
 /** @returns whether playback continues */
 function advancePlayback(wallMs: number): boolean {
-  const { looking, folded, clock } = useCluster.getState();
+  const { looking, folded, clock, pinned } = useCluster.getState();
   const recording = currentRecording();
   if (!looking || !folded || !recording) return false;
   const directed = clock.pace.mode === "director";
@@ -102,7 +122,7 @@ function advancePlayback(wallMs: number): boolean {
   if (directed && director.holding) return true;
   const speed = speedOf(clock.pace, looking.time);
   const until = looking.time + speed * wallMs * 1000;
-  if (until >= recording.end.time) {
+  if (until >= (pinned ?? recording.end).time) {
     returnToPresent();
     return false;
   }
@@ -150,7 +170,8 @@ export function lookAtTime(time: number): void {
 /** Like `lookAtTime`, but does not round down to a recorded frame. For views that query the worker by time. */
 export function lookAtExactTime(time: number): void {
   lookAtTime(time);
-  const { looking, folded, rewinding } = useCluster.getState();
+  const { looking, folded, rewinding, pinned } = useCluster.getState();
+  if (pinned && time >= pinned.time) return;
   if (looking && folded && looking.time < time && rewinding === 0 && !actionLock())
     applyRecordedMoments(folded, [], { ...looking, time });
 }

@@ -24,6 +24,11 @@ export interface PastView {
   readonly speed: number;
 }
 
+/** A recorded instant, and the beat that is shown with it. */
+export interface PinnedPresent extends Pick<PastView, "time" | "done"> {
+  readonly beat: CaptionView | null;
+}
+
 export interface ClusterState {
   /** `starting` until the first scene arrives; `broken` after the simulation itself has failed. */
   readonly status: "starting" | "running" | "broken";
@@ -39,6 +44,8 @@ export interface ClusterState {
   /** Progress of a slow seek, from 0 to 1; null if there is none. */
   readonly seekProgress: number | null;
   readonly looking: PastView | null;
+  /** Counts as the present, although the cluster has run further. Nothing later is shown. */
+  readonly pinned: PinnedPresent | null;
   readonly branches: BranchesView;
   /** All captions so far, oldest first. */
   readonly story: readonly CaptionView[];
@@ -93,6 +100,7 @@ const mainStore = createStore<ClusterState>()(() => ({
   rewinding: 0,
   seekProgress: null,
   looking: null,
+  pinned: null,
   branches: NO_BRANCHES,
   story: [],
   lookahead: NO_LOOKAHEAD,
@@ -135,6 +143,10 @@ export const isHeld = ({ clock, looking }: Pick<ClusterState, "clock" | "looking
   looking === null &&
   (clock.pausedAtBeat ?? (clock.playing && clock.speed === 0 && clock.pace.mode === "director"));
 
+/** True if the stage shows a time before the present, or before the pinned present. */
+export const isInPast = ({ looking, pinned }: Pick<ClusterState, "looking" | "pinned">): boolean =>
+  looking !== null && (pinned === null || looking.time < pinned.time);
+
 /** Playback state of the stage, which is the recording's while the past is shown. */
 export const playbackOf = ({ clock, looking }: ClusterState): Pick<ClockView, "playing" | "speed"> =>
   looking ?? clock;
@@ -175,6 +187,7 @@ export function workerStarted(config: ClusterConfig, recovered: boolean): void {
     reached: 0,
     lookahead: NO_LOOKAHEAD,
     looking: null,
+    pinned: null,
     rewinding: 0,
     seekProgress: null,
   });
@@ -196,6 +209,7 @@ export function snapshotShown(snapshot: Snapshot, folded: IndexedScene, story: C
     ...{ folded, story, clock, differsFrom, mayDiffer, twin },
     status: "running",
     looking: null,
+    pinned: null,
     epoch: state.epoch + 1,
     frame: state.frame + 1,
     // Preserve the identity of an unchanged configuration.
@@ -230,7 +244,8 @@ export const storyFiltered = (story: ClusterState["story"]): void => set({ story
 export const playbackRequested = (playing: boolean): void => set({ clock: { ...get().clock, playing } });
 export const pastPlaybackToggled = (looking: PastView): void =>
   set({ looking: { ...looking, playing: !looking.playing, speed: 0 } });
-export const pastBranched = (): void => set({ looking: null });
+export const pastBranched = (): void => set({ looking: null, pinned: null });
+export const presentPinned = (pinned: PinnedPresent | null): void => set({ pinned });
 export const beatStepped = (): void => set({ turned: get().turned + 1 });
 export const seekBegan = (): void => set({ rewinding: get().rewinding + 1 });
 export const seekProgressed = (seekProgress: number | null): void => set({ seekProgress });

@@ -11,7 +11,12 @@ import {
 import { sceneOf, useCluster, type ClusterState } from "./cluster-store";
 import { knownHistory, onHistoryChanged } from "./session-history";
 import { followSession } from "./session-startup";
-import { returnToPresent, lookAt } from "../playback/time-navigation";
+import {
+  branchAtViewedInstant,
+  pinPresent,
+  returnToPresent,
+  unpinPresent,
+} from "../playback/time-navigation";
 import { currentPodPlaces } from "./displayed-scene";
 import { sendToWorker as ask } from "./worker-connection";
 
@@ -133,8 +138,6 @@ let pendingEntries: HistoryEntry[] = [];
 let length = 0;
 let stand: LeaderPosition | null = null;
 let looking: Extract<ClusterEntry, { t: "stand" }>["looking"];
-/** The stage mirrors the leader's view of the past. */
-let isViewingPast = false;
 let busy = false;
 
 /** Replays a class log. Call with each entry in order, starting at the latest `begin`. */
@@ -177,13 +180,13 @@ async function catchUp(): Promise<void> {
     pendingEntries = [];
     stand = null;
     try {
-      if (isViewingPast && !looking) returnToPresent();
       if (anew) await begin({ ...anew, ...news });
       else if (useLockstep.getState().otherEngine === null)
         await ask({ t: "led", ...news, places: currentPodPlaces(useCluster.getState().folded) });
-      // Follow the leader into the past too.
-      if (looking) lookAt({ time: looking.time, done: looking.done ?? Infinity }, looking.beat);
-      isViewingPast = looking !== undefined;
+      // A follower sees nothing later than the leader shows, such as the answer to a slide's question.
+      if (!looking) unpinPresent();
+      else if (useCluster.getState().clock.led)
+        pinPresent({ time: looking.time, done: looking.done ?? Infinity }, looking.beat ?? null);
     } catch (error) {
       useLockstep.setState({ error: error instanceof Error ? error.message : String(error) });
     }
@@ -192,7 +195,6 @@ async function catchUp(): Promise<void> {
 }
 
 async function begin(of: LeaderState): Promise<void> {
-  isViewingPast = false;
   useLockstep.setState({ otherEngine: null, error: null });
   try {
     await followSession(of);
@@ -202,8 +204,13 @@ async function begin(of: LeaderState): Promise<void> {
   }
 }
 
-/** Detaches from the leader, as any action on the cluster also does. */
-export const stopFollowing = (): Promise<unknown> => ask({ t: "alone" });
+/** Detaches from the leader at the instant that it shows, as any action on the cluster also does. */
+export function stopFollowing(): Promise<unknown> {
+  const detached = ask({ t: "alone" });
+  if (!useCluster.getState().pinned) return detached;
+  returnToPresent();
+  return Promise.all([detached, branchAtViewedInstant()]);
+}
 
 /** Starts or stops the cluster that runs ahead to find the upcoming beats. */
 export const enableLookahead = (on: boolean): Promise<unknown> => ask({ t: "foresee", on });

@@ -68,7 +68,11 @@ export function StoryList(): ReactNode {
   const differsFrom = useCluster((state) => state.differsFrom);
   const mayDiffer = useCluster((state) => state.mayDiffer);
   const [boot, setBoot] = useState(false);
-  const visible = useMemo(() => (boot ? story : sinceOpened(story, opened)), [story, opened, boot]);
+  const end = useCluster((state) => state.pinned?.time ?? Infinity);
+  const visible = useMemo(
+    () => (boot ? story : sinceOpened(story, opened)).filter(({ at }) => at <= end),
+    [story, opened, boot, end],
+  );
   const { rows, place } = useMemo(() => storyAround(visible, last), [visible, last]);
   const indents = useMemo(() => causalDepths(rows), [rows]);
   return (

@@ -7,11 +7,11 @@ import { loadDeck, showOpenedDeck, undoEdit } from "../deck/deck-store";
 import type { DeckMoment } from "../deck/edits";
 import { presentDeck, showMomentAt, usePresentation } from "../deck/presentation";
 import { pause, runToTime } from "../playback/controls";
-import { branchAtViewedInstant } from "../playback/time-navigation";
+import { branchAtViewedInstant, lookAtTime, returnToPresent } from "../playback/time-navigation";
 import { keptPresses, step, topTrack } from "../playback/tracks";
 import { useBoard } from "../store/board";
-import { currentScene, DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
-import { followEntry, startLeading } from "../store/lockstep";
+import { currentScene, DEFAULT_CONFIG, isInPast, useCluster } from "../store/cluster-store";
+import { followEntry, startLeading, stopFollowing } from "../store/lockstep";
 import { captureMoment } from "../store/moment";
 import { getLayer, showDiagram } from "../store/navigation";
 import { startSession } from "../store/session-startup";
@@ -160,7 +160,7 @@ it("offers to keep an action with its steps, which Replace and Undo preserve", a
   expect(await loadDeck()).toEqual([kept]);
 });
 
-it("shows the same step to a follower", async () => {
+it("shows the same step to a follower, who sees nothing later and continues there alone", async () => {
   const log: Parameters<typeof followEntry>[0][] = [];
   const stop = startLeading((entry) => log.push(entry));
   await press(1, 1);
@@ -170,4 +170,13 @@ it("shows the same step to a follower", async () => {
   await press();
   expect(useCluster.getState().clock.led).toBeDefined();
   expect(currentScene()).toMatchObject({ pods, beat, time: at });
+  expect(isInPast(useCluster.getState())).toBe(false);
+  for (const goLater of [returnToPresent, () => lookAtTime(Infinity), () => step(1)]) {
+    goLater();
+    expect(currentScene()?.time).toBe(at);
+  }
+  lookAtTime(at - 1e6);
+  expect(isInPast(useCluster.getState())).toBe(true);
+  await stopFollowing();
+  expect(useCluster.getState()).toMatchObject({ looking: null, pinned: null, clock: { time: at } });
 });

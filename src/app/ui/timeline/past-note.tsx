@@ -2,13 +2,15 @@
 import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { clockText, text } from "../../i18n/text";
-import { sceneOf, useCluster } from "../store/cluster-store";
+import { isInPast, sceneOf, useCluster } from "../store/cluster-store";
 import { returnToPresent } from "../playback/time-navigation";
 import { OMIT_FROM_PICTURES } from "../components/picture-role";
 
 export function PastNote(): ReactNode {
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
-  const time = useCluster(({ looking }) => (looking ? Math.floor(looking.time / 1e5) * 1e5 : null));
+  const time = useCluster(({ looking, pinned }) =>
+    looking && isInPast({ looking, pinned }) ? Math.floor(looking.time / 1e5) * 1e5 : null,
+  );
   if (time === null) return null;
   return (
     <div className="note" {...OMIT_FROM_PICTURES} data-past>
