@@ -5,6 +5,9 @@ import { usePresentation } from "./presentation";
 const SHOWN_MS = 3000;
 const CONTROLS = ":is(.transport, .view-bar, .offers, .side, [data-slide-controls]):hover";
 
+const isPointerOnControl = (): boolean =>
+  matchMedia("(hover: hover)").matches && document.querySelector(CONTROLS) !== null;
+
 /** Shows a slide's controls for a while after the pointer moves, the screen is touched, or the teacher acts. */
 export function useControlsOnActivity(): void {
   useEffect(() => {
@@ -16,10 +19,12 @@ export function useControlsOnActivity(): void {
     const show = (): void => {
       mark(true);
       timer = setTimeout(() => {
-        if (matchMedia("(hover: hover)").matches && document.querySelector(CONTROLS)) show();
+        if (isPointerOnControl()) show();
         else mark(false);
       }, SHOWN_MS);
     };
+    // This code can load after the slide, when the pointer already rests on a control and sends no more events.
+    if (isPointerOnControl()) show();
     const listeners = new AbortController();
     const options = { signal: listeners.signal, capture: true };
     addEventListener("pointermove", ({ pointerType }) => pointerType !== "touch" && show(), options);
