@@ -31,6 +31,10 @@ test("the console previews upcoming captions and controls the stage", async ({ p
   await controls.getByRole("button", { name: "Dark screen" }).click();
   await dark.click();
   await expect(dark).toBeHidden();
+  await desk.keyboard.press(".");
+  await expect(dark).toBeVisible();
+  await desk.keyboard.press("F5");
+  await expect(dark).toBeHidden();
   await controls.getByRole("button", { name: "Dark screen" }).click();
   await expect(dark).toBeFocused();
   await stage.keyboard.press("PageDown");

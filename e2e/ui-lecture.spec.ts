@@ -1,5 +1,5 @@
 /** The lecture, presented with a clicker. */
-import { expect, test, type Page } from "@playwright/test";
+import { expect, test, type Page, type Route } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 
 test.use({ viewport: { width: 1280, height: 720 } });
@@ -59,4 +59,44 @@ test("continues with the focus on the timeline, changes its language, and can be
   await chooseFromMenu(page, "teach", "Edit the deck");
   await page.getByRole("button", { name: "Copy to your deck" }).click();
   await expect(page.locator("[data-deck=own] > ol > li")).toHaveCount(20);
+});
+
+test("a clicker blanks a question, steps from any panel, and resumes after Esc", async ({ page }) => {
+  const isFullScreen = (): Promise<boolean> => page.evaluate(() => document.fullscreenElement !== null);
+  await page.goto("/?lecture&slide=6");
+  expect(await press(page, "PageDown")).toBe("5/1");
+  const question = await page.locator("[data-slide-caption]").textContent();
+  await page.keyboard.press(".");
+  await expect(page.locator(".blackout")).toBeFocused();
+  await page.keyboard.press("PageDown");
+  await expect(page.locator(".blackout")).toBeHidden();
+
+  await page.keyboard.press("Escape");
+  await expect(page.locator("[data-moment]")).toHaveCount(0);
+  await page.keyboard.press("F5");
+  expect(await positionOf(page)).toBe("5/1");
+  await expect(page.locator("[data-slide-caption]")).toHaveText(question ?? "");
+  expect(await isFullScreen()).toBe(true);
+
+  await page.keyboard.press("2");
+  await page.keyboard.press("i");
+  await page.getByRole("tab", { name: "YAML" }).click();
+  expect(await press(page, "PageDown")).toBe("5/2");
+  await page.locator("[data-dock=kubectl]").click();
+  await page.getByRole("textbox", { name: "Terminal input" }).focus();
+  expect(await press(page, "PageDown")).toBe("5/3");
+
+  await page.getByRole("button", { name: "Exit", exact: true }).click();
+  await expect.poll(isFullScreen).toBe(false);
+  await chooseFromMenu(page, "teach", "Present the lecture");
+  expect(await positionOf(page)).toBe("5/3");
+});
+
+test("shows the controls under a pointer that arrived before their code", async ({ page }) => {
+  const requested = new Promise<Route>((resolve) => void page.route("**/deck-panel-*.js", resolve));
+  await page.goto("/?lecture");
+  await page.locator("[data-slide] .transport").hover();
+  await expect(page.locator("[data-moment]")).toHaveCount(0);
+  await (await requested).continue();
+  await expect(page.locator(".transport")).toHaveCSS("opacity", "1");
 });

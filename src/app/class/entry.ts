@@ -109,6 +109,8 @@ export type ConsoleAction =
   | "previous-beat"
   | "undo"
   | "blackout"
+  /** Enters presenter mode, with the deck that Esc has ended. */
+  | "resume"
   /** Toggles the join instructions. */
   | "invite"
   | "show-answers"

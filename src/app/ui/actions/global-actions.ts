@@ -73,6 +73,7 @@ function openConsole(): void {
   const { lang } = document.documentElement;
   const opened = window.open(`?console&lang=${lang}`, "kubarium.console", "popup,width=1280,height=800");
   if (opened) ownConsoleOpened();
+  else toast("bad", text.top.consoleBlocked, text.top.consoleBlockedHint);
 }
 
 /** Names the action that would be undone, and its age. */
@@ -86,7 +87,7 @@ export function undoLabel({ clock }: ClusterState): string {
 export const undoAction: Action = {
   id: "undo",
   group: "time",
-  keys: ["Z", "←"],
+  keys: ["Z", "Ctrl+Z", "←"],
   discards: true,
   label: () => (isLayerOpen("terminal") ? text.transport.undo : undoLabel(useCluster.getState())),
   enabled: () => {

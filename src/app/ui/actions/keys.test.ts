@@ -1,14 +1,22 @@
-import { beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
 import { isLayerOpen, openLayer, useNavigation } from "../store/navigation";
 import { INITIAL_NAVIGATION } from "../store/navigation/reducer";
 import { useUi } from "../store/ui-store";
 import type { MutableScene } from "../store/indexed-scene";
-import { generalKeys, keyOf, actionForKey, presentingKeys, pressKey, menuActionForKey } from "./keys";
+import {
+  generalKeys,
+  keyOf,
+  labelWithKey,
+  actionForKey,
+  presentingKeys,
+  pressKey,
+  menuActionForKey,
+} from "./keys";
 import { press, pressOf } from "./key-presses";
 import { actionsFor, allActions, isEnabled } from "./registry";
 
 beforeEach(() => {
-  useUi.setState({ present: false, truth: true, ownsCamera: true });
+  useUi.setState({ present: false, resumable: null, blackout: false, truth: true, ownsCamera: true });
   useNavigation.setState(INITIAL_NAVIGATION);
 });
 
@@ -29,6 +37,23 @@ describe("keys", () => {
     expect(isLayerOpen("palette")).toBe(true);
     expect(pressKey(press("K", { metaKey: true, shiftKey: true }))).toBe(true);
     expect(isLayerOpen("palette")).toBe(false);
+  });
+
+  it("undoes with Ctrl+Z or Cmd+Z, but not with the chords for redo and AltGr", () => {
+    const chords = [{}, { shiftKey: true }, { altKey: true }];
+    for (const modifier of [{ ctrlKey: true }, { metaKey: true }]) {
+      const ids = chords.map((more) => actionForKey(press("z", { ...modifier, ...more }))?.id);
+      expect(ids).toEqual(["undo", undefined, undefined]);
+    }
+    expect(labelWithKey("Undo", "undo")).toBe("Undo (Z, Ctrl+Z)");
+  });
+
+  it("says so if the browser blocks the console's window", () => {
+    vi.stubGlobal("window", { open: () => null });
+    vi.stubGlobal("document", { documentElement: { lang: "en" } });
+    pressKey(press("n"));
+    vi.unstubAllGlobals();
+    expect(useUi.getState().toasts.at(-1)?.text).toContain("Allow pop-up windows");
   });
 
   it("ignores stage shortcuts while the palette loads", () => {
@@ -87,7 +112,12 @@ describe("help", () => {
     const keys = Object.fromEntries(
       [...presentingKeys(), ...generalKeys(true)].map((row) => [row.id, row.keys]),
     );
-    expect(keys).toMatchObject({ pause: ["."], blackout: ["B"], story: ["Shift+S"], undo: ["Z", "Shift+←"] });
+    expect(keys).toMatchObject({
+      play: ["Space"],
+      blackout: ["B", "."],
+      story: ["Shift+S"],
+      undo: ["Z", "Ctrl+Z", "Shift+←"],
+    });
     expect(keys["next-beat"]).toContain("PageDown");
     expect(keys).not.toHaveProperty("step-event");
   });
@@ -107,6 +137,21 @@ describe("Escape", () => {
     }
     pressKey(press("Escape"));
     expect([isLayerOpen("lesson"), useUi.getState().present]).toEqual([true, false]);
+  });
+});
+
+describe("F5", () => {
+  const isTaken = (more = {}): boolean => actionForKey(press("F5", more)) !== undefined;
+
+  it("is left to the browser, except while presenting and after Esc", () => {
+    expect(isTaken()).toBe(false);
+    pressKey(press("p"));
+    expect([isTaken(), isTaken({ shiftKey: true }), isTaken({ ctrlKey: true })]).toEqual([true, true, false]);
+    pressKey(press("Escape"));
+    expect([useUi.getState().present, isTaken()]).toEqual([false, true]);
+    pressKey(press("p"));
+    pressKey(press("p"));
+    expect(isTaken()).toBe(false);
   });
 });
 

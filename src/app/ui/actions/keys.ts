@@ -11,7 +11,7 @@ import { focusEntity } from "../store/entity-mark";
 import { hasSteps } from "../playback/tracks";
 import { performByKey } from "./confirmation";
 import { globalActions, terminalAction } from "./global-actions";
-import { insideKeyActions, presentActions, stepKeyActions } from "./present";
+import { fullScreenAction, insideKeyActions, presentActions, stepKeyActions } from "./present";
 import { scaleDownAction, scaleUpAction } from "./pod-actions";
 import { actionsFor, allActions, contextOf, isEnabled, perform } from "./registry";
 import type { Action, ActionContext } from "./types";
@@ -81,15 +81,22 @@ export function performMenuShortcut(press: KeyPress & { readonly currentTarget: 
   return action !== undefined;
 }
 
+/** Ctrl+Z or Cmd+Z. With Shift it means redo, and with Alt it may be AltGr. */
+export const isUndoChord = ({ key, ctrlKey, metaKey, altKey, shiftKey }: KeyPress): boolean =>
+  nameOf(key) === "Z" && (ctrlKey || metaKey) && !shiftKey && !altKey;
+
 /** The action that a key press triggers in the current state. */
 export function actionForKey(press: KeyPress): Action | undefined {
   const key = nameOf(press.key);
-  if (press.ctrlKey || press.metaKey) return withKey(globalActions(), `Ctrl+${key}`);
+  const { present, resumable } = useUi.getState();
+  if (press.ctrlKey || press.metaKey)
+    return key === "Z" && !isUndoChord(press) ? undefined : withKey(globalActions(), `Ctrl+${key}`);
   if (press.altKey || isShortcutDisabled(key)) return undefined;
+  if (key === "F5") return present || resumable ? fullScreenAction : undefined;
   const first = press.shiftKey
     ? withKey(globalActions(), `Shift+${key}`)
     : (hasSteps() && withKey(isLayerOpen("inside") ? insideKeyActions : stepKeyActions, key)) ||
-      (useUi.getState().present && withKey(presentActions, key));
+      (present && withKey(presentActions, key));
   // + and − also work without a selection.
   const anywhere = [...globalActions(), scaleUpAction, scaleDownAction];
   return first || (withKey(anywhere, key) ?? withKey(actionsFor(contextOf()), key));
@@ -154,11 +161,10 @@ export const generalKeys = (presenting: boolean): readonly KeyRow[] => [
 export const keyOf = ({ keys = [] }: Action): string =>
   keyText(keys.find((key) => !isShortcutDisabled(key)) ?? "");
 
-/** Appends an action's shortcut to a button label. */
+/** Appends an action's first shortcut to a button label, and the one with Ctrl if it has both. */
 export function labelWithKey(label: string, id: string): string {
-  const key = [...globalActions(), ...presentActions]
-    .filter((action) => action.id === id)
-    .map(keyOf)
-    .join("");
+  const { keys = [] } = [...globalActions(), ...presentActions].find((action) => action.id === id) ?? {};
+  const enabled = keys.filter((one) => !isShortcutDisabled(one));
+  const key = keyText(enabled.filter((one, index) => index === 0 || one.startsWith("Ctrl+")).join(", "));
   return key === "" ? label : `${label} (${key})`;
 }

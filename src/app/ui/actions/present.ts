@@ -1,9 +1,16 @@
 /** Shortcuts of presenter mode, including the keys of presentation clickers. */
 import { text } from "../../i18n/text";
-import { closeTopLayer } from "../store/navigation";
-import { setBlackout, setSpotlight, stopPresenting, useUi } from "../store/ui-store";
+import { closeTopLayer, isLayerOpen } from "../store/navigation";
+import {
+  resumePresenting,
+  setBlackout,
+  setSpotlight,
+  suspendPresenting,
+  toast,
+  useUi,
+} from "../store/ui-store";
 import { step } from "../playback/tracks";
-import { closeAction, togglePlay } from "./global-actions";
+import { closeAction } from "./global-actions";
 import type { Action } from "./types";
 
 const presenting = (
@@ -18,7 +25,20 @@ const leaveAction = presenting(
   ["Esc"],
   () => text.help.leave,
   () => {
-    if (!closeTopLayer()) stopPresenting();
+    if (!closeTopLayer()) suspendPresenting(isLayerOpen("moment"));
+  },
+);
+
+/** The start button of clickers. In full screen, browsers keep Esc for leaving it, so the deck stays. */
+export const fullScreenAction = presenting(
+  "full-screen",
+  ["F5", "Shift+F5"],
+  () => text.help.fullScreenOrResume,
+  () => {
+    resumePresenting();
+    // Browsers allow this only shortly after a key press or click, so it cannot wait for the slide.
+    if (document.fullscreenEnabled)
+      document.documentElement.requestFullscreen().catch(() => toast("info", text.top.noFullScreen, ""));
   },
 );
 
@@ -46,10 +66,9 @@ export const insideKeyActions: readonly Action[] = [...stepKeyActions, closeActi
 export const presentActions: readonly Action[] = [
   nextAction,
   previousAction,
-  presenting("pause", ["."], () => text.help.pause, togglePlay),
   presenting(
     "blackout",
-    ["B"],
+    ["B", "."],
     () => text.help.dark,
     () => setBlackout(!useUi.getState().blackout),
   ),
@@ -60,5 +79,6 @@ export const presentActions: readonly Action[] = [
     () => text.help.spotlight,
     () => setSpotlight(true),
   ),
+  fullScreenAction,
   leaveAction,
 ];

@@ -148,7 +148,16 @@ it("does nothing if the change happened before it was confirmed", () => {
 
 describe.each([false, true])("while the terminal is open, presenting: %s", (present) => {
   /** Keys that are not part of typing. The last one closes the terminal. */
-  const LEFT = new Set(["Ctrl+K", "Esc", "PageDown", "PageUp", ...(terminalAction.keys ?? [])]);
+  const LEFT = new Set([
+    "Ctrl+K",
+    "Ctrl+Z",
+    "Esc",
+    "F5",
+    "Shift+F5",
+    "PageDown",
+    "PageUp",
+    ...(terminalAction.keys ?? []),
+  ]);
 
   it.each(KEYS.filter((key) => !LEFT.has(key)))("%s has no effect on the stage", (key) => {
     useUi.setState({ present });
@@ -168,5 +177,5 @@ it("disabling single-character shortcuts keeps the others", () => {
     closeLayer("palette");
     return pressKey(pressOf(key));
   });
-  expect(handled.toSorted()).toEqual(["Ctrl+K", "Esc", "Home", "Shift+→", "Space", "←", "→"]);
+  expect(handled.toSorted()).toEqual(["Ctrl+K", "Ctrl+Z", "Esc", "Home", "Shift+→", "Space", "←", "→"]);
 });

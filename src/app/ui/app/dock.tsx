@@ -10,7 +10,6 @@ import type {
   ReactNode,
 } from "react";
 import { ChevronsDown, ChevronsUp, Ear, Globe, X } from "lucide-react";
-import { pressKey } from "../actions/keys";
 import { Loading } from "../components/loading";
 import { InlineTabList, Tab, TabPanel, Tabs } from "../components/tabs";
 import { Button } from "../components/button";
@@ -42,9 +41,8 @@ function onTabKey(event: KeyboardEvent): void {
     event.preventDefault();
     setDock(null);
   } else if (event.key === "PageUp" || event.key === "PageDown") {
-    // A presenter's clicker sends these keys, so they remain shortcuts and select no tab.
+    // A presenter's clicker sends these keys, so they select no tab, even while there is nothing to step.
     event.preventDefault();
-    pressKey(event.nativeEvent);
   }
 }
 

@@ -44,7 +44,7 @@ function syncBuildAddress({ config }: ClusterState, before: ClusterState): void 
 /** Neither the page's shortcuts nor the deck exist yet. */
 function keepPress(event: KeyboardEvent): void {
   if (event.altKey || event.metaKey || event.ctrlKey || !/^(?:Page|Arrow[LR])/.test(event.key)) return;
-  event.stopPropagation();
+  event.stopImmediatePropagation();
   keptPresses.push(/Down|Right/.test(event.key) ? 1 : -1);
 }
 

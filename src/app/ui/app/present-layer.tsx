@@ -1,7 +1,8 @@
-/** Presenter overlays: blackout, and a spotlight at the pointer. */
+/** Presenter overlays: blackout, and a spotlight at the pointer. Also keeps the display awake. */
 import { useEffect, useRef, useState } from "react";
 import type { PointerEvent as Move, ReactNode } from "react";
 import { useRestoreFocus } from "../hooks/focus";
+import { keepDisplayAwake } from "../hooks/wake-lock";
 import { text } from "../../i18n/text";
 import { setBlackout, setSpotlight, useUi } from "../store/ui-store";
 
@@ -82,6 +83,11 @@ function Blackout(): ReactNode {
 
 export function PresentLayer(): ReactNode {
   const { present, blackout, spotlight } = useUi();
+  useEffect(() => (present ? keepDisplayAwake() : undefined), [present]);
+  useEffect(() => {
+    // This fails only if the browser has left full screen meanwhile.
+    if (!present && document.fullscreenElement) document.exitFullscreen().catch(() => undefined);
+  }, [present]);
   if (!present) return null;
   if (blackout) return <Blackout />;
   return spotlight ? <Spotlight /> : null;

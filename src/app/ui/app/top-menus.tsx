@@ -9,6 +9,7 @@ import { addWorkerAction } from "../actions/host-actions";
 import { addMasterAction } from "../actions/master-actions";
 import { keyOf } from "../actions/keys";
 import { addAction } from "../actions/object-actions";
+import { fullScreenAction } from "../actions/present";
 import { contextOf, perform } from "../actions/registry";
 import { currentClusterFailures, newClusterFailures, type FailureAction } from "../actions/failure-actions";
 import { LazyBoundary } from "../components/lazy-boundary";
@@ -219,6 +220,11 @@ function AllItems(layout: Layout): ReactNode {
       {submenu("cluster")}
       {submenu("view")}
       {submenu("share")}
+      {document.fullscreenEnabled && !document.fullscreenElement && (
+        <MenuItem shortcut={keyOf(fullScreenAction)} onSelect={() => perform(fullScreenAction)}>
+          {text.top.fullScreen}
+        </MenuItem>
+      )}
       {item("keep-moment")}
       {item("palette", { label: text.top.search })}
       {item("help", { label: text.help.title })}

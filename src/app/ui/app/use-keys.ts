@@ -1,9 +1,13 @@
-/** Routes unhandled key presses to the terminal or to shortcuts. */
+/** Takes a clicker's keys before any panel does, and routes unhandled presses to the terminal or to shortcuts. */
 import { useEffect } from "react";
-import { isForTerminal, pressKey } from "../actions/keys";
+import { actionForKey, isForTerminal, pressKey } from "../actions/keys";
 import { isTyping } from "../hooks/focus";
+import { hasSteps } from "../playback/tracks";
 import { isEntityFocused } from "../stage/selection/entity";
 import { useCluster } from "../store/cluster-store";
+import { isLayerOpen } from "../store/navigation";
+import { onAction } from "../store/on-action";
+import { forgetResumable, useUi } from "../store/ui-store";
 
 /** A focused button handles Space and Enter, unless it represents an entity on the stage. */
 function ownsKey(target: EventTarget | null, key: string): boolean {
@@ -45,9 +49,41 @@ function onKey(event: KeyboardEvent): void {
   if ((event.repeat && event.key === "Escape") || pressKey(event)) event.preventDefault();
 }
 
+const EDITORS = ".cm-editor, textarea:not(.xterm *)";
+/** These stay visible on a slide while they have the focus. */
+const SLIDE_CONTROLS = "[data-slide] :is(.transport, .view-bar, [data-slide-controls])";
+
+/** True if PageDown or PageUp steps, rather than acting on the focused element. */
+function stepsFrom(target: Element | null): boolean {
+  const { present, blackout } = useUi.getState();
+  if (useCluster.getState().status === "starting" && !hasSteps()) return false;
+  if (target?.closest(EDITORS)) return false;
+  // Any key only ends a blackout.
+  return present ? !blackout : !target?.closest("[role=menu], [role=dialog]");
+}
+
+function onClickerKey(event: KeyboardEvent): void {
+  const { key, repeat } = event;
+  const target = event.target instanceof Element ? event.target : null;
+  const isClicker = key === "F5" || ((key === "PageDown" || key === "PageUp") && stepsFrom(target));
+  if (!isClicker || !actionForKey(event)) return;
+  event.preventDefault();
+  event.stopPropagation();
+  if (target instanceof HTMLElement && target.closest(SLIDE_CONTROLS)) target.blur();
+  if (!repeat || key !== "F5") pressKey(event);
+}
+
+/** Once the user works in their own session, F5 reloads the page again. */
+function onClusterAction(): void {
+  if (useUi.getState().resumable && !isLayerOpen("moment")) forgetResumable();
+}
+
 export function useKeys(): void {
   useEffect(() => {
-    window.addEventListener("keydown", onKey);
-    return () => window.removeEventListener("keydown", onKey);
+    const listeners = new AbortController();
+    window.addEventListener("keydown", onClickerKey, { signal: listeners.signal, capture: true });
+    window.addEventListener("keydown", onKey, { signal: listeners.signal });
+    return () => listeners.abort();
   }, []);
+  useEffect(() => onAction(onClusterAction), []);
 }

@@ -4,7 +4,7 @@ import { togglePlay, undoAction } from "../actions/global-actions";
 import { perform } from "../actions/registry";
 import { runLessonAction } from "../store/board";
 import { playbackOf, useCluster } from "../store/cluster-store";
-import { toggleRemoteBlackout } from "../store/ui-store";
+import { resumePresenting, toggleRemoteBlackout } from "../store/ui-store";
 import { step } from "../playback/tracks";
 import { bringBack, invite, showAnswers, useTeaching } from "./teaching";
 
@@ -22,6 +22,7 @@ const HANDLERS: Readonly<Record<StageAction, () => void>> = {
   "previous-beat": () => step(-1),
   undo: () => perform(undoAction),
   blackout: toggleRemoteBlackout,
+  resume: resumePresenting,
   invite: () => invite(!useTeaching.getState().inviting),
   "show-answers": showAnswers,
   "bring-back": bringBack,

@@ -5,6 +5,7 @@ import type { ReactNode } from "react";
 import { Button } from "../components/button";
 import { Markdown } from "../components/markdown";
 import { useMedia } from "../hooks/use-media";
+import { keepDisplayAwake } from "../hooks/wake-lock";
 import { readKey } from "../store/bridge";
 import { useCluster } from "../store/cluster-store";
 import { enableLookahead, useLockstep } from "../store/lockstep";
@@ -154,6 +155,7 @@ export function Console({ stage }: { readonly stage: ReactNode }): ReactNode {
   useKeys();
   useLookahead();
   const hasStatus = useConsoleStore(({ stageState }) => stageState !== null);
+  useEffect(() => (hasStatus ? keepDisplayAwake() : undefined), [hasStatus]);
   const keptBack = useLockstep((state) => state.keptBack);
   const hasScene = useCluster((state) => state.folded !== null) && !keptBack;
   const hasLesson = useConsoleStore(({ board }) => board !== null);

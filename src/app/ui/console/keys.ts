@@ -1,7 +1,7 @@
 /** Console shortcuts: the stage's presenter keys and those sent by a presentation clicker. */
 import type { ConsoleAction } from "../../class/entry";
-import { isShortcutDisabled } from "../actions/keys";
-import { sendStageCommand, toggleStagePlayback } from "./console-store";
+import { isShortcutDisabled, isUndoChord } from "../actions/keys";
+import { sendStageCommand, toggleStagePlayback, useConsoleStore } from "./console-store";
 
 const KEYS: Readonly<Record<string, ConsoleAction | undefined>> = {
   PageDown: "next-beat",
@@ -9,22 +9,30 @@ const KEYS: Readonly<Record<string, ConsoleAction | undefined>> = {
   PageUp: "previous-beat",
   ArrowLeft: "previous-beat",
   b: "blackout",
+  ".": "blackout",
   z: "undo",
+  F5: "resume",
 };
 
 /** True for Space on a focused control, which handles the key itself. */
 const isHandledByTarget = ({ key, target }: KeyboardEvent): boolean =>
   key === " " && target instanceof Element && target.closest("button, a, summary") !== null;
 
-export function onConsoleKey(event: KeyboardEvent): void {
-  const { ctrlKey, metaKey, altKey, defaultPrevented, repeat } = event;
-  if (ctrlKey || metaKey || altKey || defaultPrevented || isHandledByTarget(event)) return;
+function commandOf(event: KeyboardEvent): ConsoleAction | "toggle-playback" | undefined {
+  if (isUndoChord(event)) return "undo";
+  if (event.ctrlKey || event.metaKey || event.altKey) return undefined;
   const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
-  const command = KEYS[key];
-  if ((command === undefined && key !== "." && key !== " ") || (key !== " " && isShortcutDisabled(key)))
-    return;
+  if (key === " ") return "toggle-playback";
+  // Without a stage, F5 reloads.
+  if (isShortcutDisabled(key) || (key === "F5" && !useConsoleStore.getState().connected)) return undefined;
+  return KEYS[key];
+}
+
+export function onConsoleKey(event: KeyboardEvent): void {
+  const command = commandOf(event);
+  if (command === undefined || event.defaultPrevented || isHandledByTarget(event)) return;
   event.preventDefault();
-  if (repeat) return;
-  if (command === undefined) toggleStagePlayback();
+  if (event.repeat) return;
+  if (command === "toggle-playback") toggleStagePlayback();
   else sendStageCommand(command);
 }

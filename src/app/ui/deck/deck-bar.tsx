@@ -1,7 +1,10 @@
 /** The bar above a moment, with the buttons that step, reset and leave. A slide draws the title itself. */
-import { ChevronLeft, ChevronRight, RotateCcw } from "lucide-react";
+import { ChevronLeft, ChevronRight, Maximize, RotateCcw } from "lucide-react";
 import { useEffect, type ReactNode } from "react";
 import { deckMessages } from "../../i18n/deck";
+import { labelWithKey } from "../actions/keys";
+import { fullScreenAction } from "../actions/present";
+import { perform } from "../actions/registry";
 import { attempt } from "../actions/requests";
 import { Bar } from "../components/bar";
 import { Button } from "../components/button";
@@ -54,6 +57,16 @@ export function DeckBar(): ReactNode {
         <Button icon label={next} aria-disabled={!present && isLast} onClick={() => move(1)}>
           <ChevronRight size="1.2em" />
         </Button>
+        {present && document.fullscreenEnabled && (
+          <Button
+            icon
+            className="phone:hidden [:fullscreen_&]:hidden"
+            label={labelWithKey(text.top.fullScreen, fullScreenAction.id)}
+            onClick={() => perform(fullScreenAction)}
+          >
+            <Maximize size="1em" />
+          </Button>
+        )}
         <Button title={words.resetHint} onClick={() => attempt(words.reset, resetMoment())}>
           <RotateCcw size="1em" aria-hidden />
           {words.reset}

@@ -1,10 +1,11 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { isLayerOpen, openLayer, showDiagram } from "../store/navigation";
+import { resumePresenting, suspendPresenting, togglePresenting, useUi } from "../store/ui-store";
 import { step } from "../playback/tracks";
 import { viewOf } from "./deck-file";
 import { showOpenedDeck } from "./deck-store";
 import type { DeckMoment } from "./edits";
-import { leaveDeck, showMomentAt, usePresentation } from "./presentation";
+import { leaveDeck, presentDeck, showMomentAt, usePresentation } from "./presentation";
 
 const worker = vi.hoisted(() => {
   vi.stubGlobal("BroadcastChannel", vi.fn());
@@ -108,4 +109,39 @@ it("closes a lesson only if the moment opens", async () => {
   expect(isLayerOpen("lesson")).toBe(true);
   await showMomentAt(2);
   expect(isLayerOpen("lesson")).toBe(false);
+});
+
+it("remembers where each deck was presented, but not where it was only looked at", async () => {
+  const other = moments.map((moment) => ({ ...moment, id: `other-${moment.id}` }));
+  await presentDeck(2);
+  await leaveDeck();
+  showOpenedDeck("other", other);
+  await showMomentAt(1);
+  await leaveDeck();
+  await presentDeck();
+  expect(shown()).toBe("other-a");
+  await leaveDeck();
+  showOpenedDeck("talk", moments);
+  await presentDeck();
+  expect(shown()).toBe("c");
+});
+
+it.each([1, 2])("resumes the presented deck after %i quick rounds of Esc and F5", async (rounds) => {
+  await presentDeck(1);
+  showOpenedDeck("another deck is listed", []);
+  for (let round = 0; round < rounds; round++) {
+    suspendPresenting(isLayerOpen("moment"));
+    resumePresenting();
+  }
+  await settle();
+  expect([shown(), useUi.getState().present]).toEqual(["b", true]);
+});
+
+it("does not resume the deck with the toggle of presenter mode", async () => {
+  await presentDeck(1);
+  suspendPresenting(true);
+  await settle();
+  togglePresenting();
+  await settle();
+  expect(shown()).toBeUndefined();
 });

@@ -15,7 +15,7 @@ import { sessionSource, startSession } from "../store/session-startup";
 import { slideClosed, slideShown, useSlide } from "../store/slide";
 import { coverStageDuring } from "../store/startup-progress";
 import { createTaskQueue } from "../store/task-queue";
-import { stopPresenting, toast, togglePresenting, useUi } from "../store/ui-store";
+import { forgetResumable, stopPresenting, toast, togglePresenting, useUi } from "../store/ui-store";
 import { sendToWorker } from "../store/worker-connection";
 import { beginDetour } from "../playback/detour";
 import { pause } from "../playback/controls";
@@ -25,6 +25,7 @@ import { deckPresented, loadDeck, useDeck } from "./deck-store";
 import { engineOf } from "./deck-file";
 import type { DeckMoment } from "./edits";
 import { outlineOf } from "./outline";
+import { placeIn, rememberPlace, type Place } from "./places";
 
 interface Presentation {
   /** The moment on the stage, as it was when it opened; null while the user's session is shown. */
@@ -281,17 +282,18 @@ async function showStep(step: number): Promise<void> {
 }
 
 /** Shows a moment of the listed deck. Rejects without changing anything if it cannot be opened. */
-export const showMomentAt = (index: number): Promise<void> => enqueue(() => showListed(() => index));
+export const showMomentAt = (index: number): Promise<void> =>
+  enqueue(() => showListed(() => ({ index, step: 0 })));
 
 async function showListed(
-  choose: (moments: readonly DeckMoment[]) => number,
+  choose: (moments: readonly DeckMoment[]) => Place,
   onOpened?: () => void,
 ): Promise<void> {
   const moments = useDeck.getState().opened?.moments ?? (await loadDeck());
-  const index = choose(moments);
+  const { index, step } = choose(moments);
   const moment = moments[index];
   if (!moment) throw new Error(deckMessages().errors.noSuchMoment(String(index), moments.length));
-  await show(moment, 0, onOpened);
+  await show(moment, step, onOpened);
 }
 
 const knownStepCount = (moment: DeckMoment | undefined): number | undefined =>
@@ -387,11 +389,13 @@ export function resetMoment(): Promise<void> {
 
 /**
  * Enters presenter mode. Leaving that mode leaves the deck.
- * @param index the nearest moment is shown; by default the one on the stage, or else the first
+ * @param index the nearest moment is shown; by default the one on the stage, or else the step where the deck was left
  */
 export function presentDeck(index?: number): Promise<void> {
-  const nearest = (moments: readonly DeckMoment[]): number =>
-    Math.max(0, Math.min(index ?? shownIndex(moments), moments.length - 1));
+  const nearest = (moments: readonly DeckMoment[]): Place =>
+    index === undefined && shownIndex(moments) < 0
+      ? placeIn(moments)
+      : { index: Math.max(0, Math.min(index ?? shownIndex(moments), moments.length - 1)), step: 0 };
   const enter = (): void => {
     closeLayer("deck", "dock");
     if (!useUi.getState().present) togglePresenting();
@@ -399,7 +403,21 @@ export function presentDeck(index?: number): Promise<void> {
   return enqueue(() => showListed(nearest, enter));
 }
 
+/** Shows the deck that was presented last, whichever the panel lists, with the edits made since. */
+async function resumeDeck(): Promise<void> {
+  const { own, opened } = useDeck.getState();
+  const { index, step } = placeIn(presented());
+  const id = presented()[index]?.id;
+  const moment = [...own, ...(opened?.moments ?? []), ...presented()].find((other) => other.id === id);
+  if (moment && useUi.getState().present) await show(moment, step, () => closeLayer("deck", "dock"));
+}
+
+function rememberShownStep(): void {
+  if (current) rememberPlace(presented(), { index: shownIndex(), step: current.step });
+}
+
 function forget(): void {
+  if (useUi.getState().present) rememberShownStep();
   restoreSession = undefined;
   slideClosed();
   markShown(null);
@@ -407,23 +425,32 @@ function forget(): void {
 }
 
 /** Returns to the session that the first moment replaced. */
-export function leaveDeck(): Promise<void> {
+export const leaveDeck = (): Promise<void> => leave(stopPresenting);
+
+function leave(onLeft?: () => void): Promise<void> {
   cancelSwitch();
   return enqueue(async () => {
     if (!restoreSession) return;
     await switchSession(restoreSession);
     forget();
-    stopPresenting();
+    onLeft?.();
   });
 }
 
-useUi.subscribe(({ present }, before) => {
-  if (before.present && !present) attempt(deckMessages().leave, leaveDeck());
+useUi.subscribe(({ present, resumable }, before) => {
+  if (before.present && !present) {
+    rememberShownStep();
+    attempt(deckMessages().leave, leave());
+  } else if (!before.present && present && resumable === "deck")
+    attempt(deckMessages().present, enqueue(resumeDeck));
 });
 
 // A lesson, a file or a new cluster ends the presentation. The user's session remains among the saved ones.
 useCluster.subscribe(({ session, epoch, clock, folded }, before) => {
-  if (session !== before.session && !isSwitching() && restoreSession) forget();
+  if (session !== before.session && !isSwitching() && restoreSession) {
+    forget();
+    forgetResumable();
+  }
   publishSlide();
   if (!current || isSwitching()) return;
   // A branch inherits the recorded caption, which would replace the step's until the action has its own.

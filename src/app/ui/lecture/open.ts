@@ -26,11 +26,11 @@ function list(lecture: Lecture): void {
 
 const isListed = (): boolean => useDeck.getState().opened?.moments === moments;
 
-/** Opens the slide that the address names, or else the first. */
+/** Opens the slide that the address names, or else the step where the lecture was left. */
 export async function openLecture(): Promise<void> {
   const slide = new URLSearchParams(location.search).get("slide");
   list(await loadLecture());
-  await presentDeck(slideIndexOf(slide, moments.length));
+  await presentDeck(slide === null ? undefined : slideIndexOf(slide, moments.length));
 }
 
 usePresentation.subscribe(({ shown }, before) => {

@@ -93,6 +93,8 @@ export interface UiState {
   readonly explainedAt: number | null;
   /** Presentation mode: large text and minimal controls. */
   readonly present: boolean;
+  /** The presentation that Esc has ended. It resumes with presentation mode, unless its toggle enters that. */
+  readonly resumable: "deck" | "projector" | null;
   /** Blanks the screen. */
   readonly blackout: boolean;
   /** A light follows the pointer. */
@@ -127,6 +129,7 @@ export const useUi = create<UiState>()(() => ({
   explained: null,
   explainedAt: null,
   present: params.get("present") === "1",
+  resumable: null,
   blackout: false,
   spotlight: false,
   theme: initialTheme(),
@@ -140,7 +143,7 @@ export const useUi = create<UiState>()(() => ({
 const set = useUi.setState;
 
 export const toggleTruth = (): void => set(({ truth }) => ({ truth: !truth }));
-export const togglePresenting = (): void => set(({ present }) => ({ present: !present }));
+export const togglePresenting = (): void => set(({ present }) => ({ present: !present, resumable: null }));
 export const showSystemPods = (systemPods: boolean): void => set({ systemPods });
 
 export const setOutputHeight = (outputHeight: number): void => set({ outputHeight });
@@ -154,7 +157,15 @@ export const setBlackout = (blackout: boolean): void => set({ blackout });
 /** Toggles the blackout. Also enters presenter mode, which handles the keys that end a blackout. */
 export const toggleRemoteBlackout = (): void =>
   set(({ present, blackout }) => ({ present: true, blackout: !(present && blackout) }));
-export const stopPresenting = (): void => set({ present: false, blackout: false, spotlight: false });
+
+const NOT_PRESENTING = { present: false, blackout: false, spotlight: false } as const;
+export const stopPresenting = (): void => set({ ...NOT_PRESENTING, resumable: null });
+/** A deck that is still being resumed is not shown yet, and remains resumable. */
+export const suspendPresenting = (showsDeck: boolean): void =>
+  set(({ resumable }) => ({ ...NOT_PRESENTING, resumable: showsDeck ? "deck" : (resumable ?? "projector") }));
+export const resumePresenting = (): void => set({ present: true, blackout: false });
+export const forgetResumable = (): void => set({ resumable: null });
+
 export const setEditing = (editing: boolean): void => set({ editing });
 export const highlight = (entities: UiState["pointed"]): void => set({ pointed: entities });
 

@@ -3,12 +3,10 @@ import { FitAddon } from "@xterm/addon-fit";
 import { Terminal, type IBufferCellPosition, type ILink, type ITheme } from "@xterm/xterm";
 import type { TerminalEvent } from "../../worker/protocol/protocol";
 import { clockText, text } from "../../i18n/text";
-import { pressKey } from "../actions/keys";
 import { currentScene, sceneOf, useCluster } from "../store/cluster-store";
 import { onLines, onWritten, takeTyped } from "../store/typing";
 import { onDemonstration } from "../store/demonstration";
 import { focusEntity } from "../store/entity-mark";
-import { isInsideOpen } from "../store/inside";
 import { onKubectlNotes } from "../store/kubectl-log";
 import { send } from "../store/session-transport";
 import { onTerminalEvent } from "../store/terminal-events";
@@ -307,13 +305,6 @@ function handlePageKey(event: KeyboardEvent, terminal: Terminal, console: Consol
     event.stopPropagation();
     if (event.key === "Escape" && console.idle) closeTerminal(terminal);
     else document.getElementById("dock-tab-kubectl")?.focus();
-    return false;
-  }
-  // A clicker steps through a tour or a presentation, although the terminal keeps the focus.
-  const isClicker = (event.key === "PageDown" || event.key === "PageUp") && !event.shiftKey && !control;
-  if (isClicker && (isInsideOpen() || useUi.getState().present)) {
-    event.preventDefault();
-    pressKey(event);
     return false;
   }
   // Ctrl+C copies if there is a selection, and interrupts otherwise.

@@ -10,7 +10,6 @@ import { userActionText } from "../../i18n/views";
 import { sceneOf, useCluster } from "../store/cluster-store";
 import { currentRecording } from "../store/displayed-scene";
 import { onSlowPaint } from "../store/ticker";
-import { useUi } from "../store/ui-store";
 import { lookAt, lookAtTime, switchToBranch } from "../playback/time-navigation";
 import { useIsOpen } from "../store/navigation";
 import { attempt } from "../actions/requests";
@@ -179,8 +178,6 @@ function Rail({ opened, span }: Scale): ReactNode {
     });
   };
   const press = (event: KeyboardEvent<HTMLElement>): void => {
-    // A presenter's clicker sends these keys. With the focus, the bar would stay visible on a slide.
-    if (useUi.getState().present && event.key.startsWith("Page")) return event.currentTarget.blur();
     const { clock, looking: now } = useCluster.getState();
     const to = timeFor(event.key, now?.time ?? clock.time, marks, clock.time);
     if (to === undefined) return;
