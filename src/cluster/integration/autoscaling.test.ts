@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { ApiList, Event, HorizontalPodAutoscaler } from "../../kubernetes/api/types";
 import { SECOND } from "../../machine/kernel/time";
 import { ClusterHarness } from "../../testing/harness/cluster-harness";
+import { PageTerminal } from "../../testing/harness/page-terminal";
 
 const HPAS = "/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers";
 const JSON_HEADERS = { "content-type": "application/json" };
@@ -160,4 +161,30 @@ describe("HorizontalPodAutoscaler", () => {
     expect(response.status).toBe(422);
     expect((response.body as { message: string }).message).toContain(message);
   });
+});
+
+it("scales a ReplicationController under load after `kubectl autoscale rc`", () => {
+  const world = new ClusterHarness({ masters: 1, workers: 2, traffic: 0 });
+  const container = {
+    name: "busy",
+    image: "busybox",
+    command: ["sh", "-c", "while true; do :; done"],
+    resources: { requests: { cpu: "100m" }, limits: { cpu: "200m" } },
+  };
+  const template = { metadata: { labels: { app: "busy" } }, spec: { containers: [container] } };
+  const path = "/api/v1/namespaces/default/replicationcontrollers";
+  const controller = {
+    apiVersion: "v1",
+    kind: "ReplicationController",
+    metadata: { name: "busy" },
+    spec: { template },
+  };
+  expect(create(world, controller, path).status).toBe(201);
+  const typed = new PageTerminal(world.cluster, "1").type("kubectl autoscale rc busy --max=3 --cpu=50%");
+  typed.finish(60);
+  expect(typed.screen).toContain("horizontalpodautoscaler.autoscaling/busy autoscaled");
+  world.until("scaled up", () => get(world, "busy").status.currentReplicas === 3, 300 * SECOND);
+  expect(world.get(`${path}/busy`).body).toMatchObject({ spec: { replicas: 3 }, status: { replicas: 3 } });
+  // Any other kind needs its group, also if only the kind changes.
+  expect(world.patch(`${HPAS}/busy`, { spec: { scaleTargetRef: { kind: "Deployment" } } }).status).toBe(422);
 });

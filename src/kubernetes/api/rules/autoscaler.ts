@@ -13,6 +13,7 @@ const MAX_PERIOD = 1800;
 const MAX_WINDOW = 3600;
 
 type Spec = HorizontalPodAutoscaler["spec"];
+type Target = Spec["scaleTargetRef"];
 
 /** `pkg/apis/autoscaling/v2/defaults.go`. */
 function defaults(hpa: HorizontalPodAutoscaler): HorizontalPodAutoscaler {
@@ -50,7 +51,7 @@ function rules(
   return made;
 }
 
-function validate({ spec }: HorizontalPodAutoscaler, before?: string): FieldError[] {
+function validate({ spec }: HorizontalPodAutoscaler, before?: Target): FieldError[] {
   const errors: FieldError[] = [];
   const { minReplicas, maxReplicas, scaleTargetRef } = spec;
   if (minReplicas !== undefined && minReplicas < 1) {
@@ -64,7 +65,7 @@ function validate({ spec }: HorizontalPodAutoscaler, before?: string): FieldErro
     );
   }
   validateObjectReference(scaleTargetRef, "spec.scaleTargetRef", errors);
-  validateGroup(scaleTargetRef?.apiVersion ?? "", before, errors);
+  validateGroup(scaleTargetRef, before, errors);
   for (const [i, metric] of (spec.metrics ?? []).entries())
     validateMetric(metric, `spec.metrics[${i}]`, errors);
   if (
@@ -81,10 +82,16 @@ function validate({ spec }: HorizontalPodAutoscaler, before?: string): FieldErro
   return errors;
 }
 
-/** The scale target must have an API group, unless unchanged from `before`. */
-function validateGroup(apiVersion: string, before: string | undefined, errors: FieldError[]): void {
+/**
+ * The scale target must have an API group, unless it is a ReplicationController, or its kind and version are unchanged
+ * (`pkg/registry/autoscaling/horizontalpodautoscaler/strategy.go`).
+ */
+function validateGroup(target: Target | undefined, before: Target | undefined, errors: FieldError[]): void {
+  const { apiVersion = "", kind } = target ?? {};
+  if (before !== undefined && kind === before.kind && apiVersion === (before.apiVersion ?? "")) return;
   const slashes = apiVersion.split("/").length - 1;
-  if (apiVersion === before || (slashes === 1 && !apiVersion.startsWith("/"))) return;
+  const hasGroup = slashes === 1 && !apiVersion.startsWith("/");
+  if (hasGroup || (slashes <= 1 && kind === "ReplicationController")) return;
   const text =
     slashes > 1 ? `unexpected GroupVersion string: ${apiVersion}` : "apiVersion must specify API group";
   errors.push(invalid("spec.scaleTargetRef.apiVersion", apiVersion, text));
@@ -127,7 +134,7 @@ function validateRules(
 export const autoscaler: LazyRules["autoscaler"] = {
   defaults,
   validate: (hpa) => validate(hpa),
-  validateUpdate: (next, prev) => validate(next, prev.spec.scaleTargetRef.apiVersion ?? ""),
+  validateUpdate: (next, prev) => validate(next, prev.spec.scaleTargetRef),
   validateStatusUpdate({ status }) {
     const errors: FieldError[] = [];
     for (const key of ["currentReplicas", "desiredReplicas"] as const) {
