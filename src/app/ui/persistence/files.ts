@@ -7,7 +7,7 @@ import { setPendingLesson } from "../store/ui-store";
 import { decode } from "./decode";
 import type { Drop } from "./drops";
 import { openWithConsent } from "./sensitive-content";
-import { uploadFiles, uploadFolders, type TextFile } from "./manifests";
+import { isToBeApplied, uploadFiles, uploadFolders, type TextFile } from "./manifests";
 import { isDeck } from "../../../shared/contracts/deck-header";
 import { isLesson, sessionIn } from "./file-types";
 import { MAX_FILE_BYTES } from "../../../shared/contracts/file-limit";
@@ -35,6 +35,12 @@ function openResults(chosen: readonly PickedFile[]): void {
   openLayer({ name: "homework", files: [...earlier, ...chosen] });
 }
 
+/** In a folder of manifests, notes with a title and JSON settings are no lesson or session. Those state their format. */
+const withoutNotes = (texts: readonly TextFile[]): readonly TextFile[] =>
+  texts.some((file) => file.isInFolder && isToBeApplied(file))
+    ? texts.filter(({ content }) => /^format\s*:|"format"\s*:\s*"kubarium/im.test(content))
+    : texts;
+
 /**
  * A session or dump replaces the cluster. Other text files, except lessons, decks and homework results, go to the
  * workstation.
@@ -58,17 +64,19 @@ async function open(chosen: readonly PickedFile[]): Promise<void> {
     return uploadFolders(packed);
   }
   const texts: TextFile[] = [];
-  for (const { file } of chosen) texts.push(await readTextFile(file));
+  for (const { path, file } of chosen)
+    texts.push({ ...(await readTextFile(file)), isInFolder: path.includes("/") });
   if (texts.every(({ content }) => content.trim() === "")) throw new Error(persistenceMessages().isEmpty);
   const deck = texts.find(({ content }) => isDeck(content));
   if (deck !== undefined) return openLayer({ name: "deck", file: deck });
-  const lesson = texts.find(({ content }) => isLesson(content));
+  const candidates = withoutNotes(texts);
+  const lesson = candidates.find(({ content }) => isLesson(content));
   if (lesson !== undefined) {
     setPendingLesson(lesson);
     openLayer({ name: "lesson" });
     return;
   }
-  const session = texts.map(({ content }) => sessionIn(content)).find(Boolean);
+  const session = candidates.map(({ content }) => sessionIn(content)).find(Boolean);
   await (session === undefined ? uploadFiles(texts) : openWithConsent(session));
 }
 

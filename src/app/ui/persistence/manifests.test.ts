@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { isManifest, shellSafeName, normalizeNewlines, uploadsOf } from "./manifests";
+import { isManifest, isToBeApplied, shellSafeName, normalizeNewlines, uploadsOf } from "./manifests";
 
 const POD = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n";
 
@@ -15,6 +15,19 @@ it.each([
   ["", false],
 ])("detects manifests by content: %j", (content, expected) => {
   expect(isManifest(content)).toBe(expected);
+});
+
+it.each([
+  ["web.yaml", true, true],
+  ["web.yml", true, true],
+  ["web.json", true, true],
+  ["solution.md", true, false],
+  ["web.yaml.bak", true, false],
+  ["notes.txt", true, false],
+  ["web.yaml.txt", false, true],
+  ["solution.md", false, false],
+])("applies a manifest in %s (in a folder: %s): %s", (name, isInFolder, expected) => {
+  expect(isToBeApplied({ name, content: POD, isInFolder })).toBe(expected);
 });
 
 it("sanitizes file names so that they need no shell quoting", () => {

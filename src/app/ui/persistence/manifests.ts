@@ -15,6 +15,8 @@ const PREVIEW_LINES = 30;
 export interface TextFile {
   readonly name: string;
   readonly content: string;
+  /** The file came with a folder, and was not chosen by itself. */
+  readonly isInFolder?: boolean;
 }
 
 /** True for an API object or a list of them. */
@@ -30,6 +32,11 @@ export function isManifest(content: string): boolean {
     return /^\{\s*["']?(?:apiVersion|kind)["']?\s*:/.test(first);
   }
 }
+
+/** Like `kubectl apply -f`, reads a folder's files only if their extension fits. Notes may quote a manifest. */
+export const isToBeApplied = ({ name, content, isInFolder }: TextFile): boolean =>
+  (isInFolder ? /\.(?:json|ya?ml)$/.test(name) : !/\.(?:md|markdown)$/i.test(name)) &&
+  isManifest(normalizeNewlines(content));
 
 /** A name that needs no quotes in a shell. */
 export const shellSafeName = (name: string): string =>
@@ -53,7 +60,7 @@ export async function uploadFiles(files: readonly TextFile[]): Promise<void> {
   requireCodeConsent(true);
   for (const file of uploads)
     await run({ type: "write-file", path: file.path.replace("~", "/root"), text: file.text });
-  const manifests = uploads.filter((file) => isManifest(file.text)).map(({ path }) => `-f ${path}`);
+  const manifests = uploadsOf(files.filter(isToBeApplied)).map(({ path }) => `-f ${path}`);
   setDock("kubectl");
   const waits = enterLines([
     `head -n ${PREVIEW_LINES} ${uploads.map(({ path }) => path).join(" ")}`,
