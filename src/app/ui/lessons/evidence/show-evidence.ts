@@ -10,7 +10,14 @@ import { openRequestTour } from "../../actions/request-actions";
 import { attempt } from "../../actions/requests";
 import { currentRecording } from "../../store/displayed-scene";
 import { leaveInside } from "../../store/inside";
-import { closeLayer, getLayer, isLayerOpen, navigate, updateDiagram } from "../../store/navigation";
+import {
+  closeLayer,
+  getLayer,
+  isLayerOpen,
+  navigate,
+  updateDiagram,
+  useNavigation,
+} from "../../store/navigation";
 import { onTerminalEvent } from "../../store/terminal-events";
 import { sendToWorker } from "../../store/worker-connection";
 import { showFaultPollResults } from "../fault-poll";
@@ -101,11 +108,23 @@ function showScenarios({ ask }: Step): void {
   else showFaultPollResults();
 }
 
+/** True if the learner has closed the step's view or opened another, for example with Back or in order to act. */
+function hasLeftView({ inside, view }: StepView): boolean {
+  const open = getLayer("inside")?.place;
+  if (inside) return open?.component !== inside.component || Boolean(open.pod) !== Boolean(inside.pod);
+  // The chart does not replace a terminal that is in use.
+  if (view === "gap") return !isLayerOpen("dock");
+  return (
+    typeof view === "object" && (open !== undefined || useNavigation.getState().diagram.view !== view.view)
+  );
+}
+
 function showPicture(step: Step, names: Names): void {
   const { view, hop, station, showsScenarios, keepsTerminal } = step.evidence;
   if (view) switchTo(view, names);
-  // The learner may have left the component in order to act.
-  else if (station !== undefined && step.inside && !isLayerOpen("inside")) switchTo(step, names);
+  // The explanation describes the step's own view. Only a station interrupts a tour that the learner follows.
+  else if (!hop && hasLeftView(step) && (station !== undefined || !isLayerOpen("tour")))
+    switchTo(step, names);
   if (hop || (view ?? step).view === "request") showRequest(hop);
   if (station !== undefined) navigate({ type: "update-inside", changes: { evidence: station } });
   if (showsScenarios) showScenarios(step);
