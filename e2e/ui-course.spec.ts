@@ -362,6 +362,22 @@ base.describe("on a phone", () => {
       playByTaps(page, id, steps.length),
     );
 
+  base("a typo's hint keeps the command in view, and its goal is ticked at once", async ({ page }) => {
+    await page.goto("/?lesson=42-masters-and-workers&step=3");
+    await page.getByRole("radio").first().tap();
+    await page.getByRole("button", { name: "Submit guess" }).tap();
+    await expect(page.locator(".lesson-answered summary")).toContainText("How many pods run?");
+    await page.getByRole("button", { name: "Type it" }).tap();
+    await expect(page.locator(".xterm-rows")).toContainText("--replicas=6");
+    await page.keyboard.type("x\n");
+    await expect(page.locator("[data-mistake=failed]")).toBeInViewport({ ratio: 1 });
+    await expect(page.locator(".lesson-task pre")).toBeInViewport({ ratio: 1 });
+    await page.keyboard.type("k scale deploy/web --replicas 6\n");
+    await expect(page.locator(".xterm-rows")).toContainText("web scaled");
+    // The captions that follow take more than ten seconds.
+    await expect(page.locator("[data-check=met]")).toContainText(["kubectl scale"], { timeout: 4000 });
+  });
+
   base("a lesson can be solved at 360 × 640", SOAK, async ({ page }) => {
     await page.setViewportSize({ width: 360, height: 640 });
     await playByTaps(page, PHONE_SAMPLE, 5);

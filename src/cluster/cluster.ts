@@ -1,5 +1,6 @@
 import { assert } from "../shared/assert";
 import type { CommandOutcome } from "../shared/contracts/command-outcome";
+import type { RecordedKubectlEvent } from "../shared/contracts/kubectl-event";
 import type { StartStopCommand } from "../shared/contracts/start-stop";
 import { FNV_START, hex8, mixText } from "../shared/encoding/hash";
 import { Lazy } from "../shared/lazy";
@@ -8,6 +9,7 @@ import { muteEvents } from "../kubernetes/client/event-recorder";
 import { Kernel, type OnFault } from "../machine/kernel/kernel";
 import type { Process } from "../machine/kernel/process";
 import { MS, SECOND, type Micros } from "../machine/kernel/time";
+import type { CommandObserver } from "../tools/terminal/terminal";
 import type { ClusterConfig, Command, History, HistoryEntry, HttpRequestSpec } from "./commands";
 import { ExternalCalls, callOutcomeOf } from "./traffic/external-calls";
 import { Checkpoints } from "./history/checkpoints";
@@ -34,6 +36,9 @@ import { podProblem } from "./diagnosis/pod";
 const BOOT_TIMEOUT = 240 * SECOND;
 /** The delay between all workloads being ready and the stage opening. */
 const SETTLE_TIME = 2 * SECOND;
+
+/** Limits the record of a line that runs kubectl in a loop, or on many objects. */
+const MAX_KUBECTL_EVENTS_PER_LINE = 40;
 
 /** Ends the boot of a twin with its self-check. */
 export const twinSettling = new Lazy<(cluster: Cluster) => Iterable<void>>("the self-check of twins");
@@ -72,6 +77,8 @@ export class Cluster {
   readonly #entries: HistoryEntry[] = [];
   /** The outcomes of command lines and writes, in the order in which they ended. */
   readonly outcomes: CommandOutcome[] = [];
+  /** What kubectl did in the command lines, in order. */
+  readonly kubectlEvents: RecordedKubectlEvent[] = [];
   readonly #checkpoints = new Checkpoints();
   readonly #responseListeners = new Map<string, (response: WorkstationResponse) => void>();
   /** External clients' requests, whose responses may stream. */
@@ -206,12 +213,19 @@ export class Cluster {
     return ok(undefined);
   }
 
-  /** Returns a function that records the outcome of the command being applied, unless it is hidden or a GET. */
-  outcomeRecorder(): ((code: number) => void) | undefined {
+  /** Returns an observer that records what becomes of the command being applied, unless it is hidden or a GET. */
+  outcomeRecorder(): CommandObserver | undefined {
     const entry = this.#entries.length - 1;
     const command = this.#entries[entry]?.command;
     if (command === undefined || !canBeFollowed(command)) return undefined;
-    return (code) => void this.outcomes.push({ entry, at: this.kernel.now, code });
+    let eventCount = 0;
+    return {
+      onExit: (code) => void this.outcomes.push({ entry, at: this.kernel.now, code }),
+      onKubectlEvent: (event) => {
+        if (eventCount++ < MAX_KUBECTL_EVENTS_PER_LINE)
+          this.kubectlEvents.push({ ...event, entry, at: this.kernel.now });
+      },
+    };
   }
 
   /** Sets a listener for new history entries. It is called before the command executes. */

@@ -327,7 +327,7 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
     subject: (c) => c.request.path,
     plan: (cluster, { id, request, stream }) =>
       ok(() => {
-        const record = cluster.outcomeRecorder();
+        const record = cluster.outcomeRecorder()?.onExit;
         const onStatus = (status: number): void => record?.(status >= 200 && status < 300 ? 0 : 1);
         if (stream === true) return cluster.calls.begin(id, request, onStatus);
         cluster.submit(request, (response) => {

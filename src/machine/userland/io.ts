@@ -2,6 +2,7 @@
  * The only interface between the shell and workstation programs (kubectl, etcdctl, `grep`). Each program runs as its
  * own process on the workstation, which Ctrl+C kills.
  */
+import type { KubectlEvent } from "../../shared/contracts/kubectl-event";
 import type { RequestFailure } from "../../shared/contracts/request-failure";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
@@ -71,6 +72,8 @@ export interface ProgramIo {
   readonly resolve?: (name: string) => Task<string | undefined>;
   /** Called for each failed API request. */
   readonly onRequestFailed?: ((failure: RequestFailure) => void) | undefined;
+  /** Called when kubectl starts, and after each of its API requests. It must not influence the run. */
+  readonly onKubectlEvent?: ((event: KubectlEvent) => void) | undefined;
   /** The program's own process handle. `onKey` returns true if it handled Ctrl+C. */
   readonly child?: { onKey: (() => boolean) | undefined } | undefined;
 }

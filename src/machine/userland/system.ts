@@ -1,3 +1,4 @@
+import type { KubectlEvent } from "../../shared/contracts/kubectl-event";
 import type { RequestFailure } from "../../shared/contracts/request-failure";
 import type { Process } from "../kernel/process";
 import type { Task } from "../kernel/task";
@@ -75,5 +76,6 @@ export interface Screen {
   readonly browse?: (url: string) => void;
   /** Called for each failed API request of kubectl. */
   readonly onRequestFailed?: (failure: RequestFailure) => void;
+  readonly onKubectlEvent?: ((event: KubectlEvent) => void) | undefined;
   readonly keyboard: Pipe;
 }

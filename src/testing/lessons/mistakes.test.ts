@@ -76,6 +76,35 @@ it.each(CASES)("gives the expected feedback for %s", (_, id, lines, expected) =>
   else expect(detected).toMatchObject(expected);
 });
 
+it.each([
+  "k delete pod NAME -n kube-system",
+  "kubectl -n kube-system delete po/NAME",
+  "kubectl delete pods --namespace=kube-system -l k8s-app=kube-dns",
+  "echo NAME | xargs kubectl delete pod --wait=false -n kube-system",
+])("names the wrong pod after `%s`", (line) => {
+  const detected = mistakeAfter(fileOf(ONE), (scene) => [line.replace("NAME", podOf("coredns", scene).name)]);
+  expect(detected).toMatchObject({ key: "other", is: "coredns", wanted: "web" });
+});
+
+it("reads the solution's command in another spelling", () => {
+  const text = fileOf(ONE).replace("$ kubectl delete pod {pod}", "$ k -n default delete po/{pod}");
+  const detected = mistakeAfter(text, () => ["kubectl delete pods -n kube-system -l k8s-app=kube-dns"]);
+  expect(detected).toMatchObject({ key: "other", wanted: "web" });
+});
+
+it("sees no mistake in a dry run", () => {
+  const line = "kubectl delete pods -n kube-system -l k8s-app=kube-dns --dry-run=server";
+  expect(mistakeAfter(fileOf(ONE), () => [line])).toBeUndefined();
+});
+
+it.each([
+  "k -n default scale --replicas 2 deploy/web",
+  `kubectl patch deploy web -p '{"spec":{"replicas":2}}'`,
+])("finds the command to undo after `%s`", (line) => {
+  const detected = mistakeAfter(fileOf("42-masters-and-workers"), () => [line]);
+  expect(detected).toMatchObject({ key: "direction", is: 2, cause: { deed: { values: { line } } } });
+});
+
 it("reports a mistake declared by the author", () => {
   const block = "```mistake\n- Four are too many. `web.wanted more than 3`\n```\n\n```do";
   const text = fileOf(ONE).replace("```do", block);

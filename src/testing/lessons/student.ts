@@ -6,7 +6,7 @@ import { SECOND } from "../../machine/kernel/time";
 import { PageTerminal } from "../harness/page-terminal";
 import type { Lesson, Step } from "../../app/lessons/format/lesson";
 import type { Move } from "../../app/lessons/format/move";
-import { succeededEntries } from "../../app/lessons/judge/read-property";
+import { learnerCommands } from "../../app/lessons/judge/learner-commands";
 import { moveCommand } from "../../app/lessons/judge/move-command";
 import {
   findLearnerMistake,
@@ -86,15 +86,12 @@ export class Student {
 
   get #context(): CheckContext {
     const scene = this.#session.builder.snapshot();
-    const entries = this.#cluster.history.entries.slice(this.#entriesBefore);
+    const { history, outcomes, kubectlEvents } = this.#cluster;
+    const log = { history: history.entries, outcomes, kubectlEvents };
     return {
       begin: this.#begin,
       scene,
-      entries,
-      succeeded: succeededEntries(
-        this.#cluster.history.entries,
-        this.#cluster.outcomes.filter(({ entry }) => entry >= this.#entriesBefore),
-      ),
+      commands: learnerCommands(log, this.#entriesBefore, Infinity),
       names: this.#names,
       printed: this.#printed,
       outputOf: (line) => this.#outputOf(line),
@@ -164,9 +161,10 @@ export class Student {
     const actions: LearnerActivity["actions"][number][] = [];
     let printed = "";
     for (const line of lines(this.#begin)) {
+      const done = this.#cluster.history.entries.length;
       const typed = this.#session.terminal.type(line);
       typed.finish(600);
-      actions.push({ at: this.#cluster.kernel.now, done: 0, deed: { key: "typed", values: { line } } });
+      actions.push({ at: this.#cluster.kernel.now, done, deed: { key: "typed", values: { line } } });
       printed = typed.screen;
     }
     this.#until(() => false, 20 * SECOND);

@@ -61,7 +61,7 @@ export class Context {
   }
 
   get rest(): Rest {
-    return (this.#rest ??= new Rest(this.io, this.config, this.#cause));
+    return (this.#rest ??= new Rest(this.io, this.config, commandPath(this.path.slice(1)), this.#cause));
   }
 
   /** The change cause to store, or undefined without `--record`. */

@@ -17,6 +17,9 @@ import { Context } from "./context";
  */
 const START: Micros = 50 * MS;
 
+/** The reported length of an argument, which may be a whole manifest. */
+const MAX_ARG = 200;
+
 export const kubectl: WorkstationProgram = function* (io: ProgramIo): Task<number> {
   if (io.process.host.kind !== "workstation") yield START;
   try {
@@ -31,8 +34,11 @@ export const kubectl: WorkstationProgram = function* (io: ProgramIo): Task<numbe
 function* execute(io: ProgramIo): Task<number> {
   const [first] = io.args;
   if (first === "__complete" || first === "__completeNoDesc") return yield* complete(ROOT, io);
-  if (first === "help") return help(io, io.args.slice(1));
-  const parsed = parseCommandLine(ROOT, withPreferences(ROOT, io));
+  if (first === "help") {
+    io.onKubectlEvent?.({ type: "start", command: first, args: [], isHelp: true });
+    return help(io, io.args.slice(1));
+  }
+  const parsed = parseAndReport(io);
   const { command, path, flags } = parsed;
   if (flags.bool("help") || path.length === 1) {
     io.out(helpText(path));
@@ -46,6 +52,21 @@ function* execute(io: ProgramIo): Task<number> {
   const code = yield* command.run(context);
   if (flags.bool("warnings-as-errors") && context.warnings > 0) throw tooManyWarnings(context.warnings);
   return code;
+}
+
+/** Reports the start of the command, even if its arguments are invalid. */
+function parseAndReport(io: ProgramIo): Parsed {
+  let parsed: Parsed | undefined;
+  try {
+    return (parsed = parseCommandLine(ROOT, withPreferences(ROOT, io)));
+  } finally {
+    io.onKubectlEvent?.({
+      type: "start",
+      command: commandPath((parsed ?? findCommand(ROOT, io.args)).path.slice(1)),
+      args: parsed ? [...parsed.args, ...parsed.flags.asArguments].map((arg) => arg.slice(0, MAX_ARG)) : [],
+      isHelp: parsed?.flags.bool("help") ?? false,
+    });
+  }
 }
 
 const INPUT = "/dev/stdin";

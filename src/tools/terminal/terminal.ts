@@ -1,3 +1,4 @@
+import type { KubectlEvent } from "../../shared/contracts/kubectl-event";
 import type { RequestFailure } from "../../shared/contracts/request-failure";
 import type { KernelEvent } from "../../machine/kernel/event-queue";
 import { Future, type Waiter } from "../../machine/kernel/future";
@@ -41,7 +42,10 @@ export type ShellInput =
 export type LineState = "running" | "waiting" | "done";
 
 /** Unlike a sink, this does not collect the output, so a replay can afford it. */
-type ExitListener = (code: number) => void;
+export interface CommandObserver {
+  readonly onExit: (code: number) => void;
+  readonly onKubectlEvent: (event: KubectlEvent) => void;
+}
 
 interface Job {
   readonly id: string;
@@ -51,7 +55,7 @@ interface Job {
   readonly hidden: boolean;
   readonly keyboard: Pipe;
   readonly context: KernelEvent;
-  readonly onExit: ExitListener | undefined;
+  readonly observer: CommandObserver | undefined;
   sink: TerminalSink | undefined;
   editor: Future<string | undefined> | undefined;
   written: number;
@@ -84,7 +88,7 @@ export class TerminalSession {
     width: number,
     hidden: boolean,
     sink: TerminalSink | undefined,
-    onExit?: ExitListener,
+    observer?: CommandObserver,
   ): void {
     const { kernel } = this.#machine.host;
     const keyboard = new Pipe(kernel, false);
@@ -95,7 +99,7 @@ export class TerminalSession {
       hidden,
       keyboard,
       context: kernel.context,
-      onExit,
+      observer,
       sink,
       editor: undefined,
       written: 0,
@@ -165,7 +169,7 @@ export class TerminalSession {
 
   #done(job: Job, code: number): void {
     if (this.#job === job) this.#job = undefined;
-    job.onExit?.(code);
+    job.observer?.onExit(code);
     job.sink?.exit(code, this.shell.state.cwd, job.keyboard.takeUnread());
     job.sink = undefined;
   }
@@ -186,6 +190,7 @@ export class TerminalSession {
       err: (text) => write("err", text),
       browse: (url) => job.sink?.browse?.(url),
       onRequestFailed: (failure) => job.sink?.onRequestFailed?.(failure),
+      onKubectlEvent: job.observer?.onKubectlEvent,
       *edit(name, text): Task<string | undefined> {
         const saved = new Future<string | undefined>(kernel);
         job.editor = saved;
@@ -230,11 +235,11 @@ export class Terminals {
     line: string,
     width: number,
     hidden: boolean,
-    onExit?: ExitListener,
+    observer?: CommandObserver,
   ): void {
     const sink = this.#awaited.get(id);
     this.#awaited.delete(id);
-    this.session(session).run(id, line, width, hidden, sink, onExit);
+    this.session(session).run(id, line, width, hidden, sink, observer);
   }
 
   state(id: string): LineState {

@@ -87,7 +87,8 @@ export const lessons: LessonMessages = {
   checks: "Deine Ziele",
   now: (value) => `jetzt ${value}`,
   running: (count) => `${count} in Betrieb`,
-  hiddenGoal: (number) => `Ergebnis ${number} (Klick deckt es auf)`,
+  hiddenGoal: (number) => `Ziel ${number} verrät die Antwort.`,
+  reveal: "Aufdecken",
   revealGoals: "Erwartete Ergebnisse aufdecken",
   held: (seconds, of) => `hält seit ${seconds} von ${of} s`,
   incident: {

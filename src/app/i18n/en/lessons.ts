@@ -94,7 +94,8 @@ export const lessons = {
   checks: "Your goals",
   now: (value: string) => `now ${value}`,
   running: (count: number) => `${count} running`,
-  hiddenGoal: (number: number) => `Result ${number} (click to reveal)`,
+  hiddenGoal: (number: number) => `Goal ${number} gives away the answer.`,
+  reveal: "Reveal",
   revealGoals: "Reveal the expected results",
   held: (seconds: number, of: number) => `has held for ${seconds} of ${of} s`,
   incident: {

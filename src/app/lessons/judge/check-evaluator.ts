@@ -2,9 +2,10 @@
  * Evaluates a step's checks over successive scenes. Its state is only timestamps, so a rewind can discard later
  * observations.
  */
-import type { HistoryEntry, Scene } from "../../worker/protocol/protocol";
+import type { Scene } from "../../worker/protocol/protocol";
 import type { Comparison, Condition, Value } from "../format/condition";
 import type { Wait } from "../format/lesson";
+import type { LearnerCommand } from "./learner-commands";
 import { readProperty, type PropertyValue } from "./read-property";
 
 /** Virtual time is in microseconds. */
@@ -33,10 +34,10 @@ export interface CheckContext {
   readonly scene: Scene;
   readonly names: Names;
   readonly outputOf: CommandOutputLookup;
-  /** The history since the step began. */
-  readonly entries?: readonly HistoryEntry[];
-  /** The entries whose command has succeeded. */
-  readonly succeeded?: readonly HistoryEntry[];
+  /** The commands since the step began. */
+  readonly commands?: readonly LearnerCommand[];
+  /** Whether command lines are read with their standard spellings, which only a search in them needs. */
+  readonly addsSpellings?: boolean;
   /** The output of the learner's commands since the step began. */
   readonly printed?: string;
 }
@@ -68,7 +69,8 @@ const COMPARE: Readonly<Record<Comparison, (a: PropertyValue, b: PropertyValue) 
 
 /** Evaluates a condition in this scene, ignoring its timing. */
 export function holds({ left, comparison, right }: Condition, context: CheckContext): boolean {
-  return COMPARE[comparison](valueOf(left, context), valueOf(right, context, left));
+  const searched = comparison === "has" ? { ...context, addsSpellings: true } : context;
+  return COMPARE[comparison](valueOf(left, searched), valueOf(right, context, left));
 }
 
 /** Pending command output does not interrupt an `always` or `for` condition. */

@@ -2,14 +2,16 @@
  * Detects common learner mistakes: near misses of a step's task. They are derived from the step's moves and
  * conditions and from the scene, so lessons need not declare them.
  */
+import type { KubectlRequest } from "../../../shared/contracts/kubectl-event";
 import { suggestPod, type PodSuggestion } from "../../../shared/kubernetes/pod-suggestion";
 import type { MarkView, Scene } from "../../worker/protocol/protocol";
 import type { Value } from "../format/condition";
 import type { Step } from "../format/lesson";
 import { scalingOf, type Move } from "../format/move";
 import { nearest } from "../format/nearest";
-import { holds, withNames, type CheckContext, type Verdict } from "./check-evaluator";
+import { holds, withNames, type CheckContext, type Names, type Verdict } from "./check-evaluator";
 import { createdInstead } from "./read-property";
+import { solutionCommands } from "./solution-commands";
 import type { UnplannedStartStop } from "./unplanned-start-stop";
 
 export type LearnerMistake = MistakeDetail & {
@@ -73,7 +75,7 @@ function wrongImage({ setup, moves }: Step, { scene, begin }: CheckContext): Lea
 /** Actions on a pod or machine, whether from a move, the terminal or the stage. */
 type Verb = "delete" | "crash" | "hang" | "leak" | "off";
 const VERBS: readonly (readonly [Verb, RegExp])[] = [
-  ["delete", /^(?:kubectl delete|delete a) pods?\b/],
+  ["delete", /^delete a pod\b/],
   ["crash", /^crash\b/],
   ["hang", /^hang\b/],
   ["leak", /^leak memory\b/],
@@ -86,18 +88,44 @@ interface TargetedAction {
   readonly words: readonly string[];
 }
 
-function targetOfLine(line: string): TargetedAction | undefined {
-  const [verb] = VERBS.find(([, pattern]) => pattern.test(line)) ?? [];
-  return verb && { verb, words: line.split(/[\s/]+/) };
+/** One item for each command of the solution; undefined for a command that causes no fault. */
+const plannedFaults = (moves: readonly Move[], names: Names): readonly (TargetedAction | undefined)[] =>
+  moves.flatMap((move): readonly (TargetedAction | undefined)[] => {
+    if (move.kind === "typed")
+      return solutionCommands(withNames(move.line, names)).map(({ program, args: [verb, type, ...words] }) =>
+        program === "kubectl" && verb === "delete" && /^(?:po|pods?)$/i.test(type ?? "")
+          ? { verb, words }
+          : undefined,
+      );
+    if (move.kind !== "done") return [];
+    const [verb] = VERBS.find(([, pattern]) => pattern.test(move.text)) ?? [];
+    return [verb && { verb, words: withNames(move.text, names).split(/[\s/]+/) }];
+  });
+
+/** The successful API requests of an action's command line. */
+const requestsOf = ({ done }: MarkView, { commands = [] }: CheckContext): readonly KubectlRequest[] =>
+  (commands.find(({ entry }) => entry === done)?.events ?? []).flatMap((event) =>
+    event.type === "request" && event.succeeded ? event : [],
+  );
+
+/** Leaves out a pod that the line itself has created, as `kubectl run --rm` does. */
+function podDeletions(requests: readonly KubectlRequest[]): readonly TargetedAction[] {
+  const ofPods = requests.filter(({ resource, subresource }) => resource === "pods" && subresource === "");
+  const isTemporary = (name: string, at: number): boolean =>
+    ofPods.slice(0, at).some((earlier) => earlier.verb === "create" && earlier.name === name);
+  return ofPods.flatMap(({ verb, name }, at) =>
+    verb === "delete" && !isTemporary(name, at) ? { verb, words: [name] } : [],
+  );
 }
 
-function targetOfMark({ deed: { key, values } }: MarkView): TargetedAction | undefined {
-  if (key === "typed") return targetOfLine(values.line);
-  if (key === "power-off") return { verb: "off", words: [values.host] };
-  if (key === "crash") return { verb: values.hangs ? "hang" : "crash", words: values.what.split("/") };
-  if (key === "leak-memory") return { verb: "leak", words: values.what.split("/") };
+function targetsOfMark(mark: MarkView, context: CheckContext): readonly TargetedAction[] {
+  const { key, values } = mark.deed;
+  if (key === "typed") return podDeletions(requestsOf(mark, context));
+  if (key === "power-off") return [{ verb: "off", words: [values.host] }];
+  if (key === "crash") return [{ verb: values.hangs ? "hang" : "crash", words: values.what.split("/") }];
+  if (key === "leak-memory") return [{ verb: "leak", words: values.what.split("/") }];
   const isPod = key === "delete" && values.object.startsWith("pods/");
-  return isPod ? { verb: "delete", words: values.object.split("/") } : undefined;
+  return isPod ? [{ verb: "delete", words: values.object.split("/") }] : [];
 }
 
 /** Identifies a target up to interchangeable replicas: a pod's workload, a machine, or `MACHINE/PROCESS`. */
@@ -110,27 +138,28 @@ function familyOf(words: readonly string[], { pods, workloads, hosts }: Scene): 
 
 /** The faults that the learner caused, except for machines that have been powered on again. */
 const faultsOf = (
-  { scene }: CheckContext,
+  context: CheckContext,
   { actions }: LearnerActivity,
 ): readonly (TargetedAction & { readonly cause: MarkView })[] =>
   actions.flatMap((cause) => {
-    const target = targetOfMark(cause);
-    const isReverted = cause.deed.key === "power-off" && scene.hosts[cause.deed.values.host]?.powered;
-    return target && !isReverted ? { ...target, cause } : [];
+    const isReverted = cause.deed.key === "power-off" && context.scene.hosts[cause.deed.values.host]?.powered;
+    return isReverted ? [] : targetsOfMark(cause, context).map((target) => ({ ...target, cause }));
   });
 
 /** The value bound to a name, such as `web.pod` in `let pod = web.pod`. */
 const letIn = (moves: readonly Move[], name: string): Value | undefined =>
   moves.flatMap((move) => (move.kind === "let" && move.name === name ? [move.value] : []))[0];
 
-const plannedTargets = ({ moves }: Step, { begin, names }: CheckContext, verb: Verb): readonly string[] =>
-  linesOf(moves).flatMap((line) => {
-    const aim = targetOfLine(withNames(line, names));
-    if (aim?.verb !== verb) return [];
-    const open = /\{(\w+)\}/.exec(withNames(line, names))?.[1];
+/** Empty if the solution chooses its pods by a selector, since any pod may then be right. */
+function plannedTargets({ moves }: Step, { begin, names }: CheckContext, verb: Verb): readonly string[] {
+  const aims = plannedFaults(moves, names).flatMap((aim) => (aim?.verb === verb ? aim : []));
+  if (aims.some(({ words }) => words.length === 0)) return [];
+  return aims.flatMap(({ words }) => {
+    const open = /\{(\w+)\}/.exec(words.join(" "))?.[1];
     const from = open === undefined ? undefined : letIn(moves, open);
-    return (from?.kind === "read" ? withNames(from.name, names) : familyOf(aim.words, begin)) ?? [];
+    return (from?.kind === "read" ? withNames(from.name, names) : familyOf(words, begin)) ?? [];
   });
+}
 
 /** Detects an action with the right verb but the wrong target, even if correct actions followed it. */
 function wrongTarget(
@@ -160,7 +189,7 @@ function wrongAction(
   context: CheckContext,
   activity: LearnerActivity,
 ): LearnerMistake | undefined {
-  const planned = new Set(linesOf(moves).map((line) => targetOfLine(line)?.verb));
+  const planned = new Set(plannedFaults(moves, context.names).map((aim) => aim?.verb));
   const fault = faultsOf(context, activity).find(({ verb }) => !planned.has(verb));
   if (fault === undefined || planned.size === 0) return undefined;
   const [wanted] = planned;
@@ -171,24 +200,32 @@ function wrongAction(
   return moves.some(({ kind }) => kind === "typed") ? undefined : { key: "stray", cause };
 }
 
-const SCALE_LINE = /^kubectl scale \w+[ /](\S+) --replicas[= ](\d+)$/;
+type Scaling = ReturnType<typeof scalingOf>;
 
-function scalingOfLine(line: string): ReturnType<typeof scalingOf> {
-  const [, name, replicas] = SCALE_LINE.exec(line) ?? [];
-  return name === undefined ? scalingOf(line) : { name, replicas: Number(replicas) };
+function scalingOfLine(line: string): Scaling {
+  const [command, ...others] = solutionCommands(line);
+  if (command?.program !== "kubectl") return scalingOf(line);
+  const [verb, , name] = command.args;
+  const replicas = Number(command.flags.get("--replicas"));
+  const namespace = command.flags.get("-n") ?? command.flags.get("--namespace") ?? "default";
+  const isScaling = verb === "scale" && others.length === 0 && namespace === "default";
+  return isScaling && name !== undefined && replicas >= 0 ? { name, replicas } : undefined;
 }
 
-function scalingOfMark({ deed: { key, values } }: MarkView): ReturnType<typeof scalingOf> {
-  if (key === "typed") return scalingOfLine(values.line);
-  return key === "scale" ? values : undefined;
+function scalingsOfMark(mark: MarkView, context: CheckContext): readonly Scaling[] {
+  if (mark.deed.key === "scale") return [mark.deed.values];
+  return requestsOf(mark, context).map(({ name, replicas }) =>
+    replicas === undefined ? undefined : { name, replicas },
+  );
 }
 
 /** Detects that a workload was scaled away from the step's replica count, or beyond one that a goal needs exactly. */
 function wrongScale(
   { moves, checks }: Step,
-  { scene, begin }: CheckContext,
+  context: CheckContext,
   { actions }: LearnerActivity,
 ): LearnerMistake | undefined {
+  const { scene, begin } = context;
   // Any other move, except for a Stop, may change the count too.
   const [line = "", ...others] = new Set(linesOf(moves).filter((one) => !one.startsWith("stop ")));
   const { name, replicas: wanted = 0 } = scalingOfLine(line) ?? {};
@@ -204,10 +241,11 @@ function wrongScale(
   const change = wanted - before.want;
   const isWrong = (count: number): boolean =>
     (count - before.want) * change < 0 || (isExact && (count - wanted) * change > 0);
-  const cause = actions.find((mark) => {
-    const scaling = scalingOfMark(mark);
-    return scaling?.name === before.name && isWrong(scaling.replicas);
-  });
+  const cause = actions.find((mark) =>
+    scalingsOfMark(mark, context).some(
+      (scaling) => scaling?.name === before.name && isWrong(scaling.replicas),
+    ),
+  );
   return isWrong(is) ? { key: "direction", name: before.name, is, wanted, cause } : undefined;
 }
 

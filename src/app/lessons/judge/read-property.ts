@@ -1,11 +1,8 @@
 /** Reads the properties used by lesson conditions from a scene. */
 import { displayName, type NamespacedName } from "../../../shared/kubernetes/namespaced-name";
-import type { CommandOutcome } from "../../../shared/contracts/command-outcome";
 import type { RequestTrace } from "../../../shared/contracts/request-trace";
-import { isMouseSession } from "../../../shared/contracts/shell-sessions";
 import { own } from "../../../shared/data/own";
 import type {
-  HistoryEntry,
   HostView,
   PodView,
   ProcessView,
@@ -15,6 +12,14 @@ import type {
 } from "../../worker/protocol/protocol";
 import { nearest } from "../format/nearest";
 import { hasName, EXISTS_PROPERTY, type PROPERTIES, type Subject } from "../format/properties";
+import {
+  commandLines,
+  hasSucceeded,
+  isFromTerminal,
+  scaleAttempts,
+  successfulScalings,
+  type LearnerCommand,
+} from "./learner-commands";
 
 export type PropertyValue = string | number | boolean | undefined;
 
@@ -22,8 +27,8 @@ export type PropertyValue = string | number | boolean | undefined;
 interface ReadContext {
   readonly scene: Scene;
   readonly begin: Scene;
-  readonly entries?: readonly HistoryEntry[];
-  readonly succeeded?: readonly HistoryEntry[];
+  readonly commands?: readonly LearnerCommand[];
+  readonly addsSpellings?: boolean;
   readonly printed?: string;
 }
 
@@ -240,35 +245,18 @@ const CONTROLLERS: Kind<"controllers", object> = {
   read: { leader: (_, { scene }) => leading(scene, "kube-controller-manager") },
 };
 
-function scaleAttempts({ command }: HistoryEntry): number {
-  if (command.type === "http") return Number(command.request.path.endsWith("/scale"));
-  return command.type === "shell" && !command.hidden ? command.line.split(/\sscale\s/).length - 1 : 0;
-}
+const linesOf =
+  (...filters: readonly ((command: LearnerCommand) => boolean)[]) =>
+  (_: object, { commands = [], addsSpellings }: ReadContext): string =>
+    commandLines(
+      commands.filter((command) => filters.every((matches) => matches(command))),
+      addsSpellings,
+    );
 
-const shellLines = (entries: readonly HistoryEntry[]): string =>
-  entries
-    .flatMap(({ command }) =>
-      command.type === "shell" && !command.hidden ? command.line.replaceAll(/\s+/g, " ") : [],
-    )
-    .join("\n");
-
-const terminalLines = (entries: readonly HistoryEntry[]): string =>
-  shellLines(entries.filter(({ command }) => command.type === "shell" && !isMouseSession(command.session)));
-
-const scaleCount = (entries: readonly HistoryEntry[]): number =>
-  entries.reduce((sum, entry) => sum + scaleAttempts(entry), 0);
-
-/** A command that exits with 0 without doing its work. A dry run may still feed a pipe or a file. */
-const HELP_OR_DRY_RUN =
-  /(?:\s--help|^\s*k(?:ubectl)?\s(?:(?!--\s)[^|;&\n])*\s-h|\s--dry-run(?!=none))\b[^|>;&\n]*$/;
-
-export const succeededEntries = (
-  history: readonly HistoryEntry[],
-  outcomes: readonly CommandOutcome[],
-): readonly HistoryEntry[] =>
-  outcomes
-    .flatMap(({ entry, code }) => (code === 0 ? (history[entry] ?? []) : []))
-    .filter(({ command }) => command.type !== "shell" || !HELP_OR_DRY_RUN.test(command.line));
+const sumOf =
+  (count: (command: LearnerCommand) => number) =>
+  (_: object, { commands = [] }: ReadContext): number =>
+    commands.reduce((sum, command) => sum + count(command), 0);
 
 const YOU: Kind<"you", object> = {
   find: one,
@@ -277,15 +265,14 @@ const YOU: Kind<"you", object> = {
       const last = scene.captions.findLast(({ key, at }) => key === "refused" && at > begin.time);
       return last?.key === "refused" ? last.values.status : undefined;
     },
-    typed: (_, { entries = [] }) => shellLines(entries),
-    terminal: (_, { entries = [] }) => terminalLines(entries),
+    typed: linesOf(),
+    terminal: linesOf(isFromTerminal),
     printed: (_, { printed = "" }) => printed,
-    scaled: (_, { entries = [] }) => scaleCount(entries),
-    ran: (_, { succeeded = [] }) => shellLines(succeeded),
-    ranInTerminal: (_, { succeeded = [] }) => terminalLines(succeeded),
-    scalings: (_, { succeeded = [] }) => scaleCount(succeeded),
-    requests: (_, { entries = [] }) =>
-      entries.filter(({ command }) => command.type === "send-request").length,
+    scaled: sumOf(scaleAttempts),
+    ran: linesOf(hasSucceeded),
+    ranInTerminal: linesOf(hasSucceeded, isFromTerminal),
+    scalings: sumOf(successfulScalings),
+    requests: sumOf(({ command }) => Number(command.type === "send-request")),
   },
 };
 

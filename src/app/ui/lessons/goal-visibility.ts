@@ -2,11 +2,14 @@
 import type { Condition } from "../../lessons/format/condition";
 import { holds, type CheckContext, type Verdict } from "../../lessons/judge/check-evaluator";
 
-/** Only the learner switches a machine's power. `you.refused` and `you.printed` are responses, and so are results. */
-const describesLearnerAction = ({ left }: Condition): boolean =>
-  left.kind === "read" &&
-  (left.property === "powered" ||
-    (left.subjects.includes("you") && !["refused", "printed"].includes(left.property)));
+/** `you.refused` and `you.printed` are responses, and so are results. */
+export const describesLearnerCommand = ({ left }: Condition): boolean =>
+  left.kind === "read" && left.subjects.includes("you") && !["refused", "printed"].includes(left.property);
+
+/** Only the learner switches a machine's power. */
+const describesLearnerAction = (condition: Condition): boolean =>
+  describesLearnerCommand(condition) ||
+  (condition.left.kind === "read" && condition.left.property === "powered");
 
 /**
  * In an unsolved step with a question, a goal is hidden until it is met or has failed. A goal that already held at the
@@ -21,5 +24,5 @@ export function isGoalHidden(
   if (!met || context === undefined) return true;
   // Command output cannot be evaluated for an earlier scene.
   if (condition.left.kind === "line") return true;
-  return holds(condition, { ...context, scene: context.begin, entries: [], printed: "" });
+  return holds(condition, { ...context, scene: context.begin, commands: [], printed: "" });
 }

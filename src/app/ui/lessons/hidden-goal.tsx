@@ -8,11 +8,11 @@ interface HiddenGoalProps {
 }
 
 export function HiddenGoal({ index, onReveal }: HiddenGoalProps): ReactNode {
-  const { hiddenGoal, revealGoals } = lessonMessages();
+  const { hiddenGoal, reveal, revealGoals } = lessonMessages();
   return (
     <button
       type="button"
-      className="cursor-pointer text-left text-dim underline decoration-dotted"
+      className="cursor-pointer text-left text-mut"
       title={revealGoals}
       onClick={({ currentTarget }) => {
         // The button is about to unmount, which would drop the keyboard focus.
@@ -20,7 +20,7 @@ export function HiddenGoal({ index, onReveal }: HiddenGoalProps): ReactNode {
         onReveal();
       }}
     >
-      {hiddenGoal(index + 1)}
+      {hiddenGoal(index + 1)} <span className="underline">{reveal}</span>
     </button>
   );
 }

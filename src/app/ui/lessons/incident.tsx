@@ -10,7 +10,7 @@ import { clockText } from "../../i18n/text";
 import { useCluster } from "../store/cluster-store";
 import { useIsOpen } from "../store/navigation";
 import { Debrief } from "./debrief";
-import { Notes } from "./notes";
+import { MistakeNotice, Notes } from "./notes";
 import { OffTrackNotice, StepNavigation } from "./lesson-step";
 import { giveUp, fastForwardStep, resumeWork, currentConditionContext } from "./player";
 import { currentStepOf, type PlayerState } from "./player-state";
@@ -121,6 +121,7 @@ export function Incident({ state }: Pick<Props, "state">): ReactNode {
     <>
       <OffTrackNotice state={state} />
       <Phase step={step} state={state} />
+      <MistakeNotice state={state} />
       <Notes state={state} />
       <StepNavigation state={state} />
     </>

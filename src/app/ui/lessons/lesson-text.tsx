@@ -48,15 +48,17 @@ interface LessonTextProps {
   readonly text: string;
   /** Whether the text's code consists of commands to type. */
   readonly typed?: boolean;
+  /** Text inside a control gets no glossary links, which are controls too. */
+  readonly isInControl?: boolean;
 }
 
-export function LessonText({ text, typed = false }: LessonTextProps): ReactNode {
+export function LessonText({ text, typed = false, isInControl = false }: LessonTextProps): ReactNode {
   const full = usePlayer(({ names, ready, playing }) => {
     const known = withNames(text, names);
     // Some variables are unbound during setup.
     return ready || !playing ? known : withPlaceholderPreviews(known, playing.lesson);
   });
-  const above = usePlayer((state) => precedingText(text, state));
+  const above = usePlayer((state) => (isInControl ? undefined : precedingText(text, state)));
   const pens = useGlossaryRenderers();
   const taught = useMemo(() => {
     const plainly: TextRenderer = (fragment) => fragment;

@@ -41,7 +41,7 @@ function MistakeHint({
   const { text, button } = hintOf(mistake, state);
   return (
     <div
-      className="lesson-hint grid scroll-mb-6 justify-items-start gap-2"
+      className="lesson-hint grid scroll-my-20 justify-items-start gap-2 in-data-small:scroll-mb-2"
       data-mistake={mistake.key}
       ref={revealAndKeepInView}
     >
@@ -51,16 +51,23 @@ function MistakeHint({
   );
 }
 
+/** Belongs directly below the task, whose command the top scroll margin keeps in view. */
+export function MistakeNotice({ state }: { readonly state: PlayerState }): ReactNode {
+  const { mistake, phase, astray } = state;
+  return (
+    <div role="status" className="contents">
+      {mistake !== null && phase === "work" && !astray && (
+        <MistakeHint key={mistake.key} mistake={mistake} state={state} />
+      )}
+    </div>
+  );
+}
+
 export function Notes({ state }: { readonly state: PlayerState }): ReactNode {
-  const { failures, aside, phase, mistake } = state;
+  const { failures, aside, phase } = state;
   const { faulty, putAside, takeUp: back } = lessonMessages();
   return (
     <>
-      <div role="status">
-        {mistake !== null && phase === "work" && !state.astray && (
-          <MistakeHint key={mistake.key} mistake={mistake} state={state} />
-        )}
-      </div>
       {failures.length > 0 && phase !== "why" && (
         <div className="lesson-hint" role="alert">
           <p>{faulty}</p>

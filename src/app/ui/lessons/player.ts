@@ -460,7 +460,8 @@ onTerminalEvent(({ t }) => {
 });
 useCluster.subscribe(({ clock }, before) => {
   // Actions and outcomes arrive after their frame, and a paused cluster sends no frame after an undo.
-  if (clock.marks !== before.clock.marks || clock.outcomes?.length !== before.clock.outcomes?.length)
-    checkGoals();
+  const hasGrown = (list: "outcomes" | "kubectlEvents"): boolean =>
+    clock[list]?.length !== before.clock[list]?.length;
+  if (clock.marks !== before.clock.marks || hasGrown("outcomes") || hasGrown("kubectlEvents")) checkGoals();
   else if (clock !== before.clock) updateBreakpoint();
 });

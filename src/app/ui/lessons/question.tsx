@@ -4,6 +4,7 @@ import { isBreakQuestion, type Question } from "../../lessons/format/lesson";
 import { Button } from "../components/button";
 import { Votes } from "../components/votes";
 import { useBoard } from "../store/board";
+import { useUi } from "../store/ui-store";
 import { predict } from "./player";
 import type { PlayerState } from "./player-state";
 import { LessonText } from "./lesson-text";
@@ -44,26 +45,35 @@ export function QuestionForm({ question }: { readonly question: Question }): Rea
   );
 }
 
-/** If the question was skipped, the summary shows it until the correct answer is revealed. */
-const summaryShowsQuestion = ({ question, state }: GuessProps): boolean =>
-  state.answer === null && (state.phase !== "why" || !question.answers.some(({ right }) => right));
+/**
+ * An answer means little without its question. A presenter's column has space for the question only if it was skipped, and
+ * until the correct answer is revealed.
+ */
+function useShowsQuestion({ question, state }: GuessProps): boolean {
+  const present = useUi((ui) => ui.present);
+  return (
+    !present ||
+    (state.answer === null && (state.phase !== "why" || !question.answers.some(({ right }) => right)))
+  );
+}
 
-/** One-line summary of the chosen answer. Adds the correct answer in the explanation phase. */
+/** The question and the chosen answer. Adds the correct answer in the explanation phase. */
 function Summary(guess: GuessProps): ReactNode {
   const { question, state } = guess;
+  const showsQuestion = useShowsQuestion(guess);
   const { right, wrong, broke, answered } = lessonMessages();
   const isSeen = state.phase === "why" && !isBreakQuestion(question);
   const chosen = question.answers[state.answer ?? -1];
   const happened = question.answers.find((answer) => answer.right);
   return (
     <summary data-seen={isSeen}>
+      {showsQuestion && <LessonText text={question.text} isInControl />}
       {chosen && (
-        <span data-right={isSeen ? chosen.right : undefined}>
+        <span className={showsQuestion ? "block" : undefined} data-right={isSeen ? chosen.right : undefined}>
           {isBreakQuestion(question) ? broke : isSeen && chosen.right ? right : wrong}{" "}
           <LessonText text={chosen.text} />
         </span>
       )}
-      {summaryShowsQuestion(guess) && <LessonText text={question.text} />}
       {isSeen && happened && happened !== chosen && (
         <span data-right>
           {answered} <LessonText text={happened.text} />
@@ -88,12 +98,13 @@ export function AnsweredQuestion({ question, state, above }: FoldedProps): React
   const tally = useBoard((board) => board.tally);
   // Expand if the votes are revealed after mounting, until the user acts.
   const [wasShown] = useState(tally !== null);
+  const isQuestionShown = useShowsQuestion({ question, state });
   const showsVotes = tally !== null && !wasShown && !state.acted;
   return (
     <details className="lesson-answered" open={showsVotes}>
       <Summary question={question} state={state} />
       {above !== "" && !showsVotes && <LessonText text={above} />}
-      {!summaryShowsQuestion({ question, state }) && <LessonText text={question.text} />}
+      {!isQuestionShown && <LessonText text={question.text} />}
       <ul className="lesson-answers">
         {question.answers.map(({ text, right }, i) => (
           <li

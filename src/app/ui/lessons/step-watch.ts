@@ -1,6 +1,5 @@
 /** Evaluates a step's checks on every frame from the start of the step. */
 import type { CommandOutcome } from "../../../shared/contracts/command-outcome";
-import { isMouseSession } from "../../../shared/contracts/shell-sessions";
 import type { Check, Step } from "../../lessons/format/lesson";
 import {
   hasWaited,
@@ -16,7 +15,13 @@ import {
   lostGoal,
   type LearnerMistake,
 } from "../../lessons/judge/mistakes";
-import { succeededEntries } from "../../lessons/judge/read-property";
+import {
+  isFromTerminal,
+  learnerCommands,
+  programsOf,
+  type LearnerCommand,
+} from "../../lessons/judge/learner-commands";
+import { programOfSolution } from "../../lessons/judge/solution-commands";
 import { findUnplannedStartStop } from "../../lessons/judge/unplanned-start-stop";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { useCluster } from "../store/cluster-store";
@@ -48,8 +53,6 @@ const isAboutLearner = ({ condition: { left } }: Check): boolean =>
 
 const needsPolling = ({ condition: { left } }: Check): boolean =>
   left.kind === "line" || (left.kind === "read" && left.subjects.includes("users"));
-
-const commandIn = (line: string): string => line.trim().replace(/^k /, "kubectl ").split(/\s+/, 2).join(" ");
 
 export class StepWatch {
   readonly step: Step;
@@ -90,9 +93,8 @@ export class StepWatch {
     const last = this.step.moves.findLast((move) => move.kind === "typed" || move.kind === "done");
     const checksCluster = !this.step.checks.every(isAboutLearner);
     if (checksCluster || last?.kind !== "typed") return undefined;
-    const wanted = commandIn(last.line);
-    const entries = knownHistory().slice(this.done);
-    return entries.find(({ command }) => command.type === "shell" && commandIn(command.line) === wanted)?.at;
+    const wanted = programOfSolution(last.line);
+    return this.#commandsUntil(Infinity).find((command) => programsOf(command).includes(wanted))?.at;
   }
 
   /** User actions since the step began. */
@@ -154,20 +156,20 @@ export class StepWatch {
 
   conditionContext(scene: MutableScene): CheckContext {
     const { begin, names } = this;
-    const entries = knownHistory()
-      .slice(this.done)
-      .filter(({ at }) => at <= scene.time);
     const printed = printedSince(this.#transcriptStart);
-    const succeeded = succeededEntries(knownHistory(), this.#outcomesUntil(scene.time));
     return {
       begin,
       scene,
       names,
-      entries,
-      succeeded,
+      commands: this.#commandsUntil(scene.time),
       printed,
       outputOf: (line) => cachedOutputOf(line, scene.time),
     };
+  }
+
+  #commandsUntil(time: number): readonly LearnerCommand[] {
+    const { outcomes = [], kubectlEvents = [] } = useCluster.getState().clock;
+    return learnerCommands({ history: knownHistory(), outcomes, kubectlEvents }, this.done, time);
   }
 
   #outcomesUntil(time: number): readonly CommandOutcome[] {
@@ -186,7 +188,8 @@ export class StepWatch {
       this.#outcomesUntil(scene.time).flatMap(({ entry, code }) => (code === 0 ? [] : entry)),
     );
     const activity = {
-      actions: actions.filter(({ done }) => !failed.has(done)),
+      // A line is judged by its requests, some of which may have succeeded.
+      actions: actions.filter(({ done, deed: { key } }) => key === "typed" || !failed.has(done)),
       printed: lastLearnerOutput(),
     };
     const ofActions = actions[0] && findLearnerMistake(step, context, activity, verdicts);
@@ -210,11 +213,11 @@ export class StepWatch {
   /** Detects that the last line named an unknown program, or failed where the solution's line succeeds. */
   #failedCommand(now: number): LearnerMistake | undefined {
     const { entry = -1, code = 0 } = this.#outcomesUntil(now).at(-1) ?? {};
-    const command = knownHistory()[entry]?.command;
     if (code === 0 || code === EXIT_INTERRUPTED) return undefined;
-    if (command?.type !== "shell" || isMouseSession(command.session)) return undefined;
+    const command = this.#commandsUntil(now).find((one) => one.entry === entry);
+    if (command === undefined || !isFromTerminal(command)) return undefined;
     const lines = this.step.moves.flatMap((move) => (move.kind === "typed" ? move.line : []));
-    const similar = lines.filter((line) => commandIn(line) === commandIn(command.line));
+    const similar = lines.filter((line) => programsOf(command).includes(programOfSolution(line)));
     const mustSucceed = similar.length > 0 && !similar.some((line) => line.includes("||"));
     return mustSucceed || (code === EXIT_NOT_FOUND && lines.length > 0) ? { key: "failed" } : undefined;
   }

@@ -58,7 +58,9 @@ it("hides every result before the experiment in all lessons, and shows it afterw
   for (const step of steps.filter(({ question }) => question?.answers.some(({ right }) => right))) {
     const hiddenIn = (phase: "work" | "why"): number => {
       const state = { ...usePlayer.getInitialState(), ready: true, phase };
-      return renderToStaticMarkup(createElement(Work, { step, state })).split("click to reveal").length - 1;
+      return (
+        renderToStaticMarkup(createElement(Work, { step, state })).split("gives away the answer").length - 1
+      );
     };
     const results = step.checks.filter(
       ({ condition }) => !/you\.(?!refused|printed)|\.powered\b/.test(condition.text),

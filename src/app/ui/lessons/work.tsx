@@ -12,8 +12,9 @@ import { onSlowPaint } from "../store/ticker";
 import { useIsOpen } from "../store/navigation";
 import { useUi } from "../store/ui-store";
 import { showFaultPollResults } from "./fault-poll";
-import { isGoalHidden } from "./goal-visibility";
+import { describesLearnerCommand, isGoalHidden } from "./goal-visibility";
 import { HiddenGoal } from "./hidden-goal";
+import { MistakeNotice } from "./notes";
 import { SECOND } from "../moves/moves";
 import { pauseFastForward } from "./fast-forward";
 import { fastForwardStep, resumeWork, showMe, currentConditionContext } from "./player";
@@ -23,12 +24,15 @@ import { formatConditionProgress } from "./value";
 import { withUnbrokenUnits } from "../../i18n/units";
 import { lessonMessages } from "./messages";
 
-/** Freezes the verdicts while a caption is shown or about to be, so that they match its frame. */
-function useVerdicts({ verdicts, phase }: PlayerState): readonly Verdict[] {
+/**
+ * Freezes the verdicts on the cluster while a caption is shown or about to be, so that they match its frame. Those on the
+ * learner's commands follow the terminal, which does not wait for captions.
+ */
+function useVerdicts({ checks }: Step, { verdicts, phase }: PlayerState): readonly (Verdict | undefined)[] {
   const held = useCluster((state) => isHeld(state) || state.clock.aheadOfBeat === true) && phase === "work";
   const [seen, setSeen] = useState(verdicts);
   if (!held && seen !== verdicts) setSeen(verdicts);
-  return held ? seen : verdicts;
+  return checks.map(({ condition }, i) => (held && !describesLearnerCommand(condition) ? seen : verdicts)[i]);
 }
 
 /** True while the last action is a Stop or Start that has not taken effect on the stage. */
@@ -54,7 +58,7 @@ function HoldProgress({ since, seconds }: { readonly since: number; readonly sec
 
 export function Checks({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
   const { met, missing, lost, now, checks } = lessonMessages();
-  const verdicts = useVerdicts(state);
+  const verdicts = useVerdicts(step, state);
   const isIncident = state.playing?.lesson.kind === "incident";
   const isPending = useCluster(isStartStopPending);
   // Checks do not count before the learner has acted.
@@ -208,6 +212,7 @@ export function Work({ step, state }: { readonly step: Step; readonly state: Pla
     <>
       <section className="lesson-task" tabIndex={-1} ref={step.question ? revealTask : keepInView}>
         {!isDone && <LessonText text={step.task} typed />}
+        {!isDone && <MistakeNotice state={state} />}
         {step.ask && <WhatIfButton {...step.ask} />}
         <PollResultsButton step={step} />
         {!isDone && step.checks.length > 0 && <Checks key={state.questionId} step={step} state={state} />}

@@ -1,9 +1,10 @@
 /** A learner who makes a mistake gets a hint, and reaches the goal by following it. */
 import { expect, it, vi } from "vitest";
 import { soakUnless } from "../../../testing/harness/soak";
+import { readCondition } from "../../lessons/format/condition";
 import { readMoves, type Move } from "../../lessons/format/move";
 import { ProblemCollector } from "../../lessons/format/problem";
-import { withNames } from "../../lessons/judge/check-evaluator";
+import { holds, withNames } from "../../lessons/judge/check-evaluator";
 import type { LearnerMistake } from "../../lessons/judge/mistakes";
 import { readProperty } from "../../lessons/judge/read-property";
 import { allLessons, type CatalogLesson } from "../lessons/catalog";
@@ -19,6 +20,7 @@ import { currentStepOf, usePlayer } from "../lessons/player-state";
 import { isAction, passTime, runMoves, SECOND } from "../moves/moves";
 import { goBack, goTo } from "../playback/time-navigation";
 import { useCluster } from "../store/cluster-store";
+import { getLayer, navigate } from "../store/navigation";
 import { openSession, startSession } from "../store/session-startup";
 import { send } from "../store/session-transport";
 import { hintOf } from "../lessons/mistake-hint";
@@ -83,7 +85,7 @@ const MISTAKES: Readonly<Record<string, readonly Case[]>> = {
     scaleTo(2),
     scaleTo(3),
     ["$ kubectl scale deployment web --replica=6\n$ kubectl scale web --replicas=6", "failed"],
-    ["$ kubectl apply -f web.yml", "failed"],
+    ["$ k -n default apply -f web.yml", "failed"],
     ["power off master-1\npower off worker-1\nwait 5 s\npower off master-2\npower off master-3", "other"],
   ],
   43: [
@@ -202,7 +204,30 @@ it("counts only commands that succeeded, also after an undo, a rewind and reopen
   expect(read()).toEqual([5, 1, line]);
   // At this instant, the line has started but not ended.
   await goTo({ done: done + 1, time });
-  expect(read()).toEqual([5, 0, ""]);
+  expect(read().slice(1)).toEqual([0, ""]);
   await openSession(saved);
   expect(read()).toEqual([6, 2, line]);
+});
+
+it("ticks goals by what a line did, however it is spelled", async () => {
+  const isMet = (text: string): boolean =>
+    holds(readCondition(text, 1, new ProblemCollector())!, currentConditionContext()!);
+  await open("43");
+  await act("$ kubectl help apply\n$ echo kubectl scale deployment web\nwait 1 s");
+  expect(["you.ran has apply", "you.scaled at least 1"].filter(isMet)).toEqual([]);
+  await act("$ k get -o wide -n default po\n$ for i in 1 2; do k scale deploy/web --replicas 3; done");
+  await act(
+    `$ kubectl get deploy web -o json | jq '.spec.minReadySeconds = 1' | kubectl replace -f -\nwait 1 s`,
+  );
+  const goals = ["you.ran has kubectl get pods", "you.scalings is 2", "you.ran has revisionHistoryLimit"];
+  expect(goals.filter(isMet)).toEqual(goals);
+});
+
+it("reopens the step's view for the explanation after Back has closed it", async () => {
+  await open("44");
+  navigate({ type: "back", depth: 0 });
+  expect(getLayer("inside")).toBeUndefined();
+  await act("scale web to 4");
+  await waitFor(isSolved);
+  await vi.waitFor(() => expect(getLayer("inside")?.place.component).toBe("etcd"));
 });

@@ -416,6 +416,7 @@ export class Session {
       done,
       marks,
       ...(cluster.outcomes.length > 0 && { outcomes: [...cluster.outcomes] }),
+      ...(cluster.kubectlEvents.length > 0 && { kubectlEvents: [...cluster.kubectlEvents] }),
     };
   }
 

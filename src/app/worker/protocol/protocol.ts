@@ -5,6 +5,7 @@
  * per animation frame, and the next only after the page's `ack`, so a slow or hidden tab coalesces changes
  * instead of queueing them.
  */
+import type { RecordedKubectlEvent } from "../../../shared/contracts/kubectl-event";
 import type { CommandOutcome } from "../../../shared/contracts/command-outcome";
 import type { RecordingDetail } from "./recording-detail";
 import type { GapQuery } from "../../../scene/gap/types";
@@ -349,6 +350,7 @@ export interface ClockView {
   /** Actions so far, for the timeline: the time, summary and history index of each. */
   readonly marks: readonly MarkView[];
   readonly outcomes?: readonly CommandOutcome[];
+  readonly kubectlEvents?: readonly RecordedKubectlEvent[];
   /**
    * Present while following. `behind` is the lag in µs; `differs` means that the run has diverged from the leader's.
    */

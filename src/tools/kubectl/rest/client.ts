@@ -26,6 +26,7 @@ import { SECOND } from "../../../machine/kernel/time";
 import type { ProgramIo } from "../../../machine/userland/io";
 import { fail, Failure, requestFailureOf, statusFailure } from "../cli/failure";
 import type { ClientConfig } from "../config/client-config";
+import { requestEvent } from "./request-event";
 import { logRequest, REQUEST_LOG_LEVEL } from "./verbose-log";
 
 export type Query = Readonly<Record<string, string>>;
@@ -110,14 +111,19 @@ export class Stream {
 
 export class Rest {
   readonly #io: ProgramIo;
+  readonly #command: string;
   readonly #cause: string | undefined;
   readonly #config: ClientConfig;
   #endpoint: Endpoint;
   readonly #warned = new Set<string>();
   #connection: Connection | undefined;
 
-  /** @param cause the change cause to record on every write */
-  constructor(io: ProgramIo, config: ClientConfig, cause?: string) {
+  /**
+   * @param command the subcommand that sends the requests
+   * @param cause the change cause to record on every write
+   */
+  constructor(io: ProgramIo, config: ClientConfig, command: string, cause?: string) {
+    this.#command = command;
     this.#io = io;
     this.#cause = cause;
     this.#config = config;
@@ -251,6 +257,7 @@ export class Rest {
         : logRequest(this.#io, verbosity, request, this.#urlOf(request));
     const exchange = connection.start(request, { timeout: this.#config.timeout, quiet: false });
     const result = yield* exchange.response;
+    this.#report({ ...request, path }, result.ok ? result.value : undefined);
     if (connection.tlsError !== undefined) throw this.#lost(request, connection.tlsError);
     if (!result.ok) throw this.#lost(request, this.#explain(result.error, connection.server !== undefined));
     if (!isHttp(result.value)) throw this.#lost(request, "malformed HTTP response");
@@ -258,6 +265,14 @@ export class Rest {
     ended?.(response);
     this.#warn(response.headers["warning"]);
     return { response, exchange };
+  }
+
+  #report(request: ApiRequest, response: unknown): void {
+    const { onKubectlEvent } = this.#io;
+    if (onKubectlEvent === undefined) return;
+    const succeeded = isRecord(response) && Number(response["status"]) < 400;
+    const event = requestEvent(this.#command, request, succeeded);
+    if (event !== undefined) onKubectlEvent(event);
   }
 
   *#connect(request: ApiRequest): Task<Connection> {

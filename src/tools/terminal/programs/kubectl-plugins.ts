@@ -25,7 +25,8 @@ function* withLabHints(io: ShellIo): Task<number> {
     for (const [, name = ""] of text.matchAll(NOT_FOUND)) missed.add(name);
     io.err(text);
   };
-  const code = yield* kubectl({ ...io, err, onRequestFailed: io.place.screen.onRequestFailed });
+  const { onRequestFailed, onKubectlEvent } = io.place.screen;
+  const code = yield* kubectl({ ...io, err, onRequestFailed, onKubectlEvent });
   for (const name of missed) io.err(labHint(io, name));
   return code;
 }
@@ -52,7 +53,7 @@ export function* kubectlWithPlugins(baseIo: ShellIo): Task<number> {
   }
   const [first = ""] = words;
   if (io.known(PREFIX + first) === "program") return yield* io.run([PREFIX + first, ...args.slice(1)]);
-  return yield* kubectl(io);
+  return yield* withLabHints(io);
 }
 
 function list(io: ShellIo): number {
