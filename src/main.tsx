@@ -1,5 +1,5 @@
 import "./app/ui/app/correct-address";
-import { lazy, startTransition, StrictMode } from "react";
+import { lazy, StrictMode } from "react";
 import type { ReactNode } from "react";
 import { assertDefined } from "./shared/assert";
 import { initLanguage, useLanguage } from "./app/ui/actions/language";
@@ -8,6 +8,10 @@ import { automation, stageReady } from "./app/ui/app/automation";
 import { startFirstSession } from "./app/ui/app/first-session";
 import { preloadStage } from "./app/ui/app/machines-view";
 import { registerServiceWorker } from "./app/ui/app/offline";
+import { closeViews, reportMissingPart } from "./app/ui/app/part-error";
+import { explainLoadErrors } from "./app/ui/components/load-errors";
+import { mountPage } from "./app/ui/components/mount-page";
+import { tolerateTranslation } from "./app/ui/components/translated-dom";
 import { listenForDrops } from "./app/ui/persistence/drops";
 import { isFigure } from "./app/ui/store/address";
 import { claimClients, joinBridge } from "./app/ui/store/bridge";
@@ -17,6 +21,8 @@ import { deferWorkerUntil } from "./app/ui/store/worker-connection";
 import "./app/ui/theme/main.css";
 
 window.kubarium = automation;
+explainLoadErrors(reportMissingPart);
+tolerateTranslation();
 const isConsole = new URLSearchParams(location.search).has("console");
 /** Consoles and student pages follow another page's cluster, and start without their own. */
 const follows = isConsole || followsClass();
@@ -78,17 +84,15 @@ async function start(): Promise<void> {
   const firstPictureLoaded = Promise.all([languageLoaded, preloadStage()]);
   void firstPictureLoaded.then(() => document.documentElement.removeAttribute("data-system-fonts"));
   if (!follows) beginStage(firstPictureLoaded);
-  // React DOM is in this chunk (see vite.config.ts). The dynamic import only moves its evaluation to another task.
+  // React DOM is in this chunk (see vite.config.ts). `mountPage` imports it only to evaluate it in another task.
   await new Promise((resolve) => setTimeout(resolve));
-  const [{ createRoot }] = await Promise.all([import("react-dom/client"), languageLoaded]);
-  const root = createRoot(assertDefined(document.getElementById("root"), "index.html has no #root"));
-  // Render in a transition, so that the large first render does not block slow phones.
-  startTransition(() =>
-    root.render(
-      <StrictMode>
-        <Page />
-      </StrictMode>,
-    ),
+  await languageLoaded;
+  await mountPage(
+    assertDefined(document.getElementById("root"), "index.html has no #root"),
+    <StrictMode>
+      <Page />
+    </StrictMode>,
+    closeViews,
   );
 }
 

@@ -27,6 +27,11 @@ export const panels: typeof english = {
     again: "Aus dem Verlauf noch einmal versuchen",
     fresh: "Neu beginnen",
     details: "Was geschehen ist",
+    page: {
+      title: "Die Seite ist abgestürzt",
+      text: "Das ist ein Fehler in Kubarium, nicht in deinem Cluster. Deine Sitzung bleibt erhalten.",
+      again: "Seite wiederherstellen",
+    },
   },
 
   silence: {

@@ -25,6 +25,11 @@ export const panels = {
     again: "Restore the session",
     fresh: "Start over",
     details: "Error details",
+    page: {
+      title: "The page crashed",
+      text: "This is a bug in Kubarium, not in your cluster. Your session is kept.",
+      again: "Restore the page",
+    },
   },
 
   silence: {

@@ -59,17 +59,20 @@ export function ConfirmShortcut({ label, subject: name, hint, confirm }: LayerOf
       aria-describedby="harm-typed"
     >
       <p className="m-0 font-semibold">
-        <span className="mono">{name}</span>: {label}?
+        <span translate="no" className="mono">
+          {name}
+        </span>
+        : {label}?
       </p>
       <p id="harm-typed" className="m-0 text-mut">
         {hint ?? text.prompts.typed}
       </p>
       <ButtonRow>
         <Button onClick={cancel}>
-          {text.prompts.cancel} <kbd>{keyText("Esc")}</kbd>
+          {text.prompts.cancel} <kbd translate="no">{keyText("Esc")}</kbd>
         </Button>
         <Button tone="primary" onClick={confirm}>
-          {label} <kbd>{keyText("Ctrl+Enter")}</kbd>
+          {label} <kbd translate="no">{keyText("Ctrl+Enter")}</kbd>
         </Button>
       </ButtonRow>
     </PromptCard>

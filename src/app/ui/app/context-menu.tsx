@@ -62,7 +62,7 @@ function Row({ action, context }: RowProps): ReactNode {
       ) : (
         <>
           {action.label(context)}
-          <kbd>{keyOf(action)}</kbd>
+          <kbd translate="no">{keyOf(action)}</kbd>
           <KubectlLine action={action} context={context} />
         </>
       )}
@@ -110,7 +110,9 @@ function Opened({ menu }: { readonly menu: LayerOf<"menu"> }): ReactNode {
             if (isFree && !isLayerOpen("menu")) focusEntity(entity);
           }}
         >
-          <div className="menu-title mono">{nameOf(entity)}</div>
+          <div translate="no" className="menu-title mono">
+            {nameOf(entity)}
+          </div>
           {actions.map((action, at) => (
             <Fragment key={at}>
               {at === 3 && !own && <div className="menu-line" />}

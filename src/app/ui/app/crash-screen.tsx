@@ -17,6 +17,7 @@ export function CrashScreen(): ReactNode {
         <details>
           <summary className="min-h-6 cursor-pointer text-mut">{text.crash.details}</summary>
           <pre
+            translate="no"
             className="mono max-h-[240px] overflow-auto pt-2 text-[12px]/[1.45] whitespace-pre-wrap wrap-anywhere"
             tabIndex={0}
           >

@@ -37,7 +37,10 @@ export function Diagram({ name, small, children }: DiagramProps): ReactNode {
           <Caption />
         </div>
       )}
-      <div className="diagram-body">{area(children)}</div>
+      {/* Sequence has a caption of its own, and marks only its chart. */}
+      <div className="diagram-body" translate={name === "sequence" ? undefined : "no"}>
+        {area(children)}
+      </div>
       {captioned && <Caption />}
       {(captioned || small) && <Offers />}
     </section>

@@ -44,7 +44,9 @@ export function PromptField({ title, value, type, choices, submit }: LayerOf<"pr
                 className="menu-item w-full text-left"
                 onClick={() => submit(choice.value)}
               >
-                <span className="mono">{choice.value}</span>
+                <span translate="no" className="mono">
+                  {choice.value}
+                </span>
                 <span className="text-[12px] text-mut">{choice.note}</span>
               </button>
             </li>

@@ -56,7 +56,7 @@ function toggle(id: string, checked: boolean, label?: string, hint?: string): Re
       onSelect={() => perform(action)}
     >
       {label ?? action.label(contextOf())}
-      <kbd>{keyOf(action)}</kbd>
+      <kbd translate="no">{keyOf(action)}</kbd>
       {hint && <small className="none">{hint}</small>}
     </DropdownMenu.CheckboxItem>
   );

@@ -60,7 +60,7 @@ function Mark({ twin }: { readonly twin: TwinView }): ReactNode {
           {guesses.map(({ key, subjects }) => (
             <section key={key}>
               <p className="m-0">{messages.guesses[key]}</p>
-              <ul className="mono m-0 list-none p-0 text-[12px] text-mut">
+              <ul translate="no" className="mono m-0 list-none p-0 text-[12px] text-mut">
                 {subjects.slice(0, MAX_LISTED).map((subject, at) => (
                   <li key={at}>{subject}</li>
                 ))}

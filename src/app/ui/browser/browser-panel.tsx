@@ -81,7 +81,11 @@ function PageContent({ page }: { readonly page: Page }): ReactNode {
     case "html":
       return <SanitizedPage page={page} onVisit={visit} />;
     case "text":
-      return <pre className="browser-own">{page.body}</pre>;
+      return (
+        <pre translate="no" className="browser-own">
+          {page.body}
+        </pre>
+      );
     case "failed":
     case "untrusted":
       return (

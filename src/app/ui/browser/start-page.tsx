@@ -66,7 +66,10 @@ export function StartPage(): ReactNode {
         {rows.map(([id = "", url = ""]) => (
           <li key={`${id} ${url}`}>
             <Button onClick={() => void navigateTo({ url })}>
-              {id} <span className="mono text-mut">{url}</span>
+              {id}{" "}
+              <span translate="no" className="mono text-mut">
+                {url}
+              </span>
             </Button>
           </li>
         ))}

@@ -58,6 +58,7 @@ export function Invitation({ address }: { readonly address: string }): ReactNode
           <QrCode text={address} />
           {/* As large as fits on one line. */}
           <p
+            translate="no"
             className="mono text-[min(13vh,92vw/var(--letters)/0.62)]/[1.1] font-[650] whitespace-nowrap"
             style={styleVars({ "--letters": typed.length })}
           >

@@ -1,27 +1,37 @@
-/** Suspense and error boundary for a lazy component, so that a failed load does not break the page. */
+/**
+ * Suspense and error boundary for a lazy component, so that a failed load does not break the page. Other errors pass
+ * on to the crash screen.
+ */
 import { Component, Suspense } from "react";
 import type { ReactNode } from "react";
+import { isLoadError } from "./load-errors";
 
 interface Props {
   readonly children: ReactNode;
   /** Shown while loading. */
   readonly fallback?: ReactNode;
-  readonly failed: (error: unknown) => void;
+  readonly failed: () => void;
 }
 
-export class LazyBoundary extends Component<Props, { readonly broken: boolean }> {
-  override state = { broken: false };
+interface State {
+  readonly failure: { readonly error: unknown } | null;
+}
 
-  static getDerivedStateFromError(): { readonly broken: boolean } {
-    return { broken: true };
+export class LazyBoundary extends Component<Props, State> {
+  override state: State = { failure: null };
+
+  static getDerivedStateFromError(error: unknown): State {
+    return { failure: { error } };
   }
 
-  override componentDidCatch(error: unknown): void {
-    this.props.failed(error);
+  override componentDidCatch(): void {
+    this.props.failed();
   }
 
   override render(): ReactNode {
     const { children, fallback } = this.props;
-    return this.state.broken ? null : <Suspense fallback={fallback}>{children}</Suspense>;
+    const { failure } = this.state;
+    if (failure && !isLoadError(failure.error)) throw failure.error;
+    return failure ? null : <Suspense fallback={fallback}>{children}</Suspense>;
   }
 }

@@ -15,7 +15,7 @@ export interface TextRenderer {
 
 /** Code wraps only between words, so that readers can retype it. */
 export const CodeBlock = ({ code }: { readonly code: string }): ReactNode => (
-  <pre tabIndex={0}>
+  <pre translate="no" tabIndex={0}>
     {code.split(/(\s+)/).map((word, i) => (i % 2 === 0 ? <span key={i}>{word}</span> : word))}
   </pre>
 );

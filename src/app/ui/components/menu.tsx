@@ -84,7 +84,7 @@ export function MenuItem({ children, shortcut, hint, ...rest }: MenuItemProps): 
   return (
     <DropdownMenu.Item className="menu-item" {...rest}>
       {children}
-      <kbd>{shortcut}</kbd>
+      <kbd translate="no">{shortcut}</kbd>
       {hint !== undefined && <small className="none">{hint}</small>}
     </DropdownMenu.Item>
   );

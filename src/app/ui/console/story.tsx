@@ -33,7 +33,7 @@ function Countdown({ at }: { readonly at: number }): ReactNode {
       }),
     [at],
   );
-  return <span ref={shown} />;
+  return <span ref={shown} translate="no" />;
 }
 
 /** The steps after `shown`: those that the stage has recorded, then those that the lookahead has found. */

@@ -21,7 +21,10 @@ export function Problem({ problem }: { readonly problem: ControllerProblem }): R
   return (
     <p className="controller-problem" data-problem={type}>
       {line !== undefined && <b>{atLine(line)} </b>}
-      {own(reasons, reason) ?? problems[type]} <samp lang="en">{message}</samp>
+      {own(reasons, reason) ?? problems[type]}{" "}
+      <samp translate="no" lang="en">
+        {message}
+      </samp>
     </p>
   );
 }
@@ -33,7 +36,14 @@ function Output({ lines }: { readonly lines: ControllerStatus["output"] }): Reac
     if (content) element.current?.scrollTo(0, element.current.scrollHeight);
   }, [content]);
   return (
-    <pre ref={element} role="log" aria-live="off" tabIndex={0} aria-label={editorMessages().output}>
+    <pre
+      translate="no"
+      ref={element}
+      role="log"
+      aria-live="off"
+      tabIndex={0}
+      aria-label={editorMessages().output}
+    >
       {content}
     </pre>
   );

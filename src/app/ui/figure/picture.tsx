@@ -1,6 +1,7 @@
 /** Draws one of the app's views as a picture: scaled to fit, and without controls. */
 import { useMemo, type CSSProperties, type ReactNode } from "react";
 import { figureMessages } from "../../i18n/figure";
+import { text } from "../../i18n/text";
 import { DIAGRAMS } from "../app/views";
 import { LazyBoundary } from "../components/lazy-boundary";
 import { lazyComponent } from "../components/lazy-component";
@@ -18,8 +19,7 @@ const Stage = lazyComponent(() => import("../stage/stage").then((m) => m.Stage))
 const Inside = lazyComponent(() => import("../inside/inside").then((m) => m.Inside));
 const PodInside = lazyComponent(() => import("../inside/pod/pod").then((m) => m.PodInside));
 
-const onError = (error: unknown): void =>
-  figureStopped({ title: figureMessages().failed, detail: String(error) });
+const onError = (): void => figureStopped({ title: figureMessages().failed, detail: text.toast.partMissing });
 
 const styleOf = ({ font, ...box }: Fit): CSSProperties => ({ ...box, ...styleVars({ "--em": `${font}px` }) });
 
@@ -49,7 +49,7 @@ export function Picture({ captionSlot }: FigurePicture): ReactNode {
     <div ref={observe} className="figure-picture" role="img" aria-label={figureMessages().picture}>
       {fit && (
         // `inert` leaves the wheel, touches and the focus to the parent page.
-        <div inert className="stage-grid" style={styleOf(fit)}>
+        <div inert translate="no" className="stage-grid" style={styleOf(fit)}>
           <FigurePictureContext value={context}>
             {/* The map limits its zoom by the window's width, but here it should fill the picture. */}
             <WindowSizeOverride value={[2 * fit.width, fit.height]}>

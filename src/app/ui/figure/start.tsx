@@ -3,6 +3,7 @@ import { StrictMode } from "react";
 import { assertDefined } from "../../../shared/assert";
 import { figureMessages } from "../../i18n/figure";
 import { initLanguage } from "../actions/language";
+import { mountPage } from "../components/mount-page";
 import { applyTheme } from "../store/ui-store";
 import { FigureAddressError, parseFigureAddress } from "./address";
 import { FigurePage } from "./figure-page";
@@ -69,7 +70,7 @@ function explain({ value, problem }: FigureAddressError): string {
 
 /** @param early the messages that arrived while this module was loading */
 export async function startFigure(early: readonly MessageEvent[]): Promise<void> {
-  const [{ createRoot }] = await Promise.all([import("react-dom/client"), initLanguage()]);
+  await initLanguage();
   document.documentElement.removeAttribute("data-system-fonts");
   const root = assertDefined(document.getElementById("root"), "index.html has no #root");
   const parsed = parseFigureAddress(location.search, location.hash);
@@ -77,7 +78,8 @@ export async function startFigure(early: readonly MessageEvent[]): Promise<void>
   if (isValid) void runFigure(parsed);
   else figureStopped({ title: figureMessages().address.title(parsed.parameter), detail: explain(parsed) });
   if (!isValid || parsed.theme === undefined) followSystemTheme();
-  createRoot(root).render(
+  await mountPage(
+    root,
     <StrictMode>
       <FigurePage figure={isValid ? parsed : {}} />
     </StrictMode>,

@@ -87,7 +87,11 @@ export function About({ entity, found, named = false }: Props): ReactNode {
   };
   return (
     <div className="about-part" style={styleVars(letters)} data-about>
-      {named && <b className="mono">{title}</b>}
+      {named && (
+        <b translate="no" className="mono">
+          {title}
+        </b>
+      )}
       <div data-definition>{definition}</div>
       <strong data-current-state>
         <StateText entity={entity} state={state.join(" ")} />

@@ -27,7 +27,9 @@ function KeyList({ rows }: { readonly rows: readonly KeyRow[] }): ReactNode {
           <dt>{label}</dt>
           <dd className="m-0 flex flex-none gap-1">
             {keys.map((key) => (
-              <kbd key={key}>{keyText(key)}</kbd>
+              <kbd translate="no" key={key}>
+                {keyText(key)}
+              </kbd>
             ))}
           </dd>
         </div>

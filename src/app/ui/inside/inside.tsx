@@ -161,7 +161,14 @@ function ComponentView({
         {tools}
       </Header>
       <StationContext value={shown}>
-        <div ref={pictureRef} className="picture" role="group" aria-label={component} tabIndex={0}>
+        <div
+          ref={pictureRef}
+          className="picture"
+          translate="no"
+          role="group"
+          aria-label={component}
+          tabIndex={0}
+        >
           <Faults view={view} />
           {picture}
         </div>

@@ -89,7 +89,9 @@ function Events({ found, opened }: { readonly found: Inspection; readonly opened
     <ol className="m-0 grid list-none gap-2.5 p-0" lang="en">
       {found.events.map(({ at, type, reason, message, count, source }, number) => (
         <li key={`${at} ${reason} ${number}`}>
-          <span className="mono mr-2 text-[11px] text-dim">{clockText(at - opened)}</span>
+          <span translate="no" className="mono mr-2 text-[11px] text-dim">
+            {clockText(at - opened)}
+          </span>
           <b className={type === "Warning" ? "text-bad" : "font-semibold"}>{reason}</b>
           {count > 1 && <span className="text-mut"> ×{count}</span>}
           <div>{message}</div>
@@ -106,8 +108,13 @@ function Conditions({ found, opened }: { readonly found: Inspection; readonly op
     <ul className="m-0 grid list-none gap-2.5 p-0" lang="en">
       {found.conditions.map(({ type, status, reason, message, since }) => (
         <li key={type}>
-          <b className="font-semibold">{type}</b> <span className="mono text-gold">{status}</span>
-          <span className="mono float-right text-[11px] text-dim">{clockText(since - opened)}</span>
+          <b className="font-semibold">{type}</b>{" "}
+          <span translate="no" className="mono text-gold">
+            {status}
+          </span>
+          <span translate="no" className="mono float-right text-[11px] text-dim">
+            {clockText(since - opened)}
+          </span>
           <div className="text-mut">
             {reason}
             {message && `: ${message}`}
@@ -153,7 +160,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
   return (
     <aside className="inspector" aria-label={text.inspector.title} data-inspector>
       <div className="flex items-center gap-1 py-2 pl-4 pr-2">
-        <h2 className="mono mr-auto min-w-0 break-words text-[13.5px] font-semibold">
+        <h2 translate="no" className="mono mr-auto min-w-0 break-words text-[13.5px] font-semibold">
           <InlineIcon name={entity.kind === "process" ? afterFirst(entity.id) : entity.kind} />
           {isSymbol ? <EntityTitle entity={entity} /> : found ? titleText(found) : entity.id}
         </h2>

@@ -35,7 +35,10 @@ export function ControlLoops({
             {last && (
               <details className="text-mut">
                 <summary>
-                  {whyMessages().last(spanText(now - last.at))} <span className="mono">{last.key}</span>
+                  {whyMessages().last(spanText(now - last.at))}{" "}
+                  <span translate="no" className="mono">
+                    {last.key}
+                  </span>
                 </summary>
                 {comparedText(last)}
               </details>

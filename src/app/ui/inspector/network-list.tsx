@@ -55,7 +55,9 @@ export function NetworkList({ host }: { readonly host: string }): ReactNode {
         <Field
           label={
             <>
-              <span className="mono mr-2">{label}</span>{" "}
+              <span translate="no" className="mono mr-2">
+                {label}
+              </span>{" "}
               {state !== null && <span className="text-bad">{text.inspector.directions[state]}</span>}
             </>
           }

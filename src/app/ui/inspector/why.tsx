@@ -110,10 +110,16 @@ function Chain({ hops, verdicts, onPoint }: ChainProps): ReactNode {
                 {caption.at < opened ? (
                   whyMessages().built
                 ) : (
-                  <span className="mono">{clockText(caption.at - opened)}</span>
+                  <span translate="no" className="mono">
+                    {clockText(caption.at - opened)}
+                  </span>
                 )}
               </span>
-              {evidence && <small className="mono text-[11px] text-dim">{evidence}</small>}
+              {evidence && (
+                <small translate="no" className="mono text-[11px] text-dim">
+                  {evidence}
+                </small>
+              )}
             </button>
           </li>
         );
@@ -129,7 +135,10 @@ function Verdicts({ verdicts }: { readonly verdicts: readonly Verdict[] }): Reac
       <ul className="m-0 list-none p-0">
         {[...unfitNodesByReason(verdicts)].map(([reason, nodes]) => (
           <li key={reason}>
-            {reason}: <span className="mono text-[11px] text-mut">{nodes.join(", ")}</span>
+            {reason}:{" "}
+            <span translate="no" className="mono text-[11px] text-mut">
+              {nodes.join(", ")}
+            </span>
           </li>
         ))}
       </ul>
@@ -177,7 +186,7 @@ function Policies({ ids }: { readonly ids: readonly string[] }): ReactNode {
     <p className="my-2.5 flex flex-wrap items-center gap-1.5 text-mut">
       {whyMessages().policies}{" "}
       {ids.map((id) => (
-        <Button key={id} className="mono" onClick={() => inspect({ kind: "policy", id })}>
+        <Button key={id} translate="no" className="mono" onClick={() => inspect({ kind: "policy", id })}>
           {afterFirst(id)}
         </Button>
       ))}

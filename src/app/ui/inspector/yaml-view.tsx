@@ -72,6 +72,7 @@ export function YamlView({ object, label, whatIfHandlers }: YamlViewProps): Reac
       : own(whatIfHandlers, LINE.exec(line)?.[2]?.slice(0, -1) ?? "");
   return (
     <pre
+      translate="no"
       className="mono text-[12px]/[1.45] font-[450] whitespace-pre-wrap wrap-anywhere"
       aria-label={label}
       data-yaml

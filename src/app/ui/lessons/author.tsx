@@ -147,7 +147,7 @@ export function LessonErrors({ faulty }: { readonly faulty: NonNullable<PlayerSt
           <li key={i}>
             {problem(line)}
             {message}
-            {row !== "" && <pre>{row}</pre>}
+            {row !== "" && <pre translate="no">{row}</pre>}
           </li>
         ))}
       </ol>

@@ -66,7 +66,9 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
               type="button"
               onClick={() => (typeof content === "string" ? lookAtTime(at) : lookAtCaption(content))}
             >
-              <span className="mono text-mut">{clockText(at - opened)}</span>
+              <span translate="no" className="mono text-mut">
+                {clockText(at - opened)}
+              </span>
               <span>
                 {typeof content === "string" ? <strong>{content}</strong> : formatCaption(content).sentence}
               </span>
@@ -78,7 +80,7 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
         <details className="incident-setup">
           <summary>{setup}</summary>
           {setupLines.map(({ text }, i) => (
-            <p key={i} className="mono">
+            <p key={i} translate="no" className="mono">
               {text}
             </p>
           ))}

@@ -72,7 +72,9 @@ export function Notes({ state }: { readonly state: PlayerState }): ReactNode {
         <div className="lesson-hint" role="alert">
           <p>{faulty}</p>
           {failures.map((failure, i) => (
-            <pre key={i}>{failureText(failure)}</pre>
+            <pre translate="no" key={i}>
+              {failureText(failure)}
+            </pre>
           ))}
         </div>
       )}

@@ -33,7 +33,9 @@ function RowText({ result }: { readonly result: SearchResult }): ReactNode {
   if (result.kind === "object")
     return (
       <>
-        <span className="mono truncate">{result.label}</span>
+        <span translate="no" className="mono truncate">
+          {result.label}
+        </span>
         <span className="text-[11px] text-dim">{result.note}</span>
       </>
     );
@@ -42,7 +44,7 @@ function RowText({ result }: { readonly result: SearchResult }): ReactNode {
   return (
     <>
       {label}
-      {context.entity === contextOf().entity && <kbd>{keyOf(action)}</kbd>}
+      {context.entity === contextOf().entity && <kbd translate="no">{keyOf(action)}</kbd>}
       {note && <small className="none">{note}</small>}
     </>
   );

@@ -168,6 +168,7 @@ export function Chart({ view, current, onOpen }: ChartProps): ReactNode {
     <div
       ref={ref}
       className="seq-chart"
+      translate="no"
       role="presentation"
       onKeyDown={(event) => move(event, current, rows.length)}
     >

@@ -49,7 +49,7 @@ function Exchange({ detail, onClose }: { readonly detail: Detail; readonly onClo
       {(["request", "answer"] as const).map((side) => (
         <section key={side} aria-label={words[side]} tabIndex={0}>
           <b>{words[side]}</b>
-          <pre>{detail[side] || words.none}</pre>
+          <pre translate="no">{detail[side] || words.none}</pre>
         </section>
       ))}
       <Button icon label={words.close} onClick={onClose}>

@@ -327,7 +327,7 @@ function scrollToResult(cluster: HTMLElement): void {
 /** Renders only the machines, pods and Services. */
 export function PhoneMachines(): ReactNode {
   return (
-    <div className="cluster">
+    <div className="cluster" translate="no">
       <Masters actor="" />
       <Workers />
       <PhoneServices />
@@ -402,7 +402,7 @@ export function PhoneStage({ caption, first, children }: PhoneStageProps): React
     >
       <VerdictLoader />
       <div className="caption-area">{caption}</div>
-      <div ref={cluster} className="cluster">
+      <div ref={cluster} className="cluster" translate="no">
         {hasMasters && (
           <>
             {first}

@@ -60,6 +60,7 @@ function Graph({ around }: GraphProps): ReactNode {
     <div ref={view} className="stage-view">
       <ReactFlow
         className="machines"
+        translate="no"
         data-detail={layout.detail}
         data-cropped={layout.croppedTop}
         data-picture={row}

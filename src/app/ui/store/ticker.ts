@@ -74,7 +74,8 @@ export const onMove = (paint: Painter): (() => void) => addPainter(movers, paint
 
 /** Sets a label's text. Unlike `textContent`, it keeps the text node, so `:has()` rules are not evaluated again. */
 export function paintText(label: Element | null, text: string): void {
-  if (!label?.firstChild) label?.append(text);
+  // A browser's translator may have replaced the text node with an element.
+  if (!(label?.firstChild instanceof Text)) label?.replaceChildren(text);
   else if (label.firstChild.nodeValue !== text) label.firstChild.nodeValue = text;
 }
 

@@ -35,13 +35,13 @@ const EXPLANATION_HOLD_MS = 60_000;
 /** Renders the text between names. */
 type TextRenderer = (words: string) => ReactNode;
 
-/** Prevents line breaks within machine names. */
+/** Protects machine names from line breaks and from translation. */
 const withUnbrokenNames = (words: string, format?: TextRenderer): ReactNode =>
   words.split(/(\b[a-z]+-\d+\b)/).map((part, at) =>
     at % 2 === 0 ? (
       <Fragment key={at}>{format ? format(part) : part}</Fragment>
     ) : (
-      <span key={at} className="whitespace-nowrap" aria-hidden={format && true}>
+      <span key={at} translate="no" className="whitespace-nowrap" aria-hidden={format && true}>
         {part}
       </span>
     ),

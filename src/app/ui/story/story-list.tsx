@@ -116,7 +116,9 @@ export function StoryList(): ReactNode {
                 select(caption.about.map(entityOf).find((entity) => entity !== null) ?? null);
               }}
             >
-              <span className="mono text-dim">{clockText(caption.at - opened)}</span>
+              <span translate="no" className="mono text-dim">
+                {clockText(caption.at - opened)}
+              </span>
               <span>
                 <Sentence caption={caption} />
               </span>

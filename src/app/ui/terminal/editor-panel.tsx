@@ -48,7 +48,9 @@ export function EditorPanel({
       aria-label={label}
     >
       <header className="flex flex-none items-center gap-2.5 border-b border-line p-[4px_12px_6px_16px]">
-        <span className="mono truncate">{editing.name}</span>
+        <span translate="no" className="mono truncate">
+          {editing.name}
+        </span>
         {changed && <span className="text-[11.5px] text-gold">{text.editor.changed}</span>}
         <span className="ml-auto" />
         <Button tone="primary" title={text.editor.saveKeys} onClick={() => save(now())}>

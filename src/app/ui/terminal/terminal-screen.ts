@@ -215,6 +215,7 @@ function createTerminalScreen(): TerminalScreen {
   const console = newConsole(terminal, beginOutput, () => listeners.forEach((listener) => listener()));
   const home = document.createElement("div");
   home.className = "terminal-home";
+  home.translate = false;
   home.addEventListener("focusin", () => stopDemonstrating());
 
   terminal.onData((data) => console.type(data));

@@ -51,7 +51,7 @@ function Row(props: {
         }}
       >
         <span className="truncate">{name}</span>
-        <span className="mono flex-none text-[11px] text-mut">
+        <span translate="no" className="mono flex-none text-[11px] text-mut">
           {current
             ? text.branches.current
             : text.branches.until(clockText(from), clockText(branch.to - opened))}

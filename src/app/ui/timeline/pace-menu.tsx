@@ -42,7 +42,9 @@ export function PaceMenu(): ReactNode {
       <span className="max-md:hidden">
         {text.transport.pace}: {nameOf(pace)}
       </span>
-      <span className="mono w-[6ch] text-right text-[0.85em] text-dim max-lg:hidden">{now}</span>
+      <span translate="no" className="mono w-[6ch] text-right text-[0.85em] text-dim max-lg:hidden">
+        {now}
+      </span>
     </Button>
   );
   return (

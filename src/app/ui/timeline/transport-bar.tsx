@@ -35,6 +35,7 @@ function Clock(): ReactNode {
       {rewinding && <span className="text-gold max-lg:sr-only">{text.transport.rewinding}</span>}
       <span
         ref={shown}
+        translate="no"
         className={clsx(
           "mono min-w-[7ch] text-right",
           "max-sm:pointer-events-none max-sm:absolute max-sm:top-6.5 max-sm:right-0 max-sm:text-[12px]",

@@ -44,6 +44,8 @@ export async function startCapture(): Promise<void> {
   MotionGlobalConfig.skipAnimations = true;
   // Views must not take the focus from the page.
   document.body.inert = true;
+  // An export has the language that was chosen for it, whatever the browser translates.
+  document.documentElement.translate = false;
   document.documentElement.removeAttribute("data-system-fonts");
   if (new URLSearchParams(location.search).has("capacity")) toggleCapacity();
   const started = startDefaultSession(undefined);

@@ -53,6 +53,7 @@ function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
       {value && (
         <>
           <pre
+            translate="no"
             key={value.key}
             role="group"
             aria-label={value.key}

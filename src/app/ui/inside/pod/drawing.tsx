@@ -94,7 +94,10 @@ export function Drawing({ pod, showsActual, current }: DrawingProps): ReactNode 
     >
       <div className="pod-address">
         <p>
-          Pod <b className="mono">{ip}</b>{" "}
+          Pod{" "}
+          <b translate="no" className="mono">
+            {ip}
+          </b>{" "}
           <small>{network[pod.hostNetwork ? "host" : ip ? "shared" : "none"]}</small>
         </p>
         {showsActual && pod.node && <small className="card-extra">{modelled}</small>}

@@ -63,6 +63,7 @@ function PodContent({
         <div
           ref={pictureRef}
           className="picture"
+          translate="no"
           style={styleVars({ "--lanes": lanes.length, "--containers": present.containers.length })}
         >
           {viewed && <Drawing pod={viewed} showsActual={showsActual} current={container} />}

@@ -56,6 +56,7 @@ function YamlDiff({ before, after }: Pick<ApplyFormProps, "before" | "after">): 
     >
       {/* Only whole lines show, however much the form shrinks the box. */}
       <pre
+        translate="no"
         role="group"
         aria-label={formMessages().diff}
         tabIndex={0}
@@ -118,6 +119,7 @@ export function ApplyForm({
       {line !== "" && <YamlDiff before={before} after={after} />}
       {line !== "" && (
         <pre
+          translate="no"
           role="group"
           aria-label={words.command}
           tabIndex={0}

@@ -69,7 +69,9 @@ export function ImageControl({
       <MenuButton trigger={trigger} align="end">
         {[...choices].map(([image, note]) => (
           <MenuItem key={image} hint={note} onSelect={() => props.onChange(image)}>
-            <span className="mono">{image}</span>
+            <span translate="no" className="mono">
+              {image}
+            </span>
           </MenuItem>
         ))}
       </MenuButton>

@@ -69,7 +69,7 @@ function LiveExcerpt({ excerpt, names, initial }: ExcerptProps): ReactNode {
         {lines.length === 0 && <i>{object === null ? notFound : notSet(excerpt.fields.join(", "))}</i>}
       </figcaption>
       {lines.length > 0 && (
-        <pre tabIndex={0} style={fitting(lines.map(({ text }) => text))}>
+        <pre translate="no" tabIndex={0} style={fitting(lines.map(({ text }) => text))}>
           {lines.map(({ text, isSelected }, i) => (isSelected ? <b key={i}>{`${text}\n`}</b> : `${text}\n`))}
         </pre>
       )}
@@ -97,7 +97,7 @@ function Output({ line, printed }: CommandOutput): ReactNode {
   return (
     <figure className="lesson-evidence" data-command={line}>
       <figcaption>$ {line}</figcaption>
-      <pre tabIndex={0} data-table={isTable || undefined} style={fitting(rows)}>
+      <pre translate="no" tabIndex={0} data-table={isTable || undefined} style={fitting(rows)}>
         {text === "" ? lessonMessages().evidence.noOutput : <b>{text}</b>}
       </pre>
     </figure>

@@ -18,7 +18,9 @@ function ServiceItem({
   if (!service) return null;
   return (
     <MenuItem hint={serviceStatusText(service)} onSelect={() => select({ kind: "service", id })}>
-      <span className="mono">{serviceLabel(currentScene()?.services ?? {}, service)}</span>
+      <span translate="no" className="mono">
+        {serviceLabel(currentScene()?.services ?? {}, service)}
+      </span>
     </MenuItem>
   );
 }

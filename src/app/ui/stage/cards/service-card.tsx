@@ -44,12 +44,19 @@ export function ServiceCard({ id, isCompact = false }: ServiceCardProps): ReactN
       {!isCompact && <ComponentIcon name="service" />}
       {isEntry ? (
         <>
-          <span>{text.services.loadBalancer}</span> {!isCompact && <b className="mono">{external[0]}</b>}
+          <span>{text.services.loadBalancer}</span>{" "}
+          {!isCompact && (
+            <b translate="no" className="mono">
+              {external[0]}
+            </b>
+          )}
         </>
       ) : (
         <>
           <span className={clsx(isCompact && !backends && "sr-only")}>{kind}</span>{" "}
-          <b className="mono">{serviceLabel(currentScene()?.services ?? {}, service)}</b>{" "}
+          <b translate="no" className="mono">
+            {serviceLabel(currentScene()?.services ?? {}, service)}
+          </b>{" "}
           {!backends && <span className="service-status">{serviceStatusText(service)}</span>}
         </>
       )}

@@ -11,7 +11,9 @@ export const NamespaceSelect = (view: Pick<ObjectsView, "namespace" | "namespace
       onChange={({ target }) => updateDiagram({ namespace: target.value, workload: null })}
     >
       {[...new Set([...view.namespaces, view.namespace])].map((name) => (
-        <option key={name}>{name}</option>
+        <option key={name} value={name}>
+          {name}
+        </option>
       ))}
     </select>
   </label>

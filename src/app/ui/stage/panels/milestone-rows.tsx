@@ -126,7 +126,10 @@ function Rollout({ workload, pods }: RowsProps): ReactNode {
         disabled={!isScalable(kind)}
         onClick={() => changeImage(workload)}
       >
-        {text.ledger.newImage} <span className="mono">{baseName(images[0] ?? "")}</span>
+        {text.ledger.newImage}{" "}
+        <span translate="no" className="mono">
+          {baseName(images[0] ?? "")}
+        </span>
       </button>
       {rolling && kind === "Deployment" && (
         <div title={rolloutBlockerText(workload)}>

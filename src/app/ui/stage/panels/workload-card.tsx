@@ -48,6 +48,7 @@ function Title({ workload: { id, kind, name, cron } }: OfWorkload): ReactNode {
       <div className="flex min-w-0 flex-col items-start">
         <button
           type="button"
+          translate="no"
           className="mono workload-name wrap-anywhere"
           data-entity={entityMark("workload", id)}
           data-long={name.length > MAX_LARGE_NAME || undefined}

@@ -99,7 +99,10 @@ export function PodStack({ pods, single = false }: PodStackProps): ReactNode {
     <div className="grid gap-1 text-[11px] text-mut">
       {shown.map((group) => (
         <div key={group.workload}>
-          <span className="mono text-ink">{baseName(group.workload)}</span> {text.stage.pods(group.total)}
+          <span translate="no" className="mono text-ink">
+            {baseName(group.workload)}
+          </span>{" "}
+          {text.stage.pods(group.total)}
           <Bar group={group} scale={scale} />
         </div>
       ))}

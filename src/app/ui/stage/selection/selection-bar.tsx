@@ -67,6 +67,7 @@ export function Actions({
   return (
     <>
       <b
+        translate="no"
         className="mono overflow-hidden text-ellipsis phone:block phone:text-[12.5px] phone:whitespace-nowrap"
         title={name}
       >

@@ -114,7 +114,9 @@ export function RequestForm(initial: TraceRequest): ReactNode {
                 data-suggestion
                 onClick={() => setUrl(one.url)}
               >
-                <span className="mono truncate">{one.url}</span>{" "}
+                <span translate="no" className="mono truncate">
+                  {one.url}
+                </span>{" "}
                 <span className="ml-auto truncate text-[12px] text-mut">
                   {one.target.name}, {one.via}
                 </span>
