@@ -13,10 +13,14 @@ class Harness {
   readonly handled: string[] = [];
   readonly fetched: LazyPart[] = [];
   readonly #downloads = new Map<LazyPart, Record<"resolve" | "reject", () => void>>();
-  readonly queue = new RequestQueue((part) => {
-    this.fetched.push(part);
-    return new Promise((resolve, reject) => this.#downloads.set(part, { resolve, reject }));
-  });
+  isOnline = true;
+  readonly queue = new RequestQueue(
+    (part) => {
+      this.fetched.push(part);
+      return new Promise((resolve, reject) => this.#downloads.set(part, { resolve, reject }));
+    },
+    () => this.isOnline,
+  );
 
   send(...requests: PageRequest[]): void {
     for (const request of requests) {
@@ -70,6 +74,25 @@ it("reports failed parts only to the requests that need them", async () => {
     "command",
     "inspect",
   ]);
+});
+
+it("loads a failed part again for the next request that needs it", async () => {
+  const worker = new Harness();
+  worker.send(INSPECT);
+  await worker.finish(["inspector"], "reject");
+  worker.send(INSPECT);
+  await worker.finish(["inspector"]);
+  expect(worker.handled).toEqual([expect.stringContaining("could not be loaded"), "inspect"]);
+});
+
+it("prefetches nothing while offline, and resumes with the next request", () => {
+  const worker = new Harness();
+  worker.isOnline = false;
+  worker.queue.prefetch();
+  expect(worker.fetched).toEqual([]);
+  worker.isOnline = true;
+  worker.send(POWER_OFF);
+  expect(worker.fetched).toEqual([ALL_PARTS[0]]);
 });
 
 it("prefetches one part at a time, and pauses while a request waits", async () => {

@@ -58,13 +58,15 @@ interface Job {
 /** Holds each request until its lazy parts load. Only queries may be reordered, since order affects the run. */
 export class RequestQueue {
   readonly #load: (part: LazyPart) => Promise<void>;
+  readonly #isOnline: () => boolean;
   readonly #states = new Map<LazyPart, "loading" | "loaded" | "failed">();
   readonly #waiting = new Set<Job>();
   #isPrefetching = false;
   #isPaused = false;
 
-  constructor(load: (part: LazyPart) => Promise<void>) {
+  constructor(load: (part: LazyPart) => Promise<void>, isOnline: () => boolean) {
     this.#load = load;
+    this.#isOnline = isOnline;
   }
 
   /** Runs the job synchronously if it need not wait. */
@@ -74,7 +76,10 @@ export class RequestQueue {
     this.#advance();
   }
 
-  /** Loads the remaining parts one at a time, and only while no other is loading, to leave bandwidth to requests. */
+  /**
+   * Loads the remaining parts one at a time, and only while no other is loading, to leave bandwidth to requests. Waits
+   * while offline, because some browsers never repeat an import that has failed.
+   */
   prefetch(): void {
     this.#isPrefetching = true;
     this.#advance();
@@ -95,8 +100,9 @@ export class RequestQueue {
     }
   }
 
+  /** A part that has failed is tried again for each request that needs it. */
   #fetch(part: LazyPart): void {
-    if (this.#states.has(part)) return;
+    if ((this.#states.get(part) ?? "failed") !== "failed") return;
     this.#states.set(part, "loading");
     const settle = (state: "loaded" | "failed") => (): void => {
       this.#states.set(part, state);
@@ -116,7 +122,8 @@ export class RequestQueue {
       else if (!isQuery) isCommandWaiting = true;
     }
     const next = ALL_PARTS.find((part) => !this.#states.has(part));
-    if (this.#isPrefetching && next !== undefined && !ALL_PARTS.some(isLoading)) this.#fetch(next);
+    const canPrefetch = this.#isPrefetching && this.#isOnline() && !ALL_PARTS.some(isLoading);
+    if (canPrefetch && next !== undefined) this.#fetch(next);
   }
 
   #run(job: Job): void {
