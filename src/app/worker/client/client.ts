@@ -32,6 +32,7 @@ import type {
   ToWorker,
   Visibility,
 } from "../protocol/protocol";
+import { createLogRestorer } from "../protocol/command-logs";
 import { createChunkAssembler } from "../protocol/scene-chunks";
 import { takePreparedWorker } from "./prepared-worker";
 import { respondWithConsent, type SandboxHandler } from "./sandbox-handler";
@@ -263,11 +264,11 @@ export function startClient(handlers: ClientHandlers): ClusterClient {
     handlers.fatal(fatal);
   };
 
-  const join = createChunkAssembler();
+  const [join, restoreLogs] = [createChunkAssembler(), createLogRestorer()];
   worker.onmessage = ({ data: piece }: MessageEvent<FromWorker>) => {
     // Ignore messages that were in flight when the worker was terminated.
     if (closed) return;
-    const data = join(piece);
+    const data = join(restoreLogs(piece));
     if (data === undefined) return;
     if ("clock" in data) isPlaying = data.clock.playing;
     const isPong = data.t === "alive" && data.at === undefined;

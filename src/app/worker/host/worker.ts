@@ -4,6 +4,7 @@
  */
 import { loadPart, loadSandbox, SIMULATION_PARTS } from "../../../engine/lazy/load";
 import { sandboxCheck } from "../../../cluster/custom-controller/lazy-quickjs";
+import { createLogOmitter } from "../protocol/command-logs";
 import type { ConsentResponse } from "../protocol/sandbox";
 import { splitIntoChunks } from "../protocol/scene-chunks";
 import type { Ack, FromWorker, PageRequest, Ping, ToWorker, Visibility } from "../protocol/protocol";
@@ -23,7 +24,10 @@ const createSession = (): Session => new Session(() => performance.now(), post);
 
 let session = createSession();
 // The standbys may have work as soon as their code has loaded.
-const queue = new RequestQueue((part) => loadPart(part).then(scheduleTick));
+const queue = new RequestQueue(
+  (part) => loadPart(part).then(scheduleTick),
+  () => navigator.onLine,
+);
 let seq = 0;
 let acked = 0;
 let last = performance.now();
@@ -42,8 +46,10 @@ let cancelSeek: (() => void) | undefined;
 /** A session that was opened only up to a controller that could not start, and its hash there. */
 let partlyOpened: { readonly text: string; readonly hash: string | undefined } | undefined;
 
+const omitLogs = createLogOmitter();
+
 function post(message: FromWorker): void {
-  for (const piece of splitIntoChunks(message)) self.postMessage(piece);
+  for (const piece of splitIntoChunks(omitLogs(message))) self.postMessage(piece);
 }
 
 const postAlive = (): void => post({ t: "alive", hasCluster: session.cluster !== undefined });
