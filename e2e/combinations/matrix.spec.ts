@@ -1,0 +1,103 @@
+/** Every action in every state. Afterwards, the state's own way forward must still work. */
+import { expect } from "@playwright/test";
+import { SOAK, soakUnless } from "../fixtures/soak";
+import { ACTIONS, type Action, type ActionName } from "./actions";
+import { watchForFaults } from "./controls";
+import { STATES, type State, type StateName } from "./states";
+import { test } from "./visit";
+
+// The keys of both tables are their names.
+const STATE_NAMES = Object.keys(STATES) as StateName[];
+const ACTION_NAMES = Object.keys(ACTIONS) as ActionName[];
+
+type Reasons = Partial<Record<StateName, Partial<Record<ActionName, string>>>>;
+
+const IN_FIGURES: readonly ActionName[] = [
+  "scale",
+  "power a worker off and on",
+  "stop the scheduler, then scale at once",
+];
+
+const NOT_APPLICABLE: Reasons = {
+  "in a figure": Object.fromEntries(
+    ACTION_NAMES.filter((name) => !IN_FIGURES.includes(name)).map((name) => [
+      name,
+      "A figure has only its author's buttons.",
+    ]),
+  ),
+  "a student after Try it yourself": {
+    "keep and present": "Decks belong to the teacher's page.",
+    "read with real kubectl": "Real clients connect to the teacher's cluster.",
+  },
+};
+
+const ONE_CATALOG = "Present the deck presents the lecture again.";
+const PLAYED_AHEAD = "A real kubectl sees the slide's last step.";
+const KNOWN_FAILURES: Reasons = {
+  "on a slide's first step": { "keep and present": ONE_CATALOG, "read with real kubectl": PLAYED_AHEAD },
+  "on a slide's middle step": { "keep and present": ONE_CATALOG },
+  "on a slide's last step": { "keep and present": ONE_CATALOG },
+};
+
+/** The cells of `.ci/run`: each state and each action at least once, and each kind of cell that has ever failed. */
+const SAMPLE: Record<StateName, readonly ActionName[]> = {
+  running: ["read with real kubectl"],
+  paused: ["export"],
+  "during a story": ["keep and present"],
+  "at an earlier time": ["type two commands"],
+  "after Undo": ["interrupt kubectl get -w"],
+  "on a second branch": ["apply a form"],
+  "in Follow it": ["ask Why"],
+  "in a request's tour": ["switch the language"],
+  "inside a component": ["scale"],
+  "in a lesson's step": ["switch the view"],
+  "in projector mode": ["send a request"],
+  "on a slide's first step": ["kubectl edit"],
+  "on a slide's middle step": ["read an object's YAML"],
+  "on a slide's last step": ["Undo"],
+  "a student after Try it yourself": ["scale"],
+  "after a reload": ["drop a manifest"],
+  "in a figure": ["stop the scheduler, then scale at once"],
+  "a translated page": ["power a worker off and on"],
+  "a tab that was frozen and offline": ["type two commands"],
+};
+
+test("the sample has each action", () => {
+  expect(new Set(Object.values(SAMPLE).flat())).toEqual(new Set(ACTION_NAMES));
+});
+
+for (const stateName of STATE_NAMES)
+  for (const actionName of ACTION_NAMES.filter((name) => !NOT_APPLICABLE[stateName]?.[name]))
+    test(
+      `${stateName}: ${actionName}`,
+      soakUnless(SAMPLE[stateName].includes(actionName)),
+      async ({ visit }) => {
+        const knownFailure = KNOWN_FAILURES[stateName]?.[actionName];
+        test.fixme(knownFailure !== undefined, knownFailure);
+        const [state, action]: [State, Action] = [STATES[stateName], ACTIONS[actionName]];
+        const visited = await visit({ ...state, ...action });
+        const { page, kubeconfig } = visited;
+        const faults = watchForFaults(page);
+        await test.step("enter", () => state.enter(visited));
+        await test.step("act", () => action.perform(page, kubeconfig));
+        await test.step("go on", () => state.goOn(page));
+        expect(await faults()).toEqual([]);
+      },
+    );
+
+test("a figure offers no control that does not apply", SOAK, async ({ visit }) => {
+  const visited = await visit({});
+  await STATES["in a figure"].enter(visited);
+  await expect(visited.page.locator("[data-dock], [data-menu], [data-control]")).toHaveCount(0);
+});
+
+test("a student is offered no control that does not apply", SOAK, async ({ visit }) => {
+  const visited = await visit({ needsOwnTab: true });
+  const { page } = visited;
+  await STATES["a student after Try it yourself"].enter(visited);
+  await page.keyboard.press("Control+k");
+  await expect(page.getByRole("option").first()).toBeVisible();
+  await expect(page.getByRole("option", { name: /^Keep |the deck|^Connect /, disabled: false })).toHaveCount(
+    0,
+  );
+});
