@@ -12,6 +12,7 @@ import { openingScene } from "./.config/opening-scene.mjs";
 import { prebuiltSimulation } from "./.ci/ready.mjs";
 import { kubernetesSchemas } from "./.config/schemas.mjs";
 import { sites } from "./.config/sites.mjs";
+import { rawText } from "./.config/text.mjs";
 import { testsOutside } from "./.ci/tiers.mjs";
 import { rejectEntryImports, WORKER_CHUNK_GROUP } from "./.config/worker-chunks.mjs";
 
@@ -88,6 +89,7 @@ export default defineConfig({
     openingScene(),
     kubernetesSchemas(),
     sites(),
+    rawText(),
     engine(),
     collectLibraries(libraries),
     notices(libraries, INDIRECT_PACKAGES),
@@ -101,6 +103,7 @@ export default defineConfig({
     plugins: () => [
       kubernetesSchemas(),
       sites(),
+      rawText(),
       engine(),
       collectLibraries(libraries),
       rejectEntryImports(),
@@ -111,7 +114,7 @@ export default defineConfig({
     rolldownOptions: {
       input: { index: "index.html", "service-worker": "src/app/ui/app/service-worker.ts" },
       // Only used under Node. Vite's stub for these imports would split the bundler's runtime off the first load.
-      external: (id, importer) => id.startsWith("node:") && importer?.includes("/pptxgenjs/") === true,
+      external: (id, importer) => id.startsWith("node:") && /[\\/]pptxgenjs[\\/]/.test(importer ?? ""),
       output: {
         // Bundle all startup code in one chunk, since many small ones load serially on a slow connection.
         // A group includes the static imports of its modules. React DOM is startup code that is imported dynamically.

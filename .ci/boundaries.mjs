@@ -16,9 +16,9 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
-import { fileURLToPath } from "node:url";
 import { parseSync, Visitor } from "vite";
 import { parse } from "yaml";
+import { isMain } from "./files.mjs";
 
 /**
  * @typedef {{
@@ -215,7 +215,7 @@ export function check(table) {
   return [...problems, ...cycles(graph).map((cycle) => `file cycle: ${cycle}`)];
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (isMain(import.meta.url)) {
   const table = JSON.parse(readFileSync(new URL("boundaries.json", import.meta.url), "utf8"));
   const problems = check(table);
   for (const problem of problems) console.error(problem);

@@ -13,6 +13,7 @@ import { engine } from "../.config/engine.mjs";
 import { collectLibraries, notices } from "../.config/notices.mjs";
 import { kubernetesSchemas } from "../.config/schemas.mjs";
 import { sites } from "../.config/sites.mjs";
+import { rawText } from "../.config/text.mjs";
 
 /** Selects the browser builds of packages, which use no Node APIs. */
 const bare = process.argv.includes("--bare");
@@ -32,7 +33,7 @@ await build({
   configFile: false,
   publicDir: false,
   logLevel: "warn",
-  plugins: [kubernetesSchemas(), sites(), engine(), ...(whole ? withPackages.plugins : [])],
+  plugins: [kubernetesSchemas(), sites(), rawText(), engine(), ...(whole ? withPackages.plugins : [])],
   ...(whole ? { ssr: withPackages.ssr } : {}),
   build: {
     ssr: true,

@@ -19,9 +19,9 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
-import { fileURLToPath } from "node:url";
 import { unzipSync } from "fflate";
 import { CACHE, RELEASES } from "./clients.mjs";
+import { isMain } from "./files.mjs";
 
 /** @param {string} command @param {string[]} args @param {string} cwd @returns {string} stdout */
 function run(command, args, cwd) {
@@ -72,4 +72,4 @@ function main() {
   }
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) main();
+if (isMain(import.meta.url)) main();

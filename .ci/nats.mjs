@@ -23,6 +23,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { CACHE } from "./clients.mjs";
 import { onPath } from "./engines.mjs";
+import { isMain } from "./files.mjs";
 
 const NAME = "nats-server";
 const FETCHED = path.join(CACHE, NAME);
@@ -82,7 +83,7 @@ function fetchServer() {
   }
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url) && natsServerPath() === undefined) {
+if (isMain(import.meta.url) && natsServerPath() === undefined) {
   if (process.argv.includes("--install")) fetchServer();
   if (natsServerPath() === undefined)
     console.log(`[clients] no ${NAME}: tests with it are skipped. With apt, \`npm run setup\` downloads it.`);

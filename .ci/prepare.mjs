@@ -8,6 +8,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
+import { isMain } from "./files.mjs";
 
 /** @param {NodeJS.ProcessEnv} env @param {string} folder of this package @returns {boolean} */
 export function isForPackage({ npm_command: command, npm_config_local_prefix: project }, folder) {
@@ -30,4 +31,4 @@ function main() {
   return 0;
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) process.exitCode = main();
+if (isMain(import.meta.url)) process.exitCode = main();

@@ -20,6 +20,8 @@ import { build } from "vite";
 import { engine, currentEngineHash } from "../.config/engine.mjs";
 import { kubernetesSchemas } from "../.config/schemas.mjs";
 import { sites } from "../.config/sites.mjs";
+import { rawText } from "../.config/text.mjs";
+import { filesIn, relativePath } from "./files.mjs";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url))
   .replaceAll("\\", "/")
@@ -45,22 +47,21 @@ const BUILDS = `${ROOT}/node_modules/.cache/ready`;
 const KEEP_MS = 3_600_000;
 
 /** @param {string} folder relative to the root @param {RegExp} names @returns {string[]} matching files, sorted */
-const filesIn = (folder, names) =>
-  readdirSync(`${ROOT}/${folder}`, { recursive: true, encoding: "utf8" })
-    .map((name) => `${folder}/${name.replaceAll("\\", "/")}`)
-    .filter((name) => names.test(name))
-    .sort((a, b) => (a < b ? -1 : 1));
+const filesNamed = (folder, names) =>
+  filesIn(`${ROOT}/${folder}`)
+    .map((name) => `${folder}/${name}`)
+    .filter((name) => names.test(name));
 
 /** @returns {string[]} */
-export const modules = () => FOLDERS.flatMap((folder) => filesIn(`src/${folder}`, /(?<!\.test|\.d)\.ts$/));
+export const modules = () => FOLDERS.flatMap((folder) => filesNamed(`src/${folder}`, /(?<!\.test|\.d)\.ts$/));
 
 /** @param {readonly string[]} files @returns {Promise<string>} the folder of their build */
 async function buildOf(files) {
   const hash = createHash("sha256").update(currentEngineHash());
   for (const file of [
     "package-lock.json",
-    ...filesIn(".ci", /\.mjs$/),
-    ...filesIn(".config", /\.mjs$/),
+    ...filesNamed(".ci", /\.mjs$/),
+    ...filesNamed(".config", /\.mjs$/),
     ...files,
   ])
     hash.update(`${file}\n`).update(readFileSync(`${ROOT}/${file}`));
@@ -77,7 +78,7 @@ async function buildOf(files) {
     root: ROOT,
     publicDir: false,
     logLevel: "error",
-    plugins: [kubernetesSchemas(), sites(), engine()],
+    plugins: [kubernetesSchemas(), sites(), rawText(), engine()],
     build: {
       ssr: true,
       outDir: tempDir,
@@ -116,9 +117,9 @@ export function prebuiltSimulation() {
       if (!vitest.config.watch) files = new Set(modules());
     },
     async resolveId(id, importer) {
-      if (files.size === 0 || !/^[./]/.test(id)) return undefined;
-      const from = id.startsWith(".") ? path.posix.dirname(importer ?? "") : "/";
-      const file = path.posix.relative(ROOT, path.posix.resolve(from, id)).replace(/(?:\.ts)?$/, ".ts");
+      if (files.size === 0 || !(id.startsWith(".") || path.isAbsolute(id))) return undefined;
+      const target = path.resolve(path.dirname(importer ?? ""), id);
+      const file = relativePath(ROOT, target).replace(/(?:\.ts)?$/, ".ts");
       if (!files.has(file)) return undefined;
       return `${await (built ??= buildOf([...files]))}/${file.replace(/\.ts$/, ".mjs")}`;
     },

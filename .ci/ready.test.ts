@@ -1,13 +1,12 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, it } from "vitest";
+import { filesIn } from "./files.mjs";
 import { modules } from "./ready.mjs";
 
 it("prebuilds no module that a test mocks", () => {
   const built = new Set(modules());
-  const tests = readdirSync("src", { recursive: true, encoding: "utf8" }).filter((name) =>
-    name.endsWith(".test.ts"),
-  );
+  const tests = filesIn("src").filter((name) => name.endsWith(".test.ts"));
   const replaced = tests.flatMap((name) =>
     [...readFileSync(`src/${name}`, "utf8").matchAll(/vi\.(?:doM|m)ock\("(\.[^"]+)"/g)].map(([, to = ""]) =>
       path.posix.join("src", path.posix.dirname(name), `${to}.ts`),

@@ -66,7 +66,7 @@ describe("from a git URL", () => {
 
   // Uses the real package and scripts, with Vite and the sources replaced by a stub that prints its invocation.
   beforeAll(() => {
-    for (const name of ["bin", ".gitignore", ".ci/prepare.mjs", ".ci/bootstrap.mjs"])
+    for (const name of ["bin", ".gitignore", ".ci/prepare.mjs", ".ci/bootstrap.mjs", ".ci/files.mjs"])
       cpSync(name, path.join(folder, "repository", name), { recursive: true });
     write("vite/package.json", '{"name": "vite", "version": "1.0.0"}');
     write("vite/bin/vite.js", 'require("node:fs").mkdirSync("dist/server", { recursive: true });');

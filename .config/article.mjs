@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import tailwindcss from "@tailwindcss/vite";
 import { build, runnerImport } from "vite";
 import { contentSecurityPolicy } from "./html.mjs";
+import { rawText } from "./text.mjs";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const SOURCES = { script: "src/app/article/main.ts", style: "src/app/article/article.css" };
@@ -15,6 +16,7 @@ async function renderPages(assets) {
   /** @type {{ module: typeof import("../src/app/article/pages") }} */
   const { module } = await runnerImport(path.join(ROOT, "src/app/article/pages.ts"), {
     root: ROOT,
+    plugins: [rawText()],
     oxc: { jsx: { runtime: "automatic", development: false } },
   });
   return module.articlePages(assets);

@@ -4,9 +4,10 @@
  * recorded by this build. Also provides `virtual:quickjs`, the one binary among those sources.
  */
 import { createHash } from "node:crypto";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { filesIn, relativePath } from "../.ci/files.mjs";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const FOLDERS = [
@@ -59,9 +60,7 @@ export function enginePackages() {
 /** @returns {[string, string][]} */
 function sources() {
   const inFolders = FOLDERS.flatMap((folder) =>
-    readdirSync(path.join(ROOT, folder), { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map((entry) => path.relative(ROOT, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, "/")),
+    filesIn(path.join(ROOT, folder)).map((name) => `${folder}/${name}`),
   );
   const files = [...inFolders, ...FILES].filter(isEngineFile).sort((a, b) => (a < b ? -1 : 1));
   /** @type {{ devDependencies: Record<string, string> }} */
@@ -89,7 +88,7 @@ export function engine() {
       return id === `\0${ID}` ? `export default ${JSON.stringify(currentEngineHash())};` : undefined;
     },
     hotUpdate({ file, modules }) {
-      if (!isEngineFile(path.relative(ROOT, file).replaceAll(path.sep, "/"))) return undefined;
+      if (!isEngineFile(relativePath(ROOT, file))) return undefined;
       const own = this.environment.moduleGraph.getModuleById(`\0${ID}`);
       return own === undefined ? undefined : [...modules, own];
     },

@@ -4,8 +4,8 @@
  * block the app but not its placeholder.
  */
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { readText } from "./text.mjs";
 
 const THEME = fileURLToPath(new URL("../src/app/ui/theme/before-paint.js", import.meta.url));
 
@@ -15,7 +15,8 @@ const THEME = fileURLToPath(new URL("../src/app/ui/theme/before-paint.js", impor
  * @param {string} html @returns {string}
  */
 export function contentSecurityPolicy(html) {
-  const inline = [...html.matchAll(/<script>([^]*?)<\/script>/g)].map(
+  // Browsers convert line endings to LF before they hash a script.
+  const inline = [...html.replaceAll("\r\n", "\n").matchAll(/<script>([^]*?)<\/script>/g)].map(
     ([, code = ""]) => ` 'sha256-${createHash("sha256").update(code).digest("base64")}'`,
   );
   return [
@@ -39,8 +40,7 @@ export function pageHtml() {
       name: "kubarium:theme",
       transformIndexHtml: {
         order: "pre",
-        handler: (html) =>
-          html.replace("<!-- theme -->", () => `<script>\n${readFileSync(THEME, "utf8")}</script>`),
+        handler: (html) => html.replace("<!-- theme -->", () => `<script>\n${readText(THEME)}</script>`),
       },
     },
     {

@@ -8,3 +8,9 @@ it("allows only the page's own inline scripts", () => {
     "script-src 'self' 'sha256-qznLcsROx4GACP2dm0UCKCzCG+HiZ1guq6ZZDob/Tng='; ",
   );
 });
+
+it("hashes a script with CRLF as browsers do", () => {
+  expect(contentSecurityPolicy("<script>a;\r\nb;</script>")).toBe(
+    contentSecurityPolicy("<script>a;\nb;</script>"),
+  );
+});

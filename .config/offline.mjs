@@ -5,19 +5,13 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants } from "node:zlib";
+import { filesIn } from "../.ci/files.mjs";
 import { ARTICLE_FILE } from "./article.mjs";
 
 const WORKER = "service-worker.js";
 /** Files that are not needed offline. HTML is listed separately, as pages. */
 const NOT_CACHED = /^(?:service-worker\.js|notices\.txt|preview\.png)$|\.(?:br|html)$/;
 const COMPRESSED = /\.(?:js|css|json|svg|txt|wasm)$/;
-
-/** @param {string} folder @returns {string[]} */
-const filesIn = (folder) =>
-  readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, "/"))
-    .sort();
 
 /**
  * Embeds the build ID and file list in the service worker, so that browsers update it when any file changes.
@@ -63,10 +57,10 @@ export function offline() {
     configResolved(config) {
       folder = path.resolve(config.root, config.build.outDir);
     },
-    closeBundle: {
+    // Unlike `closeBundle`, this hook does not run after a failed build.
+    writeBundle: {
       order: "post",
-      async handler(error) {
-        if (error) return;
+      async handler() {
         injectBuildManifest(folder);
         await compressFiles(folder);
       },

@@ -213,7 +213,7 @@ export function addKind(structs, folder, kind) {
  * @param {Map<string, Struct>} structs @param {string} text
  */
 export function applyFacts(structs, text) {
-  for (const line of text.split("\n")) {
+  for (const line of text.split(/\r?\n/)) {
     if (line === "" || line.startsWith("#")) continue;
     const [key = "", ...facts] = line.split(" ");
     const [folder = "", name = ""] = key.split(/\.(?=\w+$)/);

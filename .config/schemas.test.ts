@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { addKind, applyFacts, descriptionsOf, readStructs, structureText } from "./schemas.mjs";
 
@@ -12,6 +13,11 @@ describe("readStructs", () => {
     expect(structs.get("core/v1.ContainerPort")?.fields.get("containerPort")?.type).toBe("i");
     expect(structs.get("core/v1.ResourceRequirements")?.fields.get("limits")?.type).toBe("{Q");
     expect(fields?.get("lifecycle")?.description).toMatch(/^Actions that the management system should take/);
+  });
+
+  it("reads facts with CRLF line endings", () => {
+    const facts = readFileSync(new URL("schema-facts.txt", import.meta.url), "utf8");
+    expect(structureText(readStructs(facts.replaceAll("\n", "\r\n")))).toEqual(structureText(structs));
   });
 
   it("references no missing type", () => {
