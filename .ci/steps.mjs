@@ -1,7 +1,6 @@
 // @ts-check
 /** The test steps, in start order. */
 import path from "node:path";
-import process from "node:process";
 import {
   countPlaywright,
   countVitest,
@@ -11,6 +10,8 @@ import {
   vitestTimes,
 } from "./summary.mjs";
 
+const VITEST = "node_modules/vitest/vitest.mjs";
+const PLAYWRIGHT = "node_modules/@playwright/test/cli.js";
 const E2E_REPORT = "reports/playwright.json";
 
 /** Prerequisites that npm does not install, and the script that checks each, or installs it with `--install`. */
@@ -32,24 +33,22 @@ export const PREREQUISITES = {
  * @property {string} about
  * @property {"quick" | "slow"} [tier] without one, the step runs in both tiers, each time with that tier's files
  * @property {"cases" | "whole"} [soak] the soak tier runs the step's soak cases, or the whole step as a prerequisite
- * @property {string} command
- * @property {string[]} args
+ * @property {string[]} args for Node. The launchers in node_modules/.bin would need a shell on Windows.
  * @property {Partial<Record<import("./summary.mjs").SoakCases, string[]>>} [filters] arguments that select cases
  * @property {string[]} [after] earlier steps that must finish first
  * @property {(keyof typeof PREREQUISITES)[]} [needs]
  * @property {Record<string, string>} [env]
- * @property {ReportReader} [report]
+ * @property {ReportReader} [report] the step fails unless it writes this report, with at least one test
  */
 
 /**
  * @param {string} name @param {string[]} chosen projects of vite.config.ts, or folders
- * @returns {Pick<Check, "command" | "args" | "filters" | "report">}
+ * @returns {Pick<Check, "args" | "filters" | "report">}
  */
 function vitest(name, ...chosen) {
   const file = `reports/${name}.json`;
   return {
-    command: "vitest",
-    args: ["run", "--reporter=default", "--reporter=json", `--outputFile.json=${file}`, ...chosen],
+    args: [VITEST, "run", "--reporter=default", "--reporter=json", `--outputFile.json=${file}`, ...chosen],
     filters: { excluded: ["--tagsFilter=!soak"], only: ["--tagsFilter=soak", "--passWithNoTests"] },
     report: { file, count: countVitest, failures: vitestFailures, times: vitestTimes },
   };
@@ -75,31 +74,32 @@ export const CHECKS = [
     tier: "slow",
     soak: "whole",
     about: "builds the page and the package",
-    command: process.execPath,
     args: [".ci/prepare.mjs", "--always"],
   },
-  { name: "types", tier: "quick", about: "TypeScript", command: "tsc", args: ["-b"] },
+  { name: "types", tier: "quick", about: "TypeScript", args: ["node_modules/typescript/bin/tsc", "-b"] },
   {
     name: "lint",
     tier: "quick",
     about: "lint rules",
-    command: "oxlint",
-    args: ["--type-aware", "--deny-warnings"],
+    args: ["node_modules/oxlint/bin/oxlint", "--type-aware", "--deny-warnings"],
   },
-  { name: "format", tier: "quick", about: "code formatting", command: "oxfmt", args: ["--check", "."] },
+  {
+    name: "format",
+    tier: "quick",
+    about: "code formatting",
+    args: ["node_modules/oxfmt/bin/oxfmt", "--check", "."],
+  },
   {
     name: "boundaries",
     tier: "quick",
     about: "import rules between modules",
-    command: process.execPath,
     args: [".ci/boundaries.mjs"],
   },
   {
     name: "unused",
     tier: "quick",
     about: "unused files, exports and dependencies",
-    command: "knip",
-    args: ["--config", ".ci/knip.json"],
+    args: ["node_modules/knip/bin/knip.js", "--config", ".ci/knip.json"],
   },
   // The soak cases of `e2e` replay the runs that the lessons' regular tests record.
   { name: "lessons", soak: "whole", about: "plays each lesson", ...vitest("lessons", "--project=lessons") },
@@ -108,7 +108,6 @@ export const CHECKS = [
     tier: "slow",
     about: "bundle size limits",
     after: ["build"],
-    command: process.execPath,
     args: [".ci/size.mjs"],
   },
   {
@@ -142,8 +141,7 @@ export const CHECKS = [
     // Replays the runs recorded by the `lessons` step.
     after: ["build", "lessons", "clients"],
     needs: ["browser", "clients", "nats"],
-    command: "playwright",
-    args: ["test", "--config", "e2e/playwright.config.ts", "--reporter=list,json"],
+    args: [PLAYWRIGHT, "test", "--config", "e2e/playwright.config.ts", "--reporter=list,json"],
     filters: { excluded: ["--grep-invert=@soak"], only: ["--grep=@soak", "--pass-with-no-tests"] },
     env: { CI: "1", PLAYWRIGHT_JSON_OUTPUT_NAME: path.resolve(E2E_REPORT) },
     report: {

@@ -1,7 +1,7 @@
 // @ts-check
 /** Aggregates the results of vitest, Playwright and the plain checks. */
 import path from "node:path";
-import process from "node:process";
+import { relativePath } from "./files.mjs";
 
 /**
  * @typedef {{ passed: number, failed: number, skipped: number }} Count
@@ -9,6 +9,9 @@ import process from "node:process";
  * @typedef {{ name: string, seconds: number }} Timed
  * @typedef {"included" | "excluded" | "only"} SoakCases which cases with the tag `soak` a run has
  */
+
+/** @param {string} file */
+const shownPath = (file) => relativePath(".", file);
 
 /**
  * Vitest reports the cases that a tag filter leaves out as skipped. They are not counted, since a skip signals a
@@ -38,7 +41,7 @@ export function countPlaywright(report) {
  */
 export function vitestFailures(report) {
   return report.testResults.flatMap((/** @type {any} */ file) => {
-    const where = path.relative(process.cwd(), file.name);
+    const where = shownPath(file.name);
     const failed = file.assertionResults.filter((/** @type {any} */ test) => test.status === "failed");
     if (failed.length === 0 && file.status === "failed") return [failure(where, file.message)];
     return failed.map((/** @type {any} */ test) =>
@@ -64,18 +67,17 @@ export function playwrightFailures(report) {
 /** @param {any} report vitest's JSON report @returns {Timed[]} the duration of each file */
 export function vitestTimes(report) {
   return report.testResults.map((/** @type {any} */ { name, startTime, endTime }) => ({
-    name: path.relative(process.cwd(), name),
+    name: shownPath(name),
     seconds: (endTime - startTime) / 1000,
   }));
 }
 
 /** @param {any} report Playwright's JSON report @returns {Timed[]} the total test duration of each file */
 export function playwrightTimes(report) {
-  const folder = path.relative(process.cwd(), report.config.rootDir);
   return report.suites.map((/** @type {any} */ suite) => {
     const results = specsIn(suite).flatMap(({ tests }) => tests.flatMap((/** @type {any} */ t) => t.results));
     const ms = results.reduce((sum, { duration }) => sum + duration, 0);
-    return { name: path.join(folder, suite.file), seconds: ms / 1000 };
+    return { name: shownPath(path.join(report.config.rootDir, suite.file)), seconds: ms / 1000 };
   });
 }
 
@@ -109,7 +111,7 @@ function failure(where, message = "") {
 }
 
 /**
- * A step without a report counts as one test. A step that failed without a failed test (a crash, or an unloadable
+ * A static check counts as one test. A step that failed without a failed test (a crash, or an unloadable
  * file) adds one failure.
  * @param {readonly Step[]} steps @returns {Count}
  */

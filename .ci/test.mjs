@@ -9,7 +9,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import path from "node:path";
 import process from "node:process";
 import { CHECKS, PREREQUISITES, testsIn } from "./steps.mjs";
 import { durationLines, slowest, summaryLine, timeLines, total } from "./summary.mjs";
@@ -38,16 +37,15 @@ npm test -- unit e2e              the named steps, in full:`;
 const CONCURRENCY = 2;
 
 /**
- * @param {string} command @param {readonly string[]} args @param {Record<string, string>} [env]
+ * @param {readonly string[]} args for Node @param {Record<string, string>} [env]
  * @param {(text: string) => void} [onOutput] receives the output, which is otherwise printed directly
  * @returns {Promise<boolean>} whether it succeeded
  */
-async function succeeds(command, args, env, onOutput) {
+async function succeeds(args, env, onOutput) {
   const output = onOutput ? "pipe" : "inherit";
-  const child = spawn(command, args, {
+  const child = spawn(process.execPath, args, {
     stdio: ["inherit", output, output],
-    env: { ...process.env, PATH: `node_modules/.bin${path.delimiter}${process.env["PATH"]}`, ...env },
-    shell: process.platform === "win32",
+    env: { ...process.env, ...env },
   });
   if (onOutput)
     for (const stream of [child.stdout, child.stderr]) stream?.setEncoding("utf8").on("data", onOutput);
@@ -55,25 +53,49 @@ async function succeeds(command, args, env, onOutput) {
   return status === 0;
 }
 
+/** @param {string} file @returns {unknown} undefined if the file is missing or truncated */
+function readJson(file) {
+  try {
+    return JSON.parse(readFileSync(file, "utf8"));
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Exit code 0 does not prove that tests ran: a launcher may do nothing, or a filter may match nothing.
+ * @param {SelectedCheck} check @param {import("./summary.mjs").Count | undefined} count from its report
+ * @returns {string | undefined} why the step fails regardless of its exit code
+ */
+function reportProblem({ report, soakCases }, count) {
+  if (!report) return undefined;
+  if (!count) return `wrote no readable ${report.file}`;
+  return count.passed + count.failed === 0 && soakCases !== "only" ? "ran no test" : undefined;
+}
+
 /** @param {SelectedCheck} check @param {boolean} alone whether no other step runs concurrently */
-async function run({ name, command, args, report, env, soakCases }, alone) {
-  const title = `\n== ${name}: ${path.basename(command)} ${args.join(" ")}`;
+async function run(check, alone) {
+  const { name, args, report, env, soakCases } = check;
+  const title = `\n== ${name}: node ${args.join(" ")}`;
   console.log(alone ? title : `${name} begins`);
   let captured = "";
   const started = Date.now();
-  const ok = await succeeds(command, args, env, alone ? undefined : (text) => void (captured += text));
+  const succeeded = await succeeds(args, env, alone ? undefined : (text) => void (captured += text));
   const seconds = (Date.now() - started) / 1000;
   if (!alone) console.log(`${title}\n${captured.trimEnd()}`);
+  const parsed = report && readJson(report.file);
+  const count = parsed ? report?.count(parsed, soakCases) : undefined;
+  const problem = reportProblem(check, count);
+  const ok = succeeded && problem === undefined;
   console.log(`== ${name}: ${ok ? "ok" : "FAILED"} (${seconds.toFixed(1)} s)`);
-  const parsed =
-    report && existsSync(report.file) ? JSON.parse(readFileSync(report.file, "utf8")) : undefined;
+  const failures = parsed ? (report?.failures(parsed) ?? []) : [];
   return {
     name,
     ok,
     seconds,
-    count: parsed && report?.count(parsed, soakCases),
-    failed: (parsed && report?.failures(parsed)) ?? [],
-    files: (parsed && report?.times(parsed)) ?? [],
+    count,
+    failed: problem === undefined ? failures : [`${name} ${problem}`, ...failures],
+    files: parsed ? (report?.times(parsed) ?? []) : [],
   };
 }
 
@@ -109,11 +131,11 @@ const notRun = (name) => ({ name, ok: false, seconds: 0, count: undefined, faile
  * @param {readonly SelectedCheck[]} checks
  */
 async function prepareAndRun(checks) {
-  if (!(await succeeds(process.execPath, [".ci/bootstrap.mjs"]))) return [notRun("install")];
+  if (!(await succeeds([".ci/bootstrap.mjs"]))) return [notRun("install")];
   /** @type {Set<string>} */
   const missing = new Set();
   for (const need of new Set(checks.flatMap(({ needs = [] }) => needs)))
-    if (!(await succeeds(process.execPath, [`.ci/${PREREQUISITES[need]}`]))) missing.add(need);
+    if (!(await succeeds([`.ci/${PREREQUISITES[need]}`]))) missing.add(need);
   const blocked = checks.filter(({ needs = [] }) => needs.some((need) => missing.has(need)));
   return [
     ...(await runAll(checks.filter((check) => !blocked.includes(check)))),

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
@@ -30,7 +30,7 @@ it("lists the steps without installed dependencies", () => {
 
 it("runs steps concurrently, groups their output, and continues after a failure", () => {
   const step = (name: string, code: string, after: readonly string[] = []) => ({
-    ...{ name, about: "", after, command: process.execPath },
+    ...{ name, about: "", after },
     args: ["-e", `console.log("${name} 1"); process.on("exit", () => console.log("${name} 2")); ${code}`],
   });
   // The first step waits for the third, which proves that they run concurrently.
@@ -52,11 +52,47 @@ it("runs steps concurrently, groups their output, and continues after a failure"
   expect(status).toBe(1);
 });
 
-it("runs the tests of folders, and fetches clients only for those that need them", () => {
-  for (const name of ["src/a/b", "src/c", "node_modules/.bin"])
+const reportOf = (numPassedTests: number, numPendingTests = 0): string =>
+  JSON.stringify({ numPassedTests, numFailedTests: 0, numPendingTests, numTodoTests: 0, testResults: [] });
+
+/** Installs a vitest that prints its arguments, writes `report` if there is one, and exits with 0. */
+function installVitest(report: string | undefined): void {
+  for (const name of ["src/a/b", "src/c", "node_modules/vitest"])
     mkdirSync(path.join(folder, name), { recursive: true });
-  writeFileSync(path.join(folder, "node_modules/.bin/vitest"), '#!/bin/sh\necho got "$@"', { mode: 0o755 });
+  const code = `import { writeFileSync } from "node:fs";
+    console.log("got", ...process.argv.slice(2));
+    const report = ${JSON.stringify(report)};
+    if (report) writeFileSync(/outputFile.json=(\\S+)/.exec(process.argv.join(" "))[1], report);`;
+  writeFileSync(path.join(folder, "node_modules/vitest/vitest.mjs"), code);
   writeFileSync(path.join(folder, ".ci/bootstrap.mjs"), "");
+}
+
+it.each([
+  ["writes no report", undefined, "wrote no readable reports/unit.json"],
+  ["truncates its report", reportOf(1).slice(0, 20), "wrote no readable reports/unit.json"],
+  ["finds no test", reportOf(0), "ran no test"],
+  ["skips every test", reportOf(0, 3), "ran no test"],
+])("fails a step that exits with 0 but %s", (_, report, problem) => {
+  installVitest(report);
+  const { status, stdout } = run("unit");
+  expect(stdout).toContain(`failed: unit\n  unit ${problem}\n0 passed, 1 failed`);
+  expect(status).toBe(1);
+});
+
+it.each([
+  [reportOf(0), "ok"],
+  [undefined, "FAILED"],
+])("requires a report of a soak step, but no case: %s", (report, verdict) => {
+  installVitest(report);
+  expect(run("--soak", "unit").stdout).toContain(`== unit: ${verdict} `);
+});
+
+it("names an existing script in each step", () => {
+  expect(CHECKS.filter(({ args: [script = ""] }) => !existsSync(script))).toEqual([]);
+});
+
+it("runs the tests of folders, and fetches clients only for those that need them", () => {
+  installVitest(reportOf(1));
   expect(run("a/b", "src/c/").stdout).toMatch(/^got run .* src\/a\/b\/ src\/c\/$[^]*^1 passed, 0 failed/m);
   expect(run("a/c").status).toBe(2);
   expect(testsIn(["src/testing/conformance/"]).needs).toContain("clients");
@@ -72,7 +108,6 @@ function writeTieredSteps(failing = ""): void {
     { name: "e2e", tier: "slow", soak: "cases", needs: ["browser"] },
   ].map((step) => ({
     ...step,
-    command: process.execPath,
     filters: { excluded: ["sample"], only: ["repeats"] },
     args: [
       "-e",
