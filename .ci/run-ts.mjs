@@ -4,29 +4,41 @@
  * `node .ci/run-ts.mjs ENTRY ARGS…` runs a TypeScript program in this process, so that it receives signals. Bundling
  * (bundle.mjs) runs in a child process, to keep it out of the program's heap.
  */
-import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
+import { cp, rm } from "node:fs/promises";
 import path from "node:path";
 import process from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { buildIfChanged } from "./build-cache.mjs";
+import { isMain, relativePath } from "./files.mjs";
 
-/** @param {string} entry relative to the root @returns {Promise<any>} the program's exports */
-export async function load(entry) {
+/**
+ * Each process runs its own copy of the last bundle, so that a later build cannot remove a chunk that it still needs.
+ * @param {string} entry relative to the root @param {string} [notice] printed if it must be bundled
+ * @returns {Promise<any>} the program's exports
+ */
+export async function load(entry, notice) {
   const root = fileURLToPath(new URL("..", import.meta.url));
-  const outDir = path.join(root, "node_modules/.cache/run-ts", String(process.pid));
-  const bundler = fileURLToPath(new URL("bundle.mjs", import.meta.url));
-  const bundled = spawnSync(process.execPath, [bundler, path.resolve(root, entry), outDir], {
-    cwd: root,
-    // The program's stdout may be piped, so send the bundler's output to stderr.
-    stdio: ["ignore", 2, 2],
-  });
-  process.on("exit", () => rmSync(outDir, { recursive: true, force: true }));
-  if (bundled.status !== 0) process.exit(1);
+  const source = path.resolve(root, entry);
+  const name = relativePath(root, source).replaceAll(/\W/g, "-");
+  const cache = path.join(root, "node_modules/.cache/run-ts");
+  const [last, folder] = [path.join(cache, name), path.join(cache, String(process.pid))];
+  process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
+  await tryCopy(last, folder);
+  const result = buildIfChanged({ root, name, folder, args: [".ci/bundle.mjs", source, folder], notice });
+  if (result === "failed") process.exit(1);
+  if (result === "built") await tryCopy(folder, last);
   process.setSourceMapsEnabled(true);
-  return import(pathToFileURL(path.join(outDir, "main.mjs")).href);
+  return import(pathToFileURL(path.join(folder, "main.mjs")).href);
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+/** A missing or incomplete copy only causes a new build. @param {string} from @param {string} to */
+const tryCopy = (from, to) =>
+  rm(to, { recursive: true, force: true })
+    .then(() => cp(from, to, { recursive: true }))
+    .catch(() => {});
+
+if (isMain(import.meta.url)) {
   const [entry, ...args] = process.argv.slice(2);
   if (!entry) {
     console.error("usage: run-ts.mjs ENTRY ARGS…");
