@@ -7,6 +7,7 @@ import { enableControllerWatchdog } from "./server/controller-watchdog";
 import { openInBrowser } from "./browser";
 import { classProgram } from "./class/program";
 import { headless } from "./headless";
+import { commandOn } from "./server/kubeconfig";
 import { tryPort } from "./server/listen";
 import { runMain, stopOnSignal } from "./main";
 import { portError } from "./options";
@@ -123,7 +124,7 @@ async function page(args: readonly string[], caller: Caller, twin?: string): Pro
   const onEntry = (): void => console.log(`The page is open. For another browser:  ${server.address}`);
   const server = await serveBridge(caller.folder, options.value.port, onEntry, undefined, twin);
   console.log(`Kubarium is at ${server.address}  (Ctrl+C stops it)`);
-  console.log(`For kubectl and Helm, with the page open:  ${server.commands.sh}`);
+  console.log(`For kubectl and Helm, with the page open:  ${commandOn(process.platform, server.commands)}`);
   if (options.value.open) openInBrowser(server.address);
   stopOnSignal(server);
 }

@@ -2,11 +2,10 @@
 import process from "node:process";
 import { printableLines } from "./support/printable";
 
-/** Closes the server and exits on SIGINT or SIGTERM. */
+/** Closes the server and exits when it is interrupted or terminated, or its terminal window is closed. */
 export function stopOnSignal(server: { close(): Promise<void> }): void {
   const end = (): void => void server.close().finally(() => process.exit(0));
-  process.once("SIGINT", end);
-  process.once("SIGTERM", end);
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.once(signal, end);
 }
 
 interface ListenError extends NodeJS.ErrnoException {

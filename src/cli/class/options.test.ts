@@ -74,6 +74,15 @@ describe("local networks", () => {
     ]);
   });
 
+  it.each(["VMware Network Adapter VMnet8", "VirtualBox Host-Only Network", "Tailscale", "bridge100"])(
+    "ranks the virtual network %s of Windows or macOS last",
+    (name) => {
+      const addresses = [{ address: "192.168.1.5", family: "IPv4", internal: false }] as const;
+      const found = localNetworks({ [name]: [...addresses], "Wi-Fi": [...addresses] });
+      expect(found.map((network) => network.name)).toEqual(["Wi-Fi", name]);
+    },
+  );
+
   it("chooses a listen address unless one is configured", () => {
     const [wifi, other] = [
       { name: "wlan0", address: "192.168.1.5" },

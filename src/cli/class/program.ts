@@ -4,6 +4,7 @@ import { renderUnicodeCompact } from "uqr";
 import { serveBridge } from "../server/bridge/serve";
 import { openInBrowser } from "../browser";
 import type { Caller } from "../kubarium";
+import { commandOn } from "../server/kubeconfig";
 import { tryPort } from "../server/listen";
 import { stopOnSignal } from "../main";
 import { natsProblem } from "../server/class/nats-check";
@@ -54,7 +55,7 @@ export async function classProgram(args: readonly string[], command: string, cal
   if (address !== undefined) console.log(`Point your tunnel to  ${classServer.url}\n`);
   console.log(`You open         ${bridge.address}  (Ctrl+C stops it)`);
   console.log(`Your phone       ${classServer.offer.console}  (teacher's console: keep this URL private)`);
-  console.log(`kubectl, Helm    ${bridge.commands.sh}`);
+  console.log(`kubectl, Helm    ${commandOn(process.platform, bridge.commands)}`);
   if (open) openInBrowser(bridge.address);
   stopOnSignal({
     async close() {

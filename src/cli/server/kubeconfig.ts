@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { stringify } from "yaml";
+import { shellWord } from "../../shared/text/shell-word";
 import { addressWithToken } from "./guard";
 
 const NAME = "kubarium";
@@ -56,3 +57,19 @@ export function writeKubeconfig(
   writeFileSync(file, kubeconfig(at, token, names), { mode: 0o600, flag: "wx" });
   return { path: file, remove: () => rmSync(folder, { recursive: true, force: true }) };
 }
+
+/** Commands that point clients to a kubeconfig. */
+export interface KubeconfigCommands {
+  readonly sh: string;
+  readonly powershell: string;
+}
+
+export const kubeconfigCommands = (file: string): KubeconfigCommands => ({
+  sh: `export KUBECONFIG=${shellWord(file)}`,
+  // PowerShell also ends a string at a typographic quote.
+  powershell: `$env:KUBECONFIG = '${file.replaceAll(/['‘’]/g, "$&$&")}'`,
+});
+
+/** Selects the command for the system's default shell. */
+export const commandOn = (platform: NodeJS.Platform, { sh, powershell }: KubeconfigCommands): string =>
+  platform === "win32" ? powershell : sh;

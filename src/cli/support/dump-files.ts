@@ -10,7 +10,8 @@ export function filesAt(paths: readonly string[]): readonly DumpFile[] {
     if (!statSync(entryPath).isDirectory())
       return [{ path: path.basename(entryPath), bytes: () => readFileSync(entryPath) }];
     return filesIn(entryPath).map((file) => ({
-      path: path.relative(entryPath, file),
+      // Forward slashes, so that files sort alike on every system.
+      path: path.relative(entryPath, file).replaceAll(path.sep, "/"),
       bytes: () => readFileSync(file),
     }));
   });

@@ -52,6 +52,7 @@ it("reads a dump folder, and explains why other inputs are not a cluster", async
   await expect(fromFiles([inDir("nothing")])).rejects.toThrow("no such file");
 });
 
+// Windows lets only administrators create symbolic links.
 it.skipIf(process.platform === "win32")(
   "reads the files next to a symlink loop, and reports the loop",
   async () => {
@@ -69,6 +70,7 @@ it("builds a headless cluster's configuration from a dump", async () => {
   expect(config).toMatchObject({ seed: 7, masters: 1, workers: 2, twin: expect.any(String) });
 });
 
+// Windows cannot run a script as a program.
 describe.skipIf(process.platform === "win32")("listCluster", () => {
   /** Writes a script that stands in for kubectl. These tests never call a real one. */
   const fakeKubectl = (script: string): string => {

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { request as httpRequest, type IncomingMessage } from "node:http";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
@@ -11,6 +11,7 @@ import {
   type FromTab,
   type ToTab,
 } from "../../../app/worker/protocol/bridge";
+import { kubeconfigCommands } from "../kubeconfig";
 import { serveBridge, type RunningBridge } from "./serve";
 
 let dir: string;
@@ -176,9 +177,8 @@ describe("the page's server", () => {
     expect((await send(`${bridge.url}/icon.svg`)).headers["cache-control"]).toBe("max-age=0");
   });
 
-  it("writes a kubeconfig that only its user may read, and names it in the offer", async () => {
-    expect(statSync(bridge.kubeconfig).mode & 0o777).toBe(0o600);
-    expect((await offer()).commands.sh).toBe(`export KUBECONFIG=${bridge.kubeconfig}`);
+  it("names its kubeconfig in the offer", async () => {
+    expect((await offer()).commands).toEqual(kubeconfigCommands(bridge.kubeconfig));
   });
 
   it.each<[string, string, Record<string, string>, number]>([

@@ -4,7 +4,7 @@ import { ApiListener } from "../api-listener";
 import { ownHosts, constantTimeEqual, secret } from "../guard";
 import { KEY_NAME, TWIN_NAME } from "../../../app/worker/protocol/bridge";
 import type { RunningClass } from "../class/serve";
-import { writeKubeconfig } from "../kubeconfig";
+import { kubeconfigCommands, writeKubeconfig, type KubeconfigCommands } from "../kubeconfig";
 import { rejectUpgrade } from "../reject-upgrade";
 import { OneTime } from "./one-time";
 import { Relay } from "./relay";
@@ -17,7 +17,7 @@ export interface RunningBridge {
   readonly address: string;
   /** Path of the kubeconfig that was written; gone after `close`. */
   readonly kubeconfig: string;
-  readonly commands: { readonly sh: string; readonly powershell: string };
+  readonly commands: KubeconfigCommands;
   close(): Promise<void>;
 }
 
@@ -80,10 +80,7 @@ export async function serveBridge(
   hosts = ownHosts(actual);
   url = `http://127.0.0.1:${actual}`;
   const file = writeKubeconfig({ url, certificate: server.certificate }, token);
-  commands = {
-    sh: `export KUBECONFIG=${file.path}`,
-    powershell: `$env:KUBECONFIG = '${file.path}'`,
-  };
+  commands = kubeconfigCommands(file.path);
   return {
     url,
     get address() {

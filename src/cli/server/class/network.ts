@@ -12,6 +12,8 @@ const LOCAL = /^(?:10\.|192\.168\.|172\.(?:1[6-9]|2\d|3[01])\.|100\.(?:6[4-9]|[7
 /** Interfaces of virtual machines, containers and VPN tunnels. */
 const VIRTUAL =
   /^(?:docker|br-|veth|virbr|vmnet|vboxnet|vEthernet|cni|flannel|cali|lxc|tun|tap|utun|wg|tailscale|zt)/;
+/** The same, under the names that only Windows and macOS use. */
+const VIRTUAL_ON_DESKTOP = /^(?:VMware|VirtualBox|Tailscale|ZeroTier|OpenVPN|bridge1\d\d)/;
 
 /** Candidate private networks for a class, most likely first. */
 export function localNetworks(
@@ -22,7 +24,7 @@ export function localNetworks(
       .filter(({ address, family, internal }) => !internal && family === "IPv4" && LOCAL.test(address))
       .map(({ address }) => ({ address, name })),
   );
-  const isVirtual = ({ name }: Network): boolean => VIRTUAL.test(name);
+  const isVirtual = ({ name }: Network): boolean => VIRTUAL.test(name) || VIRTUAL_ON_DESKTOP.test(name);
   return [...networks.filter((network) => !isVirtual(network)), ...networks.filter(isVirtual)];
 }
 
