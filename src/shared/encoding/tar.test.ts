@@ -1,4 +1,4 @@
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -47,7 +47,8 @@ describe("tar", () => {
     expect(readTar("no archive".repeat(100))).toBeUndefined();
   });
 
-  it("interoperates with the system's tar in both directions", () => {
+  it("interoperates with the system's tar in both directions", ({ skip }) => {
+    skip(spawnSync("tar", ["--version"]).error !== undefined, "the system has no tar");
     const folder = mkdtempSync(path.join(tmpdir(), "kubarium-tar-"));
     try {
       writeFileSync(path.join(folder, "a.tar"), bytesOfText(writeTar(entries)));
@@ -56,10 +57,13 @@ describe("tar", () => {
         encoding: "utf8",
         env: { LC_ALL: "C.UTF-8" },
       });
-      expect(listed).toBe(`d/\nd/a.txt\n${long}\nl\n`);
+      // The tar of Windows and macOS prints an umlaut in another encoding or normal form.
+      const name = process.platform === "linux" ? long : expect.stringMatching(long.replace("ü", ".+"));
+      expect(listed.split(/\r?\n/)).toEqual(["d/", "d/a.txt", name, "l", ""]);
       const bytes = Buffer.from([0, 255, 128, 10]);
       writeFileSync(path.join(folder, "binary"), bytes);
-      execFileSync("tar", ["cf", "b.tar", "binary"], { cwd: folder });
+      // Otherwise macOS adds an entry for the file's extended attributes.
+      execFileSync("tar", ["cf", "b.tar", "binary"], { cwd: folder, env: { COPYFILE_DISABLE: "1" } });
       const [found] = readTar(textOfBytes(readFileSync(path.join(folder, "b.tar")))) ?? [];
       expect(Buffer.from(bytesOfText(found?.text ?? ""))).toEqual(bytes);
     } finally {

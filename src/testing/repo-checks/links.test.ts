@@ -3,7 +3,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { posix } from "node:path";
 import { marked, type Token } from "marked";
 import { describe, expect, it } from "vitest";
-import { FILES, textOf } from "./source-files";
+import { FILES, pathsIn, textOf } from "./source-files";
 
 const DOCUMENTS = [
   "README.md",
@@ -14,7 +14,7 @@ const DOCUMENTS = [
 
 /** Each file and folder of the source, with a slash at both ends so that a search matches whole names. */
 const SOURCE_PATHS = ["src", ".ci", ".config", ".github", "e2e", "docs", "bin"].flatMap((folder) =>
-  readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => `/${folder}/${name}/`),
+  pathsIn(folder).map((path) => `/${path}/`),
 );
 
 /** A TypeScript file, or any path that starts in one of the repository's folders. */

@@ -4,9 +4,15 @@ import { compareText } from "../../shared/text/compare";
 
 const TEXT = /\.(ts|tsx|mjs|css|md|html)$/;
 
+/** The files and folders below a folder, relative to the root and with forward slashes. */
+export const pathsIn = (folder: string): readonly string[] =>
+  readdirSync(folder, { recursive: true, encoding: "utf8" }).map(
+    (name) => `${folder}/${name.replaceAll("\\", "/")}`,
+  );
+
 /** Sorted paths of the source text files, relative to the root. */
 export const FILES: readonly string[] = ["src", ".ci", ".config", "e2e", "docs"]
-  .flatMap((dir) => readdirSync(dir, { recursive: true, encoding: "utf8" }).map((name) => `${dir}/${name}`))
+  .flatMap(pathsIn)
   .filter((name) => TEXT.test(name) && !name.startsWith("src/testing/repo-checks/"))
   .sort(compareText);
 
