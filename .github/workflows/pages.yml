@@ -5,6 +5,8 @@ on:
 permissions: { contents: read }
 concurrency: pages
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
   build:
     runs-on: ubuntu-latest
     steps:
@@ -16,7 +18,7 @@ jobs:
       - uses: actions/upload-pages-artifact@v5
         with: { path: dist }
   deploy:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-latest
     permissions: { pages: write, id-token: write }
     environment:

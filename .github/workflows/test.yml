@@ -1,7 +1,8 @@
 name: Test
 on:
-  push: { branches: [main] }
   pull_request:
+  # For each push to main, pages.yml runs this workflow before it deploys.
+  workflow_call:
 permissions: { contents: read }
 concurrency:
   group: test-${{ github.ref }}
@@ -37,3 +38,28 @@ jobs:
           path: |
             reports
             test-results
+  systems:
+    name: quick (${{ matrix.os }})
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: windows-latest, node: 22 }
+          - { os: macos-latest, node: 24 }
+    # PowerShell would remove the `--` from npm's arguments.
+    defaults: { run: { shell: bash } }
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with: { node-version: "${{ matrix.node }}", cache: npm }
+      - run: npm ci
+      - run: npm run test:ci -- build
+      - run: node bin/kubarium.mjs cluster --hash-at 60
+      - run: npm test
+      - uses: actions/upload-artifact@v7
+        if: always()
+        with:
+          name: reports-${{ matrix.os }}
+          path: reports
