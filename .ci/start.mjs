@@ -29,6 +29,8 @@ function buildPage() {
 
 // When the checks run in a script, their stderr is reserved for errors.
 const isQuiet = (args[0] === "try" || args[0] === "test-controller") && !process.stderr.isTTY;
+// Reading the sources takes a while on a slow disk, or with a virus scanner.
+if (!isQuiet) console.error("Checking whether the sources have changed.");
 /** @type {typeof import("../src/cli/kubarium")} */
 const { kubarium } = await load("src/cli/kubarium.ts", isQuiet ? undefined : "Building the program.");
 kubarium(
