@@ -112,7 +112,7 @@ export default defineConfig({
   build: {
     target: "es2022",
     rolldownOptions: {
-      input: { index: "index.html", "service-worker": "src/app/ui/app/service-worker.ts" },
+      input: { index: "index.html", "service-worker": "src/app/ui/pages/startup/service-worker.ts" },
       // Only used under Node. Vite's stub for these imports would split the bundler's runtime off the first load.
       external: (id, importer) => id.startsWith("node:") && /[\\/]pptxgenjs[\\/]/.test(importer ?? ""),
       output: {

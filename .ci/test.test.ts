@@ -180,7 +180,7 @@ it("accepts former folder names", () => {
   expect(["late", "src/server/try/"].flatMap(foldersOf)).toEqual(["src/engine/lazy/", "src/cli/check/"]);
   expect(foldersOf("server")).toEqual(expect.arrayContaining(["src/cli/", "src/testing/conformance/real/"]));
   expect(foldersOf("sim/etcd")).toEqual(["src/kubernetes/etcd/"]);
-  expect(foldersOf("ui/keep")).toEqual(["src/app/ui/persistence/"]);
+  expect(foldersOf("ui/keep")).toEqual(["src/app/ui/core/persistence/"]);
   expect(foldersOf("lessons")).toEqual(["src/testing/lessons/", "src/app/lessons/"]);
   expect(foldersOf("sim")).toEqual(expect.arrayContaining(["src/machine/kernel/", "src/shared/pki/"]));
   expect(foldersOf("sim/nothing")).toEqual([]);

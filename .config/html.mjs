@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { fileURLToPath } from "node:url";
 import { readText } from "./text.mjs";
 
-const THEME = fileURLToPath(new URL("../src/app/ui/theme/before-paint.js", import.meta.url));
+const THEME = fileURLToPath(new URL("../src/app/ui/core/theme/before-paint.js", import.meta.url));
 
 /**
  * Restricts the built page to its own origin. Inline styles are allowed because React Flow and Radix inject them.

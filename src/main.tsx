@@ -1,24 +1,24 @@
-import "./app/ui/app/correct-address";
+import "./app/ui/pages/startup/correct-address";
 import { lazy, StrictMode } from "react";
 import type { ReactNode } from "react";
 import { assertDefined } from "./shared/assert";
-import { initLanguage, useLanguage } from "./app/ui/actions/language";
-import { App } from "./app/ui/app/app";
-import { automation, stageReady } from "./app/ui/app/automation";
-import { startFirstSession } from "./app/ui/app/first-session";
-import { preloadStage } from "./app/ui/app/machines-view";
-import { registerServiceWorker } from "./app/ui/app/offline";
-import { closeViews, reportMissingPart } from "./app/ui/app/part-error";
-import { explainLoadErrors } from "./app/ui/components/load-errors";
-import { mountPage } from "./app/ui/components/mount-page";
-import { tolerateTranslation } from "./app/ui/components/translated-dom";
-import { listenForDrops } from "./app/ui/persistence/drops";
-import { isFigure } from "./app/ui/store/address";
-import { claimClients, joinBridge } from "./app/ui/store/bridge";
-import { awaitConsole, followsClass } from "./app/ui/store/classes";
-import { hasProgress } from "./app/ui/store/lesson-request";
-import { deferWorkerUntil } from "./app/ui/store/worker-connection";
-import "./app/ui/theme/main.css";
+import { initLanguage, useLanguage } from "./app/ui/core/actions/language";
+import { App } from "./app/ui/pages/app-frame/app";
+import { automation, stageReady } from "./app/ui/pages/scripting-api/automation";
+import { startFirstSession } from "./app/ui/pages/startup/first-session";
+import { preloadStage } from "./app/ui/views/current-view/machines-view";
+import { registerServiceWorker } from "./app/ui/pages/startup/offline";
+import { closeViews, reportMissingPart } from "./app/ui/core/lazy-parts/part-error";
+import { explainLoadErrors } from "./app/ui/core/components/load-errors";
+import { mountPage } from "./app/ui/core/components/mount-page";
+import { tolerateTranslation } from "./app/ui/core/components/translated-dom";
+import { listenForDrops } from "./app/ui/core/persistence/drops";
+import { isFigure } from "./app/ui/core/navigation/address";
+import { claimClients, joinBridge } from "./app/ui/core/session/bridge";
+import { awaitConsole, followsClass } from "./app/ui/core/session/classes";
+import { hasProgress } from "./app/ui/core/navigation/lesson-request";
+import { deferWorkerUntil } from "./app/ui/core/session/worker-connection";
+import "./app/ui/pages/main.css";
 
 window.kubarium = automation;
 explainLoadErrors(reportMissingPart);
@@ -42,8 +42,8 @@ async function reloadWhenOnline(): Promise<void> {
 const FollowingPage = lazy(async () => {
   try {
     const { beginFollowing, Page } = isConsole
-      ? await import("./app/ui/app/console-page")
-      : await import("./app/ui/app/student-page");
+      ? await import("./app/ui/pages/speaker-window/console-page")
+      : await import("./app/ui/pages/student-page/student-page");
     beginFollowing();
     return { default: Page };
   } catch {
@@ -60,12 +60,12 @@ function beginStage(firstPictureLoaded: Promise<unknown>): void {
   window.addEventListener("hashchange", () => void joinBridge());
   window.addEventListener("storage", () => void joinBridge());
   awaitConsole();
-  const persistence = stageReady.then(() => import("./app/ui/persistence/startup"));
+  const persistence = stageReady.then(() => import("./app/ui/core/persistence/startup"));
   void persistence.then(({ initPersistence }) => initPersistence());
   listenForDrops((drop) => void persistence.then(({ openDropAfterLink }) => openDropAfterLink(drop)));
   if (hasProgress())
     void stageReady
-      .then(() => import("./app/ui/lessons/continuation"))
+      .then(() => import("./app/ui/learn/lessons/continuation"))
       .then(({ startPublishingNextTitle }) => startPublishingNextTitle())
       .catch(() => undefined);
   // Cache for offline use after the stage has opened. The page also works if storage is denied.
@@ -100,7 +100,7 @@ async function start(): Promise<void> {
 async function startFramed(): Promise<void> {
   const early: MessageEvent[] = [];
   window.onmessage = (message) => early.push(message);
-  await (await import("./app/ui/app/framed")).startFramedPage(early);
+  await (await import("./app/ui/pages/startup/framed")).startFramedPage(early);
 }
 
 // With DevTools attached, each request records a stack trace. From top-level code, V8 reparses the bundle for it.

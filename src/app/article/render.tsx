@@ -7,7 +7,7 @@ import { article as german } from "../i18n/de/article";
 import { article as english } from "../i18n/en/article";
 import type { Language } from "../i18n/text";
 import type { Lecture } from "../lessons/lecture/lecture";
-import themeScript from "../ui/theme/before-paint.js?raw";
+import themeScript from "../ui/core/theme/before-paint.js?raw";
 import { BUTTON, HEADING, LINK, Prose, Section, type Locale } from "./section";
 
 /** Addresses, relative to the article. */

@@ -6,13 +6,13 @@ import type { ViewName } from "../../shared/contracts/views";
 import type { ArticleMessages } from "../i18n/en/article";
 import type { Language } from "../i18n/text";
 import type { LectureSlide } from "../lessons/lecture/lecture";
-import { Markdown } from "../ui/components/markdown";
+import { Markdown } from "../ui/core/components/markdown";
 import {
   FigureAddressError,
   figureOfView,
   parseFigureAddress,
   writeFigureAddress,
-} from "../ui/figure/address";
+} from "../ui/core/navigation/figure-address";
 
 export interface Locale {
   readonly lang: Language;

@@ -1,14 +1,14 @@
 /** Collects the picture from a scene, with the page's own functions. */
 import { captionToString } from "../../app/i18n/captions";
 import { problemText, statusOf } from "../../app/i18n/problems";
-import { followableIds } from "../../app/ui/stage/loops/followable";
-import { labelsOf } from "../../app/ui/stage/loops/loop-text";
-import { followedPods } from "../../app/ui/stage/loops/worker-pods";
-import { jobSummaryOf } from "../../app/ui/stage/panels/card-content";
-import type { IndexedScene } from "../../app/ui/store/indexed-scene";
-import { tallyOf } from "../../app/ui/store/milestones";
+import { followableIds } from "../../app/ui/views/loops/followable";
+import { labelsOf } from "../../app/ui/views/loops/loop-text";
+import { followedPods } from "../../app/ui/views/loops/worker-pods";
+import { jobSummaryOf } from "../../app/ui/views/workload-cards/card-content";
+import type { IndexedScene } from "../../app/ui/core/scene/indexed-scene";
+import { tallyOf } from "../../app/ui/views/workload-cards/milestones";
 import type { LoopsView } from "../../scene/loops/types";
-import { highlightedWrite } from "../../app/ui/stage/cards/etcd-label";
+import { highlightedWrite } from "../../app/ui/views/machines/cards/etcd-label";
 import type { CaptionView } from "../../scene/model/captions";
 import type { Scene } from "../../scene/model/scene";
 import type { WorkloadView } from "../../scene/model/workloads";

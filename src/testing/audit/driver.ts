@@ -1,7 +1,7 @@
 /** Plays moves through the worker's session at the automatic pace, and reports each picture with its truth. */
 import "../../engine/lazy/whole";
-import type { IndexedScene } from "../../app/ui/store/indexed-scene";
-import { Recording } from "../../app/ui/store/recording";
+import type { IndexedScene } from "../../app/ui/core/scene/indexed-scene";
+import { Recording } from "../../app/ui/core/scene/recording";
 import { RequestError } from "../../app/worker/host/request-error";
 import { Session } from "../../app/worker/host/session";
 import type { CaptionView, LoopsView, Moment } from "../../app/worker/protocol/protocol";
@@ -139,7 +139,7 @@ class Driver {
       this.#report(kernel.now - changedAt < REST_TIME ? "busy" : "rest", this.#recording.head);
   }
 
-  /** Records a frame, and shows a new beat with the scene at its own time, as `store/displayed-scene.ts` does. */
+  /** Records a frame, and shows a new beat with the scene at its own time, as `core/scene/displayed-scene.ts` does. */
   #drawFrame(): void {
     for (const event of this.#session.takeTerminalEvents())
       if (event.t === "output" && event.stream === "err") this.#log(event.text.trimEnd());

@@ -1,4 +1,4 @@
-/** Only `app/ui/playback` controls the clock of the displayed cluster. */
+/** Only `app/ui/core/playback` controls the clock of the displayed cluster. */
 import { expect, it } from "vitest";
 import { FILES, isProduct, textOf } from "./source-files";
 
@@ -8,6 +8,6 @@ it("sends clock requests only from the playback folder", () => {
   const senders = FILES.filter(
     (file) => file.startsWith("src/app/ui/") && isProduct(file) && CLOCK_REQUEST.test(textOf(file)),
   );
-  expect(senders).toContain("src/app/ui/playback/controls.ts");
-  expect(senders.filter((file) => !file.startsWith("src/app/ui/playback/"))).toEqual([]);
+  expect(senders).toContain("src/app/ui/core/playback/controls.ts");
+  expect(senders.filter((file) => !file.startsWith("src/app/ui/core/playback/"))).toEqual([]);
 });

@@ -10,6 +10,6 @@ const PANEL_CSS = /^src\/app\/ui\/(?!stage\/|inside\/).*\.css$/;
 it("does not exceed the limit on lines of hand-written CSS", () => {
   const sheets = FILES.filter((file) => PANEL_CSS.test(file));
   const lines = sheets.reduce((sum, file) => sum + textOf(file).trimEnd().split("\n").length, 0);
-  expect(sheets).toContain("src/app/ui/theme/main.css");
+  expect(sheets).toContain("src/app/ui/pages/main.css");
   expect(lines, "style new markup with Tailwind classes").toBeLessThanOrEqual(MAX_CSS_LINES);
 });

@@ -146,7 +146,7 @@ function violationsIn(file: string, source: string): string[] {
 
 it("writes each store only in its own module, through named actions", () => {
   const files = FILES.filter(isProduct);
-  expect(files).toContain("src/app/ui/store/cluster-store.ts");
+  expect(files).toContain("src/app/ui/core/scene/cluster-store.ts");
   expect(files.flatMap((file) => violationsIn(file, textOf(file)))).toEqual([]);
 });
 

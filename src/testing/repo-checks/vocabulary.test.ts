@@ -27,9 +27,13 @@ const VOCABULARY: Readonly<Record<string, string>> = {
 /** Words in their ordinary sense, each with the path prefixes where it is allowed. */
 const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   // Answers of a quiz and of DNS.
-  answer: ["src/app/lessons/format/lesson.ts", "src/app/ui/classroom/student.ts", "src/machine/wire/dns.ts"],
-  answers: ["src/app/ui/classroom/teaching.ts", "src/kubernetes/node/dns/"],
-  answered: ["src/app/ui/lessons/question.tsx"],
+  answer: [
+    "src/app/lessons/format/lesson.ts",
+    "src/app/ui/teach/classroom/student.ts",
+    "src/machine/wire/dns.ts",
+  ],
+  answers: ["src/app/ui/teach/classroom/teaching.ts", "src/kubernetes/node/dns/"],
+  answered: ["src/app/ui/learn/lessons/question.tsx"],
   // Copying objects, files and text.
   copy: [
     "src/machine/",
@@ -38,7 +42,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     "src/cluster/",
 
     "src/world/",
-    "src/app/ui/components/copy-text.ts",
+    "src/app/ui/core/components/copy-text.ts",
   ],
   // The kernel's promise type, and etcd's `ErrFutureRev`.
   future: ["src/machine/kernel/", "src/kubernetes/etcd/errors.ts"],
@@ -59,15 +63,15 @@ const PROPERTY_SCOPE =
 /** Exact names of properties and CSS classes, each with the path prefixes under `src/` where it is allowed. */
 const ALLOWED_NAMES: readonly (readonly [names: string, ...prefixes: string[]])[] = [
   // Answers of a quiz.
-  ["answer answers", "app/ui/lessons/"],
-  ["answers", "app/ui/deck/deck-file.ts"],
-  ["answered show-answers", "app/ui/classroom/"],
+  ["answer answers", "app/ui/learn/lessons/"],
+  ["answers", "app/ui/teach/deck/deck-file.ts"],
+  ["answered show-answers", "app/ui/teach/classroom/"],
   ["answered", "app/i18n/*/console.ts", "app/i18n/*/lessons.ts"],
   ["answeredNews", "app/i18n/*/classroom.ts"],
   ["no-answers right-answers same-answer", "app/i18n/*/lessons.ts"],
-  [".lesson-answered .lesson-answers", "app/ui/theme/"],
-  [".slide-answers", "app/ui/stage/slide/"],
-  ["asked answered answers", "app/ui/deck/voting.ts"],
+  [".lesson-answered .lesson-answers", "app/ui/learn/lessons/styles/"],
+  [".slide-answers", "app/ui/views/slide/"],
+  ["asked answered answers", "app/ui/teach/deck/voting.ts"],
   // The answer section of a DNS response.
   ["answer", "machine/userland/tools/dns-tools.ts", "app/i18n/*/inside/request.ts"],
   // Copying to the clipboard.
@@ -93,18 +97,18 @@ const ALLOWED_NAMES: readonly (readonly [names: string, ...prefixes: string[]])[
     "kubernetes/apiserver/registry/apply.ts",
     "tools/kubectl/commands/diff/",
   ],
-  ["live", "app/ui/inspector/forms/yaml-editor.tsx"],
+  ["live", "app/ui/panels/inspector/forms/yaml-editor.tsx"],
   // The kind of a fact, which feeds the run's hash.
   ["answer", "cluster/facts.ts"],
   // Stored in sessionStorage to resume a lesson.
-  ["asked road", "app/ui/lessons/resume-state.ts"],
-  ["mishaps", "app/ui/lessons/lesson-navigator.ts"],
-  ["said", "app/ui/moves/moves.ts"],
+  ["asked road", "app/ui/learn/lessons/resume-state.ts"],
+  ["mishaps", "app/ui/learn/lessons/lesson-navigator.ts"],
+  ["said", "app/ui/core/moves/moves.ts"],
   // Members of messages in the class protocol.
-  ["deed", "app/ui/classroom/class-channel.ts", "app/ui/console/console-store.ts"],
-  ["desk", "app/ui/classroom/class-channel.ts"],
-  ["say", "app/ui/classroom/teaching.ts"],
-  ["told", "app/ui/store/navigation/serialize.ts"],
+  ["deed", "app/ui/teach/classroom/class-channel.ts", "app/ui/pages/speaker-window/console-store.ts"],
+  ["desk", "app/ui/teach/classroom/class-channel.ts"],
+  ["say", "app/ui/teach/classroom/teaching.ts"],
+  ["told", "app/ui/core/navigation/serialize.ts"],
   // Public through `kubarium.scene()`.
   ["ask", "app/i18n/*/views.ts"],
   ["no-answer woke-late", "app/i18n/*/story.ts"],
@@ -113,13 +117,13 @@ const ALLOWED_NAMES: readonly (readonly [names: string, ...prefixes: string[]])[
   ["both-copies", "app/i18n/*/controller-tests.ts"],
   ["two-copies", "app/i18n/*/controller-tests.ts", "app/i18n/controller-tests.ts"],
   // Values of `data-*` attributes.
-  ["room", "app/ui/actions/situations.ts", "app/i18n/*/menus.ts"],
+  ["room", "app/ui/core/actions/situations.ts", "app/i18n/*/menus.ts"],
   ["copy", "app/i18n/*/inside/controller.ts", "app/i18n/*/inside/proxy.ts"],
   ["late", "app/i18n/*/inside/etcd.ts"],
-  ["answer", "app/ui/sequence/mermaid.ts", "app/i18n/*/sequence.ts"],
+  ["answer", "app/ui/views/sequence/mermaid.ts", "app/i18n/*/sequence.ts"],
   // Members and union values of views that `scene` declares.
-  ["copies", "app/ui/inside/etcd/logs.tsx"],
-  ["answered", "app/ui/inside/proxy/stations.ts", "app/i18n/*/inside/proxy.ts", "app/i18n/*/why.ts"],
+  ["copies", "app/ui/views/inside/etcd/logs.tsx"],
+  ["answered", "app/ui/views/inside/proxy/stations.ts", "app/i18n/*/inside/proxy.ts", "app/i18n/*/why.ts"],
   ["no-answer", "app/i18n/*/why.ts", "app/i18n/why.ts"],
   ["ask-vote", "app/i18n/*/sequence.ts"],
 ];

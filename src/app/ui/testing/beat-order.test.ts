@@ -4,8 +4,8 @@ import { expect, it, vi } from "vitest";
 import { DEFAULT_CLUSTER } from "../../../cluster/default-cluster";
 import { Session } from "../../worker/host/session";
 import type { HistoryEntry, PageRequest, PositionResponse } from "../../worker/protocol/protocol";
-import { currentScene } from "../store/cluster-store";
-import { forgetRecordings, onFrame, onSnapshot } from "../store/displayed-scene";
+import { currentScene } from "../core/scene/cluster-store";
+import { forgetRecordings, onFrame, onSnapshot } from "../core/scene/displayed-scene";
 
 vi.stubGlobal("matchMedia", () => ({ matches: false }));
 vi.stubGlobal("requestAnimationFrame", () => 0);

@@ -7,7 +7,7 @@ import { isComponent } from "../../../shared/contracts/components";
 import { DEFAULT_CLUSTER, EMPTY_CLUSTER } from "../../../cluster/default-cluster";
 import { Session } from "../../worker/host/session";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
-import { readingTime } from "../components/reading-time";
+import { readingTime } from "../core/components/reading-time";
 
 const FRAME_MS = 50;
 /** The user takes the next step after this long in real time without a caption. */

@@ -13,8 +13,8 @@ import { deepEqual } from "../../../shared/data/deep-equal";
 import { Session } from "../../worker/host/session";
 import type { CaptionView, ClusterConfig, Pace, Scene } from "../../worker/protocol/protocol";
 import { captionToString } from "../../i18n/captions";
-import { useCluster } from "../store/cluster-store";
-import { forgetRecordings, onFrame, onSnapshot } from "../store/displayed-scene";
+import { useCluster } from "../core/scene/cluster-store";
+import { forgetRecordings, onFrame, onSnapshot } from "../core/scene/displayed-scene";
 
 vi.stubGlobal("matchMedia", () => ({ matches: false }));
 vi.stubGlobal("requestAnimationFrame", () => 0);

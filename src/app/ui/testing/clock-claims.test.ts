@@ -1,20 +1,20 @@
 import { fc } from "../../../testing/harness/property";
 import { expect, it, vi } from "vitest";
 import type { Pace } from "../../worker/protocol/protocol";
-import { claimClock } from "../playback/clock";
-import { choosePace, pause, play } from "../playback/controls";
-import { awaitedBeat } from "../playback/story";
-import { goBack, returnToPresent } from "../playback/time-navigation";
-import { step } from "../playback/tracks";
-import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
-import { startSession } from "../store/session-startup";
-import { run } from "../store/session-transport";
+import { claimClock } from "../core/playback/clock";
+import { choosePace, pause, play } from "../core/playback/controls";
+import { awaitedBeat } from "../core/playback/story";
+import { goBack, returnToPresent } from "../core/playback/time-navigation";
+import { step } from "../core/playback/tracks";
+import { DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
+import { startSession } from "../core/session/session-startup";
+import { run } from "../core/session/session-transport";
 import { passWallTime } from "./same-thread";
 
 vi.stubGlobal("requestAnimationFrame", () => 0);
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve() }));
-vi.mock("../store/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
 
 const clock = () => useCluster.getState().clock;
 const start = () => startSession({ ...DEFAULT_CONFIG, masters: 1, workers: 1, traffic: 0 });

@@ -1,20 +1,20 @@
 /** The page gives feedback where an action would otherwise have no visible effect. */
 import { beforeEach, expect, it, vi } from "vitest";
-import { stepAction } from "../actions/global-actions";
-import { contextOf } from "../actions/registry";
-import { openLesson, predict, showMe, toStep } from "../lessons/player";
-import { allLessons } from "../lessons/catalog";
-import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
-import { onDemonstration } from "../store/demonstration";
-import { openWhatIf } from "../store/scenarios";
-import { openSession, startSession } from "../store/session-startup";
-import { run, send } from "../store/session-transport";
-import { getDockTab, isLayerOpen, useNavigation } from "../store/navigation";
-import { INITIAL_NAVIGATION } from "../store/navigation/reducer";
-import { useUi } from "../store/ui-store";
+import { stepAction } from "../core/actions/global-actions";
+import { contextOf } from "../core/actions/registry";
+import { openLesson, predict, showMe, toStep } from "../learn/lessons/player";
+import { allLessons } from "../learn/lessons/catalog";
+import { DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
+import { onDemonstration } from "../core/session/demonstration";
+import { openWhatIf } from "../core/session/scenarios";
+import { openSession, startSession } from "../core/session/session-startup";
+import { run, send } from "../core/session/session-transport";
+import { getDockTab, isLayerOpen, useNavigation } from "../core/navigation/navigation";
+import { INITIAL_NAVIGATION } from "../core/navigation/reducer";
+import { useUi } from "../core/settings/ui-store";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

@@ -1,17 +1,17 @@
 /** Tests moments against a real cluster. */
 import { expect, it, vi } from "vitest";
-import { scaleRequest } from "../actions/requests";
-import { outlineOf } from "../deck/outline";
-import { currentScene, DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
-import { currentRecording } from "../store/displayed-scene";
-import { captureMoment, openMoment, showMomentView } from "../store/moment";
-import { select, showDiagram, useNavigation } from "../store/navigation";
-import { startSession } from "../store/session-startup";
-import { run, send } from "../store/session-transport";
-import { goBack, lookAtTime } from "../playback/time-navigation";
+import { scaleRequest } from "../core/actions/requests";
+import { outlineOf } from "../teach/deck/outline";
+import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
+import { currentRecording } from "../core/scene/displayed-scene";
+import { captureMoment, openMoment, showMomentView } from "../core/session/moment";
+import { select, showDiagram, useNavigation } from "../core/navigation/navigation";
+import { startSession } from "../core/session/session-startup";
+import { run, send } from "../core/session/session-transport";
+import { goBack, lookAtTime } from "../core/playback/time-navigation";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve() }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

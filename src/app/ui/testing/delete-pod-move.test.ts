@@ -2,13 +2,13 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { readMoves } from "../../lessons/format/move";
 import { ProblemCollector } from "../../lessons/format/problem";
-import { runMoves, sceneNow } from "../moves/moves";
-import { knownHistory } from "../store/session-history";
-import { startSession } from "../store/session-startup";
-import { send } from "../store/session-transport";
+import { runMoves, sceneNow } from "../core/moves/moves";
+import { knownHistory } from "../core/session/session-history";
+import { startSession } from "../core/session/session-startup";
+import { send } from "../core/session/session-transport";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

@@ -3,14 +3,14 @@ import { vi } from "vitest";
 import type { Excerpt } from "../../lessons/format/excerpt";
 import { isBreakQuestion, type Step } from "../../lessons/format/lesson";
 import type { Target } from "../../lessons/format/target";
-import { draw } from "../inside/draw";
-import { locate, type Location } from "../lessons/evidence/locate";
-import { fetchObject, indexOfHop, useEvidence } from "../lessons/evidence/show-evidence";
-import { pathsOf } from "../lessons/evidence/yaml-lines";
-import { usePlayer } from "../lessons/player-state";
-import { sceneNow } from "../moves/moves";
-import { getLayer, useNavigation } from "../store/navigation";
-import { sendToWorker } from "../store/worker-connection";
+import { draw } from "../views/inside/draw";
+import { locate, type Location } from "../learn/lessons/evidence/locate";
+import { fetchObject, indexOfHop, useEvidence } from "../learn/lessons/evidence/show-evidence";
+import { pathsOf } from "../learn/lessons/evidence/yaml-lines";
+import { usePlayer } from "../learn/lessons/player-state";
+import { sceneNow } from "../core/moves/moves";
+import { getLayer, useNavigation } from "../core/navigation/navigation";
+import { sendToWorker } from "../core/session/worker-connection";
 
 const entitiesOf = (target: Target): Location["entities"] =>
   locate(target, sceneNow(), usePlayer.getState().names).entities;

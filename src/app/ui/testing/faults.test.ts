@@ -11,15 +11,15 @@ import { SECOND } from "../../../machine/kernel/time";
 import { ClusterHarness } from "../../../testing/harness/cluster-harness";
 import { userActionOf } from "../../worker/host/user-actions";
 import type { Command } from "../../worker/protocol/protocol";
-import { faultActions, recoveryActions } from "../actions/fault-actions";
-import { FAULT_SIGNS } from "../components/fault-signs";
+import { faultActions, recoveryActions } from "../core/actions/fault-actions";
+import { FAULT_SIGNS } from "../core/components/fault-signs";
 import { faults, type FaultMessages } from "../../i18n/en/faults";
 import { captionToString } from "../../i18n/captions";
 import { reasonText } from "../../i18n/why";
-import { podStatusLabel } from "../stage/pods/pod-cell";
+import { podStatusLabel } from "../views/machines/pods/pod-cell";
 
 const sent = vi.hoisted((): Command[] => []);
-vi.mock("../store/session-transport", () => ({
+vi.mock("../core/session/session-transport", () => ({
   run: (command: Command) => Promise.resolve(sent.push(command)),
 }));
 

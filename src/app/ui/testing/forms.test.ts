@@ -1,26 +1,26 @@
 /** Runs the forms' kubectl commands against a cluster, and compares the results with their previews. */
 import { beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
-import { createLine } from "../inspector/forms/create-command";
-import { CREATE_FORMS } from "../inspector/forms/create-forms";
-import { applyDraft, enterValue, useDrafts } from "../inspector/forms/drafts";
-import { editLine, yamlEditLine } from "../inspector/forms/edit-command";
-import { editFieldsOf } from "../inspector/forms/edit-fields";
-import { objectToEdit } from "../inspector/forms/edit-form";
-import { applyValues, rowsOf, type Values } from "../inspector/forms/fields";
-import { errorsByField } from "../inspector/forms/field-errors";
-import { resourceArg, toYaml } from "../inspector/forms/kubectl-line";
-import { getAt, setAt, textAt } from "../inspector/forms/object-path";
-import { editablePart, parseDraft } from "../inspector/forms/yaml-draft";
-import { withScheme } from "../tour/request/with-scheme";
-import { inspectorTabsOf } from "../store/inspector-tabs";
-import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
-import type { CreatableKind } from "../store/navigation/layers";
-import { runLine } from "../store/run-line";
-import { startSession } from "../store/session-startup";
-import { run, send, traceRequest } from "../store/session-transport";
+import { createLine } from "../panels/inspector/forms/create-command";
+import { CREATE_FORMS } from "../panels/inspector/forms/create-forms";
+import { applyDraft, enterValue, useDrafts } from "../panels/inspector/forms/drafts";
+import { editLine, yamlEditLine } from "../panels/inspector/forms/edit-command";
+import { editFieldsOf } from "../panels/inspector/forms/edit-fields";
+import { objectToEdit } from "../panels/inspector/forms/edit-form";
+import { applyValues, rowsOf, type Values } from "../panels/inspector/forms/fields";
+import { errorsByField } from "../panels/inspector/forms/field-errors";
+import { resourceArg, toYaml } from "../panels/inspector/forms/kubectl-line";
+import { getAt, setAt, textAt } from "../panels/inspector/forms/object-path";
+import { editablePart, parseDraft } from "../panels/inspector/forms/yaml-draft";
+import { withScheme } from "../views/tour/request/with-scheme";
+import { inspectorTabsOf } from "../panels/inspector/inspector-tabs";
+import { DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
+import type { CreatableKind } from "../core/navigation/layers";
+import { runLine } from "../core/session/run-line";
+import { startSession } from "../core/session/session-startup";
+import { run, send, traceRequest } from "../core/session/session-transport";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve() }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

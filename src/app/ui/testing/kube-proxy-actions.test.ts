@@ -1,12 +1,12 @@
 /** The toolbar of a node's kube-proxy. */
 import { expect, it, vi } from "vitest";
-import { mainActions, perform } from "../actions/registry";
-import { currentScene, DEFAULT_CONFIG } from "../store/cluster-store";
-import { startSession } from "../store/session-startup";
+import { mainActions, perform } from "../core/actions/registry";
+import { currentScene, DEFAULT_CONFIG } from "../core/scene/cluster-store";
+import { startSession } from "../core/session/session-startup";
 import { clusterNow, passWallTime } from "./same-thread";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

@@ -1,16 +1,16 @@
 /** The scripting API in a managed and in a shared cluster. */
 import { expect, it, vi } from "vitest";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
-import { automation } from "../app/automation";
-import { sceneNow } from "../moves/moves";
-import { fragmentOf, readLink } from "../persistence/link";
-import { goBack } from "../playback/time-navigation";
-import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
-import { openSession, startSession } from "../store/session-startup";
-import { send } from "../store/session-transport";
+import { automation } from "../pages/scripting-api/automation";
+import { sceneNow } from "../core/moves/moves";
+import { fragmentOf, readLink } from "../core/persistence/link";
+import { goBack } from "../core/playback/time-navigation";
+import { DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
+import { openSession, startSession } from "../core/session/session-startup";
+import { send } from "../core/session/session-transport";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("location", new URL("http://localhost/"));
 vi.stubGlobal("requestAnimationFrame", () => 0);

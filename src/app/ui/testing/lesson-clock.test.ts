@@ -1,22 +1,22 @@
 /** Tests the clock and the action lock of the lesson player against a real session. */
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { Pace } from "../../worker/protocol/protocol";
-import { parseCustomLesson, type CatalogLesson } from "../lessons/catalog";
-import { SECOND } from "../moves/moves";
-import { openLesson, showLessonList, showMe, toStep } from "../lessons/player";
-import { usePlayer } from "../lessons/player-state";
-import { useCluster } from "../store/cluster-store";
-import { onDemonstration } from "../store/demonstration";
-import { currentRecording } from "../store/displayed-scene";
-import { beforeLeaving, startSession } from "../store/session-startup";
-import { run, send } from "../store/session-transport";
-import { step } from "../playback/tracks";
+import { parseCustomLesson, type CatalogLesson } from "../learn/lessons/catalog";
+import { SECOND } from "../core/moves/moves";
+import { openLesson, showLessonList, showMe, toStep } from "../learn/lessons/player";
+import { usePlayer } from "../learn/lessons/player-state";
+import { useCluster } from "../core/scene/cluster-store";
+import { onDemonstration } from "../core/session/demonstration";
+import { currentRecording } from "../core/scene/displayed-scene";
+import { beforeLeaving, startSession } from "../core/session/session-startup";
+import { run, send } from "../core/session/session-transport";
+import { step } from "../core/playback/tracks";
 import { passWallTime } from "./same-thread";
 
 vi.stubGlobal("requestAnimationFrame", () => 0);
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
-vi.mock("../store/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
 
 const block = (name: string, text: string): string => `\`\`\`${name}\n${text}\n\`\`\`\n`;
 const now = (): number => useCluster.getState().clock.time;

@@ -1,25 +1,25 @@
 /** Solves steps of the built-in lessons with forms and menu items instead of the terminal. */
 import { expect, it, vi } from "vitest";
 import { commandOf } from "../../lessons/format/move";
-import { actionsFor, contextOf } from "../actions/registry";
-import { createLine } from "../inspector/forms/create-command";
-import { CREATE_FORMS } from "../inspector/forms/create-forms";
-import { applyDraft } from "../inspector/forms/drafts";
-import { editLine } from "../inspector/forms/edit-command";
-import { editFieldsOf } from "../inspector/forms/edit-fields";
-import { applyValues, type Values } from "../inspector/forms/fields";
-import { allLessons } from "../lessons/catalog";
-import { SECOND } from "../moves/moves";
-import { currentStepActions, openLesson, predict, toStep } from "../lessons/player";
-import { usePlayer } from "../lessons/player-state";
-import { currentScene, useCluster } from "../store/cluster-store";
-import type { CreatableKind } from "../store/navigation/layers";
-import { runLine } from "../store/run-line";
-import { startSession } from "../store/session-startup";
-import { send } from "../store/session-transport";
+import { actionsFor, contextOf } from "../core/actions/registry";
+import { createLine } from "../panels/inspector/forms/create-command";
+import { CREATE_FORMS } from "../panels/inspector/forms/create-forms";
+import { applyDraft } from "../panels/inspector/forms/drafts";
+import { editLine } from "../panels/inspector/forms/edit-command";
+import { editFieldsOf } from "../panels/inspector/forms/edit-fields";
+import { applyValues, type Values } from "../panels/inspector/forms/fields";
+import { allLessons } from "../learn/lessons/catalog";
+import { SECOND } from "../core/moves/moves";
+import { currentStepActions, openLesson, predict, toStep } from "../learn/lessons/player";
+import { usePlayer } from "../learn/lessons/player-state";
+import { currentScene, useCluster } from "../core/scene/cluster-store";
+import type { CreatableKind } from "../core/navigation/layers";
+import { runLine } from "../core/session/run-line";
+import { startSession } from "../core/session/session-startup";
+import { send } from "../core/session/session-transport";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

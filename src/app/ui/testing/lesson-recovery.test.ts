@@ -7,7 +7,7 @@ import { ProblemCollector } from "../../lessons/format/problem";
 import { holds, withNames } from "../../lessons/judge/check-evaluator";
 import type { LearnerMistake } from "../../lessons/judge/mistakes";
 import { readProperty } from "../../lessons/judge/read-property";
-import { allLessons, type CatalogLesson } from "../lessons/catalog";
+import { allLessons, type CatalogLesson } from "../learn/lessons/catalog";
 import {
   currentConditionContext,
   currentStepActions,
@@ -15,18 +15,18 @@ import {
   predict,
   recoverFrom,
   toStep,
-} from "../lessons/player";
-import { currentStepOf, usePlayer } from "../lessons/player-state";
-import { isAction, passTime, runMoves, SECOND } from "../moves/moves";
-import { goBack, goTo } from "../playback/time-navigation";
-import { useCluster } from "../store/cluster-store";
-import { getLayer, navigate } from "../store/navigation";
-import { openSession, startSession } from "../store/session-startup";
-import { send } from "../store/session-transport";
-import { hintOf } from "../lessons/mistake-hint";
+} from "../learn/lessons/player";
+import { currentStepOf, usePlayer } from "../learn/lessons/player-state";
+import { isAction, passTime, runMoves, SECOND } from "../core/moves/moves";
+import { goBack, goTo } from "../core/playback/time-navigation";
+import { useCluster } from "../core/scene/cluster-store";
+import { getLayer, navigate } from "../core/navigation/navigation";
+import { openSession, startSession } from "../core/session/session-startup";
+import { send } from "../core/session/session-transport";
+import { hintOf } from "../learn/lessons/mistake-hint";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

@@ -4,10 +4,10 @@ import { SECOND } from "../../../machine/kernel/time";
 import { SceneBuilder } from "../../../scene/scene-builder";
 import { ClusterHarness } from "../../../testing/harness/cluster-harness";
 import type { MarkView } from "../../worker/protocol/protocol";
-import { followableIds } from "../stage/loops/followable";
-import { isWireBroken } from "../stage/wires/broken-wires";
-import type { Wire } from "../stage/wires/wire-paths";
-import { focusOf } from "../store/focus";
+import { followableIds } from "../views/loops/followable";
+import { isWireBroken } from "../views/machines/wires/broken-wires";
+import type { Wire } from "../views/machines/wires/wire-paths";
+import { focusOf } from "../views/shared/focus";
 
 function start(config: ConstructorParameters<typeof ClusterHarness>[0]) {
   const world = new ClusterHarness(config);

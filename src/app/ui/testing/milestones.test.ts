@@ -7,8 +7,8 @@ import { ClusterHarness } from "../../../testing/harness/cluster-harness";
 import { PageTerminal } from "../../../testing/harness/page-terminal";
 import { captionToString } from "../../i18n/captions";
 import { milestoneReason } from "../../i18n/milestones";
-import { applyDelta, fromSnapshot, podsSelector } from "../store/indexed-scene";
-import { milestonesOf, tallyOf } from "../store/milestones";
+import { applyDelta, fromSnapshot, podsSelector } from "../core/scene/indexed-scene";
+import { milestonesOf, tallyOf } from "../views/workload-cards/milestones";
 
 const WEB = "Deployment/default/web";
 

@@ -1,26 +1,26 @@
 /** Each player shows the same captions for an action. */
 import { beforeAll, describe, expect, it, vi } from "vitest";
-import { scaleRequest } from "../actions/requests";
-import { captureWithSteps } from "../deck/moment-with-steps";
-import { planStory } from "../export/sources";
-import { modeChosen, startReached, visibilityChanged } from "../figure/figure-store";
-import { installPlayback, stepFigure } from "../figure/playback";
-import { pause, play, runToTime } from "../playback/controls";
-import { captionTextOf } from "../playback/story";
-import { step, topTrack } from "../playback/tracks";
-import { currentScene, DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
-import { openMoment } from "../store/moment";
-import { showMomentStep, stepsOfMoment } from "../playback/moment-steps";
-import { startSession } from "../store/session-startup";
-import { requestApi, run, send } from "../store/session-transport";
-import { queryTrail } from "../tour/trail";
+import { scaleRequest } from "../core/actions/requests";
+import { captureWithSteps } from "../teach/deck/moment-with-steps";
+import { planStory } from "../teach/export/sources";
+import { modeChosen, startReached, visibilityChanged } from "../pages/figure/figure-store";
+import { installPlayback, stepFigure } from "../pages/figure/playback";
+import { pause, play, runToTime } from "../core/playback/controls";
+import { captionTextOf } from "../core/playback/story";
+import { step, topTrack } from "../core/playback/tracks";
+import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
+import { openMoment } from "../core/session/moment";
+import { showMomentStep, stepsOfMoment } from "../core/playback/moment-steps";
+import { startSession } from "../core/session/session-startup";
+import { requestApi, run, send } from "../core/session/session-transport";
+import { queryTrail } from "../views/tour/trail";
 import { passWallTime } from "./same-thread";
 
 vi.stubGlobal("requestAnimationFrame", () => 0);
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve() }));
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../deck/deck-store", () => ({}));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../teach/deck/deck-store", () => ({}));
 
 const clock = () => useCluster.getState().clock;
 const scale = () => requestApi(scaleRequest({ kind: "Deployment", namespace: "default", name: "web" }, 4));

@@ -4,29 +4,29 @@ import { sessionOfStep, type Step } from "../../lessons/format/lesson";
 import { commandOf } from "../../lessons/format/move";
 import template from "../../lessons/template.md?raw";
 import { isControlId } from "../../../testing/lessons/control-ids";
-import { allActions } from "../actions/registry";
+import { allActions } from "../core/actions/registry";
 import { cacheRun } from "../../../testing/lessons/run-cache";
 import { RecordedRun } from "../../../testing/harness/recorded-run";
 import { SOAK } from "../../../testing/harness/soak";
 import { isAction } from "../../worker/host/actions";
-import { runMoves, type MoveFailure } from "../moves/moves";
-import { giveUp, openLesson, predict, showMe, restoreLearnerBranch, toStep } from "../lessons/player";
-import { usePlayer } from "../lessons/player-state";
-import { allLessons, parseCustomLesson, type CatalogLesson } from "../lessons/catalog";
-import { currentScene, useCluster } from "../store/cluster-store";
-import { startSession } from "../store/session-startup";
-import { send } from "../store/session-transport";
+import { runMoves, type MoveFailure } from "../core/moves/moves";
+import { giveUp, openLesson, predict, showMe, restoreLearnerBranch, toStep } from "../learn/lessons/player";
+import { usePlayer } from "../learn/lessons/player-state";
+import { allLessons, parseCustomLesson, type CatalogLesson } from "../learn/lessons/catalog";
+import { currentScene, useCluster } from "../core/scene/cluster-store";
+import { startSession } from "../core/session/session-startup";
+import { send } from "../core/session/session-transport";
 import { watchEvidence } from "./evidence-problems";
 import { clusterNow } from "./same-thread";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
-vi.mock("../moves/moves", { spy: true });
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/moves/moves", { spy: true });
 // Emulate a phone to disable the standby cluster, which would double the run time.
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 
-const actualMoves = await vi.importActual<{ runMoves: typeof runMoves }>("../moves/moves");
+const actualMoves = await vi.importActual<{ runMoves: typeof runMoves }>("../core/moves/moves");
 
 const SECOND = 1_000_000;
 /** The learner's terminal. */

@@ -1,23 +1,23 @@
 /** Presents moments that play, against a real cluster. */
 import { beforeAll, beforeEach, expect, it, vi } from "vitest";
-import { scaleRequest } from "../actions/requests";
-import { keepMoment, replaceWithDisplayed } from "../deck/commands";
-import { viewOf } from "../deck/deck-file";
-import { loadDeck, showOpenedDeck, undoEdit } from "../deck/deck-store";
-import type { DeckMoment } from "../deck/edits";
-import { presentDeck, showMomentAt, usePresentation } from "../deck/presentation";
-import { pause, runToTime } from "../playback/controls";
-import { branchAtViewedInstant, lookAtTime, returnToPresent } from "../playback/time-navigation";
-import { keptPresses, step, topTrack } from "../playback/tracks";
-import { useBoard } from "../store/board";
-import { currentScene, DEFAULT_CONFIG, isInPast, useCluster } from "../store/cluster-store";
-import { followEntry, startLeading, stopFollowing } from "../store/lockstep";
-import { captureMoment } from "../store/moment";
-import { getLayer, showDiagram } from "../store/navigation";
-import { startSession } from "../store/session-startup";
-import { requestApi, run } from "../store/session-transport";
-import { useSlide, type Slide } from "../store/slide";
-import { useUi } from "../store/ui-store";
+import { scaleRequest } from "../core/actions/requests";
+import { keepMoment, replaceWithDisplayed } from "../teach/deck/commands";
+import { viewOf } from "../teach/deck/deck-file";
+import { loadDeck, showOpenedDeck, undoEdit } from "../teach/deck/deck-store";
+import type { DeckMoment } from "../teach/deck/edits";
+import { presentDeck, showMomentAt, usePresentation } from "../teach/deck/presentation";
+import { pause, runToTime } from "../core/playback/controls";
+import { branchAtViewedInstant, lookAtTime, returnToPresent } from "../core/playback/time-navigation";
+import { keptPresses, step, topTrack } from "../core/playback/tracks";
+import { useBoard } from "../core/session/board";
+import { currentScene, DEFAULT_CONFIG, isInPast, useCluster } from "../core/scene/cluster-store";
+import { followEntry, startLeading, stopFollowing } from "../teach/classroom/lockstep";
+import { captureMoment } from "../core/session/moment";
+import { getLayer, showDiagram } from "../core/navigation/navigation";
+import { startSession } from "../core/session/session-startup";
+import { requestApi, run } from "../core/session/session-transport";
+import { useSlide, type Slide } from "../core/session/slide";
+import { useUi } from "../core/settings/ui-store";
 
 const disk = vi.hoisted(() => {
   vi.stubGlobal(
@@ -31,9 +31,9 @@ const disk = vi.hoisted(() => {
 vi.stubGlobal("requestAnimationFrame", () => 0);
 vi.stubGlobal("addEventListener", vi.fn());
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve() }));
-vi.mock("../deck/thumbnail", () => ({ captureThumbnail: async () => "" }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
+vi.mock("../teach/deck/thumbnail", () => ({ captureThumbnail: async () => "" }));
 vi.mock("../../worker/client/prepared-session", () => ({
   prepareSession: () => ({ opened: Promise.resolve(false), discard: vi.fn() }),
 }));

@@ -2,15 +2,15 @@
 import { beforeAll, expect, it, vi } from "vitest";
 import { fc } from "../../../testing/harness/property";
 import type { WorkloadView } from "../../worker/protocol/protocol";
-import { scaleBy, targetReplicasOf, usePendingReplicas } from "../actions/scaling";
-import { currentScene, DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
-import { startSession } from "../store/session-startup";
-import { send } from "../store/session-transport";
-import { goBack, goTo } from "../playback/time-navigation";
+import { scaleBy, targetReplicasOf, usePendingReplicas } from "../core/actions/scaling";
+import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
+import { startSession } from "../core/session/session-startup";
+import { send } from "../core/session/session-transport";
+import { goBack, goTo } from "../core/playback/time-navigation";
 import { clusterNow, delayFrames, passWallTime } from "./same-thread";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

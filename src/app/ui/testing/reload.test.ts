@@ -1,14 +1,14 @@
 /** A reloaded page resumes its lesson. */
 import { expect, it, vi } from "vitest";
-import { openLesson, predict, startSavingResumeState, reopenLesson, toStep } from "../lessons/player";
-import { usePlayer } from "../lessons/player-state";
-import { allLessons } from "../lessons/catalog";
-import { useCluster } from "../store/cluster-store";
-import { startSession } from "../store/session-startup";
-import { run, send } from "../store/session-transport";
+import { openLesson, predict, startSavingResumeState, reopenLesson, toStep } from "../learn/lessons/player";
+import { usePlayer } from "../learn/lessons/player-state";
+import { allLessons } from "../learn/lessons/catalog";
+import { useCluster } from "../core/scene/cluster-store";
+import { startSession } from "../core/session/session-startup";
+import { run, send } from "../core/session/session-transport";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

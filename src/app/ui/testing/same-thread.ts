@@ -1,5 +1,5 @@
 /**
- * In-process replacement for `store/worker-connection`, for tests that need the page's logic and a real cluster but
+ * In-process replacement for `worker-connection.ts`, for tests that need the page's logic and a real cluster but
  * no browser. Wall time advances only while a request is pending.
  */
 import "../../../engine/lazy/whole";

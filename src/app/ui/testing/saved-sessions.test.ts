@@ -1,14 +1,14 @@
 /** Opening a named session or a link shows what was saved or requested. */
 import { expect, it, vi } from "vitest";
-import { autosaveNow, openSavedSession, rename, useAutosave } from "../persistence/autosave";
-import { readLink, fragmentOf } from "../persistence/link";
-import { openInitialUrl } from "../persistence/startup";
-import { loadStoredSession } from "../persistence/storage";
-import { currentScene, DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
-import { getLayer, useNavigation } from "../store/navigation";
-import { startSession } from "../store/session-startup";
-import { run, send } from "../store/session-transport";
-import { goBack } from "../playback/time-navigation";
+import { autosaveNow, openSavedSession, rename, useAutosave } from "../core/persistence/autosave";
+import { readLink, fragmentOf } from "../core/persistence/link";
+import { openInitialUrl } from "../core/persistence/startup";
+import { loadStoredSession } from "../core/persistence/storage";
+import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
+import { getLayer, useNavigation } from "../core/navigation/navigation";
+import { startSession } from "../core/session/session-startup";
+import { run, send } from "../core/session/session-transport";
+import { goBack } from "../core/playback/time-navigation";
 
 type Store = Map<string, unknown>;
 
@@ -26,8 +26,8 @@ vi.mock("idb-keyval", () => ({
   update: async (key: string, change: (old: unknown) => unknown, store: Store) =>
     store.set(key, change(store.get(key))),
 }));
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({
   joinBridge: () => Promise.resolve(),
   offersBridge: () => false,
   takeTwin: () => Promise.resolve(),

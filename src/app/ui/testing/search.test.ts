@@ -1,20 +1,20 @@
 /** The search over a running cluster: actions and objects beside lessons and terms. */
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { activateLanguage } from "../../i18n/text";
-import { useLanguage } from "../actions/language";
-import { currentClusterFailures, newClusterFailures } from "../actions/failure-actions";
-import { globalActions } from "../actions/global-actions";
-import { contextOf } from "../actions/registry";
-import "../app/menu-actions";
-import { CommandIndex } from "../search/command-index";
-import { loadContentIndex, publicSearch, search } from "../search/search";
-import { hideCause } from "../store/board";
-import { DEFAULT_CONFIG } from "../store/cluster-store";
-import { startSession } from "../store/session-startup";
-import { requestApi, run, send } from "../store/session-transport";
+import { useLanguage } from "../core/actions/language";
+import { currentClusterFailures, newClusterFailures } from "../core/actions/failure-actions";
+import { globalActions } from "../core/actions/global-actions";
+import { contextOf } from "../core/actions/registry";
+import "../pages/menus/menu-actions";
+import { CommandIndex } from "../learn/search/command-index";
+import { loadContentIndex, publicSearch, search } from "../learn/search/search";
+import { hideCause } from "../core/session/board";
+import { DEFAULT_CONFIG } from "../core/scene/cluster-store";
+import { startSession } from "../core/session/session-startup";
+import { requestApi, run, send } from "../core/session/session-transport";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 vi.stubGlobal("document", { querySelector: () => null });

@@ -1,14 +1,14 @@
 import { expect, it, vi } from "vitest";
 import { SeekCancelledError } from "../../worker/client/client";
 import { Session } from "../../worker/host/session";
-import { allLessons } from "../lessons/catalog";
-import { openLesson, predict, showMe, toStep } from "../lessons/player";
-import { usePlayer } from "../lessons/player-state";
-import { startSession } from "../store/session-startup";
-import { run } from "../store/session-transport";
+import { allLessons } from "../learn/lessons/catalog";
+import { openLesson, predict, showMe, toStep } from "../learn/lessons/player";
+import { usePlayer } from "../learn/lessons/player-state";
+import { startSession } from "../core/session/session-startup";
+import { run } from "../core/session/session-transport";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

@@ -7,9 +7,9 @@ import { SceneBuilder } from "../../../scene/scene-builder";
 import { ClusterHarness } from "../../../testing/harness/cluster-harness";
 import { PageTerminal } from "../../../testing/harness/page-terminal";
 import { userActionOf } from "../../worker/host/user-actions";
-import { defaultRequest } from "../actions/default-request";
-import { sendUsersAction, sendUsersCommand } from "../actions/send-users";
-import { serviceRow } from "../stage/layout/service-places";
+import { defaultRequest } from "../core/actions/default-request";
+import { sendUsersAction, sendUsersCommand } from "../core/actions/send-users";
+import { serviceRow } from "../views/machines/layout/service-places";
 
 const INGRESS_NGINX =
   "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/cloud/deploy.yaml";

@@ -1,15 +1,15 @@
 /** Warnings shown before a session is shared. */
 import { beforeEach, expect, it, vi } from "vitest";
-import { navigateTo } from "../browser/browsing";
-import type { Visit } from "../browser/visit";
-import { findSensitiveContent, openWithConsent } from "../persistence/sensitive-content";
-import { useClasses } from "../store/classes";
-import { DEFAULT_CONFIG, useCluster } from "../store/cluster-store";
-import { startSession } from "../store/session-startup";
-import { send } from "../store/session-transport";
+import { navigateTo } from "../panels/browser/browsing";
+import type { Visit } from "../panels/browser/visit";
+import { findSensitiveContent, openWithConsent } from "../core/persistence/sensitive-content";
+import { useClasses } from "../core/session/classes";
+import { DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
+import { startSession } from "../core/session/session-startup";
+import { send } from "../core/session/session-transport";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

@@ -8,20 +8,20 @@ import { FAULT_NAMES } from "../../../shared/contracts/faults";
 import { SECOND } from "../../../machine/kernel/time";
 import { ClusterHarness } from "../../../testing/harness/cluster-harness";
 import type { Command, HttpRequestSpec } from "../../worker/protocol/protocol";
-import { currentClusterFailures } from "../actions/failure-actions";
-import { faultActions, recoveryActions } from "../actions/fault-actions";
-import { beginSituation, SITUATION_IDS } from "../actions/situations";
+import { currentClusterFailures } from "../core/actions/failure-actions";
+import { faultActions, recoveryActions } from "../core/actions/fault-actions";
+import { beginSituation, SITUATION_IDS } from "../core/actions/situations";
 import { faults as FAULT_MESSAGES, type FaultMessages } from "../../i18n/en/faults";
 
 let harness: ClusterHarness;
 let builder: SceneBuilder;
 
-vi.mock("../store/session-startup", () => ({ startSession: async () => {} }));
-vi.mock("../store/session-transport", () => ({
+vi.mock("../core/session/session-startup", () => ({ startSession: async () => {} }));
+vi.mock("../core/session/session-transport", () => ({
   run: async (command: Command) => harness.do(command),
   requestApi: async (request: HttpRequestSpec) => harness.request(request),
 }));
-vi.mock("../store/cluster-store", () => ({
+vi.mock("../core/scene/cluster-store", () => ({
   currentScene: () => scene(),
   useCluster: { getState: () => ({ config: {} }), subscribe: () => {} },
 }));

@@ -1,8 +1,8 @@
 /** A step with a `cluster` block starts a new session. */
 import { expect, it, onTestFinished, vi } from "vitest";
 import { Student } from "../../../testing/lessons/student";
-import { broadcastLog, startBroadcasting } from "../classroom/broadcast";
-import { parseCustomLesson, type CatalogLesson } from "../lessons/catalog";
+import { broadcastLog, startBroadcasting } from "../teach/classroom/broadcast";
+import { parseCustomLesson, type CatalogLesson } from "../learn/lessons/catalog";
 import {
   changeLesson,
   openLesson,
@@ -11,18 +11,18 @@ import {
   showMe,
   startSavingResumeState,
   toStep,
-} from "../lessons/player";
-import { usePlayer } from "../lessons/player-state";
-import { clearProgress, useProgress } from "../lessons/progress";
-import "../lessons/publish-board";
-import { passTime, sceneNow, SECOND } from "../moves/moves";
-import { useCluster } from "../store/cluster-store";
-import { useMapDetails } from "../store/map-details";
-import { startSession } from "../store/session-startup";
-import { run } from "../store/session-transport";
+} from "../learn/lessons/player";
+import { usePlayer } from "../learn/lessons/player-state";
+import { clearProgress, useProgress } from "../learn/lessons/progress";
+import "../learn/lessons/publish-board";
+import { passTime, sceneNow, SECOND } from "../core/moves/moves";
+import { useCluster } from "../core/scene/cluster-store";
+import { useMapDetails } from "../core/settings/map-details";
+import { startSession } from "../core/session/session-startup";
+import { run } from "../core/session/session-transport";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

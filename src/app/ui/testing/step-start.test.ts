@@ -1,19 +1,19 @@
 /** A step begins on a clear stage, and its setup is not one of the learner's actions. */
 import { expect, it, vi } from "vitest";
-import { undoAction } from "../actions/global-actions";
-import { parseCustomLesson } from "../lessons/catalog";
-import { openLesson, showLessonList, toStep } from "../lessons/player";
-import { usePlayer } from "../lessons/player-state";
-import "../lessons/publish-board";
-import { useBoard } from "../store/board";
-import { currentScene, useCluster } from "../store/cluster-store";
-import { browse, inspect, openLayer, useNavigation } from "../store/navigation";
-import { openSession, startSession } from "../store/session-startup";
-import { run, send } from "../store/session-transport";
-import { goBack } from "../playback/time-navigation";
+import { undoAction } from "../core/actions/global-actions";
+import { parseCustomLesson } from "../learn/lessons/catalog";
+import { openLesson, showLessonList, toStep } from "../learn/lessons/player";
+import { usePlayer } from "../learn/lessons/player-state";
+import "../learn/lessons/publish-board";
+import { useBoard } from "../core/session/board";
+import { currentScene, useCluster } from "../core/scene/cluster-store";
+import { browse, inspect, openLayer, useNavigation } from "../core/navigation/navigation";
+import { openSession, startSession } from "../core/session/session-startup";
+import { run, send } from "../core/session/session-transport";
+import { goBack } from "../core/playback/time-navigation";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 

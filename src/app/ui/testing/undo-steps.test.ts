@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { Branches, type BranchState } from "../../worker/host/branches";
-import { splitUndoSteps } from "../timeline/undo-steps";
+import { splitUndoSteps } from "../panels/timeline/undo-steps";
 
 const ENTRIES = [1, 2, 3].map((n) => ({
   at: 10 * n,

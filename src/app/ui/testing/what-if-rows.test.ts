@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { runScenariosInWorkers } from "../../worker/client/scenario-pool";
 import type { ScenarioResult } from "../../worker/protocol/protocol";
-import { DEFAULT_CONFIG } from "../store/cluster-store";
+import { DEFAULT_CONFIG } from "../core/scene/cluster-store";
 import {
   submitRecoveryGuess,
   runAllScenarios,
@@ -9,12 +9,12 @@ import {
   runWithOtherSeeds,
   useScenarios,
   openWhatIf,
-} from "../store/scenarios";
-import { startSession } from "../store/session-startup";
-import { rowsOf } from "../scenarios/row-order";
+} from "../core/session/scenarios";
+import { startSession } from "../core/session/session-startup";
+import { rowsOf } from "../panels/what-if/row-order";
 
-vi.mock("../store/worker-connection", () => import("./same-thread"));
-vi.mock("../store/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve(), offersBridge: () => false }));
 vi.mock("../../worker/client/scenario-pool");
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);

@@ -12,10 +12,16 @@ import { captionToString } from "../../i18n/captions";
 import { milestoneReason } from "../../i18n/milestones";
 import { problemText, statusOf } from "../../i18n/problems";
 import { reasonText } from "../../i18n/why";
-import { jobSummaryOf, notesOf, ownerOf, progressNoteOf, qualifiersOf } from "../stage/panels/card-content";
-import { podStatusLabel } from "../stage/pods/pod-cell";
-import { hasPodChurn } from "../stage/pods/pod-forecast";
-import { milestonesOf, tallyOf } from "../store/milestones";
+import {
+  jobSummaryOf,
+  notesOf,
+  ownerOf,
+  progressNoteOf,
+  qualifiersOf,
+} from "../views/workload-cards/card-content";
+import { podStatusLabel } from "../views/machines/pods/pod-cell";
+import { hasPodChurn } from "../views/machines/pods/pod-forecast";
+import { milestonesOf, tallyOf } from "../views/workload-cards/milestones";
 
 const NGINX = { name: "c", image: "nginx:1.27" };
 const sleeping = (seconds: number): object => ({

@@ -1,0 +1,95 @@
+/** Actions that open the inside view of a component or a pod. */
+import {
+  isControllerImage,
+  placeOfPath,
+  placeOfPod,
+  USER_CONTROLLER,
+  type InsidePlace,
+} from "../../../../shared/contracts/components";
+import type { CaptionView } from "../../../worker/protocol/protocol";
+import { text } from "../../../i18n/text";
+import { currentScene, useCluster } from "../scene/cluster-store";
+import { rulesWriterOf, type Entity } from "../navigation/entity-mark";
+import { insideLayer } from "../navigation/inside";
+import { closeLayer, openLayer, updateDiagram, useNavigation } from "../navigation/navigation";
+import { returnToPresent } from "../playback/time-navigation";
+import { isOfLastAction, openRequestTour } from "./request-actions";
+import type { Action } from "./types";
+
+export function placeOfEntity(entity: Entity | null): InsidePlace | null {
+  const pod = entity?.kind === "pod" ? currentScene()?.pods[entity.id] : undefined;
+  if (pod?.containers.some(({ image }) => isControllerImage(image)))
+    return { component: USER_CONTROLLER, detail: `${pod.namespace}/${pod.name}` };
+  if (pod) return placeOfPod(pod.namespace, pod.name);
+  // The id of a process is its path.
+  const process = entity && (rulesWriterOf(entity) ?? entity);
+  return process?.kind === "process" ? placeOfPath(process.id) : null;
+}
+
+/** The diagram element that opens the given inside view. */
+export const cardOfPlace = ({ pod, host, component }: InsidePlace): HTMLElement | null =>
+  document.querySelector(
+    pod
+      ? `[data-pod="${CSS.escape(`${pod.namespace}/${pod.name}`)}"]`
+      : `[data-entity="${CSS.escape(`process:${host}/${component}`)}"]`,
+  );
+
+export function openInside(place: InsidePlace): void {
+  openLayer(insideLayer(place, cardOfPlace(place)?.getBoundingClientRect()));
+}
+
+/** Guesses which component's round caused a caption. The worker corrects this if it still has the round. */
+export function placeOfCaption({ id, key, at, until, path = [], about }: CaptionView): InsidePlace {
+  const { hosts = {} } = currentScene() ?? {};
+  const machines = about.filter((one) => hosts[one]?.node).map((host) => `${host}/kubelet`);
+  const rules = key.startsWith("users-") ? ["kube-proxy"] : [];
+  // Only the API server records a round for logs and exec.
+  if (key === "kubelet-served") return { component: "kube-apiserver", behind: { fact: id, at } };
+  const [place] = [...rules, ...path, ...about, ...machines].flatMap((one) => placeOfPath(one) ?? []);
+  return { component: "kube-apiserver", ...place, behind: { fact: id, at: until ?? at } };
+}
+
+export const lookInsideAction: Action = {
+  id: "look-inside",
+  group: "selected",
+  main: () => text.menu.lookInside,
+  label: () => text.menu.lookInside,
+  shown: ({ entity }) => placeOfEntity(entity) !== null,
+  perform: ({ entity }) => {
+    const place = placeOfEntity(entity);
+    if (place) openInside(place);
+  },
+};
+
+/** Lists a machine's components, for machines that are drawn too small to click them. */
+export const lookInsidePartsAction: Action = {
+  id: "look-inside-parts",
+  group: "selected",
+  label: () => text.menu.lookInside,
+  shown: ({ scene, entity }) => entity?.kind === "host" && Boolean(scene?.hosts[entity.id]?.node),
+  perform: ({ entity }) => openInside({ component: "kubelet", host: entity?.id }),
+  children: ({ scene, entity }) =>
+    (scene?.hosts[entity?.id ?? ""]?.processes ?? []).flatMap(({ id, name }): Action | [] => {
+      const place = placeOfPath(id);
+      return place ? { id, group: "selected", label: () => name, perform: () => openInside(place) } : [];
+    }),
+};
+
+export const followItAction: Action = {
+  id: "follow-it",
+  group: "view",
+  keys: ["G"],
+  label: () => text.menu.followIt,
+  enabled: () => useCluster.getState().clock.canUndo || currentScene()?.lastTrace !== undefined,
+  perform: () => {
+    const trace = currentScene()?.lastTrace;
+    if (trace && isOfLastAction(trace)) {
+      // Close the terminal, which would capture the arrow keys and take the space that the tour's card needs.
+      closeLayer("dock");
+      return openRequestTour(trace.id);
+    }
+    if (useCluster.getState().looking) returnToPresent();
+    if (useNavigation.getState().diagram.view !== "loops") updateDiagram({ view: "machines" });
+    openLayer({ name: "tour", stop: 0 });
+  },
+};

@@ -1,0 +1,114 @@
+/** Builds the API requests for stage actions as kubectl would, and reports their failures. */
+import { RewoundError } from "../../../worker/client/client";
+import type { WorkerApiResponse, HttpRequestSpec } from "../../../worker/protocol/protocol";
+import { text } from "../../../i18n/text";
+import { requestApi } from "../session/session-transport";
+import { toast } from "../settings/ui-store";
+
+export const MERGE = { "content-type": "application/merge-patch+json" };
+const STRATEGIC = { "content-type": "application/strategic-merge-patch+json" };
+
+/** Paths of the kinds that can be scaled. */
+const SCALABLE: Readonly<Record<string, string>> = {
+  Deployment: "/apis/apps/v1/namespaces/{ns}/deployments/{name}",
+  ReplicaSet: "/apis/apps/v1/namespaces/{ns}/replicasets/{name}",
+  StatefulSet: "/apis/apps/v1/namespaces/{ns}/statefulsets/{name}",
+  ReplicationController: "/api/v1/namespaces/{ns}/replicationcontrollers/{name}",
+};
+
+export interface NamedObject {
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+}
+
+export const isScalable = (kind: string): boolean => SCALABLE[kind] !== undefined;
+
+const pathOf = ({ kind, namespace, name }: NamedObject): string =>
+  (SCALABLE[kind] ?? "").replace("{ns}", namespace).replace("{name}", name);
+
+export const scaleRequest = (object: NamedObject, replicas: number): HttpRequestSpec => ({
+  method: "PATCH",
+  path: `${pathOf(object)}/scale`,
+  headers: MERGE,
+  body: { spec: { replicas } },
+});
+
+export const cordonRequest = (node: string, unschedulable: boolean): HttpRequestSpec => ({
+  method: "PATCH",
+  path: `/api/v1/nodes/${node}`,
+  headers: STRATEGIC,
+  body: { spec: { unschedulable } },
+});
+
+export const deletePodRequest = (namespace: string, name: string): HttpRequestSpec => ({
+  method: "DELETE",
+  path: `/api/v1/namespaces/${namespace}/pods/${name}`,
+});
+
+interface StatusBody {
+  readonly message?: string;
+  readonly reason?: string;
+}
+
+/** The API's error message; undefined on success. */
+export function failureOf(response: WorkerApiResponse): string | undefined {
+  if (response.status >= 200 && response.status < 300) return undefined;
+  if (response.status === 0) return response.error || text.toast.noResponse;
+  const { message, reason } = (response.body ?? {}) as StatusBody;
+  return `${message ?? reason ?? "error"} (${response.status})`;
+}
+
+/** Returns the error's message, or undefined if a rewind or a session switch canceled the request. */
+export function failureText(error: unknown): string | undefined {
+  if (error instanceof RewoundError) return undefined;
+  return error instanceof Error ? error.message : String(error);
+}
+
+export function toastError(title: string, error: unknown): void {
+  const reason = failureText(error);
+  if (reason !== undefined) toast("bad", title, reason);
+}
+
+const toastFailure = (label: string, error: unknown): void => toastError(text.toast.failed(label), error);
+
+/** Sends a request and shows a toast on failure. Resolves to the response, or undefined if there was none. */
+export async function requestOrToast(
+  label: string,
+  request: HttpRequestSpec,
+): Promise<WorkerApiResponse | undefined> {
+  try {
+    const response = await requestApi(request);
+    const failure = failureOf(response);
+    if (failure === undefined) return response;
+    toast("bad", text.toast.failed(label), failure);
+    return response;
+  } catch (error) {
+    toastFailure(label, error);
+    return undefined;
+  }
+}
+
+/** Shows a toast if the promise rejects. */
+export function attempt(label: string, work: Promise<unknown>): void {
+  work.catch((error: unknown) => toastFailure(label, error));
+}
+
+interface PodTemplateOwner {
+  readonly spec?: {
+    readonly template?: { readonly spec?: { readonly containers?: readonly { readonly name: string }[] } };
+  };
+}
+
+/** As `kubectl set image NAME *=IMAGE`: reads the containers' names, then patches them all. */
+export async function setImage(object: NamedObject, image: string): Promise<void> {
+  const label = text.menu.setImage;
+  const path = pathOf(object);
+  const read = await requestOrToast(label, { method: "GET", path });
+  if (!read || read.status !== 200) return;
+  const containers = (read.body as PodTemplateOwner).spec?.template?.spec?.containers ?? [];
+  const body = {
+    spec: { template: { spec: { containers: containers.map(({ name }) => ({ name, image })) } } },
+  };
+  await requestOrToast(label, { method: "PATCH", path, headers: STRATEGIC, body });
+}

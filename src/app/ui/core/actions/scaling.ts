@@ -1,0 +1,84 @@
+/** Scales workloads. Quick clicks add up, and the target is shown optimistically. */
+import { create } from "zustand";
+import type { WorkloadView } from "../../../worker/protocol/protocol";
+import { text } from "../../../i18n/text";
+import { sceneOf, useCluster, type ClusterState } from "../scene/cluster-store";
+import { noteKubectl } from "../session/kubectl-log";
+import { deferAction } from "../session/startup-progress";
+import { toast } from "../settings/ui-store";
+import { namespaceFlag } from "./kubectl-args";
+import { requestOrToast, scaleRequest } from "./requests";
+import { without } from "./without";
+
+/** Maximum replica count for the stage's controls. kubectl can scale higher. */
+export const MAX_STAGE_REPLICAS = 1000;
+
+/**
+ * Pending replica targets, by workload. Requests are sent one at a time, because concurrent ones may be reordered
+ * and the last to arrive would win.
+ */
+export const usePendingReplicas = create<Readonly<Record<string, number>>>()(() => ({}));
+
+const pendingFor = ({ id }: WorkloadView): number | undefined => usePendingReplicas.getState()[id];
+
+/** The last target that the API accepted, by workload, with the cluster's epoch and time at the response. */
+const accepted = new Map<
+  string,
+  { readonly replicas: number; readonly epoch: number; readonly time: number }
+>();
+
+/** The accepted target while the stage lags behind it, as it does during a caption. Otherwise the displayed count. */
+function acceptedReplicasOf({ id, want }: WorkloadView, state: ClusterState): number {
+  const last = accepted.get(id);
+  if (last?.epoch !== state.epoch || state.looking !== null || state.rewinding > 0) return want;
+  return (sceneOf(state)?.time ?? Infinity) < last.time ? last.replicas : want;
+}
+
+/** The replica count from which the next click counts. */
+export const targetReplicasOf = (workload: WorkloadView): number =>
+  pendingFor(workload) ?? acceptedReplicasOf(workload, useCluster.getState());
+
+export function useTargetReplicas(workload: WorkloadView): number {
+  const pending = usePendingReplicas((byWorkload) => byWorkload[workload.id]);
+  return useCluster((state) => pending ?? acceptedReplicasOf(workload, state));
+}
+
+/** The limit applies only to scaling up, since kubectl may have exceeded it. */
+export const canScaleTo = (workload: WorkloadView, replicas: number): boolean =>
+  replicas >= 0 && replicas <= Math.max(MAX_STAGE_REPLICAS, targetReplicasOf(workload));
+
+export const scaleCommand = ({ kind, name, namespace }: WorkloadView, replicas: number | "N"): string =>
+  `kubectl scale ${kind.toLowerCase()}/${name} --replicas=${replicas}${namespaceFlag(namespace)}`;
+
+async function keepScaling(workload: WorkloadView): Promise<void> {
+  for (;;) {
+    const replicas = targetReplicasOf(workload);
+    noteKubectl(scaleCommand(workload, replicas));
+    const response = await requestOrToast(text.menu.scale(replicas), scaleRequest(workload, replicas));
+    if (response?.status !== 200) break;
+    // The worker posts a frame before each response, so the clock is current.
+    const { epoch, clock } = useCluster.getState();
+    accepted.set(workload.id, { replicas, epoch, time: clock.time });
+    if (pendingFor(workload) === replicas) break;
+  }
+  usePendingReplicas.setState((pending) => without(pending, workload.id), true);
+}
+
+/** Requests a replica count, or shows a toast if it is out of range. */
+export function scaleTo(workload: WorkloadView, replicas: number): void {
+  if (!canScaleTo(workload, replicas)) {
+    toast("info", text.ledger.tooMany(replicas), text.ledger.replicaLimit(MAX_STAGE_REPLICAS));
+    return;
+  }
+  const inFlight = pendingFor(workload) !== undefined;
+  usePendingReplicas.setState({ [workload.id]: replicas });
+  if (inFlight) return;
+  // During startup, clicks add up to one request. A second request would be overtaken by later actions.
+  if (useCluster.getState().precomputed) deferAction(() => void keepScaling(workload));
+  else void keepScaling(workload);
+}
+
+export function scaleBy(workload: WorkloadView, by: number): void {
+  const replicas = targetReplicasOf(workload) + by;
+  if (canScaleTo(workload, replicas)) scaleTo(workload, replicas);
+}

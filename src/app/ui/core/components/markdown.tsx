@@ -1,0 +1,142 @@
+/**
+ * Renders Markdown with React. Embedded HTML is shown as text. It pulls in a parser, so only lazy modules may import
+ * it.
+ */
+import { lexer, type Token, type Tokens } from "marked";
+import { Fragment, memo, type ReactNode } from "react";
+import { withUnbrokenUnits } from "../../../i18n/units";
+
+/** Renders runs of plain text in document order. Not called for code or links. */
+export interface TextRenderer {
+  (text: string): ReactNode;
+  /** Renders a code block that names no language, or a shell. */
+  readonly commands?: (code: string) => ReactNode;
+}
+
+/** Code wraps only between words, so that readers can retype it. */
+export const CodeBlock = ({ code }: { readonly code: string }): ReactNode => (
+  <pre translate="no" tabIndex={0}>
+    {code.split(/(\s+)/).map((word, i) => (i % 2 === 0 ? <span key={i}>{word}</span> : word))}
+  </pre>
+);
+
+const SHELL_LANGUAGE = /^(?:|sh|bash|zsh|shell|console)$/;
+
+const plainText: TextRenderer = (text) => text;
+
+/** Texts refer to the scale buttons by their symbols. A button that is mentioned must be available. */
+const SCALE_BUTTON = /^[+−]$/;
+
+const renderChildren = (
+  { tokens = [], text = "" }: { tokens?: Token[]; text?: string },
+  renderText: TextRenderer,
+): ReactNode => (tokens.length > 0 ? renderTokens(tokens, renderText) : renderText(withUnbrokenUnits(text)));
+
+/** Allows only HTTP and HTTPS links. */
+const isSafe = (address: string): boolean => /^https?:\/\//i.test(address);
+
+function renderToken(token: Token, renderText: TextRenderer): ReactNode {
+  switch (token.type) {
+    case "paragraph":
+      return <p>{renderChildren(token as Tokens.Paragraph, renderText)}</p>;
+    case "heading":
+      return <h4>{renderChildren(token as Tokens.Heading, renderText)}</h4>;
+    case "strong": {
+      const strong = token as Tokens.Strong;
+      return (
+        <strong data-sign={SCALE_BUTTON.test(strong.text) || undefined}>
+          {renderChildren(strong, renderText)}
+        </strong>
+      );
+    }
+    case "em":
+      return <em>{renderChildren(token as Tokens.Em, renderText)}</em>;
+    case "codespan":
+      return <code>{(token as Tokens.Codespan).text}</code>;
+    case "code": {
+      const { text, lang = "" } = token as Tokens.Code;
+      return (SHELL_LANGUAGE.test(lang) && renderText.commands?.(text)) || <CodeBlock code={text} />;
+    }
+    case "br":
+      return <br />;
+    case "blockquote":
+      return <blockquote>{renderChildren(token as Tokens.Blockquote, renderText)}</blockquote>;
+    case "list": {
+      const { ordered, items } = token as Tokens.List;
+      const rows = items.map((item, i) => <li key={i}>{renderChildren(item, renderText)}</li>);
+      return ordered ? <ol>{rows}</ol> : <ul>{rows}</ul>;
+    }
+    case "table":
+      return table(token as Tokens.Table, renderText);
+    case "link": {
+      const { href } = token as Tokens.Link;
+      const inside = renderChildren(token as Tokens.Link, plainText);
+      return isSafe(href) ? (
+        <a href={href} target="_blank" rel="noreferrer">
+          {inside}
+        </a>
+      ) : (
+        inside
+      );
+    }
+    case "space":
+      return null;
+    case "html": {
+      const { text } = token as Tokens.HTML;
+      return text.startsWith("<!--") ? null : text;
+    }
+    case "escape":
+      return (token as Tokens.Escape).text;
+    default:
+      return renderChildren(token as Tokens.Text, renderText);
+  }
+}
+
+function table({ header, rows }: Tokens.Table, renderText: TextRenderer): ReactNode {
+  return (
+    <table>
+      <thead>
+        <tr>
+          {header.map((cell, i) => (
+            <th key={i}>{renderChildren(cell, renderText)}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map((row, i) => (
+          <tr key={i}>
+            {row.map((cell, j) => (
+              <td key={j}>{renderChildren(cell, renderText)}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+const renderTokens = (tokens: readonly Token[], renderText: TextRenderer): ReactNode =>
+  tokens.map((token, i) => <Fragment key={i}>{renderToken(token, renderText)}</Fragment>);
+
+/** Falls back to the raw text if parsing fails. */
+function renderMarkdown(text: string, renderText: TextRenderer): ReactNode {
+  try {
+    return renderTokens(lexer(text), renderText);
+  } catch {
+    return text;
+  }
+}
+
+interface Props {
+  readonly text: string;
+  /** Creates the text renderer. */
+  readonly pens?: (() => TextRenderer) | undefined;
+  /** Preceding text, which is passed through the same renderer first. */
+  readonly above?: string | undefined;
+}
+
+export const Markdown = memo(function Markdown({ text, pens, above = "" }: Props): ReactNode {
+  const renderText = pens?.() ?? plainText;
+  void renderMarkdown(above, renderText);
+  return renderMarkdown(text, renderText);
+});

@@ -1,0 +1,113 @@
+/** Describes an entity: its full name, its purpose, its state and its last action. */
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import type { Inspection } from "../../../worker/protocol/protocol";
+import { lastActText } from "../../../i18n/why";
+import { text } from "../../../i18n/text";
+import { shellLineOf } from "../../../../shared/contracts/start-stop";
+import { startStopCommandOf, stopAction } from "../actions/start-stop";
+import { styleVars } from "../components/style-vars";
+import { sceneOf, useCluster } from "../scene/cluster-store";
+import type { Entity } from "../navigation/entity-mark";
+import { useDictionary } from "./dictionary";
+import { describeEntity } from "./description";
+import { GlossaryTermButton } from "./glossary-term";
+import { termOfStatus } from "./status-terms";
+import type { Description } from "./symbol-description";
+import { useUi } from "../settings/ui-store";
+import { useInspection } from "../scene/use-inspection";
+import "./about.css";
+
+interface Props {
+  readonly entity: Entity;
+  readonly found: Inspection | null | undefined;
+  /** Includes the name, for use without a heading. */
+  readonly named?: boolean;
+}
+
+function useDescription(entity: Entity, found: Props["found"]): Description | undefined {
+  const glossary = useDictionary()?.glossary;
+  const truth = useUi((state) => state.truth);
+  // Scene tables mutate in place, so compare the resulting text.
+  const [title, definition = "", ...state] = useCluster(
+    useShallow((cluster) => {
+      const scene = sceneOf(cluster);
+      if (!scene) return [];
+      const one = describeEntity(entity, {
+        scene,
+        config: cluster.config,
+        found: found ?? undefined,
+        glossary,
+        truth,
+      });
+      return [one.title, one.definition, ...one.state];
+    }),
+  );
+  return title === undefined ? undefined : { title, definition, state };
+}
+
+export function EntityTitle({ entity }: Pick<Props, "entity">): ReactNode {
+  return useDescription(entity, undefined)?.title;
+}
+
+/** Links a pod's status to its definition. Running is the normal case, and stays plain text. */
+function StateText({ entity, state }: Pick<Props, "entity"> & { readonly state: string }): ReactNode {
+  const glossary = useDictionary()?.glossary;
+  const status = useCluster((cluster) => sceneOf(cluster)?.pods[entity.id]?.status ?? "");
+  const word = termOfStatus(status);
+  const at = state.indexOf(status);
+  if (!glossary || word === undefined || word === "running" || at < 0) return state;
+  return (
+    <>
+      {state.slice(0, at)}
+      <GlossaryTermButton glossary={glossary} word={word}>
+        {status}
+      </GlossaryTermButton>
+      {state.slice(at + status.length)}
+    </>
+  );
+}
+
+export function About({ entity, found, named = false }: Props): ReactNode {
+  const description = useDescription(entity, found);
+  // The selection's card has little room for the large text of a presentation.
+  const isBrief = useUi((state) => state.present) && named;
+  // The shell line that has the effect of the component's Start or Stop.
+  const command = useCluster(
+    useShallow((state) => (isBrief ? undefined : startStopCommandOf({ scene: sceneOf(state), entity }))),
+  );
+  const refusal = useCluster((state) => stopAction.disabledReason?.({ scene: sceneOf(state), entity }));
+  if (!description) return null;
+  const { title, definition, state } = description;
+  const last = found?.activity?.last && lastActText(found.activity.last);
+  const line = command && (refusal ?? shellLineOf(command));
+  const letters = {
+    "--head-letters": title.length + definition.length,
+    "--tail-letters": [...state, last, line].join(" ").length,
+  };
+  return (
+    <div className="about-part" style={styleVars(letters)} data-about>
+      {named && (
+        <b translate="no" className="mono">
+          {title}
+        </b>
+      )}
+      <div data-definition>{definition}</div>
+      <strong data-current-state>
+        <StateText entity={entity} state={state.join(" ")} />
+      </strong>
+      {last && <div className="last-act">{last}</div>}
+      {command && refusal && <div>{refusal}</div>}
+      {command && !refusal && (
+        <div className="text-[0.85em]" data-shell-line>
+          {command.type === "start-component" ? text.selection.start : text.selection.stop}:{" "}
+          <code className="mono select-all">{line}</code>
+        </div>
+      )}
+    </div>
+  );
+}
+
+export function AboutSelected({ entity }: Pick<Props, "entity">): ReactNode {
+  return <About entity={entity} found={useInspection(entity)} named />;
+}

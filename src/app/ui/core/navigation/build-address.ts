@@ -1,0 +1,66 @@
+/**
+ * The URLs that open a new cluster: `?build` for an empty one, and `?controlPlane=`. Optional query parameters:
+ * `masters`, `workers`, `seed` and `cloud`.
+ */
+import { DEFAULT_CLUSTER, EMPTY_CLUSTER } from "../../../../cluster/default-cluster";
+import type { ClusterConfig } from "../../../worker/protocol/protocol";
+import {
+  CONTROL_PLANE_MODES,
+  controlPlaneConflict,
+  type ControlPlaneConflict,
+} from "../../../../shared/contracts/control-plane";
+
+export const EMPTY_CONFIG: ClusterConfig = EMPTY_CLUSTER;
+export const MASTER_COUNTS: readonly number[] = [1, 3, 5, 7];
+export const MAX_WORKERS = 5000;
+export const MAX_SEED = 2 ** 32 - 1;
+
+const OPTIONS = ["masters", "workers", "seed", "cloud", "controlPlane"] as const;
+
+/** Returns undefined without `build` or `controlPlane`. Invalid options get their defaults. */
+export function buildConfigOf(search: string): ClusterConfig | undefined {
+  const params = new URLSearchParams(search);
+  const controlPlane = CONTROL_PLANE_MODES.find((mode) => mode === params.get("controlPlane"));
+  if (!params.has("build") && controlPlane === undefined) return undefined;
+  const defaults = params.has("build") ? EMPTY_CONFIG : DEFAULT_CLUSTER;
+  const read = (name: "masters" | "workers" | "seed", isValid: (value: number) => boolean): number => {
+    const value = params.get(name) ?? "";
+    return /^\d+$/.test(value) && isValid(Number(value)) ? Number(value) : defaults[name];
+  };
+  return {
+    ...defaults,
+    ...(controlPlane && { controlPlane }),
+    masters: read("masters", (value) => MASTER_COUNTS.includes(value)),
+    workers: read("workers", (value) => value <= MAX_WORKERS),
+    seed: read("seed", (value) => value <= MAX_SEED),
+    cloud: params.get("cloud") !== "false",
+  };
+}
+
+/** Why the query's `controlPlane` is rejected, if it is. */
+export function controlPlaneProblem(search: string): ControlPlaneConflict | "unknown" | undefined {
+  if (!new URLSearchParams(search).has("controlPlane")) return undefined;
+  const config = buildConfigOf(search);
+  return config?.controlPlane === undefined ? "unknown" : controlPlaneConflict(config);
+}
+
+/** True for the clusters that an address can open. */
+export const hasAddress = ({ empty, controlPlane }: ClusterConfig): boolean =>
+  empty === true || controlPlane !== undefined;
+
+/** Rewrites a query so that it opens `config` if that has an address, and the default cluster otherwise. */
+export function withBuildParams(search: string, config: ClusterConfig | undefined): string {
+  const names = new Set<unknown>(["", "build", ...OPTIONS]);
+  const others = search
+    .slice(1)
+    .split("&")
+    .filter((pair) => !names.has(pair.split("=")[0]));
+  if (!config || !hasAddress(config)) return others.join("&");
+  const defaults: ClusterConfig = config.empty ? EMPTY_CONFIG : DEFAULT_CLUSTER;
+  const changed = OPTIONS.filter((name) => config[name] !== defaults[name]);
+  return [
+    ...(config.empty ? ["build"] : []),
+    ...changed.map((name) => `${name}=${config[name]}`),
+    ...others,
+  ].join("&");
+}

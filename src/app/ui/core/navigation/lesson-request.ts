@@ -1,0 +1,42 @@
+/** Lets other features open a lesson, although the lessons' code loads only with their panel. */
+import { create } from "zustand";
+import { closeLayer, openLayer } from "./navigation";
+import { loadPreference, savePreference } from "../settings/preferences";
+
+/** A built-in lesson at a step's index, the lesson with which the learner continues, or their homework. */
+export type LessonRequest = { readonly id: string; readonly step: number } | "continue" | "homework";
+
+interface LessonRequestState {
+  readonly request: LessonRequest | null;
+  /** The title of the lesson to continue with; empty if there is none. Stored, so that the first picture has it. */
+  readonly nextTitle: string;
+}
+
+const TITLE_KEY = "next-lesson";
+
+export const useLessonRequest = create<LessonRequestState>()(() => ({
+  request: null,
+  nextTitle: loadPreference(TITLE_KEY) ?? "",
+}));
+
+export function requestLesson(request: LessonRequest): void {
+  closeLayer("help", "progress");
+  openLayer({ name: "lesson" });
+  useLessonRequest.setState({ request });
+}
+
+/** Returns the pending request, once. */
+export function takeLessonRequest(): LessonRequest | null {
+  const { request } = useLessonRequest.getState();
+  if (request !== null) useLessonRequest.setState({ request: null });
+  return request;
+}
+
+export function publishNextTitle(nextTitle: string): void {
+  useLessonRequest.setState({ nextTitle });
+  savePreference(TITLE_KEY, nextTitle);
+}
+
+/** True if this browser has stored any progress. */
+export const hasProgress = (): boolean =>
+  ["lessons", "lesson"].some((key) => (loadPreference(key) ?? "null") !== "null");

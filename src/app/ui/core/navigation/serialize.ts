@@ -1,0 +1,45 @@
+/** Converts the navigation state to and from an address, and to the message that a class follows. */
+import { pathOfPlace, placeOfPath, type InsideState } from "../../../../shared/contracts/components";
+import { DEFAULT_VIEW, pathOfView, viewOfPath } from "../../../../shared/contracts/views";
+import { hasLesson } from "./address";
+import { EXERCISE_CHOICES, findLayer, type Layer, type NavigationState } from "./layers";
+
+/** The query parameters that describe the state; null for an absent one. The lesson player writes its own. */
+export function queryOf(
+  state: NavigationState,
+): Readonly<Record<"view" | "inside" | "controller", string | null>> {
+  const place = findLayer(state, "inside")?.place;
+  return {
+    // A sequence's root is specific to one run, so only shared links include it.
+    view: state.diagram.view === DEFAULT_VIEW.view ? null : pathOfView({ ...state.diagram, root: null }),
+    controller: findLayer(state, "controller")?.exercise ?? null,
+    inside: place ? pathOfPlace(place) : null,
+  };
+}
+
+/** Parses the navigation state from a URL, ignoring unknown values. */
+export function navigationOfAddress(search: string, hash: string): NavigationState {
+  const params = new URLSearchParams(search);
+  const place = placeOfPath(params.get("inside") ?? "");
+  const exercise = EXERCISE_CHOICES.find((id) => id === params.get("controller")) ?? "site";
+  const layers: Layer[] = [];
+  if (params.has("controller")) layers.push({ name: "controller", exercise });
+  if (params.has("lesson") || params.has("assign") || hasLesson(hash)) layers.push({ name: "lesson" });
+  if (place) layers.push({ name: "inside", place, station: null, showsDetails: false });
+  return { diagram: viewOfPath(params.get("view") ?? "") ?? DEFAULT_VIEW, selected: null, layers };
+}
+
+/** The inverse of the `mirror-inside` action. */
+export function insideStateOf(state: NavigationState): InsideState {
+  const { place = null, station = null, showsDetails = false } = findLayer(state, "inside") ?? {};
+  const tour = findLayer(state, "tour");
+  return {
+    place,
+    following: tour !== undefined,
+    stop: tour?.stop ?? 0,
+    offset: tour?.offset,
+    trace: tour?.trace,
+    showsDetails,
+    told: station,
+  };
+}

@@ -1,0 +1,108 @@
+/** Entry point for dropped or picked files. Detects each file's type from its content. */
+import { persistenceMessages } from "../../../i18n/persistence";
+import { toastError } from "../actions/requests";
+import { isLayerOpen, openLayer, useNavigation } from "../navigation/navigation";
+import { findLayer, type PickedFile } from "../navigation/layers";
+import { setPendingLesson } from "../settings/ui-store";
+import { decode } from "./decode";
+import type { Drop } from "./drops";
+import { openWithConsent } from "./sensitive-content";
+import { isToBeApplied, uploadFiles, uploadFolders, type TextFile } from "./manifests";
+import { isDeck } from "../../../../shared/contracts/deck-header";
+import { isLesson, sessionIn } from "./file-types";
+import { MAX_FILE_BYTES } from "../../../../shared/contracts/file-limit";
+
+/** Larger files are treated as possible dumps and read off the main thread. */
+const DUMP_THRESHOLD_BYTES = 1024 * 1024;
+
+export async function readTextFile(file: File): Promise<TextFile> {
+  if (file.size > MAX_FILE_BYTES)
+    throw new Error(persistenceMessages().tooLarge(MAX_FILE_BYTES / 1024 / 1024));
+  return { name: file.name, content: decode(new Uint8Array(await file.arrayBuffer())) };
+}
+
+/** True for possible cluster dumps: folders, archives, Node lists, or files too large to be handwritten. */
+async function mayBeDump({ path, file }: PickedFile): Promise<boolean> {
+  if (path.includes("/") || /\.(?:tar|tgz|gz|zip|xz)$/i.test(path)) return true;
+  if (/^\s*\{\s*"format"/.test(await file.slice(0, 200).text())) return false;
+  if (file.size > DUMP_THRESHOLD_BYTES) return true;
+  return /\bkind["']?\s*:\s*["']?Node(?:List)?\b/.test((await readTextFile(file)).content);
+}
+
+/** Passes the earlier files again, since the dialog may still be loading. */
+function openResults(chosen: readonly PickedFile[]): void {
+  const earlier = findLayer(useNavigation.getState(), "homework")?.files ?? [];
+  openLayer({ name: "homework", files: [...earlier, ...chosen] });
+}
+
+/** In a folder of manifests, notes with a title and JSON settings are no lesson or session. Those state their format. */
+const withoutNotes = (texts: readonly TextFile[]): readonly TextFile[] =>
+  texts.some((file) => file.isInFolder && isToBeApplied(file))
+    ? texts.filter(({ content }) => /^format\s*:|"format"\s*:\s*"kubarium/im.test(content))
+    : texts;
+
+/**
+ * A session or dump replaces the cluster. Other text files, except lessons, decks and homework results, go to the
+ * workstation.
+ */
+async function open(chosen: readonly PickedFile[]): Promise<void> {
+  // The dialog names each file that is no result.
+  if (isLayerOpen("homework")) return openResults(chosen);
+  const { hasResult } = await import("./detect-results");
+  if (await hasResult(chosen)) return openResults(chosen);
+  for (const one of chosen) {
+    // An unreadable file must not block the others.
+    if (!(await mayBeDump(one).catch(() => chosen.length > 1))) continue;
+    const { openDump } = await import("../session/dumps");
+    if (await openDump(chosen)) return;
+    break;
+  }
+  const { isRepository, pack } = await import("./repository");
+  if (isRepository(chosen)) {
+    const packed = await pack(chosen);
+    if (packed.entries.length === 0) throw new Error(persistenceMessages().notText);
+    return uploadFolders(packed);
+  }
+  const texts: TextFile[] = [];
+  for (const { path, file } of chosen)
+    texts.push({ ...(await readTextFile(file)), isInFolder: path.includes("/") });
+  if (texts.every(({ content }) => content.trim() === "")) throw new Error(persistenceMessages().isEmpty);
+  const deck = texts.find(({ content }) => isDeck(content));
+  if (deck !== undefined) return openLayer({ name: "deck", file: deck });
+  const candidates = withoutNotes(texts);
+  const lesson = candidates.find(({ content }) => isLesson(content));
+  if (lesson !== undefined) {
+    setPendingLesson(lesson);
+    openLayer({ name: "lesson" });
+    return;
+  }
+  const session = candidates.map(({ content }) => sessionIn(content)).find(Boolean);
+  await (session === undefined ? uploadFiles(texts) : openWithConsent(session));
+}
+
+export function openFiles(files: Iterable<File>): void {
+  openChosen(Array.from(files, (file) => ({ path: file.webkitRelativePath || file.name, file })));
+}
+
+const cannotOpen =
+  (names: string) =>
+  (error: unknown): void =>
+    toastError(persistenceMessages().notOpened(names), error);
+
+/** Limits the file names listed in an error toast. */
+const MAX_NAMES = 3;
+
+function openChosen(files: readonly PickedFile[]): void {
+  if (files.length === 0) return;
+  const more = files.length > MAX_NAMES ? " …" : "";
+  const names = `${files
+    .slice(0, MAX_NAMES)
+    .map(({ path }) => path)
+    .join(", ")}${more}`;
+  open(files).catch(cannotOpen(names));
+}
+
+export function openDrop({ entries, files }: Drop): void {
+  if (!entries.some((entry) => entry?.isDirectory)) return openFiles(files);
+  import("./folders").then(({ filesIn }) => filesIn(entries, cannotOpen)).then(openChosen, cannotOpen(""));
+}

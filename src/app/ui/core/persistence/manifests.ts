@@ -1,0 +1,88 @@
+/** Uploads files to the workstation's home directory and applies the manifests among them. */
+import { compareText } from "../../../../shared/text/compare";
+import { trimEnd } from "../../../../shared/text/trim";
+import { persistenceMessages } from "../../../i18n/persistence";
+import { requireCodeConsent } from "../session/code-consent";
+import { run } from "../session/session-transport";
+import { enterLines } from "../session/typing";
+import { setDock } from "../navigation/navigation";
+import { toast } from "../settings/ui-store";
+import type { PackedFolder } from "./repository";
+
+export const MAX_WORKSTATION_FILE_CHARS = 4_000_000;
+const PREVIEW_LINES = 30;
+
+export interface TextFile {
+  readonly name: string;
+  readonly content: string;
+  /** The file came with a folder, and was not chosen by itself. */
+  readonly isInFolder?: boolean;
+}
+
+/** True for an API object or a list of them. */
+export function isManifest(content: string): boolean {
+  // Output of `kubectl get -o kyaml` starts with a `---` line.
+  const first = content.replace(/^(?:\s|#.*|---.*)+/, "");
+  if (!first.startsWith("{")) return /^apiVersion\s*:/m.test(content) && /^kind\s*:/m.test(content);
+  try {
+    const value: unknown = JSON.parse(first);
+    return typeof value === "object" && value !== null && "apiVersion" in value && "kind" in value;
+  } catch {
+    // Unlike JSON, YAML allows unquoted keys and trailing commas.
+    return /^\{\s*["']?(?:apiVersion|kind)["']?\s*:/.test(first);
+  }
+}
+
+/** Like `kubectl apply -f`, reads a folder's files only if their extension fits. Notes may quote a manifest. */
+export const isToBeApplied = ({ name, content, isInFolder }: TextFile): boolean =>
+  (isInFolder ? /\.(?:json|ya?ml)$/.test(name) : !/\.(?:md|markdown)$/i.test(name)) &&
+  isManifest(normalizeNewlines(content));
+
+/** A name that needs no quotes in a shell. */
+export const shellSafeName = (name: string): string =>
+  name.replaceAll(/[^\p{L}\p{M}\p{N}._-]+/gu, "-").replace(/^[-.]+/, "") || "file";
+
+/** Converts line endings to LF and strips trailing Ctrl-Z (DOS end-of-file) characters. */
+export const normalizeNewlines = (content: string): string =>
+  trimEnd(content, "\u001A").replaceAll(/\r\n?/g, "\n");
+
+/** Sorted by name, as `kubectl apply -f FOLDER` does. The browser's order depends on the file system. */
+export const uploadsOf = (files: readonly TextFile[]): { readonly path: string; readonly text: string }[] =>
+  files
+    .toSorted((a, b) => compareText(a.name, b.name))
+    .map(({ name, content }) => ({ path: `~/${shellSafeName(name)}`, text: normalizeNewlines(content) }));
+
+/** Puts files on the workstation and shows them in the terminal; manifests among them are applied. */
+export async function uploadFiles(files: readonly TextFile[]): Promise<void> {
+  const uploads = uploadsOf(files);
+  if (uploads.some((file) => file.text.length > MAX_WORKSTATION_FILE_CHARS))
+    throw new Error(persistenceMessages().tooLongForWorkstation(MAX_WORKSTATION_FILE_CHARS / 1e6));
+  requireCodeConsent(true);
+  for (const file of uploads)
+    await run({ type: "write-file", path: file.path.replace("~", "/root"), text: file.text });
+  const manifests = uploadsOf(files.filter(isToBeApplied)).map(({ path }) => `-f ${path}`);
+  setDock("kubectl");
+  const waits = enterLines([
+    `head -n ${PREVIEW_LINES} ${uploads.map(({ path }) => path).join(" ")}`,
+    ...(manifests.length === 0 ? [] : [`kubectl apply ${manifests.join(" ")}`]),
+  ]);
+  if (waits) toast("info", persistenceMessages().waits, persistenceMessages().waitsWhy);
+}
+
+/** Unpacks folders in the workstation's home folder, as `git clone` would leave them. Nothing is applied. */
+export async function uploadFolders({ archive, tops, leftOut }: PackedFolder): Promise<void> {
+  const path = "/tmp/dropped.tar";
+  requireCodeConsent(true);
+  await run({ type: "write-file", path, text: archive });
+  setDock("kubectl");
+  const homes = tops.map((top) => `~/${top}`);
+  const waits = enterLines([`tar -xf ${path} -C ~ && rm ${path} && ls ${homes.join(" ")}`]);
+  if (waits) toast("info", persistenceMessages().waits, persistenceMessages().folderWaits);
+  else toast("info", persistenceMessages().folderThere, persistenceMessages().notApplied(homes.join(" -f ")));
+  if (leftOut > 0)
+    toast(
+      "info",
+      persistenceMessages().leftOut(leftOut),
+      persistenceMessages().leftOutWhy(MAX_WORKSTATION_FILE_CHARS / 1e6),
+    );
+}

@@ -1,0 +1,37 @@
+/** Offers to restore the previous session after a reload, a crash or a closed tab. */
+import type { ReactNode } from "react";
+import { Button } from "../components/button";
+import { persistenceMessages } from "../../../i18n/persistence";
+import { useBoard } from "../session/board";
+import { useCluster } from "../scene/cluster-store";
+import { useLessonRequest } from "../navigation/lesson-request";
+import { useUi } from "../settings/ui-store";
+import { dismissOffer, savedSessionSummary, openSavedSession, useAutosave } from "./autosave";
+import { OMIT_FROM_PICTURES } from "../components/picture-role";
+
+export function RestorePrompt(): ReactNode {
+  const offered = useAutosave((state) => state.offered);
+  const begun = useCluster(({ clock, looking }) => clock.marks.length > 0 || looking !== null);
+  // Not offered once the user has opened a lesson.
+  const hasLesson = useBoard((state) => state.board !== null);
+  // Nothing may cover the cluster in presenter mode.
+  const present = useUi((state) => state.present);
+  // A learner has the button "Continue". Resuming would restore the lesson's cluster without the lesson.
+  const canContinue = useLessonRequest((state) => state.nextTitle !== "");
+  if (!offered || begun || hasLesson || present || (offered.inLesson && canContinue)) return null;
+  return (
+    <div className="note" {...OMIT_FROM_PICTURES} role="status" data-kept-offer>
+      <p className="m-0">
+        <strong>{persistenceMessages().offer}</strong>
+        <small>
+          {offered.name && `${offered.name} · `}
+          {savedSessionSummary(offered)}
+        </small>
+      </p>
+      <Button tone="primary" onClick={() => openSavedSession(offered)}>
+        {persistenceMessages().goOn}
+      </Button>
+      <Button onClick={dismissOffer}>{persistenceMessages().notNow}</Button>
+    </div>
+  );
+}

@@ -1,0 +1,221 @@
+/**
+ * Controls which scene the stage shows. That is usually the present, but each branch is recorded, so any instant can
+ * be shown without moving the cluster.
+ */
+import type { RecordingChunk, Frame, Snapshot } from "../../../worker/client/client";
+import type { BranchesView, CaptionView, Moment, Places, Scene } from "../../../worker/protocol/protocol";
+import {
+  branchesChanged,
+  frameReceived,
+  instantShown,
+  isHeld,
+  listsOf,
+  sceneFrozen,
+  snapshotShown,
+  snapshotSkipped,
+  storyFiltered,
+  useCluster,
+} from "./cluster-store";
+import type { PastView } from "./cluster-store";
+import type { IndexedScene, MutableScene } from "./indexed-scene";
+import { applyDelta, fromSnapshot, reuseEqualLists } from "./indexed-scene";
+import { addMessages, clearMessages } from "./messages";
+import { Recording } from "./recording";
+import type { Instant } from "./recording";
+import { displayClock, requestPaint, requestSlowPaint } from "./ticker";
+import { useBoard } from "../session/board";
+import { narratesSystemPods } from "../settings/system-pods";
+import { useNavigation } from "../navigation/navigation";
+import { useUi } from "../settings/ui-store";
+import { sendToWorker } from "../session/worker-connection";
+
+const recordings = new Map<number, Recording>();
+/** The current branch. */
+let branch = 0;
+/** A snapshot that was not shown because another seek was pending. It is shown if that seek fails. */
+let skippedSnapshot: Snapshot | undefined;
+
+type SceneListener = (scene: MutableScene) => void;
+const sceneListeners = new Set<SceneListener>();
+/** Reports each new recorded instant, even those never drawn. @returns a function that unsubscribes */
+export function onSceneRecorded(listener: SceneListener): () => void {
+  sceneListeners.add(listener);
+  return () => void sceneListeners.delete(listener);
+}
+
+function record(recording: Recording, moment: Moment): void {
+  recording.add(moment);
+  for (const listener of sceneListeners) listener(recording.head.scene);
+}
+
+/** The recording of the current branch. */
+export const currentRecording = (): Recording | undefined => recordings.get(branch);
+
+let includesSystemPods = false;
+const foregroundCaptions = new WeakMap<object, Recording["captions"]>();
+
+/** The captions to list. The result keeps its identity until one is added. */
+function storyOf({ captions }: Recording): Recording["captions"] {
+  if (includesSystemPods) return captions;
+  const story = foregroundCaptions.get(captions) ?? captions.filter(({ background }) => !background);
+  foregroundCaptions.set(captions, story);
+  return story;
+}
+
+/** Applies a change of `narratesSystemPods` to the story and to the worker's narration. */
+function syncSystemPods(): void {
+  const recording = currentRecording();
+  if (!recording || includesSystemPods === narratesSystemPods()) return;
+  includesSystemPods = !includesSystemPods;
+  storyFiltered(storyOf(recording));
+  sendToWorker({ t: "system-pods", on: includesSystemPods }).catch(() => undefined);
+}
+useUi.subscribe(syncSystemPods);
+useNavigation.subscribe(syncSystemPods);
+useBoard.subscribe(syncSystemPods);
+
+export const isRecorded = (of: number): boolean => recordings.has(of);
+
+/** A branch's scene at a time, or at its end if that is earlier; undefined if it is not recorded. */
+export const recordedSceneAt = (of: number, time: number): IndexedScene | undefined =>
+  recordings.get(of)?.at({ time, done: Infinity }).folded;
+
+/** Call when the session is replaced. */
+export function forgetRecordings(): void {
+  recordings.clear();
+}
+
+/** Records and shows a full scene from the worker. */
+export function onSnapshot(snapshot: Snapshot): void {
+  const { scene, clock, branch: to, parent } = snapshot;
+  const { time } = scene;
+  const { done } = clock;
+  // The opening scene inherits no recording, since a recording may begin with actions taken at that same instant.
+  const isOpening = time <= scene.openedAt && clock.marks.length === 0;
+  const past = isOpening ? undefined : recordings.get(parent?.branch ?? to);
+  const recording =
+    past?.branch({ time, done: parent?.done ?? done }, scene, done) ?? new Recording(scene, done);
+  recordings.set(to, recording);
+  branch = to;
+  // The worker starts each snapshot with system pods left out.
+  includesSystemPods = false;
+  // Another seek is pending, and the stage already shows its target.
+  if (useCluster.getState().rewinding > 1) {
+    skippedSnapshot = snapshot;
+    snapshotSkipped(clock);
+  } else showSnapshot(snapshot, recording);
+}
+
+function showSnapshot(snapshot: Snapshot, recording: Recording): void {
+  skippedSnapshot = undefined;
+  reuseEqualLists(recording.head, listsOf(useCluster.getState()));
+  clearMessages();
+  displayClock.reset(snapshot.clock, performance.now());
+  snapshotShown(snapshot, recording.head, storyOf(recording));
+  syncSystemPods();
+  requestPaint();
+}
+
+/** Detaches the stage from the recording's head, which each frame changes in place. */
+function freezeStage({ head }: Recording): void {
+  if (useCluster.getState().folded !== head) return;
+  const folded = fromSnapshot(head.scene);
+  reuseEqualLists(folded, head.lists);
+  sceneFrozen(folded);
+}
+
+export function onFrame({ delta, clock, messages, passed }: Frame): void {
+  const recording = currentRecording();
+  if (!recording) return;
+  if (clock.aheadOfBeat) freezeStage(recording);
+  for (const moment of passed ?? []) record(recording, moment);
+  record(recording, { done: clock.done, delta, messages });
+  const { folded, rewinding, looking } = useCluster.getState();
+  // A seek is pending, so this frame is stale.
+  if (rewinding > 0) return;
+  const held = isHeld({ clock, looking: null });
+  if (looking || clock.aheadOfBeat || (held && !delta.beat)) return frameReceived(clock, storyOf(recording));
+  const shown = held && delta.beat ? sceneAtBeat(recording, delta.beat) : recording.head;
+  if (shown !== folded) reuseEqualLists(shown, listsOf(useCluster.getState()));
+  if (held && delta.beat) displayClock.lead(delta.beat.at, performance.now());
+  else displayClock.frame(clock, performance.now());
+  addMessages(messages);
+  frameReceived(clock, storyOf(recording), shown);
+  if (messages.length > 0 || !clock.playing) requestPaint();
+  else requestSlowPaint();
+}
+
+/** The scene just after a beat; the cluster may be slightly ahead. */
+export function sceneAtBeat(recording: Recording, beat: CaptionView): IndexedScene {
+  const { folded } = recording.at(recording.instantOfBeat(beat));
+  folded.scene.beat = beat;
+  return folded;
+}
+
+/** An action at the opening instant precedes the first recorded frame, so it has no beat yet. */
+function firstBeat({ beat, captions, openedAt }: Scene): CaptionView | null {
+  const action = captions.find(({ key, at }) => at >= openedAt && key.startsWith("you-"));
+  return beat ?? captions.findLast(({ id, weight }) => weight > 0 && id >= (action?.id ?? Infinity)) ?? null;
+}
+
+/** Stores frames of a branch that ran elsewhere, or before the page knew of it. */
+export function onRecordedFrames({ branch: of, scene, moments }: RecordingChunk): void {
+  if (scene) recordings.set(of, new Recording({ ...scene, beat: firstBeat(scene) }, 0));
+  const recording = recordings.get(of);
+  for (const moment of moments) recording?.add(moment);
+}
+
+export function onBranches(branches: BranchesView): void {
+  const known = new Set(branches.branches.map(({ id }) => id));
+  for (const id of recordings.keys()) if (!known.has(id)) recordings.delete(id);
+  branchesChanged(branches);
+}
+
+/** Shows a recorded instant instead of the present. */
+export function showInstant(instant: Instant, looking: PastView | null, beat?: CaptionView | null): void {
+  const recording = currentRecording();
+  if (!recording) return;
+  const { folded, messages } = recording.at(instant);
+  if (beat !== undefined) folded.scene.beat = beat;
+  reuseEqualLists(folded, listsOf(useCluster.getState()));
+  clearMessages();
+  displayClock.reset(instant, performance.now());
+  addMessages(messages);
+  instantShown(folded, looking);
+  requestPaint();
+}
+
+export function showPresent(): void {
+  const recording = currentRecording();
+  if (!recording) return;
+  if (skippedSnapshot) return showSnapshot(skippedSnapshot, recording);
+  clearMessages();
+  const { clock } = useCluster.getState();
+  const { beat } = recording.head.scene;
+  const shown = beat && clock.pausedAtBeat ? sceneAtBeat(recording, beat) : recording.head;
+  displayClock.reset({ time: shown.scene.time }, performance.now());
+  instantShown(shown, null);
+  requestPaint();
+}
+
+/** Advances the displayed scene by recorded moments. */
+export function applyRecordedMoments(
+  folded: IndexedScene,
+  moments: readonly Moment[],
+  looking: PastView,
+): void {
+  for (const { delta, messages } of moments) {
+    applyDelta(folded, delta);
+    addMessages(messages);
+  }
+  displayClock.frame(looking, performance.now());
+  instantShown(folded, looking);
+  requestPaint();
+}
+
+/** Node and slot of each pod, so that pods keep their positions after a seek. */
+export function currentPodPlaces(folded: IndexedScene | null): Places {
+  const found: Record<string, readonly [string, number]> = {};
+  for (const { uid, node, slot } of Object.values(folded?.scene.pods ?? {})) found[uid] = [node, slot];
+  return found;
+}

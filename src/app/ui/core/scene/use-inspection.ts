@@ -1,0 +1,89 @@
+/** Polls the worker for an entity's details while it is inspected and time advances. */
+import { useEffect, useState } from "react";
+import { rulesWriterOf, type Entity } from "../navigation/entity-mark";
+import { send } from "../session/session-transport";
+import { useCluster } from "./cluster-store";
+import { getLayer } from "../navigation/navigation";
+import { useUi } from "../settings/ui-store";
+import type { Inspection, InspectTarget } from "../../../worker/protocol/protocol";
+import type { LogRequest } from "../../../../scene/inspection/inspect-types";
+
+/** Minimum interval between refreshes. */
+const REFRESH_MS = 500;
+
+export function targetOf(entity: Entity): InspectTarget | undefined {
+  switch (entity.kind) {
+    case "pod":
+      return { kind: "pod", uid: entity.id };
+    case "host":
+      return { kind: "host", host: entity.id };
+    case "process": {
+      const slash = entity.id.indexOf("/");
+      return { kind: "process", host: entity.id.slice(0, slash), process: entity.id.slice(slash + 1) };
+    }
+    case "workload":
+    case "service":
+    case "policy":
+    case "volume":
+    case "object":
+      return { kind: entity.kind, id: entity.id };
+    case "symbol": {
+      const writer = rulesWriterOf(entity);
+      return writer && targetOf(writer);
+    }
+    case "link":
+      return undefined;
+  }
+}
+
+/** True while the user follows an explanation into the past, when it must not be refreshed. */
+function isFollowed(time: number | undefined): boolean {
+  const { explainedAt } = useUi.getState();
+  return getLayer("inspector")?.tab === "why" && time !== undefined && time === explainedAt;
+}
+
+/**
+ * Returns undefined while loading, and null if the entity is gone. `isBrief` asks only for the stored object, and
+ * `log` only for a pod's log.
+ */
+export function useInspection(
+  entity: Entity,
+  isBrief = false,
+  log?: LogRequest,
+): Inspection | null | undefined {
+  const [last, setLast] = useState<{ readonly found: Inspection | null; readonly isBrief: boolean }>();
+  const { kind, id } = entity;
+  const { container, previous = false } = log ?? {};
+  useEffect(() => {
+    const target: InspectTarget | undefined =
+      container === undefined
+        ? targetOf({ kind, id } as Entity)
+        : { kind: "pod", uid: id, log: { container, previous } };
+    if (!target) return;
+    let isCancelled = false;
+    let polledFrame = -1;
+    let isPolling = false;
+    const poll = async (): Promise<void> => {
+      const { frame, looking } = useCluster.getState();
+      if (isPolling || frame === polledFrame || isFollowed(looking?.time)) return;
+      isPolling = true;
+      polledFrame = frame;
+      try {
+        const at = looking === null ? {} : { at: looking.time };
+        const response = await send({ t: "inspect", target, ...at, ...(isBrief && { isBrief }) });
+        if (!isCancelled) setLast({ found: response, isBrief });
+      } catch {
+        if (!isCancelled) setLast({ found: null, isBrief });
+      }
+      isPolling = false;
+    };
+    void poll();
+    const timer = setInterval(() => void poll(), REFRESH_MS);
+    return () => {
+      isCancelled = true;
+      clearInterval(timer);
+    };
+  }, [kind, id, isBrief, container, previous]);
+  const isPartial = (last?.isBrief && !isBrief) || (last?.found?.log && !log);
+  return isPartial ? undefined : last?.found;
+}

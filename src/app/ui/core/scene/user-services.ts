@@ -1,0 +1,22 @@
+/** The Services that the stage and the list view offer. */
+import type { Scene, ServiceView } from "../../../worker/protocol/protocol";
+import { isInSystemNamespace } from "../../../../shared/kubernetes/system-namespace";
+import { compareText } from "../../../../shared/text/compare";
+
+const API_SERVICE = "default/kubernetes";
+
+/** Sorts the default namespace first. */
+const sortKey = ({ namespace, name }: ServiceView): string =>
+  `${namespace === "default" ? "" : namespace} ${name}`;
+
+/** All Services except the cluster's own, in a stable order. Excludes Ingresses and Gateways. */
+export const userServices = (services: Scene["services"]): ServiceView[] =>
+  Object.values(services)
+    .filter((view) => !view.backends && !isInSystemNamespace(view) && view.id !== API_SERVICE)
+    .toSorted((a, b) => compareText(sortKey(a), sortKey(b)));
+
+/** A Service's name, with its namespace if another namespace has one of the same name. */
+export function serviceLabel(services: Scene["services"], { id, name, backends }: ServiceView): string {
+  const isShared = (other: ServiceView): boolean => other.name === name && other.id !== id && !other.backends;
+  return !backends && Object.values(services).some(isShared) ? id : name;
+}

@@ -1,0 +1,54 @@
+/** Decides whether a controller's code may run, and asks the user if it may have come from a link or a file. */
+import type { SandboxHandler } from "../../../worker/client/sandbox-handler";
+import type { Consent } from "../../../worker/protocol/sandbox";
+import { closeLayer, onLayerClosed, openLayer } from "../navigation/navigation";
+
+/** The session has content from a link or a file, and the user has not agreed to run its code. */
+let needsConsent = false;
+/** Like `needsConsent`, for the open lesson, which may start further sessions. */
+let lessonNeedsConsent = false;
+let openedSession: string | undefined;
+/** Sources that the user has run from the editor since the last `requireCodeConsent`. */
+const ownSources = new Set<string>();
+/** Pending consent requests. Several scenario workers may request consent at once. */
+const waiting: ((consent: Consent) => void)[] = [];
+
+/** Lets the user's own code run without a prompt, even in a session from a link or a file. */
+export function allowUserCode(source: string): void {
+  ownSources.add(source);
+}
+
+export function closeSandboxPrompt(agreed: boolean): void {
+  if (agreed) needsConsent = lessonNeedsConsent = false;
+  for (const respond of waiting.splice(0)) respond(agreed ? "all" : "none");
+  closeLayer("sandbox");
+}
+
+// The worker must not wait for a dialog that is gone.
+onLayerClosed("sandbox", () => closeSandboxPrompt(false));
+
+/**
+ * Call before sending content to the worker. Declines any open prompt, so that its consent cannot apply to the new
+ * content.
+ */
+export function requireCodeConsent(required: boolean = lessonNeedsConsent, session?: string): void {
+  closeSandboxPrompt(false);
+  ownSources.clear();
+  needsConsent = required;
+  openedSession = required ? session : undefined;
+}
+
+export function setLessonFromFile(isFromFile: boolean): void {
+  lessonNeedsConsent = isFromFile;
+  if (isFromFile) requireCodeConsent();
+}
+
+export const sandboxHandler: SandboxHandler = {
+  needsConsent: () => needsConsent,
+  requestConsent(source) {
+    if (!needsConsent || ownSources.has(source)) return Promise.resolve("source");
+    openLayer({ name: "sandbox", prompt: { source, session: openedSession } });
+    return new Promise((resolve) => void waiting.push(resolve));
+  },
+  onLoadError: (loadError) => openLayer({ name: "sandbox", prompt: { loadError } }),
+};

@@ -1,0 +1,45 @@
+/** Runs a command line on the workstation, outside the page's terminal. */
+import type { RequestFailure } from "../../../../shared/contracts/request-failure";
+import { noteKubectl } from "./kubectl-log";
+import { send } from "./session-transport";
+import { onTerminalEvent } from "./terminal-events";
+
+interface LineResult {
+  readonly code: number;
+  /** The text of both streams. */
+  readonly output: string;
+  readonly failure: RequestFailure | undefined;
+}
+
+const WIDTH = 200;
+
+/** Shell sessions that are running a command. A second command in the same session would interrupt the first. */
+const busy = new Set<string>();
+
+/**
+ * @param name the shell session, numbered if that one is busy
+ * @param onStarted receives the id that input to the line refers to
+ */
+export async function runLine(
+  name: string,
+  line: string,
+  onStarted?: (id: string) => void,
+): Promise<LineResult> {
+  let session = name;
+  for (let n = 2; busy.has(session); n++) session = `${name}-${n}`;
+  busy.add(session);
+  let output = "";
+  const unsubscribe = onTerminalEvent((event) => {
+    if (event.session !== session) return;
+    if (event.t === "started") onStarted?.(event.id);
+    if (event.t === "output") output += event.text;
+  });
+  noteKubectl(line);
+  try {
+    const { code, failure } = await send({ t: "shell", session, line, width: WIDTH });
+    return { code, output, failure };
+  } finally {
+    unsubscribe();
+    busy.delete(session);
+  }
+}

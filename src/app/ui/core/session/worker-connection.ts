@@ -1,0 +1,50 @@
+/** The connection to the current worker: the page's only channel to the simulation. */
+import type { ClientHandlers, ClusterClient, ReplyTo } from "../../../worker/client/client";
+import { RewoundError, startClient } from "../../../worker/client/client";
+import type { PageRequest } from "../../../worker/protocol/protocol";
+
+let client: ClusterClient | null = null;
+
+let startCondition: Promise<unknown> | undefined;
+
+/** Delays the next worker's download. Requests sent meanwhile are queued in order. */
+export function deferWorkerUntil(condition: Promise<unknown> | undefined): void {
+  startCondition = condition;
+}
+
+function deferredClient(condition: Promise<unknown>, handlers: ClientHandlers): ClusterClient {
+  let running: ClusterClient | undefined;
+  let isClosed = false;
+  const started = condition.then(() => {
+    if (isClosed) throw new RewoundError("the worker was ended");
+    return (running = startClient(handlers));
+  });
+  started.catch((error: unknown) => isClosed || handlers.fatal({ t: "fatal", error: String(error) }));
+  return {
+    send: (request) => started.then(({ send }) => send(request)),
+    // Synchronous, so that this worker has ended before its successor starts.
+    close() {
+      isClosed = true;
+      running?.close();
+    },
+  };
+}
+
+/** Ends the worker, if there is one, and starts another. */
+export function connectWorker(handlers: ClientHandlers): void {
+  client?.close();
+  client = startCondition ? deferredClient(startCondition, handlers) : startClient(handlers);
+  startCondition = undefined;
+}
+
+export function markDisconnected(): void {
+  client = null;
+}
+
+/** Sends a request directly, regardless of the instant being viewed. */
+export function sendToWorker<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
+  if (!client) return Promise.reject(new Error("no cluster is running"));
+  return client.send(request);
+}
+
+export { prepareWorker } from "../../../worker/client/prepared-worker";

@@ -1,9 +1,0 @@
-import { sideScale, useWindowSize } from "../hooks/use-media";
-import { useUi } from "../store/ui-store";
-
-/** Zoom factor that keeps overlays legible from the back row in presenter mode. */
-export function usePresentScale(): number {
-  const present = useUi((state) => state.present);
-  const [width = 0] = useWindowSize();
-  return present ? sideScale(width) : 1;
-}

@@ -1,3 +1,0 @@
-import type { RequestBrief } from "../../../../scene/inside/apiserver-types";
-
-export const requestLine = ({ verb, resource, name }: RequestBrief): string => `${verb} ${resource} ${name}`;

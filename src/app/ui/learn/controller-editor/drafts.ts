@@ -1,0 +1,79 @@
+/** The user's texts, saved in this browser after each change. */
+import { create } from "zustand";
+import { EXERCISE_CHOICES, type ExerciseChoice } from "../../core/navigation/layers";
+
+/** The code of an exercise, or the sample manifests of "own". */
+export type DraftId = ExerciseChoice | "samples";
+
+interface Draft {
+  readonly text: string;
+  /** Texts that were replaced as a whole, oldest first. */
+  readonly backups: readonly string[];
+  /** Session storage survives a reload, and serves when local storage is full or blocked. */
+  readonly storage: "localStorage" | "sessionStorage" | "memory";
+}
+
+const DRAFT_IDS: readonly DraftId[] = [...EXERCISE_CHOICES, "samples"];
+const keyOf = (id: DraftId): string => `kubarium.controller.${id}`;
+
+function unlessThrown<T>(access: () => T): T | undefined {
+  try {
+    return access();
+  } catch {
+    return undefined;
+  }
+}
+
+function load(id: DraftId): Draft | undefined {
+  // An entry in session storage exists only while it is the newer one.
+  for (const storage of ["sessionStorage", "localStorage"] as const) {
+    const stored = unlessThrown<unknown>(() => JSON.parse(globalThis[storage].getItem(keyOf(id)) ?? "[]"));
+    const [text, ...backups] = Array.isArray(stored) ? stored.filter((item) => typeof item === "string") : [];
+    if (text !== undefined) return { text, backups, storage };
+  }
+  return undefined;
+}
+
+export const useDrafts = create<Partial<Record<DraftId, Draft | undefined>>>()(() =>
+  Object.fromEntries(DRAFT_IDS.map((id) => [id, load(id)])),
+);
+
+const backupsOf = (id: DraftId): readonly string[] => useDrafts.getState()[id]?.backups ?? [];
+
+export function saveDraft(id: DraftId, text: string, backups: readonly string[] = backupsOf(id)): void {
+  const storage = (["localStorage", "sessionStorage"] as const).find((name) =>
+    unlessThrown(() => {
+      globalThis[name].setItem(keyOf(id), JSON.stringify([text, ...backups]));
+      return true;
+    }),
+  );
+  if (storage === "localStorage") unlessThrown(() => sessionStorage.removeItem(keyOf(id)));
+  useDrafts.setState({ [id]: { text, backups, storage: storage ?? "memory" } });
+}
+
+/** Replaces a draft and keeps its text as a backup, unless that is one of the `builtIn` texts. */
+export function replaceDraft(id: DraftId, text: string, builtIn: readonly (string | undefined)[]): void {
+  const versions = new Set([...backupsOf(id), useDrafts.getState()[id]?.text ?? ""]);
+  saveDraft(
+    id,
+    text,
+    [...versions].filter((version) => ![text, "", ...builtIn].includes(version)),
+  );
+}
+
+/** Syncs drafts from other tabs, so that typing in a stale tab does not overwrite their changes. */
+function handleStorage({ key, newValue }: StorageEvent): void {
+  const id = DRAFT_IDS.find((candidate) => keyOf(candidate) === key);
+  if (id && newValue && useDrafts.getState()[id]?.storage !== "memory")
+    useDrafts.setState({ [id]: load(id) });
+}
+
+function handleBeforeUnload(event: Event): void {
+  if (DRAFT_IDS.some((id) => useDrafts.getState()[id]?.storage === "memory")) event.preventDefault();
+}
+
+/** Registers the listeners; safe to call repeatedly. Like the drafts, they outlive the editor. */
+export function addDraftListeners(): void {
+  addEventListener("storage", handleStorage);
+  addEventListener("beforeunload", handleBeforeUnload);
+}

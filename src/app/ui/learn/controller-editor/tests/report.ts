@@ -1,0 +1,38 @@
+/** Summarizes this page's tests for a class. */
+import type { TestResult } from "../../../../../engine/controller-tests/results";
+import type { TestProgress } from "../../../../worker/protocol/controller-test";
+import { isLayerOpen, useNavigation } from "../../../core/navigation/navigation";
+import { hasLayer } from "../../../core/navigation/layers";
+import { reportOwnTests } from "./test-report";
+import { useShownRun } from "./show-run";
+import { useTests, type TestsState } from "./store";
+
+export const progressOf = ({ subject, running, finished, expanded, error }: TestsState): TestProgress => ({
+  exercise: subject && "exercise" in subject ? subject.exercise : undefined,
+  running,
+  results: finished.map(({ result }) => result),
+  expanded,
+  error,
+});
+
+/** Strips the large history from a result. When a run is shown, the class receives it as the cluster's history. */
+const withoutHistory = (result: TestResult): TestResult => ({
+  ...result,
+  replay: { ...result.replay, history: { ...result.replay.history, entries: [], checkpoints: [] } },
+});
+
+function updateReport(): void {
+  const tests = useTests.getState();
+  const run = useShownRun.getState();
+  if (isLayerOpen("tests") && tests.subject) {
+    const progress = progressOf(tests);
+    const results = progress.results.map(withoutHistory);
+    reportOwnTests({ shows: "results", progress: { ...progress, results } });
+  } else reportOwnTests(run && { shows: "run", result: withoutHistory(run.result) });
+}
+
+useTests.subscribe(updateReport);
+useShownRun.subscribe(updateReport);
+useNavigation.subscribe(
+  (now, before) => hasLayer(now, "tests") !== hasLayer(before, "tests") && updateReport(),
+);

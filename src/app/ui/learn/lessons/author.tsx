@@ -1,0 +1,158 @@
+/** Tools for lesson authors: the current state of each condition, and ways to share the lesson. */
+import { Check, Download, Link, X } from "lucide-react";
+import { useState, type ReactNode } from "react";
+import template from "../../../lessons/template.md?raw";
+import type { Condition } from "../../../lessons/format/condition";
+import { suggestMissingName } from "../../../lessons/judge/read-property";
+import { holds, valueOf, withNames, type CheckContext } from "../../../lessons/judge/check-evaluator";
+import { attempt } from "../../core/actions/requests";
+import { Button } from "../../core/components/button";
+import { download, fileName } from "../../core/components/download";
+import { text } from "../../../i18n/text";
+import { isLoopbackUrl } from "../../core/navigation/address";
+import { useCluster } from "../../core/scene/cluster-store";
+import { lessonLink } from "./links";
+import { currentConditionContext, toStep } from "./player";
+import type { PlayerState } from "./player-state";
+import type { CatalogLesson } from "./catalog";
+import { formatConditionValue } from "./value";
+import { useClipboardLink } from "./use-clipboard-link";
+import { lessonMessages } from "./messages";
+
+/** Downloads a starter lesson. */
+export function TemplateButton(): ReactNode {
+  return (
+    <Button onClick={() => download("lesson.md", template)}>
+      <Download size={14} aria-hidden /> {lessonMessages().template}
+    </Button>
+  );
+}
+
+/** Describes a condition's current value. Points out names that match nothing, since they may be typos. */
+function currentValueText(condition: Condition, sight: CheckContext): string {
+  const { now, nothing, absent } = lessonMessages();
+  const { left, right } = condition;
+  for (const value of holds(condition, sight) ? [] : [left, right]) {
+    if (value.kind !== "read") continue;
+    const name = withNames(value.name, sight.names);
+    const near = suggestMissingName(value.subjects, name, sight);
+    if (near !== undefined) return absent(name, near);
+  }
+  return now(formatConditionValue(valueOf(left, sight), left) || nothing);
+}
+
+function ConditionRow({
+  condition,
+  sight,
+}: {
+  readonly condition: Condition;
+  readonly sight: CheckContext;
+}): ReactNode {
+  const is = holds(condition, sight);
+  const { met, missing } = lessonMessages();
+  return (
+    <li data-check={is ? "met" : "missing"}>
+      {is ? <Check size={14} /> : <X size={14} />}
+      <span className="sr-only">{is ? met : missing}: </span>
+      <span>
+        <code>{withNames(condition.text, sight.names)}</code>
+        <small>{currentValueText(condition, sight)}</small>
+      </span>
+    </li>
+  );
+}
+
+/** Evaluates the conditions of all steps against the current cluster. */
+function Conditions({
+  shelved,
+  step,
+}: {
+  readonly shelved: CatalogLesson;
+  readonly step: number;
+}): ReactNode {
+  // Re-evaluate the conditions twice a second during playback.
+  useCluster(({ clock, frame }) => (clock.playing ? Math.floor(performance.now() / 500) : frame));
+  const sight = currentConditionContext();
+  const { place, begins } = lessonMessages();
+  const { steps } = shelved.lesson;
+  return steps.map(({ title, checks }, i) => (
+    <section key={i}>
+      <Button
+        tone="plain"
+        aria-current={i === step ? "step" : undefined}
+        onClick={() => attempt(title, toStep(i))}
+      >
+        {place(i + 1, steps.length, title)}
+      </Button>
+      {sight && (
+        <ul className="lesson-checks">
+          {checks.map(({ condition }) => (
+            <ConditionRow
+              key={condition.text}
+              condition={condition}
+              // Run commands only for the current step. All steps would need too many.
+              sight={i === step ? sight : { ...sight, outputOf: () => begins }}
+            />
+          ))}
+        </ul>
+      )}
+    </section>
+  ));
+}
+
+export function AuthorTools({
+  state,
+  shelved,
+}: {
+  readonly state: PlayerState;
+  readonly shelved: CatalogLesson;
+}): ReactNode {
+  const [status, setStatus] = useState("");
+  const { author, dropAgain, copyLink, copied, tooLong, file } = lessonMessages();
+  const { id, source = "" } = shelved;
+  const [copyOrShow, linkField] = useClipboardLink();
+  const copy = async (): Promise<void> => {
+    const link = await lessonLink(id, source);
+    if (link === undefined) return setStatus(tooLong);
+    const isCopied = await copyOrShow(link);
+    setStatus(isLoopbackUrl(link) ? `${text.keep.onlyHere} ${text.keep.sendFile}` : isCopied ? copied : "");
+  };
+  return (
+    <details className="lesson-author" open>
+      <summary>{author}</summary>
+      <p>{dropAgain}</p>
+      <Conditions shelved={shelved} step={state.step} />
+      <div className="lesson-actions">
+        <Button onClick={() => attempt(copyLink, copy())}>
+          <Link size={14} aria-hidden /> {copyLink}
+        </Button>
+        <Button onClick={() => download(fileName(id, "md"), source)}>
+          <Download size={14} aria-hidden /> {file}
+        </Button>
+        {linkField}
+      </div>
+      <p role="status">{status}</p>
+    </details>
+  );
+}
+
+/** Lists all errors in a lesson file, so that they can be fixed in one pass. */
+export function LessonErrors({ faulty }: { readonly faulty: NonNullable<PlayerState["faulty"]> }): ReactNode {
+  const { strange, problem, dropAgain } = lessonMessages();
+  return (
+    <div className="lesson-faults" role="alert">
+      <h3>{strange(faulty.name, faulty.faults.length)}</h3>
+      <ol>
+        {faulty.faults.map(({ line, message, row }, i) => (
+          <li key={i}>
+            {problem(line)}
+            {message}
+            {row !== "" && <pre translate="no">{row}</pre>}
+          </li>
+        ))}
+      </ol>
+      <p>{dropAgain}</p>
+      <TemplateButton />
+    </div>
+  );
+}

@@ -1,0 +1,42 @@
+/** Finds the lesson with which the learner continues, and publishes its title for the main button. */
+import { useLanguage } from "../../core/actions/language";
+import { publishNextTitle } from "../../core/navigation/lesson-request";
+import { forEachInSlices } from "../../core/scheduling/slices";
+import { ALL_LESSONS, allLessons, topicAfter, courseFor, findLesson, lessonsOf } from "./catalog";
+import { useProgress, type LessonPosition, type Progress } from "./progress";
+
+export interface Continuation extends LessonPosition {
+  readonly course: string;
+}
+
+/**
+ * The position in an unfinished lesson, else the first unfinished lesson of the latest course or a later one.
+ * Undefined for a new learner, and for one who has finished everything.
+ */
+export function continuationOf({ done, place, course: latest }: Progress): Continuation | undefined {
+  if (place?.source !== undefined) return { ...place, course: ALL_LESSONS };
+  const placed = findLesson(place?.id);
+  const last = placed ?? done.map(findLesson).findLast(Boolean);
+  if (last === undefined) return undefined;
+  // A lesson that was only looked up may have been finished last.
+  const hasCourse = !placed && latest !== ALL_LESSONS && lessonsOf(latest).length > 0;
+  const own = hasCourse ? latest : courseFor(last, latest);
+  if (place && placed && !done.includes(place.id))
+    return { ...place, title: placed.lesson.title, course: own };
+  for (const course of [own, topicAfter(own, done) ?? own]) {
+    const next = lessonsOf(course).find(({ id }) => !done.includes(id));
+    if (next) return { id: next.id, title: next.lesson.title, step: 0, course };
+  }
+  return undefined;
+}
+
+const publish = (): void => publishNextTitle(continuationOf(useProgress.getState())?.title ?? "");
+
+/** Further calls change nothing. */
+export async function startPublishingNextTitle(): Promise<void> {
+  // Parsing all headers at once would block the page.
+  await forEachInSlices(allLessons(), ({ lesson }) => lesson);
+  publish();
+  useProgress.subscribe(publish);
+  useLanguage.subscribe(publish);
+}

@@ -1,0 +1,119 @@
+/** Renders fields of live objects and the output of commands in the lesson column. */
+import { useCallback, useEffect, useState, type CSSProperties, type ReactNode } from "react";
+import type { Excerpt } from "../../../../lessons/format/excerpt";
+import { NO_EVIDENCE, type Step } from "../../../../lessons/format/lesson";
+import { withNames, type Names } from "../../../../lessons/judge/check-evaluator";
+import { useQuery } from "../../../core/scene/use-query";
+import { lessonMessages } from "../messages";
+import { currentStepOf, type PlayerState } from "../player-state";
+import "./evidence.css";
+import { fetchObject, solvedExcerpts, useEvidence, type CommandOutput } from "./show-evidence";
+import { yamlLines } from "./yaml-lines";
+
+interface Props {
+  readonly step: Step;
+  readonly state: PlayerState;
+}
+
+/** The verdict waits at most this long, since "Show me" or a command may take a while to end. */
+const EVIDENCE_TIMEOUT_MS = 4000;
+
+/** True once the step is solved and its evidence is on screen. */
+export function useIsExplained(state: PlayerState): boolean {
+  const step = currentStepOf(state);
+  const isShown = useEvidence(({ shown }) => shown !== null);
+  const [isOverdue, setOverdue] = useState(false);
+  const isSolved = state.phase === "why";
+  useEffect(() => {
+    if (!isSolved) return undefined;
+    const timer = setTimeout(() => setOverdue(true), EVIDENCE_TIMEOUT_MS);
+    return () => {
+      clearTimeout(timer);
+      setOverdue(false);
+    };
+  }, [isSolved]);
+  const hasEvidence =
+    step && (step.evidence !== NO_EVIDENCE || step.view === "request" || step.excerpts.length > 0);
+  return isSolved && (isShown || isOverdue || !hasEvidence);
+}
+
+/** The share of its font size that a monospace character is wide. */
+const CHAR_WIDTH = 0.61;
+
+/** Shrinks the text until its longest line fits, down to a legible minimum. */
+function fitting(lines: readonly string[]): CSSProperties {
+  const columns = Math.max(1, ...lines.map(({ length }) => length));
+  return { fontSize: `clamp(0.72em, ${100 / (columns * CHAR_WIDTH)}cqw, 0.82em)` };
+}
+
+interface ExcerptProps {
+  readonly excerpt: Excerpt;
+  readonly names: Names;
+  /** The object to show until the first response arrives. */
+  readonly initial?: unknown;
+}
+
+function LiveExcerpt({ excerpt, names, initial }: ExcerptProps): ReactNode {
+  const result = useQuery(
+    useCallback(async (at) => ({ object: await fetchObject(excerpt, names, at) }), [excerpt, names]),
+  );
+  const object = result === undefined || result instanceof Error ? initial : result.object;
+  if (object === undefined) return null;
+  const { notFound, notSet } = lessonMessages().evidence;
+  const title = `${excerpt.kind}/${withNames(excerpt.name, names)}`;
+  const lines = yamlLines(object, excerpt.fields);
+  return (
+    <figure className="lesson-evidence" data-yaml={title}>
+      <figcaption>
+        {title}{" "}
+        {lines.length === 0 && <i>{object === null ? notFound : notSet(excerpt.fields.join(", "))}</i>}
+      </figcaption>
+      {lines.length > 0 && (
+        <pre translate="no" tabIndex={0} style={fitting(lines.map(({ text }) => text))}>
+          {lines.map(({ text, isSelected }, i) => (isSelected ? <b key={i}>{`${text}\n`}</b> : `${text}\n`))}
+        </pre>
+      )}
+    </figure>
+  );
+}
+
+/** The step's `yaml:` lines. Once it is solved, `EvidenceBlocks` shows them beside the explanation. */
+export const StepExcerpts = ({ step, state }: Props): ReactNode =>
+  state.ready &&
+  step.excerpts.map((excerpt, i) => <LiveExcerpt key={i} excerpt={excerpt} names={state.names} />);
+
+/** kubectl separates columns by three spaces. Two fit more tables into the lesson column, and keep them aligned. */
+function narrowTable(text: string): string {
+  const rows = text.trimEnd().split("\n");
+  const isGap = (at: number): boolean => rows.every((row) => (row[at] ?? " ") === " ");
+  const isSpare = (at: number): boolean => at > 2 && isGap(at) && isGap(at - 1) && isGap(at - 2);
+  return rows.map((row) => row.replaceAll(" ", (space, at: number) => (isSpare(at) ? "" : space))).join("\n");
+}
+
+function Output({ line, printed }: CommandOutput): ReactNode {
+  const text = narrowTable(printed);
+  const rows = text.split("\n");
+  const isTable = rows.length > 1 && rows.every((row) => /\S {2}/.test(row));
+  return (
+    <figure className="lesson-evidence" data-command={line}>
+      <figcaption>$ {line}</figcaption>
+      <pre translate="no" tabIndex={0} data-table={isTable || undefined} style={fitting(rows)}>
+        {text === "" ? lessonMessages().evidence.noOutput : <b>{text}</b>}
+      </pre>
+    </figure>
+  );
+}
+
+export function EvidenceBlocks({ step, state }: Props): ReactNode {
+  const shown = useEvidence((evidence) => evidence.shown);
+  return (
+    <>
+      {solvedExcerpts(step).map((excerpt, i) => (
+        <LiveExcerpt key={i} excerpt={excerpt} names={state.names} initial={shown?.objects[i]} />
+      ))}
+      {shown?.outputs.map((output, i) => (
+        <Output key={i} {...output} />
+      ))}
+    </>
+  );
+}

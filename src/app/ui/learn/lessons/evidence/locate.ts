@@ -1,0 +1,127 @@
+/** Resolves a lesson's target to entities of the scene, and to selectors for their elements in any view. */
+import type { InsidePlace } from "../../../../../shared/contracts/components";
+import {
+  displayName,
+  namespacedKey,
+  type NamespacedName,
+} from "../../../../../shared/kubernetes/namespaced-name";
+import type { Target } from "../../../../lessons/format/target";
+import { withNames, type Names } from "../../../../lessons/judge/check-evaluator";
+import type { PodView, Scene } from "../../../../worker/protocol/protocol";
+import { entityMark, type Entity, type EntityKind } from "../../../core/navigation/entity-mark";
+
+export interface Location {
+  /** Empty for an action or the terminal, and if the cluster has no such target. */
+  readonly entities: readonly Entity[];
+  /** Alternatives, best first. The first that matches a drawn element is used. */
+  readonly selectors: readonly string[];
+}
+
+export const isControl = ({ kind }: Target): boolean =>
+  kind === "action" || kind === "terminal" || kind === "scale-up" || kind === "scale-down";
+
+/** Matches the elements whose `data-NAME` has one of the values. */
+const withData = (name: string, values: readonly string[]): string =>
+  `:is(${values.map((value) => `[data-${name}=${JSON.stringify(value)}]`).join(",")})`;
+
+const idsOf = (views: readonly { readonly id: string }[]): readonly string[] => views.map(({ id }) => id);
+
+const called = <T extends NamespacedName>(table: Readonly<Record<string, T>>, name: string): readonly T[] =>
+  Object.values(table).filter((view) => displayName(view) === name || namespacedKey(view) === name);
+
+/** @param hook the attribute that holds the id in views without `data-entity`, such as the list */
+function locationOf(
+  kind: EntityKind,
+  ids: readonly string[],
+  hook: string,
+  ...fallbacks: string[]
+): Location {
+  const marks = ids.map((id) => entityMark(kind, id));
+  return {
+    entities: ids.map((id) => ({ kind, id })),
+    selectors: [`${withData("entity", marks)},${hook}`, ...fallbacks],
+  };
+}
+
+const machines = (ids: readonly string[], ...fallbacks: string[]): Location =>
+  locationOf("host", ids, withData("host", ids), ...fallbacks);
+
+/** The Traffic view draws pods only as a part of their workload's card. */
+const pods = (views: readonly PodView[]): Location =>
+  locationOf(
+    "pod",
+    views.map(({ uid }) => uid),
+    withData("pod", views.map(namespacedKey)),
+    withData(
+      "traffic-node",
+      views.map(({ workload }) => workload),
+    ),
+  );
+
+/** In the sequence diagram, the rows about it. A small card draws no components, so its machine is the last resort. */
+function component({ component: name, host, loop }: InsidePlace, scene: Scene, names: Names): Location {
+  const all = Object.values(scene.hosts)
+    .filter(({ id }) => host === undefined || id === withNames(host, names))
+    .flatMap(({ processes }) => processes.filter((process) => process.name === name));
+  // Every member of etcd takes part in a write.
+  const leaders = name === "etcd" ? [] : all.filter(({ alive, role }) => alive && role === "leading");
+  const instances = leaders.length > 0 ? leaders : all;
+  const ids = idsOf(instances);
+  const hook = `${withData("process", ids)},${withData("slot", ids)}`;
+  const { entities, selectors } = locationOf(
+    "process",
+    ids,
+    hook,
+    withData(
+      "host",
+      instances.map((one) => one.host),
+    ),
+  );
+  const rows = `[data-row]:is(${ids.map((id) => `[data-about~=${JSON.stringify(id)}]`).join(",")})`;
+  return { entities, selectors: [loop === undefined ? rows : withData("controller", [loop]), ...selectors] };
+}
+
+export function locate(target: Target, scene: Scene, names: Names): Location {
+  const name = "name" in target ? withNames(target.name, names) : "";
+  const hosts = Object.values(scene.hosts);
+  const workloads = called(scene.workloads, name);
+  switch (target.kind) {
+    case "machine":
+      return machines(idsOf(hosts.filter(({ id }) => id === name)));
+    case "masters":
+      return machines(idsOf(hosts.filter(({ kind }) => kind === "master")), "[data-provider]");
+    case "workers":
+      return machines(idsOf(hosts.filter(({ kind }) => kind === "worker")));
+    case "users":
+      return locationOf("host", ["users"], "[data-traffic-node][data-role=users]");
+    case "component":
+      return component(target.place, scene, names);
+    case "pod":
+      return pods(called(scene.pods, name));
+    case "pods":
+      return pods(workloads.flatMap((workload) => workload.pods.flatMap((uid) => scene.pods[uid] ?? [])));
+    case "service": {
+      const ids = idsOf(called(scene.services, name));
+      return locationOf("service", ids, withData("service", ids));
+    }
+    case "workload": {
+      const ids = idsOf(workloads);
+      const hook = `${withData("workload", ids)},${withData("traffic-node", ids)}`;
+      const { entities, selectors } = locationOf("workload", ids, hook);
+      // Loops names a workload in several places, but only its record in etcd has the numbers.
+      return { entities, selectors: [`[data-record]:is(${selectors.join(",")})`, ...selectors] };
+    }
+    case "scale-up":
+    case "scale-down": {
+      const button = `button:${target.kind === "scale-up" ? "last" : "first"}-of-type`;
+      return {
+        entities: workloads.map(({ id }) => ({ kind: "workload", id })),
+        selectors: [`${withData("scaler", idsOf(workloads))} > ${button}`],
+      };
+    }
+    case "action":
+      return { entities: [], selectors: ["main", "action", "control"].map((hook) => withData(hook, [name])) };
+    case "terminal":
+      return { entities: [], selectors: ["[data-tab=kubectl]", "[data-dock=kubectl]"] };
+  }
+}

@@ -1,0 +1,28 @@
+/** Decides which goals to hide, so that they do not reveal the answer to a step's question. */
+import type { Condition } from "../../../lessons/format/condition";
+import { holds, type CheckContext, type Verdict } from "../../../lessons/judge/check-evaluator";
+
+/** `you.refused` and `you.printed` are responses, and so are results. */
+export const describesLearnerCommand = ({ left }: Condition): boolean =>
+  left.kind === "read" && left.subjects.includes("you") && !["refused", "printed"].includes(left.property);
+
+/** Only the learner switches a machine's power. */
+const describesLearnerAction = (condition: Condition): boolean =>
+  describesLearnerCommand(condition) ||
+  (condition.left.kind === "read" && condition.left.property === "powered");
+
+/**
+ * In an unsolved step with a question, a goal is hidden until it is met or has failed. A goal that already held at the
+ * start, such as "users are unaffected", stays hidden until it fails or the step is solved.
+ */
+export function isGoalHidden(
+  condition: Condition,
+  { met, lost }: Pick<Verdict, "met" | "lost">,
+  context: CheckContext | undefined,
+): boolean {
+  if (lost || describesLearnerAction(condition)) return false;
+  if (!met || context === undefined) return true;
+  // Command output cannot be evaluated for an earlier scene.
+  if (condition.left.kind === "line") return true;
+  return holds(condition, { ...context, scene: context.begin, commands: [], printed: "" });
+}

@@ -1,0 +1,137 @@
+/** Opens lessons from the URL, from dropped files and from saved progress. */
+import { attempt } from "../../core/actions/requests";
+import { hasLesson, setAddress, setQueryParam } from "../../core/navigation/address";
+import { takeLessonRequest, useLessonRequest } from "../../core/navigation/lesson-request";
+import { onLayerClosed } from "../../core/navigation/navigation";
+import { setPendingLesson, toast, useUi } from "../../core/settings/ui-store";
+import { setLessonFromFile } from "../../core/session/code-consent";
+import { continuationOf, startPublishingNextTitle, type Continuation } from "./continuation";
+import { assignmentFromUrl, lessonFromUrl, syncLessonToUrl } from "./lesson-url";
+import { parseLessonLink } from "./links";
+import { changeLesson, openLesson, startSavingResumeState, reopenLesson, showLessonList } from "./player";
+import { rejectLessonFile, selectCourse, usePlayer } from "./player-state";
+import { importPosition, markLessonsDone, saveAssignment, useProgress } from "./progress";
+import {
+  ALL_LESSONS,
+  courseFor,
+  defaultCourseOf,
+  findLesson,
+  HOMEWORK,
+  lessonsOf,
+  parseCustomLesson,
+  type CatalogLesson,
+} from "./catalog";
+import { lessonMessages } from "./messages";
+
+usePlayer.subscribe(({ playing }, before) => {
+  if (playing?.source !== before.playing?.source) setLessonFromFile(playing?.source !== undefined);
+});
+
+onLayerClosed("lesson", () => setQueryParam("assign", null));
+
+const open = (entry: CatalogLesson, step?: number): void =>
+  attempt(entry.lesson.title, openLesson(entry, step));
+
+/** Plays a lesson file or reports its errors. Reloading the current file keeps the position. */
+export function openLessonFile(name: string, source: string, step = 0): void {
+  const found = parseCustomLesson(name, source);
+  if (!("lesson" in found)) {
+    rejectLessonFile(name, found);
+    return;
+  }
+  const { playing } = usePlayer.getState();
+  const isSame = playing?.source !== undefined && playing.id === found.id;
+  if (isSame) attempt(found.lesson.title, changeLesson(found));
+  else open(found, step);
+}
+
+/** Resumes a lesson at its saved position. */
+export function resume({ id, step, source, course }: Continuation): void {
+  selectCourse(course);
+  const entry = findLesson(id);
+  if (source !== undefined) openLessonFile(id, source, step);
+  else if (entry !== undefined) open(entry, step);
+}
+
+/** Opens the lesson that another feature has requested. A new learner continues with the first lesson. */
+function openRequested(): void {
+  const request = takeLessonRequest();
+  if (request === null) return;
+  if (request === "homework") {
+    showLessonList();
+    selectCourse(HOMEWORK);
+  } else if (request === "continue") {
+    const [first] = lessonsOf(ALL_LESSONS);
+    const next =
+      continuationOf(useProgress.getState()) ??
+      (first && { id: first.id, title: "", step: 0, course: defaultCourseOf(first) });
+    if (next) resume(next);
+  } else {
+    const entry = findLesson(request.id);
+    if (entry === undefined) return;
+    selectCourse(courseFor(entry, usePlayer.getState().course));
+    attempt(entry.lesson.title, openLesson(entry, request.step, true));
+  }
+}
+
+/** The link that was opened last. The panel mounts again after a change of language. */
+let openedAssignment: string | undefined;
+
+function openAssignment(): void {
+  const ids = assignmentFromUrl()?.ids;
+  if (ids === undefined || ids.join(",") === openedAssignment) return;
+  openedAssignment = ids.join(",");
+  if (ids.length > 0) saveAssignment(ids);
+  selectCourse(HOMEWORK);
+}
+
+/** Imports the lesson or progress in the URL fragment, and clears the fragment. */
+async function consumeHash(): Promise<void> {
+  const { hash } = location;
+  setAddress(location.pathname + location.search);
+  const { lesson, done, at } = await parseLessonLink(hash);
+  if (done.length > 0) {
+    markLessonsDone(...done);
+    toast("info", lessonMessages().brought(done.length), "");
+  }
+  const entry = findLesson(at?.id);
+  if (at && entry) importPosition({ ...at, title: entry.lesson.title }, entry.lesson.steps.length);
+  if (lesson !== undefined) openLessonFile(lesson.name, lesson.source);
+}
+
+/** @returns a function that unsubscribes */
+export function watchLessonSources(): () => void {
+  const onHash = (): void => {
+    if (hasLesson(location.hash)) attempt(lessonMessages().badLink, consumeHash());
+  };
+  const file = (): void => {
+    const { lesson } = useUi.getState();
+    if (lesson === null) return;
+    setPendingLesson(null);
+    openLessonFile(lesson.name, lesson.content);
+  };
+  const requested = lessonFromUrl();
+  const entry = findLesson(requested?.id);
+  openAssignment();
+  void startPublishingNextTitle();
+  const stopUrlSync = syncLessonToUrl();
+  if (requested && entry && usePlayer.getState().playing === null) {
+    const isKnown = lessonsOf(requested.course).length > 0;
+    selectCourse(isKnown ? requested.course : defaultCourseOf(entry));
+    attempt(entry.lesson.title, reopenLesson(entry, requested.step));
+  }
+  const stopSaving = startSavingResumeState();
+  onHash();
+  file();
+  openRequested();
+  const stopRequests = useLessonRequest.subscribe(openRequested);
+  window.addEventListener("hashchange", onHash);
+  const stop = useUi.subscribe(file);
+  return () => {
+    window.removeEventListener("hashchange", onHash);
+    stopUrlSync();
+    stopSaving();
+    stopRequests();
+    stop();
+  };
+}

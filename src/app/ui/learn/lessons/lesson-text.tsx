@@ -1,0 +1,76 @@
+/** Renders lesson text with its variables filled in and its glossary terms linked. */
+import { useMemo } from "react";
+import type { ReactNode } from "react";
+import { hintsIn } from "../../../lessons/format/list";
+import { placeholdersIn, splitCommands } from "../../../lessons/format/printed-commands";
+import { withNames } from "../../../lessons/judge/check-evaluator";
+import { withPlaceholderPreviews } from "../../../lessons/judge/placeholder-previews";
+import { CodeBlock, Markdown, type TextRenderer } from "../../core/components/markdown";
+import { Button } from "../../core/components/button";
+import { writeAtPrompt } from "../../core/session/typing";
+import { useGlossaryRenderers } from "../../core/glossary/glossary-text";
+import { lessonMessages } from "./messages";
+import { currentStepOf, usePlayer, type PlayerState } from "./player-state";
+
+/** The step's text before this one. Undefined for answers and checks, which get no glossary links. */
+function precedingText(text: string, state: PlayerState): string | undefined {
+  const step = currentStepOf(state);
+  if (step === undefined) return undefined;
+  const read = [step.see, step.question?.text ?? "", step.task, state.hint ? step.hint : "", step.why];
+  const at = read.indexOf(text);
+  if (at < 0 && state.playing?.lesson.kind === "incident" && hintsIn(step.hint).includes(text))
+    return step.see;
+  return at < 0 ? undefined : read.slice(0, at).join("\n\n");
+}
+
+/** Puts a command at the terminal's prompt. */
+function typeIt(text: string): void {
+  const step = currentStepOf(usePlayer.getState());
+  const placeholders = step ? placeholdersIn(text, step) : [];
+  writeAtPrompt({ text: text.trim(), placeholders, notice: lessonMessages().replacePlaceholder });
+}
+
+/** Each command of a code block, with its own button. */
+const commands = (code: string): ReactNode => (
+  <div className="grid gap-1">
+    {splitCommands(code).map((command, i) => (
+      <div key={i} className="typed">
+        <CodeBlock code={command} />
+        <Button className="to-terminal" aria-description={command} onClick={() => typeIt(command)}>
+          {lessonMessages().toTerminal}
+        </Button>
+      </div>
+    ))}
+  </div>
+);
+
+interface LessonTextProps {
+  readonly text: string;
+  /** Whether the text's code consists of commands to type. */
+  readonly typed?: boolean;
+  /** Text inside a control gets no glossary links, which are controls too. */
+  readonly isInControl?: boolean;
+}
+
+export function LessonText({ text, typed = false, isInControl = false }: LessonTextProps): ReactNode {
+  const full = usePlayer(({ names, ready, playing }) => {
+    const known = withNames(text, names);
+    // Some variables are unbound during setup.
+    return ready || !playing ? known : withPlaceholderPreviews(known, playing.lesson);
+  });
+  const above = usePlayer((state) => (isInControl ? undefined : precedingText(text, state)));
+  const pens = useGlossaryRenderers();
+  const taught = useMemo(() => {
+    const plainly: TextRenderer = (fragment) => fragment;
+    return typed ? () => Object.assign(pens?.() ?? plainly, { commands }) : pens;
+  }, [typed, pens]);
+  const lang = usePlayer(({ playing }) => playing?.lang);
+  const content = <Markdown text={full} above={above} pens={above === undefined ? undefined : taught} />;
+  return lang === undefined ? (
+    content
+  ) : (
+    <span lang={lang} className="contents">
+      {content}
+    </span>
+  );
+}

@@ -1,0 +1,46 @@
+/** Keeps the current lesson and step in the URL, so that a reload resumes there, including during a class. */
+import { LESSON_PARAMS, setAddress } from "../../core/navigation/address";
+import { usePlayer, type PlayerState } from "./player-state";
+import { defaultCourseOf, findLesson } from "./catalog";
+
+function updateUrl({ playing, step, course }: PlayerState): void {
+  const address = new URL(location.href);
+  for (const name of LESSON_PARAMS) address.searchParams.delete(name);
+  // Custom lessons exist only in this browser's storage, so a URL cannot name them.
+  if (playing !== null && playing.source === undefined) {
+    address.searchParams.set("lesson", playing.id);
+    if (step > 0) address.searchParams.set("step", String(step + 1));
+    if (course !== defaultCourseOf(playing)) address.searchParams.set("course", course);
+  }
+  if (address.href !== location.href) setAddress(address);
+}
+
+export function lessonFromUrl(): {
+  readonly id: string;
+  readonly step: number;
+  /** Empty for the lesson's default course. */
+  readonly course: string;
+} | null {
+  const params = new URLSearchParams(location.search);
+  const id = params.get("lesson");
+  const step = Math.max(0, Math.floor(Number(params.get("step") ?? 1)) - 1) || 0;
+  return id === null ? null : { id, step, course: params.get("course") ?? "" };
+}
+
+/** The lessons of a homework link (`?assign=ID,ID`), and its ids that name no lesson. */
+export function assignmentFromUrl(): { readonly ids: string[]; readonly unknown: string[] } | undefined {
+  const list = new URLSearchParams(globalThis.location?.search).get("assign");
+  if (list === null) return undefined;
+  const ids = [...new Set(list.split(/[\s,]+/))].filter((id) => id !== "");
+  return { ids: ids.filter(findLesson), unknown: ids.filter((id) => !findLesson(id)) };
+}
+
+/** @returns a function that unsubscribes */
+export function syncLessonToUrl(): () => void {
+  // The lesson may have been opened before the panel mounted.
+  if (usePlayer.getState().playing !== null) updateUrl(usePlayer.getState());
+  return usePlayer.subscribe((state, before) => {
+    if (state.playing !== before.playing || state.step !== before.step || state.course !== before.course)
+      updateUrl(state);
+  });
+}

@@ -1,0 +1,182 @@
+/** The dialog "My progress": the learner's lessons, and the questions that they got wrong. */
+import { useState, type ReactNode } from "react";
+import { own } from "../../../../shared/data/own";
+import { dayOf, learningMessages } from "../../../i18n/learning";
+import { totalsOf } from "../../../lessons/results/record";
+import { Button } from "../../core/components/button";
+import { ModalDialog } from "../../core/components/dialog";
+import { Table } from "../../core/components/table";
+import { requestLesson } from "../../core/navigation/lesson-request";
+import { closeLayer } from "../../core/navigation/navigation";
+import { ALL_LESSONS, courseTitle, defaultCourseOf, findLesson, lessonsOf } from "./catalog";
+import { lessonMessages } from "./messages";
+import { plainTextOf } from "./plain-text";
+import { PrintButton, Printout } from "./print-button";
+import { clearProgress, useProgress, type Progress } from "./progress";
+import { StorageWarning } from "./storage-warning";
+
+/** With all lessons, this many questions fill the second page. */
+const MAX_PRINTED_QUESTIONS = 30;
+
+/** The lessons that were started or finished. A custom lesson is listed by its file's name. */
+export function progressRows({ done, records }: Progress): readonly (readonly string[])[] {
+  const { countOf, progress } = learningMessages();
+  const builtIn = lessonsOf(ALL_LESSONS).flatMap(({ id, lesson }) => {
+    const record = own(records, id);
+    const names = [lesson.title, courseTitle(defaultCourseOf({ id }))];
+    if (record === undefined)
+      return done.includes(id) ? [[...names, progress.withoutDate, "–", "–", "–"]] : [];
+    const { solved, right, guesses, shown } = totalsOf(record.steps);
+    const { started, finished } = record;
+    const unfinished = started ? progress.started(dayOf(started)) : progress.startedWithoutDate;
+    const undated = done.includes(id) ? progress.withoutDate : unfinished;
+    const date = finished ? dayOf(finished) : undated;
+    const guessed = guesses > 0 ? countOf(right, guesses) : "–";
+    return [[...names, date, countOf(solved, lesson.steps.length), guessed, String(shown)]];
+  });
+  const custom = done
+    .filter((id) => !findLesson(id))
+    .map((id) => [id, "–", progress.withoutDate, "–", "–", "–"]);
+  return [...builtIn, ...custom];
+}
+
+interface MissedQuestion {
+  readonly id: string;
+  readonly step: number;
+  readonly title: string;
+  readonly question: string;
+}
+
+/** The questions whose latest guess was wrong. */
+export const missedQuestions = ({ records }: Progress): readonly MissedQuestion[] =>
+  lessonsOf(ALL_LESSONS).flatMap(({ id, lesson }) =>
+    (own(records, id)?.steps ?? []).flatMap(({ guess, known }, step) => {
+      const question = guess && !known ? lesson.steps[step]?.question : undefined;
+      return question
+        ? [{ id, step, title: lesson.title, question: plainTextOf(question.text, lesson) }]
+        : [];
+    }),
+  );
+
+interface ReportProps {
+  readonly summary: string;
+  readonly rows: ReturnType<typeof progressRows>;
+  readonly missed: readonly MissedQuestion[];
+}
+
+function LessonTable({ rows }: Pick<ReportProps, "rows">): ReactNode {
+  const { columns, progress } = learningMessages();
+  const head = [
+    columns.lesson,
+    columns.topic,
+    columns.finished,
+    columns.solved,
+    columns.right,
+    columns.shown,
+  ];
+  return <Table label={progress.title} head={head} rows={rows} className="[&_td]:whitespace-nowrap" />;
+}
+
+const placeOf = ({ title, step }: MissedQuestion): string => `${title}, ${lessonMessages().atStep(step + 1)}`;
+
+function PrintedReport({ summary, rows, missed }: ReportProps): ReactNode {
+  const words = learningMessages().progress;
+  const [today] = useState(() => dayOf(new Date().toISOString()));
+  return (
+    <Printout>
+      <h1>
+        {words.title} <small>{today}</small>
+      </h1>
+      <p className="mb-2">{summary}</p>
+      <div className="text-[8pt] [&_:is(th,td)]:py-[0.5pt]!">
+        <LessonTable rows={rows} />
+      </div>
+      {missed.length > 0 && <h2>{words.missed}</h2>}
+      <ul className="columns-2 text-[8pt]">
+        {missed.slice(0, MAX_PRINTED_QUESTIONS).map((one) => (
+          <li key={placeOf(one)} className="break-inside-avoid pt-[2pt]">
+            <b>{placeOf(one)}:</b> {one.question}
+          </li>
+        ))}
+      </ul>
+      {missed.length > MAX_PRINTED_QUESTIONS && (
+        <p>{words.moreMissed(missed.length - MAX_PRINTED_QUESTIONS)}</p>
+      )}
+    </Printout>
+  );
+}
+
+function MissedList({ missed }: Pick<ReportProps, "missed">): ReactNode {
+  const words = learningMessages().progress;
+  return (
+    <section>
+      <h3 className="text-[16px] font-semibold">{words.missed}</h3>
+      <p className="text-mut">{words.missedHint}</p>
+      <ul data-missed>
+        {missed.map((one) => (
+          <li
+            key={placeOf(one)}
+            className="flex items-center justify-between gap-3 border-b border-line py-2"
+          >
+            <span>
+              <small className="block text-mut">{placeOf(one)}</small>
+              {one.question}
+            </span>
+            <Button className="flex-none" aria-description={one.question} onClick={() => requestLesson(one)}>
+              {words.retry}
+            </Button>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function ClearButton(): ReactNode {
+  const words = learningMessages().progress;
+  const [isConfirming, setConfirming] = useState(false);
+  // Cancel takes the place of the first button, and so keeps its focus and catches a double click.
+  return (
+    <div className="flex flex-wrap items-center gap-2">
+      <Button onClick={() => setConfirming(!isConfirming)}>
+        {isConfirming ? words.cancel : words.clear}
+      </Button>
+      {isConfirming && (
+        <>
+          <p role="alert" className="min-w-48 flex-1 text-bad">
+            {words.confirmClear}
+          </p>
+          <Button onClick={clearProgress}>{words.clear}</Button>
+        </>
+      )}
+    </div>
+  );
+}
+
+export function MyProgress(): ReactNode {
+  const progress = useProgress();
+  const { progress: words, lessonsDone } = learningMessages();
+  const rows = progressRows(progress);
+  const missed = missedQuestions(progress);
+  const { right, guesses, shown } = totalsOf(Object.values(progress.records).flatMap(({ steps }) => steps));
+  const finished = lessonsDone(progress.done.filter(findLesson).length, lessonsOf(ALL_LESSONS).length);
+  const summary = `${finished} · ${words.totals(right, guesses, shown)}`;
+  const hasRows = rows.length > 0;
+  return (
+    <ModalDialog
+      title={words.title}
+      tools={hasRows && <PrintButton label={words.print} />}
+      onClose={() => closeLayer("progress")}
+      className="top-[6%] flex max-h-[88%] w-[900px] flex-col gap-4 p-6 *:flex-none phone:p-4"
+      data-progress
+    >
+      <StorageWarning />
+      <p role="status">{hasRows ? summary : words.empty}</p>
+      {hasRows && <LessonTable rows={rows} />}
+      {missed.length > 0 && <MissedList missed={missed} />}
+      <p className="text-mut">{words.stored}</p>
+      {hasRows && <ClearButton />}
+      {hasRows && <PrintedReport summary={summary} rows={rows} missed={missed} />}
+    </ModalDialog>
+  );
+}

@@ -1,0 +1,37 @@
+/** The end of a course: its main points, unfinished lessons, and the topic to take next. */
+import type { ReactNode } from "react";
+import { own } from "../../../../shared/data/own";
+import { attempt } from "../../core/actions/requests";
+import { Button } from "../../core/components/button";
+import { topicAfter, courseTitle, lessonsOf } from "./catalog";
+import { ControllerExercises, leadsToExercises } from "./controller-exercises";
+import { lessonMessages } from "./messages";
+import { showLessonList, startCourse } from "./player";
+import { useProgress } from "./progress";
+
+export function Recap({ course }: { readonly course: string }): ReactNode {
+  const { recap, back } = lessonMessages();
+  const done = useProgress((progress) => progress.done);
+  const lessons = lessonsOf(course);
+  const finished = lessons.filter(({ id }) => done.includes(id)).length;
+  const next = topicAfter(course, done);
+  return (
+    <section className="lesson-recap" data-recap={course}>
+      <ul>
+        {own<readonly string[]>(recap.points, course)?.map((point) => (
+          <li key={point}>{point}</li>
+        ))}
+      </ul>
+      {leadsToExercises(course) && <ControllerExercises />}
+      <p className="lesson-over">{recap.progress(finished, lessons.length)}</p>
+      <div className="lesson-actions">
+        {next !== undefined && (
+          <Button tone="primary" onClick={() => attempt(courseTitle(next), startCourse(next))}>
+            {recap.next(courseTitle(next))}
+          </Button>
+        )}
+        <Button onClick={showLessonList}>{back}</Button>
+      </div>
+    </section>
+  );
+}

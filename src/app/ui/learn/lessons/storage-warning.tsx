@@ -1,0 +1,15 @@
+import type { ReactNode } from "react";
+import { learningMessages } from "../../../i18n/learning";
+import { useUnstoredKeys } from "./progress";
+
+/** Warns while the learner's progress exists only in this tab. */
+export function StorageWarning({ isHomework = false }: { readonly isHomework?: boolean }): ReactNode {
+  const isStored = useUnstoredKeys(({ keys }) => keys.length === 0);
+  const { progress, assignment } = learningMessages();
+  if (isStored) return null;
+  return (
+    <p role="alert" className="rounded-lg border border-bad px-3 py-2" data-progress-not-stored>
+      {progress.notStored} {isHomework && assignment.saveBeforeClosing}
+    </p>
+  );
+}

@@ -1,0 +1,42 @@
+/** Formats the current values shown beside a lesson's conditions. */
+import type { Condition, Value } from "../../../lessons/format/condition";
+import type { PropertyValue } from "../../../lessons/judge/read-property";
+import { holds, valueOf, type CheckContext } from "../../../lessons/judge/check-evaluator";
+import { lessonMessages } from "./messages";
+
+/** These have no value that would show progress. */
+const TEXT_PROPERTIES: ReadonlySet<string> = new Set([
+  "typed",
+  "terminal",
+  "ran",
+  "ranInTerminal",
+  "printed",
+  "role",
+  "taints",
+]);
+
+/** Returns "" for a missing value. */
+export function formatConditionValue(value: PropertyValue, of: Value): string {
+  if (value === true) return lessonMessages().yes;
+  if (value === false) return lessonMessages().no;
+  if (value === undefined) return "";
+  // `users.ok` is the only percentage.
+  const unit = of.kind === "read" && of.property === "ok" ? " %" : "";
+  return String(value).trim().slice(0, 40) + unit;
+}
+
+/** The current value, or "" if the condition holds or the value adds nothing to "not yet". */
+export function formatConditionProgress(condition: Condition, sight: CheckContext): string {
+  const { left, right } = condition;
+  // Command output is a table or a yes/no, neither of which shows progress.
+  if (left.kind === "line" || holds(condition, sight)) return "";
+  if (left.kind === "read" && TEXT_PROPERTIES.has(left.property)) return "";
+  // The tour shows the result of a request.
+  if (left.kind === "read" && left.subjects.includes("request")) return "";
+  const value = valueOf(left, sight);
+  // A bare number would be ambiguous beside a goal that counts the stopped members.
+  if (left.kind === "read" && left.property === "alive" && typeof value === "number")
+    return lessonMessages().running(value);
+  const isNoneOfOne = value === 0 && right.kind === "plain" && right.value === 1;
+  return typeof value === "boolean" || isNoneOfOne ? "" : formatConditionValue(value, left);
+}

@@ -1,0 +1,99 @@
+/** Renders the lessons and terms that a search has found. */
+import { useMemo, type ReactNode } from "react";
+import { searchMessages } from "../../../i18n/search";
+import { text } from "../../../i18n/text";
+import { Card } from "../../core/components/card";
+import { followsClass } from "../../core/session/classes";
+import { requestLesson } from "../../core/navigation/lesson-request";
+import type { ContentResult, LessonResult } from "./content-index";
+import { search, unmatchedNotice } from "./search";
+import { useContentIndex } from "./use-content-index";
+
+export const openLessonResult = ({ id, passage }: LessonResult): void =>
+  requestLesson({ id, step: passage?.step ?? 0 });
+
+/** A student who follows a class cannot open lessons. */
+export const canOpen = ({ kind }: { readonly kind: string }): boolean => kind !== "lesson" || !followsClass();
+
+/** A result's title, and below it the sentence that answers the query. */
+export function ResultText({ result }: { readonly result: ContentResult }): ReactNode {
+  const words = searchMessages();
+  const quote = "col-span-full line-clamp-6 text-[13px] leading-[1.4] font-normal text-mut";
+  if (result.kind === "term")
+    return (
+      <>
+        <span className="font-semibold">
+          {text.help.words}: {result.entry.name}
+        </span>
+        <span className={quote}>{result.entry.text}</span>
+      </>
+    );
+  const { passage, entry } = result;
+  const { kind = "lesson", title, subject, steps } = entry.lesson;
+  return (
+    <>
+      <span className="font-semibold">
+        {words[kind]}: <span lang={entry.lang}>{title}</span>
+      </span>
+      <span className="text-[12px] whitespace-nowrap text-dim">
+        {passage && steps.length > 1 && words.step(passage.step + 1)}
+      </span>
+      <span className={quote} lang={entry.lang}>
+        {passage?.text ?? subject}
+      </span>
+    </>
+  );
+}
+
+export interface ContentSearch {
+  readonly results: readonly ContentResult[];
+  /** Why there are no results yet, or which words match nothing. */
+  readonly status: string;
+}
+
+/** @param isNeeded starts loading the index */
+export function useContentSearch(query: string, isNeeded: boolean): ContentSearch {
+  const index = useContentIndex(isNeeded);
+  const results = useMemo(
+    () =>
+      search(query, index ?? undefined)
+        .filter((result) => result.kind === "lesson" || result.kind === "term")
+        .filter(canOpen),
+    [query, index],
+  );
+  return {
+    results,
+    status: index
+      ? unmatchedNotice(query, index)
+      : index === null
+        ? searchMessages().notLoaded
+        : text.loading,
+  };
+}
+
+/** Lessons are buttons that open their step. */
+export function ResultList({ results }: { readonly results: readonly ContentResult[] }): ReactNode {
+  const row = "grid w-full grid-cols-[1fr_auto] items-baseline gap-x-2.5 gap-y-0.5 px-3 py-2.5 text-left";
+  return (
+    <ol className="grid gap-2" data-search-results>
+      {results.map((result) => (
+        <li key={`${result.kind} ${result.id}`} data-result={result.kind}>
+          {result.kind === "lesson" ? (
+            <Card
+              as="button"
+              type="button"
+              className={`${row} hover:border-line2`}
+              onClick={() => openLessonResult(result)}
+            >
+              <ResultText result={result} />
+            </Card>
+          ) : (
+            <div className={row}>
+              <ResultText result={result} />
+            </div>
+          )}
+        </li>
+      ))}
+    </ol>
+  );
+}

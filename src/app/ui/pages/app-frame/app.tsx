@@ -1,0 +1,299 @@
+/** The page layout: top and bottom bars, the stage, and overlays. */
+import { Fragment, useEffect } from "react";
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/shallow";
+import { clockText, text } from "../../../i18n/text";
+import { lazyComponent } from "../../core/components/lazy-component";
+import { lazyExtra } from "../../core/components/lazy-extra";
+import { Loading } from "../../core/components/loading";
+import { preloadable } from "../../core/components/preloadable";
+import { Staggered } from "../../core/components/staggered";
+import { useMedia } from "../../core/hooks/use-media";
+import { SideBelow } from "../../views/workload-cards/side";
+import { usePodFlight } from "../../views/machines/pods/use-pod-flight";
+import { installCardPhases } from "../../views/selection/card-phase";
+import { SelectionCard } from "../../views/selection/selection-card";
+import { useClasses } from "../../core/session/classes";
+import { useCluster, type ClusterState } from "../../core/scene/cluster-store";
+import { openLayer, useIsOpen, useLayer, useNavigation, useViewName } from "../../core/navigation/navigation";
+import { hasLayer, isDiagram, sidePanelOf, viewOf, type View } from "../../core/navigation/layers";
+import { embedded, toast, useUi } from "../../core/settings/ui-store";
+import { PastNote } from "../../panels/timeline/past-note";
+import { TransportBar } from "../../panels/timeline/transport-bar";
+import { installAddressSync, installBackNavigation } from "./browser-history";
+import { ConnectMark } from "../menus/connect-mark";
+import { CrashScreen } from "./crash-screen";
+import { area, overlay, part } from "../../core/lazy-parts/lazy-parts";
+import { preloadStage, SMALL, type ViewProps } from "../../views/current-view/machines-view";
+import { Overlays } from "./overlays";
+import { Starting } from "./starting";
+import { Toasts } from "./toasts";
+import { PresenterMenu, TopBar } from "../menus/top-bar";
+import { UnresponsiveNote } from "./unresponsive-note";
+import { useKeys } from "./use-keys";
+import { ViewBar } from "./view-bar";
+import { CurrentView, preloadSlideViews, SlideFrame } from "./views";
+import { SeekProgress } from "./seek-progress";
+
+const Inspector = lazyComponent(() => import("../../panels/inspector/inspector").then((m) => m.Inspector));
+const CreatePanel = lazyComponent(() =>
+  import("../../panels/inspector/forms/create-panel").then((m) => m.CreatePanel),
+);
+const BrowserPanel = lazyComponent(() =>
+  import("../../panels/browser/browser-panel").then((m) => m.BrowserPanel),
+);
+const Legend = lazyComponent(() => import("../../learn/help/legend").then((m) => m.Legend));
+const DeckPanel = lazyComponent(() => import("../../teach/deck/deck-panel").then((m) => m.DeckPanel));
+const DeckBar = lazyComponent(() => import("../../teach/deck/deck-panel").then((m) => m.DeckBar));
+const Tour = preloadable<object>(
+  () => import("../../views/tour/tour").then((m) => m.Tour),
+  <Loading floating />,
+);
+const loadEditor = () => import("../../learn/controller-editor/controller-pane");
+const ControllerPane = lazyComponent(() => loadEditor().then((m) => m.ControllerPane));
+const TestRunBar = lazyComponent(() => loadEditor().then((m) => m.TestRunBar));
+const LessonPanel = lazyComponent(() =>
+  import("../../learn/lessons/lesson-panel").then((m) => m.LessonPanel),
+);
+const ChecklistPanel = lazyComponent(() =>
+  import("../../learn/checklist/checklist-panel").then((m) => m.ChecklistPanel),
+);
+const RestorePrompt = lazyComponent(() =>
+  import("../../core/persistence/restore-prompt").then((m) => m.RestorePrompt),
+);
+/** The stage starts leading the class once this module has loaded. */
+const ClassButtons = lazyComponent(async () => {
+  const { beginLeading, ClassButtons } = await import("../../teach/classroom/class-buttons");
+  beginLeading();
+  return ClassButtons;
+});
+const loadInputLayers = () => preloadStage().then(() => import("./input-layers"));
+const InputLayers = preloadable<object>(async () => (await loadInputLayers()).InputLayers, null);
+const Dock = preloadable(async () => (await loadInputLayers()).Dock, null);
+const SymbolTooltip = lazyExtra<object>(
+  async () => (await import("../../learn/help/symbol-tooltip")).SymbolTooltip,
+);
+
+/** Warns when a session saved by another build replays differently. */
+function useDivergenceToast(): void {
+  const time = useCluster(({ differsFrom, folded }) =>
+    differsFrom === null ? null : Math.max(0, differsFrom - (folded?.scene.openedAt ?? 0)),
+  );
+  useEffect(() => {
+    if (time !== null) toast("info", text.story.differs(clockText(time)), "");
+  }, [time]);
+  // Keyed by epoch, so that the toast appears for each such run.
+  const unsure = useCluster(({ mayDiffer, differsFrom, epoch }) =>
+    mayDiffer && differsFrom === null ? epoch : null,
+  );
+  useEffect(() => {
+    if (unsure !== null) toast("info", text.keep.mayDiffer, "");
+  }, [unsure]);
+}
+
+/** Lets the first slide appear before the other views load. */
+const PRELOAD_DELAY_MS = 1500;
+
+/** Preloads the views, so that a press does not wait for their code. */
+function PresentedSlide(): ReactNode {
+  useEffect(() => {
+    const timer = setTimeout(() => preloadSlideViews(Tour), PRELOAD_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  return part(<SlideFrame />);
+}
+
+const PANELS = ["inspector", "create", "legend", "deck"] as const;
+
+function StagePanels(): ReactNode {
+  const inspected = useNavigation((state) => (hasLayer(state, "inspector") ? state.selected : null));
+  const legend = useIsOpen("legend");
+  const deck = useIsOpen("deck");
+  const create = useLayer("create");
+  return (
+    <>
+      <WhenStatus status="running">
+        <SymbolTooltip />
+      </WhenStatus>
+      {(legend || deck || inspected || create) && (
+        <div className="panels">
+          {legend && area(<Legend />)}
+          {deck && area(<DeckPanel />)}
+          {create && area(<CreatePanel {...create} />)}
+          {inspected && area(<Inspector key={`${inspected.kind}:${inspected.id}`} entity={inspected} />)}
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Below this width, an embedded page has no space for two columns. */
+const FRAMED = "(width < 1000px)";
+/** In narrow windows, toasts go below the grid, because the cards have no column and an editor may cover it. */
+const NARROW = "(width < 1000px), (orientation: portrait)";
+/** An ordinary window at 400% zoom. No phone is this small. */
+const ENLARGED = "(width < 340px) and (height < 400px)";
+
+const MACHINES: View = { name: "machines" };
+
+/** Only these views can be shown while the cluster starts or is broken. */
+const NEEDS_NO_CLUSTER: ReadonlySet<View["name"]> = new Set(["list", "tests", "terminal"]);
+
+/** The views whose elements can be selected, and that show no details of their own. */
+const WITH_SELECTION_CARD: ReadonlySet<View["name"]> = new Set([
+  "machines",
+  "loops",
+  "objects",
+  "traffic",
+  "compare",
+]);
+
+function MainView({ isListForced, ...props }: ViewProps & { readonly isListForced: boolean }): ReactNode {
+  const running = useCluster((state) => state.status === "running");
+  const requested = useNavigation(useShallow(viewOf));
+  const view = running || NEEDS_NO_CLUSTER.has(requested.name) ? requested : MACHINES;
+  // The key resets a failed boundary. Diagrams share one, so that their frame keeps the focus.
+  return (
+    <Fragment key={isDiagram(view.name) ? "diagram" : view.name}>
+      {area(<CurrentView view={isListForced ? { name: "list" } : view} {...props} />)}
+    </Fragment>
+  );
+}
+
+/** Renders its children in one cluster status. A status change does not re-render the rest of the page. */
+function WhenStatus(props: {
+  readonly status: ClusterState["status"];
+  readonly children: ReactNode;
+}): ReactNode {
+  const isSo = useCluster((state) => state.status === props.status);
+  return isSo && props.children;
+}
+
+interface AppProps {
+  /** Slots for the student page: above the stage, beside it, and beside the clock. */
+  readonly top?: ReactNode;
+  readonly beside?: ReactNode;
+  readonly aside?: ReactNode;
+  /** The teacher's test results, in place of the stage. */
+  readonly results?: ReactNode;
+}
+
+export function App({ top, beside, aside, results }: AppProps): ReactNode {
+  useKeys();
+  useEffect(installAddressSync, []);
+  useEffect(installBackNavigation, []);
+  useEffect(installCardPhases, []);
+  useDivergenceToast();
+  const small = useMedia(embedded ? FRAMED : SMALL);
+  const enlarged = useMedia(ENLARGED);
+  const view = useViewName();
+  const sidePanel = useNavigation(sidePanelOf);
+  const touring = useIsOpen("tour");
+  const showsMoment = useIsOpen("moment");
+  const browsing = useIsOpen("browser");
+  const isPanelOpen = useNavigation((state) => PANELS.some((name) => hasLayer(state, name)));
+  const present = useUi((state) => state.present);
+  const isSlide = present && showsMoment;
+  const isInside = view === "inside";
+  const writing = sidePanel === "controller";
+  const showsResults = Boolean(results) && view !== "what-if";
+  const isListForced = enlarged && (isDiagram(view) || view === "compare");
+  const hasPanels = view !== "terminal" && view !== "tests" && !showsResults;
+  const hasStage = hasPanels && view !== "list" && !isListForced;
+  const startedEmpty = useCluster(({ config }) => config.empty === true);
+  const hasLesson = sidePanel === "lesson" || Boolean(beside);
+  const building = startedEmpty && !hasLesson && !writing && !embedded && view !== "what-if" && !isInside;
+  const taught = hasLesson || building;
+  // In narrow windows the browser panel covers the stage, and the terminal stays visible.
+  const isTight = useMedia(`(width < ${taught || writing ? 1500 : 900}px)`);
+  const isNarrow = useMedia(NARROW);
+  const hasCard = !small && hasStage && !touring && WITH_SELECTION_CARD.has(view);
+  // An open dock takes the caption's row, and the selection's card with it.
+  const isCardInDock = useIsOpen("dock") && !present;
+  usePodFlight(!small);
+  const watched = useClasses(({ offer, console }) => offer !== null || console);
+  return (
+    <div
+      className="flex h-full flex-col"
+      data-present={present || undefined}
+      data-slide={isSlide || undefined}
+      data-touring={(touring && !isInside) || undefined}
+      data-small={small || undefined}
+      data-stage-hidden={view === "terminal" || undefined}
+    >
+      <button
+        type="button"
+        className="btn skip"
+        onClick={() => {
+          openLayer({ name: "list" });
+          requestAnimationFrame(() => document.getElementById("outline")?.focus());
+        }}
+      >
+        {text.skipToList}
+      </button>
+      {!present && !embedded && (top ?? <TopBar forcedList={enlarged} small={small} />)}
+      {showsMoment && part(<DeckBar />)}
+      {isSlide && <PresentedSlide />}
+      <div className="work">
+        {writing && overlay(<ControllerPane />)}
+        <div className="relative flex min-w-0 flex-1 flex-col">
+          {writing && part(<TestRunBar />)}
+          <main
+            className="stage-grid flex-1"
+            data-browsing={(browsing && isTight) || undefined}
+            data-panels={(hasPanels && isPanelOpen) || undefined}
+          >
+            {hasStage && isDiagram(view) && (
+              <ViewBar withExport={(present && small) || embedded || top !== undefined} />
+            )}
+            {showsResults ? (
+              area(results)
+            ) : (
+              <MainView small={small} hasSidePanel={taught || writing} isListForced={isListForced} />
+            )}
+            {hasPanels && <StagePanels />}
+            <Starting />
+            <WhenStatus status="broken">
+              <CrashScreen />
+            </WhenStatus>
+            <PastNote />
+            <WhenStatus status="running">
+              <Staggered>{!showsMoment && part(<RestorePrompt />)}</Staggered>
+            </WhenStatus>
+            <UnresponsiveNote />
+            <SeekProgress />
+            {browsing && isTight && overlay(<BrowserPanel />)}
+            {touring && overlay(<Tour />)}
+            {hasCard && !isCardInDock && <SelectionCard />}
+            {!taught && !isNarrow && <Toasts />}
+          </main>
+          {part(
+            <Dock captioned={hasStage && !small && !present && !isInside && !touring}>
+              {hasCard && isCardInDock && <SelectionCard />}
+            </Dock>,
+          )}
+        </div>
+        <div id="editor-place" className="editor-place">
+          {browsing && !isTight && overlay(<BrowserPanel />)}
+        </div>
+        {taught && (
+          <div className="taught">
+            <Toasts />
+            {beside}
+            {sidePanel === "lesson" && area(<LessonPanel />)}
+            {building && area(<ChecklistPanel />)}
+            {!small && hasStage && <SideBelow />}
+          </div>
+        )}
+      </div>
+      {!taught && isNarrow && <Toasts />}
+      <TransportBar>
+        {(present || small) && !embedded && <ConnectMark />}
+        {aside ?? (watched && !embedded && part(<ClassButtons />))}
+        {present && !small && !embedded && top === undefined && <PresenterMenu forcedList={enlarged} />}
+      </TransportBar>
+      <Overlays />
+      {part(<InputLayers />)}
+    </div>
+  );
+}

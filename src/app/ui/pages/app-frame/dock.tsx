@@ -1,0 +1,228 @@
+/** The dock below the stage: the story, kubectl and the gap. The terminal stays as it was when the dock is closed. */
+import { clsx } from "clsx";
+import { lazy, useLayoutEffect, useRef, useState } from "react";
+import type {
+  ComponentProps,
+  CSSProperties,
+  KeyboardEvent,
+  MouseEvent,
+  PropsWithChildren,
+  ReactNode,
+} from "react";
+import { ChevronsDown, ChevronsUp, Ear, Globe, X } from "lucide-react";
+import { Loading } from "../../core/components/loading";
+import { InlineTabList, Tab, TabPanel, Tabs } from "../../core/components/tabs";
+import { Button } from "../../core/components/button";
+import { LazyBoundary } from "../../core/components/lazy-boundary";
+import { text } from "../../../i18n/text";
+import { useCluster } from "../../core/scene/cluster-store";
+import { bufferTyped } from "../../core/session/typing";
+import { browse, getLayer, setDock, useDockTab, useIsOpen } from "../../core/navigation/navigation";
+import type { DockTab } from "../../core/navigation/layers";
+import { useUi } from "../../core/settings/ui-store";
+import { Caption } from "../../views/caption/caption";
+import { DockHandle, RESERVED_STAGE_HEIGHT, setDockHeight } from "./dock-handle";
+import { onPartError } from "../../core/lazy-parts/part-error";
+import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
+
+const StoryList = lazy(() =>
+  import("../../panels/story-list/story-list").then((m) => ({ default: m.StoryList })),
+);
+const Gap = lazy(() => import("../../panels/gap-chart/gap").then((m) => ({ default: m.Gap })));
+const TerminalPanel = lazy(() =>
+  import("../../panels/terminal/terminal-panel").then((m) => ({ default: m.TerminalPanel })),
+);
+
+const TABS = ["story", "kubectl", "gap"] as const satisfies readonly DockTab[];
+
+/** The expanded dock's share of the window height. It fits long output and leaves a strip of stage. */
+const TALL_FRACTION = 0.58;
+
+function onTabKey(event: KeyboardEvent): void {
+  if (event.key === "Escape") {
+    event.preventDefault();
+    setDock(null);
+  } else if (event.key === "PageUp" || event.key === "PageDown") {
+    // A presenter's clicker sends these keys, so they select no tab, even while there is nothing to step.
+    event.preventDefault();
+  }
+}
+
+/** Includes a hint on where keys go after leaving the terminal by keyboard. */
+function DockTabs({ dock }: { readonly dock: DockTab }): ReactNode {
+  return (
+    <>
+      <InlineTabList aria-label={text.dock.tabs} {...OMIT_FROM_PICTURES} className="peer">
+        {TABS.map((id) => (
+          <Tab
+            key={id}
+            value={id}
+            id={`dock-tab-${id}`}
+            className="max-[480px]:min-w-min max-[480px]:flex-initial max-[480px]:leading-[1.1]"
+            aria-controls={`dock-${id}`}
+            aria-describedby={id === "kubectl" ? "terminal-left" : undefined}
+            // Radix selects on mouse down, after which the browser would take the focus from the terminal.
+            onMouseDown={(event: MouseEvent) => event.preventDefault()}
+            onClick={() => setDock(id)}
+            onKeyDown={onTabKey}
+          >
+            {text.transport[id]}
+          </Tab>
+        ))}
+      </InlineTabList>
+      {dock === "kubectl" && (
+        <span id="terminal-left" className="ml-1.5 hidden flex-none text-gold peer-has-focus-visible:block">
+          {text.terminal.left}
+        </span>
+      )}
+    </>
+  );
+}
+
+/** A dock panel. It is not a tab stop, since its content takes the focus. */
+const DockPanel = (props: ComponentProps<typeof TabPanel>): ReactNode => (
+  <TabPanel
+    id={`dock-${props.value}`}
+    aria-labelledby={`dock-tab-${props.value}`}
+    className="min-h-0 flex-1"
+    tabIndex={undefined}
+    {...props}
+  />
+);
+
+/** Captures typing while the terminal loads, so that it does not reach the stage. */
+function EarlyTyping(): ReactNode {
+  const field = useRef<HTMLTextAreaElement>(null);
+  useLayoutEffect(() => {
+    if (!getLayer("dock")?.demonstrating) field.current?.focus();
+  }, []);
+  return (
+    <p className="px-4 py-2 text-mut">
+      {text.terminal.loading}
+      <textarea
+        ref={field}
+        className="sr-only"
+        aria-label={text.terminal.label}
+        onInput={(event) => {
+          bufferTyped(event.currentTarget.value);
+          event.currentTarget.value = "";
+        }}
+      />
+    </p>
+  );
+}
+
+/** Shows the caption in the dock's header, to leave more height for the stage. */
+function DockCaption(): ReactNode {
+  const running = useCluster((state) => state.status === "running");
+  return <div className="dock-caption min-w-0 flex-1 px-2.5 max-[480px]:px-0">{running && <Caption />}</div>;
+}
+
+/** Header and margins, in pixels. */
+const CHROME_HEIGHT = 44;
+
+/** The user's chosen height; else, when presenting, the height of the terminal's output; else the default. */
+function useHeight(): CSSProperties | undefined {
+  const dock = useDockTab();
+  const height = useUi(({ dockHeight, outputHeight, present, editing }) => {
+    if (dockHeight !== null) return dockHeight;
+    const fits = present && dock === "kubectl" && !editing && outputHeight !== null;
+    return fits ? outputHeight + CHROME_HEIGHT : null;
+  });
+  return height === null ? undefined : { height: `min(${height}px, 100vh - ${RESERVED_STAGE_HEIGHT}px)` };
+}
+
+function SizeButtons(): ReactNode {
+  const height = useUi((state) => state.dockHeight);
+  return (
+    <>
+      <Button
+        tone="plain"
+        icon
+        label={height === null ? text.dock.taller : text.dock.shorter}
+        onClick={() => setDockHeight(height === null ? window.innerHeight * TALL_FRACTION : null)}
+      >
+        {height !== null ? <ChevronsDown size={15} /> : <ChevronsUp size={15} />}
+      </Button>
+      <Button tone="plain" icon label={text.dock.close} onClick={() => setDock(null)}>
+        <X size={15} />
+      </Button>
+    </>
+  );
+}
+
+/** `children` go below the open tab. */
+export function Dock({ captioned, children }: PropsWithChildren<{ readonly captioned: boolean }>): ReactNode {
+  const isAlone = useIsOpen("terminal");
+  const dock = useDockTab();
+  const around = useRef<HTMLElement>(null);
+  const editing = useUi((state) => state.editing);
+  const style = useHeight();
+  const [reader, setReader] = useState(false);
+  // Once opened, the terminal stays mounted so that its content is kept.
+  const [opened, setOpened] = useState(false);
+  if (dock === "kubectl" && !opened) setOpened(true);
+  if (dock === null && !opened) return null;
+  return (
+    <Tabs asChild value={dock ?? "kubectl"} onValueChange={(tab) => setDock(tab)}>
+      <section
+        ref={around}
+        className="dock"
+        data-tab={dock}
+        style={style}
+        hidden={dock === null}
+        aria-label={text.dock.label}
+      >
+        {!isAlone && <DockHandle dock={around} />}
+        <header
+          className={clsx(
+            "dock-head flex flex-none items-center gap-1 border-b border-line pr-2.5 pl-[11px]",
+            "max-[480px]:gap-0 max-[480px]:px-0.5",
+          )}
+        >
+          <DockTabs dock={dock ?? "kubectl"} />
+          {captioned && dock !== null ? <DockCaption /> : <span className="ml-auto" />}
+          {dock === "kubectl" && (
+            <Button
+              tone="plain"
+              icon
+              label={text.terminal.browse}
+              disabled={editing}
+              onClick={() => browse()}
+            >
+              <Globe size={14} />
+            </Button>
+          )}
+          {dock === "kubectl" && (
+            <Button
+              tone="plain"
+              icon
+              label={text.terminal.reader}
+              title={text.terminal.readerHint}
+              aria-pressed={reader}
+              onClick={() => setReader(!reader)}
+            >
+              <Ear size={14} />
+            </Button>
+          )}
+          {!isAlone && <SizeButtons />}
+        </header>
+        {dock !== null && dock !== "kubectl" && (
+          <DockPanel key={dock} value={dock}>
+            <LazyBoundary failed={onPartError} fallback={<Loading />}>
+              {dock === "gap" ? <Gap /> : <StoryList />}
+            </LazyBoundary>
+          </DockPanel>
+        )}
+        {opened && (
+          <DockPanel value="kubectl" forceMount hidden={dock !== "kubectl"}>
+            <LazyBoundary failed={onPartError} fallback={<EarlyTyping />}>
+              <TerminalPanel shown={dock === "kubectl"} reader={reader} />
+            </LazyBoundary>
+          </DockPanel>
+        )}
+        {children}
+      </section>
+    </Tabs>
+  );
+}

@@ -1,0 +1,49 @@
+/** The progress of a slow rewind, with a button that cancels it. */
+import { useEffect, useState, type ReactNode } from "react";
+import { text } from "../../../i18n/text";
+import { Button } from "../../core/components/button";
+import { PromptCard } from "../../core/components/card";
+import { useCluster } from "../../core/scene/cluster-store";
+import { cancelSeek } from "../../core/playback/time-navigation";
+
+/** The worker first reports after 100 ms, so the card appears within 300 ms of the request. */
+const SHOW_AFTER_MS = 170;
+
+function cancelOnEscape(event: KeyboardEvent): void {
+  if (event.key !== "Escape") return;
+  event.stopImmediatePropagation();
+  cancelSeek();
+}
+
+function ProgressCard({ progress }: { readonly progress: number }): ReactNode {
+  const [isShown, setShown] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      setShown(true);
+      addEventListener("keydown", cancelOnEscape, true);
+    }, SHOW_AFTER_MS);
+    return () => {
+      clearTimeout(timer);
+      removeEventListener("keydown", cancelOnEscape, true);
+    };
+  }, []);
+  const { replaying, cancel } = text.seek;
+  return (
+    isShown && (
+      <PromptCard className="grid-cols-[1fr_auto] items-center" data-seek>
+        <p className="col-span-2 text-lg" role="alert">
+          {replaying}
+        </p>
+        <progress className="w-full" value={progress} aria-label={replaying} />
+        <Button className="text-base" aria-keyshortcuts="Escape" onClick={cancelSeek}>
+          {cancel}
+        </Button>
+      </PromptCard>
+    )
+  );
+}
+
+export function SeekProgress(): ReactNode {
+  const progress = useCluster((state) => state.seekProgress);
+  return progress !== null && <ProgressCard progress={progress} />;
+}

@@ -1,0 +1,89 @@
+/** Takes a clicker's keys before any panel does, and routes unhandled presses to the terminal or to shortcuts. */
+import { useEffect } from "react";
+import { actionForKey, isForTerminal, pressKey } from "../../core/actions/keys";
+import { isTyping } from "../../core/hooks/focus";
+import { hasSteps } from "../../core/playback/tracks";
+import { isEntityFocused } from "../../views/selection/entity";
+import { useCluster } from "../../core/scene/cluster-store";
+import { isLayerOpen } from "../../core/navigation/navigation";
+import { onAction } from "../../core/session/on-action";
+import { forgetResumable, useUi } from "../../core/settings/ui-store";
+
+/** A focused button handles Space and Enter, unless it represents an entity on the stage. */
+function ownsKey(target: EventTarget | null, key: string): boolean {
+  if (!(target instanceof Element)) return false;
+  if (key === "Escape") return target.closest("[role=menu], [role=dialog]") !== null;
+  if (isTyping(target)) return true;
+  const arrows = key.startsWith("Arrow") && target.closest("[role=tablist], [type=radio]") !== null;
+  const button =
+    (key === " " || key === "Enter") && target.closest("button, a, summary, label, input") !== null;
+  return arrows || (button && !isEntityFocused());
+}
+
+/** The terminal's input element, or the editor while a file is open. */
+const field = (): HTMLElement | null =>
+  document.querySelector(".editor:not([hidden]) [contenteditable]") ??
+  document.querySelector("#dock-kubectl textarea");
+
+/** Moves focus to the terminal, so that the browser inserts this and later characters there. */
+function passToTerminal(event: KeyboardEvent): void {
+  const to = field();
+  to?.focus();
+  // Non-character keys have an effect only through keydown, so dispatch it again.
+  if (to?.dispatchEvent(new KeyboardEvent(event.type, event)) !== true) event.preventDefault();
+}
+
+function onKey(event: KeyboardEvent): void {
+  const palette = (event.ctrlKey || event.metaKey) && event.key.toLowerCase() === "k";
+  if (event.defaultPrevented || (!palette && ownsKey(event.target, event.key))) return;
+  // With text selected, Ctrl+C copies.
+  const isCopyShortcut = event.ctrlKey && getSelection()?.isCollapsed === false;
+  if (isForTerminal(event) && !isCopyShortcut) {
+    passToTerminal(event);
+    return;
+  }
+  // Ignore shortcuts while the cluster starts.
+  if (useCluster.getState().status === "starting" && !event.ctrlKey) return;
+  if (event.repeat && event.key === " ") return;
+  // A held Escape closes one layer only.
+  if ((event.repeat && event.key === "Escape") || pressKey(event)) event.preventDefault();
+}
+
+const EDITORS = ".cm-editor, textarea:not(.xterm *)";
+/** These stay visible on a slide while they have the focus. */
+const SLIDE_CONTROLS = "[data-slide] :is(.transport, .view-bar, [data-slide-controls])";
+
+/** True if PageDown or PageUp steps, rather than acting on the focused element. */
+function stepsFrom(target: Element | null): boolean {
+  const { present, blackout } = useUi.getState();
+  if (useCluster.getState().status === "starting" && !hasSteps()) return false;
+  if (target?.closest(EDITORS)) return false;
+  // Any key only ends a blackout.
+  return present ? !blackout : !target?.closest("[role=menu], [role=dialog]");
+}
+
+function onClickerKey(event: KeyboardEvent): void {
+  const { key, repeat } = event;
+  const target = event.target instanceof Element ? event.target : null;
+  const isClicker = key === "F5" || ((key === "PageDown" || key === "PageUp") && stepsFrom(target));
+  if (!isClicker || !actionForKey(event)) return;
+  event.preventDefault();
+  event.stopPropagation();
+  if (target instanceof HTMLElement && target.closest(SLIDE_CONTROLS)) target.blur();
+  if (!repeat || key !== "F5") pressKey(event);
+}
+
+/** Once the user works in their own session, F5 reloads the page again. */
+function onClusterAction(): void {
+  if (useUi.getState().resumable && !isLayerOpen("moment")) forgetResumable();
+}
+
+export function useKeys(): void {
+  useEffect(() => {
+    const listeners = new AbortController();
+    window.addEventListener("keydown", onClickerKey, { signal: listeners.signal, capture: true });
+    window.addEventListener("keydown", onKey, { signal: listeners.signal });
+    return () => listeners.abort();
+  }, []);
+  useEffect(() => onAction(onClusterAction), []);
+}

@@ -1,0 +1,49 @@
+/** The switch between the diagrams, with Fit and Export. */
+import { Scan } from "lucide-react";
+import type { ReactNode } from "react";
+import { VIEWS } from "../../../../shared/contracts/views";
+import { text } from "../../../i18n/text";
+import { labelWithKey } from "../../core/actions/keys";
+import { Button } from "../../core/components/button";
+import { keepFocusOnStage } from "../../core/hooks/focus";
+import { recentre, useUi } from "../../core/settings/ui-store";
+import { ExportButton } from "./export-button";
+import { DIAGRAMS, preloadDiagram } from "./views";
+import { showDiagram, useIsOpen, useNavigation } from "../../core/navigation/navigation";
+import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
+
+/** `withExport` is for layouts without the Share menu. */
+export function ViewBar({ withExport }: { readonly withExport: boolean }): ReactNode {
+  const shown = useNavigation(({ diagram }) => diagram.view);
+  const inspecting = useIsOpen("inspector");
+  const isMoved = useUi((state) => state.ownsCamera);
+  return (
+    <nav className="view-bar" {...OMIT_FROM_PICTURES} aria-label={text.top.view} data-inspecting={inspecting}>
+      {isMoved && shown === "machines" && (
+        <Button
+          ref={keepFocusOnStage}
+          className="fit phone:hidden"
+          data-action="centre"
+          title={labelWithKey(text.stage.centre, "centre")}
+          onClick={recentre}
+        >
+          <Scan size="1em" aria-hidden />
+          {text.top.fit}
+        </Button>
+      )}
+      {VIEWS.map((view) => (
+        <Button
+          key={view}
+          title={labelWithKey(DIAGRAMS[view].label(), `view-${view}`)}
+          aria-pressed={view === shown}
+          onPointerEnter={() => preloadDiagram(view)}
+          onFocus={() => preloadDiagram(view)}
+          onClick={() => showDiagram(view)}
+        >
+          {DIAGRAMS[view].label()}
+        </Button>
+      ))}
+      {withExport && <ExportButton />}
+    </nav>
+  );
+}

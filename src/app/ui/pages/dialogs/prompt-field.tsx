@@ -1,0 +1,64 @@
+/** A single-value prompt below the top bar. The cluster keeps running. */
+import { useEffect, useRef } from "react";
+import type { FormEvent, KeyboardEvent, ReactNode } from "react";
+import { Button, ButtonRow } from "../../core/components/button";
+import { Field, Input } from "../../core/components/field";
+import { PromptCard } from "../../core/components/card";
+import { text } from "../../../i18n/text";
+import { closeLayer } from "../../core/navigation/navigation";
+import type { LayerOf } from "../../core/navigation/layers";
+
+const cancel = (): void => closeLayer("prompt");
+
+export function PromptField({ title, value, type, choices, submit }: LayerOf<"prompt">): ReactNode {
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => field.current?.select(), []);
+  const onSubmit = (event: FormEvent): void => {
+    event.preventDefault();
+    submit(field.current?.value ?? "");
+  };
+  return (
+    <PromptCard
+      as="form"
+      onSubmit={onSubmit}
+      onKeyDown={(event: KeyboardEvent) => {
+        if (event.key !== "Escape") return;
+        event.preventDefault();
+        cancel();
+      }}
+      aria-label={title}
+    >
+      <Field label={title} layout="stacked">
+        <Input
+          ref={field}
+          defaultValue={value}
+          {...(type === "number" ? { type, min: 0, required: true } : { type })}
+        />
+      </Field>
+      {choices && choices.length > 0 && (
+        <ul className="m-0 grid list-none gap-0.5 p-0">
+          {choices.map((choice) => (
+            <li key={choice.value}>
+              <button
+                type="button"
+                className="menu-item w-full text-left"
+                onClick={() => submit(choice.value)}
+              >
+                <span translate="no" className="mono">
+                  {choice.value}
+                </span>
+                <span className="text-[12px] text-mut">{choice.note}</span>
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+      <ButtonRow>
+        <Button onClick={cancel}>{text.prompts.cancel}</Button>
+        <Button tone="primary" type="submit">
+          {text.prompts.ok}
+        </Button>
+      </ButtonRow>
+    </PromptCard>
+  );
+}

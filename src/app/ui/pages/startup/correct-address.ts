@@ -1,0 +1,17 @@
+/** Normalizes the page's address. `src/main.tsx` imports this first, since other modules read it as they load. */
+import { normalizeAddress } from "../../core/navigation/normalize-address";
+
+function correctAddress(): void {
+  const address = normalizeAddress(location.href);
+  if (address !== location.href) history.replaceState(history.state, "", address);
+}
+
+correctAddress();
+// As the first listener, it runs before those that read the new fragment.
+window.addEventListener("hashchange", correctAddress);
+
+// theme/before-paint.js has seen only the original address.
+const params = new URLSearchParams(location.search);
+const theme = params.get("theme");
+if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
+document.documentElement.toggleAttribute("data-figure", params.has("figure"));

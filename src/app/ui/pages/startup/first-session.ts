@@ -1,0 +1,92 @@
+/** Starts the page's first cluster, and chooses the picture that is shown until it runs. */
+import type { Snapshot } from "../../../worker/client/client";
+import { hasSession, setAddress } from "../../core/navigation/address";
+import { isLayerOpen } from "../../core/navigation/navigation";
+import { hasTwin } from "../../core/session/bridge";
+import {
+  buildConfigOf,
+  controlPlaneProblem,
+  hasAddress,
+  withBuildParams,
+} from "../../core/navigation/build-address";
+import { followsClass } from "../../core/session/classes";
+import { useCluster, type ClusterState } from "../../core/scene/cluster-store";
+import { startDefaultSession } from "../../core/session/session-startup";
+import { coverStageDuring } from "../../core/session/startup-progress";
+import { deferWorkerUntil, prepareWorker } from "../../core/session/worker-connection";
+import { keptPresses } from "../../core/playback/tracks";
+import { stageReady } from "../scripting-api/automation";
+import { toast } from "../../core/settings/ui-store";
+import { text } from "../../../i18n/text";
+import { attempt } from "../../core/actions/requests";
+import { preloadDiagram, SlideFrame } from "../app-frame/views";
+
+/** Reads the snapshot that `.config/opening-scene.mjs` embeds. */
+function embeddedSnapshot(): Snapshot | undefined {
+  const json = document.getElementById("opening-scene")?.textContent;
+  // The cast is safe, because the same build wrote the JSON.
+  return json ? (JSON.parse(json) as Snapshot) : undefined;
+}
+
+async function openLinkedSession(): Promise<void> {
+  const { openInitialUrl, previewLinkedCluster } = await import("../../core/persistence/startup");
+  await Promise.all([previewLinkedCluster(), stageReady]);
+  await openInitialUrl();
+}
+
+/** Keeps `?build` and `?controlPlane` in line with the cluster, unless a lesson or class provides it. */
+function syncBuildAddress({ config }: ClusterState, before: ClusterState): void {
+  if (config === before.config) return;
+  const address = new URL(location.href);
+  if (!hasAddress(config) && !buildConfigOf(address.search)) return;
+  address.search = withBuildParams(
+    address.search,
+    isLayerOpen("lesson") || followsClass() ? undefined : config,
+  );
+  setAddress(address);
+}
+
+/** Neither the page's shortcuts nor the deck exist yet. */
+function keepPress(event: KeyboardEvent): void {
+  if (event.altKey || event.metaKey || event.ctrlKey || !/^(?:Page|Arrow[LR])/.test(event.key)) return;
+  event.stopImmediatePropagation();
+  keptPresses.push(/Down|Right/.test(event.key) ? 1 : -1);
+}
+
+/** A slide brings its own worker, so the default cluster starts only if none opens. */
+async function startLecture(languageLoaded: Promise<unknown>): Promise<void> {
+  deferWorkerUntil(undefined);
+  prepareWorker();
+  addEventListener("keydown", keepPress, true);
+  try {
+    const [{ openLecture }] = await Promise.all([
+      import("../../teach/lecture/open"),
+      languageLoaded,
+      SlideFrame.preload?.(),
+    ]);
+    preloadDiagram("loops");
+    await openLecture();
+  } finally {
+    removeEventListener("keydown", keepPress, true);
+    if (useCluster.getState().session === 0) {
+      keptPresses.length = 0;
+      await startDefaultSession(undefined);
+    }
+  }
+}
+
+export function startFirstSession(languageLoaded: Promise<unknown>): void {
+  const isLinked = hasSession(location.hash) || hasTwin();
+  const isDefault = !isLinked && !isLayerOpen("lesson");
+  useCluster.subscribe(syncBuildAddress);
+  if (isDefault && new URLSearchParams(location.search).has("lecture"))
+    return attempt(text.top.present, coverStageDuring(startLecture(languageLoaded)));
+  const problem = isDefault ? controlPlaneProblem(location.search) : undefined;
+  // The language has loaded once the stage is ready.
+  if (problem)
+    void stageReady.then(() => toast("bad", text.scenario.badAddress, text.scenario.conflicts[problem]));
+  const config = isDefault && !problem ? buildConfigOf(location.search) : undefined;
+  // A startup failure reaches the store as `fatal`, which the page displays.
+  startDefaultSession(isDefault && !config ? embeddedSnapshot() : undefined, config).catch(() => undefined);
+  if (isLinked) coverStageDuring(openLinkedSession()).catch(() => undefined);
+}

@@ -1,0 +1,86 @@
+/** The student's page: the teacher's cluster in real time, with the lesson beside it. */
+import { lazy, type ReactNode } from "react";
+import { Loading } from "../../core/components/loading";
+import { ClassBar, ClassWarning } from "../../teach/classroom/class-bar";
+import { ClassBoard } from "../../teach/classroom/class-board";
+import { joinClass, reportGoalsMet, useStudent } from "../../teach/classroom/student";
+import { TryButton } from "../../teach/classroom/try-button";
+import { CatchingUp, PrivateClusterNote, OtherBuild, Waiting } from "../../teach/classroom/waiting";
+import { useCluster } from "../../core/scene/cluster-store";
+import { useLockstep } from "../../teach/classroom/lockstep";
+import { useTestReports } from "../../learn/controller-editor/tests/test-report";
+import { LazyBoundary } from "../../core/components/lazy-boundary";
+import { App } from "../app-frame/app";
+import { HealthInBar } from "../../views/status/health";
+import { onPartError } from "../../core/lazy-parts/part-error";
+import { UnresponsiveNote } from "../app-frame/unresponsive-note";
+import { ThemeAndHelp } from "./theme-and-help";
+import "../../teach/classroom/classroom.css";
+import { SeekProgress } from "../app-frame/seek-progress";
+
+const Goals = lazy(() => import("../../learn/lessons/class-goals").then((m) => ({ default: m.ClassGoals })));
+const loadTests = () => import("../../learn/controller-editor/tests/class-tests");
+const TestResults = lazy(() => loadTests().then((m) => ({ default: m.ClassTestResults })));
+const TestRunBar = lazy(() => loadTests().then((m) => ({ default: m.ClassTestRunBar })));
+
+/** Shown only when working alone. Followers see the teacher's progress. */
+function OwnGoals(): ReactNode {
+  const goals = useStudent(({ alone, board }) => (alone ? board?.goals : undefined));
+  const running = useCluster(({ status }) => status === "running");
+  const hidesResults = useStudent(({ board }) => board?.question?.right === null && !board.question.breaks);
+  if (goals === undefined || !running) return null;
+  return (
+    <LazyBoundary failed={onPartError} fallback={<Loading />}>
+      <Goals key={goals.at} goals={goals} hidesResults={hidesResults} onGoalsMet={reportGoalsMet} />
+    </LazyBoundary>
+  );
+}
+
+export const beginFollowing = (): void => void joinClass();
+
+export function Page(): ReactNode {
+  const { begun, alone, board } = useStudent();
+  const { otherEngine, keptBack } = useLockstep();
+  const tests = useTestReports(({ teacher }) => (alone ? null : teacher));
+  // The lesson stays visible when the teacher switches clusters.
+  const isCatchingUp = useCluster(({ status, clock }) => status === "starting" && clock.led === undefined);
+  if (!begun) return <Waiting />;
+  if (keptBack && !alone) return <PrivateClusterNote />;
+  if (otherEngine !== null && !alone) return <OtherBuild />;
+  if (isCatchingUp && !alone)
+    return (
+      <div className="flex h-full flex-col">
+        <ClassWarning />
+        <div className="work">
+          <CatchingUp />
+          {/* Students can answer while still catching up. */}
+          {board?.question && (
+            <section className="taught">
+              <ClassBoard board={board} alone />
+            </section>
+          )}
+        </div>
+        <UnresponsiveNote />
+        <SeekProgress />
+      </div>
+    );
+  const top = (
+    <>
+      <ClassBar health={<HealthInBar />} buttons={<ThemeAndHelp />} />
+      <ClassWarning />
+      {tests?.shows === "run" && (
+        <LazyBoundary failed={onPartError}>
+          <TestRunBar result={tests.result} />
+        </LazyBoundary>
+      )}
+    </>
+  );
+  return (
+    <App
+      top={top}
+      beside={board && <ClassBoard board={board} goals={<OwnGoals />} />}
+      aside={<TryButton />}
+      results={tests?.shows === "results" && <TestResults progress={tests.progress} />}
+    />
+  );
+}

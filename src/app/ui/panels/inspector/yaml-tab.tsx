@@ -1,0 +1,59 @@
+/** The inspector's YAML tab: the live object, or the editor while there is a draft. */
+import { Suspense, useEffect, useEffectEvent, type ReactNode } from "react";
+import { formMessages } from "../../../i18n/forms";
+import { text } from "../../../i18n/text";
+import { titleText } from "../../../i18n/views";
+import { Button } from "../../core/components/button";
+import { lazyComponent } from "../../core/components/lazy-component";
+import { Loading } from "../../core/components/loading";
+import { entityMark } from "../../core/navigation/entity-mark";
+import { useLayer } from "../../core/navigation/navigation";
+import { enterValue, useDrafts } from "./forms/drafts";
+import type { EditorProps } from "./forms/edit-form";
+import { toYaml } from "./forms/kubectl-line";
+import { editablePart } from "./forms/yaml-draft";
+import { whatIfHandlersOf } from "./what-if-handlers";
+import { YamlView } from "./yaml-view";
+
+const YamlEditor = lazyComponent(() => import("./forms/yaml-editor").then((m) => m.YamlEditor));
+
+export function YamlTab({ entity, found }: EditorProps): ReactNode {
+  const draftKey = `yaml ${entityMark(entity.kind, entity.id)}`;
+  const draft = useDrafts((drafts) => drafts[draftKey]);
+  const edit = (): void => {
+    const base = editablePart(found?.object);
+    enterValue(draftKey, base, "yaml", toYaml(base));
+  };
+  const field = useLayer("inspector")?.field;
+  const startEditing = useEffectEvent(() => {
+    if (found?.object && draft?.values.yaml === undefined) edit();
+  });
+  useEffect(() => {
+    if (field !== undefined) startEditing();
+  }, [field]);
+  if (draft?.values.yaml !== undefined)
+    return (
+      <Suspense fallback={<Loading />}>
+        <YamlEditor draftKey={draftKey} draft={draft} live={found?.object} field={field} />
+      </Suspense>
+    );
+  if (!found?.object)
+    return <p className="text-mut">{found ? text.inspector.noYaml : text.inspector.gone}</p>;
+  return (
+    <>
+      <div className="mb-2 flex items-center gap-2">
+        <Button className="flex-none" data-action="edit-yaml" onClick={edit}>
+          {formMessages().editYaml}
+        </Button>
+        <p role="status" className="text-[11.5px] text-mut" data-result>
+          {draft?.result?.text}
+        </p>
+      </div>
+      <YamlView
+        object={found.object}
+        label={`${text.inspector.tabs.yaml}: ${titleText(found)}`}
+        whatIfHandlers={whatIfHandlersOf(entity)}
+      />
+    </>
+  );
+}

@@ -1,0 +1,85 @@
+/** Read-only YAML view with line-based highlighting of keys and scalars. */
+import { memo, useMemo } from "react";
+import type { ReactNode } from "react";
+import { stringify } from "yaml";
+import { own } from "../../../../shared/data/own";
+import { text } from "../../../i18n/text";
+import type { WhatIfHandlers } from "./what-if-handlers";
+
+const LINE = /^(\s*(?:- )?)([A-Za-z0-9_./"-]+:)?(.*)$/s;
+const SCALAR = /^\s*(?:-?\d[\d.]*%?|true|false|null)\s*$/;
+
+interface LineProps {
+  readonly line: string;
+  /** Opens "What if" for this field. */
+  readonly onWhatIf?: (() => void) | undefined;
+}
+
+const Line = memo(function Line({ line, onWhatIf }: LineProps): ReactNode {
+  const [, indent = "", key = "", rest = ""] = LINE.exec(line) ?? [];
+  if (onWhatIf !== undefined)
+    return (
+      <>
+        {indent}
+        <span className="text-pull">{key}</span>{" "}
+        <button
+          type="button"
+          className="text-gold underline decoration-dotted underline-offset-3"
+          title={text.top.whatIf}
+          onClick={onWhatIf}
+        >
+          {rest.trim()}
+        </button>
+        {"\n"}
+      </>
+    );
+  return (
+    <>
+      {indent}
+      <span className="text-pull">{key}</span>
+      {SCALAR.test(rest) ? <span className="text-gold">{rest}</span> : rest}
+      {"\n"}
+    </>
+  );
+});
+
+/** Hides `managedFields`, as kubectl does. */
+function withoutManagedFields(object: unknown): unknown {
+  if (typeof object !== "object" || object === null || !("metadata" in object)) return object;
+  const { metadata } = object;
+  if (typeof metadata !== "object" || metadata === null || !("managedFields" in metadata)) return object;
+  const { managedFields: _managers, ...shown } = metadata;
+  return { ...object, metadata: shown };
+}
+
+interface YamlViewProps {
+  readonly object: unknown;
+  readonly label: string;
+  readonly whatIfHandlers: WhatIfHandlers;
+}
+
+export function YamlView({ object, label, whatIfHandlers }: YamlViewProps): ReactNode {
+  const yaml = useMemo(
+    () => stringify(withoutManagedFields(object), { lineWidth: 0, aliasDuplicateObjects: false }),
+    [object],
+  );
+  const lines = yaml.split("\n");
+  // Status fields are not settings, so they get no "What if" button.
+  const status = lines.indexOf("status:");
+  const handlerOf = (line: string, number: number): (() => void) | undefined =>
+    status >= 0 && number > status
+      ? undefined
+      : own(whatIfHandlers, LINE.exec(line)?.[2]?.slice(0, -1) ?? "");
+  return (
+    <pre
+      translate="no"
+      className="mono text-[12px]/[1.45] font-[450] whitespace-pre-wrap wrap-anywhere"
+      aria-label={label}
+      data-yaml
+    >
+      {lines.map((line, number) => (
+        <Line key={number} line={line} onWhatIf={handlerOf(line, number)} />
+      ))}
+    </pre>
+  );
+}

@@ -1,0 +1,120 @@
+/** The terminal in the dock. */
+import { clsx } from "clsx";
+import { Suspense, lazy, useEffect, useLayoutEffect, useRef, useSyncExternalStore } from "react";
+import type { ReactNode } from "react";
+import "@xterm/xterm/css/xterm.css";
+import "./terminal.css";
+import { Button } from "../../core/components/button";
+import { styled } from "../../core/components/styled";
+import { FloatingCard } from "../../core/components/card";
+import { useMedia, useWindowSize } from "../../core/hooks/use-media";
+import { text } from "../../../i18n/text";
+import { togglePlay } from "../../core/actions/global-actions";
+import { useCluster } from "../../core/scene/cluster-store";
+import { getLayer } from "../../core/navigation/navigation";
+import { setEditing, useUi } from "../../core/settings/ui-store";
+import { restoreDraft, dropEditor, discardDraft, useEditing } from "./editing";
+import { terminalScreen } from "./terminal-screen";
+
+const EditorPanel = lazy(() => import("./editor-panel").then((m) => ({ default: m.EditorPanel })));
+
+const NOTE = "flex flex-none items-center gap-2.5 py-1 text-[12.5px] text-mut";
+
+/** Overlays the screen so that lines do not shift, and appears only after a delay. */
+const DelayedNote = styled(
+  FloatingCard,
+  NOTE,
+  "absolute right-6.5 bottom-2.5 animate-[late_0s_0.6s_both] pr-1.5 pl-3",
+);
+
+function useRunning(): boolean {
+  const { console, onChange } = terminalScreen();
+  return useSyncExternalStore(onChange, () => console.running);
+}
+
+/** Offers to restore unsaved changes. */
+function UnsavedDraftNote(): ReactNode {
+  const lost = useEditing((state) => state.lost);
+  if (!lost) return null;
+  const reopen = (): void => {
+    restoreDraft();
+    terminalScreen().enter(lost.line());
+  };
+  return (
+    <div className={clsx(NOTE, "border-t border-line px-4")} role="status">
+      {text.editor.unsaved(lost.name)}
+      <Button onClick={reopen}>{text.editor.reopen}</Button>
+      <Button tone="plain" onClick={discardDraft}>
+        {text.editor.dismiss}
+      </Button>
+    </div>
+  );
+}
+
+/** Explains that a command has no output because the simulation is paused. */
+function PausedNote(): ReactNode {
+  const running = useRunning();
+  const editing = useEditing((state) => state.editing !== null);
+  const playing = useCluster((state) => state.clock.playing);
+  if (!running || playing || editing) return null;
+  return (
+    <DelayedNote role="status">
+      {text.terminal.paused}
+      <Button onClick={togglePlay}>{text.terminal.play}</Button>
+    </DelayedNote>
+  );
+}
+
+export function TerminalPanel({
+  shown,
+  reader,
+}: {
+  readonly shown: boolean;
+  readonly reader: boolean;
+}): ReactNode {
+  const place = useRef<HTMLDivElement>(null);
+  const editing = useEditing((state) => state.editing);
+  const running = useRunning();
+  const wide = useMedia("(width >= 1600px)");
+  const narrow = useMedia("(width < 480px)");
+  const screen = terminalScreen();
+  // Mount in the commit that replaces the previous content, so no key press is lost.
+  useLayoutEffect(() => {
+    const { current } = place;
+    if (current === null) return;
+    screen.mount(current);
+    const observer = new ResizeObserver(() => screen.fit());
+    observer.observe(current);
+    return () => observer.disconnect();
+  }, [screen]);
+  const present = useUi((state) => state.present);
+  const [, height = 0] = useWindowSize();
+  const size = present ? Math.round(Math.max(18, height / 40)) : wide ? 15 : narrow ? 11 : 13;
+  useEffect(() => screen.setFontSize(size), [screen, size]);
+  useEffect(() => screen.setReader(reader), [screen, reader]);
+  // Focus the terminal when it opens and when the editor closes.
+  useLayoutEffect(() => {
+    if (shown && editing === null && !getLayer("dock")?.demonstrating) screen.focus();
+  }, [screen, shown, editing]);
+  useEffect(() => {
+    if (!running) dropEditor();
+  }, [running]);
+  useEffect(() => setEditing(shown && editing !== null), [shown, editing]);
+  return (
+    <div className="terminal relative flex h-full min-h-0 flex-col">
+      <div
+        ref={place}
+        className="min-h-0 flex-1 p-1 pt-1.5 pl-4 max-[480px]:pl-2"
+        role="group"
+        aria-label={text.terminal.label}
+      />
+      <UnsavedDraftNote />
+      <PausedNote />
+      {editing && (
+        <Suspense fallback={<DelayedNote>{text.editor.loading}</DelayedNote>}>
+          <EditorPanel editing={editing} shown={shown} />
+        </Suspense>
+      )}
+    </div>
+  );
+}

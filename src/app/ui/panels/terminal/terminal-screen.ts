@@ -1,0 +1,316 @@
+/** The page's single terminal: xterm plus a `Console`. It outlasts the panel, which only provides its mount point. */
+import { FitAddon } from "@xterm/addon-fit";
+import { Terminal, type IBufferCellPosition, type ILink, type ITheme } from "@xterm/xterm";
+import type { TerminalEvent } from "../../../worker/protocol/protocol";
+import { clockText, text } from "../../../i18n/text";
+import { currentScene, sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { onLines, onWritten, takeTyped } from "../../core/session/typing";
+import { onDemonstration } from "../../core/session/demonstration";
+import { focusEntity } from "../../core/navigation/entity-mark";
+import { onKubectlNotes } from "../../core/session/kubectl-log";
+import { send } from "../../core/session/session-transport";
+import { onTerminalEvent } from "../../core/session/terminal-events";
+import { browse, select, setDock, stopDemonstrating, useNavigation } from "../../core/navigation/navigation";
+import { highlight, useUi } from "../../core/settings/ui-store";
+import { trackOutputHeight } from "./output-height";
+import { Console } from "./console";
+import { openEditor } from "./editing";
+import { LineRefIndex, entityOf } from "./object-refs";
+import { createBufferedWriter } from "./buffered-writer";
+import { nameHintFor } from "./name-hint";
+
+const SESSION = "1";
+const SCROLLBACK = 5000;
+
+export interface TerminalScreen {
+  readonly console: Console;
+  /** Attaches the terminal to `place`. */
+  readonly mount: (place: HTMLElement) => void;
+  readonly fit: () => void;
+  readonly focus: () => void;
+  readonly setReader: (on: boolean) => void;
+  readonly setFontSize: (size: number) => void;
+  readonly onChange: (listener: () => void) => () => void;
+  /** Types a line as if it came from the keyboard. */
+  readonly enter: (line: string) => void;
+}
+
+function themeOf(element: Element): ITheme {
+  const style = getComputedStyle(element);
+  const token = (name: string): string => style.getPropertyValue(name).trim();
+  return {
+    background: token("--bg2"),
+    foreground: token("--ink"),
+    cursor: token("--gold"),
+    cursorAccent: token("--bg2"),
+    selectionBackground: token("--line2"),
+    black: token("--bg"),
+    white: token("--ink"),
+    brightBlack: token("--dim"),
+    brightWhite: token("--ink"),
+    red: token("--bad-text"),
+    green: token("--ready-text"),
+    yellow: token("--gold"),
+    blue: token("--pull"),
+    magenta: token("--unknown"),
+    cyan: token("--creating"),
+    brightRed: token("--bad-text"),
+    brightGreen: token("--ready-text"),
+    brightYellow: token("--gold"),
+    brightBlue: token("--pull"),
+    brightMagenta: token("--unknown"),
+    brightCyan: token("--creating"),
+  };
+}
+
+function newTerminal(): Terminal {
+  return new Terminal({
+    allowProposedApi: true,
+    convertEol: true,
+    cursorBlink: false,
+    cursorStyle: "bar",
+    cursorWidth: 2,
+    cursorInactiveStyle: "outline",
+    fontFamily: getComputedStyle(document.documentElement).getPropertyValue("--mono"),
+    fontSize: 13,
+    lineHeight: 1.2,
+    fontWeight: 450,
+    fontWeightBold: 650,
+    minimumContrastRatio: 4.5,
+    scrollback: SCROLLBACK,
+    theme: themeOf(document.documentElement),
+  });
+}
+
+/** The text and row range of the logical line that contains `row`, with wrapped rows joined. */
+function lineAt(
+  terminal: Terminal,
+  row: number,
+): { readonly text: string; readonly from: number; readonly to: number } {
+  const buffer = terminal.buffer.active;
+  let from = row;
+  while (from > 0 && buffer.getLine(from)?.isWrapped === true) from--;
+  let to = from;
+  let text = buffer.getLine(from)?.translateToString() ?? "";
+  while (buffer.getLine(to + 1)?.isWrapped === true) text += buffer.getLine(++to)?.translateToString() ?? "";
+  return { text: text.trimEnd(), from, to };
+}
+
+/** Makes lines about an object highlight it on hover and select it on click. */
+function linkRows(terminal: Terminal, rows: LineRefIndex): void {
+  terminal.registerLinkProvider({
+    provideLinks(y, callback) {
+      const { text, from, to } = lineAt(terminal, y - 1);
+      const ref = rows.find(text);
+      if (ref === undefined) {
+        callback(undefined);
+        return;
+      }
+      const entity = () => entityOf(ref, currentScene());
+      const link: ILink = {
+        text,
+        range: { start: { x: 1, y: from + 1 }, end: { x: terminal.cols, y: to + 1 } },
+        decorations: { pointerCursor: true, underline: false },
+        activate: () => select(entity()),
+        hover: () => highlight(entity()),
+        leave: () => highlight(null),
+      };
+      callback([link]);
+    },
+  });
+}
+
+/** A full URL, or the address of a forwarded port. */
+const ADDRESS = /https?:\/\/[^\s"'<>|]*[\w/]|\b127\.0\.0\.1:\d+/g;
+
+/** A click on an address opens it in the workstation's browser. */
+function linkAddresses(terminal: Terminal): void {
+  terminal.registerLinkProvider({
+    provideLinks(y, callback) {
+      const { text, from } = lineAt(terminal, y - 1);
+      const cell = (at: number): IBufferCellPosition => ({
+        x: (at % terminal.cols) + 1,
+        y: from + Math.floor(at / terminal.cols) + 1,
+      });
+      const links = [...text.matchAll(ADDRESS)].map(({ 0: url, index }): ILink => {
+        const range = { start: cell(index), end: cell(index + url.length - 1) };
+        return { text: url, range, activate: () => browse(url) };
+      });
+      callback(links);
+    },
+  });
+}
+
+/** Only the start of a long output is searched for hints. */
+const MAX_HINT_SCAN_LENGTH = 4000;
+
+function newConsole(terminal: Terminal, beginOutput: () => void, changed: () => void): Console {
+  const write = createBufferedWriter(terminal);
+  let printed = "";
+  onTerminalEvent((news) => {
+    if (news.session === SESSION && news.t === "output" && printed.length < MAX_HINT_SCAN_LENGTH)
+      printed += news.text;
+  });
+  return new Console(
+    {
+      columns: () => terminal.cols,
+      write,
+      clear: () => write("\u001B[H\u001B[2J\u001B[3J"),
+    },
+    {
+      async run(line, width) {
+        beginOutput();
+        printed = "";
+        const end = await send({ t: "shell", session: SESSION, line, width });
+        const remark = nameHintFor(printed);
+        if (remark !== "") write(`\u001B[90m${remark}\u001B[0m\r\n`);
+        return end;
+      },
+      input: (id, input) => send({ t: "shell-input", id, input }),
+      complete: (text, width) => send({ t: "complete", session: SESSION, text, width }),
+      unfinished: (line) => send({ t: "unfinished", line }),
+      state: () => send({ t: "shell-state", session: SESSION }),
+    },
+    changed,
+  );
+}
+
+/** Notifies the console when the cluster is rewound or replaced. */
+function watchRewinds(console: Console): void {
+  useCluster.subscribe((state, before) => {
+    if (state.epoch === before.epoch) return;
+    highlight(null);
+    const opened = sceneOf(state)?.openedAt ?? 0;
+    const { rewound, another } = text.terminal;
+    const isReplaced = before.status === "starting" && !state.recovered;
+    const word = isReplaced ? another : rewound(clockText(state.clock.time - opened));
+    void console.handleRewind(word);
+  });
+}
+
+/** Prints stage actions and lesson commands among the user's own. */
+function echoExternalCommands(console: Console, beginOutput: (isDemonstrated: boolean) => void): void {
+  onKubectlNotes((line) => console.note(line));
+  onDemonstration((event) => {
+    if (event.t === "clear") console.clear();
+    else if (event.t === "begin") beginOutput(true);
+    else console.show(event.t, event.text);
+  });
+}
+
+let instance: TerminalScreen | undefined;
+
+/** Returns the terminal, creating it on first use. */
+export function terminalScreen(): TerminalScreen {
+  return (instance ??= createTerminalScreen());
+}
+
+function createTerminalScreen(): TerminalScreen {
+  const terminal = newTerminal();
+  const fitter = new FitAddon();
+  terminal.loadAddon(fitter);
+  const rows = new LineRefIndex();
+  const listeners = new Set<() => void>();
+  const beginOutput = trackOutputHeight(terminal);
+  const console = newConsole(terminal, beginOutput, () => listeners.forEach((listener) => listener()));
+  const home = document.createElement("div");
+  home.className = "terminal-home";
+  home.translate = false;
+  home.addEventListener("focusin", () => stopDemonstrating());
+
+  terminal.onData((data) => console.type(data));
+  // Resizing rewraps all lines, including the prompt.
+  terminal.onResize(() => console.refresh());
+  terminal.attachCustomKeyEventHandler((event) => handlePageKey(event, terminal, console));
+  linkRows(terminal, rows);
+  linkAddresses(terminal);
+  onTerminalEvent((news: TerminalEvent) => {
+    if (news.session !== SESSION) return;
+    if (news.t === "edit") edit(news, console);
+    if (news.t === "browse") browse(news.url);
+    if (news.t === "output" && news.ref) rows.note(news.text, news.ref);
+    console.handleEvent(news);
+  });
+  useUi.subscribe((state, before) => {
+    if (state.theme !== before.theme) terminal.options.theme = themeOf(document.documentElement);
+  });
+
+  let opened = false;
+  const fit = (): void => {
+    if (home.clientHeight > 0) fitter.fit();
+  };
+  return {
+    console,
+    fit,
+    mount(place) {
+      place.append(home);
+      if (opened) {
+        fit();
+        return;
+      }
+      opened = true;
+      terminal.open(home);
+      fit();
+      watchRewinds(console);
+      const early = takeTyped();
+      if (early !== "") console.type(early);
+      onLines((lines) => console.enqueueLines(lines));
+      onWritten((command) => {
+        console.offer(command);
+        terminal.focus();
+      });
+      void console.begin().then(() => echoExternalCommands(console, beginOutput));
+    },
+    focus: () => terminal.focus(),
+    setReader: (on) => void (terminal.options.screenReaderMode = on),
+    setFontSize(size) {
+      if (terminal.options.fontSize === size) return;
+      terminal.options.fontSize = size;
+      fit();
+    },
+    onChange(listener) {
+      listeners.add(listener);
+      return () => void listeners.delete(listener);
+    },
+    enter: (line) => console.type(`\u0015${line}\r`),
+  };
+}
+
+function edit({ id, name, text }: Extract<TerminalEvent, { t: "edit" }>, console: Console): void {
+  openEditor({
+    name,
+    text,
+    line: console.captureRepeatCommand(),
+    done: (saved) => console.submitEdit(id, saved),
+  });
+}
+
+/** Blurs explicitly instead of waiting for the browser, so the next key reaches the stage. */
+function closeTerminal(terminal: Terminal): void {
+  terminal.blur();
+  const { selected } = useNavigation.getState();
+  if (selected) focusEntity(selected);
+  setDock(null);
+}
+
+/**
+ * Intercepts keys that are not for the shell. Escape closes an idle terminal; otherwise it first focuses the dock
+ * tab, which explains the next press.
+ * @returns whether xterm should handle the key
+ */
+function handlePageKey(event: KeyboardEvent, terminal: Terminal, console: Console): boolean {
+  if (event.type !== "keydown") return true;
+  const control = event.ctrlKey || event.metaKey;
+  if (event.key === "Escape" || (event.key === "Tab" && event.shiftKey) || (control && event.key === "`")) {
+    event.preventDefault();
+    event.stopPropagation();
+    if (event.key === "Escape" && console.idle) closeTerminal(terminal);
+    else document.getElementById("dock-tab-kubectl")?.focus();
+    return false;
+  }
+  // Ctrl+C copies if there is a selection, and interrupts otherwise.
+  if (control && event.key.toLowerCase() === "c" && terminal.hasSelection()) return false;
+  if (control && event.key.toLowerCase() === "v") return false;
+  // On a Mac the command key belongs to the page and the browser.
+  return !event.metaKey;
+}

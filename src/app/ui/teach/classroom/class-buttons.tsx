@@ -1,0 +1,84 @@
+/** The teacher's class controls beside the clock: follower count and answers. */
+import { Unplug, Users } from "lucide-react";
+import type { ReactNode } from "react";
+import { Button } from "../../core/components/button";
+import { styled } from "../../core/components/styled";
+import { useBoard } from "../../core/session/board";
+import { useClasses } from "../../core/session/classes";
+import { useCluster } from "../../core/scene/cluster-store";
+import { Invitation } from "./invitation";
+import { invite, showAnswers, useTeaching } from "./teaching";
+import { retryPublishing, leadFromHere, useChannelStatus } from "./class-channels";
+import { classroomMessages } from "./messages";
+import "./classroom.css";
+
+export { beginLeading } from "./class-channels";
+
+const Note = styled("span", "flex flex-none items-center gap-2 text-mut");
+
+/** Offers to take over when another stage leads. */
+function TakeOverNote({ taking }: { readonly taking: boolean }): ReactNode {
+  const { elsewhere, lead, leading } = classroomMessages();
+  return (
+    <Note role="status">
+      <small>{elsewhere}</small>
+      <Button disabled={taking} onClick={leadFromHere}>
+        {taking ? leading : lead}
+      </Button>
+    </Note>
+  );
+}
+
+/** Shows the teacher why publishing to the class has stopped. */
+function StuckNote({ why }: { readonly why: string }): ReactNode {
+  const { stuck, stuckHint, goOn: again } = classroomMessages();
+  return (
+    <Note role="alert" title={why}>
+      <small>
+        {stuck(why)} {stuckHint}
+      </small>
+      <Button onClick={retryPublishing}>{again}</Button>
+    </Note>
+  );
+}
+
+export function ClassButtons(): ReactNode {
+  const offer = useClasses((state) => state.offer);
+  const { elsewhere, taking, connected, stuck } = useChannelStatus();
+  const { follow, answered, inviting } = useTeaching();
+  const isOwn = useCluster(({ config }) => config.twin !== undefined);
+  const mayShow = useBoard(({ board, tally }) => Boolean(board?.question) && tally === null);
+  if (elsewhere || taking) return <TakeOverNote taking={taking} />;
+  const warning = stuck !== "" && <StuckNote why={stuck} />;
+  if (offer === null) return warning;
+  const {
+    follow: following,
+    invite: how,
+    show,
+    away,
+    unconnected,
+    unconnectedHint,
+    unseen,
+  } = classroomMessages();
+  return (
+    <>
+      {warning}
+      {isOwn && (
+        <Note role="status">
+          <small>{unseen}</small>
+        </Note>
+      )}
+      {mayShow && answered > 0 && <Button onClick={showAnswers}>{show(answered)}</Button>}
+      <Button
+        aria-haspopup="dialog"
+        title={connected ? how : `${unconnected} ${unconnectedHint}`}
+        onClick={() => invite(true)}
+        data-class
+      >
+        {connected ? <Users size={14} aria-hidden /> : <Unplug size={14} aria-hidden />}
+        {connected ? following(follow) : away}
+      </Button>
+      {inviting && <Invitation address={offer.address} />}
+    </>
+  );
+}

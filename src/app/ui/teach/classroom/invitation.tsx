@@ -1,0 +1,81 @@
+/** The invitation for the projector: the class's URL in large type and as a QR code. */
+import { clsx } from "clsx";
+import { Dialog } from "radix-ui";
+import { useMemo } from "react";
+import type { ReactNode } from "react";
+import { styleVars } from "../../core/components/style-vars";
+import { encode } from "uqr";
+import { Button } from "../../core/components/button";
+import { Cross } from "../../core/components/glyphs";
+import { bringBack, invite, useTeaching } from "./teaching";
+import { classroomMessages } from "./messages";
+
+/** Dark on white with a margin in every theme, as scanners need. */
+function QrCode({ text }: { readonly text: string }): ReactNode {
+  const { size, path } = useMemo(() => {
+    const { data, size } = encode(text, { ecc: "M", border: 3 });
+    const path = data.flatMap((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : "")));
+    return { size, path: path.join("") };
+  }, [text]);
+  return (
+    <svg
+      className="h-full max-w-full rounded-[1.5vh]"
+      viewBox={`0 0 ${size} ${size}`}
+      shapeRendering="crispEdges"
+      aria-hidden
+    >
+      <rect width={size} height={size} fill="#fff" />
+      <path d={path} fill="#000" />
+    </svg>
+  );
+}
+
+/** Omits the parts of a URL that browsers add themselves. */
+const shortAddress = (address: string): string => address.replace(/^http:\/\//, "").replace(/\/$/, "");
+
+export function Invitation({ address }: { readonly address: string }): ReactNode {
+  const { follow, alone } = useTeaching();
+  const { join, browser, close, there, bringBack: back } = classroomMessages();
+  const typed = shortAddress(address);
+  return (
+    <Dialog.Root open onOpenChange={invite}>
+      <Dialog.Portal>
+        <Dialog.Content
+          className={clsx(
+            "fixed inset-0 z-70 grid grid-rows-[auto_minmax(0,1fr)_auto_auto] justify-items-center gap-[2vh]",
+            "bg-bg px-[4vw] py-[3vh] text-center",
+          )}
+          aria-describedby={undefined}
+          onOpenAutoFocus={(event) => {
+            // Focus the dialog itself, since no button is the default.
+            event.preventDefault();
+            (event.currentTarget as HTMLElement | null)?.focus();
+          }}
+        >
+          <Dialog.Title className="text-[clamp(20px,5vh,64px)]/[1.2] font-[640] tracking-[-0.02em]">
+            {join}
+          </Dialog.Title>
+          <QrCode text={address} />
+          {/* As large as fits on one line. */}
+          <p
+            translate="no"
+            className="mono text-[min(13vh,92vw/var(--letters)/0.62)]/[1.1] font-[650] whitespace-nowrap"
+            style={styleVars({ "--letters": typed.length })}
+          >
+            {typed}
+          </p>
+          <p className="flex flex-wrap items-center justify-center gap-x-[3vw] text-[clamp(15px,3vh,36px)]">
+            <span role="status">{there(follow, alone)}</span>
+            <span className="text-mut">{browser}</span>
+          </p>
+          {alone > 0 && <Button onClick={bringBack}>{back}</Button>}
+          <Dialog.Close asChild>
+            <Button tone="plain" icon label={close} className="absolute top-[2vh] right-[2vh] size-11">
+              <Cross size={20} />
+            </Button>
+          </Dialog.Close>
+        </Dialog.Content>
+      </Dialog.Portal>
+    </Dialog.Root>
+  );
+}

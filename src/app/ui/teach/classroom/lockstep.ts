@@ -1,0 +1,216 @@
+/** Keeps one cluster in sync across pages: the leader publishes its history, and followers replay it. */
+import { create } from "zustand";
+import type { ClusterEntry } from "../../../class/entry";
+import { LOG_FORMAT } from "../../../class/entry";
+import {
+  OTHER_ENGINE,
+  type HistoryEntry,
+  type LeaderState,
+  type LeaderPosition,
+} from "../../../worker/protocol/protocol";
+import { sceneOf, useCluster, type ClusterState } from "../../core/scene/cluster-store";
+import { knownHistory, onHistoryChanged } from "../../core/session/session-history";
+import { followSession } from "../../core/session/session-startup";
+import {
+  branchAtViewedInstant,
+  pinPresent,
+  returnToPresent,
+  unpinPresent,
+} from "../../core/playback/time-navigation";
+import { currentPodPlaces } from "../../core/scene/displayed-scene";
+import { sendToWorker as ask } from "../../core/session/worker-connection";
+
+/** Interval of time updates while time advances. */
+const PUBLISH_INTERVAL_MS = 1000;
+
+interface Lockstep {
+  /** The leader's engine if it differs from this build's, which prevents following; otherwise null. */
+  readonly otherEngine: string | null;
+  /** Any other error. */
+  readonly error: string | null;
+  /** The leader shows a twin, which is not shared. */
+  readonly keptBack: boolean;
+}
+
+export const useLockstep = create<Lockstep>()(() => ({ otherEngine: null, error: null, keptBack: false }));
+
+/** A change in any of these values is published immediately. */
+const watchedValues = (state: ClusterState): readonly unknown[] => [
+  state.session,
+  state.status,
+  state.clock.playing,
+  state.clock.speed === 0,
+  state.looking?.time,
+  state.looking?.done,
+  sceneOf(state)?.beat?.id,
+];
+
+/**
+ * Publishes this page's cluster from its start, as entries of a class log.
+ * @returns a function that stops publishing
+ */
+export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
+  /** State known to followers: the session, its configuration and the length of its history. */
+  let session = -1;
+  let config: unknown;
+  let kept = 0;
+  let publishedLength = 0;
+  let isPolling = false;
+  let again = false;
+  /** Wall time (ms) and virtual time of the last poll. */
+  let lastPollAt = 0;
+  let lastPolledTime = 0;
+
+  const poll = async (): Promise<void> => {
+    again = isPolling;
+    if (isPolling || useCluster.getState().status !== "running") return;
+    isPolling = true;
+    lastPollAt = performance.now();
+    lastPolledTime = useCluster.getState().clock.time;
+    try {
+      // The worker reports all earlier history entries before it responds.
+      publish(await ask({ t: "stand" }));
+    } catch {
+      // The worker has exited. Its replacement is polled once it runs.
+    }
+    isPolling = false;
+    if (again) await poll();
+  };
+
+  const publish = ({ engine, ...stand }: LeaderPosition & { readonly engine: string }): void => {
+    const state = useCluster.getState();
+    const entries = knownHistory();
+    if (state.session !== session || state.config !== config) {
+      ({ session, config } = state);
+      kept = 0;
+      publishedLength = 0;
+      // For a twin, not even machine names are shared.
+      const { machines: _, ...bare } = state.config;
+      const isTwin = state.config.twin !== undefined;
+      emit({ t: "begin", format: LOG_FORMAT, engine, config: isTwin ? bare : state.config });
+    }
+    if (state.config.twin !== undefined) {
+      emit({ t: "stand", stand });
+      return;
+    }
+    if (kept < publishedLength || entries.length > publishedLength)
+      emit({ t: "history", kept, entries: entries.slice(kept) });
+    kept = entries.length;
+    publishedLength = entries.length;
+    const beat = sceneOf(state)?.beat ?? null;
+    emit({
+      t: "stand",
+      stand,
+      ...(state.looking && { looking: { time: state.looking.time, done: state.looking.done, beat } }),
+    });
+  };
+
+  const publishTimeIfDue = (): void => {
+    const { playing, time } = useCluster.getState().clock;
+    // Steps and jumps advance a paused cluster too.
+    if ((playing || time !== lastPolledTime) && performance.now() - lastPollAt >= PUBLISH_INTERVAL_MS)
+      void poll();
+  };
+
+  onHistoryChanged((holds) => {
+    kept = Math.min(kept, holds);
+    void poll();
+  });
+  const stop = useCluster.subscribe((state, before) => {
+    const signs = watchedValues(before);
+    if (watchedValues(state).some((sign, i) => sign !== signs[i])) void poll();
+    // Browsers throttle a hidden page's timers for up to a minute, but not its worker's messages.
+    else publishTimeIfDue();
+  });
+  const timer = setInterval(publishTimeIfDue, PUBLISH_INTERVAL_MS);
+  void poll();
+  return () => {
+    onHistoryChanged(() => undefined);
+    stop();
+    clearInterval(timer);
+  };
+}
+
+/** State received but not yet sent to the worker. */
+let beginning: Pick<LeaderState, "config" | "engine"> | null = null;
+let kept = 0;
+let pendingEntries: HistoryEntry[] = [];
+let length = 0;
+let stand: LeaderPosition | null = null;
+let looking: Extract<ClusterEntry, { t: "stand" }>["looking"];
+let busy = false;
+
+/** Replays a class log. Call with each entry in order, starting at the latest `begin`. */
+export function followEntry(entry: ClusterEntry): void {
+  switch (entry.t) {
+    case "begin": {
+      const { config, engine, format } = entry;
+      useLockstep.setState({ keptBack: config.twin !== undefined });
+      beginning = { config, engine: format === LOG_FORMAT ? engine : `format ${String(format)}` };
+      kept = 0;
+      pendingEntries = [];
+      length = 0;
+      stand = null;
+      return;
+    }
+    case "history":
+      if (entry.kept < kept) {
+        kept = entry.kept;
+        pendingEntries = [];
+      }
+      pendingEntries.splice(entry.kept - kept, Infinity, ...entry.entries);
+      length = entry.kept + entry.entries.length;
+      return;
+    case "stand":
+      if (useLockstep.getState().keptBack) return;
+      ({ stand, looking } = entry);
+      void catchUp();
+  }
+}
+
+/** Sends pending updates to the worker serially; more may arrive meanwhile. */
+async function catchUp(): Promise<void> {
+  if (busy) return;
+  busy = true;
+  while (stand !== null) {
+    const news = { kept, entries: pendingEntries, stand };
+    const anew = beginning;
+    beginning = null;
+    kept = length;
+    pendingEntries = [];
+    stand = null;
+    try {
+      if (anew) await begin({ ...anew, ...news });
+      else if (useLockstep.getState().otherEngine === null)
+        await ask({ t: "led", ...news, places: currentPodPlaces(useCluster.getState().folded) });
+      // A follower sees nothing later than the leader shows, such as the answer to a slide's question.
+      if (!looking) unpinPresent();
+      else if (useCluster.getState().clock.led)
+        pinPresent({ time: looking.time, done: looking.done ?? Infinity }, looking.beat ?? null);
+    } catch (error) {
+      useLockstep.setState({ error: error instanceof Error ? error.message : String(error) });
+    }
+  }
+  busy = false;
+}
+
+async function begin(of: LeaderState): Promise<void> {
+  useLockstep.setState({ otherEngine: null, error: null });
+  try {
+    await followSession(of);
+  } catch (error) {
+    if (!(error instanceof Error) || error.message !== OTHER_ENGINE) throw error;
+    useLockstep.setState({ otherEngine: of.engine });
+  }
+}
+
+/** Detaches from the leader at the instant that it shows, as any action on the cluster also does. */
+export function stopFollowing(): Promise<unknown> {
+  const detached = ask({ t: "alone" });
+  if (!useCluster.getState().pinned) return detached;
+  returnToPresent();
+  return Promise.all([detached, branchAtViewedInstant()]);
+}
+
+/** Starts or stops the cluster that runs ahead to find the upcoming beats. */
+export const enableLookahead = (on: boolean): Promise<unknown> => ask({ t: "foresee", on });

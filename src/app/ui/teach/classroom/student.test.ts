@@ -1,0 +1,69 @@
+import { afterEach, expect, it, vi } from "vitest";
+import { LOG_FORMAT, type ClassEntry } from "../../../class/entry";
+import { DEFAULT_VIEW, type ViewState } from "../../../../shared/contracts/views";
+import { DEFAULT_CONFIG, useCluster } from "../../core/scene/cluster-store";
+import { useMapDetails } from "../../core/settings/map-details";
+import { getLayer, resetNavigation, updateDiagram, useNavigation } from "../../core/navigation/navigation";
+import { useTestReports } from "../../learn/controller-editor/tests/test-report";
+import { goAlone, joinClass, useStudent } from "./student";
+
+const view: ViewState = { ...DEFAULT_VIEW, view: "sequence", namespace: "shop", root: 4, row: 2 };
+const place = { component: "kube-apiserver" } as const;
+const progress = { exercise: "site", running: true, results: [], expanded: null, error: null } as const;
+const report = { shows: "results", progress } as const;
+const LOG: ClassEntry[] = [
+  { t: "tests", report },
+  { t: "view", view, gap: false, zones: true, providerMachines: true },
+  { t: "inside", inside: { place, following: false, told: null } },
+];
+
+vi.mock("./reconnect", () => ({ stayConnected: (_: unknown, enter: () => void) => enter() }));
+vi.mock("../../../class/open-logs", () => ({
+  fetchClassOffer: undefined,
+  openLogs: () => ({
+    onConnected: () => undefined,
+    class: {
+      read: (_: number, listener: (entry: ClassEntry) => void) => LOG.map((entry) => listener(entry)),
+    },
+    students: { append: () => Promise.resolve(1) },
+  }),
+}));
+
+afterEach(() => void vi.useRealTimers().unstubAllGlobals());
+
+function anotherSession(): void {
+  resetNavigation();
+  useMapDetails.setState(useMapDetails.getInitialState());
+  useCluster.setState(({ session }) => ({ session: session + 1 }));
+}
+
+it("restores the teacher's view when the cluster starts after the view was received", async () => {
+  vi.useFakeTimers().stubGlobal("document", new EventTarget());
+  await joinClass();
+  anotherSession();
+  expect([useNavigation.getState().diagram, getLayer("inside")?.place]).toEqual([view, place]);
+  expect(useMapDetails.getState()).toEqual({ zones: true, providerMachines: true });
+  useStudent.setState({ alone: true });
+  anotherSession();
+  expect([useNavigation.getState().diagram.root, getLayer("inside")?.place]).toEqual([null, undefined]);
+});
+
+it("draws the parts that a slide hid once the student works alone", async () => {
+  vi.useFakeTimers().stubGlobal("document", new EventTarget());
+  useStudent.setState({ alone: false });
+  await joinClass();
+  const whole: ViewState = { ...DEFAULT_VIEW, view: "loops" };
+  updateDiagram({ ...whole, parts: ["etcd"], newParts: ["etcd"], loops: ["scheduler"] });
+  goAlone();
+  expect(useNavigation.getState().diagram).toEqual(whole);
+});
+
+it("shows the teacher's tests, and drops them when a cluster begins without any", async () => {
+  vi.useFakeTimers().stubGlobal("document", new EventTarget());
+  useStudent.setState({ alone: false });
+  await joinClass();
+  expect(useTestReports.getState().teacher).toEqual(report);
+  LOG.push({ t: "begin", format: LOG_FORMAT, engine: "", config: DEFAULT_CONFIG });
+  await joinClass();
+  expect(useTestReports.getState().teacher).toBeNull();
+});

@@ -1,0 +1,236 @@
+/** A student's device: replays the teacher's cluster, reports answers, and can detach to work alone. */
+import { create } from "zustand";
+import type { Board } from "../../../class/board";
+import { COMPACTION_KEYS, type ClassEntry, type ClusterEntry, type StudentEntry } from "../../../class/entry";
+import { MemoryLog } from "../../../class/memory-log";
+import type { ClassLogs } from "../../../class/log";
+import type { ClassOffer } from "../../../../shared/contracts/class-offer";
+import { fetchClassOffer, openLogs } from "../../../class/open-logs";
+import { DEFAULT_VIEW } from "../../../../shared/contracts/views";
+import type { ClusterConfig } from "../../../worker/protocol/protocol";
+import { useCluster } from "../../core/scene/cluster-store";
+import { leaveInside } from "../../core/navigation/inside";
+import { navigate, select, showGap, updateDiagram, useNavigation } from "../../core/navigation/navigation";
+import { dismiss, showSystemPods, toast } from "../../core/settings/ui-store";
+import { followEntry, stopFollowing, useLockstep } from "./lockstep";
+import { startSession } from "../../core/session/session-startup";
+import { receiveTeacherTests } from "../../learn/controller-editor/tests/test-report";
+import { saveStudentValue, loadStudentValue } from "./student-storage";
+import { CoalescingWriter } from "./coalescing-writer";
+import { stayConnected } from "./reconnect";
+import { classroomMessages } from "./messages";
+import { restoreMapDetails } from "../../core/settings/map-details";
+
+/** The teacher's page counts devices that reported within the last 25 s. */
+const REPORT_MS = 10_000;
+/**
+ * While the teacher's clock runs, an entry arrives every second. Seconds that a sleeping device missed do not count.
+ */
+const SECOND_MS = 1000;
+const QUIET_SECONDS = 5;
+
+interface StudentState {
+  readonly connected: boolean;
+  /** There is a cluster to follow. */
+  readonly begun: boolean;
+  /** The configuration of the teacher's cluster. */
+  readonly config: ClusterConfig | null;
+  /** This device's cluster is detached from the class. */
+  readonly alone: boolean;
+  /** The teacher's clock is running, as last reported. */
+  readonly plays: boolean;
+  /** No entries arrive, although they are expected. */
+  readonly quiet: boolean;
+  readonly board: Board | null;
+  readonly tally: Extract<ClassEntry, { t: "tally" }> | null;
+  readonly answer: NonNullable<StudentEntry["answer"]> | null;
+  /** The goals reached while working alone. */
+  readonly met: NonNullable<StudentEntry["met"]> | null;
+}
+
+export const useStudent = create<StudentState>()(() => ({
+  connected: false,
+  begun: false,
+  config: null,
+  alone: false,
+  plays: false,
+  quiet: false,
+  board: null,
+  tally: null,
+  answer: null,
+  met: null,
+}));
+
+const set = useStudent.setState;
+
+/** The teacher's last reported time (µs). A separate store, because it changes every second and has few readers. */
+export const useClassTime = create<{ readonly time: number }>()(() => ({ time: 0 }));
+
+/** A local copy of the class log, for rejoining. */
+const received = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
+let silentSeconds = 0;
+/** Ids of the `come-back` entries already handled. */
+const seenRecalls = new Set<string>();
+
+const isOfCluster = (entry: ClassEntry): entry is ClusterEntry =>
+  entry.t === "begin" || entry.t === "history" || entry.t === "stand";
+
+function followStage(entry: ClassEntry): void {
+  if (entry.t === "begin") leaveInside();
+  if (entry.t === "begin" || entry.t === "view") {
+    updateDiagram(entry.t === "view" ? entry.view : DEFAULT_VIEW);
+    showGap(entry.t === "view" && entry.gap);
+    // Sequence rows are mirrored by index, so the system pod filter must match the teacher's.
+    showSystemPods(entry.t === "view" && entry.systemPods === true);
+    restoreMapDetails(entry.t === "view" ? entry : {});
+  }
+  if (entry.t === "begin" || entry.t === "tests")
+    receiveTeacherTests(entry.t === "tests" ? entry.report : null);
+  if (entry.t === "inside") navigate({ type: "mirror-inside", inside: entry.inside });
+  else if (isOfCluster(entry)) followEntry(entry);
+}
+
+/** Starting a cluster resets the view, so reapply the view entries that arrived earlier. */
+function reopenAfterStart(): void {
+  useCluster.subscribe(({ session }, before) => {
+    if (session === before.session || useStudent.getState().alone) return;
+    received.read(0, (entry) => isOfCluster(entry) || followStage(entry))();
+  });
+}
+
+let leftToastId = 0;
+
+/** Rejoins at the teacher's current state. Clears the selection, which may not exist there. */
+export function rejoinClass(): void {
+  select(null);
+  dismiss(leftToastId);
+  set({ alone: false });
+  received.read(0, followStage)();
+}
+
+function onEntry(entry: ClassEntry): void {
+  void received.append(entry);
+  silentSeconds = 0;
+  const { alone, quiet } = useStudent.getState();
+  if (quiet) set({ quiet: false });
+  if (!alone) followStage(entry);
+  if (isOfCluster(entry)) {
+    if (entry.t === "begin") set({ begun: true, config: entry.config });
+    if (entry.t === "stand") {
+      set({ plays: entry.stand.playing });
+      useClassTime.setState({ time: entry.stand.time });
+    }
+  } else if (entry.t === "board") set({ board: entry.board });
+  else if (entry.t === "tally") set({ tally: entry });
+  else if (entry.t === "come-back" && !seenRecalls.has(entry.id)) {
+    seenRecalls.add(entry.id);
+    if (!alone) return;
+    rejoinClass();
+    toast("info", classroomMessages().broughtBack, classroomMessages().broughtBackHint);
+  }
+}
+
+/** Also restores the whole diagram, since a student has no control that adds the parts which a slide leaves out. */
+function markAlone(): void {
+  set({ alone: true });
+  updateDiagram({ view: useNavigation.getState().diagram.view });
+}
+
+/** Detaches from the class at the current state. */
+export function goAlone(): void {
+  markAlone();
+  void stopFollowing().catch(() => undefined);
+}
+
+/** Reloads once on a build mismatch, since this device may have missed an update. */
+function noticeOtherBuild(): void {
+  useLockstep.subscribe(({ otherEngine }, before) => {
+    if (
+      otherEngine === null ||
+      otherEngine === before.otherEngine ||
+      loadStudentValue("build") === otherEngine
+    )
+      return;
+    if (saveStudentValue("build", otherEngine)) location.reload();
+  });
+}
+
+/** Starts a fresh cluster, for a build that cannot replay the class's. */
+export function beginAlone(): void {
+  markAlone();
+  void startSession(useCluster.getState().config).catch(() => undefined);
+}
+
+function storedAnswer(): StudentState["answer"] {
+  const [question, choice] = loadStudentValue("answer")?.split(" ") ?? [];
+  return question === undefined || choice === undefined ? null : { question, choice: Number(choice) };
+}
+
+export function chooseAnswer(question: string, choice: number): void {
+  saveStudentValue("answer", `${question} ${choice}`);
+  set({ answer: { question, choice } });
+}
+
+export const reportGoalsMet = (met: StudentState["met"]): void => set({ met });
+
+/** Any action on the cluster detaches from the class. Show a toast, since that may be unintended. */
+function noticeLeaving(): void {
+  useCluster.subscribe((now, before) => {
+    const followed = before.clock.led !== undefined && before.session === now.session;
+    if (!followed || now.clock.led !== undefined || now.status !== "running") return;
+    if (useStudent.getState().alone) return;
+    markAlone();
+    leftToastId = toast("info", classroomMessages().left, classroomMessages().leftHint);
+  });
+}
+
+/** A random id: students are anonymous. */
+const newDeviceId = (): string =>
+  Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join("");
+
+let deviceId = "";
+/** Publishes this device's status. */
+let students: CoalescingWriter<StudentEntry> | undefined;
+
+function report(): void {
+  const { alone, answer, met } = useStudent.getState();
+  void students?.write({ who: deviceId, alone, ...(answer && { answer }), ...(alone && met && { met }) });
+}
+
+function beginReporting(): void {
+  deviceId = loadStudentValue("who") ?? newDeviceId();
+  saveStudentValue("who", deviceId);
+  setInterval(report, REPORT_MS);
+  document.addEventListener("visibilitychange", () => document.hidden || report());
+  useStudent.subscribe((now, before) => {
+    if (now.alone !== before.alone || now.answer !== before.answer || now.met !== before.met) report();
+  });
+}
+
+function listenForSilence(): void {
+  setInterval(() => {
+    silentSeconds += 1;
+    const { quiet, connected, plays } = useStudent.getState();
+    if (!quiet && connected && plays && silentSeconds > QUIET_SECONDS) set({ quiet: true });
+  }, SECOND_MS);
+}
+
+function enter(offer: ClassOffer): ClassLogs {
+  const logs = openLogs(offer);
+  logs.onConnected((connected) => set({ connected }));
+  logs.class.read(0, onEntry);
+  students = new CoalescingWriter(logs.students);
+  report();
+  return logs;
+}
+
+/** Joins the class on the page's server as soon as there is one. */
+export async function joinClass(): Promise<void> {
+  set({ answer: storedAnswer() });
+  noticeLeaving();
+  reopenAfterStart();
+  noticeOtherBuild();
+  beginReporting();
+  listenForSilence();
+  await stayConnected(fetchClassOffer, enter);
+}

@@ -1,0 +1,101 @@
+/** The teacher's state and actions for a class. */
+import { create } from "zustand";
+import type { TeacherConsoleState } from "../../../class/entry";
+import { countAttendance, hideVotes, revealVotes, useBoard } from "../../core/session/board";
+import { useClasses } from "../../core/session/classes";
+import { isLayerOpen } from "../../core/navigation/navigation";
+import { useUi } from "../../core/settings/ui-store";
+import { Attendance, type AttendanceCount } from "./attendance";
+import { recallStudents } from "./broadcast";
+
+const COUNT_INTERVAL_MS = 500;
+
+export interface Teaching extends AttendanceCount {
+  /** The invitation is shown on the stage. */
+  readonly inviting: boolean;
+}
+
+export const useTeaching = create<Teaching>()(() => ({
+  follow: 0,
+  alone: 0,
+  answered: 0,
+  counts: [],
+  met: [],
+  solved: 0,
+  inviting: false,
+}));
+
+export const attendance = new Attendance();
+const began = performance.now();
+
+const isAlike = (a: readonly number[], b: readonly number[]): boolean =>
+  a.length === b.length && a.every((count, i) => count === b[i]);
+
+const isSame = (a: AttendanceCount, b: AttendanceCount): boolean =>
+  a.follow === b.follow &&
+  a.alone === b.alone &&
+  a.answered === b.answered &&
+  a.solved === b.solved &&
+  isAlike(a.counts, b.counts) &&
+  isAlike(a.met, b.met);
+
+function count(): void {
+  const now = attendance.count(performance.now());
+  if (isSame(now, useTeaching.getState())) return;
+  useTeaching.setState(now);
+  countAttendance(now.follow + now.alone, now.counts);
+}
+
+function syncQuestion(): void {
+  const question = useBoard.getState().board?.question;
+  attendance.setQuestion(question?.id ?? "", question?.answers.length ?? 0);
+  count();
+}
+
+export function beginCounting(): void {
+  syncQuestion();
+  useBoard.subscribe(({ board }, before) => {
+    const goals = board?.goals;
+    if (goals?.at !== before.board?.goals?.at)
+      attendance.setGoals(goals?.at ?? "", goals?.checks.length ?? 0);
+    if (board?.question?.id !== before.board?.question?.id) {
+      hideVotes();
+      syncQuestion();
+      // The next phase shows what the students chose to break.
+    } else if (board?.question?.breaks && board.phase !== before.board?.phase) showAnswers();
+    // A teacher with only a clicker cannot press "Show answers".
+    else if (
+      board?.isSlide &&
+      board !== before.board &&
+      board.phase === "why" &&
+      useTeaching.getState().answered > 0
+    )
+      showAnswers();
+  });
+  setInterval(count, COUNT_INTERVAL_MS);
+}
+
+/** Shows the vote counts on the stage and on all devices. */
+export function showAnswers(): void {
+  if (useBoard.getState().board?.question) revealVotes(useTeaching.getState().counts);
+}
+
+export const bringBack = recallStudents;
+
+export const invite = (inviting: boolean): void =>
+  useTeaching.setState({ inviting: inviting && useClasses.getState().offer !== null });
+
+/** The state that the teacher's console shows. */
+export function currentConsoleState(): TeacherConsoleState {
+  const { follow, alone, answered, counts, met, solved, inviting } = useTeaching.getState();
+  const { speakerNotes, right, tally } = useBoard.getState();
+  const { present, blackout } = useUi.getState();
+  return {
+    ...{ say: speakerNotes, right, follow, alone, answered, counts, met, solved, inviting },
+    ...(isLayerOpen("moment") && { inDeck: true }),
+    shown: tally !== null,
+    elapsed: Math.round(performance.now() - began),
+    dark: present && blackout,
+    address: useClasses.getState().offer?.address ?? "",
+  };
+}

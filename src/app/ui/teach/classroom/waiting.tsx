@@ -1,0 +1,89 @@
+/** Screens that a student sees while there is no cluster to follow. */
+import { clsx } from "clsx";
+import type { ReactNode } from "react";
+import { Button } from "../../core/components/button";
+import { Logo } from "../../core/components/glyphs";
+import { useCluster } from "../../core/scene/cluster-store";
+import { beginAlone, useClassTime, useStudent } from "./student";
+import { classroomMessages } from "./messages";
+
+interface SheetProps {
+  readonly title: string;
+  readonly hint: string;
+  readonly children?: ReactNode;
+}
+
+const Sheet = ({ title, hint, children }: SheetProps): ReactNode => (
+  <main
+    className={clsx(
+      "grid h-full flex-1 place-content-center",
+      "justify-items-center gap-4.5 p-6 text-center [&>svg]:size-18",
+    )}
+  >
+    <Logo />
+    <div role="status">
+      <h1 className="mb-2 text-[clamp(22px,3vw,34px)] font-[640] text-balance">{title}</h1>
+      <p className="mx-auto max-w-[34em] text-[16px]/normal text-pretty text-mut">{hint}</p>
+    </div>
+    {children}
+  </main>
+);
+
+export function Waiting(): ReactNode {
+  const connected = useStudent((state) => state.connected);
+  const { waiting, waitingHint, seeking, seekingHint } = classroomMessages();
+  return connected ? (
+    <Sheet title={waiting} hint={waitingHint} />
+  ) : (
+    <Sheet title={seeking} hint={seekingHint} />
+  );
+}
+
+/** The percentage of the class's time that this device has replayed. */
+function useReplayPercent(): number {
+  const reached = useCluster((state) => state.reached);
+  const time = useClassTime((state) => state.time);
+  return time === 0 ? 0 : Math.min(100, Math.round((reached / time) * 100));
+}
+
+/** Shown while a late joiner replays the history. Screen readers can query the progress. */
+export function CatchingUp(): ReactNode {
+  const share = useReplayPercent();
+  const { catchingUp, catchingUpHint } = classroomMessages();
+  return (
+    <Sheet title={catchingUp} hint={catchingUpHint}>
+      <div
+        className="h-2 w-[min(420px,76vw)] overflow-hidden rounded-sm bg-line2"
+        role="progressbar"
+        aria-label={catchingUp}
+        aria-valuenow={share}
+        aria-valuemin={0}
+        aria-valuemax={100}
+      >
+        {/* Progress updates once a second. The transition smooths it. */}
+        <i
+          className="block h-full rounded-sm bg-gold transition-[width] duration-1000 ease-linear"
+          style={{ width: `${share}%` }}
+        />
+      </div>
+    </Sheet>
+  );
+}
+
+/** Shown when the teacher opens a private cluster, which is not shared. */
+export function PrivateClusterNote(): ReactNode {
+  const { keptBack, keptBackHint } = classroomMessages();
+  return <Sheet title={keptBack} hint={keptBackHint} />;
+}
+
+/** Shown when this build cannot replay the class's cluster. */
+export function OtherBuild(): ReactNode {
+  const { otherBuild, otherBuildHint, goAlone } = classroomMessages();
+  return (
+    <Sheet title={otherBuild} hint={otherBuildHint}>
+      <Button tone="primary" onClick={beginAlone}>
+        {goAlone}
+      </Button>
+    </Sheet>
+  );
+}

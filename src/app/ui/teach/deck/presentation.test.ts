@@ -1,0 +1,147 @@
+import { beforeEach, expect, it, vi } from "vitest";
+import { isLayerOpen, openLayer, showDiagram } from "../../core/navigation/navigation";
+import { resumePresenting, suspendPresenting, togglePresenting, useUi } from "../../core/settings/ui-store";
+import { step } from "../../core/playback/tracks";
+import { viewOf } from "./deck-file";
+import { showOpenedDeck } from "./deck-store";
+import type { DeckMoment } from "./edits";
+import { leaveDeck, presentDeck, showMomentAt, usePresentation } from "./presentation";
+
+const worker = vi.hoisted(() => {
+  vi.stubGlobal("BroadcastChannel", vi.fn());
+  vi.stubGlobal("matchMedia", () => ({ matches: true }));
+  return { slow: "", running: new Set<object>(), finish: (_isOpened: boolean): void => undefined };
+});
+
+vi.mock("idb-keyval", () => ({ createStore: vi.fn(), get: vi.fn() }));
+vi.mock("../../core/persistence/autosave", () => ({
+  excludeFromAutosave: vi.fn(),
+  suspendSession: async () => async () => undefined,
+}));
+vi.mock("../../core/session/worker-connection", () => ({ sendToWorker: async () => undefined }));
+vi.mock("../../core/session/session-startup", () => ({
+  sessionSource: () => ({}),
+  startSession: async () => undefined,
+  adoptSession: (_text: string, _origin: string, handOver: () => void) => handOver(),
+  openSession: (text: string) => (text === "damaged" ? Promise.reject(new Error(text)) : Promise.resolve()),
+}));
+vi.mock("../../../worker/client/prepared-session", () => ({
+  prepareSession(request: { readonly text: string }) {
+    let finish: typeof worker.finish;
+    const opened = new Promise<boolean>((resolve) => {
+      finish = resolve;
+      if (request.text === worker.slow) worker.finish = resolve;
+      else resolve(request.text !== "damaged");
+    });
+    const end = (): void => {
+      worker.running.delete(request);
+      finish(false);
+    };
+    if (request.text !== "damaged") worker.running.add(request);
+    return { opened, discard: end, handOver: end };
+  },
+}));
+
+const moments = ["a", "b", "c", "damaged"].map((id): DeckMoment => ({
+  ...{
+    id,
+    title: id,
+    session: id,
+    notes: "",
+    time: 5,
+    view: viewOf({}),
+    origin: "own",
+    thumbnail: "",
+    outline: "",
+  },
+}));
+const shown = (): string | undefined => usePresentation.getState().shown?.id;
+vi.useFakeTimers();
+const settle = (ms = 10): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
+
+beforeEach(async () => {
+  worker.slow = "";
+  await leaveDeck();
+  showOpenedDeck("talk", moments);
+  await showMomentAt(0);
+});
+
+async function stepToUnpreparedMoment(): Promise<void> {
+  worker.slow = "b";
+  step(1);
+  await settle();
+  expect([shown(), usePresentation.getState().isSwitching]).toEqual(["a", true]);
+}
+
+it("keeps presses while the next moment is still being prepared", async () => {
+  await stepToUnpreparedMoment();
+  step(1);
+  worker.finish(true);
+  await settle();
+  expect(shown()).toBe("c");
+});
+
+it("prepares both neighbors without standbys, and ends their workers on exit", async () => {
+  await showMomentAt(1);
+  await settle(1000);
+  expect([...worker.running]).toMatchObject(["c", "a"].map((text) => ({ text, withStandby: false })));
+  await leaveDeck();
+  await settle(1000);
+  expect(worker.running.size).toBe(0);
+});
+
+it("exits without waiting for that moment", async () => {
+  await stepToUnpreparedMoment();
+  await leaveDeck();
+  expect(shown()).toBeUndefined();
+});
+
+it("does not leave a changed moment by key outside presenter mode", async () => {
+  showDiagram("loops");
+  expect(step(1)).toBe("story");
+  await settle();
+  expect(shown()).toBe("a");
+});
+
+it("closes a lesson only if the moment opens", async () => {
+  openLayer({ name: "lesson" });
+  await expect(showMomentAt(3)).rejects.toThrow("damaged");
+  expect(isLayerOpen("lesson")).toBe(true);
+  await showMomentAt(2);
+  expect(isLayerOpen("lesson")).toBe(false);
+});
+
+it("remembers where each deck was presented, but not where it was only looked at", async () => {
+  const other = moments.map((moment) => ({ ...moment, id: `other-${moment.id}` }));
+  await presentDeck(2);
+  await leaveDeck();
+  showOpenedDeck("other", other);
+  await showMomentAt(1);
+  await leaveDeck();
+  await presentDeck();
+  expect(shown()).toBe("other-a");
+  await leaveDeck();
+  showOpenedDeck("talk", moments);
+  await presentDeck();
+  expect(shown()).toBe("c");
+});
+
+it.each([1, 2])("resumes the presented deck after %i quick rounds of Esc and F5", async (rounds) => {
+  await presentDeck(1);
+  showOpenedDeck("another deck is listed", []);
+  for (let round = 0; round < rounds; round++) {
+    suspendPresenting(isLayerOpen("moment"));
+    resumePresenting();
+  }
+  await settle();
+  expect([shown(), useUi.getState().present]).toEqual(["b", true]);
+});
+
+it("does not resume the deck with the toggle of presenter mode", async () => {
+  await presentDeck(1);
+  suspendPresenting(true);
+  await settle();
+  togglePresenting();
+  await settle();
+  expect(shown()).toBeUndefined();
+});

@@ -1,0 +1,130 @@
+/** Captures slides in a hidden frame of this page, which has a fixed size and its own worker and stores. */
+import { exportMessages } from "../../../i18n/exporting";
+import { useCapacitySetting } from "../../core/settings/capacity";
+import type { Theme } from "../../core/settings/ui-store";
+import type { CapturePlan } from "./sources";
+import { FRAME, type CaptureJob, type Renderer, type Slide } from "./types";
+
+const POLL_MS = 50;
+const LOAD_TIMEOUT_MS = 60_000;
+/** Allows for replaying a long session on a slow device. */
+const STEP_TIMEOUT_S = 180;
+
+interface CaptureOptions {
+  readonly theme: Theme;
+  readonly signal?: AbortSignal;
+  /** Reports the slides so far, and their final number as far as it is known. */
+  readonly onProgress?: (slides: readonly Slide[], count: number) => void;
+  /** Reports a deck's moment that failed, and lets the others continue. Without it, the capture rejects. */
+  readonly onFailure?: (title: string, error: unknown) => void;
+}
+
+interface JobResult {
+  readonly job: CaptureJob;
+  slides: Slide[];
+  count: number;
+}
+
+function createFrame(theme: Theme): HTMLIFrameElement {
+  const frame = document.createElement("iframe");
+  const query = new URLSearchParams({ theme, lang: document.documentElement.lang, present: "1" });
+  if (useCapacitySetting.getState().isOn) query.set("capacity", "1");
+  // Our servers allow only addresses with `figure` in a frame.
+  frame.src = `${location.pathname}?figure&capture&${query}`;
+  frame.inert = true;
+  frame.ariaHidden = "true";
+  // Browsers stop animation frames in a frame that is hidden or outside the viewport, but not in a transparent one.
+  frame.style.cssText =
+    `position:fixed;top:0;left:0;width:${FRAME.width}px;height:${FRAME.height}px;max-width:none;border:0;` +
+    "opacity:0;pointer-events:none;scale:0.1;transform-origin:0 0";
+  return frame;
+}
+
+async function rendererOf(frame: HTMLIFrameElement): Promise<Renderer> {
+  // The document is null if the frame was blocked or has been removed.
+  for (let waited = 0; waited < LOAD_TIMEOUT_MS && frame.contentDocument; waited += POLL_MS) {
+    const renderer = frame.contentWindow?.kubariumRenderer;
+    if (renderer) return renderer;
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  }
+  throw new Error(exportMessages().noFrame);
+}
+
+/** Rejects as soon as `signal` aborts. Promises of a removed frame or an ended worker never settle. */
+export const untilAborted = <T>(work: Promise<T>, signal: AbortSignal | undefined): Promise<T> =>
+  new Promise((resolve, reject) => {
+    signal?.throwIfAborted();
+    signal?.addEventListener("abort", () => reject(new DOMException("cancelled", "AbortError")));
+    work.then(resolve, reject);
+  });
+
+/** Rejects if `countSlides` stays the same for too long. A hidden tab does not render, so its time does not count. */
+function untilStalled<T>(
+  work: Promise<T>,
+  countSlides: () => number,
+  signal: AbortSignal | undefined,
+): Promise<T> {
+  let timer: ReturnType<typeof setInterval> | undefined;
+  const stalled = new Promise<never>((_, reject) => {
+    let [count, seconds] = [countSlides(), 0];
+    timer = setInterval(() => {
+      if (count !== countSlides()) [count, seconds] = [countSlides(), 0];
+      if (!document.hidden && ++seconds >= STEP_TIMEOUT_S) reject(new Error(exportMessages().timedOut));
+    }, 1000);
+  });
+  return untilAborted(Promise.race([work, stalled]), signal).finally(() => clearInterval(timer));
+}
+
+/** The exact number of a job's steps is known only once its moment is open. */
+function estimateSteps({ steps, moment: { plays, text, question } }: CaptureJob): number {
+  if (typeof steps !== "string") return steps.length;
+  return (text && question ? 2 : 1) + (plays?.steps?.length ?? 0);
+}
+
+export async function captureSlides(plan: CapturePlan, options: CaptureOptions): Promise<readonly Slide[]> {
+  const { theme, signal, onProgress, onFailure } = options;
+  signal?.throwIfAborted();
+  let frame: HTMLIFrameElement | undefined;
+  let drawn = Promise.resolve();
+  const results = plan.jobs.map((job): JobResult => ({ job, slides: [], count: estimateSteps(job) }));
+  const allSlides = (): readonly Slide[] => results.flatMap(({ slides }) => slides);
+  const report = (): void =>
+    onProgress?.(
+      allSlides(),
+      results.reduce((sum, { count }) => sum + count, 0),
+    );
+  const waitFor = <T>(work: Promise<T>): Promise<T> => untilStalled(work, () => allSlides().length, signal);
+  report();
+  try {
+    for (const result of results) {
+      const { job } = result;
+      const add = (slide: Slide, count: number): void => {
+        // The clone belongs to this page, so the frame can be collected.
+        result.slides.push(structuredClone(slide));
+        result.count = count;
+        report();
+      };
+      frame ??= document.body.appendChild(createFrame(theme));
+      const render = await untilAborted(rendererOf(frame), signal);
+      try {
+        ({ drawn } = await waitFor(render(job, add)));
+      } catch (error) {
+        if (!onFailure || job.steps !== "moment" || signal?.aborted) throw error;
+        await waitFor(drawn);
+        onFailure(job.moment.title, structuredClone(error));
+        // The frame's worker may hang, or its view may have crashed.
+        frame.remove();
+        [result.slides, result.count] = [[], 0];
+        report();
+        [frame, drawn] = [undefined, Promise.resolve()];
+      }
+    }
+    await waitFor(drawn);
+    return allSlides();
+  } catch (error) {
+    // Only a clone of the frame's error is an instance of this page's `Error`.
+    throw structuredClone(error);
+  } finally {
+    frame?.remove();
+  }
+}

@@ -1,0 +1,126 @@
+/** Turns the story, the open tour or the deck into capture jobs. Reads the session, and changes nothing. */
+import { exportMessages } from "../../../i18n/exporting";
+import { userActionText } from "../../../i18n/views";
+import type { MarkView } from "../../../worker/protocol/protocol";
+import { lastPresentedDeck, loadDeck, useDeck } from "../deck/deck-store";
+import { useCluster } from "../../core/scene/cluster-store";
+import { sandboxHandler } from "../../core/session/code-consent";
+import { currentRecording, sceneAtBeat } from "../../core/scene/displayed-scene";
+import { isPodOpen } from "../../core/navigation/inside";
+import { captureMoment } from "../../core/session/moment";
+import { getLayer, isLayerOpen } from "../../core/navigation/navigation";
+import { useUi } from "../../core/settings/ui-store";
+import { sendToWorker } from "../../core/session/worker-connection";
+import { storyOf } from "../../core/playback/story";
+import type { CaptureJob, ExportSource, RecordedBeat } from "./types";
+
+const MAX_BEATS = 60;
+
+export interface CapturePlan {
+  readonly title: string;
+  readonly jobs: readonly CaptureJob[];
+  /** The number of beats that a long story omits before its last one. */
+  readonly omitted?: number;
+}
+
+export interface StoryPlan extends CapturePlan {
+  readonly action: MarkView;
+  readonly beats: readonly RecordedBeat[];
+}
+
+/** The displayed session's consent is the page's to give, as for any other worker. */
+const { requestConsent } = sandboxHandler;
+
+export async function planStory(): Promise<StoryPlan> {
+  const recording = currentRecording();
+  const { action, beats: all } = storyOf(useCluster.getState());
+  const last = all.at(-1);
+  if (!action || !recording || !last) throw new Error(exportMessages().noStory);
+  const beats = [...all.slice(0, Math.min(MAX_BEATS, all.length) - 1), last].map((beat) => ({
+    beat,
+    scene: sceneAtBeat(recording, beat).scene,
+  }));
+  const { time, done } = recording.after(last.until ?? last.at);
+  // A component's view narrates its own rounds, so the story is shown in the diagram beneath it.
+  const keepsInside = isPodOpen();
+  const [shown, session] = await Promise.all([
+    captureMoment(),
+    sendToWorker({ t: "save", upTo: { time, done } }),
+  ]);
+  const view = { ...shown.view, tour: null, inside: keepsInside ? shown.view.inside : null };
+  const title = userActionText(action.deed);
+  return {
+    ...{ title, action, beats, omitted: all.length - beats.length },
+    jobs: [
+      {
+        moment: { ...shown, title: exportMessages().slideTitle(title), session, time, view },
+        steps: beats,
+        requestConsent,
+      },
+    ],
+  };
+}
+
+/** True if a tour is open, or a component's inside view, whose stations are exported like stops. */
+export const hasTour = (): boolean => isLayerOpen("tour") || (isLayerOpen("inside") && !isPodOpen());
+
+async function recordingSince(action: MarkView | undefined): Promise<CaptureJob["recording"]> {
+  const queued = await sendToWorker({ t: "queued-beats" });
+  const recording = currentRecording();
+  if (!recording || !action) return undefined;
+  const from = recording.before(action);
+  const { time, done } = recording.end;
+  const unshown = queued.map((beat) => ({
+    done,
+    delta: { time, upsert: {}, remove: {}, beat },
+    messages: [],
+  }));
+  return {
+    scene: recording.at(from).folded.scene,
+    moments: [...recording.between(from, Infinity), ...unshown],
+  };
+}
+
+async function planTour(): Promise<CapturePlan> {
+  const words = exportMessages();
+  if (!hasTour()) throw new Error(words.noTour);
+  const component = getLayer("inside")?.place.component;
+  const { marks } = useCluster.getState().clock;
+  const recording = await recordingSince(marks.at(-1));
+  const shown = await captureMoment();
+  const { tour, inside } = shown.view;
+  const view = { ...shown.view, inside: tour || !inside ? null : { ...inside, station: null } };
+  const action = tour && tour.trace === undefined ? marks.at(-1) : undefined;
+  const title = action ? userActionText(action.deed) : tour || !component ? words.request : component;
+  return {
+    title,
+    jobs: [
+      {
+        moment: { ...shown, title: words.slideTitle(title), view },
+        steps: "track",
+        requestConsent,
+        recording: action && recording,
+      },
+    ],
+  };
+}
+
+async function planDeck(): Promise<CapturePlan> {
+  const listed = { moments: await loadDeck(), name: useDeck.getState().opened?.name ?? "" };
+  // Keeping a moment during a talk lists the user's own deck, while the other one stays on the stage.
+  const isPresenting = useUi.getState().present && isLayerOpen("moment") && !isLayerOpen("deck");
+  const { name, moments } = (isPresenting && lastPresentedDeck()) || listed;
+  if (moments.length === 0) throw new Error(exportMessages().noDeck);
+  // Consent for the displayed session does not cover a deck from a file.
+  const jobs = moments.map((moment, index): CaptureJob => ({
+    moment,
+    steps: "moment",
+    position: { index, count: moments.length },
+    next: moments[index + 1],
+    requestConsent: () => Promise.resolve("none"),
+  }));
+  return { title: name.replace(/\.json$/i, "") || exportMessages().sources.deck, jobs };
+}
+
+export const planCapture = (source: ExportSource): Promise<CapturePlan> =>
+  ({ story: planStory, tour: planTour, deck: planDeck })[source]();

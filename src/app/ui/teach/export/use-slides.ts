@@ -1,0 +1,49 @@
+/** Captures a source's slides for the dialog, and again when the theme changes. */
+import { useEffect, useState } from "react";
+import { exportMessages } from "../../../i18n/exporting";
+import type { Theme } from "../../core/settings/ui-store";
+import { captureSlides } from "./capture";
+import { planCapture, type CapturePlan, type StoryPlan } from "./sources";
+import type { ExportSource, Slide } from "./types";
+
+export interface Capture {
+  readonly slides: readonly Slide[];
+  /** The final number of slides, as far as it is known. */
+  readonly count?: number | undefined;
+  readonly plan?: CapturePlan | StoryPlan;
+  readonly isDone?: boolean;
+  readonly error?: string;
+  /** A message for each moment that is left out. */
+  readonly failures?: readonly string[];
+}
+
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** The source is read once, so that a running cluster does not change the steps. Remount for another source. */
+export function useSlides(source: ExportSource, theme: Theme): Capture {
+  const [planned] = useState(() => planCapture(source));
+  const [state, setState] = useState<Capture & { readonly theme: Theme }>({ theme, slides: [] });
+  useEffect(() => {
+    const controller = new AbortController();
+    const { signal } = controller;
+    let failures: readonly string[] = [];
+    const onFailure = (title: string, error: unknown): void => {
+      failures = [...failures, exportMessages().skipped(title, messageOf(error))];
+    };
+    const report = (capture: Capture): void => {
+      if (!signal.aborted) setState({ ...capture, failures, theme });
+    };
+    const capture = async (): Promise<void> => {
+      const plan = await planned;
+      const onProgress = (slides: readonly Slide[], count: number): void => report({ plan, slides, count });
+      report({
+        plan,
+        slides: await captureSlides(plan, { theme, signal, onProgress, onFailure }),
+        isDone: true,
+      });
+    };
+    capture().catch((error: unknown) => report({ slides: [], error: messageOf(error) }));
+    return () => controller.abort();
+  }, [planned, theme]);
+  return state.theme === theme ? state : { slides: [] };
+}

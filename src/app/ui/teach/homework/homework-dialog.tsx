@@ -1,0 +1,41 @@
+/** The teacher's dialog for setting lessons as homework, and for reading the results. */
+import { useEffect, type ReactNode } from "react";
+import { learningMessages } from "../../../i18n/learning";
+import { ModalDialog } from "../../core/components/dialog";
+import { Tab, TabList, TabPanel, Tabs } from "../../core/components/tabs";
+import { closeLayer } from "../../core/navigation/navigation";
+import type { LayerOf } from "../../core/navigation/layers";
+import { AssignForm } from "./assign-form";
+import { addFiles, showTab, useHomework } from "./homework-store";
+import { ResultsView } from "./results-view";
+
+const PANEL = "flex min-h-0 flex-1 flex-col gap-3 overflow-auto pt-3 *:flex-none empty:hidden";
+
+export function HomeworkDialog({ files }: LayerOf<"homework">): ReactNode {
+  const words = learningMessages().homework;
+  const tab = useHomework((state) => state.tab) ?? (files ? "results" : "assign");
+  useEffect(() => {
+    if (files) void addFiles(files);
+  }, [files]);
+  return (
+    <ModalDialog
+      title={words.title}
+      onClose={() => closeLayer("homework")}
+      className="top-[4%] flex h-[92%] max-h-[960px] w-[1040px] flex-col p-6 phone:p-4"
+      data-homework
+    >
+      <Tabs value={tab} onValueChange={showTab} className="flex min-h-0 flex-1 flex-col">
+        <TabList aria-label={words.title} className="flex-none">
+          <Tab value="assign">{words.assign}</Tab>
+          <Tab value="results">{words.results}</Tab>
+        </TabList>
+        <TabPanel value="assign" className={PANEL}>
+          <AssignForm />
+        </TabPanel>
+        <TabPanel value="results" className={PANEL}>
+          <ResultsView />
+        </TabPanel>
+      </Tabs>
+    </ModalDialog>
+  );
+}

@@ -1,0 +1,139 @@
+/** Builds the tables of results. A file has a column for each number, since a spreadsheet reads "2/3" as a date. */
+import { MAX_FILE_BYTES } from "../../../../shared/contracts/file-limit";
+import { MAX_RESULT_FILES } from "../../../../shared/contracts/result-kind";
+import { dayOf, learningMessages } from "../../../i18n/learning";
+import { asText, type Cell } from "../../../lessons/results/csv";
+import { totalsOf, unsolvedSteps } from "../../../lessons/results/record";
+import { questionTotalsOf, type FileProblem } from "../../../lessons/results/report";
+import type { Result, ResultLesson } from "../../../lessons/results/result-file";
+import { useLanguage } from "../../core/actions/language";
+import { findLesson, type CatalogLesson } from "../../learn/lessons/catalog";
+import { plainTextOf } from "../../learn/lessons/plain-text";
+
+/** Each has its head in the first row. */
+export interface ResultTable {
+  readonly screen: readonly (readonly string[])[];
+  readonly file: readonly (readonly Cell[])[];
+}
+
+/** An unknown lesson is named by its id. */
+export const titlesOf = (ids: readonly string[]): string =>
+  ids.map((id) => findLesson(id)?.lesson.title ?? id).join("; ");
+
+export function problemText(problem: FileProblem): string {
+  const { problems } = learningMessages().homework;
+  switch (problem.key) {
+    case "other-format":
+      return problems["other-format"](problem.format);
+    case "duplicate":
+    case "replaced":
+    case "less-complete":
+      return problems[problem.key](problem.name, problem.counted);
+    case "other-assignment":
+      return problems["other-assignment"](problem.name, titlesOf(problem.lessons));
+    case "other-work":
+      return problems["other-work"](problem.counted, titlesOf(problem.lessons));
+    case "unknown-lessons":
+    case "missing-lessons":
+      return problems[problem.key](titlesOf(problem.lessons));
+    case "large-archive":
+      return problems["large-archive"](MAX_RESULT_FILES, MAX_FILE_BYTES / 1024 / 1024);
+    default:
+      return problems[problem.key]();
+  }
+}
+
+/** Describes a student's state in a lesson with `count` steps. */
+function stateText(record: ResultLesson | undefined, count: number): string {
+  const { stepsSolved, homework } = learningMessages();
+  if (record === undefined) return homework.states.missing;
+  const solved = count - unsolvedSteps(record, count).length;
+  const steps = stepsSolved(solved, count);
+  if (!record.done) return record.started || solved > 0 ? steps : homework.states.open;
+  if (!record.finished) return homework.states.done;
+  // Earlier versions finished a lesson with its last step, and a lesson may have gained steps.
+  return solved < count ? `${dayOf(record.finished)} (${steps})` : dayOf(record.finished);
+}
+
+export function studentTable(results: readonly Result[], lessons: readonly CatalogLesson[]): ResultTable {
+  const { countOf, columns: common, homework } = learningMessages();
+  const { columns } = homework;
+  const titles = lessons.map(({ lesson }) => lesson.title);
+  const steps = lessons.reduce((sum, { lesson }) => sum + lesson.steps.length, 0);
+  const collator = new Intl.Collator(useLanguage.getState().language, { numeric: true });
+  const rows = results
+    .toSorted((a, b) => collator.compare(a.name, b.name))
+    .map(({ name, saved, lessons: handedIn }) => {
+      const records = lessons.map(({ id }) => handedIn.find((one) => one.id === id));
+      // Steps that a lesson does not have are ignored.
+      const attempts = lessons.flatMap(
+        ({ lesson }, i) => records[i]?.steps.slice(0, lesson.steps.length) ?? [],
+      );
+      const cells = lessons.map(({ lesson }, i) => stateText(records[i], lesson.steps.length));
+      const done = records.filter((record) => record?.done).length;
+      return { name, done, cells, saved: dayOf(saved), ...totalsOf(attempts) };
+    });
+  return {
+    screen: [
+      [columns.name, columns.done, common.solved, common.right, common.shown, columns.saved, ...titles],
+      ...rows.map(({ name, done, solved, right, guesses, shown, saved, cells }) => {
+        const counts = [countOf(done, lessons.length), countOf(solved, steps), countOf(right, guesses)];
+        return [name, ...counts, String(shown), saved, ...cells];
+      }),
+    ],
+    file: [
+      [columns.name, columns.done, columns.lessons, common.solved, columns.steps].concat(
+        common.right,
+        columns.guesses,
+        common.shown,
+        columns.saved,
+        titles,
+      ),
+      ...rows.map(({ name, done, solved, right, guesses, shown, saved, cells }) => {
+        return [asText(name), done, lessons.length, solved, steps, right, guesses, shown, saved, ...cells];
+      }),
+    ],
+  };
+}
+
+export function questionTable(results: readonly Result[], lessons: readonly CatalogLesson[]): ResultTable {
+  const { countOf, columns: common, homework } = learningMessages();
+  const { columns } = homework;
+  const rows = lessons.flatMap(({ id, lesson }) =>
+    questionTotalsOf(results, id, lesson).map(({ step, question, commonMistakes, ...totals }) => ({
+      title: lesson.title,
+      step: step + 1,
+      stepTitle: plainTextOf(lesson.steps[step]?.title ?? "", lesson),
+      question: plainTextOf(question.text, lesson),
+      correct: plainTextOf(question.answers.find(({ right }) => right)?.text ?? "", lesson),
+      mistakes: commonMistakes.map(({ text }) => plainTextOf(text, lesson)),
+      ...totals,
+    })),
+  );
+  const head = [common.lesson, columns.step, columns.question, columns.correct];
+  return {
+    screen: [
+      [...head, common.right, columns.mistake, common.shown],
+      ...rows.map(({ title, step, stepTitle, question, correct, mistakes, mistakeCount, ...totals }) => {
+        const wrong = mistakes.map((mistake) => `${mistake} (${mistakeCount})`).join("; ") || "–";
+        const place = `${step}${stepTitle && `. ${stepTitle}`}`;
+        return [
+          title,
+          place,
+          question,
+          correct,
+          countOf(totals.right, totals.guesses),
+          wrong,
+          String(totals.shown),
+        ];
+      }),
+    ],
+    file: [
+      [...head, common.right, columns.guesses, columns.mistake, columns.mistakeCount, common.shown],
+      ...rows.map(({ title, step, question, correct, mistakes, mistakeCount, right, guesses, shown }) => {
+        const wrong = asText(mistakes.join("; "));
+        return [title, step, question, asText(correct), right, guesses, wrong, mistakeCount, shown];
+      }),
+    ],
+  };
+}

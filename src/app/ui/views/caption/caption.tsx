@@ -1,0 +1,263 @@
+/** Shows the current caption as the largest text on the screen, and announces it to screen readers. */
+import { clsx } from "clsx";
+import { Fragment, lazy, Suspense, useEffect, useState } from "react";
+import type { CSSProperties, ReactNode } from "react";
+import { useStore } from "zustand";
+import { useShallow } from "zustand/shallow";
+import { attempt, isScalable } from "../../core/actions/requests";
+import { scaleBy } from "../../core/actions/scaling";
+import { Button, ignoreDoubleClick } from "../../core/components/button";
+import { Staggered } from "../../core/components/staggered";
+import { readingTime } from "../../core/components/reading-time";
+import { styleVars } from "../../core/components/style-vars";
+import { text } from "../../../i18n/text";
+import { withShortNames } from "../../../i18n/short-names";
+import { momentText } from "../../../i18n/units";
+import type { CaptionText } from "../../../i18n/captions";
+import { useBoard } from "../../core/session/board";
+import { useBuildProgress } from "../../core/scene/build-progress";
+import { isHeld, listsOf, sceneOf, useCluster, type ClusterState } from "../../core/scene/cluster-store";
+import { useIsOpen } from "../../core/navigation/navigation";
+import { run } from "../../core/session/session-transport";
+import { holdBeat } from "../../core/playback/time-navigation";
+import type { CaptionView } from "../../../worker/protocol/protocol";
+import { CourseOffer } from "./course-offer";
+import { HowButton } from "./how-button";
+import { ShowGap } from "./show-gap";
+import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
+import { awaitedBeat, captionTextOf, storyOf, storyTrack } from "../../core/playback/story";
+import { StepDots } from "../../core/components/step-dots";
+import { captionParts } from "../../core/components/caption-parts";
+
+/** Holds a beat as long as possible while one of its terms is explained. */
+const EXPLANATION_HOLD_MS = 60_000;
+
+/** Renders the text between names. */
+type TextRenderer = (words: string) => ReactNode;
+
+/** Protects machine names from line breaks and from translation. */
+const withUnbrokenNames = (words: string, format?: TextRenderer): ReactNode =>
+  words.split(/(\b[a-z]+-\d+\b)/).map((part, at) =>
+    at % 2 === 0 ? (
+      <Fragment key={at}>{format ? format(part) : part}</Fragment>
+    ) : (
+      <span key={at} translate="no" className="whitespace-nowrap" aria-hidden={format && true}>
+        {part}
+      </span>
+    ),
+  );
+
+/** A sentence with its subject marked where it occurs. */
+function MarkedSentence({ format, ...caption }: CaptionText & { readonly format?: TextRenderer }): ReactNode {
+  const [before, subject, after] = captionParts(caption);
+  return (
+    <>
+      {withUnbrokenNames(before, format)}
+      {subject && <em aria-hidden={format && true}>{withUnbrokenNames(subject)}</em>}
+      {after && withUnbrokenNames(after, format)}
+    </>
+  );
+}
+
+export function Sentence({ caption }: { readonly caption: CaptionView }): ReactNode {
+  return <MarkedSentence {...captionTextOf(caption)} />;
+}
+
+const GreetingText = ({ welcome, hint }: Readonly<Record<"welcome" | "hint", string>>): ReactNode => (
+  <>
+    <p className="message" style={lengthStyle(welcome)}>
+      {welcome}
+    </p>
+    <p className="more" style={lengthStyle(hint)}>
+      {hint}
+    </p>
+  </>
+);
+
+function greetingOf(config: ClusterState["config"]): Readonly<Record<"welcome" | "hint", string>> {
+  const { layouts } = text.story;
+  if (config.controlPlane === "managed") return layouts.managed;
+  if (config.controlPlane === "shared")
+    return layouts[config.masters + config.workers === 1 ? "oneMachine" : "shared"];
+  return config.cloud ? text.story : layouts.onPremises;
+}
+
+/** Shown before the first action: describes the cluster and suggests an action. */
+function Greeting(): ReactNode {
+  const workload = useCluster((state) => {
+    const own = listsOf(state).workloads.map((id) => sceneOf(state)?.workloads[id]);
+    return own.find((one) => one !== undefined && !one.system && !one.cron);
+  });
+  const host = useCluster(
+    (state) => workload && sceneOf(state)?.pods[workload.pods[1] ?? workload.pods[0] ?? ""]?.node,
+  );
+  const config = useCluster((state) => state.config);
+  const twin = useCluster((state) => state.twin);
+  const acted = useCluster((state) => state.clock.marks.length > 0);
+  const follows = useCluster((state) => state.clock.led !== undefined);
+  const learns = useBoard((state) => state.board !== null);
+  const isUnbuilt = useBuildProgress()?.started === 0;
+  if (acted) return null;
+  if (isUnbuilt) return <GreetingText welcome={text.story.emptyMachines} hint={text.story.startHint} />;
+  if (!workload || !host) return <p className="m-0">{text.story.empty}</p>;
+  const words = twin ? text.story : greetingOf(config);
+  const welcome = twin
+    ? text.story.restored(twin.takenAt === undefined ? "" : momentText(twin.takenAt))
+    : words.welcome;
+  const invitation = text.story.invite(withShortNames(config)(host));
+  const greeting = <GreetingText welcome={welcome} hint={words.hint} />;
+  // No suggestion when following a class or a lesson.
+  if (follows || learns) return greeting;
+  return (
+    <div className="welcome">
+      <div>{greeting}</div>
+      <button
+        type="button"
+        className="btn filled invitation"
+        onClick={ignoreDoubleClick(() => attempt(text.menu.powerOff, run({ type: "power-off", host })))}
+      >
+        {invitation}
+      </button>
+      {!twin && isScalable(workload.kind) && (
+        <Button tone="filled" className="invitation" onClick={ignoreDoubleClick(() => scaleBy(workload, 1))}>
+          {text.story.addReplica}
+        </Button>
+      )}
+      {!twin && <CourseOffer tone="primary" />}
+    </div>
+  );
+}
+
+/** Formatting a twin's date is slow, so it is deferred until the machines are drawn. */
+function Welcome(): ReactNode {
+  const isTwin = useCluster((state) => state.twin !== null);
+  return isTwin ? (
+    <Staggered>
+      <Greeting />
+    </Staggered>
+  ) : (
+    <Greeting />
+  );
+}
+
+/** Passes the text length to CSS, which sizes the font to fit one line (see `.caption`). */
+const lengthStyle = (words: string): CSSProperties => styleVars({ "--letters": words.length });
+
+/** Screen readers have already announced the sentence, so only its explainable terms are exposed. */
+const AriaHidden = ({ children }: { readonly children: string }): ReactNode => (
+  <span aria-hidden>{children}</span>
+);
+const Explained = lazy(() =>
+  import("../../core/glossary/glossary-text").then(
+    ({ GlossaryText }) => ({ default: GlossaryText }),
+    () => ({ default: AriaHidden }),
+  ),
+);
+
+const READING_BAR = clsx(
+  "reading invisible absolute right-0.5 bottom-0.5 h-0.75 w-[2.2em] rounded-xs bg-line",
+  "bg-linear-[var(--gold),var(--gold)] bg-size-[0%_100%] bg-no-repeat",
+  "data-[held=true]:visible data-[held=true]:animate-[reading_linear_forwards]",
+  "motion-reduce:[animation-timing-function:steps(10)]!",
+);
+
+interface BeatProps {
+  readonly beat: CaptionView;
+  /** One of the caption's terms is being explained. */
+  readonly isDefinitionOpen: boolean;
+  readonly onDefinitionToggle: (isOpen: boolean) => void;
+}
+
+function Beat({ beat, isDefinitionOpen, onDefinitionToggle }: BeatProps): ReactNode {
+  const spoken = captionTextOf(beat);
+  const held = useCluster((state) => isHeld(state) && state.clock.playing);
+  const ms = readingTime(spoken);
+  useEffect(() => {
+    if (held) holdBeat(beat.id, isDefinitionOpen ? EXPLANATION_HOLD_MS : ms);
+  }, [held, beat.id, ms, isDefinitionOpen]);
+  const format = (words: string, above = ""): ReactNode => (
+    <Suspense fallback={<AriaHidden>{words}</AriaHidden>}>
+      <Explained plain={AriaHidden} above={above} onDefinitionToggle={onDefinitionToggle}>
+        {words}
+      </Explained>
+    </Suspense>
+  );
+  return (
+    <>
+      <p
+        className="message motion-safe:transition-opacity starting:opacity-30"
+        style={lengthStyle(spoken.sentence)}
+      >
+        <MarkedSentence {...spoken} format={format} />
+      </p>
+      {spoken.more !== "" && (
+        <p className="more" style={lengthStyle(spoken.more)}>
+          {format(spoken.more, spoken.sentence)}
+        </p>
+      )}
+      <HowButton caption={beat} />
+      {"wants" in beat.values && <ShowGap />}
+      <i
+        className={READING_BAR}
+        {...OMIT_FROM_PICTURES}
+        data-held={held}
+        style={{ animationDuration: `${ms}ms` }}
+      />
+    </>
+  );
+}
+
+function StoryDots(): ReactNode {
+  const position = useCluster(
+    useShallow((state) => {
+      const { beats, index, isOpen } = storyOf(state);
+      return { count: beats.length, index, isOpen };
+    }),
+  );
+  const isAwaited = useStore(awaitedBeat, ({ cancel }) => cancel !== null);
+  if (position.count === 0) return null;
+  return (
+    <StepDots
+      {...position}
+      isAwaited={isAwaited}
+      show={(index) => storyTrack().show(index)}
+      onEnd={(by) => storyTrack().onEnd(by)}
+      className={clsx(
+        "absolute bottom-0 left-0 h-[0.34em] before:absolute before:inset-x-0 before:-top-1.5",
+        "before:bottom-0 low:hidden in-[.dock-caption]:hidden",
+      )}
+    />
+  );
+}
+
+export function Caption(): ReactNode {
+  const now = useCluster((state) => sceneOf(state)?.beat ?? null);
+  const turned = useCluster((state) => state.turned + state.epoch);
+  // Pins the beat while a term is explained, unless the user navigates.
+  const [pinned, setPinned] = useState<{ readonly beat: CaptionView; readonly turned: number } | null>(null);
+  const isPinned = pinned?.turned === turned;
+  const beat = isPinned ? pinned.beat : now;
+  const spoken = beat && captionTextOf(beat);
+  // The tour narrates in this space.
+  if (useIsOpen("tour")) return <div className="caption" />;
+  return (
+    <>
+      <div aria-live="polite" aria-atomic="true" className="sr-only">
+        {spoken && `${spoken.sentence} ${spoken.more}`}
+      </div>
+      <div className="caption" data-caption={beat?.key ?? ""}>
+        {beat ? (
+          <Beat
+            key={beat.id}
+            beat={beat}
+            isDefinitionOpen={isPinned}
+            onDefinitionToggle={(isOpen) => setPinned(isOpen ? { beat, turned } : null)}
+          />
+        ) : (
+          <Welcome />
+        )}
+        {beat && <StoryDots />}
+      </div>
+    </>
+  );
+}

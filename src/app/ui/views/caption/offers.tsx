@@ -1,0 +1,105 @@
+/** Buttons beside the caption that suggest the next action. */
+import type { ReactNode } from "react";
+import { attempt } from "../../core/actions/requests";
+import { Button, ignoreDoubleClick } from "../../core/components/button";
+import { lazyExtra } from "../../core/components/lazy-extra";
+import { text } from "../../../i18n/text";
+import { useBoard } from "../../core/session/board";
+import { followsClass } from "../../core/session/classes";
+import { sceneOf, useCluster } from "../../core/scene/cluster-store";
+import type { ClusterState } from "../../core/scene/cluster-store";
+import { run } from "../../core/session/session-transport";
+import { useDockTab } from "../../core/navigation/navigation";
+import { useUi } from "../../core/settings/ui-store";
+import { CourseOffer, useCanOfferCourse } from "./course-offer";
+import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
+
+interface Offer {
+  readonly label: string;
+  readonly act: () => Promise<unknown>;
+}
+
+const powerOn = (host: string): Offer => ({
+  label: `${text.menu.powerOn}: ${host}`,
+  act: () => run({ type: "power-on", host }),
+});
+
+/** Encodes the beat and the powered-off hosts as a string, so the buttons re-render only when these change. */
+function situationKey(state: ClusterState): string {
+  const scene = sceneOf(state);
+  const { canUndo, led } = state.clock;
+  if (!scene?.beat || state.looking || !canUndo || led) return "";
+  const off = Object.values(scene.hosts).filter(
+    ({ kind, powered, faults }) => !powered && !faults?.includes("zone-outage") && /master|worker/.test(kind),
+  );
+  const cut = scene.beat.key === "cut-off" ? scene.beat.values.host : "";
+  return [
+    "shutDown" in scene.beat.values ? "shutdown" : scene.beat.key,
+    cut,
+    ...off.map(({ id }) => id),
+  ].join(" ");
+}
+
+function offersIn(now: string): readonly Offer[] {
+  const [key, cut = "", ...off] = now.split(" ");
+  switch (key) {
+    case "quorum-lost":
+    case "api-gone":
+    case "node-silent":
+    case "shutdown":
+    case "deployments-done":
+    case "workloads-settled":
+      return off.slice(0, 1).map(powerOn);
+    case "cut-off":
+      return [{ label: `${text.menu.heal}: ${cut}`, act: () => run({ type: "heal", a: cut, b: "*" }) }];
+    default:
+      return [];
+  }
+}
+
+const RepairOffer = lazyExtra(async () => (await import("./repair-offer")).RepairOffer);
+
+function canRepair(state: ClusterState): boolean {
+  const scene = sceneOf(state);
+  if (!scene || state.looking || state.clock.led) return false;
+  return [scene.health, ...Object.values(scene.hosts)].some((one) => one.faults ?? "diskSlowdown" in one);
+}
+
+/** Maximum number of buttons that fit beside the caption. */
+const MAX_OFFERS = 2;
+
+/** After more actions than this, only the Learn menu offers the course. */
+const MAX_ACTIONS_FOR_COURSE_OFFER = 3;
+
+const isAfterFirstActions = ({ clock, twin, looking, config }: ClusterState): boolean =>
+  clock.canUndo &&
+  clock.marks.length <= MAX_ACTIONS_FOR_COURSE_OFFER &&
+  !clock.led &&
+  !twin &&
+  !config.empty &&
+  !looking;
+
+export function Offers(): ReactNode {
+  const offers = offersIn(useCluster(situationKey));
+  // In presentation mode, the gap chart is shown with its caption only.
+  const dock = useDockTab();
+  const isCharted = useUi((state) => state.present) && dock === "gap";
+  // In a lesson, the learner must find the repair.
+  const isInLesson = useBoard((state) => state.board !== null);
+  const showsRepair = useCluster(canRepair) && !isInLesson;
+  const canOfferCourse = useCanOfferCourse();
+  const showsCourse = useCluster(isAfterFirstActions) && canOfferCourse && !isInLesson && !followsClass();
+  const count = offers.length + Number(showsRepair);
+  if ((count === 0 && !showsCourse) || isCharted) return null;
+  return (
+    <div className="offers" {...OMIT_FROM_PICTURES} role="group" aria-label={text.story.offers}>
+      {showsRepair && <RepairOffer />}
+      {offers.map(({ label, act }) => (
+        <Button key={label} tone="filled" onClick={ignoreDoubleClick(() => attempt(label, act()))}>
+          {label}
+        </Button>
+      ))}
+      {showsCourse && count < MAX_OFFERS && <CourseOffer tone="filled" />}
+    </div>
+  );
+}

@@ -1,0 +1,73 @@
+/** The Machines view: the stage, or its variant for phones, with the caption and the status. */
+import type { ReactNode } from "react";
+import { lazyComponent } from "../../core/components/lazy-component";
+import { useStateAbove } from "../status/use-state-above";
+import { PhoneStage } from "../machines/phone-stage";
+import { useCluster } from "../../core/scene/cluster-store";
+import { useIsOpen } from "../../core/navigation/navigation";
+import { embedded, useUi } from "../../core/settings/ui-store";
+import { Caption } from "../caption/caption";
+import { Offers } from "../caption/offers";
+import { Health } from "../status/health";
+import { part } from "../../core/lazy-parts/lazy-parts";
+
+/** A phone in either orientation. */
+export const SMALL = "(width < 640px), (height < 480px) and (width < 1000px)";
+
+/** Phones have their own stage, so the large one is preloaded only on larger screens. */
+const loadStage = () => import("../machines/stage");
+export const preloadStage = async (): Promise<unknown> =>
+  matchMedia(SMALL).matches || loadStage().catch(() => undefined);
+const Stage = lazyComponent(() => loadStage().then((m) => m.Stage));
+const TwinRow = lazyComponent(() => import("../status/twin-mark").then((m) => m.TwinRow));
+
+export interface ViewProps {
+  /** Phone layout. */
+  readonly small: boolean;
+  /** True if a lesson, the checklist or the controller editor is shown beside the view. */
+  readonly hasSidePanel: boolean;
+  /** The cluster's status, for a diagram that has room for it. */
+  readonly status?: ReactNode;
+}
+
+/** The cluster's status, if the top bar does not show it. */
+export function StatusLine(): ReactNode {
+  const stated = useStateAbove();
+  const running = useCluster((state) => state.status === "running");
+  return (
+    stated &&
+    running && (
+      <div className="state-line">
+        <Health />
+      </div>
+    )
+  );
+}
+
+export function MachinesView({ small, hasSidePanel }: ViewProps): ReactNode {
+  const docked = useIsOpen("dock");
+  const present = useUi((state) => state.present);
+  const running = useCluster((state) => state.status === "running");
+  const isTwin = useCluster((state) => state.twin !== null);
+  if (!small) {
+    return (
+      <Stage alone={hasSidePanel}>
+        <StatusLine />
+        {running && (present || !docked) && <Caption />}
+        {running && (present || !docked) && <Offers />}
+      </Stage>
+    );
+  }
+  const captions = (
+    <>
+      {/* Reserve the caption's space to avoid a layout shift. */}
+      {running ? <Caption /> : <div className="caption" />}
+      <Health />
+    </>
+  );
+  return (
+    <PhoneStage caption={captions} first={isTwin && !embedded && part(<TwinRow />)}>
+      {running && <Offers />}
+    </PhoneStage>
+  );
+}

@@ -1,0 +1,89 @@
+/** Inside view of a controller's loop: watch, cache, queue, compare, act. */
+import type { ReactNode } from "react";
+import type { ControllerPicture, SyncBrief } from "../../../../../scene/inside/controller-types";
+import type { InsideView } from "../../../../../scene/inside/types";
+import { insideMessages } from "../../../../i18n/inside";
+import { phraseText } from "../../../../i18n/views";
+import type { Drawing } from "../drawing";
+import { RoundChips } from "../lists";
+import { Loop, stalledWatchLabel } from "../loop";
+import { Arrow, StationBox, useStation } from "../station";
+import { ActBox, CompareBox, CacheBox, QueueBox, StaleObject, StoredObject } from "./boxes";
+import "./controller.css";
+import { TriggerButton, loopName, LoopTabs } from "./loops";
+import { mainAct, stationsOf } from "./stations";
+
+function labelOf({ name, counts, silence, compared, hasFailed }: SyncBrief): string {
+  const words = insideMessages().controller;
+  const counted = counts && `${words.want} ${counts.want}, ${words.have} ${counts.have}`;
+  const did = silence ? `${silence.age} s` : compared && phraseText(compared.action);
+  return `${hasFailed ? "✕ " : ""}${counted ? `${counted}: ${name}` : did ? `${name}: ${did}` : name}`;
+}
+
+function ControllerLoop({ view }: { readonly view: InsideView<ControllerPicture> }): ReactNode {
+  const { picture, component, stale } = view;
+  const { sync, rounds, informer } = picture;
+  const words = insideMessages().controller;
+  const main = sync && mainAct(sync);
+  const { isReached } = useStation("act");
+  const watched = sync?.change
+    ? words.watched(sync.change.kind, sync.change.type)
+    : sync
+      ? words.byClock
+      : "watch";
+  return (
+    <>
+      <LoopTabs view={view} />
+      <Loop
+        watch={{
+          station: "watch",
+          label: (
+            <>
+              {informer && <small className="listed">{words.listed(informer.kind, informer.lists)}</small>}
+              {stale ? stalledWatchLabel(view) : watched}
+            </>
+          ),
+          isCut: stale !== undefined,
+        }}
+        source={informer?.missed && <StoredObject missed={informer.missed} />}
+        write={{ station: "act", label: isReached && main?.line }}
+        other={(main?.isCloud ?? component === "cloud-controller-manager") ? words.cloudApi : undefined}
+      >
+        <StationBox id="copy" className="sync">
+          {sync ? <CacheBox sync={sync} /> : informer?.missed && <StaleObject missed={informer.missed} />}
+        </StationBox>
+        <Arrow to="queue" />
+        <StationBox id="queue" className="sync">
+          <QueueBox picture={picture} />
+        </StationBox>
+        <Arrow to="compare" />
+        <StationBox id="compare" className="sync">
+          {sync && <CompareBox sync={sync} />}
+        </StationBox>
+        <Arrow to="act" />
+        <StationBox id="act" className="sync">
+          {sync && <ActBox sync={sync} />}
+        </StationBox>
+      </Loop>
+      <RoundChips
+        view={view}
+        title={words.rounds}
+        rounds={rounds.map((round) => ({ ...round, label: labelOf(round) }))}
+      >
+        <TriggerButton view={view} />
+      </RoundChips>
+    </>
+  );
+}
+
+export function drawController(view: InsideView<ControllerPicture>): Drawing {
+  const { captions } = insideMessages().controller;
+  const who = loopName(view.loop);
+  const [failing] = view.picture.backoff;
+  return {
+    stations: stationsOf(view.picture.sync, who, view.round?.state === "open"),
+    idle: view.loop === "serviceaccount-token-controller" ? captions.tokens : captions.idle(who),
+    warning: failing && captions.backsOff(failing.name),
+    picture: <ControllerLoop view={view} />,
+  };
+}

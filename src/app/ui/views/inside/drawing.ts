@@ -1,0 +1,25 @@
+/** The render result of an inside view: stations with their captions, and a diagram. */
+import type { ReactNode } from "react";
+import type { CaptionText } from "../../../i18n/captions";
+
+export interface Station {
+  /** Value of the `data-station` attribute. */
+  readonly id: string;
+  /** Plain-language title, shown above the upstream `term`. */
+  readonly title: string;
+  readonly term: string;
+  /** `waiting`: the round is at this station. `ahead`: not reached yet. `skipped`: never reached. */
+  readonly state: "done" | "failed" | "waiting" | "ahead" | "skipped";
+  /** The caption. Stepping visits only stations that have one; `ahead` and `skipped` stations do not. */
+  readonly caption?: CaptionText | undefined;
+}
+
+export interface Drawing {
+  /** The stations, in order. All are `ahead` if there is no round. */
+  readonly stations: readonly Station[];
+  /** Caption shown while there is no round. */
+  readonly idle: CaptionText;
+  /** Caption for a current problem, shown after the round has been narrated. */
+  readonly warning?: CaptionText | undefined;
+  readonly picture: ReactNode;
+}

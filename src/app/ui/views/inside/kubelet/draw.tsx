@@ -1,0 +1,88 @@
+/** Inside view of the kubelet's loop: desired pods, sync steps, running pods and status report. */
+import { useContext } from "react";
+import type { ReactNode } from "react";
+import type { KubeletPicture } from "../../../../../scene/inside/kubelet-types";
+import type { InsideView } from "../../../../../scene/inside/types";
+import { insideMessages } from "../../../../i18n/inside";
+import type { Drawing } from "../drawing";
+import { RoundChips } from "../lists";
+import { Loop, stalledWatchLabel } from "../loop";
+import { Arrow, StationContext } from "../station";
+import { SyncStepsBox, StatusReportBox, RunningPodsBox, DesiredPodsBox, type KubeletProps } from "./boxes";
+import { CsiDrawing } from "./csi-drawing";
+import { EvictionDrawing } from "./eviction-drawing";
+import "./kubelet.css";
+import { NetworkDrawing } from "./network-drawing";
+import { stationsOf } from "./stations";
+import { topicOf } from "./topic-stations";
+import "./topics.css";
+
+function KubeletLoop({ view }: KubeletProps): ReactNode {
+  const words = insideMessages().kubelet;
+  const { stale, host } = view;
+  const { sync, lease } = view.picture;
+  const isRuntime = view.component === "containerd";
+  const ofKubelet = (label: string): string => (isRuntime ? `kubelet · ${label}` : label);
+  return (
+    <Loop
+      source={isRuntime ? <small>{words.onlyKubelet}</small> : undefined}
+      watch={{
+        station: "should",
+        label: ofKubelet(stale ? stalledWatchLabel(view) : words.watch(host)),
+        isCut: stale !== undefined,
+      }}
+      write={{
+        station: "report",
+        label: ofKubelet(sync?.report.state === "deleted" ? "PATCH status, DELETE" : "PATCH status"),
+        isCut: lease?.isLate === true,
+      }}
+    >
+      <DesiredPodsBox view={view} />
+      <Arrow to={sync?.steps[0]?.id ?? "runs"} />
+      <SyncStepsBox view={view} />
+      <Arrow to={sync?.steps[1]?.id ?? "runs"} />
+      <RunningPodsBox view={view} />
+      <Arrow to="report" />
+      <StatusReportBox view={view} />
+    </Loop>
+  );
+}
+
+/** The loop, or the drawing of the current station's topic. */
+function KubeletDrawing({ view }: KubeletProps): ReactNode {
+  const { stations, current } = useContext(StationContext);
+  const { sync } = view.picture;
+  const topic = topicOf(stations, current, view.component === "containerd");
+  if (topic === "eviction" && sync?.eviction) return <EvictionDrawing eviction={sync.eviction} />;
+  if (topic === "csi" && sync?.csi) return <CsiDrawing csi={sync.csi} />;
+  if (topic === "network" && sync?.network) return <NetworkDrawing sync={sync} network={sync.network} />;
+  return <KubeletLoop view={view} />;
+}
+
+function KubeletContent({ view }: KubeletProps): ReactNode {
+  const { kubelet: words, controller } = insideMessages();
+  const { rounds } = view.picture;
+  return (
+    <>
+      <KubeletDrawing view={view} />
+      <RoundChips
+        view={view}
+        title={controller.rounds}
+        rounds={rounds.map((round) => ({ ...round, label: `${round.name}: ${words.reasons[round.why]}` }))}
+      />
+    </>
+  );
+}
+
+export function drawKubelet(view: InsideView<KubeletPicture>): Drawing {
+  const { idle, runtimeDown, leaseOverdue } = insideMessages().kubelet;
+  const { sync, isRuntimeDown, lease } = view.picture;
+  const stations = stationsOf(sync, view.component === "containerd");
+  const failure = stations.findLast(({ state }) => state === "failed")?.caption;
+  return {
+    stations,
+    idle,
+    warning: isRuntimeDown ? runtimeDown : (failure ?? (lease?.isLate ? leaseOverdue(lease.age) : undefined)),
+    picture: <KubeletContent view={view} />,
+  };
+}

@@ -1,0 +1,90 @@
+/** The header of a pod's view: the back button, the pod's name and status, and its actions. */
+import type { ReactNode } from "react";
+import { podMessages } from "../../../../i18n/pod";
+import { withShortNames } from "../../../../i18n/short-names";
+import { text } from "../../../../i18n/text";
+import type { PodDetail } from "../../../../../scene/pod/types";
+import { deletePodAction } from "../../../core/actions/pod-actions";
+import { contextOf, perform } from "../../../core/actions/registry";
+import { Button, ignoreDoubleClick } from "../../../core/components/button";
+import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
+import type { Entity } from "../../../core/navigation/entity-mark";
+import { closeLayer, inspect, navigate, useNavigation } from "../../../core/navigation/navigation";
+import { useUi } from "../../../core/settings/ui-store";
+import { useCanAct } from "./use-pod";
+
+function PodButtons({
+  pod,
+  container,
+}: {
+  readonly pod: PodDetail;
+  readonly container: string | undefined;
+}): ReactNode {
+  const { buttons } = podMessages();
+  const canAct = useCanAct();
+  const selected: Entity = { kind: "pod", id: pod.uid };
+  const openLogs = (): void =>
+    void navigate({
+      type: "open",
+      layer: { name: "inspector", tab: "logs", ...(container && { container }) },
+      selected,
+    });
+  return (
+    <>
+      <Button data-action="logs" onClick={openLogs}>
+        {buttons.logs}
+      </Button>
+      {canAct && (
+        <>
+          <Button data-action="edit" onClick={() => inspect(selected, "edit")}>
+            {buttons.edit}
+          </Button>
+          <Button
+            data-action="delete-pod"
+            disabled={pod.deletion !== undefined}
+            onClick={ignoreDoubleClick(() => perform(deletePodAction, contextOf(selected)))}
+          >
+            {buttons.delete}
+          </Button>
+        </>
+      )}
+    </>
+  );
+}
+
+interface HeaderProps {
+  readonly name: string;
+  readonly pod: PodDetail | undefined;
+  /** The container whose logs open first. */
+  readonly container: string | undefined;
+  readonly children: ReactNode;
+}
+
+export function Header({ name, pod, container, children }: HeaderProps): ReactNode {
+  const words = podMessages();
+  const back = text.top.views[useNavigation(({ diagram }) => diagram.view)];
+  const node = useCluster(({ config }) => withShortNames(config)(pod?.node ?? ""));
+  const shortName = useCluster((state) => sceneOf(state)?.pods[pod?.uid ?? ""]?.shortName);
+  const exists = pod !== undefined && pod.goneAt === undefined;
+  const isReady = exists && pod.ready === pod.total && !pod.deletion;
+  const showsActual = useUi(({ truth }) => truth);
+  const isStale = isReady && showsActual && pod.containers.some(({ differs }) => differs);
+  return (
+    <div className="where">
+      <Button aria-label={back} onClick={() => closeLayer("inside")}>
+        ‹ <span>{back}</span>
+      </Button>
+      <h2 title={name}>
+        {node && <span>{node} ›</span>} {shortName ?? name}
+      </h2>
+      <strong data-pod-status data-tone={isReady && !isStale ? "good" : "warning"}>
+        {isStale && "API: "}
+        {exists ? `${pod.status} · ${words.ready(pod.ready, pod.total)}` : pod && words.deleted}
+      </strong>
+      <div className="pod-buttons">
+        {exists && <PodButtons pod={pod} container={container} />}
+        {children}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,95 @@
+/** Names and colours of container states, shared by the drawing and the timeline. */
+import { podMessages } from "../../../../i18n/pod";
+import { exactSpanText } from "../../../../i18n/units";
+import type {
+  ContainerActivity,
+  ContainerExit,
+  ExitCause,
+  PodContainer,
+} from "../../../../../scene/pod/types";
+
+export type Tone = "good" | "busy" | "warning" | "bad" | "idle";
+
+export interface Label {
+  readonly text: string;
+  /** Used where `text` does not fit. */
+  readonly short?: string;
+  readonly tone: Tone;
+}
+
+export const SECOND = 1e6;
+
+export const timeLeft = (until: number, now: number): string =>
+  exactSpanText(Math.max(0, Math.ceil((until - now) / SECOND)) * SECOND);
+
+export const hasProcess = ({ actual: { kind } }: PodContainer): boolean =>
+  kind === "running" || kind === "hung" || kind === "pre-stop" || kind === "stopping";
+
+/** True if the run ended with SIGKILL at the end of its grace period. */
+export function wasKilled({ spans }: PodContainer, { at }: ContainerExit): boolean {
+  const last = spans.findLast(({ from }) => from < at);
+  return last?.kind === "stopping" && last.killed;
+}
+
+const ORDERLY_CAUSES: ReadonlySet<ExitCause> = new Set(["deletion", "spec-changed", "kubelet"]);
+
+export function exitLabel(container: PodContainer, exit: ContainerExit): Label {
+  const { exits, initFailed, withCode } = podMessages();
+  const { cause, code } = exit;
+  const label = (name: string, tone: Tone): Label => ({ text: `${name} (${code})`, tone });
+  if (ORDERLY_CAUSES.has(cause))
+    return wasKilled(container, exit) ? label("SIGKILL", "bad") : label(exits[cause], "idle");
+  // The process had no chance to return a code.
+  if (cause === "power-loss") return { text: exits[cause], tone: "bad" };
+  // A bare number would read as the count of failed probes.
+  if (cause === "liveness" || cause === "startup") return { text: withCode(exits[cause], code), tone: "bad" };
+  if (cause === "crash" && container.role === "init") return label(initFailed, "bad");
+  return label(exits[cause], cause === "completed" ? "good" : "bad");
+}
+
+export function activityLabel(activity: ContainerActivity): Label {
+  const { states, shortStates } = podMessages();
+  switch (activity.kind) {
+    case "running":
+      return { text: states.running, tone: "good" };
+    case "pull":
+      return activity.failed
+        ? { text: states.pullFailed, tone: "bad" }
+        : { text: states.pull, short: shortStates.pull, tone: "busy" };
+    case "hung":
+      return { text: states.hung, short: shortStates.hung, tone: "bad" };
+    case "pre-stop":
+      return { text: states["pre-stop"], short: "preStop", tone: "busy" };
+    case "stopping":
+      return { text: states.stopping, short: "SIGTERM", tone: "warning" };
+    case "back-off":
+      return { text: activity.of === "pull" ? states.pullBackOff : states["back-off"], tone: "warning" };
+    case "blocked":
+      return { text: activity.reason, tone: "bad" };
+  }
+}
+
+/** Only containers and sidecars count towards a pod's readiness. */
+export const isUnready = ({ role, reported }: PodContainer): boolean =>
+  (role === "container" || role === "sidecar") && reported?.ready === false;
+
+export function actualLabel(container: PodContainer): Label {
+  const { actual } = container;
+  const { states } = podMessages();
+  if (actual.kind === "not-started") return { text: states[actual.kind], tone: "idle" };
+  if (actual.kind === "exited") return exitLabel(container, actual.exit);
+  if (actual.kind === "running" && isUnready(container)) return { text: states.unready, tone: "warning" };
+  return activityLabel(actual);
+}
+
+export function reportedLabel(container: PodContainer): Label {
+  const { states, noStatus } = podMessages();
+  if (!container.reported) return { text: noStatus, tone: "idle" };
+  const { state, reason = state, exitCode } = container.reported;
+  if (state === "waiting") return { text: reason, tone: "warning" };
+  if (state === "terminated")
+    return { text: `${reason} (${exitCode})`, tone: exitCode === 0 ? "good" : "bad" };
+  return isUnready(container)
+    ? { text: states.unready, tone: "warning" }
+    : { text: states.running, tone: "good" };
+}

@@ -1,0 +1,116 @@
+/** A pod's timeline. It always ends at the present, and a cursor marks the time being viewed. */
+import { useRef, useState, type KeyboardEvent, type MouseEvent, type ReactNode } from "react";
+import { podMessages } from "../../../../i18n/pod";
+import { exactSpanText } from "../../../../i18n/units";
+import type { PodDetail } from "../../../../../scene/pod/types";
+import { Button } from "../../../core/components/button";
+import { useSizeInEm } from "../../../core/hooks/use-size";
+import { useCluster } from "../../../core/scene/cluster-store";
+import { lookAtExactTime } from "../../../core/playback/time-navigation";
+import { LaneRow, Legend, percentOf, type Scale } from "./lane-row";
+import type { Lane } from "./lanes";
+import { rangeOf, ticksOf } from "./time-range";
+
+/** The space for one label of the axis, in em. */
+const TICK_WIDTH = 6;
+
+/** The moments that the arrow keys visit, in order. Passed probes are too many to be useful. */
+const momentsOf = (lanes: readonly Lane[]): readonly { readonly at: number; readonly text: string }[] =>
+  lanes
+    .flatMap(({ name, kind, bars, marks }) =>
+      [
+        ...bars.map(({ from, text }) => ({ at: from, text })),
+        ...marks.filter(({ tone }) => kind !== "probe" || tone === "bad"),
+      ].map(({ at, text }) => ({ at, text: `${name}: ${text}` })),
+    )
+    .toSorted((a, b) => a.at - b.at);
+
+export function Timeline({
+  pod,
+  lanes,
+}: {
+  readonly pod: PodDetail;
+  readonly lanes: readonly Lane[];
+}): ReactNode {
+  const { timeline, buttons } = podMessages();
+  const { createdAt, time: now } = pod;
+  const viewed = useCluster(({ looking }) => looking?.time);
+  const [wantsAll, setWantsAll] = useState(false);
+  const axis = useRef<HTMLDivElement>(null);
+  const width = useSizeInEm(axis)?.width ?? 0;
+  const cursor = Math.max(createdAt, viewed ?? now);
+  const recent = rangeOf(pod, lanes, false);
+  const showsAll = wantsAll || cursor < recent.from;
+  const scale: Scale = { ...(showsAll ? rangeOf(pod, lanes, true) : recent), now, width };
+  const moments = momentsOf(lanes);
+
+  const onClick = ({ clientX, target }: MouseEvent): void => {
+    const box = axis.current?.getBoundingClientRect();
+    if (!box || !(target instanceof HTMLElement) || !target.closest(".lane-track")) return;
+    const pointed = scale.from + ((clientX - box.left) / box.width) * (scale.to - scale.from);
+    lookAtExactTime(Math.ceil(Number(target.dataset["at"] ?? pointed)));
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const targets: Readonly<Record<string, number>> = {
+      ArrowLeft: moments.findLast(({ at }) => at < cursor)?.at ?? createdAt,
+      ArrowRight: moments.find(({ at }) => at > cursor)?.at ?? Infinity,
+      Home: createdAt,
+      End: Infinity,
+    };
+    const target = targets[event.key];
+    if (target === undefined || event.altKey || event.metaKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    lookAtExactTime(target);
+  };
+
+  return (
+    <div className="pod-timeline">
+      <div className="pod-lane lane-axis">
+        <small className="lane-name">{timeline.age}</small>
+        <div ref={axis} className="lane-track" aria-hidden>
+          {ticksOf(scale, createdAt, width / TICK_WIDTH).map((at) => (
+            <small key={at} style={{ left: percentOf(scale, at) }}>
+              {exactSpanText(at - createdAt)}
+            </small>
+          ))}
+        </div>
+        <span className="lane-note">
+          {recent.from > createdAt && (
+            <Button aria-pressed={showsAll} onClick={() => setWantsAll(!wantsAll)}>
+              {buttons.all}
+            </Button>
+          )}
+        </span>
+      </div>
+      <div
+        className="pod-lanes"
+        role="slider"
+        tabIndex={0}
+        aria-label={timeline.label}
+        aria-valuemin={createdAt}
+        aria-valuemax={now}
+        aria-valuenow={cursor}
+        aria-valuetext={
+          viewed === undefined
+            ? timeline.now
+            : `${exactSpanText(cursor - createdAt)} ${moments.findLast(({ at }) => at <= cursor)?.text ?? ""}`
+        }
+        // Do not take focus on click, or the timeline would capture a clicker's arrow keys.
+        onMouseDown={(event) => event.preventDefault()}
+        onClick={onClick}
+        onKeyDown={onKeyDown}
+      >
+        {lanes.map((lane) => (
+          <LaneRow key={lane.id} lane={lane} scale={scale} />
+        ))}
+        {cursor <= scale.to && (
+          <div className="lane-cursor">
+            <i style={{ left: percentOf(scale, cursor) }} />
+          </div>
+        )}
+      </div>
+      <Legend lanes={lanes} scale={scale} />
+    </div>
+  );
+}

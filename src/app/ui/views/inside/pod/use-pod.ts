@@ -1,0 +1,30 @@
+/** Queries the worker for the open pod, and refreshes it as time passes. */
+import { useMemo } from "react";
+import type { PodDetail, PodQuery } from "../../../../../scene/pod/types";
+import { useCluster } from "../../../core/scene/cluster-store";
+import { useQuery } from "../../../core/scene/use-query";
+import { sendToWorker } from "../../../core/session/worker-connection";
+
+export interface PodResponse {
+  /** The pod at the time being viewed. */
+  readonly viewed: PodDetail | undefined;
+  readonly present: PodDetail | undefined;
+}
+
+function podQuery(target: PodQuery): (at: number | undefined) => Promise<PodResponse> {
+  const find = (query: Partial<PodQuery>): Promise<PodDetail | undefined> =>
+    sendToWorker({ t: "pod", query: { ...target, ...query } });
+  // A StatefulSet reuses the name at once, which would hide how the previous pod ended.
+  let uid: string | undefined;
+  return async (at) => {
+    const viewed = (uid === undefined ? undefined : await find({ uid, at })) ?? (await find({ at }));
+    if (at === undefined || uid === undefined) uid = viewed?.owner ? viewed.uid : undefined;
+    return { viewed, present: at === undefined ? viewed : await find({ uid: viewed?.uid }) };
+  };
+}
+
+export const usePod = (target: PodQuery): PodResponse | Error | undefined =>
+  useQuery(useMemo(() => podQuery(target), [target]));
+
+/** False for a student who follows the teacher. */
+export const useCanAct = (): boolean => useCluster(({ clock }) => clock.led === undefined);

@@ -1,0 +1,67 @@
+/** Effects of an open inside view: animate its card and mute the story. */
+import { useEffect, useLayoutEffect, type RefObject } from "react";
+import { USER_CONTROLLER, type InsidePlace } from "../../../../shared/contracts/components";
+import { getLayer } from "../../core/navigation/navigation";
+import { isHeld, sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { focusEntity } from "../../core/navigation/entity-mark";
+import { holdBeat } from "../../core/playback/time-navigation";
+import { cardOfPlace } from "../../core/actions/inside-actions";
+
+const TIMING = { duration: 260, easing: "ease-out" };
+
+const keyframeOf = ({ x, y, width, height }: DOMRect, opacity: number): Keyframe => ({
+  left: `${x}px`,
+  top: `${y}px`,
+  width: `${width}px`,
+  height: `${height}px`,
+  opacity,
+});
+
+/** Animates an empty overlay card between two rectangles. */
+function morph(from: DOMRect | undefined, to: DOMRect | undefined): void {
+  if (!from || !to || matchMedia("(prefers-reduced-motion: reduce)").matches) return;
+  const card = Object.assign(document.createElement("div"), { className: "inside-morph" });
+  document.body.append(card);
+  card
+    .animate([keyframeOf(from, 1), keyframeOf(to, 0.2)], TIMING)
+    .addEventListener("finish", () => card.remove());
+}
+
+/** True if the focused element was removed. Focus that is elsewhere must not be taken. */
+const isFocusLost = (): boolean => document.activeElement === document.body;
+
+const MAX_FOCUS_ATTEMPTS = 8;
+
+/** Focuses the card that was opened. Retries, because the diagram is drawn over several frames. */
+function restoreFocus(place: InsidePlace, attempt = 1): void {
+  setTimeout(() => {
+    if (!isFocusLost()) return;
+    if (place.pod) cardOfPlace(place)?.focus({ preventScroll: true });
+    else focusEntity({ kind: "process", id: `${place.host}/${place.component}` });
+    if (isFocusLost() && attempt < MAX_FOCUS_ATTEMPTS) restoreFocus(place, attempt + 1);
+  }, TIMING.duration);
+}
+
+export function useOpenAnimation(section: RefObject<HTMLElement | null>): void {
+  useLayoutEffect(() => {
+    const { current } = section;
+    const { origin, place } = getLayer("inside") ?? {};
+    morph(origin, current?.getBoundingClientRect());
+    if (isFocusLost()) current?.focus();
+    return () => {
+      morph(current?.getBoundingClientRect(), origin);
+      if (origin && place) restoreFocus(place);
+    };
+  }, [section]);
+}
+
+/** Long enough for the view to find the round of that instant and hold the clock for it. */
+const BEAT_HOLD_MS = 450;
+
+/** Story captions are hidden, so playback does not wait for them to be read. */
+export function useMutedStory({ component }: InsidePlace): void {
+  const beat = useCluster((state) => (isHeld(state) ? sceneOf(state)?.beat?.id : undefined));
+  useEffect(() => {
+    if (beat !== undefined) holdBeat(beat, component === USER_CONTROLLER ? 0 : BEAT_HOLD_MS);
+  }, [beat, component]);
+}

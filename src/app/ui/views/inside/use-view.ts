@@ -1,0 +1,26 @@
+/** Queries the worker for the open component's state, and refreshes it as time passes. */
+import { useCallback, useEffect } from "react";
+import type { InsideView } from "../../../../scene/inside/types";
+import type { InsidePlace } from "../../../../shared/contracts/components";
+import { useQuery } from "../../core/scene/use-query";
+import { sendToWorker } from "../../core/session/worker-connection";
+
+export interface InsideResponse {
+  readonly view: InsideView;
+  /** The place that was requested. A response stays visible until the next one arrives. */
+  readonly place: InsidePlace;
+}
+
+export function useInsideView(place: InsidePlace): InsideResponse | Error | undefined {
+  const response = useQuery<InsideResponse>(
+    useCallback(
+      async (at) => {
+        const view = await sendToWorker({ t: "inside", query: { ...place, at } });
+        return view && { view, place };
+      },
+      [place],
+    ),
+  );
+  useEffect(() => () => void sendToWorker({ t: "inside", query: null }).catch(() => undefined), []);
+  return response;
+}

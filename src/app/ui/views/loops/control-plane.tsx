@@ -1,0 +1,210 @@
+/** The control plane's frame, the masters' chips, the API server and the controller manager's card. */
+import { clsx } from "clsx";
+import { Lock, Power } from "lucide-react";
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import type { LoopsView } from "../../../../scene/loops/types";
+import { firstPart } from "../../../../shared/text/path";
+import { loopsMessages } from "../../../i18n/loops";
+import { withShortNames } from "../../../i18n/short-names";
+import { text } from "../../../i18n/text";
+import { openInside } from "../../core/actions/inside-actions";
+import { ComponentIcon } from "../../core/components/component-icon";
+import { sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { entityMark } from "../../core/navigation/entity-mark";
+import { useHidesMasters } from "../../core/settings/map-details";
+import { isRunning } from "../machines/cards/host-card";
+import { transitionText } from "../machines/cards/process-attributes";
+import { rect, right, styleOf, type Rect } from "../machines/layout/geometry";
+import { useTruth } from "../shared/use-scene";
+import { hasPart, isInManager, MANAGER, type LoopsLayout } from "./layout";
+import { useNewPart } from "./new-part";
+import { mastersOf, useInstance, useSelectedMark } from "./use-instance";
+import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
+
+interface MastersProps {
+  /** Receives the master under the pointer or the focus, or "". */
+  readonly onPoint: (master: string) => void;
+  /** The place within a slide's diagram, where a single master has no chip. */
+  readonly box?: Rect;
+  /** The diagram counts the Nodes, so it must name a single master too. */
+  readonly countsNodes?: boolean;
+}
+
+export function Masters({ onPoint, box, countsNodes = false }: MastersProps): ReactNode {
+  const words = loopsMessages();
+  const masters = useCluster(useShallow(mastersOf));
+  const shorten = withShortNames(useCluster((state) => state.config));
+  const [truth, selected] = [useTruth(), useSelectedMark()];
+  const isShared = useCluster((state) => state.config?.controlPlane === "shared");
+  const style = box && styleOf(box);
+  if (useHidesMasters())
+    return (
+      <div className="loops-masters" style={style} role="group" aria-label={words.controlPlane}>
+        <b>{words.controlPlane}</b>
+        <Lock size="0.9em" className="flex-none" aria-hidden />
+        {words.runByProvider}
+      </div>
+    );
+  if (box && masters.length <= 1)
+    return (
+      <div className="loops-masters" style={style}>
+        <b>{words.controlPlane}</b>
+        {(isShared || countsNodes) && masters[0] && `${words.runsOn} ${shorten(masters[0].id)}`}
+      </div>
+    );
+  return (
+    <div className="loops-masters" style={style} role="group" aria-label={words.controlPlane}>
+      <b>{words.controlPlane}</b>
+      <span className="@max-[62em]:hidden">{words.runsOn}</span>
+      {masters.map((host) => {
+        const isDown = truth ? !isRunning(host) : host.node?.word === "NotReady";
+        const mark = entityMark("host", host.id);
+        return (
+          <button
+            key={host.id}
+            type="button"
+            className={clsx(isDown && "hatched")}
+            data-host={host.id}
+            data-entity={mark}
+            data-actual={host.powered ? "on" : "off"}
+            data-failing={isDown || undefined}
+            data-selected={selected === mark || undefined}
+            aria-label={isDown ? `${host.id}: ${text.stage.down}` : host.id}
+            onPointerEnter={() => onPoint(host.id)}
+            onPointerLeave={() => onPoint("")}
+            onFocus={() => onPoint(host.id)}
+            onBlur={() => onPoint("")}
+          >
+            {isDown && <Power size="0.9em" strokeWidth={3} aria-hidden />}
+            {shorten(host.id)}
+          </button>
+        );
+      })}
+    </div>
+  );
+}
+
+const CONTROL_PLANE = [
+  "kube-apiserver",
+  "etcd",
+  "kube-scheduler",
+  MANAGER,
+  "cloud-controller-manager",
+] as const;
+
+/** Without any of its components, a question mark stands above the workers instead. */
+export function ControlPlaneFrame({
+  layout,
+  onPoint,
+}: Pick<MastersProps, "onPoint"> & { readonly layout: LoopsLayout }): ReactNode {
+  const { controlPlane, etcd, workers, variant } = layout;
+  if (!CONTROL_PLANE.some((part) => hasPart(layout, part))) {
+    const { x } = [...workers.values()][0]?.box ?? controlPlane;
+    return (
+      <p className="loops-placeholder" style={styleOf({ ...controlPlane, x, w: right(controlPlane) - x })}>
+        <b aria-hidden>?</b>
+        <span>{loopsMessages().noControlPlane}</span>
+      </p>
+    );
+  }
+  const head = rect(etcd.x, controlPlane.y, right(controlPlane) - etcd.x, etcd.y - controlPlane.y);
+  return (
+    <>
+      <div className="loops-zone" style={styleOf(controlPlane)} />
+      {variant === "slide" && <Masters box={head} countsNodes={layout.boxes.has("node")} onPoint={onPoint} />}
+    </>
+  );
+}
+
+interface PartProps {
+  readonly layout: LoopsLayout;
+  readonly isActing: boolean;
+}
+
+/** Below this width (em) the hub has no room for its description. */
+const MIN_DESCRIBED_WIDTH = 6;
+
+export function Hub({ layout: { hub, font, variant }, isActing }: PartProps): ReactNode {
+  const words = loopsMessages();
+  const newPart = useNewPart("kube-apiserver");
+  const server = useInstance("kube-apiserver");
+  const mark = server && entityMark("process", server.id);
+  const isSelected = useSelectedMark() === mark;
+  const writes = useCluster((state) => sceneOf(state)?.health.writes ?? "ok");
+  const isDown = useCluster((state) => sceneOf(state)?.health.apiUp === 0) || writes === "no-api";
+  const failure = isDown ? words.unreachable : writes !== "ok" && words.writesFail;
+  const state = transitionText(server) || failure;
+  return (
+    <button
+      type="button"
+      className={clsx("loops-card loops-hub", isDown && "hatched")}
+      style={styleOf(hub)}
+      {...newPart}
+      data-entity={mark}
+      data-writes={writes}
+      data-acting={isActing || undefined}
+      data-selected={isSelected || undefined}
+      data-failing={Boolean(failure) || undefined}
+    >
+      <ComponentIcon name="kube-apiserver" />
+      <b>{text.stage.parts["kube-apiserver"]}</b>
+      {state ? (
+        <strong>{state}</strong>
+      ) : (
+        variant !== "slide" && hub.w / font >= MIN_DESCRIBED_WIDTH && <span>{words.onlyPath}</span>
+      )}
+    </button>
+  );
+}
+
+/** Below this width (em) the card uses the component's short name. */
+const MIN_FULL_NAME_WIDTH = 18;
+
+export function ManagerCard({ layout, isActing, view }: PartProps & { readonly view: LoopsView }): ReactNode {
+  const words = loopsMessages();
+  const newPart = useNewPart(MANAGER);
+  const instance = useInstance(MANAGER);
+  const process = view.loops.find(isInManager)?.process || instance?.id;
+  const mark = process && entityMark("process", process);
+  const isSelected = useSelectedMark() === mark;
+  const head = layout.boxes.get(MANAGER);
+  if (!layout.manager || !head) return null;
+  const isOnSlide = layout.variant === "slide";
+  const name = head.w / layout.font >= MIN_FULL_NAME_WIDTH ? MANAGER : text.stage.parts[MANAGER];
+  const others = view.otherControllers + view.loops.filter(({ id }) => !layout.boxes.has(id)).length;
+  return (
+    <>
+      <div
+        className="loops-card"
+        style={styleOf(layout.manager)}
+        {...newPart}
+        data-entity={mark}
+        data-selected={isSelected || undefined}
+      />
+      <div className="loops-head" style={styleOf(head)} data-acting={isActing || undefined}>
+        <button
+          type="button"
+          className="truncate font-semibold"
+          data-entity={mark}
+          data-process={process}
+          title={newPart && words.newPart}
+        >
+          {isOnSlide ? words.titles.manager : name}
+        </button>
+        {others > 0 && !isOnSlide && (
+          <button
+            type="button"
+            className="loops-link"
+            {...OMIT_FROM_PICTURES}
+            data-action="other-controllers"
+            title={words.otherControllers}
+            onClick={() => openInside({ component: MANAGER, host: process && firstPart(process) })}
+          >
+            {words.more(others)}
+          </button>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,126 @@
+import { describe, expect, it } from "vitest";
+import type { LoopKind, RecordView } from "../../../../scene/loops/types";
+import { bottom, crossesRect, overlap, rect, right } from "../machines/layout/geometry";
+import { layOutLoops, USER, type LayoutInput } from "./layout";
+import { podGrid } from "./pod-grid";
+import { recordRows } from "./record-rows";
+import { columnsOf } from "./record-text";
+import { arrowsOf, wireTo } from "./routes";
+
+const CENTRAL: readonly LoopKind[] = [
+  "deployment",
+  "replicaset",
+  "endpointslice",
+  "node",
+  "serviceaccount",
+  "scheduler",
+  "cloud",
+];
+
+function input(w: number, h: number, minFont: number, workerCount = 3, central = CENTRAL): LayoutInput {
+  const workers = Array.from({ length: workerCount }, (_, at) => `worker-${at + 1}`);
+  const loops = [
+    ...central.map((kind) => ({ id: kind, kind })),
+    ...(["kubelet", "kube-proxy"] as const).flatMap((kind) =>
+      workers.map((name) => ({ id: `${kind}/${name}`, kind })),
+    ),
+  ];
+  return { frame: { w, h }, minFont, loops, workers, hasOtherWorkers: workerCount > 3 };
+}
+
+describe.each([
+  ["1920×1080", 1920, 820, 14, "wide"],
+  ["1366×768", 1366, 570, 14, "wide"],
+  ["1280×720 presenting, beside a lesson", 960, 540, 16, "wide"],
+  ["700×400", 700, 228, 14, "low"],
+  ["820×1180", 820, 990, 14, "stacked"],
+  ["390×844", 390, 594, 14, "stacked"],
+] as const)("the layout for a window of %s", (_, w, h, minFont, shape) => {
+  it.each([0, 1, 3, 4])("fits legible boxes that do not overlap, with %i workers", (workerCount) => {
+    const layout = layOutLoops(input(w, h, minFont, workerCount));
+    expect(layout).toMatchObject({ shape, size: { w, h } });
+    expect(layout.font).toBeGreaterThanOrEqual(minFont);
+    const pods = [...layout.workers.values()].map((worker) => worker.pods);
+    const boxes = [layout.hub, layout.etcdHead, ...layout.recordSlots, ...layout.boxes.values(), ...pods];
+    for (const [at, box] of boxes.entries()) {
+      expect(Math.min(box.x, box.y, w - right(box), h - bottom(box))).toBeGreaterThanOrEqual(0);
+      expect(box.h).toBeGreaterThanOrEqual(layout.font);
+      expect(boxes.slice(at + 1).filter((other) => overlap(box, other))).toEqual([]);
+    }
+  });
+
+  it("leads the arrows of a scale past all other boxes", () => {
+    const layout = layOutLoops(input(w, h, minFont));
+    for (const actor of [
+      USER,
+      "deployment",
+      "replicaset",
+      "scheduler",
+      "kubelet/worker-1",
+      "kubelet/worker-3",
+    ]) {
+      const arrows = Object.values(arrowsOf(layout, actor) ?? {});
+      expect(arrows).toHaveLength(2);
+      for (const { points } of arrows)
+        expect([layout.etcd, ...layout.boxes.values()].filter((box) => crossesRect(points, box))).toEqual([]);
+    }
+  });
+});
+
+it("puts a single arrow on its wire, and a kubelet's watch to the left of its write", () => {
+  const layout = layOutLoops(input(1366, 570, 14));
+  expect(arrowsOf(layout, USER, false)?.write.points).toEqual(wireTo(layout, USER).toReversed());
+  const arrows = arrowsOf(layout, "kubelet/worker-2");
+  expect(arrows?.watch.label[0]).toBeLessThan(arrows?.write.label[0] ?? 0);
+});
+
+it("draws only the listed loops, and no controller manager without one of its own", () => {
+  const layout = layOutLoops(input(700, 300, 14, 0, ["scheduler"]));
+  expect([...layout.boxes.keys()]).toEqual([USER, "scheduler"]);
+  expect(layout.manager).toBeUndefined();
+});
+
+describe("etcd's rows", () => {
+  const field = { value: { key: "text", text: "" }, changedAt: 0 } as const;
+  const records = (...ids: readonly string[]): RecordView[] =>
+    ids.map((id) => ({
+      id,
+      kind: id.replace(/\d/, ""),
+      shortName: id,
+      entity: "",
+      about: [],
+      spec: field,
+      status: field,
+      health: "ok",
+    }));
+  const rowsOf = (all: readonly RecordView[], count: number, kept: readonly string[] = []): object => {
+    const slots = Array.from({ length: count }, (_, y) => rect(0, y, 1, 1));
+    return Object.fromEntries(recordRows(all, slots, kept).map(({ record, box }) => [record.id, box.y]));
+  };
+
+  it("stay in place when a pod is added", () => {
+    const before = rowsOf(records("Job", "Pod1", "Service", "Node"), 6);
+    expect(rowsOf(records("Job", "Pod1", "Pod2", "Service", "Node"), 6)).toEqual({ ...before, Pod2: 2 });
+  });
+
+  it("give a long name its width before the status gets more than it needs", () => {
+    const pods = records("Pod1").map((record) => ({ ...record, shortName: "nginx-minimal-x7k2p" }));
+    expect(columnsOf(pods, 31)).toMatchObject({ mode: "aligned", key: expect.closeTo(17.2, 1) });
+    expect(columnsOf(pods, 25)).toMatchObject({ mode: "inline", key: expect.closeTo(12.9, 1) });
+  });
+
+  it("keep the workload, the written record and the newest pod if there are too few", () =>
+    expect(rowsOf(records("Job", "Pod1", "Pod2", "Service", "Node"), 3, ["Node"])).toEqual({
+      Job: 0,
+      Pod2: 1,
+      Node: 2,
+    }));
+});
+
+it("shrinks a worker's pods as their number grows, and counts those that do not fit", () => {
+  const grid = (count: number): ReturnType<typeof podGrid> => podGrid(rect(0, 0, 132, 110), 18, count);
+  expect([2, 3, 10].map((count) => grid(count).level)).toEqual(["card", "name", "square"]);
+  expect(grid(10).rest).toBeUndefined();
+  expect(grid(100).cells).toHaveLength(28);
+  expect(grid(100).rest).toBeDefined();
+});

@@ -1,0 +1,138 @@
+/** One loop: its name, two numbers and its state. */
+import { m } from "framer-motion";
+import { Unplug } from "lucide-react";
+import { useId, type ReactNode, type SyntheticEvent } from "react";
+import type { ReconcilerView } from "../../../../scene/loops/types";
+import { placeOfPath, USER_CONTROLLER } from "../../../../shared/contracts/components";
+import { afterFirst, firstPart } from "../../../../shared/text/path";
+import { openInside } from "../../core/actions/inside-actions";
+import { ComponentIcon } from "../../core/components/component-icon";
+import { LoopStateIcon } from "../../core/components/loop-state-icon";
+import { listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { entityMark } from "../../core/navigation/entity-mark";
+import { transitionText } from "../machines/cards/process-attributes";
+import { styleOf, type Rect } from "../machines/layout/geometry";
+import { Countdown } from "../machines/pods/backoff";
+import { componentOf, isInManager, isOnWorker } from "./layout";
+import { labelsOf, sentenceOf, slideLabelsOf } from "./loop-text";
+import { useNewPart } from "./new-part";
+import { useInstance, useSelectedMark } from "./use-instance";
+
+interface LoopRowProps {
+  readonly loop: ReconcilerView;
+  readonly box: Rect;
+  readonly font: number;
+  readonly isActing: boolean;
+  /** The loop has just changed, so its state is animated. */
+  readonly isRecent: boolean;
+  readonly pointedMaster: string;
+  /** The loop has a card of its own. */
+  readonly isStandalone: boolean;
+  readonly isOnSlide: boolean;
+}
+
+/** The loop's process, or the pod of a user's controller. */
+function useMark(loop: ReconcilerView): string | undefined {
+  const instance = useInstance(componentOf(loop))?.id;
+  const pod = useCluster((state) =>
+    loop.kind === "custom"
+      ? listsOf(state).podsOf[firstPart(loop.process)]?.find(({ name }) =>
+          loop.process.split("/").includes(name),
+        )?.uid
+      : undefined,
+  );
+  const own = isOnWorker(loop) ? `${afterFirst(loop.id)}/${loop.kind}` : loop.process;
+  const exists = useCluster((state) => sceneOf(state)?.hosts[firstPart(own)] !== undefined);
+  if (loop.kind === "custom") return pod && entityMark("pod", pod);
+  const process = exists ? own : loop.schedulerName === undefined ? instance : undefined;
+  return process && entityMark("process", process);
+}
+
+function useTransitionText(loop: ReconcilerView): string {
+  const instance = useInstance(componentOf(loop));
+  const onWorker = useCluster((state) =>
+    transitionText(
+      sceneOf(state)?.hosts[afterFirst(loop.id)]?.processes.find(({ name }) => name === loop.kind),
+    ),
+  );
+  if (loop.kind === "custom" || loop.schedulerName !== undefined) return "";
+  return isOnWorker(loop) ? onWorker : transitionText(instance);
+}
+
+/** Below this width (em) a row drops its padding, and its icon unless that replaces the name. */
+export const NARROW = 11;
+/** From this height (em) a standalone loop has a second line for its numbers. */
+const TALL = 3.3;
+
+export function LoopRow(props: LoopRowProps): ReactNode {
+  const { loop, box, font, isActing, isRecent, pointedMaster, isStandalone, isOnSlide } = props;
+  const { id, kind, state, process, controller, deadline, isDisconnected } = loop;
+  const mark = useMark(loop);
+  const transition = useTransitionText(loop);
+  const isSelected = useSelectedMark() === mark && !isInManager(loop);
+  const newPart = useNewPart(componentOf(loop));
+  const countdownId = useId();
+  const isNarrow = box.w / font < NARROW;
+  const hasCountdown = deadline !== undefined && state === "working" && !isNarrow;
+  const isTall = isStandalone && !isOnSlide && box.h / font >= TALL;
+  const icons =
+    (isNarrow ? 2.1 : isStandalone ? 4.5 : 4.1) + (hasCountdown ? 2.6 : 0) + (isDisconnected ? 1.3 : 0);
+  const width = box.w / font - icons;
+  const { name, numbers, note } = isOnSlide
+    ? slideLabelsOf(loop, width, transition)
+    : labelsOf(loop, width, isTall, transition);
+  const isLed = !isOnWorker(loop) && state !== "stopped" && firstPart(process) === pointedMaster;
+  const sentence = sentenceOf(loop, transition);
+  // The stage's own handlers know only the process, and would open its most recent controller.
+  const openController = (event: SyntheticEvent): void => {
+    const place = kind === "custom" ? ({ component: USER_CONTROLLER } as const) : placeOfPath(process);
+    if (!place || (controller === "" && kind !== "custom")) return;
+    event.preventDefault();
+    event.stopPropagation();
+    openInside(kind === "custom" ? place : { ...place, loop: controller });
+  };
+  return (
+    <button
+      type="button"
+      className="loops-loop"
+      style={styleOf(box)}
+      {...(!isInManager(loop) && newPart)}
+      data-reconciler={id}
+      data-controller={controller || undefined}
+      data-desired={loop.desired}
+      data-observed={loop.observed}
+      data-state={state}
+      data-entity={mark}
+      data-disconnected={isDisconnected}
+      data-narrow={isNarrow || undefined}
+      data-standalone={isStandalone || undefined}
+      data-tall={isTall || undefined}
+      data-acting={isActing || undefined}
+      data-selected={isSelected || undefined}
+      data-led={isLed || undefined}
+      aria-label={sentence}
+      aria-describedby={hasCountdown ? countdownId : undefined}
+      title={sentence}
+      onDoubleClick={openController}
+      onKeyDown={(event) => event.key === "Enter" && openController(event)}
+    >
+      {(!isNarrow || name === "") && (
+        <ComponentIcon name={kind === "autoscaler" ? kind : componentOf(loop)} />
+      )}
+      <span className="loops-name">{name}</span>
+      {note !== "" && <span className="loops-note">{note}</span>}
+      {isDisconnected && <Unplug size="1em" className="flex-none text-bad" aria-hidden />}
+      {hasCountdown && <Countdown id={countdownId} end={deadline} />}
+      <span className="loops-numbers">{numbers}</span>
+      <m.span
+        key={`${state} ${loop.desired} ${loop.observed}`}
+        className="flex-none"
+        initial={isRecent && { scale: 2, rotate: state === "working" ? -360 : -45 }}
+        animate={{ scale: 1, rotate: 0 }}
+        transition={{ type: "spring", duration: 0.7, bounce: 0.35 }}
+      >
+        <LoopStateIcon state={transition ? "working" : state} />
+      </m.span>
+    </button>
+  );
+}

@@ -1,0 +1,35 @@
+/** Assigns etcd's records to its rows. */
+import type { RecordView } from "../../../../scene/loops/types";
+import type { Rect } from "../machines/layout/geometry";
+
+export interface RecordRow {
+  readonly record: RecordView;
+  readonly box: Rect;
+}
+
+/** Without a row for each record, the last of these kinds is left out first. */
+const OPTIONAL = ["Pod", "EndpointSlice", "Service", "Node"];
+const isAtBottom = ({ kind }: RecordView): boolean => kind !== "Pod" && OPTIONAL.includes(kind);
+
+/**
+ * The Service, its slices and the Nodes take the last rows, so that a new pod does not move them.
+ * @param kept the ids of records that must be shown
+ */
+export function recordRows(
+  records: readonly RecordView[],
+  slots: readonly Rect[],
+  kept: readonly string[],
+): RecordRow[] {
+  const rank = ({ id, kind }: RecordView): number => (kept.includes(id) ? -2 : OPTIONAL.indexOf(kind));
+  // Among equals the newer ones stay, but never at the expense of the workload, which comes first.
+  const byPriority = [...records.slice(0, 1), ...records.slice(1).toReversed()].toSorted(
+    (a, b) => rank(a) - rank(b),
+  );
+  const fitting = new Set(byPriority.slice(0, slots.length));
+  const shown = records.filter((record) => fitting.has(record));
+  const free = shown.every(isAtBottom) ? 0 : slots.length - shown.length;
+  return shown.flatMap((record, at) => {
+    const box = slots[at + (isAtBottom(record) ? free : 0)];
+    return box ? { record, box } : [];
+  });
+}

@@ -1,0 +1,102 @@
+/** A rack of 100 workers, one cell each: outline = believed state, fill = pod count, hatching = powered off. */
+import { clsx } from "clsx";
+import { memo } from "react";
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { text } from "../../../../i18n/text";
+import { listsOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
+import type { HostView } from "../../../../worker/protocol/protocol";
+import { symbolMark } from "../../../core/navigation/entity-mark";
+import { entityMark } from "../../selection/entity";
+import { DEFAULT_PODS_PER_NODE } from "../pods/pod-forecast";
+import { useSelectedOf, useTruth } from "../../shared/use-scene";
+import { FaultSigns, nodeStatusText } from "./host-card";
+import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
+import { useShowsSystemPods } from "../../../core/settings/system-pods";
+
+/** Fill of a powered machine without pods, in percent. */
+const MIN_FILL = 14;
+
+interface RackCellProps {
+  readonly host: HostView;
+  readonly pods: number;
+  readonly truth: boolean;
+  readonly selected: boolean;
+}
+
+const RackCell = memo(function RackCell({ host, pods, truth, selected }: RackCellProps): ReactNode {
+  const { id } = host;
+  const capacity = host.node?.maxPods || DEFAULT_PODS_PER_NODE;
+  const off = truth && !host.powered;
+  const faults = truth && !off ? host.faults : undefined;
+  const label = `${id}: ${nodeStatusText(host)}${off ? `, ${text.stage.noPower}` : ""}, ${text.stage.pods(pods)}`;
+  return (
+    <button
+      type="button"
+      className={clsx("rack-cell", selected && "selected")}
+      data-host={id}
+      data-entity={entityMark("host", id)}
+      data-believed={nodeStatusText(host)}
+      data-actual={off ? "off" : "on"}
+      tabIndex={-1}
+      title={label}
+      aria-label={label}
+      aria-describedby={faults && `faults-${id}`}
+    >
+      {!off && <i style={{ height: `${Math.min(100, MIN_FILL + (pods / capacity) * 100)}%` }} />}
+      {faults && (
+        <span id={`faults-${id}`}>
+          <FaultSigns faults={faults} />
+        </span>
+      )}
+    </button>
+  );
+});
+
+export interface RackCardProps {
+  /** Number of workers in the preceding racks. */
+  readonly from: number;
+  readonly workers: readonly string[];
+}
+
+/** Subscribes per rack: 5,000 per-machine subscriptions would cost more than the rendering. */
+export const RackCard = memo(function RackCard({ from, workers }: RackCardProps): ReactNode {
+  const selected = useSelectedOf("host");
+  const truth = useTruth();
+  const to = from + workers.length;
+  const hosts = useCluster(useShallow((state) => workers.flatMap((id) => sceneOf(state)?.hosts[id] ?? [])));
+  const showsAll = useShowsSystemPods();
+  // System pods are sorted last.
+  const pods = useCluster(
+    useShallow((state) =>
+      hosts.map(
+        ({ id }) =>
+          (listsOf(state).podsOf[id] ?? []).findLastIndex((pod) => showsAll || !isInSystemNamespace(pod)) + 1,
+      ),
+    ),
+  );
+  const ready = hosts.filter((host) => nodeStatusText(host) === "Ready").length;
+  return (
+    <section
+      className="card among rack"
+      data-entity={symbolMark("rack", `${from + 1}-${to}`)}
+      aria-label={text.stage.workersRange(from + 1, to)}
+    >
+      <div className="card-head">
+        <span className="name">{text.stage.workersRange(from + 1, to)}</span>
+        <span className="aside">{text.stage.readyOf(ready, hosts.length)}</span>
+      </div>
+      <div className="rack-grid">
+        {hosts.map((host, at) => (
+          <RackCell
+            key={host.id}
+            host={host}
+            pods={pods[at] ?? 0}
+            truth={truth}
+            selected={host.id === selected}
+          />
+        ))}
+      </div>
+    </section>
+  );
+});

@@ -1,0 +1,65 @@
+/** Card for a Service, or for the Ingress or Gateway in front of it. */
+import { clsx } from "clsx";
+import type { ReactNode } from "react";
+import { awaitsAddress, serviceStatusText } from "../../../../i18n/service-status";
+import { text } from "../../../../i18n/text";
+import { ComponentIcon } from "../../../core/components/component-icon";
+import { currentScene, listsOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
+import { useUi } from "../../../core/settings/ui-store";
+import { serviceLabel } from "../../../core/scene/user-services";
+import { entityMark } from "../../selection/entity";
+import { useSelected } from "../../shared/use-scene";
+
+export interface ServiceCardProps {
+  readonly id: string;
+  readonly isCompact?: boolean;
+}
+
+export function ServiceCard({ id, isCompact = false }: ServiceCardProps): ReactNode {
+  const service = useCluster((state) => sceneOf(state)?.services[id]);
+  // The label depends on the names of the other Services.
+  useCluster((state) => listsOf(state).services);
+  const selected = useSelected("service", id);
+  // A traced request passes this card as the Service's load balancer. The Service itself is only rules on the nodes.
+  const isEntry = useUi((state) => state.explained?.request?.entry === id);
+  if (!service) return null;
+  const { namespace, name, type, backends, readyEndpoints, external } = service;
+  const kind = backends ? type : "Service";
+  const isEmpty = backends ? external.length === 0 : readyEndpoints === 0 && type !== "ExternalName";
+  const isPending = !isEmpty && awaitsAddress(service);
+  return (
+    <button
+      type="button"
+      className={clsx(
+        "service",
+        selected && "selected",
+        isEmpty && !isEntry && "empty",
+        isPending && "pending",
+      )}
+      title={`${kind} ${namespace}/${name}`}
+      data-entity={entityMark("service", id)}
+      data-service={id}
+      data-compact={isCompact || undefined}
+    >
+      {!isCompact && <ComponentIcon name="service" />}
+      {isEntry ? (
+        <>
+          <span>{text.services.loadBalancer}</span>{" "}
+          {!isCompact && (
+            <b translate="no" className="mono">
+              {external[0]}
+            </b>
+          )}
+        </>
+      ) : (
+        <>
+          <span className={clsx(isCompact && !backends && "sr-only")}>{kind}</span>{" "}
+          <b translate="no" className="mono">
+            {serviceLabel(currentScene()?.services ?? {}, service)}
+          </b>{" "}
+          {!backends && <span className="service-status">{serviceStatusText(service)}</span>}
+        </>
+      )}
+    </button>
+  );
+}

@@ -1,0 +1,52 @@
+/** A labelled countdown ring in virtual time. Repaints up to ten times a second, outside React. */
+import { useEffect, useRef } from "react";
+import type { ReactNode } from "react";
+import { onSlowPaint, paintText } from "../../../core/scene/ticker";
+
+const RADIUS = 6;
+const CIRCUMFERENCE = 2 * Math.PI * RADIUS;
+
+interface TimerRingProps {
+  /** Virtual microseconds. */
+  readonly start: number;
+  readonly end: number;
+  /** Below this remaining fraction the ring turns gold and the label bold. */
+  readonly warnBelow: number;
+  /** Formats the label from the whole seconds left. */
+  readonly words?: (seconds: number) => string;
+  readonly title?: string;
+}
+
+export function TimerRing({ start, end, warnBelow, words, title }: TimerRingProps): ReactNode {
+  const arc = useRef<SVGCircleElement>(null);
+  const label = useRef<HTMLSpanElement>(null);
+  useEffect(() => {
+    let lastLength = NaN;
+    let wasLow: boolean | undefined;
+    return onSlowPaint((time) => {
+      const share = end > start ? Math.min(1, Math.max(0, (end - time) / (end - start))) : 0;
+      const isLow = share < warnBelow;
+      // A change of less than half a pixel is not worth a repaint.
+      const length = Math.ceil(2 * share * CIRCUMFERENCE) / 2;
+      if (length !== lastLength)
+        arc.current?.setAttribute("stroke-dasharray", `${length} ${CIRCUMFERENCE.toFixed(1)}`);
+      lastLength = length;
+      if (isLow !== wasLow) {
+        wasLow = isLow;
+        arc.current?.setAttribute("stroke", isLow ? "var(--gold)" : "var(--ready)");
+        label.current?.classList.toggle("ring-warning", isLow);
+      }
+      if (words) paintText(label.current, words(Math.max(0, Math.ceil((end - time) / 1e6))));
+    });
+  }, [start, end, warnBelow, words]);
+  return (
+    <>
+      <svg aria-hidden width="16" height="16" viewBox="0 0 16 16" fill="none" strokeWidth="3">
+        {title !== undefined && <title>{title}</title>}
+        <circle cx="8" cy="8" r={RADIUS} stroke="var(--line2)" />
+        <circle ref={arc} cx="8" cy="8" r={RADIUS} stroke="var(--ready)" transform="rotate(-90 8 8)" />
+      </svg>
+      {words && <span ref={label} className="ring-text" />}
+    </>
+  );
+}

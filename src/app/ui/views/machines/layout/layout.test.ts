@@ -1,0 +1,161 @@
+import { describe, expect, it } from "vitest";
+import { DEFAULT_CONFIG } from "../../../core/scene/cluster-store";
+import { machines, PROJECTOR, testStageGeometry } from "../testing/stage-geometry";
+import { cameraInLink, cameraOnStage } from "./camera";
+import { MASTER_PARTS, NODE_PARTS } from "./card-plans";
+import { bottom, centreX, centreY, overlap, right, type Rect } from "./geometry";
+import { hasName, lettersIn, placePods } from "./pod-places";
+import { zonesOf } from "./worker-grid";
+import { masterPlan } from "./card-plans";
+
+const TERMINAL = { w: 960, h: 335 };
+const SCREENS = {
+  projector: { area: PROJECTOR },
+  "projector with the terminal": { area: TERMINAL },
+  "projector with the inspector": { area: { w: 620, h: 541 } },
+  laptop: { area: { w: 1170, h: 600 }, zoom: 1.07 },
+  "large screen": { area: { w: 1650, h: 890 }, zoom: 1.3, figures: true },
+  tablet: { area: { w: 820, h: 900 }, zoom: 0.85 },
+  "window without room": { area: { w: -20, h: 0 } },
+};
+
+const VARIANTS = [
+  {},
+  { podsOnMasters: true, sized: true },
+  { empty: true },
+  { masterCards: "provider" },
+  { masterCards: "shared", podsOnMasters: true },
+] as const;
+
+/** Lists the boxes that overlap or leave their bounds. */
+function violations(boxes: Iterable<readonly [unknown, Rect]>, area: Rect): string[] {
+  const all = [...boxes];
+  return all.flatMap(([name, box], at) => [
+    ...(box.w > 0 &&
+    box.h > 0 &&
+    box.x >= area.x &&
+    box.y >= area.y &&
+    right(box) <= right(area) + 0.5 &&
+    bottom(box) <= bottom(area) + 0.5
+      ? []
+      : [`${String(name)} is cut`]),
+    ...all
+      .slice(at + 1)
+      .flatMap(([other, beside]) => (overlap(box, beside) ? `${String(name)} on ${String(other)}` : [])),
+  ]);
+}
+
+describe.each(Object.entries(SCREENS))("on a %s", (_, screen) => {
+  it.each([1, 2, 3, 4, 5, 6, 7])(
+    "with %i masters, places every component without overlap or clipping",
+    (count) => {
+      for (const workers of [0, 1, 3, 4, 5, 6, 12, 20, 60, 61, 500])
+        for (const variant of VARIANTS) {
+          const layout = testStageGeometry({
+            ...screen,
+            workers,
+            ...variant,
+            masters: machines("master", count),
+          });
+          const { hosts, plans, groupOf, size, waiting, services } = layout;
+          const cards = new Map([...hosts].filter(([id]) => !groupOf.has(id)))
+            .set("waiting", waiting)
+            .set("services", services);
+          expect(violations(cards, { x: 0, y: 0, ...size }), `${workers} workers`).toEqual([]);
+          expect(machines("worker", workers).every((id) => hosts.has(id))).toBe(true);
+          for (const plan of new Set(plans.values())) {
+            const parts = new Map(plan.parts);
+            if (plan.head.w > 0) parts.set("head", plan.head);
+            if (plan.pods.y > 0) parts.set("pods", plan.pods);
+            expect(violations(parts, { x: 0, y: 0, ...plan }), `${workers} workers`).toEqual([]);
+            const { rules } = plan;
+            expect([...parts].filter(([, part]) => rules && overlap(rules, part))).toEqual([]);
+          }
+          expect([...plans.get(layout.masters[0]!)!.parts.keys()].slice(0, 5)).toEqual(MASTER_PARTS);
+        }
+    },
+  );
+});
+
+it.each([
+  [PROJECTOR, 3, 3, "names", "names"],
+  [PROJECTOR, 1, 1, "names", "names"],
+  [PROJECTOR, 3, 5, "names", "small"],
+  [PROJECTOR, 7, 4, "small", "small"],
+  [PROJECTOR, 3, 12, "names", "signs"],
+  [TERMINAL, 3, 4, "small", "small"],
+  [TERMINAL, 5, 3, "signs", "small"],
+])("keeps the text size in %o with %i masters and %i workers", (area, count, workers, master, worker) => {
+  const { zoom, plans } = testStageGeometry({ area, workers, masters: machines("master", count) });
+  expect([zoom, plans.get("master-1")?.form, plans.get("worker-1")?.form]).toEqual([1, master, worker]);
+  expect([...plans.get("worker-1")!.parts.keys()]).toEqual(NODE_PARTS);
+});
+
+describe("pods", () => {
+  const needs = { letters: 9, volumes: false, opened: [], named: [] };
+  const planIn = (area: typeof PROJECTOR, workers = 3) =>
+    testStageGeometry({ area, workers }).plans.get("worker-1")!;
+
+  it.each([
+    [1, "card"],
+    [4, "card"],
+    [6, "name"],
+    [7, "square"],
+    [110, "dot"],
+  ])("with %i on a machine, each is drawn at level %s", (slots, level) => {
+    const plan = planIn(PROJECTOR);
+    const places = placePods(plan, { ...needs, slots });
+    expect([places.size, places.get(0)?.level]).toEqual([slots, level]);
+    expect(violations(places, plan.runtime!)).toEqual([]);
+  });
+
+  it("keep their positions when one is added", () => {
+    const [one, two] = [1, 2].map((slots) => placePods(planIn(PROJECTOR), { ...needs, slots }).get(0));
+    expect(two).toEqual(one);
+  });
+
+  it("keep their name among squares while a caption mentions them", () => {
+    const plan = planIn(TERMINAL, 4);
+    const places = placePods(plan, { ...needs, slots: 4, named: [2] });
+    expect([...places].filter(([, place]) => hasName(place)).map(([slot]) => slot)).toEqual([2]);
+    expect(violations(places, plan.runtime!)).toEqual([]);
+  });
+
+  it("show their full names if they fit", () => {
+    const place = placePods(planIn(PROJECTOR, 1), { ...needs, slots: 3, letters: 24 }).get(0);
+    expect(lettersIn(place!.w)).toBeGreaterThanOrEqual(24);
+  });
+});
+
+it("gives each named zone its own columns, including for workers added later", () => {
+  const workers = ["b", "a", "b", "a", "elsewhere"].map((zone, at) => ({ id: `m${at}`, zone }));
+  const named = workers.slice(0, 3).map(({ id, zone }) => ({ name: id, zone, role: "worker" as const }));
+  expect(zonesOf(DEFAULT_CONFIG, workers).map(({ name }) => name)).toEqual([""]);
+  const { zones, hosts } = testStageGeometry({
+    zones: zonesOf({ ...DEFAULT_CONFIG, machines: named }, workers),
+  });
+  const around = (id: string) =>
+    [...zones].flatMap(([name, frame]) => (overlap(frame, hosts.get(id)!) ? name : []));
+  expect(workers.map(({ id }) => around(id))).toEqual([["b"], ["a"], ["b"], ["a"], []]);
+});
+
+it.each(Object.entries(SCREENS))("maps a link's camera to the same machine on a %s", (_, screen) => {
+  const layout = testStageGeometry(screen);
+  const card = layout.hosts.get("worker-2")!;
+  const middleOfWorker2 = { x: 601, y: 440, zoom: 2 };
+  const camera = cameraOnStage(layout, middleOfWorker2);
+  expect(camera).toEqual({ x: centreX(card), y: centreY(card), zoom: 604 / card.w });
+  expect(cameraInLink(layout, camera)).toEqual({ ...middleOfWorker2, zoom: expect.closeTo(2) });
+});
+
+it.each([230, 300, 420])(
+  "keeps the component arrangement of a master of width %i at every level of detail",
+  (w) => {
+    const [tight, ...others] = (["tight", "names", "figures"] as const).map((detail) =>
+      [...masterPlan(w, detail, true, 0).parts]
+        .sort(([, a], [, b]) => a.y - b.y)
+        .map(([name, { x }]) => [name, x]),
+    );
+    expect(others).toEqual([tight, tight]);
+  },
+);

@@ -1,0 +1,173 @@
+/** One pod in its slot: a card, a square or a dot. */
+import { clsx } from "clsx";
+import { memo, useId } from "react";
+import type { CSSProperties, ReactNode } from "react";
+import type { PodView } from "../../../../worker/protocol/protocol";
+import { PodStateIcon } from "../../../core/components/glyphs";
+import { text } from "../../../../i18n/text";
+import { podProblemText } from "../../../../i18n/views";
+import { entityMark } from "../../selection/entity";
+import { fillOf, isAbnormal, isGhost, lookOf } from "./pod-level";
+import type { PodLevel } from "../layout/pod-places";
+import { useWorkloadLetter } from "../../shared/workload-letters";
+import { Countdown, nextBackoff } from "./backoff";
+
+interface PodCellProps {
+  readonly pod: PodView;
+  readonly level: PodLevel;
+  readonly truth: boolean;
+  readonly selected: boolean;
+  readonly born: boolean;
+  /** Maximum number of name characters that fit. */
+  readonly letters?: number;
+  /** Only pods of one workload are shown, so the start of a long name is what can be cut. */
+  readonly keepsSuffix?: boolean;
+  readonly style?: CSSProperties | undefined;
+  /** The pod is collapsed. */
+  readonly hidden?: boolean;
+}
+
+const DEFAULT_MAX_CHARS = 10;
+/** The width of "1/2", "40s" or "new", in characters of the name. */
+export const FIGURE_CHARS = 4;
+/** The width of "not running" and its icon, in characters of the name. */
+const GHOST_LABEL_CHARS = 10;
+
+/** The width of a letter of the status, and of the icon, in characters of the name. */
+const STATUS_CHARS = { letter: 0.8, icon: 1.8 };
+
+/** The random suffix that the API server appends to a generated name. */
+const HASH = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
+
+/** Truncates the random suffix first. Keeps a trailing ordinal, which distinguishes replicas. */
+export function truncatePodName(name: string, letters: number, keepsSuffix = false): string {
+  if (name.length <= letters) return name;
+  const suffix = keepsSuffix ? HASH.exec(name)?.[0].slice(1) : undefined;
+  if (suffix) return `${name.slice(0, Math.max(0, letters - 1 - suffix.length))}…${suffix}`;
+  const words = name.replace(HASH, "");
+  if (words.length <= letters) return letters - words.length > 2 ? `${name.slice(0, letters - 1)}…` : words;
+  const [end = ""] = /-\d{1,3}$/.exec(words) ?? [];
+  return `${words.slice(0, Math.max(1, letters - 1 - end.length))}…${end}`;
+}
+
+const MAX_TICKS = 4;
+
+function RestartTicks({ count }: { readonly count: number }): ReactNode {
+  if (count === 0) return null;
+  if (count > MAX_TICKS) return <span className="ticks">{count}</span>;
+  return (
+    <span className="ticks">
+      {Array.from({ length: count }, (_, at) => (
+        <i key={at} />
+      ))}
+    </span>
+  );
+}
+
+/** The status below the name. Without `truth`, reflects only the recorded state. */
+export function podStatusLabel(pod: PodView, truth: boolean): string {
+  const { words } = text.pod;
+  if (isGhost(pod, truth)) return pod.unresponsive ? text.pod.unresponsive : words.believed;
+  if (truth && pod.stillRuns) return text.pod.stillRuns;
+  const hidden = !truth && (pod.word === "believed" || pod.word === "orphan");
+  return words[hidden ? pod.look : pod.word];
+}
+
+/** A pod's tooltip and accessible name. */
+export function podTitle(pod: PodView, truth: boolean): string {
+  const reported = truth && pod.stillRuns ? `, ${text.pod.reportedAs(podStatusLabel(pod, false))}` : "";
+  const word = podStatusLabel(pod, truth) + reported;
+  const restarts = pod.restarts > 0 ? `, ${text.pod.restarts(pod.restarts)}` : "";
+  const revision = pod.revision ? `, ${text.revisions.long[pod.revision]}` : "";
+  const problem = podProblemText(pod);
+  const { readyContainers: count } = pod;
+  const ready = count ? `, ${text.pod.readyContainers(count.ready, count.total)}` : "";
+  const backoff = nextBackoff(pod, truth) ? text.pod.backoff : "";
+  const notes = [problem, backoff, pod.standsIn ? text.pod.standsIn : ""].filter((note) => note !== "");
+  return [`${pod.namespace}/${pod.name}: ${word}${ready}${restarts}${revision}`, ...notes].join(". ");
+}
+
+export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
+  const { pod, level, truth, selected, born, letters = DEFAULT_MAX_CHARS, style, hidden } = props;
+  const sign = useWorkloadLetter(pod.workload);
+  const look = lookOf(pod, truth);
+  // Only one icon fits, so a status icon takes priority over the workload's letter.
+  const mark =
+    look === "ready" && sign !== "" ? <b className="sign">{sign}</b> : <PodStateIcon look={look} />;
+  const countdownId = useId();
+  const hasName = level === "card" || level === "name";
+  const backoff = hasName ? nextBackoff(pod, truth) : undefined;
+  const countdown = backoff && <Countdown id={countdownId} end={backoff.end} />;
+  const { readyContainers: count } = pod;
+  const ready = count && !isGhost(pod, truth) && (
+    <b className="pod-figure" data-ready-containers>
+      {count.ready}/{count.total}
+    </b>
+  );
+  // A single line has room for one figure. A full count is not worth shortening the name.
+  const revision = pod.revision && (
+    <b className="pod-figure revision">{text.revisions.short[pod.revision]}</b>
+  );
+  const fitsFigure = letters >= pod.shortName.length + FIGURE_CHARS;
+  const figure =
+    level === "name" &&
+    (countdown ?? (ready ? (look !== "ready" || fitsFigure) && ready : fitsFigure && revision));
+  const maxChars = figure ? letters - FIGURE_CHARS : letters;
+  const isMarked = level === "name" && maxChars >= Math.min(12, pod.shortName.length + 2);
+  const name = truncatePodName(pod.shortName, isMarked ? maxChars - 2 : maxChars, props.keepsSuffix);
+  const isGone = isGhost(pod, truth) && !pod.unresponsive;
+  const isNarrow = letters < GHOST_LABEL_CHARS;
+  const label = truth && pod.stillRuns && isNarrow ? text.pod.runs : podStatusLabel(pod, truth);
+  const word = isGone && !isNarrow ? text.pod.ghost : label;
+  // The icon repeats the status, so it gives way to a countdown or a revision.
+  const noteChars = (countdown ? FIGURE_CHARS + 1 : 0) + (revision ? FIGURE_CHARS : 0);
+  const fitsIcon =
+    (noteChars === 0 && !pod.stillRuns) ||
+    (word.length + noteChars) * STATUS_CHARS.letter + STATUS_CHARS.icon <= letters;
+  const abnormal = level === "dot" && isAbnormal(pod, truth);
+  const title = podTitle(pod, truth);
+  return (
+    <button
+      type="button"
+      className={clsx("pod", selected && "selected", born && "born", abnormal && "abnormal")}
+      data-entity={entityMark("pod", pod.uid)}
+      data-pod={`${pod.namespace}/${pod.name}`}
+      data-believed={pod.recorded ? pod.status : ""}
+      data-actual={pod.actual}
+      style={style}
+      hidden={hidden}
+      data-away={hidden}
+      data-level={level}
+      data-padded={(level === "card" && letters > name.length) || undefined}
+      data-ghost={isGhost(pod, truth) || undefined}
+      data-look={pod.look}
+      data-fill={fillOf(pod, truth)}
+      data-recorded={pod.recorded}
+      data-revision={pod.revision}
+      data-corner={(level === "name" && pod.revision === "new" && figure !== revision) || undefined}
+      data-stands-in={pod.standsIn}
+      tabIndex={level === "dot" && !abnormal ? -1 : 0}
+      title={title}
+      aria-label={title}
+      aria-describedby={backoff && countdownId}
+    >
+      {(isMarked || level === "square" || abnormal) && mark}
+      {hasName && (
+        <>
+          <span className="podname">{name}</span>
+          {figure}
+          <RestartTicks count={pod.restarts} />
+        </>
+      )}
+      {level === "card" && (
+        <span className="podword">
+          {(fitsIcon || ready || look === "ready") && mark}
+          <span className="pod-notes">
+            {ready} {ready && countdown} <span className="truncate">{word}</span> {!ready && countdown}{" "}
+            {revision}
+          </span>
+        </span>
+      )}
+    </button>
+  );
+});

@@ -1,0 +1,109 @@
+import { Fragment, memo } from "react";
+import type { ReactNode } from "react";
+import { POD_DRAG_TYPE } from "../../../core/actions/binding";
+import { requestsText } from "../../../../i18n/placement";
+import { text } from "../../../../i18n/text";
+import { isUnschedulable } from "../../../core/settings/capacity";
+import { listsOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
+import { symbolMark } from "../../../core/navigation/entity-mark";
+import { WAITING_ROW_HEIGHT } from "../layout/layout";
+import { FIGURE_CHARS, PodCell } from "./pod-cell";
+import { usePodsOf, useSelectedOf, useTruth } from "../../shared/use-scene";
+import { VolumesOf } from "../volumes/volumes";
+import { useVisiblePods } from "../../shared/pod-visibility";
+import type { PodView } from "../../../../../scene/model/pods";
+import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
+
+const MAX_SHOWN = 8;
+const MAX_NAME_LENGTH = 20;
+/** Width of the label plus the overflow count. */
+const LABEL_WIDTH = 200;
+/** Width of a text such as "3 CPU · 64Mi". */
+const REQUESTS_WIDTH = 110;
+const BOX = { padding: 20, title: 38, row: 32 };
+
+export interface WaitingRowProps {
+  readonly width?: number;
+  /** With space for several rows, the pods are drawn in a box. */
+  readonly height?: number;
+}
+
+/** Pods without a machine, drawn between the masters and the workers. Hidden ones keep their `data-*` hooks. */
+export const WaitingRow = memo(function WaitingRow({
+  width = Infinity,
+  height = 0,
+}: WaitingRowProps): ReactNode {
+  const visible = useVisiblePods("").toSorted(
+    (a, b) => Number(isInSystemNamespace(a)) - Number(isInSystemNamespace(b)),
+  );
+  const hidden = usePodsOf("").filter((pod) => isInSystemNamespace(pod) && !visible.includes(pod));
+  return (
+    <>
+      <WaitingPods pods={visible} width={width} height={height} />
+      {hidden.slice(0, MAX_SHOWN).map((pod) => (
+        <PodCell key={pod.uid} pod={pod} level="dot" truth selected={false} born={false} hidden />
+      ))}
+    </>
+  );
+});
+
+function WaitingPods({
+  pods,
+  width,
+  height,
+}: Required<WaitingRowProps> & { readonly pods: readonly PodView[] }): ReactNode {
+  const truth = useTruth();
+  const selected = useSelectedOf("pod");
+  const claims = useCluster((state) =>
+    listsOf(state).volumes.some((id) => sceneOf(state)?.volumes[id]?.node === ""),
+  );
+  if (pods.length === 0) return claims ? <VolumesOf host="" /> : null;
+  const letters = Math.min(
+    MAX_NAME_LENGTH,
+    Math.max(...pods.slice(0, MAX_SHOWN).map(({ shortName }) => shortName.length)),
+  );
+  const isBox = height > WAITING_ROW_HEIGHT;
+  const requests = pods.slice(0, MAX_SHOWN).map((pod) => (isUnschedulable(pod) ? requestsText(pod) : ""));
+  // Neighbours with equal requests share one text, which replaces the row's label if space is short.
+  const requestsWidth = REQUESTS_WIDTH * requests.filter((one, at) => one && one !== requests[at + 1]).length;
+  const hasLabel = isBox || requestsWidth === 0 || width >= LABEL_WIDTH + requestsWidth + 11 * letters + 44;
+  const revisionChars = pods.slice(0, MAX_SHOWN).some(({ revision }) => revision) ? FIGURE_CHARS : 0;
+  const columns = Math.floor(
+    (width - requestsWidth - (isBox ? BOX.padding : LABEL_WIDTH)) / (11 * (letters + revisionChars) + 44),
+  );
+  const rows = isBox ? Math.floor((height - BOX.title) / BOX.row) : 1;
+  const shown = Math.min(MAX_SHOWN, Math.max(1, columns) * rows);
+  const label = isBox ? text.stage.withoutNode : text.stage.waiting;
+  return (
+    <div className="waiting" data-entity={symbolMark("waiting")} data-box={isBox || undefined}>
+      <span className={hasLabel ? undefined : "sr-only"}>
+        {pods.some(({ node }) => node !== "") ? text.stage.withoutMachine : label}
+      </span>
+      {pods.slice(0, shown).map((pod, at) => (
+        <Fragment key={pod.uid}>
+          <div
+            className="nopan flex"
+            draggable={pod.node === ""}
+            onDragStart={({ dataTransfer }) => dataTransfer.setData(POD_DRAG_TYPE, pod.uid)}
+          >
+            <PodCell
+              pod={pod}
+              level="name"
+              truth={truth}
+              selected={pod.uid === selected}
+              born={false}
+              letters={letters + 2 + (pod.revision ? FIGURE_CHARS : 0)}
+            />
+          </div>
+          {requests[at] && (at === shown - 1 || requests[at] !== requests[at + 1]) && (
+            <span className="requests" title={text.placement.requests(requests[at])}>
+              {requests[at]}
+            </span>
+          )}
+        </Fragment>
+      ))}
+      {pods.length > shown && <b>{text.stage.more(pods.length - shown)}</b>}
+      <VolumesOf host="" />
+    </div>
+  );
+}

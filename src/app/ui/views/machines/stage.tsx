@@ -1,0 +1,124 @@
+/** The graph: machines and Services are its nodes, wires its edges. Messages fly over it on a canvas. */
+import { ReactFlow, ReactFlowProvider, ViewportPortal, useStore } from "@xyflow/react";
+import { useEffect, useMemo, useRef } from "react";
+import type { ReactNode, RefObject } from "react";
+import { text } from "../../../i18n/text";
+import { preloadable } from "../../core/components/preloadable";
+import { useCluster } from "../../core/scene/cluster-store";
+import { useIsOpen } from "../../core/navigation/navigation";
+import { useIsNarrowed, useUi } from "../../core/settings/ui-store";
+import { BeatPath } from "./wires/beat-path";
+import { CutSigns } from "./wires/cut-signs";
+import { EDGE_TYPES, useEdges } from "./wires/edges";
+import { clearSelection, entityHandlers } from "../selection/entity";
+import { Frames } from "./cards/frames";
+import { right } from "./layout/geometry";
+import { MessageCanvas } from "./messages/message-canvas";
+import { NODE_TYPES, nodesOf } from "./cards/nodes";
+import { READ_ONLY_FLOW } from "../shared/read-only-flow";
+import { Side } from "../workload-cards/side";
+import { useCamera } from "./camera/use-camera";
+import { useLayout, useStageGeometry } from "./use-stage-geometry";
+import { useHoverHighlight } from "../selection/use-pointed";
+import { useBatches } from "../shared/use-batches";
+import { useStageArea } from "./camera/use-stage-area";
+import { useRow } from "./camera/use-row";
+import { VerdictLoader } from "../shared/verdicts";
+import { Volumes } from "./volumes/volumes";
+
+const CutLayer = preloadable(async () => (await import("./wires/cut-layer")).CutLayer, null);
+
+/** The width of React Flow's attribution, in px. */
+const ATTRIBUTION_WIDTH = 50;
+
+const bandOf = (zoom: number): string => (zoom >= 0.8 ? "near" : zoom >= 0.5 ? "mid" : "far");
+
+interface GraphProps {
+  readonly around: RefObject<HTMLElement | null>;
+}
+
+function Graph({ around }: GraphProps): ReactNode {
+  const view = useRef<HTMLDivElement>(null);
+  const area = useStageArea();
+  const layout = useLayout(area);
+  const picture = useStageGeometry(layout);
+  const hasMasters = area.isMeasured && layout.masters.length > 0;
+  const nodes = useBatches(useMemo(() => (hasMasters ? nodesOf(picture) : []), [hasMasters, picture]));
+  const edges = useEdges(layout, picture);
+  const camera = useCamera(layout);
+  const { row, isShown } = useRow();
+  const epoch = useCluster((state) => state.epoch);
+  const colours = useUi(({ theme, present }) => `${theme} ${present}`);
+  const cutting = useIsOpen("cutting");
+  const band = useStore((state) => bandOf(state.transform[2]));
+  const lastService = (picture.moreServices ?? picture.shown.at(-1))?.rect;
+  const isRowFull = lastService && (layout.size.w - right(lastService)) * layout.zoom < ATTRIBUTION_WIDTH;
+  useEffect(() => {
+    around.current?.setAttribute("data-band", band);
+  }, [band, around]);
+  return (
+    <div ref={view} className="stage-view">
+      <ReactFlow
+        className="machines"
+        translate="no"
+        data-detail={layout.detail}
+        data-cropped={layout.croppedTop}
+        data-picture={row}
+        data-shown={isShown || undefined}
+        attributionPosition={isRowFull ? "top-left" : "bottom-right"}
+        nodes={nodes}
+        edges={edges}
+        nodeTypes={NODE_TYPES}
+        edgeTypes={EDGE_TYPES}
+        panOnDrag={!cutting}
+        minZoom={0.05}
+        maxZoom={4}
+        onPaneClick={clearSelection}
+        {...READ_ONLY_FLOW}
+        {...camera}
+      >
+        <ViewportPortal>
+          {hasMasters && <Frames layout={picture} />}
+          <CutSigns layout={layout} />
+          <BeatPath layout={picture} stage={around} />
+          <VerdictLoader />
+          <Volumes layout={picture} />
+        </ViewportPortal>
+      </ReactFlow>
+      <MessageCanvas key={`${epoch} ${colours}`} layout={picture} stage={view} />
+      {cutting && <CutLayer layout={layout} />}
+    </div>
+  );
+}
+
+interface StageProps {
+  readonly children?: ReactNode;
+  /** Omits the side panel, which is rendered elsewhere. */
+  readonly alone?: boolean;
+}
+
+export function Stage({ children, alone = false }: StageProps): ReactNode {
+  const around = useRef<HTMLElement>(null);
+  useHoverHighlight();
+  const inspecting = useIsOpen("inspector");
+  const editing = useIsNarrowed();
+  return (
+    <section
+      ref={around}
+      id="stage"
+      className="stage"
+      aria-label={text.stage.label}
+      tabIndex={-1}
+      data-inspecting={inspecting}
+      data-view="machines"
+      data-editing={editing}
+      {...entityHandlers}
+    >
+      {children}
+      <ReactFlowProvider>
+        <Graph around={around} />
+      </ReactFlowProvider>
+      {!alone && <Side />}
+    </section>
+  );
+}

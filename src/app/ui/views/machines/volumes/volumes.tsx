@@ -1,0 +1,58 @@
+/** Renders the volumes on the stage. Costs nothing in a cluster without claims. */
+import { useMemo } from "react";
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import type { VolumeView } from "../../../../worker/protocol/protocol";
+import { listsOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
+import type { StagePlaces } from "../layout/pod-places";
+import { usePodsOf } from "../../shared/use-scene";
+import { VolumeChip } from "./volume-chip";
+import { volumePlaces } from "./volume-places";
+
+const useVolumes = (matches: (volume: VolumeView) => boolean): readonly VolumeView[] =>
+  useCluster(
+    useShallow((state) =>
+      listsOf(state).volumes.flatMap((id) => {
+        const volume = sceneOf(state)?.volumes[id];
+        return volume && matches(volume) ? [volume] : [];
+      }),
+    ),
+  );
+
+const isPlaced = ({ node }: VolumeView): boolean => node !== "";
+
+export function Volumes({ layout }: { readonly layout: StagePlaces }): ReactNode {
+  const volumes = useVolumes(isPlaced);
+  const pods = useCluster(useShallow((state) => volumes.map(({ node }) => listsOf(state).podsOf[node])));
+  const places = useMemo(
+    () =>
+      volumePlaces(
+        layout,
+        volumes,
+        Object.fromEntries(volumes.map(({ node }, at) => [node, pods[at] ?? []])),
+      ),
+    [layout, volumes, pods],
+  );
+  return places.map(({ volume, bare, x, y, w }) => (
+    <VolumeChip
+      key={volume.id}
+      volume={volume}
+      bare={bare}
+      style={{ position: "absolute", width: w, transform: `translate(${x}px, ${y}px)` }}
+    />
+  ));
+}
+
+/** A row of one machine's volumes. An empty `host` selects volumes that have no node yet. */
+export function VolumesOf({ host }: { readonly host: string }): ReactNode {
+  const volumes = useVolumes(({ node }) => node === host);
+  usePodsOf(host);
+  if (volumes.length === 0) return null;
+  return (
+    <div className="volumes">
+      {volumes.map((volume) => (
+        <VolumeChip key={volume.id} volume={volume} />
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,121 @@
+/** Draws the hops of the current beat or explanation. */
+import { useStore } from "@xyflow/react";
+import { useMemo } from "react";
+import type { ReactNode, RefObject } from "react";
+import { firstPart } from "../../../../../shared/text/path";
+import { ComponentIcon } from "../../../core/components/component-icon";
+import { preloadable } from "../../../core/components/preloadable";
+import { listsOf, useCluster } from "../../../core/scene/cluster-store";
+import { useUi, type Highlighted } from "../../../core/settings/ui-store";
+import { comparedText, wantHaveText } from "../../../../i18n/views";
+import { centreY, right } from "../layout/geometry";
+import type { StageGeometry } from "./routes";
+import { useApplyHighlight, useHighlight } from "../../selection/use-highlight";
+import { RADIUS, causalPathOf } from "./causal-path";
+
+/** The map works without the path if its code cannot be loaded. */
+const RequestLegs = preloadable(
+  () => import("./request-legs").then((m) => m.RequestLegs).catch(() => () => null),
+  null,
+);
+
+/** Controllers whose comparison is not a count. */
+const NO_COUNT: ReadonlySet<string> = new Set(["taint-eviction-controller-pods"]);
+
+const COMPARISON_WIDTH = 270;
+
+/** Shows the deciding controller's comparison beside the load balancer: on its left while pods wait on its right. */
+function Comparison({
+  layout,
+  beat,
+}: {
+  readonly layout: StageGeometry;
+  readonly beat: Highlighted;
+}): ReactNode {
+  const { compared, path = [] } = beat;
+  const card = layout.hosts.get(firstPart(path[0] ?? ""));
+  const balancer = layout.hosts.get("load-balancer");
+  const hasWaiting = useCluster((state) => (listsOf(state).podsOf[""]?.length ?? 0) > 0);
+  if (!compared || NO_COUNT.has(compared.by) || !card || !balancer) return null;
+  const start = hasWaiting ? layout.rows.workers.x : right(balancer) + 8;
+  const end = hasWaiting
+    ? balancer.x - 8
+    : Math.min(right(layout.rows.workers), Math.max(right(card), start + 2 * COMPARISON_WIDTH));
+  if (end - start < COMPARISON_WIDTH) return null;
+  return (
+    <p
+      className="compared"
+      data-inside={false}
+      style={{ left: end, top: centreY(balancer), maxWidth: end - start }}
+      aria-hidden
+    >
+      <ComponentIcon name="kube-controller-manager" />
+      {layout.detail === "figures" && !hasWaiting ? comparedText(compared) : wantHaveText(compared)}
+    </p>
+  );
+}
+
+export function BeatPath(props: {
+  readonly layout: StageGeometry;
+  readonly stage: RefObject<HTMLElement | null>;
+}): ReactNode {
+  const { layout, stage } = props;
+  const lit = useHighlight();
+  useApplyHighlight(
+    stage,
+    lit,
+    useStore((state) => state.nodes),
+  );
+  const way = useMemo(() => lit && causalPathOf(layout, lit), [layout, lit]);
+  const request = useUi((state) => state.explained?.request);
+  if (request) return <RequestLegs layout={layout} path={request} />;
+  const [beat] = lit?.captions ?? [];
+  if (!way || !beat || way.hops.length === 0) return null;
+  const { x = 0, y = 0, w = 0, h = 0 } = layout.hosts.get("load-balancer") ?? {};
+  const stop = lit?.first === undefined && beat.key === "refused" ? way.hops.at(-1) : undefined;
+  return (
+    <>
+      <Comparison layout={layout} beat={beat} />
+      <svg className="beat-path" aria-hidden>
+        <marker
+          id="beat-tip"
+          viewBox="0 0 9 10"
+          refX={7}
+          refY={5}
+          markerWidth={9}
+          markerHeight={10}
+          markerUnits="userSpaceOnUse"
+          orient="auto"
+        >
+          <polygon points="0 0 9 5 0 10" />
+        </marker>
+        {/* Lines pass behind the load balancer's name. */}
+        <clipPath id="beat-clip">
+          <path clipRule="evenodd" d={`M-99 -99H1e5V1e5H-99zM${x} ${y}h${w}v${h}h${-w}z`} />
+        </clipPath>
+        <g clipPath="url(#beat-clip)" markerEnd="url(#beat-tip)">
+          {way.watches?.map((path) => (
+            <path key={path} d={path} data-watch />
+          ))}
+          {way.paths.map((path) => (
+            <path key={path} d={path} />
+          ))}
+        </g>
+        {way.hops.map((hop) => (
+          <g
+            key={`${hop.x} ${hop.y}`}
+            transform={`translate(${hop.x} ${hop.y})`}
+            data-refused={hop === stop || undefined}
+          >
+            <circle r={hop === stop ? RADIUS + 4 : RADIUS} />
+            {hop === stop ? (
+              <rect x={-9} y={-2.5} width={18} height={5} />
+            ) : (
+              <text y={5.5}>{hop.number}</text>
+            )}
+          </g>
+        ))}
+      </svg>
+    </>
+  );
+}

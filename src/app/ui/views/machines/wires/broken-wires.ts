@@ -1,0 +1,31 @@
+/** Decides which wires are drawn as broken. */
+import type { PodView, Scene } from "../../../../worker/protocol/protocol";
+import type { Wire } from "./wire-paths";
+
+const isDown = (pod: PodView | undefined): boolean =>
+  pod?.unresponsive === true || pod?.actual === "none" || pod?.actual === "exited";
+
+/** True if all requests pass the working pod of an Ingress or Gateway, and fail behind it, at an unknown address. */
+function failsBehindProxy({ traffic, pods }: Scene): boolean {
+  const { site, isDown: allFail, cause, failingIps = [] } = traffic;
+  if (site === "" || !allFail || cause) return false;
+  return Object.values(pods).some(({ ip, system }) => !system && ip !== "" && failingIps.includes(ip));
+}
+
+export function isWireBroken({ kind, source, target, parts, pods }: Wire, scene: Scene): boolean {
+  const { failingIps = [], isDown: allFail = false, service } = scene.traffic;
+  // The line to a failing pod remains until the pod is removed from the ready endpoints.
+  const fails = (pod: PodView | undefined): boolean =>
+    isDown(pod) || (source === service && failingIps.includes(pod?.ip ?? ""));
+  if (pods)
+    return pods.some((uid) => fails(scene.pods[uid])) || (source === service && failsBehindProxy(scene));
+  if (kind === "users") return allFail && (source === "users" || target === service);
+  const ends = [source, target];
+  if (parts !== undefined && ends.some((id) => scene.hosts[id]?.powered === false)) return true;
+  return (
+    kind === "rail" &&
+    Object.values(scene.links).some(
+      ({ a, b, cutAB, cutBA }) => (cutAB || cutBA) && ends.includes(a) && ends.includes(b),
+    )
+  );
+}

@@ -1,0 +1,80 @@
+/** The wires as edges of React Flow. */
+import { useStore, type Edge, type EdgeProps } from "@xyflow/react";
+import { clsx } from "clsx";
+import { memo, useMemo } from "react";
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import type { PodView } from "../../../../worker/protocol/protocol";
+import { useStaggered } from "../../../core/components/staggered";
+import { currentScene, sceneOf, useCluster } from "../../../core/scene/cluster-store";
+import { symbolMark } from "../../../core/navigation/entity-mark";
+import { svgPath } from "../layout/geometry";
+import type { StageLayout } from "../layout/layout";
+import type { StageGeometry } from "./routes";
+import { useTruth } from "../../shared/use-scene";
+import { isWireBroken } from "./broken-wires";
+import { controlWires, serviceWires, type Wire } from "./wire-paths";
+
+type WireEdge = Edge<{ wire: Wire }, "wire">;
+
+function markOf({ kind, source, target, parts }: Wire): string {
+  if (kind === "api") return symbolMark("network", parts?.length ? target : "load-balancer");
+  return kind === "rail" ? symbolMark("rail") : symbolMark("endpoint", kind === "users" ? target : source);
+}
+
+function WirePath({ wire }: { readonly wire: Wire }): ReactNode {
+  const { kind, target, points, pods } = wire;
+  const truth = useTruth();
+  const isBroken = useCluster((state) => {
+    const scene = sceneOf(state);
+    return scene ? isWireBroken(wire, scene) : false;
+  });
+  const [x = 0, y = 0] = points.at(-1) ?? [];
+  const isUp = points.at(-2)?.[0] === x;
+  return (
+    <g
+      className={clsx("wire", kind, truth && isBroken && "broken")}
+      data-wire={kind}
+      data-to={target}
+      data-entity={markOf(wire)}
+    >
+      <path d={svgPath(points)} />
+      <path className="hit-area" d={svgPath(points)} />
+      {pods && <path className="tip" d={`M${x} ${y}${isUp ? "l5 8h-10z" : "m3 0l-6 5v-10z"}`} />}
+    </g>
+  );
+}
+
+export const EDGE_TYPES = {
+  wire: memo(({ data }: EdgeProps<WireEdge>) => data && <WirePath wire={data.wire} />),
+};
+
+function edgeOf(wire: Wire): WireEdge {
+  const { id, source, target } = wire;
+  return {
+    id,
+    source,
+    target,
+    type: "wire",
+    zIndex: 1,
+    data: { wire },
+    domAttributes: { "aria-hidden": true },
+  };
+}
+
+export function useEdges(layout: StageLayout, picture: StageGeometry): WireEdge[] {
+  const hasNodes = useStore((state) => state.nodes.length > 0);
+  const isMounted = useStaggered(hasNodes, { last: true });
+  const control = useMemo(() => controlWires(layout).map(edgeOf), [layout]);
+  const services = useCluster(
+    useShallow((state) => picture.shown.map(({ id }) => sceneOf(state)?.services[id])),
+  );
+  return useMemo(() => {
+    if (!isMounted) return [];
+    const endpointsOf = (id: string): PodView[] =>
+      services
+        .find((service) => service?.id === id)
+        ?.pods?.flatMap((uid) => currentScene()?.pods[uid] ?? []) ?? [];
+    return [...control, ...serviceWires(picture, endpointsOf).map(edgeOf)];
+  }, [isMounted, control, picture, services]);
+}

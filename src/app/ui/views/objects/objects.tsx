@@ -1,0 +1,76 @@
+/** The Objects view: ownership and selector relations in one namespace. */
+import { useEffect } from "react";
+import type { ReactNode } from "react";
+import { Loading } from "../../core/components/loading";
+import type { ObjectsView } from "../../../../scene/objects/types";
+import { lazyActions } from "../../core/actions/registry";
+import { objectsMessages } from "../../../i18n/objects";
+import { UsersSummary } from "../machines/cards/outside-card";
+import { SelectionBar } from "../selection/selection-bar";
+import { offerMermaid } from "../shared/mermaid-export";
+import { Graph } from "./graph";
+import { objectsMermaid } from "./mermaid";
+import { objectActions } from "./object-actions";
+import { useObjects } from "./use-objects";
+import { useHighlightedCaptions } from "./use-highlighted-captions";
+import { openWorkload, WorkloadList } from "./workload-list";
+import { NamespaceSelect } from "./namespace-select";
+import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
+import "./objects.css";
+
+function Tools({ view }: { readonly view: ObjectsView }): ReactNode {
+  const { workloads, cards, omitted } = view;
+  const words = objectsMessages();
+  return (
+    <div className="view-tools objects-tools" {...OMIT_FROM_PICTURES}>
+      <NamespaceSelect {...view} />
+      {workloads.length > 0 && cards.length > 0 && (
+        <button type="button" onClick={() => openWorkload(null)}>
+          {words.all}
+        </button>
+      )}
+      <span className="objects-users">
+        <UsersSummary />
+      </span>
+      {omitted > 0 && <span>{words.omitted(omitted)}</span>}
+    </div>
+  );
+}
+
+/** Registers the graph's actions and its Mermaid export with the rest of the page. */
+function useRegisterActions(view: ObjectsView | undefined): void {
+  useEffect(() => {
+    if (!view || view.cards.length === 0) return;
+    const actions = objectActions(view);
+    for (const action of actions) lazyActions.add(action);
+    const withdraw = offerMermaid(() => objectsMermaid(view));
+    return () => {
+      for (const action of actions) lazyActions.delete(action);
+      withdraw();
+    };
+  }, [view]);
+}
+
+export function Objects(): ReactNode {
+  const captions = useHighlightedCaptions();
+  const view = useObjects(captions);
+  useRegisterActions(view instanceof Error ? undefined : view);
+  if (view === undefined) return <Loading />;
+  if (view instanceof Error) return <p className="objects-note">{view.message}</p>;
+  const words = objectsMessages();
+  return (
+    <>
+      <Tools view={view} />
+      {view.cards.length > 0 ? (
+        <Graph key={view.namespace} view={view} captions={captions} />
+      ) : view.workloads.length > 0 ? (
+        <WorkloadList rows={view.workloads} />
+      ) : (
+        <p className="objects-note">{view.forgotten ? words.forgotten : words.empty}</p>
+      )}
+      <div className="objects-selection">
+        <SelectionBar plain />
+      </div>
+    </>
+  );
+}

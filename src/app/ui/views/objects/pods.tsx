@@ -1,0 +1,98 @@
+/** Draws pods as in the machines view: the outline shows the reported state, and the fill the actual state. */
+import { clsx } from "clsx";
+import { memo } from "react";
+import type { ReactNode } from "react";
+import type { Card, ObjectNode } from "../../../../scene/objects/types";
+import { PodStateIcon } from "../../core/components/glyphs";
+import { objectsMessages } from "../../../i18n/objects";
+import { podTitle, podStatusLabel } from "../machines/pods/pod-cell";
+import { fillOf, isGhost, lookOf } from "../machines/pods/pod-level";
+import { useSelected, useTruth } from "../shared/use-scene";
+import { sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { entityMark } from "../../core/navigation/entity-mark";
+import { headOf } from "./card-text";
+import { ObjectName } from "./object-name";
+
+interface PodProps {
+  readonly uid: string;
+  readonly name: string;
+  readonly level: "card" | "name" | "square";
+  readonly labels?: string | undefined;
+  readonly isLit: boolean;
+  readonly isTabStop?: boolean;
+  readonly describedBy?: string;
+}
+
+export const PodButton = memo(function PodButton(props: PodProps): ReactNode {
+  const { uid, name, level, labels, isLit, isTabStop = true, describedBy } = props;
+  const pod = useCluster((state) => sceneOf(state)?.pods[uid]);
+  const truth = useTruth();
+  const selected = useSelected("pod", uid);
+  const look = pod ? lookOf(pod, truth) : "terminating";
+  const title = pod ? podTitle(pod, truth) : name;
+  const word = pod && (look === "terminating" ? objectsMessages().notes.ending : podStatusLabel(pod, truth));
+  return (
+    <button
+      type="button"
+      className={clsx("pod", level !== "square" && "object", selected && "selected")}
+      data-entity={entityMark("pod", uid)}
+      data-pod={pod && `${pod.namespace}/${pod.name}`}
+      data-believed={pod?.status}
+      data-actual={pod?.actual}
+      data-level={level}
+      data-look={pod?.look ?? look}
+      data-fill={pod && fillOf(pod, truth)}
+      data-ghost={(pod && isGhost(pod, truth)) || undefined}
+      data-lit={isLit || undefined}
+      tabIndex={isTabStop ? 0 : -1}
+      title={title}
+      aria-label={title}
+      aria-describedby={describedBy}
+    >
+      {(level === "name" || (level === "square" && look !== "ready")) && (
+        <PodStateIcon look={look} size={12} />
+      )}
+      {level !== "square" && <ObjectName name={name} />}
+      {level === "card" && pod && (
+        <span className="object-line">
+          <PodStateIcon look={look} size={12} /> {[word, labels || pod.node].filter(Boolean).join(" · ")}
+        </span>
+      )}
+    </button>
+  );
+});
+
+interface SquaresProps {
+  readonly card: Card;
+  readonly members: readonly ObjectNode[];
+  readonly lit: readonly string[];
+  readonly describedBy: string;
+}
+
+/** A group of pod squares with a single tab stop. Arrow keys move between them. */
+export function Squares({ card, members, lit, describedBy }: SquaresProps): ReactNode {
+  const more = (card.folded?.count ?? 0) - members.length;
+  return (
+    <fieldset
+      className="object"
+      data-folded="squares"
+      aria-label={headOf(card)}
+      aria-describedby={describedBy}
+    >
+      <span className="object-kind">{headOf(card)}</span>
+      <div className="object-squares">
+        {members.map(({ id, name }, at) => (
+          <PodButton
+            key={id}
+            uid={id}
+            name={name}
+            level="square"
+            isLit={lit.includes(id)}
+            isTabStop={at === 0}
+          />
+        ))}
+      </div>
+      {more > 0 && <span className="object-kind">{objectsMessages().more(more)}</span>}
+    </fieldset>
+  );
+}

@@ -1,0 +1,43 @@
+/** Queries the worker for the objects at the displayed instant. */
+import { useCallback, useRef } from "react";
+import type { ObjectsView } from "../../../../scene/objects/types";
+import type { CaptionView } from "../../../../scene/model/captions";
+import { currentScene, useCluster } from "../../core/scene/cluster-store";
+import { entityMark } from "../../core/navigation/entity-mark";
+import { useNavigation } from "../../core/navigation/navigation";
+import { useQuery } from "../../core/scene/use-query";
+import { sendToWorker } from "../../core/session/worker-connection";
+
+export function useObjects(captions: readonly CaptionView[]): ObjectsView | Error | undefined {
+  const namespace = useNavigation(({ diagram }) => diagram.namespace);
+  const workload = useNavigation(({ diagram }) => diagram.workload);
+  const selected = useNavigation((state) =>
+    state.selected ? entityMark(state.selected.kind, state.selected.id) : "",
+  );
+  const last = useRef<{ readonly view: ObjectsView; readonly epoch: number }>(undefined);
+  return useQuery(
+    useCallback(
+      async (looked) => {
+        const state = useCluster.getState();
+        // The simulation can be slightly ahead of the displayed frame, for example while a caption is shown.
+        const at = looked ?? currentScene()?.time;
+        const before = last.current;
+        const known = before?.epoch === state.epoch ? before.view.version : undefined;
+        const narratedIds = captions.flatMap(({ about }) => about);
+        const query = {
+          at,
+          namespace,
+          workload,
+          selected,
+          narratedIds,
+          known,
+          lastNamespace: before?.view.namespace,
+        };
+        const view = (await sendToWorker({ t: "objects", query })) ?? before?.view;
+        if (view) last.current = { view, epoch: state.epoch };
+        return view ?? null;
+      },
+      [namespace, workload, selected, captions],
+    ),
+  );
+}

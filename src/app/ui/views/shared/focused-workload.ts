@@ -1,0 +1,45 @@
+/** The workload that the page follows. */
+import { useMemo } from "react";
+import { useShallow } from "zustand/react/shallow";
+import type { WorkloadView } from "../../../worker/protocol/protocol";
+import { listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { focusOf } from "./focus";
+import { useNavigation } from "../../core/navigation/navigation";
+
+/** The candidate that was last acted on, else the first; or "". */
+export function useLastActedOn(candidates: readonly string[]): string {
+  const scene = useCluster(sceneOf);
+  const marks = useCluster((state) => state.clock.marks);
+  // While the past is displayed, later actions have not happened yet.
+  const pastCount = useCluster(
+    (state) => marks.findLastIndex(({ at }) => at <= (sceneOf(state)?.time ?? 0)) + 1,
+  );
+  const story = useCluster((state) => state.story);
+  return useMemo(
+    () => (scene ? focusOf({ scene, candidates, marks: marks.slice(0, pastCount), story }) : ""),
+    [scene, candidates, marks, pastCount, story],
+  );
+}
+
+const hasReplicas = (workload: WorkloadView | undefined): workload is WorkloadView =>
+  workload !== undefined && workload.kind !== "Job" && !workload.cron;
+
+/** Among the workloads with replicas: the selected one or the selected pod's, else the one last acted on; or "". */
+export function useFocusedWorkload(): string {
+  const selectedId = useNavigation((state) => state.selected?.id ?? "");
+  const selected = useCluster((state) => {
+    const { workloads, pods } = sceneOf(state) ?? {};
+    const ofPod = workloads?.[pods?.[selectedId]?.workload ?? ""];
+    return [workloads?.[selectedId] ?? (ofPod?.system ? undefined : ofPod)].find(hasReplicas)?.id;
+  });
+  const candidates = useCluster(
+    useShallow((state) =>
+      listsOf(state).workloads.filter((id) => {
+        const workload = sceneOf(state)?.workloads[id];
+        return hasReplicas(workload) && !workload.system;
+      }),
+    ),
+  );
+  const unselected = useLastActedOn(candidates);
+  return selected ?? unselected;
+}

@@ -1,0 +1,44 @@
+/** The scheduler's recorded reasons for rejecting each node, while a pod without a node is selected. */
+import { useEffect } from "react";
+import type { ReactNode } from "react";
+import { create } from "zustand";
+import type { Verdict } from "../../../worker/protocol/protocol";
+import { sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { useNavigation } from "../../core/navigation/navigation";
+import { useUi } from "../../core/settings/ui-store";
+import { useInspection } from "../../core/scene/use-inspection";
+
+const useVerdicts = create<{ readonly verdicts: readonly Verdict[] | undefined }>()(() => ({
+  verdicts: undefined,
+}));
+
+function PodVerdicts({ uid }: { readonly uid: string }): ReactNode {
+  const verdicts = useInspection({ kind: "pod", id: uid })?.why.verdicts;
+  useEffect(() => {
+    useVerdicts.setState({ verdicts });
+    return () => useVerdicts.setState({ verdicts: undefined });
+  }, [verdicts]);
+  return null;
+}
+
+/** Requests the reasons from the worker. A view that calls `useRejection` mounts it once. */
+export function VerdictLoader(): ReactNode {
+  const uid = useNavigation(({ selected }) => (selected?.kind === "pod" ? selected.id : ""));
+  const isWaiting = useCluster((state) => sceneOf(state)?.pods[uid]?.node === "");
+  return isWaiting && <PodVerdicts key={uid} uid={uid} />;
+}
+
+/** The nodes for which `useRejection` has a verdict. */
+export function useRejectedNodes(): readonly string[] {
+  const explained = useUi((state) => state.explained?.verdicts) ?? [];
+  const selected = useVerdicts(({ verdicts }) => verdicts) ?? [];
+  return [...explained, ...selected].flatMap(({ node, reason }) => (reason === "" ? [] : node));
+}
+
+/** The verdict on a node that was rejected for the pod that Why explains, or else for the selected pod. */
+export function useRejection(host: string): Verdict | undefined {
+  const isRejection = ({ node, reason }: Verdict): boolean => node === host && reason !== "";
+  const explained = useUi((state) => state.explained?.verdicts.find(isRejection));
+  const selected = useVerdicts(({ verdicts }) => verdicts?.find(isRejection));
+  return explained ?? selected;
+}

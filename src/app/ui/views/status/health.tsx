@@ -1,0 +1,123 @@
+/** The cluster's status. It is always current, and screen readers read it first. */
+import { ChevronDown } from "lucide-react";
+import { useState, type ReactNode } from "react";
+import { text as english } from "../../../i18n/en/text";
+import { controlPlaneText, healthSentence } from "../../../i18n/health";
+import { statusOf, statusText, type Status } from "../../../i18n/problems";
+import { text } from "../../../i18n/text";
+import type { Problem, ProblemKey } from "../../../../scene/model/problems";
+import { MenuButton } from "../../core/components/menu-button";
+import { useStateAbove } from "./use-state-above";
+import { useBoard } from "../../core/session/board";
+import { useBuildProgress } from "../../core/scene/build-progress";
+import { sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { useProblems } from "../../core/scene/problems";
+import { useUi } from "../../core/settings/ui-store";
+import { ProblemItems } from "./problem-items";
+import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
+
+const MENU = "[role=menu], [data-menu=problems]";
+
+/** While a cluster is being built, most other problems follow from the components that are not started yet. */
+const SHOWN_WHILE_BUILDING: ReadonlySet<ProblemKey> = new Set([
+  "no-quorum",
+  "no-api",
+  "no-space",
+  "fault",
+  "node-down",
+  "link-cut",
+  "component-frozen",
+]);
+
+/**
+ * While a cluster is being built, failing requests are shown only once some succeed. Crashing pods are always shown.
+ */
+const isShownWhileBuilding = ({ key, severity, system }: Problem, okShare: number): boolean =>
+  SHOWN_WHILE_BUILDING.has(key) ||
+  (key === "requests" && okShare > 0) ||
+  (key === "pods" && severity === "error" && !system);
+
+function StatusLabel({ tone, title, more }: Status): ReactNode {
+  return (
+    <>
+      <i className={`dot ${tone}`} />
+      <span className="health-title">{title}</span>
+      {more > 0 && <span className="health-more"> {text.health.more(more)}</span>}
+    </>
+  );
+}
+
+function ProblemMenu({ problems }: { readonly problems: readonly Problem[] }): ReactNode {
+  const status = statusOf(problems);
+  const trigger = (
+    <button type="button" className="health-fact" data-tone={status.tone} data-menu="problems">
+      <StatusLabel {...status} />
+      <ChevronDown size="0.9em" {...OMIT_FROM_PICTURES} aria-hidden />
+    </button>
+  );
+  return (
+    <MenuButton trigger={trigger} align="center">
+      {(parts) => <ProblemItems problems={problems} parts={parts} />}
+    </MenuButton>
+  );
+}
+
+export function Health(): ReactNode {
+  const health = useCluster((state) => sceneOf(state)?.health);
+  const traffic = useCluster((state) => sceneOf(state)?.traffic);
+  const all = useProblems();
+  const truth = useUi((state) => state.truth);
+  const isHidden = useBoard((state) => state.hidesCause);
+  const progress = useBuildProgress();
+  // Keep the menu open while it has keyboard focus, even after the last problem is resolved.
+  const [hasFocus, setHasFocus] = useState(false);
+  if (!health || !traffic || !all) return <div className="flex-1" role="status" />;
+  const problems = progress
+    ? all.filter((problem) => progress.started > 0 && isShownWhileBuilding(problem, traffic.okShare))
+    : all;
+  const label: Status | undefined = progress
+    ? { tone: "warn", title: text.health.building(progress.started, progress.total), more: 0 }
+    : problems.length === 0
+      ? statusOf(problems)
+      : undefined;
+  const showsMenu = problems.length > 0 || (hasFocus && !progress);
+  const announcement = [
+    label?.title,
+    problems.length > 0 && statusText(statusOf(problems)),
+    truth && controlPlaneText(health, text.health),
+    text.health.nodes(health.nodesReady, health.nodesTotal),
+  ];
+  return (
+    <div className="flex min-w-0 flex-1 justify-center" aria-label={text.health.label} role="group">
+      {/* Scripts read the English text, whatever the page's language. */}
+      <p hidden data-health lang="en">
+        {healthSentence({ health, traffic }, truth, english)}
+      </p>
+      <p className="sr-only" role="status">
+        {!isHidden && announcement.filter(Boolean).join(" · ")}
+      </p>
+      {!isHidden && (
+        <p
+          className="health"
+          onFocus={({ target }) => setHasFocus(target.matches(":focus-visible"))}
+          onBlur={({ relatedTarget }) =>
+            setHasFocus(hasFocus && relatedTarget?.closest(MENU) instanceof Element)
+          }
+        >
+          {label && (progress !== undefined || !showsMenu) && (
+            <span className="health-fact" data-tone={label.tone} aria-hidden>
+              <StatusLabel {...label} />
+            </span>
+          )}
+          {showsMenu && <ProblemMenu problems={problems} />}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** The top bar shows the summary only in wide windows, or if `listed`, when there is no stage to show it. */
+export function HealthInBar({ listed = false }: { readonly listed?: boolean }): ReactNode {
+  const above = useStateAbove();
+  return above && !listed ? <div className="flex-1" /> : <Health />;
+}

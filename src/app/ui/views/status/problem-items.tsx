@@ -1,0 +1,36 @@
+/** The menu items that list the cluster's problems. Each selects its subject. */
+import { Fragment, type ReactNode } from "react";
+import { groupText, problemText, TONES } from "../../../i18n/problems";
+import { text } from "../../../i18n/text";
+import type { Problem } from "../../../../scene/model/problems";
+import type { MenuParts } from "../../core/components/menu-button";
+import { inspect } from "../../core/navigation/navigation";
+
+const idOf = ({ key, subject, values }: Problem): string =>
+  [key, subject.id, "fault" in values ? values.fault : "condition" in values && values.condition].join("/");
+
+interface ProblemItemsProps {
+  readonly problems: readonly Problem[];
+  readonly parts: MenuParts;
+}
+
+export function ProblemItems({ problems, parts: { MenuItem, MenuTitle } }: ProblemItemsProps): ReactNode {
+  if (problems.length === 0) return <MenuItem>{text.health.healthy}</MenuItem>;
+  return problems.map((problem, index) => {
+    const { key, severity, subject, message, omitted } = problem;
+    const isFirst = problems.findIndex((other) => other.key === key) === index;
+    const heading = isFirst ? groupText(key, problems) : undefined;
+    return (
+      <Fragment key={idOf(problem)}>
+        {heading && <MenuTitle>{heading}</MenuTitle>}
+        <MenuItem data-problem={key} hint={message} title={message} onSelect={() => inspect(subject, "why")}>
+          <span className="flex items-center gap-2">
+            <i className={`dot ${TONES[severity]}`} />
+            {problemText(problem)}
+            {omitted !== undefined && `, ${text.health.omitted(omitted)}`}
+          </span>
+        </MenuItem>
+      </Fragment>
+    );
+  });
+}

@@ -1,0 +1,192 @@
+/** The ledger: a card for each workload. The focused one shows its milestones, and the others take one line. */
+import { clsx } from "clsx";
+import { createContext, memo, useContext, useMemo, useRef, useState } from "react";
+import type { PointerEvent, ReactNode } from "react";
+import { Plus } from "lucide-react";
+import { useShallow } from "zustand/react/shallow";
+import { compareText } from "../../../../shared/text/compare";
+import { addAction } from "../../core/actions/object-actions";
+import { perform } from "../../core/actions/registry";
+import { Button } from "../../core/components/button";
+import { Staggered } from "../../core/components/staggered";
+import { text } from "../../../i18n/text";
+import { useInViewport } from "../../core/hooks/use-in-viewport";
+import { listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { useFocusedWorkload } from "../shared/focused-workload";
+import { useNavigation } from "../../core/navigation/navigation";
+import { useBoard } from "../../core/session/board";
+import { isSystemWorkloadShown } from "../shared/pod-visibility";
+import { useShowsSystemPods } from "../../core/settings/system-pods";
+import { useSelected, useTruth } from "../shared/use-scene";
+import { JobCard, WorkloadCard } from "./workload-card";
+
+/** `open` has the ids of the cards that count as focused. */
+const CardsContext = createContext<{ readonly open: readonly string[]; readonly isCompact: boolean }>({
+  open: [],
+  isCompact: false,
+});
+
+interface RowProps {
+  readonly id: string;
+  /** The list is long, so render the content only while it is visible. */
+  readonly isOfMany: boolean;
+  readonly isFocused: boolean;
+  readonly isCompact: boolean;
+}
+
+const WorkloadRow = memo(function WorkloadRow({ id, isOfMany, isFocused, isCompact }: RowProps): ReactNode {
+  const [row, isNear] = useInViewport<HTMLLIElement>(isOfMany);
+  const workload = useCluster((state) => sceneOf(state)?.workloads[id]);
+  const selected = useSelected("workload", id);
+  const truth = useTruth();
+  if (!workload) return null;
+  const Card = workload.kind === "Job" || workload.cron ? JobCard : WorkloadCard;
+  return (
+    <li
+      ref={row}
+      className={clsx("ledger-row", selected && "selected")}
+      data-workload={id}
+      data-focused={isFocused || undefined}
+      data-silent={(workload.system && !isSystemWorkloadShown(workload, [], truth)) || undefined}
+    >
+      {isNear ? <Card workload={workload} isCompact={isCompact} isFocused={isFocused} /> : workload.name}
+    </li>
+  );
+});
+
+/** Rows mounted per task. Mounting hundreds at once would freeze the page. */
+const BATCH_SIZE = 20;
+
+function Rows({ ids }: { readonly ids: readonly string[] }): ReactNode {
+  const isOfMany = useCluster((state) => listsOf(state).workloads.length > BATCH_SIZE);
+  const { open, isCompact } = useContext(CardsContext);
+  const rows = ids.map((id) => (
+    <WorkloadRow key={id} id={id} isOfMany={isOfMany} isFocused={open.includes(id)} isCompact={isCompact} />
+  ));
+  const later = Array.from(
+    { length: Math.max(0, Math.ceil(rows.length / BATCH_SIZE) - 1) },
+    (_, i) => (i + 1) * BATCH_SIZE,
+  );
+  return (
+    <ul className="m-0 list-none p-0">
+      {rows.slice(0, BATCH_SIZE)}
+      {later.map((from) => (
+        <Staggered key={from} last>
+          {rows.slice(from, from + BATCH_SIZE)}
+        </Staggered>
+      ))}
+    </ul>
+  );
+}
+
+/** Groups workloads by namespace, since real clusters have dozens. */
+function ByNamespace({ ids }: { readonly ids: readonly string[] }): ReactNode {
+  const places = useCluster((state) => {
+    const workloads = sceneOf(state)?.workloads;
+    return ids.map((id) => workloads?.[id]?.namespace ?? "").join("|");
+  }).split("|");
+  const inPlace = (place: string): readonly string[] => ids.filter((_, at) => places[at] === place);
+  const named = [...new Set(places)].filter((place) => place !== "").toSorted(compareText);
+  const [first, ...others] = named.map((place) => (
+    <section key={place} className="in-namespace" aria-label={place}>
+      <h3>{place}</h3>
+      <Rows ids={inPlace(place)} />
+    </section>
+  ));
+  return (
+    <>
+      {first}
+      {others.map((section) => (
+        <Staggered key={section.key} last>
+          {section}
+        </Staggered>
+      ))}
+    </>
+  );
+}
+
+/** Lists system workloads only if they are narrated, selected or down, or the View menu shows them. */
+function SystemRows({ ids }: { readonly ids: readonly string[] }): ReactNode {
+  const truth = useTruth();
+  const selected = useNavigation((state) => state.selected?.id ?? "");
+  const showsAll = useShowsSystemPods();
+  const pointed = useBoard((state) => state.pointed);
+  const open = useCluster(
+    useShallow((state) => {
+      const scene = sceneOf(state);
+      const highlighted = [selected, ...pointed, ...(scene?.beat?.about ?? [])];
+      return ids.filter(
+        (id) =>
+          showsAll ||
+          (scene?.workloads[id] && isSystemWorkloadShown(scene.workloads[id], highlighted, truth)),
+      );
+    }),
+  );
+  return <Rows ids={open} />;
+}
+
+const DOUBLE_CLICK_MS = 400;
+
+/** A new focus moves the cards. It waits for the second click of a double click, and leaves + and − in place. */
+function useOpenCards(): readonly [
+  open: readonly string[],
+  hold: (event: PointerEvent) => void,
+  release: () => void,
+] {
+  const focused = useFocusedWorkload();
+  const [held, setHeld] = useState<readonly string[]>();
+  const open = useMemo(() => held ?? [focused], [held, focused]);
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const release = (): void => setHeld(undefined);
+  const hold = ({ target, currentTarget }: PointerEvent): void => {
+    const rows = [...currentTarget.querySelectorAll<HTMLElement>("[data-workload]")];
+    const scaler = target instanceof Element ? target.closest(".scaler") : null;
+    const scaled = rows.findIndex((row) => row.contains(scaler));
+    const ids = rows.slice(0, scaled + 1).map(({ dataset }) => dataset["workload"] ?? "");
+    // The scaled card opens. Those above it stay open until the pointer leaves.
+    const next = ids.filter((id, at) => at === scaled || open.includes(id));
+    setHeld(open);
+    clearTimeout(timer.current);
+    timer.current = setTimeout(() => setHeld((now) => (now && scaler ? next : undefined)), DOUBLE_CLICK_MS);
+  };
+  return [open, hold, release];
+}
+
+/** @param isCompact every card takes one line until it is expanded, and namespaces have no headings */
+export function Ledger({ isCompact }: { readonly isCompact: boolean }): ReactNode {
+  const [open, hold, release] = useOpenCards();
+  const cards = useMemo(() => ({ open, isCompact }), [open, isCompact]);
+  const ids = useCluster((state) => listsOf(state).workloads);
+  const isTwin = useCluster((state) => state.twin !== null);
+  const showsStandInNote = useCluster((state) => sceneOf(state)?.health.mostStandIn === true);
+  const system = useCluster(useShallow((state) => ids.filter((id) => sceneOf(state)?.workloads[id]?.system)));
+  const own = ids.filter((id) => !system.includes(id));
+  // A cluster that is still being built has no API to send to.
+  const isUnbuilt = useCluster((state) => state.status !== "running" || state.config.empty === true);
+  if (ids.length === 0 && isUnbuilt) return null;
+  return (
+    <section
+      className="ledger"
+      aria-labelledby="ledger-title"
+      data-compact={isCompact || undefined}
+      onPointerDown={hold}
+      onPointerLeave={release}
+    >
+      <h2 id="ledger-title" className="sr-only">
+        {text.ledger.title}
+      </h2>
+      {showsStandInNote && <p className="stand-ins">{text.pod.standInNote}</p>}
+      <CardsContext value={cards}>
+        {isTwin && !isCompact ? <ByNamespace ids={own} /> : <Rows ids={own} />}
+        {system.length > 0 && (
+          <Staggered last>
+            <SystemRows ids={system} />
+          </Staggered>
+        )}
+      </CardsContext>
+      <Button className="add-object" data-action="add" onClick={() => perform(addAction)}>
+        <Plus size="1em" aria-hidden /> {text.menu.add}
+      </Button>
+    </section>
+  );
+}

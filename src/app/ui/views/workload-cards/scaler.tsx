@@ -1,0 +1,71 @@
+/** The − n + control of a workload's replicas. */
+import { useState } from "react";
+import type { KeyboardEvent, ReactNode } from "react";
+import { Minus, Plus } from "lucide-react";
+import { text } from "../../../i18n/text";
+import type { WorkloadView } from "../../../worker/protocol/protocol";
+import { canScaleTo, scaleBy, scaleTo, useTargetReplicas } from "../../core/actions/scaling";
+import { Button } from "../../core/components/button";
+
+/** More digits would push the buttons out of the row. */
+const MAX_DIGITS = 6;
+
+/** Replica count field. Commits on Enter or blur. */
+function WantField(props: { readonly workload: WorkloadView; readonly wanted: number }): ReactNode {
+  const { workload, wanted } = props;
+  const [typed, setTyped] = useState<string | null>(null);
+  const shown = typed ?? String(wanted);
+  const commit = (): void => {
+    if (typed !== null && typed !== "" && Number(typed) !== wanted) scaleTo(workload, Number(typed));
+    setTyped(null);
+  };
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
+    // Blurring commits the value and returns the keyboard to the stage.
+    if (event.key === "Enter") event.currentTarget.blur();
+    if (event.key === "Escape" && typed !== null) {
+      event.preventDefault();
+      setTyped(null);
+    }
+  };
+  return (
+    <input
+      className="want-field"
+      style={{ width: `calc(${Math.max(1, shown.length)}ch + 8px)` }}
+      inputMode="numeric"
+      aria-label={text.ledger.wantField(workload.name)}
+      value={shown}
+      maxLength={MAX_DIGITS}
+      onFocus={(event) => event.target.select()}
+      onChange={(event) => setTyped(event.target.value.replace(/\D/g, ""))}
+      onBlur={commit}
+      onKeyDown={onKeyDown}
+    />
+  );
+}
+
+export function Scaler({ workload }: { readonly workload: WorkloadView }): ReactNode {
+  const wanted = useTargetReplicas(workload);
+  return (
+    <span className="scaler" data-scaler={workload.id}>
+      <Button
+        icon
+        small
+        label={text.ledger.fewer(workload.name)}
+        disabled={!canScaleTo(workload, wanted - 1)}
+        onClick={() => scaleBy(workload, -1)}
+      >
+        <Minus size="1em" />
+      </Button>
+      <WantField workload={workload} wanted={wanted} />
+      <Button
+        icon
+        small
+        label={text.ledger.more(workload.name)}
+        disabled={!canScaleTo(workload, wanted + 1)}
+        onClick={() => scaleBy(workload, 1)}
+      >
+        <Plus size="1em" />
+      </Button>
+    </span>
+  );
+}
