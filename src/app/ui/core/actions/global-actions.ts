@@ -304,7 +304,7 @@ const pageActions: readonly Action[] = [
 
 const viewActions: Action[] = [];
 
-/** Adds an action of a lazy feature, such as the one that opens a view of `pages/app-frame/views.tsx`. */
+/** Adds an action of a higher layer, such as a diagram's in `pages/app-frame/views.tsx`. */
 export const registerViewAction = (action: Action): void => void viewActions.push(action);
 
 export const globalActions = (): readonly Action[] => [

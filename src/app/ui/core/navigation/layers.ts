@@ -68,6 +68,9 @@ type DetailView =
 /** The content of the page's main area. */
 export type View = { readonly name: ViewName } | DetailView;
 
+/** A view that figures and exports can draw too: a diagram, or the inside of a component or a pod. */
+export type DrawnView = { readonly name: ViewName } | LayerOf<"inside">;
+
 export type SidePanel =
   | { readonly name: "lesson" }
   | { readonly name: "controller"; readonly exercise: ExerciseChoice };
@@ -244,6 +247,11 @@ export const isDetailView = (layer: Layer | View): layer is DetailView =>
 
 export const viewOf = ({ layers, diagram }: NavigationState): View =>
   layers.findLast(isDetailView) ?? { name: diagram.view };
+
+export const isDrawnView = (view: View): view is DrawnView => view.name === "inside" || isDiagram(view.name);
+
+export const drawnViewOf = (state: NavigationState): DrawnView =>
+  findLayer(state, "inside") ?? { name: state.diagram.view };
 
 /** A lesson hides the controller editor, which returns when the lesson closes. */
 export const sidePanelOf = (state: NavigationState): SidePanel["name"] | undefined =>

@@ -32,7 +32,8 @@ import { PresenterMenu, TopBar } from "../menus/top-bar";
 import { UnresponsiveNote } from "./unresponsive-note";
 import { useKeys } from "./use-keys";
 import { ViewBar } from "./view-bar";
-import { CurrentView, preloadSlideViews, SlideFrame } from "./views";
+import { AppView } from "./views";
+import { preloadSlideViews, SlideFrame } from "../../views/current-view/current-view";
 import { SeekProgress } from "./seek-progress";
 
 const Inspector = lazyComponent(() => import("../../panels/inspector/inspector").then((m) => m.Inspector));
@@ -155,7 +156,7 @@ function MainView({ isListForced, ...props }: ViewProps & { readonly isListForce
   // The key resets a failed boundary. Diagrams share one, so that their frame keeps the focus.
   return (
     <Fragment key={isDiagram(view.name) ? "diagram" : view.name}>
-      {area(<CurrentView view={isListForced ? { name: "list" } : view} {...props} />)}
+      {area(<AppView view={isListForced ? { name: "list" } : view} {...props} />)}
     </Fragment>
   );
 }

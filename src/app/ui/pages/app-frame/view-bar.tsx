@@ -8,7 +8,7 @@ import { Button } from "../../core/components/button";
 import { keepFocusOnStage } from "../../core/hooks/focus";
 import { recentre, useUi } from "../../core/settings/ui-store";
 import { ExportButton } from "./export-button";
-import { DIAGRAMS, preloadDiagram } from "./views";
+import { DIAGRAMS, preloadDiagram } from "../../views/current-view/current-view";
 import { showDiagram, useIsOpen, useNavigation } from "../../core/navigation/navigation";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
 

@@ -19,7 +19,7 @@ import { stageReady } from "../scripting-api/automation";
 import { toast } from "../../core/settings/ui-store";
 import { text } from "../../../i18n/text";
 import { attempt } from "../../core/actions/requests";
-import { preloadDiagram, SlideFrame } from "../app-frame/views";
+import { preloadDiagram, SlideFrame } from "../../views/current-view/current-view";
 
 /** Reads the snapshot that `.config/opening-scene.mjs` embeds. */
 function embeddedSnapshot(): Snapshot | undefined {

@@ -18,7 +18,7 @@ export const SMALL = "(width < 640px), (height < 480px) and (width < 1000px)";
 const loadStage = () => import("../machines/stage");
 export const preloadStage = async (): Promise<unknown> =>
   matchMedia(SMALL).matches || loadStage().catch(() => undefined);
-const Stage = lazyComponent(() => loadStage().then((m) => m.Stage));
+export const Stage = lazyComponent(() => loadStage().then((m) => m.Stage));
 const TwinRow = lazyComponent(() => import("../status/twin-mark").then((m) => m.TwinRow));
 
 export interface ViewProps {

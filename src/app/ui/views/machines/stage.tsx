@@ -91,7 +91,7 @@ function Graph({ around }: GraphProps): ReactNode {
   );
 }
 
-interface StageProps {
+export interface StageProps {
   readonly children?: ReactNode;
   /** Omits the side panel, which is rendered elsewhere. */
   readonly alone?: boolean;

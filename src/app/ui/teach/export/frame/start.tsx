@@ -4,19 +4,19 @@ import { Suspense, type ReactNode } from "react";
 import { useShallow } from "zustand/shallow";
 import { assertDefined } from "../../../../../shared/assert";
 import { initLanguage } from "../../../core/actions/language";
-import { CurrentView, SlideFrame } from "../../../pages/app-frame/views";
+import { CurrentView, SlideFrame } from "../../../views/current-view/current-view";
 import { Loading } from "../../../core/components/loading";
 import { Tour } from "../../../views/tour/tour";
 import { toggleCapacity } from "../../../core/settings/capacity";
 import { useCluster } from "../../../core/scene/cluster-store";
 import { useIsOpen, useNavigation } from "../../../core/navigation/navigation";
-import { viewOf } from "../../../core/navigation/layers";
+import { drawnViewOf } from "../../../core/navigation/layers";
 import { startDefaultSession } from "../../../core/session/session-startup";
 import { render } from "./renderer";
 import "./frame.css";
 
 function CapturePage(): ReactNode {
-  const view = useNavigation(useShallow(viewOf));
+  const view = useNavigation(useShallow(drawnViewOf));
   const isTouring = useIsOpen("tour");
   // A view keeps its last result until the next arrives, which must not be another session's.
   const session = useCluster((state) => (state.status === "running" ? state.session : undefined));

@@ -1,0 +1,102 @@
+/** The registry of diagrams, and the one function that draws a diagram or an inside view on any page. */
+import { useEffect, type ReactNode } from "react";
+import { VIEWS, type ViewName } from "../../../../shared/contracts/views";
+import { text } from "../../../i18n/text";
+import { lazyComponent } from "../../core/components/lazy-component";
+import { preloadable, type Preloadable } from "../../core/components/preloadable";
+import type { DrawnView } from "../../core/navigation/layers";
+import { MachinesView, Stage, StatusLine, type ViewProps } from "./machines-view";
+
+interface DiagramDefinition {
+  readonly label: () => string;
+  /** The shortcut, as the help shows it. */
+  readonly key: string;
+  readonly Component: Preloadable<ViewProps>;
+  /** The view renders its own frame. Otherwise `Diagram` adds the caption and handles the selection. */
+  readonly hasOwnFrame?: true;
+}
+
+/** The views of the view bar, by their address: `?view=NAME`, and `show: NAME` in a lesson. */
+export const DIAGRAMS: Readonly<Record<ViewName, DiagramDefinition>> = {
+  machines: { label: () => text.top.views.machines, key: "M", Component: MachinesView, hasOwnFrame: true },
+  loops: {
+    label: () => text.top.views.loops,
+    key: "D",
+    Component: preloadable(() => import("../loops/loops").then((m) => m.Loops)),
+  },
+  objects: {
+    label: () => text.top.views.objects,
+    key: "O",
+    Component: preloadable(() => import("../objects/objects").then((m) => m.Objects)),
+  },
+  traffic: {
+    label: () => text.top.views.traffic,
+    key: "R",
+    Component: preloadable(() => import("../traffic/traffic").then((m) => m.Traffic)),
+  },
+  sequence: {
+    label: () => text.top.views.sequence,
+    key: "E",
+    Component: preloadable(() => import("../sequence/sequence").then((m) => m.Sequence)),
+  },
+};
+
+const Diagram = preloadable(() => import("./diagram").then((m) => m.Diagram));
+const Inside = preloadable(() => import("../inside/inside").then((m) => m.Inside));
+const PodInside = lazyComponent(() => import("../inside/pod/pod").then((m) => m.PodInside));
+
+/** A slide's title and caption. It precedes `.work` in a flex column that has `data-slide`. */
+export const SlideFrame = preloadable(() => import("../slide/slide-frame").then((m) => m.SlideFrame));
+
+/** Loads a diagram and its frame in parallel. A failure is reported when the diagram is rendered. */
+export function preloadDiagram(name: ViewName): void {
+  const { preload } = DIAGRAMS[name].Component;
+  if (preload) void Promise.allSettled([preload(), Diagram.preload?.()]);
+}
+
+export function preloadSlideViews(tour: Preloadable<object>): void {
+  for (const name of VIEWS) preloadDiagram(name);
+  void Promise.allSettled([Inside.preload?.(), tour.preload?.()]);
+}
+
+interface CurrentViewProps extends ViewProps {
+  readonly view: DrawnView;
+  /** Controls for the header of an inside view. */
+  readonly tools?: ReactNode;
+  /** Draws a diagram without its status, caption, offers and selection. The caller imports `diagram.css`. */
+  readonly isBare?: boolean;
+}
+
+export function CurrentView({ view, tools, isBare = false, ...props }: CurrentViewProps): ReactNode {
+  const { name } = view;
+  useEffect(() => {
+    if (name !== "inside" && !isBare) preloadDiagram(name);
+  }, [name, isBare]);
+  if (view.name === "inside") {
+    const { place } = view;
+    return place.pod ? (
+      <PodInside target={place.pod} tools={tools} />
+    ) : (
+      <Inside place={place} tools={tools} />
+    );
+  }
+  const { Component, hasOwnFrame } = DIAGRAMS[view.name];
+  if (isBare) {
+    if (name === "machines") return <Stage alone={props.hasSidePanel} />;
+    return (
+      <section id="stage" className="stage diagram" data-view={name}>
+        <div className="diagram-body">
+          <Component {...props} />
+        </div>
+      </section>
+    );
+  }
+  const content = <Component {...props} status={<StatusLine />} />;
+  return hasOwnFrame ? (
+    content
+  ) : (
+    <Diagram name={view.name} small={props.small}>
+      {content}
+    </Diagram>
+  );
+}
