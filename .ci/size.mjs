@@ -97,6 +97,16 @@ export function mergedParts(parts, chunks) {
     .map((name) => `the part "${name}" is not a lazy chunk of the worker`);
 }
 
+/**
+ * Throws if the chunk was renamed, since the first load would then be measured without it.
+ * @param {string[]} chunks built files that the page may fetch later @returns {string[]} those of the desktop's map
+ */
+export function stageChunks(chunks) {
+  const found = chunks.filter((file) => chunkName(file) === DESKTOP_STAGE_CHUNK);
+  if (found.length === 0) throw new Error(`the page loads no chunk named "${DESKTOP_STAGE_CHUNK}"`);
+  return found;
+}
+
 /** @param {string} dist @returns {string[]} broken budgets */
 function check(dist) {
   /** @type {string[]} */
@@ -105,9 +115,9 @@ function check(dist) {
     path.join(dist, url),
   );
   const begun = new Set(first);
-  const stages = lazyEntries(first.filter((file) => file.endsWith(".js")))
-    .filter((file) => chunkName(file) === DESKTOP_STAGE_CHUNK)
-    .flatMap((file) => closure(file, begun));
+  const stages = stageChunks(lazyEntries(first.filter((file) => file.endsWith(".js")))).flatMap((file) =>
+    closure(file, begun),
+  );
   const page = [...first, ...stages];
   const scripts = page.filter((file) => file.endsWith(".js"));
   const workers = scripts.flatMap((file) =>

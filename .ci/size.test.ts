@@ -1,5 +1,13 @@
 import { expect, it } from "vitest";
-import { chunkName, dynamicImports, eagerAssets, mergedParts, staticImports, workerAssets } from "./size.mjs";
+import {
+  chunkName,
+  dynamicImports,
+  eagerAssets,
+  mergedParts,
+  stageChunks,
+  staticImports,
+  workerAssets,
+} from "./size.mjs";
 
 it("lists only the assets of the first load", () => {
   const html = `<link rel="icon" href="./favicon.svg"><script src="./before.js"></script>
@@ -39,4 +47,10 @@ it("reports a part that has no lazy chunk of its own", () => {
   expect(mergedParts(["faults.ts", "kinds.ts"], chunks)).toEqual([
     'the part "faults" is not a lazy chunk of the worker',
   ]);
+});
+
+it("finds the map's chunk, and fails without it", () => {
+  const [stage, other] = ["dist/assets/stage-BW7CO9lz.js", "dist/assets/stage-preview-DcS-4C_9.js"];
+  expect(stageChunks([other, stage])).toEqual([stage]);
+  expect(() => stageChunks([other])).toThrow('no chunk named "stage"');
 });
