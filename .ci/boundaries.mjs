@@ -4,11 +4,13 @@
  * Checks imports against boundaries.json, and rejects import cycles between files.
  *
  * `layers` lists the folders of src from top to bottom. A folder may import only from lower layers, types included.
+ * `innerLayers` orders the subfolders of a folder in the same way.
  *
  * A zone is a folder or a file. A file belongs to the zone with the longest matching path; `*` matches one segment,
- * so each folder under src/app/ui is its own zone. A zone may import itself, the zones in `may`, those in `types` (with
- * `import type` only), and its `packages`. `needsIn` names a file in the zone whose `needs` lists sibling folders
- * that it may also import. Permission for a folder covers the zones inside it, except those marked `separate`.
+ * so each folder under src/app/ui/panels is its own zone. A zone may import itself, the zones in `may`, those in
+ * `types` (with `import type` only), and its `packages`. In `may` and `types`, a name from `groups` stands for that
+ * list of paths. `needsIn` names a file in the zone whose `needs` lists sibling folders that it may also import.
+ * Permission for a folder covers the zones inside it, except those marked `separate`.
  * The `never` rules apply to zones and tests alike.
  *
  * Files of one top-level folder may form a type-only cycle.
@@ -26,7 +28,10 @@ import { isMain } from "./files.mjs";
  * }} Zone
  * @typedef {{ why: string, from: string[], to: string[] }} Never
  * @typedef {{ may: string[], packages: string[] }} Tests
- * @typedef {{ layers: string[][], zones: Zone[], never?: Never[], tests: Tests, onlyTestsImport: string[] }} Table
+ * @typedef {{
+ *   layers: string[][], innerLayers?: Record<string, string[][]>, groups?: Record<string, string[]>,
+ *   zones: Zone[], never?: Never[], tests: Tests, onlyTestsImport: string[]
+ * }} Table
  * @typedef {{ from: string, specifier: string, typeOnly: boolean }} Import
  */
 
@@ -123,7 +128,8 @@ export function violation(table, edge, target) {
   const other = zoneOf(table, target);
   if (!other) return isUnder(target, ".ci") && zone.may.includes(".ci") ? undefined : `${target}: no zone`;
   if (other.root === root) return undefined;
-  const allowed = [...zone.may, ...needsOf(zone, root), ...(edge.typeOnly ? (zone.types ?? []) : [])];
+  const listed = [...zone.may, ...needsOf(zone, root), ...(edge.typeOnly ? (zone.types ?? []) : [])];
+  const allowed = listed.flatMap((name) => table.groups?.[name] ?? name);
   if (isTest) allowed.push(...table.tests.may);
   const relevant = other.zone.separate
     ? allowed.filter((p) => p === "src" || isUnder(p, other.root))
@@ -159,20 +165,25 @@ export function cycles(graph) {
 }
 
 /**
- * Rejects an import from a top-level folder of src into one that is not below it. Test files are left out:
+ * Rejects an import from a layer into one that is not below it. Test files are left out:
  * nothing imports them, so they add no dependency to their folder.
  * @param {Table} table @param {string} from @param {string} target @returns {string | undefined}
  */
 export function layerViolation(table, from, target) {
-  const [source, other] = [topFolderOf(from), topFolderOf(target)];
-  if (!source || !other || source === other || TEST.test(from)) return undefined;
-  const depthOf = (/** @type {string} */ folder) => table.layers.findIndex((layer) => layer.includes(folder));
-  if (depthOf(source) >= 0 && depthOf(other) > depthOf(source)) return undefined;
-  return `${from} must not import ${target}: ${other} is not below ${source}`;
+  if (TEST.test(from)) return undefined;
+  for (const [parent, layers] of Object.entries({ src: table.layers, ...table.innerLayers })) {
+    const [source, other] = [subfolderOf(parent, from), subfolderOf(parent, target)];
+    if (!source || !other || source === other) continue;
+    const depthOf = (/** @type {string} */ folder) => layers.findIndex((layer) => layer.includes(folder));
+    if (depthOf(source) < 0 || depthOf(other) <= depthOf(source))
+      return `${from} must not import ${target}: ${other} is not below ${source}`;
+  }
+  return undefined;
 }
 
-/** @param {string} file @returns {string | undefined} */
-const topFolderOf = (file) => /^src\/([^/]+)\//.exec(file)?.[1];
+/** @param {string} parent @param {string} file @returns {string | undefined} the folder in `parent` with the file */
+const subfolderOf = (parent, file) =>
+  file.startsWith(`${parent}/`) ? /^([^/]+)\//.exec(file.slice(parent.length + 1))?.[1] : undefined;
 
 /** @param {string} from @param {string} specifier @returns {string | undefined} */
 function resolve(from, specifier) {

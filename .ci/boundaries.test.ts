@@ -7,6 +7,7 @@ import { check, cycles, importsOf, violation, zoneOf } from "./boundaries.mjs";
 
 const table = {
   layers: [["a"], ["b", "beside-b"], ["c"]],
+  innerLayers: { "src/b": [["upper"], ["lower"]] },
   zones: [
     { path: "src/shared", may: [] },
     { path: "src/machine/kernel", may: ["src/shared"] },
@@ -113,6 +114,20 @@ it.each([
   expect(violation(ours, edge, `src/${to}`) === undefined).toBe(may);
 });
 
+it.each([
+  ["panels/terminal/a.ts", "core/scene/cluster-store.ts", true],
+  ["panels/terminal/a.ts", "panels/inspector/inspector.tsx", false],
+  ["panels/terminal/a.ts", "core/navigation/figure-address.ts", false],
+  ["core/components/a.tsx", "core/scene/cluster-store.ts", false],
+  ["pages/figure/a.tsx", "views/current-view/current-view.tsx", true],
+  ["pages/figure/a.tsx", "pages/app-frame/views.tsx", false],
+  ["teach/export/frame/a.tsx", "pages/app-frame/views.tsx", false],
+])("keeps the page's features apart: %s imports %s: %s", (from, to, may) => {
+  const ours = JSON.parse(readFileSync(".ci/boundaries.json", "utf8"));
+  const edge = { from: `src/app/ui/${from}`, specifier: "./a", typeOnly: false };
+  expect(violation(ours, edge, `src/app/ui/${to}`) === undefined).toBe(may);
+});
+
 describe("cycles", () => {
   it("finds a cycle and lists its files", () => {
     const graph = new Map([
@@ -181,6 +196,16 @@ describe("layers", () => {
       expect.stringContaining("b is not below beside-b"),
       expect.stringContaining("c is not below d"),
     ]);
+  });
+
+  it("orders the subfolders of a folder", () => {
+    const files = {
+      "b/upper/main.ts": `import "../lower/leaf"; import "../../c/leaf";`,
+      "b/upper/leaf.ts": "",
+      "b/lower/main.ts": `import type { A } from "../upper/leaf";`,
+      "b/lower/leaf.ts": "",
+    };
+    expect(problemsIn(files)).toEqual([expect.stringContaining("upper is not below lower")]);
   });
 
   it("accepts downward imports, and upward ones by test files", () => {

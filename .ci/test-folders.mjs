@@ -37,6 +37,26 @@ const MOVES = [
   ...movedInto("app", "ui worker i18n lessons class"),
   ...movedInto("cli", "check server library"),
   ...movedInto("testing", "bench fuzz conformance exercises repo-checks"),
+  ...[
+    ["app", "pages"],
+    ["console", "pages/speaker-window"],
+    ["controller", "learn/controller-editor"],
+    ["gap", "panels/gap-chart"],
+    ["outline", "views/list"],
+    ["scenarios", "panels/what-if"],
+    ["stage", "views/machines"],
+    ["stage/panels", "views/workload-cards"],
+    ["store/navigation", "core/navigation"],
+    ["story", "panels/story-list"],
+    ...["session", "scene", "settings"].map((name) => ["store", `core/${name}`]),
+    ...movedInto("pages", "figure"),
+    ...movedInto("teach", "deck lecture classroom homework export embed"),
+    ...movedInto("learn", "lessons search help checklist"),
+    ...movedInto("panels", "inspector terminal browser timeline"),
+    ...movedInto("views", "sequence inside tour"),
+    ...movedInto("views", "loops objects traffic slide selection", "stage/"),
+    ...movedInto("core", "playback actions moves persistence glossary components hooks theme"),
+  ].map((move) => move.map((folder) => `app/ui/${folder}`)),
 ].map(([from, to]) => ({ from: `src/${from}/`, to: `src/${to}/` }));
 
 /** @param {string} arg with or without `src/` @returns {string[]} the existing folders that it selects */

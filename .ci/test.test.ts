@@ -181,6 +181,8 @@ it("accepts former folder names", () => {
   expect(foldersOf("server")).toEqual(expect.arrayContaining(["src/cli/", "src/testing/conformance/real/"]));
   expect(foldersOf("sim/etcd")).toEqual(["src/kubernetes/etcd/"]);
   expect(foldersOf("ui/keep")).toEqual(["src/app/ui/core/persistence/"]);
+  expect(foldersOf("ui/stage/loops")).toEqual(["src/app/ui/views/loops/"]);
+  expect(foldersOf("app/ui/store")).toContain("src/app/ui/core/navigation/");
   expect(foldersOf("lessons")).toEqual(["src/testing/lessons/", "src/app/lessons/"]);
   expect(foldersOf("sim")).toEqual(expect.arrayContaining(["src/machine/kernel/", "src/shared/pki/"]));
   expect(foldersOf("sim/nothing")).toEqual([]);

@@ -2,10 +2,10 @@ import { expect, it } from "vitest";
 import { FILES, textOf } from "./source-files";
 
 /** Lower this as style sheets are replaced by Tailwind classes; never raise it. */
-const MAX_CSS_LINES = 6024;
+const MAX_CSS_LINES = 5190;
 
-/** The drawings in `stage` and `inside` are exempt. */
-const PANEL_CSS = /^src\/app\/ui\/(?!stage\/|inside\/).*\.css$/;
+/** The drawings in `views` are exempt. */
+const PANEL_CSS = /^src\/app\/ui\/(?!views\/).*\.css$/;
 
 it("does not exceed the limit on lines of hand-written CSS", () => {
   const sheets = FILES.filter((file) => PANEL_CSS.test(file));
