@@ -1,4 +1,4 @@
-/** The saved session format, which docs/scripting.md describes. The format calls branches "lines". */
+/** The saved session format, which docs/file-formats.md describes. The format calls branches "lines". */
 import { Lazy } from "../../shared/lazy";
 import type { Checkpoint, ClusterConfig, History, HistoryEntry } from "../commands";
 import { ENGINE, HISTORY_VERSION } from "./engine";

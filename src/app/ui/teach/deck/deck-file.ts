@@ -1,4 +1,4 @@
-/** The deck file, which docs/slides.md describes. */
+/** The deck file, which docs/file-formats.md describes. */
 import { isComponent } from "../../../../shared/contracts/components";
 import type { SlideQuestion, SlideText } from "../../../../shared/contracts/slides";
 import { DEFAULT_VIEW, DEPTHS, LOOP_KINDS, VIEWS, type ViewState } from "../../../../shared/contracts/views";
