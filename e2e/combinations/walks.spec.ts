@@ -21,8 +21,8 @@ const WALKS = 30;
 const MOVES = 40;
 const KEY_SHARE = 0.25;
 const CLICKER_KEYS = ["PageDown", "PageDown", "PageDown", "PageUp", "PageUp", ".", "Escape", "F5"];
-const CONTROLS =
-  "button, summary, input:is([type=radio], [type=checkbox]), [data-entity], [role^=menuitem], [role=option], [role=tab], [role=slider]";
+const CONTROLS = `button, summary, input:is([type=radio], [type=checkbox]), [data-entity],
+  [role^=menuitem], [role=option], [role=tab], [role=slider]`;
 
 /** A linear congruential generator of numbers from 0 to 1. */
 function randomOf(seed: number): () => number {

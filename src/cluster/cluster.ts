@@ -77,7 +77,7 @@ export class Cluster {
   readonly #entries: HistoryEntry[] = [];
   /** The outcomes of command lines and writes, in the order in which they ended. */
   readonly outcomes: CommandOutcome[] = [];
-  /** What kubectl did in the command lines, in order. */
+  /** The events of kubectl in the command lines, in order. */
   readonly kubectlEvents: RecordedKubectlEvent[] = [];
   readonly #checkpoints = new Checkpoints();
   readonly #responseListeners = new Map<string, (response: WorkstationResponse) => void>();

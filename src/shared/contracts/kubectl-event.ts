@@ -1,4 +1,4 @@
-/** What kubectl did, however its command line was spelled. Lessons judge these events. */
+/** Events of kubectl, which do not depend on how its command line was spelled. Lessons judge them. */
 
 interface KubectlStart {
   readonly type: "start";

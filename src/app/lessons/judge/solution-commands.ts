@@ -9,8 +9,11 @@ export interface SolutionCommand {
 }
 
 /** The flags whose value may be the next word, of kubectl itself and of its `delete` and `scale`. */
-const TAKES_VALUE =
-  /^-(?:[fklnosv]|-(?:as|as-group|cluster|context|current-replicas|field-selector|filename|grace-period|kubeconfig|namespace|output|replicas|request-timeout|selector|server|timeout|token|user))$/;
+const TAKES_VALUE = new Set(
+  `-f -k -l -n -o -s -v --as --as-group --cluster --context --current-replicas --field-selector --filename
+  --grace-period --kubeconfig --namespace --output --replicas --request-timeout --selector --server --timeout --token
+  --user`.split(/\s+/),
+);
 
 function readCommand(text: string): SolutionCommand {
   const [program = "", ...words] = text.trim().split(/\s+/);
@@ -20,7 +23,7 @@ function readCommand(text: string): SolutionCommand {
   const flags = new Map<string, string>();
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     const [flag = "", value = ""] = word.split("=");
-    if (word.startsWith("-")) flags.set(flag, TAKES_VALUE.test(word) ? (words.shift() ?? "") : value);
+    if (word.startsWith("-")) flags.set(flag, TAKES_VALUE.has(word) ? (words.shift() ?? "") : value);
     else args.push(...word.split("/"));
   }
   return { program: "kubectl", args, flags };

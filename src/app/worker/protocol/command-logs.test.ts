@@ -3,7 +3,10 @@ import { createLogOmitter, createLogRestorer } from "./command-logs";
 import type { FromWorker } from "./protocol";
 
 const message = (t: "snapshot" | "frame", ...codes: number[]) =>
-  ({ t, clock: codes.length > 0 ? { outcomes: codes.map((code) => ({ code })) } : {} }) as FromWorker;
+  ({
+    t,
+    clock: codes.length > 0 ? { outcomes: codes.map((code) => ({ code })) } : {},
+  }) as unknown as FromWorker;
 
 it("sends a log once after each change, and restores it in every frame", () => {
   const messages = [

@@ -107,7 +107,10 @@ export type TwinView = Pick<Twin, "name" | "takenAt" | "guesses"> & { readonly f
 type InitOption = "withStandby" | "skipsPrefetch";
 
 interface Origin {
-  /** Set for a click, a typed line or a move. The cluster first runs until the user's last Stop or Start has taken effect. */
+  /**
+   * Set for a click, a typed line or a move. The cluster first runs until the user's last Stop or Start has taken
+   * effect.
+   */
   readonly byUser?: true;
 }
 

@@ -35,7 +35,9 @@ function openResults(chosen: readonly PickedFile[]): void {
   openLayer({ name: "homework", files: [...earlier, ...chosen] });
 }
 
-/** In a folder of manifests, notes with a title and JSON settings are no lesson or session. Those state their format. */
+/**
+ * In a folder of manifests, notes with a title and JSON settings are no lesson or session. Those state their format.
+ */
 const withoutNotes = (texts: readonly TextFile[]): readonly TextFile[] =>
   texts.some((file) => file.isInFolder && isToBeApplied(file))
     ? texts.filter(({ content }) => /^format\s*:|"format"\s*:\s*"kubarium/im.test(content))

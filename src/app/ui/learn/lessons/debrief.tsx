@@ -47,7 +47,11 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
     return {
       sentences: mainCaptions(useCluster.getState().story, from),
       setupLines: linesOf(setupMarks(), knownHistory()),
-      ownLines: linesOf(currentStepActions(), knownHistory(), context?.entries),
+      ownLines: linesOf(
+        currentStepActions(),
+        knownHistory(),
+        context?.commands?.map(({ entry }) => entry),
+      ),
       calledAt: context?.begin.time ?? from,
     };
   });

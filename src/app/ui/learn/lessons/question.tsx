@@ -46,8 +46,8 @@ export function QuestionForm({ question }: { readonly question: Question }): Rea
 }
 
 /**
- * An answer means little without its question. A presenter's column has space for the question only if it was skipped, and
- * until the correct answer is revealed.
+ * An answer means little without its question. A presenter's column has space for the question only if it was
+ * skipped, and until the correct answer is revealed.
  */
 function useShowsQuestion({ question, state }: GuessProps): boolean {
   const present = useUi((ui) => ui.present);

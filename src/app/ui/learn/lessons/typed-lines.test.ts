@@ -14,6 +14,6 @@ it("lists the learner's reads, but not those of the setup or of checks", () => {
     shell("kubectl get pdb", true),
     shell("ssh worker-3 df -h"),
   ];
-  const lines = linesOf([], history, history.slice(1));
+  const lines = linesOf([], history, [1, 2, 3]);
   expect(lines.map(({ text }) => text)).toEqual(["kubectl get pods", "ssh worker-3 df -h"]);
 });

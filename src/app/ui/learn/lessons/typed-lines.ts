@@ -29,13 +29,13 @@ function shellLinesOf(
 export function linesOf(
   marks: readonly MarkView[],
   history: readonly HistoryEntry[],
-  entries: readonly HistoryEntry[] = [],
+  entries: readonly number[] = [],
 ): readonly TypedLine[] {
   const included = new Set(entries);
   const actions = new Map(marks.map(({ done, deed: action }) => [done, action]));
   return history.flatMap((entry, index) => {
     const action = actions.get(index);
     if (action && entry.command.type !== "shell") return { at: entry.at, text: userActionText(action) };
-    return action || included.has(entry) ? shellLinesOf(entry, history) : [];
+    return action || included.has(index) ? shellLinesOf(entry, history) : [];
   });
 }

@@ -25,8 +25,8 @@ import { withUnbrokenUnits } from "../../../i18n/units";
 import { lessonMessages } from "./messages";
 
 /**
- * Freezes the verdicts on the cluster while a caption is shown or about to be, so that they match its frame. Those on the
- * learner's commands follow the terminal, which does not wait for captions.
+ * Freezes the verdicts on the cluster while a caption is shown or about to be, so that they match its frame. Those on
+ * the learner's commands follow the terminal, which does not wait for captions.
  */
 function useVerdicts({ checks }: Step, { verdicts, phase }: PlayerState): readonly (Verdict | undefined)[] {
   const held = useCluster((state) => isHeld(state) || state.clock.aheadOfBeat === true) && phase === "work";
