@@ -84,6 +84,15 @@ const FIGURE_BUTTONS = [
   "Stop kube-scheduler on master-1:stop kube-scheduler on master-1",
 ];
 
+/** A lesson that a deck has interrupted opens at the start of its step, which may ask for a guess again. */
+async function startTask(page: Page): Promise<void> {
+  const lesson = page.locator(".lesson[data-ready=true]");
+  if ((await lesson.getAttribute("data-phase")) === "work") return;
+  await lesson.getByRole("radio").first().check();
+  await page.getByRole("button", { name: "Submit guess" }).click();
+  await page.locator(".lesson[data-ready=true][data-phase=work]").waitFor();
+}
+
 const TRY = "Try it yourself";
 
 export const STATES = {
@@ -140,12 +149,12 @@ export const STATES = {
   "in a lesson's step": {
     async enter({ page, open }) {
       await open("lesson=02-a-crash-is-not-a-delete");
-      await page.locator(".lesson").getByRole("radio").first().check();
-      await page.getByRole("button", { name: "Submit guess" }).click();
-      await page.locator(".lesson[data-ready=true][data-phase=work]").waitFor();
+      await startTask(page);
     },
     async goOn(page) {
+      await startTask(page);
       await page.getByRole("button", { name: /^(?:Show me|Vorführen)$/ }).click();
+      await page.evaluate(() => window.kubarium.setPace({ mode: "speed", speed: 4 }));
       await page.locator(".lesson[data-phase=why]").waitFor();
     },
   },

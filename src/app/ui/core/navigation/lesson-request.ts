@@ -40,3 +40,16 @@ export function publishNextTitle(nextTitle: string): void {
 /** True if this browser has stored any progress. */
 export const hasProgress = (): boolean =>
   ["lessons", "lesson"].some((key) => (loadPreference(key) ?? "null") !== "null");
+
+/** The built-in lesson that the address names, which is the open one once the page has started. */
+export function lessonFromUrl(): {
+  readonly id: string;
+  readonly step: number;
+  /** Empty for the lesson's default course. */
+  readonly course: string;
+} | null {
+  const params = new URLSearchParams(globalThis.location?.search);
+  const id = params.get("lesson");
+  const step = Math.max(0, Math.floor(Number(params.get("step") ?? 1)) - 1) || 0;
+  return id === null ? null : { id, step, course: params.get("course") ?? "" };
+}

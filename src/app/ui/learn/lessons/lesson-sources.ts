@@ -1,12 +1,12 @@
 /** Opens lessons from the URL, from dropped files and from saved progress. */
 import { attempt } from "../../core/actions/requests";
 import { hasLesson, setAddress, setQueryParam } from "../../core/navigation/address";
-import { takeLessonRequest, useLessonRequest } from "../../core/navigation/lesson-request";
+import { lessonFromUrl, takeLessonRequest, useLessonRequest } from "../../core/navigation/lesson-request";
 import { onLayerClosed } from "../../core/navigation/navigation";
 import { setPendingLesson, toast, useUi } from "../../core/settings/ui-store";
 import { setLessonFromFile } from "../../core/session/code-consent";
 import { continuationOf, startPublishingNextTitle, type Continuation } from "./continuation";
-import { assignmentFromUrl, lessonFromUrl, syncLessonToUrl } from "./lesson-url";
+import { assignmentFromUrl, syncLessonToUrl } from "./lesson-url";
 import { parseLessonLink } from "./links";
 import { changeLesson, openLesson, startSavingResumeState, reopenLesson, showLessonList } from "./player";
 import { rejectLessonFile, selectCourse, usePlayer } from "./player-state";

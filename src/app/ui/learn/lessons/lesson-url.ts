@@ -15,18 +15,6 @@ function updateUrl({ playing, step, course }: PlayerState): void {
   if (address.href !== location.href) setAddress(address);
 }
 
-export function lessonFromUrl(): {
-  readonly id: string;
-  readonly step: number;
-  /** Empty for the lesson's default course. */
-  readonly course: string;
-} | null {
-  const params = new URLSearchParams(location.search);
-  const id = params.get("lesson");
-  const step = Math.max(0, Math.floor(Number(params.get("step") ?? 1)) - 1) || 0;
-  return id === null ? null : { id, step, course: params.get("course") ?? "" };
-}
-
 /** The lessons of a homework link (`?assign=ID,ID`), and its ids that name no lesson. */
 export function assignmentFromUrl(): { readonly ids: string[]; readonly unknown: string[] } | undefined {
   const list = new URLSearchParams(globalThis.location?.search).get("assign");

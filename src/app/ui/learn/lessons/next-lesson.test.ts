@@ -1,5 +1,6 @@
 import { expect, it, vi } from "vitest";
-import { lessonFromUrl, syncLessonToUrl } from "./lesson-url";
+import { lessonFromUrl } from "../../core/navigation/lesson-request";
+import { syncLessonToUrl } from "./lesson-url";
 import { lessonAfter } from "./next-lesson";
 import { usePlayer } from "./player-state";
 import { ALL_LESSONS, allLessons, defaultCourseOf, lessonsOf, numberOf, positionInCourse } from "./catalog";

@@ -23,6 +23,7 @@ import {
   showDiagram,
   useNavigation,
 } from "../../core/navigation/navigation";
+import { lessonFromUrl, requestLesson } from "../../core/navigation/lesson-request";
 import { sessionSource, startSession } from "../../core/session/session-startup";
 import { slideClosed, slideShown, useSlide } from "../../core/session/slide";
 import { coverStageDuring } from "../../core/session/startup-progress";
@@ -227,7 +228,8 @@ async function suspend(): Promise<() => Promise<void>> {
   const shown = { view: currentView(), time: useCluster.getState().looking?.time ?? Infinity };
   // A page that opens with a deck has no session yet.
   if (!currentScene()) return () => startSession(config).then(() => showDiagram(DEFAULT_VIEW.view));
-  return beginDetour(() => showMomentView(shown));
+  const lesson = lessonFromUrl();
+  return beginDetour(() => (lesson ? requestLesson(lesson) : showMomentView(shown)));
 }
 
 /** Checkpoints end at a moment's last action, so they miss a difference that arises later. */
