@@ -89,8 +89,8 @@ for (const [name, { begin, beats, end }] of Object.entries(STORIES)) {
 const FIRST_TASKS = [
   ["01-want-three-have-three", '[data-pod^="default/web-"]', "Delete pod"],
   ["03-who-told-whom", "", "Type it"],
-  ["16-five-minutes-of-nothing", "section[data-host=worker-2] .name", "Power off"],
-  ["21-two-of-three-masters-die", "section[data-host=master-1] .name", "Power off"],
+  ["16-five-minutes-of-nothing", "", "Power button of worker-2"],
+  ["21-two-of-three-masters-die", "", "Power button of master-1"],
 ] as const;
 
 for (const [lesson, thing, button] of FIRST_TASKS) {

@@ -30,7 +30,8 @@ test("shows both the reported and the actual state of a failed worker", async ({
   await expect(dead).toHaveAttribute("data-believed", "Ready");
   await expect(dead).toHaveAttribute("data-actual", "off");
   await expect(dead.locator(".word")).toHaveText("reported Ready");
-  await expect(dead.getByRole("button", { name: "Power on" })).toHaveText("off");
+  const power = dead.getByRole("button", { name: "Power button of worker-2" });
+  await expect(power).toHaveAttribute("aria-pressed", "false");
   const ghost = page.locator('[data-pod="default/web-6d4cf56db6-q3v8t"]');
   await expect(ghost).toHaveAttribute("data-believed", "Running");
   await expect(ghost).toHaveAttribute("data-actual", "none");
@@ -48,6 +49,8 @@ test("shows both the reported and the actual state of a failed worker", async ({
   await page.keyboard.press("h");
   await expect(ghost).toHaveAttribute("data-fill", "full");
   await expect(dead.locator(".word")).toHaveText("Ready");
+  await expect(power).not.toHaveAttribute("aria-pressed");
+  await expect(power).not.toHaveAttribute("data-off");
   await expect(page.locator("[data-count=actual]")).toHaveCount(0);
   await expect(page.locator("[data-milestone=ready]")).toHaveAttribute("data-value", "3");
 });

@@ -2,7 +2,7 @@
 import type { HostView } from "../../scene/model/hosts";
 import type { PodView } from "../../scene/model/pods";
 import type { Problem } from "../../scene/model/problems";
-import { problemText } from "./problems";
+import { groupText, problemText } from "./problems";
 import { schedulerReasons } from "./refusal";
 import { text } from "./text";
 
@@ -34,8 +34,15 @@ function podReason(pod: PodView, hosts: Hosts): string {
   return unresponsive && why === "" ? `${shortName}: ${text.pod.unresponsive}` : why.replace(/:.*/s, "");
 }
 
-export function milestoneReason(cause: Problem | PodView, hosts: Hosts): string {
+/** @param alike the problems that block the step as `cause` does; several are counted instead of named */
+export function milestoneReason(
+  cause: Problem | PodView,
+  hosts: Hosts,
+  alike: readonly Problem[] = [],
+): string {
   if ("uid" in cause) return podReason(cause, hosts);
+  const group = groupText(cause.key, alike);
+  if (group) return group;
   if (cause.key === "create-failed" && cause.message)
     return cause.message.replace(/^.* is forbidden: |, requested: .*$/g, "");
   // A control plane component blocks a step only if it runs on no master.

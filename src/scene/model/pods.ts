@@ -73,6 +73,8 @@ export interface PodView {
   readonly unresponsive?: boolean;
   /** Set if the pod works on a node that is reported as not ready, while the API shows it as unready or terminating. */
   readonly stillRuns?: true;
+  /** Set if the pod's machine has no power. */
+  readonly noPower?: true;
   /** The pod's `spec.schedulerName`, unless it is the default. */
   readonly scheduler?: string;
   /** True if a stand-in replaces a program that is not modelled. */

@@ -19,6 +19,8 @@ export interface PodPlace {
   readonly why: string;
   /** True if the pod's Node is not reported as Ready. */
   readonly isNodeUnready?: boolean;
+  /** True if the pod's machine has no power. */
+  readonly noPower?: boolean;
 }
 
 /** Builds the view of a pod from its object in etcd and its actual state on the host. */
@@ -60,6 +62,7 @@ export function podView(pod: Pod, actual: ActualPodState | undefined, place: Pod
     ...(actual?.containers.some((container) => container.standsIn) ? { standsIn: true } : {}),
     ...(actual?.containers.some(({ alive, hangs }) => alive && hangs) ? { unresponsive: true } : {}),
     ...(stillRuns && { stillRuns }),
+    ...(place.noPower && { noPower: true }),
     ...(scheduler !== SCHEDULER_NAME && { scheduler }),
     system: isMachinePart(pod),
   };

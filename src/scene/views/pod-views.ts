@@ -78,6 +78,7 @@ export class PodViews {
     const timers = podTimers(this.#cluster, pod, node, kubelet);
     const why = statusMessage(pod) || failingProbe(pod, kubelet);
     const revision = this.#revisions.get(pod.metadata.uid);
+    const noPower = this.#cluster.kernel.network.hosts.get(pod.spec.nodeName ?? "")?.powered === false;
     if (
       known !== undefined &&
       known.pod === pod &&
@@ -85,6 +86,7 @@ export class PodViews {
       known.node === node &&
       known.why === why &&
       known.view.revision === revision &&
+      (known.view.noPower ?? false) === noPower &&
       // A ReplicaSet can be orphaned or adopted without any change to its pods.
       (known.view.workload === "" || known.view.workload === workloadOf(this.#cluster.recorded, pod)) &&
       sameTimers(known.timers, timers)
@@ -101,6 +103,7 @@ export class PodViews {
       timers,
       why,
       isNodeUnready: !conditionHolds(node?.status.conditions, "Ready"),
+      noPower,
     });
     return { pod, node, actual, timers, why, view };
   }

@@ -56,7 +56,7 @@ export const legend: LegendMessages = {
     fold: "Öffnet kubelet, kube-proxy und containerd eines Masters. Am Handy: Tippe auf die Maschine.",
     uninitialized: "Für Pods gesperrt, bis der Cloud-Controller den Node eingerichtet hat",
     cordon: "Gesperrt (Cordon) für neue Pods",
-    off: "Kein Strom: Die Maschine ist schraffiert. Ein Klick schaltet sie ein.",
+    off: "Netzschalter: Ein Klick schaltet die Maschine aus, der nächste wieder ein. Ohne Strom ist sie schraffiert.",
     reportedReady: "Die Maschine steht still, aber ihr Node ist noch als Ready gemeldet",
     slowDisk: "Eine langsame Platte",
     meter:

@@ -77,6 +77,7 @@ export const stage: Pick<
     reportedReady: "laut API Ready",
     maybeReady: "Ready?",
     noPower: "kein Strom",
+    powerButton: (host) => `Netzschalter von ${host}`,
     lease: (seconds) => (seconds > 0 ? `Lease noch ${seconds} s` : "Lease abgelaufen"),
     eviction: (seconds) => (seconds > 0 ? `Räumung in ${seconds} s` : "Räumung jetzt"),
     frozen: "eingefroren",

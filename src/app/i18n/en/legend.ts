@@ -53,7 +53,7 @@ export const legend = {
     fold: "Opens a master's kubelet, kube-proxy and containerd. On a phone, tap the machine.",
     uninitialized: "Tainted until the cloud controller manager initializes the node",
     cordon: "Cordoned: no new pods are scheduled here",
-    off: "Powered off: the machine is hatched. Click to power it on.",
+    off: "Power button: one click cuts the power, and the next restores it. A machine without power is hatched.",
     reportedReady: "The machine has stopped, but its Node is still reported as Ready",
     slowDisk: "A slow disk",
     meter:

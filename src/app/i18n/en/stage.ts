@@ -67,6 +67,7 @@ export const stage = {
     reportedReady: "reported Ready",
     maybeReady: "Ready?",
     noPower: "no power",
+    powerButton: (host: string) => `Power button of ${host}`,
     lease: (seconds: number) => (seconds > 0 ? `lease ${seconds} s left` : "lease expired"),
     eviction: (seconds: number) => (seconds > 0 ? `evicted in ${seconds} s` : "evicted now"),
     frozen: "frozen",

@@ -8,6 +8,8 @@ import { PageTerminal } from "../../../testing/harness/page-terminal";
 import { captionToString } from "../../i18n/captions";
 import { milestoneReason } from "../../i18n/milestones";
 import { applyDelta, fromSnapshot, podsSelector } from "../core/scene/indexed-scene";
+import { areUsersPodsOff } from "../core/scene/user-services";
+import { lookOf } from "../views/machines/pods/pod-level";
 import { milestonesOf, tallyOf } from "../views/workload-cards/milestones";
 
 const WEB = "Deployment/default/web";
@@ -24,8 +26,8 @@ function start() {
     const own = workload.pods.flatMap((uid) => pods[uid] ?? []);
     return milestonesOf(workload, tallyOf(workload, own, truth), truth ? problems : reportedProblems)
       .map(
-        ({ count, isGap, cause }) =>
-          (isGap ? `[${count}]` : count) + (cause ? ` (${milestoneReason(cause, hosts)})` : ""),
+        ({ count, isGap, cause, nodeCauses }) =>
+          (isGap ? `[${count}]` : count) + (cause ? ` (${milestoneReason(cause, hosts, nodeCauses)})` : ""),
       )
       .join(" ");
   }
@@ -98,6 +100,25 @@ it("counts a dead worker's pod as running only in the API's data, and names a st
   harness.do({ type: "stop-component", host: "master-1", component: "etcd" });
   harness.run(30 * SECOND);
   expect(card()).toMatch(/^4 \(etcd has no quorum/);
+});
+
+it("shows no pod as starting on workers without power, and counts all of those workers", () => {
+  const { harness, builder, terminal, card, cardsUntil } = start();
+  const looks = (truth: boolean): readonly string[] => {
+    const pods = Object.values(builder.snapshot().pods).filter(({ workload }) => workload === WEB);
+    return pods.map((pod) => lookOf(pod, truth));
+  };
+  terminal.type("kubectl scale deploy/web --replicas 6");
+  cardsUntil(() =>
+    Object.values(builder.snapshot().pods).some(({ status }) => status === "ContainerCreating"),
+  );
+  for (const host of ["worker-1", "worker-2"]) harness.do({ type: "power-off", host });
+  expect(card()).toContain("(2 nodes down");
+  expect(areUsersPodsOff(builder.snapshot())).toBe(false);
+  harness.do({ type: "power-off", host: "worker-3" });
+  expect(areUsersPodsOff(builder.snapshot())).toBe(true);
+  expect(looks(true)).not.toContain("creating");
+  expect(looks(false)).toContain("creating");
 });
 
 it("selects the same list of pods until one of them changes", () => {

@@ -1,5 +1,5 @@
 /** Describes an entity: its full name, its purpose, its state and its last action. */
-import type { ReactNode } from "react";
+import { useEffect, useState, type ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { Inspection } from "../../../worker/protocol/protocol";
 import { lastActText } from "../../../i18n/why";
@@ -7,6 +7,7 @@ import { text } from "../../../i18n/text";
 import { shellLineOf } from "../../../../shared/contracts/start-stop";
 import { startStopCommandOf, stopAction } from "../actions/start-stop";
 import { styleVars } from "../components/style-vars";
+import { isUsingKeyboard } from "../hooks/focus";
 import { sceneOf, useCluster } from "../scene/cluster-store";
 import type { Entity } from "../navigation/entity-mark";
 import { useDictionary } from "./dictionary";
@@ -108,6 +109,34 @@ export function About({ entity, found, named = false }: Props): ReactNode {
   );
 }
 
+/** Screen readers announce only changes of a live region that they already know. */
+const ANNOUNCEMENT_DELAY_MS = 500;
+
+/** Announces the description once, since its state can change every second. */
+function Announcement({ entity, found }: Props): ReactNode {
+  const description = useDescription(entity, found);
+  const [isDue, setIsDue] = useState(false);
+  const [spoken, setSpoken] = useState<string>();
+  useEffect(() => {
+    const timer = setTimeout(() => setIsDue(true), ANNOUNCEMENT_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  if (isDue && description && spoken === undefined)
+    setSpoken([`${description.title}.`, description.definition, ...description.state].join(" "));
+  return (
+    <div className="sr-only" aria-live="polite" data-announcement>
+      {spoken}
+    </div>
+  );
+}
+
 export function AboutSelected({ entity }: Pick<Props, "entity">): ReactNode {
-  return <About entity={entity} found={useInspection(entity)} named />;
+  const found = useInspection(entity);
+  const [isAnnounced] = useState(isUsingKeyboard);
+  return (
+    <>
+      <About entity={entity} found={found} named />
+      {isAnnounced && <Announcement entity={entity} found={found} />}
+    </>
+  );
 }

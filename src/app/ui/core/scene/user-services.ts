@@ -15,6 +15,12 @@ export const userServices = (services: Scene["services"]): ServiceView[] =>
     .filter((view) => !view.backends && !isInSystemNamespace(view) && view.id !== API_SERVICE)
     .toSorted((a, b) => compareText(sortKey(a), sortKey(b)));
 
+/** True if no pod that serves the users has power. Their success rate shows this only once requests have timed out. */
+export function areUsersPodsOff({ traffic, services, pods }: Scene): boolean {
+  const uids = services[traffic.service ?? ""]?.pods ?? [];
+  return uids.length > 0 && uids.every((uid) => pods[uid]?.noPower);
+}
+
 /** A Service's name, with its namespace if another namespace has one of the same name. */
 export function serviceLabel(services: Scene["services"], { id, name, backends }: ServiceView): string {
   const isShared = (other: ServiceView): boolean => other.name === name && other.id !== id && !other.backends;

@@ -125,8 +125,8 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
   [signs.cordon, <Lock key="cordon" size={16} />],
   [
     signs.off,
-    <span key="off" className="no-power">
-      <Power size={14} strokeWidth={3} />
+    <span key="off" className="power">
+      <Power size={14} strokeWidth={2.4} />
     </span>,
   ],
   [signs.reportedReady, text.stage.maybeReady],

@@ -24,7 +24,7 @@ const SYMBOLS: Readonly<Record<string, keyof LegendMessages["signs"]>> = {
   ".stack": "bar",
 };
 /** Symbols that are named by their `title`. */
-const TITLED = `.fold, .fault-sign, .slow-disk, .no-power, .proc.frozen, .meter, .rack-cell,
+const TITLED = `.fold, .fault-sign, .slow-disk, .proc.frozen, .meter, .rack-cell,
   .node-chips > *,
   [data-form="signs"] > .proc, .pod:not([data-level="card"]), [data-entity^="link:"], [data-entity^="volume:"]`;
 const ANY_SYMBOL = [...Object.keys(SYMBOLS), TITLED].join();

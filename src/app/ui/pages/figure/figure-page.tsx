@@ -156,6 +156,8 @@ export function FigurePage({ figure }: FigureProps): ReactNode {
   return (
     <main
       className="figure"
+      // Tells this landmark from those of the surrounding page and of its other figures.
+      aria-label={window.frameElement?.getAttribute("title") ?? undefined}
       data-figure-state={phase}
       data-figure-mode={mode}
       data-figure-view={view}

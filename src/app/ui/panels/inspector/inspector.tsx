@@ -1,11 +1,12 @@
 /** The inspector panel: details of one entity, refreshed as time passes. */
 
 import { MoreHorizontal } from "lucide-react";
-import type { ReactNode } from "react";
+import { useLayoutEffect, useRef, type ReactNode } from "react";
 import { useShallow } from "zustand/shallow";
 import { Button, CloseButton } from "../../core/components/button";
 import { InlineIcon } from "../../core/components/component-icon";
 import { Tab, TabList, TabPanel, Tabs } from "../../core/components/tabs";
+import { keepFocusOnStage, useFocusOpenedTab } from "../../core/hooks/focus";
 import { clockText, text } from "../../../i18n/text";
 import { reasonText, whyMessages } from "../../../i18n/why";
 import { rowText, titleText } from "../../../i18n/views";
@@ -157,8 +158,11 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
   const isSymbol = entity.kind === "symbol";
   const tabs = useCluster(useShallow((state) => inspectorTabsOf(state, entity)));
   const shown = tabs.includes(tab) ? tab : "summary";
+  const panel = useRef<HTMLElement>(null);
+  useFocusOpenedTab(panel, shown);
+  useLayoutEffect(() => keepFocusOnStage(panel.current), []);
   return (
-    <aside className="inspector" aria-label={text.inspector.title} data-inspector>
+    <aside ref={panel} className="inspector" aria-label={text.inspector.title} data-inspector>
       <div className="flex items-center gap-1 py-2 pl-4 pr-2">
         <h2 translate="no" className="mono mr-auto min-w-0 break-words text-[13.5px] font-semibold">
           <InlineIcon name={entity.kind === "process" ? afterFirst(entity.id) : entity.kind} />

@@ -10,6 +10,7 @@ import { Button, ignoreDoubleClick } from "../../core/components/button";
 import { Staggered } from "../../core/components/staggered";
 import { readingTime } from "../../core/components/reading-time";
 import { styleVars } from "../../core/components/style-vars";
+import { keepFocusOnStage } from "../../core/hooks/focus";
 import { text } from "../../../i18n/text";
 import { withShortNames } from "../../../i18n/short-names";
 import { momentText } from "../../../i18n/units";
@@ -109,7 +110,7 @@ function Greeting(): ReactNode {
   // No suggestion when following a class or a lesson.
   if (follows || learns) return greeting;
   return (
-    <div className="welcome">
+    <div ref={keepFocusOnStage} className="welcome">
       <div>{greeting}</div>
       <button
         type="button"

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { attempt } from "../../core/actions/requests";
 import { Button, ignoreDoubleClick } from "../../core/components/button";
 import { lazyExtra } from "../../core/components/lazy-extra";
+import { keepFocusOnStage } from "../../core/hooks/focus";
 import { text } from "../../../i18n/text";
 import { useBoard } from "../../core/session/board";
 import { followsClass } from "../../core/session/classes";
@@ -92,7 +93,13 @@ export function Offers(): ReactNode {
   const count = offers.length + Number(showsRepair);
   if ((count === 0 && !showsCourse) || isCharted) return null;
   return (
-    <div className="offers" {...OMIT_FROM_PICTURES} role="group" aria-label={text.story.offers}>
+    <div
+      ref={keepFocusOnStage}
+      className="offers"
+      {...OMIT_FROM_PICTURES}
+      role="group"
+      aria-label={text.story.offers}
+    >
       {showsRepair && <RepairOffer />}
       {offers.map(({ label, act }) => (
         <Button key={label} tone="filled" onClick={ignoreDoubleClick(() => attempt(label, act()))}>

@@ -331,6 +331,11 @@ function VolumeTable(): ReactNode {
   );
 }
 
+/** The skip link cannot pass on the focus while the list's code is loading. */
+function takeFocusFromSkipLink(outline: HTMLElement | null): void {
+  if (document.activeElement?.matches(".skip")) outline?.focus();
+}
+
 export function Outline(): ReactNode {
   const masters = useCluster((state) => listsOf(state).masters);
   const workers = useCluster((state) => listsOf(state).workers);
@@ -338,6 +343,7 @@ export function Outline(): ReactNode {
   const showsMasters = !useCluster(isManaged) || truth;
   return (
     <section
+      ref={takeFocusFromSkipLink}
       id="outline"
       className="h-full overflow-auto px-5 pb-6"
       aria-label={text.outline.title}

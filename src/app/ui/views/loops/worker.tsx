@@ -6,7 +6,14 @@ import type { LoopsView } from "../../../../scene/loops/types";
 import { text } from "../../../i18n/text";
 import type { PodView } from "../../../worker/protocol/protocol";
 import { entityMark } from "../../core/navigation/entity-mark";
-import { HostName, HostSigns, isRunning, nodeStatusText, NodeStatusLabel } from "../machines/cards/host-card";
+import {
+  HostName,
+  HostSigns,
+  isRunning,
+  nodeStatusText,
+  NodeStatusLabel,
+  PowerButton,
+} from "../machines/cards/host-card";
 import { styleOf, type Rect } from "../machines/layout/geometry";
 import { PodCell } from "../machines/pods/pod-cell";
 import { useHost, usePodsOf, useSelectedOf, useTruth } from "../shared/use-scene";
@@ -115,10 +122,12 @@ export function Worker({ name, place, font, view, isOnSlide, children }: WorkerP
         style={styleOf(place.head)}
         data-entity={mark}
         data-narrow={width < MIN_HEAD_WIDTH[isTight ? "off" : "both"] || undefined}
+        data-crowded={(width < MIN_HEAD_WIDTH.off && selected !== mark) || undefined}
       >
         <HostName host={host} />
         {(!isTight || !host.powered) && <HostSigns host={host} />}
         {!isTight && <NodeStatusLabel host={host} quiet={isOnSlide} brief={width < MIN_HEAD_WIDTH.full} />}
+        <PowerButton host={host} />
       </div>
       {children}
       <Pods name={name} area={place.pods} font={font} view={view} isOnSlide={isOnSlide} />

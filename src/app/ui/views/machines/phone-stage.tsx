@@ -32,6 +32,7 @@ import { PhoneServices } from "./cards/phone-services";
 import { useVisiblePods } from "../shared/pod-visibility";
 import { SelectionBar } from "../selection/selection-bar";
 import { useApplyHighlight, useHighlight } from "../selection/use-highlight";
+import { useMapKeys } from "./use-map-keys";
 import { useSlots } from "./pods/use-slots";
 import { useHoverHighlight } from "../selection/use-pointed";
 import { useHost, useSelectedOf, useTruth } from "../shared/use-scene";
@@ -100,7 +101,7 @@ function Etcd({ host }: { readonly host: HostView }): ReactNode {
 /** Names the master's acting component, or else the components that are leaders. */
 function MasterRole(props: { readonly host: HostView; readonly actor: string }): ReactNode {
   const { host, actor } = props;
-  const acting = host.processes.find(({ id, name }) => id === actor && name !== "etcd");
+  const acting = host.processes.find(({ id, name, alive }) => alive && id === actor && name !== "etcd");
   const leading = host.processes.filter(
     ({ name, role, alive }) => alive && role === "leading" && name !== "etcd",
   );
@@ -356,6 +357,7 @@ interface PhoneStageProps {
 export function PhoneStage({ caption, first, children }: PhoneStageProps): ReactNode {
   const root = useRef<HTMLElement>(null);
   const cluster = useRef<HTMLDivElement>(null);
+  useMapKeys(cluster);
   useHoverHighlight();
   const lit = useHighlight();
   useApplyHighlight(root, lit);

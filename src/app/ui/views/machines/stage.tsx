@@ -18,6 +18,7 @@ import { NODE_TYPES, nodesOf } from "./cards/nodes";
 import { READ_ONLY_FLOW } from "../shared/read-only-flow";
 import { Side } from "../workload-cards/side";
 import { useCamera } from "./camera/use-camera";
+import { useMapKeys } from "./use-map-keys";
 import { useLayout, useStageGeometry } from "./use-stage-geometry";
 import { useHoverHighlight } from "../selection/use-pointed";
 import { useBatches } from "../shared/use-batches";
@@ -39,6 +40,7 @@ interface GraphProps {
 
 function Graph({ around }: GraphProps): ReactNode {
   const view = useRef<HTMLDivElement>(null);
+  useMapKeys(view);
   const area = useStageArea();
   const layout = useLayout(area);
   const picture = useStageGeometry(layout);

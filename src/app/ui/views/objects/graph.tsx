@@ -9,7 +9,7 @@ import { objectsMessages } from "../../../i18n/objects";
 import { clearSelection } from "../selection/entity";
 import { useBatches } from "../shared/use-batches";
 import { READ_ONLY_FLOW } from "../shared/read-only-flow";
-import { onArrowKey } from "./arrow-keys";
+import { onArrowKey } from "../shared/arrow-keys";
 import { NODE_TYPES } from "./card-node";
 import { elementsOf, type Elements } from "./elements";
 import { layoutOf, type Layout, type LayoutArea } from "./layout";

@@ -45,20 +45,21 @@ function dropTarget({ target, dataTransfer }: DragEvent): string | undefined {
   return currentScene()?.hosts[host]?.node ? host : undefined;
 }
 
-/** A double click on Start ends on the started component, and must not open it. */
-let beganOnStart = false;
+/** A click on Start or on a power button selects nothing. Nor does a second click, which may hit what the first changed. */
+let beganOnControl = false;
 
 /** Handlers for the container of the entity elements. */
 export const entityHandlers = {
   onClickCapture: ({ detail, target }: MouseEvent): void => {
-    if (detail < 2) beganOnStart = target instanceof Element && target.closest(".slot-start") !== null;
+    if (detail < 2)
+      beganOnControl = target instanceof Element && target.closest(".slot-start, .power") !== null;
   },
   onClick: (event: MouseEvent): void => {
     const hit = entityAt(event.target);
-    if (hit && !beganOnStart) select(hit.entity);
+    if (hit && !beganOnControl) select(hit.entity);
   },
   onDoubleClick: (event: MouseEvent): void => {
-    if (beganOnStart) return;
+    if (beganOnControl) return;
     const hit = entityAt(event.target);
     const place = placeOfEntity(hit?.entity ?? null);
     if (place) openInside(place);

@@ -5,11 +5,14 @@ import { deckMessages } from "../../../i18n/deck";
 import { statusOf } from "../../../i18n/problems";
 import { sceneOf, useCluster, type ClusterState } from "../../core/scene/cluster-store";
 import { useProblems } from "../../core/scene/problems";
+import { areUsersPodsOff } from "../../core/scene/user-services";
 import { useSlide } from "../../core/session/slide";
 
 function areUsersServed(state: ClusterState): boolean {
-  const traffic = sceneOf(state)?.traffic;
-  return traffic?.okShare === 1 && !traffic.hasNoAddress && !isTrafficFailing(traffic);
+  const scene = sceneOf(state);
+  if (!scene || areUsersPodsOff(scene)) return false;
+  const { traffic } = scene;
+  return traffic.okShare === 1 && !traffic.hasNoAddress && !isTrafficFailing(traffic);
 }
 
 export function SlideStatus(): ReactNode {

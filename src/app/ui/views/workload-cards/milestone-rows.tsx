@@ -47,10 +47,12 @@ function entitiesOf(place: InsidePlace | undefined, pods: readonly PodView[]): r
 function useNotes(props: RowProps): readonly Note[] {
   const {
     workload,
-    milestone: { cause },
+    milestone: { cause, nodeCauses },
   } = props;
   const pending = usePendingReplicas((byWorkload) => byWorkload[workload.id]) ?? workload.want;
-  const reason = useCluster((state) => cause && milestoneReason(cause, sceneOf(state)?.hosts ?? {}));
+  const reason = useCluster(
+    (state) => cause && milestoneReason(cause, sceneOf(state)?.hosts ?? {}, nodeCauses),
+  );
   return notesOf(props, { reason, pending, problems: useProblems() ?? [], truth: useTruth() });
 }
 

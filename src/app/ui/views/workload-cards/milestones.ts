@@ -1,4 +1,5 @@
 /** Counts how many pods of a workload have reached each step from the desired state to readiness. */
+import { baseName } from "../../../../shared/text/path";
 import type { PodRevision, PodView } from "../../../../scene/model/pods";
 import type { Problem, ProblemKey } from "../../../../scene/model/problems";
 import type { WorkloadView } from "../../../../scene/model/workloads";
@@ -22,6 +23,8 @@ export interface Milestone {
   readonly waiting: readonly PodView[];
   /** The problem that blocks this step, or else a pod whose own status gives the reason. */
   readonly cause: Problem | PodView | undefined;
+  /** If the cause is a node's problem, the same problem of every node on which a pod waits. */
+  readonly nodeCauses: readonly Problem[];
 }
 
 const MAX_SLOTS = 10;
@@ -62,6 +65,16 @@ function podCauseOf(pod: PodView, progress: number, problems: readonly Problem[]
     ofNode.find(({ key }) => NODE_FAILURES.has(key)) ??
     problems.find(({ subject }) => subject.id === pod.uid)
   );
+}
+
+function nodeCausesOf(
+  cause: Milestone["cause"],
+  waiting: readonly PodView[],
+  problems: readonly Problem[],
+): readonly Problem[] {
+  if (!cause || "uid" in cause || (cause.key !== "node-down" && cause.key !== "node-not-ready")) return [];
+  const nodes = new Set(waiting.map(({ node }) => node));
+  return problems.filter(({ key, subject }) => key === cause.key && nodes.has(baseName(subject.id)));
 }
 
 /** The problems that block a step whatever its pods do. */
@@ -140,6 +153,7 @@ export function milestonesOf(
       return cause ? "failed" : progress === at - 1 ? "waiting" : "empty";
     };
     const blocked = waiting.find((pod) => causeOf(pod, at - 1));
+    const reason = blockers[name] ?? (blocked && causeOf(blocked, at - 1));
     return {
       name,
       count,
@@ -150,7 +164,8 @@ export function milestonesOf(
         revision: at === 0 ? undefined : slotted[slot]?.pod.revision,
       })),
       waiting,
-      cause: blockers[name] ?? (blocked && causeOf(blocked, at - 1)),
+      cause: reason,
+      nodeCauses: nodeCausesOf(reason, waiting, problems),
     };
   });
 }

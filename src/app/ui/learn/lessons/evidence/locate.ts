@@ -24,6 +24,13 @@ export const isControl = ({ kind }: Target): boolean =>
 const withData = (name: string, values: readonly string[]): string =>
   `:is(${values.map((value) => `[data-${name}=${JSON.stringify(value)}]`).join(",")})`;
 
+/** Matches the power buttons of the machines among the locations. */
+export const powerButtonsOf = (locations: readonly Location[]): string =>
+  withData(
+    "power",
+    locations.flatMap(({ entities }) => entities.map(({ id }) => id)),
+  );
+
 const idsOf = (views: readonly { readonly id: string }[]): readonly string[] => views.map(({ id }) => id);
 
 const called = <T extends NamespacedName>(table: Readonly<Record<string, T>>, name: string): readonly T[] =>

@@ -1,12 +1,13 @@
 /** Follows the elements of a step's targets as the cluster, the view and the selection change. */
 import type { Target } from "../../../../lessons/format/target";
 import type { Names } from "../../../../lessons/judge/check-evaluator";
+import { powerAction } from "../../../core/actions/host-actions";
 import { actionsFor, contextOf } from "../../../core/actions/registry";
 import { revealPointed, useBoard } from "../../../core/session/board";
 import { currentScene } from "../../../core/scene/cluster-store";
 import type { Entity } from "../../../core/navigation/entity-mark";
 import { getLayer, useNavigation } from "../../../core/navigation/navigation";
-import { isControl, locate, type Location } from "./locate";
+import { isControl, locate, powerButtonsOf, type Location } from "./locate";
 import { elementsOf, joinNeighbors, scrollTo, visibleBoxOf, type Box } from "./outline-boxes";
 
 /** The value of `data-pointed`. */
@@ -67,11 +68,12 @@ export class PointerTracker {
   #selectorsOf(target: Target, location: Location, subjects: readonly Location[]): readonly string[] {
     const entity = getLayer("menu")?.entity ?? useNavigation.getState().selected;
     if (target.kind === "action") {
+      const onMachines = target.name === powerAction.id ? [powerButtonsOf(subjects)] : [];
       const isOffered = actionsFor(contextOf(entity)).some(({ id }) => id === target.name);
-      if (!entity || !isOffered) return location.selectors;
+      if (!entity || !isOffered) return [...onMachines, ...location.selectors];
       // Do not point at the same action of another machine or pod.
       const isRight = subjects.length === 0 || subjects.some((subject) => includes(subject, entity));
-      return isRight ? [...location.selectors, MORE_BUTTON] : [];
+      return isRight ? [...onMachines, ...location.selectors, MORE_BUTTON] : onMachines;
     }
     if (this.#purpose === "task" && !this.#targets.some(isControl) && includes(location, entity))
       this.#reached.add(target);

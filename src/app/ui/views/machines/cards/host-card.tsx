@@ -4,14 +4,16 @@ import { Ban, HardDrive, Power } from "lucide-react";
 import type { ComponentProps, ReactNode } from "react";
 import { UNINITIALIZED } from "../../../../../shared/kubernetes/cloud-taint";
 import type { HostView } from "../../../../worker/protocol/protocol";
-import { attempt } from "../../../core/actions/requests";
+import { powerAction } from "../../../core/actions/host-actions";
+import { contextOf, perform } from "../../../core/actions/registry";
+import { ignoreDoubleClick } from "../../../core/components/button";
 import { Lock } from "../../../core/components/glyphs";
 import { lazyExtra } from "../../../core/components/lazy-extra";
+import { OMIT_FROM_PICTURES } from "../../../core/components/picture-role";
 import { withShortNames } from "../../../../i18n/short-names";
 import { text } from "../../../../i18n/text";
 import { sizeText } from "../../../../i18n/units";
 import { useCluster } from "../../../core/scene/cluster-store";
-import { run } from "../../../core/session/session-transport";
 import { entityMark } from "../../selection/entity";
 import { useSelected, useTruth } from "../../shared/use-scene";
 import { isManaged } from "../../../core/settings/map-details";
@@ -112,30 +114,43 @@ export function StartupTaint({ host }: HostProps): ReactNode {
   );
 }
 
-/** Marks a machine as powered off, and powers it on. */
-function PowerButton({ host }: HostProps): ReactNode {
-  const powerOn = (): void => attempt(text.menu.powerOn, run({ type: "power-on", host: host.id }));
+/** Cuts or restores a machine's power. With the actual state hidden, it looks and reads the same in both states. */
+export function PowerButton({ host }: HostProps): ReactNode {
+  const truth = useTruth();
+  const off = truth && !host.powered;
+  const label = text.stage.powerButton(host.id);
   return (
     <button
       type="button"
-      className="no-power"
-      aria-label={`${text.stage.off}: ${text.menu.powerOn}`}
-      title={text.menu.powerOn}
-      onClick={powerOn}
+      className="power nopan"
+      data-power={host.id}
+      data-off={off || undefined}
+      // In a screenshot, the red button is the sign that the machine is off.
+      {...(!off && OMIT_FROM_PICTURES)}
+      aria-label={label}
+      aria-pressed={truth ? host.powered : undefined}
+      title={truth ? text.menu[off ? "powerOn" : "powerOff"] : label}
+      // A click takes no focus, so that Space still toggles playback.
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={ignoreDoubleClick(() => perform(powerAction, contextOf({ kind: "host", id: host.id })))}
     >
-      <Power size="0.9em" strokeWidth={3} aria-hidden />
-      <span>{text.stage.off}</span>
+      <Power size={14} strokeWidth={2.4} aria-hidden />
     </button>
   );
 }
 
-/** Icons for power loss, cordon, slow disk and faults. */
+/** Icons for cordon, slow disk and faults. The one for power loss shows only where `PowerButton` does not. */
 export function HostSigns({ host }: HostProps): ReactNode {
   const truth = useTruth();
   const off = truth && !host.powered;
   return (
     <>
-      {off && <PowerButton host={host} />}
+      {off && (
+        <span className="no-power">
+          <Power size="0.9em" strokeWidth={3} aria-hidden />
+          <span>{text.stage.off}</span>
+        </span>
+      )}
       {host.node?.schedulable === false && (
         <span className="cordoned" title={text.stage.cordoned}>
           <Lock size={16} />
@@ -157,7 +172,7 @@ interface HostHeadProps extends HostProps {
   readonly children?: ReactNode;
 }
 
-/** Name, size, status and icons on one line. */
+/** Name, size, status, icons and power button on one line. */
 export function HostHead({ host, wordBelow = false, children }: HostHeadProps): ReactNode {
   return (
     <div className="card-head">
@@ -169,6 +184,7 @@ export function HostHead({ host, wordBelow = false, children }: HostHeadProps): 
         {children}
         <StartupTaint host={host} />
         <HostSigns host={host} />
+        <PowerButton host={host} />
       </span>
     </div>
   );

@@ -1,7 +1,7 @@
 /** A rack of 100 workers, one cell each: outline = believed state, fill = pod count, hatching = powered off. */
 import { clsx } from "clsx";
-import { memo } from "react";
-import type { ReactNode } from "react";
+import { memo, useRef, useState } from "react";
+import type { ReactNode, SyntheticEvent } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { text } from "../../../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
@@ -10,7 +10,7 @@ import { symbolMark } from "../../../core/navigation/entity-mark";
 import { entityMark } from "../../selection/entity";
 import { DEFAULT_PODS_PER_NODE } from "../pods/pod-forecast";
 import { useSelectedOf, useTruth } from "../../shared/use-scene";
-import { FaultSigns, nodeStatusText } from "./host-card";
+import { FaultSigns, nodeStatusText, PowerButton } from "./host-card";
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
 import { useShowsSystemPods } from "../../../core/settings/system-pods";
 
@@ -53,6 +53,40 @@ const RackCell = memo(function RackCell({ host, pods, truth, selected }: RackCel
   );
 });
 
+/** The pointer must rest on a cell this long, so that it can cross others on its way to the power button. */
+const REST_MS = 250;
+
+/** The machine whose cell was last pointed at or focused, and the rack's handlers that track it. */
+function useAimedHost(): readonly [
+  id: string,
+  handlers: Record<
+    "onPointerOver" | "onPointerLeave" | "onFocus" | "onBlur",
+    (event: SyntheticEvent) => void
+  >,
+] {
+  const [id, setId] = useState("");
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const aim = ({ target }: SyntheticEvent, delay: number): void => {
+    const cell = target instanceof Element ? target.closest("[data-host]") : null;
+    clearTimeout(timer.current);
+    if (cell) timer.current = setTimeout(() => setId(cell.getAttribute("data-host") ?? ""), delay);
+  };
+  const leave = ({ currentTarget }: SyntheticEvent): void => {
+    clearTimeout(timer.current);
+    // The focus has arrived only after the event.
+    timer.current = setTimeout(() => currentTarget.matches(":hover, :focus-within") || setId(""));
+  };
+  return [
+    id,
+    {
+      onPointerOver: (event) => aim(event, REST_MS),
+      onFocus: (event) => aim(event, 0),
+      onPointerLeave: leave,
+      onBlur: leave,
+    },
+  ];
+}
+
 export interface RackCardProps {
   /** Number of workers in the preceding racks. */
   readonly from: number;
@@ -76,16 +110,25 @@ export const RackCard = memo(function RackCard({ from, workers }: RackCardProps)
     ),
   );
   const ready = hosts.filter((host) => nodeStatusText(host) === "Ready").length;
+  const [aimed, handlers] = useAimedHost();
+  const current = hosts.find(({ id }) => id === selected) ?? hosts.find(({ id }) => id === aimed);
   return (
     <section
       className="card among rack"
       data-entity={symbolMark("rack", `${from + 1}-${to}`)}
       aria-label={text.stage.workersRange(from + 1, to)}
+      {...handlers}
     >
       <div className="card-head">
         <span className="name">{text.stage.workersRange(from + 1, to)}</span>
         <span className="aside">{text.stage.readyOf(ready, hosts.length)}</span>
       </div>
+      {current && (
+        <div className="absolute top-0.5 right-1.5 flex items-center gap-1 bg-card pl-2 text-[16px] in-[[inert]]:hidden">
+          {current.id}
+          <PowerButton host={current} />
+        </div>
+      )}
       <div className="rack-grid">
         {hosts.map((host, at) => (
           <RackCell

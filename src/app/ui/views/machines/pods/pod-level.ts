@@ -32,9 +32,13 @@ export function fillOf(pod: PodView, truth: boolean): Fill {
   }
 }
 
-/** True if the pod is recorded as running but nothing runs or responds. */
-export const isGhost = (pod: PodView, truth: boolean): boolean =>
-  truth && pod.recorded && (pod.look === "ready" || pod.look === "not-ready") && fillOf(pod, true) === "none";
+/** True if the pod is recorded as running, or as being started, but nothing runs or responds. */
+export function isGhost(pod: PodView, truth: boolean): boolean {
+  const { look, recorded, noPower, phase } = pod;
+  if (!truth || !recorded) return false;
+  if (look === "creating" || look === "crash") return noPower === true && phase !== "Failed";
+  return (look === "ready" || look === "not-ready") && fillOf(pod, true) === "none";
+}
 
 /** The recorded look, or "believed" for a ghost pod. */
 export const lookOf = (pod: PodView, truth: boolean): PodView["look"] | "believed" =>
