@@ -157,7 +157,7 @@ test("the selection's card moves and covers nothing, and keeps the focus after C
   const before = await places(page);
   await page.locator('[data-process="worker-1/kubelet"]').click();
   await page.locator("[data-about]").waitFor();
-  expect(await layoutProblems(page, ".selection-card, .stage-view")).toEqual([]);
+  expect(await layoutProblems(page, ".selection-card, .machine")).toEqual([]);
   const crash = page.locator("[data-main=crash-process]");
   const box = await crash.boundingBox();
   await crash.press("Enter");

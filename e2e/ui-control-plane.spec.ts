@@ -30,7 +30,7 @@ test("one machine holds the control plane and the pods, and loses both with its 
   const machine = page.locator("section[data-host=master-1]");
   await expect(machine.locator("[data-pod]:visible")).toHaveCount(3);
   await expect(machine.locator("[data-process]:visible")).toHaveCount(7);
-  await expect(machine.locator("[data-api-line]")).toHaveCount(4);
+  await expect(machine.locator("[data-api-line]")).toHaveCount(5);
   await expect(page.locator("[data-frame=workers]")).toHaveCount(0);
   await page.getByRole("button", { name: "Power off master-1" }).click();
   await expect(machine.locator("[data-api-line]")).toHaveCount(0);

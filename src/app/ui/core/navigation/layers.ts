@@ -171,7 +171,12 @@ interface LayerRule {
   readonly perSession?: true;
 }
 
-const STAGE_PANELS = ["inspector", "create", "legend", "deck", "cutting"] as const;
+const GRID_PANELS = ["inspector", "create", "legend", "deck"] as const;
+const STAGE_PANELS = [...GRID_PANELS, "cutting"] as const;
+
+/** True if the layout grid's column for panels is in use. */
+export const hasGridPanel = (state: NavigationState): boolean =>
+  GRID_PANELS.some((name) => hasLayer(state, name));
 
 export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
   controller: { level: "controller", closedBy: "back" },

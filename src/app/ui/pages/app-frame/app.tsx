@@ -16,7 +16,14 @@ import { SelectionCard } from "../../views/selection/selection-card";
 import { useClasses } from "../../core/session/classes";
 import { useCluster, type ClusterState } from "../../core/scene/cluster-store";
 import { openLayer, useIsOpen, useLayer, useNavigation, useViewName } from "../../core/navigation/navigation";
-import { hasLayer, isDiagram, sidePanelOf, viewOf, type View } from "../../core/navigation/layers";
+import {
+  hasGridPanel,
+  hasLayer,
+  isDiagram,
+  sidePanelOf,
+  viewOf,
+  type View,
+} from "../../core/navigation/layers";
 import { embedded, toast, useUi } from "../../core/settings/ui-store";
 import { PastNote } from "../../panels/timeline/past-note";
 import { TransportBar } from "../../panels/timeline/transport-bar";
@@ -104,8 +111,6 @@ function PresentedSlide(): ReactNode {
   return part(<SlideFrame />);
 }
 
-const PANELS = ["inspector", "create", "legend", "deck"] as const;
-
 function StagePanels(): ReactNode {
   const inspected = useNavigation((state) => (hasLayer(state, "inspector") ? state.selected : null));
   const legend = useIsOpen("legend");
@@ -192,7 +197,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const touring = useIsOpen("tour");
   const showsMoment = useIsOpen("moment");
   const browsing = useIsOpen("browser");
-  const isPanelOpen = useNavigation((state) => PANELS.some((name) => hasLayer(state, name)));
+  const isPanelOpen = useNavigation(hasGridPanel);
   const present = useUi((state) => state.present);
   const isSlide = present && showsMoment;
   const isInside = view === "inside";

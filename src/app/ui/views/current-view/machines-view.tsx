@@ -1,7 +1,7 @@
 /** The Machines view: the stage, or its variant for phones, with the caption and the status. */
 import type { ReactNode } from "react";
 import { lazyComponent } from "../../core/components/lazy-component";
-import { useStateAbove } from "../status/use-state-above";
+import { useStateAbove } from "../../core/hooks/use-state-above";
 import { PhoneStage } from "../machines/phone-stage";
 import { useCluster } from "../../core/scene/cluster-store";
 import { useIsOpen } from "../../core/navigation/navigation";
@@ -32,7 +32,7 @@ export interface ViewProps {
 
 /** The cluster's status, if the top bar does not show it. */
 export function StatusLine(): ReactNode {
-  const stated = useStateAbove();
+  const stated = useStateAbove(useUi((state) => state.present));
   const running = useCluster((state) => state.status === "running");
   return (
     stated &&

@@ -12,7 +12,6 @@ import { CutSigns } from "./wires/cut-signs";
 import { EDGE_TYPES, useEdges } from "./wires/edges";
 import { clearSelection, entityHandlers } from "../selection/entity";
 import { Frames } from "./cards/frames";
-import { right } from "./layout/geometry";
 import { MessageCanvas } from "./messages/message-canvas";
 import { NODE_TYPES, nodesOf } from "./cards/nodes";
 import { READ_ONLY_FLOW } from "../shared/read-only-flow";
@@ -29,19 +28,18 @@ import { Volumes } from "./volumes/volumes";
 
 const CutLayer = preloadable(async () => (await import("./wires/cut-layer")).CutLayer, null);
 
-/** The width of React Flow's attribution, in px. */
-const ATTRIBUTION_WIDTH = 50;
-
 const bandOf = (zoom: number): string => (zoom >= 0.8 ? "near" : zoom >= 0.5 ? "mid" : "far");
 
 interface GraphProps {
   readonly around: RefObject<HTMLElement | null>;
+  /** The workload cards have a column, above which most of the view's tabs lie. */
+  readonly hasSide: boolean;
 }
 
-function Graph({ around }: GraphProps): ReactNode {
+function Graph({ around, hasSide }: GraphProps): ReactNode {
   const view = useRef<HTMLDivElement>(null);
   useMapKeys(view);
-  const area = useStageArea();
+  const area = useStageArea(hasSide);
   const layout = useLayout(area);
   const picture = useStageGeometry(layout);
   const hasMasters = area.isMeasured && layout.masters.length > 0;
@@ -53,13 +51,11 @@ function Graph({ around }: GraphProps): ReactNode {
   const colours = useUi(({ theme, present }) => `${theme} ${present}`);
   const cutting = useIsOpen("cutting");
   const band = useStore((state) => bandOf(state.transform[2]));
-  const lastService = (picture.moreServices ?? picture.shown.at(-1))?.rect;
-  const isRowFull = lastService && (layout.size.w - right(lastService)) * layout.zoom < ATTRIBUTION_WIDTH;
   useEffect(() => {
     around.current?.setAttribute("data-band", band);
   }, [band, around]);
   return (
-    <div ref={view} className="stage-view">
+    <div ref={view} className="stage-view" data-below-tabs={layout.isBelowTabs || undefined}>
       <ReactFlow
         className="machines"
         translate="no"
@@ -67,7 +63,6 @@ function Graph({ around }: GraphProps): ReactNode {
         data-cropped={layout.croppedTop}
         data-picture={row}
         data-shown={isShown || undefined}
-        attributionPosition={isRowFull ? "top-left" : "bottom-right"}
         nodes={nodes}
         edges={edges}
         nodeTypes={NODE_TYPES}
@@ -118,7 +113,7 @@ export function Stage({ children, alone = false }: StageProps): ReactNode {
     >
       {children}
       <ReactFlowProvider>
-        <Graph around={around} />
+        <Graph around={around} hasSide={!alone && !editing} />
       </ReactFlowProvider>
       {!alone && <Side />}
     </section>

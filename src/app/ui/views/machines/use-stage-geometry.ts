@@ -18,7 +18,7 @@ import type { StageArea } from "./camera/use-stage-area";
 import { maxUsedSlots, useSlots } from "./pods/use-slots";
 import { isShared, useHidesMasters } from "../../core/settings/map-details";
 
-export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
+export function useLayout({ w, h, zoom, figures, tabsHeight }: StageArea): StageLayout {
   const masters = useCluster((state) => listsOf(state).masters);
   const workers = useCluster((state) => listsOf(state).workers);
   const cloud = useCluster((state) => sceneOf(state)?.cloud.present ?? DEFAULT_CONFIG.cloud);
@@ -45,6 +45,7 @@ export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
     const empty = config.empty === true;
     const input: LayoutInput = {
       area: { w, h },
+      tabsHeight,
       zoom,
       figures,
       masters,
@@ -61,6 +62,7 @@ export function useLayout({ w, h, zoom, figures }: StageArea): StageLayout {
     h,
     zoom,
     figures,
+    tabsHeight,
     masters,
     workers,
     cloud,

@@ -45,7 +45,10 @@ function dropTarget({ target, dataTransfer }: DragEvent): string | undefined {
   return currentScene()?.hosts[host]?.node ? host : undefined;
 }
 
-/** A click on Start or on a power button selects nothing. Nor does a second click, which may hit what the first changed. */
+/**
+ * A click on Start or on a power button selects nothing. Nor does a second click, which may hit what the first
+ * changed.
+ */
 let beganOnControl = false;
 
 /** Handlers for the container of the entity elements. */

@@ -7,7 +7,7 @@ import { statusOf, statusText, type Status } from "../../../i18n/problems";
 import { text } from "../../../i18n/text";
 import type { Problem, ProblemKey } from "../../../../scene/model/problems";
 import { MenuButton } from "../../core/components/menu-button";
-import { useStateAbove } from "./use-state-above";
+import { useStateAbove } from "../../core/hooks/use-state-above";
 import { useBoard } from "../../core/session/board";
 import { useBuildProgress } from "../../core/scene/build-progress";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
@@ -118,6 +118,6 @@ export function Health(): ReactNode {
 
 /** The top bar shows the summary only in wide windows, or if `listed`, when there is no stage to show it. */
 export function HealthInBar({ listed = false }: { readonly listed?: boolean }): ReactNode {
-  const above = useStateAbove();
+  const above = useStateAbove(useUi((state) => state.present));
   return above && !listed ? <div className="flex-1" /> : <Health />;
 }

@@ -5,6 +5,7 @@ import { addWorkerAction } from "../../../core/actions/host-actions";
 import { addMasterAction } from "../../../core/actions/master-actions";
 import { contextOf, perform } from "../../../core/actions/registry";
 import { ComponentIcon } from "../../../core/components/component-icon";
+import { styleVars } from "../../../core/components/style-vars";
 import { text } from "../../../../i18n/text";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { symbolMark } from "../../../core/navigation/entity-mark";
@@ -73,7 +74,8 @@ function Frame({ layout, row }: { readonly layout: StageLayout; readonly row: Ro
       className="frame"
       data-frame={row}
       data-managed={(managed && row === "masters") || undefined}
-      style={styleOf(frame)}
+      data-below-tabs={(layout.isBelowTabs && row === "masters") || undefined}
+      style={{ ...styleOf(frame), ...styleVars({ "--title-height": `${height}px` }) }}
     >
       {height >= MIN_TITLE_HEIGHT && (
         <p style={{ height }}>
@@ -101,7 +103,7 @@ function Frame({ layout, row }: { readonly layout: StageLayout; readonly row: Ro
 
 const ZONE_LABEL = { w: 70, h: 22 };
 /** A narrower worker has its status in the lower right corner. */
-const MIN_ZONE_CARD_WIDTH = 190;
+const MIN_ZONE_CARD_WIDTH = 250;
 
 /** A zone stands in a worker's lower right corner if that is free, and otherwise below the corner. */
 function zonePlace({ plans, pods }: StagePlaces, id: string, card: Rect): CSSProperties {

@@ -1,102 +1,37 @@
 /** Card of a master or worker, with its components positioned by a `CardPlan`. */
-import { memo, useState } from "react";
+import { memo } from "react";
 import type { ReactNode } from "react";
-import type { HostView, ProcessView } from "../../../../worker/protocol/protocol";
-import { text } from "../../../../i18n/text";
-import { listsOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
-import { useNavigation } from "../../../core/navigation/navigation";
+import type { HostView } from "../../../../worker/protocol/protocol";
+import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
+import { styleVars } from "../../../core/components/style-vars";
 import {
   HostCard,
   HostName,
   HostSigns,
   HostSize,
-  isRunning,
   NodeStatusLabel,
+  PowerButton,
   StartupTaint,
 } from "./host-card";
 import { HostTimer, KubeletLease, leaseLabelPlace, useIsEvictionBelow } from "./host-timer";
 import { CAPACITY_HEIGHT, type CardPlan } from "../layout/card-plans";
-import { bottom, styleOf, type Rect } from "../layout/geometry";
+import { bottom, styleOf, type Rect, type Size } from "../layout/geometry";
 import { MachinePods, type MachineProps } from "../pods/machine-pods";
 import { ProcessBox } from "./process-box";
 import { isStopped } from "./process-attributes";
 import { Capacity } from "./capacity";
 import { NodeChips } from "./node-chips";
 import { RulesSymbol } from "./rules-symbol";
-import { useHost, useSelected, useSelectedOf, useTruth } from "../../shared/use-scene";
+import { useHost, useTruth } from "../../shared/use-scene";
 import { VerdictNote } from "./verdicts";
 import { MachineVersion, VersionLabel } from "./version-label";
-import { ApiLines } from "./api-lines";
-import { useBoard } from "../../../core/session/board";
-
-/** Components that the plan does not place. They expand on click, or when narrated, outlined, selected or stopped. */
-function FoldedParts({
-  host,
-  parts,
-}: {
-  readonly host: HostView;
-  readonly parts: readonly ProcessView[];
-}): ReactNode {
-  // Collapse when the selection or the session changes.
-  const now = `${useCluster((state) => state.session)} ${useNavigation((state) => state.selected?.id ?? "")}`;
-  const [expandedAt, setExpandedAt] = useState("");
-  if (expandedAt !== "" && expandedAt !== now) setExpandedAt("");
-  const isExpanded = expandedAt === now;
-  const selected = useSelectedOf("process");
-  const truth = useTruth();
-  const isNarrated = useCluster(
-    (state) => host.powered && parts.some(({ id }) => sceneOf(state)?.beat?.about.includes(id)),
-  );
-  const isPointed = useBoard(
-    ({ pointed }) => host.kind === "master" && parts.some(({ id }) => pointed.includes(id)),
-  );
-  // Slots stay collapsed, or they would cover other cards. Any worker's slot starts a master's kube-proxy, too.
-  const hasWorkers = useCluster((state) => listsOf(state).workers.length > 0);
-  const isEmpty = useCluster((state) => state.config.empty === true);
-  const needsAttention = (part: ProcessView): boolean =>
-    isStopped(part) &&
-    !host.operation &&
-    !part.starting &&
-    !(part.stopped && hasWorkers && (isEmpty || part.name === "kube-proxy"));
-  const isHostSelected = useSelected("host", host.id);
-  const isOpen =
-    (isHostSelected && host.kind === "master" && (host.powered || !truth)) ||
-    (isHostSelected && host.kind === "worker" && truth && parts.some((part) => part.stopped)) ||
-    isExpanded ||
-    isNarrated ||
-    isPointed ||
-    parts.some((part) => part.id === selected || (truth && isRunning(host) && needsAttention(part)));
-  const label = text.stage.nodeParts(host.id);
-  return (
-    <>
-      {host.kind === "master" && (
-        <button
-          type="button"
-          className="fold"
-          aria-expanded={isOpen}
-          aria-label={label}
-          title={label}
-          onClick={(event) => {
-            event.stopPropagation();
-            setExpandedAt(isExpanded ? "" : now);
-          }}
-        >
-          {parts.map(({ id }) => (
-            <i key={id} />
-          ))}
-        </button>
-      )}
-      <div className="folded" hidden={!isOpen} data-away={!isOpen}>
-        {parts.map((process) => (
-          <ProcessBox key={process.id} process={process} rect={undefined} form="small" />
-        ))}
-      </div>
-    </>
-  );
-}
+import { CardLines } from "./card-lines";
+import { FoldedParts } from "./folded-parts";
+import { useCloudLeader } from "../wires/use-control-wires";
+import { useVisiblePods } from "../../shared/pod-visibility";
 
 /** The minimum width for "CPU 3.15 of 4" and "1.1 of 8 Gi" in every language. */
-const FULL_FIGURES_WIDTH = 244;
+const FULL_FIGURES_WIDTH = 280;
 
 function CapacityRow(props: {
   readonly host: HostView;
@@ -112,6 +47,7 @@ function CapacityRow(props: {
       style={styleOf(rect)}
       data-short={isShort || undefined}
       data-thin={isThin || undefined}
+      data-split={plan.corner && ""}
     >
       <Capacity host={host} isShort={isShort} isDetailed={plan.form === "figures"}>
         {!isThin && <HostSize host={host} />}
@@ -120,8 +56,8 @@ function CapacityRow(props: {
   );
 }
 
-/** The minimum width for the API server's name and version. */
-const API_VERSION_WIDTH = 165;
+/** True if the API server's box has a line for its version. */
+const fitsApiVersion = (box: Rect | undefined): boolean => box !== undefined && box.w >= 70 && box.h >= 62;
 
 function PlacedParts({ host, plan }: { readonly host: HostView; readonly plan: CardPlan }): ReactNode {
   const truth = useTruth();
@@ -139,7 +75,7 @@ function PlacedParts({ host, plan }: { readonly host: HostView; readonly plan: C
           learner={name === "etcd" ? host.learner : undefined}
         >
           {name === "kubelet" && form !== "signs" && <KubeletLease host={host} box={rect} />}
-          {name === "kube-apiserver" && rect.w >= API_VERSION_WIDTH && (
+          {name === "kube-apiserver" && fitsApiVersion(rect) && (
             <VersionLabel component={name} version={host.apiServerVersion} />
           )}
         </ProcessBox>
@@ -167,9 +103,41 @@ function WorkerCountdown({
   );
 }
 
-/** The width of a head with "off" and "reported Ready", and with further signs. */
+/** The width for "reported Ready" beside the power button, and with further signs. */
 const fullStatusWidth = ({ node, faults }: HostView): number =>
-  faults || node?.schedulable === false ? 300 : 262;
+  faults || node?.schedulable === false ? 180 : 144;
+/** The width that a master's name and its button for collapsed components take from its head. */
+const MASTER_NAME_WIDTH = 126;
+/** The minimum size for a master's collapsed components in one row. */
+const FOLDED_ROW: Size = { w: 226, h: 20 };
+const NARROW_WIDTH = 228;
+
+function Status({ host, plan }: { readonly host: HostView; readonly plan: CardPlan }): ReactNode {
+  const { parts, head, corner, tray } = plan;
+  return (
+    <span className="status">
+      <HostSigns host={host} />
+      <MachineVersion host={host} withApi={!fitsApiVersion(parts.get("kube-apiserver"))} />
+      <NodeStatusLabel
+        host={host}
+        quiet={tray !== undefined}
+        brief={tray !== undefined || (corner?.w ?? head.w - MASTER_NAME_WIDTH) < fullStatusWidth(host)}
+      />
+    </span>
+  );
+}
+
+function MasterFold(props: {
+  readonly host: HostView;
+  readonly plan: CardPlan;
+  readonly parts: HostView["processes"];
+}): ReactNode {
+  const { host, plan, parts } = props;
+  const { pods, runtime } = plan;
+  const isFree =
+    useVisiblePods(host.id).length === 0 && !runtime && pods.w >= FOLDED_ROW.w && pods.h >= FOLDED_ROW.h;
+  return <FoldedParts host={host} parts={parts} area={isFree ? pods : undefined} />;
+}
 
 const DENSITY = { figures: "full", names: "full", small: "medium", signs: "narrow" } as const;
 
@@ -177,28 +145,24 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
   const host = useHost(id);
   const isNarrated = useCluster((state) => sceneOf(state)?.beat?.about.includes(id) === true);
   const truth = useTruth();
+  const leadsCloud = useCloudLeader() === id;
   if (!host) return null;
-  const { form, parts, head, tray, capacity } = plan;
+  const { form, parts, head, corner, tray, capacity } = plan;
   const isWorker = host.kind === "worker";
   const isCompact = isWorker && form === "signs";
-  const isNode = isWorker || parts.has("kubelet");
-  const isStatusInHead = isWorker && !isCompact && head.w >= 190;
   const folded = host.processes.filter(({ name }) => !parts.has(name));
-  const status = (
-    <span className="status">
-      <HostSigns host={host} />
-      <MachineVersion host={host} withApi={(parts.get("kube-apiserver")?.w ?? 0) < API_VERSION_WIDTH} />
-      <NodeStatusLabel
-        host={host}
-        quiet={isWorker ? !isStatusInHead : !isNode}
-        brief={!isStatusInHead || head.w < fullStatusWidth(host)}
-      />
-    </span>
+  const running = host.processes.flatMap((one) => (truth && isStopped(one) ? [] : one.name));
+  const controls = (
+    <>
+      {!tray && <Status host={host} plan={plan} />}
+      <PowerButton host={host} />
+    </>
   );
   return (
     <HostCard
       host={host}
       className={isCompact ? "machine among" : "machine"}
+      style={styleVars({ "--card-height": `${plan.h}px` })}
       data-kind={host.kind}
       data-form={form}
       data-density={DENSITY[form]}
@@ -207,35 +171,38 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       data-small={!isWorker && form === "signs" ? "" : undefined}
       data-open={!isCompact}
       data-pods={places.get(0)?.level}
-      data-narrow={plan.w < 228 || undefined}
+      data-narrow={plan.w < NARROW_WIDTH || undefined}
     >
+      <CardLines plan={plan} running={running} leadsCloud={leadsCloud} />
       <div className="card-head" style={styleOf(head)}>
         <HostName host={host} />
-        {isStatusInHead && status}
+        {!isWorker && folded.length > 0 && <MasterFold host={host} plan={plan} parts={folded} />}
+        {!corner && controls}
       </div>
-      <PlacedParts host={host} plan={plan} />
-      {!isWorker && (
-        <ApiLines
-          plan={plan}
-          running={host.processes.flatMap((one) => (truth && isStopped(one) ? [] : one.name))}
-        />
+      {corner && (
+        <div className="card-corner" style={styleOf(corner)}>
+          {controls}
+        </div>
       )}
+      <PlacedParts host={host} plan={plan} />
       <MachinePods id={id} plan={plan} places={places} />
       {capacity && <CapacityRow host={host} plan={plan} rect={capacity} />}
       {plan.chips && host.node?.chips && <NodeChips chips={host.node.chips} area={plan.chips} />}
       {plan.rejection && <VerdictNote host={id} style={styleOf(plan.rejection)} />}
       {(isWorker || plan.runtime) && <RulesSymbol host={id} rect={plan.rules} />}
-      {isNode && <WorkerCountdown host={host} plan={plan} places={places} />}
-      <div className="tray" style={tray && styleOf(tray)}>
-        {folded.length > 0 && <FoldedParts host={host} parts={folded} />}
-        {isCompact && (
-          <div className="countdown">
-            <StartupTaint host={host} />
-            <HostTimer host={host} />
-          </div>
-        )}
-        {!isStatusInHead && status}
-      </div>
+      {(isWorker || parts.has("kubelet")) && <WorkerCountdown host={host} plan={plan} places={places} />}
+      {tray && (
+        <div className="tray" style={styleOf(tray)}>
+          {isWorker && folded.length > 0 && <FoldedParts host={host} parts={folded} />}
+          {isCompact && (
+            <div className="countdown">
+              <StartupTaint host={host} />
+              <HostTimer host={host} />
+            </div>
+          )}
+          <Status host={host} plan={plan} />
+        </div>
+      )}
     </HostCard>
   );
 });

@@ -56,10 +56,8 @@ export function nodesOf(layout: StageGeometry): Node[] {
   ): void => {
     if (!rect) return;
     const size = { width: rect.w, height: rect.h };
-    // Wires are drawn above machines whose components and pods they connect to, and below everything else.
-    // The highlighted path passes below the load balancer, whose label it would strike through.
-    const zIndex =
-      layout.masters.includes(id) || layout.plans.get(id)?.runtime ? 0 : type === "balancer" ? 4 : 3;
+    // Wires are drawn above machines, whose pods they lead to, and below everything else.
+    const zIndex = layout.masters.includes(id) || layout.plans.get(id)?.runtime ? 0 : 3;
     nodes.push({
       id,
       type,

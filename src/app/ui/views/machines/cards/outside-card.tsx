@@ -1,4 +1,4 @@
-/** Cards for the external hosts on the left (workstation, cloud, users) and for the load balancer. */
+/** Cards for the external hosts (workstation, cloud, users) and for the load balancer. */
 import { clsx } from "clsx";
 import { memo } from "react";
 import type { ReactNode } from "react";
@@ -8,8 +8,9 @@ import { detailText } from "../../../../i18n/views";
 import { ComponentIcon } from "../../../core/components/component-icon";
 import { useBuildProgress } from "../../../core/scene/build-progress";
 import { sceneOf, useCluster, listsOf } from "../../../core/scene/cluster-store";
+import { areUsersPodsOff } from "../../../core/scene/user-services";
 import { entityMark } from "../../selection/entity";
-import { useHost, useSelected } from "../../shared/use-scene";
+import { useHost, useSelected, useTruth } from "../../shared/use-scene";
 import { isManaged, isShared } from "../../../core/settings/map-details";
 
 function WorkstationSummary(): ReactNode {
@@ -46,7 +47,14 @@ export function UsersSummary(): ReactNode {
     (traffic.hasNoAddress === true || (isBuilding && traffic.okShare <= 0));
   const known = traffic !== undefined && traffic.okShare >= 0 && !hasNoWayIn;
   const idle = hasNoWayIn ? text.stage.noWayIn : text.stage.noTraffic;
-  const failing = known && isTrafficFailing(traffic);
+  const truth = useTruth();
+  const arePodsOff = useCluster((state) => {
+    const scene = sceneOf(state);
+    return truth && scene !== null && areUsersPodsOff(scene);
+  });
+  const failing = known && (arePodsOff || isTrafficFailing(traffic));
+  const result = (share: number): string =>
+    arePodsOff && share > 0 ? text.pod.unresponsive : text.stage.served(Math.floor(share * 100));
   return (
     <>
       {text.stage.users}
@@ -55,7 +63,7 @@ export function UsersSummary(): ReactNode {
         data-served={known ? !failing : undefined}
         title={traffic?.lastError ?? ""}
       >
-        {known ? text.stage.served(Math.floor(traffic.okShare * 100)) : idle}
+        {known ? result(traffic.okShare) : idle}
       </b>
       <small className="truncate" title={traffic?.site}>
         {traffic?.site || text.stage.rate(traffic?.requestsPerSecond ?? 0)}

@@ -24,6 +24,7 @@ import { useSelected, useTruth } from "../../shared/use-scene";
 
 /** Minimum widths for a component's icon, and for large text. A component that can lead also needs its crown. */
 const WIDTH = { master: { icon: 116, large: 158 }, node: { icon: 106, large: 136 } };
+const MAX_ONE_LINE_HEIGHT = 40;
 const LEARNER_LABEL_WIDTH = 140;
 /** Minimum width for the name of etcd's newest entry. */
 const NEWEST_WIDTH = 220;
@@ -37,11 +38,19 @@ function etcdStatusText({ role, term, commit, appended }: EtcdView): string {
   return `${role === "leader" ? leader(term) : member(role, term)} · ${committed(commit, appended)}`;
 }
 
+/** The API server's name is upright in a narrower box, and has a third line in a higher one. */
+const HUB = { width: 40, threeLines: 62 };
+/** In a narrower box, the crown lies on the upper edge. */
+const CROWN_WIDTH = 98;
+
+type Fit = "large" | "small" | "bare" | "narrow" | "hub" | "upright";
+
 /** A box that flows in a row has no width, and is styled by that row. */
-function fitOf(name: string, width: number | undefined): "large" | "small" | "bare" | undefined {
+function fitOf(name: string, width: number | undefined): Fit | undefined {
   if (width === undefined) return undefined;
+  if (name === "kube-apiserver") return width < HUB.width ? "upright" : "hub";
   const { icon, large } = WIDTH[NODE_PARTS.some((part) => part === name) ? "node" : "master"];
-  return width >= large ? "large" : width >= icon ? "small" : "bare";
+  return width >= large ? "large" : width >= icon ? "small" : width >= CROWN_WIDTH ? "bare" : "narrow";
 }
 
 interface ProcessBoxProps {
@@ -69,8 +78,10 @@ export const ProcessBox = memo(function ProcessBox({
   const selected = useSelected("process", process.id);
   const { w = 0, h = 0 } = rect ?? {};
   const member = dead || process.stopping ? undefined : etcd;
-  const transition = (dead || process.alive) && !learner && h <= 40 ? transitionText(process) : "";
-  const isNarrow = rect !== undefined && w < STATE_WIDTH;
+  const fit = form === "signs" ? undefined : fitOf(process.name, rect?.w);
+  const hasFigures = form === "figures" && h > MAX_ONE_LINE_HEIGHT;
+  const transition = (dead || process.alive) && !learner && !hasFigures ? transitionText(process) : "";
+  const isNarrow = rect !== undefined && (fit === "hub" ? h < HUB.threeLines : w < STATE_WIDTH);
   // All components of a joining master are starting, and its card says so.
   const isJoining = useCluster((state) => sceneOf(state)?.hosts[process.host]?.operation === "add");
   const showsCandidate = member?.role.endsWith("candidate") === true && w >= STATE_WIDTH;
@@ -85,7 +96,8 @@ export const ProcessBox = memo(function ProcessBox({
       ref={keepFocus}
       type="button"
       style={rect && !isSlot ? styleOf(rect) : undefined}
-      data-fit={form === "signs" ? undefined : fitOf(process.name, rect?.w)}
+      data-fit={fit}
+      data-low={fit === "hub" && h < HUB.threeLines ? "" : undefined}
       {...processAttributes(process, dead, selected)}
       {...(isSummary && summaryAttributes(process, dead))}
     >
@@ -119,11 +131,11 @@ export const ProcessBox = memo(function ProcessBox({
         )}
         {!isSlot && children}
         {transition && !isNarrow && <em className="not-italic">{transition}</em>}
-        {dead && !learner && process.waitsFor && h <= 40 && w >= STATE_WIDTH && (
+        {dead && !learner && process.waitsFor && !hasFigures && rect && !isNarrow && (
           <em>{w < PREREQUISITE_WIDTH ? text.stage.waits : figures}</em>
         )}
       </span>
-      {h > 40 && !isSlot && !isSummary && (
+      {hasFigures && !isSlot && (
         <span className="figures">
           {figures.split(/(?= · )/).map((part) => (
             <span key={part}>{part}</span>

@@ -10,7 +10,8 @@ import { select } from "../../../core/navigation/navigation";
 import { MASTER_PARTS, type CardPlan } from "../layout/card-plans";
 import { mastersOf, useInstance } from "../../loops/use-instance";
 import { useHost, useTruth } from "../../shared/use-scene";
-import { ApiLines } from "./api-lines";
+import { useCloudLeader } from "../wires/use-control-wires";
+import { CardLines } from "./card-lines";
 import { isStopped } from "./process-attributes";
 import { ProcessBox } from "./process-box";
 import { FigurePictureContext } from "../../shared/figure-picture";
@@ -40,6 +41,7 @@ function ProviderPart({
 /** Without a plan, the components flow in a grid, as on a phone. */
 export function ProviderCard({ plan }: { readonly plan?: CardPlan }): ReactNode {
   const truth = useTruth();
+  const hasCloudLeader = useCloudLeader() !== undefined;
   const running = useCluster(
     useShallow((state) => {
       const all = mastersOf(state).flatMap(({ processes }) => processes);
@@ -51,7 +53,7 @@ export function ProviderCard({ plan }: { readonly plan?: CardPlan }): ReactNode 
       {MASTER_PARTS.map((name) => (
         <ProviderPart key={name} name={name} plan={plan} />
       ))}
-      {plan && <ApiLines plan={plan} running={running} />}
+      {plan && <CardLines plan={plan} running={running} leadsCloud={hasCloudLeader} />}
     </section>
   );
 }

@@ -124,7 +124,7 @@ export const RackCard = memo(function RackCard({ from, workers }: RackCardProps)
         <span className="aside">{text.stage.readyOf(ready, hosts.length)}</span>
       </div>
       {current && (
-        <div className="absolute top-0.5 right-1.5 flex items-center gap-1 bg-card pl-2 text-[16px] in-[[inert]]:hidden">
+        <div className="absolute top-0.5 right-1.5 flex items-center gap-1 bg-card pl-2 text-base in-[[inert]]:hidden">
           {current.id}
           <PowerButton host={current} />
         </div>

@@ -1,14 +1,14 @@
-/** Lays out a machine's components on its card. All masters share one plan, as do all workers. */
+/** The plan of a machine's card, and the plans of workers. All masters share one plan, as do all workers. */
 import { bottom, rect, right, type Rect, type Size } from "./geometry";
 
-/** Level of detail: names with metrics, spaced names, or compact names. */
-export type Detail = "figures" | "names" | "tight";
+/** Level of detail: names with metrics, spaced names, the same with smaller gaps, or smaller names. */
+export type Detail = "figures" | "names" | "dense" | "tight";
 
 export const MASTER_PARTS = [
   "etcd",
   "kube-apiserver",
-  "kube-scheduler",
   "kube-controller-manager",
+  "kube-scheduler",
   "cloud-controller-manager",
 ] as const;
 export const NODE_PARTS = ["kubelet", "kube-proxy", "containerd"] as const;
@@ -17,8 +17,11 @@ export type PartName = (typeof MASTER_PARTS)[number] | (typeof NODE_PARTS)[numbe
 export interface CardPlan extends Size {
   /** `small`: smaller text. `signs`: icons only, with the legend on the frame. */
   readonly form: "figures" | "names" | "small" | "signs";
+  /** The machine's name. Without a `corner`, also the power button, and the status if there is no `tray`. */
   readonly head: Rect;
-  /** The left half of a master's footer: its status, and the button for its collapsed components. */
+  /** The part of a worker's head to the right of its lines, for the status and the power button. */
+  readonly corner?: Rect;
+  /** The place of the status on a card whose head is too narrow for it. */
   readonly tray?: Rect;
   /** The CPU and memory bars. They have figures if the area is `CAPACITY_HEIGHT` high. */
   readonly capacity?: Rect;
@@ -28,149 +31,125 @@ export interface CardPlan extends Size {
   readonly rejection?: Rect;
   /** The box of each process, by name. Processes without an entry are collapsed. */
   readonly parts: ReadonlyMap<string, Rect>;
-  /** The area of containerd's label and the pods. */
+  /** containerd's frame, around its label and the pods. */
   readonly runtime?: Rect;
   /** The eviction countdown, beside containerd's label. */
   readonly countdown?: Rect;
   readonly pods: Rect;
   /** The node's network rules, below kube-proxy. Absent on cards without user pods, and on the smallest. */
   readonly rules?: Rect;
-  /** The x coordinate at which the wire leaves a master, if that is not its centre. */
-  readonly port?: number;
+  /** The x coordinates at which the lines of the API server and the cloud controller leave a master. */
+  readonly ports?: Readonly<Record<"api" | "cloud", number>>;
 }
 
-/** Card padding, which wires run through. */
+/** Card padding, which messages run through. */
 export const PAD = 8;
-/** Minimum card widths for two components side by side, with large and with small text. */
-const WIDE = 250;
-export const TWO_COLUMN_WIDTH = { master: 228, worker: 190 };
-export const MIN_CARD_WIDTH = { master: 104, worker: 140, small: 96, provider: 470 };
-const LINE_HEIGHT = 22;
-/** The minimum height of one row of named pods. */
-const MIN_PODS_HEIGHT = 28;
-export const MIN_RUNTIME_HEIGHT = LINE_HEIGHT + MIN_PODS_HEIGHT;
-/** Width for a master's components when pods are placed beside them. */
-export const MASTER_PARTS_WIDTH = 300;
-const MASTER_NAME_WIDTH = 100;
+/** The minimum card width for large text. */
+export const WIDE = 250;
+/** The minimum width for the kubelet beside kube-proxy. Their lines then pass to the right of the worker's name. */
+const TWO_COLUMN_WIDTH = 212;
+export const MIN_CARD_WIDTH = { master: 104, worker: 146, small: 96, provider: 470 };
+const LABEL_HEIGHT = 21;
+/** The minimum heights of one row of pods with names, with names and states, and of two rows with names. */
+const PODS_HEIGHT = { name: 28, card: 47, twoRows: 61 };
+/** The distance of the pods from containerd's frame. */
+const FRAME_PAD = { side: 4, below: 3 };
+export const MIN_RUNTIME_HEIGHT = LABEL_HEIGHT + PODS_HEIGHT.name + FRAME_PAD.below;
 /** The minimum width for the cloud controller's full name. */
-export const CLOUD_NAME_WIDTH = 164;
-/** The minimum width for the network rules' icon and name. */
+export const CLOUD_NAME_WIDTH = 160;
+/** The widths of the network rules with their name, and as an icon. */
 export const RULES_NAME_WIDTH = 76;
+const RULES_ICON_WIDTH = 24;
+/** The width of containerd's label with its icon, and without it in a frame that is narrower than `iconFrom`. */
+const RUNTIME_LABEL = { w: 108, bare: 90, iconFrom: 170 };
 
-type Parts = readonly (readonly [PartName, Rect])[];
+export type Parts = readonly (readonly [PartName, Rect])[];
 
-/** Adds containerd's label, the countdown and the rules on one line, and the pods below. */
-export function withRuntime(plan: Omit<CardPlan, "pods">, box: Rect): CardPlan {
-  const name = rect(box.x, box.y, box.w < 170 ? 90 : 108, LINE_HEIGHT - 2);
-  const countdown = { ...name, x: right(name), w: box.w - name.w };
-  const rulesWidth = countdown.w > RULES_NAME_WIDTH ? RULES_NAME_WIDTH : 24;
+/** Adds containerd's frame: its label, the countdown and the rules on one line, and the pods below. */
+export function withRuntime(plan: Omit<CardPlan, "pods">, frame: Rect): CardPlan {
+  const inner = rect(frame.x + FRAME_PAD.side, frame.y + 1, frame.w - 2 * FRAME_PAD.side, LABEL_HEIGHT - 2);
+  const name = { ...inner, w: frame.w < RUNTIME_LABEL.iconFrom ? RUNTIME_LABEL.bare : RUNTIME_LABEL.w };
+  const countdown = { ...inner, x: right(name), w: inner.w - name.w };
+  const rulesWidth = countdown.w > RULES_NAME_WIDTH ? RULES_NAME_WIDTH : RULES_ICON_WIDTH;
   return {
     ...plan,
     parts: new Map([...plan.parts, ["containerd", name]]),
-    runtime: box,
+    runtime: frame,
     countdown,
-    rules: rect(right(box) - rulesWidth, box.y + 1, rulesWidth, LINE_HEIGHT - 3),
-    pods: { ...box, y: box.y + LINE_HEIGHT, h: box.h - LINE_HEIGHT },
+    rules: { ...inner, x: right(inner) - rulesWidth, w: rulesWidth },
+    pods: { ...inner, y: frame.y + LABEL_HEIGHT, h: frame.h - LABEL_HEIGHT - FRAME_PAD.below },
   };
 }
 
-function signsIn(names: readonly PartName[], { x, y, w, h }: Rect): Parts {
-  const step = Math.min(32, (w + 2) / names.length);
+const MAX_ICON_STEP = 32;
+
+export function signsIn(names: readonly PartName[], { x, y, w, h }: Rect): Parts {
+  const step = Math.min(MAX_ICON_STEP, (w + 2) / names.length);
   return names.map((name, at) => [name, rect(x + at * step, y, step - 2, h)]);
 }
 
-interface ControlPlane extends Pick<CardPlan, "form" | "head"> {
-  readonly parts: Parts;
-}
-
-/** Puts the API server in the middle, etcd above it, and the scheduler and controllers below. */
-function controlPlane(w: number, detail: Detail, cloud: boolean): ControlPlane {
-  const names = MASTER_PARTS.slice(0, cloud ? undefined : -1);
-  const placed = (...rects: readonly Rect[]): Parts =>
-    names.flatMap((name, at) => (rects[at] ? [[name, rects[at]]] : []));
-  if (w < TWO_COLUMN_WIDTH.master) {
-    const head = rect(0, 0, w, detail === "tight" ? 28 : 30);
-    if (detail === "tight") return { form: "signs", head, parts: signsIn(names, rect(5, 28, w - 10, 29)) };
-    return {
-      form: "small",
-      head,
-      parts: names.map((name, at) => [
-        name,
-        rect(4, 30 + at * 27, w - (w < MIN_CARD_WIDTH.worker ? 8 : 12), 24),
-      ]),
-    };
-  }
-  const inner = w - 2 * PAD;
-  const half = (inner - 12) / 2;
-  const second = w - PAD - half;
-  // Every level of detail has the same arrangement, so that no component moves when the height changes.
-  const isTight = detail === "tight";
-  const form = isTight || w < WIDE ? "small" : detail;
-  const [top, h, gap] = isTight ? [25, 21, 2] : form === "figures" ? [42, 48, 9] : [35, 29, 8];
-  const cell = (x: number, row: number, wide: number): Rect => rect(x, top + row * (h + gap), wide, h);
-  const inHead = Math.min(CLOUD_NAME_WIDTH + 16, inner - MASTER_NAME_WIDTH);
-  const corner = rect(w - PAD - inHead, isTight ? 3 : 6, inHead, top - (isTight ? 5 : 11));
-  const parts = placed(
-    cell(PAD, 0, inner),
-    cell(PAD, 1, inner),
-    cell(PAD, 2, half),
-    cell(second, 2, half),
-    corner,
-  );
-  return { form, head: rect(0, 0, cloud ? corner.x : w, top), parts };
-}
-
-/** `forPods` is the extra height for user pods, or 0 if masters run none. */
-export function masterPlan(w: number, detail: Detail, cloud: boolean, forPods: number): CardPlan {
-  const isBeside = forPods > 0 && w >= 2 * MASTER_PARTS_WIDTH;
-  const partsWidth = isBeside ? MASTER_PARTS_WIDTH : w;
-  const { form, head, parts } = controlPlane(partsWidth, detail, cloud);
-  const top = Math.max(...parts.map(([, part]) => bottom(part))) + 2;
-  // The footer's halves leave a gap for the API server's wire.
-  const tray = rect(PAD, top, partsWidth / 2 - PAD - 3, detail === "tight" ? 18 : 24);
-  const end = bottom(tray) + 2;
-  const h = forPods === 0 ? end : end + forPods + (isBeside ? -MIN_RUNTIME_HEIGHT : PAD);
-  const plan = { form, w, h, head, tray, parts: new Map(parts) };
-  // System pods can run on any master.
-  if (forPods === 0) return { ...plan, pods: { ...tray, x: w / 2 + 6, w: tray.w - 3 } };
-  const below = rect(PAD, end, w - 2 * PAD, forPods);
-  if (w < MIN_CARD_WIDTH.worker || form === "signs") return { ...plan, pods: below };
-  return withRuntime(plan, isBeside ? rect(partsWidth, PAD, w - partsWidth - PAD, h - 2 * PAD) : below);
+/** Fills `area` with the kubelet and kube-proxy, side by side. */
+export function nodePartsInRow(area: Rect, gap: number): Parts {
+  const kubelet = { ...area, w: (area.w - gap) / 2 };
+  return [
+    ["kubelet", kubelet],
+    ["kube-proxy", { ...kubelet, x: right(kubelet) + gap }],
+  ];
 }
 
 export const CAPACITY_HEIGHT = 23;
 const NOTE_HEIGHT = 19;
-const PART_GAP = 4;
-const PROXY_NAME_WIDTH = 90;
+/** A worker's rows: the head's height, the top and height of its components, and the top of containerd's frame. */
+const WORKER_ROWS = {
+  figures: { head: 32, top: 40, parts: 38, runtime: 98 },
+  names: { head: 30, top: 38, parts: 32, runtime: 90 },
+  dense: { head: 26, top: 34, parts: 30, runtime: 84 },
+  low: { head: 24, top: 27, parts: 21, runtime: 50 },
+};
+/** The gap between the kubelet and kube-proxy, in which their lines run. */
+const CHANNEL = { wide: 36, narrow: 24 };
+/** In a column, the components take one more row, and leave a lane on their right for their lines. */
+const COLUMN = { row: 24, lane: 20, gap: 2 };
+/** The distance of the head's text from the middle of the channel. */
+const HEAD_CLEARANCE = { wide: 14, narrow: 11 };
+/** The minimum card width for the status in the head. */
+const STATUS_IN_HEAD_WIDTH = 250;
+const TRAY_HEIGHT = 20;
+const THIN_BARS_HEIGHT = 3;
+/** The shortest line from the kubelet to containerd. */
+export const MIN_LINE_LENGTH = 12;
 
-/** Fills `area` with the kubelet and kube-proxy, side by side if they fit. */
-export function nodeParts(area: Rect): Parts {
-  const isColumn = area.w + 2 * PAD < TWO_COLUMN_WIDTH.worker;
-  const kubelet = isColumn
-    ? { ...area, h: (area.h - 2) / 2 }
-    : { ...area, w: Math.min((area.w - PART_GAP) / 2, area.w - PART_GAP - PROXY_NAME_WIDTH) };
-  const proxy = isColumn
-    ? { ...kubelet, y: bottom(kubelet) + 2 }
-    : { ...area, x: right(kubelet) + PART_GAP, w: area.w - kubelet.w - PART_GAP };
+/** The kubelet and kube-proxy between two heights. In a column, the kubelet is the one next to containerd. */
+function workerParts(w: number, top: number, h: number): Parts {
+  const area = rect(PAD, top, w - 2 * PAD, h);
+  if (w >= TWO_COLUMN_WIDTH) return nodePartsInRow(area, CHANNEL[w < WIDE ? "narrow" : "wide"]);
+  const proxy = { ...area, w: area.w - COLUMN.lane, h: (h - COLUMN.gap) / 2 };
   return [
-    ["kubelet", kubelet],
+    ["kubelet", { ...proxy, y: bottom(proxy) + COLUMN.gap }],
     ["kube-proxy", proxy],
   ];
 }
 
-/** The components of a worker that is not low are high enough to give a row to the capacity bars. */
 function namedWorkerPlan({ w, h }: Size, detail: Detail, isLow: boolean): CardPlan {
-  const form = detail === "tight" || w < WIDE ? "small" : detail;
-  const inner = w - 2 * PAD;
-  const second = w < TWO_COLUMN_WIDTH.worker ? 24 : 0;
-  const area = isLow
-    ? rect(PAD, 28, inner, 22 + second)
-    : rect(PAD, h < 240 + second ? 36 : 42, inner, 38 + second);
-  const head = rect(0, isLow ? 0 : 3, w, isLow ? 24 : 26);
-  const capacity = isLow ? rect(PAD, 24, inner, 3) : rect(PAD, bottom(head), inner, CAPACITY_HEIGHT);
-  const top = bottom(area) + (isLow ? 1 : 5);
-  const parts = new Map(nodeParts(area));
-  return withRuntime({ form, w, h, head, parts, capacity }, rect(PAD, top, inner, h - top - 5));
+  const form = detail === "tight" || w < WIDE ? "small" : detail === "figures" ? detail : "names";
+  const rows = WORKER_ROWS[isLow ? "low" : detail === "tight" ? "dense" : detail];
+  const isColumn = w < TWO_COLUMN_WIDTH;
+  const extra = isColumn ? COLUMN.row : 0;
+  const half = w / 2 - HEAD_CLEARANCE[w < WIDE ? "narrow" : "wide"];
+  const head = rect(0, isLow ? 0 : 1, isColumn ? w - PAD - COLUMN.lane + 2 : half, rows.head);
+  const barsWidth = w - 2 * PAD - (isColumn ? COLUMN.lane : 0);
+  const top = rows.runtime + extra;
+  const frame = rect(PAD, top, w - 2 * PAD, h - top - (isLow ? 3 : 5));
+  return withRuntime(
+    {
+      ...{ form, w, h, head },
+      ...(!isColumn && { corner: { ...head, x: w - half } }),
+      ...(w < STATUS_IN_HEAD_WIDTH && { tray: { ...frame, y: bottom(frame) - TRAY_HEIGHT, h: TRAY_HEIGHT } }),
+      parts: new Map(workerParts(w, rows.top, rows.parts + extra)),
+      capacity: rect(PAD, bottom(head), barsWidth, isLow ? THIN_BARS_HEIGHT : CAPACITY_HEIGHT),
+    },
+    frame,
+  );
 }
 
 /** Plan for a worker with named components, or undefined if they do not fit. */
@@ -179,8 +158,8 @@ export function workerPlan(size: Size, detail: Detail): CardPlan | undefined {
     const plan = namedWorkerPlan(size, detail, isLow);
     return size.w >= MIN_CARD_WIDTH.worker && plan.pods.h >= minPodsHeight ? plan : undefined;
   };
-  if (detail !== "tight") return planWith(false, MIN_PODS_HEIGHT + 19);
-  return planWith(false, 2 * MIN_PODS_HEIGHT + 5) ?? planWith(true, MIN_PODS_HEIGHT);
+  if (detail !== "tight") return planWith(false, PODS_HEIGHT[detail === "dense" ? "card" : "twoRows"]);
+  return planWith(false, PODS_HEIGHT.twoRows) ?? planWith(true, PODS_HEIGHT.name);
 }
 
 /** The optional parts of a card. */
@@ -191,17 +170,18 @@ export type Extra = (typeof EXTRAS)[number];
 function withRow(plan: CardPlan, extra: Extra, h: number): CardPlan | undefined {
   const { pods } = plan;
   const rest = { ...pods, y: pods.y + h + 2, h: pods.h - h - 2 };
-  return rest.h < MIN_PODS_HEIGHT ? undefined : { ...plan, pods: rest, [extra]: { ...pods, h } };
+  return rest.h < PODS_HEIGHT.name ? undefined : { ...plan, pods: rest, [extra]: { ...pods, h } };
 }
 
+/** Bars with figures take their height from the components, so that no pod moves. */
 function withCapacity(plan: CardPlan, capacity: Rect): CardPlan {
   const { runtime, parts } = plan;
   if (!runtime) return { ...plan, capacity };
   if (capacity.h < CAPACITY_HEIGHT)
     return withRow(plan, "capacity", CAPACITY_HEIGHT) ?? { ...plan, capacity };
-  const y = bottom(capacity) + 4;
-  const area = { ...runtime, y, h: runtime.y - 1 - y };
-  return { ...plan, capacity, parts: new Map([...parts, ...nodeParts(area)]) };
+  const top = bottom(capacity) + 1;
+  const lower = workerParts(plan.w, top, runtime.y - MIN_LINE_LENGTH - top);
+  return { ...plan, capacity, parts: new Map([...parts, ...lower]) };
 }
 
 /** Keeps only the given optional parts, and makes room for them. On a low card, they share or cover other rows. */
@@ -215,39 +195,40 @@ export function withExtras({ capacity, rules, ...bare }: CardPlan, extras: reado
   if (plan.countdown && extras.includes("chips"))
     plan = withRow(plan, "chips", NOTE_HEIGHT) ?? { ...plan, chips: plan.countdown };
   if (!extras.includes("rejection")) return plan;
-  const over = rect(2, bottom(plan.head) + 3, plan.w - 4, LINE_HEIGHT + 1);
-  const lines = plan.w < TWO_COLUMN_WIDTH.worker ? 2 : 1;
+  const over = rect(2, bottom(plan.head) + 3, plan.w - 4, LABEL_HEIGHT + 2);
+  const lines = plan.w < TWO_COLUMN_WIDTH ? 2 : 1;
   return withRow(plan, "rejection", lines * NOTE_HEIGHT) ?? { ...plan, rejection: over };
 }
 
+/** A compact card has its icons beside the name from the width `beside`, or else below it from the height `below`. */
+const SMALL = { minHeight: 44, head: 23, top: 28, pad: 6, beside: 190, below: 70 };
+const ICONS = { w: 70, h: 20, rules: 16 };
+
 /** Compact worker plan: name, thin capacity bars, component icons if they fit, and pods. */
 export function smallPlan({ w, h }: Size): CardPlan | undefined {
-  if (w < MIN_CARD_WIDTH.small || h < 44) return undefined;
-  const isBeside = w >= 190;
-  const hasSigns = isBeside || h >= 70;
-  const signs = isBeside ? rect(w - 94, 2, 70, 20) : rect(5, 28, 70, 20);
-  const top = hasSigns && !isBeside ? 51 : 28;
+  if (w < MIN_CARD_WIDTH.small || h < SMALL.minHeight) return undefined;
+  const isBeside = w >= SMALL.beside;
+  const hasSigns = isBeside || h >= SMALL.below;
+  const [x, y] = isBeside ? [w - ICONS.w - ICONS.rules - PAD, 2] : [SMALL.pad - 1, SMALL.top];
+  const signs = rect(x, y, ICONS.w, ICONS.h);
+  const top = hasSigns && !isBeside ? bottom(signs) + 3 : SMALL.top;
+  const inner = w - 2 * SMALL.pad;
   return {
-    form: "signs",
-    w,
-    h,
-    head: rect(0, 0, isBeside ? signs.x : w, 23),
-    capacity: rect(6, 23, w - 12, 3),
+    ...{ form: "signs", w, h },
+    head: rect(0, 0, isBeside ? signs.x : w, SMALL.head),
+    tray: rect(SMALL.pad, h - TRAY_HEIGHT - 3, inner, TRAY_HEIGHT),
+    capacity: rect(SMALL.pad, SMALL.head, inner, THIN_BARS_HEIGHT),
     parts: new Map(hasSigns ? signsIn(NODE_PARTS, signs) : []),
-    ...(hasSigns && { rules: rect(right(signs) + 2, signs.y, 16, 20) }),
-    pods: rect(6, top, w - 12, h - top - 2),
+    ...(hasSigns && { rules: { ...signs, x: right(signs) + 2, w: ICONS.rules } }),
+    pods: rect(SMALL.pad, top, inner, h - top - 2),
   };
 }
 
+const MIN_RACK: Size = { w: 170, h: 100 };
+
 /** Plan for a rack, whose pod area holds its machines. */
 export function rackPlan({ w, h }: Size): CardPlan | undefined {
-  if (w < 170 || h < 100) return undefined;
-  return {
-    form: "signs",
-    w,
-    h,
-    head: rect(0, 0, w, 28),
-    parts: new Map(),
-    pods: rect(6, 28, w - 12, h - 34),
-  };
+  if (w < MIN_RACK.w || h < MIN_RACK.h) return undefined;
+  const pods = rect(SMALL.pad, SMALL.top, w - 2 * SMALL.pad, h - SMALL.top - SMALL.pad);
+  return { form: "signs", w, h, head: rect(0, 0, w, SMALL.top), parts: new Map(), pods };
 }

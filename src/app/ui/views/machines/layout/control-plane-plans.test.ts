@@ -3,7 +3,7 @@ import { machines, testStageGeometry } from "../testing/stage-geometry";
 import { cutMarks } from "../wires/cut-marks";
 import { createRouter } from "../wires/routes";
 import { controlWires, serviceWires } from "../wires/wire-paths";
-import { apiLink } from "./api-links";
+import { apiLink } from "./card-lines";
 import { MASTER_PARTS, NODE_PARTS } from "./card-plans";
 import { PROVIDER_CARD } from "./control-plane-plans";
 import { crossesRect, expandRect } from "./geometry";

@@ -1,86 +1,128 @@
 /** Card plans for a managed control plane, and for masters that also run the users' pods. */
 import {
   MASTER_PARTS,
-  MASTER_PARTS_WIDTH,
-  masterPlan,
   MIN_CARD_WIDTH,
   MIN_RUNTIME_HEIGHT,
-  nodeParts,
+  nodePartsInRow,
   PAD,
-  TWO_COLUMN_WIDTH,
   withRuntime,
 } from "./card-plans";
 import type { CardPlan, Detail } from "./card-plans";
-import { bottom, rect, type Rect, type Size } from "./geometry";
+import { bottom, rect, right, type Rect, type Size } from "./geometry";
+import { hubPlan, masterPlan, portsOf, type HubRows } from "./master-plans";
 
 /** The ID of the card that stands for the hidden masters. Machine names contain no spaces. */
 export const PROVIDER_CARD = "control plane";
 
-/** A higher box would show metrics. */
-const MAX_PART_HEIGHT = 40;
+/** The largest boxes and gaps on the provider's card. Shares are of the card's width. */
+const PROVIDER = {
+  link: 60,
+  linkShare: 0.07,
+  server: 200,
+  serverShare: 0.24,
+  side: 330,
+  row: 40,
+  rowGap: 12,
+  etcd: 96,
+};
 
 /** Places each component once: etcd, the API server, and a column of its clients. */
 export function providerPlan({ w, h }: Size): CardPlan {
-  const gap = Math.min(60, w * 0.07);
-  const serverWidth = Math.min(200, w * 0.24);
-  const side = Math.min(330, (w - serverWidth) / 2 - gap);
-  const serverHeight = Math.min(96, h - 2 * PAD);
-  const server = rect((w - serverWidth) / 2, (h - serverHeight) / 2, serverWidth, serverHeight);
-  const step = Math.min(MAX_PART_HEIGHT + 12, h / 3);
-  const height = Math.min(MAX_PART_HEIGHT, step - 4);
+  const link = Math.min(PROVIDER.link, w * PROVIDER.linkShare);
+  const serverWidth = Math.min(PROVIDER.server, w * PROVIDER.serverShare);
+  const side = Math.min(PROVIDER.side, (w - serverWidth) / 2 - link);
+  const step = Math.min(PROVIDER.row + PROVIDER.rowGap, h / 3);
+  const row = Math.min(PROVIDER.row, step - PAD / 2);
+  const centred = (x: number, width: number, height: number): Rect =>
+    rect(x, (h - height) / 2, width, height);
+  const server = centred((w - serverWidth) / 2, serverWidth, 2 * step + row);
   const clients = MASTER_PARTS.slice(2).map((name, at): [string, Rect] => [
     name,
-    rect(server.x + server.w + gap, (h - height) / 2 + (at - 1) * step, side, height),
+    rect(right(server) + link, server.y + at * step, side, row),
   ]);
-  const etcd = { ...server, x: server.x - gap - side, w: side };
+  const etcd = centred(server.x - link - side, side, Math.min(PROVIDER.etcd, server.h));
   const parts = new Map([["etcd", etcd], ["kube-apiserver", server], ...clients]);
-  return { form: "names", w, h, head: rect(0, 0, 0, 0), pods: rect(0, 0, 0, 0), parts };
+  const none = rect(0, 0, 0, 0);
+  return { form: "names", w, h, head: none, pods: none, parts, ports: portsOf(parts) };
 }
 
-/** Fills `area` with a worker's parts. */
-function withNodeParts(plan: CardPlan, area: Rect, partsHeight: number): CardPlan {
-  const row = { ...area, h: partsHeight };
-  const top = bottom(row) + 5;
-  return withRuntime(
-    { ...plan, parts: new Map([...plan.parts, ...nodeParts(row)]), capacity: { ...row, y: top - 4, h: 3 } },
-    { ...area, y: top, h: bottom(area) - top },
+export interface PodHost {
+  /** The only master. etcd's band would enclose pods that lie between two members. */
+  readonly isAlone: boolean;
+  /** The card also has the kubelet and kube-proxy. */
+  readonly isNode: boolean;
+}
+
+/** The widths on a card whose pods are beside its components, and the minimum widths of such a card. */
+const BESIDE = { hub: 320, link: 36, nodeParts: 140, runtimeLink: 28, minCard: 600, minNodeCard: 760 };
+/** The hub's rows on a card that has height to spare. */
+const SPREAD_ROWS: HubRows = { top: 44, etcd: 40, gap: 52, row: 40, rowGap: 14, below: 12 };
+const MAX_SPREAD_GAP = 120;
+const NODE_ROW = { max: 38, below: 26, gap: 4 };
+const THIN_BARS = 3;
+
+/** Thin capacity bars above containerd's frame. They get figures if the pods can spare a row. */
+const withNodeRuntime = (plan: CardPlan, frame: Rect): CardPlan =>
+  withRuntime({ ...plan, capacity: { ...frame, y: frame.y - THIN_BARS - 1, h: THIN_BARS } }, frame);
+
+function besidePlan({ w, h }: Size, detail: Detail, cloud: boolean, isNode: boolean): CardPlan {
+  const spread = hubPlan(BESIDE.hub, "names", SPREAD_ROWS, cloud);
+  const gap = Math.min(MAX_SPREAD_GAP, SPREAD_ROWS.gap + Math.floor((h - spread.h) / 2));
+  const hub =
+    spread.h <= h && detail !== "figures"
+      ? hubPlan(BESIDE.hub, "names", { ...SPREAD_ROWS, gap }, cloud)
+      : masterPlan(BESIDE.hub, detail, cloud);
+  const plan = { ...hub, w, h: Math.max(h, hub.h), head: { ...hub.head, w } };
+  const top = bottom(hub.head) + PAD / 2;
+  const frameFrom = (x: number): Rect => rect(x, top, w - x - PAD, plan.h - top - PAD);
+  if (!isNode) return withRuntime(plan, frameFrom(hub.w + PAD));
+  // The hub is mirrored, so that the API server has the kubelet and kube-proxy on its other side.
+  const parts = new Map([...hub.parts].map(([name, box]) => [name, { ...box, x: hub.w - right(box) }]));
+  const server = parts.get("kube-apiserver") ?? hub.head;
+  const row = Math.min(NODE_ROW.max, (server.h - NODE_ROW.gap) / 2);
+  const kubelet = rect(hub.w + BESIDE.link, server.y, BESIDE.nodeParts, row);
+  parts.set("kubelet", kubelet).set("kube-proxy", { ...kubelet, y: bottom(server) - row });
+  return withNodeRuntime(
+    { ...plan, parts, ports: portsOf(parts) },
+    frameFrom(right(kubelet) + BESIDE.runtimeLink),
   );
 }
 
-/** Spreads the rows of a master's components over the height `h`. */
-function stretched(plan: CardPlan, h: number): CardPlan {
-  const { head, tray } = plan;
-  const share = (h - plan.h) / 3;
-  const rows = [...new Set([...plan.parts.values()].map(({ y }) => y))].filter((y) => y >= bottom(head));
-  const parts = [...plan.parts].map(([name, box]): [string, Rect] => {
-    const row = rows.indexOf(box.y);
-    const growth = Math.max(0, Math.min(share / 2, MAX_PART_HEIGHT - box.h));
-    const y = box.y + row * share + (share - growth) / 2;
-    return [name, row < 0 ? box : { ...box, y, h: box.h + growth }];
+/** The lanes on both sides of what lies below the hub, and the distance of their lines from the card's edge. */
+const SIDE = { lane: 20, line: 13 };
+/** The gaps above and below the node's components, which hold their lines. */
+const NODE_GAPS = { default: [22, 20], tight: [14, 12] } as const;
+/** The minimum card width for the kubelet and kube-proxy below the hub. */
+const MIN_NODE_WIDTH = 212;
+
+function belowPlan({ w, h }: Size, detail: Detail, cloud: boolean, isNode: boolean): CardPlan {
+  const hub = masterPlan(w, detail, cloud);
+  const areaFrom = (y: number): Rect =>
+    rect(SIDE.lane, y, w - 2 * SIDE.lane, Math.max(MIN_RUNTIME_HEIGHT, h - y - PAD));
+  const around = (area: Rect): CardPlan => ({
+    ...hub,
+    h: bottom(area) + PAD,
+    ports: { api: SIDE.line, cloud: w - SIDE.line },
   });
-  return { ...plan, h, parts: new Map(parts), ...(tray && { tray: { ...tray, y: tray.y + h - plan.h } }) };
+  const area = areaFrom(hub.h);
+  if (area.w < MIN_CARD_WIDTH.worker - 2 * PAD || hub.form === "signs")
+    return { ...around(area), pods: area };
+  if (!isNode || w < MIN_NODE_WIDTH) return withRuntime(around(area), area);
+  const [above, below] = NODE_GAPS[detail === "tight" ? "tight" : "default"];
+  const hubBottom = Math.max(...[...hub.parts.values()].map(bottom));
+  const row = { ...area, y: hubBottom + above, h: NODE_ROW.below };
+  const frame = areaFrom(bottom(row) + below);
+  const parts = new Map([...hub.parts, ...nodePartsInRow(row, NODE_ROW.gap)]);
+  return withNodeRuntime({ ...around(frame), parts }, frame);
 }
 
-/** The space for the kubelet's line and its numbered disc, between the two halves of a wide card. */
-const HALVES_GAP = 44;
-
-/** A master with a worker's parts: beside its components if it is wide, or else below. It grows to the height `h`. */
-export function sharedPlan({ w, h }: Size, detail: Detail, cloud: boolean): CardPlan {
-  if (w >= 2 * MASTER_PARTS_WIDTH) {
-    const left = masterPlan(Math.max(MASTER_PARTS_WIDTH, 2 * Math.round(w * 0.19)), detail, cloud, 0);
-    const plan = { ...stretched(left, Math.max(h, left.h)), w, port: left.w / 2 };
-    const area = rect(left.w + HALVES_GAP, PAD, w - left.w - HALVES_GAP - PAD, plan.h - 2 * PAD);
-    return withNodeParts(plan, area, detail === "tight" ? 24 : 38);
-  }
-  const bare = masterPlan(w, detail, cloud, 0);
-  if (w < MIN_CARD_WIDTH.worker || bare.form === "signs")
-    return masterPlan(w, detail, cloud, Math.max(MIN_RUNTIME_HEIGHT, h - bare.h - PAD));
-  const partsHeight = w < TWO_COLUMN_WIDTH.worker ? 46 : 24;
-  const area = rect(
-    PAD,
-    bare.h,
-    w - 2 * PAD,
-    Math.max(partsHeight + 5 + MIN_RUNTIME_HEIGHT, h - bare.h - PAD),
-  );
-  return withNodeParts({ ...bare, h: bottom(area) + PAD }, area, partsHeight);
+/** A master with pods: beside its components if it is alone and wide, or else below. It grows to the given height. */
+export function podHostPlan(
+  size: Size,
+  detail: Detail,
+  cloud: boolean,
+  { isAlone, isNode }: PodHost,
+): CardPlan {
+  const isBeside = isAlone && size.w >= (isNode ? BESIDE.minNodeCard : BESIDE.minCard);
+  return (isBeside ? besidePlan : belowPlan)(size, detail, cloud, isNode);
 }

@@ -21,6 +21,9 @@ export const centreY = ({ y, h }: Rect): number => y + h / 2;
 /** Converts card coordinates to stage coordinates. */
 export const onCard = (card: Rect, { x, y, w, h }: Rect): Rect => rect(card.x + x, card.y + y, w, h);
 
+export const pointsOnCard = (card: Rect, points: readonly Point[]): Point[] =>
+  points.map(([x, y]) => [card.x + x, card.y + y]);
+
 export const expandRect = ({ x, y, w, h }: Rect, sides: number, above: number, below: number): Rect =>
   rect(x - sides, y - above, w + 2 * sides, h + above + below);
 

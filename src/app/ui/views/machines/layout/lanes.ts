@@ -1,10 +1,15 @@
 /**
  * Lanes between the cards, shared by wires and messages. Control traffic enters from above, user traffic from below.
  */
+import { uplink } from "./card-lines";
 import { bottom, centreX, centreY, line, crossesRect, right, type Point, type Rect } from "./geometry";
 import { processRect, type StageLayout } from "./layout";
 import { hasName, POD_GAP, slotRect, type StagePlaces } from "./pod-places";
-import { ROW_GAP } from "./worker-grid";
+
+/** The distances of the lanes from a card: above a worker in a lower row, below a card, and beside the rows. */
+const OFFSET = { above: 8, belowWorker: 10, belowMaster: 3, side: 5 };
+/** The distance from the rows at which the data traffic of you and the provider passes them. */
+export const OUTER_LANE = 13;
 
 export const isOutside = (host: string): boolean =>
   host === "workstation" || host === "users" || host === "cloud";
@@ -12,42 +17,62 @@ export const isOutside = (host: string): boolean =>
 /** The card on which a machine is drawn: its own, its rack, or the provider's. */
 export const cardOf = ({ groupOf }: StageLayout, host: string): string => groupOf.get(host) ?? host;
 
-/** The x coordinate of the gutter between the external hosts and the frames. */
-export const gutterX = ({ rows }: StageLayout): number => rows.workers.x - 16;
-
-/** The x coordinate at which a card's control wire leaves it. */
-export const portX = ({ plans }: StageLayout, host: string, card: Rect): number =>
-  card.x + (plans.get(host)?.port ?? card.w / 2);
+/** The x coordinate at which a component's line leaves its card. By default, that of the API server or the kubelet. */
+export function portX({ plans }: StageLayout, host: string, card: Rect, name = ""): number {
+  const plan = plans.get(host);
+  const own = plan && (uplink(plan, name) ?? uplink(plan, plan.ports ? "kube-apiserver" : "kubelet"));
+  return card.x + (own?.at(-1)?.[0] ?? card.w / 2);
+}
 
 /** Route from a card to the load balancer. The first segment belongs to this host alone. */
-export function controlLane(layout: StageLayout, host: string): Point[] {
+export function controlLane(layout: StageLayout, host: string, name?: string): Point[] {
   const card = layout.hosts.get(host);
   const { hub, busY, rows } = layout;
   if (!card) return [];
   if (host === "load-balancer") return [[card.x, hub[1]]];
-  if (host === "workstation" && card.y + 15 < hub[1])
-    return [[right(card) - 18, card.y + 14], ...line([gutterX(layout) - 5, card.y + 14], hub[1], hub[0])];
-  if (host === "workstation") return [[right(card) - 18, hub[1]], [rows.workers.x - 5, hub[1]], hub];
-  if (isOutside(host))
-    return [[right(card) - 14, card.y + 14], ...line([gutterX(layout), card.y + 14], busY.masters, ...hub)];
-  if (card.y < hub[1]) return line([portX(layout, host, card), bottom(card)], busY.masters, ...hub);
-  const detour = card.y === rows.workers.y ? [] : [card.y - 8, rows.workers.x - 5];
-  return line([centreX(card), card.y], ...detour, busY.workers, ...hub);
+  if (host === "workstation")
+    return [[right(card), hub[1]], [layout.hosts.get("load-balancer")?.x ?? hub[0], hub[1]], hub];
+  if (host === "cloud") return line([centreX(card), card.y], busY.masters, ...hub);
+  const x = portX(layout, host, card, name);
+  if (card.y < hub[1]) return line([x, bottom(card)], busY.masters, ...hub);
+  const detour = card.y === rows.workers.y ? [] : [card.y - OFFSET.above, rows.workers.x - OFFSET.side];
+  return line([x, card.y], ...detour, busY.workers, ...hub);
 }
 
-/** The y coordinate of the rail that joins the etcd members. */
+/** The minimum distance of the provider's line from the ends of its box. */
+const PROVIDER_CORNER = 18;
+
+/** Route from a master's lower edge, below its cloud controller, to the provider. It runs above the masters' bus. */
+export function cloudLane({ hosts, plans, busY }: StageLayout, master: string): Point[] {
+  const [card, provider, ports] = [hosts.get(master), hosts.get("cloud"), plans.get(master)?.ports];
+  if (!card || !provider || !ports) return [];
+  const start: Point = [card.x + ports.cloud, bottom(card)];
+  const isAbove = Math.abs(start[0] - centreX(provider)) <= provider.w / 2 - PROVIDER_CORNER;
+  return isAbove
+    ? line(start, provider.y)
+    : line(start, (start[1] + busY.masters) / 2, centreX(provider), provider.y);
+}
+
+/** The y coordinate of the middle of the etcd members. */
 export function railY(layout: StageLayout): number {
   const etcd = processRect(layout, layout.masters[0] ?? "", "etcd");
   return etcd ? centreY(etcd) : 0;
 }
 
-/** The route from a card's lower edge down to the row of Services at `y`. */
-export function dataLane({ rows, plans }: StageLayout, card: Rect, x: number, y: number): Point[] {
-  const port: Point = [x, bottom(card)];
-  // The load balancer of a lone machine is below its control plane, and clear of its pods.
-  const isAlone = plans.size === 1 && [...plans.values()][0]?.port !== undefined && rows.workers.h === 0;
-  const isLowest = isAlone || bottom(card) + ROW_GAP > bottom(rows.workers);
-  return isLowest ? line(port, y) : line(port, bottom(card) + 10, right(rows.workers) + 5, y);
+/** The route from a card's lower edge down to the row of Services at `y`: straight, or else beside the rows. */
+export function dataLane(
+  { rows, plans, hosts, hub }: StageLayout,
+  card: Rect,
+  x: number,
+  y: number,
+): Point[] {
+  const straight = line([x, bottom(card)], y);
+  const boxes = [...plans.keys(), "workstation", "load-balancer", "cloud"].flatMap(
+    (id) => hosts.get(id) ?? [],
+  );
+  if (!boxes.some((box) => crossesRect(straight, box))) return straight;
+  const below = bottom(card) + (card.y < hub[1] ? OFFSET.belowMaster : OFFSET.belowWorker);
+  return line([x, bottom(card)], below, right(rows.workers) + OFFSET.side, y);
 }
 
 /** Route from a pod to its card's bottom edge, avoiding obstacles. Squares and dots get only the point on the edge. */
@@ -71,24 +96,11 @@ export function belowPod(layout: StagePlaces, host: string, slot: number | undef
   return routes.find((route) => !others.some((other) => other && crossesRect(route, other))) ?? edge;
 }
 
-/** The distance of a direct call from the load balancer and its wires. */
-const BYPASS_GAP = 8;
+/** The distance of a direct call from the load balancer. */
+const BYPASS_GAP = 12;
 
-/** The API server dials a kubelet itself, so this route leaves the wires of the API load balancer. */
-export function bypassBalancer({ hosts, hub, busY }: StageLayout, route: readonly Point[]): Point[] {
-  const points = route.filter(([x, y], at) => x !== route[at - 1]?.[0] || y !== route[at - 1]?.[1]);
-  const above = points.filter(([, y]) => y < busY.masters);
-  const below = points.filter(([, y]) => y > busY.workers);
-  const balancer = hosts.get("load-balancer");
-  const [from] = above.slice(-1);
-  if (!balancer || !from) return points;
-  // Between two masters, the route stays on their side of the load balancer.
-  if (below.length === 0)
-    return points.filter(([x, y]) => y < hub[1] && (x !== hub[0] || above.some(([port]) => port === x)));
-  // Skip the detour to the wire's port on the card's upper edge.
-  const rest = below.slice(below[1]?.[1] === below[0]?.[1] ? 1 : 0);
-  const [x = 0] = rest[0] ?? [];
-  const isBlocked = from[0] > balancer.x - BYPASS_GAP && from[0] < right(balancer) + BYPASS_GAP;
-  const around = isBlocked ? [busY.masters - BYPASS_GAP, right(balancer) + 3 * BYPASS_GAP] : [];
-  return [...above, ...line(from, ...around, busY.workers + BYPASS_GAP, x).slice(1), ...rest];
+/** The API server dials a kubelet itself. In this layout, routes cross from bus to bus beside the load balancer. */
+export function bypassingBalancer<Layout extends StageLayout>(layout: Layout): Layout {
+  const [x, y] = layout.hub;
+  return { ...layout, hub: [(layout.hosts.get("load-balancer")?.x ?? x) - BYPASS_GAP, y] };
 }

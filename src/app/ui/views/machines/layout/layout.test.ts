@@ -6,7 +6,7 @@ import { MASTER_PARTS, NODE_PARTS } from "./card-plans";
 import { bottom, centreX, centreY, overlap, right, type Rect } from "./geometry";
 import { hasName, lettersIn, placePods } from "./pod-places";
 import { zonesOf } from "./worker-grid";
-import { masterPlan } from "./card-plans";
+import { masterPlan } from "./master-plans";
 
 const TERMINAL = { w: 960, h: 335 };
 const SCREENS = {
@@ -66,6 +66,7 @@ describe.each(Object.entries(SCREENS))("on a %s", (_, screen) => {
           for (const plan of new Set(plans.values())) {
             const parts = new Map(plan.parts);
             if (plan.head.w > 0) parts.set("head", plan.head);
+            if (plan.corner) parts.set("corner", plan.corner);
             if (plan.pods.y > 0) parts.set("pods", plan.pods);
             expect(violations(parts, { x: 0, y: 0, ...plan }), `${workers} workers`).toEqual([]);
             const { rules } = plan;
@@ -91,6 +92,15 @@ it.each([
   expect([...plans.get("worker-1")!.parts.keys()]).toEqual(NODE_PARTS);
 });
 
+it.each([
+  [768, { area: { w: 1122, h: 604 }, zoom: 604 / 574 }],
+  [650, { area: { w: 1122, h: 486 }, zoom: 486 / 508 }],
+])("keeps the hub and the names of nine pods in a window of 1366×%i", (_, screen) => {
+  const { zoom, plans, pods } = testStageGeometry({ ...screen, tabsHeight: 34 }, { slots: 3 });
+  expect([zoom, plans.get("master-1")?.form]).toEqual([screen.zoom, "names"]);
+  expect([...pods.get("worker-1")!.values()].map(({ level }) => level)).toEqual(["name", "name", "name"]);
+});
+
 describe("pods", () => {
   const needs = { letters: 9, volumes: false, opened: [], named: [] };
   const planIn = (area: typeof PROJECTOR, workers = 3) =>
@@ -98,7 +108,8 @@ describe("pods", () => {
 
   it.each([
     [1, "card"],
-    [4, "card"],
+    [2, "card"],
+    [3, "name"],
     [6, "name"],
     [7, "square"],
     [110, "dot"],
@@ -151,11 +162,11 @@ it.each(Object.entries(SCREENS))("maps a link's camera to the same machine on a 
 it.each([230, 300, 420])(
   "keeps the component arrangement of a master of width %i at every level of detail",
   (w) => {
-    const [tight, ...others] = (["tight", "names", "figures"] as const).map((detail) =>
-      [...masterPlan(w, detail, true, 0).parts]
+    const [tight, ...others] = (["tight", "dense", "names", "figures"] as const).map((detail) =>
+      [...masterPlan(w, detail, true).parts]
         .sort(([, a], [, b]) => a.y - b.y)
         .map(([name, { x }]) => [name, x]),
     );
-    expect(others).toEqual([tight, tight]);
+    expect(others).toEqual([tight, tight, tight]);
   },
 );

@@ -1,31 +1,27 @@
 /** Lays out the machines. Depends only on the available space and the machines, never on the story. */
-import {
-  MIN_RUNTIME_HEIGHT,
-  masterPlan,
-  MIN_CARD_WIDTH,
-  rackPlan,
-  smallPlan,
-  workerPlan,
-} from "./card-plans";
+import { MIN_CARD_WIDTH, MIN_RUNTIME_HEIGHT, rackPlan, smallPlan, workerPlan } from "./card-plans";
 import type { CardPlan, Detail } from "./card-plans";
 import {
   bottom,
   expandRect,
   onCard,
   rect,
-  right,
   centreX,
   centreY,
   type Point,
   type Rect,
   type Size,
 } from "./geometry";
-import { COLUMN_GAP, workerGrid, type Zone } from "./worker-grid";
-import { PROVIDER_CARD, providerPlan, sharedPlan } from "./control-plane-plans";
+import { COLUMN_GAP, workerGrid, type WorkerGrid, type Zone } from "./worker-grid";
+import { podHostPlan, PROVIDER_CARD, providerPlan } from "./control-plane-plans";
+import { masterPlan } from "./master-plans";
+import { MIN_BAND_WIDTH, placeOutside, WAITING_BOX } from "./outside-places";
 
 export interface LayoutInput {
   /** Space available for the cluster, in screen pixels. */
   readonly area: Size;
+  /** The height of the view's tabs, in screen pixels, if they lie over the area's upper right corner. */
+  readonly tabsHeight?: number;
   /** Preferred zoom, used if the layout fits. */
   readonly zoom: number;
   /** Show metrics: a single user is at a large screen. */
@@ -50,6 +46,8 @@ export interface StageLayout {
   readonly size: Size;
   /** The height that lies above the visible area, in screen pixels. */
   readonly croppedTop?: number;
+  /** The control plane's title shares its row with the view's tabs. */
+  readonly isBelowTabs: boolean;
   readonly detail: Detail;
   readonly workerMode: WorkerMode;
   /** The cards of the control plane: the masters, or the provider's card. */
@@ -84,30 +82,62 @@ const FEW_WORKERS = 5;
 /** A wider master card would only add empty space. */
 const MAX_MASTER_WIDTH = 480;
 const ZONE_LABEL_HEIGHT = 28;
-/** The height of a frame's title, and of the masters' on a low stage. */
-const TITLE_HEIGHT = { normal: 31, low: 22 };
-const LOW_STAGE_HEIGHT = 440;
+/** The margins of the rows of cards. The right one holds the button that adds a machine. */
+const MARGIN = { left: 18, right: 32, frame: 8 };
 /** A narrower row wraps the masters' legend into two lines. */
-const LEGEND_WIDTH = 800;
-/** The wire to a narrower first worker would cross the frame's title. */
-const TITLE_CLEARANCE = 190;
-export const WAITING_ROW_HEIGHT = 26;
-const WAITING_BOX = { minWidth: 200, maxWidth: 340, gap: 24, minBand: 600 };
-/** The load balancer moves left of the centre to leave this width for the pods without a node. */
-const WAITING_ROW_WIDTH = 480;
+const LEGEND = { width: 800, besideTabs: 1100, line: 22 };
+/** The distance of the workers' bus from small cards, whose wires would otherwise cross the frame's title. */
+const LOW_BUS = 8;
+/** The heights that the workers keep, at least, if masters run pods too, and the masters' share of the rest. */
+const POD_SHARES = { withoutWorkers: 60, withWorkers: 110, masters: 0.4 };
 
-/** Heights between the masters and the workers: the masters' wires, the load balancer's lane, the workers' wires. */
-type Crossing = readonly [above: number, lane: number, below: number];
+/**
+ * The heights around the cards, from top to bottom: the masters' title; from their cards to their bus, and to the band
+ * of the load balancer; that band; from there to the workers' bus; the workers' title; from their cards to the row of
+ * Services; and that row.
+ */
+type Spacing = Readonly<
+  Record<
+    "title" | "bus" | "aboveBand" | "band" | "belowBand" | "workersTitle" | "aboveServices" | "services",
+    number
+  >
+>;
 
-function crossingOf(isFramed: boolean, height: number): Crossing {
-  if (isFramed) return [14, 34, 37];
-  return height < LOW_STAGE_HEIGHT ? [10, 28, 10] : [16, 36, 16];
-}
+const NAMES: Spacing = {
+  title: 30,
+  bus: 17,
+  aboveBand: 26,
+  band: 32,
+  belowBand: 10,
+  workersTitle: 32,
+  aboveServices: 18,
+  services: 32,
+};
+const DENSE: Spacing = {
+  title: 24,
+  bus: 14,
+  aboveBand: 20,
+  band: 28,
+  belowBand: 6,
+  workersTitle: 24,
+  aboveServices: 14,
+  services: 28,
+};
+const TIGHT: Spacing = {
+  title: 22,
+  bus: 7,
+  aboveBand: 11,
+  band: 22,
+  belowBand: 6,
+  workersTitle: 6,
+  aboveServices: 10,
+  services: 24,
+};
 
-function balancerRect(band: Rect, top: number, lane: number, detail: Detail, centre: number): Rect {
-  const [w, h] = [Math.min(band.w - 8, detail === "figures" ? 280 : 172), Math.max(22, lane - 8)];
-  const x = Math.min(centre - w / 2, right(band) - WAITING_ROW_WIDTH - w);
-  return rect(Math.max(band.x + Math.min(16, band.w - w), Math.round(x)), top + (lane - h) / 2, w, h);
+/** Small workers need their title for the legend of their icons. */
+function spacingOf(detail: Detail, workerMode: WorkerMode): Spacing {
+  const spacing = { figures: NAMES, names: NAMES, dense: DENSE, tight: TIGHT }[detail];
+  return workerMode === "small" ? { ...spacing, workersTitle: NAMES.workersTitle + LOW_BUS / 2 } : spacing;
 }
 
 function racksOf(zones: readonly Zone[]): Map<string, readonly string[]> {
@@ -132,49 +162,33 @@ function mastersBand({ empty, masters, podsOnMasters }: LayoutInput, band: Rect)
   return { ...band, w: Math.min(MAX_MASTER_WIDTH, band.w - WAITING_BOX.minWidth - WAITING_BOX.gap) };
 }
 
-/** A box beside the masters if they leave space, or else a row beside the load balancer. */
-function waitingRect(band: Rect, masters: Rect, balancer: Rect): Rect {
-  const x = right(masters) + WAITING_BOX.gap;
-  if (x < right(band)) return { ...masters, x, w: Math.min(WAITING_BOX.maxWidth, right(band) - x) };
-  const left = right(balancer) + 6;
-  return rect(
-    left,
-    centreY(balancer) - WAITING_ROW_HEIGHT / 2,
-    Math.max(1, right(band) - left),
-    WAITING_ROW_HEIGHT,
-  );
-}
-
-/** Lays out the masters' row. `below` is the height reserved for wires and Services. */
+/** Lays out the masters' row. `minTop` is the height of their title, and `below` that of the wires and Services. */
 function placeMasters(
   input: LayoutInput,
   band: Rect,
   detail: Detail,
-  below: number,
+  [minTop, below]: readonly [number, number],
 ): { plan: CardPlan; row: Rect } {
-  const { masters, cloud, podsOnMasters, masterCards } = input;
+  const { masters, cloud, podsOnMasters, masterCards, tabsHeight } = input;
   const each = Math.floor((band.w + COLUMN_GAP) / Math.max(1, masters.length)) - COLUMN_GAP;
   const w = podsOnMasters ? each : Math.min(MAX_MASTER_WIDTH, each);
-  const bare = masterPlan(w, detail, cloud, 0);
-  const lines = bare.form === "signs" && band.w < LEGEND_WIDTH ? 2 : 1;
-  const isLow = detail === "tight" && band.h < LOW_STAGE_HEIGHT;
-  const top = Math.max(lines * TITLE_HEIGHT.low, isLow ? 0 : TITLE_HEIGHT.normal);
-  const freeHeight = band.h - top - bare.h - below;
-  const share = countOf(input) === 0 ? freeHeight - 60 : (freeHeight - 110) / 2.5;
-  const planOf = (): CardPlan => {
-    // The height is that of the masters, so that showing them moves no worker.
-    if (masterCards === "provider") return providerPlan({ w: band.w, h: bare.h });
-    if (masterCards === "shared")
-      return sharedPlan(
-        { w, h: bare.h + (isMastersOnly(input) ? freeHeight : Math.floor(share / 2)) },
-        detail,
-        cloud,
-      );
-    return podsOnMasters
-      ? masterPlan(w, detail, cloud, Math.max(MIN_RUNTIME_HEIGHT, Math.floor(share)))
-      : bare;
-  };
-  const plan = planOf();
+  const bare = masterPlan(w, detail, cloud);
+  const hasTwoLines = bare.form === "signs" && band.w < (tabsHeight ? LEGEND.besideTabs : LEGEND.width);
+  const top = Math.max(minTop, hasTwoLines ? 2 * LEGEND.line : 0);
+  const free = band.h - top - bare.h - below;
+  const share =
+    countOf(input) === 0
+      ? free - POD_SHARES.withoutWorkers
+      : (free - POD_SHARES.withWorkers) * POD_SHARES.masters;
+  const forPods = isMastersOnly(input) ? free : Math.max(MIN_RUNTIME_HEIGHT, Math.floor(share));
+  const host = { isAlone: masters.length === 1, isNode: masterCards === "shared" };
+  const plan =
+    masterCards === "provider"
+      ? // The height is that of the masters, so that showing them moves no worker.
+        providerPlan({ w: band.w, h: bare.h })
+      : podsOnMasters
+        ? podHostPlan({ w, h: bare.h + forPods }, detail, cloud, host)
+        : bare;
   return { plan, row: { ...band, y: top, h: plan.h } };
 }
 
@@ -185,15 +199,24 @@ function masterRects(ids: readonly string[], row: Rect, { w }: Size): [string, R
   return ids.map((id, at) => [id, { ...row, x: first + at * (w + COLUMN_GAP), w }]);
 }
 
-/** Places the external hosts in their column. The workstation is level with the load balancer if there is room. */
-function outsideHosts({ cloud }: LayoutInput, column: Rect, hubY: number, detail: Detail): Map<string, Rect> {
-  const hosts = new Map<string, Rect>();
-  // A low stage has no room for their icons.
-  const h = detail === "tight" ? 46 : 70;
-  const usersHeight = detail === "figures" ? h + 18 : h;
-  if (cloud) hosts.set("cloud", { ...column, y: column.y + 6, h: detail === "figures" ? h + 50 : h });
-  hosts.set("workstation", { ...column, y: Math.min(hubY - 14, bottom(column) - usersHeight - h - 12), h });
-  return hosts.set("users", { ...column, y: bottom(column) - usersHeight, h: usersHeight });
+/** The cards and their plans. A worker in a rack maps to its cell, and a hidden master to the provider's card. */
+function placeCards(
+  input: LayoutInput,
+  { plan, row }: { plan: CardPlan; row: Rect },
+  grid: WorkerGrid,
+  racks: StageLayout["racks"],
+): Pick<StageLayout, "masters" | "workers" | "hosts" | "plans" | "groupOf"> {
+  const hidden = input.masterCards === "provider" ? input.masters : [];
+  const masters = hidden.length > 0 ? [PROVIDER_CARD] : input.masters;
+  const hosts = new Map([...grid.cards, ...masterRects(masters, row, plan)]);
+  const plans = new Map([...hosts.keys()].map((id) => [id, grid.cards.has(id) ? grid.plan : plan]));
+  for (const id of hidden) hosts.set(id, row);
+  for (const [id, card] of grid.cards)
+    for (const [at, worker] of racks.get(id)?.entries() ?? [])
+      hosts.set(worker, rackCell(onCard(card, grid.plan.pods), at));
+  const groups = [...new Map(racks).set(PROVIDER_CARD, hidden)];
+  const groupOf = new Map(groups.flatMap(([card, ids]) => ids.map((id) => [id, card])));
+  return { masters, workers: [...grid.cards.keys()], hosts, plans, groupOf };
 }
 
 function tryLayout(
@@ -203,60 +226,58 @@ function tryLayout(
   zoom: number,
 ): StageLayout | undefined {
   const size = { w: Math.floor(input.area.w / zoom), h: Math.floor(input.area.h / zoom) };
-  const isTight = detail === "tight";
-  const isFramed = !isTight || workerMode === "small";
-  const left = isTight ? 108 : 112;
-  const band = rect(left, 0, size.w - left - 32, size.h);
+  const band = rect(MARGIN.left, 0, size.w - MARGIN.left - MARGIN.right, size.h);
   const racks = racksOf(workerMode === "rack" ? input.zones : []);
   const zones = workerMode === "rack" ? [{ name: "", workers: [...racks.keys()] }] : input.zones;
   const named = zones.some(({ name }) => name !== "") ? ZONE_LABEL_HEIGHT : 0;
-  const [above, lane, below] = crossingOf(isFramed, size.h);
-  const [between, under] = [above + lane + (isMastersOnly(input) ? 0 : below), (isFramed ? 51 : 40) + named];
-  const { plan, row } = placeMasters(input, mastersBand(input, band), detail, between + under);
+  const spacing = spacingOf(detail, workerMode);
+  const workersTitle = isMastersOnly(input) ? 0 : spacing.workersTitle;
+  const between = spacing.aboveBand + spacing.band + spacing.belowBand + workersTitle;
+  const under = (isMastersOnly(input) ? 0 : spacing.aboveServices) + spacing.services + 2 + named;
+  const title = Math.max(
+    spacing.title,
+    input.tabsHeight ? Math.ceil(input.tabsHeight / zoom) + MARGIN.frame / 2 : 0,
+  );
+  const placed = placeMasters(input, mastersBand(input, band), detail, [title, between + under]);
+  const { plan, row } = placed;
   const area = { ...band, y: bottom(row) + between, h: size.h - bottom(row) - between - under };
   const planFor = { card: (card: Size) => workerPlan(card, detail), small: smallPlan, rack: rackPlan };
   const withoutWorkers = isMastersOnly(input) && area.h === 0 ? () => plan : smallPlan;
   const grid = workerGrid(zones, area, countOf(input) === 0 ? withoutWorkers : planFor[workerMode]);
-  const hidden = input.masterCards === "provider" ? input.masters : [];
-  if (!grid || plan.w < MIN_CARD_WIDTH[hidden.length > 0 ? "provider" : "master"]) return undefined;
+  const minWidth = MIN_CARD_WIDTH[input.masterCards === "provider" ? "provider" : "master"];
+  if (!grid || plan.w < minWidth || band.w < MIN_BAND_WIDTH) return undefined;
 
-  const masters = hidden.length > 0 ? [PROVIDER_CARD] : input.masters;
-  const hosts = new Map([...grid.cards, ...masterRects(masters, row, plan)]);
-  const plans = new Map([...hosts.keys()].map((id) => [id, grid.cards.has(id) ? grid.plan : plan]));
-  const groups = new Map(racks).set(PROVIDER_CARD, hidden);
-  for (const id of hidden) hosts.set(id, row);
-  for (const [id, card] of grid.cards)
-    for (const [at, worker] of racks.get(id)?.entries() ?? [])
-      hosts.set(worker, rackCell(onCard(card, grid.plan.pods), at));
-  const balancer = balancerRect(band, bottom(row) + above, lane, detail, left + (plan.port ?? band.w / 2));
-  const services = { ...band, y: size.h - (isTight ? 30 : 36), h: isTight ? 28 : 32 };
-  const column = rect(2, row.y, left - 22, size.h - row.y);
-  for (const [id, card] of outsideHosts(input, column, centreY(balancer), detail)) hosts.set(id, card);
-  hosts.set("load-balancer", balancer);
-  const isBusBelowTitle = isFramed && (workerMode === "small" || grid.plan.w < TITLE_CLEARANCE);
+  const cards = placeCards(input, placed, grid, racks);
+  const { hosts, balancer, waiting, services } = placeOutside({
+    ...{ cloud: input.cloud, figures: detail === "figures", masters: row },
+    middle: { ...band, y: bottom(row) + spacing.aboveBand, h: spacing.band },
+    bottom: { ...band, y: size.h - spacing.services - 2, h: spacing.services },
+    ports: cards.masters.map((id) => (cards.hosts.get(id)?.x ?? 0) + (plan.ports?.api ?? 0)),
+  });
+  const workersBus = workerMode === "small" ? area.y - LOW_BUS : bottom(balancer) + spacing.belowBand;
+  const [framePad, aboveWorkers] = [
+    spacing.aboveServices / 3,
+    Math.max(2, workersTitle - spacing.belowBand / 2),
+  ];
   return {
-    zoom,
-    size,
-    detail,
-    workerMode,
-    hosts,
-    plans,
-    racks,
+    ...{ ...cards, zoom, size, detail, workerMode, racks, services, waiting },
+    isBelowTabs: Boolean(input.tabsHeight),
+    hosts: new Map([...cards.hosts, ...hosts]),
     hub: [centreX(balancer), centreY(balancer)],
-    busY: { masters: bottom(row) + above, workers: area.y - (isBusBelowTitle ? 8 : below) },
-    services,
-    groupOf: new Map([...groups].flatMap(([card, ids]) => ids.map((id) => [id, card]))),
-    masters,
-    workers: [...grid.cards.keys()],
+    busY: { masters: bottom(row) + spacing.bus, workers: workersBus },
     rows: { masters: row, workers: area },
     frames: {
-      masters: expandRect(row, 8, row.y - 1, isTight ? 4 : 8),
-      workers: expandRect(area, 8, isFramed ? TITLE_HEIGHT.normal : 4, (isFramed ? 7 : 3) + named),
+      masters: expandRect(
+        row,
+        MARGIN.frame,
+        row.y - (input.tabsHeight ? MARGIN.frame / 2 : 1),
+        spacing.bus / 3,
+      ),
+      workers: expandRect(area, MARGIN.frame, aboveWorkers, framePad + named),
     },
     zones: new Map(
       [...grid.zones].map(([name, zone]) => [name, expandRect(zone, 4, 4, ZONE_LABEL_HEIGHT + 2)]),
     ),
-    waiting: waitingRect(band, row, balancer),
   };
 }
 
@@ -272,7 +293,9 @@ export function stageLayout(requested: LayoutInput): StageLayout {
   const fit = (mode: WorkerMode, share: number): StageLayout | undefined => {
     const at = (detail: Detail): StageLayout | undefined =>
       tryLayout(input, mode, detail, input.zoom * near * share);
-    return (input.figures ? at("figures") : undefined) ?? at("names") ?? at("tight");
+    // Many workers need the height more than the gaps do.
+    const spaced = mode === "card" ? at("names") : undefined;
+    return (input.figures ? at("figures") : undefined) ?? spaced ?? at("dense") ?? at("tight");
   };
   const shares =
     count > MAX_WORKERS.card ? [] : count <= FEW_WORKERS || input.figures ? [1, 0.9, 0.8, 0.7] : [1];

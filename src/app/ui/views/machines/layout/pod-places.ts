@@ -40,6 +40,8 @@ const NAME_PADDING = 12;
 /** Length of a name such as `web-x7k2p`. */
 const MIN_CHARS = 9;
 const MAX_CHARS = 28;
+/** With more pods on a worker, each takes one line. */
+const MAX_TWO_LINE_PODS = 2;
 const SQUARE_SIZES = [26, 20, 14, 10, 7];
 
 export const lettersIn = (w: number): number => Math.floor((w - NAME_PADDING) / CHAR_WIDTH + 0.01);
@@ -51,6 +53,7 @@ function withNames(
   area: Rect,
   slots: readonly number[],
   { letters, volumes }: PodNeeds,
+  levels: readonly ("card" | "name")[],
 ): PodPlaces | undefined {
   const columnsOf = (w: number): number => Math.floor((area.w + POD_GAP) / (w + POD_GAP));
   const whole = widthOf(letters);
@@ -64,7 +67,7 @@ function withNames(
       HEIGHT.minCard,
       Math.min(HEIGHT.maxCard, Math.floor((area.h + 5) / rows) - spacing),
     );
-    for (const level of ["card", "name"] as const) {
+    for (const level of levels) {
       const h = level === "card" ? card : HEIGHT.name;
       const step = h + spacing;
       if (rows * step - 5 > area.h) continue;
@@ -111,12 +114,15 @@ function inArea(area: Rect, slots: readonly number[], needs: PodNeeds): PodPlace
   }
 }
 
-export function placePods({ pods: area, runtime }: CardPlan, needs: PodNeeds): PodPlaces {
+export function placePods({ pods: area, runtime, ports }: CardPlan, needs: PodNeeds): PodPlaces {
   const slots = [...Array.from({ length: needs.slots }, (_, slot) => slot), ...needs.opened];
   if (!runtime) return inArea(area, slots, needs) ?? new Map();
+  const isWorker = ports === undefined;
+  const levels =
+    isWorker && needs.slots > MAX_TWO_LINE_PODS ? (["name"] as const) : (["card", "name"] as const);
   const places =
-    withNames(area, slots, needs) ??
-    withNames(area, slots, { ...needs, volumes: false }) ??
+    withNames(area, slots, needs, levels) ??
+    withNames(area, slots, { ...needs, volumes: false }, levels) ??
     inArea(area, slots, needs);
   return places ?? new Map();
 }

@@ -2,7 +2,7 @@
 import { awaitsAddress, serviceStatusText } from "../../../../i18n/service-status";
 import type { Scene, ServiceView } from "../../../../worker/protocol/protocol";
 import { serviceLabel, userServices } from "../../../core/scene/user-services";
-import { centreY, right, type Rect } from "./geometry";
+import { right, type Rect } from "./geometry";
 import type { StageLayout } from "./layout";
 
 export interface ShownService {
@@ -55,6 +55,8 @@ export const NO_SERVICES: ServiceRow = { cards: [], hidden: [], isCompact: false
 
 const MAX_SERVICES = 4;
 const GAP = 12;
+/** The distance of the wires to the pods from the row. */
+const LANE_OFFSET = 6;
 const MORE_WIDTH = 52;
 /** A compact card truncates a longer name. */
 const MAX_COMPACT_NAME = 12;
@@ -156,7 +158,7 @@ export function serviceRow(
   return row;
 }
 
-/** Places the cards left to right, narrower if they must be. A lone Service's wires leave it sideways. */
+/** Places the cards left to right, narrower if they must be. */
 export function placeServices({ services: area }: StageLayout, row: ServiceRow): ServicePlaces {
   const { cards, hidden, isCompact } = row;
   const scale = Math.min(1, (area.w - overheadOf(row)) / cardsWidth(row));
@@ -169,6 +171,6 @@ export function placeServices({ services: area }: StageLayout, row: ServiceRow):
   return {
     shown,
     ...(hidden.length > 0 && { moreServices: { ids: hidden, rect: { ...area, x, w: MORE_WIDTH } } }),
-    laneY: cards.length + hidden.length > 1 ? area.y - 6 : centreY(area),
+    laneY: area.y - LANE_OFFSET,
   };
 }

@@ -2,7 +2,7 @@
 import type { MessageShape, MessageView } from "../../../../worker/protocol/protocol";
 import { currentScene, playbackOf, useCluster } from "../../../core/scene/cluster-store";
 import { forgetArrived, bufferedMessages } from "../../../core/scene/messages";
-import { displayClock } from "../../../core/scene/ticker";
+import { displayClock, requestSlowPaint } from "../../../core/scene/ticker";
 import { useNavigation } from "../../../core/navigation/navigation";
 import { useUi } from "../../../core/settings/ui-store";
 import type { Rect } from "../layout/geometry";
@@ -70,6 +70,8 @@ const MIN_FLIGHT_MS = 90;
 const MAX_TRACES = 60;
 /** Opacity steps in which background traffic fades. */
 const FADE_STEPS = 3;
+/** Background traffic that is too fast to see is redrawn only this often. */
+const FADE_FRAME_MS = 90;
 const MAX_TRACE_NUMBER = 99;
 const LABELS_WHEN_PAUSED = 5;
 const HOVER_DISTANCE = 16;
@@ -118,6 +120,8 @@ export class ScenePainter {
   #width = 0;
   #pointer = { x: -1e4, y: -1e4 };
   #hadSprites = false;
+  /** The last frame, if it had only fading background traffic. */
+  #fadeFrame: { readonly at: number; readonly camera: unknown } | undefined;
 
   constructor(canvas: HTMLCanvasElement, layout: StageGeometry, options: PainterOptions) {
     this.#canvas = canvas;
@@ -133,6 +137,7 @@ export class ScenePainter {
     if (layout === this.#layout) return;
     this.#layout = layout;
     this.#route = createRouter(layout, podsOn);
+    this.#fadeFrame = undefined;
   }
 
   get #zoom(): number {
@@ -168,13 +173,42 @@ export class ScenePainter {
     forgetArrived(time);
     const sprites = spritesAt(messages, time, this.#isShown, this.#route);
     this.#hadSprites = sprites.length > 0;
-    this.#surface.clear();
+    const isFading =
+      !this.#hadSprites &&
+      this.#drops.length + this.#blocks.size === 0 &&
+      [...this.#traces.values()].every(isBackground);
+    if (!isFading) {
+      this.#fadeFrame = undefined;
+      this.#draw(sprites, now);
+      return (this.#hadSprites && (this.#playing() || displayClock.gliding(now))) || this.#hasRemains;
+    }
+    // Nothing moves, and the traces fade in steps, so the ticker's slow rate suffices.
+    const [last, camera] = [this.#fadeFrame, this.#options.camera()];
+    if (!last || last.camera !== camera || now - last.at >= FADE_FRAME_MS) {
+      this.#fadeFrame = { at: now, camera };
+      this.#draw(sprites, now);
+    }
+    if (this.#hasRemains) requestSlowPaint();
     // The displayed time trails the worker's, so a buffered message may be sent before the next slow frame.
-    if (!this.#hadSprites && !this.#hasRemains)
-      return displayClock.gliding(now) && messages.some((one) => one.sent > time && this.#isShown(one));
+    const isAwaited = (one: MessageView): boolean => !isBackground(one) || this.#isSlow(one);
+    return (
+      displayClock.gliding(now) &&
+      messages.some((one) => one.sent > time && this.#isShown(one) && isAwaited(one))
+    );
+  }
+
+  /** True if the message is under way for long enough to be animated. */
+  #isSlow({ sent, received }: MessageView): boolean {
+    const { speed } = playbackOf(useCluster.getState());
+    return (received - sent) / 1000 / Math.max(1e-6, speed) >= MIN_FLIGHT_MS;
+  }
+
+  #draw(sprites: readonly Sprite[], now: number): void {
+    this.#surface.clear();
+    if (!this.#hadSprites && !this.#hasRemains) return;
     const size = 5.5 * Math.max(0.7, Math.min(1.8, this.#zoom));
     const context = this.#surface.begin(this.#bounds(sprites, size), now);
-    if (!context) return false;
+    if (!context) return;
     this.#marks.length = 0;
     this.#paintTraces(context, now, size);
     for (const [at, sprite] of sprites.entries()) this.#paintSprite(context, sprite, at, size);
@@ -189,8 +223,6 @@ export class ScenePainter {
     this.#paintLabels(context, sprites);
     this.#paintDrops(context, now, size);
     this.#paintBlocks(context, now, size);
-    const moving = this.#hadSprites && (this.#playing() || displayClock.gliding(now));
-    return moving || this.#hasRemains;
   }
 
   get #hasRemains(): boolean {
@@ -230,15 +262,13 @@ export class ScenePainter {
 
   /** Processes new messages sent by `time`. Some only leave a trace. */
   #ingest(messages: readonly MessageView[], now: number, time: number): void {
-    const { speed } = playbackOf(useCluster.getState());
     const fresh = messages.filter(({ id, sent }) => id > this.#newest && sent <= time);
     if (fresh.length === 0) return;
     if (useUi.getState().density === "follow") follow(this.#followed, fresh, followedSubject());
     for (const message of fresh) {
       this.#newest = Math.max(this.#newest, message.id);
       if (!this.#isShown(message)) continue;
-      const wall = (message.received - message.sent) / 1000 / Math.max(1e-6, speed);
-      const quick = wall < MIN_FLIGHT_MS && message.received <= time;
+      const quick = !this.#isSlow(message) && message.received <= time;
       if (quick || !hasSprite(message.shape)) this.#leaveTrace(message, now);
     }
   }

@@ -6,7 +6,7 @@ import { text } from "../../../../i18n/text";
 import { isUnschedulable } from "../../../core/settings/capacity";
 import { listsOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { symbolMark } from "../../../core/navigation/entity-mark";
-import { WAITING_ROW_HEIGHT } from "../layout/layout";
+import { WAITING_ROW_HEIGHT } from "../layout/outside-places";
 import { FIGURE_CHARS, PodCell } from "./pod-cell";
 import { usePodsOf, useSelectedOf, useTruth } from "../../shared/use-scene";
 import { VolumesOf } from "../volumes/volumes";
@@ -17,7 +17,7 @@ import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-nam
 const MAX_SHOWN = 8;
 const MAX_NAME_LENGTH = 20;
 /** Width of the label plus the overflow count. */
-const LABEL_WIDTH = 200;
+const LABEL_WIDTH = 180;
 /** Width of a text such as "3 CPU · 64Mi". */
 const REQUESTS_WIDTH = 110;
 const BOX = { padding: 20, title: 38, row: 32 };
@@ -66,7 +66,7 @@ function WaitingPods({
   const requests = pods.slice(0, MAX_SHOWN).map((pod) => (isUnschedulable(pod) ? requestsText(pod) : ""));
   // Neighbours with equal requests share one text, which replaces the row's label if space is short.
   const requestsWidth = REQUESTS_WIDTH * requests.filter((one, at) => one && one !== requests[at + 1]).length;
-  const hasLabel = isBox || requestsWidth === 0 || width >= LABEL_WIDTH + requestsWidth + 11 * letters + 44;
+  const hasLabel = isBox || width >= LABEL_WIDTH + requestsWidth + 11 * letters + 44;
   const revisionChars = pods.slice(0, MAX_SHOWN).some(({ revision }) => revision) ? FIGURE_CHARS : 0;
   const columns = Math.floor(
     (width - requestsWidth - (isBox ? BOX.padding : LABEL_WIDTH)) / (11 * (letters + revisionChars) + 44),

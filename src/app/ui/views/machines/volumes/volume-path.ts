@@ -1,21 +1,16 @@
 /** The path of a volume from its pod's old machine to the new one. */
 import type { Highlighted } from "../../../core/settings/ui-store";
 import { currentScene } from "../../../core/scene/cluster-store";
-import type { Rect } from "../layout/geometry";
+import { line, type Point, type Rect } from "../layout/geometry";
 import { slotRect, VOLUME_HEIGHT, type StagePlaces } from "../layout/pod-places";
+import type { Hop } from "../wires/discs";
 
 /** The path runs in the free space below the cards. */
 const LANE_OFFSET = 6;
 
-interface Hop {
-  readonly number: number;
-  readonly x: number;
-  readonly y: number;
-}
-
 interface VolumePath {
   readonly hops: readonly Hop[];
-  readonly paths: readonly string[];
+  readonly paths: readonly (readonly Point[])[];
 }
 
 function slotBottom(
@@ -38,7 +33,7 @@ export function volumeMovePath(layout: StagePlaces, { about }: Highlighted): Vol
   const lane = Math.max(from.card.y + from.card.h, to.card.y + to.card.h) + LANE_OFFSET;
   const end = to.y + VOLUME_HEIGHT + 2;
   return {
-    paths: [`M${from.x} ${from.y}L${from.x} ${lane}L${to.x} ${lane}L${to.x} ${end}`],
+    paths: [line([from.x, from.y], lane, to.x, end)],
     hops: [
       { number: 1, x: from.x, y: from.y + 10 },
       { number: 2, x: (from.x + to.x) / 2, y: lane },

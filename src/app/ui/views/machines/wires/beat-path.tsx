@@ -8,10 +8,11 @@ import { preloadable } from "../../../core/components/preloadable";
 import { listsOf, useCluster } from "../../../core/scene/cluster-store";
 import { useUi, type Highlighted } from "../../../core/settings/ui-store";
 import { comparedText, wantHaveText } from "../../../../i18n/views";
-import { centreY, right } from "../layout/geometry";
+import { centreY, right, svgPath } from "../layout/geometry";
 import type { StageGeometry } from "./routes";
 import { useApplyHighlight, useHighlight } from "../../selection/use-highlight";
-import { RADIUS, causalPathOf } from "./causal-path";
+import { causalPathOf } from "./causal-path";
+import { RADIUS } from "./discs";
 
 /** The map works without the path if its code cannot be loaded. */
 const RequestLegs = preloadable(
@@ -22,7 +23,8 @@ const RequestLegs = preloadable(
 /** Controllers whose comparison is not a count. */
 const NO_COUNT: ReadonlySet<string> = new Set(["taint-eviction-controller-pods"]);
 
-const COMPARISON_WIDTH = 270;
+/** The minimum widths of the comparison, alone and with its action, and its distance from its neighbours. */
+const COMPARISON = { width: 190, sentenceWidth: 400, gap: 8 };
 
 /** Shows the deciding controller's comparison beside the load balancer: on its left while pods wait on its right. */
 function Comparison({
@@ -36,12 +38,11 @@ function Comparison({
   const card = layout.hosts.get(firstPart(path[0] ?? ""));
   const balancer = layout.hosts.get("load-balancer");
   const hasWaiting = useCluster((state) => (listsOf(state).podsOf[""]?.length ?? 0) > 0);
-  if (!compared || NO_COUNT.has(compared.by) || !card || !balancer) return null;
-  const start = hasWaiting ? layout.rows.workers.x : right(balancer) + 8;
-  const end = hasWaiting
-    ? balancer.x - 8
-    : Math.min(right(layout.rows.workers), Math.max(right(card), start + 2 * COMPARISON_WIDTH));
-  if (end - start < COMPARISON_WIDTH) return null;
+  const [workstation, cloud] = [layout.hosts.get("workstation"), layout.hosts.get("cloud")];
+  if (!compared || NO_COUNT.has(compared.by) || !card || !balancer || !workstation) return null;
+  const start = right(hasWaiting ? workstation : balancer) + COMPARISON.gap;
+  const end = (hasWaiting ? balancer.x : (cloud?.x ?? right(layout.rows.workers))) - COMPARISON.gap;
+  if (end - start < COMPARISON.width) return null;
   return (
     <p
       className="compared"
@@ -50,7 +51,7 @@ function Comparison({
       aria-hidden
     >
       <ComponentIcon name="kube-controller-manager" />
-      {layout.detail === "figures" && !hasWaiting ? comparedText(compared) : wantHaveText(compared)}
+      {end - start >= COMPARISON.sentenceWidth ? comparedText(compared) : wantHaveText(compared)}
     </p>
   );
 }
@@ -94,16 +95,16 @@ export function BeatPath(props: {
           <path clipRule="evenodd" d={`M-99 -99H1e5V1e5H-99zM${x} ${y}h${w}v${h}h${-w}z`} />
         </clipPath>
         <g clipPath="url(#beat-clip)" markerEnd="url(#beat-tip)">
-          {way.watches?.map((path) => (
+          {way.watches?.map(svgPath).map((path) => (
             <path key={path} d={path} data-watch />
           ))}
-          {way.paths.map((path) => (
+          {way.paths.map(svgPath).map((path) => (
             <path key={path} d={path} />
           ))}
         </g>
         {way.hops.map((hop) => (
           <g
-            key={`${hop.x} ${hop.y}`}
+            key={hop.number}
             transform={`translate(${hop.x} ${hop.y})`}
             data-refused={hop === stop || undefined}
           >

@@ -2,7 +2,9 @@ import { expect, it } from "vitest";
 import { actorsFromPaths } from "../../../../../shared/contracts/actors";
 import type { CaptionView } from "../../../../worker/protocol/protocol";
 import { testStageGeometry } from "../testing/stage-geometry";
-import { causalPathOf, RADIUS } from "./causal-path";
+import { crossesRect, expandRect, type Point } from "../layout/geometry";
+import { processRect } from "../layout/layout";
+import { causalPathOf } from "./causal-path";
 
 const layout = testStageGeometry();
 
@@ -22,25 +24,41 @@ it("draws one line per actor, and each number once", () => {
   };
   const both = drawn(2);
   expect(both.paths).toHaveLength(2);
-  expect(both.paths[0]).toBe(drawn(1).paths[0]);
-  expect(both.hops.map(({ number }) => number).toSorted((a, b) => a - b)).toEqual([1, 1, 2]);
+  expect(both.paths[0]).toEqual(drawn(1).paths[0]);
+  expect(both.hops.map(({ number }) => number)).toEqual([1]);
 });
 
+const SERVER = "master-1/kube-apiserver";
+const watchOf = (to: string) =>
+  ({ from: SERVER, to, type: "ADDED", kind: "Pod", namespace: "default", name: "web" }) as const;
+
+function touches(point: Point | undefined, process: string): boolean {
+  const [host = "", name = ""] = process.split("/");
+  return crossesRect([point!], expandRect(processRect(layout, host, name)!, 1, 1, 1));
+}
+
 it.each(["master-1/kube-scheduler", "master-1/kube-controller-manager", "worker-2/kubelet"])(
-  "draws a watch from the API server to the disc of %s, apart from the write",
+  "numbers the watch of %s, and draws it beside the write",
   (to) => {
-    const from = "master-1/kube-apiserver";
-    const watch = { from, to, type: "ADDED", kind: "Pod", namespace: "default", name: "web" } as const;
     const drawn = (more: object) =>
-      causalPathOf(layout, { captions: [{ about: [], path: [to, from], ...more }], first: undefined });
-    const {
-      watches: [dotted = ""] = [],
-      hops: [actor],
-      paths,
-    } = drawn({ watch });
-    const [x = 0, y = 0] = dotted.split("L").at(-1)!.split(",").map(Number);
-    expect(Math.hypot(x - actor!.x, y - actor!.y)).toBeGreaterThan(RADIUS);
-    expect(Math.hypot(x - actor!.x, y - actor!.y)).toBeLessThan(RADIUS + 4);
-    expect(drawn({})).toMatchObject({ watches: [], paths });
+      causalPathOf(layout, { captions: [{ about: [], path: [to, SERVER], ...more }], first: undefined });
+    const { watches: [dotted = []] = [], hops, paths } = drawn({ watch: watchOf(to) });
+    expect([touches(dotted[0], SERVER), touches(dotted.at(-1), to)]).toEqual([true, true]);
+    expect(dotted.filter((point) => paths.flat().some((other) => other.join() === point.join()))).toEqual([]);
+    expect(hops.map(({ number }) => number)).toEqual([1, 2]);
+    expect(drawn({})).toMatchObject({ watches: [], paths, hops: [{ number: 1 }] });
   },
 );
+
+it("draws a chain of causes only with arrows to or from the API server", () => {
+  const actors = [
+    "workstation/kubectl",
+    "master-1/kube-controller-manager",
+    "master-1/kube-scheduler",
+    "worker-2/kubelet",
+  ];
+  const captions = actors.map((actor) => ({ about: [], path: [actor, SERVER] }));
+  const { paths, hops } = causalPathOf(layout, { captions, first: 1 });
+  expect(hops.map(({ number }) => number)).toEqual([1, 2, 3, 4]);
+  expect(paths.map((points) => touches(points.at(-1), SERVER))).toEqual([true, true, true, true]);
+});

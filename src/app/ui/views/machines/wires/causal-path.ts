@@ -1,36 +1,32 @@
-/** Numbered paths across the stage: through the actors of one decision, or along a chain of causes. */
+/** Numbered arrows on the map's lines: for the watch and the writes of one decision, or for a chain of causes. */
 import { runsWorkloads } from "../../../../../shared/contracts/machine-roles";
-import { actorPathsOf, watchesOf, type WatchView } from "../../../../../shared/contracts/actors";
+import { actorPathsOf, watchesOf } from "../../../../../shared/contracts/actors";
 import { NODE_RULES } from "../../../../../shared/contracts/stage-symbols";
-import { firstPart, afterFirst } from "../../../../../shared/text/path";
+import { firstPart } from "../../../../../shared/text/path";
 import { currentScene } from "../../../core/scene/cluster-store";
 import { symbolMark } from "../../../core/navigation/entity-mark";
 import type { Highlighted } from "../../../core/settings/ui-store";
 import { entityMark } from "../../selection/entity";
-import { bottom, centreX, centreY, line, right, svgPath, type Point } from "../layout/geometry";
-import { controlLane, isOutside, cardOf, portX } from "../layout/lanes";
+import { centreY, right, type Point } from "../layout/geometry";
+import { cardOf } from "../layout/lanes";
 import { processRect } from "../layout/layout";
 import { slotRect } from "../layout/pod-places";
+import { placeDiscs, RADIUS, type Hop } from "./discs";
 import { createRouter } from "./routes";
-import type { StageGeometry, Route, Router } from "./routes";
+import type { StageGeometry, Route } from "./routes";
 import { podsOn } from "../../shared/use-scene";
 import { volumeMovePath } from "../volumes/volume-path";
-import { PROVIDER_CARD } from "../layout/control-plane-plans";
 
 /** Paths to more pods would clutter the stage. */
 const MAX_ENDS = 4;
 
-interface Hop {
-  readonly number: number;
-  readonly x: number;
-  readonly y: number;
-}
+type Arrow = readonly Point[];
 
 export interface CausalPath {
   readonly hops: readonly Hop[];
-  readonly paths: readonly string[];
+  readonly paths: readonly Arrow[];
   /** The watch events that precede the paths. */
-  readonly watches?: readonly string[];
+  readonly watches?: readonly Arrow[];
 }
 
 /** Route endpoints for a caption's subjects: its scheduled pods if any, otherwise its processes. */
@@ -50,83 +46,90 @@ function endsOf({ about, path = [] }: Highlighted): string[] {
 const stagePaths = (beat: Highlighted): (readonly string[])[] =>
   actorPathsOf(beat).map((path) => (beat.wrote ? [...path, `${firstPart(path.at(-1) ?? "")}/etcd`] : path));
 
-/** Repeated points are dropped, because they would leave an arrowhead without a direction. */
-const pointsOf = ({ points }: Route): Point[] =>
-  points.flatMap((x, at): Point[] => {
-    const y = points[at + 1] ?? 0;
-    return at % 2 === 1 || (x === points[at - 2] && y === points[at - 1]) ? [] : [[x, y]];
-  });
+const directionOf = ([x0, y0]: Point, [x, y]: Point): Point => [Math.sign(x - x0), Math.sign(y - y0)];
 
-/** Ends a line where it reaches a disc, so that its arrowhead stays visible. */
-function upTo(points: readonly Point[], disc: Hop | undefined): string {
-  const reach = RADIUS + 1;
-  const last = points.findLastIndex(([x, y]) => !disc || Math.hypot(x - disc.x, y - disc.y) > reach + 2);
-  const [from, to] = points.slice(last);
-  if (!disc || !from || !to) return svgPath(points);
-  const [dx, dy] = [Math.sign(to[0] - from[0]), Math.sign(to[1] - from[1])];
-  return svgPath([
-    ...points.slice(0, last + 1),
-    dx ? [disc.x - dx * reach, to[1]] : [to[0], disc.y - dy * reach],
-  ]);
+/** The corners of a route. Repeated points would leave an arrowhead without a direction. */
+function cornersOf(route: Route | undefined): Point[] {
+  const flat = route?.points ?? [];
+  const points = flat.flatMap((x, at): Point[] => {
+    const y = flat[at + 1] ?? 0;
+    return at % 2 === 1 || (x === flat[at - 2] && y === flat[at - 1]) ? [] : [[x, y]];
+  });
+  return points.filter((point, at) => {
+    const [before, after] = [points[at - 1], points[at + 1]];
+    return !before || !after || directionOf(before, point).join() !== directionOf(point, after).join();
+  });
 }
 
-/** The distance at which a watch runs beside the write. */
-const WATCH_OFFSET = 6;
-/** The distance of a watch from the boxes that it loops around. */
-const WATCH_LOOP = 25;
+/** The unit vector to the left of a segment's direction of travel. */
+function leftOf(from: Point | undefined, to: Point | undefined): Point {
+  const [dx, dy] = from && to ? directionOf(from, to) : [0, 0];
+  return [dy, -dx];
+}
 
-/** A watch leads to the actor's disc. On one machine it passes outside the boxes, which are too close for an arrow. */
-function watchPath(layout: StageGeometry, route: Router, { from, to }: WatchView): string[] {
-  const disc = discAt(layout, to, 1);
-  const server = firstPart(from) === firstPart(to) && processRect(layout, firstPart(from), "kube-apiserver");
-  const isStacked = server && (processRect(layout, firstPart(to), afterFirst(to))?.x ?? 0) < right(server);
-  if (disc && isStacked && server.w > MAX_ICON_WIDTH) {
-    const [edge, side] = disc.x < centreX(server) ? [server.x, -1] : [right(server), 1];
-    const x = edge + side * WATCH_LOOP;
-    return [upTo([[edge, centreY(server)], ...line([x, centreY(server)], disc.y, disc.x)], disc)];
-  }
-  const leg = route(from, to, []);
-  const points = leg
-    ? pointsOf(leg).map(([x, y], at): Point => [x - WATCH_OFFSET, at === 0 && !server ? y : y - WATCH_OFFSET])
-    : [];
-  return points.length > 1 ? [upTo(points, disc)] : [];
+/** The distance at which a watch runs beside the write that returns on the same line. */
+const WATCH_OFFSET = 6;
+
+const shiftedLeft = (points: Arrow): Arrow =>
+  points.map((point, at) => {
+    const [before, after] = [leftOf(points[at - 1], point), leftOf(point, points[at + 1])];
+    return [
+      point[0] + WATCH_OFFSET * (before[0] + after[0]),
+      point[1] + WATCH_OFFSET * (before[1] + after[1]),
+    ];
+  });
+
+/** The distance of a disc's centre from its arrow. */
+const DISC_OFFSET = RADIUS + 3;
+
+/** Beside the longest segment. Arrows in opposite directions thus have their discs on opposite sides. */
+function besideArrow(points: Arrow, number: number): Hop {
+  const segments = points.slice(1).map((to, at): [Point, Point] => [points[at] ?? to, to]);
+  const lengthOf = ([[x0, y0], [x, y]]: [Point, Point]): number => Math.hypot(x - x0, y - y0);
+  const [from, to] = segments.reduce((longest, one) => (lengthOf(one) > lengthOf(longest) ? one : longest));
+  const [dx, dy] = leftOf(from, to);
+  return { number, x: (from[0] + to[0]) / 2 + dx * DISC_OFFSET, y: (from[1] + to[1]) / 2 + dy * DISC_OFFSET };
+}
+
+interface Arrows {
+  readonly watches: readonly Arrow[];
+  readonly paths: readonly Arrow[];
+  /** Those of the first actor, in order. */
+  readonly numbered: readonly Arrow[];
 }
 
 /**
- * The path of one decision from actor to actor. It ends where the decision was stored: only kubelets touch pods, and
- * they watch for changes rather than being called.
+ * The arrows of one decision. They end where the decision was stored: only kubelets touch pods, and they watch for
+ * changes rather than being called.
  */
-function decisionPath(layout: StageGeometry, beat: Highlighted): CausalPath {
-  const moved = beat.key === "pods-back" ? volumeMovePath(layout, beat) : undefined;
-  if (moved) return moved;
+function arrowsOf(layout: StageGeometry, beat: Highlighted): Arrows {
   const route = createRouter(layout, podsOn);
-  const ways = stagePaths(beat).map((path) => {
-    const [actor = ""] = path;
-    const isLeft = isOnLeft(layout, actor);
-    // The actor's side of its machine is left to the watch.
-    const discs = path.map((place, i) =>
-      discAt(
-        layout,
-        place,
-        i + 1,
-        0,
-        i === 0
-          ? isLeft
-          : beat.key === "kubelet-called" || (!isLeft && firstPart(place) === firstPart(actor)),
-      ),
+  const arrow = (from: string, to: string): Arrow[] => {
+    const corners = cornersOf(route(from, to, [], beat.key === "kubelet-called"));
+    return corners.length > 1 ? [corners] : [];
+  };
+  const ways = stagePaths(beat).map((path) => ({
+    actor: path[0],
+    legs: path.slice(1).flatMap((to, at) => arrow(path[at] ?? "", to)),
+  }));
+  const watches = watchesOf(beat).flatMap(({ from, to }) => {
+    const isAnswered = ways.some(({ actor, legs }) => actor === to && legs.length > 0);
+    // Icons leave no room for a second arrow.
+    const hasRoom = [from, to].every(
+      (end) => layout.plans.get(cardOf(layout, firstPart(end)))?.form !== "signs",
     );
-    const legs = path.slice(1).flatMap((to, i) => {
-      const leg = route(path[i] ?? "", to, [], beat.key === "kubelet-called");
-      return leg ? upTo(pointsOf(leg), discs[i + 1]) : [];
-    });
-    return { legs, hops: discs.flatMap((disc) => disc ?? []) };
+    return arrow(from, to).map((points) => ({
+      to,
+      points: isAnswered && hasRoom ? shiftedLeft(points) : points,
+    }));
   });
-  const seen = ways.filter(({ hops }) => hops.length > 1);
-  // Several paths may end at the same position.
-  const hops = new Map(seen.flatMap((way) => way.hops.map((hop) => [`${hop.x} ${hop.y}`, hop])));
-  const paths = new Set((seen.length > 0 ? seen : ways).flatMap(({ legs }) => legs));
-  const watches = new Set(watchesOf(beat).flatMap((watch) => watchPath(layout, route, watch)));
-  return { hops: [...hops.values()], paths: [...paths], watches: [...watches] };
+  const first = ways.find(({ legs }) => legs.length > 0);
+  const watch = watches.find(({ to }) => !first || to === first.actor);
+  return {
+    watches: watches.map(({ points }) => points),
+    paths: ways.flatMap(({ legs }) => legs),
+    numbered: [...(watch ? [watch.points] : []), ...(first?.legs ?? [])],
+  };
 }
 
 /** The `data-entity` values of the captions' subjects and actors. */
@@ -161,74 +164,15 @@ function placeOf(caption: Highlighted): string | undefined {
   return own ?? actor ?? (host === undefined ? undefined : `${host}/`);
 }
 
-/** Radius of a numbered disc. */
-export const RADIUS = 10;
-
-/** Offset between discs at the same position. */
-const DISC_SPACING = 25;
-
-/** A narrower box shows only an icon. */
-const MAX_ICON_WIDTH = 40;
-/** The distance of a disc's centre from its box, so that it covers only the box's padding. */
-const DISC_OUTSET = 5;
-
-function isOnLeft(layout: StageGeometry, place: string): boolean {
-  const [host = "", process = ""] = place.split("/");
-  const [card, box] = [layout.hosts.get(host), processRect(layout, host, process)];
-  if (process === "kubelet" && layout.plans.get(host)?.port !== undefined) return true;
-  return card !== undefined && box !== undefined && right(box) <= portX(layout, host, card);
-}
-
-/**
- * Places a disc clear of text: on a card's top edge, beside a process or external host, or at a pod's bottom right
- * corner. `others` is the number of discs already there.
- */
-function discAt(
-  layout: StageGeometry,
-  place: string,
-  number: number,
-  others = 0,
-  isLeft = isOnLeft(layout, place),
-): Hop | undefined {
+/** At the right edge of a pod, a component or an external host. A collapsed process is represented by its machine. */
+function besidePlace(layout: StageGeometry, place: string, number: number): Hop[] {
   const [host = "", process = "", inPod] = place.split("/");
-  const card = layout.hosts.get(host);
-  if (!card) return undefined;
-  const [port] = isOutside(host) ? controlLane(layout, host) : [];
-  if (port) return { number, x: port[0] + RADIUS + others * DISC_SPACING, y: port[1] };
   const slot = inPod === undefined ? undefined : podsOn(host).find(({ name }) => name === process)?.slot;
-  const pod = slotRect(layout, host, slot);
-  if (pod) return { number, x: right(pod) - others * DISC_SPACING, y: bottom(pod) };
-  const box = processRect(layout, host, process);
-  // A collapsed process is represented by its machine.
-  if (!box) return { number, x: right(card) - 14 - others * DISC_SPACING, y: card.y };
-  if (others > 0) return { number, x: right(box) - others * DISC_SPACING, y: bottom(box) + DISC_OUTSET };
-  // On the provider's card, lines meet the sides of etcd and the API server.
-  if (cardOf(layout, host) === PROVIDER_CARD && box.x < centreX(card))
-    return { number, x: centreX(box), y: box.y };
-  if (box.w <= MAX_ICON_WIDTH) return { number, x: centreX(box), y: bottom(box) + RADIUS };
-  return { number, x: isLeft ? box.x - DISC_OUTSET : right(box) + DISC_OUTSET, y: centreY(box) };
-}
-
-/** Connects consecutive hops of a chain, numbered from `first`. */
-function chainPath(layout: StageGeometry, chain: readonly Highlighted[], first: number): CausalPath {
-  const route = createRouter(layout, podsOn);
-  const hopCounts = new Map<string, number>();
-  const hops: Hop[] = [];
-  const paths: string[] = [];
-  let before: string | undefined;
-  for (const [at, caption] of chain.entries()) {
-    const place = placeOf(caption);
-    if (place === undefined) continue;
-    const others = hopCounts.get(place) ?? 0;
-    const hop = discAt(layout, place, first + at, others);
-    if (!hop) continue;
-    hopCounts.set(place, others + 1);
-    hops.push(hop);
-    const leg = before === undefined || before === place ? undefined : route(before, place, []);
-    if (leg) paths.push(upTo(pointsOf(leg), hop));
-    before = place;
-  }
-  return { hops, paths };
+  const card = layout.hosts.get(host);
+  const box = slotRect(layout, host, slot) ?? processRect(layout, host, process);
+  if (box) return [{ number, x: right(box), y: centreY(box) }];
+  if (!card) return [];
+  return [{ number, x: right(card), y: layout.plans.has(cardOf(layout, host)) ? card.y : centreY(card) }];
 }
 
 /** A highlighted beat, chain of causes, or single hop of a chain. */
@@ -238,11 +182,27 @@ export interface StageHighlight {
   readonly first: number | undefined;
 }
 
+const distinct = (arrows: readonly Arrow[]): readonly Arrow[] => [
+  ...new Map(arrows.map((one) => [one.join(), one])).values(),
+];
+
+/**
+ * A beat numbers its arrows. A chain numbers its actors, and draws only their own watches and writes, because one
+ * cause does not call the next.
+ */
 export function causalPathOf(layout: StageGeometry, { captions, first }: StageHighlight): CausalPath {
-  const [firstCaption] = captions;
-  if (first === undefined) return firstCaption ? decisionPath(layout, firstCaption) : { hops: [], paths: [] };
-  const chain = chainPath(layout, captions, first);
-  return captions.length === 1 && firstCaption
-    ? { ...decisionPath(layout, firstCaption), hops: chain.hops }
-    : chain;
+  const [beat] = captions;
+  const moved = first === undefined && beat?.key === "pods-back" ? volumeMovePath(layout, beat) : undefined;
+  if (moved) return { ...moved, hops: placeDiscs(layout, moved.hops, []) };
+  const arrows = (first === undefined ? captions.slice(0, 1) : captions).map((caption) =>
+    arrowsOf(layout, caption),
+  );
+  const [paths = [], watches = []] = (["paths", "watches"] as const).map((kind) =>
+    distinct(arrows.flatMap((one) => one[kind])),
+  );
+  const wanted =
+    first === undefined
+      ? (arrows[0]?.numbered ?? []).map((points, at) => besideArrow(points, at + 1))
+      : captions.flatMap((caption, at) => besidePlace(layout, placeOf(caption) ?? "", first + at));
+  return { hops: placeDiscs(layout, wanted, [...paths, ...watches]), paths, watches };
 }

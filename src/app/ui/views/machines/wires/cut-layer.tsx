@@ -6,6 +6,7 @@ import { text } from "../../../../i18n/text";
 import { cutAll } from "./cuts";
 import type { StageLayout } from "../layout/layout";
 import { partitionedBy } from "./wire-paths";
+import { useControlWires } from "./use-control-wires";
 
 interface Stroke {
   readonly x0: number;
@@ -19,6 +20,7 @@ const HIT_RADIUS = 12;
 
 export function CutLayer({ layout }: { readonly layout: StageLayout }): ReactNode {
   const flow = useStoreApi();
+  const wires = useControlWires(layout);
   const [stroke, setStroke] = useState<Stroke | null>(null);
 
   const at = (event: PointerEvent<SVGSVGElement>): readonly [number, number] => {
@@ -40,7 +42,7 @@ export function CutLayer({ layout }: { readonly layout: StageLayout }): ReactNod
     const [dx, dy, zoom] = flow.getState().transform;
     const world = (x: number, y: number): readonly [number, number] => [(x - dx) / zoom, (y - dy) / zoom];
     const parted = (x0: number, y0: number, x1: number, y1: number): ReturnType<typeof partitionedBy> =>
-      partitionedBy(layout, world(x0, y0), world(x1, y1));
+      partitionedBy(wires, world(x0, y0), world(x1, y1));
     const { x0, y0, x1, y1 } = stroke;
     const isClick = Math.hypot(x1 - x0, y1 - y0) < HIT_RADIUS / 2;
     const across = isClick ? parted(x1 - HIT_RADIUS, y1, x1 + HIT_RADIUS, y1) : parted(x0, y0, x1, y1);

@@ -3,6 +3,7 @@ import type { LinkView } from "../../../../worker/protocol/protocol";
 import type { StageLayout } from "../layout/layout";
 import { svgPath } from "../layout/geometry";
 import { controlLane, railY, cardOf } from "../layout/lanes";
+import { wiredNames } from "./wire-paths";
 import { PROVIDER_CARD } from "../layout/control-plane-plans";
 
 export interface CutMark {
@@ -26,7 +27,9 @@ interface Place {
   readonly path: string;
 }
 
+/** The distance between the marks of one wire. */
 const STEP = 26;
+const BELOW_MASTERS = 10;
 const LOAD_BALANCER = "load-balancer";
 
 const isCut = ({ cutAB, cutBA }: LinkView): boolean => cutAB || cutBA;
@@ -46,11 +49,14 @@ function isolated(links: readonly LinkView[], machines: readonly string[]): read
   return machines.filter((id) => cuts.get(id) === machines.length - 1);
 }
 
-/** The wire that leads to a machine. A hidden master has none. */
+/** The wires that lead to a machine. A hidden master has none. */
 function wireOf(layout: StageLayout, id: string): Place | undefined {
   if (cardOf(layout, id) === PROVIDER_CARD) return undefined;
-  const [from, to = from] = controlLane(layout, id);
-  return from && to && { x: (from[0] + to[0]) / 2, y: (from[1] + to[1]) / 2, path: svgPath([from, to]) };
+  const lanes = wiredNames(layout, id).map((name) => controlLane(layout, id, name).slice(0, 2));
+  const [from, to] = [lanes[0]?.[0], lanes.at(-1)?.at(-1)];
+  return (
+    from && to && { x: (from[0] + to[0]) / 2, y: (from[1] + to[1]) / 2, path: lanes.map(svgPath).join("") }
+  );
 }
 
 function railBetween(layout: StageLayout, a: string, b: string): Place | undefined {
@@ -63,7 +69,7 @@ function railBetween(layout: StageLayout, a: string, b: string): Place | undefin
   if (neighbours)
     return { x: (left.x + left.w + right.x) / 2, y, path: `M${left.x + left.w} ${y}H${right.x}` };
   // Non-adjacent masters: draw below the cards in between.
-  const under = left.y + left.h + 10;
+  const under = left.y + left.h + BELOW_MASTERS;
   return { x: (left.x + left.w + right.x) / 2, y: under, path: `M${left.x + left.w} ${under}H${right.x}` };
 }
 

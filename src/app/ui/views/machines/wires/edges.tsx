@@ -13,7 +13,8 @@ import type { StageLayout } from "../layout/layout";
 import type { StageGeometry } from "./routes";
 import { useTruth } from "../../shared/use-scene";
 import { isWireBroken } from "./broken-wires";
-import { controlWires, serviceWires, type Wire } from "./wire-paths";
+import { useControlWires } from "./use-control-wires";
+import { serviceWires, type Wire } from "./wire-paths";
 
 type WireEdge = Edge<{ wire: Wire }, "wire">;
 
@@ -23,7 +24,7 @@ function markOf({ kind, source, target, parts }: Wire): string {
 }
 
 function WirePath({ wire }: { readonly wire: Wire }): ReactNode {
-  const { kind, target, points, pods } = wire;
+  const { kind, target, points, pods, path = svgPath(points) } = wire;
   const truth = useTruth();
   const isBroken = useCluster((state) => {
     const scene = sceneOf(state);
@@ -38,8 +39,8 @@ function WirePath({ wire }: { readonly wire: Wire }): ReactNode {
       data-to={target}
       data-entity={markOf(wire)}
     >
-      <path d={svgPath(points)} />
-      <path className="hit-area" d={svgPath(points)} />
+      <path d={path} />
+      <path className="hit-area" d={path} />
       {pods && <path className="tip" d={`M${x} ${y}${isUp ? "l5 8h-10z" : "m3 0l-6 5v-10z"}`} />}
     </g>
   );
@@ -56,7 +57,8 @@ function edgeOf(wire: Wire): WireEdge {
     source,
     target,
     type: "wire",
-    zIndex: 1,
+    // etcd's band stays visible on a card that is raised to show its collapsed components.
+    zIndex: wire.kind === "rail" ? 5 : 1,
     data: { wire },
     domAttributes: { "aria-hidden": true },
   };
@@ -65,7 +67,8 @@ function edgeOf(wire: Wire): WireEdge {
 export function useEdges(layout: StageLayout, picture: StageGeometry): WireEdge[] {
   const hasNodes = useStore((state) => state.nodes.length > 0);
   const isMounted = useStaggered(hasNodes, { last: true });
-  const control = useMemo(() => controlWires(layout).map(edgeOf), [layout]);
+  const wires = useControlWires(layout);
+  const control = useMemo(() => wires.map(edgeOf), [wires]);
   const services = useCluster(
     useShallow((state) => picture.shown.map(({ id }) => sceneOf(state)?.services[id])),
   );

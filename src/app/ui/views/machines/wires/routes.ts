@@ -1,14 +1,23 @@
 /** Message routes. They follow the wires, avoid labels, and are fixed for each pair of processes. */
 import { NODE_RULES } from "../../../../../shared/contracts/stage-symbols";
 import type { PodView } from "../../../../worker/protocol/protocol";
-import { PAD, type CardPlan } from "../layout/card-plans";
-import { bottom, centreX, centreY, line, onCard, crossesRect, right } from "../layout/geometry";
+import type { CardPlan } from "../layout/card-plans";
+import { bottom, centreX, centreY, line, onCard, pointsOnCard, crossesRect, right } from "../layout/geometry";
 import type { Point, Rect } from "../layout/geometry";
-import { belowPod, cardOf, controlLane, dataLane, gutterX, bypassBalancer } from "../layout/lanes";
+import {
+  belowPod,
+  bypassingBalancer,
+  cardOf,
+  cloudLane,
+  controlLane,
+  dataLane,
+  OUTER_LANE,
+} from "../layout/lanes";
 import { processRect, rulesRect } from "../layout/layout";
 import { POD_GAP, slotRect, type StagePlaces } from "../layout/pod-places";
 import type { ServicePlace, ServicePlaces } from "../layout/service-places";
-import { apiLink } from "../layout/api-links";
+import { apiLink, runtimeLink, uplink } from "../layout/card-lines";
+import { BAND_OUTSET } from "../layout/master-plans";
 import { PROVIDER_CARD } from "../layout/control-plane-plans";
 
 export interface Route {
@@ -59,9 +68,14 @@ function endOf(layout: StageGeometry, podsOn: PodsOn, process: string): RouteEnd
 const firstClearPath = ({ parts }: RouteEnd, candidates: readonly Point[][]): Point[] =>
   candidates.find((way) => !parts.some((part) => crossesRect(way, part))) ?? candidates.at(-1) ?? [];
 
-/** X coordinates of a card's vertical lanes: its centre and its edges. */
+/** The distance of a lane from the edge of a card, or from containerd's frame. */
+const EDGE_LANE = 2;
+
+/** X coordinates of a card's vertical lanes: its edges, or for a pod the one beside containerd's frame. */
 const lanesOn = ({ card, pod, plan }: RouteEnd): readonly number[] =>
-  pod ? [card.x + PAD / 2] : [card.x + (plan?.port ?? card.w / 2), right(card) - PAD / 2, card.x + PAD / 2];
+  pod
+    ? [card.x + Math.max(EDGE_LANE, (plan?.runtime?.x ?? 0) - 2 * EDGE_LANE)]
+    : [right(card) - EDGE_LANE, card.x + EDGE_LANE];
 
 /** Path from a box sideways to a lane. From a pod it runs between the columns and above the other pods. */
 function toLane({ pod }: RouteEnd, box: Rect, x: number): Point[] {
@@ -70,28 +84,35 @@ function toLane({ pod }: RouteEnd, box: Rect, x: number): Point[] {
   return line([x < centreX(box) ? box.x : right(box), y], y, x);
 }
 
-/** Path to the load balancer. */
+const CLOUD_CONTROLLER = "cloud-controller-manager";
+
+/** Path to the load balancer: on the component's own line, or else along the card's edges. */
 function toControl(layout: StageGeometry, end: RouteEnd): Point[] {
-  const lane = controlLane(layout, end.host);
-  const { box, card, plan } = end;
+  const { box, card, plan, pod } = end;
+  const name = pod || end.name === CLOUD_CONTROLLER ? "" : end.name;
+  const lane = controlLane(layout, end.host, name);
   const [port] = lane;
   if (!box || !port) return lane;
-  const isMaster = port[1] > card.y;
-  // A worker's name blocks the centre lane.
-  const lanes = isMaster || end.pod ? lanesOn(end) : lanesOn(end).slice(1);
-  const candidates = lanes.map((x): Point[] => [...toLane(end, box, x), [x, port[1]]]);
-  if (isMaster && box.x < port[0] && port[0] < right(box)) candidates.unshift([[port[0], bottom(box)], port]);
-  const pods = isMaster && !end.pod && plan?.runtime ? [onCard(card, plan.pods)] : [];
-  return [...firstClearPath({ ...end, parts: [...end.parts, ...pods] }, candidates), ...lane];
+  const own = plan && uplink(plan, name);
+  if (own) return [...pointsOnCard(card, own), ...lane];
+  const candidates = lanesOn(end).map((x): Point[] => [...toLane(end, box, x), [x, port[1]]]);
+  if (!pod) candidates.unshift(line([centreX(box), port[1] > box.y ? bottom(box) : box.y], port[1]));
+  const others = !pod && plan ? [plan.pods, plan.head].map((area) => onCard(card, area)) : [];
+  return [...firstClearPath({ ...end, parts: [...end.parts, ...others] }, candidates), ...lane];
 }
 
 const isRules = ({ name, pod }: RouteEnd): boolean => name === NODE_RULES && !pod;
 
 /** Path from a process or the rules to the lower edge of their card. */
 function toLowerEdge(end: RouteEnd): Point[] {
-  const { box, card } = end;
-  const x = right(card) - PAD / 2;
-  return box ? [...toLane(end, box, x), [x, bottom(card)]] : [[centreX(card), bottom(card)]];
+  const { box, card, plan } = end;
+  if (!box) return [[centreX(card), bottom(card)]];
+  const x = right(card) - EDGE_LANE;
+  // On a wide shared master, kube-proxy is beside the pods.
+  const isBeside = plan?.runtime && right(box) < card.x + plan.runtime.x;
+  return isBeside
+    ? line([centreX(box), bottom(box)], bottom(card))
+    : [...toLane(end, box, x), [x, bottom(card)]];
 }
 
 /** The last card on the path of the users' requests. */
@@ -100,32 +121,36 @@ function calledService({ shown }: StageGeometry): ServicePlace | undefined {
   return shown.find(({ from }) => from === entry?.id) ?? entry;
 }
 
-/** Path from an external host to the gutter. Its data traffic does not pass the API load balancer. */
-function outsideStart(layout: StageGeometry, host: string): Point[] {
-  const [port] = controlLane(layout, host);
-  return port ? [port, [gutterX(layout), port[1]]] : [];
+/** Path from an external host to the user traffic lane. Its data traffic does not pass the API load balancer. */
+function fromOutside(layout: StageGeometry, { host, card }: RouteEnd): Point[] {
+  const { laneY, rows } = layout;
+  const [y, service] = [centreY(card), calledService(layout)?.rect];
+  if (host === "users")
+    return service
+      ? line([right(card), y], y, centreX(service), laneY)
+      : line([centreX(card), card.y], laneY);
+  if (host === "cloud") return line([right(card), y], y, right(rows.workers) + OUTER_LANE, laneY);
+  return line([card.x, y], y, rows.workers.x - OUTER_LANE, laneY);
 }
 
 /** Path to the user traffic lane. */
 function toData(layout: StageGeometry, end: RouteEnd): Point[] {
   const { host, card, pod } = end;
-  const last = calledService(layout);
-  const row = centreY(layout.services);
-  const y = layout.laneY;
-  if (!layout.plans.has(host)) {
-    const start = host === "users" ? line([right(card), row]) : outsideStart(layout, host);
-    return [
-      ...start,
-      ...line(start.at(-1) ?? [gutterX(layout), row], row, last ? centreX(last.rect) : gutterX(layout), y),
-    ];
-  }
+  if (!layout.plans.has(host)) return fromOutside(layout, end);
   const inner = pod?.below ?? toLowerEdge(end);
-  return [...inner, ...dataLane(layout, card, inner.at(-1)?.[0] ?? centreX(card), y)];
+  return [...inner, ...dataLane(layout, card, inner.at(-1)?.[0] ?? centreX(card), layout.laneY)];
 }
 
-function toApiServer({ card, plan, name, pod }: RouteEnd, server: RouteEnd): Point[] | undefined {
-  const link = plan && !pod && server.name === "kube-apiserver" ? apiLink(plan, name) : undefined;
-  return link?.map(([x, y]) => [card.x + x, card.y + y]);
+/** The card's own line from one component to another, if it has one in this direction. */
+function onCardLine({ card, plan, name, pod }: RouteEnd, to: RouteEnd): Point[] | undefined {
+  if (!plan || pod || to.pod) return undefined;
+  const isToRuntime = name === "kubelet" && to.name === "containerd";
+  const link = isToRuntime
+    ? runtimeLink(plan)
+    : to.name === "kube-apiserver"
+      ? apiLink(plan, name)
+      : undefined;
+  return link && pointsOnCard(card, link);
 }
 
 function withinHost(a: RouteEnd, b: RouteEnd): Point[] | undefined {
@@ -134,23 +159,29 @@ function withinHost(a: RouteEnd, b: RouteEnd): Point[] | undefined {
   if (!from || !to) return undefined;
   // The provider's card draws all instances of a component as one.
   if (a.host === PROVIDER_CARD && a.name === b.name) return undefined;
-  const link = toApiServer(a, b) ?? toApiServer(b, a)?.toReversed();
+  const link = onCardLine(a, b) ?? onCardLine(b, a)?.toReversed();
   if (link) return link;
   const candidates = lanesOn(b.pod ? b : a).map((x) => [
     ...toLane(a, from, x),
     ...toLane(b, to, x).toReversed(),
   ]);
-  const x = Math.min(right(from), right(to)) - 36;
-  if (!a.pod && !b.pod && x > Math.max(from.x, to.x))
+  const [start, end] = [Math.max(from.x, to.x), Math.min(right(from), right(to))];
+  const x = (start + end) / 2;
+  if (!a.pod && !b.pod && start < end)
     candidates.unshift(from.y < to.y ? line([x, bottom(from)], to.y) : line([x, from.y], bottom(to)));
+  // Icons stand in one row.
+  if (!a.pod && !b.pod && from.y === to.y)
+    candidates.unshift(
+      line([centreX(from), bottom(from)], bottom(from) + EDGE_LANE, centreX(to), bottom(to)),
+    );
   return firstClearPath(a, candidates);
 }
 
-/** Follows the etcd rail, passing above the boxes of members in between. */
+/** Stays in etcd's band, and passes above the boxes of members in between. */
 function betweenMembers(a: Rect, b: Rect, isNext: boolean): Point[] {
   if (a.x > b.x) return betweenMembers(b, a, isNext).toReversed();
   const y = centreY(a);
-  const around = isNext ? [] : [right(a) + 4, a.y - 3, b.x - 4, y];
+  const around = isNext ? [] : [right(a) + BAND_OUTSET, a.y - BAND_OUTSET, b.x - BAND_OUTSET, y];
   return line([right(a), y], y, ...around, b.x);
 }
 
@@ -163,23 +194,31 @@ function dataLeg(layout: StageGeometry, a: RouteEnd, b: RouteEnd): Point[] {
   return [...toData(layout, a), ...toData(layout, b).toReversed()];
 }
 
-/** A control message passes the load balancer, except between the masters and the cloud provider. */
+/** Path to the bus of the end's row. The last two points of a lane lead from there to the load balancer. */
+const toBus = (layout: StageGeometry, end: RouteEnd): Point[] =>
+  end.plan ? toControl(layout, end).slice(0, -2) : line([centreX(end.card), end.card.y], layout.busY.masters);
+
+/** Path to the provider, which no message reaches through the load balancer. */
+function toCloud(layout: StageGeometry, end: RouteEnd, { card: provider }: RouteEnd): Point[] {
+  const own = end.name === CLOUD_CONTROLLER && end.plan && uplink(end.plan, end.name);
+  if (own) return [...pointsOnCard(end.card, own), ...cloudLane(layout, end.host)];
+  const points = toBus(layout, end);
+  const [, y = 0] = points.at(-1) ?? [];
+  return [...points, ...line([centreX(provider), y], y < provider.y ? provider.y : bottom(provider))];
+}
+
 function controlLeg(layout: StageGeometry, a: RouteEnd, b: RouteEnd): Point[] {
-  const hosts = [a.host, b.host];
-  const isDirect = hosts.includes("cloud") && hosts.some((host) => layout.masters.includes(host));
-  // The last two points lead from the masters' line to the load balancer.
-  const [from = [], to = []] = [a, b].map((end) =>
-    toControl(layout, end).slice(0, isDirect ? -2 : undefined),
-  );
-  return [...from, ...to.toReversed()];
+  if (b.host === "cloud") return toCloud(layout, a, b);
+  if (a.host === "cloud") return toCloud(layout, b, a).toReversed();
+  return [...toControl(layout, a), ...toControl(layout, b).toReversed()];
 }
 
 /** An API server's call to another machine's kubelet, or its response. */
 function kubeletCall(layout: StageGeometry, a: RouteEnd, b: RouteEnd): Point[] | undefined {
   const [server, kubelet] = a.name === "kubelet" ? [b, a] : [a, b];
   if (server.name !== "kube-apiserver" || kubelet.name !== "kubelet" || a.host === b.host) return undefined;
-  const points = bypassBalancer(layout, controlLeg(layout, server, kubelet));
-  return server === a ? points : points.toReversed();
+  if (layout.masters.includes(kubelet.host)) return [...toBus(layout, a), ...toBus(layout, b).toReversed()];
+  return controlLeg(bypassingBalancer(layout), a, b);
 }
 
 function pointsBetween(
@@ -190,7 +229,11 @@ function pointsBetween(
 ): Point[] | undefined {
   if (a.host === b.host && ![a, ...rules, b].some(isRules)) return withinHost(a, b);
   if (a.name === "etcd" && b.name === "etcd" && a.box && b.box)
-    return betweenMembers(a.box, b.box, Math.abs(a.box.x - b.box.x) - a.box.w < 40);
+    return betweenMembers(
+      a.box,
+      b.box,
+      Math.abs(layout.masters.indexOf(a.host) - layout.masters.indexOf(b.host)) === 1,
+    );
   // Load balancers send their health checks to kube-proxy itself.
   const isData = (end: RouteEnd): boolean =>
     end.pod !== undefined || isRules(end) || end.name === "kube-proxy" || end.host === "users";

@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { testStageGeometry } from "../testing/stage-geometry";
-import { crosses, partitionedBy, controlWires, serviceWires } from "./wire-paths";
+import { cloudWire, crosses, partitionedBy, controlWires, serviceWires } from "./wire-paths";
 import { bottom, centreX, centreY } from "../layout/geometry";
 import { controlLane, railY } from "../layout/lanes";
+import { processRect } from "../layout/layout";
 import { slotRect } from "../layout/pod-places";
 
 const layout = testStageGeometry();
@@ -12,21 +13,23 @@ describe("a stroke across the wires", () => {
     const card = layout.hosts.get("worker-2");
     if (!card) throw new Error("no worker-2");
     const x = centreX(card);
-    expect(partitionedBy(layout, [x - 20, card.y - 20], [x + 20, card.y - 20])).toEqual([["worker-2", "*"]]);
+    expect(partitionedBy(controlWires(layout), [x - 20, card.y - 20], [x + 20, card.y - 20])).toEqual([
+      ["worker-2", "*"],
+    ]);
   });
 
   it("partitions every pair on opposite sides of a cut in the rail", () => {
     const card = layout.hosts.get("master-2");
     if (!card) throw new Error("no master-2");
     const y = railY(layout);
-    expect(partitionedBy(layout, [card.x - 10, y - 30], [card.x - 10, y + 30])).toEqual([
+    expect(partitionedBy(controlWires(layout), [card.x - 10, y - 30], [card.x - 10, y + 30])).toEqual([
       ["master-1", "master-2"],
       ["master-1", "master-3"],
     ]);
   });
 
   it("partitions nothing if it crosses no wire", () =>
-    expect(partitionedBy(layout, [5, 300], [60, 310])).toEqual([]));
+    expect(partitionedBy(controlWires(layout), [5, 5], [60, 15])).toEqual([]));
 
   it.each([
     [[0, 0], [10, 10], [0, 10], [10, 0], true],
@@ -78,4 +81,11 @@ it("wires a Service to each pod, or once per machine when pods are drawn as squa
     pods.map((pod) => [centreX(pod), bottom(pod)]),
   );
   expect(lines(testStageGeometry({}, { slots: 20 }))).toMatchObject([{ pods: ["pod-0", "pod-1"] }]);
+});
+
+it("leads the provider's line to the leading cloud controller, with a gap for each line that it crosses", () => {
+  const gapsFrom = (master: string): number => cloudWire(layout, master)!.path!.split("M").length - 2;
+  expect(layout.masters.map(gapsFrom)).toEqual([2, 1, 0]);
+  const [x] = cloudWire(layout, "master-2")!.points[0]!;
+  expect(x).toBe(centreX(processRect(layout, "master-2", "cloud-controller-manager")!));
 });

@@ -1,8 +1,20 @@
 /** Pure geometry of the wires, and of which hosts a stroke across them partitions. */
 import type { PodView } from "../../../../worker/protocol/protocol";
-import { bottom, centreX, centreY, line, right, type Point, crossesRect, onCard } from "../layout/geometry";
-import { belowPod, cardOf, controlLane, dataLane, railY } from "../layout/lanes";
+import { uplink, uplinkNames } from "../layout/card-lines";
+import {
+  bottom,
+  centreX,
+  centreY,
+  expandRect,
+  line,
+  right,
+  svgPath,
+  type Point,
+  type Rect,
+} from "../layout/geometry";
+import { belowPod, cardOf, cloudLane, controlLane, dataLane } from "../layout/lanes";
 import { processRect, type StageLayout } from "../layout/layout";
+import { BAND_OUTSET } from "../layout/master-plans";
 import type { StageGeometry } from "./routes";
 import { PROVIDER_CARD } from "../layout/control-plane-plans";
 
@@ -10,12 +22,14 @@ type Pair = readonly [string, string];
 
 export interface Wire {
   readonly id: string;
-  /** `endpoint`: from a Service to a pod. */
+  /** `rail`: etcd's band, from one member to the next. `endpoint`: from a Service to a pod. */
   readonly kind: "api" | "rail" | "users" | "endpoint";
   readonly source: string;
   readonly target: string;
   readonly points: readonly Point[];
-  /** Host pairs that a stroke across the first segment partitions; "*" means all hosts. */
+  /** The drawing, if it differs from the line through `points`. */
+  readonly path?: string;
+  /** Host pairs that a stroke across `points` partitions; "*" means all hosts. */
   readonly parts?: readonly Pair[];
   /** UIDs of the target pods. */
   readonly pods?: string[];
@@ -23,48 +37,94 @@ export interface Wire {
 
 const BALANCER = "load-balancer";
 
+const BAND_RADIUS = 10;
+
+/** The upper and lower edge of the band from one member to the next. It is closed around the first and the last. */
+function bandPath(a: Rect, b: Rect, isFirst: boolean, isLast: boolean): string {
+  const [top, low] = [a.y, bottom(a)];
+  const [from, to] = [isFirst ? a.x + BAND_RADIUS : centreX(a), isLast ? right(b) - BAND_RADIUS : centreX(b)];
+  const cap = (x: number, edge: number): string =>
+    `M${x},${top}Q${edge},${top} ${edge},${top + BAND_RADIUS}L${edge},${low - BAND_RADIUS}Q${edge},${low} ${x},${low}`;
+  const edges = `M${from},${top}L${to},${top}M${from},${low}L${to},${low}`;
+  return edges + (isFirst ? cap(from, a.x) : "") + (isLast ? cap(to, right(b)) : "");
+}
+
 function rails(layout: StageLayout): Wire[] {
-  const { masters, hosts } = layout;
+  const { masters } = layout;
   return masters.slice(1).flatMap((target, at) => {
     const source = masters[at] ?? "";
-    const [a, b] = [hosts.get(source), hosts.get(target)];
+    const [a, b] = [source, target].flatMap((id) => processRect(layout, id, "etcd") ?? []);
     if (!a || !b) return [];
-    // The rail connects all members, so a cut partitions every pair on opposite sides.
+    // Each member talks to all, so a cut partitions every pair on opposite sides.
     const parts = masters
       .slice(0, at + 1)
       .flatMap((one) => masters.slice(at + 1).map((other): Pair => [one, other]));
-    const points: Point[] = [
-      [right(a) - 7, railY(layout)],
-      [b.x + (layout.detail === "tight" ? 0 : 7), railY(layout)],
-    ];
-    return { id: `rail ${target}`, kind: "rail", source, target, points, parts };
+    const around = (member: Rect): Rect => expandRect(member, BAND_OUTSET, BAND_OUTSET, BAND_OUTSET);
+    const path = bandPath(around(a), around(b), at === 0, at === masters.length - 2);
+    const points = line([right(a), centreY(a)], centreY(a), b.x).slice(1);
+    return { id: `rail ${target}`, kind: "rail", source, target, points, path, parts };
   });
 }
 
-function isClearBelow({ hosts, plans }: StageLayout, host: string, wire: readonly Point[]): boolean {
-  const [card, plan] = [hosts.get(host), plans.get(host)];
-  if (!card || !plan || plan.form === "signs") return false;
-  return ![...plan.parts.values(), plan.pods].some((box) => crossesRect(wire, onCard(card, box)));
+/** The components of a card that have a wire to the load balancer. A card with icons has one for all. */
+export function wiredNames({ plans, masters }: StageLayout, id: string): readonly string[] {
+  const plan = plans.get(id);
+  const names = plan && !masters.includes(id) ? uplinkNames(plan).filter((name) => uplink(plan, name)) : [];
+  return names.length > 0 ? names : [""];
 }
 
-/** The wires of the control plane. */
+/** The wires of the control plane, from the edge of each card. */
 export function controlWires(layout: StageLayout): Wire[] {
   const { masters, workers } = layout;
   const shared: Wire[] = [];
-  const own = ["workstation", "cloud", ...masters, ...workers].flatMap((target): Wire | [] => {
-    const [port, next, ...rest] = controlLane(layout, target);
-    if (!port || !next) return [];
-    const wire = { kind: "api", source: BALANCER, target } as const;
-    shared.push({ ...wire, id: `to ${target}`, points: [next, ...rest] });
-    // Start at the API server if nothing below it is in the way.
-    const api = processRect(layout, target, "kube-apiserver");
-    const isHub = api && isClearBelow(layout, target, [[port[0], bottom(api)], port]);
-    const parts: Pair[] =
-      layout.racks.has(target) || target === PROVIDER_CARD ? [] : [api ? [BALANCER, target] : [target, "*"]];
-    return { ...wire, id: `wire ${target}`, points: [isHub ? [port[0], bottom(api)] : port, next], parts };
-  });
+  const own = ["workstation", ...masters, ...workers].flatMap((target) =>
+    wiredNames(layout, target).flatMap((name): Wire | [] => {
+      const [port, next, ...rest] = controlLane(layout, target, name);
+      if (!port || !next) return [];
+      const wire = { kind: "api", source: BALANCER, target } as const;
+      shared.push({ ...wire, id: `to ${target} ${name}`, points: [next, ...rest] });
+      const isGroup = layout.racks.has(target) || target === PROVIDER_CARD;
+      const parts: Pair[] = isGroup ? [] : [masters.includes(target) ? [BALANCER, target] : [target, "*"]];
+      return { ...wire, id: `wire ${target} ${name}`, points: [port, next], parts };
+    }),
+  );
   return [...shared, ...own, ...rails(layout)];
 }
+
+/** Half the width of the gap that the provider's line leaves for another. */
+const GAP = 5;
+
+/** Draws an axis-aligned line with a gap wherever it crosses one of the others. */
+function withGaps(points: readonly Point[], others: readonly (readonly Point[])[]): string {
+  const pieces = points.slice(1).map((to, at) => {
+    const from = points[at] ?? to;
+    const axis = from[0] === to[0] ? 1 : 0;
+    const sign = Math.sign(to[axis] - from[axis]);
+    const pointAt = (value: number): Point => (axis === 0 ? [value, from[1]] : [from[0], value]);
+    const crossings = others.flatMap((other) =>
+      other.slice(1).flatMap((end, i) => (crosses(from, to, other[i] ?? end, end) ? end[axis] : [])),
+    );
+    const gaps = [...new Set(crossings)].toSorted((a, b) => sign * (a - b));
+    const gapAt = (value: number): string =>
+      `L${pointAt(value - sign * GAP).join()}M${pointAt(value + sign * GAP).join()}`;
+    return `${gaps.map(gapAt).join("")}L${to.join()}`;
+  });
+  return svgPath(points.slice(0, 1)) + pieces.join("");
+}
+
+/** The provider's line to the master whose cloud controller leads. */
+export function cloudWire(layout: StageLayout, leader: string): Wire | undefined {
+  const source = cardOf(layout, leader);
+  const points = cloudLane(layout, source);
+  if (points.length === 0) return undefined;
+  const path = withGaps(
+    points,
+    layout.masters.map((id) => controlLane(layout, id)),
+  );
+  return { id: "wire cloud", kind: "api", source, target: "cloud", points, path, parts: [["cloud", "*"]] };
+}
+
+const MAX_NEIGHBOUR_GAP = 40;
 
 type Endpoint = Pick<PodView, "uid" | "node" | "slot">;
 
@@ -80,7 +140,7 @@ export function serviceWires(
     const before = layout.hosts.get(from) ?? layout.shown.find(({ id }) => id === from)?.rect;
     if (before) {
       // Pass below any card in between.
-      const isNext = Math.abs(rect.x - right(before)) < 40;
+      const isNext = Math.abs(rect.x - right(before)) < MAX_NEIGHBOUR_GAP;
       const points = isNext
         ? line([right(before), y], y, rect.x)
         : line([centreX(before), y], bottom(rect) + 3, centreX(rect), y);
@@ -110,7 +170,9 @@ export const crosses = (a: Point, b: Point, c: Point, d: Point): boolean =>
   side(a, b, c) !== side(a, b, d) && side(c, d, a) !== side(c, d, b);
 
 /** The host pairs that a stroke from `a` to `b` partitions. */
-export const partitionedBy = (layout: StageLayout, a: Point, b: Point): readonly Pair[] =>
-  controlWires(layout).flatMap(({ points: [from, to], parts = [] }) =>
-    from && to && crosses(a, b, from, to) ? parts : [],
-  );
+export function partitionedBy(wires: readonly Wire[], a: Point, b: Point): readonly Pair[] {
+  const isCrossed = ({ points }: Wire): boolean =>
+    points.slice(1).some((to, at) => crosses(a, b, points[at] ?? to, to));
+  const pairs = wires.filter(isCrossed).flatMap(({ parts = [] }) => parts);
+  return [...new Map(pairs.map((pair) => [pair.join(), pair])).values()];
+}

@@ -1,0 +1,81 @@
+/** Places what stands in the bands between the rows: you, the API load balancer, the provider, and the users. */
+import { centreX, centreY, rect, right, type Rect } from "./geometry";
+
+interface Bands {
+  readonly cloud: boolean;
+  /** The users and the load balancer show metrics. */
+  readonly figures: boolean;
+  readonly masters: Rect;
+  /** The bands below the masters and below the workers. */
+  readonly middle: Rect;
+  readonly bottom: Rect;
+  /** The x coordinates of the API servers' wires. */
+  readonly ports: readonly number[];
+}
+
+interface OutsidePlaces {
+  readonly hosts: ReadonlyMap<string, Rect>;
+  readonly balancer: Rect;
+  /** The area for pods without a node. */
+  readonly waiting: Rect;
+  readonly services: Rect;
+}
+
+/** In a band narrower than `FULL_BAND_WIDTH`, you and the provider have only their first word. */
+const WIDTH = {
+  full: { workstation: 140, cloud: 168 },
+  short: { workstation: 76, cloud: 96 },
+  users: { default: 196, figures: 330 },
+  balancer: { default: 172, figures: 280 },
+};
+const FULL_BAND_WIDTH = 820;
+export const MIN_BAND_WIDTH = 400;
+/** The minimum lengths of the lines from you to the load balancer, and from the users to their Service. */
+const LINK = { workstation: 24, users: 32 };
+/** React Flow's attribution reaches this far into the bottom band. */
+const ATTRIBUTION_WIDTH = 26;
+
+export const WAITING_ROW_HEIGHT = 26;
+/** The row has room for its label, a pod and a count. */
+const WAITING_ROW = { width: 340, gap: 8 };
+export const WAITING_BOX = { minWidth: 200, maxWidth: 340, gap: 24, minBand: 600 };
+
+/** A box beside the masters if they leave space, or else the row from the load balancer to `end`. */
+function waitingRect({ masters, middle }: Bands, balancer: Rect, end: number): Rect {
+  const x = right(masters) + WAITING_BOX.gap;
+  if (x < right(middle)) return { ...masters, x, w: Math.min(WAITING_BOX.maxWidth, right(middle) - x) };
+  const left = right(balancer) + WAITING_ROW.gap;
+  return rect(left, centreY(middle) - WAITING_ROW_HEIGHT / 2, Math.max(1, end - left), WAITING_ROW_HEIGHT);
+}
+
+/** A smaller step between the wires of the load balancer and of a master would look like a mistake. */
+const MIN_STEP = 30;
+
+/** Below the only API server, or else in the middle, but no further right than `max`. */
+function balancerCentre(band: Rect, ports: readonly number[], max: number): number {
+  const x = Math.min(max, ports.length === 1 ? Math.min(...ports) : centreX(band));
+  const near = ports.find((port) => Math.abs(port - x) < MIN_STEP);
+  return near === undefined ? x : near <= x ? near : near - MIN_STEP;
+}
+
+export function placeOutside(bands: Bands): OutsidePlaces {
+  const { middle, bottom, cloud, figures, ports } = bands;
+  const widths = WIDTH[middle.w < FULL_BAND_WIDTH ? "short" : "full"];
+  const size = figures && middle.w >= FULL_BAND_WIDTH ? "figures" : "default";
+  const workstation = { ...middle, w: widths.workstation };
+  const provider = { ...middle, x: right(middle) - widths.cloud, w: widths.cloud };
+  const end = cloud ? provider.x - WAITING_ROW.gap : right(middle);
+  const w = WIDTH.balancer[size];
+  const x = balancerCentre(middle, ports, end - WAITING_ROW.width - WAITING_ROW.gap - w / 2) - w / 2;
+  const balancer = { ...middle, x: Math.max(right(workstation) + LINK.workstation, x), w };
+  const users = { ...bottom, w: WIDTH.users[size] };
+  const hosts = new Map([
+    ["workstation", workstation],
+    ["load-balancer", balancer],
+    ["users", users],
+  ]);
+  if (cloud) hosts.set("cloud", provider);
+  const first = right(users) + LINK.users;
+  const services = { ...bottom, x: first, w: right(bottom) - ATTRIBUTION_WIDTH - first };
+  return { hosts, balancer, services, waiting: waitingRect(bands, balancer, end) };
+}
