@@ -12,15 +12,15 @@ const ACTION_NAMES = Object.keys(ACTIONS) as ActionName[];
 
 type Reasons = Partial<Record<StateName, Partial<Record<ActionName, string>>>>;
 
-const IN_FIGURES: readonly ActionName[] = [
+const IN_FIGURES: ReadonlySet<ActionName> = new Set([
   "scale",
   "power a worker off and on",
   "stop the scheduler, then scale at once",
-];
+]);
 
 const NOT_APPLICABLE: Reasons = {
   "in a figure": Object.fromEntries(
-    ACTION_NAMES.filter((name) => !IN_FIGURES.includes(name)).map((name) => [
+    ACTION_NAMES.filter((name) => !IN_FIGURES.has(name)).map((name) => [
       name,
       "A figure has only its author's buttons.",
     ]),

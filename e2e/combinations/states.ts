@@ -175,7 +175,7 @@ export const STATES = {
       await page.getByRole("button", { name: TRY }).click();
     },
     async goOn(page) {
-      await page.getByRole("button", { name: /^(?:Back to the class|Zurück zu)/ }).click();
+      await page.getByRole("button", { name: /^(?:Back to the class|Zurück zur Klasse)/ }).click();
       await expect
         .poll(() => page.evaluate(() => window.kubarium.scene().workloads["Deployment/default/web"]?.want))
         .toBe(2);

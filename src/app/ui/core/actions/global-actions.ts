@@ -291,6 +291,7 @@ const pageActions: readonly Action[] = [
     id: "connect",
     group: "view",
     label: () => text.connect.title,
+    enabled: () => !followsClass(),
     perform: () => openLayer({ name: "connect" }),
   },
   ...DENSITIES.map((density): Action => ({

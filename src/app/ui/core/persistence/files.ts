@@ -108,3 +108,10 @@ export function openDrop({ entries, files }: Drop): void {
   if (!entries.some((entry) => entry?.isDirectory)) return openFiles(files);
   import("./folders").then(({ filesIn }) => filesIn(entries, cannotOpen)).then(openChosen, cannotOpen(""));
 }
+
+/** For a page whose cluster and lesson come from the teacher: every file goes to the workstation. */
+export function uploadDrop({ files }: Drop): void {
+  Promise.all(files.map(readTextFile))
+    .then(uploadFiles)
+    .catch(cannotOpen(files.map(({ name }) => name).join(", ")));
+}

@@ -10,9 +10,10 @@ import { useCluster } from "../../core/scene/cluster-store";
 import { useLockstep } from "../../teach/classroom/lockstep";
 import { useTestReports } from "../../learn/controller-editor/tests/test-report";
 import { LazyBoundary } from "../../core/components/lazy-boundary";
+import { listenForDrops } from "../../core/persistence/drops";
 import { App } from "../app-frame/app";
 import { HealthInBar } from "../../views/status/health";
-import { onPartError } from "../../core/lazy-parts/part-error";
+import { onPartError, reportMissingPart } from "../../core/lazy-parts/part-error";
 import { UnresponsiveNote } from "../app-frame/unresponsive-note";
 import { ThemeAndHelp } from "./theme-and-help";
 import "../../teach/classroom/classroom.css";
@@ -36,7 +37,16 @@ function OwnGoals(): ReactNode {
   );
 }
 
-export const beginFollowing = (): void => void joinClass();
+export function beginFollowing(): void {
+  void joinClass();
+  listenForDrops(
+    (drop) =>
+      void import("../../core/persistence/files").then(
+        ({ uploadDrop }) => uploadDrop(drop),
+        reportMissingPart,
+      ),
+  );
+}
 
 export function Page(): ReactNode {
   const { begun, alone, board } = useStudent();
