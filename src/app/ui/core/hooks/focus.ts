@@ -47,5 +47,6 @@ export function useFocusOpenedTab(panel: RefObject<HTMLElement | null>, tab: str
         panel.current?.querySelector<HTMLElement>("[role=tab][aria-selected=true]")?.focus();
     });
     return () => clearTimeout(timer);
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- each newly opened tab takes the focus
   }, [panel, tab]);
 }

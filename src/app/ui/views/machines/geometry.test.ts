@@ -37,12 +37,12 @@ type MapInput = typeof maps extends fc.Arbitrary<infer Input> ? Input : never;
 const geometryOf = ({ w, h, masters, variant, slots, pick: _, ...rest }: MapInput): StageGeometry =>
   testStageGeometry({ area: { w, h }, masters: machines("master", masters), ...variant, ...rest }, { slots });
 
-function holds(problemsOf: (layout: StageGeometry, input: MapInput) => readonly string[]): void {
-  const property = fc.property(
-    maps,
-    (input) => void expect(problemsOf(geometryOf(input), input)).toEqual([]),
-  );
-  fc.assert(property, { seed: 1, numRuns: 150 });
+/** @returns the problems of the smallest input that has any, with that input */
+function firstProblems(problemsOf: (layout: StageGeometry, input: MapInput) => readonly string[]): unknown[] {
+  const problems = (input: MapInput): readonly string[] => problemsOf(geometryOf(input), input);
+  const property = fc.property(maps, (input) => problems(input).length === 0);
+  const { counterexample } = fc.check(property, { seed: 1, numRuns: 150 });
+  return counterexample ? [counterexample[0], ...problems(counterexample[0])] : [];
 }
 
 type Line = readonly [name: string, points: readonly Point[]];
@@ -91,66 +91,83 @@ function stepsOf(layout: StageGeometry, { masters, workers, pick }: MapInput) {
 }
 
 it("draws no line across a component, a pod or a label", () =>
-  holds((layout, { slots }) => {
-    const endpoints = [...layout.plans].flatMap(([node, { runtime }]) =>
-      runtime || layout.workers.includes(node)
-        ? Array.from({ length: slots }, (_, slot) => ({ uid: `${node} ${slot}`, node, slot }))
-        : [],
-    );
-    const wires = [
-      ...controlWires(layout),
-      ...layout.masters.flatMap((id) => cloudWire(layout, id) ?? []),
-      ...serviceWires(layout, () => endpoints),
-    ];
-    return crossings(layout, [...cardLines(layout), ...wires.map(({ id, points }): Line => [id, points])]);
-  }));
+  expect(
+    firstProblems((layout, { slots }) => {
+      const endpoints = [...layout.plans].flatMap(([node, { runtime }]) =>
+        runtime || layout.workers.includes(node)
+          ? Array.from({ length: slots }, (_, slot) => ({ uid: `${node} ${slot}`, node, slot }))
+          : [],
+      );
+      const wires = [
+        ...controlWires(layout),
+        ...layout.masters.flatMap((id) => cloudWire(layout, id) ?? []),
+        ...serviceWires(layout, () => endpoints),
+      ];
+      return crossings(layout, [...cardLines(layout), ...wires.map(({ id, points }): Line => [id, points])]);
+    }),
+  ).toEqual([]));
 
 it("draws no stub between two components", () =>
-  holds((layout) =>
-    cardLines(layout, [apiLink]).flatMap(([name, points]) =>
-      lengthOf(points) < MIN_LINE_LENGTH ? name : [],
+  expect(
+    firstProblems((layout) =>
+      cardLines(layout, [apiLink]).flatMap(([name, points]) =>
+        lengthOf(points) < MIN_LINE_LENGTH ? name : [],
+      ),
     ),
-  ));
+  ).toEqual([]));
 
 it("draws no arrow across a box, and no number on a label or another number", () =>
-  holds((layout, input) => {
-    const { steps, chain } = stepsOf(layout, input);
-    return [...steps, chain].flatMap(({ paths, watches = [], hops }, at) => {
-      const arrows = [...paths, ...watches].map((points): Line => [`an arrow of step ${at}`, points]);
-      const covered = hops.flatMap((hop) =>
-        [
-          ...labelsOf(layout),
-          ...hops.flatMap((other) => (other === hop ? [] : [["a number", discRect(other)] as const])),
-        ].flatMap(([label, box]) =>
-          overlap(discRect(hop), box) ? `number ${hop.number} of step ${at} covers ${label}` : [],
-        ),
-      );
-      return [...crossings(layout, arrows), ...covered];
-    });
-  }));
+  expect(
+    firstProblems((layout, input) => {
+      const { steps, chain } = stepsOf(layout, input);
+      return [...steps, chain].flatMap(({ paths, watches = [], hops }, at) => {
+        const arrows = [...paths, ...watches].map((points): Line => [`an arrow of step ${at}`, points]);
+        const covered = hops.flatMap((hop) =>
+          [
+            ...labelsOf(layout),
+            ...hops.flatMap((other) => (other === hop ? [] : [["a number", discRect(other)] as const])),
+          ].flatMap(([label, box]) =>
+            overlap(discRect(hop), box) ? `number ${hop.number} of step ${at} covers ${label}` : [],
+          ),
+        );
+        return [...crossings(layout, arrows), ...covered];
+      });
+    }),
+  ).toEqual([]));
 
 it("draws each arrow at least 20 px long on cards with full names", () =>
-  holds((layout, input) => {
-    if (["small", "signs"].includes(layout.plans.get(layout.masters[0]!)!.form)) return [];
-    const arrows = stepsOf(layout, input).steps.flatMap(({ paths, watches = [] }) => [...paths, ...watches]);
-    return arrows.flatMap((points) => (lengthOf(points) < 20 ? points.join(" ") : []));
-  }));
+  expect(
+    firstProblems((layout, input) => {
+      if (["small", "signs"].includes(layout.plans.get(layout.masters[0]!)!.form)) return [];
+      const arrows = stepsOf(layout, input).steps.flatMap(({ paths, watches = [] }) => [
+        ...paths,
+        ...watches,
+      ]);
+      return arrows.flatMap((points) => (lengthOf(points) < 20 ? points.join(" ") : []));
+    }),
+  ).toEqual([]));
 
 it("lets no two boxes overlap", () =>
-  holds((layout) => {
-    const labels = [...labelsOf(layout)];
-    return labels.flatMap(([name, box], at) =>
-      labels.slice(at + 1).flatMap(([other, beside]) => (overlap(box, beside) ? `${name} on ${other}` : [])),
-    );
-  }));
+  expect(
+    firstProblems((layout) => {
+      const labels = [...labelsOf(layout)];
+      return labels.flatMap(([name, box], at) =>
+        labels
+          .slice(at + 1)
+          .flatMap(([other, beside]) => (overlap(box, beside) ? `${name} on ${other}` : [])),
+      );
+    }),
+  ).toEqual([]));
 
 it("moves no machine and no control plane component while pods and extras come and go", () =>
-  holds((layout, input) => {
-    const other = geometryOf({ ...input, slots: input.slots + 5 });
-    const plans = new Map(
-      [...other.plans].map(([id, plan]) => [id, withExtras(plan, ["capacity", "chips", "rules"])]),
-    );
-    const places = (one: StageGeometry): string =>
-      JSON.stringify([[...one.hosts], one.masters.map((id) => processRect(one, id, "kube-apiserver"))]);
-    return places({ ...other, plans }) === places(layout) ? [] : ["a machine has moved"];
-  }));
+  expect(
+    firstProblems((layout, input) => {
+      const other = geometryOf({ ...input, slots: input.slots + 5 });
+      const plans = new Map(
+        [...other.plans].map(([id, plan]) => [id, withExtras(plan, ["capacity", "chips", "rules"])]),
+      );
+      const places = (one: StageGeometry): string =>
+        JSON.stringify([[...one.hosts], one.masters.map((id) => processRect(one, id, "kube-apiserver"))]);
+      return places({ ...other, plans }) === places(layout) ? [] : ["a machine has moved"];
+    }),
+  ).toEqual([]));

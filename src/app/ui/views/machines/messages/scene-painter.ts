@@ -90,6 +90,15 @@ function followedSubject(): string {
   return pod ? `pods/${pod.namespace}/${pod.name}` : selected.id;
 }
 
+/** True at a step of a story, whose highlight labels would cover. */
+function isAtStep(): boolean {
+  const { clock, looking, folded } = useCluster.getState();
+  return Boolean(looking ? looking.time === folded?.scene.beat?.until : clock.pausedAtBeat);
+}
+
+/** A step's numbered arrows run on the messages' lines. */
+const showsArrows = (): boolean => isAtStep() && (currentScene()?.beat?.path?.length ?? 0) > 1;
+
 /** Matches the label size to the text on the cards. */
 const labelScale = (zoom: number): number => Math.max(1, 1.1 * zoom);
 
@@ -171,7 +180,8 @@ export class ScenePainter {
     this.#ingest(messages, now, time);
     this.#recordDropped(messages, now, time);
     forgetArrived(time);
-    const sprites = spritesAt(messages, time, this.#isShown, this.#route);
+    const isCovering = !this.#playing() && showsArrows();
+    const sprites = isCovering ? [] : spritesAt(messages, time, this.#isShown, this.#route);
     this.#hadSprites = sprites.length > 0;
     const isFading =
       !this.#hadSprites &&
@@ -463,10 +473,7 @@ export class ScenePainter {
 
   #paintLabels(to: Context, sprites: readonly Sprite[]): void {
     const [dx, dy, zoom] = this.#options.camera();
-    // A step of a story draws its own path, which labels would cover.
-    const { clock, looking, folded } = useCluster.getState();
-    const isAtStep = looking ? looking.time === folded?.scene.beat?.until : clock.pausedAtBeat;
-    const all = !this.#playing() && !isAtStep && sprites.length <= LABELS_WHEN_PAUSED;
+    const all = !this.#playing() && !isAtStep() && sprites.length <= LABELS_WHEN_PAUSED;
     const scale = labelScale(this.#zoom);
     // Larger labels grow upwards, away from the message.
     const higher = 20 * (scale - 1);

@@ -23,8 +23,8 @@ const RequestLegs = preloadable(
 /** Controllers whose comparison is not a count. */
 const NO_COUNT: ReadonlySet<string> = new Set(["taint-eviction-controller-pods"]);
 
-/** The minimum widths of the comparison, alone and with its action, and its distance from its neighbours. */
-const COMPARISON = { width: 190, sentenceWidth: 400, gap: 8 };
+/** The comparison's minimum widths: in small text, with its icon, and with its action; and its margin. */
+const COMPARISON = { width: 140, iconWidth: 190, sentenceWidth: 400, gap: 6 };
 
 /** Shows the deciding controller's comparison beside the load balancer: on its left while pods wait on its right. */
 function Comparison({
@@ -43,14 +43,15 @@ function Comparison({
   const start = right(hasWaiting ? workstation : balancer) + COMPARISON.gap;
   const end = (hasWaiting ? balancer.x : (cloud?.x ?? right(layout.rows.workers))) - COMPARISON.gap;
   if (end - start < COMPARISON.width) return null;
+  const hasIcon = end - start >= COMPARISON.iconWidth;
   return (
     <p
       className="compared"
       data-inside={false}
-      style={{ left: end, top: centreY(balancer), maxWidth: end - start }}
+      style={{ left: end, top: centreY(balancer), maxWidth: end - start, fontSize: hasIcon ? undefined : 14 }}
       aria-hidden
     >
-      <ComponentIcon name="kube-controller-manager" />
+      {hasIcon && <ComponentIcon name="kube-controller-manager" />}
       {end - start >= COMPARISON.sentenceWidth ? comparedText(compared) : wantHaveText(compared)}
     </p>
   );
