@@ -87,7 +87,7 @@ async function expectReloadRestores(page: Page): Promise<void> {
   const before = await commandsOf(page);
   await page.reload();
   await expect(async () => {
-    const resume = page.locator("[data-kept-offer] button").filter({ hasText: /^(?:Resume|Fortsetzen)/ });
+    const resume = page.locator("[data-kept-offer] button").filter({ hasText: /^(?:Resume|Weitermachen)/ });
     if (await resume.isVisible()) await resume.click();
     expect(await commandsOf(page)).toEqual(before);
   }).toPass({ timeout: 60_000 });
