@@ -33,6 +33,14 @@ async function kept(page: Page): Promise<void> {
   await page.keyboard.press("Escape");
 }
 
+test("projector mode offers to resume after a reload", async ({ page }) => {
+  await open(page, "/?present=1");
+  await kill(page, "worker-2", 1);
+  await page.reload();
+  await offer(page).getByRole("button", { name: "Resume" }).click();
+  await expect(page.locator("section[data-host=worker-2]")).toHaveAttribute("data-actual", "off");
+});
+
 test("a reload during a failure offers to resume, and a second tab opens a copy", async ({
   page,
   context,

@@ -158,8 +158,11 @@ export const ACTIONS = {
         /^(?:Abspielen|Anhalten)/,
       );
       await expect(page.locator("html")).toHaveAttribute("lang", "de");
-      await page.getByRole("dialog").press("Escape");
-      await expect(page.getByRole("dialog")).toHaveCount(0);
+      // The dialog was just mounted again, and listens for Escape only some renders later.
+      await expect(async () => {
+        await page.getByRole("dialog").press("Escape");
+        await expect(page.getByRole("dialog")).toHaveCount(0, { timeout: 5000 });
+      }).toPass();
     },
   },
   "keep and present": {

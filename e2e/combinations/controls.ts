@@ -37,7 +37,8 @@ export async function closeTerminal(page: Page): Promise<void> {
 
 export async function enterLine(page: Page, line: string): Promise<void> {
   await expectPrompt(page);
-  await page.keyboard.insertText(line);
+  // With screen reader support, the terminal takes only key presses.
+  await page.keyboard.type(line);
   await page.keyboard.press("Enter");
 }
 

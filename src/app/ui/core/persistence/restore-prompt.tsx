@@ -9,16 +9,21 @@ import { useUi } from "../settings/ui-store";
 import { dismissOffer, savedSessionSummary, openSavedSession, useAutosave } from "./autosave";
 import { OMIT_FROM_PICTURES } from "../components/picture-role";
 
+const wasReloaded = (): boolean =>
+  performance
+    .getEntriesByType("navigation")
+    .some((entry) => entry instanceof PerformanceNavigationTiming && entry.type === "reload");
+
 export function RestorePrompt(): ReactNode {
   const offered = useAutosave((state) => state.offered);
   const begun = useCluster(({ clock, looking }) => clock.marks.length > 0 || looking !== null);
   // Not offered once the user has opened a lesson.
   const hasLesson = useBoard((state) => state.board !== null);
-  // Nothing may cover the cluster in presenter mode.
-  const present = useUi((state) => state.present);
+  // In presenter mode, only a presentation that a reload has interrupted is offered.
+  const isHidden = useUi((state) => state.present) && !wasReloaded();
   // A learner has the button "Continue". Resuming would restore the lesson's cluster without the lesson.
   const canContinue = useLessonRequest((state) => state.nextTitle !== "");
-  if (!offered || begun || hasLesson || present || (offered.inLesson && canContinue)) return null;
+  if (!offered || begun || hasLesson || isHidden || (offered.inLesson && canContinue)) return null;
   return (
     <div className="note" {...OMIT_FROM_PICTURES} role="status" data-kept-offer>
       <p className="m-0">
