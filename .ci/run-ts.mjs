@@ -24,7 +24,8 @@ export async function load(entry, notice) {
   const cache = path.join(root, "node_modules/.cache/run-ts");
   const [last, folder] = [path.join(cache, name), path.join(cache, String(process.pid))];
   process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
-  await tryCopy(last, folder);
+  // A change outside `src` would go unnoticed, so such an entry is always bundled.
+  if (name.startsWith("src-")) await tryCopy(last, folder);
   const result = buildIfChanged({ root, name, folder, args: [".ci/bundle.mjs", source, folder], notice });
   if (result === "failed") process.exit(1);
   if (result === "built") await tryCopy(folder, last);
