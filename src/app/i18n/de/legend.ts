@@ -66,7 +66,7 @@ export const legend: LegendMessages = {
     label: "Ein Label des Nodes. Pods können Nodes danach auswählen.",
     rejection: "Der Grund, aus dem der Scheduler den gewählten Pod nicht auf diesen Node legt",
     wire: "Das Netzwerk. Gestrichelt: Hier kommt gerade nichts an.",
-    rail: "Zwischen den Mitgliedern von etcd",
+    rail: "Der etcd-Cluster: Jedes Mitglied spricht mit allen anderen",
     endpoint: "Der Service schickt Anfragen an diesen Pod. Wähle einen Service, um seine Linien zu sehen.",
     deadEndpoint: "Anfragen auf dieser Linie schlagen fehl",
     watch: "Ein Watch: Der API-Server meldet einer Komponente eine Änderung",

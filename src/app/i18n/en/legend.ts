@@ -63,7 +63,7 @@ export const legend = {
     label: "A node label. Pods can select nodes by it.",
     rejection: "The scheduler's reason for not placing the selected pod on this node",
     wire: "A network link. It is dashed while it is down.",
-    rail: "Peer connections between etcd members",
+    rail: "The etcd cluster: each member talks to all others",
     endpoint: "The Service sends requests to this pod. Select a Service to see its lines.",
     deadEndpoint: "Requests along this line fail",
     watch: "A watch: the API server notifies a component of a change",

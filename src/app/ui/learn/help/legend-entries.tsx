@@ -172,7 +172,12 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
 
 const lines = (signs: LegendMessages["signs"]): Entry[] => [
   [signs.wire, line("")],
-  [signs.rail, line("rail")],
+  [
+    signs.rail,
+    <svg key="rail" width="36" height="14">
+      <rect className="wire rail" x="1" y="1" width="34" height="12" rx="5" />
+    </svg>,
+  ],
   [signs.endpoint, line("endpoint")],
   [signs.deadEndpoint, line("endpoint broken")],
   [signs.watch, line("watch")],

@@ -1,5 +1,6 @@
 /** Makes the map one Tab stop, within which the arrow keys move. It reads the DOM only on a key press. */
 import { useEffect, type RefObject } from "react";
+import { isForTerminal } from "../../core/actions/keys";
 import { controlsOf, isControl, isDrawn, onArrowKey } from "../shared/arrow-keys";
 
 function installMapKeys(map: HTMLElement): () => void {
@@ -22,8 +23,9 @@ function installMapKeys(map: HTMLElement): () => void {
       if (control.tabIndex !== tabIndex) control.tabIndex = tabIndex;
     }
   };
-  // A click focuses a part too. After it, the left and right arrows still step through the story.
+  // A click focuses a part too. After it, arrows still reach the terminal, and left and right step through the story.
   const onKey = (event: KeyboardEvent): void => {
+    if (wasClicked && isForTerminal(event)) return;
     if (!wasClicked || event.key === "ArrowUp" || event.key === "ArrowDown") onArrowKey(event);
   };
   const listeners = new AbortController();

@@ -28,7 +28,7 @@ const MIN_ZOOM = 0.8;
 const FIGURES_AREA = { w: 1200, h: 720 };
 
 /** A low window gets smaller gaps before it gets smaller text. */
-function deskZoom(w: number, h: number, windowWidth: number): number {
+function desktopZoom(w: number, h: number, windowWidth: number): number {
   const byHeight = Math.max(h / MAP_HEIGHT.default, Math.min(1, h / MAP_HEIGHT.dense));
   return Math.min(Math.max(1.1, windowWidth / 1480), Math.max(MIN_ZOOM, Math.min(w / MAP_WIDTH, byHeight)));
 }
@@ -43,7 +43,7 @@ export function useStageArea(hasSide: boolean): StageArea {
   const isRowFree = !useStateAbove(present) && hasSide && !hasPanel && width >= height;
   // This repeats `--header-height` of core/theme/layout.css.
   const tabsHeight = isRowFree ? Math.max(34, 0.022 * width) : 0;
-  const zoom = present ? Math.max(1, Math.min(height / 720, w / MAP_WIDTH)) : deskZoom(w, h, width);
+  const zoom = present ? Math.max(1, Math.min(height / 720, w / MAP_WIDTH)) : desktopZoom(w, h, width);
   const figures = !present && w >= FIGURES_AREA.w && h >= FIGURES_AREA.h;
   return { w, h, isMeasured, zoom, figures, tabsHeight };
 }

@@ -73,7 +73,7 @@ function useAimedHost(): readonly [
   };
   const leave = ({ currentTarget }: SyntheticEvent): void => {
     clearTimeout(timer.current);
-    // The focus has arrived only after the event.
+    // The next element gets the focus only after `blur`, so check in a later task.
     timer.current = setTimeout(() => currentTarget.matches(":hover, :focus-within") || setId(""));
   };
   return [

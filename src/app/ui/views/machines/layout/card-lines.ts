@@ -1,4 +1,4 @@
-/** The lines on a card, in its coordinates. Messages and a step's arrows follow them. Icons have none. */
+/** The lines on a card, in its coordinates, which messages and arrows follow. Icons have none to each other. */
 import { MIN_LINE_LENGTH, type CardPlan } from "./card-plans";
 import { bottom, centreX, centreY, line, right, type Point, type Rect } from "./geometry";
 

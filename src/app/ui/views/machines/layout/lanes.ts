@@ -99,7 +99,7 @@ export function belowPod(layout: StagePlaces, host: string, slot: number | undef
 /** The distance of a direct call from the load balancer. */
 const BYPASS_GAP = 12;
 
-/** The API server dials a kubelet itself. In this layout, routes cross from bus to bus beside the load balancer. */
+/** A layout whose routes pass beside the load balancer, because the API server dials a kubelet directly. */
 export function bypassingBalancer<Layout extends StageLayout>(layout: Layout): Layout {
   const [x, y] = layout.hub;
   return { ...layout, hub: [(layout.hosts.get("load-balancer")?.x ?? x) - BYPASS_GAP, y] };

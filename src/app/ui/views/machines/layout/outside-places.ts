@@ -1,4 +1,4 @@
-/** Places what stands in the bands between the rows: you, the API load balancer, the provider, and the users. */
+/** Places the workstation, the API load balancer, the provider and the users in the bands between the rows. */
 import { centreX, centreY, rect, right, type Rect } from "./geometry";
 
 interface Bands {
@@ -48,14 +48,14 @@ function waitingRect({ masters, middle }: Bands, balancer: Rect, end: number): R
   return rect(left, centreY(middle) - WAITING_ROW_HEIGHT / 2, Math.max(1, end - left), WAITING_ROW_HEIGHT);
 }
 
-/** A smaller step between the wires of the load balancer and of a master would look like a mistake. */
-const MIN_STEP = 30;
+/** The minimum horizontal offset between the wires of the load balancer and of a master. */
+const MIN_OFFSET = 30;
 
 /** Below the only API server, or else in the middle, but no further right than `max`. */
 function balancerCentre(band: Rect, ports: readonly number[], max: number): number {
   const x = Math.min(max, ports.length === 1 ? Math.min(...ports) : centreX(band));
-  const near = ports.find((port) => Math.abs(port - x) < MIN_STEP);
-  return near === undefined ? x : near <= x ? near : near - MIN_STEP;
+  const near = ports.find((port) => Math.abs(port - x) < MIN_OFFSET);
+  return near === undefined ? x : near <= x ? near : near - MIN_OFFSET;
 }
 
 export function placeOutside(bands: Bands): OutsidePlaces {

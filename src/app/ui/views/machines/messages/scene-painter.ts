@@ -90,7 +90,7 @@ function followedSubject(): string {
   return pod ? `pods/${pod.namespace}/${pod.name}` : selected.id;
 }
 
-/** True at a step of a story, whose highlight labels would cover. */
+/** True at a story's step. Message labels would cover its highlight. */
 function isAtStep(): boolean {
   const { clock, looking, folded } = useCluster.getState();
   return Boolean(looking ? looking.time === folded?.scene.beat?.until : clock.pausedAtBeat);

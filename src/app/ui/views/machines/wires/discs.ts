@@ -56,7 +56,7 @@ function searchOffsets(): readonly Point[] {
 
 /** The width that a disc keeps free for an arrow, on each side of it. */
 const ARROW_CLEARANCE = 2;
-/** A disc rather covers an arrow than moves further than this. */
+/** Beyond this distance from its preferred place, a disc may cover an arrow. */
 const MAX_DETOUR = 24;
 
 const segmentsOf = (points: readonly Point[]): Rect[] =>

@@ -28,6 +28,12 @@ describe("a stroke across the wires", () => {
     ]);
   });
 
+  it("cuts etcd's band at its edge", () => {
+    const wires = controlWires(layout);
+    const [x, y] = wires.find(({ kind }) => kind === "rail")!.edges![0]![0]!;
+    expect(partitionedBy(wires, [x + 9, y - 4], [x + 9, y + 4])).toContainEqual(["master-1", "master-2"]);
+  });
+
   it("partitions nothing if it crosses no wire", () =>
     expect(partitionedBy(controlWires(layout), [5, 5], [60, 15])).toEqual([]));
 

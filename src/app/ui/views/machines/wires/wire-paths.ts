@@ -29,6 +29,8 @@ export interface Wire {
   readonly points: readonly Point[];
   /** The drawing, if it differs from the line through `points`. */
   readonly path?: string;
+  /** Further lines of the drawing, which a stroke can cut too. */
+  readonly edges?: readonly (readonly Point[])[];
   /** Host pairs that a stroke across `points` partitions; "*" means all hosts. */
   readonly parts?: readonly Pair[];
   /** UIDs of the target pods. */
@@ -62,7 +64,11 @@ function rails(layout: StageLayout): Wire[] {
     const around = (member: Rect): Rect => expandRect(member, BAND_OUTSET, BAND_OUTSET, BAND_OUTSET);
     const path = bandPath(around(a), around(b), at === 0, at === masters.length - 2);
     const points = line([right(a), centreY(a)], centreY(a), b.x).slice(1);
-    return { id: `rail ${target}`, kind: "rail", source, target, points, path, parts };
+    const edges = [around(a).y, bottom(around(a))].map((y): Point[] => [
+      [centreX(a), y],
+      [centreX(b), y],
+    ]);
+    return { id: `rail ${target}`, kind: "rail", source, target, points, path, edges, parts };
   });
 }
 
@@ -171,8 +177,8 @@ export const crosses = (a: Point, b: Point, c: Point, d: Point): boolean =>
 
 /** The host pairs that a stroke from `a` to `b` partitions. */
 export function partitionedBy(wires: readonly Wire[], a: Point, b: Point): readonly Pair[] {
-  const isCrossed = ({ points }: Wire): boolean =>
-    points.slice(1).some((to, at) => crosses(a, b, points[at] ?? to, to));
+  const isCrossed = ({ points, edges = [] }: Wire): boolean =>
+    [points, ...edges].some((one) => one.slice(1).some((to, at) => crosses(a, b, one[at] ?? to, to)));
   const pairs = wires.filter(isCrossed).flatMap(({ parts = [] }) => parts);
   return [...new Map(pairs.map((pair) => [pair.join(), pair])).values()];
 }
