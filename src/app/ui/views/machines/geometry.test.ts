@@ -1,6 +1,6 @@
 /** Properties of the map's geometry, for random frames, layouts and numbers of machines and pods. */
-import fc from "fast-check";
 import { expect, it } from "vitest";
+import { fc } from "../../../../testing/harness/property";
 import { apiLink, runtimeLink, uplink } from "./layout/card-lines";
 import { MIN_LINE_LENGTH, withExtras } from "./layout/card-plans";
 import { crossesRect, overlap, pointsOnCard, type Point } from "./layout/geometry";
@@ -34,14 +34,14 @@ const maps = fc.record({
 });
 type MapInput = typeof maps extends fc.Arbitrary<infer Input> ? Input : never;
 
-const geometryOf = ({ w, h, masters, variant, slots, pick: _, ...rest }: MapInput): StageGeometry =>
+const geometryOf = ({ w, h, masters, variant, slots, ...rest }: MapInput): StageGeometry =>
   testStageGeometry({ area: { w, h }, masters: machines("master", masters), ...variant, ...rest }, { slots });
 
 /** @returns the problems of the smallest input that has any, with that input */
 function firstProblems(problemsOf: (layout: StageGeometry, input: MapInput) => readonly string[]): unknown[] {
   const problems = (input: MapInput): readonly string[] => problemsOf(geometryOf(input), input);
   const property = fc.property(maps, (input) => problems(input).length === 0);
-  const { counterexample } = fc.check(property, { seed: 1, numRuns: 150 });
+  const { counterexample } = fc.check(property, { numRuns: 150 });
   return counterexample ? [counterexample[0], ...problems(counterexample[0])] : [];
 }
 
