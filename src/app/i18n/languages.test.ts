@@ -6,6 +6,7 @@ import type { Problem, ProblemValues } from "../../scene/model/problems";
 import type { Reasons } from "../../scene/why/reasons";
 import { german } from "./de/translations";
 import { classroom } from "./en/classroom";
+import { slide } from "./en/slide";
 import { teacherConsole } from "./en/console";
 import { deck } from "./en/deck";
 import { embed } from "./en/embed";
@@ -83,6 +84,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     learning,
     search,
     exporting,
+    slide,
     teacherConsole,
     controllerEditor,
     twin,

@@ -17,6 +17,7 @@ import type { ObjectsMessages } from "./en/objects";
 import type { SequenceMessages } from "./en/sequence";
 import { text as english } from "./en/text";
 import type { BrowserMessages } from "./en/browser";
+import type { SlideMessages } from "./en/slide";
 import type { ClassroomMessages } from "./en/classroom";
 import type { TeacherConsoleMessages } from "./en/console";
 import type { ScenarioMessages } from "./en/scenarios";
@@ -78,6 +79,7 @@ export interface Translations {
   readonly learning: LearningMessages;
   readonly search: SearchMessages;
   readonly exporting: ExportMessages;
+  readonly slide: SlideMessages;
   readonly teacherConsole: TeacherConsoleMessages;
   readonly controllerEditor: EditorMessages;
   readonly twin: TwinMessages;

@@ -1,4 +1,4 @@
-/** A slide's sentences and question. All text is plain. */
+/** A slide's sentences and question, and its displayed step. All text is plain. */
 
 export interface SlideText {
   readonly sentence: string;
@@ -11,4 +11,43 @@ export interface SlideQuestion {
   readonly answers: readonly string[];
   /** The index of the correct answer. */
   readonly right: number;
+}
+
+export const answerLetter = (index: number): string => String.fromCodePoint(0x41 + index);
+
+export interface DisplayedQuestion extends Omit<SlideQuestion, "right"> {
+  readonly state: "asked" | "playing" | "answered";
+  /** The index of the correct answer. A class receives it only once the question is answered. */
+  readonly right: number | null;
+}
+
+export interface Slide {
+  readonly title: string;
+  /** The slide's position in its deck, from 0. */
+  readonly index: number;
+  readonly count: number;
+  /** 0 as the slide opens. */
+  readonly step: number;
+  readonly stepCount: number;
+  /** The last step of the last slide. */
+  readonly isEnd?: boolean;
+  /** The step chooses the displayed instant, from the recording. */
+  readonly isRecorded?: boolean;
+  /** The teacher has acted or moved in time, so the stage no longer shows the step. */
+  readonly isInterrupted?: boolean;
+  /** The step asks for the status line, which is otherwise shown only after an action. */
+  readonly showsStatus?: boolean;
+  /** Virtual microseconds since the step before. */
+  readonly elapsed?: number;
+  /** The slide's or the step's own sentences. If null, the caption is that of the station, stop or beat. */
+  readonly caption: (SlideText & { readonly subject: string }) | null;
+  readonly question: DisplayedQuestion | null;
+}
+
+/** For the speaker's window only, since the next step may answer an open question. */
+export interface SpeakerCue {
+  /** The words that the next press shows; null at the end of the deck. */
+  readonly next: (SlideText & { readonly title: string; readonly isNewSlide: boolean }) | null;
+  /** The minutes of the talk that are planned for this slide; null if the deck has no plan. */
+  readonly planned: { readonly from: number; readonly to: number; readonly total: number } | null;
 }

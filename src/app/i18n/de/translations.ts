@@ -4,6 +4,7 @@ import { browser } from "./browser";
 import { testResults } from "./test-results";
 import { checklist } from "./checklist";
 import { classroom } from "./classroom";
+import { slide } from "./slide";
 import { teacherConsole } from "./console";
 import { deck } from "./deck";
 import { embed } from "./embed";
@@ -68,6 +69,7 @@ export const german: Translations = {
   learning,
   search,
   exporting,
+  slide,
   teacherConsole,
   controllerEditor,
   twin,

@@ -85,11 +85,7 @@ export async function screenshotOfView(withCaption: boolean): Promise<Blob> {
 
 /** Captures the whole window of a page that has only a slide. */
 export const screenshotOfPage = async (scale: number): Promise<Blob> =>
-  draw(
-    stageElement().closest<HTMLElement>("[data-slide]") ?? stageElement(),
-    new DOMRect(0, 0, innerWidth, innerHeight),
-    scale,
-  );
+  draw(stageElement(), new DOMRect(0, 0, innerWidth, innerHeight), scale);
 
 export const canvasToPng = (canvas: HTMLCanvasElement): Promise<Blob> =>
   new Promise((resolve, reject) => {

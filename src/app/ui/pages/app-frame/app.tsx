@@ -108,7 +108,7 @@ function PresentedSlide(): ReactNode {
     const timer = setTimeout(() => preloadSlideViews(Tour), PRELOAD_DELAY_MS);
     return () => clearTimeout(timer);
   }, []);
-  return part(<SlideFrame />);
+  return part(<SlideFrame onOverview={() => openLayer({ name: "overview" })} />);
 }
 
 function StagePanels(): ReactNode {
@@ -213,7 +213,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   // In narrow windows the browser panel covers the stage, and the terminal stays visible.
   const isTight = useMedia(`(width < ${taught || writing ? 1500 : 900}px)`);
   const isNarrow = useMedia(NARROW);
-  const hasCard = !small && hasStage && !touring && WITH_SELECTION_CARD.has(view);
+  const hasCard = !small && hasStage && (!touring || isSlide) && WITH_SELECTION_CARD.has(view);
   // An open dock takes the caption's row, and the selection's card with it.
   const isCardInDock = useIsOpen("dock") && !present;
   usePodFlight(!small);

@@ -5,6 +5,8 @@ import { text } from "../../../i18n/text";
 import { lazyComponent } from "../../core/components/lazy-component";
 import { preloadable, type Preloadable } from "../../core/components/preloadable";
 import type { DrawnView } from "../../core/navigation/layers";
+import { PhoneStage } from "../machines/phone-stage";
+import type { SlideScreenProps } from "./slide-screen";
 import { MachinesView, Stage, StatusLine, type ViewProps } from "./machines-view";
 
 interface DiagramDefinition {
@@ -82,7 +84,7 @@ export function CurrentView({ view, tools, isBare = false, ...props }: CurrentVi
   }
   const { Component, hasOwnFrame } = DIAGRAMS[view.name];
   if (isBare) {
-    if (name === "machines") return <Stage alone={props.hasSidePanel} />;
+    if (name === "machines") return props.small ? <PhoneStage /> : <Stage alone={props.hasSidePanel} />;
     return (
       <section id="stage" className="stage diagram" data-view={name}>
         <div className="diagram-body">
@@ -100,3 +102,8 @@ export function CurrentView({ view, tools, isBare = false, ...props }: CurrentVi
     </Diagram>
   );
 }
+
+const Screen = preloadable(() => import("./slide-screen").then((m) => m.SlideScreen));
+
+/** Draws the step in `useSlide`, with its picture, and fills its parent. */
+export const SlideScreen = (props: SlideScreenProps): ReactNode => <Screen {...props} View={CurrentView} />;

@@ -1,5 +1,5 @@
 /** The text below a slide's picture: the caption or a question, and the step's position. */
-import { Check, Clock } from "lucide-react";
+import { Clock } from "lucide-react";
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import type { CaptionText } from "../../../i18n/captions";
@@ -14,9 +14,8 @@ import { useBoard } from "../../core/session/board";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { useNavigation } from "../../core/navigation/navigation";
 import type { Slide } from "../../core/session/slide";
+import { SlideAnswers, type Voting } from "./slide-answers";
 import { useFittedText } from "./use-fitted-text";
-
-type Question = NonNullable<Slide["question"]>;
 
 /** Shorter gaps between two steps are not mentioned (virtual µs). */
 const MIN_ELAPSED = 10_000_000;
@@ -36,32 +35,14 @@ function useViewTrack(): Track | undefined {
   return [stations?.(), tour?.(), rows?.()].find(captionOf);
 }
 
-function useCaption({ caption, question }: Slide, track: Track | undefined): CaptionText {
-  const beat = useCluster((state) => sceneOf(state)?.beat);
+function useCaption({ caption, question }: Slide, track: Track | undefined, isLoading: boolean): CaptionText {
+  const beat = useCluster((state) => (isLoading ? null : sceneOf(state)?.beat));
   const short = withShortNames(useCluster((state) => state.config));
   if (question?.state === "asked") return { ...NO_CAPTION, sentence: question.text };
   const { subject, sentence, more } =
     caption ?? captionOf(track) ?? (beat ? captionTextOf(beat) : NO_CAPTION);
   const format = (part: string): string => withUnbrokenUnits(short(part));
   return { subject: format(subject), sentence: format(sentence), more: format(more) };
-}
-
-interface AnswerProps {
-  readonly question: Question;
-  readonly index: number;
-}
-
-function Answer({ question: { answers, right, state }, index }: AnswerProps): ReactNode {
-  const votes = useBoard(({ tally }) => tally?.[index]);
-  const words = deckMessages().slide;
-  const isRight = state === "answered" && index === right;
-  return (
-    <li data-slide-answer={index} data-right={isRight || undefined}>
-      {isRight && <Check size="1.1em" strokeWidth={3} role="img" aria-label={words.right} />}
-      <b>{String.fromCodePoint(0x41 + index)}</b> {answers[index]}{" "}
-      {votes !== undefined && <small data-votes={votes}>{words.votes(votes)}</small>}
-    </li>
-  );
 }
 
 function Dots({ index, count }: Readonly<Record<"index" | "count", number>>): ReactNode {
@@ -76,12 +57,21 @@ function Dots({ index, count }: Readonly<Record<"index" | "count", number>>): Re
   );
 }
 
-export function SlideCaption({ slide }: { readonly slide: Slide }): ReactNode {
+export interface CaptionOptions extends Voting {
+  /** The cluster is not yet at the slide's step, so only the slide's own words are shown. */
+  readonly isLoading?: boolean;
+}
+
+export function SlideCaption({
+  slide,
+  isLoading = false,
+  ...voting
+}: CaptionOptions & { readonly slide: Slide }): ReactNode {
   const { question, step, stepCount, elapsed = 0 } = slide;
   const track = useViewTrack();
-  const caption = useCaption(slide, track);
-  const tally = useBoard((state) => state.tally);
-  const box = useFittedText(JSON.stringify([caption, question, tally]));
+  const caption = useCaption(slide, track, isLoading);
+  const votes = useBoard(({ tally }) => voting.votes ?? tally);
+  const box = useFittedText(JSON.stringify([caption, question, votes, voting.chosen]));
   return (
     <>
       <div className="slide-text" aria-live="polite" aria-atomic>
@@ -93,13 +83,7 @@ export function SlideCaption({ slide }: { readonly slide: Slide }): ReactNode {
         )}
         <div ref={box} data-slide-caption data-question-state={question?.state}>
           <CaptionLines {...caption} />
-          {question && question.state !== "playing" && (
-            <ol className="slide-answers">
-              {question.answers.map((_, index) => (
-                <Answer key={index} question={question} index={index} />
-              ))}
-            </ol>
-          )}
+          {question && <SlideAnswers {...voting} question={question} votes={votes} />}
         </div>
       </div>
       {track && stepCount < 2 ? (

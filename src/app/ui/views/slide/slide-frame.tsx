@@ -1,8 +1,9 @@
-/** A slide's header and caption, which surround the view in the page and in the export's frame. */
+/** A slide's header and caption, which surround the view on every screen. */
 import type { ReactNode } from "react";
 import { deckMessages } from "../../../i18n/deck";
+import { slideMessages } from "../../../i18n/slide";
 import { useSlide } from "../../core/session/slide";
-import { SlideCaption } from "./slide-caption";
+import { SlideCaption, type CaptionOptions } from "./slide-caption";
 import { SlideStatus } from "./slide-status";
 import { useFittedText } from "./use-fitted-text";
 import "./slide.css";
@@ -17,28 +18,53 @@ function Title({ title }: { readonly title: string }): ReactNode {
   );
 }
 
-export function SlideFrame(): ReactNode {
+interface SlideFrameProps extends CaptionOptions {
+  /** Makes the slide's number a button. */
+  readonly onOverview?: () => void;
+}
+
+export function SlideFrame({ onOverview, ...options }: SlideFrameProps): ReactNode {
   const slide = useSlide((state) => state.slide);
+  const position = slide && deckMessages().position(slide.index + 1, slide.count);
+  // Only on the projector do the header and the caption lie outside another landmark.
+  const Header = onOverview ? "header" : "div";
   // Both keep their height without a slide, so that the view is laid out only once.
   return (
     <>
-      <header className="slide-header">
+      <Header className="slide-header">
         {slide && (
           <>
             <Title title={slide.title} />
-            <SlideStatus />
+            <SlideStatus
+              isShown={!options.isLoading && (slide.showsStatus === true || slide.isInterrupted === true)}
+            />
             {slide.count > 0 && (
-              <p className="flex-none text-mut">{deckMessages().position(slide.index + 1, slide.count)}</p>
+              <p className="flex-none text-mut">
+                {onOverview ? (
+                  <button
+                    type="button"
+                    className="-m-[0.5em] cursor-pointer rounded-[0.4em] p-[0.5em] hover:bg-card2 hover:text-ink"
+                    title={slideMessages().overview}
+                    aria-haspopup="dialog"
+                    data-slide-number
+                    onClick={onOverview}
+                  >
+                    {position}
+                  </button>
+                ) : (
+                  position
+                )}
+              </p>
             )}
           </>
         )}
-      </header>
+      </Header>
       <section
         className="slide-footer"
         data-own-text={Boolean(slide?.caption)}
-        aria-label={deckMessages().slide.caption}
+        aria-label={onOverview && deckMessages().slide.caption}
       >
-        {slide && <SlideCaption slide={slide} />}
+        {slide && <SlideCaption slide={slide} {...options} />}
       </section>
     </>
   );

@@ -15,20 +15,21 @@ function areUsersServed(state: ClusterState): boolean {
   return traffic.okShare === 1 && !traffic.hasNoAddress && !isTrafficFailing(traffic);
 }
 
-export function SlideStatus(): ReactNode {
+/** The live region exists even while it is empty, so that its first text is announced. */
+export function SlideStatus({ isShown }: { readonly isShown: boolean }): ReactNode {
   const { tone, title } = statusOf(useProblems() ?? []);
   const isServing = useCluster(areUsersServed);
   // A step's caption already describes the change that is in progress.
   const isInterrupted = useSlide(({ slide }) => slide?.isInterrupted === true);
   return (
     <div className="slide-status" role="status" data-slide-status={tone}>
-      {tone !== "good" && (tone !== "busy" || isInterrupted) && (
+      {isShown && tone !== "good" && (tone !== "busy" || isInterrupted) && (
         <p data-tone={tone}>
           <i className={`dot ${tone}`} />
           {title}
         </p>
       )}
-      {tone === "bad" && isServing && (
+      {isShown && tone === "bad" && isServing && (
         <p data-tone="good">
           <i className="dot" />
           {deckMessages().slide.served}

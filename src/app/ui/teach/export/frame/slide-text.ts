@@ -60,7 +60,7 @@ export function readLayout(): SlideLayout {
   const labels = findAll("[data-slide-answer], [data-slide-elapsed], .slide-header p, .slide-dots");
   return {
     background: hexOf(getComputedStyle(find("[data-slide]")).backgroundColor),
-    view: boxOf(find("main"), VIEW_BLEED),
+    view: boxOf(find(".stage-grid"), VIEW_BLEED),
     title: textBoxOf(find(".slide-title")),
     caption: textBoxOf(find("[data-slide-caption]"), findAll("[data-slide-caption] > p")),
     labels: labels.map((label) => textBoxOf(label)),

@@ -1,0 +1,117 @@
+/** The displayed step without the app around it: for the speaker, a following device, a figure and the export. */
+import {
+  Suspense,
+  useLayoutEffect,
+  useMemo,
+  type ComponentType,
+  type ReactNode,
+  type SyntheticEvent,
+} from "react";
+import { useShallow } from "zustand/shallow";
+import { slideMessages } from "../../../i18n/slide";
+import { Loading } from "../../core/components/loading";
+import { preloadable } from "../../core/components/preloadable";
+import { styleVars } from "../../core/components/style-vars";
+import { WindowSizeOverride } from "../../core/hooks/use-media";
+import { useSize } from "../../core/hooks/use-size";
+import { drawnViewOf, type DrawnView } from "../../core/navigation/layers";
+import { useIsOpen, useNavigation } from "../../core/navigation/navigation";
+import { useCluster } from "../../core/scene/cluster-store";
+import { resumePresenting, stopPresenting, useUi } from "../../core/settings/ui-store";
+import { pictureZoom, PROJECTOR, screenLayout } from "../slide/screen-layout";
+import type { CaptionOptions } from "../slide/slide-caption";
+import { SlideFrame } from "../slide/slide-frame";
+import type { ViewProps } from "./machines-view";
+import "../slide/screen.css";
+
+const Tour = preloadable<object>(() => import("../tour/tour").then((m) => m.Tour), <Loading floating />);
+
+/** The views' smallest text on a projector (px). */
+const FONT = 16;
+
+export interface SlideScreenProps extends CaptionOptions {
+  /** Keeps the projector's layout at any size. */
+  readonly isPreview?: boolean;
+  /** Lets a stacked picture scroll. Otherwise, the wheel and touches belong to the surrounding page. */
+  readonly canScroll?: boolean;
+}
+
+interface WithView {
+  /** `CurrentView`, whose module loads this one. */
+  readonly View: ComponentType<ViewProps & { readonly view: DrawnView }>;
+}
+
+type PictureProps = WithView & Readonly<Record<"isStacked" | "isPreview" | "isLoading" | "isInert", boolean>>;
+
+const ignore = (event: SyntheticEvent): void => event.stopPropagation();
+const READ_ONLY = { onClickCapture: ignore, onDoubleClickCapture: ignore, onContextMenuCapture: ignore };
+
+function Picture({ View, isStacked, isPreview, isLoading, isInert }: PictureProps): ReactNode {
+  const [size = { w: 0, h: 0 }, observe] = useSize();
+  const view = useNavigation(useShallow(drawnViewOf));
+  const isTouring = useIsOpen("tour");
+  // A view keeps its last result until the next arrives, which must not be another session's.
+  const session = useCluster((state) => (state.status === "running" ? state.session : undefined));
+  const zoom = pictureZoom(size, isPreview);
+  // Views enlarge themselves. React Flow measures Objects on the screen, so that view also shrinks by its font.
+  const scale = view.name === "objects" ? 1 : Math.min(1, zoom);
+  const unit = zoom / scale;
+  const windowSize = useMemo(() => [PROJECTOR.w * unit, PROJECTOR.h * unit], [unit]);
+  const style = {
+    ...(scale < 1 && { width: size.w / scale, height: size.h / scale, scale }),
+    ...styleVars({ "--u": `${unit}px`, "--em": `${FONT * unit}px` }),
+  };
+  return (
+    <div ref={observe} className="work" role={isInert ? "img" : "group"} aria-label={slideMessages().picture}>
+      {session === undefined || isLoading || size.w * size.h === 0 ? (
+        <Loading />
+      ) : (
+        <div className="stage-grid" style={isStacked ? undefined : style} inert={isInert} {...READ_ONLY}>
+          <WindowSizeOverride value={isStacked ? null : windowSize}>
+            <Suspense key={session} fallback={<Loading />}>
+              <View view={view} small={isStacked} hasSidePanel={false} />
+              {isTouring && <Tour />}
+            </Suspense>
+          </WindowSizeOverride>
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** The views draw what the projector draws only in projector mode. */
+function enterProjectorMode(): (() => void) | undefined {
+  if (useUi.getState().present) return undefined;
+  resumePresenting();
+  return stopPresenting;
+}
+
+export function SlideScreen(props: SlideScreenProps & WithView): ReactNode {
+  const { View, isPreview = false, canScroll = false, ...options } = props;
+  useLayoutEffect(enterProjectorMode, []);
+  const [size, observe] = useSize();
+  const { isStacked, unit } = screenLayout(size ?? PROJECTOR, isPreview);
+  const isInside = useIsOpen("inside");
+  const isTouring = useIsOpen("tour") && !isInside;
+  return (
+    <div
+      ref={observe}
+      className="slide-screen"
+      style={isStacked ? undefined : styleVars({ "--u": `${unit}px` })}
+      data-slide
+      data-present
+      data-small={isStacked || undefined}
+      data-touring={isTouring || undefined}
+      data-preview={isPreview || undefined}
+    >
+      {size && <SlideFrame {...options} />}
+      {size && (
+        <Picture
+          {...{ View, isStacked, isPreview }}
+          isLoading={options.isLoading === true}
+          isInert={!(isStacked && canScroll)}
+        />
+      )}
+    </div>
+  );
+}
