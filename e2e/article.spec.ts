@@ -20,13 +20,13 @@ async function scrollTo(holder: Locator): Promise<FrameLocator> {
   return figure;
 }
 
-/** Presses a button, waits for a new caption, and skips the rest of the story. */
+/** Presses a button twice, waits for its effect or its note, and skips the rest of the story. */
 async function press(figure: FrameLocator, label: string, seconds: number): Promise<void> {
-  const caption = figure.locator("[data-caption] .message");
-  const before = (await caption.textContent()) ?? "";
+  const before = (await figure.locator("[data-slide-caption] .message").textContent()) ?? "";
+  const changed = figure.locator("[data-slide-caption] .message", { hasNotText: before });
   const button = figure.getByRole("button", { name: label, exact: true });
-  await button.click();
-  await expect(caption).not.toHaveText(before);
+  await button.dblclick();
+  await expect(changed.or(figure.locator("[data-figure-note]")).first()).toBeVisible();
   await expect(button).toHaveAttribute("aria-busy", "false");
   await button.evaluate(async (_, span) => {
     await kubarium.runUntil(kubarium.scene().time + span);
@@ -52,12 +52,26 @@ test("a figure of the article works in a frame of another origin, under a subpat
     await page.goto(course.url);
     const figure = await scrollTo(page.frameLocator("iframe").locator(`#scaling ${SLOT}`));
     await expect(podsOf(figure)).toHaveCount(2);
-    await press(figure, "Scale to 3", 10);
+    await press(figure, "Scale to 4", 10);
+    await expect(podsOf(figure)).toHaveCount(4);
+    await figure.getByRole("button", { name: "Next" }).click({ clickCount: 7 });
     await expect(podsOf(figure)).toHaveCount(3);
+    await figure.getByRole("button", { name: "Replay" }).click();
+    await expect(podsOf(figure)).toHaveCount(2);
   } finally {
     await Promise.all([host.stop(), course.stop()]);
     rmSync(folder, { recursive: true });
   }
+});
+
+test("a slide's figure takes an answer, and gives the verdict at its last step", async ({ page }) => {
+  await page.goto("/?figure&lecture&slide=9&step=0");
+  await page.getByRole("button", { name: "The pod runs anyway" }).click();
+  await page.evaluate(() => postMessage({ kubarium: "step", index: 99 }, "*"));
+  await expect(page.locator("[data-slide-verdict=wrong]")).toBeVisible();
+  await expect(page.getByRole("button", { name: "Next" })).toBeDisabled();
+  await page.getByRole("button", { name: "Replay" }).click();
+  await expect(page.locator("[data-slide-answer] [aria-pressed=false]")).toHaveCount(3);
 });
 
 test("on a phone, figures start off screen and shift nothing; a tall window runs only three", async ({
@@ -103,6 +117,11 @@ test("every button of the article's figures has an effect", SOAK, async ({ page 
   await page.goto("/article.html");
   for (const slot of await page.locator(SLOT).all()) {
     const figure = await scrollTo(slot);
+    // By its last step, a slide has powered off the machine that a button powers on.
+    await slot.locator("iframe").evaluate((frame: HTMLIFrameElement) => {
+      frame.contentWindow?.postMessage({ kubarium: "step", index: 99 }, "*");
+    });
+    await expect(figure.locator("[data-action=next][aria-disabled=false]")).toHaveCount(0);
     for (const label of await figure.locator("[data-figure-button]").allTextContents())
       await test.step(label, () => press(figure, label, 30));
   }

@@ -48,6 +48,8 @@ test("follows the parent's messages and reports a needless move, without any sto
   await expect(caption).toContainText("The kubelet on");
   await expect(root).toHaveAttribute("data-figure-mode", "stepping");
   await expect(pods).toHaveCount(4);
+  await page.evaluate(() => window.frames[0]?.postMessage({ kubarium: "step", index: 3 }, "*"));
+  await expect(caption).toContainText("The ReplicaSet controller creates");
 
   await post(page, "pause", "reset");
   await expect(pods).toHaveCount(3);

@@ -29,6 +29,7 @@ describe("the article's HTML", () => {
     for (const [index, { id, lesson }] of LECTURE.slides.entries()) {
       expect(html.split(` id="${id}"`)).toHaveLength(2);
       expect(html).toContain(`?lesson=${lesson}&amp;lang=${lang}`);
+      expect(html).toContain(`"./?figure&amp;lecture&amp;slide=${index + 1}&amp;lang=${lang}"`);
       expect(html).toContain(`?lecture&amp;slide=${index + 1}&amp;lang=${lang}`);
     }
   });
@@ -36,8 +37,7 @@ describe("the article's HTML", () => {
   it("shows markup in any text as text", () => {
     const text = 'a "><u>b</u> & c';
     const question = { text, answers: [text], right: 0 };
-    const buttons = [{ label: text, move: "scale web to 4" }];
-    const html = render({ title: text, prose: text, alt: text, question, buttons }, text);
+    const html = render({ title: text, prose: text, alt: text, question }, text);
     expect(html).not.toContain("<u>");
     expect(html).toContain("a &quot;&gt;&lt;u&gt;b&lt;/u&gt; &amp; c");
   });
@@ -47,8 +47,10 @@ describe("the article's HTML", () => {
     expect(html).toMatch(/<details.*B\. Two.*<\/details>/);
   });
 
-  it("names the section of an invalid figure", () => {
-    expect(() => render({ id: "broken", setup: ["scael web to 4"] })).toThrow(/section broken .*scael/);
+  it("puts a figure with a question before the prose, and any other after it", () => {
+    const question = { text: "Why?", answers: ["One", "Two"], right: 1 };
+    expect(render({ question, prose: "Because" })).toMatch(/<figure.*Because/);
+    expect(render({ question: undefined, prose: "Because" })).toMatch(/Because.*<figure/);
   });
 });
 

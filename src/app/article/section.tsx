@@ -2,17 +2,11 @@
 import { clsx } from "clsx";
 import type { ReactNode } from "react";
 import type { SlideQuestion } from "../../shared/contracts/slides";
-import type { ViewName } from "../../shared/contracts/views";
 import type { ArticleMessages } from "../i18n/en/article";
 import type { Language } from "../i18n/text";
 import type { LectureSlide } from "../lessons/lecture/lecture";
 import { Markdown } from "../ui/core/components/markdown";
-import {
-  FigureAddressError,
-  figureOfView,
-  parseFigureAddress,
-  writeFigureAddress,
-} from "../ui/core/navigation/figure-address";
+import { writeFigureAddress } from "../ui/core/navigation/figure-address";
 
 export interface Locale {
   readonly lang: Language;
@@ -41,36 +35,21 @@ export const Prose = ({ text }: { readonly text: string }): ReactNode => (
   </div>
 );
 
-/** @throws if the figure would show an error in place of its picture */
-function figureAddressOf(slide: LectureSlide, lang: Language): string {
-  const { id, view, cluster, buttons, text, question } = slide;
-  // A figure has no parameter for its traffic.
-  const setup = [`users ${cluster.traffic}`, ...slide.setup];
-  const introduction = text?.sentence ?? question?.text;
-  const query = writeFigureAddress({ ...figureOfView(view), ...cluster, lang, introduction, setup, buttons });
-  const parsed = parseFigureAddress(query);
-  if (parsed instanceof FigureAddressError) throw new Error(`section ${id} (${lang}): ${parsed.message}`);
-  return `./${query}`;
-}
-
 interface SectionProps extends Locale {
   readonly slide: LectureSlide;
   /** From 1. */
   readonly number: number;
 }
 
-/** In a narrow frame, Loops stacks its parts, and the other views shrink. */
-const PHONE_HEIGHTS: Partial<Record<ViewName, string>> = { loops: "h-160", machines: "h-120" };
-
 /** Reserves the figure's space. `main.ts` adds the frame. */
 const FigureSlot = ({ slide, number, lang, words }: SectionProps): ReactNode => (
   <figure className="mt-8 break-inside-avoid" aria-label={words.figure(number)}>
     <div
-      data-figure-address={figureAddressOf(slide, lang)}
+      data-figure-address={`./${writeFigureAddress({ lecture: { slide: String(number), step: null }, lang })}`}
       className={clsx(
         "relative -mx-3 grid place-content-center justify-items-center gap-4 rounded-2xl bg-(--zone) p-6",
-        PHONE_HEIGHTS[slide.view.view] ?? "h-90",
-        "sm:h-125 sm:max-h-[max(94svh,340px)] lg:-mx-24 lg:h-135",
+        // A slide that is narrower than 760 px is stacked.
+        "h-195 min-[51rem]:-mx-12 min-[51rem]:h-135 lg:-mx-36 lg:h-150",
         "not-print:has-[iframe]:*:not-[iframe]:invisible",
         "noscript:mx-0! noscript:h-auto! print:mx-0! print:h-auto! print:border print:border-(--line) print:p-3",
       )}
@@ -87,6 +66,7 @@ const FigureSlot = ({ slide, number, lang, words }: SectionProps): ReactNode => 
 
 const letterOf = (index: number): string => String.fromCharCode("A".charCodeAt(0) + index);
 
+/** Replaces the figure's own question in print and without JavaScript. */
 function Question({
   question,
   words,
@@ -95,7 +75,7 @@ function Question({
   readonly words: ArticleMessages;
 }): ReactNode {
   return (
-    <div className="mt-6 break-inside-avoid rounded-2xl border border-(--line) px-5 py-4 text-[0.94em]">
+    <div className="mt-6 hidden break-inside-avoid rounded-2xl border border-(--line) px-5 py-4 text-[0.94em] noscript:block print:block">
       <p className="text-sm font-semibold text-(--gold)">{words.question}</p>
       <p className="mt-1 font-semibold">{question.text}</p>
       <ol className="mt-2 list-[upper-alpha] pl-6 marker:font-semibold marker:text-(--mut)">
@@ -123,8 +103,10 @@ export function Section(props: SectionProps): ReactNode {
         </a>
       </h2>
       {slide.question && <Question question={slide.question} words={words} />}
+      {/* The prose gives the answer away, so a figure with a question precedes it. */}
+      {slide.question && <FigureSlot {...props} />}
       <Prose text={slide.prose} />
-      <FigureSlot {...props} />
+      {!slide.question && <FigureSlot {...props} />}
       <p className="mt-3 flex flex-wrap gap-x-6 text-[0.94rem] text-(--mut) *:py-1.5 print:hidden">
         <a className={LINK} href={`./?lesson=${encodeURIComponent(slide.lesson)}&lang=${lang}`}>
           {words.lesson}

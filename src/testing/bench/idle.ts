@@ -117,14 +117,14 @@ export const idleFiguresCase = (): Promise<Measurement[]> =>
     await page.emulateMedia({ reducedMotion: "no-preference" });
     await page.addInitScript(countAnimationFrames);
     await page.goto(new URL("article.html", url).href);
-    const slots = await page.locator("[data-figure-address*='button=']").all();
+    const slots = await page.locator("[data-figure-address]").all();
     // Backwards, so that the figures that still have a cluster at the top of the page have all played.
     for (const slot of slots.slice(0, FIGURE_COUNT).toReversed()) {
       await slot.scrollIntoViewIfNeeded();
-      await slot
-        .frameLocator("iframe")
-        .locator('[data-figure-state="ready"] [data-figure-button="0"]')
-        .click();
+      const figure = slot.frameLocator("iframe").locator('[data-figure-state="ready"]');
+      await figure.waitFor();
+      for (const button of await figure.locator('[data-action="next"], [data-figure-button="0"]').all())
+        await button.click();
       await wait(FIGURE_PLAYING_MS);
     }
     await page.evaluate(() => scrollTo(0, 0));

@@ -11,6 +11,10 @@ export const figure: FigureMessages = {
   play: "Abspielen",
   pause: "Anhalten",
   reset: "Zurücksetzen",
+  previous: "Zurück",
+  next: "Weiter",
+  replay: "Wiederholen",
+  experiment: "Der Cluster läuft jetzt live. „Wiederholen“ führt zur Folie zurück.",
   open: "Öffnen",
   openHint: "Mit diesem Cluster in Kubarium weiterarbeiten, in einem neuen Tab",
   failed: "Die Abbildung wurde angehalten",
@@ -20,6 +24,10 @@ export const figure: FigureMessages = {
   },
   moves: {
     failed: (label) => `„${label}“ ist fehlgeschlagen:`,
+    unavailable: (label) => `„${label}“ ist gerade nicht möglich.`,
+    noContainer: "Der Container läuft nicht. Versuche es erneut, sobald er gestartet ist.",
+    alreadyStopped: (component) => `${component} ist bereits gestoppt.`,
+    alreadyRunning: (component) => `${component} läuft bereits.`,
     alreadyOff: (host) => `${host} ist bereits ausgeschaltet.`,
     alreadyOn: (host) => `${host} ist bereits eingeschaltet.`,
     alreadyScaled: (name, replicas) => `${name} ist bereits auf ${replicas} skaliert.`,
@@ -40,6 +48,8 @@ export const figure: FigureMessages = {
       `„${value}“ braucht Beschriftung, Doppelpunkt und Aktion, etwa „Skalieren:scale web to 4“.`,
     "beside-session": (value) =>
       `Die Sitzung nach „#s=“ legt den Cluster bereits fest, daher kann „${value}“ nicht gelten.`,
+    "beside-lecture": () =>
+      "Die Folie legt die Abbildung bereits fest. Entferne diesen Parameter oder „lecture“.",
     "needs-loops": () =>
       "Nur die Ansicht „loops“ hat Teile. Entferne diesen Parameter oder „view“ und „inside“.",
     "not-drawn": (value) => `„${value}“ wird nicht gezeichnet. Ergänze es in „parts“.`,

@@ -12,6 +12,10 @@ export const figure = {
   play: "Play",
   pause: "Pause",
   reset: "Reset",
+  previous: "Previous",
+  next: "Next",
+  replay: "Replay",
+  experiment: "The cluster now runs live. Replay returns to the slide.",
   open: "Open",
   openHint: "Continue with this cluster in Kubarium, in a new tab",
   failed: "The figure has stopped",
@@ -21,6 +25,10 @@ export const figure = {
   },
   moves: {
     failed: (label: string): string => `“${label}” failed:`,
+    unavailable: (label: string): string => `“${label}” is not possible right now.`,
+    noContainer: "The container is not running. Try again when it has started.",
+    alreadyStopped: (component: string): string => `${component} is already stopped.`,
+    alreadyRunning: (component: string): string => `${component} is already running.`,
     alreadyOff: (host: string): string => `${host} is already powered off.`,
     alreadyOn: (host: string): string => `${host} is already powered on.`,
     alreadyScaled: (name: string, replicas: number): string => `${name} is already scaled to ${replicas}.`,
@@ -41,6 +49,8 @@ export const figure = {
       `“${value}” needs a label, a colon and a move, as in “Scale to 4:scale web to 4”.`,
     "beside-session": (value: string): string =>
       `The session after “#s=” already defines the cluster, so “${value}” cannot apply.`,
+    "beside-lecture": (): string =>
+      "The slide already defines the figure. Remove this parameter, or “lecture”.",
     "needs-loops": (): string =>
       "Only the view “loops” has parts. Remove this parameter, or “view” and “inside”.",
     "not-drawn": (value: string): string => `“${value}” is not drawn. Add it to “parts”.`,

@@ -4,7 +4,7 @@ import { scaleRequest } from "../core/actions/requests";
 import { captureWithSteps } from "../teach/deck/moment-with-steps";
 import { planStory } from "../teach/export/sources";
 import { modeChosen, startReached, visibilityChanged } from "../pages/figure/figure-store";
-import { installPlayback, stepFigure } from "../pages/figure/playback";
+import { installPlayback, seekFigure, stepFigure } from "../pages/figure/playback";
 import { pause, play, runToTime } from "../core/playback/controls";
 import { captionTextOf } from "../core/playback/story";
 import { step, topTrack } from "../core/playback/tracks";
@@ -156,5 +156,18 @@ describe("a figure", () => {
     startReached(clock());
     await demonstration.act();
     expect(await watch(() => stepFigure(1))).toEqual(automatic.get(demonstration.name));
+  });
+
+  it("shows a given step, whether it has been simulated or not", async () => {
+    modeChosen("paused");
+    await start(DEMONSTRATIONS[0]!);
+    visibilityChanged(true);
+    startReached(clock());
+    await scale();
+    for (const index of [3, 1, 0, 4, 4, 2]) {
+      seekFigure(index);
+      await passWallTime(8000);
+      expect(topTrack().index).toBe(index - 1);
+    }
   });
 });

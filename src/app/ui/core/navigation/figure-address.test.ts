@@ -83,6 +83,20 @@ describe("a figure's address", () => {
     expect(writeFigureAddress(figure)).toBe(address);
   });
 
+  it("round-trips a slide of the lecture", () => {
+    const figure: Figure = { lecture: { slide: "7", step: "3" }, lang: "de" };
+    expect(writeFigureAddress(figure)).toBe("?figure&lecture&slide=7&step=3&lang=de");
+    expect(parse(writeFigureAddress(figure))).toMatchObject(figure);
+  });
+
+  it.each([
+    ["&workers=2", "workers", { kind: "beside-lecture" }],
+    ["#s=1.abc", "#s", { kind: "beside-lecture" }],
+    ["&slides=2", "slides", { kind: "unknown-parameter", near: "slide" }],
+  ])("rejects %s beside the lecture", (extra, parameter, problem) => {
+    expect(parse(`?figure&lecture${extra}`)).toMatchObject({ parameter, problem });
+  });
+
   it("keeps the final punctuation of an introduction", () => {
     const figure: Figure = { introduction: "Two pods run. What happens next?" };
     expect(parse(writeFigureAddress(figure))).toMatchObject(figure);

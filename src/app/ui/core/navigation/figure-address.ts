@@ -40,6 +40,8 @@ export interface FigureButton {
 
 /** The content of an address. An absent member has its default. */
 export interface Figure extends DiagramParts {
+  /** A slide of the lecture and its step, as written and counted from 1. Only `theme` and `lang` apply beside it. */
+  readonly lecture?: { readonly slide: string | null; readonly step: string | null } | undefined;
   readonly view?: ViewState | undefined;
   readonly inside?: InsidePlace | undefined;
   readonly theme?: Theme | undefined;
@@ -78,7 +80,7 @@ export type FigureProblem =
   | { readonly kind: "choice"; readonly choices: readonly string[] }
   | { readonly kind: "range" | "too-many"; readonly max: number }
   | { readonly kind: "conflict"; readonly field: ControlPlaneConflict }
-  | { readonly kind: "place" | "button" | "beside-session" | "needs-loops" | "not-drawn" };
+  | { readonly kind: "place" | "button" | "beside-session" | "beside-lecture" | "needs-loops" | "not-drawn" };
 
 export class FigureAddressError extends Error {
   readonly parameter: string;
@@ -108,6 +110,7 @@ const SINGLE_PARAMS = [
   ...CLUSTER_PARAMS,
 ];
 const PARAMS = ["figure", ...SINGLE_PARAMS, "setup", "button", "play"];
+const LECTURE_PARAMS = ["figure", "lecture", "slide", "step", "theme", "lang"];
 /** The app's parameters, from which an author would expect an effect. */
 const APP_PARAMS = new Set([...LESSON_PARAMS, "assign", "build", "controller", "present"]);
 
@@ -152,16 +155,19 @@ const integerOf = (name: string, text: string, max: number): number =>
   /^\d+$/.test(text) && Number(text) <= max ? Number(text) : reject(name, text, { kind: "range", max });
 
 /** Websites append any parameters, so only likely mistakes are rejected. An odd name follows an unescaped `&`. */
-function checkUnknownName(name: string, value: string): void {
-  const near = nearest(name, PARAMS);
+function checkUnknownName(name: string, value: string, known: readonly string[]): void {
+  if (PARAMS.includes(name)) reject(name, value, { kind: "beside-lecture" });
+  const near = nearest(name, known);
   if (near !== "" || APP_PARAMS.has(name) || !/^[\w.[\]-]+$/.test(name))
     reject(name, value, { kind: "unknown-parameter", near });
 }
 
 function checkNames(params: URLSearchParams, isLinked: boolean): void {
+  const known = params.has("lecture") ? LECTURE_PARAMS : PARAMS;
+  if (isLinked && params.has("lecture")) reject("#s", "", { kind: "beside-lecture" });
   for (const [name, value] of params) {
-    if (!PARAMS.includes(name)) {
-      checkUnknownName(name, value);
+    if (!known.includes(name)) {
+      checkUnknownName(name, value, known);
       continue;
     }
     const max = name === "button" ? MAX_FIGURE_BUTTONS : SINGLE_PARAMS.includes(name) ? 1 : Infinity;
@@ -193,6 +199,7 @@ function figureOf(params: URLSearchParams, hash: string): Figure {
   const hidden = parts && newParts?.find((part) => !parts.includes(part));
   if (hidden) reject("newParts", hidden, { kind: "not-drawn" });
   return {
+    lecture: params.has("lecture") ? { slide: params.get("slide"), step: params.get("step") } : undefined,
     view,
     parts,
     newParts,
@@ -235,6 +242,8 @@ const encode = (value: string): string =>
 export function writeFigureAddress(figure: Figure): string {
   const { view, inside, loops, theme, lang, setup = [], buttons = [], play = [], session = "" } = figure;
   const pairs: (readonly [string, string | number | boolean | undefined])[] = [
+    ["slide", figure.lecture?.slide ?? undefined],
+    ["step", figure.lecture?.step ?? undefined],
     ["view", view && pathOfView(view)],
     ["inside", inside && pathOfPlace(inside)],
     ["loops", loops?.join(",") || undefined],
@@ -251,5 +260,5 @@ export function writeFigureAddress(figure: Figure): string {
   const query = pairs.map(([name, value]) =>
     value === undefined ? "" : `&${name}=${encode(String(value))}`,
   );
-  return `?figure${query.join("")}${session}`;
+  return `?figure${figure.lecture ? "&lecture" : ""}${query.join("")}${session}`;
 }

@@ -1,10 +1,13 @@
 /** Runs a figure's moves, and explains the first one that fails. */
+import { deepEqual } from "../../../../shared/data/deep-equal";
 import { figureMessages } from "../../../i18n/figure";
 import { commandOf, scalingOf, type Move } from "../../../lessons/format/move";
 import type { Names } from "../../../lessons/judge/check-evaluator";
-import { runMoves, type MoveFailure, type passTime } from "../../core/moves/moves";
+import type { Command, Scene } from "../../../worker/protocol/protocol";
+import { runMoves, SECOND, type MoveFailure, type passTime } from "../../core/moves/moves";
 import { currentScene, useCluster } from "../../core/scene/cluster-store";
 import { currentRecording } from "../../core/scene/displayed-scene";
+import { knownHistory } from "../../core/session/session-history";
 
 const MAX_REASON_LENGTH = 300;
 
@@ -15,20 +18,44 @@ function reasonOf(failure: MoveFailure): string {
   return failure.said.trim().slice(-MAX_REASON_LENGTH) || failure.move;
 }
 
-/** The cluster accepts these commands silently even if they change nothing, so a button would seem broken. */
-function reasonToSkip(move: Move): string | undefined {
+/** True if the last action is a different request, whose result the scene may not show yet. */
+function followsOtherRequest(command: Command): boolean {
+  const { looking, clock } = useCluster.getState();
+  const { time, done } = looking ?? clock;
+  const last = knownHistory().slice(0, done).at(-1);
+  if (last?.command.type !== "http" || command.type !== "http") return false;
+  return last.at > time - SECOND && !deepEqual(last.command.request, command.request);
+}
+
+function reasonToSkipCommand(command: Command, { hosts, pods }: Scene): string | undefined {
   const { moves } = figureMessages();
+  if (command.type === "power-off" && hosts[command.host]?.powered === false)
+    return moves.alreadyOff(command.host);
+  if (command.type === "power-on" && hosts[command.host]?.powered) return moves.alreadyOn(command.host);
+  if (command.type === "crash-container") {
+    const pod = Object.values(pods).find(
+      ({ namespace, name }) => namespace === command.namespace && name === command.pod,
+    );
+    return pod?.actual === "exited" && pod.containers.length === 1 ? moves.noContainer : undefined;
+  }
+  if (command.type !== "stop-component" && command.type !== "start-component") return undefined;
+  const process = hosts[command.host]?.processes.find(({ name }) => name === command.component);
+  const isStopped = process?.stopped ?? process?.stopping;
+  if (command.type === "stop-component") return isStopped && moves.alreadyStopped(command.component);
+  return process?.alive && !isStopped ? moves.alreadyRunning(command.component) : undefined;
+}
+
+/** A button whose command changes nothing would seem broken. */
+function reasonToSkip(move: Move): string | undefined {
   // While a caption is shown, the stage is behind the cluster.
   const scene = useCluster.getState().looking ? currentScene() : currentRecording()?.head.scene;
-  const command = move.kind === "done" ? commandOf(move.text) : undefined;
-  if (command?.type === "power-off" && scene?.hosts[command.host]?.powered === false)
-    return moves.alreadyOff(command.host);
-  if (command?.type === "power-on" && scene?.hosts[command.host]?.powered)
-    return moves.alreadyOn(command.host);
-  const scaling = move.kind === "done" ? scalingOf(move.text) : undefined;
-  if (!scaling || scene?.workloads[`Deployment/default/${scaling.name}`]?.want !== scaling.replicas)
-    return undefined;
-  return moves.alreadyScaled(scaling.name, scaling.replicas);
+  if (move.kind !== "done" || !scene) return undefined;
+  const [command, scaling] = [commandOf(move.text), scalingOf(move.text)];
+  if (!command || followsOtherRequest(command)) return undefined;
+  if (!scaling) return reasonToSkipCommand(command, scene);
+  const { name, replicas } = scaling;
+  const isScaled = scene.workloads[`Deployment/default/${name}`]?.want === replicas;
+  return isScaled ? figureMessages().moves.alreadyScaled(name, replicas) : undefined;
 }
 
 /** A button with only this move reports that it has nothing to do. */

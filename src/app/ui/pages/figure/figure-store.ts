@@ -8,6 +8,8 @@ export type PlaybackMode = "playing" | "paused" | "stepping";
 export interface FigureError {
   readonly title: string;
   readonly detail: string;
+  /** Nothing went wrong: a button had nothing to do. */
+  readonly isNote?: boolean;
 }
 
 export interface FigureState {
@@ -19,9 +21,11 @@ export interface FigureState {
   readonly mode: PlaybackMode;
   /** The number of requested captions that have not appeared yet. */
   readonly pendingSteps: number;
+  /** The pending steps lead to a given caption, so `play` must not start again to supply them. */
+  readonly isSeeking: boolean;
   /** The instant after the setup, to which Reset returns. */
   readonly start: Instant | null;
-  /** Incremented by each reset and stop, which cancel all moves. */
+  /** Incremented to cancel all moves, as a reset and a stop do. */
   readonly run: number;
   /** A button was pressed since the last reset, which ends `play`. */
   readonly isPressed: boolean;
@@ -36,6 +40,7 @@ export const useFigure = create<FigureState>()(() => ({
   isPreloading: false,
   mode: "playing",
   pendingSteps: 0,
+  isSeeking: false,
   start: null,
   run: 0,
   isPressed: false,
@@ -56,10 +61,13 @@ export const startupBegan = (): void => update({ phase: "starting" });
 export const startReached = (start: Instant): void => update({ phase: "ready", start });
 export const resetBegan = (): void =>
   update({ phase: "resetting", run: get().run + 1, isPressed: false, busyButtons: [], error: null });
+export const movesCancelled = (): void => update({ run: get().run + 1, busyButtons: [], error: null });
 export const figureStopped = (error: FigureError): void =>
   update({ phase: "stopped", run: get().run + 1, busyButtons: [], error });
 
-export const modeChosen = (mode: PlaybackMode): void => set({ mode, pendingSteps: 0 });
+export const modeChosen = (mode: PlaybackMode): void => set({ mode, pendingSteps: 0, isSeeking: false });
+export const seekRequested = (pendingSteps: number): void =>
+  set({ mode: "stepping", pendingSteps, isSeeking: true });
 export const stepRequested = (): void => set({ mode: "stepping", pendingSteps: get().pendingSteps + 1 });
 export const stepTaken = (): void => set({ pendingSteps: get().pendingSteps - 1 });
 
@@ -67,6 +75,7 @@ export const buttonPressed = (index: number): void =>
   update({
     mode: "playing",
     pendingSteps: 0,
+    isSeeking: false,
     isPressed: true,
     busyButtons: [...get().busyButtons, index],
     error: null,

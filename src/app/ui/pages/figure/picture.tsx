@@ -2,7 +2,6 @@
 import { useMemo, type CSSProperties, type ReactNode } from "react";
 import { useShallow } from "zustand/shallow";
 import { figureMessages } from "../../../i18n/figure";
-import { text } from "../../../i18n/text";
 import { CurrentView } from "../../views/current-view/current-view";
 import { LazyBoundary } from "../../core/components/lazy-boundary";
 import { Loading } from "../../core/components/loading";
@@ -12,13 +11,16 @@ import { useSize } from "../../core/hooks/use-size";
 import { FigurePictureContext, type FigurePicture } from "../../views/shared/figure-picture";
 import { useNavigation } from "../../core/navigation/navigation";
 import { drawnViewOf } from "../../core/navigation/layers";
-import { figureStopped } from "./figure-store";
+import { stopOnMissingPart } from "./lifecycle";
 import { fitView, type Fit } from "./scale";
 import "../../views/current-view/diagram.css";
 
-const onError = (): void => figureStopped({ title: figureMessages().failed, detail: text.toast.partMissing });
-
-const styleOf = ({ font, ...box }: Fit): CSSProperties => ({ ...box, ...styleVars({ "--em": `${font}px` }) });
+const styleOf = ({ font, width, height, scale }: Fit): CSSProperties => ({
+  width,
+  height,
+  scale,
+  ...styleVars({ "--em": `${font}px` }),
+});
 
 export function Picture({ captionSlot }: FigurePicture): ReactNode {
   const [size, observe] = useSize();
@@ -35,8 +37,8 @@ export function Picture({ captionSlot }: FigurePicture): ReactNode {
           <FigurePictureContext value={context}>
             {/* The map limits its zoom by the window's width, but here it should fill the picture. */}
             <WindowSizeOverride value={[2 * fit.width, fit.height]}>
-              <LazyBoundary failed={onError} fallback={<Loading />}>
-                <CurrentView view={view} small={false} hasSidePanel isBare />
+              <LazyBoundary failed={stopOnMissingPart} fallback={<Loading />}>
+                <CurrentView view={view} small={fit.isCompact === true} hasSidePanel isBare />
               </LazyBoundary>
             </WindowSizeOverride>
           </FigurePictureContext>

@@ -10,9 +10,9 @@ import {
 } from "../../core/playback/time-navigation";
 import { claimClock } from "../../core/playback/clock";
 import { setBreakpoint } from "../../core/playback/controls";
-import { addTrack, isExpected, step, type Track } from "../../core/playback/tracks";
+import { addTrack, isExpected, step, trackAt, trackStore, type Track } from "../../core/playback/tracks";
 import { showBeat, stepOfBeat } from "../../core/playback/story";
-import { modeChosen, stepRequested, stepTaken, useFigure } from "./figure-store";
+import { modeChosen, seekRequested, stepRequested, stepTaken, useFigure } from "./figure-store";
 
 let releaseClock: (() => void) | undefined;
 
@@ -44,6 +44,11 @@ export function installPlayback(): void {
 
 export const isAfterStart = ({ at }: CaptionView): boolean => at >= (useFigure.getState().start?.time ?? 0);
 
+function skipCurrentBeat(): void {
+  returnToPresent();
+  holdBeat(currentScene()?.beat?.id ?? 0, 0);
+}
+
 /** A press that arrives before its caption has been simulated, as during the startup, is counted. */
 function stepPastRecording(by: 1 | -1, first: CaptionView | undefined): boolean {
   const { start, pendingSteps, phase } = useFigure.getState();
@@ -51,8 +56,7 @@ function stepPastRecording(by: 1 | -1, first: CaptionView | undefined): boolean 
   else if (by > 0 && first) showStep(first);
   else if (by > 0) {
     stepRequested();
-    returnToPresent();
-    holdBeat(currentScene()?.beat?.id ?? 0, 0);
+    skipCurrentBeat();
   } else if (pendingSteps > 0) stepTaken();
   else if (start && phase === "ready") {
     modeChosen("stepping");
@@ -80,8 +84,36 @@ function figureTrack(): Track {
   };
 }
 
+/** Counts the requests for a step, so that a later one cancels one that still waits. */
+let requestCount = 0;
+
 export function stepFigure(by: 1 | -1): void {
+  requestCount++;
   if (step(by) === "stations") modeChosen("paused");
+}
+
+/** Plays until the component has a round, and shows one of its stations. */
+async function seekStation(index: number): Promise<void> {
+  const request = ++requestCount;
+  const stationCount = (): number => trackAt("stations")?.steps.length ?? 0;
+  if (stationCount() === 0) modeChosen("playing");
+  await waitUntil(() => stationCount() > 0);
+  if (request !== requestCount) return;
+  trackAt("stations")?.show(Math.min(index, stationCount() - 1));
+  modeChosen("paused");
+}
+
+/** Shows what `index` presses of "next" show after the start, or else the last caption. */
+export function seekFigure(index: number): void {
+  if (isExpected("stations")) return void seekStation(index);
+  modeChosen("stepping");
+  const { steps, show, onEnd } = figureTrack();
+  if (index === 0) onEnd(-1);
+  else if (index <= steps.length) show(index - 1);
+  else {
+    seekRequested(index - steps.length);
+    skipCurrentBeat();
+  }
 }
 
 /** Resolves once `isMet` holds. It is checked after each change of the figure or its cluster, never by a timer. */
@@ -92,7 +124,11 @@ export function waitUntil(isMet: () => boolean): Promise<void> {
       for (const unsubscribe of subscriptions) unsubscribe();
       resolve();
     };
-    const subscriptions = [useCluster.subscribe(check), useFigure.subscribe(check)];
+    const subscriptions = [
+      useCluster.subscribe(check),
+      useFigure.subscribe(check),
+      trackStore.subscribe(check),
+    ];
     check();
   });
 }

@@ -8,10 +8,10 @@ import { isAction, passTime, SECOND } from "../../core/moves/moves";
 import { readLink } from "../../core/persistence/link";
 import { EMPTY_CONFIG } from "../../core/navigation/build-address";
 import { currentLists, DEFAULT_CONFIG, useCluster } from "../../core/scene/cluster-store";
-import { closeSandboxPrompt, requireCodeConsent } from "../../core/session/code-consent";
+import { requireCodeConsent } from "../../core/session/code-consent";
 import { showInstant } from "../../core/scene/displayed-scene";
 import { lookInside } from "../../core/navigation/inside";
-import { getLayer, updateDiagram, useNavigation } from "../../core/navigation/navigation";
+import { getLayer, updateDiagram } from "../../core/navigation/navigation";
 import type { Instant } from "../../core/scene/recording";
 import { resetSession } from "../../core/session/session-reset";
 import { openSession, restartWorker } from "../../core/session/session-startup";
@@ -39,9 +39,9 @@ import {
   modeChosen,
   resetBegan,
   startReached,
-  startupBegan,
   useFigure,
 } from "./figure-store";
+import { beginStartup, currentRun, stopOnError, whenReady } from "./lifecycle";
 import { installPlayback, playTime, waitUntil, waitWhileIdle } from "./playback";
 
 /** Follows a setup that ends with an action, so that its effects are in place. */
@@ -56,34 +56,8 @@ let names: Names = {};
 const allMoves = (parameter: string, texts: readonly string[] = []): readonly Move[] =>
   texts.flatMap((text) => movesOf(parameter, text));
 
-/** @returns a function that is true until the next reset or stop */
-function currentRun(): () => boolean {
-  const { run } = useFigure.getState();
-  return () => useFigure.getState().run === run;
-}
-
-const whenReady = (): Promise<void> => waitUntil(() => useFigure.getState().phase === "ready");
-
 function stopFor(parameter: string, detail: string): void {
   figureStopped({ title: figureMessages().address.title(parameter), detail });
-}
-
-function stopOnError(error: unknown): void {
-  const detail = failureText(error);
-  if (detail !== undefined) figureStopped({ title: figureMessages().failed, detail });
-}
-
-/** A figure never asks for consent, and does not recover from a crash. */
-function stopWhenBlocked(): void {
-  useNavigation.subscribe(() => {
-    const prompt = getLayer("sandbox")?.prompt;
-    if (!prompt) return;
-    const { consent, failed } = figureMessages();
-    figureStopped("source" in prompt ? consent : { title: failed, detail: prompt.loadError });
-    // The request starts to wait only after its prompt has opened.
-    queueMicrotask(() => closeSandboxPrompt(false));
-  });
-  useCluster.subscribe(({ fatal }) => fatal && stopOnError(fatal.error.split("\n")[0]));
 }
 
 async function openLinkedSession(figure: Figure, link: string): Promise<void> {
@@ -138,15 +112,12 @@ function awaitActionsInside(since: number): void {
   if (place && !place.pod) lookInside({ ...place, since });
 }
 
-/** Starts the cluster when the figure first becomes visible, or the parent page preloads it. */
 export async function runFigure(figure: Figure): Promise<void> {
   const script = allMoves("play", figure.play);
   if (script.length > 0 && prefersReducedMotion()) modeChosen("paused");
   updateDiagram(viewOfFigure(figure));
   installPlayback();
-  stopWhenBlocked();
-  await waitUntil(() => useFigure.getState().isVisible || useFigure.getState().isPreloading);
-  startupBegan();
+  await beginStartup();
   const isCurrent = currentRun();
   try {
     await startCluster(figure);
@@ -201,6 +172,18 @@ export async function pressButton({ label, move }: FigureButton, index: number):
   if (reason !== undefined) errorReported({ title: messages.failed(label), detail: reason });
 }
 
+/** Waits until the script should start again. A step beyond its last caption stays at the result. */
+async function holdResult(isCurrent: () => boolean): Promise<void> {
+  for (;;) {
+    await waitUntil(() => {
+      const { isPressed, mode, pendingSteps } = useFigure.getState();
+      return !isCurrent() || (!isPressed && (mode === "playing" || pendingSteps > 0));
+    });
+    if (!isCurrent() || !useFigure.getState().isSeeking) return;
+    modeChosen("stepping");
+  }
+}
+
 /** Plays the script again after each reset. A button interrupts it until the next reset. */
 async function repeat(script: readonly Move[]): Promise<void> {
   for (;;) {
@@ -212,7 +195,7 @@ async function repeat(script: readonly Move[]): Promise<void> {
     if (reason !== undefined && isAutomatic()) return stopFor("play", reason);
     await waitWhileIdle(RESULT_HOLD, isAutomatic);
     if (isAutomatic() && prefersReducedMotion()) modeChosen("paused");
-    await waitUntil(() => !isCurrent() || (isAutomatic() && useFigure.getState().mode !== "paused"));
+    await holdResult(isCurrent);
     if (isCurrent()) resetFigure();
   }
 }

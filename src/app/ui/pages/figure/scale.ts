@@ -35,10 +35,17 @@ const MIN_PREFERRED_SCALE = 0.8;
 
 const FONT = 14;
 
+/** An area in which the map's text would be too small, and the compact map fits. */
+const COMPACT_MAP = { maxWidth: 420, minHeight: 380 };
+
 /** The view is laid out for `width` × `height` with this font size, and then scaled. */
-export type Fit = Readonly<Record<"width" | "height" | "font" | "scale", number>>;
+export type Fit = Readonly<Record<"width" | "height" | "font" | "scale", number>> & {
+  readonly isCompact?: true;
+};
 
 export function fitView(view: Layout, area: Readonly<Record<"w" | "h", number>>): Fit {
+  if (view === "machines" && area.w < COMPACT_MAP.maxWidth && area.h >= COMPACT_MAP.minHeight)
+    return { width: area.w, height: area.h, font: FONT, scale: 1, isCompact: true };
   const scales = LAYOUT_SIZES[view].map(([w, h]) => Math.min(area.w / w, area.h / h));
   const best = scales.find((one) => one >= MIN_PREFERRED_SCALE) ?? Math.max(...scales);
   // React Flow measures the Objects view's handles on the screen, so that view must zoom by its font size.

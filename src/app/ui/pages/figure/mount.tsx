@@ -1,30 +1,18 @@
-/** The entry of a `?figure` page, and its inputs from outside: visibility and the parent's messages. */
-import { StrictMode } from "react";
+/** Mounts a `?figure` page, and connects its inputs from outside: visibility and the parent's messages. */
+import { StrictMode, type ComponentType } from "react";
 import { assertDefined } from "../../../../shared/assert";
 import { figureMessages } from "../../../i18n/figure";
 import { initLanguage } from "../../core/actions/language";
 import { mountPage } from "../../core/components/mount-page";
 import { applyTheme } from "../../core/settings/ui-store";
-import { FigureAddressError, parseFigureAddress } from "../../core/navigation/figure-address";
-import { FigurePage } from "./figure-page";
-import { figureStopped, modeChosen, preloadRequested, visibilityChanged } from "./figure-store";
-import { stepFigure } from "./playback";
-import { resetFigure, runFigure } from "./player";
+import { FigureAddressError, parseFigureAddress, type Figure } from "../../core/navigation/figure-address";
+import { runCommand, type StepControls } from "./commands";
+import { figureStopped, visibilityChanged } from "./figure-store";
 import { text } from "../../../i18n/text";
 
-const COMMANDS: ReadonlyMap<unknown, () => void> = new Map([
-  ["next", () => stepFigure(1)],
-  ["previous", () => stepFigure(-1)],
-  ["pause", () => modeChosen("paused")],
-  ["play", () => modeChosen("playing")],
-  ["reset", resetFigure],
-  ["preload", preloadRequested],
-]);
-
-/** Any origin may send these commands, since they reveal nothing and do no more than the figure's own buttons. */
-function onMessage({ source, data }: MessageEvent<unknown>): void {
-  if (source === window.parent && typeof data === "object" && data !== null && "kubarium" in data)
-    COMMANDS.get(data.kubarium)?.();
+interface FigurePlayer extends StepControls {
+  readonly run: (figure: Figure) => Promise<void>;
+  readonly Page: ComponentType<{ readonly figure: Figure }>;
 }
 
 /** A smaller share, such as the edge of the next slide, does not count as visible. */
@@ -69,21 +57,25 @@ function explain({ value, problem }: FigureAddressError): string {
 }
 
 /** @param early the messages that arrived while this module was loading */
-export async function startFigure(early: readonly MessageEvent[]): Promise<void> {
+export async function mountFigure(early: readonly MessageEvent[], player: FigurePlayer): Promise<void> {
   await initLanguage();
   document.documentElement.removeAttribute("data-system-fonts");
   const root = assertDefined(document.getElementById("root"), "index.html has no #root");
   const parsed = parseFigureAddress(location.search, location.hash);
   const isValid = !(parsed instanceof FigureAddressError);
-  if (isValid) void runFigure(parsed);
+  if (isValid) void player.run(parsed);
   else figureStopped({ title: figureMessages().address.title(parsed.parameter), detail: explain(parsed) });
   if (!isValid || parsed.theme === undefined) followSystemTheme();
   await mountPage(
     root,
     <StrictMode>
-      <FigurePage figure={isValid ? parsed : {}} />
+      <player.Page figure={isValid ? parsed : {}} />
     </StrictMode>,
   );
+  // Any origin may send commands, since they reveal nothing and do no more than the figure's own buttons.
+  const onMessage = ({ source, data }: MessageEvent<unknown>): void => {
+    if (source === window.parent) runCommand(data, player);
+  };
   for (const message of early) onMessage(message);
   window.onmessage = onMessage;
   observeVisibility(root);
