@@ -69,8 +69,8 @@ export const text: Translations["text"] = {
     whatIfRestart: "Was, wenn Workloads neu ausgerollt werden?",
     search: "Suchen",
     lessons: "Lektionen",
-    keepMoment: "Moment festhalten",
-    present: "Präsentationsmodus",
+    keepMoment: "Als Folie festhalten",
+    present: "Beamer-Modus",
     projector: "Beamer",
     lighten: "Ein Klick oder eine Taste holt das Bild zurück",
     fullScreen: "Vollbild",
@@ -90,7 +90,11 @@ export const text: Translations["text"] = {
     cut: "Leitungen trennen",
   },
 
-  seek: { replaying: "Verlauf wird neu berechnet…", cancel: "Abbrechen" },
+  seek: {
+    replaying: "Verlauf wird neu berechnet…",
+    preparing: "Der Cluster wird vorbereitet…",
+    cancel: "Abbrechen",
+  },
   transport: {
     whole: "In Kubarium öffnen",
     label: "Zeit",

@@ -69,8 +69,8 @@ export const text = {
     guessHere: "Click at the time that you predict",
     whatIfRestart: "Test a rolling restart",
     lessons: "Lessons",
-    keepMoment: "Keep this moment",
-    present: "Presentation mode",
+    keepMoment: "Keep as a slide",
+    present: "Projector mode",
     projector: "Projector",
     lighten: "Click or press a key to show the screen again",
     fullScreen: "Full screen",
@@ -90,7 +90,11 @@ export const text = {
     cut: "Cut links",
   },
 
-  seek: { replaying: "Replaying the cluster's history…", cancel: "Cancel" },
+  seek: {
+    replaying: "Replaying the cluster's history…",
+    preparing: "Preparing the cluster…",
+    cancel: "Cancel",
+  },
   transport: {
     whole: "Open in Kubarium",
     label: "Time",

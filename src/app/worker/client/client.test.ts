@@ -72,7 +72,7 @@ it("fails like a crash when a worker that had a cluster reports none", async () 
 });
 
 it.each([
-  ["only background activity", {}, 100],
+  ["only background activity", {}, 200],
   ["a message that an event caused", { messages: [{ quiet: true }, { quiet: false }] }, 16],
   ["a pending request", { isPending: true }, 16],
   ["a caption", { delta: { captions: [{}] } }, 16],

@@ -95,6 +95,7 @@ export interface ClientHandlers {
   /** Reports the virtual time that a replay has reached. */
   readonly reached: (time: number) => void;
   readonly seeking: (progress: number | null) => void;
+  readonly clientWaiting: () => void;
   readonly foreseen: (news: LookaheadUpdate) => void;
   readonly fatal: (fatal: Fatal) => void;
   /** Called when the worker becomes unresponsive, and when it recovers. */
@@ -177,6 +178,9 @@ export function deliver(handlers: ClientHandlers, message: Exclude<FromWorker, R
     case "seeking":
       handlers.seeking(message.progress);
       return;
+    case "client-waiting":
+      handlers.clientWaiting();
+      return;
     case "foreseen":
       handlers.foreseen(message);
       return;
@@ -208,7 +212,7 @@ function onVisibilityChange(listener: (visible: boolean) => void): () => void {
 const HIDDEN_ACK_MS = 250;
 
 /** Delay (ms) before the frame that follows a routine one. The page interpolates the time in between. */
-const ROUTINE_ACK_MS = 100;
+const ROUTINE_ACK_MS = 200;
 
 /** True if the cluster runs in real time, and only its background activity has happened. */
 const isRoutine = ({ clock, delta, messages }: Frame): boolean =>

@@ -1,6 +1,6 @@
 import { narratesKubeletCall } from "../../../shared/contracts/shell-sessions";
 import { lines } from "../../../tools/terminal/lines";
-import type { HistoryEntry, HttpRequestSpec } from "../protocol/protocol";
+import type { ClockOverride, Command, HistoryEntry, HttpRequestSpec } from "../protocol/protocol";
 
 /** Requests that store nothing: access reviews and tokens. */
 const READ_ONLY_POST =
@@ -32,8 +32,12 @@ export const isChange = (entry: HistoryEntry): boolean => isAction(entry) && !is
 /** True for a change that is the user's own, rather than part of a lesson's setup. */
 export const isUserAction = (entry: HistoryEntry): boolean => entry.command.setup !== true && isChange(entry);
 
-export const isReadOnlyLine = ({ command }: HistoryEntry): boolean =>
+export const isReadOnlyLine = ({ command }: Pick<HistoryEntry, "command">): boolean =>
   command.type === "shell" && lines.get().readsOnly(command.line);
+
+/** True if a terminal's command starts a story. */
+export const isNarrated = (command: Command, { override }: { readonly override: ClockOverride }): boolean =>
+  isAction({ command }) && !(override.ignoresReads && isReadOnlyLine({ command }));
 
 function isMutating(request: HttpRequestSpec): boolean {
   const { method, path, headers } = request;

@@ -71,6 +71,14 @@ export class FrameRecorder implements PlaybackObserver {
     this.#builder.narratesSystemPods = on;
   }
 
+  get drawn(): SceneBuilder["drawn"] {
+    return this.#builder.drawn;
+  }
+
+  narrateOnly(drawn: SceneBuilder["drawn"]): void {
+    this.#builder.drawn = drawn;
+  }
+
   setMode(mode: BeatMode): void {
     this.#mode = mode;
     this.#cluster.kernel.afterEvent = this.#collects ? this.#afterEvent : undefined;
@@ -108,7 +116,7 @@ export class FrameRecorder implements PlaybackObserver {
   }
 
   outlook(): Outlook {
-    return { ...this.#builder.outlook(), awaited: this.awaited };
+    return { ...this.#builder.outlook(), awaited: this.awaited, omittedAt: this.#builder.beats.omittedAt };
   }
 
   /** Call before a user action. */

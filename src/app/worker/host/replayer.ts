@@ -110,6 +110,7 @@ export class Replayer {
       gapLogOf(cluster);
       if (!recorded) return;
       recorder = new FrameRecorder(cluster);
+      if (target.detail?.forLoops) recorder.narrateOnly({});
       scene = recorder.begin();
       recordBeatsFrom(target.detail?.beatsFrom?.done ?? entries.findLastIndex(isAction), cluster, recorder);
     };

@@ -20,6 +20,7 @@ const QUERIES: ReadonlySet<RequestType> = new Set([
   "linger",
   "queued-beats",
   "system-pods",
+  "drawn-parts",
 ]);
 /** Requests that replace the cluster. Later queries refer to the new cluster, and must not overtake them. */
 const BARRIERS: ReadonlySet<RequestType> = new Set([

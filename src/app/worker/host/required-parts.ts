@@ -74,6 +74,7 @@ function partsOfRequest(request: PageRequest): Parts {
     case "breakpoint":
     case "linger":
     case "system-pods":
+    case "drawn-parts":
     case "override":
     case "step":
     case "run-until":

@@ -12,7 +12,7 @@ import {
   lazyPodDetail,
 } from "../../../scene/inside/lazy-inside";
 import { inspector } from "../../../scene/inspection/inspector";
-import { isAction, highestNumber } from "./actions";
+import { isAction, isNarrated, highestNumber } from "./actions";
 import { HistoryPublisher } from "./history-publisher";
 import { ExternalClients } from "./clients";
 import { ClassSync } from "./class-sync";
@@ -92,7 +92,7 @@ export class Session {
     this.#terminals = new TerminalManager({
       clock,
       playing: () => this.flowing,
-      carryOut: (command, narrate) => this.#command(command, narrate && isAction({ command })),
+      carryOut: (command, narrate) => this.#command(command, narrate && isNarrated(command, this.pacer)),
     });
     const pulse = createHeartbeat(clock, (at) => post({ t: "alive", at }));
     const replayer = new Replayer({ pulse, onFault: reportFault, rounds: true });
@@ -237,6 +237,7 @@ export class Session {
       this.#recorder?.narrateSystemPods(on);
       this.#runLookahead(0);
     },
+    "drawn-parts": ({ drawn }) => this.#recorder?.narrateOnly(drawn),
     override: ({ override }) => void (this.pacer.override = override),
     "run-until": ({ time }, reply) => {
       this.#fastForward.set(time, () => reply(undefined), this.#cluster);
@@ -437,6 +438,7 @@ export class Session {
     if (!this.#classSync.isFollowing)
       for (const id of cluster.calls.open) cluster.apply({ type: "http-cancel", id });
     this.#cluster = cluster;
+    recorder.narrateOnly(this.#recorder?.drawn);
     this.#recorder = recorder;
     this.#skipBeats();
     this.#arrival = arrival;

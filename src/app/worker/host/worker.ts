@@ -217,6 +217,7 @@ function receive(message: ToWorker, loadError: string | undefined, onRejected?: 
       post({ t: "reply", id, ok: false, error: error instanceof Error ? error.message : String(error) });
     }
   }
+  if (request.t === "override") for (const work of heldClientWork.splice(0)) work();
   // A terminal command may have advanced time without finishing.
   if (session.now !== before) {
     dirty = true;
@@ -239,8 +240,14 @@ function handleBridgeRequest(request: Extract<PageRequest, { t: "bridge" | "focu
   }
 }
 
+const heldClientWork: (() => void)[] = [];
+
 /** Runs an external client's operation. */
 function actForClients(work: (clients: ExternalClients) => void, loadError: string | undefined): void {
+  if (session.pacer.override.holdsClients) {
+    heldClientWork.push(() => actForClients(work, loadError));
+    return post({ t: "client-waiting" });
+  }
   session.clients.problem = loadError;
   runAndPost(() => work(session.clients));
   scheduleTick();

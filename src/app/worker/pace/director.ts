@@ -11,6 +11,8 @@ export interface Outlook {
   readonly unsettled: boolean;
   /** The user is waiting, such as for a terminal command, so no timeout applies. */
   readonly awaited?: boolean;
+  /** The time of the last beat that the view leaves out. It restarts the timeout like any other. */
+  readonly omittedAt?: number;
 }
 
 /** Limits on how long a beat is held, in wall time. */
@@ -99,7 +101,7 @@ export class Director {
   }
 
   /** True if no further beat is expected, or the director has stopped waiting for one. */
-  isIdle(now: number, { until, unsettled, awaited }: Outlook): boolean {
+  isIdle(now: number, { until, unsettled, awaited, omittedAt = 0 }: Outlook): boolean {
     if (awaited === true || now < this.#firstBeatDue) return false;
     if (until !== undefined && until > now) return this.#waits > MAX_WAITS;
     if (
@@ -108,11 +110,11 @@ export class Director {
       this.#quietSince < this.#waitEnd
     )
       return this.#waits > MAX_WAITS;
-    return !unsettled || now - this.#quietSince >= UNSETTLED_TIMEOUT;
+    return !unsettled || now - Math.max(this.#quietSince, omittedAt) >= UNSETTLED_TIMEOUT;
   }
 
   /** Virtual seconds per wall second for the next tick. */
-  speed(now: number, { until, unsettled, ...outlook }: Outlook): number {
+  speed(now: number, { until, unsettled, omittedAt = 0, ...outlook }: Outlook): number {
     const awaited = this.skipsIdle || outlook.awaited === true;
     if (this.realTime && !awaited) return 1;
     if (until !== undefined && until > now) {
@@ -123,7 +125,7 @@ export class Director {
       }
       return this.#waits > MAX_WAITS && !awaited ? 1 : this.#rate;
     }
-    if (awaited || (unsettled && now - this.#quietSince < UNSETTLED_TIMEOUT))
+    if (awaited || (unsettled && now - Math.max(this.#quietSince, omittedAt) < UNSETTLED_TIMEOUT))
       return Math.min(MAX_SPEED, INITIAL_SPEED * 2 ** (this.#unsettledMs / DOUBLING_INTERVAL_MS));
     this.#unsettledMs = 0;
     return 1;

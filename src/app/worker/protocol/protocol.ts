@@ -19,6 +19,7 @@ import type { ControllerTestRequest } from "./controller-test";
 import type { TerminalEvent } from "./terminal";
 import type { SceneChunk } from "./scene-chunks";
 import type { TwinFault } from "../../../scene/twin-faults";
+import type { DiagramParts } from "../../../shared/contracts/views";
 import type { Twin } from "../../../shared/contracts/twin";
 import type { ClusterConfig, Command, History, HistoryEntry } from "../../../cluster/commands";
 import type { ScenarioResult, ScenarioProgress, Scenario } from "../../../engine/scenarios/experiment";
@@ -79,6 +80,10 @@ export type Pace =
 
 /** Takes precedence over `play`, `pause` and `pace` without changing what they chose. */
 export interface ClockOverride {
+  /** Real clients wait, because the cluster is ahead of the displayed present. */
+  readonly holdsClients?: boolean;
+  /** A read that has a story, like `kubectl logs`, does not start the clock. */
+  readonly ignoresReads?: boolean;
   readonly playing?: boolean;
   readonly pace?: Pace;
   /** Stops time at automatic speed, as a beat does. */
@@ -178,6 +183,8 @@ export type PageRequest =
   | { readonly t: "linger"; readonly beat: number; readonly ms: number }
   /** Narrates routine activity of system pods, until the next snapshot. */
   | { readonly t: "system-pods"; readonly on: boolean }
+  /** Limits the beats to what the Loops view draws, also after a seek. Undefined for any other view. */
+  | { readonly t: "drawn-parts"; readonly drawn: DiagramParts | undefined }
   | { readonly t: "step"; readonly kind: StepKind; readonly patient?: boolean }
   /** Runs at full speed to this virtual time (µs since boot), then pauses. */
   | { readonly t: "run-until"; readonly time: number }
@@ -480,6 +487,8 @@ export type FromWorker =
   | { readonly t: "foreseen"; readonly beats: readonly CaptionView[]; readonly until: number }
   /** Progress of a slow seek, from 0 to 1; null once it has ended. */
   | { readonly t: "seeking"; readonly progress: number | null }
+  /** A real client has sent a request during `holdsClients`. */
+  | { readonly t: "client-waiting" }
   /** Progress of the scenario with this id. */
   | { readonly t: "progress"; readonly id: string; readonly progress: ScenarioProgress }
   /** The simulation crashed because of a bug. */

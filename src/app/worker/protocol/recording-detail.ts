@@ -4,6 +4,8 @@ export interface RecordingDetail {
   readonly forTour?: boolean;
   /** Every beat after this instant, as automatic speed shows them. */
   readonly beatsFrom?: { readonly done: number; readonly time: number };
+  /** The beats are shown in the Loops view, so they count no system pods. */
+  readonly forLoops?: boolean;
   /** A frame at exactly each of these times, in ascending order. */
   readonly times?: readonly number[];
 }

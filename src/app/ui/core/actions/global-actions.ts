@@ -8,7 +8,7 @@ import { followsClass, ownConsoleOpened } from "../session/classes";
 import { playbackOf, useCluster } from "../scene/cluster-store";
 import type { ClusterState } from "../scene/cluster-store";
 import { startSession } from "../session/session-startup";
-import { goBack, lookAtNextCaption, toggleRecordingPlayback } from "../playback/time-navigation";
+import { goBack, isAtPin, lookAtNextCaption, toggleRecordingPlayback } from "../playback/time-navigation";
 import {
   browse,
   closeTopLayer,
@@ -44,7 +44,7 @@ import { writeController } from "./write-controller";
 
 export function togglePlay(): void {
   const { clock, looking } = useCluster.getState();
-  if (looking) {
+  if (looking && !isAtPin()) {
     toggleRecordingPlayback();
     return;
   }
@@ -62,7 +62,7 @@ function notifyIdle(waited: number | undefined): void {
 }
 
 function step(kind: StepKind): void {
-  if (useCluster.getState().looking) lookAtNextCaption();
+  if (useCluster.getState().looking && !isAtPin()) lookAtNextCaption();
   else attempt(text.transport.step, runToNext(kind).then(notifyIdle));
 }
 
@@ -77,9 +77,9 @@ function openConsole(): void {
 }
 
 /** Names the action that would be undone, and its age. */
-export function undoLabel({ clock }: ClusterState): string {
+export function undoLabel({ clock, pinned }: ClusterState): string {
   const action = clock.marks.at(-1);
-  return action && !action.setup
+  return action && !action.setup && !pinned
     ? text.transport.undoOf(userActionText(action.deed), spanText(clock.time - action.at))
     : text.transport.undo;
 }
@@ -91,8 +91,8 @@ export const undoAction: Action = {
   discards: true,
   label: () => (isLayerOpen("terminal") ? text.transport.undo : undoLabel(useCluster.getState())),
   enabled: () => {
-    const { clock, rewinding } = useCluster.getState();
-    return clock.marks.length > rewinding && !clock.marks.at(-1 - rewinding)?.setup;
+    const { clock, rewinding, pinned } = useCluster.getState();
+    return !pinned && clock.marks.length > rewinding && !clock.marks.at(-1 - rewinding)?.setup;
   },
   perform: () => attempt(text.transport.undo, goBack("undo")),
 };

@@ -24,10 +24,16 @@ function overrideOf(requests: readonly ClockOverride[]): ClockOverride {
 
 /** Call when the stage begins or ceases to show the past. */
 export function syncClock(): void {
-  const { looking, clock } = useCluster.getState();
+  const { looking, clock, pinned } = useCluster.getState();
   const requests = [...claims].map(({ request }) => request);
   // The cluster waits while the past is shown, unless it follows a class.
-  const override = overrideOf(looking && !clock.led ? [...requests, { playing: false }] : requests);
+  const waits = looking && !clock.led && pinned?.cluster !== "reached";
+  const override = {
+    // A write behind the seek must start the clock at once, so that all its effects are narrated.
+    ...overrideOf(waits && pinned?.cluster !== "seeking" ? [...requests, { playing: false }] : requests),
+    ...(pinned && { ignoresReads: true }),
+    ...(waits && pinned && { holdsClients: true }),
+  };
   if (deepEqual(override, sent)) return;
   sent = override;
   // This fails only with the worker, whose successor gets the override again.

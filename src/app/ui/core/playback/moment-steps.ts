@@ -2,7 +2,7 @@
 import type { SlideText } from "../../../../shared/contracts/slides";
 import { formatCaption } from "../../../i18n/captions";
 import type { CaptionView } from "../../../worker/protocol/protocol";
-import { lookAt } from "./time-navigation";
+import { pinPresent } from "./time-navigation";
 import type { Step } from "./tracks";
 import { beatStepped, useCluster } from "../scene/cluster-store";
 import { currentRecording } from "../scene/displayed-scene";
@@ -89,11 +89,12 @@ export function slideOf(
     question: shown?.question ?? null,
     elapsed: shown && previous ? Math.max(0, shown.instant.time - previous.instant.time) : 0,
     isEnd: position.index === position.count - 1 && step === steps.length - 1,
+    showsStatus: shown?.view.status === true,
     isRecorded: moment.plays !== undefined,
   };
 }
 
-/** Shows a step's instant and view, and publishes its slide. */
+/** Shows a step's instant as the present, and its view, and publishes its slide. */
 export function showMomentStep(
   moment: Moment,
   steps: readonly SlideStep[],
@@ -104,8 +105,12 @@ export function showMomentStep(
   if (!shown) return;
   if (moment.plays) {
     beatStepped();
-    lookAt(shown.instant, shown.beat);
+    pinPresent(shown.instant, shown.beat);
     showView(shown.view);
-  } else showMomentView(moment);
+  } else {
+    showMomentView(moment);
+    const { looking, folded } = useCluster.getState();
+    if (looking && !moment.view.tour) pinPresent(looking, folded?.scene.beat ?? null);
+  }
   slideShown(slideOf(moment, steps, step, position));
 }

@@ -21,6 +21,7 @@ import {
   isRecorded,
   currentPodPlaces,
   currentRecording,
+  releasePin,
   showInstant,
   showPresent,
 } from "../scene/displayed-scene";
@@ -42,8 +43,8 @@ const director = new Director();
 const REST_MS = 150;
 let restTimer: ReturnType<typeof setTimeout> | undefined;
 
-useCluster.subscribe(({ looking, clock }, previous) => {
-  if (previous.clock.led && !clock.led) syncClock();
+useCluster.subscribe(({ looking, clock, pinned }, previous) => {
+  if ((previous.clock.led && !clock.led) || pinned?.cluster !== previous.pinned?.cluster) syncClock();
   if (looking === previous.looking) return;
   syncClock();
   clearTimeout(restTimer);
@@ -75,15 +76,15 @@ export function returnToPresent(): void {
   stopPlayback();
   const { looking, pinned } = useCluster.getState();
   if (!pinned) return void (looking && showPresent());
-  const { beat, ...instant } = pinned;
-  showInstant(instant, { ...instant, playing: false, speed: 0 }, beat);
+  const { beat, time, done } = pinned;
+  showInstant({ time, done }, { time, done, playing: false, speed: 0 }, beat);
 }
 
 /** Shows a recorded instant as the present, until an action or `unpinPresent`. */
 export function pinPresent(instant: Instant, beat: CaptionView | null): void {
   const found = currentRecording()?.find(instant);
   if (!found || useCluster.getState().rewinding > 0 || actionLock()) return;
-  presentPinned({ time: found.time, done: found.done, beat });
+  presentPinned({ time: found.time, done: found.done, beat, cluster: "ahead" });
   returnToPresent();
 }
 
@@ -91,6 +92,55 @@ export function unpinPresent(): void {
   if (!useCluster.getState().pinned) return;
   presentPinned(null);
   returnToPresent();
+}
+
+/** True if the stage shows a pinned present of this page's own cluster, as on a slide. */
+export function isAtPin(): boolean {
+  const state = useCluster.getState();
+  return state.pinned !== null && !state.clock.led && !isInPast(state);
+}
+
+/** Reading takes simulated time. After this much, the cluster no longer counts as at the displayed step (µs). */
+export const MAX_READ_DRIFT = 1_000_000;
+
+let pinSeek: Promise<void> = Promise.resolve();
+
+/**
+ * Moves the cluster to the pinned present, and discards what was played ahead. The stage keeps its picture until a
+ * write. The caller need not wait, since the worker handles requests in order.
+ * @param maxDrift a cluster that has reached the instant is moved again if it is now further ahead than this
+ */
+export function reachPin(maxDrift = Infinity): Promise<void> {
+  const { pinned, clock, branches, folded } = useCluster.getState();
+  if (pinned?.cluster === "seeking") return pinSeek;
+  if (!pinned || clock.led) return Promise.resolve();
+  const { time, done } = pinned;
+  if (pinned.cluster === "reached" && clock.time - time <= maxDrift) return Promise.resolve();
+  sendToWorker({ t: "pause", untilAction: true }).catch(() => undefined);
+  // A slide without moves ends one microsecond after its opening.
+  if (clock.done === done && clock.time - time <= 1) {
+    presentPinned({ ...pinned, cluster: "reached" });
+    return Promise.resolve();
+  }
+  const seeking = { ...pinned, cluster: "seeking" } as const;
+  const isCurrent = (): boolean => useCluster.getState().pinned === seeking;
+  const branch = branches.current;
+  presentPinned(seeking);
+  seekBegan();
+  pinSeek = sendToWorker({ t: "go", branch, at: { time, done }, places: currentPodPlaces(folded) }).then(
+    () => {
+      if (isCurrent()) presentPinned({ ...pinned, cluster: "reached" });
+      seekEnded();
+    },
+    (error: unknown) => {
+      if (isCurrent()) presentPinned(pinned);
+      seekEnded();
+      throw error;
+    },
+  );
+  // Both fail if the seek is cancelled, which the request behind them reports.
+  void Promise.allSettled([pinSeek, sendToWorker({ t: "drop-branch", branch })]);
+  return pinSeek;
 }
 
 /** Plays or pauses the recording. When playback reaches the present, the cluster resumes. */
@@ -197,6 +247,11 @@ export function lookAtNextCaption(): void {
 export function branchAtViewedInstant(): Promise<void> {
   const { looking, branches, folded } = useCluster.getState();
   if (!looking) return Promise.resolve();
+  if (isAtPin()) {
+    const released = reachPin().then(releasePin);
+    released.catch(() => undefined);
+    return released;
+  }
   const { time, done } = looking;
   stopPlayback();
   const at = { time: Math.floor(time), done };
@@ -227,6 +282,7 @@ function isAsEntered(): boolean {
 export async function goBack(how: "undo" | "restart", { skipsReads = false } = {}): Promise<void> {
   if (entering !== undefined) await entering.catch(() => undefined);
   returnToPresent();
+  if (isAtPin()) await branchAtViewedInstant();
   const from = isAsEntered() ? entered?.from : undefined;
   if (how === "undo" && from !== undefined) return goTo(from).then(forgetEnteredScenario);
   const recording = currentRecording();

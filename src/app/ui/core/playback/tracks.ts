@@ -68,9 +68,6 @@ export const emptyTrack = (onEnd: Track["onEnd"]): Track => ({
   onEnd,
 });
 
-/** Presses that wait for a deck's slide, oldest first. */
-export const keptPresses: (1 | -1)[] = [];
-
 /** True if an open view needs a track at this level. */
 export const isExpected = (level: Level): boolean =>
   !isPodOpen() &&

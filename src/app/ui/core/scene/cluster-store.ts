@@ -27,6 +27,8 @@ export interface PastView {
 /** A recorded instant, and the beat that is shown with it. */
 export interface PinnedPresent extends Pick<PastView, "time" | "done"> {
   readonly beat: CaptionView | null;
+  /** The worker's cluster stays ahead of this instant until a request needs it there. */
+  readonly cluster: "ahead" | "seeking" | "reached";
 }
 
 export interface ClusterState {
@@ -146,6 +148,13 @@ export const isHeld = ({ clock, looking }: Pick<ClusterState, "clock" | "looking
 /** True if the stage shows a time before the present, or before the pinned present. */
 export const isInPast = ({ looking, pinned }: Pick<ClusterState, "looking" | "pinned">): boolean =>
   looking !== null && (pinned === null || looking.time < pinned.time);
+
+/** The time of the present, which may be pinned. */
+export const presentTime = ({ pinned, clock }: ClusterState): number => (pinned ?? clock).time;
+
+/** The actions up to the present, which may be pinned. */
+export const pastActions = ({ pinned, clock }: ClusterState): ClockView["marks"] =>
+  pinned ? clock.marks.filter(({ done }) => done < pinned.done) : clock.marks;
 
 /** Playback state of the stage, which is the recording's while the past is shown. */
 export const playbackOf = ({ clock, looking }: ClusterState): Pick<ClockView, "playing" | "speed"> =>

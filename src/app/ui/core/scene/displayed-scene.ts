@@ -10,6 +10,7 @@ import {
   instantShown,
   isHeld,
   listsOf,
+  pastBranched,
   sceneFrozen,
   snapshotShown,
   snapshotSkipped,
@@ -74,6 +75,15 @@ useUi.subscribe(syncSystemPods);
 useNavigation.subscribe(syncSystemPods);
 useBoard.subscribe(syncSystemPods);
 
+/** Limits the worker's beats to what the Loops view draws, or lifts that limit. */
+function sendDrawnParts(): void {
+  const { view, parts } = useNavigation.getState().diagram;
+  sendToWorker({ t: "drawn-parts", drawn: view === "loops" ? { parts } : undefined }).catch(() => undefined);
+}
+useNavigation.subscribe(({ diagram: { view, parts } }, { diagram: before }) => {
+  if ((view === "loops") !== (before.view === "loops") || parts !== before.parts) sendDrawnParts();
+});
+
 export const isRecorded = (of: number): boolean => recordings.has(of);
 
 /** A branch's scene at a time, or at its end if that is earlier; undefined if it is not recorded. */
@@ -99,8 +109,15 @@ export function onSnapshot(snapshot: Snapshot): void {
   branch = to;
   // The worker starts each snapshot with system pods left out.
   includesSystemPods = false;
-  // Another seek is pending, and the stage already shows its target.
-  if (useCluster.getState().rewinding > 1) {
+  // The snapshot may come from a new worker.
+  if (useNavigation.getState().diagram.view === "loops") sendDrawnParts();
+  const { pinned, rewinding } = useCluster.getState();
+  if (pinned?.cluster === "seeking") {
+    // The stage already shows this instant.
+    frameReceived(clock, storyOf(recording));
+    syncSystemPods();
+  } else if (rewinding > 1) {
+    // Another seek is pending, and the stage already shows its target.
     skippedSnapshot = snapshot;
     snapshotSkipped(clock);
   } else showSnapshot(snapshot, recording);
@@ -124,9 +141,21 @@ function freezeStage({ head }: Recording): void {
   sceneFrozen(folded);
 }
 
+/** Shows the cluster itself, once it has reached the pinned present. The caption stays until the next beat. */
+export function releasePin(): void {
+  const [{ pinned }, recording] = [useCluster.getState(), currentRecording()];
+  if (pinned?.cluster !== "reached" || !recording) return;
+  recording.head.scene.beat = pinned.beat;
+  pastBranched();
+  showPresent();
+}
+
 export function onFrame({ delta, clock, messages, passed }: Frame): void {
   const recording = currentRecording();
   if (!recording) return;
+  const { pinned } = useCluster.getState();
+  if (pinned?.cluster === "reached" && clock.marks.some(({ done, isRead }) => done >= pinned.done && !isRead))
+    releasePin();
   if (clock.aheadOfBeat) freezeStage(recording);
   for (const moment of passed ?? []) record(recording, moment);
   record(recording, { done: clock.done, delta, messages });

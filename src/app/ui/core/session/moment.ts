@@ -50,6 +50,8 @@ export interface MomentView extends MapDetails {
   readonly systemPods: boolean;
   /** False if the actual state of the machines is hidden. */
   readonly truth: boolean;
+  /** Shows the status line, which a prepared step otherwise omits. */
+  readonly status?: boolean | undefined;
 }
 
 /** One press of a moment that plays. With neither `beat` nor `time`, it keeps those of the step before. */
@@ -68,6 +70,8 @@ export interface Moment {
   readonly title: string;
   /** Speaker notes, as plain text. */
   readonly notes: string;
+  /** The time that the speaker plans for it. */
+  readonly minutes?: number | undefined;
   /** A saved session with one branch. It ends at `time`, unless a tour or `plays` needs the rest. */
   readonly session: string;
   /** The displayed time, in virtual microseconds. */
@@ -185,6 +189,7 @@ function detailOf(moment: Moment): RecordingDetail {
   const { done, steps = [] } = plays;
   return {
     forTour: [moment, ...steps].some(({ view }) => view?.tour && view.tour.trace === undefined),
+    forLoops: moment.view.diagram.view === "loops",
     beatsFrom: { done, time },
     times: [time, ...steps.flatMap((step) => step.time ?? [])].toSorted((a, b) => a - b),
   };

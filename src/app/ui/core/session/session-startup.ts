@@ -3,6 +3,7 @@ import type { Snapshot } from "../../../worker/client/client";
 import type { ClusterConfig, LeaderState, PageRequest } from "../../../worker/protocol/protocol";
 import { resendClaims } from "../playback/clock";
 import { play } from "../playback/controls";
+import { reachPin } from "../playback/time-navigation";
 import { isFigure } from "../navigation/address";
 import { joinBridge } from "./bridge";
 import {
@@ -180,6 +181,7 @@ function connect(config: ClusterConfig, first: PageRequest["t"]): void {
     silent: silenceChanged,
     reached: replayReached,
     seeking: seekProgressed,
+    clientWaiting: () => void reachPin(),
     foreseen: lookaheadChanged,
     fatal(fatal) {
       markDisconnected();

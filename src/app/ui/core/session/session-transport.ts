@@ -9,7 +9,13 @@ import type {
 import { actionLock, waitForUnlock } from "./action-lock";
 import { useCluster } from "../scene/cluster-store";
 import { flushDeferredActions, trackQueuedAction, useStartupProgress } from "./startup-progress";
-import { branchAtViewedInstant, returnToPresent } from "../playback/time-navigation";
+import {
+  branchAtViewedInstant,
+  isAtPin,
+  MAX_READ_DRIFT,
+  reachPin,
+  returnToPresent,
+} from "../playback/time-navigation";
 import { sendToWorker } from "./worker-connection";
 import type { RequestTrace, TraceRequest } from "../../../../shared/contracts/request-trace";
 
@@ -32,8 +38,11 @@ export function send<R extends PageRequest>(request: R, origin: Origin = "user")
     return waitForUnlock().then(() => send(request, origin));
   const isOrdered = isMutation || PLAYBACK_REQUESTS.has(t);
   if (isOrdered) flushDeferredActions();
-  if (isMutation) void branchAtViewedInstant();
-  if (t === "run-until" || t === "step") returnToPresent();
+  const advances = t === "run-until" || t === "step";
+  if (advances) returnToPresent();
+  // Only the worker can tell a read from a write, so a pinned picture stays until it reports one.
+  if (isAtPin() && (isMutation || t === "complete")) void reachPin(t === "shell" ? MAX_READ_DRIFT : Infinity);
+  else if (isMutation || (isAtPin() && (advances || t === "play"))) void branchAtViewedInstant();
   const isInput = request.t === "shell-input" && request.input.kind !== "interrupt";
   const byUser = (origin === "user" || origin === "move") && (isMutation || isInput);
   const reply = sendToWorker<R>(byUser ? { ...request, byUser } : request);

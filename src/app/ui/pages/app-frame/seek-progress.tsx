@@ -27,14 +27,15 @@ function ProgressCard({ progress }: { readonly progress: number }): ReactNode {
       removeEventListener("keydown", cancelOnEscape, true);
     };
   }, []);
-  const { replaying, cancel } = text.seek;
+  const { replaying, preparing, cancel } = text.seek;
+  const label = useCluster(({ pinned }) => (pinned ? preparing : replaying));
   return (
     isShown && (
       <PromptCard className="grid-cols-[1fr_auto] items-center" data-seek>
         <p className="col-span-2 text-lg" role="alert">
-          {replaying}
+          {label}
         </p>
-        <progress className="w-full" value={progress} aria-label={replaying} />
+        <progress className="w-full" value={progress} aria-label={label} />
         <Button className="text-base" aria-keyshortcuts="Escape" onClick={cancelSeek}>
           {cancel}
         </Button>

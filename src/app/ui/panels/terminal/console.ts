@@ -202,7 +202,7 @@ export class Console {
    * that has not started yet runs after the rewind, which it causes itself if it was entered at an earlier time.
    */
   async handleRewind(notice: string): Promise<void> {
-    const separator = `${DIM}── ${notice} ──${PLAIN}\r\n`;
+    const separator = notice && `${DIM}── ${notice} ──${PLAIN}\r\n`;
     if (this.#running === "") {
       this.#screen.write(separator);
       return this.#loadShellState();

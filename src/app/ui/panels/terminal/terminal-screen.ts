@@ -10,7 +10,14 @@ import { focusEntity } from "../../core/navigation/entity-mark";
 import { onKubectlNotes } from "../../core/session/kubectl-log";
 import { send } from "../../core/session/session-transport";
 import { onTerminalEvent } from "../../core/session/terminal-events";
-import { browse, select, setDock, stopDemonstrating, useNavigation } from "../../core/navigation/navigation";
+import {
+  browse,
+  isLayerOpen,
+  select,
+  setDock,
+  stopDemonstrating,
+  useNavigation,
+} from "../../core/navigation/navigation";
 import { highlight, useUi } from "../../core/settings/ui-store";
 import { trackOutputHeight } from "./output-height";
 import { Console } from "./console";
@@ -184,7 +191,8 @@ function watchRewinds(console: Console): void {
     const { rewound, another } = text.terminal;
     const isReplaced = before.status === "starting" && !state.recovered;
     const word = isReplaced ? another : rewound(clockText(state.clock.time - opened));
-    void console.handleRewind(word);
+    // A deck replaces its cluster to show another step, which is nothing that the user did.
+    void console.handleRewind(isLayerOpen("moment") ? "" : word);
   });
 }
 

@@ -5,9 +5,10 @@
 import { clsx } from "clsx";
 import { memo, useEffect, useRef } from "react";
 import type { KeyboardEvent, PointerEvent, ReactNode } from "react";
+import { useShallow } from "zustand/shallow";
 import { clockText, text } from "../../../i18n/text";
 import { userActionText } from "../../../i18n/views";
-import { sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { isInPast, pastActions, presentTime, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { currentRecording } from "../../core/scene/displayed-scene";
 import { onSlowPaint } from "../../core/scene/ticker";
 import { lookAt, lookAtTime, switchToBranch } from "../../core/playback/time-navigation";
@@ -57,8 +58,9 @@ const percent = ({ opened, span }: Scale, time: number): number =>
 
 const Bars = memo(function Bars({ opened, span }: Scale): ReactNode {
   const story = useCluster((state) => state.story);
+  const end = useCluster(({ pinned }) => pinned?.time ?? Infinity);
   const counts = storyBars(
-    story.map(({ at }) => at),
+    story.map(({ at }) => at).filter((at) => at <= end),
     opened,
     span,
     BARS,
@@ -159,9 +161,11 @@ function goTo(to: number | MarkView): void {
 
 /** The track's slider. Dragging seeks at most once per frame. */
 function Rail({ opened, span }: Scale): ReactNode {
-  const marks = useCluster((state) => state.clock.marks);
-  const end = useCluster((state) => Math.floor((state.clock.time - opened) / SECOND));
-  const looking = useCluster((state) => state.looking && Math.floor((state.looking.time - opened) / SECOND));
+  const marks = useCluster(useShallow(pastActions));
+  const end = useCluster((state) => Math.floor((presentTime(state) - opened) / SECOND));
+  const looking = useCluster((state) =>
+    state.looking && isInPast(state) ? Math.floor((state.looking.time - opened) / SECOND) : null,
+  );
   const frame = useRef(0);
   const wanted = useRef<number | MarkView>(0);
   const place = (event: PointerEvent<HTMLElement>): void => {
@@ -213,12 +217,12 @@ function Rail({ opened, span }: Scale): ReactNode {
 
 export function Track(): ReactNode {
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
-  const marks = useCluster((state) => state.clock.marks);
-  const span = useCluster((state) => spanFor(state.clock.time - (sceneOf(state)?.openedAt ?? 0)));
+  const marks = useCluster(useShallow(pastActions));
+  const span = useCluster((state) => spanFor(presentTime(state) - (sceneOf(state)?.openedAt ?? 0)));
   const done = useRef<HTMLDivElement>(null);
   const knob = useRef<HTMLDivElement>(null);
-  const looking = useCluster((state) => state.looking !== null);
-  const end = useCluster((state) => (state.looking ? state.clock.time : 0));
+  const looking = useCluster(isInPast);
+  const end = useCluster((state) => (state.looking ? presentTime(state) : 0));
   const present = `${percent({ opened, span }, end)}%`;
   useEffect(
     () =>

@@ -14,7 +14,7 @@ import { lazyExtra } from "../../core/components/lazy-extra";
 import { openTab } from "../../core/components/open-tab";
 import { userActionText } from "../../../i18n/views";
 import { clockText, text } from "../../../i18n/text";
-import { playbackOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { pastActions, playbackOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { onSlowPaint, paintText } from "../../core/scene/ticker";
 import { setDock, useDockTab } from "../../core/navigation/navigation";
 import type { DockTab } from "../../core/navigation/layers";
@@ -27,7 +27,7 @@ const BranchesMenu = lazyExtra(async () => (await import("./branches-menu")).Bra
 /** Repaints itself every 100 ms, outside React. */
 function Clock(): ReactNode {
   const opened = useCluster((state) => sceneOf(state)?.openedAt ?? 0);
-  const rewinding = useCluster((state) => state.rewinding > 0);
+  const rewinding = useCluster((state) => state.rewinding > 0 && !state.pinned);
   const shown = useRef<HTMLSpanElement>(null);
   useEffect(() => onSlowPaint((time) => paintText(shown.current, clockText(time - opened))), [opened]);
   return (
@@ -87,9 +87,9 @@ function DockButton(props: {
 
 /** The Undo button, labeled with the action that it would undo. */
 function UndoButton(): ReactNode {
-  const action = useCluster(({ clock }) => {
+  const action = useCluster(({ clock, pinned }) => {
     const mark = clock.marks.at(-1);
-    return clock.canUndo && mark ? userActionText(mark.deed) : null;
+    return clock.canUndo && mark && !pinned ? userActionText(mark.deed) : null;
   });
   const tooltip = useCluster(undoLabel);
   if (action === null) return null;
@@ -111,9 +111,9 @@ function UndoButton(): ReactNode {
 /** `children` render beside the clock. */
 export function TransportBar({ children }: { readonly children?: ReactNode }): ReactNode {
   const playing = useCluster((state) => playbackOf(state).playing);
-  const hasBranches = useCluster((state) => state.branches.branches.length > 1);
-  const hasActed = useCluster((state) => state.clock.done > 0);
-  const hasOnlySetup = useCluster((state) => state.clock.marks.at(-1)?.setup && !sceneOf(state)?.lastTrace);
+  const hasBranches = useCluster((state) => state.branches.branches.length > 1 && !state.pinned);
+  const hasActed = useCluster((state) => (state.pinned ?? state.clock).done > 0);
+  const hasOnlySetup = useCluster((state) => pastActions(state).at(-1)?.setup && !sceneOf(state)?.lastTrace);
   const dock = useDockTab();
   const present = useUi((state) => state.present);
   // Subscribe, since the button labels include their shortcuts.
