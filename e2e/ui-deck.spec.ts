@@ -1,6 +1,7 @@
 /** A deck: keeping moments, and presenting them after a reload. */
 import { expect, test } from "@playwright/test";
 import type { Page } from "@playwright/test";
+import { slidePosition } from "./combinations/controls";
 import { layoutProblems } from "./fixtures/layout-problems";
 import { chooseFromMenu } from "./fixtures/menu";
 import { runFor } from "./fixtures/page";
@@ -24,18 +25,19 @@ test("keeps three moments, presents them after a reload, and finds the second un
   await page.goto("/");
   await pause(page);
   const rows = page.locator("[data-deck-moment]");
-  await chooseFromMenu(page, "teach", "Keep this moment");
-  await expect(page.locator("[data-toast]")).toContainText("Kept as moment 1");
+  await chooseFromMenu(page, "teach", "Keep as a slide");
+  await expect(page.locator("[data-toast]")).toContainText("Kept as slide 1");
   await scaleUp(page, 4);
   await chooseFromMenu(page, "teach", "Edit the deck");
-  await page.getByRole("button", { name: "Keep this moment" }).click();
-  await page.getByLabel("Title of moment 2").fill("<b>Four</b> replicas");
+  await page.getByRole("button", { name: "Keep as a slide" }).click();
+  await page.getByRole("button", { name: "Remove its steps" }).click();
+  await page.getByLabel("Title of slide 2").fill("<b>Four</b> replicas");
   const kept = await hash(page);
   await page.getByRole("button", { name: "Follow it" }).click();
   await page.locator('[data-stop="1"]').waitFor();
   await page.locator(".tour button", { hasText: "›" }).last().click();
   await page.locator('[data-stop="2"]').waitFor();
-  await page.getByRole("button", { name: "Keep this moment" }).click();
+  await page.getByRole("button", { name: "Keep as a slide" }).click();
   await expect(rows.locator("img")).toHaveCount(3, { timeout: 30_000 });
   await page.getByRole("button", { name: "Delete", exact: true }).first().click();
   await page.locator("[data-deck]").getByRole("button", { name: "Undo" }).click();
@@ -79,7 +81,6 @@ test("keeps an action with its steps, and continues them after another action", 
   await pause(page);
   await scaleUp(page, 4);
   await page.keyboard.press("a");
-  await page.getByRole("button", { name: "Keep with its steps" }).click();
   await chooseFromMenu(page, "teach", "Edit the deck");
   await page.locator("[data-plays]").getByRole("button", { name: "Text on the slide" }).click();
   await page.getByLabel("Main sentence").fill("Three pods run.");
@@ -92,4 +93,16 @@ test("keeps an action with its steps, and continues them after another action", 
   await expect(caption).toContainText("lost power");
   await page.keyboard.press("PageDown");
   await expect(caption).toContainText("The Deployment controller scales");
+});
+
+test("jumps by number and from the overview, and restores a slide's step", async ({ page }) => {
+  await page.goto("/?lecture&slide=7&step=3");
+  await expect.poll(() => slidePosition(page)).toEqual([6, 2]);
+  await page.locator("[data-next-ready]").waitFor({ state: "attached" });
+  await page.keyboard.type("8\n");
+  await expect(page).toHaveURL(/slide=8(?!.*step=)/);
+  await page.locator("[data-slide-number]").click();
+  await page.locator("[data-slide-overview]").getByRole("button", { name: /^7 / }).click();
+  await expect(page).toHaveURL(/slide=7.*step=3/);
+  await expect(page.locator("[data-slide-overview], [data-past]")).toHaveCount(0);
 });

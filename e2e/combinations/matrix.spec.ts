@@ -31,17 +31,9 @@ const NOT_APPLICABLE: Reasons = {
   },
 };
 
-const ONE_CATALOG = "Present the deck presents the lecture again.";
-const PLAYED_AHEAD = "A real kubectl sees the slide's last step.";
-const KNOWN_FAILURES: Reasons = {
-  "on a slide's first step": { "keep and present": ONE_CATALOG, "read with real kubectl": PLAYED_AHEAD },
-  "on a slide's middle step": { "keep and present": ONE_CATALOG },
-  "on a slide's last step": { "keep and present": ONE_CATALOG },
-};
-
 /** The cells of `.ci/run`: each state and each action at least once, and each kind of cell that has ever failed. */
 const SAMPLE: Record<StateName, readonly ActionName[]> = {
-  running: ["read with real kubectl"],
+  running: ["scale"],
   paused: ["export"],
   "during a story": ["switch the view"],
   "at an earlier time": ["type two commands"],
@@ -52,9 +44,9 @@ const SAMPLE: Record<StateName, readonly ActionName[]> = {
   "inside a component": ["scale"],
   "in a lesson's step": ["keep and present"],
   "in projector mode": ["send a request"],
-  "on a slide's first step": ["kubectl edit"],
+  "on a slide's first step": ["kubectl edit", "read with real kubectl"],
   "on a slide's middle step": ["read an object's YAML"],
-  "on a slide's last step": ["Undo"],
+  "on a slide's last step": ["Undo", "keep and present"],
   "a student after Try it yourself": ["scale"],
   "after a reload": ["drop a manifest"],
   "in a figure": ["stop the scheduler, then scale at once"],
@@ -72,8 +64,6 @@ for (const stateName of STATE_NAMES)
       `${stateName}: ${actionName}`,
       soakUnless(SAMPLE[stateName].includes(actionName)),
       async ({ visit }) => {
-        const knownFailure = KNOWN_FAILURES[stateName]?.[actionName];
-        test.fixme(knownFailure !== undefined, knownFailure);
         const [state, action]: [State, Action] = [STATES[stateName], ACTIONS[actionName]];
         const visited = await visit({ ...state, ...action });
         const { page, kubeconfig } = visited;

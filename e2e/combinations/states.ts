@@ -73,7 +73,12 @@ const onSlide = (stepOf: (count: number) => number): State => ({
     for (let press = 0; press < step; press++) await page.keyboard.press("PageDown");
     await expect.poll(() => slidePosition(page)).toEqual([6, step]);
   },
-  goOn: expectDeckAdvances,
+  async goOn(page) {
+    // After another deck, the lecture resumes where it was left.
+    if ((await page.locator("[data-moment]").count()) === 0) await search(page, "Present the lecture");
+    await expect(page.locator("[data-moment]")).toHaveAttribute("data-moment", "6");
+    await expectDeckAdvances(page);
+  },
 });
 
 /** The labels of the figure's buttons are those of the same actions in Search. */

@@ -1,14 +1,17 @@
 /** Presents moments that play, against a real cluster. */
 import { beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { scaleRequest } from "../core/actions/requests";
-import { keepMoment, replaceWithDisplayed } from "../teach/deck/commands";
+import { keepAsSlide, replaceWithDisplayed } from "../teach/deck/commands";
 import { viewOf } from "../teach/deck/deck-file";
-import { loadDeck, showOpenedDeck, undoEdit } from "../teach/deck/deck-store";
-import type { DeckMoment } from "../teach/deck/edits";
-import { presentDeck, showMomentAt, usePresentation } from "../teach/deck/presentation";
-import { pause, runToTime } from "../core/playback/controls";
+import { showOpenedDeck } from "../teach/deck/catalog";
+import { loadDeck, undoEdit } from "../teach/deck/deck-store";
+import { withoutSteps, type DeckMoment } from "../teach/deck/edits";
+import { jumpTo, presentDeck, showMomentAt } from "../teach/deck/presentation";
+import { usePresentation } from "../teach/deck/presentation-store";
+import { typeLine } from "../core/moves/lesson-shell";
+import { pause, play, runToTime } from "../core/playback/controls";
 import { branchAtViewedInstant, lookAtTime, returnToPresent } from "../core/playback/time-navigation";
-import { keptPresses, step, topTrack } from "../core/playback/tracks";
+import { step, topTrack } from "../core/playback/tracks";
 import { useBoard } from "../core/session/board";
 import { currentScene, DEFAULT_CONFIG, isInPast, useCluster } from "../core/scene/cluster-store";
 import { followEntry, startLeading, stopFollowing } from "../teach/classroom/lockstep";
@@ -17,7 +20,6 @@ import { getLayer, showDiagram } from "../core/navigation/navigation";
 import { startSession } from "../core/session/session-startup";
 import { requestApi, run } from "../core/session/session-transport";
 import { useSlide, type Slide } from "../core/session/slide";
-import { useUi } from "../core/settings/ui-store";
 
 const disk = vi.hoisted(() => {
   vi.stubGlobal(
@@ -52,7 +54,7 @@ const scale = (to: number): Promise<unknown> =>
 async function press(...presses: readonly (1 | -1)[]): Promise<void> {
   for (const by of presses) step(by);
   do await new Promise((resolve) => setTimeout(resolve));
-  while (keptPresses.length > 0);
+  while (usePresentation.getState().presses.length > 0);
 }
 
 const text = { sentence: "Watch the pod.", more: "" };
@@ -82,7 +84,7 @@ beforeAll(async () => {
     { time: waitedUntil, text },
   ];
   moments = [
-    { ...base, id: "a", notes: "Ask first.", text, question, plays: { done: 1, steps } },
+    { ...base, id: "a", minutes: 2, notes: "Ask first.", text, question, plays: { done: 1, steps } },
     { ...base, id: "b", plays: { done: 1 } },
   ];
 });
@@ -123,7 +125,7 @@ it("plays the beats of several actions, and goes back to the previous moment's l
 
 it("draws only the last step of a burst", async () => {
   const drawn: unknown[] = [];
-  const stop = useSlide.subscribe(() => drawn.push(slide().step));
+  const stop = useSlide.subscribe((next, last) => next.slide !== last.slide && drawn.push(slide().step));
   await press(-1, 1, 1, 1, 1, -1);
   stop();
   expect(drawn).toEqual([3]);
@@ -140,17 +142,59 @@ it("runs the cluster after an action on a step, and continues with the next pres
   expect([slide().step, slide().isInterrupted, desired()]).toEqual([2, undefined, 3]);
 });
 
+it("reads the displayed step, and keeps its question and picture until a write", async () => {
+  await press(1);
+  const [before, { epoch }] = [slide(), useCluster.getState()];
+  const { printed } = await typeLine("kubectl get deployment web -o jsonpath={.spec.replicas}");
+  await typeLine("kubectl logs deployment/web");
+  await press();
+  expect([printed, slide(), currentScene()?.time]).toEqual(["2", before, time]);
+  expect(useCluster.getState()).toMatchObject({
+    epoch,
+    clock: { playing: false },
+    branches: { branches: [{}] },
+  });
+  await typeLine("kubectl scale deployment web --replicas=5");
+  expect([slide().isInterrupted, useCluster.getState().looking, desired()]).toEqual([true, null, 5]);
+});
+
+it("reads the displayed step again after a slow command, and then continues the deck", async () => {
+  await typeLine("sleep 30");
+  await typeLine("kubectl get pods");
+  expect(now() - time).toBeLessThan(1e6);
+  await press(1, 1);
+  expect([currentScene()?.beat?.key, desired()]).toEqual(["deployment-scaled", 3]);
+});
+
+it("reveals no later step while a question is open", async () => {
+  await press(1);
+  lookAtTime(Infinity);
+  expect([currentScene()?.time, isInPast(useCluster.getState())]).toEqual([time, false]);
+  await play();
+  await runToTime(time + 30e6);
+  expect([currentScene()?.time, desired(), slide().question?.state]).toEqual([time + 30e6, 2, "asked"]);
+});
+
+it("returns to a slide at its step, and gives the speaker the next words", async () => {
+  const planned = { from: 0, to: 2, total: 2 };
+  expect(useSlide.getState().cue).toMatchObject({ next: { sentence: question.text }, planned });
+  await press(1, 1);
+  await jumpTo(1);
+  await jumpTo(0);
+  expect(slide()).toMatchObject({ index: 0, step: 2 });
+});
+
 it("adopts an edit of the shown sentences", () => {
   showOpenedDeck("talk", [{ ...moments[0]!, text: { ...text, more: "Now." } }]);
   expect(slide()).toMatchObject({ count: 1, caption: { more: "Now." } });
 });
 
-it("offers to keep an action with its steps, which Replace and Undo preserve", async () => {
+it("keeps an action with its steps, which Replace and Undo preserve", async () => {
   await press(1, 1);
-  await keepMoment();
-  useUi.getState().toasts.at(-1)?.button?.onClick();
+  await keepAsSlide();
   const kept = (await loadDeck())[0]!;
   expect(kept).toMatchObject({ title: "You scaled web from 2 to 3 replicas.", plays: { done: 2 } });
+  expect(withoutSteps(kept)).toMatchObject({ time: currentScene()?.time, plays: undefined });
   await showMomentAt(0);
   expect(desired()).toBe(2);
   showDiagram("loops");

@@ -82,6 +82,7 @@ type Overlay =
         | "cutting"
         | "legend"
         | "moment"
+        | "overview"
         | "help"
         | "palette"
         | "progress"
@@ -220,6 +221,7 @@ export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
   deck: { level: "panel", excludes: ["legend", "create"] },
   inspector: { level: "panel", requires: ({ selected }) => selected !== null && selected.kind !== "link" },
   create: { level: "panel", perSession: true, excludes: ["inspector", "legend"] },
+  overview: { level: "dialog", requires: (state) => hasLayer(state, "moment") },
   help: { level: "dialog" },
   palette: { level: "dialog" },
   progress: { level: "dialog", excludes: ["homework"] },

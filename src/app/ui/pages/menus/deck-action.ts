@@ -25,6 +25,6 @@ registerViewAction({
   perform: () =>
     attempt(
       text.top.keepMoment,
-      load().then(({ keepMoment }) => keepMoment()),
+      load().then(({ keepAsSlide }) => keepAsSlide()),
     ),
 });

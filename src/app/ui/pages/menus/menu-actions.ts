@@ -6,7 +6,7 @@ import { text } from "../../../i18n/text";
 import { registerViewAction } from "../../core/actions/global-actions";
 import { attempt } from "../../core/actions/requests";
 import { followsClass } from "../../core/session/classes";
-import { openLayer } from "../../core/navigation/navigation";
+import { isLayerOpen, openLayer } from "../../core/navigation/navigation";
 import { embedded } from "../../core/settings/ui-store";
 import { continueLearning } from "../../views/caption/course-offer";
 
@@ -37,8 +37,17 @@ register(
 register(
   "edit-deck",
   () => deckMessages().edit,
-  () => openLayer({ name: "deck" }),
+  async () => {
+    openLayer({ name: "deck" });
+    await (await import("../../teach/lecture/open")).addLectureToCatalog();
+  },
   isOwnPage,
+);
+register(
+  "slide-overview",
+  () => deckMessages().overview.title,
+  () => openLayer({ name: "overview" }),
+  () => isOwnPage() && isLayerOpen("moment"),
 );
 register(
   "present-deck",

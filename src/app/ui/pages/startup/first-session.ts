@@ -14,7 +14,7 @@ import { useCluster, type ClusterState } from "../../core/scene/cluster-store";
 import { startDefaultSession } from "../../core/session/session-startup";
 import { coverStageDuring } from "../../core/session/startup-progress";
 import { deferWorkerUntil, prepareWorker } from "../../core/session/worker-connection";
-import { keptPresses } from "../../core/playback/tracks";
+import { step } from "../../core/playback/tracks";
 import { stageReady } from "../scripting-api/automation";
 import { toast } from "../../core/settings/ui-store";
 import { text } from "../../../i18n/text";
@@ -46,11 +46,13 @@ function syncBuildAddress({ config }: ClusterState, before: ClusterState): void 
   setAddress(address);
 }
 
+const earlyPresses: (1 | -1)[] = [];
+
 /** Neither the page's shortcuts nor the deck exist yet. */
 function keepPress(event: KeyboardEvent): void {
   if (event.altKey || event.metaKey || event.ctrlKey || !/^(?:Page|Arrow[LR])/.test(event.key)) return;
   event.stopImmediatePropagation();
-  keptPresses.push(/Down|Right/.test(event.key) ? 1 : -1);
+  earlyPresses.push(/Down|Right/.test(event.key) ? 1 : -1);
 }
 
 /** A slide brings its own worker, so the default cluster starts only if none opens. */
@@ -66,12 +68,10 @@ async function startLecture(languageLoaded: Promise<unknown>): Promise<void> {
     ]);
     preloadDiagram("loops");
     await openLecture();
+    for (const by of earlyPresses) step(by);
   } finally {
     removeEventListener("keydown", keepPress, true);
-    if (useCluster.getState().session === 0) {
-      keptPresses.length = 0;
-      await startDefaultSession(undefined);
-    }
+    if (useCluster.getState().session === 0) await startDefaultSession(undefined);
   }
 }
 

@@ -1,7 +1,10 @@
 /** Starts a page with `?figure`: a figure, or the hidden frame in which an export renders its pictures. */
 export async function startFramedPage(early: MessageEvent[]): Promise<void> {
-  if (!new URLSearchParams(location.search).has("capture"))
-    return (await import("../figure/start")).startFigure(early);
+  const params = new URLSearchParams(location.search);
+  if (!params.has("capture"))
+    return params.has("lecture")
+      ? (await import("../slide-figure/start")).startSlideFigure(early)
+      : (await import("../figure/start")).startFigure(early);
   window.onmessage = null;
   return (await import("../../teach/export/frame/start")).startCapture();
 }

@@ -5,16 +5,18 @@ import { text } from "../../../i18n/text";
 import { storyTrack } from "../../core/playback/story";
 import { trackAt } from "../../core/playback/tracks";
 import { useSlide } from "../../core/session/slide";
-import { currentScene } from "../../core/scene/cluster-store";
+import { currentScene, useCluster } from "../../core/scene/cluster-store";
 import { captureMoment, currentView, type Moment } from "../../core/session/moment";
 import { isLayerOpen, openLayer, useNavigation } from "../../core/navigation/navigation";
 import { toast } from "../../core/settings/ui-store";
 import { readDeck, writeDeck } from "./deck-file";
-import { addMoments, editDeck, loadDeck, replaceMoment, showOpenedDeck, useDeck } from "./deck-store";
-import { addThumbnail, change, MAX_TITLE_LENGTH, newMomentId, type DeckMoment } from "./edits";
-import { captureWithSteps } from "./moment-with-steps";
+import { listUsersDeck, ownMoments, showOpenedDeck } from "./catalog";
+import { addMoments, editDeck, loadDeck, replaceMoment, useDeck } from "./deck-store";
+import { addThumbnail, hasSteps, MAX_TITLE_LENGTH, newMomentId, type DeckMoment } from "./edits";
+import { captureWithSteps, displayedAction } from "./moment-with-steps";
 import { outlineOf } from "./outline";
-import { presentDeck, showMomentAt, usePresentation } from "./presentation";
+import { presentDeck, showMomentAt } from "./presentation";
+import { usePresentation } from "./presentation-store";
 import { captureThumbnail } from "./thumbnail";
 
 function defaultTitle(): string {
@@ -38,40 +40,32 @@ async function capture(
   const picture = captureThumbnail();
   // A tour sets the displayed time itself, after its moment has opened.
   const outline = isLayerOpen("tour") ? "" : outlineOf(currentScene());
-  const moment = await content;
+  const [moment, { session, time, view }] = await Promise.all([content, captureMoment()]);
   if (!moment) throw new Error(deckMessages().errors.noAction);
-  await store({ ...moment, id, thumbnail: "", outline: moment.plays ? "" : outline });
+  const still = moment.plays && { session, time, view, outline };
+  await store({ ...moment, id, still, thumbnail: "", outline: still ? "" : outline });
   void picture.then((thumbnail) => editDeck(addThumbnail(id, thumbnail)));
 }
 
 const keep = (
   title = defaultTitle(),
   content: Promise<Moment | undefined> = captureMoment(),
-  id = newMomentId(),
 ): Promise<void> =>
-  capture(id, content, (moment) => addMoments([{ ...moment, title: title.slice(0, MAX_TITLE_LENGTH) }]));
+  capture(newMomentId(), content, (moment) =>
+    addMoments([{ ...moment, title: title.slice(0, MAX_TITLE_LENGTH) }]),
+  );
 
-export const keepWithSteps = (title = actionTitle()): Promise<void> => keep(title, captureWithSteps());
+const keepWithSteps = (title = actionTitle()): Promise<void> => keep(title, captureWithSteps());
 
-/** Keeps a still at once. After an action, its toast offers to make it play. */
-export async function keepMoment(): Promise<void> {
-  const [id, title, playingTitle] = [newMomentId(), defaultTitle(), actionTitle()];
-  const [playing] = await Promise.all([captureWithSteps(), keep(title, captureMoment(), id)]);
-  const { own, storageError } = useDeck.getState();
-  if (isLayerOpen("deck") || storageError !== null) return;
-  const addSteps = ({ session, time, view, plays }: Moment): Promise<void> => {
-    const isRenamed = ownMoment(id)?.title !== title;
-    return editDeck(
-      change(id, { session, time, view, plays, outline: "", ...(!isRenamed && { title: playingTitle }) }),
-    );
-  };
-  const words = deckMessages();
-  const offer = playing && { label: words.keepWithSteps, onClick: () => void addSteps(playing) };
-  toast("info", words.kept(own.length), words.keptHint, offer);
+/** Keeps the displayed action with its steps. A tour or an inside view has its own, and is kept as it is. */
+export async function keepAsSlide(): Promise<void> {
+  const hasStory = displayedAction(useCluster.getState()) && storyTrack().steps.length > 0;
+  await (hasStory && !isLayerOpen("tour") && !isLayerOpen("inside") ? keepWithSteps() : keep());
+  if (isLayerOpen("deck") || useDeck.getState().storageError !== null) return;
+  toast("info", deckMessages().kept(ownMoments().length), deckMessages().keptHint);
 }
 
-const ownMoment = (id: string): DeckMoment | undefined =>
-  useDeck.getState().own.find((moment) => moment.id === id);
+const ownMoment = (id: string): DeckMoment | undefined => ownMoments().find((moment) => moment.id === id);
 
 /** A moment that plays still does so afterwards. On one of its own steps, only its view is replaced. */
 async function replacementOf(moment: DeckMoment | undefined): Promise<Moment> {
@@ -82,7 +76,7 @@ async function replacementOf(moment: DeckMoment | undefined): Promise<Moment> {
       ...moment,
       view: { ...currentView(), tour: moment.view.tour, inside: moment.view.inside, beat: null },
     };
-  return (await captureWithSteps()) ?? captureMoment();
+  return (hasSteps(moment) && (await captureWithSteps())) || captureMoment();
 }
 
 export const replaceWithDisplayed = (id: string): Promise<void> =>
@@ -94,8 +88,9 @@ export function openDeckFile(name: string, content: string, origin: Moment["orig
   openLayer({ name: "deck" });
 }
 
-/** Presents the listed deck. If that is empty, opens the panel, which explains how to fill it. */
+/** Presents the user's deck or file. If that is empty, opens the panel, which explains how to fill it. */
 export async function presentOrExplain(): Promise<void> {
+  listUsersDeck();
   if ((await loadDeck()).length > 0) await presentDeck();
   else openLayer({ name: "deck" });
 }

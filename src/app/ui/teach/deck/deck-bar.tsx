@@ -9,17 +9,24 @@ import { attempt } from "../../core/actions/requests";
 import { Bar } from "../../core/components/bar";
 import { Button } from "../../core/components/button";
 import { step } from "../../core/playback/tracks";
-import { openLayer } from "../../core/navigation/navigation";
+import { openLayer, useIsOpen } from "../../core/navigation/navigation";
+import { useCluster } from "../../core/scene/cluster-store";
 import { useSlide } from "../../core/session/slide";
 import { useUi } from "../../core/settings/ui-store";
-import { goBy, leaveDeck, resetMoment, usePresentation } from "./presentation";
+import { goBy, leaveDeck, resetMoment } from "./presentation";
+import { usePresentation } from "./presentation-store";
+import { SlideNumberEntry } from "./slide-number-entry";
+import { SlideOverview } from "./slide-overview";
 import { useControlsOnActivity } from "./use-controls";
 import { startVoting } from "./voting";
 import { text } from "../../../i18n/text";
 
 export function DeckBar(): ReactNode {
   const words = deckMessages();
-  const { shown, moments, isNextReady, isSwitching } = usePresentation();
+  const { shown, deck, isNextReady, isSwitching } = usePresentation();
+  const { moments } = deck;
+  const isSeeking = useCluster(({ pinned }) => pinned?.cluster === "seeking");
+  const showsOverview = useIsOpen("overview");
   const slide = useSlide((state) => state.slide);
   const present = useUi((state) => state.present);
   useControlsOnActivity();
@@ -78,7 +85,11 @@ export function DeckBar(): ReactNode {
           {words.leave}
         </Button>
       </div>
-      {isSwitching && <span className="loading flex-none" role="progressbar" aria-label={words.opening} />}
+      {(isSwitching || isSeeking) && (
+        <span className="loading flex-none" role="progressbar" aria-label={words.opening} />
+      )}
+      {present && <SlideNumberEntry />}
+      {showsOverview && <SlideOverview />}
     </Bar>
   );
 }

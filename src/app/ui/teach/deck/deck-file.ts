@@ -26,8 +26,20 @@ const THUMBNAIL = /^data:image\/(?:jpeg|png|webp);base64,[\w+/=]+$/;
 
 export function writeDeck(moments: readonly DeckMoment[]): string {
   const rows = moments.map(
-    ({ title, notes, time, view, text, question, plays, outline, session, thumbnail }) =>
-      JSON.stringify({ title, notes, time, view, text, question, plays, outline, session, thumbnail }),
+    ({ title, notes, minutes, time, view, text, question, plays, outline, session, thumbnail }) =>
+      JSON.stringify({
+        title,
+        notes,
+        minutes,
+        time,
+        view,
+        text,
+        question,
+        plays,
+        outline,
+        session,
+        thumbnail,
+      }),
   );
   return `{"format":${FORMAT},"kind":"${KIND}","moments":[\n${rows.join(",\n")}\n]}\n`;
 }
@@ -96,7 +108,7 @@ function insideOf({ path, round, detail, station: position, showsDetails }: Fiel
 /** Reads a view from untrusted data. As in a link, a missing or unknown value becomes the default. */
 export function viewOf(input: unknown): MomentView {
   const { diagram, selected, camera, tour, inside, beat, gap, systemPods, truth } = fieldsOf(input);
-  const { zones, providerMachines } = fieldsOf(input);
+  const { zones, providerMachines, status } = fieldsOf(input);
   const { kind, id } = fieldsOf(selected);
   const { x, y, zoom } = fieldsOf(camera);
   const { stop, offset, trace } = fieldsOf(tour);
@@ -115,6 +127,7 @@ export function viewOf(input: unknown): MomentView {
     truth: truth !== false,
     zones: zones === true,
     providerMachines: providerMachines === true,
+    ...(typeof status === "boolean" && { status }),
   };
 }
 
@@ -159,7 +172,7 @@ function playsOf({ done: count, steps: list }: Fields): Moment["plays"] | null {
 }
 
 function momentOf(input: unknown, index: number, origin: Moment["origin"]): DeckMoment {
-  const { title, notes = "", time, view, outline, session, thumbnail } = fieldsOf(input);
+  const { title, notes = "", minutes, time, view, outline, session, thumbnail } = fieldsOf(input);
   const invalid = (field: string): Error => new Error(deckMessages().errors.badMoment(index + 1, field));
   const at = countOf(time);
   if (typeof title !== "string" || title.length > MAX_TITLE_LENGTH) throw invalid("title");
@@ -176,6 +189,7 @@ function momentOf(input: unknown, index: number, origin: Moment["origin"]): Deck
     id: newMomentId(),
     title,
     notes,
+    minutes: isNumber(minutes) && minutes > 0 ? minutes : undefined,
     time: at,
     view: viewOf(view),
     text: member("text", textOf),

@@ -8,13 +8,13 @@ import { Button, CloseButton } from "../../core/components/button";
 import { usePresentScale } from "../../learn/help/present-scale";
 import { useRestoreFocus } from "../../core/hooks/focus";
 import { readTextFile } from "../../core/persistence/files";
-import { useCluster } from "../../core/scene/cluster-store";
+import { Select } from "../../core/components/field";
 import { closeLayer, openLayer, useLayer } from "../../core/navigation/navigation";
-import { keepMoment, keepWithSteps, openDeckFile } from "./commands";
-import { addMoments, closeOpenedDeck, loadDeck, momentsOf, undoEdit, useDeck } from "./deck-store";
+import { listDeck, listedDeck, ownMoments, useCatalog } from "./catalog";
+import { keepAsSlide, openDeckFile } from "./commands";
+import { addMoments, loadDeck, undoEdit, useDeck } from "./deck-store";
 import { newMomentId, type DeckMoment } from "./edits";
 import { MomentRow } from "./moment-row";
-import { displayedAction } from "./moment-with-steps";
 import { presentDeck } from "./presentation";
 import { downloadDeck, sensitiveContentOf } from "./sharing";
 import "./deck.css";
@@ -22,9 +22,14 @@ import "./deck.css";
 // The page loads both through one import, which keeps its first chunk small.
 export { DeckBar } from "./deck-bar";
 
+const writtenCaptions = (moment: DeckMoment | undefined): number =>
+  moment?.plays?.steps?.filter((step) => step.text).length ?? 0;
+
 function UndoNote(): ReactNode {
   const words = deckMessages();
   const last = useDeck(({ undoable }) => undoable.at(-1));
+  const edited = useCatalog(() => ownMoments().find(({ id }) => id === last?.moment.id));
+  const lost = edited ? writtenCaptions(last?.moment) - writtenCaptions(edited) : 0;
   const button = useRef<HTMLButtonElement>(null);
   // The button that had the focus was removed with its row.
   useEffect(() => {
@@ -34,7 +39,10 @@ function UndoNote(): ReactNode {
     <div className="deck-undo" role="status">
       {last && (
         <>
-          <span>{words[last.kind](last.moment.title)}</span>
+          <span>
+            {words[last.kind](last.moment.title)}
+            {lost > 0 && `. ${words.lostCaptions(lost)}`}
+          </span>
           <Button ref={button} onClick={() => attempt(words.undo, undoEdit())}>
             {words.undo}
           </Button>
@@ -98,11 +106,30 @@ function FileButtons({ moments }: { readonly moments: readonly DeckMoment[] }): 
   );
 }
 
+function DeckChoice(): ReactNode {
+  const words = deckMessages();
+  const { decks, listedId } = useCatalog();
+  return (
+    <Select
+      className="flex-none font-sans"
+      aria-label={words.choose}
+      value={listedId}
+      onChange={({ target }) => listDeck(target.value)}
+    >
+      {Object.values(decks).map(({ id, kind, name }) => (
+        <option key={id} value={id}>
+          {kind === "own" ? words.own : name}
+        </option>
+      ))}
+    </Select>
+  );
+}
+
 export function DeckPanel(): ReactNode {
   const words = deckMessages();
-  const { opened, isLoaded, storageError } = useDeck();
-  const moments = useDeck(momentsOf);
-  const hasAction = useCluster((state) => displayedAction(state) !== undefined);
+  const { isLoaded, storageError } = useDeck();
+  const { kind, name, moments } = useCatalog(listedDeck);
+  const opened = kind !== "own";
   const panel = useRef<HTMLElement>(null);
   useRestoreFocus();
   useDroppedFile();
@@ -122,9 +149,10 @@ export function DeckPanel(): ReactNode {
       data-deck={opened ? "opened" : "own"}
     >
       <header>
-        <h2 id="deck-title">{opened?.name ?? words.own}</h2>
+        <h2 id="deck-title">{opened ? name : words.own}</h2>
         <CloseButton small label={words.close} onClick={() => closeLayer("deck")} />
       </header>
+      <DeckChoice />
       <div className="deck-buttons">
         <Button
           tone="primary"
@@ -134,19 +162,9 @@ export function DeckPanel(): ReactNode {
           {words.present}
         </Button>
         {opened ? (
-          <>
-            <Button onClick={copy}>{words.add}</Button>
-            <Button onClick={closeOpenedDeck}>{words.backToOwn}</Button>
-          </>
+          <Button onClick={copy}>{words.add}</Button>
         ) : (
-          <>
-            <Button onClick={() => attempt(text.top.keepMoment, keepMoment())}>{text.top.keepMoment}</Button>
-            {hasAction && (
-              <Button title={words.playsHint} onClick={() => attempt(words.keepWithSteps, keepWithSteps())}>
-                {words.keepWithSteps}
-              </Button>
-            )}
-          </>
+          <Button onClick={() => attempt(text.top.keepMoment, keepAsSlide())}>{text.top.keepMoment}</Button>
         )}
       </div>
       {storageError !== null && (

@@ -1,20 +1,15 @@
-/** The user's deck, stored in IndexedDB and shared by all tabs, and a deck that is open beside it. */
+/** Stores and edits the user's own deck, which all tabs share through IndexedDB. */
 import { createStore, get, update } from "idb-keyval";
 import { create } from "zustand";
 import { deckMessages } from "../../../i18n/deck";
-import { toast } from "../../core/settings/ui-store";
+import { isLayerOpen } from "../../core/navigation/navigation";
+import { toast, useUi } from "../../core/settings/ui-store";
+import { listDeck, listedDeck, OWN_DECK, ownMoments, putDeck, type Deck } from "./catalog";
 import { FORMAT } from "./deck-file";
 import { change, insert, MAX_MOMENTS, remove, type DeckMoment, type Edit } from "./edits";
-
-/** A deck from a file, or the lecture. It is read-only and not stored. */
-interface OpenedDeck {
-  readonly name: string;
-  readonly moments: readonly DeckMoment[];
-}
+import { usePresentation } from "./presentation-store";
 
 interface DeckState {
-  readonly own: readonly DeckMoment[];
-  readonly opened: OpenedDeck | null;
   readonly isLoaded: boolean;
   /** Why the latest changes exist only in this tab; null if they are stored. */
   readonly storageError: string | null;
@@ -32,21 +27,10 @@ interface StoredDeck {
 }
 
 export const useDeck = create<DeckState>()(() => ({
-  own: [],
-  opened: null,
   isLoaded: false,
   storageError: null,
   undoable: [],
 }));
-
-/** The deck that the panel lists. */
-export const momentsOf = ({ own, opened }: DeckState): readonly DeckMoment[] => opened?.moments ?? own;
-
-let presented: OpenedDeck | undefined;
-
-/** The deck that was on the stage last. The user's own has no name. */
-export const lastPresentedDeck = (): OpenedDeck | undefined => presented;
-export const deckPresented = (deck: OpenedDeck): void => void (presented = deck);
 
 const KEY = "deck";
 let database: ReturnType<typeof createStore> | undefined;
@@ -89,7 +73,8 @@ function reportStorageError(error: unknown): void {
 async function read(): Promise<void> {
   const stored = await get<StoredDeck>(KEY, store());
   const { moments } = withEdits(stored, pending);
-  useDeck.setState({ own: moments, isLoaded: true, ...(pending.length === 0 && { storageError: null }) });
+  putDeck({ ...OWN_DECK, moments });
+  useDeck.setState({ isLoaded: true, ...(pending.length === 0 && { storageError: null }) });
 }
 
 /** Stores the pending edits, and reads those of other tabs. Never rejects. */
@@ -100,10 +85,17 @@ function sync(): Promise<void> {
   return queue;
 }
 
-/** The current moments of the deck that the panel lists. Other features read the deck through this. */
+/** The current moments of the deck that the panel lists. */
 export async function loadDeck(): Promise<readonly DeckMoment[]> {
   await (useDeck.getState().isLoaded && typingTimer === undefined ? queue : sync());
-  return momentsOf(useDeck.getState());
+  return listedDeck().moments;
+}
+
+/** The presented deck, or else the listed one. Keeping a slide during a talk lists the user's own. */
+export async function loadVisibleDeck(): Promise<Deck> {
+  await loadDeck();
+  const { shown, deck } = usePresentation.getState();
+  return shown && useUi.getState().present && !isLayerOpen("deck") ? deck : listedDeck();
 }
 
 function confirmUnload(event: Event): void {
@@ -113,7 +105,7 @@ function confirmUnload(event: Event): void {
 function applyEdit(edit: Edit): void {
   addEventListener("beforeunload", confirmUnload);
   pending.push(edit);
-  useDeck.setState(({ own }) => ({ own: edit(own) }));
+  putDeck({ ...OWN_DECK, moments: edit(ownMoments()) });
 }
 
 /** Changes the user's deck at once, and resolves when storing has succeeded or failed. */
@@ -130,20 +122,19 @@ export function editText(edit: Edit): void {
 }
 
 function requireSpace(count: number): void {
-  if (useDeck.getState().own.length + count > MAX_MOMENTS)
-    throw new Error(deckMessages().errors.tooMany(MAX_MOMENTS));
+  if (ownMoments().length + count > MAX_MOMENTS) throw new Error(deckMessages().errors.tooMany(MAX_MOMENTS));
 }
 
 /** Appends moments to the user's deck, and lists that deck. Rejects if they do not all fit. */
 export async function addMoments(added: readonly DeckMoment[]): Promise<void> {
   await sync();
   requireSpace(added.length);
-  closeOpenedDeck();
+  listDeck(OWN_DECK.id);
   await editDeck((moments) => added.reduce((all, moment) => insert(moment)(all), moments));
 }
 
 function editUndoably(kind: "deleted" | "replaced", id: string, edit: Edit): Promise<void> {
-  const { own, undoable } = useDeck.getState();
+  const [own, { undoable }] = [ownMoments(), useDeck.getState()];
   const index = own.findIndex((moment) => moment.id === id);
   const moment = own[index];
   if (moment) useDeck.setState({ undoable: [...undoable, { kind, moment, index }] });
@@ -152,21 +143,12 @@ function editUndoably(kind: "deleted" | "replaced", id: string, edit: Edit): Pro
 
 export const deleteMoment = (id: string): Promise<void> => editUndoably("deleted", id, remove(id));
 
-type Content = Omit<DeckMoment, "id" | "title" | "notes" | "text">;
-const contentOf = ({
-  session,
-  time,
-  view,
-  origin,
-  thumbnail,
-  outline,
-  plays,
-  question,
-}: Content): Content => ({
-  ...{ session, time, view, origin, thumbnail, outline, plays, question },
+type Content = Omit<DeckMoment, "id" | "title" | "notes" | "minutes" | "text" | "question">;
+const contentOf = ({ session, time, view, origin, thumbnail, outline, plays, still }: Content): Content => ({
+  ...{ session, time, view, origin, thumbnail, outline, plays, still },
 });
 
-/** Keeps the moment's position, title, sentences and notes. */
+/** Keeps the moment's position, title, sentences, question and notes. */
 export const replaceMoment = (id: string, by: Content): Promise<void> =>
   editUndoably("replaced", id, change(id, contentOf(by)));
 
@@ -180,7 +162,3 @@ export async function undoEdit(): Promise<void> {
   useDeck.setState({ undoable: undoable.slice(0, -1) });
   await editDeck(kind === "deleted" ? insert(moment, index) : change(moment.id, contentOf(moment)));
 }
-
-export const showOpenedDeck = (name: string, moments: readonly DeckMoment[]): void =>
-  useDeck.setState({ opened: { name, moments } });
-export const closeOpenedDeck = (): void => useDeck.setState({ opened: null });

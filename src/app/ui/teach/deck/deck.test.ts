@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import { fc } from "../../../../testing/harness/property";
 import { isDeck } from "../../../../shared/contracts/deck-header";
 import { readDeck, viewOf, writeDeck } from "./deck-file";
+import type * as Catalog from "./catalog";
 import type * as DeckStore from "./deck-store";
 import { addThumbnail, change, MAX_MOMENTS, move, type DeckMoment } from "./edits";
 
@@ -97,7 +98,7 @@ describe("a deck file", () => {
     ["plays", { done: 0, steps: [{ time: "soon" }] }],
     ["plays", { done: 0, steps: [null] }],
   ])("names an invalid %s (%#)", (name, value) => {
-    expect(() => readDeck(withField({ [name]: value }), "own")).toThrow(`“${name}” of moment 2`);
+    expect(() => readDeck(withField({ [name]: value }), "own")).toThrow(`“${name}” of slide 2`);
   });
 
   it("is not detected in a session that contains one as a file", () => {
@@ -116,11 +117,11 @@ describe("a deck file", () => {
     ['{"format":2,"kind":"kubarium deck"}', "uses format 2"],
     ['{"format":1,"kind":"kubarium deck","moments":{}}', "damaged"],
     [writeDeck(Array.from({ length: MAX_MOMENTS + 1 }, () => moment)), "at most 100"],
-    [withField({ title: {} }), "“title” of moment 2"],
-    [withField({ notes: "x".repeat(10_001) }), "“notes” of moment 2"],
-    [withField({ time: -1 }), "“time” of moment 2"],
-    [withField({ session: "{" }), "“session” of moment 2"],
-    [withField({ session: '{"lines":5}' }), "“session” of moment 2"],
+    [withField({ title: {} }), "“title” of slide 2"],
+    [withField({ notes: "x".repeat(10_001) }), "“notes” of slide 2"],
+    [withField({ time: -1 }), "“time” of slide 2"],
+    [withField({ session: "{" }), "“session” of slide 2"],
+    [withField({ session: '{"lines":5}' }), "“session” of slide 2"],
   ])("rejects bad input %#", (content, message) => {
     expect(() => readDeck(content, "own")).toThrow(message);
   });
@@ -158,9 +159,9 @@ describe("a deck file", () => {
 });
 
 describe("the stored deck", () => {
-  async function openTab(): Promise<typeof DeckStore> {
+  async function openTab(): Promise<typeof DeckStore & typeof Catalog> {
     vi.resetModules();
-    return import("./deck-store");
+    return { ...(await import("./deck-store")), ...(await import("./catalog")) };
   }
   async function tabWith(names: string): ReturnType<typeof openTab> {
     const tab = await openTab();
@@ -192,6 +193,14 @@ describe("the stored deck", () => {
     ]);
   });
 
+  it("keeps a slide's question when its picture is replaced", async () => {
+    const { editDeck, replaceMoment, loadDeck } = await tabWith("a");
+    const question = { text: "Why?", answers: ["x", "y"], right: 0 };
+    await editDeck(change("a", { question }));
+    await replaceMoment("a", { ...momentNamed("x"), time: 9 });
+    expect(await loadDeck()).toMatchObject([{ question, time: 9 }]);
+  });
+
   it("keeps the changes of two tabs", async () => {
     const [first, second] = [await tabWith("a"), await tabWith("b")];
     await first.editDeck(change("a", { title: "A" }));
@@ -219,11 +228,11 @@ describe("the stored deck", () => {
       listen.mock.lastCall?.[1](event);
       return event.defaultPrevented;
     };
-    const { editText, useDeck } = await tabWith("a");
+    const { editText, ownMoments } = await tabWith("a");
     const stored = disk.records.get("deck");
     editText(change("a", { title: "b" }));
     await Promise.resolve();
-    expect([titles(useDeck.getState().own), asks()]).toEqual(["b", true]);
+    expect([titles(ownMoments()), asks()]).toEqual(["b", true]);
     expect(disk.records.get("deck")).toBe(stored);
     await vi.waitUntil(() => !asks(), 5000);
     expect(await afterReload()).toBe("b");

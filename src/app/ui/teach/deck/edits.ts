@@ -12,6 +12,18 @@ export interface DeckMoment extends Moment {
   readonly thumbnail: string;
   /** The `outlineOf` the scene as it was kept, or "" if it is unknown. */
   readonly outline: string;
+  /** The picture that was displayed when it was kept with steps. Files omit it. */
+  readonly still?: Pick<DeckMoment, "session" | "time" | "view" | "outline"> | undefined;
+}
+
+export const hasSteps = ({ plays, view }: Moment): boolean =>
+  plays ? plays.steps?.length !== 0 : view.tour !== null;
+
+/** One picture of a moment: the one that was kept, or else its opening. */
+export function withoutSteps({ still, ...moment }: DeckMoment): DeckMoment {
+  const { plays, view } = moment;
+  if (still) return { ...moment, ...still, plays: undefined };
+  return plays ? { ...moment, plays: { ...plays, steps: [] } } : { ...moment, view: { ...view, tour: null } };
 }
 
 export type Edit = (moments: readonly DeckMoment[]) => readonly DeckMoment[];

@@ -1,6 +1,6 @@
 /** One moment in the deck panel. */
 import { clsx } from "clsx";
-import { ArrowDown, ArrowUp, Captions, NotebookPen, Play, Replace, Trash2 } from "lucide-react";
+import { ArrowDown, ArrowUp, Captions, ListX, NotebookPen, Play, Replace, Trash2 } from "lucide-react";
 import { useState, type DragEvent, type ReactNode } from "react";
 import type { SlideText } from "../../../../shared/contracts/slides";
 import { deckMessages } from "../../../i18n/deck";
@@ -8,16 +8,19 @@ import { text } from "../../../i18n/text";
 import { attempt, toastError } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
 import { replaceWithDisplayed } from "./commands";
-import { deleteMoment, editDeck, editText } from "./deck-store";
+import { deleteMoment, editDeck, editText, replaceMoment } from "./deck-store";
 import {
   change,
+  hasSteps,
+  withoutSteps,
   MAX_NOTES_LENGTH,
   MAX_SENTENCE_LENGTH,
   MAX_TITLE_LENGTH,
   move,
   type DeckMoment,
 } from "./edits";
-import { showMomentAt, usePresentation } from "./presentation";
+import { showMomentAt } from "./presentation";
+import { usePresentation } from "./presentation-store";
 
 /** Characters in a line of a title. Only browsers without `field-sizing` need this estimate. */
 const TITLE_COLUMNS = 20;
@@ -85,6 +88,8 @@ function Editor({ moment, index, isLast }: RowProps): ReactNode {
           "data-filled": notes !== "",
         })}
         {tool(words.replace, <Replace size={15} />, () => attempt(words.replace, replaceWithDisplayed(id)))}
+        {hasSteps(moment) &&
+          tool(words.removeSteps, <ListX size={15} />, () => replaceMoment(id, withoutSteps(moment)))}
         {tool(words.delete, <Trash2 size={15} />, () => deleteMoment(id))}
       </div>
       {showsSentences && <SentenceFields moment={moment} />}
@@ -105,8 +110,8 @@ function Editor({ moment, index, isLast }: RowProps): ReactNode {
 
 export function MomentRow(props: RowProps): ReactNode {
   const { moment, index, isEditable } = props;
-  const { id, title, notes, thumbnail, view, plays } = moment;
-  const hasSteps = plays !== undefined && plays.steps?.length !== 0;
+  const { id, title, notes, thumbnail, view } = moment;
+  const plays = moment.plays !== undefined && hasSteps(moment);
   const words = deckMessages();
   const isShown = usePresentation(({ shown }) => shown?.id === id);
   const [isDropTarget, setDropTarget] = useState(false);
@@ -125,7 +130,7 @@ export function MomentRow(props: RowProps): ReactNode {
     <li
       data-deck-moment={index}
       data-drop-target={isDropTarget || undefined}
-      data-plays={hasSteps || undefined}
+      data-plays={plays || undefined}
       aria-current={isShown}
       {...{ onDragOver, onDrop, onDragLeave: () => setDropTarget(false) }}
     >
@@ -133,7 +138,7 @@ export function MomentRow(props: RowProps): ReactNode {
         type="button"
         className="moment-picture"
         aria-label={words.show(index + 1, title)}
-        title={hasSteps ? words.playsHint : undefined}
+        title={plays ? words.playsHint : undefined}
         draggable={isEditable}
         onDragStart={({ dataTransfer }) => dataTransfer.setData(DRAG_TYPE, id)}
         onClick={show}
@@ -144,7 +149,7 @@ export function MomentRow(props: RowProps): ReactNode {
           isEditable && text.top.views[view.diagram.view]
         )}
         <b>{index + 1}</b>
-        {hasSteps && (
+        {plays && (
           <Play
             aria-hidden
             className={clsx(

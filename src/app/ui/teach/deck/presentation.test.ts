@@ -3,9 +3,10 @@ import { isLayerOpen, openLayer, showDiagram } from "../../core/navigation/navig
 import { resumePresenting, suspendPresenting, togglePresenting, useUi } from "../../core/settings/ui-store";
 import { step } from "../../core/playback/tracks";
 import { viewOf } from "./deck-file";
-import { showOpenedDeck } from "./deck-store";
+import { listDeck, listedDeck, putDeck, showOpenedDeck } from "./catalog";
 import type { DeckMoment } from "./edits";
-import { leaveDeck, presentDeck, showMomentAt, usePresentation } from "./presentation";
+import { leaveDeck, presentDeck, showMomentAt } from "./presentation";
+import { usePresentation } from "./presentation-store";
 
 const worker = vi.hoisted(() => {
   vi.stubGlobal("BroadcastChannel", vi.fn());
@@ -96,7 +97,7 @@ it("exits without waiting for that moment", async () => {
   expect(shown()).toBeUndefined();
 });
 
-it("does not leave a changed moment by key outside presenter mode", async () => {
+it("does not leave a changed moment by key outside projector mode", async () => {
   showDiagram("loops");
   expect(step(1)).toBe("story");
   await settle();
@@ -126,6 +127,15 @@ it("remembers where each deck was presented, but not where it was only looked at
   expect(shown()).toBe("c");
 });
 
+it("lists the user's deck again after a built-in one", async () => {
+  putDeck({ id: "lecture", kind: "built-in", name: "Lecture", moments });
+  listDeck("lecture");
+  await presentDeck();
+  expect(listedDeck().name).toBe("Lecture");
+  await leaveDeck();
+  expect(listedDeck().name).toBe("talk");
+});
+
 it.each([1, 2])("resumes the presented deck after %i quick rounds of Esc and F5", async (rounds) => {
   await presentDeck(1);
   showOpenedDeck("another deck is listed", []);
@@ -137,7 +147,7 @@ it.each([1, 2])("resumes the presented deck after %i quick rounds of Esc and F5"
   expect([shown(), useUi.getState().present]).toEqual(["b", true]);
 });
 
-it("does not resume the deck with the toggle of presenter mode", async () => {
+it("does not resume the deck with the toggle of projector mode", async () => {
   await presentDeck(1);
   suspendPresenting(true);
   await settle();

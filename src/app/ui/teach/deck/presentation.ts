@@ -1,12 +1,9 @@
 /** Shows a deck's moments in place of the user's session, and returns to that session afterwards. */
-import { create } from "zustand";
 import { DEFAULT_VIEW } from "../../../../shared/contracts/views";
-import { deepEqual } from "../../../../shared/data/deep-equal";
 import { deckMessages } from "../../../i18n/deck";
 import { attempt, failureText, toastError } from "../../core/actions/requests";
 import { excludeFromAutosave } from "../../core/persistence/autosave";
 import { confirmSharingWithClass } from "../../core/persistence/sensitive-content";
-import { publishLessonContent, useBoard } from "../../core/session/board";
 import { currentScene, useCluster } from "../../core/scene/cluster-store";
 import {
   currentView,
@@ -15,7 +12,7 @@ import {
   retainPrepared,
   showMomentView,
 } from "../../core/session/moment";
-import { showMomentStep, slideOf, stepsOfMoment, type SlideStep } from "../../core/playback/moment-steps";
+import { stepsOfMoment } from "../../core/playback/moment-steps";
 import {
   closeLayer,
   isLayerOpen,
@@ -25,7 +22,7 @@ import {
 } from "../../core/navigation/navigation";
 import { lessonFromUrl, requestLesson } from "../../core/navigation/lesson-request";
 import { sessionSource, startSession } from "../../core/session/session-startup";
-import { slideClosed, slideShown, useSlide } from "../../core/session/slide";
+import { slideClosed } from "../../core/session/slide";
 import { coverStageDuring } from "../../core/session/startup-progress";
 import { createTaskQueue } from "../../core/scheduling/task-queue";
 import {
@@ -39,188 +36,74 @@ import { sendToWorker } from "../../core/session/worker-connection";
 import { beginDetour } from "../../core/playback/detour";
 import { pause } from "../../core/playback/controls";
 import { returnToPresent } from "../../core/playback/time-navigation";
-import { addTrack, emptyTrack, keptPresses, type Track } from "../../core/playback/tracks";
-import { deckPresented, loadDeck, useDeck } from "./deck-store";
+import { addTrack, emptyTrack, type Track } from "../../core/playback/tracks";
+import { listDeck, listedDeck, listUsersDeck, useCatalog, type Deck } from "./catalog";
+import { loadDeck } from "./deck-store";
 import { engineOf } from "./deck-file";
 import type { DeckMoment } from "./edits";
 import { outlineOf } from "./outline";
-import { placeIn, rememberPlace, type Place } from "./places";
+import { prepareNeighbors } from "./neighbors";
+import { indexOf, placeIn, stepAfter, targetOf, type Place } from "./presentation-reducer";
+import { dispatch, slideAt, usePresentation } from "./presentation-store";
+import {
+  adoptEdits,
+  drawStep,
+  forgetStep,
+  hasActed,
+  hideLaterSteps,
+  needsReopening,
+  publishNotes,
+  publishSlide,
+  shownSteps,
+} from "./shown-step";
 
-interface Presentation {
-  /** The moment on the stage, as it was when it opened; null while the user's session is shown. */
-  readonly shown: DeckMoment | null;
-  /** The deck of that moment, which need not be the one that the panel lists. */
-  readonly moments: readonly DeckMoment[];
-  /** The next moment has been replayed in the background. */
-  readonly isNextReady: boolean;
-  /** This module is replacing the session. */
-  readonly isSwitching: boolean;
-}
+const { getState: get } = usePresentation;
 
-export const usePresentation = create<Presentation>()(() => ({
-  shown: null,
-  moments: [],
-  isNextReady: false,
-  isSwitching: false,
-}));
-
-/** Leaves CPU time for the first frames of the moment that has just opened. */
-const PREPARE_DELAY_MS = 300;
-
-/** The step on the stage, and the page's state just after it was shown. */
-interface ShownStep {
-  readonly steps: readonly SlideStep[];
-  readonly step: number;
-  readonly history: string;
-  readonly time: number;
-  readonly walk: string;
-}
-
-let current: ShownStep | undefined;
 let restoreSession: (() => Promise<void>) | undefined;
 let removeTracks: readonly (() => void)[] = [];
-let prepareTimer: ReturnType<typeof setTimeout> | undefined;
 let pendingTasks = 0;
 /** Lets a burst of presses pass a moment that has played before, without replaying it. */
 const stepCounts = new WeakMap<DeckMoment, number>();
 
 const queue = createTaskQueue();
 
-/** Runs one task at a time. Presses are kept meanwhile, and applied after the last task. */
+/** Runs one task at a time. Presses wait meanwhile, and are applied after the last task. */
 function enqueue(task: () => Promise<void>): Promise<void> {
   pendingTasks++;
   syncTracks();
   return queue(task).finally(() => {
     pendingTasks--;
-    if (pendingTasks === 0 && keptPresses.length > 0) void enqueue(applyPresses);
+    if (pendingTasks === 0 && get().presses.length > 0) void enqueue(applyPresses);
     syncTracks();
   });
 }
 
 function syncTracks(): void {
-  const isActive = pendingTasks > 0 || current !== undefined;
+  const isActive = pendingTasks > 0 || get().shown !== null;
   if (isActive === removeTracks.length > 0) return;
   for (const remove of removeTracks) remove();
   removeTracks = isActive ? [addTrack("slide", slideTrack), addTrack("deck", deckTrack)] : [];
 }
 
-const isSwitching = (): boolean => usePresentation.getState().isSwitching;
-
 async function switchSession(work: () => Promise<void>): Promise<void> {
-  usePresentation.setState({ isSwitching: true });
-  await work().finally(() => usePresentation.setState({ isSwitching: false }));
+  dispatch({ type: "switch-began" });
+  await work().finally(() => dispatch({ type: "switch-ended" }));
 }
 
 /** Ends the wait for a moment that is still being prepared, and drops the presses behind it. */
 function cancelSwitch(): void {
-  keptPresses.length = 0;
-  if (isSwitching()) retainPrepared([]);
+  dispatch({ type: "presses-taken", count: Infinity });
+  if (get().isSwitching) retainPrepared([]);
 }
 
-/** A text that changes when the user acts or undoes. */
-function historyState(): string {
-  const { clock, epoch, rewinding } = useCluster.getState();
-  return [clock.marks.length, epoch, rewinding].join();
-}
-
-/** A text that changes with the displayed stop, station or row. */
-function walkState(): string {
-  const { tour, inside, diagram } = currentView();
-  return JSON.stringify([tour, inside?.path, inside?.station, diagram.row]);
-}
-
-function displayedTime(): number {
-  const { looking, clock } = useCluster.getState();
-  return (looking ?? clock).time;
-}
-
-const hasActed = (): boolean => current?.history !== historyState();
-
-const presented = (): readonly DeckMoment[] => usePresentation.getState().moments;
-
-/** The index of the moment on the stage; -1 if it is not among `moments`. */
-const shownIndex = (moments = presented()): number =>
-  moments.findIndex(({ id }) => id === usePresentation.getState().shown?.id);
-
-/** Adopts edits of the presented deck. If the shown moment is gone, the last version that had it remains. */
-function followDeck(): void {
-  const { own, opened } = useDeck.getState();
-  const moments = [own, opened?.moments ?? []].find((deck) => shownIndex(deck) >= 0);
-  if (moments) {
-    usePresentation.setState({ moments });
-    deckPresented(moments === opened?.moments ? opened : { name: "", moments });
-  }
-  const { shown } = usePresentation.getState();
-  const edited = presented()[shownIndex()];
-  if (current && edited && edited.session === shown?.session && edited.time === shown.time && !hasActed()) {
-    const steps = stepsOfMoment(edited);
-    current = { ...current, steps, step: Math.min(current.step, steps.length - 1) };
-  }
-  publishSlide();
-  publishNotes();
+/** Adopts the catalog's version of the presented deck. */
+function followCatalog(): void {
+  const deck = useCatalog.getState().decks[get().deck.id];
+  if (!deck || deck === get().deck) return;
+  dispatch({ type: "deck-edited", deck });
+  if (!get().shown || get().isSwitching) return;
+  adoptEdits();
   prepareNeighbors();
-}
-
-const position = (): { index: number; count: number } => ({ index: shownIndex(), count: presented().length });
-
-/** Keeps the slide true after an edit, or when the teacher departs from its step. */
-function publishSlide(): void {
-  const { shown } = usePresentation.getState();
-  if (!current || !shown || isSwitching()) return;
-  const { title } = presented()[shownIndex()] ?? shown;
-  // A tour sets the time of each stop itself.
-  const isInterrupted = hasActed() || (displayedTime() !== current.time && !isLayerOpen("tour"));
-  const slide = {
-    ...slideOf({ ...shown, title }, current.steps, current.step, position()),
-    ...(isInterrupted && { isInterrupted, isRecorded: false, elapsed: 0 }),
-    ...((isInterrupted || walkState() !== current.walk) && { caption: null, question: null }),
-  };
-  if (!deepEqual(slide, useSlide.getState().slide)) slideShown(slide);
-}
-
-function publishNotes(): void {
-  if (isLayerOpen("lesson")) return;
-  const index = shownIndex();
-  const [moment, next] = index < 0 ? [] : presented().slice(index);
-  const words = deckMessages();
-  const heading = moment && `${words.position(index + 1, presented().length)}: ${moment.title}`;
-  const parts = [heading, moment?.notes, next && words.upNext(next.title)];
-  const speakerNotes = parts.filter(Boolean).join("\n\n");
-  publishLessonContent({ ...useBoard.getState(), speakerNotes });
-}
-
-/** The moments that a press may need, the likeliest first. After an action, the shown one must open again. */
-function neighbors(): readonly DeckMoment[] {
-  if (!current) return [];
-  const { step, steps } = current;
-  const changed = [step < steps.length - 1 ? 0 : 1, step > 0 ? 0 : -1];
-  return (hasActed() ? changed : [1, -1]).flatMap((by) => presented()[shownIndex() + by] ?? []);
-}
-
-/** Prepares one moment at a time, so that the next one is ready as early as possible. */
-function prepareNeighbors(): void {
-  const prepare = async (): Promise<void> => {
-    // Discarding a moment could cancel the switch, which calls this again when it ends.
-    const isStale = (): boolean => isSwitching() || prepareTimer !== timer;
-    if (isStale()) return;
-    const [moments, next] = [neighbors(), presented()[shownIndex() + 1]];
-    retainPrepared(current && next ? [...moments, next] : moments);
-    for (const moment of moments) {
-      const isReady = await prepareMoment(moment);
-      if (isStale()) return;
-      if (moment === next) usePresentation.setState({ isNextReady: isReady });
-    }
-  };
-  clearTimeout(prepareTimer);
-  const timer = (prepareTimer = setTimeout(() => void prepare(), PREPARE_DELAY_MS));
-}
-
-function markShown(shown: DeckMoment | null): void {
-  current = undefined;
-  usePresentation.setState({ shown, isNextReady: false });
-  if (shown) openLayer({ name: "moment" });
-  else closeLayer("moment");
-  followDeck();
 }
 
 async function suspend(): Promise<() => Promise<void>> {
@@ -234,48 +117,39 @@ async function suspend(): Promise<() => Promise<void>> {
 
 /** Checkpoints end at a moment's last action, so they miss a difference that arises later. */
 async function warnIfDifferent({ outline, session, title, plays }: DeckMoment, shown: string): Promise<void> {
-  const beats = new Set(current?.steps.flatMap(({ beat }) => beat ?? []));
+  const beats = new Set(shownSteps().flatMap(({ beat }) => beat ?? []));
   const lacksBeats = beats.size < (plays?.steps?.filter(({ beat }) => beat !== undefined).length ?? 0);
   if (!lacksBeats && (outline === "" || outline === shown)) return;
   const { engine } = await sendToWorker({ t: "stand" });
   if (engineOf(session) !== engine) toast("info", deckMessages().differs(title), deckMessages().differsHint);
 }
 
-function draw(moment: DeckMoment, steps: readonly SlideStep[], step: number): void {
-  // The changes that follow are not the teacher's.
-  current = undefined;
-  showMomentStep(moment, steps, step, position());
-  current = { steps, step, history: historyState(), time: displayedTime(), walk: walkState() };
-  publishSlide();
-}
-
-/** Consumes the kept presses until one leaves the moment. @returns the step that they reach */
-function takePresses(from: number, stepCount: number): number {
-  let step = Math.min(from, stepCount - 1);
-  for (let by = keptPresses[0]; by && step + by >= 0 && step + by < stepCount; by = keptPresses[0]) {
-    step += by;
-    keptPresses.shift();
-  }
-  return step;
-}
-
-/** Opens a moment at a step, or at its last one. The stage keeps its picture until then. */
-async function show(moment: DeckMoment, step = 0, onOpened?: () => void): Promise<void> {
+/** Opens a slide at the nearest step. The stage keeps its picture until then. */
+async function show(deck: Deck, place: Place, onOpened?: () => void): Promise<void> {
+  const { moments } = deck;
+  const moment = moments[place.index];
+  if (!moment) throw new Error(deckMessages().errors.noSuchMoment(String(place.index), moments.length));
   confirmSharingWithClass(moment.session);
   await switchSession(async () => {
+    retainPrepared(moments.slice(Math.max(0, place.index - 1), place.index + 2));
     // Before the first moment, there is no bar to show the progress.
-    restoreSession = await (current ? open(moment) : coverStageDuring(open(moment)));
+    restoreSession = await (get().shown ? open(moment) : coverStageDuring(open(moment)));
     onOpened?.();
     closeLayer("lesson", "controller");
     // Those components unmount in a microtask, and may change the view as they do.
     await Promise.resolve();
     // Experiments during a talk must not evict the user's own sessions from the browser's storage.
     excludeFromAutosave();
-    markShown(moment);
     const steps = stepsOfMoment(moment);
     stepCounts.set(moment, steps.length);
-    draw(moment, steps, takePresses(step, steps.length));
+    const { step, count } = stepAfter(get().presses, place.step, steps.length);
+    forgetStep();
+    dispatch({ type: "presses-taken", count });
+    dispatch({ type: "slide-opened", deck, moment, step });
+    openLayer({ name: "moment" });
+    drawStep(steps, step);
   }).finally(prepareNeighbors);
+  followCatalog();
   const outline = outlineOf(currentScene());
   await pause({ untilAction: true });
   await warnIfDifferent(moment, outline);
@@ -283,8 +157,6 @@ async function show(moment: DeckMoment, step = 0, onOpened?: () => void): Promis
 
 /** @returns a function that reopens the user's session */
 async function open(moment: DeckMoment): Promise<typeof restoreSession> {
-  const index = presented().indexOf(moment);
-  retainPrepared(index < 0 ? [moment] : presented().slice(Math.max(0, index - 1), index + 2));
   void prepareMoment(moment);
   let restore = restoreSession;
   // The user may still act while the moment is prepared.
@@ -292,55 +164,44 @@ async function open(moment: DeckMoment): Promise<typeof restoreSession> {
   return restore;
 }
 
-/** Shows a step of the moment on the stage, and discards what the teacher has done there. */
-async function showStep(step: number): Promise<void> {
-  const { shown } = usePresentation.getState();
-  if (!shown || !current) return;
-  const hasRun = !shown.plays && displayedTime() !== current.time;
-  if (hasActed() || hasRun) await show(presented()[shownIndex()] ?? shown, step);
-  else draw(shown, current.steps, step);
+/** Shows a step of the presented deck, and discards what the teacher has done on the stage. */
+async function showPlace(place: Place): Promise<void> {
+  const steps = shownSteps();
+  if (place.index !== indexOf(get()) || needsReopening()) await show(get().deck, place);
+  else drawStep(steps, Math.min(place.step, steps.length - 1));
 }
 
 /** Shows a moment of the listed deck. Rejects without changing anything if it cannot be opened. */
-export const showMomentAt = (index: number): Promise<void> =>
-  enqueue(() => showListed(() => ({ index, step: 0 })));
+export const showMomentAt = (index: number): Promise<void> => showListed(() => ({ index, step: 0 }));
 
-async function showListed(
-  choose: (moments: readonly DeckMoment[]) => Place,
-  onOpened?: () => void,
-): Promise<void> {
-  const moments = useDeck.getState().opened?.moments ?? (await loadDeck());
-  const { index, step } = choose(moments);
-  const moment = moments[index];
-  if (!moment) throw new Error(deckMessages().errors.noSuchMoment(String(index), moments.length));
-  await show(moment, step, onOpened);
+function showListed(choose: (deck: Deck) => Place, onOpened?: () => void): Promise<void> {
+  const { id, kind } = listedDeck();
+  return enqueue(async () => {
+    if (kind === "own") await loadDeck();
+    // A deck that was left meanwhile has changed the list.
+    listDeck(id);
+    await show(listedDeck(), choose(listedDeck()), onOpened);
+  });
 }
 
-const knownStepCount = (moment: DeckMoment | undefined): number | undefined =>
-  moment && (moment.plays ? stepCounts.get(moment) : stepsOfMoment(moment).length);
-
-/** Consumes the kept presses, up to a moment whose steps are unknown until it is open. */
-function takeTarget(from: ShownStep): { index: number; step: number } {
-  let [index, step] = [shownIndex(), from.step];
-  for (let count: number | undefined = from.steps.length; count; count = knownStepCount(presented()[index])) {
-    step = takePresses(step, count);
-    const by = keptPresses.shift();
-    if (!by) break;
-    if (presented()[index + by]) [index, step] = [index + by, by > 0 ? 0 : Infinity];
-    else if (by > 0) toast("info", deckMessages().end, "");
-  }
-  return { index, step };
+function knownStepCount(moment: DeckMoment): number | undefined {
+  if (moment === slideAt(0)) return shownSteps().length;
+  return moment.plays ? stepCounts.get(moment) : stepsOfMoment(moment).length;
 }
 
-/** Shows the step that the kept presses lead to. A moment that cannot be opened is reported and skipped. */
+/** Shows the step that the waiting presses lead to. A moment that cannot be opened is reported and skipped. */
 async function applyPresses(): Promise<void> {
-  if (!current) return cancelSwitch();
-  let { index, step } = takeTarget(current);
-  const by = Math.sign(index - shownIndex());
-  if (by === 0 && step === current.step) return;
-  for (let moment = presented()[index]; moment; moment = by === 0 ? undefined : presented()[index]) {
+  if (shownSteps().length === 0) return cancelSwitch();
+  const { moments } = get().deck;
+  const target = targetOf(get(), moments.map(knownStepCount));
+  dispatch({ type: "presses-taken", count: target.count });
+  if (target.isPastEnd) toast("info", deckMessages().end, "");
+  let { index, step } = target;
+  const by = Math.sign(index - indexOf(get()));
+  if (by === 0 && step === get().step) return;
+  for (let moment = moments[index]; moment; moment = by === 0 ? undefined : moments[index]) {
     try {
-      await (by === 0 ? showStep(step) : show(moment, step));
+      await showPlace({ index, step });
       break;
     } catch (error) {
       // The user cancelled the replay.
@@ -353,46 +214,58 @@ async function applyPresses(): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve));
 }
 
-const showPresented = (indexOf: () => number): Promise<void> =>
+const goTo = (choose: () => Place): Promise<void> =>
   enqueue(async () => {
-    const moment = current && presented()[indexOf()];
+    const place = choose();
+    const moment = get().shown && get().deck.moments[place.index];
     if (moment)
-      await show(moment).catch((error: unknown) => toastError(deckMessages().notShown(moment.title), error));
+      await showPlace(place).catch((error: unknown) =>
+        toastError(deckMessages().notShown(moment.title), error),
+      );
   });
 
 /** Opens the next or previous moment, whatever steps remain in this one. */
-export const goBy = (by: 1 | -1): Promise<void> => showPresented(() => shownIndex() + by);
+export const goBy = (by: 1 | -1): Promise<void> => goTo(() => ({ index: indexOf(get()) + by, step: 0 }));
+
+/** Opens the nearest slide of the presented deck, at the step where it was left. */
+export function jumpTo(index: number): Promise<void> {
+  cancelSwitch();
+  closeLayer("overview");
+  return goTo(() => placeIn(get(), get().deck, index));
+}
 
 function press(by: 1 | -1): true {
-  keptPresses.push(by);
+  closeLayer("overview");
+  dispatch({ type: "pressed", by });
   if (pendingTasks === 0) void enqueue(applyPresses);
   return true;
 }
 
 /** The steps of the shown moment if it has several, or else the deck's moments. */
 function deckTrack(): Track | undefined {
-  if (!current) return undefined;
-  const { steps, step } = current;
+  const [steps, { step, deck }, index] = [shownSteps(), get(), indexOf(get())];
+  if (steps.length === 0) return undefined;
   const isChanged = hasActed() || currentView().diagram.view !== steps[step]?.view.diagram.view;
   // While editing, a key must not discard changes that are meant for Replace.
   if (isChanged && !useUi.getState().present) return undefined;
   const presses = { takesAllPresses: true, onEnd: press };
-  if (steps.length > 1) return { ...presses, steps, index: step, show: (at) => enqueue(() => showStep(at)) };
+  if (steps.length > 1)
+    return { ...presses, steps, index: step, show: (at) => goTo(() => ({ index, step: at })) };
   return {
     ...presses,
-    steps: presented().map(({ title, time }) => ({
+    steps: deck.moments.map(({ title, time }) => ({
       caption: { subject: "", sentence: title, more: "" },
       at: time,
     })),
-    index: shownIndex(),
-    show: (index) => index !== shownIndex() && showPresented(() => index),
+    index,
+    show: (at) => at !== index && goTo(() => ({ index: at, step: 0 })),
   };
 }
 
 /** Takes the presses from the views that a step has opened. One that the teacher opens keeps its own steps. */
 function slideTrack(): Track | undefined {
-  const { plays, question } = usePresentation.getState().shown ?? {};
-  const view = current?.steps[current.step]?.view;
+  const { plays, question } = get().shown ?? {};
+  const view = shownSteps()[get().step]?.view;
   const isTeachers = (["tour", "inside"] as const).some((name) => isLayerOpen(name) && !view?.[name]);
   const track = (plays ?? question) && !isTeachers ? deckTrack() : undefined;
   return track ?? (pendingTasks > 0 ? emptyTrack(press) : undefined);
@@ -402,45 +275,45 @@ function slideTrack(): Track | undefined {
 export function resetMoment(): Promise<void> {
   cancelSwitch();
   return enqueue(async () => {
-    const moment = presented()[shownIndex()] ?? usePresentation.getState().shown;
-    if (moment) await show(moment);
+    if (get().shown) await show(get().deck, { index: indexOf(get()), step: 0 });
   });
 }
 
 /**
- * Enters presenter mode. Leaving that mode leaves the deck.
- * @param index the nearest moment is shown; by default the one on the stage, or else the step where the deck was left
+ * Presents the listed deck in projector mode. Leaving that mode leaves the deck.
+ * @param index the nearest slide is shown; by default the one on the stage, or else the step where the deck was left
  */
-export function presentDeck(index?: number): Promise<void> {
-  const nearest = (moments: readonly DeckMoment[]): Place =>
-    index === undefined && shownIndex(moments) < 0
-      ? placeIn(moments)
-      : { index: Math.max(0, Math.min(index ?? shownIndex(moments), moments.length - 1)), step: 0 };
-  const enter = (): void => {
+export function presentDeck(index?: number, step = 0): Promise<void> {
+  const nearest = (deck: Deck): Place => {
+    const onStage = indexOf({ ...get(), deck });
+    if (index !== undefined) return { ...placeIn(get(), deck, index), step };
+    return onStage < 0
+      ? placeIn(get(), deck)
+      : { index: onStage, step: useUi.getState().present ? get().step : 0 };
+  };
+  return showListed(nearest, () => {
     closeLayer("deck", "dock");
     if (!useUi.getState().present) togglePresenting();
-  };
-  return enqueue(() => showListed(nearest, enter));
+  });
 }
 
-/** Shows the deck that was presented last, whichever the panel lists, with the edits made since. */
+/** Shows the deck that was presented last, with the edits made since. */
 async function resumeDeck(): Promise<void> {
-  const { own, opened } = useDeck.getState();
-  const { index, step } = placeIn(presented());
-  const id = presented()[index]?.id;
-  const moment = [...own, ...(opened?.moments ?? []), ...presented()].find((other) => other.id === id);
-  if (moment && useUi.getState().present) await show(moment, step, () => closeLayer("deck", "dock"));
-}
-
-function rememberShownStep(): void {
-  if (current) rememberPlace(presented(), { index: shownIndex(), step: current.step });
+  const { deck } = get();
+  if (deck.moments.length === 0 || !useUi.getState().present) return;
+  listDeck(deck.id);
+  await show(deck, placeIn(get(), deck), () => closeLayer("deck", "dock"));
 }
 
 function forget(): void {
-  if (useUi.getState().present) rememberShownStep();
   restoreSession = undefined;
+  forgetStep();
   slideClosed();
-  markShown(null);
+  dispatch({ type: "closed" });
+  closeLayer("moment");
+  if (!isLayerOpen("deck")) listUsersDeck();
+  publishNotes();
+  prepareNeighbors();
   syncTracks();
 }
 
@@ -458,34 +331,30 @@ function leave(onLeft?: () => void): Promise<void> {
 }
 
 useUi.subscribe(({ present, resumable }, before) => {
-  if (before.present && !present) {
-    rememberShownStep();
-    attempt(deckMessages().leave, leave());
-  } else if (!before.present && present && resumable === "deck")
-    attempt(deckMessages().present, enqueue(resumeDeck));
+  if (present === before.present) return;
+  dispatch({ type: "step-presented" });
+  if (!present) attempt(deckMessages().leave, leave());
+  else if (resumable === "deck") attempt(deckMessages().present, enqueue(resumeDeck));
 });
 
-// A lesson, a file or a new cluster ends the presentation. The user's session remains among the saved ones.
-useCluster.subscribe(({ session, epoch, clock, folded }, before) => {
-  if (session !== before.session && !isSwitching() && restoreSession) {
+useCluster.subscribe(({ session, epoch, clock, pinned }, before) => {
+  if (!get().shown || get().isSwitching) return;
+  // A lesson, a file or a new cluster ends the presentation. The user's session remains among the saved ones.
+  if (session !== before.session) {
     forget();
-    forgetResumable();
+    return forgetResumable();
   }
   publishSlide();
-  if (!current || isSwitching()) return;
-  // A branch inherits the recorded caption, which would replace the step's until the action has its own.
-  if (
-    epoch !== before.epoch &&
-    usePresentation.getState().shown?.plays &&
-    folded?.scene.time === current.time
-  )
-    folded.scene.beat = current.steps[current.step]?.beat ?? null;
   const hasNewAction = clock.marks.length > before.clock.marks.length;
-  // A real client acts on the cluster's present, whichever step is shown.
+  // A real client acts on the present, whichever stop of a tour is shown.
   if (hasNewAction) returnToPresent();
-  if (hasNewAction || epoch !== before.epoch) prepareNeighbors();
+  const isPinChanged = pinned?.cluster !== before.pinned?.cluster && pinned?.cluster !== "seeking";
+  if (hasNewAction || epoch !== before.epoch || isPinChanged) prepareNeighbors();
 });
 
-useNavigation.subscribe(publishSlide);
+useNavigation.subscribe(() => {
+  publishSlide();
+  if (!get().isSwitching) hideLaterSteps();
+});
 
-useDeck.subscribe(() => restoreSession && followDeck());
+useCatalog.subscribe(followCatalog);

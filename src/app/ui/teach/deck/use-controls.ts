@@ -1,6 +1,6 @@
 import { useEffect } from "react";
 import { onAction } from "../../core/session/on-action";
-import { usePresentation } from "./presentation";
+import { usePresentation } from "./presentation-store";
 
 const SHOWN_MS = 3000;
 const CONTROLS = ":is(.transport, .view-bar, .offers, .side, [data-slide-controls]):hover";

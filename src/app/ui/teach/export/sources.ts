@@ -2,14 +2,13 @@
 import { exportMessages } from "../../../i18n/exporting";
 import { userActionText } from "../../../i18n/views";
 import type { MarkView } from "../../../worker/protocol/protocol";
-import { lastPresentedDeck, loadDeck, useDeck } from "../deck/deck-store";
+import { loadVisibleDeck } from "../deck/deck-store";
 import { useCluster } from "../../core/scene/cluster-store";
 import { sandboxHandler } from "../../core/session/code-consent";
 import { currentRecording, sceneAtBeat } from "../../core/scene/displayed-scene";
 import { isPodOpen } from "../../core/navigation/inside";
 import { captureMoment } from "../../core/session/moment";
 import { getLayer, isLayerOpen } from "../../core/navigation/navigation";
-import { useUi } from "../../core/settings/ui-store";
 import { sendToWorker } from "../../core/session/worker-connection";
 import { storyOf } from "../../core/playback/story";
 import type { CaptureJob, ExportSource, RecordedBeat } from "./types";
@@ -106,10 +105,7 @@ async function planTour(): Promise<CapturePlan> {
 }
 
 async function planDeck(): Promise<CapturePlan> {
-  const listed = { moments: await loadDeck(), name: useDeck.getState().opened?.name ?? "" };
-  // Keeping a moment during a talk lists the user's own deck, while the other one stays on the stage.
-  const isPresenting = useUi.getState().present && isLayerOpen("moment") && !isLayerOpen("deck");
-  const { name, moments } = (isPresenting && lastPresentedDeck()) || listed;
+  const { name, moments } = await loadVisibleDeck();
   if (moments.length === 0) throw new Error(exportMessages().noDeck);
   // Consent for the displayed session does not cover a deck from a file.
   const jobs = moments.map((moment, index): CaptureJob => ({

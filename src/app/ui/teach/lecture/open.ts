@@ -1,49 +1,41 @@
 /** Presents the lecture, and keeps the address and the language in line with it. */
-import english from "../../../lessons/lecture/en.md?raw";
-import type { Lecture } from "../../../lessons/lecture/lecture";
-import { readLecture } from "../../../lessons/lecture/read-lecture";
 import { useLanguage } from "../../core/actions/language";
-import { showOpenedDeck, useDeck } from "../deck/deck-store";
-import type { DeckMoment } from "../deck/edits";
-import { presentDeck, usePresentation } from "../deck/presentation";
 import { setQueryParam } from "../../core/navigation/address";
-import { momentsOfLecture } from "./moments";
+import { listDeck, putDeck } from "../deck/catalog";
+import { presentDeck } from "../deck/presentation";
+import { indexOf, type Place, type Presentation } from "../deck/presentation-reducer";
+import { usePresentation } from "../deck/presentation-store";
+import { loadLectureDeck } from "./load";
 import { slideIndexOf } from "./slide-number";
 
-let moments: readonly DeckMoment[] = [];
+const ID = "lecture";
 
-/** The lecture in the page's language, even if that changes while the translation loads. */
-async function loadLecture(): Promise<Lecture> {
-  const isGerman = (): boolean => useLanguage.getState().language === "de";
-  const translation = isGerman() ? await import("../../../lessons/lecture/de.md?raw") : undefined;
-  return readLecture(english, isGerman() ? translation?.default : undefined);
+export async function addLectureToCatalog(): Promise<void> {
+  const { lecture, moments } = await loadLectureDeck();
+  putDeck({ id: ID, kind: "built-in", name: lecture.title, moments });
 }
 
-function list(lecture: Lecture): void {
-  moments = momentsOfLecture(lecture);
-  showOpenedDeck(lecture.title, moments);
-}
-
-const isListed = (): boolean => useDeck.getState().opened?.moments === moments;
-
-/** Opens the slide that the address names, or else the step where the lecture was left. */
+/** Opens the step that the address names, or else the one where the lecture was left. */
 export async function openLecture(): Promise<void> {
-  const slide = new URLSearchParams(location.search).get("slide");
-  list(await loadLecture());
-  await presentDeck(slide === null ? undefined : slideIndexOf(slide, moments.length));
+  const params = new URLSearchParams(location.search);
+  const [index, step] = ["slide", "step"].map((name) => slideIndexOf(params.get(name), Infinity));
+  await addLectureToCatalog();
+  listDeck(ID);
+  await (params.has("lecture") || params.has("slide") ? presentDeck(index, step) : presentDeck());
 }
 
-usePresentation.subscribe(({ shown }, before) => {
-  if (shown === before.shown) return;
-  const index = moments.findIndex(({ id }) => id === shown?.id);
-  setQueryParam("lecture", index < 0 ? null : "");
-  setQueryParam("slide", index < 0 ? null : String(index + 1));
+const placeOf = (state: Presentation): Place | undefined =>
+  state.shown && state.deck.id === ID ? { index: indexOf(state), step: state.step } : undefined;
+
+usePresentation.subscribe((state, before) => {
+  const place = placeOf(state);
+  if (!place && !placeOf(before)) return;
+  setQueryParam("lecture", place ? "" : null);
+  setQueryParam("slide", place ? String(place.index + 1) : null);
+  // A lesson that follows the lecture has its own step.
+  if (!new URLSearchParams(location.search).has("lesson"))
+    setQueryParam("step", place?.step ? String(place.step + 1) : null);
 });
 
 // If the translation cannot be loaded, the slides keep their language.
-useLanguage.subscribe(() => {
-  if (!isListed()) return;
-  loadLecture()
-    .then((lecture) => isListed() && list(lecture))
-    .catch(() => undefined);
-});
+useLanguage.subscribe(() => void addLectureToCatalog().catch(() => undefined));

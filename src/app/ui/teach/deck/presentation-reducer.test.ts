@@ -1,0 +1,48 @@
+import { expect, it } from "vitest";
+import { fc } from "../../../../testing/harness/property";
+import { OWN_DECK } from "./catalog";
+import { viewOf } from "./deck-file";
+import type { DeckMoment } from "./edits";
+import { NO_PRESENTATION, placeIn, reducePresentation, targetOf } from "./presentation-reducer";
+
+const moments = ["a", "b", "c"].map((id): DeckMoment => ({
+  ...{ id, title: id, notes: "", session: "", time: 0, view: viewOf({}) },
+  ...{ origin: "own", thumbnail: "", outline: "" },
+}));
+const deck = { ...OWN_DECK, moments };
+const at = (index: number, step: number) =>
+  reducePresentation(NO_PRESENTATION, { type: "slide-opened", deck, moment: moments[index]!, step });
+
+it("leads a burst of presses to the same step as single presses", () => {
+  const counts = [3, 1, 2];
+  const places = counts.flatMap((length, index) => Array.from({ length }, (_, step) => ({ index, step })));
+  fc.assert(
+    fc.property(fc.array(fc.constantFrom(1, 1, -1)), (presses) => {
+      const last = presses.reduce<number>((from, by) => (places[from + by] ? from + by : from), 0);
+      expect(targetOf({ ...at(0, 0), presses }, counts)).toMatchObject({
+        ...places[last],
+        count: presses.length,
+      });
+    }),
+  );
+});
+
+it("leaves the presses that follow a slide with unknown steps", () => {
+  const target = targetOf({ ...at(2, 0), presses: [-1, -1, -1] }, [3, undefined, 2]);
+  expect(target).toMatchObject({ index: 1, step: Infinity, count: 1 });
+});
+
+it("returns to a presented step, and to the nearest slide for one that does not exist", () => {
+  const state = reducePresentation(at(2, 1), { type: "step-presented" });
+  expect([undefined, 99, -1].map((wanted) => placeIn(state, deck, wanted))).toEqual([
+    { index: 2, step: 1 },
+    { index: 2, step: 1 },
+    { index: 0, step: 0 },
+  ]);
+});
+
+it("keeps the last version of the deck that has the shown slide", () => {
+  const edited = { ...deck, moments: moments.slice(1) };
+  expect(reducePresentation(at(0, 0), { type: "deck-edited", deck: edited }).deck).toBe(deck);
+  expect(reducePresentation(at(1, 0), { type: "deck-edited", deck: edited }).deck).toBe(edited);
+});

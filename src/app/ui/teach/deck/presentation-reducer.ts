@@ -1,0 +1,125 @@
+/** The state of a presentation, as pure functions: its deck, slide and step, and the presses that wait. */
+import { OWN_DECK, type Deck } from "./catalog";
+import type { DeckMoment } from "./edits";
+
+export interface Place {
+  readonly index: number;
+  readonly step: number;
+}
+
+export interface Presentation {
+  /** The deck on the stage, or the one that was there last. The panel may list another. */
+  readonly deck: Deck;
+  /** The slide on the stage, as it was when it opened; null while the user's session is shown. */
+  readonly shown: DeckMoment | null;
+  readonly step: number;
+  /** Oldest first. */
+  readonly presses: readonly (1 | -1)[];
+  /** The id of the slide that was presented last, by deck id. */
+  readonly lastSlides: Readonly<Record<string, string>>;
+  /** The step that was presented last, by slide id. */
+  readonly lastSteps: Readonly<Record<string, number>>;
+  /** The next slide has been replayed in the background. */
+  readonly isNextReady: boolean;
+  /** The presentation is replacing the session. */
+  readonly isSwitching: boolean;
+}
+
+export type PresentationEvent =
+  | { readonly type: "pressed"; readonly by: 1 | -1 }
+  | { readonly type: "presses-taken"; readonly count: number }
+  | { readonly type: "slide-opened"; readonly deck: Deck; readonly moment: DeckMoment; readonly step: number }
+  | { readonly type: "step-shown"; readonly step: number }
+  | { readonly type: "deck-edited"; readonly deck: Deck }
+  | { readonly type: "next-prepared"; readonly isReady: boolean }
+  | { readonly type: "step-presented" | "switch-began" | "switch-ended" | "closed" };
+
+export const NO_PRESENTATION: Presentation = {
+  deck: OWN_DECK,
+  shown: null,
+  step: 0,
+  presses: [],
+  lastSlides: {},
+  lastSteps: {},
+  isNextReady: false,
+  isSwitching: false,
+};
+
+/** The index of the slide on the stage; -1 if the deck lacks it. */
+export const indexOf = ({ deck, shown }: Pick<Presentation, "deck" | "shown">): number =>
+  deck.moments.findIndex(({ id }) => id === shown?.id);
+
+export function reducePresentation(state: Presentation, event: PresentationEvent): Presentation {
+  const { deck, shown, step, presses } = state;
+  switch (event.type) {
+    case "pressed":
+      return { ...state, presses: [...presses, event.by] };
+    case "presses-taken":
+      return { ...state, presses: presses.slice(event.count) };
+    case "slide-opened":
+      return { ...state, deck: event.deck, shown: event.moment, step: event.step, isNextReady: false };
+    case "step-shown":
+      return { ...state, step: event.step };
+    case "step-presented":
+      if (!shown) return state;
+      return {
+        ...state,
+        lastSlides: { ...state.lastSlides, [deck.id]: shown.id },
+        lastSteps: { ...state.lastSteps, [shown.id]: step },
+      };
+    case "deck-edited":
+      // If the shown slide is gone, the last version that had it remains.
+      return shown && indexOf({ deck: event.deck, shown }) < 0 ? state : { ...state, deck: event.deck };
+    case "next-prepared":
+      return { ...state, isNextReady: event.isReady };
+    case "switch-began":
+    case "switch-ended":
+      return { ...state, isSwitching: event.type === "switch-began" };
+    case "closed":
+      return { ...state, shown: null, step: 0, isNextReady: false };
+  }
+}
+
+/** The nearest slide, at the step where it was left. By default, the slide where the deck was left. */
+export function placeIn({ lastSlides, lastSteps }: Presentation, deck: Deck, wanted?: number): Place {
+  const { moments } = deck;
+  const left = moments.findIndex(({ id }) => id === lastSlides[deck.id]);
+  const index = Math.max(0, Math.min(wanted ?? left, moments.length - 1));
+  return { index, step: lastSteps[moments[index]?.id ?? ""] ?? 0 };
+}
+
+interface Target extends Place {
+  /** The number of presses that lead there. */
+  readonly count: number;
+  /** One of them followed the deck's last step. */
+  readonly isPastEnd: boolean;
+}
+
+/** Follows presses until one would leave the slide. A step that does not exist becomes the last. */
+export function stepAfter(
+  presses: Presentation["presses"],
+  from: number,
+  stepCount: number,
+): Pick<Target, "step" | "count"> {
+  let [step, count] = [Math.min(from, stepCount - 1), 0];
+  for (let by = presses[0]; by && step + by >= 0 && step + by < stepCount; by = presses[++count]) step += by;
+  return { step, count };
+}
+
+/**
+ * Follows the waiting presses, up to a slide whose steps are unknown until it is open. Its last step is `Infinity`.
+ * @param stepCounts by slide
+ */
+export function targetOf(state: Presentation, stepCounts: readonly (number | undefined)[]): Target {
+  let [index, step, count, isPastEnd] = [indexOf(state), state.step, 0, false];
+  for (let length = stepCounts[index]; length; length = stepCounts[index]) {
+    const within = stepAfter(state.presses.slice(count), step, length);
+    [step, count] = [within.step, count + within.count];
+    const by = state.presses[count];
+    if (!by) break;
+    count++;
+    if (state.deck.moments[index + by]) [index, step] = [index + by, by > 0 ? 0 : Infinity];
+    else isPastEnd ||= by > 0;
+  }
+  return { index, step, count, isPastEnd };
+}

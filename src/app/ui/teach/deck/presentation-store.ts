@@ -1,0 +1,20 @@
+import { create } from "zustand";
+import type { DeckMoment } from "./edits";
+import {
+  indexOf,
+  NO_PRESENTATION,
+  reducePresentation,
+  type Presentation,
+  type PresentationEvent,
+} from "./presentation-reducer";
+
+export const usePresentation = create<Presentation>()(() => NO_PRESENTATION);
+
+export const dispatch = (event: PresentationEvent): void =>
+  usePresentation.setState((state) => reducePresentation(state, event));
+
+/** The slide that lies this far after the one on the stage, with its latest edits. */
+export function slideAt(offset: number): DeckMoment | undefined {
+  const state = usePresentation.getState();
+  return state.shown ? state.deck.moments[indexOf(state) + offset] : undefined;
+}
