@@ -179,7 +179,7 @@ test("a class votes on a slide's question, and the last step shows the counts", 
   await withClass([], async (server) => {
     await page.goto(server.teacher.replace("/#", "/?lecture&slide=9#"));
     const student = await device(server.address);
-    await student.locator(".class-board").getByRole("radio").nth(2).check();
+    await student.getByRole("button", { name: /^C / }).click();
     await page.getByRole("button", { name: "Show the answers (1)" }).waitFor();
     await expect(page.locator("[data-votes], [data-right]")).toHaveCount(0);
     await expect(student.locator("[data-right=true]")).toHaveCount(0);
@@ -187,11 +187,13 @@ test("a class votes on a slide's question, and the last step shows the counts", 
     for (let press = 0; press < presses; press++) await page.keyboard.press("PageDown");
     await expect(page.locator("[data-votes]")).toHaveText(["0 votes", "0 votes", "1 vote"]);
     await expect(page.locator("[data-right]")).toHaveAttribute("data-slide-answer", "1");
-    await expect(student.locator(".votes b")).toHaveText(["0", "0", "1"]);
+    await expect(student.locator("[data-votes]")).toHaveText(["0 votes", "0 votes", "1 vote"]);
+    await expect(student.locator("[data-slide-verdict]")).toHaveText("You chose C. The correct answer is B.");
+    expect(await faults(student, ".slide-header", ".slide-footer")).toEqual([]);
     await expect(student.locator("[data-right=true]")).toHaveCount(1);
     expect(await faults(page, ".slide-header", ".slide-footer", "[data-moment]")).toEqual([]);
     await page.keyboard.press("PageDown");
-    await student.locator(".class-board").waitFor({ state: "detached" });
+    await student.locator("[data-slide-verdict]").waitFor({ state: "detached" });
   });
 });
 

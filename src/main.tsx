@@ -42,7 +42,7 @@ async function reloadWhenOnline(): Promise<void> {
 const FollowingPage = lazy(async () => {
   try {
     const { beginFollowing, Page } = isConsole
-      ? await import("./app/ui/pages/speaker-window/console-page")
+      ? await import("./app/ui/pages/startup/console")
       : await import("./app/ui/pages/student-page/student-page");
     beginFollowing();
     return { default: Page };

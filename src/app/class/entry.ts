@@ -3,6 +3,7 @@
  * latest `begin`, and need only the last entry for each compaction key.
  */
 import type { InsideState } from "../../shared/contracts/components";
+import type { Slide, SpeakerCue } from "../../shared/contracts/slides";
 import type { ViewState } from "../../shared/contracts/views";
 import type { TestReport } from "../worker/protocol/controller-test";
 import type { CaptionView, ClusterConfig, HistoryEntry, LeaderPosition } from "../worker/protocol/protocol";
@@ -10,6 +11,16 @@ import type { Board } from "./board";
 
 /** Version of the entry format. Devices with another version report the mismatch. */
 export const LOG_FORMAT = 1;
+
+/** The step on the projector, and the settings of its picture that a device otherwise chooses itself. */
+export interface Projection {
+  readonly slide: Slide;
+  /** The mark of the selected entity, or "". */
+  readonly selected: string;
+  readonly camera: Readonly<Record<"x" | "y" | "zoom", number>> | null;
+  /** False if the actual state of the machines is hidden. */
+  readonly truth: boolean;
+}
 
 /** Entries about the cluster. */
 export type ClusterEntry =
@@ -31,6 +42,8 @@ export type ClusterEntry =
       readonly t: "stand";
       readonly stand: LeaderPosition;
       readonly looking?: { readonly time: number; readonly done?: number; readonly beat: CaptionView | null };
+      /** In this entry, so that a step's words and its instant arrive together. */
+      readonly projection?: Projection;
     };
 
 export type ClassEntry =
@@ -76,8 +89,9 @@ export type ConsoleEntry =
 export interface TeacherConsoleState {
   /** Speaker notes in Markdown; "" for none. */
   readonly say: string;
-  /** A deck is shown, so the step buttons also change the moment. */
+  /** A deck is shown, so the step buttons also change the slide. */
   readonly inDeck?: boolean;
+  readonly cue?: SpeakerCue;
   /** Index of the correct answer, even before it is revealed. */
   readonly right: number | null;
   /** Numbers of devices that follow, and that work independently. */
@@ -91,7 +105,7 @@ export interface TeacherConsoleState {
   readonly solved?: number;
   /** Whether the votes have been revealed. */
   readonly shown: boolean;
-  /** Wall time since the class began (ms), when this was written. Relative, because device clocks differ. */
+  /** Wall time since the timer started (ms), when this was written. Relative, because device clocks differ. */
   readonly elapsed: number;
   /** Whether the screen is blacked out. */
   readonly dark: boolean;
@@ -109,12 +123,13 @@ export type ConsoleAction =
   | "previous-beat"
   | "undo"
   | "blackout"
-  /** Enters presenter mode, with the deck that Esc has ended. */
+  /** Enters projector mode, with the deck that Esc has ended. */
   | "resume"
   /** Toggles the join instructions. */
   | "invite"
   | "show-answers"
   | "bring-back"
+  | "restart-timer"
   /** Makes this stage step down, so that another can lead. */
   | "hand-over"
   /** Lesson controls. */

@@ -33,14 +33,14 @@ export const exporting: ExportMessages = {
   request: "eine Anfrage",
   altText: (caption) => `Diagramm eines simulierten Kubernetes-Clusters: ${caption}`,
   noTour: "Es ist keine Tour offen. Verfolge eine Aktion, oder sieh in eine Komponente hinein.",
-  noDeck: "Die Präsentation ist leer. Füge einen Moment hinzu, oder exportiere die Geschichte einer Aktion.",
+  noDeck: "Die Präsentation ist leer. Füge eine Folie hinzu, oder exportiere die Geschichte einer Aktion.",
   noFrame:
     "Die Bilder konnten nicht gezeichnet werden. Die Seite lädt nicht in einem Frame, oder ihr Server verbietet das.",
   timedOut: "Ein Schritt konnte nicht rechtzeitig gezeichnet werden.",
   skipped: (title, reason) => `„${title}“ wird ausgelassen: ${reason}`,
   noGif: "Das GIF konnte nicht erzeugt werden.",
   noConsent: (title) =>
-    `${title ? `Der Moment „${title}“` : "Die Sitzung"} enthält einen Controller aus einer Datei oder einem Link. ` +
+    `${title ? `Die Folie „${title}“` : "Die Sitzung"} enthält einen Controller aus einer Datei oder einem Link. ` +
     "Zeige ihn an und erlaube seinen Code, dann speichere oder exportiere erneut.",
   copy: "Kopieren",
   copied: "Kopiert.",

@@ -31,14 +31,14 @@ export const exporting = {
   request: "a request",
   altText: (caption: string) => `Diagram of a simulated Kubernetes cluster: ${caption}`,
   noTour: "No tour is open. Choose “Follow it” after an action, or look inside a component.",
-  noDeck: "The deck is empty. Choose “Keep this moment” to add to it, or export the story of an action.",
+  noDeck: "The deck is empty. Choose “Keep as a slide” to add to it, or export the story of an action.",
   noFrame:
     "The pictures could not be rendered. The page could not be loaded in a frame, or its server forbids that.",
   timedOut: "A step could not be rendered in time.",
   skipped: (title: string, reason: string) => `“${title}” is left out: ${reason}`,
   noGif: "The GIF could not be encoded.",
   noConsent: (title: string) =>
-    `${title ? `The moment “${title}”` : "The session"} contains a controller from a file or link. ` +
+    `${title ? `The slide “${title}”` : "The session"} contains a controller from a file or link. ` +
     "Show it and allow its code to run, then keep or export it again.",
   copy: "Copy",
   copied: "Copied.",

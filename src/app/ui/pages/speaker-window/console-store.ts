@@ -9,6 +9,7 @@ import { readKey } from "../../core/session/bridge";
 import { followEntry } from "../../teach/classroom/lockstep";
 import { toast } from "../../core/settings/ui-store";
 import { consoleMessages } from "./messages";
+import { followSlideView } from "./slide-view";
 
 export interface ConsoleStoreState {
   readonly connected: boolean;
@@ -102,7 +103,11 @@ export async function connectConsole(): Promise<void> {
     return;
   }
   logs.onConnected((connected) => useConsoleStore.setState({ connected }));
-  logs.class.read(0, onClassEntry);
+  const followView = followSlideView();
+  logs.class.read(0, (entry) => {
+    followView(entry);
+    onClassEntry(entry);
+  });
   logs.desk.read(0, onConsoleEntry);
 }
 
@@ -120,4 +125,9 @@ export function toggleStagePlayback(): void {
   // Update optimistically, so that a second press before the stage responds toggles back.
   useConsoleStore.setState({ playing: !playing });
   sendStageCommand(playing ? "pause" : "play", () => useConsoleStore.setState({ playing }));
+}
+
+export function restartStageTimer(): void {
+  useConsoleStore.setState({ began: performance.now() });
+  sendStageCommand("restart-timer");
 }

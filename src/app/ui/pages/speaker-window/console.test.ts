@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { TeacherConsoleState } from "../../../class/entry";
-import { formatElapsed } from "./clocks";
+import { formatElapsed, minutesBehind } from "./clocks";
 import { estimateClassStart, onConsoleEntry, useConsoleStore } from "./console-store";
 import { formatCountdown } from "./story";
 
@@ -22,6 +22,16 @@ describe("console times", () => {
     [4_085_000, "1:08:05"],
   ])("formats an elapsed time of %i ms as %s", (ms, words) => {
     expect(formatElapsed(ms)).toBe(words);
+  });
+
+  it.each([
+    [7.5, -2],
+    [9.5, 0],
+    [11, 0],
+    [12.9, 0],
+    [15, 3],
+  ])("at minute %d, a slide planned for 10 to 12 is %i minutes behind", (minute, behind) => {
+    expect(minutesBehind(minute * 60_000, { from: 10, to: 12, total: 45 })).toBe(behind);
   });
 
   it("keeps the earliest start estimate until a new class begins", () => {

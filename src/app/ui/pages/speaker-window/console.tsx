@@ -1,4 +1,5 @@
 /** The teacher's console: speaker notes, upcoming captions, quiz results and stage controls. */
+import { clsx } from "clsx";
 import { QrCode } from "lucide-react";
 import { useEffect, useState } from "react";
 import type { ReactNode } from "react";
@@ -9,6 +10,8 @@ import { keepDisplayAwake } from "../../core/hooks/wake-lock";
 import { readKey } from "../../core/session/bridge";
 import { useCluster } from "../../core/scene/cluster-store";
 import { enableLookahead, useLockstep } from "../../teach/classroom/lockstep";
+import { useSlide } from "../../core/session/slide";
+import { NextStep } from "./next-step";
 import { QuizResults } from "./quiz-results";
 import { Clocks } from "./clocks";
 import { Controls } from "./controls";
@@ -28,12 +31,12 @@ function useKeys(): void {
   }, []);
 }
 
-/** Restarts the lookahead for each cluster that the stage loads. */
-function useLookahead(): void {
+/** Restarts the lookahead for each cluster that the stage loads. A slide has its own steps, and needs none. */
+function useLookahead(hasSlide: boolean): void {
   const running = useCluster((state) => state.status === "running");
   useEffect(() => {
-    if (running) void enableLookahead(true).catch(() => undefined);
-  }, [running]);
+    if (running) void enableLookahead(!hasSlide).catch(() => undefined);
+  }, [running, hasSlide]);
 }
 
 /** Student counts and the invite button. */
@@ -60,10 +63,12 @@ function Attendance(): ReactNode {
 
 function Header(): ReactNode {
   const board = useConsoleStore((state) => state.board);
-  const { title, place } = consoleMessages();
+  const slide = useSlide((state) => state.slide);
+  const { title, place, slideNumber } = consoleMessages();
   return (
     <header className="console-head">
-      <h1>{board ? board.lesson : title}</h1>
+      <h1>{slide ? slideNumber(slide.index + 1, slide.count) : (board?.lesson ?? title)}</h1>
+      {slide && slide.stepCount > 1 && <p>{place(slide.step + 1, slide.stepCount)}</p>}
       {board && board.steps > 1 && <p>{place(board.step + 1, board.steps)}</p>}
       <Attendance />
       <Clocks />
@@ -75,12 +80,15 @@ function Header(): ReactNode {
 function SpeakerNotes(): ReactNode {
   const board = useConsoleStore((state) => state.board);
   const speakerNotes = useConsoleStore((state) => state.stageState?.say ?? "");
-  const { speakerNotes: title, phases, untaught } = consoleMessages();
+  const inDeck = useConsoleStore((state) => state.stageState?.inDeck);
+  const { speakerNotes: title, phases, untaught, noNotes } = consoleMessages();
   if (board === null || board.isSlide)
     return (
       <Section title={title}>
         {/* A deck's notes are plain text. */}
-        <p className={speakerNotes ? "whitespace-pre-line" : "text-mut"}>{speakerNotes || untaught}</p>
+        <p className={speakerNotes ? "whitespace-pre-line" : "text-mut"}>
+          {speakerNotes || (inDeck ? noNotes : untaught)}
+        </p>
       </Section>
     );
   // At the end of a step, the explanation takes precedence.
@@ -150,10 +158,39 @@ function Waiting(): ReactNode {
 /** Matches the stylesheet's breakpoint for two independently scrolling columns. */
 const WIDE = "(width >= 1000px)";
 
-/** `stage`: the cluster as the class sees it. */
-export function Console({ stage }: { readonly stage: ReactNode }): ReactNode {
+interface ConsoleProps {
+  /** The cluster as the class sees it. */
+  readonly stage: ReactNode;
+  readonly renderSlide: (options: {
+    isLoading: boolean;
+    isPreview: boolean;
+    votes: readonly number[] | null;
+  }) => ReactNode;
+}
+
+function SlidePreview({ renderSlide }: Pick<ConsoleProps, "renderSlide">): ReactNode {
+  const isLoading = useLockstep((state) => state.isReplaying);
+  const votes = useConsoleStore(({ stageState }) => (stageState?.shown ? stageState.counts : null));
+  // A miniature would be illegible on a phone.
+  const isPreview = useMedia("(width >= 640px) and (height >= 480px)");
+  return (
+    <figure
+      className={clsx(
+        "flex flex-none flex-col overflow-hidden rounded-[9px] border border-line",
+        isPreview ? "aspect-video" : "h-160",
+      )}
+      aria-label={consoleMessages().picture}
+    >
+      {renderSlide({ isLoading, isPreview, votes })}
+    </figure>
+  );
+}
+
+export function Console({ stage, renderSlide }: ConsoleProps): ReactNode {
   useKeys();
-  useLookahead();
+  const hasSlide = useSlide(({ slide }) => slide !== null);
+  const hasCue = useConsoleStore(({ stageState }) => stageState?.cue !== undefined);
+  useLookahead(hasSlide);
   const hasStatus = useConsoleStore(({ stageState }) => stageState !== null);
   useEffect(() => (hasStatus ? keepDisplayAwake() : undefined), [hasStatus]);
   const keptBack = useLockstep((state) => state.keptBack);
@@ -169,17 +206,32 @@ export function Console({ stage }: { readonly stage: ReactNode }): ReactNode {
     <div className="teacher-console">
       <Header />
       <SyncWarning />
-      <main data-taught={hasLesson} tabIndex={whole}>
-        <div tabIndex={column}>
-          {hasScene ? <StagePreview>{stage}</StagePreview> : !stopped && <StagePreview />}
-          <Progress />
-          <QuizResults />
-          <PastCaptions />
-        </div>
-        <div tabIndex={column}>
-          <SpeakerNotes />
-          {(hasScene || !stopped) && <UpcomingCaptions />}
-        </div>
+      <main data-taught={hasLesson && !hasSlide} tabIndex={whole}>
+        {hasSlide ? (
+          <>
+            <div tabIndex={column}>
+              <SlidePreview renderSlide={renderSlide} />
+              <NextStep />
+            </div>
+            <div tabIndex={column} className="max-[1000px]:*:-order-1">
+              <QuizResults />
+              <SpeakerNotes />
+            </div>
+          </>
+        ) : (
+          <>
+            <div tabIndex={column}>
+              {hasScene ? <StagePreview>{stage}</StagePreview> : !stopped && <StagePreview />}
+              <Progress />
+              <QuizResults />
+              {!hasCue && <PastCaptions />}
+            </div>
+            <div tabIndex={column}>
+              <SpeakerNotes />
+              {hasCue ? <NextStep /> : (hasScene || !stopped) && <UpcomingCaptions />}
+            </div>
+          </>
+        )}
       </main>
       <Controls />
     </div>

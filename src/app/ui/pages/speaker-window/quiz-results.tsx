@@ -1,6 +1,7 @@
 /** Shows the teacher the quiz votes and the correct answer before they are revealed to the class. */
 import { Check } from "lucide-react";
 import type { ReactNode } from "react";
+import { answerLetter } from "../../../../shared/contracts/slides";
 import { Button } from "../../core/components/button";
 import { Markdown } from "../../core/components/markdown";
 import { sendStageCommand, useConsoleStore } from "./console-store";
@@ -10,6 +11,7 @@ import { Section } from "./section";
 export function QuizResults(): ReactNode {
   const question = useConsoleStore((state) => state.board?.question ?? null);
   const stageState = useConsoleStore((state) => state.stageState);
+  const isSlide = useConsoleStore((state) => state.board?.isSlide);
   if (question === null || stageState === null) return null;
   const { answered, right: isRight, question: title, show, shown, silent } = consoleMessages();
   const all = stageState.follow + stageState.alone;
@@ -26,8 +28,9 @@ export function QuizResults(): ReactNode {
         {question.answers.map((answer, i) => (
           <li key={answer} data-right={i === right}>
             <div>
-              {i === right && <Check aria-label={isRight} />}
+              {isSlide && <strong>{answerLetter(i)}</strong>}
               <Markdown text={answer} />
+              {i === right && <Check aria-label={isRight} />}
             </div>
             {all > 0 && (
               <>

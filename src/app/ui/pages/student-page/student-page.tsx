@@ -15,6 +15,8 @@ import { App } from "../app-frame/app";
 import { HealthInBar } from "../../views/status/health";
 import { onPartError, reportMissingPart } from "../../core/lazy-parts/part-error";
 import { UnresponsiveNote } from "../app-frame/unresponsive-note";
+import { useSlide } from "../../core/session/slide";
+import { FollowedSlide } from "./followed-slide";
 import { ThemeAndHelp } from "./theme-and-help";
 import "../../teach/classroom/classroom.css";
 import { SeekProgress } from "../app-frame/seek-progress";
@@ -54,9 +56,13 @@ export function Page(): ReactNode {
   const tests = useTestReports(({ teacher }) => (alone ? null : teacher));
   // The lesson stays visible when the teacher switches clusters.
   const isCatchingUp = useCluster(({ status, clock }) => status === "starting" && clock.led === undefined);
+  const hasSlide = useSlide(({ slide }) => slide !== null);
+  // Only the app has the crash screen.
+  const isBroken = useCluster(({ status }) => status === "broken");
   if (!begun) return <Waiting />;
   if (keptBack && !alone) return <PrivateClusterNote />;
   if (otherEngine !== null && !alone) return <OtherBuild />;
+  if (hasSlide && !tests && !isBroken) return <FollowedSlide />;
   if (isCatchingUp && !alone)
     return (
       <div className="flex h-full flex-col">

@@ -61,8 +61,7 @@ export function startBroadcasting(): void {
     broadcastTally();
     if (useTestReports.getState().own) broadcastTests();
     if (isInsideOpen()) broadcastInside();
-    const hasDetails = Object.values(useMapDetails.getState()).includes(true) || useUi.getState().systemPods;
-    if (useNavigation.getState().diagram.view !== "machines" || showsGap() || hasDetails) broadcastView();
+    broadcastView();
   });
   useMapDetails.subscribe((now, before) => shallow(now, before) || broadcastView());
   useUi.subscribe((now, before) => now.systemPods !== before.systemPods && broadcastView());

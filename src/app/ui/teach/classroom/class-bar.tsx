@@ -43,8 +43,7 @@ export function ClassWarning(): ReactNode {
 }
 
 interface ClassBarProps {
-  readonly health: ReactNode;
-  /** The buttons common to all top bars. */
+  readonly health?: ReactNode;
   readonly buttons: ReactNode;
 }
 

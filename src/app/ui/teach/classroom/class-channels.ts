@@ -8,6 +8,7 @@ import type { ClassLogs } from "../../../class/log";
 import { openLogs } from "../../../class/open-logs";
 import { useBoard } from "../../core/session/board";
 import { ownConsoleHandled, useClasses } from "../../core/session/classes";
+import { useSlide } from "../../core/session/slide";
 import { toast, useUi } from "../../core/settings/ui-store";
 import { performConsoleAction } from "./console-actions";
 import { beginCounting, currentConsoleState, attendance, useTeaching } from "./teaching";
@@ -149,7 +150,7 @@ export function beginLeading(): void {
   beginCounting();
   syncChannels();
   useClasses.subscribe(syncChannels);
-  for (const store of [useTeaching, useBoard]) store.subscribe(updateConsoles);
+  for (const store of [useTeaching, useBoard, useSlide]) store.subscribe(updateConsoles);
   useUi.subscribe((now, before) => {
     if (now.blackout !== before.blackout || now.present !== before.present) updateConsoles();
   });

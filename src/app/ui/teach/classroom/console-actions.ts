@@ -6,7 +6,7 @@ import { runLessonAction } from "../../core/session/board";
 import { playbackOf, useCluster } from "../../core/scene/cluster-store";
 import { resumePresenting, toggleRemoteBlackout } from "../../core/settings/ui-store";
 import { step } from "../../core/playback/tracks";
-import { bringBack, invite, showAnswers, useTeaching } from "./teaching";
+import { bringBack, invite, restartTimer, showAnswers, useTeaching } from "./teaching";
 
 /** Idempotent, unlike the toggle. */
 function setPlaying(playing: boolean): void {
@@ -26,6 +26,7 @@ const HANDLERS: Readonly<Record<StageAction, () => void>> = {
   invite: () => invite(!useTeaching.getState().inviting),
   "show-answers": showAnswers,
   "bring-back": bringBack,
+  "restart-timer": restartTimer,
   "next-step": () => runLessonAction("next-step"),
   "show-me": () => runLessonAction("show-me"),
 };

@@ -1,6 +1,6 @@
 /** Keeps one cluster in sync across pages: the leader publishes its history, and followers replay it. */
 import { create } from "zustand";
-import type { ClusterEntry } from "../../../class/entry";
+import type { ClusterEntry, Projection } from "../../../class/entry";
 import { LOG_FORMAT } from "../../../class/entry";
 import {
   OTHER_ENGINE,
@@ -9,6 +9,7 @@ import {
   type LeaderPosition,
 } from "../../../worker/protocol/protocol";
 import { sceneOf, useCluster, type ClusterState } from "../../core/scene/cluster-store";
+import { currentProjection, mirrorProjection, onProjectionChanged } from "../../core/session/mirrored-stage";
 import { knownHistory, onHistoryChanged } from "../../core/session/session-history";
 import { followSession } from "../../core/session/session-startup";
 import {
@@ -30,9 +31,16 @@ interface Lockstep {
   readonly error: string | null;
   /** The leader shows a twin, which is not shared. */
   readonly keptBack: boolean;
+  /** A new cluster is not yet at the instant that the leader shows, and may be past it. */
+  readonly isReplaying: boolean;
 }
 
-export const useLockstep = create<Lockstep>()(() => ({ otherEngine: null, error: null, keptBack: false }));
+export const useLockstep = create<Lockstep>()(() => ({
+  otherEngine: null,
+  error: null,
+  keptBack: false,
+  isReplaying: false,
+}));
 
 /** A change in any of these values is published immediately. */
 const watchedValues = (state: ClusterState): readonly unknown[] => [
@@ -44,6 +52,18 @@ const watchedValues = (state: ClusterState): readonly unknown[] => [
   state.looking?.done,
   sceneOf(state)?.beat?.id,
 ];
+
+/** The cluster's position, and the instant and the slide that the stage shows. */
+function positionEntry(stand: LeaderPosition, state: ClusterState): ClusterEntry {
+  const beat = sceneOf(state)?.beat ?? null;
+  const projected = currentProjection();
+  return {
+    t: "stand",
+    stand,
+    ...(state.looking && { looking: { time: state.looking.time, done: state.looking.done, beat } }),
+    ...(projected && { projection: projected }),
+  };
+}
 
 /**
  * Publishes this page's cluster from its start, as entries of a class log.
@@ -97,12 +117,7 @@ export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
       emit({ t: "history", kept, entries: entries.slice(kept) });
     kept = entries.length;
     publishedLength = entries.length;
-    const beat = sceneOf(state)?.beat ?? null;
-    emit({
-      t: "stand",
-      stand,
-      ...(state.looking && { looking: { time: state.looking.time, done: state.looking.done, beat } }),
-    });
+    emit(positionEntry(stand, state));
   };
 
   const publishTimeIfDue = (): void => {
@@ -122,11 +137,13 @@ export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
     // Browsers throttle a hidden page's timers for up to a minute, but not its worker's messages.
     else publishTimeIfDue();
   });
+  const stopWatchingSlide = onProjectionChanged(() => void poll());
   const timer = setInterval(publishTimeIfDue, PUBLISH_INTERVAL_MS);
   void poll();
   return () => {
     onHistoryChanged(() => undefined);
     stop();
+    stopWatchingSlide();
     clearInterval(timer);
   };
 }
@@ -138,6 +155,7 @@ let pendingEntries: HistoryEntry[] = [];
 let length = 0;
 let stand: LeaderPosition | null = null;
 let looking: Extract<ClusterEntry, { t: "stand" }>["looking"];
+let projection: Projection | undefined;
 let busy = false;
 
 /** Replays a class log. Call with each entry in order, starting at the latest `begin`. */
@@ -145,7 +163,8 @@ export function followEntry(entry: ClusterEntry): void {
   switch (entry.t) {
     case "begin": {
       const { config, engine, format } = entry;
-      useLockstep.setState({ keptBack: config.twin !== undefined });
+      useLockstep.setState({ keptBack: config.twin !== undefined, isReplaying: true });
+      if (config.twin !== undefined) closeFollowedSlide();
       beginning = { config, engine: format === LOG_FORMAT ? engine : `format ${String(format)}` };
       kept = 0;
       pendingEntries = [];
@@ -163,7 +182,9 @@ export function followEntry(entry: ClusterEntry): void {
       return;
     case "stand":
       if (useLockstep.getState().keptBack) return;
-      ({ stand, looking } = entry);
+      ({ stand, looking, projection } = entry);
+      // Students can read and vote while the picture loads.
+      if (useLockstep.getState().isReplaying) mirrorProjection(projection);
       void catchUp();
   }
 }
@@ -190,8 +211,19 @@ async function catchUp(): Promise<void> {
     } catch (error) {
       useLockstep.setState({ error: error instanceof Error ? error.message : String(error) });
     }
+    mirrorProjection(projection);
+    if (anew) finishReplay();
   }
   busy = false;
+}
+
+/** Another cluster may have begun meanwhile. */
+const finishReplay = (): void => useLockstep.setState({ isReplaying: beginning !== null });
+
+/** Closes the leader's slide, also for an update that is still being applied. */
+export function closeFollowedSlide(): void {
+  projection = undefined;
+  mirrorProjection(undefined);
 }
 
 async function begin(of: LeaderState): Promise<void> {

@@ -6,20 +6,18 @@ import { MemoryLog } from "../../../class/memory-log";
 import type { ClassLogs } from "../../../class/log";
 import type { ClassOffer } from "../../../../shared/contracts/class-offer";
 import { fetchClassOffer, openLogs } from "../../../class/open-logs";
-import { DEFAULT_VIEW } from "../../../../shared/contracts/views";
 import type { ClusterConfig } from "../../../worker/protocol/protocol";
 import { useCluster } from "../../core/scene/cluster-store";
-import { leaveInside } from "../../core/navigation/inside";
-import { navigate, select, showGap, updateDiagram, useNavigation } from "../../core/navigation/navigation";
-import { dismiss, showSystemPods, toast } from "../../core/settings/ui-store";
-import { followEntry, stopFollowing, useLockstep } from "./lockstep";
+import { select, updateDiagram, useNavigation } from "../../core/navigation/navigation";
+import { dismiss, toast } from "../../core/settings/ui-store";
+import { closeFollowedSlide, followEntry, stopFollowing, useLockstep } from "./lockstep";
 import { startSession } from "../../core/session/session-startup";
 import { receiveTeacherTests } from "../../learn/controller-editor/tests/test-report";
 import { saveStudentValue, loadStudentValue } from "./student-storage";
 import { CoalescingWriter } from "./coalescing-writer";
 import { stayConnected } from "./reconnect";
 import { classroomMessages } from "./messages";
-import { restoreMapDetails } from "../../core/settings/map-details";
+import { mirrorView } from "../../core/session/mirrored-stage";
 
 /** The teacher's page counts devices that reported within the last 25 s. */
 const REPORT_MS = 10_000;
@@ -76,18 +74,10 @@ const isOfCluster = (entry: ClassEntry): entry is ClusterEntry =>
   entry.t === "begin" || entry.t === "history" || entry.t === "stand";
 
 function followStage(entry: ClassEntry): void {
-  if (entry.t === "begin") leaveInside();
-  if (entry.t === "begin" || entry.t === "view") {
-    updateDiagram(entry.t === "view" ? entry.view : DEFAULT_VIEW);
-    showGap(entry.t === "view" && entry.gap);
-    // Sequence rows are mirrored by index, so the system pod filter must match the teacher's.
-    showSystemPods(entry.t === "view" && entry.systemPods === true);
-    restoreMapDetails(entry.t === "view" ? entry : {});
-  }
+  mirrorView(entry);
   if (entry.t === "begin" || entry.t === "tests")
     receiveTeacherTests(entry.t === "tests" ? entry.report : null);
-  if (entry.t === "inside") navigate({ type: "mirror-inside", inside: entry.inside });
-  else if (isOfCluster(entry)) followEntry(entry);
+  if (isOfCluster(entry)) followEntry(entry);
 }
 
 /** Starting a cluster resets the view, so reapply the view entries that arrived earlier. */
@@ -133,6 +123,7 @@ function onEntry(entry: ClassEntry): void {
 /** Also restores the whole diagram, since a student has no control that adds the parts which a slide leaves out. */
 function markAlone(): void {
   set({ alone: true });
+  closeFollowedSlide();
   updateDiagram({ view: useNavigation.getState().diagram.view });
 }
 

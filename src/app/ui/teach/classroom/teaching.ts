@@ -2,6 +2,7 @@
 import { create } from "zustand";
 import type { TeacherConsoleState } from "../../../class/entry";
 import { countAttendance, hideVotes, revealVotes, useBoard } from "../../core/session/board";
+import { useSlide } from "../../core/session/slide";
 import { useClasses } from "../../core/session/classes";
 import { isLayerOpen } from "../../core/navigation/navigation";
 import { useUi } from "../../core/settings/ui-store";
@@ -26,7 +27,7 @@ export const useTeaching = create<Teaching>()(() => ({
 }));
 
 export const attendance = new Attendance();
-const began = performance.now();
+let began = performance.now();
 
 const isAlike = (a: readonly number[], b: readonly number[]): boolean =>
   a.length === b.length && a.every((count, i) => count === b[i]);
@@ -80,6 +81,10 @@ export function showAnswers(): void {
   if (useBoard.getState().board?.question) revealVotes(useTeaching.getState().counts);
 }
 
+export function restartTimer(): void {
+  began = performance.now();
+}
+
 export const bringBack = recallStudents;
 
 export const invite = (inviting: boolean): void =>
@@ -90,9 +95,11 @@ export function currentConsoleState(): TeacherConsoleState {
   const { follow, alone, answered, counts, met, solved, inviting } = useTeaching.getState();
   const { speakerNotes, right, tally } = useBoard.getState();
   const { present, blackout } = useUi.getState();
+  const { cue } = useSlide.getState();
   return {
     ...{ say: speakerNotes, right, follow, alone, answered, counts, met, solved, inviting },
     ...(isLayerOpen("moment") && { inDeck: true }),
+    ...(cue && { cue }),
     shown: tally !== null,
     elapsed: Math.round(performance.now() - began),
     dark: present && blackout,

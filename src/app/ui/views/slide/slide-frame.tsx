@@ -7,6 +7,7 @@ import { SlideCaption, type CaptionOptions } from "./slide-caption";
 import { SlideStatus } from "./slide-status";
 import { useFittedText } from "./use-fitted-text";
 import "./slide.css";
+import "./stacked.css";
 import "./views.css";
 
 function Title({ title }: { readonly title: string }): ReactNode {
@@ -18,7 +19,7 @@ function Title({ title }: { readonly title: string }): ReactNode {
   );
 }
 
-interface SlideFrameProps extends CaptionOptions {
+export interface SlideFrameProps extends CaptionOptions {
   /** Makes the slide's number a button. */
   readonly onOverview?: () => void;
 }

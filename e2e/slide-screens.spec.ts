@@ -1,0 +1,160 @@
+/** A step of the lecture is the same on the projector, for the speaker, on a phone, in a figure and in the export. */
+import { expect, test as base, type Page } from "@playwright/test";
+import { closeTerminal, enterLine, openTerminal, terminalRow } from "./combinations/controls";
+import { startClassServer } from "./fixtures/class-server";
+import { SOAK } from "./fixtures/soak";
+
+const SLIDE_COUNT = 20;
+/** An inside view, a question, and a request's tour on the map. */
+const SAMPLE = [5, 6, 10];
+const POLL = { intervals: [100] };
+
+/** Runs in a page, and reads its slide; null while the picture loads. */
+function readSlide(copy: ParentNode | void) {
+  const page = copy ?? document;
+  const all = (selector: string) => [...page.querySelectorAll<HTMLElement>(`[data-slide] ${selector}`)];
+  const texts = (selector: string) => all(selector).map(({ textContent }) => textContent.trim());
+  const values = (name: string) =>
+    all(`.stage-grid [${name}]:not([hidden], .view-bar *, .side *)`).map(
+      (one) => one.getAttribute(name) ?? "",
+    );
+  if (all(":is(.stage, .opened)").length === 0 || all(".work .loading").length > 0) return null;
+  return {
+    title: texts("[data-slide-title]"),
+    caption: texts("[data-slide-caption] :is(.message, .more)"),
+    answers: texts("[data-slide-answer]"),
+    step: all(".slide-dots [data-reached=true]").length,
+    view: ["data-view", "data-component", "data-hop"].flatMap(values),
+    pods: [...new Set(values("data-pod"))].toSorted((a, b) => a.localeCompare(b)),
+  };
+}
+
+type Reading = ReturnType<typeof readSlide>;
+
+/** Waits until the screens agree with the projector, whose own picture may still be changing. */
+async function expectSame(projector: Page, screens: Readonly<Record<string, Page>>): Promise<Reading> {
+  let projected: Reading = null;
+  await expect(async () => {
+    projected = await projector.evaluate(readSlide);
+    expect(projected).not.toBeNull();
+    for (const [name, screen] of Object.entries(screens))
+      expect(await screen.evaluate(readSlide), name).toEqual(projected);
+  }).toPass({ ...POLL, timeout: 60_000 });
+  return projected;
+}
+
+const test = base.extend<{ followers: Readonly<Record<"speaker" | "phone", Page>> }>({
+  /** Presents the lecture in `page`, to a class. */
+  followers: async ({ browser, context, page }, play) => {
+    const server = await startClassServer();
+    const phone = await browser.newPage({ viewport: { width: 390, height: 760 } });
+    try {
+      await page.goto(server.teacher.replace("/#", `/?lecture&slide=${SAMPLE[0]}#`));
+      await page.locator("[data-slide-title]").waitFor();
+      const speaker = await context.newPage();
+      await speaker.goto(new URL("/?console", page.url()).href);
+      await phone.goto(server.address);
+      await play({ speaker, phone });
+    } finally {
+      await phone.close();
+      await server.stop();
+    }
+  },
+});
+
+async function showSlide(projector: Page, slide: number): Promise<void> {
+  const shown = projector.locator(`[data-moment="${slide - 1}"]`);
+  if ((await shown.count()) === 0)
+    await projector.evaluate((index) => window.kubarium.deck.show(index), slide - 1);
+  await expect(shown).toHaveAttribute("data-slide-step", "0");
+}
+
+async function advanceTo(projector: Page, step: number): Promise<void> {
+  await projector.keyboard.press("PageDown");
+  await expect(projector.locator("[data-moment]")).toHaveAttribute("data-slide-step", String(step));
+}
+
+/** Exports these slides, and reads the frame each time that it is copied for a picture. */
+async function readExport(projector: Page, slides: readonly number[]): Promise<readonly Reading[]> {
+  const readings: Reading[] = [];
+  await projector.exposeFunction("reportSlide", (reading: Reading) => readings.push(reading));
+  await projector.addInitScript(`{
+    const serialize = XMLSerializer.prototype.serializeToString;
+    XMLSerializer.prototype.serializeToString = function (copy) {
+      if (copy.querySelector("[data-slide]")) parent.reportSlide((${String(readSlide)})(copy));
+      return serialize.call(this, copy);
+    };
+  }`);
+  await projector.evaluate(async (numbers) => {
+    const { deck } = window.kubarium;
+    const file: { moments: unknown[] } = JSON.parse(await deck.save());
+    await deck.open(JSON.stringify({ ...file, moments: numbers.map((number) => file.moments[number - 1]) }));
+    await deck.show(0);
+    await window.kubarium.export({ source: "deck", format: "png" });
+  }, slides);
+  return readings;
+}
+
+const OTHERS = Array.from({ length: SLIDE_COUNT }, (_, index) => index + 1).filter(
+  (slide) => !SAMPLE.includes(slide),
+);
+
+for (const slides of [SAMPLE, OTHERS.slice(0, 6), OTHERS.slice(6, 11), OTHERS.slice(11)])
+  test(
+    `slides ${slides.join(", ")} are the same on five screens`,
+    slides === SAMPLE ? {} : SOAK,
+    async ({ page, context, followers }) => {
+      test.setTimeout(480_000);
+      const figure = await context.newPage();
+      await figure.setViewportSize({ width: 912, height: 620 });
+      const projected: Reading[] = [];
+      for (const slide of slides) {
+        await Promise.all([showSlide(page, slide), figure.goto(`/?figure&lecture&slide=${slide}`)]);
+        await figure.locator("[data-figure-state=ready]").waitFor();
+        const count = Math.max(1, await page.locator(".slide-dots i").count());
+        for (let step = 0; step < count; step++) {
+          if (step > 0) await advanceTo(page, step);
+          await figure.evaluate((index) => postMessage({ kubarium: "step", index }, "*"), step);
+          projected.push(await expectSame(page, { ...followers, figure }));
+        }
+      }
+      expect(projected.flatMap((reading) => reading?.pods ?? [])).not.toEqual([]);
+      await expect(followers.phone.locator(".transport, .view-bar, [data-past]")).toHaveCount(0);
+      await expect(followers.speaker.locator("[data-next-step]")).not.toBeEmpty();
+      await expect(followers.speaker.locator("[data-foretold], .console-previous")).toHaveCount(0);
+      await Promise.all([figure, ...Object.values(followers)].map((screen) => screen.close()));
+      expect(await readExport(page, slides)).toEqual(projected);
+    },
+  );
+
+test(
+  "followers keep the step after a read and a reload, and follow an action",
+  SOAK,
+  async ({ page, followers }) => {
+    const { phone } = followers;
+    const kubectl = async (words: string, output: RegExp): Promise<void> => {
+      await openTerminal(page);
+      await enterLine(page, `kubectl ${words}`);
+      await terminalRow(page, output).waitFor();
+      await closeTerminal(page);
+    };
+    await showSlide(page, 7);
+    for (const step of [1, 2]) await advanceTo(page, step);
+    const step = await expectSame(page, followers);
+    await kubectl("get pods", /^NAME/);
+    expect(await expectSame(page, followers)).toEqual(step);
+    await phone.reload();
+    expect(await expectSame(page, followers)).toEqual(step);
+    await phone.getByRole("button", { name: "Try it yourself" }).click();
+    await expect(phone.locator(".transport")).toBeVisible();
+    await phone.getByRole("button", { name: "Back to the class" }).click();
+    expect(await expectSame(page, followers)).toEqual(step);
+    await kubectl("scale deployment web --replicas=4", /scaled/);
+    await expect.poll(async () => (await phone.evaluate(readSlide))?.pods.length).toBe(4);
+    await page.evaluate(() => window.kubarium.pause());
+    await expectSame(page, followers);
+    await page.getByRole("button", { name: "Exit", exact: true }).click();
+    for (const screen of Object.values(followers))
+      await expect(screen.locator("[data-slide]")).toHaveCount(0);
+  },
+);

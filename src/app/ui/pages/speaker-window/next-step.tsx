@@ -1,0 +1,23 @@
+/** The words that the next press puts on the projector. */
+import type { ReactNode } from "react";
+import { withShortNames } from "../../../i18n/short-names";
+import { useCluster } from "../../core/scene/cluster-store";
+import { useConsoleStore } from "./console-store";
+import { consoleMessages } from "./messages";
+import { Section } from "./section";
+
+export function NextStep(): ReactNode {
+  const next = useConsoleStore(({ stageState }) => stageState?.cue?.next);
+  const short = withShortNames(useCluster((state) => state.config));
+  const { nextStep, nextSlide, deckEnd } = consoleMessages();
+  if (next === undefined) return null;
+  return (
+    <Section title={next?.isNewSlide ? nextSlide : nextStep} className="console-next">
+      <div data-next-step>
+        {next?.isNewSlide && next.title !== next.sentence && <h3 className="font-bold">{next.title}</h3>}
+        <p className="text-[1.15em]">{next ? short(next.sentence) : deckEnd}</p>
+        {next && <small>{short(next.more)}</small>}
+      </div>
+    </Section>
+  );
+}

@@ -1,0 +1,43 @@
+/** The teacher's slide on a following device, where the student can vote, or leave to experiment. */
+import type { ReactNode } from "react";
+import { lazyComponent } from "../../core/components/lazy-component";
+import { area } from "../../core/lazy-parts/lazy-parts";
+import { dockTabOf } from "../../core/navigation/layers";
+import { useNavigation } from "../../core/navigation/navigation";
+import { ClassBar, ClassWarning } from "../../teach/classroom/class-bar";
+import { useLockstep } from "../../teach/classroom/lockstep";
+import { chooseAnswer, useStudent } from "../../teach/classroom/student";
+import { TryButton } from "../../teach/classroom/try-button";
+import { SlideScreen } from "../../views/current-view/current-view";
+import { Toasts } from "../app-frame/toasts";
+import { UnresponsiveNote } from "../app-frame/unresponsive-note";
+
+const Gap = lazyComponent(() => import("../../panels/gap-chart/gap").then((m) => m.Gap));
+
+export function FollowedSlide(): ReactNode {
+  const { board, answer, tally } = useStudent();
+  const isReplaying = useLockstep((state) => state.isReplaying);
+  const showsGap = useNavigation((state) => dockTabOf(state) === "gap");
+  const id = board?.question?.id;
+  const votes = tally && tally.question === id ? tally.counts : null;
+  return (
+    <div className="flex h-full flex-col">
+      <ClassBar buttons={<TryButton isWaiting={isReplaying} />} />
+      <main className="flex min-h-0 flex-1 flex-col">
+        <ClassWarning />
+        {area(
+          <SlideScreen
+            canScroll
+            isLoading={isReplaying}
+            votes={votes}
+            chosen={answer && answer.question === id ? answer.choice : null}
+            onChoose={id === undefined || votes ? undefined : (choice) => chooseAnswer(id, choice)}
+          />,
+        )}
+        {showsGap && !isReplaying && <div className="relative flex h-1/3 flex-col">{area(<Gap />)}</div>}
+        <UnresponsiveNote />
+        <Toasts />
+      </main>
+    </div>
+  );
+}
