@@ -15,6 +15,7 @@ import { workloadProgress, type Progress } from "../../cluster/diagnosis/progres
 import { isNodeReady } from "../gap/wait";
 import { versionsOf } from "../inspection/archive";
 import { markOf, shortNameOf } from "../objects/object-node";
+import { imageVersionsOf } from "./image-versions";
 import { specOf, statusOf } from "./record-values";
 import type { CountKey, RecordField, RecordValue, RecordView } from "./types";
 import { isKind } from "../objects/stored";
@@ -49,10 +50,12 @@ class Rows {
   readonly #cluster: Cluster;
   readonly #time: number;
   readonly #versions = new Map<ApiObject, ReturnType<typeof versionsOf>>();
+  readonly #imageVersions: ReadonlyMap<ApiObject, string>;
 
-  constructor(cluster: Cluster, time: number) {
+  constructor(cluster: Cluster, time: number, imageVersions: ReadonlyMap<ApiObject, string>) {
     this.#cluster = cluster;
     this.#time = time;
+    this.#imageVersions = imageVersions;
   }
 
   /** The retained versions of an object up to the time, oldest first. */
@@ -101,7 +104,9 @@ class Rows {
     const entity = kind === "CronJob" ? `workload:${id}` : markOf(subjectOf(object), object);
     const [spec, status] = [this.#field(object, specOf), this.#field(object, statusOf)];
     const state = isDeleting(object) ? ({ health: "pending", finalizers } as const) : { health };
-    return { id, kind, shortName: shortNameOf(kind, name), entity, about, spec, status, ...state };
+    const row = { id, kind, shortName: shortNameOf(kind, name), entity, about, spec, status, ...state };
+    const imageVersion = this.#imageVersions.get(object);
+    return imageVersion ? { ...row, imageVersion } : row;
   }
 
   autoscaler(autoscaler: HorizontalPodAutoscaler): RecordView {
@@ -194,7 +199,7 @@ export function recordsOf(
 ): RecordView[] {
   const { autoscaler, object, jobs, pods, service, slices, nodes, progressOf } = workload;
   const owners = object && !isKind(object, "Pod") ? [object, ...jobs.slice(-MAX_JOB_ROWS)] : [];
-  const rows = new Rows(cluster, time);
+  const rows = new Rows(cluster, time, imageVersionsOf(workload));
   return [
     ...(autoscaler ? [rows.autoscaler(autoscaler)] : []),
     ...owners.map((one) => rows.row(one, healthOf(progressOf(one)))),

@@ -66,6 +66,8 @@ export interface RecordView {
   readonly about: readonly string[];
   /** The number of objects in a row of several. */
   readonly count?: number;
+  /** The version of its image, usually the tag. Set once the workload has been updated. */
+  readonly imageVersion?: string;
   readonly spec: RecordField;
   readonly status: RecordField;
   /** Set while the object is being deleted: the finalizers that hold it. */

@@ -95,7 +95,7 @@ function withControlled(uids: readonly string[], sets: readonly ApiObject[]): Se
 }
 
 /** A pod, or the template of a workload's pods. */
-const templateOf = (object: ApiObject | undefined): unknown =>
+export const templateOf = (object: ApiObject | undefined): unknown =>
   isKind(object, "Pod")
     ? object
     : at(object, isKind(object, "CronJob") ? "spec.jobTemplate.spec.template" : "spec.template");

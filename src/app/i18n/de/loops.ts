@@ -80,7 +80,8 @@ export const loops: LoopsMessages = {
   },
   range: (min, max, cpu) => `${min}–${max}${cpu === undefined ? "" : `, CPU ${cpu} %`}`,
   perNode: "1 je Node",
-  noAddress: "keine IP",
+  externalIpPending: "externe IP steht aus",
+  image: (version) => `Image ${version}`,
   numbers: {
     autoscaler: (desired, observed) => [
       `${desired} nötig, ${observed} eingestellt`,

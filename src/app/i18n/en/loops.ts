@@ -110,7 +110,8 @@ export const loops = {
   range: (min: number, max: number, cpu?: number) =>
     `${min}–${max}${cpu === undefined ? "" : `, CPU ${cpu} %`}`,
   perNode: "1 per node",
-  noAddress: "no address",
+  externalIpPending: "external IP pending",
+  image: (version: string) => `image ${version}`,
   numbers: byKind,
   /** Replace `numbers` during a rollout, when there are several ReplicaSets. */
   rollout: {

@@ -28,6 +28,7 @@ import { RuntimeRow } from "./runtime-row";
 import { isRuntimeActing, stepOf } from "./step";
 import { RECENT } from "./use-loops";
 import { UserCard } from "./user-card";
+import { UsersCard } from "./users-card";
 import { LEG_SECONDS, legsOf, StepPath, Wires } from "./wires";
 import { Worker } from "./worker";
 import "./board.css";
@@ -39,6 +40,7 @@ interface BoardProps extends Pick<DiagramParts, "parts"> {
   readonly view: LoopsView;
   readonly frame: Size;
   readonly variant: LoopsVariant;
+  readonly hasUsers: boolean;
   readonly caption: Highlighted | undefined;
   readonly pointedMaster: string;
   readonly onPoint: (master: string) => void;
@@ -62,6 +64,7 @@ export function Board(props: BoardProps): ReactNode {
     loops: view.loops,
     workers,
     hasOtherWorkers: otherWorkers > 0,
+    hasUsers: props.hasUsers,
     recordCount: records.length,
   });
   const { font, boxes } = layout;
@@ -69,7 +72,7 @@ export function Board(props: BoardProps): ReactNode {
   const drawn = loops.filter((loop) => boxes.has(loop.id) || !isInManager(loop));
   const step = caption && stepOf(caption, { ...view, loops: drawn });
   const isActing = (id: string): boolean => step?.actors.some((actor) => actor.id === id) ?? false;
-  const rows = recordRows(records, layout.recordSlots, step?.written ?? []);
+  const rows = recordRows(records, layout.recordSlots, step?.written ?? [], parts !== undefined);
   const written = rows.find(({ record }) => step?.written.includes(record.id));
   const legs = step ? legsOf(layout, step, written?.box) : [];
   const renderLoop = (loop: ReconcilerView): ReactNode => {
@@ -128,6 +131,7 @@ export function Board(props: BoardProps): ReactNode {
           onChoose={onChoose}
         />
       )}
+      {layout.users && <UsersCard box={layout.users} />}
       {[...layout.workers].map(([name, place]) => (
         <Worker key={name} name={name} place={place} font={font} view={view} isOnSlide={isOnSlide}>
           {loops.filter((loop) => isOnWorker(loop) && afterFirst(loop.id) === name).map(renderLoop)}

@@ -10,10 +10,20 @@ import { entityMark } from "../../core/navigation/entity-mark";
 import { isStopped, transitionText } from "../machines/cards/process-attributes";
 import { styleOf } from "../machines/layout/geometry";
 import { useTruth } from "../shared/use-scene";
+import { ImageVersion } from "./image-version";
 import type { LoopsLayout } from "./layout";
 import { useNewPart } from "./new-part";
 import type { RecordRow } from "./record-rows";
-import { columnsOf, isSlice, keyOf, recordLabel, splitName, valueText, type Part } from "./record-text";
+import {
+  columnsOf,
+  isSlice,
+  keyOf,
+  lacksExternalIp,
+  recordLabel,
+  splitName,
+  valueText,
+  type Part,
+} from "./record-text";
 import { changedAt, type Step } from "./step";
 import { useInstance, useSelectedMark } from "./use-instance";
 import { RECENT } from "./use-loops";
@@ -27,15 +37,17 @@ interface RowProps extends RecordRow {
   readonly isChanged: boolean;
   /** The time after the write has reached etcd (s). Without it, the changed field does not pulse. */
   readonly delay: number | undefined;
+  /** Follows the name. */
+  readonly children: ReactNode;
 }
 
-function Row({ record, box, isWritten, isChanged, delay }: RowProps): ReactNode {
+function Row({ record, box, isWritten, isChanged, delay, children }: RowProps): ReactNode {
   const { id, entity, health } = record;
   const isSelected = useSelectedMark() === entity && entity !== "";
   const { title, name } = keyOf(record);
   const [start, suffix] = splitName(record, name);
   const label = recordLabel(record);
-  const parts: readonly Part[] = isSlice(record) ? ["status"] : ["spec", "status"];
+  const parts: readonly Part[] = isSlice(record) || lacksExternalIp(record) ? ["status"] : ["spec", "status"];
   const Tag = entity === "" ? "div" : "button";
   return (
     <Tag
@@ -56,6 +68,7 @@ function Row({ record, box, isWritten, isChanged, delay }: RowProps): ReactNode 
           <span>{start}</span>
           {suffix}
         </code>
+        {children}
       </span>
       {parts.map((part) => {
         const field = record[part];
@@ -99,7 +112,7 @@ export function EtcdTable({ view, layout, rows, step, delay }: EtcdProps): React
   const isDown = useTruth() && (!member || isStopped(member));
   const lacksQuorum = useCluster((state) => sceneOf(state)?.health.writes === "no-quorum");
   const hidden = view.records.length - rows.length;
-  const { mode, key, spec } = columnsOf(
+  const { mode, key, spec, hasVersions } = columnsOf(
     view.records,
     layout.etcd.w / layout.font,
     layout.variant === "slide",
@@ -136,7 +149,11 @@ export function EtcdTable({ view, layout, rows, step, delay }: EtcdProps): React
       {rows.map(({ record, box }) => {
         const isWritten = step?.written.includes(record.id) ?? false;
         const isChanged = step?.isStored ? isWritten : view.time - changedAt(record) < RECENT;
-        return <Row key={record.id} {...{ record, box, isWritten, isChanged, delay }} />;
+        return (
+          <Row key={record.id} {...{ record, box, isWritten, isChanged, delay }}>
+            {hasVersions && record.imageVersion && <ImageVersion version={record.imageVersion} view={view} />}
+          </Row>
+        );
       })}
     </section>
   );

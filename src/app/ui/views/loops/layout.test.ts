@@ -4,7 +4,7 @@ import { bottom, crossesRect, overlap, rect, right } from "../machines/layout/ge
 import { layOutLoops, USER, type LayoutInput } from "./layout";
 import { podGrid } from "./pod-grid";
 import { recordRows } from "./record-rows";
-import { columnsOf } from "./record-text";
+import { columnsOf, valueText } from "./record-text";
 import { arrowsOf, wireTo } from "./routes";
 
 const CENTRAL: readonly LoopKind[] = [
@@ -93,9 +93,16 @@ describe("etcd's rows", () => {
       status: field,
       health: "ok",
     }));
-  const rowsOf = (all: readonly RecordView[], count: number, kept: readonly string[] = []): object => {
+  const rowsOf = (
+    all: readonly RecordView[],
+    count: number,
+    kept: readonly string[] = [],
+    isReduced = false,
+  ): object => {
     const slots = Array.from({ length: count }, (_, y) => rect(0, y, 1, 1));
-    return Object.fromEntries(recordRows(all, slots, kept).map(({ record, box }) => [record.id, box.y]));
+    return Object.fromEntries(
+      recordRows(all, slots, kept, isReduced).map(({ record, box }) => [record.id, box.y]),
+    );
   };
 
   it("stay in place when a pod is added", () => {
@@ -108,6 +115,24 @@ describe("etcd's rows", () => {
     expect(columnsOf(pods, 31)).toMatchObject({ mode: "aligned", key: expect.closeTo(17.2, 1) });
     expect(columnsOf(pods, 25)).toMatchObject({ mode: "inline", key: expect.closeTo(12.9, 1) });
   });
+
+  it("keep the Service of a reduced diagram instead of a pod", () =>
+    expect(rowsOf(records("Job", "Pod1", "Pod2", "Service"), 3, [], true)).toEqual({
+      Job: 0,
+      Pod2: 1,
+      Service: 2,
+    }));
+
+  it("show an image's version on a slide only if it fits", () => {
+    const fits = (imageVersion: string): boolean =>
+      columnsOf([{ ...records("Pod1")[0]!, imageVersion }], 25, true).hasVersions;
+    expect(["2.0", "2.0.1-alpine3.20-slim"].map(fits)).toEqual([true, false]);
+  });
+
+  it("say that a Service's external IP is pending", () =>
+    expect(valueText({ ...records("Service")[0]!, health: "pending" }, "status")).toBe(
+      "external IP pending",
+    ));
 
   it("keep the workload, the written record and the newest pod if there are too few", () =>
     expect(rowsOf(records("Job", "Pod1", "Pod2", "Service", "Node"), 3, ["Node"])).toEqual({

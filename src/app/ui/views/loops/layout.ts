@@ -3,7 +3,7 @@ import type { LoopKind, ReconcilerView } from "../../../../scene/loops/types";
 import type { Component } from "../../../../shared/contracts/components";
 import type { DiagramParts } from "../../../../shared/contracts/views";
 import { bottom, rect, right, type Rect, type Size } from "../machines/layout/geometry";
-import { clamp, stackedSlide, wideSlide, type Regions, type RowCounts } from "./slide-regions";
+import { clamp, splitUser, stackedSlide, wideSlide, type Regions, type RowCounts } from "./slide-regions";
 
 type Loop = Pick<ReconcilerView, "id" | "kind">;
 
@@ -26,6 +26,8 @@ export interface LayoutInput extends Parts {
   readonly loops: readonly Loop[];
   readonly workers: readonly string[];
   readonly hasOtherWorkers: boolean;
+  /** Makes room for the application's users. */
+  readonly hasUsers?: boolean;
   /** On a slide, etcd's rows are taller while there are few records. */
   readonly recordCount?: number;
 }
@@ -56,6 +58,7 @@ export interface LoopsLayout extends Parts {
   readonly recordSlots: readonly Rect[];
   readonly hub: Rect;
   readonly user: Rect;
+  readonly users: Rect | undefined;
   /** The card around the controller manager's loops, if any is drawn. */
   readonly manager: Rect | undefined;
   /** By a loop's id, `MANAGER` (the card's head) or `USER`. A loop that does not fit, or is not drawn, has none. */
@@ -96,6 +99,8 @@ const PORTRAIT_RATIO = 1.1;
 /** Below this width the parts are stacked, and below this height they are packed. */
 const MIN_WIDE = { w: 36, h: 21 };
 const MIN_HEIGHT = { wide: 0, low: 14, stacked: 29 };
+/** A stacked slide shrinks its text to `minFont` (px) before it leaves out records. */
+const STACKED_SLIDE = { minFont: 12, idealHeight: 38, minHeight: 35 };
 
 function sideBySide({ w, h }: Size, isLow: boolean): Regions {
   const [margin, padding, band] = isLow ? [0.4, 0.3, 1.25] : [0.8, 0.6, 2.3];
@@ -263,6 +268,16 @@ function fontOf({ frame, minFont, variant, parts }: LayoutInput, isPortrait: boo
   return clamp(minFont, fitting, variant === "slide" ? Infinity : MAX_FONT);
 }
 
+function metricsOf(input: LayoutInput): Pick<LoopsLayout, "font" | "shape"> & { readonly minHeight: number } {
+  const { w, h } = input.frame;
+  const isPortrait = h > PORTRAIT_RATIO * w;
+  const font = fontOf(input, isPortrait);
+  const shape = isPortrait || w / font < MIN_WIDE.w ? "stacked" : h / font < MIN_WIDE.h ? "low" : "wide";
+  if (shape !== "stacked" || input.variant !== "slide") return { font, shape, minHeight: MIN_HEIGHT[shape] };
+  const { minFont, idealHeight, minHeight } = STACKED_SLIDE;
+  return { font: clamp(minFont, Math.floor(h / idealHeight), font), shape, minHeight };
+}
+
 /** The ids of the boxes whose places stay empty. */
 function hiddenIds(input: LayoutInput): string[] {
   const owners: (readonly [string, Component])[] = [
@@ -282,11 +297,8 @@ function slideRecordRows(recordCount = 0): number {
 export function layOutLoops(input: LayoutInput): LoopsLayout {
   const { frame, loops, parts, workers, hasOtherWorkers, variant = "app" } = input;
   const [isChosen, isSlide] = [variant === "chosen", variant === "slide"];
-  const isPortrait = frame.h > PORTRAIT_RATIO * frame.w;
-  const font = fontOf(input, isPortrait);
-  const [w, h] = [frame.w / font, frame.h / font];
-  const shape = isPortrait || w < MIN_WIDE.w ? "stacked" : h < MIN_WIDE.h ? "low" : "wide";
-  const size = { w, h: Math.max(h, MIN_HEIGHT[shape]) };
+  const { font, shape, minHeight } = metricsOf(input);
+  const size = { w: frame.w / font, h: Math.max(frame.h / font, minHeight) };
   const central = loops.filter((loop) => !isOnWorker(loop));
   const loopsOn = (name: string): Loop[] =>
     loops.filter((loop) => isOnWorker(loop) && loop.id === `${loop.kind}/${name}`);
@@ -296,7 +308,8 @@ export function layOutLoops(input: LayoutInput): LoopsLayout {
     central: central.length,
     worker: rowsOn(workers[0] ?? "").length,
   });
-  const boxes = new Map<string, Rect>(variant === "app" || isSlide ? [[USER, regions.user]] : []);
+  const [user, users] = input.hasUsers ? splitUser(regions.user) : [regions.user];
+  const boxes = new Map<string, Rect>(variant === "app" || isSlide ? [[USER, user]] : []);
   const manager = placeLoops(regions.column, central, boxes, variant);
 
   const row = regions.workers;
@@ -329,13 +342,14 @@ export function layOutLoops(input: LayoutInput): LoopsLayout {
     parts,
     shape,
     font,
-    size: { w: frame.w, h: Math.max(frame.h, MIN_HEIGHT[shape] * font) },
+    size: { w: frame.w, h: Math.max(frame.h, minHeight * font) },
     controlPlane: px(regions.controlPlane),
     etcd: px(regions.etcd),
     etcdHead: px(etcdHead),
     recordSlots: recordSlots.map(px),
     hub: px(regions.hub),
-    user: px(regions.user),
+    user: px(user),
+    users: users && px(users),
     manager: manager && boxes.has(MANAGER) ? px(manager) : undefined,
     boxes: mapValues(boxes, px),
     workers: mapValues(places, ({ box, head, pods }) => ({ box: px(box), head: px(head), pods: px(pods) })),

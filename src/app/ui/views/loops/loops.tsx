@@ -4,7 +4,7 @@ import { use, useMemo, useState, type ReactNode } from "react";
 import { loopsMessages } from "../../../i18n/loops";
 import { Loading } from "../../core/components/loading";
 import { useSize } from "../../core/hooks/use-size";
-import { listsOf, useCluster } from "../../core/scene/cluster-store";
+import { listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { FigurePictureContext } from "../shared/figure-picture";
 import { isManaged } from "../../core/settings/map-details";
 import { useNavigation } from "../../core/navigation/navigation";
@@ -37,6 +37,7 @@ export function Loops({ small, status }: LoopsProps): ReactNode {
   const figureVariant = loops ? "chosen" : "figure";
   const variant = isPresented || parts ? "slide" : figure ? figureVariant : "app";
   const hasMasters = useCluster((state) => listsOf(state).masters.length > 1 || isManaged(state));
+  const hasUsers = useCluster((state) => isPresented && (sceneOf(state)?.traffic.requestsPerSecond ?? 0) > 0);
   const hasTop = figure ? hasMasters && !parts : !isPresented;
   const [frame, observe] = useSize();
   const [pointed, setPointed] = useState("");
@@ -65,6 +66,7 @@ export function Loops({ small, status }: LoopsProps): ReactNode {
                   frame={frame}
                   variant={variant}
                   parts={parts}
+                  hasUsers={hasUsers}
                   caption={narrated.caption}
                   pointedMaster={pointed || selectedHost}
                   onPoint={setPointed}

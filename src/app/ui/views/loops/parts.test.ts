@@ -24,12 +24,27 @@ const BASIC: readonly LoopKind[] = ["deployment", "replicaset", "scheduler", "ku
 const WHOLE: readonly LoopKind[] = [...BASIC, "endpointslice", "node", "cloud", "kube-proxy"];
 const SLIDE: Size = { w: 1184, h: 496 };
 
-function layOut(frame: Size, parts: readonly Component[], kinds = BASIC, workerCount = 2): LoopsLayout {
+function layOut(
+  frame: Size,
+  parts: readonly Component[],
+  kinds = BASIC,
+  workerCount = 2,
+  recordCount = 0,
+): LoopsLayout {
   const workers = Array.from({ length: workerCount }, (_, at) => `worker-${at + 1}`);
   const loops = kinds.flatMap((kind) =>
     (isOnWorker({ kind }) ? workers.map((name) => `${kind}/${name}`) : [kind]).map((id) => ({ id, kind })),
   );
-  return layOutLoops({ variant: "slide", frame, minFont: 14, parts, loops, workers, hasOtherWorkers: false });
+  return layOutLoops({
+    variant: "slide",
+    frame,
+    minFont: 14,
+    parts,
+    loops,
+    workers,
+    recordCount,
+    hasOtherWorkers: false,
+  });
 }
 
 const legsFor = (layout: LoopsLayout, id: string): Leg[] =>
@@ -73,6 +88,11 @@ describe.each([
     const arrows = [...layout.boxes.keys()].flatMap((id) => legsFor(layout, id)).flatMap((leg) => leg.arrows);
     for (const { points } of arrows) expect(boxes.filter((box) => crossesRect(points, box))).toEqual([]);
   });
+});
+
+it("has eight records at 12 px in a phone's slide", () => {
+  const { font, recordSlots, size } = layOut({ w: 374, h: 470 }, PARTS, BASIC, 2, 8);
+  expect([font, recordSlots.length, size.h]).toEqual([12, 8, 470]);
 });
 
 it("has boxes and arrows only for the parts that are drawn", () => {

@@ -9,18 +9,22 @@ export interface RecordRow {
 
 /** Without a row for each record, the last of these kinds is left out first. */
 const OPTIONAL = ["Pod", "EndpointSlice", "Service", "Node"];
+const OPTIONAL_IF_REDUCED = ["ReplicaSet", "Pod"];
 const isAtBottom = ({ kind }: RecordView): boolean => kind !== "Pod" && OPTIONAL.includes(kind);
 
 /**
  * The Service, its slices and the Nodes take the last rows, so that a new pod does not move them.
  * @param kept the ids of records that must be shown
+ * @param isReduced the last rows were chosen as the diagram's subject, so the pods give way to them
  */
 export function recordRows(
   records: readonly RecordView[],
   slots: readonly Rect[],
   kept: readonly string[],
+  isReduced = false,
 ): RecordRow[] {
-  const rank = ({ id, kind }: RecordView): number => (kept.includes(id) ? -2 : OPTIONAL.indexOf(kind));
+  const optional = isReduced ? OPTIONAL_IF_REDUCED : OPTIONAL;
+  const rank = ({ id, kind }: RecordView): number => (kept.includes(id) ? -2 : optional.indexOf(kind));
   // Among equals the newer ones stay, but never at the expense of the workload, which comes first.
   const byPriority = [...records.slice(0, 1), ...records.slice(1).toReversed()].toSorted(
     (a, b) => rank(a) - rank(b),

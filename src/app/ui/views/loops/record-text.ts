@@ -8,9 +8,14 @@ export type Part = "spec" | "status";
 /** An EndpointSlice has neither spec nor status, so its endpoints span both columns. */
 export const isSlice = ({ kind }: RecordView): boolean => kind === "EndpointSlice";
 
-function unsetText({ kind, health }: RecordView, part: Part): string {
+/** This status is long, so it takes the spec's column too. */
+export const lacksExternalIp = ({ kind, health, status: { value } }: RecordView): boolean =>
+  kind === "Service" && health !== "ok" && value.key === "text" && value.text === "";
+
+function unsetText(record: RecordView, part: Part): string {
+  const { kind } = record;
   const words = loopsMessages();
-  if (part === "status") return health === "ok" ? "–" : words.noAddress;
+  if (part === "status") return lacksExternalIp(record) ? words.externalIpPending : "–";
   return kind === "Pod" ? words.noNode : kind === "DaemonSet" ? words.perNode : "–";
 }
 
@@ -38,14 +43,15 @@ export function recordLabel(record: RecordView): string {
   const words = loopsMessages();
   const { title, name } = keyOf(record);
   const subject = `${record.count === undefined ? record.kind : title} ${name}`.trim();
-  const { finalizers = [] } = record;
+  const { finalizers = [], imageVersion } = record;
+  const spec = [valueText(record, "spec"), ...(imageVersion ? [words.image(imageVersion)] : [])];
   const status = [
     valueText(record, "status"),
     ...(finalizers.length > 0 ? [words.finalizers(finalizers)] : []),
   ];
   return isSlice(record)
     ? words.slice(subject, status.join(", "))
-    : words.record(subject, valueText(record, "spec"), status.join(", "));
+    : words.record(subject, spec.join(", "), status.join(", "));
 }
 
 const GENERATED: ReadonlySet<string> = new Set(["Pod", "ReplicaSet", "Job", "EndpointSlice"]);
@@ -61,6 +67,8 @@ interface Columns {
   readonly mode: "aligned" | "inline" | "brief";
   readonly key: number;
   readonly spec: number;
+  /** The key ends with the version of the image: on a slide, if no name is cut for it. */
+  readonly hasVersions: boolean;
 }
 
 // Widths are in em.
@@ -71,6 +79,7 @@ const KIND = { aligned: 6.45, gap: 0.5 };
 const SPEC = { min: 4.7, max: 8 };
 /** These fit "3 ready", "Terminating" and "CrashLoopBackOff". A longer status takes room from its row's name. */
 const STATUS = { min: 3.9, aligned: 5.8, max: 9 };
+const VERSION_PADDING = 0.9;
 const MIN_INLINE_WIDTH = 18.5;
 
 /** The names get their width first. The result does not depend on a status, so that no column moves during a story. */
@@ -79,9 +88,14 @@ export function columnsOf(records: readonly RecordView[], width: number, isOnSli
   const rows = records.filter((record) => !isSlice(record));
   const widest = (measure: (key: ReturnType<typeof keyOf>) => number): number =>
     Math.max(KIND.aligned + 5 * LETTER, ...rows.map(keyOf).map(measure));
-  const aligned = widest(({ name }) => KIND.aligned + name.length * LETTER);
-  const inline = widest(({ title, name }) => widthOf(title) + KIND.gap + name.length * LETTER);
-  if (width < MIN_INLINE_WIDTH) return { mode: "brief", key: room - STATUS.min, spec: 0 };
+  const names = widest(({ title, name }) => widthOf(title) + KIND.gap + name.length * LETTER);
+  const version = Math.max(0, ...rows.map(({ imageVersion = "" }) => widthOf(imageVersion)));
+  const hasVersions =
+    isOnSlide && version > 0 && names + version + VERSION_PADDING + SPEC.min + STATUS.min <= room;
+  const extra = hasVersions ? version + VERSION_PADDING : 0;
+  const aligned = widest(({ name }) => KIND.aligned + name.length * LETTER) + extra;
+  const inline = names + extra;
+  if (width < MIN_INLINE_WIDTH) return { mode: "brief", key: room - STATUS.min, spec: 0, hasVersions };
   const texts = rows.filter(({ spec: { value }, kind }) => kind !== "Pod" && !("count" in value));
   const longestSpec = Math.min(
     SPEC.max,
@@ -94,5 +108,5 @@ export function columnsOf(records: readonly RecordView[], width: number, isOnSli
   const free = room - key - spec;
   const gap = isOnSlide ? Math.min(1, (free - STATUS.aligned) / 2) : 0;
   const spare = Math.max(0, gap, (free - STATUS.max) / 3);
-  return { mode, key: key + spare, spec: spec + spare };
+  return { mode, key: key + spare, spec: spec + spare, hasVersions };
 }

@@ -12,6 +12,8 @@ export const clamp = (min: number, value: number, max: number): number => Math.m
 const MARGIN = 0.12;
 /** Fits a worker's head and two rows of pod cards. */
 const WORKER_HEIGHT = 8.15;
+/** Fits etcd's head and eight records. */
+const ETCD_HEIGHT = 12.9;
 
 function outerRegions(
   { w, h }: Size,
@@ -42,6 +44,12 @@ export function wideSlide(size: Size): Regions {
   return { ...outer, etcd, hub, column: { ...etcd, x: right(hub) + gap, w: rest - etcd.w } };
 }
 
+/** The application's users take the lower half of the user's card. */
+export function splitUser({ x, y, w, h }: Rect): readonly [user: Rect, users: Rect] {
+  const half = h / 2 - 0.2;
+  return [rect(x, y, w, half), rect(x, y + h - half, w, half)];
+}
+
 /** The wires to the loops run down the left side. The user stays outside the control plane's frame. */
 export function stackedSlide(size: Size, rows: RowCounts): Regions {
   const [padding, head, band, hubHeight, gutter] = [0.4, 1.7, 1.6, 2.7, 2];
@@ -49,7 +57,8 @@ export function stackedSlide(size: Size, rows: RowCounts): Regions {
   const outer = outerRegions(size, user, band, 0.3);
   const { x, y, w, h } = outer.controlPlane;
   const lists = h - head - padding - 2 * band - hubHeight;
-  const columnHeight = Math.min(2.1 * (rows.central + 1), lists * 0.52);
+  const loopRows = rows.central + 1;
+  const columnHeight = Math.min(clamp(1.55 * loopRows, lists - ETCD_HEIGHT, 2.1 * loopRows), lists * 0.63);
   const etcd = rect(x + padding, y + head, w - 2 * padding, lists - columnHeight);
   const hub = { ...etcd, y: bottom(etcd) + band, h: hubHeight };
   return {

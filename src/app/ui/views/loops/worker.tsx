@@ -17,6 +17,7 @@ import {
 import { styleOf, type Rect } from "../machines/layout/geometry";
 import { PodCell } from "../machines/pods/pod-cell";
 import { useHost, usePodsOf, useSelectedOf, useTruth } from "../shared/use-scene";
+import { ImageVersion } from "./image-version";
 import type { WorkerPlace } from "./layout";
 import { podGrid } from "./pod-grid";
 import { useSelectedMark } from "./use-instance";
@@ -32,8 +33,9 @@ interface WorkerProps {
   readonly children: ReactNode;
 }
 
-interface RestartsProps {
+interface PodNotesProps {
   readonly pod: PodView;
+  readonly view: LoopsView;
   readonly cell: Rect;
   readonly letters: number;
 }
@@ -41,14 +43,21 @@ interface RestartsProps {
 /** The width of the icon and a digit, in characters of a pod's name. */
 const BRIEF_RESTARTS = 3;
 
-/** The restart count beside a pod's name. Without room, the pod keeps its ticks. */
-function Restarts({ pod: { restarts, shortName }, cell, letters }: RestartsProps): ReactNode {
+/** The restart count and the image's version beside a pod's name, if they fit. Else the pod keeps its ticks. */
+function PodNotes({ pod: { uid, restarts, shortName }, view, cell, letters }: PodNotesProps): ReactNode {
   const [label, room] = [text.pod.restarts(restarts), letters - shortName.length];
-  if (restarts === 0 || room < BRIEF_RESTARTS) return null;
+  const version = view.records.find(({ about }) => about.includes(uid))?.imageVersion;
+  const hasVersion = version !== undefined && version.length < room - (restarts > 0 ? BRIEF_RESTARTS : 0);
+  if (!hasVersion && (restarts === 0 || room < BRIEF_RESTARTS)) return null;
   return (
-    <span className="loops-restarts" style={styleOf({ ...cell, h: cell.h * 0.58 })} aria-hidden>
-      <RotateCw size="0.85em" strokeWidth={2.6} />
-      {room > label.length ? label : restarts}
+    <span className="loops-pod-notes" style={styleOf({ ...cell, h: cell.h * 0.58 })} aria-hidden>
+      {restarts > 0 && (
+        <>
+          <RotateCw size="0.85em" strokeWidth={2.6} />
+          {room > label.length && !hasVersion ? label : restarts}
+        </>
+      )}
+      {hasVersion && <ImageVersion version={version} view={view} />}
     </span>
   );
 }
@@ -77,7 +86,9 @@ function Pods({
           pod && (
             <Fragment key={pod.uid}>
               <PodCell pod={pod} selected={selected === pod.uid} {...common} />
-              {isOnSlide && level === "card" && <Restarts pod={pod} cell={cell} letters={letters} />}
+              {isOnSlide && level === "card" && (
+                <PodNotes pod={pod} view={view} cell={cell} letters={letters} />
+              )}
             </Fragment>
           )
         );

@@ -97,8 +97,8 @@ function useScaledViewport(ref: RefObject<HTMLElement | null>, { lanes, rows }: 
   const { width, height, top, em } = useViewport(ref);
   const isOnSlide = useIsOnSlide();
   const scale = useMemo(
-    () => (isOnSlide ? scaleToFit(lanes, rows, { width, height }) : 1),
-    [isOnSlide, lanes, rows, width, height],
+    () => (isOnSlide && em > 0 ? scaleToFit(lanes, rows, { width, height }, em) : 1),
+    [isOnSlide, lanes, rows, width, height, em],
   );
   return { width: width / scale, height: height / scale, top: top / scale, em: em * scale };
 }

@@ -112,16 +112,29 @@ export function layoutOf(lanes: readonly Lane[], rows: readonly Row[], size: Siz
 
 /** The range of a slide's text size, in percent. Smaller text would be illegible, so a longer diagram scrolls. */
 const SLIDE_SCALE = { max: 126, min: 70, step: 2 };
+/** The smallest text on any slide, in pixels. */
+const MIN_SLIDE_FONT = 12;
 
-/** The largest scale at which the diagram is one section that needs no scrolling, or 1 if there is none. */
-export function scaleToFit(lanes: readonly Lane[], rows: readonly Row[], { width, height }: Size): number {
-  for (let percent = SLIDE_SCALE.max; percent >= SLIDE_SCALE.min; percent -= SLIDE_SCALE.step) {
+/**
+ * The largest scale at which the diagram has the fewest sections and needs no scrolling. Without one, the text keeps
+ * its size. @param em the unscaled font size, in pixels
+ */
+export function scaleToFit(
+  lanes: readonly Lane[],
+  rows: readonly Row[],
+  { width, height }: Size,
+  em: number,
+): number {
+  const minScale = Math.max(SLIDE_SCALE.min / 100, MIN_SLIDE_FONT / em);
+  let best = { scale: Math.max(1, minScale), sections: Infinity };
+  for (let percent = SLIDE_SCALE.max; percent / 100 >= minScale; percent -= SLIDE_SCALE.step) {
     const scale = percent / 100;
     if (rows.length * ROW.min * scale > height) continue;
     const layout = layoutOf(lanes, rows, { width: width / scale, height: height / scale });
-    if (layout.sections.length === 1 && layout.height * scale <= height) return scale;
+    const sections = layout.sections.length;
+    if (sections < best.sections && layout.height * scale <= height) best = { scale, sections };
   }
-  return 1;
+  return best.scale;
 }
 
 export function topOfRow({ sections, rowHeight }: Layout, row: number): number {

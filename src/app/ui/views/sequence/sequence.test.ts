@@ -78,6 +78,15 @@ it("scales a slide's diagram to its height, unless the text would become illegib
       lanes,
       Array.from({ length }, () => arrow("a", "b")),
       { width: 74, height: 31 },
+      16,
     );
   expect([3, 12, 20, 200].map(scaleOf)).toEqual([1.26, 1.26, 0.8, 1]);
+});
+
+it.each([5, 10, 14, 16])("splits a slide on a phone, and turns text of %i px into at least 12 px", (em) => {
+  const lanes = Array.from({ length: 7 }, (_, at) => lane(`lane-${at}`));
+  const rows = lanes.flatMap(({ id }) => [arrow("lane-0", id), arrow(id, "lane-0")]);
+  const font = em * scaleToFit(lanes, rows, { width: 374 / em, height: 420 / em }, em);
+  expect(font).toBeGreaterThanOrEqual(12);
+  expect(layoutOf(lanes, rows, { width: 374 / font, height: 420 / font }).height * font).toBeLessThan(420);
 });

@@ -1,0 +1,24 @@
+/** The application's users, and the share of their requests that succeed. */
+import type { ReactNode } from "react";
+import { ComponentIcon } from "../../core/components/component-icon";
+import { entityMark } from "../../core/navigation/entity-mark";
+import { UsersSummary } from "../machines/cards/outside-card";
+import { styleOf, type Rect } from "../machines/layout/geometry";
+import { useSelectedMark } from "./use-instance";
+
+export function UsersCard({ box }: { readonly box: Rect }): ReactNode {
+  const mark = entityMark("host", "users");
+  const isSelected = useSelectedMark() === mark;
+  return (
+    <button
+      type="button"
+      className="loops-card loops-users"
+      style={styleOf(box)}
+      data-entity={mark}
+      data-selected={isSelected || undefined}
+    >
+      <ComponentIcon name="users" />
+      <UsersSummary />
+    </button>
+  );
+}
