@@ -28,7 +28,7 @@ test("steps from the first slide to the last, and back through three", async ({ 
     expect(await page.locator("[data-toast]").allTextContents()).toEqual([]);
   }
   expect(visited.filter((position) => position.endsWith("/0"))).toHaveLength(20);
-  await expect(page).toHaveURL(/\?lecture&slide=20\b/);
+  await expect(page).toHaveURL(/\?lecture&slide=20&step=6\b/);
   for (const position of visited.slice(visited.indexOf("15/0"), -1).toReversed())
     expect(await press(page, "PageUp")).toBe(position);
   expect(errors).toEqual([]);
@@ -90,6 +90,24 @@ test("a clicker blanks a question, steps from any panel, and resumes after Esc",
   await expect.poll(isFullScreen).toBe(false);
   await chooseFromMenu(page, "teach", "Present the lecture");
   expect(await positionOf(page)).toBe("5/3");
+});
+
+test("opens a step by its address, and offers actions while it follows a request", async ({ page }) => {
+  await page.goto("/?lecture&slide=10&step=3");
+  await page.locator("[data-rules]:visible").first().click();
+  await expect(page.locator(".selection-card")).toContainText("rules");
+  expect(await press(page, "PageUp")).toBe("9/1");
+  expect(await press(page, "PageUp")).toBe("9/0");
+  await expect(page).toHaveURL(/\?lecture&slide=10$/);
+  await page.locator('[data-reconciler="kube-proxy/worker-1"]').click();
+  await expect(page.locator(".selection-card")).toContainText("Look inside");
+});
+
+test("shows the versions and the users during the rolling update", async ({ page }) => {
+  await page.goto("/?lecture&slide=11&step=3");
+  await page.locator(".loops-board").waitFor();
+  await expect(page.locator('[data-record^="Pod/"] [data-image-version]')).toHaveText(["1.0", "1.0", "2.0"]);
+  await expect(page.locator(".loops-board [data-served]")).toContainText("100");
 });
 
 test("shows the controls under a pointer that arrived before their code", async ({ page }) => {

@@ -14,6 +14,7 @@ export interface LectureStep {
   readonly inside: { readonly component: Component; readonly station: number } | undefined;
   /** A stop of the traced request. */
   readonly stop: number | undefined;
+  readonly showsStatus: boolean;
   /** The conditions that the step's caption states. */
   readonly claims: readonly Condition[];
 }
@@ -37,9 +38,7 @@ export interface LectureSlide {
   /** The first is the opening picture. */
   readonly steps: readonly LectureStep[];
   readonly view: ViewState;
-  /** The moves that lead to the opening picture, as in a figure's address. */
-  readonly setup: readonly string[];
-  /** The figure's buttons. A `move` can have several lines. */
+  /** The figure's experiments, each of which works on any step. A `move` can have several lines. */
   readonly buttons: readonly { readonly label: string; readonly move: string }[];
 }
 

@@ -60,12 +60,11 @@ function questionOf({ text, line }: Part): SlideQuestion | undefined {
   };
 }
 
-/** A figure's clock keeps running, so a button omits the wait after its move. */
 function buttonsOf(source: Section, words: Section): LectureSlide["buttons"] {
-  const labels = blockOf(words, "buttons").text.split("\n");
-  const moves = paragraphsOf(blockOf(source, "figure").text || blockOf(source, "do").text);
+  const labels = blockOf(words, "buttons").text.split("\n").filter(Boolean);
+  const moves = paragraphsOf(blockOf(source, "figure").text);
   assert(labels.length === moves.length, `${words.title}: each button needs one label`);
-  return moves.map((move, index) => ({ label: labels[index] ?? "", move: move.replace(/\nwait .*$/, "") }));
+  return moves.map((move, index) => ({ label: labels[index] ?? "", move }));
 }
 
 function stepsOf(
@@ -90,6 +89,7 @@ function stepsOf(
       view: viewWith(options),
       inside: inside ? { component: componentOf(inside), station: Number(station) } : undefined,
       stop: stop ? Number(stop) : undefined,
+      showsStatus: "status" in options,
       claims: claims.flatMap((claim) => readCondition(claim, line, findings) ?? []),
     };
   });
@@ -126,7 +126,6 @@ export function readLecture(english: string, translation?: string): Lecture {
       notes: unwrap(blockOf(words, "say").text),
       cluster: cluster.text ? readClusterBlock(cluster.text, cluster.line, findings) : SMALL_CLUSTER,
       view: { ...viewOf(fields, parts), ...(adds && { newParts }) },
-      setup: paragraphsOf(steps[0]?.at === "end" ? `${setup.text}\n\n${moves.text}` : setup.text),
       moves: {
         setup: readMoves(setup.text, setup.line, findings),
         played: readMoves(moves.text, moves.line, findings),

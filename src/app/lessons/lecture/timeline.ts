@@ -5,8 +5,8 @@ import type { HistoryEntry } from "../../worker/protocol/protocol";
 import { commandOf, type Move } from "../format/move";
 import type { LectureSlide } from "./lecture";
 
-/** The virtual time (µs) by which each slide's cluster has booted. The lecture's test checks it. */
-export const BOOT_TIME = 33_100_000;
+/** The virtual time (µs) at which the setup begins. If a cluster boots for longer, its setup must wait first. */
+const BOOT_TIME = 33_100_000;
 const SECOND = 1_000_000;
 
 export interface Timeline {

@@ -4,7 +4,7 @@ import { holds, valueOf } from "../../lessons/judge/check-evaluator";
 import german from "../../lessons/lecture/de.md?raw";
 import english from "../../lessons/lecture/en.md?raw";
 import { readLecture } from "../../lessons/lecture/read-lecture";
-import { BOOT_TIME } from "../../lessons/lecture/timeline";
+import { timelineOf } from "../../lessons/lecture/timeline";
 import { readDeck, writeDeck } from "../teach/deck/deck-file";
 import { momentsOfLecture } from "../teach/lecture/moments";
 import { slideIndexOf } from "../teach/lecture/slide-number";
@@ -48,7 +48,7 @@ it.each(slides)("shows what the slide $id claims", async (slide) => {
     [],
   );
   const begin = show(0);
-  expect(begin.openedAt).toBe(BOOT_TIME);
+  expect(begin.openedAt).toBeLessThanOrEqual(timelineOf(slide).entries[0]!.at);
   for (const [index, { claims }] of slide.steps.entries())
     for (const claim of claims) {
       const check = (scene: typeof begin) => {
@@ -82,8 +82,34 @@ it("sends the request through the load balancer and a node's rules, past the con
   expect(JSON.stringify(trace)).not.toContain("master-1");
 });
 
+it("has a leader on each master", async () => {
+  const { hosts } = (await open("masters")).show(1);
+  const leading = Object.values(hosts).filter(({ processes }) =>
+    processes.some(({ role }) => role === "leading"),
+  );
+  expect(leading.map(({ id }) => id)).toEqual(["master-1", "master-2", "master-3"]);
+});
+
+it("shows the scaling's write with two of three copies, although a failure follows", async () => {
+  const { time } = (await open("election")).show(2);
+  const view = await sendToWorker({ t: "inside", query: { component: "etcd", at: time } });
+  const entry = view?.picture.kind === "etcd" ? view.picture.entries.at(-1) : undefined;
+  expect(entry).toMatchObject({ kind: "Deployment", name: "web", leader: "master-2", state: "committed" });
+  expect(entry!.copiesAtQuorum!.filter((state) => state === "stored")).toHaveLength(2);
+});
+
+it("says that users are served only with the answer to the question about them", () => {
+  const { view, plays } = moments.find(({ id }) => id === "lecture-quorum")!;
+  expect([view, ...plays!.steps!.map((step) => step.view!)].map(({ status }) => Boolean(status))).toEqual([
+    false,
+    false,
+    false,
+    true,
+  ]);
+});
+
 it("takes 45 minutes and at most 100 presses, and links to existing lessons", () => {
-  expect(slides.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(45);
+  expect(moments.reduce((sum, { minutes = 0 }) => sum + minutes, 0)).toBe(45);
   expect(
     slides.reduce((sum, { steps, question }) => sum + steps.length + (question ? 1 : 0), 0),
   ).toBeLessThan(100);
