@@ -99,8 +99,9 @@ const PORTRAIT_RATIO = 1.1;
 /** Below this width the parts are stacked, and below this height they are packed. */
 const MIN_WIDE = { w: 36, h: 21 };
 const MIN_HEIGHT = { wide: 0, low: 14, stacked: 29 };
-/** A stacked slide shrinks its text to `minFont` (px) before it leaves out records. */
-const STACKED_SLIDE = { minFont: 12, idealHeight: 38, minHeight: 35 };
+/** Below its ideal height a slide shrinks its text, to `MIN_SLIDE_FONT` (px). Below the minimum it scrolls. */
+const SLIDE_HEIGHT = { stacked: { ideal: 38, min: 35 }, low: { ideal: 17.4, min: 17.4 } };
+const MIN_SLIDE_FONT = 12;
 
 function sideBySide({ w, h }: Size, isLow: boolean): Regions {
   const [margin, padding, band] = isLow ? [0.4, 0.3, 1.25] : [0.8, 0.6, 2.3];
@@ -273,9 +274,9 @@ function metricsOf(input: LayoutInput): Pick<LoopsLayout, "font" | "shape"> & { 
   const isPortrait = h > PORTRAIT_RATIO * w;
   const font = fontOf(input, isPortrait);
   const shape = isPortrait || w / font < MIN_WIDE.w ? "stacked" : h / font < MIN_WIDE.h ? "low" : "wide";
-  if (shape !== "stacked" || input.variant !== "slide") return { font, shape, minHeight: MIN_HEIGHT[shape] };
-  const { minFont, idealHeight, minHeight } = STACKED_SLIDE;
-  return { font: clamp(minFont, Math.floor(h / idealHeight), font), shape, minHeight };
+  if (shape === "wide" || input.variant !== "slide") return { font, shape, minHeight: MIN_HEIGHT[shape] };
+  const { ideal, min } = SLIDE_HEIGHT[shape];
+  return { font: clamp(MIN_SLIDE_FONT, Math.floor(h / ideal), font), shape, minHeight: min };
 }
 
 /** The ids of the boxes whose places stay empty. */

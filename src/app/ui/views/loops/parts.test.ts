@@ -95,6 +95,12 @@ it("has eight records at 12 px in a phone's slide", () => {
   expect([font, recordSlots.length, size.h]).toEqual([12, 8, 470]);
 });
 
+it("scrolls a very low slide, so that each loop's row fits its text", () => {
+  const { font, boxes, size } = layOut({ w: 660, h: 170 }, PARTS);
+  expect(size.h).toBeGreaterThan(170);
+  for (const { h } of boxes.values()) expect(h).toBeGreaterThanOrEqual(1.2 * font);
+});
+
 it("has boxes and arrows only for the parts that are drawn", () => {
   const kinds = (parts: readonly Component[], id: string): string[] =>
     legsFor(layOut(SLIDE, parts), id).map(({ kind }) => kind);
