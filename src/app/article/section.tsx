@@ -49,7 +49,8 @@ const FigureSlot = ({ slide, number, lang, words }: SectionProps): ReactNode => 
       className={clsx(
         "relative -mx-3 grid place-content-center justify-items-center gap-4 rounded-2xl bg-(--zone) p-6",
         // A slide that is narrower than 760 px is stacked.
-        "h-195 min-[51rem]:-mx-12 min-[51rem]:h-135 lg:-mx-36 lg:h-150",
+        slide.question || slide.buttons.length > 0 ? "h-195" : "h-175",
+        "min-[51rem]:-mx-12 min-[51rem]:h-135 lg:-mx-36 lg:h-150",
         "not-print:has-[iframe]:*:not-[iframe]:invisible",
         "noscript:mx-0! noscript:h-auto! print:mx-0! print:h-auto! print:border print:border-(--line) print:p-3",
       )}

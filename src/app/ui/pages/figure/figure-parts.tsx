@@ -9,6 +9,8 @@ import { errorExpired, modeChosen, useFigure, type FigureError } from "./figure-
 import "./figure.css";
 
 const ERROR_MS = 7000;
+/** A note describes a state that may soon change. */
+const NOTE_MS = 3500;
 
 function ErrorMessage({
   error,
@@ -18,7 +20,9 @@ function ErrorMessage({
   readonly isFatal: boolean;
 }): ReactNode {
   useEffect(() => {
-    const timer = isFatal ? undefined : setTimeout(() => errorExpired(error), ERROR_MS);
+    const timer = isFatal
+      ? undefined
+      : setTimeout(() => errorExpired(error), error.isNote ? NOTE_MS : ERROR_MS);
     return () => clearTimeout(timer);
   }, [error, isFatal]);
   const hook = error.isNote

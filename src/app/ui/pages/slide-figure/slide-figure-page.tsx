@@ -59,7 +59,7 @@ function Controls({ figure }: FigureProps): ReactNode {
   const hasSteps = slide !== null && slide.stepCount > 1;
   const hasButtons = slide !== null && buttons.length > 0;
   return (
-    <div className="figure-controls flex-wrap px-3! pt-1!">
+    <div className="figure-controls flex-wrap px-3! pt-1! md:px-[3.75%]!">
       {hasSteps && <StepButtons {...slide} />}
       {(hasSteps || hasButtons) && (
         <Button tone="plain" data-action="replay" onClick={replay}>
