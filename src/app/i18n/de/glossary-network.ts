@@ -51,7 +51,7 @@ export const networkTerms = {
     name: "iptables",
     also: "nftables|IPVS",
     text:
-      "Paketregeln im Linux-Kernel. Standardmäßig leitet kube-proxy damit Anfragen an Services zu Pods. " +
+      "Paketregeln im Linux-Kernel. Standardmäßig schreibt kube-proxy damit die Regeln für Services. " +
       "Seine anderen Modi unter Linux sind nftables und IPVS.",
   },
   kubeProxy: {

@@ -30,11 +30,11 @@ export const trafficCaptions: TrafficCaptions = {
   "service-served": ({ name }) => `Der Service ${name} hat wieder einen bereiten Pod für Anfragen.`,
   "endpoints-added": ({ name, pods }) => [
     `Der EndpointSlice-Controller nimmt ${these(pods)} in den Service ${name} auf.`,
-    `Danach leitet kube-proxy Anfragen an ${pods.length === 1 ? "ihn" : "sie"} weiter.`,
+    `Danach trägt kube-proxy ${pods.length === 1 ? "ihn" : "sie"} in die Regeln jedes Nodes ein.`,
   ],
   "endpoints-removed": ({ name, pods }) => [
     `Der EndpointSlice-Controller nimmt ${these(pods)} aus dem Service ${name}.`,
-    `Danach leitet kube-proxy keine Anfragen mehr an ${pods.length === 1 ? "ihn" : "sie"} weiter.`,
+    `Danach entfernt kube-proxy ${pods.length === 1 ? "ihn" : "sie"} aus den Regeln jedes Nodes.`,
   ],
   "service-address": ({ name, address }) => `Die Cloud hat ${name} die Adresse ${address} gegeben.`,
   "policy-made": ({ name }) => [

@@ -49,7 +49,7 @@ export const networkTerms = {
     name: "iptables",
     also: "nftables|IPVS",
     text:
-      "Packet rules in the Linux kernel. By default, kube-proxy uses them to forward Service traffic to " +
+      "Packet rules in the Linux kernel. By default, kube-proxy writes those that route Service traffic to " +
       "pods. Its other Linux modes are nftables and IPVS.",
   },
   kubeProxy: {

@@ -47,11 +47,11 @@ export const trafficCaptions: TrafficCaptions = {
   "service-served": ({ name }) => `The Service ${name} has a ready endpoint.`,
   "endpoints-added": ({ name, pods }) => [
     `The EndpointSlice controller adds ${these(pods)} to the Service ${name}.`,
-    `kube-proxy then sends requests to ${pods.length === 1 ? "it" : "them"}.`,
+    `kube-proxy then adds ${pods.length === 1 ? "it" : "them"} to each node’s rules.`,
   ],
   "endpoints-removed": ({ name, pods }) => [
     `The EndpointSlice controller takes ${these(pods)} out of the Service ${name}.`,
-    `kube-proxy then sends no more requests to ${pods.length === 1 ? "it" : "them"}.`,
+    `kube-proxy then removes ${pods.length === 1 ? "it" : "them"} from each node’s rules.`,
   ],
   "service-address": ({ name, address }) => `The cloud assigned ${name} the address ${address}.`,
   "policy-made": ({ name }) => [
