@@ -1,4 +1,5 @@
 import { deepEqual } from "../shared/data/deep-equal";
+import type { DiagramParts } from "../shared/contracts/views";
 import type { Cluster } from "../cluster/cluster";
 import type { Message } from "../machine/kernel/message";
 import type { Fact } from "../machine/kernel/trace";
@@ -79,6 +80,8 @@ type Overview = Pick<
 export class SceneBuilder {
   /** If true, `background` captions become beats too. */
   narratesSystemPods = false;
+  /** Set for the Loops view. Unlike the map, it draws no system pods during their outage. */
+  drawn: DiagramParts | undefined;
   readonly #system: SystemActivity;
   readonly #cluster: Cluster;
   readonly #pods: PodViews;
@@ -182,7 +185,7 @@ export class SceneBuilder {
 
   /** The expected changes, as of the latest frame. */
   outlook(): Outlook {
-    const includesSystem = this.narratesSystemPods || this.#system.isRelevant;
+    const includesSystem = this.narratesSystemPods || this.#system.isRelevant(!this.drawn);
     const isAwaited = (view: { readonly namespace: string }): boolean =>
       includesSystem || !isInSystemNamespace(view);
     const cluster = this.#cluster;
@@ -391,7 +394,7 @@ export class SceneBuilder {
       const base = rejectionCaption(trace, f) ?? this.#causes.revise(f, own, isRecent);
       const installedAt = this.#startStop.isInstalling ? Infinity : this.#cluster.openedAt;
       const revised = this.#masterEffects.revise(f, this.#startStop.revise(f, base), health);
-      const classified = this.#system.classify(f, revised, installedAt);
+      const classified = this.#system.classify(f, revised, installedAt, !this.drawn);
       const filtered = this.#traffic.filterServiceCaption(withClusterHealth(classified, this.#health));
       const caption =
         filtered &&
@@ -432,7 +435,7 @@ export class SceneBuilder {
 
   #emit(news: readonly CaptionView[]): void {
     for (const caption of news)
-      if (this.narratesSystemPods || !caption.background) this.#narrator.add(caption);
+      if (this.narratesSystemPods || !caption.background) this.#narrator.add(caption, this.drawn?.parts);
     this.#unsentCaptions.push(...news);
     this.#captions = [...this.#captions, ...news].slice(-MAX_CAPTIONS);
   }

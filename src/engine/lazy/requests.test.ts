@@ -76,6 +76,7 @@ function examples(now: number): Examples {
     "controller-status": [{ t: "controller-status" }],
     "controller-result": [{ t: "controller-result", goal: { type: "site" } }],
     inside: [{ t: "inside", query: { component: "kubelet" } }],
+    "drawn-parts": [{ t: "drawn-parts", drawn: {} }],
     "system-pods": [{ t: "system-pods", on: false }],
     override: [{ t: "override", override: {} }],
     inspect: [{ t: "inspect", target: { kind: "host", host: "worker-1" } }],

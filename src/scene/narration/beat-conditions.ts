@@ -81,6 +81,12 @@ const ofPods =
     return uids.length > 0 && uids.length === values.pods.length && uids.every(matches);
   };
 
+/** Conditions for counting a pod that a beat does not mention. One without a node may only await its binding. */
+export const SIBLING_CONDITIONS = {
+  "pods-ready": POD_BEAT_CONDITIONS["pods-ready"],
+  "pods-unplaced": (pod) => POD_BEAT_CONDITIONS["pods-unplaced"](pod) && pod?.why !== "",
+} satisfies { readonly [K in PodKey]?: PodPredicate };
+
 /** Viewers count the pods they see, so a caption about several must include every matching pod of the same owner. */
 const ofAllPods =
   (key: "pods-ready" | "pods-unplaced"): BeatCondition<typeof key> =>
@@ -89,7 +95,7 @@ const ofAllPods =
     const others = [...seen.pods.values()].filter(
       ({ uid, owner }) => owners.has(owner) && !about.includes(uid),
     );
-    const isWhole = values.pods.length === 1 || !others.some(POD_BEAT_CONDITIONS[key]);
+    const isWhole = values.pods.length === 1 || !others.some(SIBLING_CONDITIONS[key]);
     const isStale = key === "pods-unplaced" && isSurplus(seen, about);
     return isWhole && !isStale && ofPods(key)(values, seen, about);
   };

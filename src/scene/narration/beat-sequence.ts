@@ -129,9 +129,13 @@ export class BeatSequence {
     this.#beatChanged = true;
   }
 
+  get omittedAt(): number {
+    return this.#narrator.omittedAt;
+  }
+
   /** The time since the last beat or action. */
   get quietTime(): number {
-    return this.#cluster.kernel.now - (this.#lastSelected?.at ?? 0);
+    return this.#cluster.kernel.now - Math.max(this.#lastSelected?.at ?? 0, this.#narrator.omittedAt);
   }
 
   closingBeat(seen: VisibleState | undefined): Sentence | undefined {

@@ -3,6 +3,8 @@
  * suppresses repeats.
  */
 import { actorsFromPaths, actorPathsOf, watchesFor, watchesOf } from "../../shared/contracts/actors";
+import type { Component } from "../../shared/contracts/components";
+import { needsOtherPart } from "./drawn-parts";
 import { reconcileBeat } from "./reconcile-beat";
 import type { CaptionKey, CaptionMessages } from "./caption-messages";
 import type { VisibleState } from "./beat-conditions";
@@ -254,6 +256,8 @@ const sceneTime = ({ heard, told = heard }: PendingBeat): number => last(told);
 
 /** Selects beats and queues them until they are narrated. */
 export class Narrator {
+  /** The time of the last beat that was left out because its actor is not drawn. */
+  omittedAt = 0;
   readonly #narrated = new Set<string>();
   /** Beats that are being collected, and may still merge. */
   #pending: PendingBeat[] = [];
@@ -289,7 +293,8 @@ export class Narrator {
     this.#queue = [];
   }
 
-  add(caption: CaptionView): void {
+  /** @param parts the components that are drawn, by default all */
+  add(caption: CaptionView, parts?: readonly Component[]): void {
     const nameOf = DEDUP_KEYS[caption.key] as ((values: object) => string | undefined) | undefined;
     const subject = nameOf?.(caption.values);
     if (subject === undefined || caption.weight === 0 || this.#yieldsToUserWorkloads(caption)) return;
@@ -315,6 +320,7 @@ export class Narrator {
     // A story that continues needs a new closing beat.
     this.#narrated.delete("problem-remains ");
     this.#narrated.add(news);
+    if (parts && needsOtherPart(caption, parts)) return void (this.omittedAt = caption.at);
     const also = SUPERSEDES[caption.key] ?? [];
     const others = this.#pending.filter(
       ({ heard }) => !also.includes(heard.key) && !isOfZone(caption, heard),

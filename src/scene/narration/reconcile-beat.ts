@@ -3,7 +3,14 @@ import { actorsFromPaths, actorPathsOf, watchesFor, watchesOf } from "../../shar
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { firstPart } from "../../shared/text/path";
 import type { BeatKey } from "./beats";
-import { isPodBeatKey, beatHolds, POD_BEAT_CONDITIONS, uidsIn, type VisibleState } from "./beat-conditions";
+import {
+  isPodBeatKey,
+  beatHolds,
+  POD_BEAT_CONDITIONS,
+  SIBLING_CONDITIONS,
+  uidsIn,
+  type VisibleState,
+} from "./beat-conditions";
 import type { CaptionView } from "../model/captions";
 import type { PodView } from "../model/pods";
 import { remainingProblem, worstFault } from "./remaining-problem";
@@ -162,7 +169,7 @@ function withSiblings(beat: Of<"pods-ready" | "pods-unplaced">, { pods }: Visibl
   const mentioned = uidsIn(beat.about);
   const owners = new Set(mentioned.flatMap((uid) => pods.get(uid)?.owner || []));
   const isIncluded = (pod: PodView): boolean =>
-    matches(pod) && (owners.has(pod.owner) || mentioned.includes(pod.uid));
+    mentioned.includes(pod.uid) ? matches(pod) : owners.has(pod.owner) && SIBLING_CONDITIONS[beat.key](pod);
   const all = [...pods.values()].filter(isIncluded);
   const names = new Map(mentioned.map((uid, at) => [uid, beat.values.pods[at]]));
   const values = {

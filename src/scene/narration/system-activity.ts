@@ -37,12 +37,17 @@ export class SystemActivity {
   }
 
   /** True if playback should wait for system pods. */
-  get isRelevant(): boolean {
-    return this.#isTargeted || this.#unavailable.size > 0;
+  isRelevant(drawsOutages: boolean): boolean {
+    return this.#isTargeted || (drawsOutages && this.#unavailable.size > 0);
   }
 
   /** Call for every fact, in order. @returns its caption, marked as `background` if it is routine */
-  classify(fact: Fact, caption: CaptionView | undefined, openedAt: number): CaptionView | undefined {
+  classify(
+    fact: Fact,
+    caption: CaptionView | undefined,
+    openedAt: number,
+    drawsOutages: boolean,
+  ): CaptionView | undefined {
     if (fact.kind === "command") this.#followsStartStop = "component" in fact.data;
     if (fact.kind === "master-step") this.#isChangingMasters = fact.data.status === "started";
     // Terminal lines and requests may be reads, so they count only through their writes.
@@ -64,7 +69,7 @@ export class SystemActivity {
     if (!caption || !isSystem || this.#isTargeted) return caption;
     const relevant = caption.key === "pods-waiting" ? this.#everAvailable : this.#unavailable;
     const isOutage = !relevant || [...relevant].some((workload) => `${name}-`.startsWith(`${workload}-`));
-    return isOutage ? caption : { ...caption, background: true };
+    return isOutage && drawsOutages ? caption : { ...caption, background: true };
   }
 
   #updateAvailability(name: string, workload: Counted | undefined): void {
