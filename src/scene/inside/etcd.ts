@@ -128,10 +128,16 @@ function picture({ cluster: { kernel }, process, detail, time, round, rounds }: 
     return [...before.slice(-PRECEDING_ENTRIES).toSorted((a, b) => indexOf(a) - indexOf(b)), last];
   };
   const newest = round instanceof EntryRound ? round : listed.at(-1);
+  const leader = newest && appendedBy(newest, time)?.leader;
+  // Of a past instant, only the leader that appended the entry is known.
+  const pastRoleOf = ([{ name }]: Member): MemberView["role"] => (name === leader ? "leader" : undefined);
   const open = process && memberOf(process.host);
   return {
     kind: "etcd",
-    members: members.map((member) => ({ host: member[0].name, role: isNow ? roleOf(member) : undefined })),
+    members: members.map((member) => ({
+      host: member[0].name,
+      role: isNow ? roleOf(member) : pastRoleOf(member),
+    })),
     entries: newest ? upTo(newest).map((entry) => entryView(entry, members, time)) : [],
     rounds: listed
       .filter((entry, place) => entry === round || place >= listed.length - MAX_LISTED)

@@ -180,7 +180,13 @@ function componentView(
   const leader = isPast ? "" : firstPart(leaderOf(cluster, name) ?? "");
   const chosen = query.host ?? (leader === "" ? undefined : leader);
   const scope = { name, host: reader.isShared ? undefined : chosen, loop: query.loop, since: query.since };
-  const ofAction = roundsOfAction(kernel);
+  const ofAction = roundsOfAction(
+    kernel,
+    Math.max(
+      0,
+      log.trails.findIndex(({ at }) => at <= time),
+    ),
+  );
   const firstLoop = reader.firstLoop?.(name);
   // Never substitute another round for that of a caption.
   const findDefault = (): Round | undefined =>

@@ -36,6 +36,8 @@ export interface RulesChange {
   /** The kind of the object in the watch event. */
   readonly watched: string;
   readonly before: number;
+  /** The earlier rules, if the round removes one of them. */
+  readonly replaced?: RulesView | undefined;
 }
 
 export interface RequestView {

@@ -79,3 +79,15 @@ itSampled([1], [2])(
     expect(seen).toEqual(unseen);
   },
 );
+
+it("shows the rules that a round replaces, and those of a past instant without its round", () => {
+  const world = new ClusterHarness({ masters: 1, workers: 2 }, { rounds: true });
+  world.scale("web", 2);
+  world.run(8 * SECOND);
+  expect(inside(world)).toMatchObject({ round: { replaced: { total: 3, dead: 0 } }, ofRound: { total: 2 } });
+  const at = world.cluster.kernel.now;
+  world.scale("web", 4);
+  world.run(8 * SECOND);
+  const past = lookInside(world.cluster, { component: "kube-proxy", host: SEND.host, at, since: at });
+  expect(past?.picture).toMatchObject({ service: "web", round: undefined, now: { total: 2, known: 2 } });
+});

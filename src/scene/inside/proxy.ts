@@ -113,24 +113,36 @@ function readRound(
     return [request, round.port, (ip) => request.hasArrived && ip === round.target];
   }
   if (!(round instanceof RulesRound)) return [undefined, undefined, () => false];
-  const before = new Set(targetsOf(pick(round.before), host).map(({ ip }) => ip));
+  const old = pick(round.before);
+  const before = new Set(targetsOf(old, host).map(({ ip }) => ip));
+  const kept = targetsOf(pick(round.ports), host).filter(({ ip }) => before.has(ip));
+  // The removed pod was still running when the round began, so its current state does not apply.
+  const replaced =
+    old && kept.length < before.size ? rulesOf(old, round.process.host, -Infinity, () => false) : undefined;
   return [
-    { kind: "change", watched: round.change?.def.kind ?? "Service", before: before.size },
+    { kind: "change", watched: round.change?.def.kind ?? "Service", before: before.size, replaced },
     pick(round.ports),
     (ip) => !before.has(ip),
   ];
 }
 
-const choicesOf = (table: RuleTable | undefined): string[] =>
-  table
-    ? [...table.services]
-        .toSorted(compareText)
-        .flatMap((key) =>
-          [...new Set(table.portsOf(key).map(({ port }) => port))].map((port, index) =>
-            index === 0 ? key : `${key}:${port}`,
-          ),
-        )
-    : [];
+type PortsByService = ReadonlyMap<string, readonly ServicePortInfo[]>;
+
+const currentPorts = (table: RuleTable): PortsByService =>
+  new Map([...table.services].map((key) => [key, table.portsOf(key)]));
+
+/** The kernel keeps no history, so the rules of a past instant are those of each Service's last round. */
+const recordedPorts = (rounds: readonly Round[]): PortsByService =>
+  new Map(rounds.filter((one) => one instanceof RulesRound).map(({ subject, ports }) => [subject, ports]));
+
+const choicesOf = (written: PortsByService): string[] =>
+  [...written.keys()]
+    .toSorted(compareText)
+    .flatMap((key) =>
+      [...new Set(written.get(key)?.map(({ port }) => port))].map((port, index) =>
+        index === 0 ? key : `${key}:${port}`,
+      ),
+    );
 
 const isUserService = (key: string): boolean =>
   key !== "default/kubernetes" && !key.startsWith("kube-system/");
@@ -147,13 +159,14 @@ function picture(visit: ReaderContext): ProxyPicture {
   const isPast = time < kernel.now;
   const host = kernel.network.hosts.get(visit.host);
   const table = host && !isPast ? RuleTable.of(host) : undefined;
-  const services = choicesOf(table);
+  const written = table ? currentPorts(table) : recordedPorts(isPast ? visit.rounds : []);
+  const services = choicesOf(written);
   const requested =
     visit.detail || (subjectOf(visit.round) ?? services.find(isUserService) ?? services[0] ?? "");
   const [key = "", number] = requested.split(":");
   const [namespace = "", service = ""] = key.split("/");
   const pick: PickPort = (ports) => ports.find(({ port }) => port === Number(number ?? port));
-  const live = pick(table?.portsOf(key) ?? []);
+  const live = pick(written.get(key) ?? []);
   const own = visit.rounds
     .filter((one) => one.subject === key && (one === visit.round || matters(one)))
     .filter((one) => !(one instanceof RequestRound) || !live || one.port?.port === live.port);

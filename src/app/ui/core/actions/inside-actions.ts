@@ -8,11 +8,11 @@ import {
 } from "../../../../shared/contracts/components";
 import type { CaptionView } from "../../../worker/protocol/protocol";
 import { text } from "../../../i18n/text";
-import { currentScene, useCluster } from "../scene/cluster-store";
+import { currentScene, pastActions, useCluster } from "../scene/cluster-store";
 import { rulesWriterOf, type Entity } from "../navigation/entity-mark";
 import { insideLayer } from "../navigation/inside";
 import { closeLayer, openLayer, updateDiagram, useNavigation } from "../navigation/navigation";
-import { returnToPresent } from "../playback/time-navigation";
+import { isAtPin, reachPin, returnToPresent } from "../playback/time-navigation";
 import { isOfLastAction, openRequestTour } from "./request-actions";
 import type { Action } from "./types";
 
@@ -34,7 +34,14 @@ export const cardOfPlace = ({ pod, host, component }: InsidePlace): HTMLElement 
       : `[data-entity="${CSS.escape(`process:${host}/${component}`)}"]`,
   );
 
+/** Moves a slide's cluster to the displayed step, since a past instant has no queues, keys or processes. */
+export function reachDisplayedStep(): void {
+  // After a cancelled replay, the view shows what the recording has.
+  if (isAtPin()) reachPin(1).catch(() => undefined);
+}
+
 export function openInside(place: InsidePlace): void {
+  reachDisplayedStep();
   openLayer(insideLayer(place, cardOfPlace(place)?.getBoundingClientRect()));
 }
 
@@ -80,7 +87,10 @@ export const followItAction: Action = {
   group: "view",
   keys: ["G"],
   label: () => text.menu.followIt,
-  enabled: () => useCluster.getState().clock.canUndo || currentScene()?.lastTrace !== undefined,
+  enabled: () => {
+    const action = pastActions(useCluster.getState()).at(-1);
+    return (action !== undefined && !action.setup) || currentScene()?.lastTrace !== undefined;
+  },
   perform: () => {
     const trace = currentScene()?.lastTrace;
     if (trace && isOfLastAction(trace)) {
@@ -89,6 +99,7 @@ export const followItAction: Action = {
       return openRequestTour(trace.id);
     }
     if (useCluster.getState().looking) returnToPresent();
+    reachDisplayedStep();
     if (useNavigation.getState().diagram.view !== "loops") updateDiagram({ view: "machines" });
     openLayer({ name: "tour", stop: 0 });
   },

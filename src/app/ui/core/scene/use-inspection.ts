@@ -3,6 +3,7 @@ import { useEffect, useState } from "react";
 import { rulesWriterOf, type Entity } from "../navigation/entity-mark";
 import { send } from "../session/session-transport";
 import { useCluster } from "./cluster-store";
+import { queriedTime } from "./use-query";
 import { getLayer } from "../navigation/navigation";
 import { useUi } from "../settings/ui-store";
 import type { Inspection, InspectTarget } from "../../../worker/protocol/protocol";
@@ -61,15 +62,17 @@ export function useInspection(
         : { kind: "pod", uid: id, log: { container, previous } };
     if (!target) return;
     let isCancelled = false;
-    let polledFrame = -1;
+    let polledAt = "";
     let isPolling = false;
     const poll = async (): Promise<void> => {
       const { frame, looking } = useCluster.getState();
-      if (isPolling || frame === polledFrame || isFollowed(looking?.time)) return;
+      const time = queriedTime();
+      const now = `${frame} ${time}`;
+      if (isPolling || now === polledAt || isFollowed(looking?.time)) return;
       isPolling = true;
-      polledFrame = frame;
+      polledAt = now;
       try {
-        const at = looking === null ? {} : { at: looking.time };
+        const at = time === undefined ? {} : { at: time };
         const response = await send({ t: "inspect", target, ...at, ...(isBrief && { isBrief }) });
         if (!isCancelled) setLast({ found: response, isBrief });
       } catch {

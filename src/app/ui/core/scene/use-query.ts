@@ -4,6 +4,14 @@ import { useCluster } from "./cluster-store";
 
 const REFRESH_MS = 200;
 
+/** The time to query. Undefined if the cluster is at the displayed instant, so that its full state is available. */
+export function queriedTime(): number | undefined {
+  const { looking, pinned, clock } = useCluster.getState();
+  // A slide without moves ends one microsecond after its opening.
+  const isThere = pinned && looking?.done === clock.done && clock.time - looking.time <= 1;
+  return isThere ? undefined : looking?.time;
+}
+
 /**
  * Keeps the last result until the next arrives.
  * @param query must be referentially stable. Receives the past time being viewed, if any, and may return null for
@@ -23,7 +31,7 @@ export function useQuery<Result>(
       if (isPolling || now === polledAt || rewinding > 0) return;
       [isPolling, polledAt] = [true, now];
       try {
-        const next = await query(looking?.time);
+        const next = await query(queriedTime());
         if (next !== null && !isCancelled) setResult(next);
       } catch (error) {
         if (error instanceof Error && !isCancelled) setResult((before) => before ?? error);

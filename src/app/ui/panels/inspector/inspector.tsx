@@ -1,8 +1,9 @@
 /** The inspector panel: details of one entity, refreshed as time passes. */
 
 import { MoreHorizontal } from "lucide-react";
-import { useLayoutEffect, useRef, type ReactNode } from "react";
+import { useEffect, useLayoutEffect, useRef, type ReactNode } from "react";
 import { useShallow } from "zustand/shallow";
+import { reachDisplayedStep } from "../../core/actions/inside-actions";
 import { Button, CloseButton } from "../../core/components/button";
 import { InlineIcon } from "../../core/components/component-icon";
 import { Tab, TabList, TabPanel, Tabs } from "../../core/components/tabs";
@@ -147,6 +148,9 @@ function panelOf(tab: InspectorTab, entity: Entity, found: Inspection, opened: n
 /** Focuses the tab, because the inspector hides the workload card whose **Edit…** button may have opened it. */
 const focusOnMount = (tab: HTMLElement | null): void => tab?.focus();
 
+/** The summary of these kinds includes the actual state, which is not recorded for the past. */
+const WITH_ACTUAL_STATE: ReadonlySet<Entity["kind"]> = new Set(["pod", "host", "process", "symbol"]);
+
 const close = (): void => closeLayer("inspector");
 
 export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
@@ -158,6 +162,11 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
   const isSymbol = entity.kind === "symbol";
   const tabs = useCluster(useShallow((state) => inspectorTabsOf(state, entity)));
   const shown = tabs.includes(tab) ? tab : "summary";
+  const needsCluster =
+    shown === "why" || shown === "logs" || (shown === "summary" && WITH_ACTUAL_STATE.has(entity.kind));
+  useEffect(() => {
+    if (needsCluster) reachDisplayedStep();
+  }, [needsCluster]);
   const panel = useRef<HTMLElement>(null);
   useFocusOpenedTab(panel, shown);
   useLayoutEffect(() => keepFocusOnStage(panel.current), []);
@@ -200,7 +209,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
             </Tab>
           ))}
         </TabList>
-        <TabPanel value={shown} className="min-h-0 flex-1 overflow-auto px-4 py-3 text-[12.5px]">
+        <TabPanel value={shown} className="relative min-h-0 flex-1 overflow-auto px-4 py-3 text-[12.5px]">
           {shown === "network" ? (
             <NetworkList host={entity.id} />
           ) : isSymbol ? (

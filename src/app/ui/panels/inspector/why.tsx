@@ -21,6 +21,7 @@ import { inspect } from "../../core/navigation/navigation";
 import { clearExplanation, setExplanation, setExplanationTime, useUi } from "../../core/settings/ui-store";
 import type { Inspection, Verdict, Why } from "../../../worker/protocol/protocol";
 import { GlossaryText } from "../../core/glossary/glossary-text";
+import { endOfSetup } from "../../core/session/slide-setup";
 import { causalChainOf } from "./chain";
 import type { Hop } from "./chain";
 
@@ -146,8 +147,12 @@ function Verdicts({ verdicts }: { readonly verdicts: readonly Verdict[] }): Reac
   );
 }
 
-const hopsOf = (why: Why, truth: boolean): readonly Hop[] =>
-  causalChainOf(useCluster.getState().story, why, truth);
+/** Leaves out a slide's setup, but keeps the cluster's start, which explains where its pods run. */
+function hopsOf(why: Why, truth: boolean): readonly Hop[] {
+  const { story, clock } = useCluster.getState();
+  const [from, to] = [clock.marks[0]?.at ?? Infinity, endOfSetup() ?? 0];
+  return causalChainOf(story, why, truth).filter(({ caption: { at } }) => at < from || at >= to);
+}
 
 export function WhyPanel({ found }: { readonly found: Inspection }): ReactNode {
   const { why } = found;
@@ -171,7 +176,7 @@ export function WhyPanel({ found }: { readonly found: Inspection }): ReactNode {
       <Policies ids={why.policies ?? []} />
       {unplaced && <Verdicts verdicts={why.verdicts} />}
       {hops.length === 0 ? (
-        <p className="text-mut">{whyMessages().noChain}</p>
+        endOfSetup() === undefined && <p className="text-mut">{whyMessages().noChain}</p>
       ) : (
         <Chain hops={hops} verdicts={why.verdicts} onPoint={setPointed} />
       )}

@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import { stringify } from "yaml";
 import { own } from "../../../../shared/data/own";
 import { text } from "../../../i18n/text";
+import { useSlide } from "../../core/session/slide";
 import type { WhatIfHandlers } from "./what-if-handlers";
 
 const LINE = /^(\s*(?:- )?)([A-Za-z0-9_./"-]+:)?(.*)$/s;
@@ -52,6 +53,12 @@ function withoutManagedFields(object: unknown): unknown {
   return { ...object, metadata: shown };
 }
 
+/** Scrolls only the inspector's panel, unlike `scrollIntoView`, which would also move the page. */
+function scrollToTop(anchor: HTMLElement | null): void {
+  const panel = anchor?.offsetParent;
+  if (panel) panel.scrollTop = anchor.offsetTop;
+}
+
 interface YamlViewProps {
   readonly object: unknown;
   readonly label: string;
@@ -64,22 +71,26 @@ export function YamlView({ object, label, whatIfHandlers }: YamlViewProps): Reac
     [object],
   );
   const lines = yaml.split("\n");
+  const opening = useSlide(({ slide }) => slide !== null) ? lines.indexOf("spec:") : -1;
   // Status fields are not settings, so they get no "What if" button.
   const status = lines.indexOf("status:");
   const handlerOf = (line: string, number: number): (() => void) | undefined =>
     status >= 0 && number > status
       ? undefined
       : own(whatIfHandlers, LINE.exec(line)?.[2]?.slice(0, -1) ?? "");
+  const drawn = lines.map((line, number) => (
+    <Line key={number} line={line} onWhatIf={handlerOf(line, number)} />
+  ));
   return (
     <pre
       translate="no"
-      className="mono text-[12px]/[1.45] font-[450] whitespace-pre-wrap wrap-anywhere"
+      className="mono text-[12px]/[1.45] font-[450] whitespace-pre-wrap wrap-anywhere min-[900px]:in-data-slide:text-[14px]/[1.25]"
       aria-label={label}
       data-yaml
     >
-      {lines.map((line, number) => (
-        <Line key={number} line={line} onWhatIf={handlerOf(line, number)} />
-      ))}
+      {drawn.slice(0, Math.max(0, opening))}
+      {opening >= 0 && <span ref={scrollToTop} className="block" />}
+      {drawn.slice(Math.max(0, opening))}
     </pre>
   );
 }

@@ -6,9 +6,10 @@ import { navigate } from "../../core/navigation/navigation";
 export function useHistoryEvents(): void {
   useEffect(
     () =>
-      useCluster.subscribe(({ epoch, clock }, before) => {
-        if (clock.led) return;
-        if (epoch !== before.epoch) navigate({ type: "branch-change" });
+      useCluster.subscribe(({ epoch, clock, pinned }, before) => {
+        // The replay to a slide's step drops later actions, but changes nothing that is shown.
+        if (clock.led || pinned) return;
+        if (epoch !== before.epoch || before.pinned) navigate({ type: "branch-change" });
         else if (clock.marks.length !== before.clock.marks.length) navigate({ type: "user-action" });
       }),
     [],

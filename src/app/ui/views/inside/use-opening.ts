@@ -4,6 +4,7 @@ import { USER_CONTROLLER, type InsidePlace } from "../../../../shared/contracts/
 import { getLayer } from "../../core/navigation/navigation";
 import { isHeld, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { focusEntity } from "../../core/navigation/entity-mark";
+import { useSlide } from "../../core/session/slide";
 import { holdBeat } from "../../core/playback/time-navigation";
 import { cardOfPlace } from "../../core/actions/inside-actions";
 
@@ -32,13 +33,19 @@ const isFocusLost = (): boolean => document.activeElement === document.body;
 
 const MAX_FOCUS_ATTEMPTS = 8;
 
+function slideStep(): string {
+  const { index, step } = useSlide.getState().slide ?? {};
+  return `${index}/${step}`;
+}
+
 /** Focuses the card that was opened. Retries, because the diagram is drawn over several frames. */
-function restoreFocus(place: InsidePlace, attempt = 1): void {
+function restoreFocus(place: InsidePlace, openedOn: string, attempt = 1): void {
   setTimeout(() => {
-    if (!isFocusLost()) return;
+    // On another step of a deck, the card's tooltip would cover the picture.
+    if (!isFocusLost() || slideStep() !== openedOn) return;
     if (place.pod) cardOfPlace(place)?.focus({ preventScroll: true });
     else focusEntity({ kind: "process", id: `${place.host}/${place.component}` });
-    if (isFocusLost() && attempt < MAX_FOCUS_ATTEMPTS) restoreFocus(place, attempt + 1);
+    if (isFocusLost() && attempt < MAX_FOCUS_ATTEMPTS) restoreFocus(place, openedOn, attempt + 1);
   }, TIMING.duration);
 }
 
@@ -46,11 +53,12 @@ export function useOpenAnimation(section: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const { current } = section;
     const { origin, place } = getLayer("inside") ?? {};
+    const openedOn = slideStep();
     morph(origin, current?.getBoundingClientRect());
     if (isFocusLost()) current?.focus();
     return () => {
       morph(current?.getBoundingClientRect(), origin);
-      if (origin && place) restoreFocus(place);
+      if (origin && place) restoreFocus(place, openedOn);
     };
   }, [section]);
 }

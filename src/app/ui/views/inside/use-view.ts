@@ -2,8 +2,10 @@
 import { useCallback, useEffect } from "react";
 import type { InsideView } from "../../../../scene/inside/types";
 import type { InsidePlace } from "../../../../shared/contracts/components";
+import { getLayer } from "../../core/navigation/navigation";
 import { useQuery } from "../../core/scene/use-query";
 import { sendToWorker } from "../../core/session/worker-connection";
+import { endOfSetup } from "../../core/session/slide-setup";
 
 export interface InsideResponse {
   readonly view: InsideView;
@@ -11,11 +13,20 @@ export interface InsideResponse {
   readonly place: InsidePlace;
 }
 
+/** Leaves out the rounds of a slide's setup, unless its step names a station of the newest round. */
+function narratedSince(): number | undefined {
+  const { station } = getLayer("inside") ?? {};
+  return station && station.round === undefined ? undefined : endOfSetup();
+}
+
 export function useInsideView(place: InsidePlace): InsideResponse | Error | undefined {
   const response = useQuery<InsideResponse>(
     useCallback(
       async (at) => {
-        const view = await sendToWorker({ t: "inside", query: { ...place, at } });
+        const view = await sendToWorker({
+          t: "inside",
+          query: { ...place, since: place.since ?? narratedSince(), at },
+        });
         return view && { view, place };
       },
       [place],

@@ -22,7 +22,14 @@ export async function queryTrail(): Promise<Trail | null> {
   if (!view || !action) return null;
   const stops = stopsOf(action, view);
   const beats = [...(currentRecording()?.beatsOf(action) ?? []), ...queued].filter(({ isLate }) => !isLate);
+  const { pinned, clock } = useCluster.getState();
+  // A tour must not run the clock past a slide's step. A follower's pin only mirrors the teacher's stop.
+  if (pinned && !clock.led) {
+    const finished = stops.filter(({ state, startedAt }) => state !== "running" && startedAt <= pinned.time);
+    const shown = beats.filter(({ at, until = at }) => until <= pinned.time);
+    return { action, stops: finished, steps: tourSteps(finished, shown), state: "over" };
+  }
   // The story's last beats may follow the last round.
-  const isOpen = view.trailState === "over" && beats.length > 0 && !useCluster.getState().clock.storyOver;
+  const isOpen = view.trailState === "over" && beats.length > 0 && !clock.storyOver;
   return { action, stops, steps: tourSteps(stops, beats), state: isOpen ? "open" : view.trailState };
 }

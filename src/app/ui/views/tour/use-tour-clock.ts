@@ -3,18 +3,16 @@ import { useEffect } from "react";
 import { isHeld, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { currentRecording } from "../../core/scene/displayed-scene";
 import { leaveInside } from "../../core/navigation/inside";
-import { useSlide } from "../../core/session/slide";
 import { holdBeat, lookAt, returnToPresent } from "../../core/playback/time-navigation";
 import { claimClock } from "../../core/playback/clock";
 
-/** Returns to the present when the tour ends, unless a slide sets the time. Playing the recording ends the tour. */
+/** Returns to the present when the tour ends. Playing the recording ends the tour. */
 export function useRestoredClock(): void {
   useEffect(() => {
     const start = useCluster.getState();
     const unsubscribe = useCluster.subscribe(({ looking }) => looking?.playing && leaveInside());
     return () => {
       unsubscribe();
-      if (useSlide.getState().slide?.isRecorded) return;
       const { session, clock, looking } = useCluster.getState();
       if (session === start.session && !clock.led && !looking?.playing) returnToPresent();
     };

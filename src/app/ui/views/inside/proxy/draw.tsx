@@ -21,9 +21,11 @@ function ProxyLoop({ view }: ProxyProps): ReactNode {
   const { service, believed, isOrphaned, rounds } = picture;
   // After the round has been narrated, show the current rules.
   const isOfRound = useContext(StationContext).current !== undefined || !picture.hasChangedSince;
-  const [round, rules] = isOfRound ? [picture.round, picture.ofRound] : [undefined, picture.now];
+  const [round, rules] =
+    isOfRound && picture.round ? [picture.round, picture.ofRound] : [undefined, picture.now];
   const cache = useStation("copy");
   const written = useStation("rules");
+  const replaced = round?.kind === "change" && !written.isReached ? round.replaced : undefined;
   return (
     <>
       <Loop
@@ -56,7 +58,7 @@ function ProxyLoop({ view }: ProxyProps): ReactNode {
             <i aria-hidden />
             <span>{isOrphaned ? words.orphaned : words.writes}</span>
           </p>
-          <Rules service={service} rules={rules} round={round} />
+          <Rules service={service} rules={replaced ?? rules} round={round} />
         </div>
       </Loop>
       <RoundChips

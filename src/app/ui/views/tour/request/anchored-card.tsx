@@ -25,7 +25,7 @@ function behindLabels(view: DOMRect): string {
 function position(card: HTMLElement, line: SVGPathElement, actor: Element | undefined): void {
   // The line fills the grid area in which the card floats.
   const view = line.ownerSVGElement?.getBoundingClientRect();
-  if (!view) return;
+  if (!view?.width) return;
   const area = new DOMRect(view.x + MARGIN, view.y, view.width - 2 * MARGIN, view.height);
   const anchor = actor?.getBoundingClientRect();
   const avoid = [...document.querySelectorAll(".stage [data-lit]")].map((one) => one.getBoundingClientRect());
@@ -36,8 +36,11 @@ function position(card: HTMLElement, line: SVGPathElement, actor: Element | unde
     new DOMRect(area.x, area.y, area.width, 0),
     anchor ? [anchor, ...avoid] : avoid,
   );
-  card.style.left = `${Math.round(box.x - view.x)}px`;
-  card.style.top = `${Math.round(box.y - view.y)}px`;
+  // The speaker's window scales its slide, while the rectangles are in the viewport's pixels.
+  const scale = view.width / (line.ownerSVGElement?.clientWidth || view.width);
+  line.ownerSVGElement?.setAttribute("viewBox", `0 0 ${view.width} ${view.height}`);
+  card.style.left = `${Math.round((box.x - view.x) / scale)}px`;
+  card.style.top = `${Math.round((box.y - view.y) / scale)}px`;
   const ends = anchor && connector(box, anchor).map(([x, y]) => `${x - view.x} ${y - view.y}`);
   line.style.clipPath = behindLabels(view);
   line.setAttribute("d", ends ? `M${ends.join(" ")}` : "");
