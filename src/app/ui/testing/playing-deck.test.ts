@@ -158,10 +158,9 @@ it("reads the displayed step, and keeps its question and picture until a write",
   expect([slide().isInterrupted, useCluster.getState().looking, desired()]).toEqual([true, null, 5]);
 });
 
-it("reads the displayed step again after a slow command, and then continues the deck", async () => {
-  await typeLine("sleep 30");
-  await typeLine("kubectl get pods");
-  expect(now() - time).toBeLessThan(1e6);
+it("keeps the shell's state between reads, and then continues the deck", async () => {
+  await typeLine("KEPT=yes; sleep 2");
+  expect((await typeLine("echo $KEPT")).printed).toBe("yes\n");
   await press(1, 1);
   expect([currentScene()?.beat?.key, desired()]).toEqual(["deployment-scaled", 3]);
 });
@@ -175,6 +174,12 @@ it("reveals no later step while a question is open", async () => {
   expect([currentScene()?.time, desired(), slide().question?.state]).toEqual([time + 30e6, 2, "asked"]);
 });
 
+it("keeps no branch with later steps after an action at an earlier time", async () => {
+  lookAtTime(time - 1e6);
+  await scale(4);
+  expect(useCluster.getState().branches.branches).toHaveLength(1);
+});
+
 it("returns to a slide at its step, and gives the speaker the next words", async () => {
   const planned = { from: 0, to: 2, total: 2 };
   expect(useSlide.getState().cue).toMatchObject({ next: { sentence: question.text }, planned });
@@ -184,9 +189,12 @@ it("returns to a slide at its step, and gives the speaker the next words", async
   expect(slide()).toMatchObject({ index: 0, step: 2 });
 });
 
-it("adopts an edit of the shown sentences", () => {
+it("adopts an edit of the shown sentences, also after a read", async () => {
   showOpenedDeck("talk", [{ ...moments[0]!, text: { ...text, more: "Now." } }]);
   expect(slide()).toMatchObject({ count: 1, caption: { more: "Now." } });
+  await typeLine("kubectl get pods");
+  showOpenedDeck("talk", [{ ...moments[0]!, text: { ...text, more: "Later." } }]);
+  await expect.poll(() => slide().caption?.more).toBe("Later.");
 });
 
 it("keeps an action with its steps, which Replace and Undo preserve", async () => {

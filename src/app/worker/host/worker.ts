@@ -116,6 +116,7 @@ function yieldSeek(message: ToWorker, progress: number): void {
     proceed(() => {
       postCancelled(message.id);
       queue.cancelDependents();
+      for (const work of heldClientWork.splice(0)) work("the request was cancelled in the tab");
     });
 }
 
@@ -240,12 +241,12 @@ function handleBridgeRequest(request: Extract<PageRequest, { t: "bridge" | "focu
   }
 }
 
-const heldClientWork: (() => void)[] = [];
+const heldClientWork: ((error?: string) => void)[] = [];
 
 /** Runs an external client's operation. */
 function actForClients(work: (clients: ExternalClients) => void, loadError: string | undefined): void {
-  if (session.pacer.override.holdsClients) {
-    heldClientWork.push(() => actForClients(work, loadError));
+  if (session.pacer.override.holdsClients && loadError === undefined) {
+    heldClientWork.push((error) => actForClients(work, error));
     return post({ t: "client-waiting" });
   }
   session.clients.problem = loadError;

@@ -100,23 +100,22 @@ export function isAtPin(): boolean {
   return state.pinned !== null && !state.clock.led && !isInPast(state);
 }
 
-/** Reading takes simulated time. After this much, the cluster no longer counts as at the displayed step (µs). */
-export const MAX_READ_DRIFT = 1_000_000;
+/** Call behind a seek. This fails if that is cancelled, since the branch is then still the current one. */
+const dropBranch = (branch: number): void =>
+  void sendToWorker({ t: "drop-branch", branch }).catch(() => undefined);
 
 let pinSeek: Promise<void> = Promise.resolve();
 
 /**
  * Moves the cluster to the pinned present, and discards what was played ahead. The stage keeps its picture until a
  * write. The caller need not wait, since the worker handles requests in order.
- * @param maxDrift a cluster that has reached the instant is moved again if it is now further ahead than this
  */
-export function reachPin(maxDrift = Infinity): Promise<void> {
-  const { pinned, clock, branches, folded } = useCluster.getState();
+export function reachPin(): Promise<void> {
+  const { status, pinned, clock, branches, folded } = useCluster.getState();
   if (pinned?.cluster === "seeking") return pinSeek;
-  if (!pinned || clock.led) return Promise.resolve();
+  // While another session opens, the pin is still the old one's.
+  if (pinned?.cluster !== "ahead" || clock.led || status !== "running") return Promise.resolve();
   const { time, done } = pinned;
-  if (pinned.cluster === "reached" && clock.time - time <= maxDrift) return Promise.resolve();
-  sendToWorker({ t: "pause", untilAction: true }).catch(() => undefined);
   // A slide without moves ends one microsecond after its opening.
   if (clock.done === done && clock.time - time <= 1) {
     presentPinned({ ...pinned, cluster: "reached" });
@@ -138,8 +137,8 @@ export function reachPin(maxDrift = Infinity): Promise<void> {
       throw error;
     },
   );
-  // Both fail if the seek is cancelled, which the request behind them reports.
-  void Promise.allSettled([pinSeek, sendToWorker({ t: "drop-branch", branch })]);
+  pinSeek.catch(() => undefined);
+  dropBranch(branch);
   return pinSeek;
 }
 
@@ -245,7 +244,7 @@ export function lookAtNextCaption(): void {
  * branch. The caller need not wait, since the worker handles requests in order.
  */
 export function branchAtViewedInstant(): Promise<void> {
-  const { looking, branches, folded } = useCluster.getState();
+  const { status, looking, pinned, clock, branches, folded } = useCluster.getState();
   if (!looking) return Promise.resolve();
   if (isAtPin()) {
     const released = reachPin().then(releasePin);
@@ -256,6 +255,8 @@ export function branchAtViewedInstant(): Promise<void> {
   stopPlayback();
   const at = { time: Math.floor(time), done };
   const rewound = seek({ t: "go", branch: branches.current, at, places: currentPodPlaces(folded) });
+  // A run that was played ahead is no branch of the user's.
+  if (pinned && !clock.led && status === "running") dropBranch(branches.current);
   // Only now, so that the cluster resumes after the seek.
   pastBranched();
   rewound.catch((error: unknown) => isSeekCancelled(error) && lookAt(looking));

@@ -9,13 +9,7 @@ import type {
 import { actionLock, waitForUnlock } from "./action-lock";
 import { useCluster } from "../scene/cluster-store";
 import { flushDeferredActions, trackQueuedAction, useStartupProgress } from "./startup-progress";
-import {
-  branchAtViewedInstant,
-  isAtPin,
-  MAX_READ_DRIFT,
-  reachPin,
-  returnToPresent,
-} from "../playback/time-navigation";
+import { branchAtViewedInstant, isAtPin, reachPin, returnToPresent } from "../playback/time-navigation";
 import { sendToWorker } from "./worker-connection";
 import type { RequestTrace, TraceRequest } from "../../../../shared/contracts/request-trace";
 
@@ -41,7 +35,7 @@ export function send<R extends PageRequest>(request: R, origin: Origin = "user")
   const advances = t === "run-until" || t === "step";
   if (advances) returnToPresent();
   // Only the worker can tell a read from a write, so a pinned picture stays until it reports one.
-  if (isAtPin() && (isMutation || t === "complete")) void reachPin(t === "shell" ? MAX_READ_DRIFT : Infinity);
+  if ((isAtPin() && isMutation) || t === "complete") void reachPin();
   else if (isMutation || (isAtPin() && (advances || t === "play"))) void branchAtViewedInstant();
   const isInput = request.t === "shell-input" && request.input.kind !== "interrupt";
   const byUser = (origin === "user" || origin === "move") && (isMutation || isInput);

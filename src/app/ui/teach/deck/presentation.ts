@@ -1,5 +1,6 @@
 /** Shows a deck's moments in place of the user's session, and returns to that session afterwards. */
 import { DEFAULT_VIEW } from "../../../../shared/contracts/views";
+import { deepEqual } from "../../../../shared/data/deep-equal";
 import { deckMessages } from "../../../i18n/deck";
 import { attempt, failureText, toastError } from "../../core/actions/requests";
 import { excludeFromAutosave } from "../../core/persistence/autosave";
@@ -100,9 +101,14 @@ function cancelSwitch(): void {
 function followCatalog(): void {
   const deck = useCatalog.getState().decks[get().deck.id];
   if (!deck || deck === get().deck) return;
+  const before = slideAt(0);
   dispatch({ type: "deck-edited", deck });
   if (!get().shown || get().isSwitching) return;
   adoptEdits();
+  // After a read, only a new replay has the steps that the edited words belong to.
+  const wordsOf = (moment?: DeckMoment): unknown => [moment?.text, moment?.question];
+  if (useCluster.getState().pinned && needsReopening() && !deepEqual(wordsOf(before), wordsOf(slideAt(0))))
+    void goTo(() => ({ index: indexOf(get()), step: get().step }));
   prepareNeighbors();
 }
 

@@ -2,10 +2,10 @@
 import { deepEqual } from "../../../../shared/data/deep-equal";
 import { isLayerOpen } from "../../core/navigation/navigation";
 import { showMomentStep, slideOf, stepsOfMoment, type SlideStep } from "../../core/playback/moment-steps";
-import { MAX_READ_DRIFT, reachPin } from "../../core/playback/time-navigation";
+import { isSeekCancelled, reachPin } from "../../core/playback/time-navigation";
 import { isInPast, useCluster } from "../../core/scene/cluster-store";
 import { publishLessonContent, useBoard } from "../../core/session/board";
-import { currentView } from "../../core/session/moment";
+import { currentView, showView } from "../../core/session/moment";
 import { cueChanged, slideShown, useSlide, type Slide } from "../../core/session/slide";
 import { useUi } from "../../core/settings/ui-store";
 import { indexOf } from "./presentation-reducer";
@@ -23,6 +23,9 @@ interface Drawn {
   readonly isPinned: boolean;
   readonly walk: string;
 }
+
+/** Reading takes simulated time. After this much, a slide that is not pinned counts as having run (µs). */
+const MAX_READ_DRIFT = 1_000_000;
 
 let drawn: Drawn | undefined;
 
@@ -91,7 +94,7 @@ export function hideLaterSteps(): void {
   if (!prepared) return;
   const { gap, diagram } = currentView();
   if ((gap && !prepared.gap) || (diagram.view === "sequence" && prepared.diagram.view !== "sequence"))
-    void reachPin();
+    reachPin().catch((error: unknown) => isSeekCancelled(error) && showView(prepared));
 }
 
 export function drawStep(steps: readonly SlideStep[], step: number): void {
