@@ -50,7 +50,7 @@ test("a failure shows its details, a named Undo, and still offers the course", a
   await open(page);
   await page.getByRole("button", { name: /^Power off worker-/ }).click();
   await runFor(page, 5);
-  await expect(page.locator(".health")).toContainText(/worker-\d is down, not yet detected/);
+  await expect(page.locator(".health")).toContainText(/worker-\d is down, but reported Ready/);
   await expect(page.locator("[data-milestone][aria-current]")).toHaveAttribute("data-milestone", "running");
   await expect(page.getByRole("button", { name: "Start the course" })).toBeVisible();
   await page.getByText(/^Undo: power off worker-\d$/).click();

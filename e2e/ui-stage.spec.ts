@@ -41,7 +41,7 @@ test("shows both the reported and the actual state of a failed worker", async ({
   // The health facts do not fit in the top bar of a tablet.
   await page.setViewportSize({ width: 820, height: 1180 });
   const facts = page.locator(".health-fact:visible");
-  await expect(facts).toContainText(["worker-2 is down, not yet detected"]);
+  await expect(facts).toContainText(["worker-2 is down, but reported Ready"]);
   for (const fact of await facts.all()) await expect(fact).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole("status")).toHaveCount(1);
   await page.setViewportSize({ width: 1280, height: 720 });

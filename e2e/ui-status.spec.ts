@@ -10,7 +10,7 @@ test("the status lists problems, and each selects its subject", async ({ page })
   await onHost(page, "worker-2", /Power off/);
   await runFor(page, 5);
   const status = page.locator("[data-menu=problems]");
-  await expect(status).toContainText(/worker-2 is down, not yet detected.*more/);
+  await expect(status).toContainText(/worker-2 is down, but reported Ready.*more/);
   await status.focus();
   await page.keyboard.press("Enter");
   await expect(page.locator("[data-problem=pods]").first()).toContainText("is down, but reported Ready");

@@ -28,7 +28,7 @@ export const status: Pick<Translations["text"], "services" | "revisions" | "heal
     omitted: (count) => `und ${count} weitere${count === 1 ? "s" : ""} dieser Art`,
     nodesDown: (count, undetected) =>
       `${count} ${count === 1 ? "Node" : "Nodes"} ausgefallen` +
-      (undetected === 0 ? "" : `, ${undetected === count ? "" : `${undetected} `}noch nicht erkannt`),
+      (undetected === 0 ? "" : `, ${undetected === count ? "" : `${undetected} `}noch als Ready gemeldet`),
     nodesNotReady: (count) => `${count} Nodes sind NotReady`,
     componentsDown: (count) => `${count} Komponenten laufen nicht`,
     componentsFrozen: (count) => `${count} Prozesse sind eingefroren`,

@@ -31,8 +31,8 @@ export const status = {
       (undetected === 0
         ? ""
         : undetected === count
-          ? ", not yet detected"
-          : `, ${undetected} not yet detected`),
+          ? ", but reported Ready"
+          : `, ${undetected} still reported Ready`),
     nodesNotReady: (count: number) => `${count} nodes are NotReady`,
     componentsDown: (count: number) => `${count} components are down`,
     componentsFrozen: (count: number) => `${count} processes are frozen`,

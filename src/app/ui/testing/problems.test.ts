@@ -178,14 +178,14 @@ describe("workloads", () => {
 describe("machines and components", () => {
   const freeze = (target: string): Command => ({ type: "fault", fault: "process-frozen", target, on: true });
 
-  it("counts nodes that are down, and those not yet detected", () => {
+  it("counts nodes that are down, and those still reported Ready", () => {
     const { harness, scene } = start({ masters: 3 });
     harness.do({ type: "power-off", host: "master-1" });
     harness.run(90 * SECOND);
     harness.do({ type: "power-off", host: "master-2" });
     harness.run(10 * SECOND);
     expect(statusOf(scene().problems).title).toBe("etcd has no quorum: 1 of 3 members up");
-    expect(groupText("node-down", scene().problems)).toBe("2 nodes down, 1 not yet detected");
+    expect(groupText("node-down", scene().problems)).toBe("2 nodes down, 1 still reported Ready");
   });
 
   it("reports frozen schedulers, which the API shows as an expired Lease", () => {
@@ -250,6 +250,6 @@ describe("machines and components", () => {
     for (let worker = 1; worker <= 20; worker++) harness.do({ type: "power-off", host: `worker-${worker}` });
     const { problems } = scene();
     expect(problems.filter(({ key }) => key === "node-down")).toHaveLength(12);
-    expect(statusOf(problems).title).toBe("20 nodes down, not yet detected");
+    expect(statusOf(problems).title).toBe("20 nodes down, but reported Ready");
   });
 });
