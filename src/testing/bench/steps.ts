@@ -16,7 +16,10 @@ async function pressTimes(page: Page, key: string): Promise<number[]> {
     await page.waitForTimeout(1000);
     const ms = await dots.evaluate(async (element, pressed) => {
       const [before, began] = [element.outerHTML, performance.now()];
-      window.dispatchEvent(new KeyboardEvent("keydown", { key: pressed }));
+      // Like a real press, the event can be canceled, so that only one listener acts on it.
+      document.body.dispatchEvent(
+        new KeyboardEvent("keydown", { key: pressed, bubbles: true, cancelable: true }),
+      );
       do await new Promise(requestAnimationFrame);
       while (element.isConnected && element.outerHTML === before);
       await new Promise(requestAnimationFrame);
