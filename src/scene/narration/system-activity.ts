@@ -37,7 +37,7 @@ export class SystemActivity {
   }
 
   /** True if playback should wait for system pods. */
-  isRelevant(drawsOutages: boolean): boolean {
+  isRelevant(drawsOutages = true): boolean {
     return this.#isTargeted || (drawsOutages && this.#unavailable.size > 0);
   }
 
@@ -46,7 +46,7 @@ export class SystemActivity {
     fact: Fact,
     caption: CaptionView | undefined,
     openedAt: number,
-    drawsOutages: boolean,
+    drawsOutages = true,
   ): CaptionView | undefined {
     if (fact.kind === "command") this.#followsStartStop = "component" in fact.data;
     if (fact.kind === "master-step") this.#isChangingMasters = fact.data.status === "started";

@@ -76,7 +76,7 @@ class WriteStepBuilder {
     const routine = new Set<Fact>();
     for (const fact of this.#facts.values()) {
       const caption = activity.classify(fact, captionOf(fact), this.#cluster.openedAt);
-      if (caption ? caption.background : isOfSystem(fact) && !activity.isRelevant) routine.add(fact);
+      if (caption ? caption.background : isOfSystem(fact) && !activity.isRelevant()) routine.add(fact);
     }
     return routine;
   }

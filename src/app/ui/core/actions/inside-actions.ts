@@ -37,7 +37,7 @@ export const cardOfPlace = ({ pod, host, component }: InsidePlace): HTMLElement 
 /** Moves a slide's cluster to the displayed step, since a past instant has no queues, keys or processes. */
 export function reachDisplayedStep(): void {
   // After a cancelled replay, the view shows what the recording has.
-  if (isAtPin()) reachPin(1).catch(() => undefined);
+  if (isAtPin()) reachPin().catch(() => undefined);
 }
 
 export function openInside(place: InsidePlace): void {
