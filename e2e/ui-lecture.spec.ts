@@ -28,7 +28,7 @@ test("steps from the first slide to the last, and back through three", async ({ 
     expect(await page.locator("[data-toast]").allTextContents()).toEqual([]);
   }
   expect(visited.filter((position) => position.endsWith("/0"))).toHaveLength(20);
-  await expect(page).toHaveURL(/\?lecture&slide=20&step=6\b/);
+  await expect(page).toHaveURL(/\?lecture&slide=20\b.*&step=6\b/);
   for (const position of visited.slice(visited.indexOf("15/0"), -1).toReversed())
     expect(await press(page, "PageUp")).toBe(position);
   expect(errors).toEqual([]);
@@ -57,6 +57,7 @@ test("continues with the focus on the timeline, changes its language, and can be
   await page.keyboard.press("Escape");
   await expect(page).toHaveURL(/\/$/);
   await chooseFromMenu(page, "teach", "Edit the deck");
+  await page.getByLabel("Choose a deck").selectOption("lecture");
   await page.getByRole("button", { name: "Copy to your deck" }).click();
   await expect(page.locator("[data-deck=own] > ol > li")).toHaveCount(20);
 });
@@ -78,7 +79,7 @@ test("a clicker blanks a question, steps from any panel, and resumes after Esc",
   await expect(page.locator("[data-slide-caption]")).toHaveText(question ?? "");
   expect(await isFullScreen()).toBe(true);
 
-  await page.keyboard.press("2");
+  await page.locator(".loops-board [data-host=worker-2] .name").click();
   await page.keyboard.press("i");
   await page.getByRole("tab", { name: "YAML" }).click();
   expect(await press(page, "PageDown")).toBe("5/2");
@@ -98,7 +99,7 @@ test("opens a step by its address, and offers actions while it follows a request
   await expect(page.locator(".selection-card")).toContainText("rules");
   expect(await press(page, "PageUp")).toBe("9/1");
   expect(await press(page, "PageUp")).toBe("9/0");
-  await expect(page).toHaveURL(/\?lecture&slide=10$/);
+  await expect(page).toHaveURL(/\?lecture&slide=10\b(?!.*&step=)/);
   await page.locator('[data-reconciler="kube-proxy/worker-1"]').click();
   await expect(page.locator(".selection-card")).toContainText("Look inside");
 });
