@@ -21,7 +21,7 @@ async function nextMs(page: Page, index: number): Promise<number> {
   await page.waitForSelector("[data-next-ready]", { timeout: PREPARE_TIMEOUT_MS });
   return page.evaluate(async (next) => {
     const began = performance.now();
-    window.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown" }));
+    window.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", cancelable: true }));
     while (!document.querySelector(`[data-moment="${next}"]`)) await new Promise(requestAnimationFrame);
     await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
     const elapsed = performance.now() - began;

@@ -50,7 +50,7 @@ async function press({ key, timeout }: { key: string; timeout: number }): Promis
   const { moment, slideStep } = bar();
   const isUnchanged = (): boolean => bar()["moment"] === moment && bar()["slideStep"] === slideStep;
   const began = performance.now();
-  window.dispatchEvent(new KeyboardEvent("keydown", { key }));
+  window.dispatchEvent(new KeyboardEvent("keydown", { key, cancelable: true }));
   while (isUnchanged() || document.querySelector("main .loading, [data-moment] .loading")) {
     if (performance.now() - began > timeout) throw new Error(`${key} did not leave ${moment}.${slideStep}`);
     await new Promise(requestAnimationFrame);
