@@ -1,6 +1,6 @@
 /**
- * The page's only animation loop. Runs at the refresh rate while something moves, at 10 Hz while only clocks and
- * rings change, and not at all when idle.
+ * The page's only animation loop. Runs at the refresh rate while something moves, a few times a second while
+ * only clocks and rings change, and not at all when idle.
  */
 import { prefersReducedMotion } from "../../../worker/client/reduced-motion";
 import { createDisplayClock } from "./display-clock";
@@ -11,6 +11,8 @@ export type Painter = (now: number, time: number) => boolean;
 export type SlowPainter = (time: number) => void;
 
 const SLOW_MS = 100;
+/** Longer than the interval of the worker's routine frames, so that a quiet cluster is painted once for each. */
+const QUIET_MS = 250;
 
 export const displayClock = createDisplayClock();
 
@@ -25,6 +27,7 @@ let shownTime = 0;
 
 function loop(): void {
   request = 0;
+  cancelSlowFrame();
   const now = performance.now();
   const time = displayClock.timeAt(now);
   shownTime = time;
@@ -37,27 +40,34 @@ function loop(): void {
   }
   if (busy && !prefersReducedMotion()) {
     if (request === 0) request = requestAnimationFrame(loop);
-  } else if (busy || displayClock.gliding(now) || lastSlow !== now) {
+  } else if (busy || lastSlow !== now) {
     // The last change must reach the clocks and rings, too.
-    scheduleSlowFrame();
-  }
+    cancelSlowFrame();
+    scheduleSlowFrame(SLOW_MS);
+  } else if (displayClock.gliding(now)) requestSlowPaint();
 }
 
-function scheduleSlowFrame(): void {
+function cancelSlowFrame(): void {
+  clearTimeout(timer);
+  timer = undefined;
+}
+
+function scheduleSlowFrame(delay: number): void {
   if (timer !== undefined || request !== 0) return;
   timer = setTimeout(() => {
     timer = undefined;
     if (request === 0) request = requestAnimationFrame(loop);
-  }, SLOW_MS);
+  }, delay);
 }
 
 export function requestPaint(): void {
   if (request === 0) request = requestAnimationFrame(loop);
 }
 
-/** Use when only time has changed: clocks and rings can wait 100 ms. */
+/** Use when only time has changed: clocks and rings can wait. */
 export function requestSlowPaint(): void {
-  scheduleSlowFrame();
+  // With reduced motion, these are the only frames.
+  scheduleSlowFrame(prefersReducedMotion() ? SLOW_MS : QUIET_MS);
 }
 
 function addPainter(group: Set<Painter>, paint: Painter): () => void {

@@ -26,8 +26,8 @@ export function TimerRing({ start, end, warnBelow, words, title }: TimerRingProp
     return onSlowPaint((time) => {
       const share = end > start ? Math.min(1, Math.max(0, (end - time) / (end - start))) : 0;
       const isLow = share < warnBelow;
-      // A change of less than half a pixel is not worth a repaint.
-      const length = Math.ceil(2 * share * CIRCUMFERENCE) / 2;
+      // A change of less than a pixel is not worth a repaint.
+      const length = Math.ceil(share * CIRCUMFERENCE);
       if (length !== lastLength)
         arc.current?.setAttribute("stroke-dasharray", `${length} ${CIRCUMFERENCE.toFixed(1)}`);
       lastLength = length;

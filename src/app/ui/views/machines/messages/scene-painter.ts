@@ -181,7 +181,8 @@ export class ScenePainter {
     this.#recordDropped(messages, now, time);
     forgetArrived(time);
     const isCovering = !this.#playing() && showsArrows();
-    const sprites = isCovering ? [] : spritesAt(messages, time, this.#isShown, this.#route);
+    const isFlying = (one: MessageView): boolean => this.#isShown(one) && !this.#isTraceOnly(one);
+    const sprites = isCovering ? [] : spritesAt(messages, time, isFlying, this.#route);
     this.#hadSprites = sprites.length > 0;
     const isFading =
       !this.#hadSprites &&
@@ -211,6 +212,11 @@ export class ScenePainter {
   #isSlow({ sent, received }: MessageView): boolean {
     const { speed } = playbackOf(useCluster.getState());
     return (received - sent) / 1000 / Math.max(1e-6, speed) >= MIN_FLIGHT_MS;
+  }
+
+  /** While playing, a fast background message would only flash for a frame or two, and keep the ticker at full rate. */
+  #isTraceOnly(message: MessageView): boolean {
+    return isBackground(message) && !message.dropped && this.#playing() && !this.#isSlow(message);
   }
 
   #draw(sprites: readonly Sprite[], now: number): void {
@@ -279,7 +285,7 @@ export class ScenePainter {
       this.#newest = Math.max(this.#newest, message.id);
       if (!this.#isShown(message)) continue;
       const quick = !this.#isSlow(message) && message.received <= time;
-      if (quick || !hasSprite(message.shape)) this.#leaveTrace(message, now);
+      if (quick || this.#isTraceOnly(message) || !hasSprite(message.shape)) this.#leaveTrace(message, now);
     }
   }
 
