@@ -44,6 +44,9 @@ import { Quorum } from "./cards/frames";
 import { MachineVersion } from "./cards/version-label";
 import { isManaged, isShared, podHosts, useHidesMasters } from "../../core/settings/map-details";
 import { ProviderCard, ProviderNote, ProviderToggle } from "./cards/provider-card";
+import { RulesSymbol } from "./cards/rules-symbol";
+import { useIsCompact } from "./use-is-compact";
+import { useUi } from "../../core/settings/ui-store";
 
 /** With more workers, each is shown as one line with a bar. */
 const MAX_CARDS = 12;
@@ -121,13 +124,24 @@ function MasterRole(props: { readonly host: HostView; readonly actor: string }):
   );
 }
 
-function Parts({ parts }: { readonly parts: HostView["processes"] }): ReactNode {
+interface PartsProps {
+  readonly parts: HostView["processes"];
+  readonly etcd?: HostView["etcd"];
+}
+
+function Parts({ parts, etcd }: PartsProps): ReactNode {
   const isEmpty = useCluster((state) => state.config.empty === true);
   return (
     parts.length > 0 && (
       <div className="parts" data-building={isEmpty || undefined}>
         {parts.map((process) => (
-          <ProcessBox key={process.id} process={process} rect={undefined} form="small" />
+          <ProcessBox
+            key={process.id}
+            process={process}
+            rect={undefined}
+            form="small"
+            etcd={process.name === "etcd" ? etcd : undefined}
+          />
         ))}
       </div>
     )
@@ -146,6 +160,13 @@ function namedParts(host: HostView, { components = [], pointed }: BoardState): r
     .map(({ id }) => id);
 }
 
+/** The components of a compact card, in the order of the large stage. containerd appears only if it is stopped. */
+function compactParts({ kind, powered, processes }: HostView, truth: boolean): HostView["processes"] {
+  return (kind === "master" ? MASTER_PARTS : NODE_PARTS)
+    .flatMap((part) => processes.filter(({ name }) => name === part))
+    .filter((part) => part.name !== "containerd" || (truth && powered && isStopped(part)));
+}
+
 /** Tapping a running machine expands its components. Until then, it shows those that are stopped or in a lesson. */
 function useParts(host: HostView | undefined): Record<"opened" | "inCard", HostView["processes"]> {
   const truth = useTruth();
@@ -162,6 +183,7 @@ function useParts(host: HostView | undefined): Record<"opened" | "inCard", HostV
   const isOpen = useNavigation(
     ({ selected }) => selected?.id === host?.id || others.some(({ id }) => id === selected?.id),
   );
+  if (useIsCompact() && host) return { opened: [], inCard: compactParts(host, truth) };
   const showsStopped = truth && !isBuilding && !isOpen && !host?.operation;
   return {
     opened: isOpen ? others : [],
@@ -175,16 +197,17 @@ const Master = memo(function Master(props: { readonly id: string; readonly actor
   const { id, actor } = props;
   const host = useHost(id);
   const { opened, inCard } = useParts(host);
+  const isCompact = useIsCompact();
   if (!host) return null;
   return (
     <>
       <HostCard host={host}>
         <HostHead host={host} wordBelow />
-        <Etcd host={host} />
-        <MasterRole host={host} actor={actor} />
+        {!isCompact && <Etcd host={host} />}
+        {!isCompact && <MasterRole host={host} actor={actor} />}
         <MachineVersion host={host} withApi />
         <PodGrid host={id} level="name" slots={0} />
-        <Parts parts={inCard} />
+        <Parts parts={inCard} etcd={host.etcd} />
       </HostCard>
       <Parts parts={opened} />
     </>
@@ -203,6 +226,8 @@ const Worker = memo(function Worker({ id, shown, single }: WorkerProps): ReactNo
   const host = useHost(id);
   const { opened, inCard } = useParts(host);
   const pods = useVisiblePods(id);
+  const isCompact = useIsCompact();
+  const isTraced = useUi((state) => state.explained?.request !== undefined);
   if (!host) return null;
   // A shared master names all its components, since they tell it from a worker.
   const isMaster = host.kind === "master";
@@ -215,10 +240,11 @@ const Worker = memo(function Worker({ id, shown, single }: WorkerProps): ReactNo
             <HostTimer host={host} />
           </span>
         </HostHead>
-        {isMaster && <Parts parts={host.processes} />}
+        {(isMaster || (isCompact && !single)) && <Parts parts={isMaster ? host.processes : inCard} />}
+        {isCompact && isTraced && <RulesSymbol host={id} />}
         {shown && !single ? <PodGrid host={id} {...shown} /> : <PodStack pods={pods} single={single} />}
         {!single && <VolumesOf host={id} />}
-        {!isMaster && <Parts parts={inCard} />}
+        {!isMaster && !isCompact && <Parts parts={inCard} />}
         <div className="meters">
           <Capacity host={host} />
         </div>
@@ -307,7 +333,10 @@ function scrollToHighlighted(cluster: HTMLElement): void {
     return box.top >= top && box.bottom <= bottom;
   });
   const target = wanted.find((element) => element.closest(".selected")) ?? wanted[0];
-  if (!seen) target?.scrollIntoView({ block: "center" });
+  if (seen || !target) return;
+  // `scrollIntoView` would also scroll the page around a figure.
+  const box = target.getBoundingClientRect();
+  cluster.scrollBy(0, (box.top + box.bottom - top - bottom) / 2);
 }
 
 /** The parts that a lesson's explanation may refer to, least important first. */
@@ -336,6 +365,19 @@ export function PhoneMachines(): ReactNode {
   );
 }
 
+function CompactMachines(): ReactNode {
+  return (
+    <>
+      <Masters actor="" />
+      <Workers />
+      <div className="band-row">
+        <OutsideCard id="users" />
+        <PhoneServices />
+      </div>
+    </>
+  );
+}
+
 /** A tap on the background closes the selection's description. */
 function onStageClick(event: MouseEvent): void {
   const { target, currentTarget } = event;
@@ -347,16 +389,17 @@ function onStageClick(event: MouseEvent): void {
 
 interface PhoneStageProps {
   /** The caption, shown above the cluster. */
-  readonly caption: ReactNode;
+  readonly caption?: ReactNode;
   /** Content above the machines that scrolls with them. */
-  readonly first: ReactNode;
+  readonly first?: ReactNode;
   /** Content below the cluster. */
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }
 
 export function PhoneStage({ caption, first, children }: PhoneStageProps): ReactNode {
   const root = useRef<HTMLElement>(null);
   const cluster = useRef<HTMLDivElement>(null);
+  const isCompact = useIsCompact();
   useMapKeys(cluster);
   useHoverHighlight();
   const lit = useHighlight();
@@ -396,16 +439,17 @@ export function PhoneStage({ caption, first, children }: PhoneStageProps): React
       ref={root}
       id="stage"
       data-view="machines"
-      className="stage phone-stage"
+      className={clsx("stage phone-stage", isCompact && "compact-map")}
       aria-label={text.stage.label}
       tabIndex={-1}
       {...entityHandlers}
       onClick={onStageClick}
     >
       <VerdictLoader />
-      <div className="caption-area">{caption}</div>
+      {caption && <div className="caption-area">{caption}</div>}
       <div ref={cluster} className="cluster" translate="no">
-        {hasMasters && (
+        {hasMasters && isCompact && <CompactMachines />}
+        {hasMasters && !isCompact && (
           <>
             {first}
             <Masters actor={actor ?? ""} />

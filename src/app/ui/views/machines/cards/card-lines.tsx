@@ -32,9 +32,11 @@ export function CardLines({ plan, running, leadsCloud }: CardLinesProps): ReactN
           const points = apiLink(plan, name);
           return points && <path key={name} data-api-line={name} d={svgPath(points)} />;
         })}
-      {uplinkNames(plan)
-        .filter((name) => leadsCloud || name !== "cloud-controller-manager")
-        .map((name) => dashedUnlessRunning(uplink(plan, name), name))}
+      <g className="uplinks">
+        {uplinkNames(plan)
+          .filter((name) => leadsCloud || name !== "cloud-controller-manager")
+          .map((name) => dashedUnlessRunning(uplink(plan, name), name))}
+      </g>
       {dashedUnlessRunning(runtimeLink(plan), "kubelet", "containerd")}
     </svg>
   );

@@ -189,7 +189,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       {capacity && <CapacityRow host={host} plan={plan} rect={capacity} />}
       {plan.chips && host.node?.chips && <NodeChips chips={host.node.chips} area={plan.chips} />}
       {plan.rejection && <VerdictNote host={id} style={styleOf(plan.rejection)} />}
-      {(isWorker || plan.runtime) && <RulesSymbol host={id} rect={plan.rules} />}
+      {(isWorker || plan.runtime) && <RulesSymbol host={id} rect={plan.rules} hidden={!plan.rules} />}
       {(isWorker || parts.has("kubelet")) && <WorkerCountdown host={host} plan={plan} places={places} />}
       {tray && (
         <div className="tray" style={styleOf(tray)}>

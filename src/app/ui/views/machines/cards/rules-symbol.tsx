@@ -10,11 +10,13 @@ import { useSelected } from "../../shared/use-scene";
 
 interface RulesSymbolProps {
   readonly host: string;
-  /** Undefined while the symbol is hidden. It then keeps its `data-*` hooks. */
-  readonly rect: Rect | undefined;
+  /** Undefined when the symbol flows in a row, or is hidden. */
+  readonly rect?: Rect | undefined;
+  /** A hidden symbol keeps its `data-*` hooks. */
+  readonly hidden?: boolean;
 }
 
-export function RulesSymbol({ host, rect }: RulesSymbolProps): ReactNode {
+export function RulesSymbol({ host, rect, hidden }: RulesSymbolProps): ReactNode {
   const selected = useSelected("symbol", `rules/${host}`);
   const label = text.stage.rulesOf(host);
   return (
@@ -22,14 +24,14 @@ export function RulesSymbol({ host, rect }: RulesSymbolProps): ReactNode {
       type="button"
       className={clsx("proc node-rules", selected && "selected")}
       style={rect && styleOf(rect)}
-      hidden={!rect}
+      hidden={hidden}
       data-entity={symbolMark("rules", host)}
       data-rules={host}
       aria-label={label}
       title={label}
     >
       <ComponentIcon name="rules" />
-      {rect && rect.w >= RULES_NAME_WIDTH && text.stage.rules}
+      {!hidden && (!rect || rect.w >= RULES_NAME_WIDTH) && text.stage.rules}
     </button>
   );
 }

@@ -24,6 +24,8 @@ const PROVIDER = {
   row: 40,
   rowGap: 12,
   etcd: 96,
+  /** The provider's line leaves this far from the cloud controller's right end, which is above the provider. */
+  cloudPort: 24,
 };
 
 /** Places each component once: etcd, the API server, and a column of its clients. */
@@ -43,7 +45,8 @@ export function providerPlan({ w, h }: Size): CardPlan {
   const etcd = centred(server.x - link - side, side, Math.min(PROVIDER.etcd, server.h));
   const parts = new Map([["etcd", etcd], ["kube-apiserver", server], ...clients]);
   const none = rect(0, 0, 0, 0);
-  return { form: "names", w, h, head: none, pods: none, parts, ports: portsOf(parts) };
+  const ports = { ...portsOf(parts), cloud: right(server) + link + side - PROVIDER.cloudPort };
+  return { form: "names", w, h, head: none, pods: none, parts, ports };
 }
 
 export interface PodHost {
