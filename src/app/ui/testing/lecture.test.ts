@@ -1,6 +1,9 @@
 /** Plays the lecture against real clusters, and checks what each step claims. */
 import { expect, it, vi } from "vitest";
 import { holds, valueOf } from "../../lessons/judge/check-evaluator";
+import { readCondition } from "../../lessons/format/condition";
+import { readMoves } from "../../lessons/format/move";
+import { ProblemCollector } from "../../lessons/format/problem";
 import german from "../../lessons/lecture/de.md?raw";
 import english from "../../lessons/lecture/en.md?raw";
 import { readLecture } from "../../lessons/lecture/read-lecture";
@@ -26,10 +29,10 @@ const { slides } = lecture;
 const moments = momentsOfLecture(lecture);
 let started: Promise<void> | undefined;
 
-async function open(id: string) {
+async function open(id: string, deck = moments) {
   await (started ??= startSession(slides[0]!.cluster));
   const index = slides.findIndex((slide) => slide.id === id);
-  const moment = moments[index]!;
+  const moment = deck[index]!;
   await openMoment(moment);
   const steps = stepsOfMoment(moment);
   // A question after the slide's own sentences is a step that the source does not list.
@@ -96,6 +99,26 @@ it("shows the scaling's write with two of three copies, although a failure follo
   const entry = view?.picture.kind === "etcd" ? view.picture.entries.at(-1) : undefined;
   expect(entry).toMatchObject({ kind: "Deployment", name: "web", leader: "master-2", state: "committed" });
   expect(entry!.copiesAtQuorum!.filter((state) => state === "stored")).toHaveLength(2);
+});
+
+it.each([
+  ["rolling-update", ["web.rolling is yes", "web.pods is 3", "web.ready is 2", "users.ok is 100"]],
+  [
+    "masters",
+    ["etcd.leader is master-2", "scheduler.leader is master-2", "controllers.leader is not master-1"],
+  ],
+  ["quorum", ["etcd.writes is yes"]],
+])("gives the first button of %s the result that its prose describes", async (id, claims) => {
+  const findings = new ProblemCollector();
+  const pressed = slides.map((slide) => {
+    if (slide.id !== id) return slide;
+    const { moves, buttons, steps } = slide;
+    const played = [...moves.played, ...readMoves(`${buttons[0]!.move}\nwait 40 s`, 1, findings)];
+    return { ...slide, moves: { ...moves, played }, steps: [{ ...steps[0]!, at: "end" }] };
+  });
+  const scene = (await open(id, momentsOfLecture({ ...lecture, slides: pressed }))).show(0);
+  const context = { begin: scene, scene, names: {}, outputOf: () => undefined };
+  expect(claims.filter((claim) => !holds(readCondition(claim, 1, findings)!, context))).toEqual([]);
 });
 
 it("says that users are served only with the answer to the question about them", () => {
