@@ -153,7 +153,7 @@ test(
     await expect.poll(async () => (await phone.evaluate(readSlide))?.pods.length).toBe(4);
     await page.evaluate(() => window.kubarium.pause());
     await expectSame(page, followers);
-    await page.getByRole("button", { name: "Exit", exact: true }).click();
+    await page.getByRole("button", { name: "Exit", exact: true }).press("Enter");
     for (const screen of Object.values(followers))
       await expect(screen.locator("[data-slide]")).toHaveCount(0);
   },

@@ -80,6 +80,13 @@ it("shows a late joiner the current step's words before the replay ends", async 
   expect(useLockstep.getState()).toMatchObject({ isReplaying: false, error: null });
 });
 
+it("has a late joiner record the step's instant when the cluster is past it", async () => {
+  useCluster.setState({ looking: { time: 0, done: 0, playing: false, speed: 0 } });
+  const log = await project(slideAt("asked"));
+  useCluster.setState({ looking: null });
+  expect(log.at(-1)).toMatchObject({ stand: { time: 1, detail: { times: [0] } } });
+});
+
 it("does not reopen the slide for a student who leaves during an update", async () => {
   for (const entry of await project(slideAt("asked"))) followEntry(entry);
   closeFollowedSlide();

@@ -8,6 +8,7 @@ import {
   type LeaderState,
   type LeaderPosition,
 } from "../../../worker/protocol/protocol";
+import { isLayerOpen } from "../../core/navigation/navigation";
 import { sceneOf, useCluster, type ClusterState } from "../../core/scene/cluster-store";
 import { currentProjection, mirrorProjection, onProjectionChanged } from "../../core/session/mirrored-stage";
 import { knownHistory, onHistoryChanged } from "../../core/session/session-history";
@@ -57,9 +58,12 @@ const watchedValues = (state: ClusterState): readonly unknown[] => [
 function positionEntry(stand: LeaderPosition, state: ClusterState): ClusterEntry {
   const beat = sceneOf(state)?.beat ?? null;
   const projected = currentProjection();
+  // After a read or in a tour, the cluster is past the slide's instant, so a late joiner must record that instant.
+  const detail = projected &&
+    state.looking && { forTour: isLayerOpen("tour"), times: [Math.floor(state.looking.time)] };
   return {
     t: "stand",
-    stand,
+    stand: detail ? { detail, ...stand } : stand,
     ...(state.looking && { looking: { time: state.looking.time, done: state.looking.done, beat } }),
     ...(projected && { projection: projected }),
   };
