@@ -1,5 +1,5 @@
 /** Presents moments that play, against a real cluster. */
-import { beforeAll, beforeEach, expect, it, vi } from "vitest";
+import { beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { scaleRequest } from "../core/actions/requests";
 import { keepAsSlide, replaceWithDisplayed } from "../teach/deck/commands";
 import { viewOf } from "../teach/deck/deck-file";
@@ -8,6 +8,7 @@ import { loadDeck, undoEdit } from "../teach/deck/deck-store";
 import { withoutSteps, type DeckMoment } from "../teach/deck/edits";
 import { jumpTo, presentDeck, showMomentAt } from "../teach/deck/presentation";
 import { usePresentation } from "../teach/deck/presentation-store";
+import { startVoting } from "../teach/deck/voting";
 import { typeLine } from "../core/moves/lesson-shell";
 import { pause, play, runToTime } from "../core/playback/controls";
 import { branchAtViewedInstant, lookAtTime, returnToPresent } from "../core/playback/time-navigation";
@@ -132,12 +133,15 @@ it("draws only the last step of a burst", async () => {
 });
 
 it("runs the cluster after an action on a step, and continues with the next press", async () => {
+  onTestFinished(startVoting());
   await press(1);
+  const vote = useBoard.getState().board!.question;
   await branchAtViewedInstant();
   expect(currentScene()?.beat).toBeNull();
   await scale(5);
   expect(slide()).toMatchObject({ isInterrupted: true, caption: null, question: null });
   expect([useCluster.getState().clock.playing, desired()]).toEqual([true, 5]);
+  expect(useBoard.getState().board?.question).toBe(vote);
   await press(1);
   expect([slide().step, slide().isInterrupted, desired()]).toEqual([2, undefined, 3]);
 });

@@ -1,6 +1,7 @@
 /** Puts a slide's question to a connected class, in the form of a lesson's question. */
 import { publishLessonContent, useBoard, type BoardState } from "../../core/session/board";
 import { useSlide, type Slide } from "../../core/session/slide";
+import { usePresentation } from "./presentation-store";
 
 const PHASES = { asked: "predict", playing: "work", answered: "why" } as const;
 
@@ -18,7 +19,9 @@ function boardOf({ title, question }: Slide, id: string): BoardState["board"] {
 export function startVoting(): () => void {
   let visit = { slide: "", id: "" };
   const publish = (slide: Slide | null): void => {
-    const key = `${slide?.index} ${slide?.title}`;
+    const key = (slide && usePresentation.getState().shown?.id) ?? "";
+    // An interruption hides the question, but must not discard its votes.
+    if (slide && !slide.question && key === visit.slide && useBoard.getState().board?.isSlide) return;
     if (key !== visit.slide)
       visit = { slide: key, id: `slide-${crypto.getRandomValues(new Uint32Array(1))[0]}` };
     const board = slide && boardOf(slide, visit.id);
