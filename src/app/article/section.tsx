@@ -1,7 +1,7 @@
 /** A slide of the lecture, as a section of the article. */
 import { clsx } from "clsx";
 import type { ReactNode } from "react";
-import type { SlideQuestion } from "../../shared/contracts/slides";
+import { answerLetter, type SlideQuestion } from "../../shared/contracts/slides";
 import type { ArticleMessages } from "../i18n/en/article";
 import type { Language } from "../i18n/text";
 import type { LectureSlide } from "../lessons/lecture/lecture";
@@ -65,8 +65,6 @@ const FigureSlot = ({ slide, number, lang, words }: SectionProps): ReactNode => 
   </figure>
 );
 
-const letterOf = (index: number): string => String.fromCharCode("A".charCodeAt(0) + index);
-
 /** Replaces the figure's own question in print and without JavaScript. */
 function Question({
   question,
@@ -76,7 +74,12 @@ function Question({
   readonly words: ArticleMessages;
 }): ReactNode {
   return (
-    <div className="mt-6 hidden break-inside-avoid rounded-2xl border border-(--line) px-5 py-4 text-[0.94em] noscript:block print:block">
+    <div
+      className={clsx(
+        "mt-6 break-inside-avoid rounded-2xl border border-(--line) px-5 py-4 text-[0.94em]",
+        "hidden noscript:block print:block",
+      )}
+    >
       <p className="text-sm font-semibold text-(--gold)">{words.question}</p>
       <p className="mt-1 font-semibold">{question.text}</p>
       <ol className="mt-2 list-[upper-alpha] pl-6 marker:font-semibold marker:text-(--mut)">
@@ -87,7 +90,7 @@ function Question({
       <details className="mt-2 print:details-content:[content-visibility:visible]">
         <summary className="cursor-pointer py-1 text-(--mut) print:hidden">{words.reveal}</summary>
         <p className="font-semibold text-(--ready-text)">
-          ✓ {letterOf(question.right)}. {question.answers[question.right]}
+          ✓ {answerLetter(question.right)}. {question.answers[question.right]}
         </p>
       </details>
     </div>

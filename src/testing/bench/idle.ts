@@ -107,7 +107,7 @@ export function idlePageCase(against?: string, rounds = DEFAULT_ROUNDS): Promise
   });
 }
 
-const FIGURE_COUNT = 5;
+const SECTIONS_WITH_BUTTONS = "#kubelet, #controllers, #scaling, #rolling-update, #masters";
 const FIGURE_PLAYING_MS = 3000;
 
 /** Scrolls past five of the article's figures, plays each, and measures the page when none is visible. */
@@ -117,14 +117,12 @@ export const idleFiguresCase = (): Promise<Measurement[]> =>
     await page.emulateMedia({ reducedMotion: "no-preference" });
     await page.addInitScript(countAnimationFrames);
     await page.goto(new URL("article.html", url).href);
-    const slots = await page.locator("[data-figure-address]").all();
+    const slots = await page.locator(`:is(${SECTIONS_WITH_BUTTONS}) [data-figure-address]`).all();
     // Backwards, so that the figures that still have a cluster at the top of the page have all played.
-    for (const slot of slots.slice(0, FIGURE_COUNT).toReversed()) {
+    for (const slot of slots.toReversed()) {
       await slot.scrollIntoViewIfNeeded();
       const figure = slot.frameLocator("iframe").locator('[data-figure-state="ready"]');
-      await figure.waitFor();
-      for (const button of await figure.locator('[data-action="next"], [data-figure-button="0"]').all())
-        await button.click();
+      await figure.locator('[data-figure-button="0"]').click();
       await wait(FIGURE_PLAYING_MS);
     }
     await page.evaluate(() => scrollTo(0, 0));

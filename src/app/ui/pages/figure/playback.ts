@@ -89,6 +89,9 @@ let requestCount = 0;
 
 export function stepFigure(by: 1 | -1): void {
   requestCount++;
+  const { isSeeking, phase } = useFigure.getState();
+  // The requested step may lie beyond the last one.
+  if (by < 0 && isSeeking && phase === "ready") modeChosen("stepping");
   if (step(by) === "stations") modeChosen("paused");
 }
 
@@ -97,8 +100,9 @@ async function seekStation(index: number): Promise<void> {
   const request = ++requestCount;
   const stationCount = (): number => trackAt("stations")?.steps.length ?? 0;
   if (stationCount() === 0) modeChosen("playing");
+  const run = useFigure.getState().run;
   await waitUntil(() => stationCount() > 0);
-  if (request !== requestCount) return;
+  if (request !== requestCount || run !== useFigure.getState().run) return;
   trackAt("stations")?.show(Math.min(index, stationCount() - 1));
   modeChosen("paused");
 }

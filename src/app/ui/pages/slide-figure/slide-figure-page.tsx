@@ -22,7 +22,9 @@ interface FigureProps {
 
 function lectureAddress(figure: Figure, slide: Slide | null): string {
   const address = new URL(appAddress(figure));
-  const place = slide ? `&slide=${slide.index + 1}&step=${slide.step + 1}` : "";
+  const place = slide
+    ? `&slide=${slide.index + 1}&step=${slide.step + 1}`
+    : `&slide=${encodeURIComponent(figure.lecture?.slide ?? "1")}`;
   address.search = `lecture${place}${address.search.replace("?", "&")}`;
   return address.href;
 }
