@@ -3,6 +3,8 @@ import { useCallback, useEffect } from "react";
 import type { InsideView } from "../../../../scene/inside/types";
 import type { InsidePlace } from "../../../../shared/contracts/components";
 import { getLayer } from "../../core/navigation/navigation";
+import { isAtPin } from "../../core/playback/time-navigation";
+import { useCluster } from "../../core/scene/cluster-store";
 import { useQuery } from "../../core/scene/use-query";
 import { sendToWorker } from "../../core/session/worker-connection";
 import { endOfSetup } from "../../core/session/slide-setup";
@@ -23,9 +25,13 @@ export function useInsideView(place: InsidePlace): InsideResponse | Error | unde
   const response = useQuery<InsideResponse>(
     useCallback(
       async (at) => {
+        const since = narratedSince();
+        // A read leaves the cluster just after a slide's step, and only its present has keys and queues.
+        const isPresent =
+          since !== undefined && isAtPin() && useCluster.getState().pinned?.cluster === "reached";
         const view = await sendToWorker({
           t: "inside",
-          query: { ...place, since: place.since ?? narratedSince(), at },
+          query: { ...place, since: place.since ?? since, at: isPresent ? undefined : at },
         });
         return view && { view, place };
       },

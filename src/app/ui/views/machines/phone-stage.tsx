@@ -241,6 +241,7 @@ const Worker = memo(function Worker({ id, shown, single }: WorkerProps): ReactNo
           </span>
         </HostHead>
         {(isMaster || (isCompact && !single)) && <Parts parts={isMaster ? host.processes : inCard} />}
+        {!isMaster && isCompact && single && isRunning(host) && <Parts parts={inCard.filter(isStopped)} />}
         {isCompact && isTraced && <RulesSymbol host={id} />}
         {shown && !single ? <PodGrid host={id} {...shown} /> : <PodStack pods={pods} single={single} />}
         {!single && <VolumesOf host={id} />}
