@@ -31,8 +31,9 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
     "src/app/lessons/format/lesson.ts",
     "src/app/ui/teach/classroom/student.ts",
     "src/machine/wire/dns.ts",
+    "src/shared/contracts/slides.ts",
   ],
-  answers: ["src/app/ui/teach/classroom/teaching.ts", "src/kubernetes/node/dns/"],
+  answers: ["src/app/ui/views/slide/", "src/app/ui/teach/classroom/teaching.ts", "src/kubernetes/node/dns/"],
   answered: ["src/app/ui/learn/lessons/question.tsx"],
   // Copying objects, files and text.
   copy: [

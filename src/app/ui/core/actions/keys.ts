@@ -142,7 +142,7 @@ const rowsOf = (
     return shown.length === 0 ? [] : [{ id, keys: shown, label: label(contextOf(null)) }];
   });
 
-/** A letter or arrow that presenter mode overrides stays available with Shift, unless that is taken. */
+/** A letter or arrow that projector mode overrides stays available with Shift, unless that is taken. */
 function keysWhilePresenting(key: string): readonly string[] {
   if (!withKey(presentActions, key)) return [key];
   const shifted = `Shift+${key}`;

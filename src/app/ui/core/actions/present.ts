@@ -1,4 +1,4 @@
-/** Shortcuts of presenter mode, including the keys of presentation clickers. */
+/** Shortcuts of projector mode, including the keys of presentation clickers. */
 import { text } from "../../../i18n/text";
 import { closeTopLayer, isLayerOpen } from "../navigation/navigation";
 import {
@@ -56,13 +56,13 @@ const previousAction = presenting(
   () => step(-1),
 );
 
-/** Shortcuts that take precedence in views with steps, even outside presenter mode. */
+/** Shortcuts that take precedence in views with steps, even outside projector mode. */
 export const stepKeyActions: readonly Action[] = [nextAction, previousAction];
 
 /** Shortcuts that take precedence in a component's inside view. */
 export const insideKeyActions: readonly Action[] = [...stepKeyActions, closeAction];
 
-/** Shortcuts that override the normal ones in presenter mode. */
+/** Shortcuts that override the normal ones in projector mode. */
 export const presentActions: readonly Action[] = [
   nextAction,
   previousAction,

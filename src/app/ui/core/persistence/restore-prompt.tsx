@@ -19,7 +19,7 @@ export function RestorePrompt(): ReactNode {
   const begun = useCluster(({ clock, looking }) => clock.marks.length > 0 || looking !== null);
   // Not offered once the user has opened a lesson.
   const hasLesson = useBoard((state) => state.board !== null);
-  // In presenter mode, only a presentation that a reload has interrupted is offered.
+  // In projector mode, only a presentation that a reload has interrupted is offered.
   const isHidden = useUi((state) => state.present) && !wasReloaded();
   // A learner has the button "Continue". Resuming would restore the lesson's cluster without the lesson.
   const canContinue = useLessonRequest((state) => state.nextTitle !== "");

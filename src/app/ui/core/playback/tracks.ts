@@ -73,7 +73,7 @@ export const isExpected = (level: Level): boolean =>
   !isPodOpen() &&
   ((level === "stations" && isLayerOpen("inside")) || (level === "tour" && isLayerOpen("tour")));
 
-/** True if the arrow keys step a track even outside presenter mode. */
+/** True if the arrow keys step a track even outside projector mode. */
 export const hasSteps = (): boolean => hasTrack("rows") || hasTrack("slide") || LEVELS.some(isExpected);
 
 /** The track whose caption is displayed. */

@@ -27,7 +27,8 @@ let shownTime = 0;
 
 function loop(): void {
   request = 0;
-  cancelSlowFrame();
+  clearTimeout(timer);
+  timer = undefined;
   const now = performance.now();
   const time = displayClock.timeAt(now);
   shownTime = time;
@@ -42,18 +43,13 @@ function loop(): void {
     if (request === 0) request = requestAnimationFrame(loop);
   } else if (busy || lastSlow !== now) {
     // The last change must reach the clocks and rings, too.
-    cancelSlowFrame();
     scheduleSlowFrame(SLOW_MS);
   } else if (displayClock.gliding(now)) requestSlowPaint();
 }
 
-function cancelSlowFrame(): void {
-  clearTimeout(timer);
-  timer = undefined;
-}
-
 function scheduleSlowFrame(delay: number): void {
-  if (timer !== undefined || request !== 0) return;
+  if (request !== 0) return;
+  clearTimeout(timer);
   timer = setTimeout(() => {
     timer = undefined;
     if (request === 0) request = requestAnimationFrame(loop);
@@ -67,7 +63,7 @@ export function requestPaint(): void {
 /** Use when only time has changed: clocks and rings can wait. */
 export function requestSlowPaint(): void {
   // With reduced motion, these are the only frames.
-  scheduleSlowFrame(prefersReducedMotion() ? SLOW_MS : QUIET_MS);
+  if (timer === undefined) scheduleSlowFrame(prefersReducedMotion() ? SLOW_MS : QUIET_MS);
 }
 
 function addPainter(group: Set<Painter>, paint: Painter): () => void {

@@ -91,9 +91,9 @@ export interface UiState {
   readonly explained: Explained | null;
   /** The past instant viewed while following an explanation, which is not refreshed meanwhile. */
   readonly explainedAt: number | null;
-  /** Presentation mode: large text and minimal controls. */
+  /** Projector mode: large text and minimal controls. */
   readonly present: boolean;
-  /** The presentation that Esc has ended. It resumes with presentation mode, unless its toggle enters that. */
+  /** The presentation that Esc has ended. It resumes with projector mode, unless its toggle enters that. */
   readonly resumable: "deck" | "projector" | null;
   /** Blanks the screen. */
   readonly blackout: boolean;
@@ -154,7 +154,7 @@ export const setEditsRequests = (editsRequests: boolean): void => set({ editsReq
 export const setDensity = (density: Density): void => set({ density });
 export const setSpotlight = (spotlight: boolean): void => set({ spotlight });
 export const setBlackout = (blackout: boolean): void => set({ blackout });
-/** Toggles the blackout. Also enters presenter mode, which handles the keys that end a blackout. */
+/** Toggles the blackout. Also enters projector mode, which handles the keys that end a blackout. */
 export const toggleRemoteBlackout = (): void =>
   set(({ present, blackout }) => ({ present: true, blackout: !(present && blackout) }));
 

@@ -51,7 +51,7 @@ function SingleKeys({ on }: { readonly on: boolean }): ReactNode {
   );
 }
 
-/** In presenter mode, presenter shortcuts come first. */
+/** In projector mode, presenter shortcuts come first. */
 function Keys(): ReactNode {
   const { present, singleKeys } = useUi();
   return (

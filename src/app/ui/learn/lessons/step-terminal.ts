@@ -41,7 +41,7 @@ export function clearTerminal(): void {
 }
 
 /**
- * Opens the terminal for a demonstration. In presenter mode, it stays closed if an inside view or diagram needs the
+ * Opens the terminal for a demonstration. In projector mode, it stays closed if an inside view or diagram needs the
  * height. Otherwise it opens only if the step's text contains a command, and never below an inside view on a phone.
  */
 export function openTerminalForDemo(step: Step): void {

@@ -206,7 +206,7 @@ export function Work({ step, state }: { readonly step: Step; readonly state: Pla
   const present = useUi((ui) => ui.present);
   // Hide the task during setup, because actions before the step begins do not count.
   if (!state.ready) return <p role="status">{preparing}</p>;
-  // In presenter mode the explanation replaces the task, except for the scenario buttons that it may refer to.
+  // In projector mode the explanation replaces the task, except for the scenario buttons that it may refer to.
   const isDone = present && state.phase === "why";
   return (
     <>

@@ -1,4 +1,5 @@
 /** Read-only YAML view with line-based highlighting of keys and scalars. */
+import { clsx } from "clsx";
 import { memo, useMemo } from "react";
 import type { ReactNode } from "react";
 import { stringify } from "yaml";
@@ -84,7 +85,10 @@ export function YamlView({ object, label, whatIfHandlers }: YamlViewProps): Reac
   return (
     <pre
       translate="no"
-      className="mono text-[12px]/[1.45] font-[450] whitespace-pre-wrap wrap-anywhere min-[900px]:in-data-slide:text-[14px]/[1.25]"
+      className={clsx(
+        "mono text-[12px]/[1.45] font-[450] whitespace-pre-wrap wrap-anywhere",
+        "min-[900px]:in-data-slide:text-[14px]/[1.25]",
+      )}
       aria-label={label}
       data-yaml
     >

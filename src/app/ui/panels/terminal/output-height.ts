@@ -1,4 +1,4 @@
-/** In presentation mode, sizes the terminal to its last output, leaving the rest of the page to the cluster. */
+/** In projector mode, sizes the terminal to its last output, leaving the rest of the page to the cluster. */
 import type { Terminal } from "@xterm/xterm";
 import { setOutputHeight, useUi } from "../../core/settings/ui-store";
 

@@ -10,7 +10,7 @@ export type ExportSource = (typeof SOURCES)[number];
 export const FORMATS = ["pptx", "png", "gif"] as const;
 export type ExportFormat = (typeof FORMATS)[number];
 
-/** The frame has a projector's size in CSS pixels, so that the layout is that of presentation mode. */
+/** The frame has a projector's size in CSS pixels, so that the layout is that of projector mode. */
 export const FRAME = { width: 1280, height: 720 } as const;
 /** Picture pixels per CSS pixel: 1920×1080. */
 export const PICTURE_SCALE = 1.5;

@@ -82,7 +82,7 @@ const isAfterFirstActions = ({ clock, twin, looking, config }: ClusterState): bo
 
 export function Offers(): ReactNode {
   const offers = offersIn(useCluster(situationKey));
-  // In presentation mode, the gap chart is shown with its caption only.
+  // In projector mode, the gap chart is shown with its caption only.
   const dock = useDockTab();
   const isCharted = useUi((state) => state.present) && dock === "gap";
   // In a lesson, the learner must find the repair.

@@ -46,7 +46,7 @@ function distanceOf(
   return ahead + sideways * SIDEWAYS_COST[isInLine ? "inLine" : "offLine"];
 }
 
-/** Focuses the nearest control in a direction. Presenter mode requires Shift, because clickers send plain arrows. */
+/** Focuses the nearest control in a direction. Projector mode requires Shift, because clickers send plain arrows. */
 export function onArrowKey(event: ArrowPress): void {
   const { key, target, currentTarget, shiftKey, altKey, ctrlKey, metaKey } = event;
   const spansOf = SPANS[key];

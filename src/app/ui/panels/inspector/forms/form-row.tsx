@@ -21,7 +21,7 @@ export interface FormRowProps {
   readonly onShowYaml?: (() => void) | undefined;
 }
 
-/** Hides help text in presenter mode, where space is short and the teacher explains the field. */
+/** Hides help text in projector mode, where space is short and the teacher explains the field. */
 const HELP = "in-data-present:sr-only";
 
 const SELECTORS: ReadonlySet<FormField["id"]> = new Set(["selector", "podSelector", "allowedPods"]);

@@ -14,7 +14,7 @@ export interface StageArea {
   readonly isMeasured: boolean;
   /** Drawing scale; at 1, a machine's name is 20 px high. */
   readonly zoom: number;
-  /** Shows statistics: true on a large screen outside presentation mode. */
+  /** Shows statistics: true on a large screen outside projector mode. */
   readonly figures: boolean;
   /** The height of the view's tabs if they share their row with the control plane's title, or else 0. */
   readonly tabsHeight: number;
