@@ -54,8 +54,8 @@ test("exports a scale in Loops in all three formats, and leaves the session as i
     await page.keyboard.press("ArrowRight");
   }
   await expect(page.locator("[data-caption]").last()).toContainText("The kubelet on");
-  await page.keyboard.press(".");
   await page.keyboard.press("Escape");
+  await page.keyboard.press(".");
   const before = await sessionState(page);
 
   await chooseFromMenu(page, "share", "Export…");
