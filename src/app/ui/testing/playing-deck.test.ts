@@ -13,9 +13,9 @@ import { typeLine } from "../core/moves/lesson-shell";
 import { pause, play, runToTime } from "../core/playback/controls";
 import { branchAtViewedInstant, lookAtTime, returnToPresent } from "../core/playback/time-navigation";
 import { step, topTrack } from "../core/playback/tracks";
-import { useBoard } from "../core/session/board";
+import { countAttendance, useBoard } from "../core/session/board";
 import { currentScene, DEFAULT_CONFIG, isInPast, useCluster } from "../core/scene/cluster-store";
-import { followEntry, startLeading, stopFollowing } from "../teach/classroom/lockstep";
+import { followEntry, startLeading, stopFollowing, useLockstep } from "../teach/classroom/lockstep";
 import { captureMoment } from "../core/session/moment";
 import { getLayer, showDiagram } from "../core/navigation/navigation";
 import { startSession } from "../core/session/session-startup";
@@ -178,6 +178,15 @@ it("reveals no later step while a question is open", async () => {
   expect([currentScene()?.time, desired(), slide().question?.state]).toEqual([time + 30e6, 2, "asked"]);
 });
 
+it("returns to a question that an action has hidden from a class", async () => {
+  countAttendance(2, []);
+  onTestFinished(() => countAttendance(0, []));
+  await press(1);
+  await scale(5);
+  await press(1);
+  await expect.poll(() => [slide().question?.state, desired()]).toEqual(["asked", 2]);
+});
+
 it("keeps no branch with later steps after an action at an earlier time", async () => {
   lookAtTime(time - 1e6);
   await scale(4);
@@ -235,4 +244,17 @@ it("shows the same step to a follower, who sees nothing later and continues ther
   expect(isInPast(useCluster.getState())).toBe(true);
   await stopFollowing();
   expect(useCluster.getState()).toMatchObject({ looking: null, pinned: null, clock: { time: at } });
+});
+
+it("shows no later step to a follower that is still loading when the teacher acts", async () => {
+  const log: Parameters<typeof followEntry>[0][] = [];
+  const stop = startLeading((entry) => log.push(entry));
+  await press(1);
+  await scale(5);
+  await press();
+  stop();
+  const seen = new Set<unknown>();
+  for (const entry of log) followEntry(entry);
+  onTestFinished(useLockstep.subscribe(({ isReplaying }) => isReplaying || seen.add(desired())));
+  await expect.poll(() => [...seen]).toEqual([2]);
 });

@@ -11,7 +11,7 @@ import { classroomMessages } from "./messages";
 /** Shows the most severe current problem, if any. */
 export function ClassWarning(): ReactNode {
   const { connected, quiet, alone, plays } = useStudent();
-  const held = useCluster(({ clock, status }) => status === "running" && !clock.playing);
+  const held = useCluster(({ clock, status, pinned }) => status === "running" && !clock.playing && !pinned);
   const differs = useCluster(({ clock }) => clock.led?.differs === true);
   const failed = useLockstep(({ error }) => error !== null);
   const labels = classroomMessages();

@@ -200,6 +200,8 @@ async function catchUp(): Promise<void> {
   while (stand !== null) {
     const news = { kept, entries: pendingEntries, stand };
     const anew = beginning;
+    // A later update may no longer pin a step, while this one's cluster has still run to the slide's end.
+    const shown = looking;
     beginning = null;
     kept = length;
     pendingEntries = [];
@@ -209,9 +211,9 @@ async function catchUp(): Promise<void> {
       else if (useLockstep.getState().otherEngine === null)
         await ask({ t: "led", ...news, places: currentPodPlaces(useCluster.getState().folded) });
       // A follower sees nothing later than the leader shows, such as the answer to a slide's question.
-      if (!looking) unpinPresent();
+      if (!shown) unpinPresent();
       else if (useCluster.getState().clock.led)
-        pinPresent({ time: looking.time, done: looking.done ?? Infinity }, looking.beat ?? null);
+        pinPresent({ time: shown.time, done: shown.done ?? Infinity }, shown.beat ?? null);
     } catch (error) {
       useLockstep.setState({ error: error instanceof Error ? error.message : String(error) });
     }

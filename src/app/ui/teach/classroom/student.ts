@@ -110,8 +110,11 @@ function onEntry(entry: ClassEntry): void {
       set({ plays: entry.stand.playing });
       useClassTime.setState({ time: entry.stand.time });
     }
-  } else if (entry.t === "board") set({ board: entry.board });
-  else if (entry.t === "tally") set({ tally: entry });
+  } else if (entry.t === "board") {
+    const { tally } = useStudent.getState();
+    // A question that is asked again is open again.
+    set({ board: entry.board, tally: tally?.question === entry.board?.question?.id ? tally : null });
+  } else if (entry.t === "tally") set({ tally: entry });
   else if (entry.t === "come-back" && !seenRecalls.has(entry.id)) {
     seenRecalls.add(entry.id);
     if (!alone) return;
@@ -194,7 +197,10 @@ function beginReporting(): void {
   setInterval(report, REPORT_MS);
   document.addEventListener("visibilitychange", () => document.hidden || report());
   useStudent.subscribe((now, before) => {
-    if (now.alone !== before.alone || now.answer !== before.answer || now.met !== before.met) report();
+    const isAskedAgain =
+      now.board !== before.board && now.answer && now.answer.question === now.board?.question?.id;
+    if (isAskedAgain || now.alone !== before.alone || now.answer !== before.answer || now.met !== before.met)
+      report();
   });
 }
 

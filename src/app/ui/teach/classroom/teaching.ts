@@ -45,6 +45,13 @@ function count(): void {
   if (isSame(now, useTeaching.getState())) return;
   useTeaching.setState(now);
   countAttendance(now.follow + now.alone, now.counts);
+  revealWithAnswer();
+}
+
+/** A teacher with only a clicker cannot press "Show answers". */
+function revealWithAnswer(): void {
+  const { board, tally } = useBoard.getState();
+  if (board?.isSlide && board.phase === "why" && !tally && useTeaching.getState().answered > 0) showAnswers();
 }
 
 function syncQuestion(): void {
@@ -64,14 +71,7 @@ export function beginCounting(): void {
       syncQuestion();
       // The next phase shows what the students chose to break.
     } else if (board?.question?.breaks && board.phase !== before.board?.phase) showAnswers();
-    // A teacher with only a clicker cannot press "Show answers".
-    else if (
-      board?.isSlide &&
-      board !== before.board &&
-      board.phase === "why" &&
-      useTeaching.getState().answered > 0
-    )
-      showAnswers();
+    else if (board !== before.board) revealWithAnswer();
   });
   setInterval(count, COUNT_INTERVAL_MS);
 }

@@ -5,6 +5,7 @@ import { deckMessages } from "../../../i18n/deck";
 import { attempt, failureText, toastError } from "../../core/actions/requests";
 import { excludeFromAutosave } from "../../core/persistence/autosave";
 import { confirmSharingWithClass } from "../../core/persistence/sensitive-content";
+import { useBoard } from "../../core/session/board";
 import { currentScene, useCluster } from "../../core/scene/cluster-store";
 import {
   currentView,
@@ -18,6 +19,7 @@ import {
   closeLayer,
   isLayerOpen,
   openLayer,
+  select,
   showDiagram,
   useNavigation,
 } from "../../core/navigation/navigation";
@@ -195,9 +197,17 @@ function knownStepCount(moment: DeckMoment): number | undefined {
   return moment.plays ? stepCounts.get(moment) : stepsOfMoment(moment).length;
 }
 
+/** True if an action has hidden a question on which a class votes. The next press then returns to it. */
+const isVoteInterrupted = (): boolean =>
+  shownSteps()[get().step]?.question?.state === "asked" && hasActed() && useBoard.getState().devices > 0;
+
 /** Shows the step that the waiting presses lead to. A moment that cannot be opened is reported and skipped. */
 async function applyPresses(): Promise<void> {
   if (shownSteps().length === 0) return cancelSwitch();
+  if (isVoteInterrupted()) {
+    dispatch({ type: "presses-taken", count: 1 });
+    return void goTo(() => ({ index: indexOf(get()), step: get().step }));
+  }
   const { moments } = get().deck;
   const target = targetOf(get(), moments.map(knownStepCount));
   dispatch({ type: "presses-taken", count: target.count });
@@ -354,6 +364,9 @@ useCluster.subscribe(({ session, epoch, clock, pinned }, before) => {
   const hasNewAction = clock.marks.length > before.clock.marks.length;
   // A real client acts on the present, whichever stop of a tour is shown.
   if (hasNewAction) returnToPresent();
+  // A selection would keep Loops on its workload, while the captions describe the command's.
+  if (hasNewAction && !pinned && clock.marks.at(-1)?.deed.key === "typed" && !isLayerOpen("inspector"))
+    select(null);
   const isPinChanged = pinned?.cluster !== before.pinned?.cluster && pinned?.cluster !== "seeking";
   if (hasNewAction || epoch !== before.epoch || isPinChanged) prepareNeighbors();
 });

@@ -15,17 +15,17 @@ function boardOf({ title, question }: Slide, id: string): BoardState["board"] {
   };
 }
 
-/** Votes last until another slide opens. @returns a function that ends the voting */
+/**
+ * A question has its slide's id, so devices report their votes again after a jump or a reload.
+ * @returns a function that ends the voting
+ */
 export function startVoting(): () => void {
-  let visit = { slide: "", id: "" };
   const publish = (slide: Slide | null): void => {
-    const key = (slide && usePresentation.getState().shown?.id) ?? "";
-    // An interruption hides the question, but must not discard its votes.
-    if (slide && !slide.question && key === visit.slide && useBoard.getState().board?.isSlide) return;
-    if (key !== visit.slide)
-      visit = { slide: key, id: `slide-${crypto.getRandomValues(new Uint32Array(1))[0]}` };
-    const board = slide && boardOf(slide, visit.id);
+    const id = `slide-${usePresentation.getState().shown?.id}`;
+    const board = slide && boardOf(slide, id);
     const current = useBoard.getState();
+    // An interruption hides the question, but must not discard its votes.
+    if (slide && !board && current.board?.question?.id === id) return;
     const isLesson = current.board !== null && !current.board.isSlide;
     if ((isLesson && !board) || JSON.stringify(board) === JSON.stringify(current.board)) return;
     publishLessonContent({ ...current, board, right: slide?.question?.right ?? null });
