@@ -193,6 +193,7 @@ function watchRewinds(console: Console): void {
     const word = isReplaced ? another : rewound(clockText(state.clock.time - opened));
     // A deck replaces its cluster to show another step, which is nothing that the user did.
     void console.handleRewind(isLayerOpen("moment") ? "" : word);
+    if (isReplaced && isLayerOpen("moment")) console.clear();
   });
 }
 
