@@ -29,6 +29,7 @@ const LAYERS: Layer[] = [
   inside({ component: "etcd" }),
   inside({ component: "kube-controller-manager", host: "master-2", loop: "job-controller", round: 7 }),
   { name: "create" },
+  { name: "overview" },
   { name: "progress" },
   { name: "homework" },
   { name: "tour", stop: 2 },
