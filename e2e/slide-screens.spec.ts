@@ -158,3 +158,26 @@ test(
       await expect(screen.locator("[data-slide]")).toHaveCount(0);
   },
 );
+
+test("a vote survives an action, a jump and the teacher's reload", SOAK, async ({ page, followers }) => {
+  const { phone, speaker } = followers;
+  await speaker.close();
+  const counted = page.getByRole("button", { name: "Show the answers (1)" });
+  await showSlide(page, 6);
+  await advanceTo(page, 1);
+  await phone.getByRole("button", { name: /^A / }).click();
+  await counted.waitFor();
+  await page.keyboard.press("+");
+  await expect(phone.locator("[data-slide-answer]")).toHaveCount(0);
+  await advanceTo(page, 1);
+  await expect(phone.locator("[data-slide-answer]")).toHaveCount(3);
+  await page.keyboard.type("7\n");
+  await counted.waitFor({ state: "detached" });
+  await page.keyboard.type("6\n");
+  await counted.waitFor();
+  await page.reload();
+  await counted.waitFor();
+  for (const step of [2, 3, 4]) await advanceTo(page, step);
+  await expect(phone.locator("[data-slide-verdict]")).toHaveText("You chose A. The correct answer is C.");
+  await expect(phone.locator("[data-votes]")).toHaveText(["1 vote", "0 votes", "0 votes"]);
+});
