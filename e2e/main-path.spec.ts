@@ -28,11 +28,11 @@ test.afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Runs in the page. Counts the wide white areas between the margins of a light slide, beside the workers' names. */
+/** Runs in the page. Counts the wide white areas between the margins of a light slide, below the workers' kubelets. */
 async function countCards(base64: string): Promise<number> {
   const image = await createImageBitmap(new Blob([Uint8Array.from(atob(base64), (c) => c.charCodeAt(0))]));
   const context = new OffscreenCanvas(image.width, 1).getContext("2d");
-  context?.drawImage(image, 0, -Math.round(image.height * 0.535));
+  context?.drawImage(image, 0, -Math.round(image.height * 0.608));
   const row = context?.getImageData(0, 0, image.width, 1).data ?? [];
   const pixels = Array.from({ length: image.width }, (_, x) => (row[x * 4] === 255 ? " " : "#"));
   return (
