@@ -126,6 +126,5 @@ export function startBackgroundClient(own: ClientHandlers): ClusterClient {
       for (; target.moving; now += TICK_MS) target.tick(TICK_MS);
     });
   };
-  const close = (): void => void (isClosed = true);
-  return { send, close, release: close };
+  return { send, close: () => void (isClosed = true) };
 }

@@ -1,8 +1,14 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { RewoundError, startClient, type ClientHandlers, type ClusterClient } from "./client";
 
-const worker = { postMessage: vi.fn(), terminate: vi.fn(), onerror: vi.fn(), onmessage: vi.fn() };
-vi.mock("./start-worker", () => ({ startWorker: () => worker }));
+const worker = {
+  postMessage: vi.fn(),
+  release: vi.fn(),
+  terminate: vi.fn(),
+  onError: vi.fn(),
+  onMessage: vi.fn(),
+};
+vi.mock("./worker-pool", () => ({ acquireWorker: () => worker }));
 vi.stubGlobal("document", new EventTarget());
 
 // These tests deliver only replies and frames, so no other handler is called.
@@ -17,6 +23,8 @@ let client: ClusterClient;
 let failure: Promise<unknown>;
 
 beforeEach(() => {
+  worker.release.mockClear();
+  worker.terminate.mockClear();
   client = startClient(handlers);
   const request = client.send({ t: "request", request: { method: "GET", path: "/version" } });
   failure = request.catch((error: unknown) => error);
@@ -28,11 +36,30 @@ it("cancels pending requests when the page ends the worker", async () => {
   expect(await failure).toBeInstanceOf(RewoundError);
 });
 
+it.each([
+  ["releases a worker that responds", (): void => undefined, "release"],
+  [
+    "terminates a worker that replays a session",
+    (): void => void client.send({ t: "open", text: "" }).catch(() => {}),
+    "terminate",
+  ],
+  [
+    "terminates a worker that has crashed",
+    (): void => worker.onMessage({ t: "fatal", error: "a bug" }),
+    "terminate",
+  ],
+] as const)("%s", (_, before, expected) => {
+  before();
+  client.close();
+  expect(worker[expected]).toHaveBeenCalledOnce();
+  expect(worker[expected === "release" ? "terminate" : "release"]).not.toHaveBeenCalled();
+});
+
 function openWhileResponding(outcome: object): void {
   client.send({ t: "open", text: "" }).catch(() => undefined);
   const [request, opening] = worker.postMessage.mock.calls.slice(-2).map(([{ id }]) => id);
-  worker.onmessage({ data: { t: "reply", id: request, ok: true, value: { status: 200 } } });
-  worker.onmessage({ data: { t: "reply", id: opening, ...outcome } });
+  worker.onMessage({ t: "reply", id: request, ok: true, value: { status: 200 } });
+  worker.onMessage({ t: "reply", id: opening, ...outcome });
 }
 
 it("cancels API requests when a session opens, so that no follow-up request reaches it", async () => {
@@ -46,7 +73,7 @@ it("delivers API responses when the session to open is invalid", async () => {
 });
 
 it("fails pending requests when the worker crashes", async () => {
-  worker.onerror({ message: "out of memory" });
+  worker.onError("out of memory");
   expect(await failure).toEqual(new Error("out of memory"));
   expect(await failure).not.toBeInstanceOf(RewoundError);
 });
@@ -62,11 +89,11 @@ const ROUTINE_FRAME = {
 it("fails like a crash when a worker that had a cluster reports none", async () => {
   vi.stubGlobal("requestAnimationFrame", vi.fn());
   vi.mocked(handlers.fatal).mockClear();
-  worker.onmessage({ data: { t: "alive", hasCluster: false } });
-  worker.onmessage({ data: ROUTINE_FRAME });
-  worker.onmessage({ data: { t: "alive", hasCluster: true } });
+  worker.onMessage({ t: "alive", hasCluster: false });
+  worker.onMessage(ROUTINE_FRAME);
+  worker.onMessage({ t: "alive", hasCluster: true });
   expect(handlers.fatal).not.toHaveBeenCalled();
-  worker.onmessage({ data: { t: "alive", hasCluster: false } });
+  worker.onMessage({ t: "alive", hasCluster: false });
   expect(handlers.fatal).toHaveBeenCalledOnce();
   expect(await failure).toEqual(new Error("the worker has lost its cluster"));
 });
@@ -83,8 +110,8 @@ it.each([
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   vi.stubGlobal("requestAnimationFrame", (then: () => void) => setTimeout(then, 16));
-  if (!("isPending" in change)) worker.onmessage({ data: { t: "reply", id: 1, ok: true } });
-  worker.onmessage({ data: { ...ROUTINE_FRAME, ...change } });
+  if (!("isPending" in change)) worker.onMessage({ t: "reply", id: 1, ok: true });
+  worker.onMessage({ ...ROUTINE_FRAME, ...change });
   vi.advanceTimersByTime(delay - 1);
   expect(worker.postMessage).not.toHaveBeenLastCalledWith({ ack: 7 });
   vi.advanceTimersByTime(1);

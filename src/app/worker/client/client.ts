@@ -1,5 +1,5 @@
 /**
- * The page's client for the worker. Starts it, matches replies to requests, passes snapshots and frames to the
+ * The page's client for a worker of the pool. Matches replies to requests, passes snapshots and frames to the
  * store, and acknowledges each once it could be drawn. Reports an unresponsive worker.
  */
 import { REDUCED_MOTION_FRAME_MS } from "../../../shared/contracts/reduced-motion";
@@ -35,9 +35,8 @@ import type {
 } from "../protocol/protocol";
 import { createLogRestorer } from "../protocol/command-logs";
 import { createChunkAssembler } from "../protocol/scene-chunks";
-import { offerWorker, takePreparedWorker } from "./prepared-worker";
+import { takeWorker } from "./prepared-worker";
 import { respondWithConsent, type SandboxHandler } from "./sandbox-handler";
-import { startWorker } from "./start-worker";
 import { createWatchdog } from "./watchdog";
 import type { RequestTrace } from "../../../shared/contracts/request-trace";
 
@@ -109,14 +108,15 @@ export interface ClientHandlers {
 export interface ClusterClient {
   /** Rejects with the worker's error message, or if the worker has exited. */
   readonly send: <R extends PageRequest>(request: R) => Promise<ReplyTo<R>>;
-  /** Terminates the worker and rejects pending requests. */
+  /** Rejects pending requests, and returns the worker to the pool unless it is busy or unresponsive. */
   readonly close: () => void;
-  /** Like `close`, but the worker becomes the spare one. Call when no request is pending. */
-  readonly release: () => void;
 }
 
 /** Requests that, if valid, move the cluster to another instant. */
 const SEEK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["undo", "restart", "go"]);
+
+/** Requests that block the worker for a whole boot or replay. */
+const BLOCKING_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["init", "open", "recover", "follow"]);
 
 interface PendingRequest {
   readonly t: PageRequest["t"];
@@ -198,6 +198,8 @@ export function deliver(handlers: ClientHandlers, message: Exclude<FromWorker, R
     case "consent-request":
     // Only scenario workers send this.
     case "progress":
+    // The pool handles this.
+    case "reset":
       return;
     case "alive":
       if (message.at !== undefined) handlers.reached(message.at);
@@ -237,11 +239,12 @@ function whenDrawn(canWait: boolean, then: () => void): void {
 const CLUSTER_LOST: Fatal = { t: "fatal", error: "the worker has lost its cluster" };
 
 /** Starts a worker that waits for `init`. Only the displayed cluster's has the default name. */
-export function startClient(handlers: ClientHandlers, name = "cluster"): ClusterClient {
-  const worker = takePreparedWorker() ?? startWorker(name);
+export function startClient(handlers: ClientHandlers): ClusterClient {
+  const worker = takeWorker();
   const pending = new Map<number, PendingRequest>();
   let nextId = 1;
   let closed = false;
+  let isSilent = false;
   /** The state of the last snapshot or frame; undefined before the first. */
   let isPlaying: boolean | undefined;
 
@@ -250,16 +253,19 @@ export function startClient(handlers: ClientHandlers, name = "cluster"): Cluster
     worker.postMessage(message);
     watchdog.sent();
   };
-  const watchdog = createWatchdog(() => post({ ping: true }), handlers.silent);
+  const watchdog = createWatchdog(
+    () => post({ ping: true }),
+    (silent) => handlers.silent((isSilent = silent)),
+  );
   const unsubscribeVisibility = onVisibilityChange((visible) => {
     watchdog.looked(visible);
     worker.postMessage({ hidden: !visible } satisfies Visibility);
   });
 
-  const close = (error: Error, isReused = false): void => {
+  const close = (error: Error, isReusable: boolean): void => {
     if (closed) return;
     closed = true;
-    if (isReused) offerWorker(worker, true);
+    if (isReusable) worker.release();
     else worker.terminate();
     watchdog.stop();
     unsubscribeVisibility();
@@ -269,14 +275,12 @@ export function startClient(handlers: ClientHandlers, name = "cluster"): Cluster
 
   const fail = (fatal: Fatal): void => {
     if (closed) return;
-    close(new Error(fatal.error));
+    close(new Error(fatal.error), false);
     handlers.fatal(fatal);
   };
 
   const [join, restoreLogs] = [createChunkAssembler(), createLogRestorer()];
-  worker.onmessage = ({ data: piece }: MessageEvent<FromWorker>) => {
-    // Ignore messages that were in flight when the worker was terminated.
-    if (closed) return;
+  worker.onMessage = (piece) => {
     const data = join(restoreLogs(piece));
     if (data === undefined) return;
     if ("clock" in data) isPlaying = data.clock.playing;
@@ -291,9 +295,7 @@ export function startClient(handlers: ClientHandlers, name = "cluster"): Cluster
     const canWait = data.t === "frame" && pending.size === 0 && isRoutine(data);
     if ("seq" in data) whenDrawn(canWait, () => post({ ack: data.seq }));
   };
-  worker.onerror = (event: ErrorEvent) => {
-    fail({ t: "fatal", error: event.message || "the worker could not start" });
-  };
+  worker.onError = (error) => fail({ t: "fatal", error });
 
   return {
     send<R extends PageRequest>(request: R) {
@@ -308,7 +310,9 @@ export function startClient(handlers: ClientHandlers, name = "cluster"): Cluster
       if (t === "open") holdApiResponses(pending, reply);
       return reply;
     },
-    close: () => close(new RewoundError("the worker was ended")),
-    release: () => close(new RewoundError("the worker was released"), true),
+    close() {
+      const isBlocked = isSilent || [...pending.values()].some(({ t }) => BLOCKING_REQUESTS.has(t));
+      close(new RewoundError("the worker was ended"), !isBlocked);
+    },
   };
 }

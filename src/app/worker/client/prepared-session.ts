@@ -1,14 +1,13 @@
 /** A second worker that opens a saved session in advance. Its messages are buffered until a client takes it over. */
 import type { FromWorker, PageRequest, ToWorker, Visibility } from "../protocol/protocol";
-import { offerWorker, takePreparedWorker } from "./prepared-worker";
-import { startWorker } from "./start-worker";
+import { offerWorker, takeWorker } from "./prepared-worker";
 
 export interface PreparedSession {
   /** Resolves to false if the session is invalid, needs consent to run its code, or was discarded first. */
   readonly opened: Promise<boolean>;
   /** Call once `opened` is true. `connect` must start a client, which then receives the buffered messages. */
   readonly handOver: (connect: () => void) => void;
-  /** Terminates the worker, unless it was handed over. */
+  /** Gives up the worker, unless it was handed over. */
   readonly discard: () => void;
 }
 
@@ -19,22 +18,26 @@ export function prepareSession(
   request: Extract<PageRequest, { t: "open" }>,
   needsConsent: boolean,
 ): PreparedSession {
-  const worker = takePreparedWorker() ?? startWorker("prepared session");
-  const buffered: MessageEvent<FromWorker>[] = [];
+  const worker = takeWorker();
+  const buffered: FromWorker[] = [];
   let isHandedOver = false;
+  let isOpening = true;
   let settle: (isOpened: boolean) => void;
   const opened = new Promise<boolean>((resolve) => (settle = resolve));
   const discard = (): void => {
-    if (!isHandedOver) worker.terminate();
     settle(false);
+    if (isHandedOver) return;
+    // A replay cannot be interrupted.
+    if (isOpening) worker.terminate();
+    else worker.release();
   };
-  worker.onerror = discard;
-  worker.onmessage = (event: MessageEvent<FromWorker>) => {
-    const { data } = event;
+  worker.onError = discard;
+  worker.onMessage = (data) => {
     if (data.t === "reply" && data.id !== REQUEST_ID) return;
+    if (data.t === "reply" || data.t === "consent-request") isOpening = false;
     if (data.t === "reply" && data.ok) settle(true);
     else if (data.t === "reply" || data.t === "fatal" || data.t === "consent-request") discard();
-    else if (data.t !== "alive") buffered.push(event);
+    else if (data.t !== "alive") buffered.push(data);
   };
   // Standby clusters wait until the client reports that the tab is visible.
   worker.postMessage({ hidden: true } satisfies Visibility);
@@ -43,7 +46,7 @@ export function prepareSession(
     isHandedOver = true;
     offerWorker(worker);
     connect();
-    for (const event of buffered.splice(0)) worker.onmessage?.(event);
+    for (const message of buffered.splice(0)) worker.onMessage(message);
   };
   return { opened, handOver, discard };
 }

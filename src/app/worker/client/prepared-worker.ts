@@ -1,37 +1,46 @@
 /** A spare worker that boots the next cluster in its own thread while the current one is still shown. */
-import type { ClusterConfig, FromWorker, ToWorker } from "../protocol/protocol";
-import type { Reset } from "../protocol/signals";
-import { startWorker } from "./start-worker";
+import type { ClusterConfig } from "../protocol/protocol";
+import { acquireWorker, type WorkerLease } from "./worker-pool";
 
-let prepared: Worker | undefined;
+let spare: { readonly worker: WorkerLease; isBooting: boolean } | undefined;
+
+function discardSpare(): void {
+  // A boot cannot be interrupted.
+  if (spare?.isBooting) spare.worker.terminate();
+  else spare?.worker.release();
+  spare = undefined;
+}
 
 /**
  * Replaces the spare worker. Without a configuration, it only loads its code.
- * @returns a function that terminates it, unless it was taken meanwhile
+ * @returns a function that discards it, unless it was taken meanwhile
  */
 export function prepareWorker(config?: ClusterConfig): () => void {
-  takePreparedWorker()?.terminate();
-  const worker = (prepared = startWorker(config ? "prepared cluster" : "prepared session"));
+  discardSpare();
+  const worker = acquireWorker();
+  const prepared = (spare = { worker, isBooting: config !== undefined });
   const discard = (): void => {
-    if (prepared === worker) takePreparedWorker()?.terminate();
+    if (spare === prepared) discardSpare();
   };
-  worker.onerror = discard;
-  worker.onmessage = ({ data }: MessageEvent<FromWorker>) => data.t === "fatal" && discard();
+  worker.onError = discard;
+  worker.onMessage = ({ t }) => {
+    if (t === "reply") prepared.isBooting = false;
+    else if (t === "fatal") discard();
+  };
   // A client's ids start at 1, so it ignores the reply if it takes over before that.
-  if (config) worker.postMessage({ id: 0, request: { t: "prepare", config } } satisfies ToWorker);
+  if (config) worker.postMessage({ id: 0, request: { t: "prepare", config } });
   return discard;
 }
 
-/** Transfers ownership of the spare worker. It can start any cluster; only the prepared one is faster. */
-export function takePreparedWorker(): Worker | undefined {
-  const worker = prepared;
-  prepared = undefined;
+/** Takes the spare worker, or one of the pool. Either can start any cluster; only the prepared one is faster. */
+export function takeWorker(): WorkerLease {
+  const worker = spare?.worker ?? acquireWorker();
+  spare = undefined;
   return worker;
 }
 
-/** Makes a worker the one that the next client takes. @param isUsed its session is discarded first */
-export function offerWorker(worker: Worker, isUsed = false): void {
-  takePreparedWorker()?.terminate();
-  if (isUsed) worker.postMessage({ reset: true } satisfies Reset);
-  prepared = worker;
+/** Makes a worker, with its session, the one that the next client takes. */
+export function offerWorker(worker: WorkerLease): void {
+  discardSpare();
+  spare = { worker, isBooting: false };
 }

@@ -1,4 +1,5 @@
 import type { Consent, ConsentResponse } from "../protocol/sandbox";
+import type { WorkerLease } from "./worker-pool";
 
 /** The page's side of a worker's sandbox gate. */
 export interface SandboxHandler {
@@ -7,7 +8,7 @@ export interface SandboxHandler {
   readonly onLoadError: (error: string) => void;
 }
 
-export function respondWithConsent(worker: Worker, source: string, handler: SandboxHandler): void {
+export function respondWithConsent(worker: WorkerLease, source: string, handler: SandboxHandler): void {
   void handler
     .requestConsent(source)
     .then((consent) => worker.postMessage({ consent } satisfies ConsentResponse));

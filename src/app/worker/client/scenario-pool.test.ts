@@ -11,8 +11,10 @@ class FakeWorker {
   constructor() {
     started.push(this);
   }
-  postMessage({ id }: { id: number }): void {
-    queueMicrotask(() => this.onmessage?.({ data: { t: "reply", id, ok: true, value: {} } }));
+  postMessage({ id }: { id?: number }): void {
+    const data =
+      id === undefined ? { t: "reset", isReusable: true } : { t: "reply", id, ok: true, value: {} };
+    queueMicrotask(() => this.onmessage?.({ data }));
   }
   terminate(): void {
     ended.push(this);

@@ -1,13 +1,7 @@
-/** Runs scenarios in a pool of workers, so the stage's cluster is not blocked. */
-import type {
-  ScenarioResult,
-  FromWorker,
-  PageRequest,
-  ScenarioProgress,
-  ToWorker,
-} from "../protocol/protocol";
+/** Runs scenarios in workers of the pool, so the stage's cluster is not blocked. */
+import type { ScenarioResult, PageRequest, ScenarioProgress, ToWorker } from "../protocol/protocol";
 import { respondWithConsent, type SandboxHandler } from "./sandbox-handler";
-import { startWorker } from "./start-worker";
+import { acquireWorker, type WorkerLease } from "./worker-pool";
 
 /** A scenario request without the session text. */
 export type ScenarioJob = Omit<Extract<PageRequest, { t: "future" }>, "t" | "text">;
@@ -25,19 +19,6 @@ export const defaultWorkerCount = (): number =>
   matchMedia("(width < 640px), (height < 480px)").matches
     ? 1
     : Math.max(1, Math.min(MAX_WORKERS, navigator.hardwareConcurrency - 1));
-
-/** Idle workers are kept for reuse, since their code is already JIT-compiled. */
-const IDLE_TIMEOUT_MS = 60_000;
-const idleWorkers: Worker[] = [];
-let idleTimer: ReturnType<typeof setTimeout> | undefined;
-
-function release(worker: Worker): void {
-  idleWorkers.push(worker);
-  clearTimeout(idleTimer);
-  idleTimer = setTimeout(() => {
-    for (const idle of idleWorkers.splice(0)) idle.terminate();
-  }, IDLE_TIMEOUT_MS);
-}
 
 interface PoolOptions<Request, Result> {
   readonly maxWorkers: number;
@@ -64,8 +45,8 @@ export function runInWorkers<Request extends PageRequest, Result>(
 ): ScenarioBatch {
   const queue = [...requests];
   /** The busy workers, each with its timer. */
-  const workers = new Map<Worker, ReturnType<typeof setInterval> | undefined>();
-  const remove = (worker: Worker): Worker => {
+  const workers = new Map<WorkerLease, ReturnType<typeof setInterval> | undefined>();
+  const remove = (worker: WorkerLease): WorkerLease => {
     clearInterval(workers.get(worker));
     workers.delete(worker);
     return worker;
@@ -88,17 +69,15 @@ export function runInWorkers<Request extends PageRequest, Result>(
         if (workers.size === 0) resolve();
         return;
       }
-      const worker = idleWorkers.pop() ?? startWorker("future");
+      const worker = acquireWorker();
       const expire = (): void => {
         remove(worker).terminate();
         timeout?.onTimeout(request);
         next();
       };
       workers.set(worker, undefined);
-      worker.onerror = ({ message }) => fail(message || "the worker could not start");
-      worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
-        // Ignore messages that arrive after a stop.
-        if (!workers.has(worker)) return;
+      worker.onError = fail;
+      worker.onMessage = (data) => {
         if (timeout && data.t === "alive" && data.at !== undefined) {
           clearInterval(workers.get(worker));
           workers.set(worker, startTimeout(timeout.seconds, expire));
@@ -107,7 +86,7 @@ export function runInWorkers<Request extends PageRequest, Result>(
         if (data.t === "consent-request" && sandbox) respondWithConsent(worker, data.source, sandbox);
         if (data.t === "fatal" || (data.t === "reply" && !data.ok)) fail(data.error);
         if (data.t !== "reply" || !data.ok) return;
-        release(remove(worker));
+        remove(worker).release();
         // The caller names the response type of its requests.
         onResult(data.value as Result, request);
         next();

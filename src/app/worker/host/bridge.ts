@@ -27,6 +27,8 @@ export interface Bridge {
   focus(): void;
   /** Stores another server's offer, to use once the current server is gone. */
   accept(offer: BridgeOffer): void;
+  /** Disconnects, and does not reconnect. */
+  close(): void;
 }
 
 /** Connects to the bridge of the page's server, and reconnects automatically. */
@@ -88,6 +90,12 @@ export function startBridge(
       const attempt = socket;
       connect();
       attempt?.close();
+    },
+    close() {
+      clearTimeout(timer);
+      const last = socket;
+      socket = undefined;
+      last?.close();
     },
   };
 }

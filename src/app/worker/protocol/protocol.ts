@@ -449,6 +449,8 @@ export type FromWorker =
    * `hasCluster` is set on load and on a ping.
    */
   | { readonly t: "alive"; readonly at?: number; readonly hasCluster?: boolean }
+  /** Confirms a `Reset`. Later messages are for the next owner. */
+  | { readonly t: "reset"; readonly isReusable: boolean }
   /**
    * The history is now its first `kept` entries plus these. An entry is posted before it is applied, so the page has
    * it even after a crash.

@@ -1,4 +1,4 @@
-/** Messages to the worker that are not requests, and get no reply. */
+/** Messages to the worker that are not requests. */
 
 /** Sent after a period of silence. A responsive worker replies with `alive`. */
 export interface Ping {
@@ -15,7 +15,7 @@ export interface Ack {
   readonly ack: number;
 }
 
-/** Discards the session, so that the worker can serve another client. */
+/** Discards everything but loaded code, so that the worker can serve another owner. It confirms with `reset`. */
 export interface Reset {
   readonly reset: true;
 }

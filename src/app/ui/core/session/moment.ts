@@ -235,7 +235,7 @@ export function prepareMoment(moment: Moment): Promise<boolean> {
   return session.opened;
 }
 
-/** Ends the workers of all other prepared moments. */
+/** Gives up the workers of all other prepared moments. */
 export function retainPrepared(moments: readonly Moment[]): void {
   const retained = new Set(moments.map(findPrepared));
   for (const one of prepared) if (!retained.has(one)) one.discard();

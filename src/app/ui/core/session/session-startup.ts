@@ -88,7 +88,7 @@ export async function adoptSession(
 export const allowsStandby = (): boolean =>
   !isFigure && !matchMedia("(width < 640px), (height < 480px)").matches;
 
-/** Starts a cluster in a fresh worker. */
+/** Starts a new cluster. */
 export async function startSession(config: ClusterConfig): Promise<void> {
   await startAnew({ t: "init", config, withStandby: allowsStandby() });
   await play();

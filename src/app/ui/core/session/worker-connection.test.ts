@@ -13,7 +13,7 @@ beforeEach(() => {
   markDisconnected();
   vi.mocked(startClient).mockImplementation(() => {
     events.push("start");
-    return { send: vi.fn<() => Promise<never>>(), release: vi.fn(), close: () => void events.push("close") };
+    return { send: vi.fn<() => Promise<never>>(), close: () => void events.push("close") };
   });
   deferWorkerUntil(Promise.resolve());
 });

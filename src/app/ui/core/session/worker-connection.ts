@@ -3,9 +3,7 @@ import type { ClientHandlers, ClusterClient, ReplyTo } from "../../../worker/cli
 import { RewoundError, startClient } from "../../../worker/client/client";
 import type { PageRequest } from "../../../worker/protocol/protocol";
 
-type Connection = Omit<ClusterClient, "release">;
-
-let client: Connection | null = null;
+let client: ClusterClient | null = null;
 
 let startCondition: Promise<unknown> | undefined;
 
@@ -14,7 +12,7 @@ export function deferWorkerUntil(condition: Promise<unknown> | undefined): void 
   startCondition = condition;
 }
 
-function deferredClient(condition: Promise<unknown>, handlers: ClientHandlers): Connection {
+function deferredClient(condition: Promise<unknown>, handlers: ClientHandlers): ClusterClient {
   let running: ClusterClient | undefined;
   let isClosed = false;
   const started = condition.then(() => {
@@ -24,7 +22,7 @@ function deferredClient(condition: Promise<unknown>, handlers: ClientHandlers): 
   started.catch((error: unknown) => isClosed || handlers.fatal({ t: "fatal", error: String(error) }));
   return {
     send: (request) => started.then(({ send }) => send(request)),
-    // Synchronous, so that this worker has ended before its successor starts.
+    // Synchronous, so that this worker is free before its successor needs one.
     close() {
       isClosed = true;
       running?.close();
@@ -32,7 +30,7 @@ function deferredClient(condition: Promise<unknown>, handlers: ClientHandlers): 
   };
 }
 
-/** Ends the worker, if there is one, and starts another. */
+/** Closes the client, if there is one, and starts another. */
 export function connectWorker(handlers: ClientHandlers): void {
   client?.close();
   client = startCondition ? deferredClient(startCondition, handlers) : startClient(handlers);
@@ -50,7 +48,6 @@ export function sendToWorker<R extends PageRequest>(request: R): Promise<ReplyTo
 }
 
 /** Starts a further worker, beside the displayed one. */
-export const startBackgroundClient = (handlers: ClientHandlers): ClusterClient =>
-  startClient(handlers, "background cluster");
+export const startBackgroundClient = (handlers: ClientHandlers): ClusterClient => startClient(handlers);
 
 export { prepareWorker } from "../../../worker/client/prepared-worker";

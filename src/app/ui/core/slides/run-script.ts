@@ -172,8 +172,6 @@ function startJob(key: string, script: SlideScript, origin: Moment["origin"]): J
   const finish = (run: ScriptRun): ScriptRun => {
     if (cluster.hasRefusedCode) throw new Error("the run is incomplete");
     runs.set(key, run);
-    // Its code is loaded and optimized, so the slide's replay is quickest in this worker.
-    cluster.client.release();
     return run;
   };
   const fail = (error: unknown): never => {

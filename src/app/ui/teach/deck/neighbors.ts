@@ -19,7 +19,7 @@ function neighbors(): readonly DeckSlide[] {
   return (needsReopening() ? reopened : [1, -1]).flatMap((offset) => slideAt(offset) ?? []);
 }
 
-/** Ends the workers of all other prepared slides. */
+/** Gives up the workers of all other prepared slides. */
 export const retainSlides = (slides: readonly DeckSlide[]): void =>
   retainPrepared(slides.flatMap((slide) => knownMoment(slide) ?? []));
 
@@ -49,10 +49,12 @@ export function prepareNeighbors(): void {
       if (slide !== next) continue;
       dispatch({ type: "next-prepared", isReady });
       publishNotes();
+      // With its moves already run, that slide needs only a replay when it becomes the next. They run before the
+      // previous slide takes their worker, so that three workers suffice.
+      const later = slideAt(2);
+      if (later) await loadMoment(later, signal).catch(() => undefined);
+      if (isStale()) return;
     }
-    // With its moves already run, that slide needs only a replay when it becomes the next.
-    const later = slideAt(2);
-    if (later) await loadMoment(later, signal).catch(() => undefined);
   };
   clearTimeout(latestTimer);
   const timer = (latestTimer = setTimeout(() => void prepare(), PREPARE_DELAY_MS));

@@ -1,5 +1,6 @@
-/** Captures slides in a hidden frame of this page, which has a fixed size and its own worker and stores. */
+/** Captures slides in a hidden frame of this page, which has a fixed size and its own cluster and stores. */
 import { exportMessages } from "../../../i18n/exporting";
+import { lendWorkers } from "../../core/session/frame-workers";
 import { useCapacitySetting } from "../../core/settings/capacity";
 import type { Theme } from "../../core/settings/ui-store";
 import type { CapturePlan, PlannedJob } from "./sources";
@@ -25,7 +26,12 @@ interface JobResult {
   count: number;
 }
 
-function createFrame(theme: Theme): HTMLIFrameElement {
+interface CaptureFrame {
+  readonly element: HTMLIFrameElement;
+  readonly remove: () => void;
+}
+
+function openFrame(theme: Theme): CaptureFrame {
   const frame = document.createElement("iframe");
   const query = new URLSearchParams({ theme, lang: document.documentElement.lang, present: "1" });
   if (useCapacitySetting.getState().isOn) query.set("capacity", "1");
@@ -37,7 +43,12 @@ function createFrame(theme: Theme): HTMLIFrameElement {
   frame.style.cssText =
     `position:fixed;top:0;left:0;width:${FRAME.width}px;height:${FRAME.height}px;max-width:none;border:0;` +
     "opacity:0;pointer-events:none;scale:0.1;transform-origin:0 0";
-  return frame;
+  const reclaimWorkers = lendWorkers(frame);
+  const remove = (): void => {
+    reclaimWorkers();
+    frame.remove();
+  };
+  return { element: document.body.appendChild(frame), remove };
 }
 
 async function rendererOf(frame: HTMLIFrameElement): Promise<Renderer> {
@@ -78,7 +89,7 @@ function untilStalled<T>(
 export async function captureSlides(plan: CapturePlan, options: CaptureOptions): Promise<readonly Slide[]> {
   const { theme, signal, onProgress, onFailure } = options;
   signal?.throwIfAborted();
-  let frame: HTMLIFrameElement | undefined;
+  let frame: CaptureFrame | undefined;
   let drawn = Promise.resolve();
   /** The following job, which loads while the current one is captured. */
   let upcoming: Promise<CaptureJob> | undefined;
@@ -104,8 +115,8 @@ export async function captureSlides(plan: CapturePlan, options: CaptureOptions):
       upcoming = undefined;
       // A failure is handled below, once the frame is ready.
       loading.catch(() => undefined);
-      frame ??= document.body.appendChild(createFrame(theme));
-      const render = await untilAborted(rendererOf(frame), signal);
+      frame ??= openFrame(theme);
+      const render = await untilAborted(rendererOf(frame.element), signal);
       let loaded: CaptureJob | undefined;
       try {
         loaded = await waitFor(loading);

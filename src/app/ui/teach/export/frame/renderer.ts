@@ -1,4 +1,4 @@
-/** Opens a job's moment in the frame's own worker, and takes a picture of each step. */
+/** Opens a job's moment in the frame's own session, and takes a picture of each step. */
 import { exportMessages } from "../../../../i18n/exporting";
 import type { Consent } from "../../../../worker/protocol/sandbox";
 import { screenshotOfPage } from "../../../core/persistence/screenshot";

@@ -5,6 +5,7 @@ import { assertDefined } from "../../../../../shared/assert";
 import { initLanguage } from "../../../core/actions/language";
 import { SlideScreen } from "../../../views/current-view/current-view";
 import { toggleCapacity } from "../../../core/settings/capacity";
+import { borrowWorkers } from "../../../core/session/frame-workers";
 import { startDefaultSession } from "../../../core/session/session-startup";
 import { render } from "./renderer";
 import "./frame.css";
@@ -23,6 +24,7 @@ export async function startCapture(): Promise<void> {
   document.documentElement.translate = false;
   document.documentElement.removeAttribute("data-system-fonts");
   if (new URLSearchParams(location.search).has("capacity")) toggleCapacity();
+  borrowWorkers();
   const started = startDefaultSession(undefined);
   const [{ createRoot }] = await Promise.all([import("react-dom/client"), initLanguage()]);
   // A view that fails, such as one whose code cannot be loaded, ends the export.
