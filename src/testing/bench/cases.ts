@@ -17,7 +17,7 @@ import { measureCost, heapMb, type Measurement } from "./measure";
 import { podCase } from "./pod";
 import { exportCase } from "./export";
 import { homeworkCase, searchCase } from "./learning";
-import { lectureCase } from "./lecture";
+import { lectureCase, slideJumpCase } from "./lecture";
 import { loopsViewCase } from "./loops-view";
 import { deckCase } from "./deck";
 import { writtenDeckCase } from "./written-deck";
@@ -166,6 +166,7 @@ export const CASES: readonly Case[] = [
   { name: "homework", run: homeworkCase },
   { name: "deck", run: deckCase },
   { name: "written-deck", run: writtenDeckCase },
+  { name: "slide-jump", run: () => slideJumpCase() },
   { name: "lecture", run: () => lectureCase("lecture") },
   ...["workloads", "networking", "storage"].map((lecture) => ({
     name: `lectures.${lecture}`,

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { CASES } from "./cases";
 import { idlePageCase } from "./idle";
+import { slideJumpCase } from "./lecture";
 import type { Measurement } from "./measure";
 import { openingCase } from "./opening";
 import { twinDumpCase } from "./twin";
@@ -15,7 +16,8 @@ const USAGE = `usage: npm run bench -- [--json] [--only CASE]… [--against DIR]
   --json        print one line {"name", "value", "unit"} per measurement, instead of a table
   --only CASE   run only this case or group of cases; can be repeated
   --twin PLACE  measure only the cluster whose dump is in this file or folder
-  --against DIR alternate with the built page in this folder, for "opening" (default), "rewind" or "idle.page"
+  --against DIR alternate with the built page in this folder, for "opening" (default), "rewind", "idle.page"
+                or "slide-jump"
   --rounds N    repeat "rewind" N times instead of five, or "idle.page" instead of three
   --help        show this help
 
@@ -107,7 +109,8 @@ async function main(): Promise<void> {
   }
   if (rounds !== undefined) throw new Error("--rounds needs --only rewind or --only idle.page");
   if (against !== undefined) {
-    for (const m of await openingCase(against)) show(m, options.json);
+    const compare = options.only.includes("slide-jump") ? slideJumpCase : openingCase;
+    for (const m of await compare(against)) show(m, options.json);
     return;
   }
   if (options.run !== undefined) {
