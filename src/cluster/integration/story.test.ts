@@ -127,7 +127,7 @@ describe("processes and containers crash", () => {
   );
 
   it("a container restarts in the same pod, with a rising restart count and backoff", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const { name, namespace, uid } = (webPods(world)[0] as Pod).metadata;
     const restarts = (): number =>
       world.cluster.recorded.pods.get(`default/${name}`)?.status.containerStatuses?.[0]?.restartCount ?? 0;
@@ -152,7 +152,7 @@ describe("processes and containers crash", () => {
   });
 
   it("a deleted pod is replaced by one with another name", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const { name } = (webPods(world)[0] as Pod).metadata;
     expect(world.request({ method: "DELETE", path: `/api/v1/namespaces/default/pods/${name}` }).status).toBe(
       200,
@@ -174,7 +174,7 @@ describe("workloads change", () => {
   });
 
   it("rolls out a new image with two ReplicaSets, within maxUnavailable", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     world.scale("web", 4);
     settled(world, 4);
     const body = {
@@ -227,7 +227,7 @@ describe("workloads change", () => {
 
 describe("network partition", () => {
   it("an unreachable worker turns Unknown, keeps its pods running, and is Ready once healed", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const lost = busiest(world);
     const running = actualReady(world.cluster);
     world.do({ type: "cut", a: lost, b: "*", direction: "both" });
@@ -245,11 +245,11 @@ describe("cloud provider", () => {
       world.cluster.recorded.refresh();
       return world.cluster.recorded.services.get("default/web")?.status.loadBalancer?.ingress?.[0]?.ip;
     };
-    const cloud = new ClusterHarness({ traffic: 5 });
+    const cloud = new ClusterHarness({ masters: 1, traffic: 5 });
     cloud.until("an address", () => address(cloud) !== undefined, 120 * SECOND);
     cloud.run(20 * SECOND);
     expect(cloud.cluster.machines.users.outcomes().ok).toBeGreaterThan(40);
-    const own = new ClusterHarness({ cloud: false });
+    const own = new ClusterHarness({ masters: 1, cloud: false });
     own.run(120 * SECOND);
     expect(address(own)).toBeUndefined();
   });

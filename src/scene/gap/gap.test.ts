@@ -46,7 +46,7 @@ itSampled([1], [2, 3])("matches the ledger in random run %i, and replays to the 
 });
 
 it("matches the ledger after every event, even when a ReplicaSet loses its owner", () => {
-  const world = new ClusterHarness({}, OPTIONS);
+  const world = new ClusterHarness({ masters: 1 }, OPTIONS);
   const { cluster } = world;
   const pods = new PodViews(cluster);
   const [one = "", another = ""] = [...pods.build().values()]
@@ -64,7 +64,7 @@ it("matches the ledger after every event, even when a ReplicaSet loses its owner
 });
 
 function after(act: (world: ClusterHarness) => void, seconds: number) {
-  const world = new ClusterHarness({ traffic: 5 }, OPTIONS);
+  const world = new ClusterHarness({ masters: 1, traffic: 5 }, OPTIONS);
   const builder = new SceneBuilder(world.cluster);
   const from = world.now;
   act(world);

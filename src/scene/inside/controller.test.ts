@@ -41,7 +41,7 @@ it("shows each loop's inputs and requests for a scale-up, even after its process
 });
 
 it("shows backoff after a rejected write, an unreachable node, and a stale cache", () => {
-  const world = new ClusterHarness({}, { rounds: true });
+  const world = new ClusterHarness({ masters: 1 }, { rounds: true });
   create(world, "/api/v1/namespaces/default/resourcequotas", {
     metadata: { name: "small" },
     spec: { hard: { pods: "3" } },
@@ -67,7 +67,7 @@ it("shows backoff after a rejected write, an unreachable node, and a stale cache
 });
 
 it.each([0.01, 5])("keeps the round of a scale-up when no-op commands follow after %f s", (pause) => {
-  const world = new ClusterHarness({}, { rounds: true });
+  const world = new ClusterHarness({ masters: 1 }, { rounds: true });
   const since = world.now;
   const scale = "kubectl scale deployment web --replicas=5";
   for (const [index, line] of [scale, scale, "kubectl get pods"].entries()) {
@@ -84,7 +84,7 @@ it.each([0.01, 5])("keeps the round of a scale-up when no-op commands follow aft
 it.each(["endpoints", "endpointslice"])(
   "lists the addresses that the %s controller adds and removes",
   (loop) => {
-    const world = new ClusterHarness({}, { rounds: true });
+    const world = new ClusterHarness({ masters: 1 }, { rounds: true });
     const ip = expect.stringMatching(/^10\.\d+\.\d+\.\d+$/);
     for (const [replicas, change] of [
       [4, "added"],

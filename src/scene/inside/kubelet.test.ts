@@ -32,7 +32,7 @@ function after(world: ClusterHarness, seconds: number) {
 }
 
 it("shows a new pod's whole startup as one stop, before kube-proxy's", () => {
-  const world = new ClusterHarness({}, { rounds: true });
+  const world = new ClusterHarness({ masters: 1 }, { rounds: true });
   world.scale("web", 4);
   world.run(15 * SECOND);
   const { trail } = lookInside(world.cluster, { component: "kubelet", withTrail: true })!;
@@ -49,7 +49,7 @@ it("shows a new pod's whole startup as one stop, before kube-proxy's", () => {
 });
 
 it("shows a pull, a restart, a back-off and a stop", () => {
-  const world = new ClusterHarness({}, { rounds: true });
+  const world = new ClusterHarness({ masters: 1 }, { rounds: true });
   bind(world, "one");
   for (let i = 0; i < 100 && !inside(world).after?.containers[0]?.pulled; i++) world.run(100 * MS);
   const pulling = inside(world);
@@ -71,7 +71,7 @@ it("shows a pull, a restart, a back-off and a stop", () => {
 });
 
 it("shows why a pod cannot run or its status cannot be reported", () => {
-  const world = new ClusterHarness({}, { rounds: true });
+  const world = new ClusterHarness({ masters: 1 }, { rounds: true });
   bind(world, "large", { resources: { requests: { cpu: "100" } } });
   expect(after(world, 1)).toMatchObject({
     held: { id: "admit", reason: "OutOfcpu" },

@@ -24,7 +24,7 @@ function send(world: ClusterHarness, more: object = {}) {
 }
 
 it("shows a new rule, a rule to a dead pod, and rules that outlive kube-proxy", () => {
-  const world = new ClusterHarness({ traffic: 5 }, { rounds: true });
+  const world = new ClusterHarness({ masters: 1, traffic: 5 }, { rounds: true });
   world.scale("web", 4);
   world.run(15 * SECOND);
   expect(inside(world)).toMatchObject({
@@ -42,7 +42,7 @@ it("shows a new rule, a rule to a dead pod, and rules that outlive kube-proxy", 
 });
 
 it("routes a request to the selected Service, and refuses it if there is no rule", () => {
-  const world = new ClusterHarness({}, { rounds: true });
+  const world = new ClusterHarness({ masters: 1 }, { rounds: true });
   expect(send(world, { service: "kubernetes" })).toBe("up answered");
   expect(send(world, { namespace: "kube-system", service: "kube-dns" })).toMatch(/^up /);
   expect(inside(world, "default/web")).toMatchObject({ service: "web", round: { kind: "change" } });

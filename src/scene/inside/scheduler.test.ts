@@ -33,7 +33,7 @@ itSampled([1], [2, 3])("shows scores that add up to the chosen node (seed %i)", 
 });
 
 it("omits scores that are equal on all nodes", () => {
-  const world = new ClusterHarness({ workers: 3 }, { rounds: true });
+  const world = new ClusterHarness({ masters: 1, workers: 3 }, { rounds: true });
   run(world, "first", "2");
   const names = run(world, "second", "1").plugins.map(({ name }) => name);
   expect(names).toContain("NodeResourcesFit");
@@ -41,7 +41,7 @@ it("omits scores that are equal on all nodes", () => {
 });
 
 it("shows free capacity for an unschedulable pod, and the victims of a preemption", () => {
-  const world = new ClusterHarness({ workers: 1 }, { rounds: true });
+  const world = new ClusterHarness({ masters: 1, workers: 1 }, { rounds: true });
   run(world, "first", "3");
   const { dropped, binding, now } = run(world, "second", "3");
   expect(dropped[0]).toMatchObject({ name: "worker-1", short: { of: "cpu", all: 4000 } });

@@ -7,7 +7,7 @@ import { lookInside } from "./inside";
 type Act = (world: ClusterHarness) => unknown;
 
 function simulate(act: Act, seconds: number) {
-  const world = new ClusterHarness({}, { rounds: true });
+  const world = new ClusterHarness({ masters: 1 }, { rounds: true });
   const builder = new SceneBuilder(world.cluster);
   const from = world.now;
   act(world);
@@ -58,7 +58,7 @@ it("follows a worker failure from its detection to the new pod", () => {
 });
 
 it("attributes no earlier fault to a command, and no unrelated round to a fault's caption", () => {
-  const world = new ClusterHarness({}, { rounds: true });
+  const world = new ClusterHarness({ masters: 1 }, { rounds: true });
   world.do({ type: "power-off", host: "worker-2" });
   const behind = { fact: world.cluster.kernel.trace.lastFact, at: world.now };
   const follow = (line: string) => {

@@ -19,7 +19,7 @@ const rows = (summary: readonly Row[]): Record<string, string> =>
   Object.fromEntries(summary.map(([key, value]) => [key, value]));
 
 describe("inspect, at an earlier time", () => {
-  const world = new ClusterHarness({ seed: 3 });
+  const world = new ClusterHarness({ masters: 1, seed: 3 });
   updateArchive(world.cluster);
   const webPods = (): readonly Pod[] =>
     [...world.cluster.recorded.pods.values()].filter(({ metadata }) => metadata.name.startsWith("web-"));

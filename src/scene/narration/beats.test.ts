@@ -42,7 +42,7 @@ it("orders beats so that their scenes never go back in time", () => {
 });
 
 it("keeps a displayed beat's count in sync with the scene", () => {
-  const world = new ClusterHarness({ traffic: 0, workload: "none" });
+  const world = new ClusterHarness({ masters: 1, traffic: 0, workload: "none" });
   const builder = new SceneBuilder(world.cluster);
   const waiting = (): number =>
     Object.values(builder.snapshot().pods).filter(({ node, recorded }) => recorded && node === "").length;
@@ -100,7 +100,7 @@ it("counts a controller's whole batch, but not pods that came too late", () => {
 });
 
 it("lists exactly the actors of the pods that a beat still mentions", () => {
-  const world = new ClusterHarness();
+  const world = new ClusterHarness({ masters: 1 });
   const builder = new SceneBuilder(world.cluster);
   builder.snapshot();
   builder.onUserAction();

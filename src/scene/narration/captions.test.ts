@@ -15,7 +15,7 @@ function story(world: ClusterHarness): () => readonly CaptionView[] {
 
 describe("captions", () => {
   it("narrate a worker failure, linking each caption to its cause", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const narrated = story(world);
     world.do({ type: "power-off", host: "worker-2" });
     world.run(400 * SECOND);
@@ -45,7 +45,7 @@ describe("captions", () => {
   });
 
   it("do not report a finished rollout after scaling down", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const narrated = story(world);
     world.scale("web", 1);
     world.run(40 * SECOND);
@@ -55,7 +55,7 @@ describe("captions", () => {
   });
 
   it("link a scale request to the resulting pod", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const narrated = story(world);
     world.scale("web", 4);
     world.run(20 * SECOND);
@@ -71,7 +71,7 @@ describe("captions", () => {
   });
 
   it("report an external client's write and why it failed", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const narrated = story(world);
     const path = "/api/v1/namespaces/default/configmaps?fieldManager=kubectl-create";
     const headers = { "User-Agent": "kubectl/v1.36.3 (linux/amd64) kubernetes/abc" };
@@ -113,7 +113,7 @@ describe("captions", () => {
   });
 
   it("report a finished Job pod as completed, not unready", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const narrated = story(world);
     world.do({ type: "shell", id: "a", session: "s", line: "kubectl create -f job.yaml", width: 80 });
     world.run(120 * SECOND);
@@ -124,7 +124,7 @@ describe("captions", () => {
   });
 
   it("report a namespace deletion before and after its contents", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const line = "kubectl create ns shop\nkubectl create deployment till --image=nginx --replicas=3 -n shop";
     world.do({ type: "shell", id: "a", session: "s", line, width: 80 });
     world.run(60 * SECOND);
@@ -139,7 +139,7 @@ describe("captions", () => {
   });
 
   it("include typed commands", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const narrated = story(world);
     world.do({ type: "shell", id: "a", session: "s", line: "echo one\necho two", width: 80 });
     expect(narrated()[0]).toMatchObject({ key: "you-typed", values: { line: "echo one" }, weight: 0 });
@@ -169,7 +169,7 @@ describe("captions", () => {
   });
 
   it("report an isolated machine in one caption", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const narrated = story(world);
     world.do({ type: "cut", a: "worker-1", b: "*", direction: "both" });
     world.run(SECOND);

@@ -6,7 +6,7 @@ import { leaderOf } from "./path";
 import { SceneBuilder } from "../scene-builder";
 
 it("reports the controller's comparison, and which controller deletes or evicts", () => {
-  const world = new ClusterHarness();
+  const world = new ClusterHarness({ masters: 1 });
   const builder = new SceneBuilder(world.cluster);
   const of = (key: string) => builder.snapshot().captions.findLast((caption) => caption.key === key);
 

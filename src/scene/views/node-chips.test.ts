@@ -20,7 +20,7 @@ const container = (name: string, cpu: string): object => ({
 });
 
 it.each([true, false])("omits built-in taints and labels (cloud: %s)", (cloud) => {
-  const world = new ClusterHarness({ cloud });
+  const world = new ClusterHarness({ masters: 1, cloud });
   world.patch("/api/v1/nodes/worker-1", { spec: { unschedulable: true } });
   world.do({ type: "power-off", host: "worker-2" });
   world.run(70 * SECOND);
@@ -30,7 +30,7 @@ it.each([true, false])("omits built-in taints and labels (cloud: %s)", (cloud) =
 });
 
 it("lists a user's taints, then labels by key", () => {
-  const world = new ClusterHarness();
+  const world = new ClusterHarness({ masters: 1 });
   const labels = { "topology.kubernetes.io/zone": "attic", "node-role.kubernetes.io/db": "", disk: "ssd" };
   const taints = [{ key: "example.com/gpu", effect: "NoSchedule" }];
   world.patch("/api/v1/nodes/worker-1", { metadata: { labels }, spec: { taints } });
@@ -43,7 +43,7 @@ it("lists a user's taints, then labels by key", () => {
 });
 
 it("sums requests like the scheduler, and names the taint that rejects a pod", () => {
-  const world = new ClusterHarness();
+  const world = new ClusterHarness({ masters: 1 });
   const requested = (): number => sceneOf(world).hosts["worker-1"]?.node?.cpuRequestedMilli ?? 0;
   const before = requested();
   const sidecar = { ...container("sidecar", "200m"), restartPolicy: "Always" };

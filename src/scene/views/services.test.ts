@@ -5,7 +5,7 @@ import { inspect } from "../inspection/inspect";
 import { SceneBuilder } from "../scene-builder";
 
 it("captions an empty Service, user failures and recovery once, and nothing on deletion", () => {
-  const world = new ClusterHarness();
+  const world = new ClusterHarness({ masters: 1 });
   const builder = new SceneBuilder(world.cluster);
   const told = () =>
     builder
@@ -38,7 +38,7 @@ it("captions an empty Service, user failures and recovery once, and nothing on d
 });
 
 it("keeps a pod on a failed node among the Service's endpoints until the failure is detected", () => {
-  const world = new ClusterHarness();
+  const world = new ClusterHarness({ masters: 1 });
   const builder = new SceneBuilder(world.cluster);
   const targets = () => {
     const { services, traffic, pods } = builder.snapshot();

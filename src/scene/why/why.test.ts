@@ -3,7 +3,7 @@ import { milliValue } from "../../kubernetes/api/notation/quantity";
 import type { Pod } from "../../kubernetes/api/types";
 import { SECOND } from "../../machine/kernel/time";
 import { PageTerminal } from "../../testing/harness/page-terminal";
-import { ClusterHarness } from "../../testing/harness/cluster-harness";
+import { ClusterHarness, sharedCluster } from "../../testing/harness/cluster-harness";
 import { inspect } from "../inspection/inspect";
 import type { InspectTarget } from "../inspection/inspect-types";
 import { SceneBuilder } from "../scene-builder";
@@ -33,9 +33,12 @@ const newest = (world: ClusterHarness): InspectTarget => {
   return { kind: "pod", uid: pods[0]?.metadata.uid ?? "" };
 };
 
+/** For cases that change nothing about `web` or the machines. */
+const healthyWorld = sharedCluster({ masters: 1 });
+
 describe("why", () => {
   it("reports a missing image for both the pod and its workload", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     change(world, { image: "kubarium/nothing:1" });
     const expected = { key: "no-image", values: { image: "kubarium/nothing:1" } };
     expect(first(world, newest(world))).toMatchObject(expected);
@@ -103,7 +106,7 @@ describe("why", () => {
   });
 
   it("reports a failing probe's message, also in the pod view", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     change(world, { readinessProbe: { httpGet: { path: "/", port: 9 }, periodSeconds: 2 } });
     const target = newest(world);
     const message = expect.stringMatching(/^Readiness probe failed: .*connection refused/) as string;
@@ -113,7 +116,7 @@ describe("why", () => {
   });
 
   it("reports a pod's requests and the free capacity", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const node = world.cluster.recorded.nodes.get("worker-1");
     const needs = milliValue(node?.status.allocatable?.["cpu"] ?? "0");
     change(world, { resources: { requests: { cpu: `${needs}m` } } }, 5);
@@ -127,7 +130,7 @@ describe("why", () => {
   });
 
   it("reports the toleration countdown and the actual cause", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const pod = webPods(world).find(({ spec }) => spec.nodeName === "worker-2");
     const target: InspectTarget = { kind: "pod", uid: pod?.metadata.uid ?? "" };
     world.do({ type: "power-off", host: "worker-2" });
@@ -146,7 +149,7 @@ describe("why", () => {
   });
 
   it("reports the crash count and the time to the next restart", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     change(world, { command: ["sh", "-c", "exit 3"] });
     const reason = first(world, newest(world)) as Extract<Reason, { key: "crashes" }>;
     expect(reason).toMatchObject({ key: "crashes", values: { code: 3 } });
@@ -165,13 +168,13 @@ describe("why", () => {
     ],
     ["exec /app/run", { key: "last-words", values: { text: expect.stringContaining("/app/run") } }],
   ])("shows a container's last log line: %s", (script, words) => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     change(world, { command: ["sh", "-c", script] });
     expect(why(world, newest(world)).reasons).toMatchObject([{ key: "crashes" }, words]);
   });
 
   it("reports the probe for which a container was killed", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const livenessProbe = { httpGet: { port: 8081 }, periodSeconds: 1 };
     change(world, { livenessProbe }, 100);
     expect(why(world, newest(world)).reasons).toMatchObject([
@@ -181,7 +184,7 @@ describe("why", () => {
   });
 
   it("reports the init container that a pod is waiting for", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const command = ["sh", "-c", "until nslookup api; do sleep 2; done"];
     const spec = { template: { spec: { initContainers: [{ name: "wait", image: "busybox", command }] } } };
     const headers = { "content-type": "application/strategic-merge-patch+json" };
@@ -194,7 +197,7 @@ describe("why", () => {
   });
 
   it("reports a pod's missing volume", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     const spec = { template: { spec: { volumes: [{ name: "look", configMap: { name: "colors" } }] } } };
     const headers = { "content-type": "application/strategic-merge-patch+json" };
     world.request({ method: "PATCH", path: WEB, headers, body: { spec } });
@@ -207,7 +210,7 @@ describe("why", () => {
   });
 
   it("reports a missing executable", () => {
-    const world = new ClusterHarness();
+    const world = new ClusterHarness({ masters: 1 });
     change(world, { command: ["/app/run.sh"] });
     const message = 'exec: "/app/run.sh": stat /app/run.sh: no such file or directory';
     expect(first(world, newest(world))).toEqual({
@@ -217,7 +220,7 @@ describe("why", () => {
   });
 
   it("reports a Service that selects no pods", () => {
-    const world = new ClusterHarness();
+    const world = healthyWorld();
     const path = "/api/v1/namespaces/default/services";
     const spec = { selector: { app: "wbe" }, ports: [{ port: 80 }] };
     const body = { apiVersion: "v1", kind: "Service", metadata: { name: "typo" }, spec };
@@ -239,7 +242,7 @@ describe("why", () => {
   });
 
   it("explains why a healthy object exists", () => {
-    const world = new ClusterHarness();
+    const world = healthyWorld();
     expect(first(world, newest(world))).toEqual({
       key: "kept",
       values: { kind: "Deployment", name: "web", want: 3 },
@@ -250,7 +253,7 @@ describe("why", () => {
   });
 
   it("reports the result of the latest request", () => {
-    const world = new ClusterHarness();
+    const world = healthyWorld();
     world.get("/api/v1/namespaces/default/pods/no");
     expect(first(world, { kind: "host", host: "workstation" })).toMatchObject({
       key: "refused",

@@ -65,3 +65,12 @@ export class ClusterHarness {
     return this.patch(`/apis/apps/v1/namespaces/default/deployments/${name}/scale`, { spec: { replicas } });
   }
 }
+
+/** One cluster for a file's cases that only read, or have their own namespace. The first call boots it. */
+export function sharedCluster(
+  config: Partial<ClusterConfig>,
+  options?: ClusterOptions,
+): () => ClusterHarness {
+  let harness: ClusterHarness | undefined;
+  return () => (harness ??= new ClusterHarness(config, options));
+}

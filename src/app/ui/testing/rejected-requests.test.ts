@@ -64,7 +64,7 @@ it("immediately explains why a request hangs", () => {
 });
 
 it("captions a manual binding and the kubelet's rejection of the pod", () => {
-  const world = new ClusterHarness();
+  const world = new ClusterHarness({ masters: 1 });
   const builder = new SceneBuilder(world.cluster);
   const path = "/api/v1/namespaces/default/pods";
   const metadata = { name: "huge" };
