@@ -1,4 +1,5 @@
 /** The article and the Embed dialog, on a static host and on Kubarium's own server. */
+// Covers: app/article, app/lessons, app/ui/pages/figure, app/ui/pages/slide-figure, app/ui/teach/embed, cli
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";

@@ -1,4 +1,5 @@
 /** Real clients reach the cluster in the tab: from `npm start`'s server over the bridge into the Worker and back. */
+// Covers: cli
 import { once } from "node:events";
 import { request, type IncomingMessage } from "node:http";
 import { json } from "node:stream/consumers";

@@ -1,4 +1,5 @@
 /** Tests a wrong controller under faults, opens the failed run, and returns. */
+// Covers: app/ui/learn/controller-editor
 import { expect } from "@playwright/test";
 import { test } from "./fixtures/tab";
 

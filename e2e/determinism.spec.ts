@@ -1,4 +1,5 @@
 /** The same seed, configuration and commands give the same history, to the byte, in Chromium and in Node. */
+// Covers only what every spec depends on.
 import { expect } from "@playwright/test";
 import type { Command, HistoryResponse } from "../src/app/worker/protocol/protocol";
 import { replayInNode } from "./fixtures/replay";

@@ -1,4 +1,5 @@
 /** Checks that runs are byte-identical in the engines of Chromium, Firefox and Safari. */
+// Covers: app/lessons, cli
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

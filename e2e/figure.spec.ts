@@ -1,4 +1,5 @@
 /** A figure in a frame: the parent's messages, storage, wrong input and consent. */
+// Covers: app/ui/pages/figure, app/ui/views/loops
 import { expect, test, type FrameLocator, type Page } from "@playwright/test";
 
 const SMALL = "figure&masters=1&workers=2";

@@ -1,4 +1,5 @@
 /** Lazy modules load after the stage. A missing module must produce an error, never a wrong result. */
+// Covers: app/ui/learn/lessons, app/ui/panels/inspector, app/ui/panels/terminal, app/ui/views/inside
 import { readdirSync } from "node:fs";
 import path from "node:path";
 import { expect, test, type Locator, type Page } from "@playwright/test";
@@ -143,7 +144,7 @@ test("the next lesson starts in the worker that was prepared during the last ste
   const before = started;
   await lesson.getByRole("button", { name: "All lessons" }).first().click();
   await lesson.getByRole("button", { name: /Container restarts/ }).click();
-  await expect.poll(() => page.workers().length).toBe(1);
+  await expect(lesson).toHaveAttribute("data-lesson", /^02-/);
   await expect(lesson).toHaveAttribute("data-ready", "true");
   expect(started).toBe(before);
   await expectSameReplay(page);

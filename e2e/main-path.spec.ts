@@ -1,4 +1,5 @@
 /** One short path through the packed program, by real clicks, in the engines of Chromium, Firefox and Safari. */
+// Covers: app/ui/learn/lessons, app/ui/pages/figure, app/ui/panels/terminal, app/ui/teach/export, cli
 import { rmSync, writeFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
 import { unzipSync } from "fflate";

@@ -1,4 +1,5 @@
 /** Creating, saving and addressing clusters with a managed or shared control plane. */
+// Covers only what every spec depends on.
 import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";

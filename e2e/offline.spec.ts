@@ -1,4 +1,5 @@
 /** The build works under any path of any host, and offline after the first visit. */
+// Covers: app/article
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";

@@ -1,4 +1,5 @@
 /** The page before its worker runs: the precomputed scene, queued actions and signs of progress. */
+// Covers: app/ui/views/machines
 import { expect, test, type Page } from "@playwright/test";
 import { onHost, open, runFor } from "./fixtures/page";
 

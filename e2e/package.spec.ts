@@ -1,4 +1,5 @@
 /** Tests the executables as users get them: in a checkout, and packed and installed offline in an empty folder. */
+// Covers: cli
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";

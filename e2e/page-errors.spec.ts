@@ -1,4 +1,5 @@
 /** Errors of the page itself: in rendering, and in loading its code. */
+// Covers only what every spec depends on.
 import { expect, test } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";

@@ -1,4 +1,5 @@
 /** QuickJS loads only when a controller starts, and code from links and files waits for the user's consent. */
+// Covers: app/ui/learn/controller-editor, app/ui/panels/what-if
 import { expect, test, type Locator, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";

@@ -1,8 +1,11 @@
 /** Text slides and the code panel, on the projector and on the other screens. */
-import { expect, test, type Page } from "@playwright/test";
+// Covers: app/ui/pages/speaker-window, app/ui/pages/student-page, app/ui/teach/deck, app/ui/teach/export
+// Covers: app/ui/views/slide
+import { expect, type Page } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
 import { startClassServer } from "./fixtures/class-server";
 import { SOAK } from "./fixtures/soak";
+import { test } from "./fixtures/tab";
 
 const DECK = `---
 format: 1

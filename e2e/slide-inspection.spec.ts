@@ -1,5 +1,7 @@
 /** Look inside, the inspector and a request's tour on a slide. */
-import { expect, test } from "@playwright/test";
+// Covers: app/ui/teach/lecture, app/ui/views/selection, app/ui/views/slide
+import { expect } from "@playwright/test";
+import { test } from "./fixtures/tab";
 
 test.use({ viewport: { width: 1280, height: 720 } });
 

@@ -1,4 +1,6 @@
 /** A step of the lecture is the same on the projector, for the speaker, on a phone, in a figure and in the export. */
+// Covers: app/ui/pages/slide-figure, app/ui/pages/speaker-window, app/ui/pages/student-page
+// Covers: app/ui/teach/classroom, app/ui/teach/deck, app/ui/views/slide
 import { expect, test as base, type Page } from "@playwright/test";
 import { closeTerminal, enterLine, openTerminal, terminalRow } from "./combinations/controls";
 import { startClassServer } from "./fixtures/class-server";

@@ -1,7 +1,10 @@
 /** Traffic and the components' inside views on a slide: alone, beside each code panel, and on a phone. */
-import { expect, test, type Page } from "@playwright/test";
+// Covers: app/ui/views/inside, app/ui/views/loops, app/ui/views/objects, app/ui/views/sequence
+// Covers: app/ui/views/slide, app/ui/views/traffic
+import { expect, type Page } from "@playwright/test";
 import { findIllegibleText } from "./fixtures/illegible-text";
 import { SOAK } from "./fixtures/soak";
+import { test } from "./fixtures/tab";
 
 interface View {
   readonly show: string;

@@ -1,4 +1,5 @@
 /** The page under a browser's translator. */
+// Covers: app/ui/learn/lessons, app/ui/views/slide
 import { expect, test, type Page } from "@playwright/test";
 import { onHost, open, runFor } from "./fixtures/page";
 import { imitateTranslation } from "./fixtures/translator";

@@ -1,4 +1,5 @@
 /** View → Addresses: each node's own rules, now and in the past. */
+// Covers: app/ui/views/machines, app/ui/views/selection
 import { expect } from "@playwright/test";
 import { open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";

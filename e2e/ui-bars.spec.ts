@@ -1,4 +1,6 @@
 /** The top and bottom bars have a few labeled controls, and menus for the rest. */
+// Covers: app/ui/learn/help, app/ui/panels/story-list, app/ui/panels/timeline, app/ui/views/caption
+// Covers: app/ui/views/machines, app/ui/views/selection, app/ui/views/status, app/ui/views/workload-cards
 import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { layoutProblems } from "./fixtures/layout-problems";
@@ -140,19 +142,6 @@ test("while presenting, one button reaches the menus by mouse and by keyboard", 
   await expect(page.getByRole("menu")).toHaveCount(0);
 });
 
-test("Fit appears after zooming, and restores the view", async ({ page }) => {
-  await open(page);
-  const fit = page.getByRole("button", { name: "Fit", exact: true });
-  await expect(fit).toHaveCount(0);
-  const before = await places(page);
-  await page.locator("section[data-host=worker-2] .name").hover();
-  await page.mouse.wheel(0, -200);
-  await expect.poll(() => places(page)).not.toEqual(before);
-  await fit.click();
-  await expect.poll(() => places(page)).toEqual(before);
-  await expect(fit).toHaveCount(0);
-});
-
 test("the selection's card moves and covers nothing, and keeps the focus after Crash", async ({ page }) => {
   await open(page);
   const before = await places(page);
@@ -169,56 +158,63 @@ test("the selection's card moves and covers nothing, and keeps the focus after C
   expect(await places(page)).toEqual(before);
 });
 
-test("a symbol that appears under a resting pointer shows no tooltip until the pointer moves", async ({
-  page,
-}) => {
+test("the controls of an untouched cluster", async ({ page }) => {
   await open(page);
-  const tooltip = page.getByRole("tooltip");
-  const symbol = page.locator(".machine .log").first();
-  await showTooltip(page, symbol);
-  await page.mouse.move(0, 0);
-  await expect(tooltip).toHaveCount(0);
-  // The browser sends this event for such a symbol, but only when it next updates its hover state, which may be never.
-  await symbol.dispatchEvent("pointerover");
-  await idle(page, 100);
-  expect(await tooltip.count()).toBe(0);
-  await symbol.dispatchEvent("pointermove");
-  await expect(tooltip).toBeVisible();
-});
-
-test("the dock's tabs follow the arrow keys, Home and End, but not a clicker's keys", async ({ page }) => {
-  await open(page);
-  const selected = page.getByRole("tab", { selected: true });
-  await page.locator("[data-dock=story]").click();
-  await selected.focus();
-  for (const [key, name] of [
-    ["ArrowLeft", "Desired vs actual"],
-    ["Home", "Timeline"],
-    ["End", "Desired vs actual"],
-    ["PageUp", "Desired vs actual"],
-    ["ArrowRight", "Timeline"],
-  ] as const) {
-    await page.keyboard.press(key);
-    await expect(selected).toHaveText(name);
-    await expect(selected).toBeFocused();
-    await expect(page.getByRole("tabpanel", { name })).toBeVisible();
-  }
-  // The second click opens a terminal that is already loaded.
-  for (const name of ["kubectl", "Timeline", "kubectl"]) {
-    await page.getByRole("tab", { name }).click();
-    if (name === "kubectl") await expect(page.locator(".xterm textarea")).toBeFocused();
-  }
-});
-
-test("an invalid machine list is reported at its field", async ({ page }) => {
-  await open(page);
-  await page.locator("[data-menu=cluster]").click();
-  await page.getByRole("menuitem", { name: /^New cluster/ }).click();
-  const dialog = page.getByRole("dialog");
-  await dialog.locator("summary").click();
-  const field = dialog.getByRole("textbox", { name: "Mixed machines" });
-  await field.fill("- { name: gpu-1, cores: 16 }");
-  await dialog.locator("[type=submit]").click();
-  await expect(field).toHaveAttribute("aria-invalid", "true");
-  await expect(field).toHaveAccessibleDescription(/cores/);
+  await test.step("a symbol under a resting pointer shows no tooltip until the pointer moves", async () => {
+    const tooltip = page.getByRole("tooltip");
+    const symbol = page.locator(".machine .log").first();
+    await showTooltip(page, symbol);
+    await page.mouse.move(0, 0);
+    await expect(tooltip).toHaveCount(0);
+    // The browser sends this event for such a symbol when it next updates its hover state, which may be never.
+    await symbol.dispatchEvent("pointerover");
+    await idle(page, 100);
+    expect(await tooltip.count()).toBe(0);
+    await symbol.dispatchEvent("pointermove");
+    await expect(tooltip).toBeVisible();
+  });
+  await test.step("Fit appears after zooming, and restores the view", async () => {
+    const fit = page.getByRole("button", { name: "Fit", exact: true });
+    await expect(fit).toHaveCount(0);
+    const before = await places(page);
+    await page.locator("section[data-host=worker-2] .name").hover();
+    await page.mouse.wheel(0, -200);
+    await expect.poll(() => places(page)).not.toEqual(before);
+    await fit.click();
+    await expect.poll(() => places(page)).toEqual(before);
+    await expect(fit).toHaveCount(0);
+  });
+  await test.step("the dock's tabs follow the arrow keys, Home and End, but not a clicker's keys", async () => {
+    const selected = page.getByRole("tab", { selected: true });
+    await page.locator("[data-dock=story]").click();
+    await selected.focus();
+    for (const [key, name] of [
+      ["ArrowLeft", "Desired vs actual"],
+      ["Home", "Timeline"],
+      ["End", "Desired vs actual"],
+      ["PageUp", "Desired vs actual"],
+      ["ArrowRight", "Timeline"],
+    ] as const) {
+      await page.keyboard.press(key);
+      await expect(selected).toHaveText(name);
+      await expect(selected).toBeFocused();
+      await expect(page.getByRole("tabpanel", { name })).toBeVisible();
+    }
+    // The second click opens a terminal that is already loaded.
+    for (const name of ["kubectl", "Timeline", "kubectl"]) {
+      await page.getByRole("tab", { name }).click();
+      if (name === "kubectl") await expect(page.locator(".xterm textarea")).toBeFocused();
+    }
+  });
+  await test.step("an invalid machine list is reported at its field", async () => {
+    await page.locator("[data-menu=cluster]").click();
+    await page.getByRole("menuitem", { name: /^New cluster/ }).click();
+    const dialog = page.getByRole("dialog");
+    await dialog.locator("summary").click();
+    const field = dialog.getByRole("textbox", { name: "Mixed machines" });
+    await field.fill("- { name: gpu-1, cores: 16 }");
+    await dialog.locator("[type=submit]").click();
+    await expect(field).toHaveAttribute("aria-invalid", "true");
+    await expect(field).toHaveAccessibleDescription(/cores/);
+  });
 });

@@ -1,4 +1,5 @@
 /** The stage narrates the components' decisions in order, one caption at a time. */
+// Covers: app/ui/panels/story-list, app/ui/views/caption, app/ui/views/machines
 import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import type { Locator, Page } from "@playwright/test";

@@ -1,3 +1,4 @@
+// Covers: app/ui/views/machines
 import { expect } from "@playwright/test";
 import { test } from "./fixtures/tab";
 

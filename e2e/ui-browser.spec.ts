@@ -1,4 +1,5 @@
 /** The workstation's browser, on a real cluster. */
+// Covers: app/ui/panels/browser
 import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import type { Locator, Page } from "@playwright/test";

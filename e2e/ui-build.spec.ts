@@ -1,4 +1,5 @@
 /** Building a cluster from empty machines: slots, the checklist and "Start the rest". */
+// Covers: app/ui/learn/checklist, app/ui/views/machines
 import { expect, type Locator, type Page } from "@playwright/test";
 import { runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";

@@ -1,4 +1,5 @@
 /** The map shows what decides placement: capacity, taints, labels and the scheduler's reasons. */
+// Covers: app/ui/views/list, app/ui/views/machines
 import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";

@@ -1,4 +1,6 @@
 /** A class: a teacher, and students who follow on their own devices, answer quizzes, and branch off temporarily. */
+// Covers: app/class, app/ui/learn/controller-editor, app/ui/learn/lessons, app/ui/pages/student-page
+// Covers: app/ui/teach/classroom, cli
 import { expect, test as base, type BrowserContext, type Page } from "@playwright/test";
 import { natsServerPath } from "../.ci/nats.mjs";
 import { freePorts } from "../.ci/free-port.mjs";

@@ -1,4 +1,5 @@
 /** In three stories and four lessons, each caption and its picture are legible from the back row and not clipped. */
+// Covers: app/ui/views/caption, app/ui/views/machines
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import type { CaptionView } from "../src/app/worker/protocol/protocol";

@@ -1,4 +1,5 @@
 /** The teacher's console: a second window that previews upcoming steps and controls the stage. */
+// Covers: app/class, app/ui/pages/speaker-window
 import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { faults } from "./fixtures/faults";

@@ -1,4 +1,5 @@
 /** The map in each layout of the control plane. */
+// Covers: app/ui/views/machines
 import { expect } from "@playwright/test";
 import { test } from "./fixtures/tab";
 

@@ -1,4 +1,5 @@
 /** The controller editor: writing, running, errors and saved text. */
+// Covers: app/ui/learn/controller-editor, app/ui/views/inside
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { chooseFromMenu } from "./fixtures/menu";

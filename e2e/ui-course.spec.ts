@@ -4,6 +4,7 @@
  *
  * Environment: COURSE_REAL_TIME=1 uses real clocks, and COURSE_SCREENSHOTS=DIR saves a picture of each step.
  */
+// Covers: app/lessons, app/ui/learn/lessons, app/ui/views/inside, app/ui/views/loops
 import { expect, test as base, type Page } from "@playwright/test";
 
 import { speedUp } from "./fixtures/fast-clocks";
@@ -11,6 +12,7 @@ import { button, solveStep } from "./fixtures/learner";
 import { idle } from "./fixtures/page";
 import { expectLegible, expectReachable } from "./fixtures/phone";
 import { SOAK, soakUnless } from "./fixtures/soak";
+import { whilePainted } from "./fixtures/painting";
 import { test } from "./fixtures/tab";
 
 const { COURSE_SCREENSHOTS } = process.env;
@@ -256,7 +258,8 @@ async function checkAfterReading(page: Page, name: string, [, ...evidence]: Step
   const time = (): Promise<number> => page.evaluate(() => window.kubarium.scene().time);
   const solvedAt = await time();
   await idle(page, READING_MS);
-  if (COURSE_SCREENSHOTS) await page.screenshot({ path: `${COURSE_SCREENSHOTS}/${name}.png` });
+  if (COURSE_SCREENSHOTS)
+    await whilePainted(page, () => page.screenshot({ path: `${COURSE_SCREENSHOTS}/${name}.png` }));
   expect.soft(await missingEvidence(page, evidence), `${name}: after reading`).toEqual([]);
   expect.soft(await time(), `${name}: time stands still`).toBe(solvedAt);
   await expect
@@ -342,7 +345,8 @@ async function playByTaps(page: Page, id: string, steps: number): Promise<void> 
     const inspect = async (phase: string): Promise<void> => {
       const name = `${page.viewportSize()?.width}-${id}.${step}-${phase}`;
       await expectLegible(page, name);
-      if (COURSE_SCREENSHOTS) await page.screenshot({ path: `${COURSE_SCREENSHOTS}/${name}.png` });
+      if (COURSE_SCREENSHOTS)
+        await whilePainted(page, () => page.screenshot({ path: `${COURSE_SCREENSHOTS}/${name}.png` }));
     };
     await solveStep(page, inspect);
     const next = page.locator(".lesson-why > .lesson-actions > .btn").first();

@@ -1,10 +1,12 @@
 /** A deck: keeping moments, and presenting them after a reload. */
-import { expect, test } from "@playwright/test";
+// Covers: app/ui/teach/deck, app/ui/teach/deck-editor, app/ui/teach/lecture, app/ui/views/slide
+import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import { slidePosition } from "./combinations/controls";
 import { layoutProblems } from "./fixtures/layout-problems";
 import { chooseFromMenu } from "./fixtures/menu";
 import { runFor } from "./fixtures/page";
+import { test } from "./fixtures/tab";
 
 test.use({ viewport: { width: 1366, height: 768 } });
 

@@ -1,4 +1,6 @@
 /** Everything on the stage describes itself when clicked, and panels do not cover each other. */
+// Covers: app/ui/panels/inspector, app/ui/views/caption, app/ui/views/machines, app/ui/views/selection
+// Covers: app/ui/views/workload-cards
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";

@@ -1,4 +1,5 @@
 /** Creating and editing by mouse. Each scenario takes at most eight clicks, and its result is read on the map. */
+// Covers: app/ui/panels/inspector, app/ui/views/list
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";

@@ -1,4 +1,5 @@
 /** Plays a custom lesson that has one target and one piece of evidence of each kind. */
+// Covers: app/lessons, app/ui/learn/lessons
 import { expect, type Locator, type Page } from "@playwright/test";
 import { open } from "./fixtures/page";
 import { test } from "./fixtures/tab";

@@ -1,9 +1,11 @@
 /** Exporting steps as pictures, PowerPoint and GIF. */
+// Covers: app/ui/teach/deck, app/ui/teach/export, app/ui/views/slide
 import { readFileSync } from "node:fs";
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
 import { decode, decodeFrames } from "modern-gif";
 import { chooseFromMenu } from "./fixtures/menu";
+import { test } from "./fixtures/tab";
 
 async function exported(page: Page, format: string): Promise<Uint8Array<ArrayBuffer>> {
   const saved = page.waitForEvent("download");

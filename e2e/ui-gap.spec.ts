@@ -1,4 +1,5 @@
 /** The replica chart ends a story, and works without a mouse. */
+// Covers: app/ui/panels/gap-chart
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";

@@ -1,4 +1,5 @@
 /** Glossary terms can be looked up inline, and browsed and searched in Help. */
+// Covers: app/ui/learn/help
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";

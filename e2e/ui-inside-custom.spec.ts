@@ -1,4 +1,5 @@
 /** The inside view of the user's controller. */
+// Covers: app/ui/learn/controller-editor, app/ui/views/inside
 import { expect } from "@playwright/test";
 import { runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";

@@ -1,4 +1,5 @@
 /** The inside view of components: entering and leaving, following an action with one key, and layout. */
+// Covers: app/ui/views/inside, app/ui/views/tour
 import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { soakUnless } from "./fixtures/soak";

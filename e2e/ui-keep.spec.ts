@@ -1,10 +1,12 @@
 /** Sessions are saved in the browser, and can be shared by link or file. */
+// Covers only what every spec depends on.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import type { Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { soakUnless } from "./fixtures/soak";
+import { whilePainted } from "./fixtures/painting";
 import { test } from "./fixtures/tab";
 
 async function open(page: Page, address = "/"): Promise<void> {
@@ -254,9 +256,9 @@ for (const [address, width, height] of [
         await page.getByRole("button", { name: "Screenshot" }).click();
         await page.mouse.move(0, 0);
         await (await download).saveAs(info.outputPath("picture.png"));
-        const screen = await page
-          .locator("main")
-          .screenshot({ path: info.outputPath("screen.png"), style: HIDE_CONTROLS });
+        const screen = await whilePainted(page, () =>
+          page.locator("main").screenshot({ path: info.outputPath("screen.png"), style: HIDE_CONTROLS }),
+        );
         expect(await difference(page, [screen, readFileSync(info.outputPath("picture.png"))])).toBeLessThan(
           20,
         );

@@ -1,4 +1,5 @@
 /** The Objects view: labels, and the pods that a selector matches. */
+// Covers: app/ui/views/objects
 import { expect } from "@playwright/test";
 import { test } from "./fixtures/tab";
 

@@ -1,4 +1,5 @@
 /** Switching the language translates the page and does not affect the cluster. */
+// Covers: app/ui/learn/help, app/ui/views/status, app/ui/views/workload-cards
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { fakeWorker } from "./fixtures/fake-worker";

@@ -1,4 +1,9 @@
 /** No control is clipped or covered, in any view, with any panel. To cover a new view or panel, add a row. */
+// Covers: app/ui/learn/help, app/ui/panels/browser, app/ui/panels/gap-chart, app/ui/panels/inspector
+// Covers: app/ui/panels/story-list, app/ui/panels/terminal, app/ui/panels/timeline, app/ui/panels/what-if
+// Covers: app/ui/views/compare-branches, app/ui/views/inside, app/ui/views/loops, app/ui/views/machines
+// Covers: app/ui/views/objects, app/ui/views/selection, app/ui/views/sequence, app/ui/views/tour
+// Covers: app/ui/views/traffic
 import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import { layoutProblems } from "./fixtures/layout-problems";

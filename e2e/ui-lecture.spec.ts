@@ -1,7 +1,9 @@
 /** The lecture, presented with a clicker. */
-import { expect, test, type Page, type Route } from "@playwright/test";
+// Covers: app/lessons, app/ui/teach/deck, app/ui/teach/lecture, app/ui/views/loops, app/ui/views/slide
+import { expect, type Page, type Route } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { soakUnless } from "./fixtures/soak";
+import { test } from "./fixtures/tab";
 
 test.use({ viewport: { width: 1280, height: 720 } });
 

@@ -1,7 +1,9 @@
 /** The lectures after the first: their menus, addresses and articles, and each press. */
-import { expect, test, type Page } from "@playwright/test";
+// Covers: app/article, app/lessons, app/ui/teach/deck, app/ui/teach/lecture, app/ui/views/machines
+import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { SOAK } from "./fixtures/soak";
+import { test } from "./fixtures/tab";
 
 const LECTURES = ["workloads", "networking", "storage"];
 

@@ -1,4 +1,5 @@
 /** Takes lessons with the mouse, with the keyboard and on a phone, and loads a teacher's custom lesson. */
+// Covers: app/lessons, app/ui/learn/lessons
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";

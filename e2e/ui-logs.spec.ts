@@ -1,4 +1,5 @@
 /** A pod's Logs tab, and its figures on the map. */
+// Covers: app/ui/panels/inspector
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { open, runFor } from "./fixtures/page";

@@ -1,4 +1,5 @@
 /** The Loops view: a scale, a stopped controller manager, Follow it, and small frames. */
+// Covers: app/ui/views/loops
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";

@@ -1,4 +1,5 @@
 /** The map's power buttons, and its use by keyboard. */
+// Covers: app/ui/views/machines
 import { expect } from "@playwright/test";
 import { open } from "./fixtures/page";
 import { test } from "./fixtures/tab";

@@ -1,4 +1,5 @@
 /** The map as the picture of a slide. */
+// Covers: app/ui/views/machines, app/ui/views/slide
 import { expect } from "@playwright/test";
 import { test } from "./fixtures/tab";
 

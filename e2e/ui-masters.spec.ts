@@ -1,3 +1,4 @@
+// Covers: app/ui/views/machines
 import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { onHost, open, runFor } from "./fixtures/page";

@@ -1,4 +1,5 @@
 /** The workload cards: pointing, opening, focus and the one-line form. The counts are tested in Node. */
+// Covers: app/ui/views/workload-cards
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { layoutProblems } from "./fixtures/layout-problems";

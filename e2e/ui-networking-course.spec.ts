@@ -1,3 +1,4 @@
+// Covers: app/lessons, app/ui/learn/lessons, app/ui/views/tour
 import { expect } from "@playwright/test";
 import { awaitExplanation, awaitTask } from "./fixtures/clicker";
 import { open, runFor } from "./fixtures/page";

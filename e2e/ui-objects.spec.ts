@@ -1,4 +1,5 @@
 /** The Objects view: presenting a rolling update, and reaching any object by keyboard. */
+// Covers: app/ui/views/objects
 import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";

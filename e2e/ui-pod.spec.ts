@@ -1,4 +1,5 @@
 /** The inside view of a pod. */
+// Covers: app/ui/views/inside, app/ui/views/tour
 import { expect, type Page } from "@playwright/test";
 import { open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";

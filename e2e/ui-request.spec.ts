@@ -1,4 +1,5 @@
 /** Send a request: the tour of a traced request. */
+// Covers: app/ui/views/machines, app/ui/views/tour
 import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { open, runFor } from "./fixtures/page";

@@ -1,4 +1,5 @@
 /** Slow rewinds. A phone has no standby clusters, so each rewind there replays from the start. */
+// Covers: app/ui/panels/timeline
 import { expect, type Page } from "@playwright/test";
 import { runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";

@@ -1,4 +1,5 @@
 /** "What if" with a numeric parameter: a guess, the result for each value, then one scenario on the stage. */
+// Covers: app/ui/panels/what-if
 import { expect } from "@playwright/test";
 import { test } from "./fixtures/tab";
 

@@ -1,4 +1,5 @@
 /** The Sequence view, by keyboard only. */
+// Covers: app/ui/views/sequence
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";

@@ -1,4 +1,5 @@
 /** The stage shows what decides routing: every Service, and the revisions of a rollout. */
+// Covers: app/ui/views/machines
 import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { chooseFromMenu } from "./fixtures/menu";

@@ -1,4 +1,5 @@
 /** Empty slots, the Start and Stop actions, and the ways to an empty cluster. */
+// Covers: app/ui/views/machines
 import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";

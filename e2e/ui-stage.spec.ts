@@ -1,4 +1,6 @@
 /** The stage in isolation, with fixture scenes: its rendering and its requests to the worker. */
+// Covers: app/ui/learn/help, app/ui/panels/inspector, app/ui/views/list, app/ui/views/machines
+// Covers: app/ui/views/selection, app/ui/views/status, app/ui/views/workload-cards
 import { expect } from "@playwright/test";
 import { chooseFromMenu, menuItem } from "./fixtures/menu";
 import type { Page } from "@playwright/test";

@@ -1,4 +1,5 @@
 /** The header's status, and its list of problems. */
+// Covers: app/ui/views/status
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { chooseFromMenu } from "./fixtures/menu";

@@ -1,4 +1,5 @@
 /** The user story on a real cluster: each test acts through the page, and asserts on both the page and the API. */
+// Covers: app/ui/views/machines, app/ui/views/status, app/ui/views/workload-cards
 import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import type { Locator, Page } from "@playwright/test";

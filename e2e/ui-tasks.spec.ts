@@ -1,4 +1,5 @@
 /** When presenting, every lesson task is fully visible with its commands and help, in both languages. */
+// Covers: app/lessons, app/ui/learn/lessons
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, type Page } from "@playwright/test";

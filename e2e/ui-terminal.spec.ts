@@ -1,4 +1,5 @@
 /** The page's terminal on a real cluster: typed commands and their visible effects. */
+// Covers: app/ui/panels/terminal
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
@@ -246,39 +247,6 @@ for (const where of ["on the workstation", "in a pod"]) {
   });
 }
 
-test("the editor finds text beyond the lines in view, and Escape closes the search first", async ({
-  page,
-}) => {
-  await open(page);
-  await run(page, "seq 300 > numbers && echo 'the end' >> numbers && vi numbers");
-  const editor = page.getByRole("region", { name: "Editor: numbers" });
-  await expect(editor.getByRole("textbox")).toBeFocused();
-  const line = editor.locator(".cm-line", { hasText: "the end" });
-  await expect(line).toHaveCount(0);
-  await page.keyboard.press("Control+f");
-  await page.keyboard.type("the end");
-  await page.keyboard.press("Enter");
-  await expect(line).toBeVisible();
-  await page.keyboard.press("Escape");
-  await expect(editor.getByRole("textbox", { name: "Find" })).toHaveCount(0);
-  await page.keyboard.press("Escape");
-  await expect(editor).toHaveCount(0);
-});
-
-test("several pasted lines run one after another, here-documents too", async ({ page }) => {
-  await open(page);
-  const pasted = "cat > note <<EOF\none\ntwo\nEOF\nwc -l note\necho done | tr a-z A-Z\n";
-  await page.evaluate((text) => {
-    const data = new DataTransfer();
-    data.setData("text/plain", text);
-    document
-      .querySelector(".xterm-helper-textarea")
-      ?.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true }));
-  }, pasted);
-  await expect(row(page, /^2 note/)).toHaveCount(1);
-  await expect(row(page, /^DONE/)).toHaveCount(1);
-});
-
 test("lines typed while another still runs are run after it", async ({ page }) => {
   await open(page);
   await page.evaluate(() => window.kubarium.resume());
@@ -345,10 +313,39 @@ test("the dock can be made taller by keys and by dragging, and the editor leaves
   await expect.poll(height).toBe(first);
 });
 
-test("etcdctl lists the members when given etcd's certificate", async ({ page }) => {
+test("runs programs that change no cluster", async ({ page }) => {
   await open(page);
-  await run(page, "source etcd.env; etcdctl member list");
-  await expect(row(page, /^3, started, master-3/)).toHaveCount(1);
+  await test.step("etcdctl lists the members when given etcd's certificate", async () => {
+    await run(page, "source etcd.env; etcdctl member list");
+    await expect(row(page, /^3, started, master-3/)).toHaveCount(1);
+  });
+  await test.step("several pasted lines run one after another, here-documents too", async () => {
+    const pasted = "cat > note <<EOF\none\ntwo\nEOF\nwc -l note\necho done | tr a-z A-Z\n";
+    await page.evaluate((text) => {
+      const data = new DataTransfer();
+      data.setData("text/plain", text);
+      document
+        .querySelector(".xterm-helper-textarea")
+        ?.dispatchEvent(new ClipboardEvent("paste", { clipboardData: data, bubbles: true }));
+    }, pasted);
+    await expect(row(page, /^2 note/)).toHaveCount(1);
+    await expect(row(page, /^DONE/)).toHaveCount(1);
+  });
+  await test.step("the editor finds text beyond the lines in view, and Escape closes the search first", async () => {
+    await run(page, "seq 300 > numbers && echo 'the end' >> numbers && vi numbers");
+    const editor = page.getByRole("region", { name: "Editor: numbers" });
+    await expect(editor.getByRole("textbox")).toBeFocused();
+    const line = editor.locator(".cm-line", { hasText: "the end" });
+    await expect(line).toHaveCount(0);
+    await page.keyboard.press("Control+f");
+    await page.keyboard.type("the end");
+    await page.keyboard.press("Enter");
+    await expect(line).toBeVisible();
+    await page.keyboard.press("Escape");
+    await expect(editor.getByRole("textbox", { name: "Find" })).toHaveCount(0);
+    await page.keyboard.press("Escape");
+    await expect(editor).toHaveCount(0);
+  });
 });
 
 for (const theme of ["dark", "light"]) {

@@ -1,4 +1,5 @@
 /** The timeline: viewing the past changes nothing, and acting in the past starts a new branch. */
+// Covers: app/ui/panels/story-list, app/ui/panels/timeline, app/ui/views/compare-branches
 import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";

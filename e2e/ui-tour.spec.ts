@@ -1,4 +1,5 @@
 /** Follow it: the tour on the map. */
+// Covers: app/ui/views/inside, app/ui/views/tour
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";

@@ -1,4 +1,5 @@
 /** The Traffic view with the three-tier sample. */
+// Covers: app/ui/views/traffic
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { onHost, open, runFor } from "./fixtures/page";

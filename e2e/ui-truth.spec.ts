@@ -1,4 +1,5 @@
 /** At random instants of random runs, the stage matches the API objects (believed) and the machines (actual). */
+// Covers: app/ui/views/machines
 import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import type { WorkerApiResponse, Command } from "../src/app/worker/protocol/protocol";

@@ -1,4 +1,5 @@
 /** A twin of a user's cluster, loaded from a kubectl dump. */
+// Covers: app/ui/panels/what-if, cli
 import { readFileSync } from "node:fs";
 import { expect, test as cold, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";

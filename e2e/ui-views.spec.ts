@@ -1,4 +1,5 @@
 /** Switching between views, and exporting them. */
+// Covers: app/ui/views/loops, app/ui/views/objects, app/ui/views/sequence, app/ui/views/traffic
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";

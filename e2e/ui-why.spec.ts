@@ -1,4 +1,5 @@
 /** The Why panel on a real cluster: blocking reasons, and the causal chain that leads back in time. */
+// Covers: app/ui/panels/inspector
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";

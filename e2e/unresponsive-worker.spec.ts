@@ -1,4 +1,5 @@
 /** The page warns of an unresponsive worker, clears the warning on recovery, and offers to stop it and rewind. */
+// Covers only what every spec depends on.
 import { expect, test } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import { hang } from "./fixtures/hang";

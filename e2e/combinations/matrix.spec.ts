@@ -1,4 +1,5 @@
 /** Every action in every state. Afterwards, the state's own way forward must still work. */
+// Covers: app/ui/learn/search, app/ui/pages/student-page, app/ui/panels/terminal, app/ui/teach/deck
 import { expect } from "@playwright/test";
 import { SOAK, soakUnless } from "../fixtures/soak";
 import { ACTIONS, type Action, type ActionName } from "./actions";

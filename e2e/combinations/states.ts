@@ -99,6 +99,19 @@ async function startTask(page: Page): Promise<void> {
   await page.locator(".lesson[data-ready=true][data-phase=work]").waitFor();
 }
 
+/** A student cannot change the class, so all of a process's tests join the same one. */
+let classAddress: Promise<string> | undefined;
+
+async function startClass(student: Page): Promise<string> {
+  const browser = student.context().browser();
+  if (!browser) throw new Error("no browser");
+  const server = await startClassServer();
+  browser.once("disconnected", () => void server.stop());
+  const teacher = await browser.newPage();
+  await teacher.goto(server.teacher.replace("/#", "/?lecture&slide=7#"));
+  return server.address;
+}
+
 export const TRY = "Try it yourself";
 
 export const STATES = {
@@ -170,13 +183,8 @@ export const STATES = {
   "on a slide's last step": onSlide((count) => count - 1),
   "a student after Try it yourself": {
     needsOwnTab: true,
-    async enter({ page, defer }) {
-      const server = await startClassServer();
-      defer(() => server.stop());
-      const teacher = await page.context().browser()?.newPage({ baseURL: server.address });
-      defer(async () => teacher?.close());
-      await teacher?.goto(server.teacher.replace("/#", "/?lecture&slide=7#"));
-      await page.goto(server.address);
+    async enter({ page }) {
+      await page.goto(await (classAddress ??= startClass(page)));
       await page.locator("[data-reconciler]").first().waitFor();
       await page.getByRole("button", { name: TRY }).click();
     },
@@ -213,9 +221,9 @@ export const STATES = {
     },
   },
   "a translated page": {
-    needsOwnTab: true,
-    async enter({ page, open }) {
-      await imitateTranslation(page);
+    async enter({ page, open, defer }) {
+      const translation = await imitateTranslation(page);
+      defer(() => translation.dispose());
       await open();
       await page.locator("font").first().waitFor({ state: "attached" });
     },

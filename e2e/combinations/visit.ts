@@ -29,6 +29,5 @@ export const test = base.extend<{ visit: (needs: Needs) => Promise<Visit & { kub
       return { page, open, defer, kubeconfig: server?.command.split("=")[1] ?? "" };
     });
     for (const cleanUp of cleanUps) await cleanUp();
-    tab.removeAllListeners("pageerror");
   },
 });

@@ -2,6 +2,7 @@
  * Seeded random walks: real clicks on visible controls, and the keys of a clicker. Timing makes them inexact, so each
  * fault that they find becomes a cell of the matrix or a plain test. `WALK_SEED` sets the first seed.
  */
+// Covers: app/ui/panels/terminal
 import { expect, type Page } from "@playwright/test";
 import { idle } from "../fixtures/page";
 import { SOAK } from "../fixtures/soak";
