@@ -4,7 +4,6 @@ import { defineConfig, type TestProjectConfiguration } from "vitest/config";
 import { article } from "./.config/article.mjs";
 import { engine } from "./.config/engine.mjs";
 import { pageHtml } from "./.config/html.mjs";
-import { sharedPageTests } from "./.ci/isolation.mjs";
 import { LongestFirst } from "./.ci/longest-first.mjs";
 import { collectLibraries, notices } from "./.config/notices.mjs";
 import { offline } from "./.config/offline.mjs";
@@ -35,17 +34,6 @@ const INDIRECT_PACKAGES = [
 const testsIn = (...folders: string[]): string[] => folders.map((folder) => `src/${folder}/**/*.test.ts`);
 /** These tests run with only the base images. */
 const CORE = testsIn("machine", "kubernetes", "tools", "cluster", "scene", "testing/harness");
-const SIMULATION = testsIn(
-  "shared",
-  "world",
-  "engine/scenarios",
-  "engine/controller-tests",
-  "engine/twin",
-  "app/worker",
-  "cli",
-  "testing/conformance",
-  "testing/exercises",
-);
 /** These tests run the real kubectl, Helm and client libraries. */
 const CLIENTS = testsIn("testing/conformance/clients");
 /** This test installs the built package. */
@@ -53,30 +41,24 @@ const PACKED = ["src/cli/library/packed.test.ts"];
 /** These tests play every lesson. */
 const LESSONS = [...testsIn("app/lessons", "testing/lessons"), "src/app/ui/testing/play.test.ts"];
 
-const SHARED_PAGE = sharedPageTests();
+/** These tests depend on which parts of the simulation are loaded, or change their process. */
+const ISOLATED = [...testsIn("engine/lazy"), ".ci/**/*.test.ts", ".config/*.test.ts"];
 
-/** V8 assumes idle cores for optimization and garbage collection, but the tests use every core. */
+/** V8 assumes idle cores for garbage collection, but the tests use every core. */
 const V8_FLAGS = [
   "--single-threaded-gc",
   "--min-semi-space-size=32",
   "--max-semi-space-size=32",
   "--initial-old-space-size=500",
-  "--max-inlined-bytecode-size-cumulative=100",
-  // Later Node versions lack this flag.
-  ...(process.version.startsWith("v20.") ? ["--interrupt-budget=700000"] : []),
 ];
 
 /**
  * A project of tests that run clusters. Clusters share no state, so test files can share the loaded simulation,
  * which is large and slow until the JIT has warmed up.
  */
-function simulationProject(
-  name: string,
-  include: string[],
-  exclude: string[] = [],
-): TestProjectConfiguration {
+function simulationProject(name: string, include: string[]): TestProjectConfiguration {
   const setupFiles = [include === CORE ? "src/engine/lazy/base.ts" : "src/engine/lazy/whole.ts"];
-  return { extends: true, test: { name, include, exclude, isolate: false, setupFiles } };
+  return { extends: true, test: { name, include, isolate: false, setupFiles } };
 }
 
 export default defineConfig({
@@ -139,29 +121,20 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     projects: [
       simulationProject("core", CORE),
-      simulationProject("simulation", SIMULATION, [...CLIENTS, ...PACKED]),
+      {
+        extends: true,
+        test: {
+          name: "simulation",
+          include: ["src/**/*.test.ts"],
+          exclude: [...CORE, ...CLIENTS, ...PACKED, ...LESSONS, ...ISOLATED],
+          isolate: false,
+          setupFiles: ["src/engine/lazy/whole.ts", ".ci/reset-modules.mjs"],
+        },
+      },
       { extends: true, test: { name: "packed", include: PACKED } },
       simulationProject("clients", CLIENTS),
       simulationProject("lessons", LESSONS),
-      {
-        extends: true,
-        test: {
-          name: "page",
-          include: SHARED_PAGE,
-          exclude: LESSONS,
-          isolate: false,
-          setupFiles: [".ci/reset-modules.mjs"],
-        },
-      },
-      // A process per file, for tests that mock modules or depend on what is loaded.
-      {
-        extends: true,
-        test: {
-          name: "isolated",
-          include: ["src/**/*.test.ts", ".ci/**/*.test.ts", ".config/*.test.ts"],
-          exclude: [...CORE, ...SIMULATION, ...LESSONS, ...SHARED_PAGE],
-        },
-      },
+      { extends: true, test: { name: "isolated", include: ISOLATED } },
     ],
   },
 });

@@ -32,7 +32,7 @@ import { isMain } from "./files.mjs";
  *   layers: string[][], innerLayers?: Record<string, string[][]>, groups?: Record<string, string[]>,
  *   zones: Zone[], never?: Never[], tests: Tests, onlyTestsImport: string[]
  * }} Table
- * @typedef {{ from: string, specifier: string, typeOnly: boolean }} Import
+ * @typedef {{ from: string, specifier: string, typeOnly: boolean, isDynamic?: true }} Import
  */
 
 const CODE = /\.(ts|tsx|mts)$/;
@@ -62,7 +62,8 @@ export function importsOf(file, source) {
   }
   for (const { moduleRequest } of module.dynamicImports) {
     const text = source.slice(moduleRequest.start, moduleRequest.end);
-    if (/^["'`]/.test(text)) found.push({ from: file, specifier: text.slice(1, -1), typeOnly: false });
+    if (/^["'`]/.test(text))
+      found.push({ from: file, specifier: text.slice(1, -1), typeOnly: false, isDynamic: true });
   }
   // The module record omits `import("./x").Type`. Reading the syntax tree is slow, so it is done only if needed.
   if (source.split("import(").length - 1 > module.dynamicImports.length) {

@@ -39,7 +39,8 @@ describe("importsOf", () => {
     [`type A = import("./x").A;`, "./x", true],
     [`let x: typeof import("./x");`, "./x", true],
   ])("%s", (source, specifier, typeOnly) => {
-    expect(importsOf("a.ts", source)).toEqual([{ from: "a.ts", specifier, typeOnly }]);
+    const isDynamic = source.includes("await") || undefined;
+    expect(importsOf("a.ts", source)).toEqual([{ from: "a.ts", specifier, typeOnly, isDynamic }]);
   });
 
   it("ignores strings and comments", () => {

@@ -8,9 +8,15 @@ import path from "node:path";
 /** Slowest first. */
 export const SLOW_TESTS = [
   "src/testing/harness/swarm/swarm.test.ts",
+  "src/testing/audit/soak-even.test.ts",
+  "src/testing/audit/soak-odd.test.ts",
+  "src/app/ui/testing/lectures.test.ts",
   ...["add-ons", "tutorials", "machines", "exams"].map(
     (name) => `src/testing/exercises/${name}/exercises.test.ts`,
   ),
+  ...["fixed-even", "fixed-odd", "lecture"].map((name) => `src/testing/audit/${name}.test.ts`),
+  "src/cli/cluster.test.ts",
+  "src/engine/lazy/arrival.test.ts",
   "src/app/ui/testing/play.test.ts",
   "src/testing/harness/swarm/swarm-even.test.ts",
 ];

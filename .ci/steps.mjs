@@ -13,6 +13,8 @@ import {
 const VITEST = "node_modules/vitest/vitest.mjs";
 const PLAYWRIGHT = "node_modules/@playwright/test/cli.js";
 const E2E_REPORT = "reports/playwright.json";
+/** The compiler and the linter are Go programs. Another step has the second core, and memory is cheaper than CPU. */
+const GO_ENV = { GOMAXPROCS: "1", GOGC: "400" };
 
 /** Prerequisites that npm does not install, and the script that checks each, or installs it with `--install`. */
 export const PREREQUISITES = {
@@ -35,6 +37,7 @@ export const PREREQUISITES = {
  * @property {"cases" | "whole"} [soak] the soak tier runs the step's soak cases, or the whole step as a prerequisite
  * @property {string[]} args for Node. The launchers in node_modules/.bin would need a shell on Windows.
  * @property {Partial<Record<import("./summary.mjs").SoakCases, string[]>>} [filters] arguments that select cases
+ * @property {readonly string[]} [files] the only test files that vitest runs, which may be too many for arguments
  * @property {string[]} [after] earlier steps that must finish first
  * @property {(keyof typeof PREREQUISITES)[]} [needs]
  * @property {Record<string, string>} [env]
@@ -54,10 +57,26 @@ function vitest(name, ...chosen) {
   };
 }
 
+const CLIENT_TESTS = "src/testing/conformance/clients/";
+
+/** @param {readonly string[]} files @returns {Check} a step that runs these test files */
+export function testFiles(files) {
+  return {
+    name: "unit",
+    about: "the affected unit tests",
+    after: files.includes("src/cli/library/packed.test.ts") ? ["build"] : [],
+    needs: files.some((file) => file.startsWith(CLIENT_TESTS)) ? ["clients", "nats"] : [],
+    files,
+    env: { KUBARIUM_TEST_TIER: "changed" },
+    ...vitest("unit"),
+  };
+}
+
 /** @param {string[]} folders each like `src/kubernetes/` @returns {Check} a step that runs the tests in them */
 export function testsIn(folders) {
-  const clients = "src/testing/conformance/clients/";
-  const hasClients = folders.some((folder) => folder.startsWith(clients) || clients.startsWith(folder));
+  const hasClients = folders.some(
+    (folder) => folder.startsWith(CLIENT_TESTS) || CLIENT_TESTS.startsWith(folder),
+  );
   return {
     name: folders.join(" "),
     about: "unit tests of the named folders",
@@ -76,12 +95,20 @@ export const CHECKS = [
     about: "builds the page and the package",
     args: [".ci/prepare.mjs", "--always"],
   },
-  { name: "types", tier: "quick", about: "TypeScript", args: ["node_modules/typescript/bin/tsc", "-b"] },
+  {
+    name: "types",
+    tier: "quick",
+    about: "TypeScript",
+    // Each further checker would resolve the same types again.
+    args: ["node_modules/typescript/bin/tsc", "-b", "--checkers", "1"],
+    env: GO_ENV,
+  },
   {
     name: "lint",
     tier: "quick",
     about: "lint rules",
     args: ["node_modules/oxlint/bin/oxlint", "--type-aware", "--deny-warnings"],
+    env: GO_ENV,
   },
   {
     name: "format",
@@ -101,8 +128,13 @@ export const CHECKS = [
     about: "unused files, exports and dependencies",
     args: ["node_modules/knip/bin/knip.js", "--config", ".ci/knip.json"],
   },
-  // The soak cases of `e2e` replay the runs that the lessons' regular tests record.
-  { name: "lessons", soak: "whole", about: "plays each lesson", ...vitest("lessons", "--project=lessons") },
+  {
+    name: "lessons",
+    soak: "cases",
+    about: "plays each lesson",
+    // Nearly all of the time is in one file, and a second process would have to warm up.
+    ...vitest("lessons", "--project=lessons", "--maxWorkers=1"),
+  },
   {
     name: "size",
     tier: "slow",
@@ -121,7 +153,7 @@ export const CHECKS = [
     name: "unit",
     soak: "cases",
     about: "unit tests of the simulation and the UI",
-    ...vitest("unit", "--project=core", "--project=simulation", "--project=page", "--project=isolated"),
+    ...vitest("unit", "--project=core", "--project=simulation", "--project=isolated"),
   },
   {
     name: "clients",

@@ -6,7 +6,7 @@ import { relativePath } from "./files.mjs";
 /**
  * @typedef {{ passed: number, failed: number, skipped: number }} Count
  * @typedef {{ name: string, ok: boolean, count?: Count | undefined }} Step
- * @typedef {{ name: string, seconds: number }} Timed
+ * @typedef {{ name: string, seconds: number, cpuSeconds?: number | undefined }} Timed
  * @typedef {"included" | "excluded" | "only"} SoakCases which cases with the tag `soak` a run has
  */
 
@@ -81,9 +81,16 @@ export function playwrightTimes(report) {
   });
 }
 
+/** @param {number | undefined} seconds @param {number} [width] @returns {string} follows a wall time */
+export const cpuText = (seconds, width = 0) =>
+  seconds === undefined ? "" : `, ${seconds.toFixed(1).padStart(width)} s of CPU`;
+
 /** @param {readonly Timed[]} all @returns {string[]} a line each */
 export function timeLines(all) {
-  return all.map(({ name, seconds }) => `${seconds.toFixed(1).padStart(8)} s  ${name}`);
+  return all.map(
+    ({ name, seconds, cpuSeconds }) =>
+      `${seconds.toFixed(1).padStart(8)} s${cpuText(cpuSeconds, 6)}  ${name}`,
+  );
 }
 
 /** CI stops a run after 90 minutes, and its machines differ in speed by half. */
@@ -96,7 +103,7 @@ const WARNING_MINUTES = 50;
 export function durationLines(seconds, soakCases) {
   const line = `Total: ${(seconds / 60).toFixed(1)} minutes`;
   if (soakCases !== "excluded" || seconds <= WARNING_MINUTES * 60) return [line];
-  return [line, `Warning: the tests took over ${WARNING_MINUTES} minutes. Move repeats to the soak tier.`];
+  return [line, `Warning: the tests took over ${WARNING_MINUTES} minutes. Make the slowest files cheaper.`];
 }
 
 /** @param {readonly Timed[]} all @param {number} [limit] @returns {Timed[]} slowest first */

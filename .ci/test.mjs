@@ -10,14 +10,18 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import process from "node:process";
+import { measureCpu } from "./cpu-time.mjs";
 import { CHECKS, PREREQUISITES, testsIn } from "./steps.mjs";
-import { durationLines, slowest, summaryLine, timeLines, total } from "./summary.mjs";
+import { cpuText, durationLines, slowest, summaryLine, timeLines, total } from "./summary.mjs";
 import { foldersOf } from "./test-folders.mjs";
+import { SELECTED_FILES } from "./tiers.mjs";
 
 const HELP = new Set(["help", "--help", "-h"]);
-const FLAGS = new Set(["--ci", "--soak", "--full", "--remaining"]);
+const FLAGS = new Set(["--ci", "--soak", "--full", "--remaining", "--changed"]);
 const SUMMARY = "reports/summary.json";
 const USAGE = `npm test                          static checks and quick unit tests
+npm run test:changed              static checks, and the tests that the uncommitted change can affect
+npm run test:changed -- REV       the same for all changes since that commit
 npm run test:ci                   the slow tests without the soak cases, with the total of the preceding npm test
 npm run test:soak                 the soak cases, which repeat checks on more data
 npm run test:full                 everything; like test:ci and test:soak, it needs npm run setup
@@ -39,9 +43,9 @@ const CONCURRENCY = 2;
 /**
  * @param {readonly string[]} args for Node @param {Record<string, string>} [env]
  * @param {(text: string) => void} [onOutput] receives the output, which is otherwise printed directly
- * @returns {Promise<boolean>} whether it succeeded
+ * @returns {Promise<{ succeeded: boolean, cpuSeconds: number | undefined }>}
  */
-async function succeeds(args, env, onOutput) {
+async function runNode(args, env, onOutput) {
   const output = onOutput ? "pipe" : "inherit";
   const child = spawn(process.execPath, args, {
     stdio: ["inherit", output, output],
@@ -49,9 +53,13 @@ async function succeeds(args, env, onOutput) {
   });
   if (onOutput)
     for (const stream of [child.stdout, child.stderr]) stream?.setEncoding("utf8").on("data", onOutput);
+  const cpuSeconds = measureCpu(child);
   const [status] = await once(child, "close").catch(() => []);
-  return status === 0;
+  return { succeeded: status === 0, cpuSeconds: cpuSeconds() };
 }
+
+/** @param {string} script in this folder */
+const succeeds = async (script) => (await runNode([`.ci/${script}`])).succeeded;
 
 /** @param {string} file @returns {unknown} undefined if the file is missing or truncated */
 function readJson(file) {
@@ -76,23 +84,26 @@ function reportProblem({ report, soakCases }, count) {
 /** @param {SelectedCheck} check @param {boolean} alone whether no other step runs concurrently */
 async function run(check, alone) {
   const { name, args, report, env, soakCases } = check;
+  if (check.files) writeFileSync(SELECTED_FILES, JSON.stringify(check.files));
   const title = `\n== ${name}: node ${args.join(" ")}`;
   console.log(alone ? title : `${name} begins`);
   let captured = "";
   const started = Date.now();
-  const succeeded = await succeeds(args, env, alone ? undefined : (text) => void (captured += text));
+  const onOutput = alone ? undefined : (/** @type {string} */ text) => void (captured += text);
+  const { succeeded, cpuSeconds } = await runNode(args, env, onOutput);
   const seconds = (Date.now() - started) / 1000;
   if (!alone) console.log(`${title}\n${captured.trimEnd()}`);
   const parsed = report && readJson(report.file);
   const count = parsed ? report?.count(parsed, soakCases) : undefined;
   const problem = reportProblem(check, count);
   const ok = succeeded && problem === undefined;
-  console.log(`== ${name}: ${ok ? "ok" : "FAILED"} (${seconds.toFixed(1)} s)`);
+  console.log(`== ${name}: ${ok ? "ok" : "FAILED"} (${seconds.toFixed(1)} s${cpuText(cpuSeconds)})`);
   const failures = parsed ? (report?.failures(parsed) ?? []) : [];
   return {
     name,
     ok,
     seconds,
+    cpuSeconds,
     count,
     failed: problem === undefined ? failures : [`${name} ${problem}`, ...failures],
     files: parsed ? (report?.times(parsed) ?? []) : [],
@@ -124,18 +135,26 @@ async function runAll(checks) {
 }
 
 /** @param {string} name @returns {Awaited<ReturnType<typeof run>>} the result of a step that could not run */
-const notRun = (name) => ({ name, ok: false, seconds: 0, count: undefined, failed: [], files: [] });
+const notRun = (name) => ({
+  name,
+  ok: false,
+  seconds: 0,
+  cpuSeconds: 0,
+  count: undefined,
+  failed: [],
+  files: [],
+});
 
 /**
  * Runs the checks whose prerequisites are present, and fails the others.
  * @param {readonly SelectedCheck[]} checks
  */
 async function prepareAndRun(checks) {
-  if (!(await succeeds([".ci/bootstrap.mjs"]))) return [notRun("install")];
+  if (!(await succeeds("bootstrap.mjs"))) return [notRun("install")];
   /** @type {Set<string>} */
   const missing = new Set();
   for (const need of new Set(checks.flatMap(({ needs = [] }) => needs)))
-    if (!(await succeeds([`.ci/${PREREQUISITES[need]}`]))) missing.add(need);
+    if (!(await succeeds(PREREQUISITES[need]))) missing.add(need);
   const blocked = checks.filter(({ needs = [] }) => needs.some((need) => missing.has(need)));
   return [
     ...(await runAll(checks.filter((check) => !blocked.includes(check)))),
@@ -173,14 +192,15 @@ function applySelection(check, selection) {
   const { tier, soakCases } =
     selection.tier === "soak" && check.soak === "whole" ? { tier: "all", soakCases: "included" } : selection;
   const args = [...check.args, ...(check.filters?.[soakCases] ?? [])];
-  return { ...check, args, env: { ...check.env, KUBARIUM_TEST_TIER: tier }, soakCases };
+  return { ...check, args, env: { KUBARIUM_TEST_TIER: tier, ...check.env }, soakCases };
 }
 
 /**
  * @param {readonly import("./steps.mjs").Check[]} checks @param {Selection} selection
+ * @param {readonly string[]} [notes] about the selection
  * @returns {Promise<number>} exit code
  */
-async function test(checks, selection) {
+async function test(checks, selection, notes = []) {
   const { tier, soakCases } = selection;
   const started = Date.now();
   const { seconds: earlier, steps } = tier === "slow" ? quickResults() : { seconds: 0, steps: [] };
@@ -194,13 +214,27 @@ async function test(checks, selection) {
   console.log(["\nSteps:", ...timeLines(steps)].join("\n"));
   const files = slowest(steps.flatMap((step) => step.files));
   if (files.length > 0) console.log(["Slowest files:", ...timeLines(files)].join("\n"));
-  console.log(durationLines(seconds, soakCases).join("\n"));
+  console.log([...durationLines(seconds, soakCases), ...notes].join("\n"));
   const broken = steps.filter((step) => !step.ok).map((step) => step.name);
   const verdict = sum.passed > 0 ? "all steps ok" : "the selection has no tests";
   console.log(broken.length > 0 ? `\nfailed: ${broken.join(", ")}` : `\n${verdict}`);
   for (const failed of steps.flatMap((step) => step.failed)) console.log(`  ${failed}`);
   console.log(summaryLine(sum));
   return sum.failed > 0 || sum.passed === 0 ? 1 : 0;
+}
+
+/** @param {readonly string[]} revisions @returns {Promise<number>} exit code */
+async function testChanged([revision = "HEAD", ...more]) {
+  if (!(await succeeds("bootstrap.mjs"))) return 1;
+  const { changedSince, planFor } = await import("./changed.mjs");
+  const changed = more.length === 0 ? changedSince(revision) : undefined;
+  if (!changed) {
+    console.error(`Expected one commit of this checkout, but got: ${[revision, ...more].join(" ")}`);
+    return 2;
+  }
+  const { checks, notes } = planFor(changed);
+  console.log(notes.join("\n"));
+  return test(checks, { tier: "all", soakCases: "excluded" }, notes);
 }
 
 const wanted = process.argv.slice(2).filter((arg) => !FLAGS.has(arg));
@@ -214,6 +248,8 @@ const others = wanted.filter((name) => !CHECKS.some((check) => check.name === na
 const unknown = others.filter((arg) => foldersOf(arg).length === 0);
 if (wanted.some((arg) => HELP.has(arg))) {
   console.log(`${USAGE}\n${list}`);
+} else if (process.argv.includes("--changed")) {
+  process.exitCode = await testChanged(wanted);
 } else if (unknown.length > 0) {
   console.error(`No such step: ${unknown.join(", ")}. There are:\n${list}`);
   process.exitCode = 2;

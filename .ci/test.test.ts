@@ -52,6 +52,21 @@ it("runs steps concurrently, groups their output, and continues after a failure"
   expect(status).toBe(1);
 });
 
+it.runIf(process.platform === "linux")("counts the CPU time of each step, with its own children", () => {
+  const spin = "while (process.cpuUsage().user < 1e6);";
+  const steps = [
+    { name: "busy", args: ["-e", `child_process.spawnSync(process.execPath, ["-e", "${spin}"])`] },
+    { name: "waiting", after: ["busy"], args: ["-e", "setTimeout(() => {}, 1000)"] },
+  ];
+  const text = `export const PREREQUISITES = {}, testsIn = null, CHECKS = ${JSON.stringify(steps)};`;
+  writeFileSync(path.join(folder, ".ci/steps.mjs"), text);
+  writeFileSync(path.join(folder, ".ci/bootstrap.mjs"), "");
+  const { stdout } = run();
+  const cpuOf = (name: string): number => Number(new RegExp(`([\\d.]+) s of CPU  ${name}`).exec(stdout)?.[1]);
+  expect(cpuOf("busy")).toBeGreaterThanOrEqual(1);
+  expect(cpuOf("waiting")).toBeLessThan(cpuOf("busy"));
+});
+
 const reportOf = (numPassedTests: number, numPendingTests = 0): string =>
   JSON.stringify({ numPassedTests, numFailedTests: 0, numPendingTests, numTodoTests: 0, testResults: [] });
 

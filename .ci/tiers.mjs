@@ -16,14 +16,19 @@ const mentionsSoak = (file) => /soak/i.test(readFileSync(new URL(`../${file}`, i
 const isIn = (file, tier) =>
   tier === "soak" ? file.startsWith("src/") && mentionsSoak(file) : tierOf(file) === tier;
 
+/** Lists the files of the tier `changed`. */
+export const SELECTED_FILES = "reports/selected.json";
+
 /** @param {string | undefined} tier @returns {string[]} the test files that a tier leaves out; none without a tier */
 export function testsOutside(tier) {
-  if (tier !== "quick" && tier !== "slow" && tier !== "soak") return [];
+  if (tier !== "quick" && tier !== "slow" && tier !== "soak" && tier !== "changed") return [];
+  /** @type {string[] | undefined} */
+  const selected = tier === "changed" ? JSON.parse(readFileSync(SELECTED_FILES, "utf8")) : undefined;
   return ["src", ".ci", ".config"]
     .flatMap((folder) =>
       readdirSync(new URL(`../${folder}`, import.meta.url), { recursive: true, encoding: "utf8" }).map(
         (name) => `${folder}/${name.replaceAll("\\", "/")}`,
       ),
     )
-    .filter((file) => file.endsWith(".test.ts") && !isIn(file, tier));
+    .filter((file) => file.endsWith(".test.ts") && !(selected?.includes(file) ?? isIn(file, tier)));
 }

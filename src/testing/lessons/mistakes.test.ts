@@ -17,8 +17,7 @@ function lessonIn(text: string): Lesson {
   return reading.lesson;
 }
 
-const fileOf = (id: string): string =>
-  readFileSync(`${import.meta.dirname}/../../app/lessons/${id}.md`, "utf8");
+const fileOf = (id: string): string => readFileSync(`src/app/lessons/${id}.md`, "utf8");
 
 /** Returns the mistake detected after typing these lines in the first step. */
 function mistakeAfter(text: string, lines: (scene: Scene) => readonly string[]): LearnerMistake | undefined {

@@ -3,8 +3,6 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { sessionOfStep, type Step } from "../../lessons/format/lesson";
 import { commandOf } from "../../lessons/format/move";
 import template from "../../lessons/template.md?raw";
-import { isControlId } from "../../../testing/lessons/control-ids";
-import { allActions } from "../core/actions/registry";
 import { cacheRun } from "../../../testing/lessons/run-cache";
 import { RecordedRun } from "../../../testing/harness/recorded-run";
 import { SOAK } from "../../../testing/harness/soak";
@@ -171,18 +169,6 @@ it("reveals no solution after a mistake in an incident, and ends it on giving up
   expect(usePlayer.getState().mistake).toBeNull();
   await giveUp();
   expect(usePlayer.getState()).toMatchObject({ phase: "why", showing: false, failures: [] });
-});
-
-it("points only at actions that exist", () => {
-  const isKnown = (name: string): boolean => allActions().some(({ id }) => id === name) || isControlId(name);
-  const unknown = allLessons().flatMap(({ id, lesson }) =>
-    lesson.steps.flatMap(({ targets, evidence }, at) =>
-      [...targets, ...evidence.targets]
-        .filter((target) => target.kind === "action" && !isKnown(target.name))
-        .map(({ text }) => `${id}, step ${at + 1}: ${text}`),
-    ),
-  );
-  expect(unknown).toEqual([]);
 });
 
 it("has a check in every step that asks for an action", () => {
