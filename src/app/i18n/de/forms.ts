@@ -57,7 +57,7 @@ export const forms: FormMessages = {
     memoryLimit: ["Speicher-Limit", "Ein Container, der mehr nutzt, wird beendet."],
     readinessProbe: [
       "Readiness-Probe",
-      "Solange diese HTTP-Anfrage scheitert, bekommt der Pod keine Anfragen.",
+      "Solange diese HTTP-Anfrage scheitert, bekommt der Pod keine neuen Verbindungen.",
     ],
     livenessProbe: ["Liveness-Probe", "Scheitert diese HTTP-Anfrage wiederholt, startet der Container neu."],
     nodeSelector: ["Node-Selector", "Pods kommen nur auf Nodes mit diesen Labels."],

@@ -140,8 +140,8 @@ export const podTerms = {
     name: "Probe",
     also: "health check",
     text:
-      "Eine Prüfung, die das Kubelet wiederholt. Scheitert eine Readiness Probe, bekommt der Pod keine Anfragen von " +
-      "Services; scheitert eine Liveness Probe, startet der Container neu.",
+      "Eine Prüfung, die das Kubelet wiederholt. Scheitert eine Readiness Probe, bekommt der Pod keine neuen " +
+      "Verbindungen von Services; scheitert eine Liveness Probe, startet der Container neu.",
   },
   qosClass: {
     name: "QoS-Klasse",

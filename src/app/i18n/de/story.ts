@@ -246,7 +246,7 @@ const captionMessages: StoryMessages["captions"] = {
   ],
   "backend-back": ({ host }) => `Der Load Balancer schickt wieder Anfragen an ${host}.`,
   "backend-out": ({ host }) =>
-    `Die Prüfungen des Load Balancers für ${host} sind gescheitert: Dorthin gehen keine Anfragen mehr.`,
+    `Die Prüfungen des Load Balancers für ${host} sind gescheitert: Dorthin gehen keine neuen Verbindungen.`,
   "backends-out": ({ host }) =>
     `Auch ${host} ist nicht bereit. Keiner ist übrig, darum versucht es der Load Balancer bei allen.`,
   "api-gone": ({ stoppedPods }) => [
@@ -361,7 +361,7 @@ const captionMessages: StoryMessages["captions"] = {
     `${these(pods, isSystem)} ${are(pods)} bereit auf ${listed(nodes, "Nodes")}.`,
   "pods-unready": ({ pods }) =>
     `${these(pods)} ${by(pods, "gilt", "gelten")} nicht mehr als bereit und ` +
-    `${by(pods, "bekommt", "bekommen")} gleich keine Anfragen mehr.`,
+    `${by(pods, "bekommt", "bekommen")} gleich keine neuen Verbindungen.`,
   "pods-restarted": ({ pods, times, isUnreported }) => [
     `Das Kubelet hat den Container von ${these(pods)} neu gestartet.`,
     isUnreported

@@ -58,7 +58,10 @@ export const forms = {
     memoryRequest: field("Memory request", "Also reserved for each pod, such as 128Mi."),
     cpuLimit: field("CPU limit", "The maximum CPU that the container may use."),
     memoryLimit: field("Memory limit", "A container that uses more is killed."),
-    readinessProbe: field("Readiness probe", "While this HTTP request fails, the pod gets no traffic."),
+    readinessProbe: field(
+      "Readiness probe",
+      "While this HTTP request fails, the pod gets no new connections.",
+    ),
     livenessProbe: field("Liveness probe", "If this HTTP request keeps failing, the container is restarted."),
     nodeSelector: field("Node selector", "Pods are scheduled only on nodes with these labels."),
     tolerations: field("Tolerations", "The taints that the pods tolerate. An empty value matches any."),

@@ -124,7 +124,7 @@ export const podTerms = {
     name: "probe",
     also: "health check",
     text:
-      "A periodic check by the kubelet. While a readiness probe fails, the pod gets no requests from Services. " +
+      "A periodic check by the kubelet. While a readiness probe fails, Services send the pod no new connections. " +
       "When a liveness probe fails, the container is restarted.",
   },
   qosClass: {

@@ -236,7 +236,7 @@ const captionMessages: StoryMessages["captions"] = {
     "Writes resume once a leader is elected.",
   ],
   "backend-back": ({ host }) => `The load balancer sends requests to ${host} again.`,
-  "backend-out": ({ host }) => `${host} fails the load balancer’s health check and gets no more requests.`,
+  "backend-out": ({ host }) => `${host} fails the load balancer’s health check and gets no new connections.`,
   "backends-out": ({ host }) => `${host} is unhealthy too, so the load balancer tries all API servers.`,
   "api-gone": ({ stoppedPods }) => [
     "No API server can be reached.",
@@ -350,7 +350,8 @@ const captionMessages: StoryMessages["captions"] = {
   ],
   "pods-ready": ({ pods, nodes, isSystem }) =>
     `${these(pods, isSystem)} ${are(pods)} ready on ${listed(nodes, "nodes")}.`,
-  "pods-unready": ({ pods }) => `${these(pods)} ${are(pods)} no longer ready, and will get no traffic.`,
+  "pods-unready": ({ pods }) =>
+    `${these(pods)} ${are(pods)} no longer ready, and will get no new connections.`,
   "pods-restarted": ({ pods, times, isUnreported }) => [
     `The kubelet restarted the container of ${these(pods)}.`,
     isUnreported

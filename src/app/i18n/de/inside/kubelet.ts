@@ -157,7 +157,7 @@ export const kubelet: InsideMessages["kubelet"] = {
     probing: (failure) =>
       markedCaption(
         "Es fragt den Container immer wieder: *Bist du bereit?*",
-        failure || "Bis dahin schickt ihm ein Service keine Anfragen.",
+        failure || "Bis dahin schickt ihm ein Service keine neuen Verbindungen.",
       ),
     probed: markedCaption(
       "Es fragt den Container, und die Antwort ist: *bereit*.",

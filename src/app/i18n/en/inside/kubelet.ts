@@ -154,7 +154,7 @@ export const kubelet = {
     probing: (failure: string) =>
       markedCaption(
         "The kubelet *probes the container* until it is ready.",
-        failure || "Until then, Services send it no requests.",
+        failure || "Until then, Services send it no new connections.",
       ),
     probed: markedCaption(
       "The probe succeeds: the container is *ready*.",
