@@ -51,6 +51,7 @@ it("installs missing dependencies before each script", () => {
   // The test runner bootstraps itself.
   expect(names.filter((name) => !name.startsWith("pre") && !names.includes(`pre${name}`))).toEqual([
     "test",
+    "test:changed",
     "test:ci",
     "test:soak",
     "test:full",

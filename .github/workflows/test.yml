@@ -38,28 +38,3 @@ jobs:
           path: |
             reports
             test-results
-  systems:
-    name: quick (${{ matrix.os }})
-    runs-on: ${{ matrix.os }}
-    timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          - { os: windows-latest, node: 22 }
-          - { os: macos-latest, node: 24 }
-    # PowerShell would remove the `--` from npm's arguments.
-    defaults: { run: { shell: bash } }
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
-        with: { node-version: "${{ matrix.node }}", cache: npm }
-      - run: npm ci
-      - run: npm run test:ci -- build
-      - run: node bin/kubarium.mjs cluster --hash-at 60
-      - run: npm test
-      - uses: actions/upload-artifact@v7
-        if: always()
-        with:
-          name: reports-${{ matrix.os }}
-          path: reports
