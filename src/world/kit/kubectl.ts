@@ -12,7 +12,7 @@ export { resolvePath } from "../../tools/kubectl/config/paths";
 export { Context } from "../../tools/kubectl/context";
 export { GLOBAL_FLAGS } from "../../tools/kubectl/global-flags";
 export { outputOf } from "../../tools/kubectl/subprocess";
-export { goType } from "../../tools/kubectl/print/go-value";
+export { goType } from "../../kubernetes/api/notation/go-text";
 export { compactJson, indentedJson, sortedKeys } from "../../tools/kubectl/print/json";
 export { nothingSpent, runTemplate } from "../../tools/kubectl/print/template/execute";
 export { finite, finiteText, whyEndless } from "../../tools/kubectl/print/template/finite";

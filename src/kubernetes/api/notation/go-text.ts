@@ -25,3 +25,20 @@ export function goNumber(value: number): string {
 function exponential(value: number): string {
   return value.toExponential().replace(/e([-+])(\d)$/, "e$10$2");
 }
+
+/** Sorts keys like Go, in UTF-8 byte order, which equals code point order. */
+export function sortedKeys(object: Readonly<Record<string, unknown>>): string[] {
+  return Object.keys(object)
+    .filter((key) => object[key] !== undefined)
+    .sort(compareCodePoints);
+}
+
+/** Name of a value's Go type, as decoded from JSON. */
+export function goType(value: unknown): string {
+  if (value === null || value === undefined) return "nil";
+  if (value instanceof GoFloat) return "float64";
+  if (typeof value === "number") return Number.isInteger(value) ? "int64" : "float64";
+  if (typeof value === "boolean") return "bool";
+  if (Array.isArray(value)) return "[]interface {}";
+  return typeof value === "object" ? "map[string]interface {}" : "string";
+}

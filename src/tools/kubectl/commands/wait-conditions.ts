@@ -3,8 +3,9 @@ import { trimEnd } from "../../../shared/text/trim";
 import { fail } from "../cli/failure";
 import { goQuote } from "../cli/quote";
 import { goText } from "../../../kubernetes/api/notation/go-text";
-import { findPath, relaxedPath } from "../print/jsonpath/evaluate";
-import { parsePath, PathError } from "../print/jsonpath/parse";
+import { findPath } from "../../../kubernetes/api/jsonpath/evaluate";
+import { relaxedPath } from "../print/jsonpath";
+import { parsePath, PathError } from "../../../kubernetes/api/jsonpath/parse";
 import type { AnyObject } from "../resource/info";
 
 export type WaitFor =

@@ -1,8 +1,8 @@
 /** Encodes JSON like Go, with sorted keys and with `<`, `>` and `&` escaped. */
-import { compareCodePoints } from "../../../shared/text/compare";
+import { sortedKeys } from "../../../kubernetes/api/notation/go-text";
 import { isRecord } from "../../../shared/data/record";
 
-export { compareCodePoints };
+export { sortedKeys };
 
 /** Encodes a string literal. */
 export function jsonString(text: string): string {
@@ -11,13 +11,6 @@ export function jsonString(text: string): string {
 
 function escape(c: string): string {
   return c === "\u007f" ? c : `\\u${(c.codePointAt(0) ?? 0).toString(16).padStart(4, "0")}`;
-}
-
-/** Sorts keys like Go, in UTF-8 byte order, which equals code point order. */
-export function sortedKeys(object: Readonly<Record<string, unknown>>): string[] {
-  return Object.keys(object)
-    .filter((key) => object[key] !== undefined)
-    .sort(compareCodePoints);
 }
 
 /** Encodes JSON without whitespace. */

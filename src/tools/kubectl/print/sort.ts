@@ -1,12 +1,13 @@
 /** `--sort-by` (kubectl `pkg/cmd/get/sorter.go`). */
+import { goType } from "../../../kubernetes/api/notation/go-text";
 import { compareText } from "../../../shared/text/compare";
 import { compareQuantities, quantityProblem } from "../../../kubernetes/api/notation/quantity";
 import { fail } from "../cli/failure";
 import { goQuote } from "../cli/quote";
 import { goSort } from "./go-sort";
-import { goType } from "./go-value";
-import { findPath, relaxedPath } from "./jsonpath/evaluate";
-import { parsePath, PathError } from "./jsonpath/parse";
+import { findPath } from "../../../kubernetes/api/jsonpath/evaluate";
+import { relaxedPath } from "./jsonpath";
+import { parsePath, PathError } from "../../../kubernetes/api/jsonpath/parse";
 
 /**
  * Sorts items by a field of their objects.

@@ -1,9 +1,9 @@
 /** Go's built-in template functions, plus kubectl's `exists` and `base64decode`. */
+import { goType } from "../../../../kubernetes/api/notation/go-text";
 import { textOfBytes } from "../../../../shared/encoding/bytes-text";
 import { own } from "../../../../shared/data/own";
 import { decodeBytes } from "../../../../shared/encoding/base64";
 import { GoFloat, isGoMap } from "../../../../kubernetes/api/notation/go-float";
-import { goType } from "../go-value";
 import { printf } from "./printf";
 import { TemplateError } from "./parse";
 import { finiteText } from "./finite";

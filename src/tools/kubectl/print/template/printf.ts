@@ -1,8 +1,9 @@
 /** Go's Sprintf for template values: strings, numbers, booleans, lists and maps. */
+import { goType } from "../../../../kubernetes/api/notation/go-text";
 import { spend } from "../../../../shared/programs/work-budget";
 import { goQuote } from "../../cli/quote";
 import { GoFloat } from "../../../../kubernetes/api/notation/go-float";
-import { goSyntax, goType } from "../go-value";
+import { goSyntax } from "../go-value";
 import { finite, finiteText } from "./finite";
 
 export function printf(format: string, args: readonly unknown[]): string {

@@ -1,4 +1,4 @@
-/** Parses kubectl's JSONPath templates (client-go `util/jsonpath/parser.go`). */
+/** Parses JSONPath templates (client-go `util/jsonpath/parser.go`). */
 
 /** A slice bound. `derived` marks the implicit end bound of a single index. */
 export interface Bound {

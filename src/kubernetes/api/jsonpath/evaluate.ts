@@ -1,8 +1,6 @@
 /** Evaluates JSONPath templates (client-go `util/jsonpath/jsonpath.go`). */
-import { isRecord } from "../../../../shared/data/record";
-import { compactJson, indentedJson, sortedKeys } from "../json";
-import { goText } from "../../../../kubernetes/api/notation/go-text";
-import { goType } from "../go-value";
+import { isRecord } from "../../../shared/data/record";
+import { goText, goType, sortedKeys } from "../notation/go-text";
 import { parsePath, PathError, type PathNode } from "./parse";
 
 export interface PathOptions {
@@ -11,21 +9,13 @@ export interface PathOptions {
   readonly asJson?: boolean;
 }
 
-/** Returns the results of each expression in the template. @throws PathError */
-export function findPath(template: string, data: unknown, options: PathOptions): unknown[][] {
-  return new Evaluation(options).results(parsePath(template), data);
-}
-
-/** Renders the template for an object. @throws PathError */
-export function printPath(template: string, data: unknown, options: PathOptions): string {
-  return findPath(template, data, options)
-    .map((results) => textOf(results, options.asJson === true))
-    .join("");
-}
-
-function textOf(results: readonly unknown[], asJson: boolean): string {
-  if (asJson) return `${indentedJson(results, "    ")}\n`;
-  return results.map((r) => (typeof r === "object" && r !== null ? compactJson(r) : goText(r))).join(" ");
+/** Returns the results of each expression in the template, which may be parsed already. @throws PathError */
+export function findPath(
+  template: string | readonly PathNode[],
+  data: unknown,
+  options: PathOptions,
+): unknown[][] {
+  return new Evaluation(options).results(typeof template === "string" ? parsePath(template) : template, data);
 }
 
 /** Holds loop state across expressions, as upstream does, because `range` and `end` are separate expressions. */
@@ -105,7 +95,7 @@ class Evaluation {
     if (input.length === 0) return [];
     const found: unknown[] = [];
     for (const value of input) {
-      if (isRecord(value) && Object.hasOwn(value, name)) found.push(value[name]);
+      if (isRecord(value) && Object.hasOwn(value, name) && value[name] !== undefined) found.push(value[name]);
     }
     if (found.length === 0 && !this.#options.allowMissingKeys) throw new PathError(`${name} is not found`);
     return found;
@@ -201,18 +191,4 @@ function compare(left: unknown, right: unknown, operator: string): boolean {
   if (operator === "<") return a < b;
   if (operator === "<=") return a <= b;
   return operator === ">" ? a > b : a >= b;
-}
-
-/**
- * Normalizes the relaxed syntax of columns and sort keys: `a.b`, `.a.b`, `{a.b}`, `{.a.b}` (kubectl
- * RelaxedJSONPathExpression).
- * @throws PathError
- */
-export function relaxedPath(text: string): string {
-  if (text === "") return "";
-  const match = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(text);
-  if (match !== null) return `{.${match[1] ?? match[2] ?? ""}}`;
-  throw new PathError(
-    "unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'",
-  );
 }

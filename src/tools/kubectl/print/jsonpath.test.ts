@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { findPath, printPath, relaxedPath } from "./evaluate";
-import { parsePath, PathError } from "./parse";
+import { findPath } from "../../../kubernetes/api/jsonpath/evaluate";
+import { printPath, relaxedPath } from "./jsonpath";
+import { parsePath, PathError } from "../../../kubernetes/api/jsonpath/parse";
 
 const DATA = {
   kind: "List",
