@@ -96,6 +96,11 @@ export class Network {
     return route?.host;
   }
 
+  /** True for an address in a node's pod CIDR that neither a pod nor the bridge has. */
+  isUnassigned(ip: string): boolean {
+    return !this.#byIp.has(ip) && !ip.endsWith(".1") && this.hostOf(ip)?.ownsAddress(ip) === false;
+  }
+
   /** True if any link has a fault. */
   get faulty(): boolean {
     return this.#links.faulty;

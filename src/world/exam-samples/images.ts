@@ -195,6 +195,7 @@ function* obstacleTo(call: Call, host: string, port: number): Task<string | unde
   const [problem, connection] = yield* dialTcp(call.process, found.value.address, port, 2 * SECOND);
   connection?.close();
   if (problem === undefined) return undefined;
+  if (problem === "no-route") return "[Errno 113] No route to host";
   return problem === "refused" ? "[Errno 111] Connection refused" : "timed out";
 }
 

@@ -1,6 +1,6 @@
 /** Special redirection targets: the console, the kernel log and bash's `/dev/tcp/HOST/PORT`. */
 import type { Task } from "../../kernel/task";
-import { CONNECT_TIMEOUT, dialTcp } from "../network/dial";
+import { CONNECT_TIMEOUT, dialErrorText, dialTcp } from "../network/dial";
 import { Pipe } from "../shell/pipe";
 import { resolve } from "../network/resolver";
 import type { Place, ShellState } from "../shell/shell-io";
@@ -15,7 +15,7 @@ function* socketAt(place: Place, path: string): Task<Opened | string | undefined
   const found = yield* resolve(process, name, system.names);
   if (!found.ok) return "Name or service not known";
   const [error, connection] = yield* dialTcp(process, found.value.address, Number(port), CONNECT_TIMEOUT);
-  if (error !== undefined) return error === "refused" ? "Connection refused" : "Connection timed out";
+  if (error !== undefined) return dialErrorText(error);
   const peer = connection && { ip: connection.ip, port: connection.port, server: connection.server };
   connection?.close();
   let sent: string | undefined = "";

@@ -8,6 +8,21 @@ import { reachOutside } from "../../sites/external-network";
 /** The kernel's upper limit on a connection attempt (Linux, `tcp_syn_retries` 6). */
 export const CONNECT_TIMEOUT: Micros = 127 * SECOND;
 
+/**
+ * True if a failed connection went to an address that no pod has. Linux reports `EHOSTUNREACH` when ARP gives up, after
+ * about three seconds. The simulated node answers at once.
+ */
+export const hasNoRoute = ({ client, targetIp }: Connection): boolean =>
+  client.kernel.network.isUnassigned(targetIp);
+
+/** The text of `strerror` for an error of `dialTcp`. */
+export const dialErrorText = (error: string): string =>
+  error === "refused"
+    ? "Connection refused"
+    : error === "no-route"
+      ? "No route to host"
+      : "Connection timed out";
+
 /** Returns an error or a connection, or neither if an external host was reached. */
 export function* dialTcp(
   process: Process,
@@ -20,7 +35,8 @@ export function* dialTcp(
   if (isReached !== undefined) return isReached ? [] : ["timeout"];
   const connection = process.connect(address, port, { dialTimeout: timeout, protocol });
   const error = yield* connection.open();
-  return error === undefined ? [undefined, connection] : [error];
+  if (error === undefined) return [undefined, connection];
+  return [error === "refused" && hasNoRoute(connection) ? "no-route" : error];
 }
 
 /** The network has no ICMP: a ping is a connection to this port. */

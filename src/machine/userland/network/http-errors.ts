@@ -62,13 +62,13 @@ export function curlFailure(
 }
 
 /** Returns the error message of BusyBox `wget`, which does not verify certificates. */
-export function wgetFailure({ failure, address }: Failed, { host }: Url): string {
+export function wgetFailure({ failure, address, hasNoRoute }: Failed, { host }: Url): string {
   switch (failure) {
     case "unknown-host":
     case "no-dns":
       return `bad address '${host}'`;
     case "refused":
-      return `can't connect to remote host (${address}): Connection refused`;
+      return `can't connect to remote host (${address}): ${hasNoRoute ? "No route to host" : "Connection refused"}`;
     case "unreachable":
     case "timeout":
       return "download timed out";
@@ -88,14 +88,17 @@ export function wgetFailure({ failure, address }: Failed, { host }: Url): string
 const UNVERIFIED = "tls: failed to verify certificate: x509: certificate";
 
 /** The error message of Go programs. */
-export function goFailure({ failure, address, tlsError = "" }: Failed, { host, port }: Url): string {
+export function goFailure(
+  { failure, address, hasNoRoute, tlsError = "" }: Failed,
+  { host, port }: Url,
+): string {
   const at = `${address}:${port}`;
   switch (failure) {
     case "unknown-host":
     case "no-dns":
       return `dial tcp: lookup ${host}: no such host`;
     case "refused":
-      return `dial tcp ${at}: connect: connection refused`;
+      return `dial tcp ${at}: connect: ${hasNoRoute ? "no route to host" : "connection refused"}`;
     case "unreachable":
       return `dial tcp ${at}: i/o timeout`;
     case "timeout":

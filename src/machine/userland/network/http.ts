@@ -18,7 +18,7 @@ import { TIMED_OUT, within, type Task } from "../../kernel/task";
 import type { Micros } from "../../kernel/time";
 import { reachOutside } from "../../sites/external-network";
 import { resolve, type NameFailure, type Names } from "./resolver";
-import { CONNECT_TIMEOUT } from "./dial";
+import { CONNECT_TIMEOUT, hasNoRoute } from "./dial";
 import { world } from "../../world";
 import { serialized } from "../../../shared/http/serialized";
 
@@ -102,6 +102,8 @@ export type HttpOutcome =
       readonly elapsed: Micros;
       /** Go's error for a certificate outside its validity period. */
       readonly tlsError?: string | undefined;
+      /** The connection was `refused` because no pod has the address. */
+      readonly hasNoRoute?: true;
     };
 
 /** Parses a URL in which the scheme, port and path are optional. Returns undefined if it is invalid. */
@@ -130,9 +132,16 @@ export function nextUrl(url: Url, response: HttpOutcome & { ok: true }): string 
 }
 
 /** A hint for a user who requested an external URL that the simulation lacks. */
-export function hintFor({ host }: Url, { dns }: Names, outcome: HttpOutcome): string | undefined {
+export function hintFor(url: Url, { dns }: Names, outcome: HttpOutcome): string | undefined {
+  const { host, port } = url;
   const isMissing = outcome.ok ? outcome.status === 404 : outcome.failure === "no-dns";
   const isOutside = dns.servers.length === 0 && /[a-z]\.[a-z]+$/i.test(host);
+  // RFC 2606 keeps these names out of DNS, so they stand for the host of an Ingress or route.
+  if (isMissing && isOutside && !outcome.ok && /\.(?:example|test)$/i.test(host))
+    return (
+      `${host} is not in DNS. To reach it at the ADDRESS of an Ingress or Gateway, run:\n` +
+      `  curl --resolve ${host}:${port}:ADDRESS ${urlText(url)}`
+    );
   return isMissing && isOutside ? world.sites.get().hint : undefined;
 }
 
@@ -142,7 +151,7 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
   const { url } = request;
   const end = options.timeout > 0 ? start + options.timeout : Infinity;
   const connectEnd = Math.min(end, start + (options.connectTimeout ?? CONNECT_TIMEOUT));
-  const failed = (failure: HttpFailure, address = "", tlsError?: string): HttpOutcome => {
+  const failed = (failure: HttpFailure, address = "", tlsError?: string): HttpOutcome & { ok: false } => {
     return { ok: false, failure, address, elapsed: process.now - start, tlsError };
   };
   let { address } = options;
@@ -167,6 +176,8 @@ export function* fetchUrl(process: Process, request: HttpRequest, options: HttpO
   const problem = failureOf(yield* connection.open(), "unreachable") ?? distrust(connection, url, options);
   if (problem !== undefined) {
     connection.close();
+    if (problem === "refused" && hasNoRoute(connection))
+      return { ...failed(problem, address), hasNoRoute: true };
     const shown = connection.certificate && certificateFor(connection.certificate, url.host);
     return failed(problem, address, verifyDates(shown, process));
   }

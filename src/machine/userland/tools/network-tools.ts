@@ -7,7 +7,7 @@ import { Future } from "../../kernel/future";
 import type { Process } from "../../kernel/process";
 import { race, type Task } from "../../kernel/task";
 import { MS, SECOND, type Micros } from "../../kernel/time";
-import { CONNECT_TIMEOUT, dialTcp, ECHO_PORT } from "../network/dial";
+import { CONNECT_TIMEOUT, dialErrorText, dialTcp, ECHO_PORT } from "../network/dial";
 import { fetchUrl, hintFor, nextUrl, parseUrl, type HttpOutcome, type Url } from "../network/http";
 import { statusLine } from "../../../shared/http/status-line";
 import { wgetFailure } from "../network/http-errors";
@@ -168,7 +168,7 @@ export function* nc(io: ShellIo): Task<number> {
   const error = isSilent ? "timeout" : problem;
   const verbose = opts.has("v");
   if (error !== undefined) {
-    const why = error === "refused" ? "Connection refused" : "Connection timed out";
+    const why = dialErrorText(error);
     return verbose || !opts.has("z") ? reportToolError(io, `${first} (${address}:${port}): ${why}`) : 1;
   }
   if (verbose) io.err(`${first} (${address}:${port}) open\n`);
@@ -212,10 +212,7 @@ function* telnet(io: ShellIo): Task<number> {
   const { address } = found.value;
   const [problem, connection] = yield* dialTcp(io.process, address, Number(port), CONNECT_TIMEOUT);
   if (problem !== undefined)
-    return reportToolError(
-      io,
-      `can't connect to remote host (${address}): Connection ${problem === "refused" ? problem : "timed out"}`,
-    );
+    return reportToolError(io, `can't connect to remote host (${address}): ${dialErrorText(problem)}`);
   io.out(`Connected to ${name}\n`);
   let stdin = "";
   for (

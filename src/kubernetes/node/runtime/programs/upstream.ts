@@ -51,5 +51,5 @@ function* connect(call: Call, { host, port }: Url, timeoutMs: number): Task<stri
   const remaining = Math.max(1, deadline - process.now);
   const [error, connection] = yield* dialTcp(process, found.value.address, port, remaining);
   connection?.close();
-  return error;
+  return error === "no-route" ? "refused" : error;
 }

@@ -3,7 +3,7 @@ import { readCertificate } from "../../../../shared/pki/read-certificate";
 import { subjectText } from "../../../../shared/pki/read-names";
 import { certificateFor } from "../../../../shared/http/http";
 import type { Task } from "../../../kernel/task";
-import { CONNECT_TIMEOUT } from "../../network/dial";
+import { CONNECT_TIMEOUT, hasNoRoute } from "../../network/dial";
 import { resolve } from "../../network/resolver";
 import type { ShellIo } from "../../shell/shell-io";
 import { dateError } from "./dates";
@@ -28,7 +28,8 @@ export function* client(io: ShellIo): Task<number> {
   const problem = yield* connection.open();
   const { certificate } = connection;
   connection.close();
-  if (problem !== undefined) throw new Refusal(`connect:errno=${problem === "refused" ? 111 : 110}`);
+  if (problem !== undefined)
+    throw new Refusal(`connect:errno=${problem !== "refused" ? 110 : hasNoRoute(connection) ? 113 : 111}`);
   io.out("CONNECTED(00000003)\n");
   if (certificate === undefined) throw new Refusal("error:0A00010B:SSL routines::wrong version number");
   const shown = certificateFor(certificate, invocation.value("servername") ?? name);
