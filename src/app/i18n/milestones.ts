@@ -1,4 +1,5 @@
 /** Short reasons why a workload's pods do not reach a milestone. */
+import { NODES_AVAILABLE, UNTOLERATED_TAINT } from "../../shared/kubernetes/messages";
 import type { HostView } from "../../scene/model/hosts";
 import type { PodView } from "../../scene/model/pods";
 import type { Problem } from "../../scene/model/problems";
@@ -14,14 +15,14 @@ type Hosts = Readonly<Record<string, HostView>>;
  */
 function pendingReason(message: string, hosts: Hosts): string {
   const all = schedulerReasons(message)
-    .replace(/^0\/\d+ nodes are available: |\.$/g, "")
+    .replace(new RegExp(`^0/\\d+${NODES_AVAILABLE} |\\.$`, "g"), "")
     .split(/, (?=\d)/);
   const hasTaintedWorker = Object.values(hosts).some(
     ({ kind, node }) =>
       (kind === "worker" || !node?.taints.some((taint) => taint.startsWith("node-role."))) &&
       node?.taints.some((taint) => !taint.endsWith(":PreferNoSchedule")),
   );
-  const others = all.filter((reason) => hasTaintedWorker || !reason.includes("untolerated taint"));
+  const others = all.filter((reason) => hasTaintedWorker || !reason.includes(UNTOLERATED_TAINT));
   return (others.length > 0 ? others : all).map((reason) => reason.replace(/^\d+ (?=[A-Z])/, "")).join(", ");
 }
 

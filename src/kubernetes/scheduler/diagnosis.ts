@@ -1,3 +1,4 @@
+import { NODES_AVAILABLE } from "../../shared/kubernetes/messages";
 import { compareText } from "../../shared/text/compare";
 import type { Rejection } from "./framework/plugin";
 import type { NodeInfo } from "./node-info";
@@ -44,7 +45,7 @@ export function countReasons({ nodes, rejected, others }: Diagnosis): ReasonCoun
 
 /** `0/3 nodes are available: 1 Insufficient cpu, 2 …. …, preemption: …` (upstream `framework.FitError`). */
 export function fitErrorMessage(diagnosis: Diagnosis, preemption: string): string {
-  let message = `0/${diagnosis.nodes} nodes are available:`;
+  let message = `0/${diagnosis.nodes}${NODES_AVAILABLE}`;
   const { preFilter } = diagnosis;
   if (preFilter !== undefined) message += ` ${preFilter.reasons.join(", ")}.`;
   else {

@@ -1,3 +1,4 @@
+import { lowOnResource, POD_REJECTED } from "../../shared/kubernetes/messages";
 import { isPullError } from "../../shared/kubernetes/image-errors";
 import { afterFirst, firstPart } from "../../shared/text/path";
 import { serviceOfSlice } from "../../kubernetes/api/kinds/endpoint-slice";
@@ -111,8 +112,8 @@ export function kubeletTerminationCause({
   status: { reason, message = "" },
 }: Pod): "disk" | "memory" | "shutdown" | undefined {
   if (reason === "Terminated") return "shutdown";
-  if (message.includes("low on resource: memory")) return "memory";
-  return message.includes("low on resource: ephemeral-storage") ? "disk" : undefined;
+  if (message.includes(lowOnResource("memory"))) return "memory";
+  return message.includes(lowOnResource("ephemeral-storage")) ? "disk" : undefined;
 }
 
 /** Captions a pod's binding to a node, or its rejection by that node. */
@@ -124,7 +125,7 @@ function placement(pods: readonly string[], prev: Pod, next: Pod, change: Object
       ? makeSentence("pods-placed", { pods, nodes: [host] }, 1, about)
       : makeSentence("pods-bound", { pods, host, ...byController(change) }, 2, about);
   const { reason = "", message = "" } = next.status;
-  const isRejected = message !== prev.status.message && message.startsWith("Pod was rejected");
+  const isRejected = message !== prev.status.message && message.startsWith(POD_REJECTED);
   return isRejected ? makeSentence("pods-rejected", { pods, host, reason }, 2, about) : undefined;
 }
 

@@ -143,3 +143,8 @@ it("does not count a frozen container as ready, although its port is open", () =
   expect(actualOf(actual({}), pod())).toBe("ready");
   expect(actualOf(actual({ hangs: true }), pod())).toBe("running");
 });
+
+it("does not count a pod as ready while only its init container runs", () => {
+  const initializing = pod({ spec: { initContainers: [{ name: "init", image: "i" }] } });
+  expect(actualOf(actual({ name: "init", ports: [] }), initializing)).toBe("running");
+});

@@ -114,7 +114,9 @@ export function actualOf(actual: ActualPodState | undefined, pod?: Pod): ActualP
   if (actual.containers.length === 0) return "starting";
   const alive = actual.containers.filter((c) => c.alive);
   if (alive.length === 0) return actual.containers.some((c) => c.exited) ? "exited" : "starting";
-  if (alive.length < (pod?.spec.containers.length ?? actual.containers.length)) return "running";
+  // An init container that runs does not stand in for one that has yet to start.
+  const expected = pod?.spec.containers ?? actual.containers;
+  if (!expected.every(({ name }) => alive.some((c) => c.name === name))) return "running";
   const specOf = (name: string): Container | undefined => pod?.spec.containers.find((c) => c.name === name);
   const podPorts = alive.flatMap(({ ports }) => ports);
   return alive.every((c) => !c.hangs && (c.standsIn || isListening(specOf(c.name), c.ports, podPorts)))

@@ -1,4 +1,5 @@
 /** Names the LimitRange or ResourceQuota behind a pod's resources, or behind its rejection. */
+import { exceededQuota, LIMIT_RULES, limitRule, unspecifiedForQuota } from "../../shared/kubernetes/messages";
 import type {
   ApiObject,
   Container,
@@ -57,7 +58,7 @@ const omits = ({ resources }: Container, { field, resource }: Default): boolean 
 const concerns = (message: string, { field, resource, value }: Default): boolean =>
   [
     `${resource} ${field} of ${value}`,
-    `${resource} max limit to request ratio`,
+    LIMIT_RULES.maxLimitRequestRatio(resource),
     `${field}s.${resource}=`,
   ].some((part) => message.includes(part)) ||
   (field === "request" && [` ${resource}=`, `,${resource}=`].some((part) => message.includes(part))) ||
@@ -65,19 +66,15 @@ const concerns = (message: string, { field, resource, value }: Default): boolean
     .split(/m(?:in|ax)imum /)
     .some((part) => part.startsWith(`${resource} usage`) && part.includes(`${field} is ${value}`));
 
-const BOUNDS = [
-  ["min", (resource: string) => `minimum ${resource} usage`],
-  ["max", (resource: string) => `maximum ${resource} usage`],
-  ["maxLimitRequestRatio", (resource: string) => `${resource} max limit to request ratio`],
-] as const;
+const BOUNDS = ["min", "max", "maxLimitRequestRatio"] as const;
 
 function violatedBounds({ metadata: { name }, spec }: LimitRange, message: string): Reason[] {
   return (spec.limits ?? []).flatMap((item) =>
-    BOUNDS.flatMap(([bound, ruleOf]) =>
+    BOUNDS.flatMap((bound) =>
       Object.entries(item[bound] ?? {})
         .map(([resource, value]) => ({ name, bound, resource, value, type: item.type }))
         .filter(({ resource, value, type }) =>
-          [",", ". "].some((end) => message.includes(`${ruleOf(resource)} per ${type} is ${value}${end}`)),
+          [",", ". "].some((end) => message.includes(limitRule(bound, resource, type, value) + end)),
         )
         .map((values) => because("limit-range-bound", values)),
     ),
@@ -86,8 +83,8 @@ function violatedBounds({ metadata: { name }, spec }: LimitRange, message: strin
 
 function violatedQuota({ metadata: { name }, status }: ResourceQuota, message: string): Reason[] {
   const { hard = {}, used = {} } = { ...status };
-  const [, exceeded] = message.split(`exceeded quota: ${name}, requested:`);
-  const [, unspecified] = message.split(`failed quota: ${name}: must specify`);
+  const [, exceeded] = message.split(exceededQuota(name));
+  const [, unspecified] = message.split(unspecifiedForQuota(name));
   const words = new Set((exceeded ?? unspecified ?? "").split(/[ ,=]/));
   const resources = Object.keys(hard).filter((resource) => words.has(resource));
   if (exceeded === undefined)

@@ -1,4 +1,5 @@
 /** Checks certificate validity periods, with Go's error messages (`crypto/x509/verify.go`). */
+import { X509_ERROR } from "../kubernetes/messages";
 import { decodeBase64, fromUtf8 } from "../encoding/base64";
 import { daysFromCivil } from "../time/civil";
 import { formatTime } from "../time/time";
@@ -54,7 +55,7 @@ export function validityError(
   const isEarly = now < fromUnix(notBefore);
   if (!isEarly && now <= fromUnix(notAfter)) return undefined;
   const limit = `${isEarly ? "before" : "after"} ${formatTime(fromUnix(isEarly ? notBefore : notAfter))}`;
-  return `x509: certificate has expired or is not yet valid: current time ${formatTime(now)} is ${limit}`;
+  return `${X509_ERROR}certificate has expired or is not yet valid: current time ${formatTime(now)} is ${limit}`;
 }
 
 /** Verifies a server certificate's validity period against the client's clock. */

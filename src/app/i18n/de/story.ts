@@ -1,4 +1,5 @@
 /** German story captions. */
+import { X509_ERROR } from "../../../shared/kubernetes/messages";
 import type { CaptionMessages } from "../../../scene/narration/caption-messages";
 import { isPullError } from "../../../shared/kubernetes/image-errors";
 import { closingCaption } from "../closing-caption";
@@ -128,7 +129,7 @@ const captionMessages: StoryMessages["captions"] = {
   "no-answer": ({ error, noMajority }) => [
     noMajority
       ? NO_MAJORITY
-      : error.includes("x509")
+      : error.includes(X509_ERROR)
         ? "Das Zertifikat des API-Servers ist nicht gültig."
         : "Kein API-Server hat dir geantwortet.",
     error,

@@ -1,4 +1,5 @@
 /** English story captions: a sentence for the stage, and an optional detail line. */
+import { X509_ERROR } from "../../../shared/kubernetes/messages";
 import type { CaptionKey, CaptionMessages } from "../../../scene/narration/caption-messages";
 import { isPullError } from "../../../shared/kubernetes/image-errors";
 import { closingCaption } from "../closing-caption";
@@ -128,7 +129,7 @@ const captionMessages: StoryMessages["captions"] = {
   "no-answer": ({ error, noMajority }) => [
     noMajority
       ? NO_MAJORITY
-      : error.includes("x509")
+      : error.includes(X509_ERROR)
         ? "The API server’s certificate is not valid."
         : "No API server responded.",
     error,

@@ -1,3 +1,4 @@
+import { UNTOLERATED_TAINT } from "../../../shared/kubernetes/messages";
 import { findUntolerated, toleratesAny } from "../../api/objects/taints";
 import type { Node, Pod, Toleration } from "../../api/types";
 import { NODE_ADDED, NODE_TAINTS, SELF_TOLERATIONS } from "../framework/events";
@@ -12,11 +13,7 @@ import type { NodeInfo } from "../node-info";
 
 const HARD = ["NoSchedule", "NoExecute"];
 
-const REJECTED = new Rejection(
-  "TaintToleration",
-  "UnschedulableAndUnresolvable",
-  "node(s) had untolerated taint(s)",
-);
+const REJECTED = new Rejection("TaintToleration", "UnschedulableAndUnresolvable", UNTOLERATED_TAINT);
 
 class TaintFilter implements NodeFilter {
   readonly #tolerations: readonly Toleration[] | undefined;

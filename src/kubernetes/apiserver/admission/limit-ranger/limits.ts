@@ -1,4 +1,5 @@
 /** Applies a namespace's LimitRanges to a pod or claim. */
+import { limitRule } from "../../../../shared/kubernetes/messages";
 import { compareText } from "../../../../shared/text/compare";
 import { pods } from "../../../api/kinds/pod";
 import { compareQuantities, milliValue } from "../../../api/notation/quantity";
@@ -106,7 +107,7 @@ function limitClaim(
     checkMin(item, requests, {}, problems);
     for (const [name, max] of Object.entries((item.max ?? {}) as Amounts)) {
       const requested = requests[name];
-      const rule = `maximum ${name} usage per ${item.type} is ${max}`;
+      const rule = limitRule("max", name, item.type, max);
       if (requested === undefined) problems.push(`${rule}.  No request is specified`);
       else if (compareQuantities(requested, max) > 0) problems.push(`${rule}, but request is ${requested}`);
     }
@@ -116,7 +117,7 @@ function limitClaim(
 function checkBounds(item: LimitRangeItem, requests: Amounts, limits: Amounts, problems: string[]): void {
   checkMin(item, requests, limits, problems);
   for (const [name, max] of Object.entries((item.max ?? {}) as Amounts)) {
-    const rule = `maximum ${name} usage per ${item.type} is ${max}`;
+    const rule = limitRule("max", name, item.type, max);
     const limit = limits[name];
     const request = requests[name];
     if (limit === undefined) problems.push(`${rule}.  No limit is specified`);
@@ -132,7 +133,7 @@ function checkBounds(item: LimitRangeItem, requests: Amounts, limits: Amounts, p
 
 function checkMin(item: LimitRangeItem, requests: Amounts, limits: Amounts, problems: string[]): void {
   for (const [name, min] of Object.entries((item.min ?? {}) as Amounts)) {
-    const rule = `minimum ${name} usage per ${item.type} is ${min}`;
+    const rule = limitRule("min", name, item.type, min);
     const request = requests[name];
     const limit = limits[name];
     if (request === undefined) problems.push(`${rule}.  No request is specified`);
@@ -151,7 +152,7 @@ function checkRatio(
   limit: string | undefined,
   problems: string[],
 ): void {
-  const rule = `${name} max limit to request ratio per ${type} is ${max}`;
+  const rule = limitRule("maxLimitRequestRatio", name, type, max);
   if (request === undefined || milliValue(request) === 0) {
     problems.push(`${rule}, but no request is specified or request is 0`);
   } else if (limit === undefined || milliValue(limit) === 0) {

@@ -2,6 +2,7 @@
  * Charges a write to the namespace's quotas before it is persisted (apiserver
  * `pkg/admission/plugin/resourcequota/controller.go`).
  */
+import { exceededQuota, unspecifiedForQuota } from "../../../../shared/kubernetes/messages";
 import { compareText } from "../../../../shared/text/compare";
 import { own } from "../../../../shared/data/own";
 import { ok } from "../../../../shared/result";
@@ -94,7 +95,7 @@ function exceeded(
   );
   if (over.length === 0) return undefined;
   const text = (amounts: Amounts): string => amountsText(pickAmounts(amounts, over));
-  const why = `exceeded quota: ${quota}, requested: ${text(requested)}, used: ${text(used)}, limited: ${text(hard)}`;
+  const why = `${exceededQuota(quota)} ${text(requested)}, used: ${text(used)}, limited: ${text(hard)}`;
   return refuse(scope, why);
 }
 
@@ -113,7 +114,7 @@ function checkRequiredResources(scope: Scope, quota: ResourceQuota, object: ApiO
     if (containers.length > 0) lacking.push(`${name} for: ${[...new Set(containers)].join(",")}`);
   }
   if (lacking.length === 0) return undefined;
-  return refuse(scope, `failed quota: ${quota.metadata.name}: must specify ${lacking.join("; ")}`);
+  return refuse(scope, `${unspecifiedForQuota(quota.metadata.name)} ${lacking.join("; ")}`);
 }
 
 const COMPUTE: Readonly<Record<string, { list: "requests" | "limits"; resource: string }>> = {

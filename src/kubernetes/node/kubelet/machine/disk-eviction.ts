@@ -2,6 +2,7 @@
  * Handles low disk space: reports DiskPressure, removes exited containers and unused images, then evicts pods one by
  * one if needed (`pkg/kubelet/eviction/eviction_manager.go` synchronize).
  */
+import { lowOnResource } from "../../../../shared/kubernetes/messages";
 import { klogS } from "../../../api/klog";
 import { formatBytes } from "../../../api/notation/quantity";
 import { podRequests } from "../../../api/objects/pod-requests";
@@ -118,7 +119,7 @@ class DiskEviction {
       return undefined;
     }
     const message =
-      `The node was low on resource: ${RESOURCE}. Threshold quantity: ${formatBytes(threshold.bytes)}, ` +
+      `${lowOnResource(RESOURCE)} Threshold quantity: ${formatBytes(threshold.bytes)}, ` +
       `available: ${formatBytes(this.#available())}. ${offenders(pod, stats, RESOURCE, usageOf)}`;
     const soft = Math.min(Number(settings["evictionMaxPodGracePeriod"]) || 0, specGrace(pod));
     process.kernel.setQuiet(false);

@@ -1,3 +1,4 @@
+import { lowOnResource } from "../../../../shared/kubernetes/messages";
 import { podRequests } from "../../../api/objects/pod-requests";
 import type { Pod } from "../../../api/types";
 import { formatBytes, value } from "../../../api/notation/quantity";
@@ -98,7 +99,7 @@ export class EvictionManager {
     if (pod !== undefined) {
       const threshold = this.#freeMemory;
       const message =
-        `The node was low on resource: memory. Threshold quantity: ${formatBytes(threshold)}, ` +
+        `${lowOnResource("memory")} Threshold quantity: ${formatBytes(threshold)}, ` +
         `available: ${formatBytes(available)}. ${offenders(pod, stats, "memory", (one) => one.memoryBytes)}`;
       this.#recorder.event(objectRef(pod), "Warning", "Evicted", message);
       this.#host.evict(pod, message, 1);

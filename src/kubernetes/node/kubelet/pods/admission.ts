@@ -1,3 +1,4 @@
+import { POD_REJECTED } from "../../../../shared/kubernetes/messages";
 import { hostPorts, NO_FREE_PORTS, portsConflict } from "../../../api/objects/host-ports";
 import { matchesRequiredNodeAffinity } from "../../../api/objects/node-affinity";
 import { specRequests, type Resources } from "../../../api/objects/pod-requests";
@@ -36,7 +37,7 @@ export function checkPodAdmission(
   nodeState: NodeAdmissionState,
 ): AdmissionRejection | undefined {
   if (nodeState.isShuttingDown === true)
-    return { reason: "NodeShutdown", message: "Pod was rejected as the node is shutting down." };
+    return { reason: "NodeShutdown", message: `${POD_REJECTED} as the node is shutting down.` };
   const allowed = [...Object.keys(SAFE_SYSCTLS), ...(nodeState.unsafeSysctls ?? [])];
   const forbidden = pod.spec.securityContext?.sysctls?.find(
     ({ name }) =>

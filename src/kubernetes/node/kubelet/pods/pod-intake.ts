@@ -1,3 +1,4 @@
+import { POD_REJECTED } from "../../../../shared/kubernetes/messages";
 import { compareText } from "../../../../shared/text/compare";
 import { qosClass } from "../../../api/objects/qos";
 import { findCondition, isPodTerminal } from "../../../api/objects/meta";
@@ -202,7 +203,7 @@ export class PodIntake {
     return {
       phase: "Failed",
       reason: refusal.reason,
-      message: `Pod was rejected: ${refusal.message}`,
+      message: `${POD_REJECTED}: ${refusal.message}`,
       qosClass: qosClass(pod.spec),
       startTime: pod.status.startTime ?? formatTime(this.#parts.process.wallTime),
       observedGeneration: pod.metadata.generation ?? 1,
