@@ -1,4 +1,5 @@
 /** Playback and view actions, which do not depend on the selection. */
+import { step as stepTrack } from "../playback/tracks";
 import type { Pace, StepKind } from "../../../worker/protocol/protocol";
 import { spanText, text } from "../../../i18n/text";
 import { userActionText } from "../../../i18n/views";
@@ -87,7 +88,7 @@ export function undoLabel({ clock, pinned }: ClusterState): string {
 export const undoAction: Action = {
   id: "undo",
   group: "time",
-  keys: ["Z", "Ctrl+Z", "←"],
+  keys: ["Z", "Ctrl+Z"],
   discards: true,
   label: () => (isLayerOpen("terminal") ? text.transport.undo : undoLabel(useCluster.getState())),
   enabled: () => {
@@ -112,6 +113,14 @@ export const playAction: Action = {
   keys: ["Space"],
   label: () => (playbackOf(useCluster.getState()).playing ? text.transport.pause : text.transport.play),
   perform: togglePlay,
+};
+
+const stepBackAction: Action = {
+  id: "step-back",
+  group: "time",
+  keys: ["←"],
+  label: () => text.help.previousBeat,
+  perform: () => void stepTrack(-1),
 };
 
 export const stepAction: Action = {
@@ -164,6 +173,7 @@ export const closeAction: Action = view("close", "Esc", () => text.inspector.clo
 
 const timeActions = [
   playAction,
+  stepBackAction,
   stepAction,
   nextAction,
   eventAction,

@@ -116,7 +116,7 @@ describe("help", () => {
       play: ["Space"],
       blackout: ["B", "."],
       story: ["Shift+S"],
-      undo: ["Z", "Ctrl+Z", "Shift+←"],
+      undo: ["Z", "Ctrl+Z"],
     });
     expect(keys["next-beat"]).toContain("PageDown");
     expect(keys).not.toHaveProperty("step-event");

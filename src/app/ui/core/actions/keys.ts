@@ -145,8 +145,10 @@ const rowsOf = (
 /** A letter or arrow that projector mode overrides stays available with Shift, unless that is taken. */
 function keysWhilePresenting(key: string): readonly string[] {
   if (!withKey(presentActions, key)) return [key];
+  // It means the same in both modes.
+  if (key === "←") return [];
   const shifted = `Shift+${key}`;
-  return /^[A-Z←→]$/.test(key) && !withKey(globalActions(), shifted) ? [shifted] : [];
+  return /^[A-Z→]$/.test(key) && !withKey(globalActions(), shifted) ? [shifted] : [];
 }
 
 export const presentingKeys = (): readonly KeyRow[] => rowsOf(presentActions);
