@@ -163,6 +163,7 @@ export const text = {
   terminal: {
     label: "Terminal of the workstation. Escape leaves it, Tab completes.",
     greeting: "Tab completes, Ctrl+R searches, `help` lists the commands.",
+    keys: { tab: "Tab", up: "Up", interrupt: "Ctrl+C" },
     fromStage: "# sent from the stage",
     rewound: (when: string) => `rewound to ${when}: later commands were undone`,
     another: "another cluster",

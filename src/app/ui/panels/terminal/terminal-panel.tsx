@@ -11,9 +11,11 @@ import { useMedia, useWindowSize } from "../../core/hooks/use-media";
 import { text } from "../../../i18n/text";
 import { togglePlay } from "../../core/actions/global-actions";
 import { useCluster } from "../../core/scene/cluster-store";
-import { getLayer } from "../../core/navigation/navigation";
+import { getLayer, useNavigation } from "../../core/navigation/navigation";
 import { setEditing, useUi } from "../../core/settings/ui-store";
 import { restoreDraft, dropEditor, discardDraft, useEditing } from "./editing";
+import { KeyRow } from "./key-row";
+import { TOUCH_SCREEN } from "./screen-keyboard";
 import { terminalScreen } from "./terminal-screen";
 
 const EditorPanel = lazy(() => import("./editor-panel").then((m) => ({ default: m.EditorPanel })));
@@ -76,7 +78,9 @@ export function TerminalPanel({
   const editing = useEditing((state) => state.editing);
   const running = useRunning();
   const wide = useMedia("(width >= 1600px)");
-  const narrow = useMedia("(width < 480px)");
+  const narrow = useMedia("(width < 480px), (height < 480px)");
+  const isTouched = useMedia(TOUCH_SCREEN);
+  const isWatched = useNavigation(() => getLayer("dock")?.demonstrating === true);
   const screen = terminalScreen();
   // Mount in the commit that replaces the previous content, so no key press is lost.
   useLayoutEffect(() => {
@@ -101,13 +105,17 @@ export function TerminalPanel({
   }, [running]);
   useEffect(() => setEditing(shown && editing !== null), [shown, editing]);
   return (
-    <div className="terminal relative flex h-full min-h-0 flex-col">
+    <div
+      className="terminal relative flex h-full min-h-0 flex-col"
+      data-typing={(isTouched && shown && !isWatched) || undefined}
+    >
       <div
         ref={place}
         className="min-h-0 flex-1 p-1 pt-1.5 pl-4 max-[480px]:pl-2"
         role="group"
         aria-label={text.terminal.label}
       />
+      {isTouched && !isWatched && <KeyRow />}
       <UnsavedDraftNote />
       <PausedNote />
       {editing && (

@@ -24,6 +24,7 @@ import { openEditor } from "./editing";
 import { LineRefIndex, entityOf } from "./object-refs";
 import { createBufferedWriter } from "./buffered-writer";
 import { nameHintFor } from "./name-hint";
+import { readScreenKeyboard, resetScreenKeyboard } from "./screen-keyboard";
 import { followOutput, openFitted } from "./viewport";
 
 const SESSION = "1";
@@ -40,6 +41,8 @@ export interface TerminalScreen {
   readonly onChange: (listener: () => void) => () => void;
   /** Types a line as if it came from the keyboard. */
   readonly enter: (line: string) => void;
+  /** Sends the sequence of one key. */
+  readonly press: (sequence: string) => void;
 }
 
 function themeOf(element: Element): ITheme {
@@ -207,6 +210,15 @@ function echoExternalCommands(console: Console, beginOutput: (isDemonstrated: bo
   });
 }
 
+function newHome(terminal: Terminal): HTMLElement {
+  const home = document.createElement("div");
+  home.className = "terminal-home";
+  home.translate = false;
+  home.addEventListener("focusin", () => stopDemonstrating());
+  readScreenKeyboard(home, (keys) => terminal.input(keys));
+  return home;
+}
+
 let instance: TerminalScreen | undefined;
 
 /** Returns the terminal, creating it on first use. */
@@ -221,10 +233,7 @@ function createTerminalScreen(): TerminalScreen {
   const listeners = new Set<() => void>();
   const beginOutput = trackOutputHeight(terminal);
   const console = newConsole(terminal, beginOutput, () => listeners.forEach((listener) => listener()));
-  const home = document.createElement("div");
-  home.className = "terminal-home";
-  home.translate = false;
-  home.addEventListener("focusin", () => stopDemonstrating());
+  const home = newHome(terminal);
 
   terminal.onData((data) => console.type(data));
   // Resizing rewraps all lines, including the prompt.
@@ -277,6 +286,10 @@ function createTerminalScreen(): TerminalScreen {
       return () => void listeners.delete(listener);
     },
     enter: (line) => console.type(`\u0015${line}\r`),
+    press(sequence) {
+      resetScreenKeyboard(home);
+      terminal.input(sequence);
+    },
   };
 }
 
