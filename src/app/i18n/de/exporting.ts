@@ -28,6 +28,7 @@ export const exporting: ExportMessages = {
   contents: { answers: "Lösungen", notes: "Sprechernotizen" },
   deckHandoutHint:
     "Zwei Folien pro Seite, jede mit ihrem letzten Bild und ihrem ganzen Text. Ein PDF speicherst du über „Drucken…“.",
+  noPageNumbers: "Für Seitenzahlen schalte im Druckdialog dieses Browsers die Kopf- und Fußzeilen ein.",
   openQuestionsHint:
     "Eine Folie mit einer Frage endet dort. Ihre späteren Schritte, ihr Begleittext und ihre Notizen fehlen.",
   print: "Drucken…",

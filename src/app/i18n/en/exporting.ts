@@ -26,6 +26,7 @@ export const exporting = {
   contents: { answers: "Answers", notes: "Speaker notes" },
   deckHandoutHint:
     "Two slides to a page, each with its last picture and all of its text. “Print…” can also save it as a PDF.",
+  noPageNumbers: "For page numbers, turn on the headers and footers in this browser’s print dialog.",
   openQuestionsHint:
     "A slide with a question ends at that question. Its later steps, its prose and its speaker notes are left out.",
   print: "Print…",

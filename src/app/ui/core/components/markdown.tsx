@@ -3,8 +3,9 @@
  * it.
  */
 import { lexer, type Token, type Tokens } from "marked";
-import { Fragment, memo, type ReactNode } from "react";
+import { createContext, Fragment, memo, use, type ReactNode } from "react";
 import { withUnbrokenUnits } from "../../../i18n/units";
+import { afterComments, decodeEntities } from "./markdown-source";
 
 /** Renders runs of plain text in document order. Not called for code or links. */
 export interface TextRenderer {
@@ -30,11 +31,27 @@ const SCALE_BUTTON = /^[+−]$/;
 const renderChildren = (
   { tokens = [], text = "" }: { tokens?: Token[]; text?: string },
   renderText: TextRenderer,
-): ReactNode => (tokens.length > 0 ? renderTokens(tokens, renderText) : renderText(withUnbrokenUnits(text)));
+): ReactNode =>
+  tokens.length > 0 ? renderTokens(tokens, renderText) : renderText(withUnbrokenUnits(decodeEntities(text)));
 
 /** Allows only HTTP and HTTPS links, and those to a lesson of this page. */
 const isSafe = (address: string): boolean =>
   /^https?:\/\/|^\.\/\?lesson=[\w-]+(?:&lang=\w+)?$/i.test(address);
+
+/** The page on which links open their lessons, if it is not this one. */
+export const LinkBase = createContext<string | undefined>(undefined);
+
+function Link({ href, children }: { readonly href: string; readonly children: ReactNode }): ReactNode {
+  const base = use(LinkBase);
+  const address = base && href.startsWith(".") && URL.canParse(href, base) ? new URL(href, base).href : href;
+  return isSafe(href) && isSafe(address) ? (
+    <a href={address} target="_blank" rel="noreferrer">
+      {children}
+    </a>
+  ) : (
+    children
+  );
+}
 
 function renderToken(token: Token, renderText: TextRenderer): ReactNode {
   switch (token.type) {
@@ -52,6 +69,12 @@ function renderToken(token: Token, renderText: TextRenderer): ReactNode {
     }
     case "em":
       return <em>{renderChildren(token as Tokens.Em, renderText)}</em>;
+    case "del":
+      return <del>{renderChildren(token, renderText)}</del>;
+    case "checkbox":
+      return token.checked === true ? "☑ " : "☐ ";
+    case "hr":
+      return <hr />;
     case "codespan":
       return <code>{(token as Tokens.Codespan).text}</code>;
     case "code": {
@@ -63,28 +86,26 @@ function renderToken(token: Token, renderText: TextRenderer): ReactNode {
     case "blockquote":
       return <blockquote>{renderChildren(token as Tokens.Blockquote, renderText)}</blockquote>;
     case "list": {
-      const { ordered, items } = token as Tokens.List;
+      const { ordered, start, items } = token as Tokens.List;
       const rows = items.map((item, i) => <li key={i}>{renderChildren(item, renderText)}</li>);
-      return ordered ? <ol>{rows}</ol> : <ul>{rows}</ul>;
+      return ordered ? (
+        <ol start={start === "" || start === 1 ? undefined : start}>{rows}</ol>
+      ) : (
+        <ul>{rows}</ul>
+      );
     }
     case "table":
       return table(token as Tokens.Table, renderText);
     case "link": {
-      const { href } = token as Tokens.Link;
-      const inside = renderChildren(token as Tokens.Link, plainText);
-      return isSafe(href) ? (
-        <a href={href} target="_blank" rel="noreferrer">
-          {inside}
-        </a>
-      ) : (
-        inside
-      );
+      const link = token as Tokens.Link;
+      return <Link href={link.href}>{renderChildren(link, plainText)}</Link>;
     }
     case "space":
       return null;
     case "html": {
       const { text } = token as Tokens.HTML;
-      return text.startsWith("<!--") ? null : text;
+      const rest = afterComments(text);
+      return rest === undefined ? text : renderMarkdown(rest, renderText);
     }
     case "escape":
       return (token as Tokens.Escape).text;

@@ -1,4 +1,5 @@
 /** Sessions saved in IndexedDB. Metadata and serialized text are in separate stores. */
+import { requestPersistence } from "../settings/persistent-storage";
 import { createStore, del, entries, get, keys, set, update } from "idb-keyval";
 import type { UseStore } from "idb-keyval";
 import { isSessionLocked } from "./session-locks";
@@ -110,15 +111,6 @@ async function deleteOrphanedTexts(): Promise<void> {
 
 /** Undefined if the session has been deleted. */
 export const loadStoredSession = (id: string): Promise<string | undefined> => get<string>(id, open().texts);
-
-/** Prevents eviction under disk pressure. Some browsers prompt, so this is called only when a session is named. */
-async function requestPersistence(): Promise<void> {
-  try {
-    await navigator.storage.persist();
-  } catch {
-    // Unavailable in insecure contexts.
-  }
-}
 
 /** Does nothing if the session has been deleted. */
 export async function rename(id: string, name: string): Promise<void> {

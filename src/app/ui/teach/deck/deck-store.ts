@@ -4,6 +4,7 @@ import { create } from "zustand";
 import { deepEqual } from "../../../../shared/data/deep-equal";
 import { deckMessages } from "../../../i18n/deck";
 import { isLayerOpen } from "../../core/navigation/navigation";
+import { requestPersistence } from "../../core/settings/persistent-storage";
 import { toast, useUi } from "../../core/settings/ui-store";
 import { listDeck, listedDeck, OWN_DECK, putDeck, removeDeck, useCatalog, type Deck } from "./catalog";
 import { frontMatterOf, insertSlides } from "./edits";
@@ -112,6 +113,7 @@ async function write(): Promise<void> {
     store(),
   );
   base = decks;
+  void requestPersistence();
   publish(mergeDecks(sent, local, decks));
   otherTabs.postMessage("changed");
   if (!old) return;

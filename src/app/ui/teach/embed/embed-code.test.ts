@@ -1,10 +1,11 @@
+import { pageAddressOf } from "../../core/components/hosted-copy-field";
 import { expect, it } from "vitest";
 import { placeOfPath, placeOfPod } from "../../../../shared/contracts/components";
 import { viewOfPath } from "../../../../shared/contracts/views";
 import { embed as german } from "../../../i18n/de/embed";
 import { embed as english } from "../../../i18n/en/embed";
 import { writeFigureAddress } from "../../core/navigation/figure-address";
-import { buttonProblem, forNewCluster, iframeHtml, pageAddressOf, sessionProblem } from "./embed-code";
+import { buttonProblem, forNewCluster, iframeHtml, sessionProblem } from "./embed-code";
 
 it("escapes the address and the title", () => {
   expect(iframeHtml("https://example.org/?figure&copy=1", '"><b>Q&A')).toContain(

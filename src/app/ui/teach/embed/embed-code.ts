@@ -50,15 +50,6 @@ export function sessionProblem(address: string, workers: number): "workers" | "l
   return address.length > MAX_LINK_LENGTH ? "length" : undefined;
 }
 
-/** The address of a page without query and fragment; undefined unless the text is an HTTP or HTTPS address. */
-export function pageAddressOf(text: string): string | undefined {
-  if (!URL.canParse(text)) return undefined;
-  const { protocol, origin, pathname } = new URL(text);
-  if (protocol !== "https:" && protocol !== "http:") return undefined;
-  // The page's files have relative addresses, so a folder needs its slash.
-  return origin + pathname + (/(?:\/|\.html)$/.test(pathname) ? "" : "/");
-}
-
 const escapeAttribute = (value: string): string =>
   value.replaceAll("&", "&amp;").replaceAll('"', "&quot;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
 

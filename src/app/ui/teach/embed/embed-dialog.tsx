@@ -6,6 +6,14 @@ import { persistenceMessages } from "../../../i18n/persistence";
 import { text } from "../../../i18n/text";
 import { useLanguage } from "../../core/actions/language";
 import { attempt } from "../../core/actions/requests";
+import { HostedCopyField } from "../../core/components/hosted-copy-field";
+import {
+  hostedCopy,
+  hostedCopyEntered,
+  needsHostedCopy,
+  thisPage,
+  useHostedAddress,
+} from "../../core/settings/hosted-copy";
 import { Button } from "../../core/components/button";
 import { copyText } from "../../core/components/copy-text";
 import { ModalDialog } from "../../core/components/dialog";
@@ -18,21 +26,12 @@ import {
 } from "../../core/navigation/figure-address";
 import { fragmentOf } from "../../core/persistence/link";
 import { findSensitiveContent, type SensitiveContent } from "../../core/persistence/sensitive-content";
-import { isLoopbackUrl } from "../../core/navigation/address";
 import { MASTER_COUNTS } from "../../core/navigation/build-address";
-import { followsClass } from "../../core/session/classes";
 import { currentLists, DEFAULT_CONFIG, useCluster } from "../../core/scene/cluster-store";
 import { closeLayer, getLayer, useNavigation } from "../../core/navigation/navigation";
 import { sendToWorker } from "../../core/session/worker-connection";
 import { ButtonFields } from "./button-fields";
-import {
-  buttonProblem,
-  existsInNewCluster,
-  forNewCluster,
-  iframeHtml,
-  pageAddressOf,
-  sessionProblem,
-} from "./embed-code";
+import { buttonProblem, existsInNewCluster, forNewCluster, iframeHtml, sessionProblem } from "./embed-code";
 import { FigureFields, LOOP_CHOICES } from "./figure-fields";
 
 /** Each address boots a cluster, so the preview waits for a pause in typing. */
@@ -130,40 +129,22 @@ function Code({ html, placeholder }: CodeProps): ReactNode {
   );
 }
 
-function HostField({
-  host,
-  onChange,
-}: {
-  readonly host: string;
-  readonly onChange: (host: string) => void;
-}): ReactNode {
-  const words = embedMessages();
-  const isWrong = host.trim() !== "" && pageAddressOf(host.trim()) === undefined;
-  return (
-    <div
-      className="grid grid-cols-1 content-start gap-2.5 rounded-lg bg-acting p-2.5 text-[12.5px]"
-      data-embed-local
-    >
-      <p>{words.needsHost}</p>
-      <Field label={words.host} error={isWrong ? words.wrongHost : undefined}>
-        <Input
-          type="url"
-          required
-          value={host}
-          placeholder="https://example.org/kubarium/"
-          onChange={({ target }) => onChange(target.value)}
-        />
-      </Field>
-    </div>
-  );
-}
+const HostField = (): ReactNode => (
+  <div
+    className="grid grid-cols-1 content-start gap-2.5 rounded-lg bg-acting p-2.5 text-[12.5px]"
+    data-embed-local
+  >
+    <p>{embedMessages().needsHost}</p>
+    <HostedCopyField initial={hostedCopy()} onEnter={hostedCopyEntered} />
+  </div>
+);
 
 export function EmbedDialog(): ReactNode {
   const words = embedMessages();
   const [chosen, setChosen] = useState(initialFigure);
   const [session, setSession] = useState<LinkedSession>();
   const [title, setTitle] = useState(words.defaultTitle);
-  const [host, setHost] = useState("");
+  const host = useHostedAddress();
   const change = (changed: Figure): void => setChosen({ ...chosen, ...changed });
   const figure = session ? chosen : forNewCluster(chosen);
   const place = getLayer("inside")?.place;
@@ -178,9 +159,9 @@ export function EmbedDialog(): ReactNode {
     buttons: valid,
     session: session?.fragment,
   });
-  const here = location.origin + location.pathname;
-  const needsHost = isLoopbackUrl(here) || followsClass();
-  const page = needsHost ? pageAddressOf(host.trim()) : here;
+  const here = thisPage();
+  const needsHost = needsHostedCopy();
+  const page = needsHost ? host : here;
   const problem = session && sessionProblem((page ?? here) + query, session.workers);
   const isComplete = page !== undefined && valid.length === buttons.length && !problem;
   const chooseSession = (isOn: boolean): void => {
@@ -218,13 +199,13 @@ export function EmbedDialog(): ReactNode {
           <Field label={words.frameTitle}>
             <Input value={title} onChange={({ target }) => setTitle(target.value)} />
           </Field>
-          {needsHost && <HostField host={host} onChange={setHost} />}
+          {needsHost && <HostField />}
         </div>
         <div className="grid grid-cols-1 content-start gap-2.5 *:first:h-105 *:first:w-full *:first:rounded-2xl">
           <Preview address={here + query} />
           <Code
             html={isComplete ? iframeHtml(page + query, title.trim() || words.defaultTitle) : undefined}
-            placeholder={needsHost && host.trim() === "" ? words.hostFirst : words.fixFirst}
+            placeholder={needsHost && host === undefined ? words.hostFirst : words.fixFirst}
           />
         </div>
       </div>

@@ -120,7 +120,10 @@ export function ExportDialog(layer: LayerOf<"export">): ReactNode {
           />
         )}
         {isDeckHandout && <Contents value={contents} onChange={setContents} />}
-        <p className="w-full text-mut">{isDeckHandout ? deckHint : words.formatHints[format]}</p>
+        <p className="w-full text-mut">
+          {isDeckHandout ? deckHint : words.formatHints[format]}
+          {isDeckHandout && !("CSSMarginRule" in window) && ` ${words.noPageNumbers}`}
+        </p>
       </div>
       {source === "view" || format === "picture" || format === "mermaid" ? (
         <CurrentViewExport key={format} isMermaid={format === "mermaid"} />

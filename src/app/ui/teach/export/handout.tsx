@@ -11,6 +11,8 @@ import { findSensitiveContent } from "../../core/persistence/sensitive-content";
 import { currentSessionLink } from "../../core/persistence/share";
 import { isLoopbackUrl } from "../../core/navigation/address";
 import { sendToWorker } from "../../core/session/worker-connection";
+import { hostedCopy, thisPage } from "../../core/settings/hosted-copy";
+import { LinkBase } from "../../core/components/markdown";
 import { pictureOfView } from "./crop";
 import { DeckHandout, StoryHandout } from "./handout-page";
 import { sectionOf } from "./handout-sections";
@@ -72,7 +74,11 @@ async function deckPage(
     sections.push({ ...sectionOf(slide.handout, slide, withNotes), picture });
   }
   const remarks = failures.map(({ index }) => exportMessages().skipped(index + 1, jobs[index]?.title ?? ""));
-  return <DeckHandout lang={document.documentElement.lang} {...{ title, sections, remarks }} />;
+  return (
+    <LinkBase value={hostedCopy() ?? thisPage()}>
+      <DeckHandout lang={document.documentElement.lang} {...{ title, sections, remarks }} />
+    </LinkBase>
+  );
 }
 
 /** Renders into a document of its own, which spares the download of React's server renderer. */

@@ -58,10 +58,17 @@ function renumberShapes(xml: string): string {
   return xml.replaceAll(/<p:cNvPr id="\d+"/g, () => `<p:cNvPr id="${++id}"`);
 }
 
+/** The library marks notes and layouts as en-US, whatever the language of the runs. */
+function markLanguage(xml: string, lang: string): string {
+  const { language, region } = new Intl.Locale(lang).maximize();
+  return xml.replaceAll(/(<a:\w+[^<>]* lang=")en-US/g, `$1${language}-${region}`);
+}
+
 /** @param placements for each slide, those of its placeholders in order */
 export function repairPackage(
   zip: Uint8Array,
   placements: readonly (readonly Placement[])[],
+  lang: string,
 ): Uint8Array<ArrayBuffer> {
   // Folders are not parts.
   const parts: Parts = new Map(Object.entries(unzipSync(zip, { filter: ({ name }) => !name.endsWith("/") })));
@@ -70,7 +77,8 @@ export function repairPackage(
     edit(parts, `ppt/slides/slide${at + 1}.xml`, (xml) => renumberShapes(movePlaceholders(xml, ofSlide)));
   const names = [...parts.keys()];
   edit(parts, CONTENT_TYPES, (xml) => dropUnusedTypes(xml, names));
-  for (const name of names) if (name.endsWith(".xml")) edit(parts, name, dropRepeatedProperties);
+  for (const name of names)
+    if (name.endsWith(".xml")) edit(parts, name, (xml) => markLanguage(dropRepeatedProperties(xml), lang));
   // The pictures, which are nearly all of the file, are already compressed.
   return zipSync(Object.fromEntries(parts), { level: 0 });
 }

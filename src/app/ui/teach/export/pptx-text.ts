@@ -25,7 +25,18 @@ export const oneLine = (words: string): string => xmlText(words).replaceAll(/[\t
 
 const inPoints = (pixels: number): number => pixels * 0.75;
 
-const styleOf = ({ color, size, isBold, isItalic, isCode, highlight }: TextRun): PptxGenJS.TextBaseProps => ({
+const styleOf = ({
+  color,
+  size,
+  isBold,
+  isItalic,
+  isCode,
+  isStruck,
+  link,
+  highlight,
+}: TextRun): PptxGenJS.TextPropsOptions => ({
+  ...(isStruck && { strike: true }),
+  ...(link && { hyperlink: { url: link } }),
   ...(color && { color }),
   ...(highlight && { highlight }),
   ...(isItalic && { italic: true }),
@@ -50,7 +61,10 @@ function formatOf({ item, lineHeight, spaceBefore }: Paragraph): PptxGenJS.TextP
     paraSpaceBefore: inPoints(spaceBefore),
     ...(item && {
       indentLevel: Math.min(item.level, MAX_LEVEL),
-      bullet: { indent: inPoints(item.indent), ...(item.isNumbered && { type: "number" }) },
+      bullet: {
+        indent: inPoints(item.indent),
+        ...(item.isNumbered && { type: "number", numberStartAt: item.start ?? 1 }),
+      },
     }),
   };
 }

@@ -36,3 +36,39 @@ it("keeps markup and emoji in titles and notes as text, and drops characters tha
   expect(xmlOf("ppt/notesSlides/notesSlide1.xml")).toContain(`<a:t>notes ${escaped}</a:t>`);
   expect(xmlOf("docProps/core.xml")).toContain(`<dc:title>${escaped}</dc:title>`);
 });
+
+it("keeps the language, links, struck text and a list's first number", async () => {
+  const box = { x: 0, y: 0, width: 96, height: 96 };
+  const run = { text: "Lektion", color: "0a0f1c", size: 20, isBold: false };
+  const runs = [
+    { ...run, link: "https://example.org/?lesson=a&lang=de" },
+    { ...run, isStruck: true },
+  ];
+  const item = { level: 0, isNumbered: true, start: 3, indent: 40 };
+  const body = [{ kind: "text", box, paragraphs: [{ runs, item, lineHeight: 28, spaceBefore: 0 }] }] as const;
+  const layout = {
+    background: "ffffff",
+    view: box,
+    title: { box, paragraphs: [[run]] },
+    caption: { box, paragraphs: [] },
+    labels: [],
+    body,
+  };
+  const slide = {
+    picture: new Blob(),
+    caption: { subject: "", sentence: "", more: "" },
+    notes: "Notiz",
+    layout,
+  };
+  const parts = unzipSync(
+    new Uint8Array(await (await encodePptx([slide], "", undefined, "de")).arrayBuffer()),
+  );
+  const xmlOf = (name: string): string => strFromU8(parts[name] ?? new Uint8Array());
+  for (const name of ["slides/slide1", "notesSlides/notesSlide1"])
+    expect(new Set(xmlOf(`ppt/${name}.xml`).match(/ lang="[^"]+"/g))).toEqual(new Set([' lang="de-DE"']));
+  const [, id] = /<a:hlinkClick r:id="(\w+)"/.exec(xmlOf("ppt/slides/slide1.xml")) ?? [];
+  expect(xmlOf("ppt/slides/_rels/slide1.xml.rels")).toMatch(
+    new RegExp(`Id="${id}"[^>]* Target="https://example.org/\\?lesson=a&amp;lang=de"`),
+  );
+  expect(xmlOf("ppt/slides/slide1.xml")).toMatch(/startAt="3".*strike="sngStrike"/s);
+});

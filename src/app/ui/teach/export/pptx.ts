@@ -70,6 +70,7 @@ export async function encodePptx(
   slides: readonly Slide[],
   title: string,
   signal?: AbortSignal,
+  lang: string = globalThis.document?.documentElement.lang ?? "en",
 ): Promise<Blob> {
   const file = new PptxGenJS();
   Object.assign(file, {
@@ -90,5 +91,5 @@ export async function encodePptx(
   const placements = slides.map(({ layout }) =>
     [layout.title.box, (outlineOf(layout) ?? layout.caption).box].map(inInches),
   );
-  return new Blob([repairPackage(data, placements)], { type: MIME_TYPE });
+  return new Blob([repairPackage(data, placements, lang)], { type: MIME_TYPE });
 }

@@ -50,6 +50,9 @@ export interface TextRun {
   readonly isBold: boolean;
   readonly isItalic?: boolean;
   readonly isCode?: boolean;
+  readonly isStruck?: boolean;
+  /** An absolute address. */
+  readonly link?: string | undefined;
   /** The background of a changed line. */
   readonly highlight?: Color;
 }
@@ -63,9 +66,14 @@ export interface TextBox {
 
 export interface Paragraph {
   readonly runs: readonly TextRun[];
-  /** Only a list item has these. `level` counts from 0. */
+  /** Only a list item has these. `level` counts from 0, and `start` is the number of its list's first item. */
   readonly item?:
-    | { readonly level: number; readonly isNumbered: boolean; readonly indent: number }
+    | {
+        readonly level: number;
+        readonly isNumbered: boolean;
+        readonly start?: number;
+        readonly indent: number;
+      }
     | undefined;
   /** In CSS pixels. */
   readonly lineHeight: number;

@@ -21,7 +21,8 @@ function itemOf(element: Element): Paragraph["item"] {
   if (!list || !element.matches("li")) return undefined;
   let level = 0;
   for (let outer = list.closest("li"); outer; outer = outer.parentElement?.closest("li") ?? null) level++;
-  return { level, isNumbered: list.matches("ol"), indent: lengthOf(list, "padding-left") };
+  const start = list instanceof HTMLOListElement ? list.start : 1;
+  return { level, isNumbered: list.matches("ol"), start, indent: lengthOf(list, "padding-left") };
 }
 
 /** Flattens some children of `parent`. A table inside a list becomes a line for each row. */
