@@ -267,7 +267,7 @@ test("a class continues after its server restarts with a new room", async ({ dev
     });
     await withClass(words, async (server) => {
       await page.reload();
-      await expect(page.getByText("open the new address from its terminal").first()).toBeVisible();
+      await expect(page.locator("[data-class-notice=unconnected]")).toBeVisible();
       await page.goto(server.teacher);
       await expect(page.getByRole("button", { name: "1 following" })).toBeVisible();
     });

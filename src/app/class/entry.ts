@@ -6,11 +6,19 @@ import type { InsideState } from "../../shared/contracts/components";
 import type { Slide, SpeakerCue } from "../../shared/contracts/slides";
 import type { ViewState } from "../../shared/contracts/views";
 import type { TestReport } from "../worker/protocol/controller-test";
-import type { CaptionView, ClusterConfig, HistoryEntry, LeaderPosition } from "../worker/protocol/protocol";
+import type {
+  CaptionView,
+  ClusterConfig,
+  HistoryEntry,
+  LeaderPosition,
+  LeaderRun,
+} from "../worker/protocol/protocol";
 import type { Board } from "./board";
 
 /** Version of the entry format. Devices with another version report the mismatch. */
 export const LOG_FORMAT = 1;
+
+export const LEADER_HEARTBEAT_MS = 2000;
 
 /** The step on the projector, and the settings of its picture that a device otherwise chooses itself. */
 export interface Projection {
@@ -20,6 +28,14 @@ export interface Projection {
   readonly camera: Readonly<Record<"x" | "y" | "zoom", number>> | null;
   /** False if the actual state of the machines is hidden. */
   readonly truth: boolean;
+}
+
+/** The cluster of the slide after the projected one, without its words. */
+export interface NextSlide {
+  /** The slide's position in its deck, from 0. */
+  readonly index: number;
+  readonly config: ClusterConfig;
+  readonly run: LeaderRun;
 }
 
 /** Entries about the cluster. */
@@ -44,10 +60,14 @@ export type ClusterEntry =
       readonly looking?: { readonly time: number; readonly done?: number; readonly beat: CaptionView | null };
       /** In this entry, so that a step's words and its instant arrive together. */
       readonly projection?: Projection;
-    };
+    }
+  /** Lets a device replay the next slide in advance. */
+  | { readonly t: "next"; readonly slide: NextSlide };
 
 export type ClassEntry =
   | ClusterEntry
+  /** Sent when there was no other entry for `LEADER_HEARTBEAT_MS`, so that devices notice when the teacher is gone. */
+  | { readonly t: "alive" }
   /** The current lesson content; null without a lesson. */
   | { readonly t: "board"; readonly board: Board | null }
   /** The component and station that are open on the teacher's stage. */
@@ -114,6 +134,10 @@ export interface TeacherConsoleState {
   readonly address: string;
   /** Whether the stage shows the join URL. */
   readonly inviting: boolean;
+  /** The stage cannot reach the class server. */
+  readonly unconnected?: boolean;
+  /** The slide links to lessons, and there is no hosted copy. */
+  readonly linksEnd?: boolean;
 }
 
 /** Remote-control actions that a console sends to the stage, matching the presenter's keys and clicks. */

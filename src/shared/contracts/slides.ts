@@ -32,6 +32,11 @@ export interface SlideBody {
   readonly isTitle: boolean;
 }
 
+/** The ids of the lessons that a text slide links to. */
+export const linkedLessons = (body: SlideBody | undefined): readonly string[] => [
+  ...new Set(Array.from(body?.markdown.matchAll(/\]\(\.\/\?lesson=([\w-]+)/g) ?? [], ([, id = ""]) => id)),
+];
+
 /** Fields of an object, as in `yaml: deployment/web livenessProbe, resources`. */
 export interface Excerpt {
   /** A resource, as kubectl accepts it. */
@@ -72,6 +77,8 @@ export interface Slide {
   readonly question: DisplayedQuestion | null;
   /** Replaces the picture. */
   readonly body?: SlideBody | undefined;
+  /** The address of a hosted copy, to which the body's links lead. */
+  readonly hostedAt?: string | undefined;
   readonly code?: SlideCode | undefined;
   /** Errors in the slide's text, moves that failed, and steps that never occur. */
   readonly problems?: readonly string[] | undefined;

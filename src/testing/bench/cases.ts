@@ -1,3 +1,4 @@
+import { followerCase } from "./follower";
 import { EXERCISE_IDS } from "../../engine/controller-tests/exercises";
 import { Cluster } from "../../engine/lazy/whole";
 import { SECOND } from "../../machine/kernel/time";
@@ -167,6 +168,7 @@ export const CASES: readonly Case[] = [
   { name: "deck", run: deckCase },
   { name: "written-deck", run: writtenDeckCase },
   { name: "slide-jump", run: () => slideJumpCase() },
+  { name: "follower", run: followerCase },
   { name: "lecture", run: () => lectureCase("lecture") },
   ...["workloads", "networking", "storage"].map((lecture) => ({
     name: `lectures.${lecture}`,

@@ -86,7 +86,7 @@ async function residentMb(system: CDPSession): Promise<number> {
   return Math.max(...stdout.split("\n").map(Number)) / 1024;
 }
 
-async function peakResidentMb(browser: Browser, work: Promise<unknown>): Promise<number> {
+export async function peakResidentMb(browser: Browser, work: Promise<unknown>): Promise<number> {
   const system = await browser.newBrowserCDPSession();
   const done = work.then(() => true);
   let peak = 0;

@@ -1,5 +1,13 @@
 /** A second worker that opens a saved session in advance. Its messages are buffered until a client takes it over. */
-import type { FromWorker, PageRequest, ToWorker, Visibility } from "../protocol/protocol";
+import type {
+  ClusterConfig,
+  FromWorker,
+  HistoryEntry,
+  LeaderRun,
+  PageRequest,
+  ToWorker,
+  Visibility,
+} from "../protocol/protocol";
 import { offerWorker, takeWorker } from "./prepared-worker";
 
 export interface PreparedSession {
@@ -7,6 +15,8 @@ export interface PreparedSession {
   readonly opened: Promise<boolean>;
   /** Call once `opened` is true. `connect` must start a client, which then receives the buffered messages. */
   readonly handOver: (connect: () => void) => void;
+  /** The run that was opened, for as long as the worker has not been handed over. */
+  readonly run: () => { readonly config: ClusterConfig; readonly run: LeaderRun } | undefined;
   /** Gives up the worker, unless it was handed over. */
   readonly discard: () => void;
 }
@@ -48,5 +58,16 @@ export function prepareSession(
     connect();
     for (const message of buffered.splice(0)) worker.onMessage(message);
   };
-  return { opened, handOver, discard };
+  const run: PreparedSession["run"] = () => {
+    const snapshot = buffered.find((message) => message.t === "snapshot");
+    const entries = buffered.reduce<readonly HistoryEntry[]>(
+      (known, message) =>
+        message.t === "history" ? [...known.slice(0, message.kept), ...message.entries] : known,
+      [],
+    );
+    // As in the leader's position, only a moment that plays has its detail.
+    const detail = request.detail?.beatsFrom && request.detail;
+    return snapshot && { config: snapshot.config, run: { entries, time: snapshot.clock.time, detail } };
+  };
+  return { opened, handOver, run, discard };
 }

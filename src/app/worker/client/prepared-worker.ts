@@ -1,5 +1,5 @@
 /** A spare worker that boots the next cluster in its own thread while the current one is still shown. */
-import type { ClusterConfig } from "../protocol/protocol";
+import type { ClusterConfig, LeaderRun } from "../protocol/protocol";
 import { acquireWorker, type WorkerLease } from "./worker-pool";
 
 let spare: { readonly worker: WorkerLease; isBooting: boolean } | undefined;
@@ -13,9 +13,10 @@ function discardSpare(): void {
 
 /**
  * Replaces the spare worker. Without a configuration, it only loads its code.
+ * @param run is replayed after the boot
  * @returns a function that discards it, unless it was taken meanwhile
  */
-export function prepareWorker(config?: ClusterConfig): () => void {
+export function prepareWorker(config?: ClusterConfig, run?: LeaderRun): () => void {
   discardSpare();
   const worker = acquireWorker();
   const prepared = (spare = { worker, isBooting: config !== undefined });
@@ -28,7 +29,7 @@ export function prepareWorker(config?: ClusterConfig): () => void {
     else if (t === "fatal") discard();
   };
   // A client's ids start at 1, so it ignores the reply if it takes over before that.
-  if (config) worker.postMessage({ id: 0, request: { t: "prepare", config } });
+  if (config) worker.postMessage({ id: 0, request: { t: "prepare", config, run } });
   return discard;
 }
 

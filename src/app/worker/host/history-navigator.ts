@@ -1,3 +1,4 @@
+import { deepEqual } from "../../../shared/data/deep-equal";
 import type { Cluster } from "../../../cluster/cluster";
 import { configError } from "../../../cluster/config";
 import { ENGINE } from "../../../cluster/history/engine";
@@ -5,7 +6,7 @@ import { forgetTwinsExcept } from "../../../cluster/twin/twins";
 import { sessionReader, writeSession, type SavedBranch } from "../../../cluster/history/saved-session";
 import { gapLogOf } from "../../../scene/gap/recorder";
 import type { GapLog } from "../../../scene/gap/types";
-import type { BranchesView, BranchRecord, ClusterConfig, PageRequest } from "../protocol/protocol";
+import type { LeaderRun, BranchesView, BranchRecord, ClusterConfig, PageRequest } from "../protocol/protocol";
 import type { RecordingDetail } from "../protocol/recording-detail";
 import { isAction, isChange } from "./actions";
 import { Branches, type BranchState } from "./branches";
@@ -47,7 +48,7 @@ export class HistoryNavigator {
   readonly #seeks = new WeakMap<SeekRequest, Seek>();
   /** Replica availability logs by branch id, kept after their clusters are discarded. */
   readonly #gapLogs = new Map<number, GapLog>();
-  #prepared: NavigationResult | undefined;
+  #prepared: { readonly arrival: NavigationResult; readonly key: unknown } | undefined;
   #cluster: Cluster | undefined;
 
   constructor(replayer: Replayer) {
@@ -62,17 +63,27 @@ export class HistoryNavigator {
     return this.#branches.view(this.#currentState());
   }
 
-  /** Boots a cluster ahead of `begin`. */
-  prepare(config: ClusterConfig): void {
-    this.#prepared = this.#boot(config);
+  /** Boots a cluster ahead of `begin`, or replays a run ahead of `follow`. */
+  prepare(config: ClusterConfig, run?: LeaderRun): void {
+    const arrival = run ? this.#replayLeader(config, run) : this.#boot(config);
+    this.#prepared = { arrival, key: { config, run } };
+  }
+
+  /** Frees a cluster that was prepared in vain before another is built. */
+  #takePrepared(config: ClusterConfig, run?: LeaderRun): NavigationResult | undefined {
+    const prepared = this.#prepared;
+    this.#prepared = undefined;
+    return deepEqual(prepared?.key, { config, run }) ? prepared?.arrival : undefined;
+  }
+
+  #replayLeader(config: ClusterConfig, run: LeaderRun): NavigationResult {
+    return this.#takePrepared(config, run) ?? this.#replayUntrusted(config, run, run.detail !== undefined);
   }
 
   #boot(config: ClusterConfig): NavigationResult {
     const error = configError(config);
     if (error !== undefined) throw new RequestError(error);
-    const prepared = this.#prepared;
-    if (prepared && JSON.stringify(prepared.cluster.config) === JSON.stringify(config)) return prepared;
-    return this.#replay(config, { entries: [], time: undefined });
+    return this.#takePrepared(config) ?? this.#replay(config, { entries: [], time: undefined });
   }
 
   /** Starts a new session. */
@@ -113,7 +124,7 @@ export class HistoryNavigator {
   /** Replays a leader's run up to its current position. */
   follow({ lead: { config, entries, stand }, withStandby }: Request<"follow">): NavigationResult {
     const { time, detail } = stand;
-    const arrival = this.#replayUntrusted(config, { entries, time, detail }, detail !== undefined);
+    const arrival = this.#replayLeader(config, { entries, time, detail });
     this.#branches.reset();
     return this.#activate(arrival, withStandby);
   }

@@ -110,8 +110,9 @@ type ReplayRequest = Extract<
 function partsOfReplayRequest(request: ReplayRequest): Parts {
   switch (request.t) {
     case "init":
-    case "prepare":
       return partsOfReplay([], request.config);
+    case "prepare":
+      return partsOfReplay(request.run ? [request.run] : [], request.config);
     case "go":
       return partsOfReplay([{ entries: request.at?.more ?? [] }]);
     case "follow":

@@ -187,7 +187,7 @@ export class Session {
   readonly #handlers: RequestHandlers = {
     // Replacing the cluster.
     init: (request, reply) => this.#activate(this.#navigator.begin(request), reply),
-    prepare: ({ config }) => this.#navigator.prepare(config),
+    prepare: (request) => this.#classSync.prepare(request),
     recover: (request, reply) => {
       this.#publisher.recover(request.branches.find(({ id }) => id === request.branch)?.entries ?? []);
       this.#activate(this.#navigator.recover(request), reply);

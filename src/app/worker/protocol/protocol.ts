@@ -126,8 +126,11 @@ interface Origin {
 export type PageRequest =
   /** Builds a cluster and runs it until the stage opens. `withStandby` allows standby clusters. */
   | ({ readonly t: "init"; readonly config: ClusterConfig } & { readonly [Option in InitOption]?: boolean })
-  /** Boots a cluster in a worker that has none yet. An `init` with an equal configuration then starts with it. */
-  | { readonly t: "prepare"; readonly config: ClusterConfig }
+  /**
+   * Boots a cluster in a worker that has none yet. An `init` with an equal configuration then starts with it. With
+   * `run`, it also replays that, for a `follow` that arrives at the same point.
+   */
+  | { readonly t: "prepare"; readonly config: ClusterConfig; readonly run?: LeaderRun | undefined }
   /**
    * Restores the page's version of the session after a worker crashed or hung. `withoutLast` omits the last command,
    * even a read-only one.
@@ -288,6 +291,11 @@ export interface LeaderPosition {
   readonly speed: number;
   /** The beat on the stage. */
   readonly beat: CaptionView | null;
+}
+
+/** A history that a leader is about to show, and the time at which its replay ends. */
+export interface LeaderRun extends Pick<LeaderPosition, "time" | "detail"> {
+  readonly entries: readonly HistoryEntry[];
 }
 
 /** Everything that a follower needs to reproduce the leader's cluster. */

@@ -31,6 +31,10 @@ export type SensitiveContent = (typeof DETECTORS)[number][0];
 export const findSensitiveContent = (saved: string): readonly SensitiveContent[] =>
   DETECTORS.filter(([, detect]) => detect(saved)).map(([kind]) => kind);
 
+/** False for a twin, which is never sent to a class, and for a history that is sent only after a question. */
+export const isSharedUnasked = (saved: string): boolean =>
+  !hasPasswordField(saved) && !findSensitiveContent(saved).includes("twin");
+
 /** Asks the teacher if a class would receive a history with passwords. Throws if the teacher declines. */
 export function confirmSharingWithClass(saved: string): void {
   const isShared =

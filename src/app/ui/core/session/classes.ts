@@ -19,5 +19,9 @@ export const ownConsoleOpened = (): void => useClasses.setState({ console: true,
 export const ownConsoleHandled = (): void => useClasses.setState({ ours: false });
 export const awaitConsole = (): void => onConsole(() => useClasses.setState({ console: true }));
 
+/** A link to a lesson opens that lesson, also from a class server. */
+const opensLesson = /[?&](?:lesson|assign)=/.test(globalThis.location?.search ?? "");
+
 /** True on a student's page, which the class server marks with a meta tag. */
-export const followsClass = (): boolean => document.querySelector(`meta[name="${CLASS_META}"]`) !== null;
+export const followsClass = (): boolean =>
+  !opensLesson && document.querySelector(`meta[name="${CLASS_META}"]`) !== null;

@@ -235,6 +235,10 @@ export function prepareMoment(moment: Moment): Promise<boolean> {
   return session.opened;
 }
 
+/** The run of a moment that is ready. */
+export const preparedRun = (moment: Moment): ReturnType<PreparedSession["run"]> =>
+  findPrepared(moment)?.run();
+
 /** Gives up the workers of all other prepared moments. */
 export function retainPrepared(moments: readonly Moment[]): void {
   const retained = new Set(moments.map(findPrepared));

@@ -6,7 +6,7 @@ import type { Board } from "../../../class/board";
 import type { ClassEntry, TeacherConsoleState, ConsoleAction, ConsoleEntry } from "../../../class/entry";
 import type { ClassLogs } from "../../../class/log";
 import { readKey } from "../../core/session/bridge";
-import { followEntry } from "../../teach/classroom/lockstep";
+import { followEntry, isClusterEntry } from "../../teach/classroom/lockstep";
 import { toast } from "../../core/settings/ui-store";
 import { consoleMessages } from "./messages";
 import { followSlideView } from "./slide-view";
@@ -52,11 +52,8 @@ export function estimateClassStart(now: number, elapsed: number, before: number)
 
 function onClassEntry(entry: ClassEntry): void {
   if (entry.t === "board") useConsoleStore.setState({ board: entry.board });
-  else if (entry.t === "begin" || entry.t === "history") followEntry(entry);
-  else if (entry.t === "stand") {
-    useConsoleStore.setState({ playing: entry.stand.playing });
-    followEntry(entry);
-  }
+  if (entry.t === "stand") useConsoleStore.setState({ playing: entry.stand.playing });
+  if (isClusterEntry(entry)) followEntry(entry);
 }
 
 /** The stage sends its status every ten seconds, or less often when its browser is busy with other windows. */

@@ -113,20 +113,17 @@ function SyncWarning(): ReactNode {
   const connected = useConsoleStore((state) => state.connected && !state.silent);
   const { otherEngine, keptBack } = useLockstep();
   const isStopped = useStopped();
-  const { lost, otherEngine: other, broken: stopped, keptBack: stays, reload } = consoleMessages();
-  const warning = !connected
-    ? lost
-    : keptBack
-      ? stays
-      : otherEngine !== null
-        ? other
-        : isStopped
-          ? stopped
-          : "";
+  const { lost, otherEngine: other, broken: stopped, keptBack: stays, reload, ...words } = consoleMessages();
+  const hasNoServer = useConsoleStore((state) => !state.connected && readKey() !== undefined);
+  const classWarning = useConsoleStore(({ stageState }) =>
+    stageState?.unconnected ? words.unconnected : stageState?.linksEnd ? words.linksEnd : "",
+  );
+  const failure = otherEngine !== null ? other : isStopped ? stopped : "";
+  const ownWarning = connected ? (keptBack ? stays : failure) : hasNoServer ? words.noServer : lost;
   return (
     <div className="mx-[1em] flex items-center gap-[1em] font-semibold text-gold" role="status">
-      {warning}
-      {connected && !keptBack && warning !== "" && (
+      {ownWarning || classWarning}
+      {connected && !keptBack && failure !== "" && (
         <Button onClick={() => location.reload()}>{reload}</Button>
       )}
     </div>

@@ -8,6 +8,7 @@ import { ClassBar, ClassWarning } from "../../teach/classroom/class-bar";
 import { useLockstep } from "../../teach/classroom/lockstep";
 import { chooseAnswer, useStudent } from "../../teach/classroom/student";
 import { TryButton } from "../../teach/classroom/try-button";
+import { PictureProgress } from "../../teach/classroom/waiting";
 import { SlideScreen } from "../../views/current-view/current-view";
 import { Toasts } from "../app-frame/toasts";
 import { UnresponsiveNote } from "../app-frame/unresponsive-note";
@@ -29,6 +30,7 @@ export function FollowedSlide(): ReactNode {
           <SlideScreen
             canScroll
             isLoading={isReplaying}
+            progress={<PictureProgress />}
             votes={votes}
             chosen={answer && answer.question === id ? answer.choice : null}
             onChoose={id === undefined || votes ? undefined : (choice) => chooseAnswer(id, choice)}

@@ -59,9 +59,11 @@ export class Attendance {
     if (!this.#devices.has(who) && this.#devices.size >= MAX_DEVICES) this.#prune(now);
     if (!this.#devices.has(who) && this.#devices.size >= MAX_DEVICES) return;
     this.#devices.set(who, { at: now, alone, met });
-    if (answer === undefined || answer.question !== this.#question || answer.choice >= this.#choiceCount)
+    if (answer === undefined || (answer.question === this.#question && answer.choice >= this.#choiceCount))
       return;
-    if (this.#chosen.has(who) || this.#chosen.size < MAX_DEVICES) this.#chosen.set(who, answer.choice);
+    // A vote that an outage has delayed still counts for its own question.
+    const chosen = this.#byQuestion.get(answer.question);
+    if (chosen && (chosen.has(who) || chosen.size < MAX_DEVICES)) chosen.set(who, answer.choice);
   }
 
   count(now: number): AttendanceCount {

@@ -21,6 +21,8 @@ function broadcast(entry: ClassEntry): void {
     for (const piece of splitClassEntry(entry)) void broadcastLog.append(piece);
 }
 
+export const broadcastHeartbeat = (): void => broadcast({ t: "alive" });
+
 function broadcastTally(): void {
   const { board, tally } = useBoard.getState();
   const question = board?.question?.id;

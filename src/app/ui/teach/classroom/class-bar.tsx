@@ -10,7 +10,7 @@ import { classroomMessages } from "./messages";
 
 /** Shows the most severe current problem, if any. */
 export function ClassWarning(): ReactNode {
-  const { connected, quiet, alone, plays } = useStudent();
+  const { connected, quiet, alone, plays, isVoteLate } = useStudent();
   const held = useCluster(({ clock, status, pinned }) => status === "running" && !clock.playing && !pinned);
   const differs = useCluster(({ clock }) => clock.led?.differs === true);
   const failed = useLockstep(({ error }) => error !== null);
@@ -27,14 +27,16 @@ export function ClassWarning(): ReactNode {
           : "";
   return (
     <div role="status">
-      {warning !== "" && (
+      {(warning !== "" || isVoteLate) && (
         <p
           className={clsx(
             "flex items-center justify-center gap-3 border-b border-line",
             "bg-acting px-3.5 py-1.5 text-[14px]",
           )}
         >
-          {warning}
+          <span>
+            {warning} {isVoteLate && <b data-vote-late>{labels.voteLate}</b>}
+          </span>
           {connected && hasLost && <Button onClick={rejoinClass}>{labels.again}</Button>}
         </p>
       )}
@@ -49,6 +51,7 @@ interface ClassBarProps {
 
 export function ClassBar({ health, buttons }: ClassBarProps): ReactNode {
   const alone = useStudent((state) => state.alone);
+  const isWaiting = useStudent(({ connected, quiet }) => !connected || quiet);
   const labels = classroomMessages();
   return (
     <header
@@ -62,7 +65,9 @@ export function ClassBar({ health, buttons }: ClassBarProps): ReactNode {
         className={clsx("mr-auto text-[15px] font-semibold", alone && "text-gold phone:w-0 phone:truncate")}
         data-alone={alone}
       >
-        <span role="status">{alone ? labels.alone : labels.following}</span>
+        <span role="status">
+          {alone ? labels.alone : isWaiting ? labels.waitsForTeacher : labels.following}
+        </span>
       </h1>
       <div className="contents phone:hidden">{health}</div>
       {alone && (

@@ -6,6 +6,8 @@ import { styled } from "../../core/components/styled";
 import { useBoard } from "../../core/session/board";
 import { useClasses } from "../../core/session/classes";
 import { useCluster } from "../../core/scene/cluster-store";
+import { useUi } from "../../core/settings/ui-store";
+import { ClassNotice } from "./class-notice";
 import { Invitation } from "./invitation";
 import { invite, showAnswers, useTeaching } from "./teaching";
 import { retryPublishing, leadFromHere, useChannelStatus } from "./class-channels";
@@ -42,13 +44,14 @@ function StuckNote({ why }: { readonly why: string }): ReactNode {
   );
 }
 
-export function ClassButtons(): ReactNode {
+function Controls(): ReactNode {
   const offer = useClasses((state) => state.offer);
   const { elsewhere, taking, connected, stuck } = useChannelStatus();
   const { follow, answered, inviting } = useTeaching();
   const isOwn = useCluster(({ config }) => config.twin !== undefined);
   const mayShow = useBoard(({ board, tally }) => Boolean(board?.question) && tally === null);
-  if (elsewhere || taking) return <TakeOverNote taking={taking} />;
+  const isProjected = useUi((state) => state.present);
+  if (elsewhere || taking) return (taking || !isProjected) && <TakeOverNote taking={taking} />;
   const warning = stuck !== "" && <StuckNote why={stuck} />;
   if (offer === null) return warning;
   const {
@@ -82,3 +85,10 @@ export function ClassButtons(): ReactNode {
     </>
   );
 }
+
+export const ClassButtons = (): ReactNode => (
+  <>
+    <Controls />
+    <ClassNotice />
+  </>
+);

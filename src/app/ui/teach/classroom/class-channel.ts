@@ -1,8 +1,14 @@
 /** One channel from this stage to remote viewers. Only one of the stages on a channel leads. */
-import type { ClassEntry, TeacherConsoleState, ConsoleAction, ConsoleEntry } from "../../../class/entry";
+import {
+  LEADER_HEARTBEAT_MS,
+  type ClassEntry,
+  type TeacherConsoleState,
+  type ConsoleAction,
+  type ConsoleEntry,
+} from "../../../class/entry";
 import type { MemoryLog } from "../../../class/memory-log";
 import type { ClassLogs } from "../../../class/log";
-import { LogPublisher } from "./log-publisher";
+import { LogPublisher, type PublisherStatus } from "./log-publisher";
 import { CoalescingWriter } from "./coalescing-writer";
 
 /**
@@ -10,6 +16,8 @@ import { CoalescingWriter } from "./coalescing-writer";
  * not displace the leader.
  */
 const TAKEOVER_WINDOW_MS = 30_000;
+/** A server that has not acknowledged an entry for this long counts as unreachable, although its socket is open. */
+const STALL_MS = 3000;
 
 /** The stage's interface to its channels. */
 export interface ChannelHost {
@@ -19,6 +27,8 @@ export interface ChannelHost {
   readonly onStudentEntry: (entry: unknown) => void;
   readonly carryOut: (action: Exclude<ConsoleAction, "hand-over">) => void;
   readonly connected: (connected: boolean) => void;
+  /** Called when the channel has had nothing to publish for a while. */
+  readonly idle?: (() => void) | undefined;
   /** Called when leadership changes, or the class log rejects an entry. */
   readonly changed: () => void;
 }
@@ -34,6 +44,8 @@ export class ClassChannel {
   #takeOverUntil = 0;
   /** Another stage leads, so console actions are not for this one. */
   #refused = false;
+  #isSocketOpen = false;
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(open: () => ClassLogs, host: ChannelHost) {
     this.#open = open;
@@ -60,8 +72,8 @@ export class ClassChannel {
     if (this.#logs !== undefined) return;
     const logs = this.#open();
     this.#logs = logs;
-    logs.onConnected(this.#host.connected);
-    this.#publisher = new LogPublisher(this.#host.broadcastLog, logs.class, (status) => {
+    logs.onConnected((isOpen) => this.#host.connected((this.#isSocketOpen = isOpen)));
+    const onStatus = (status: PublisherStatus): void => {
       this.#refused = status.t === "refused";
       if (this.#refused) {
         if (Date.now() < this.#takeOverUntil)
@@ -75,7 +87,21 @@ export class ClassChannel {
       this.#stuck = status.t === "stuck" ? status.why : "";
       this.#subscribe(logs);
       this.#host.changed();
-    });
+    };
+    this.#publisher = new LogPublisher(this.#host.broadcastLog, logs.class, onStatus, (isBusy) =>
+      this.#watch(isBusy),
+    );
+  }
+
+  /** Each timer starts from an acknowledgement, because a hidden tab delays chained timers by up to a minute. */
+  #watch(isBusy: boolean): void {
+    const { connected, idle } = this.#host;
+    clearTimeout(this.#timer);
+    if (isBusy) this.#timer = setTimeout(() => connected(false), STALL_MS);
+    else {
+      connected(this.#isSocketOpen);
+      if (idle) this.#timer = setTimeout(idle, LEADER_HEARTBEAT_MS);
+    }
   }
 
   /** Subscribes to student reports and console actions once this stage leads. */
@@ -99,6 +125,7 @@ export class ClassChannel {
 
   /** Gives up the lead and closes the channel. */
   leave(): void {
+    clearTimeout(this.#timer);
     this.#publisher?.close();
     this.#logs?.close();
     this.#logs = undefined;

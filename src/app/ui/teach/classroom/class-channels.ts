@@ -9,12 +9,11 @@ import { openLogs } from "../../../class/open-logs";
 import { useBoard } from "../../core/session/board";
 import { ownConsoleHandled, useClasses } from "../../core/session/classes";
 import { useSlide } from "../../core/session/slide";
-import { toast, useUi } from "../../core/settings/ui-store";
+import { useUi } from "../../core/settings/ui-store";
 import { performConsoleAction } from "./console-actions";
 import { beginCounting, currentConsoleState, attendance, useTeaching } from "./teaching";
-import { startBroadcasting, broadcastLog } from "./broadcast";
+import { startBroadcasting, broadcastHeartbeat, broadcastLog } from "./broadcast";
 import { ClassChannel, type ChannelHost } from "./class-channel";
-import { classroomMessages } from "./messages";
 
 /** The longest interval between console updates. */
 const CONSOLE_UPDATE_MS = 10_000;
@@ -42,14 +41,16 @@ export const useChannelStatus = create<ChannelStatus>()(() => ({
 let disconnectTimer: ReturnType<typeof setTimeout> | undefined;
 
 function noticeConnection(connected: boolean): void {
+  const report = (): void => {
+    if (connected === useChannelStatus.getState().connected) return;
+    useChannelStatus.setState({ connected });
+    syncChannels();
+    updateConsoles();
+  };
+  if (!connected) return void (disconnectTimer ??= setTimeout(report, DISCONNECT_GRACE_MS));
   clearTimeout(disconnectTimer);
-  if (connected) useChannelStatus.setState({ connected });
-  else if (useChannelStatus.getState().connected)
-    disconnectTimer = setTimeout(() => {
-      useChannelStatus.setState({ connected });
-      syncChannels();
-      toast("bad", classroomMessages().unconnected, classroomMessages().unconnectedHint);
-    }, DISCONNECT_GRACE_MS);
+  disconnectTimer = undefined;
+  report();
 }
 
 const channels = new Map<"class" | "console", ClassChannel>();
@@ -104,7 +105,7 @@ const updateConsoles = (): void => {
 
 const channelHost: ChannelHost = {
   broadcastLog,
-  consoleState: currentConsoleState,
+  consoleState: () => ({ ...currentConsoleState(), unconnected: !useChannelStatus.getState().connected }),
   onStudentEntry: (entry) => attendance.record(entry, performance.now()),
   carryOut: performConsoleAction,
   connected: noticeConnection,
@@ -118,7 +119,9 @@ function openChannel(name: "class" | "console", open: () => ClassLogs, instead =
   // The windows of one browser need no server.
   const channel = new ClassChannel(
     open,
-    name === "class" ? channelHost : { ...channelHost, connected: () => undefined },
+    name === "class"
+      ? { ...channelHost, idle: broadcastHeartbeat }
+      : { ...channelHost, connected: () => undefined },
   );
   channels.set(name, channel);
   channel.lead(instead);
@@ -133,8 +136,12 @@ function syncChannels(): void {
   const now = offer === null ? "" : JSON.stringify(offer);
   if (offer !== null && now !== joined) {
     joined = now;
-    channels.get("class")?.leave();
-    openChannel("class", () => openLogs(offer));
+    const previous = channels.get("class");
+    // The tab in which the teacher opened the new address has neither the slides nor the votes.
+    const resumes =
+      previous !== undefined && previous.state !== "elsewhere" && useSlide.getState().slide !== null;
+    previous?.leave();
+    openChannel("class", () => openLogs(offer), resumes);
   }
   if (ours) ownConsoleHandled();
   rejectWaitingConsoles();

@@ -3,10 +3,12 @@ import type { Log } from "../../../class/log";
 
 export class CoalescingWriter<Entry> {
   readonly #log: Log<Entry>;
+  readonly #onWritten: ((entry: Entry) => void) | undefined;
   #waiting: Entry | undefined;
   #busy = false;
 
-  constructor(log: Log<Entry>) {
+  constructor(log: Log<Entry>, onWritten?: (entry: Entry) => void) {
+    this.#onWritten = onWritten;
     this.#log = log;
   }
 
@@ -18,7 +20,10 @@ export class CoalescingWriter<Entry> {
       const next = this.#waiting;
       this.#waiting = undefined;
       // Ignore failures: callers resend periodically.
-      await this.#log.append(next).catch(() => undefined);
+      await this.#log.append(next).then(
+        () => this.#onWritten?.(next),
+        () => undefined,
+      );
     }
     this.#busy = false;
   }

@@ -1,34 +1,13 @@
 /** The invitation for the projector: the class's URL in large type and as a QR code. */
 import { clsx } from "clsx";
 import { Dialog } from "radix-ui";
-import { useMemo } from "react";
 import type { ReactNode } from "react";
 import { styleVars } from "../../core/components/style-vars";
-import { encode } from "uqr";
 import { Button } from "../../core/components/button";
 import { Cross } from "../../core/components/glyphs";
+import { QrCode } from "../../core/components/qr-code";
 import { bringBack, invite, useTeaching } from "./teaching";
 import { classroomMessages } from "./messages";
-
-/** Dark on white with a margin in every theme, as scanners need. */
-function QrCode({ text }: { readonly text: string }): ReactNode {
-  const { size, path } = useMemo(() => {
-    const { data, size } = encode(text, { ecc: "M", border: 3 });
-    const path = data.flatMap((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : "")));
-    return { size, path: path.join("") };
-  }, [text]);
-  return (
-    <svg
-      className="h-full max-w-full rounded-[1.5vh]"
-      viewBox={`0 0 ${size} ${size}`}
-      shapeRendering="crispEdges"
-      aria-hidden
-    >
-      <rect width={size} height={size} fill="#fff" />
-      <path d={path} fill="#000" />
-    </svg>
-  );
-}
 
 /** Omits the parts of a URL that browsers add themselves. */
 const shortAddress = (address: string): string => address.replace(/^http:\/\//, "").replace(/\/$/, "");

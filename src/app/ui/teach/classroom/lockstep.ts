@@ -1,6 +1,6 @@
 /** Keeps one cluster in sync across pages: the leader publishes its history, and followers replay it. */
 import { create } from "zustand";
-import type { ClusterEntry, Projection } from "../../../class/entry";
+import type { ClassEntry, ClusterEntry, NextSlide, Projection } from "../../../class/entry";
 import { LOG_FORMAT } from "../../../class/entry";
 import {
   OTHER_ENGINE,
@@ -10,6 +10,8 @@ import {
 } from "../../../worker/protocol/protocol";
 import { isLayerOpen } from "../../core/navigation/navigation";
 import { sceneOf, useCluster, type ClusterState } from "../../core/scene/cluster-store";
+import { leaveNextSlideFor, prepareNextSlide } from "../../core/session/followed-next-slide";
+import { useNextSlide } from "../../core/session/slide";
 import { currentProjection, mirrorProjection, onProjectionChanged } from "../../core/session/mirrored-stage";
 import { knownHistory, onHistoryChanged } from "../../core/session/session-history";
 import { followSession } from "../../core/session/session-startup";
@@ -69,6 +71,12 @@ function positionEntry(stand: LeaderPosition, state: ClusterState): ClusterEntry
   };
 }
 
+/** For a twin, not even machine names are shared. */
+function sharedConfig({ config }: ClusterState): ClusterState["config"] {
+  const { machines: _, ...bare } = config;
+  return config.twin === undefined ? config : bare;
+}
+
 /**
  * Publishes this page's cluster from its start, as entries of a class log.
  * @returns a function that stops publishing
@@ -79,6 +87,7 @@ export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
   let config: unknown;
   let kept = 0;
   let publishedLength = 0;
+  let publishedNext: NextSlide | null = null;
   let isPolling = false;
   let again = false;
   /** Wall time (ms) and virtual time of the last poll. */
@@ -108,20 +117,18 @@ export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
       ({ session, config } = state);
       kept = 0;
       publishedLength = 0;
-      // For a twin, not even machine names are shared.
-      const { machines: _, ...bare } = state.config;
-      const isTwin = state.config.twin !== undefined;
-      emit({ t: "begin", format: LOG_FORMAT, engine, config: isTwin ? bare : state.config });
+      publishedNext = null;
+      emit({ t: "begin", format: LOG_FORMAT, engine, config: sharedConfig(state) });
     }
-    if (state.config.twin !== undefined) {
-      emit({ t: "stand", stand });
-      return;
-    }
+    if (state.config.twin !== undefined) return emit({ t: "stand", stand });
     if (kept < publishedLength || entries.length > publishedLength)
       emit({ t: "history", kept, entries: entries.slice(kept) });
     kept = entries.length;
     publishedLength = entries.length;
     emit(positionEntry(stand, state));
+    const { next } = useNextSlide.getState();
+    if (next && next !== publishedNext && next.index - 1 === currentProjection()?.slide.index)
+      emit({ t: "next", slide: (publishedNext = next) });
   };
 
   const publishTimeIfDue = (): void => {
@@ -142,12 +149,12 @@ export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
     else publishTimeIfDue();
   });
   const stopWatchingSlide = onProjectionChanged(() => void poll());
+  const stopWatchingNext = useNextSlide.subscribe(() => void poll());
   const timer = setInterval(publishTimeIfDue, PUBLISH_INTERVAL_MS);
   void poll();
   return () => {
     onHistoryChanged(() => undefined);
-    stop();
-    stopWatchingSlide();
+    for (const unsubscribe of [stop, stopWatchingSlide, stopWatchingNext]) unsubscribe();
     clearInterval(timer);
   };
 }
@@ -160,7 +167,17 @@ let length = 0;
 let stand: LeaderPosition | null = null;
 let looking: Extract<ClusterEntry, { t: "stand" }>["looking"];
 let projection: Projection | undefined;
+let nextSlide: NextSlide | undefined;
 let busy = false;
+
+export const isClusterEntry = (entry: ClassEntry): entry is ClusterEntry =>
+  entry.t === "begin" || entry.t === "history" || entry.t === "stand" || entry.t === "next";
+
+/** The current slide comes first, and a device holds at most two clusters. */
+function prepareWhenIdle(): void {
+  const { isReplaying, otherEngine } = useLockstep.getState();
+  if (nextSlide && !isReplaying && otherEngine === null) prepareNextSlide(nextSlide);
+}
 
 /** Replays a class log. Call with each entry in order, starting at the latest `begin`. */
 export function followEntry(entry: ClusterEntry): void {
@@ -174,8 +191,12 @@ export function followEntry(entry: ClusterEntry): void {
       pendingEntries = [];
       length = 0;
       stand = null;
+      nextSlide = undefined;
       return;
     }
+    case "next":
+      nextSlide = entry.slide;
+      return prepareWhenIdle();
     case "history":
       if (entry.kept < kept) {
         kept = entry.kept;
@@ -223,17 +244,22 @@ async function catchUp(): Promise<void> {
   busy = false;
 }
 
-/** Another cluster may have begun meanwhile. */
-const finishReplay = (): void => useLockstep.setState({ isReplaying: beginning !== null });
+function finishReplay(): void {
+  // Another cluster may have begun meanwhile.
+  useLockstep.setState({ isReplaying: beginning !== null });
+  prepareWhenIdle();
+}
 
 /** Closes the leader's slide, also for an update that is still being applied. */
 export function closeFollowedSlide(): void {
-  projection = undefined;
+  projection = nextSlide = undefined;
+  leaveNextSlideFor(undefined);
   mirrorProjection(undefined);
 }
 
 async function begin(of: LeaderState): Promise<void> {
   useLockstep.setState({ otherEngine: null, error: null });
+  leaveNextSlideFor(projection?.slide.index);
   try {
     await followSession(of);
   } catch (error) {

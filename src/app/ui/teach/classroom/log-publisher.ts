@@ -19,6 +19,7 @@ export class LogPublisher {
   readonly #source: MemoryLog<ClassEntry>;
   readonly #target: Log<ClassEntry>;
   readonly #onStatus: (status: PublisherStatus) => void;
+  readonly #onBusy: (isBusy: boolean) => void;
   readonly #stop: () => void;
   /** The last published entry's number in the source log, and in the target log. */
   #published = 0;
@@ -30,12 +31,17 @@ export class LogPublisher {
   #busy = false;
   #open = true;
 
-  /** `source` holds all that a late joiner needs, starting with `begin`. */
+  /**
+   * @param source holds all that a late joiner needs, starting with `begin`
+   * @param onBusy called before each append, and when no entry is left
+   */
   constructor(
     source: MemoryLog<ClassEntry>,
     target: Log<ClassEntry>,
     onStatus: (status: PublisherStatus) => void,
+    onBusy: (isBusy: boolean) => void = () => undefined,
   ) {
+    this.#onBusy = onBusy;
     this.#source = source;
     this.#target = target;
     this.#onStatus = onStatus;
@@ -72,6 +78,7 @@ export class LogPublisher {
     this.#busy = true;
     for (let next = this.#next(); this.#open && !this.#stuck && next; next = this.#next()) {
       const begins = next.entry.t === "begin";
+      this.#onBusy(true);
       try {
         this.#last = await this.#target.append(next.entry, begins ? undefined : this.#last);
         this.#published = next.number;
@@ -86,6 +93,7 @@ export class LogPublisher {
       }
     }
     this.#busy = false;
+    if (this.#open) this.#onBusy(false);
   }
 
   #isElsewhere(error: unknown): boolean {

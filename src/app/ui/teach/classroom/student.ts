@@ -1,7 +1,7 @@
 /** A student's device: replays the teacher's cluster, reports answers, and can detach to work alone. */
 import { create } from "zustand";
 import type { Board } from "../../../class/board";
-import { COMPACTION_KEYS, type ClassEntry, type ClusterEntry, type StudentEntry } from "../../../class/entry";
+import { COMPACTION_KEYS, type ClassEntry, type StudentEntry } from "../../../class/entry";
 import { MemoryLog } from "../../../class/memory-log";
 import type { ClassLogs } from "../../../class/log";
 import type { ClassOffer } from "../../../../shared/contracts/class-offer";
@@ -10,7 +10,7 @@ import type { ClusterConfig } from "../../../worker/protocol/protocol";
 import { useCluster } from "../../core/scene/cluster-store";
 import { select, updateDiagram, useNavigation } from "../../core/navigation/navigation";
 import { dismiss, toast } from "../../core/settings/ui-store";
-import { closeFollowedSlide, followEntry, stopFollowing, useLockstep } from "./lockstep";
+import { closeFollowedSlide, followEntry, isClusterEntry, stopFollowing, useLockstep } from "./lockstep";
 import { startSession } from "../../core/session/session-startup";
 import { receiveTeacherTests } from "../../learn/controller-editor/tests/test-report";
 import { saveStudentValue, loadStudentValue } from "./student-storage";
@@ -21,11 +21,9 @@ import { mirrorView } from "../../core/session/mirrored-stage";
 
 /** The teacher's page counts devices that reported within the last 25 s. */
 const REPORT_MS = 10_000;
-/**
- * While the teacher's clock runs, an entry arrives every second. Seconds that a sleeping device missed do not count.
- */
+/** The teacher's page sends an entry at least every two seconds. Seconds that a sleeping device missed do not count. */
 const SECOND_MS = 1000;
-const QUIET_SECONDS = 5;
+const QUIET_SECONDS = 6;
 
 interface StudentState {
   readonly connected: boolean;
@@ -37,8 +35,10 @@ interface StudentState {
   readonly alone: boolean;
   /** The teacher's clock is running, as last reported. */
   readonly plays: boolean;
-  /** No entries arrive, although they are expected. */
+  /** No entries arrive from the teacher's page. */
   readonly quiet: boolean;
+  /** The student's latest vote has not reached the teacher's page in the usual time. */
+  readonly isVoteLate: boolean;
   readonly board: Board | null;
   readonly tally: Extract<ClassEntry, { t: "tally" }> | null;
   readonly answer: NonNullable<StudentEntry["answer"]> | null;
@@ -53,6 +53,7 @@ export const useStudent = create<StudentState>()(() => ({
   alone: false,
   plays: false,
   quiet: false,
+  isVoteLate: false,
   board: null,
   tally: null,
   answer: null,
@@ -72,21 +73,21 @@ let silentSeconds = 0;
 /** Ids of the `come-back` entries already handled. */
 const seenRecalls = new Set<string>();
 
-const isOfCluster = (entry: ClassEntry): entry is ClusterEntry =>
-  entry.t === "begin" || entry.t === "history" || entry.t === "stand";
+/** A vote is delivered once the server has stored it, and the teacher's page has been heard from after that. */
+let pendingVote: { isStored: boolean; seconds: number } | undefined;
 
 function followStage(entry: ClassEntry): void {
   mirrorView(entry);
   if (entry.t === "begin" || entry.t === "tests")
     receiveTeacherTests(entry.t === "tests" ? entry.report : null);
-  if (isOfCluster(entry)) followEntry(entry);
+  if (isClusterEntry(entry)) followEntry(entry);
 }
 
 /** Starting a cluster resets the view, so reapply the view entries that arrived earlier. */
 function reopenAfterStart(): void {
   useCluster.subscribe(({ session }, before) => {
     if (session === before.session || useStudent.getState().alone) return;
-    received.read(0, (entry) => isOfCluster(entry) || followStage(entry))();
+    received.read(0, (entry) => isClusterEntry(entry) || followStage(entry))();
   });
 }
 
@@ -105,8 +106,12 @@ function onEntry(entry: ClassEntry): void {
   silentSeconds = 0;
   const { alone, quiet } = useStudent.getState();
   if (quiet) set({ quiet: false });
+  if (pendingVote?.isStored) {
+    pendingVote = undefined;
+    set({ isVoteLate: false });
+  }
   if (!alone) followStage(entry);
-  if (isOfCluster(entry)) {
+  if (isClusterEntry(entry)) {
     if (entry.t === "begin") set({ begun: true, config: entry.config });
     if (entry.t === "stand") {
       set({ plays: entry.stand.playing });
@@ -169,7 +174,8 @@ function storedAnswer(): StudentState["answer"] {
 export function chooseAnswer(question: string, choice: number): void {
   choices.set(question, choice);
   saveStudentValue("answer", `${question} ${choice}`);
-  set({ answer: { question, choice } });
+  pendingVote = { isStored: false, seconds: 0 };
+  set(({ connected, quiet }) => ({ answer: { question, choice }, isVoteLate: !connected || quiet }));
 }
 
 export const reportGoalsMet = (met: StudentState["met"]): void => set({ met });
@@ -214,17 +220,24 @@ function beginReporting(): void {
 function listenForSilence(): void {
   setInterval(() => {
     silentSeconds += 1;
-    const { quiet, connected, plays } = useStudent.getState();
-    if (!quiet && connected && plays && silentSeconds > QUIET_SECONDS) set({ quiet: true });
+    const { quiet, begun, isVoteLate } = useStudent.getState();
+    if (!quiet && begun && silentSeconds > QUIET_SECONDS) set({ quiet: true });
+    if (!isVoteLate && pendingVote && ++pendingVote.seconds >= QUIET_SECONDS) set({ isVoteLate: true });
   }, SECOND_MS);
 }
 
 function enter(offer: ClassOffer): ClassLogs {
   const logs = openLogs(offer);
-  logs.onConnected((connected) => set({ connected }));
+  students = new CoalescingWriter(logs.students, ({ answer }) => {
+    if (pendingVote && answer === useStudent.getState().answer) pendingVote.isStored = true;
+  });
+  logs.onConnected((connected) => {
+    // The server forgets a device's vote when its connection ends.
+    if (pendingVote) pendingVote.isStored = false;
+    set({ connected });
+    if (connected) report();
+  });
   logs.class.read(0, onEntry);
-  students = new CoalescingWriter(logs.students);
-  report();
   return logs;
 }
 

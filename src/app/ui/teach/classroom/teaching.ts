@@ -1,8 +1,9 @@
 /** The teacher's state and actions for a class. */
 import { create } from "zustand";
+import { linkedLessons } from "../../../../shared/contracts/slides";
 import type { TeacherConsoleState } from "../../../class/entry";
 import { countAttendance, hideVotes, revealVotes, useBoard } from "../../core/session/board";
-import { useSlide } from "../../core/session/slide";
+import { useSlide, type Slide } from "../../core/session/slide";
 import { useClasses } from "../../core/session/classes";
 import { isLayerOpen } from "../../core/navigation/navigation";
 import { useUi } from "../../core/settings/ui-store";
@@ -27,7 +28,23 @@ export const useTeaching = create<Teaching>()(() => ({
 }));
 
 export const attendance = new Attendance();
-let began = performance.now();
+
+const TIMER_KEY = "kubarium.class.began";
+/** A tab that is restored after this long belongs to another lecture. */
+const MAX_LECTURE_MS = 4 * 3_600_000;
+
+/** Stores the timer's start for this tab, so that a reload keeps it. @returns that start, in wall time */
+function startTimer(isResumed: boolean): number {
+  const now = Date.now();
+  try {
+    const stored = Number(sessionStorage.getItem(TIMER_KEY));
+    if (isResumed && stored <= now && now - stored < MAX_LECTURE_MS) return stored;
+    sessionStorage.setItem(TIMER_KEY, String(now));
+  } catch {}
+  return now;
+}
+
+let began = startTimer(true);
 
 const isAlike = (a: readonly number[], b: readonly number[]): boolean =>
   a.length === b.length && a.every((count, i) => count === b[i]);
@@ -82,13 +99,17 @@ export function showAnswers(): void {
 }
 
 export function restartTimer(): void {
-  began = performance.now();
+  began = startTimer(false);
 }
 
 export const bringBack = recallStudents;
 
 export const invite = (inviting: boolean): void =>
   useTeaching.setState({ inviting: inviting && useClasses.getState().offer !== null });
+
+/** True if the slide's links lead to this class's server, which students cannot reach afterwards. */
+export const areLinksTemporary = (slide: Slide | null): boolean =>
+  useClasses.getState().offer !== null && !slide?.hostedAt && linkedLessons(slide?.body).length > 0;
 
 /** The state that the teacher's console shows. */
 export function currentConsoleState(): TeacherConsoleState {
@@ -100,8 +121,9 @@ export function currentConsoleState(): TeacherConsoleState {
     ...{ say: speakerNotes, right, follow, alone, answered, counts, met, solved, inviting },
     ...(isLayerOpen("moment") && { inDeck: true }),
     ...(cue && { cue }),
+    linksEnd: areLinksTemporary(useSlide.getState().slide),
     shown: tally !== null,
-    elapsed: Math.round(performance.now() - began),
+    elapsed: Date.now() - began,
     dark: present && blackout,
     address: useClasses.getState().offer?.address ?? "",
   };

@@ -46,27 +46,44 @@ function useReplayPercent(): number {
   return time === 0 ? 0 : Math.min(100, Math.round((reached / time) * 100));
 }
 
+function ReplayProgress({ label }: { readonly label: string }): ReactNode {
+  const share = useReplayPercent();
+  return (
+    <div
+      className="h-2 w-[min(420px,76vw)] overflow-hidden rounded-sm bg-line2"
+      role="progressbar"
+      aria-label={label}
+      aria-valuenow={share}
+      aria-valuemin={0}
+      aria-valuemax={100}
+    >
+      {/* Progress updates once a second. The transition smooths it. */}
+      <i
+        className="block h-full rounded-sm bg-gold transition-[width] duration-1000 ease-linear"
+        style={{ width: `${share}%` }}
+      />
+    </div>
+  );
+}
+
 /** Shown while a late joiner replays the history. Screen readers can query the progress. */
 export function CatchingUp(): ReactNode {
-  const share = useReplayPercent();
   const { catchingUp, catchingUpHint } = classroomMessages();
   return (
     <Sheet title={catchingUp} hint={catchingUpHint}>
-      <div
-        className="h-2 w-[min(420px,76vw)] overflow-hidden rounded-sm bg-line2"
-        role="progressbar"
-        aria-label={catchingUp}
-        aria-valuenow={share}
-        aria-valuemin={0}
-        aria-valuemax={100}
-      >
-        {/* Progress updates once a second. The transition smooths it. */}
-        <i
-          className="block h-full rounded-sm bg-gold transition-[width] duration-1000 ease-linear"
-          style={{ width: `${share}%` }}
-        />
-      </div>
+      <ReplayProgress label={catchingUp} />
     </Sheet>
+  );
+}
+
+/** Stands in for the picture of a slide that was not prepared. */
+export function PictureProgress(): ReactNode {
+  const { loadingPicture } = classroomMessages();
+  return (
+    <div className="loading flex-col gap-3 before:hidden">
+      {loadingPicture}
+      <ReplayProgress label={loadingPicture} />
+    </div>
   );
 }
 

@@ -1,7 +1,10 @@
 /** Replays the slides that the next press may need, in the background. */
-import { prepareMoment, retainPrepared } from "../../core/session/moment";
+import { isSharedUnasked } from "../../core/persistence/sensitive-content";
+import { preparedRun, prepareMoment, retainPrepared, type Moment } from "../../core/session/moment";
+import { nextSlidePrepared } from "../../core/session/slide";
 import { loadOutputs } from "../../core/slides/command-output";
 import type { DeckSlide } from "./catalog";
+import { indexOf } from "./presentation-reducer";
 import { dispatch, slideAt, usePresentation } from "./presentation-store";
 import { needsReopening, publishNotes, shownSteps } from "./shown-step";
 import { knownMoment, loadMoment } from "./slide-moments";
@@ -23,10 +26,21 @@ function neighbors(): readonly DeckSlide[] {
 export const retainSlides = (slides: readonly DeckSlide[]): void =>
   retainPrepared(slides.flatMap((slide) => knownMoment(slide) ?? []));
 
+/** A longer history would delay the entries of the current slide. */
+const MAX_ANNOUNCED_CHARS = 256 * 1024;
+
+/** Lets the devices of a class prepare the next slide too. */
+function announce(moment: Moment): void {
+  const { session } = moment;
+  const prepared = session.length <= MAX_ANNOUNCED_CHARS && isSharedUnasked(session) && preparedRun(moment);
+  if (prepared) nextSlidePrepared({ index: indexOf(usePresentation.getState()) + 1, ...prepared });
+}
+
 async function prepareSlide(slide: DeckSlide, signal: AbortSignal, isStale: () => boolean): Promise<boolean> {
   // A slide that cannot be loaded is reported when it is opened.
   const moment = await loadMoment(slide, signal).catch(() => undefined);
   if (!moment || isStale() || !(await prepareMoment(moment))) return false;
+  if (slide === slideAt(1)) announce(moment);
   const { command: line, time } = moment;
   if (line !== undefined) await loadOutputs(moment, [{ line, time }], () => !isStale());
   return true;

@@ -37,7 +37,7 @@ vi.mock("../../../worker/client/prepared-session", () => ({
       finish(false);
     };
     if (request.text !== "damaged") worker.running.add(request);
-    return { opened, discard: end, handOver: end };
+    return { opened, discard: end, handOver: end, run: () => undefined };
   },
 }));
 

@@ -38,6 +38,8 @@ export interface SlideScreenProps extends Omit<SlideFrameProps, "onOverview"> {
   readonly isPreview?: boolean;
   /** Lets a stacked picture scroll. Otherwise, the wheel and touches belong to the surrounding page. */
   readonly canScroll?: boolean;
+  /** Replaces the picture while `isLoading` is set. */
+  readonly progress?: ReactNode;
 }
 
 interface WithView {
@@ -45,12 +47,14 @@ interface WithView {
   readonly View: ComponentType<ViewProps & { readonly view: DrawnView }>;
 }
 
-type PictureProps = WithView & Readonly<Record<"isStacked" | "isPreview" | "isLoading" | "isInert", boolean>>;
+type PictureProps = WithView &
+  Pick<SlideScreenProps, "progress"> &
+  Readonly<Record<"isStacked" | "isPreview" | "isLoading" | "isInert", boolean>>;
 
 const ignore = (event: SyntheticEvent): void => event.stopPropagation();
 const READ_ONLY = { onClickCapture: ignore, onDoubleClickCapture: ignore, onContextMenuCapture: ignore };
 
-function Picture({ View, isStacked, isPreview, isLoading, isInert }: PictureProps): ReactNode {
+function Picture({ View, isStacked, isPreview, isLoading, isInert, progress }: PictureProps): ReactNode {
   const [size = { w: 0, h: 0 }, observe] = useSize();
   // The zoom is that of the whole row, since a code panel does not scale the projector's picture either.
   const [row = size, observeRow] = useSize();
@@ -79,7 +83,7 @@ function Picture({ View, isStacked, isPreview, isLoading, isInert }: PictureProp
         aria-label={slideMessages().picture}
       >
         {session === undefined || isLoading || size.w * size.h === 0 ? (
-          <Loading />
+          (isLoading && progress) || <Loading />
         ) : (
           <div className="stage-grid" style={isStacked ? undefined : style} inert={isInert} {...READ_ONLY}>
             <WindowSizeOverride value={isStacked ? null : windowSize}>
@@ -103,7 +107,7 @@ function enterProjectorMode(): (() => void) | undefined {
 }
 
 export function SlideScreen(props: SlideScreenProps & WithView): ReactNode {
-  const { View, isPreview = false, canScroll = false, ...options } = props;
+  const { View, isPreview = false, canScroll = false, progress, ...options } = props;
   useLayoutEffect(enterProjectorMode, []);
   const [size, observe] = useSize();
   const { isStacked, unit } = screenLayout(size ?? PROJECTOR, isPreview);
@@ -129,7 +133,7 @@ export function SlideScreen(props: SlideScreenProps & WithView): ReactNode {
       )}
       {size && !hasBody && (
         <Picture
-          {...{ View, isStacked, isPreview }}
+          {...{ View, isStacked, isPreview, progress }}
           isLoading={options.isLoading === true}
           isInert={!(isStacked && canScroll)}
         />

@@ -1,9 +1,11 @@
 /** A text slide's Markdown, or a title slide, in place of the picture. */
 import type { ReactNode } from "react";
+import { linkedLessons } from "../../../../shared/contracts/slides";
 import { slideMessages } from "../../../i18n/slide";
-import { Markdown } from "../../core/components/markdown";
+import { LinkBase, Markdown } from "../../core/components/markdown";
 import { useSlide } from "../../core/session/slide";
 import { withCodeSpans } from "./code-spans";
+import { HomeworkCode } from "./homework-code";
 import { useFittedText } from "../shared/use-fitted-text";
 import "./content.css";
 
@@ -18,7 +20,9 @@ export interface SlideBodyProps {
 export function SlideBody({ hasTitle = false }: SlideBodyProps): ReactNode {
   const title = useSlide(({ slide }) => slide?.title ?? "");
   const { markdown = "", isTitle = false } = useSlide(({ slide }) => slide?.body) ?? {};
-  const box = useFittedText(JSON.stringify([title, markdown, isTitle, hasTitle]), MIN_PERCENT);
+  const hostedAt = useSlide(({ slide }) => slide?.hostedAt);
+  const lessons = linkedLessons({ markdown, isTitle });
+  const box = useFittedText(JSON.stringify([title, markdown, isTitle, hasTitle, hostedAt]), MIN_PERCENT);
   return (
     <div
       ref={box}
@@ -28,8 +32,11 @@ export function SlideBody({ hasTitle = false }: SlideBodyProps): ReactNode {
       data-slide-body={isTitle ? "title" : "text"}
     >
       {(isTitle || hasTitle) && <h1 data-slide-title>{withCodeSpans(title)}</h1>}
+      {hostedAt && lessons.length > 0 && <HomeworkCode {...{ hostedAt, lessons }} />}
       <div className="slide-prose">
-        <Markdown text={markdown} />
+        <LinkBase value={hostedAt}>
+          <Markdown text={markdown} />
+        </LinkBase>
       </div>
     </div>
   );

@@ -1,0 +1,19 @@
+/** A QR code for the lessons that a slide links to. */
+import type { ReactNode } from "react";
+import { QrCode } from "../../core/components/qr-code";
+
+interface Props {
+  readonly hostedAt: string;
+  readonly lessons: readonly string[];
+}
+
+export function HomeworkCode({ hostedAt, lessons }: Props): ReactNode {
+  const { lang } = document.documentElement;
+  const link = `${hostedAt}?assign=${lessons.join(",")}${lang === "en" ? "" : `&lang=${lang}`}`;
+  return (
+    <a className="slide-homework-code" href={link} target="_blank" rel="noreferrer" translate="no">
+      <QrCode text={link} />
+      {hostedAt.replace(/^https?:\/\/|\/$/g, "")}
+    </a>
+  );
+}
