@@ -30,7 +30,7 @@ test("a vote survives a server restart, and nobody is disconnected in silence", 
     await expect(page.locator("[data-class-notice=unconnected]")).toBeVisible();
     await expect(phone.getByText("Waiting for your teacher")).toBeVisible();
     await vote(phone, 2);
-    await expect(phone.locator("[data-vote-late]")).toBeVisible();
+    await expect(phone.locator("[data-vote-undelivered]")).toBeVisible();
 
     server = await startClassServer(...flags);
     const tab = await page.context().newPage();
@@ -38,7 +38,7 @@ test("a vote survives a server restart, and nobody is disconnected in silence", 
     await tab.getByRole("button", { name: "Lead from here" }).waitFor();
     await tab.close();
     await expect(page.locator("[data-class-notice]")).toHaveCount(0);
-    await expect(phone.locator("[data-vote-late]")).toHaveCount(0);
+    await expect(phone.locator("[data-vote-undelivered]")).toHaveCount(0);
     await page.getByRole("button", { name: "Show the answers (1)" }).click();
     await expect(phone.locator("[data-votes]")).toHaveText(["0 votes", "0 votes", "1 vote"]);
     expect(phone.workers().length).toBeLessThanOrEqual(2);

@@ -139,6 +139,7 @@ function* send(process: Process, target: Target, names: Names): Task<ClientResul
   if (target.isTcp) {
     const [error, connection] = yield* dialTcp(process, address, target.port, CONNECT_TIMEOUT);
     connection?.close();
+    if (error === "no-route") return { error: "refused" };
     return error === undefined ? {} : { error: error === "refused" || error === "timeout" ? error : "reset" };
   }
   const request = {

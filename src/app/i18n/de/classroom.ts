@@ -18,7 +18,7 @@ export const classroom: ClassroomMessages = {
   unconnected: "Der Server der Klasse antwortet nicht. Die Klasse wartet.",
   unconnectedHint:
     "Falls er neu gestartet wurde: Öffne in einem neuen Tab die Adresse, die sein Terminal jetzt zeigt.",
-  linksEnd: "Diese Links funktionieren nur während des Unterrichts.",
+  linksEnd: "Diese Links funktionieren nur im Unterricht. Bestätige eine Adresse mit Enter.",
   away: "Keine Verbindung",
   stuck: (why) => `Die Klasse erfährt nichts Neues: ${why}.`,
   stuckHint: "Beginne einen neuen Cluster, dann geht es weiter.",
@@ -26,7 +26,7 @@ export const classroom: ClassroomMessages = {
   unseen: "Die Klasse sieht deinen eigenen Cluster nicht.",
   following: "Du folgst der Klasse",
   waitsForTeacher: "Warten auf deine Lehrkraft",
-  voteLate: "Deine Stimme ist noch nicht angekommen. Diese Seite versucht es weiter.",
+  voteUndelivered: "Deine Stimme ist noch nicht angekommen.",
   loadingPicture: "Das Bild wird geladen…",
   alone: "Du probierst es selbst",
   try: "Selbst probieren",

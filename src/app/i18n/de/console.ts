@@ -58,8 +58,10 @@ export const teacherConsole: TeacherConsoleMessages = {
     "Um diese Bühne zu steuern, drücke unter ihr „Von hier aus führen“. Oder öffne das Pult dort, wo geführt wird.",
   unconnected:
     "Der Server der Klasse antwortet nicht. Öffne nach einem Neustart seine neue Adresse in einem neuen Tab.",
-  noServer: "Der Server der Klasse antwortet nicht. Öffne nach einem Neustart die neue Adresse der Konsole.",
-  linksEnd: "Die Links dieser Folie enden mit dem Unterricht. Gib über der Folie eine gehostete Kopie an.",
+  noServer:
+    "Die Verbindung zum Server wird aufgebaut. Öffne nach seinem Neustart die neue Adresse des Pults.",
+  linksEnd:
+    "Die Links dieser Folie funktionieren nur im Unterricht. Gib über der Folie eine gehostete Kopie an.",
   lost: "Die Bühne antwortet nicht. Sobald sie es tut, geht es hier weiter.",
   missed: "Die Bühne hat diesen Befehl nicht erhalten",
   otherEngine: "Die Bühne läuft in einer anderen Version von Kubarium. Lade beide Seiten neu.",

@@ -14,5 +14,6 @@ export const slide: SlideMessages = {
   moreProblems: (count) => (count === 1 ? "… und 1 weiteres Problem" : `… und ${count} weitere Probleme`),
   chosen: (letter) => `Deine Antwort: ${letter}`,
   correct: (letter) => `Deine Antwort ${letter} ist richtig.`,
+  openHomework: "Hausaufgabe öffnen auf",
   wrong: (letter, right) => `Du hast ${letter} gewählt. Richtig ist ${right}.`,
 };

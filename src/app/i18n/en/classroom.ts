@@ -19,7 +19,7 @@ export const classroom = {
   leading: "Taking over…",
   unconnected: "The class server is not responding. Students receive no updates.",
   unconnectedHint: "If you restarted it, open the new address from its terminal in a new tab.",
-  linksEnd: "These links end with the class.",
+  linksEnd: "These links work only during the class. Type an address, and press Enter.",
   away: "No connection",
   stuck: (why: string) => `The class receives no updates: ${why}.`,
   stuckHint: "Start a new cluster to continue.",
@@ -28,7 +28,7 @@ export const classroom = {
   /** Shown to students. */
   following: "Following the class",
   waitsForTeacher: "Waiting for your teacher",
-  voteLate: "Your vote has not been delivered yet. This page keeps trying.",
+  voteUndelivered: "Your vote is not delivered yet.",
   loadingPicture: "Loading the picture…",
   alone: "You are working on your own",
   try: "Try it yourself",

@@ -58,8 +58,9 @@ export const teacherConsole = {
     "To control that stage, press “Lead from here” below it. Or open the console from the window that leads.",
   unconnected: "The class server is not responding. If you restarted it, open its new address in a new tab.",
   noServer:
-    "The class server is not responding. If you restarted it, open the console's new address from its terminal.",
-  linksEnd: "This slide's links end with the class. Enter the address of a hosted copy above the slide.",
+    "Reconnecting to the class server. If you restarted it, open the console's new address from its terminal.",
+  linksEnd:
+    "This slide's links work only during the class. Enter the address of a hosted copy above the slide.",
   lost: "The stage is not responding. The console reconnects automatically.",
   missed: "The stage did not receive this command",
   otherEngine: "The stage runs another version of Kubarium. Reload both pages.",

@@ -13,6 +13,7 @@ export const slide = {
   moreProblems: (count: number) => (count === 1 ? "… and 1 more problem" : `… and ${count} more problems`),
   chosen: (letter: string) => `Your answer: ${letter}`,
   correct: (letter: string) => `Your answer ${letter} is correct.`,
+  openHomework: "Open the homework at",
   wrong: (letter: string, right: string) => `You chose ${letter}. The correct answer is ${right}.`,
 };
 export type SlideMessages = typeof slide;

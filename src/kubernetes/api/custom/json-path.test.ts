@@ -18,9 +18,8 @@ it.each([
   [".spec.ports[0,1].port", [80, 443]],
   [".spec.a\\.b", [1]],
   [".spec.ports[5].port", []],
+  ['.spec["ports"][0].port', [80]],
   [".status.phase", []],
-])("evaluates %s as kubectl does", (text, found) =>
-  expect(findAll(parseJsonPath(text) ?? [], OBJECT)).toEqual(found),
-);
+])("evaluates %s", (text, found) => expect(findAll(parseJsonPath(text) ?? [], OBJECT)).toEqual(found));
 
 it("does not parse an unterminated index", () => expect(parseJsonPath(".spec.ports[0")).toBeUndefined());

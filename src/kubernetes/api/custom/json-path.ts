@@ -16,7 +16,9 @@ function unlessInvalid<T>(read: () => T): T | undefined {
 
 /** Parses a path such as `.status.conditions[?(@.type=="Ready")].status`; undefined if invalid. */
 export function parseJsonPath(text: string): JsonPath | undefined {
-  const [expression] = unlessInvalid(() => parsePath(`{${text}}`)) ?? [];
+  // The API server stores a path with a key in double quotes, although client-go cannot parse it.
+  const quoted = text.replaceAll(/\["([^"']*)"\]/g, "['$1']");
+  const [expression] = unlessInvalid(() => parsePath(`{${quoted}}`)) ?? [];
   return expression?.type === "list" ? expression.nodes : undefined;
 }
 

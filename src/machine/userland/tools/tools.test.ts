@@ -127,8 +127,8 @@ describe("text tools", () => {
     ["head -n x conf", "head: invalid number of lines: 'x'\n", 1],
     ["sleep x", "sleep: invalid time interval 'x'\n", 1],
     [
-      "curl http://nosuch.example",
-      `curl: (6) Could not resolve host: nosuch.example\n${world.sites.get().hint}\n`,
+      "curl http://nosuch.example.org",
+      `curl: (6) Could not resolve host: nosuch.example.org\n${world.sites.get().hint}\n`,
       6,
     ],
     ["echo x | base64 -d", "base64: invalid input\n", 1],

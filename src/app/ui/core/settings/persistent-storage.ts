@@ -1,6 +1,6 @@
 let isRequested = false;
 
-/** Prevents eviction under disk pressure. Some browsers prompt, so call it only for work that the user means to keep. */
+/** Prevents eviction under disk pressure. Some browsers prompt, so call it only for work that a user means to keep. */
 export async function requestPersistence(): Promise<void> {
   if (isRequested) return;
   isRequested = true;

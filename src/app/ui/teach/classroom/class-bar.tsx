@@ -10,7 +10,7 @@ import { classroomMessages } from "./messages";
 
 /** Shows the most severe current problem, if any. */
 export function ClassWarning(): ReactNode {
-  const { connected, quiet, alone, plays, isVoteLate } = useStudent();
+  const { connected, quiet, alone, plays, isVoteUndelivered } = useStudent();
   const held = useCluster(({ clock, status, pinned }) => status === "running" && !clock.playing && !pinned);
   const differs = useCluster(({ clock }) => clock.led?.differs === true);
   const failed = useLockstep(({ error }) => error !== null);
@@ -27,7 +27,7 @@ export function ClassWarning(): ReactNode {
           : "";
   return (
     <div role="status">
-      {(warning !== "" || isVoteLate) && (
+      {(warning !== "" || isVoteUndelivered) && (
         <p
           className={clsx(
             "flex items-center justify-center gap-3 border-b border-line",
@@ -35,7 +35,7 @@ export function ClassWarning(): ReactNode {
           )}
         >
           <span>
-            {warning} {isVoteLate && <b data-vote-late>{labels.voteLate}</b>}
+            {warning} {isVoteUndelivered && <b data-vote-undelivered>{labels.voteUndelivered}</b>}
           </span>
           {connected && hasLost && <Button onClick={rejoinClass}>{labels.again}</Button>}
         </p>

@@ -1,8 +1,8 @@
 /** Tells the teacher what the class lacks, above the slide and its hidden bars. */
-import { hostedCopyEntered } from "../../core/settings/hosted-copy";
+import { hostedPageEntered } from "../../core/settings/hosted-page";
 import { useState, type ReactNode } from "react";
 import { createPortal } from "react-dom";
-import { HostedCopyField } from "../../core/components/hosted-copy-field";
+import { HostedPageField } from "../../core/components/hosted-page-field";
 import { Button } from "../../core/components/button";
 import { Cross } from "../../core/components/glyphs";
 import { useSlide } from "../../core/session/slide";
@@ -49,7 +49,7 @@ export function ClassNotice(): ReactNode {
     linksEnd && (
       <Notice key="links" name="links">
         <p>{words.linksEnd}</p>
-        <HostedCopyField isInline onEnter={hostedCopyEntered} />
+        <HostedPageField isInline onEnter={hostedPageEntered} />
       </Notice>
     )
   );

@@ -2,10 +2,11 @@
  * State that survives when a phone discards and reloads the page. A student's identity is shared between tabs. The
  * reload for another build is recorded per tab.
  */
-const storeOf = (key: "who" | "answer" | "build"): Storage =>
-  key === "build" ? sessionStorage : localStorage;
+type Key = "who" | "answer" | "undelivered" | "build";
 
-export function loadStudentValue(key: "who" | "answer" | "build"): string | null {
+const storeOf = (key: Key): Storage => (key === "build" ? sessionStorage : localStorage);
+
+export function loadStudentValue(key: Key): string | null {
   try {
     return storeOf(key).getItem(`kubarium.class.${key}`);
   } catch {
@@ -14,7 +15,7 @@ export function loadStudentValue(key: "who" | "answer" | "build"): string | null
 }
 
 /** @returns whether the value was stored */
-export function saveStudentValue(key: Parameters<typeof loadStudentValue>[0], value: string): boolean {
+export function saveStudentValue(key: Key, value: string): boolean {
   try {
     storeOf(key).setItem(`kubarium.class.${key}`, value);
     return true;

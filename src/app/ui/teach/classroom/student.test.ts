@@ -78,3 +78,22 @@ it("shows a student's own answer again when the teacher returns to its question"
   await joinClass();
   expect(useStudent.getState().answer).toEqual({ question: "first", choice: 1 });
 });
+
+it("warns of an undelivered vote also after a reload", async () => {
+  const stored = new Map([
+    ["kubarium.class.answer", "q 1"],
+    ["kubarium.class.undelivered", "q"],
+  ]);
+  vi.useFakeTimers().stubGlobal("document", new EventTarget());
+  vi.stubGlobal("localStorage", {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: stored.set.bind(stored),
+  });
+  useStudent.setState({ isVoteUndelivered: false });
+  await joinClass();
+  await vi.advanceTimersByTimeAsync(7000);
+  expect(useStudent.getState()).toMatchObject({
+    answer: { question: "q", choice: 1 },
+    isVoteUndelivered: true,
+  });
+});

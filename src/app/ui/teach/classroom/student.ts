@@ -38,7 +38,7 @@ interface StudentState {
   /** No entries arrive from the teacher's page. */
   readonly quiet: boolean;
   /** The student's latest vote has not reached the teacher's page in the usual time. */
-  readonly isVoteLate: boolean;
+  readonly isVoteUndelivered: boolean;
   readonly board: Board | null;
   readonly tally: Extract<ClassEntry, { t: "tally" }> | null;
   readonly answer: NonNullable<StudentEntry["answer"]> | null;
@@ -53,7 +53,7 @@ export const useStudent = create<StudentState>()(() => ({
   alone: false,
   plays: false,
   quiet: false,
-  isVoteLate: false,
+  isVoteUndelivered: false,
   board: null,
   tally: null,
   answer: null,
@@ -108,7 +108,8 @@ function onEntry(entry: ClassEntry): void {
   if (quiet) set({ quiet: false });
   if (pendingVote?.isStored) {
     pendingVote = undefined;
-    set({ isVoteLate: false });
+    saveStudentValue("undelivered", "");
+    set({ isVoteUndelivered: false });
   }
   if (!alone) followStage(entry);
   if (isClusterEntry(entry)) {
@@ -174,8 +175,9 @@ function storedAnswer(): StudentState["answer"] {
 export function chooseAnswer(question: string, choice: number): void {
   choices.set(question, choice);
   saveStudentValue("answer", `${question} ${choice}`);
+  saveStudentValue("undelivered", question);
   pendingVote = { isStored: false, seconds: 0 };
-  set(({ connected, quiet }) => ({ answer: { question, choice }, isVoteLate: !connected || quiet }));
+  set(({ connected, quiet }) => ({ answer: { question, choice }, isVoteUndelivered: !connected || quiet }));
 }
 
 export const reportGoalsMet = (met: StudentState["met"]): void => set({ met });
@@ -220,9 +222,10 @@ function beginReporting(): void {
 function listenForSilence(): void {
   setInterval(() => {
     silentSeconds += 1;
-    const { quiet, begun, isVoteLate } = useStudent.getState();
+    const { quiet, begun, isVoteUndelivered } = useStudent.getState();
     if (!quiet && begun && silentSeconds > QUIET_SECONDS) set({ quiet: true });
-    if (!isVoteLate && pendingVote && ++pendingVote.seconds >= QUIET_SECONDS) set({ isVoteLate: true });
+    if (!isVoteUndelivered && pendingVote && ++pendingVote.seconds >= QUIET_SECONDS)
+      set({ isVoteUndelivered: true });
   }, SECOND_MS);
 }
 
@@ -245,6 +248,8 @@ function enter(offer: ClassOffer): ClassLogs {
 export async function joinClass(): Promise<void> {
   const answer = storedAnswer();
   if (answer) choices.set(answer.question, answer.choice);
+  if (answer && loadStudentValue("undelivered") === answer.question)
+    pendingVote = { isStored: false, seconds: 0 };
   set({ answer });
   noticeLeaving();
   reopenAfterStart();

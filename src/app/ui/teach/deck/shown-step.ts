@@ -13,7 +13,7 @@ import { isInPast, useCluster } from "../../core/scene/cluster-store";
 import { publishLessonContent, useBoard } from "../../core/session/board";
 import { currentView, isSameReplay, showView, type Moment } from "../../core/session/moment";
 import { cueChanged, slideShown, useSlide, type Slide } from "../../core/session/slide";
-import { hostedCopy, onHostedCopyChanged } from "../../core/settings/hosted-copy";
+import { hostedPage, onHostedPageChanged } from "../../core/settings/hosted-page";
 import { useUi } from "../../core/settings/ui-store";
 import { indexOf } from "./presentation-reducer";
 import { dispatch, slideAt, usePresentation } from "./presentation-store";
@@ -82,7 +82,7 @@ export function publishSlide(): void {
   const isStillAsked = prepared.question?.state === "asked" && !hasActed() && !hasOtherCaption;
   const slide = {
     ...prepared,
-    ...(prepared.body && hostedCopy() && { hostedAt: hostedCopy() }),
+    ...(prepared.body && hostedPage() && { hostedAt: hostedPage() }),
     ...(isInterrupted && { isInterrupted, isRecorded: false, elapsed: 0 }),
     // YAML follows the cluster, but a command's output belongs to the step.
     ...(isInterrupted && prepared.code?.kind === "command" && { code: undefined }),
@@ -92,7 +92,7 @@ export function publishSlide(): void {
   if (!deepEqual(slide, useSlide.getState().slide)) slideShown(slide);
 }
 
-onHostedCopyChanged(publishSlide);
+onHostedPageChanged(publishSlide);
 
 export function publishNotes(): void {
   const { deck, step, shown } = usePresentation.getState();

@@ -1,4 +1,4 @@
-import { pageAddressOf } from "../../core/components/hosted-copy-field";
+import { pageAddressOf } from "../../core/components/hosted-page-field";
 import { expect, it } from "vitest";
 import { placeOfPath, placeOfPod } from "../../../../shared/contracts/components";
 import { viewOfPath } from "../../../../shared/contracts/views";

@@ -6,14 +6,14 @@ import { persistenceMessages } from "../../../i18n/persistence";
 import { text } from "../../../i18n/text";
 import { useLanguage } from "../../core/actions/language";
 import { attempt } from "../../core/actions/requests";
-import { HostedCopyField } from "../../core/components/hosted-copy-field";
+import { HostedPageField } from "../../core/components/hosted-page-field";
 import {
-  hostedCopy,
-  hostedCopyEntered,
-  needsHostedCopy,
+  hostedPage,
+  hostedPageEntered,
+  needsHostedPage,
   thisPage,
   useHostedAddress,
-} from "../../core/settings/hosted-copy";
+} from "../../core/settings/hosted-page";
 import { Button } from "../../core/components/button";
 import { copyText } from "../../core/components/copy-text";
 import { ModalDialog } from "../../core/components/dialog";
@@ -135,7 +135,7 @@ const HostField = (): ReactNode => (
     data-embed-local
   >
     <p>{embedMessages().needsHost}</p>
-    <HostedCopyField initial={hostedCopy()} onEnter={hostedCopyEntered} />
+    <HostedPageField initial={hostedPage()} onEnter={hostedPageEntered} />
   </div>
 );
 
@@ -160,7 +160,7 @@ export function EmbedDialog(): ReactNode {
     session: session?.fragment,
   });
   const here = thisPage();
-  const needsHost = needsHostedCopy();
+  const needsHost = needsHostedPage();
   const page = needsHost ? host : here;
   const problem = session && sessionProblem((page ?? here) + query, session.workers);
   const isComplete = page !== undefined && valid.length === buttons.length && !problem;

@@ -3,6 +3,8 @@ import { useId, useState, type ReactNode } from "react";
 import { exportMessages } from "../../../i18n/exporting";
 import { ModalDialog } from "../../core/components/dialog";
 import { Checkbox } from "../../core/components/field";
+import { HostedPageField } from "../../core/components/hosted-page-field";
+import { hostedPage, hostedPageEntered, needsHostedPage } from "../../core/settings/hosted-page";
 import { useCluster } from "../../core/scene/cluster-store";
 import { useMermaid } from "../../views/shared/mermaid-export";
 import { closeLayer, isLayerOpen, useViewName } from "../../core/navigation/navigation";
@@ -68,6 +70,10 @@ function Contents({ value, onChange }: ContentsProps): ReactNode {
   );
 }
 
+/** Links to lessons need a page that students can reach. */
+const LinkTarget = (): ReactNode =>
+  needsHostedPage() && <HostedPageField initial={hostedPage()} onEnter={hostedPageEntered} />;
+
 function defaultSource(hasPicture: boolean): Source {
   if (isLayerOpen("deck") || isLayerOpen("moment")) return "deck";
   if (hasTour()) return "tour";
@@ -119,6 +125,7 @@ export function ExportDialog(layer: LayerOf<"export">): ReactNode {
             onChange={setTheme}
           />
         )}
+        {source === "deck" && (format === "pptx" || isDeckHandout) && <LinkTarget />}
         {isDeckHandout && <Contents value={contents} onChange={setContents} />}
         <p className="w-full text-mut">
           {isDeckHandout ? deckHint : words.formatHints[format]}

@@ -11,7 +11,7 @@ import { findSensitiveContent } from "../../core/persistence/sensitive-content";
 import { currentSessionLink } from "../../core/persistence/share";
 import { isLoopbackUrl } from "../../core/navigation/address";
 import { sendToWorker } from "../../core/session/worker-connection";
-import { hostedCopy, thisPage } from "../../core/settings/hosted-copy";
+import { publicPage, thisPage } from "../../core/settings/hosted-page";
 import { LinkBase } from "../../core/components/markdown";
 import { pictureOfView } from "./crop";
 import { DeckHandout, StoryHandout } from "./handout-page";
@@ -75,7 +75,7 @@ async function deckPage(
   }
   const remarks = failures.map(({ index }) => exportMessages().skipped(index + 1, jobs[index]?.title ?? ""));
   return (
-    <LinkBase value={hostedCopy() ?? thisPage()}>
+    <LinkBase value={publicPage() ?? thisPage()}>
       <DeckHandout lang={document.documentElement.lang} {...{ title, sections, remarks }} />
     </LinkBase>
   );

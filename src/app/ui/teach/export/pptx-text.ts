@@ -1,6 +1,7 @@
 /** Converts measured text to PptxGenJS's runs, paragraphs and tables. */
 import type PptxGenJS from "pptxgenjs";
 import { NOT_XML } from "../../core/persistence/screenshot";
+import { publicPage } from "../../core/settings/hosted-page";
 import type { Placement } from "./pptx-package";
 import type { Block, Box, Paragraph, TableBlock, TextBlock, TextBox, TextRun } from "./types";
 
@@ -25,6 +26,12 @@ export const oneLine = (words: string): string => xmlText(words).replaceAll(/[\t
 
 const inPoints = (pixels: number): number => pixels * 0.75;
 
+/** A link to a lesson stays text if only this computer could open it. */
+function hyperlinkOf(link = ""): PptxGenJS.TextPropsOptions {
+  const base = link.startsWith(".") ? publicPage() : undefined;
+  return URL.canParse(link, base) ? { hyperlink: { url: new URL(link, base).href } } : {};
+}
+
 const styleOf = ({
   color,
   size,
@@ -36,7 +43,7 @@ const styleOf = ({
   highlight,
 }: TextRun): PptxGenJS.TextPropsOptions => ({
   ...(isStruck && { strike: true }),
-  ...(link && { hyperlink: { url: link } }),
+  ...hyperlinkOf(link),
   ...(color && { color }),
   ...(highlight && { highlight }),
   ...(isItalic && { italic: true }),

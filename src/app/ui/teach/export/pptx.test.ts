@@ -5,6 +5,7 @@ import type { TextBox } from "./types";
 
 // Node has no canvas.
 vi.mock("./crop", () => ({ pictureOfView: () => Promise.resolve("data:image/png;base64,AAAA") }));
+vi.mock("../../core/settings/hosted-page", () => ({ publicPage: () => "https://example.org/" }));
 
 it("keeps markup and emoji in titles and notes as text, and drops characters that XML forbids", async () => {
   const words = `</a:t><b a="1">&amp; 🚀\u0000\u001b\ud800!`;
@@ -41,7 +42,7 @@ it("keeps the language, links, struck text and a list's first number", async () 
   const box = { x: 0, y: 0, width: 96, height: 96 };
   const run = { text: "Lektion", color: "0a0f1c", size: 20, isBold: false };
   const runs = [
-    { ...run, link: "https://example.org/?lesson=a&lang=de" },
+    { ...run, link: "./?lesson=a&lang=de" },
     { ...run, isStruck: true },
   ];
   const item = { level: 0, isNumbered: true, start: 3, indent: 40 };

@@ -51,7 +51,7 @@ export interface TextRun {
   readonly isItalic?: boolean;
   readonly isCode?: boolean;
   readonly isStruck?: boolean;
-  /** An absolute address. */
+  /** As written. The frame does not know the hosted copy. */
   readonly link?: string | undefined;
   /** The background of a changed line. */
   readonly highlight?: Color;

@@ -2,14 +2,14 @@
 import { useState, type ReactNode } from "react";
 import { learningMessages } from "../../../i18n/learning";
 import { text } from "../../../i18n/text";
-import { HostedCopyField } from "../../core/components/hosted-copy-field";
+import { HostedPageField } from "../../core/components/hosted-page-field";
 import {
-  hostedCopy,
-  hostedCopyEntered,
-  needsHostedCopy,
+  hostedPage,
+  hostedPageEntered,
+  needsHostedPage,
   thisPage,
   useHostedAddress,
-} from "../../core/settings/hosted-copy";
+} from "../../core/settings/hosted-page";
 import { useLanguage } from "../../core/actions/language";
 import { Button } from "../../core/components/button";
 import { copyText } from "../../core/components/copy-text";
@@ -34,7 +34,7 @@ function AssignmentLink({ ids }: { readonly ids: readonly string[] }): ReactNode
   // The rest of the page's address may contain a session or a key.
   const query = `?assign=${ids.join(",")}${language === "en" ? "" : `&lang=${language}`}`;
   const hosted = useHostedAddress();
-  const link = ((needsHostedCopy() && hosted) || thisPage()) + query;
+  const link = ((needsHostedPage() && hosted) || thisPage()) + query;
   const [outcome, setOutcome] = useState<readonly [link: string, message: string]>();
   const toClipboard = (): void =>
     void copyText(link).then(
@@ -43,7 +43,7 @@ function AssignmentLink({ ids }: { readonly ids: readonly string[] }): ReactNode
     );
   return (
     <>
-      {needsHostedCopy() && <HostedCopyField initial={hostedCopy()} onEnter={hostedCopyEntered} />}
+      {needsHostedPage() && <HostedPageField initial={hostedPage()} onEnter={hostedPageEntered} />}
       <div className="flex flex-wrap items-end gap-2">
         <Field label={words.link} layout="stacked" className="flex-[1_1_16em]">
           <Input readOnly value={link} onFocus={({ target }) => target.select()} data-assignment-link />

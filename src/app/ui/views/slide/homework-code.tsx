@@ -1,5 +1,6 @@
 /** A QR code for the lessons that a slide links to. */
 import type { ReactNode } from "react";
+import { slideMessages } from "../../../i18n/slide";
 import { QrCode } from "../../core/components/qr-code";
 
 interface Props {
@@ -11,9 +12,9 @@ export function HomeworkCode({ hostedAt, lessons }: Props): ReactNode {
   const { lang } = document.documentElement;
   const link = `${hostedAt}?assign=${lessons.join(",")}${lang === "en" ? "" : `&lang=${lang}`}`;
   return (
-    <a className="slide-homework-code" href={link} target="_blank" rel="noreferrer" translate="no">
+    <a className="slide-homework-code" href={link} target="_blank" rel="noreferrer">
       <QrCode text={link} />
-      {hostedAt.replace(/^https?:\/\/|\/$/g, "")}
+      {slideMessages().openHomework} <span translate="no">{hostedAt.replace(/^https?:\/\/|\/$/g, "")}</span>
     </a>
   );
 }

@@ -1,6 +1,5 @@
 /** Reads an element's box, and the text and style of its content. */
 import { assertDefined } from "../../../../../shared/assert";
-import { hostedCopy } from "../../../core/settings/hosted-copy";
 import type { Box, TextBox, TextRun } from "../types";
 
 /** Converts any CSS colour to `rrggbb`, or to nothing if it is transparent. */
@@ -20,8 +19,6 @@ export function boxOf(element: Element, bleed = { x: 0, y: 0 }): Box {
 
 export function styleOf(element: Element): Omit<TextRun, "text"> {
   const { color, backgroundColor, fontSize, fontStyle, fontWeight } = getComputedStyle(element);
-  const href = element.closest("a")?.getAttribute("href") ?? "";
-  const base = hostedCopy() ?? location.href;
   return {
     color: hexOf(color),
     size: Number.parseFloat(fontSize),
@@ -29,7 +26,7 @@ export function styleOf(element: Element): Omit<TextRun, "text"> {
     isItalic: fontStyle === "italic",
     isCode: element.closest("code, pre") !== null,
     isStruck: element.closest("del") !== null,
-    link: href !== "" && URL.canParse(href, base) ? new URL(href, base).href : undefined,
+    link: element.closest("a")?.getAttribute("href") ?? undefined,
     highlight: element.matches("[data-changed]") ? hexOf(backgroundColor) : undefined,
   };
 }

@@ -16,11 +16,11 @@ interface Props {
   readonly initial?: string | undefined;
   /** Receives undefined for text that is not an address. */
   readonly onEnter: (address: string | undefined) => void;
-  /** Fits into a bar, and reports only after Enter or when the focus leaves, not after each key. */
+  /** Fits into a bar, and reports only after Enter, not after each key. */
   readonly isInline?: boolean;
 }
 
-export function HostedCopyField({ initial = "", onEnter, isInline = false }: Props): ReactNode {
+export function HostedPageField({ initial = "", onEnter, isInline = false }: Props): ReactNode {
   const words = embedMessages();
   const [typed, setTyped] = useState(initial);
   const address = pageAddressOf(typed.trim());
@@ -36,9 +36,8 @@ export function HostedCopyField({ initial = "", onEnter, isInline = false }: Pro
           setTyped(value);
           if (!isInline) onEnter(pageAddressOf(value.trim()));
         }}
-        onBlur={() => onEnter(address)}
         onKeyDown={({ key }) => key === "Enter" && onEnter(address)}
-        data-hosted-copy
+        data-hosted-page
       />
     </Field>
   );

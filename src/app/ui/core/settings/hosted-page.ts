@@ -1,0 +1,27 @@
+/** The address of a copy of this page that stays online, for links that students open later. */
+import { create } from "zustand";
+import { isLoopbackUrl } from "../navigation/address";
+import { followsClass } from "../session/classes";
+import { loadPreference, savePreference } from "./preferences";
+
+const KEY = "hosted-page";
+
+const useHostedPage = create<{ readonly address: string | undefined }>()(() => ({
+  address: loadPreference(KEY) || undefined,
+}));
+
+export function hostedPageEntered(address: string | undefined): void {
+  savePreference(KEY, address ?? "");
+  useHostedPage.setState({ address });
+}
+
+export const thisPage = (): string => location.origin + location.pathname;
+
+/** True if only this computer or a running class can reach this page. */
+export const needsHostedPage = (): boolean => isLoopbackUrl(thisPage()) || followsClass();
+
+export const hostedPage = (): string | undefined => useHostedPage.getState().address;
+/** The page on which students can open a link later, if any. */
+export const publicPage = (): string | undefined => (needsHostedPage() ? hostedPage() : thisPage());
+export const useHostedAddress = (): string | undefined => useHostedPage(({ address }) => address);
+export const onHostedPageChanged = (listener: () => void): void => void useHostedPage.subscribe(listener);
