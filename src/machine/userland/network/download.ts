@@ -1,7 +1,7 @@
 import type { Process } from "../../kernel/process";
 import type { Task } from "../../kernel/task";
 import { SECOND } from "../../kernel/time";
-import { fetchUrl, hintFor, nextUrl, parseUrl } from "./http";
+import { fetchUrl, siteHintFor, nextUrl, parseUrl } from "./http";
 import { statusLine } from "../../../shared/http/status-line";
 import { goFailure } from "./http-errors";
 import type { Download } from "../io";
@@ -15,7 +15,7 @@ export function* download(process: Process, names: Names, text: string): Task<Do
   let url = parseUrl(text);
   for (let turn = 0; url !== undefined && turn < REDIRECTS; turn++) {
     const outcome = yield* fetchUrl(process, { url }, { names, timeout: 30 * SECOND });
-    const hint = hintFor(url, names, outcome);
+    const hint = siteHintFor(url, names, outcome);
     if (!outcome.ok) return { problem: goFailure(outcome, url), hint };
     const next = nextUrl(url, outcome);
     if (next === undefined) return { status: statusLine(outcome.status), body: outcome.body, hint };

@@ -132,17 +132,21 @@ export function nextUrl(url: Url, response: HttpOutcome & { ok: true }): string 
 }
 
 /** A hint for a user who requested an external URL that the simulation lacks. */
-export function hintFor(url: Url, { dns }: Names, outcome: HttpOutcome): string | undefined {
-  const { host, port } = url;
+export function siteHintFor({ host }: Url, { dns }: Names, outcome: HttpOutcome): string | undefined {
   const isMissing = outcome.ok ? outcome.status === 404 : outcome.failure === "no-dns";
   const isOutside = dns.servers.length === 0 && /[a-z]\.[a-z]+$/i.test(host);
-  // RFC 2606 keeps these names out of DNS, so they stand for the host of an Ingress or route.
-  if (isMissing && isOutside && !outcome.ok && /\.(?:example|test)$/i.test(host))
-    return (
-      `${host} is not in DNS. To reach it at the ADDRESS of an Ingress or Gateway, run:\n` +
-      `  curl --resolve ${host}:${port}:ADDRESS ${urlText(url)}`
-    );
   return isMissing && isOutside ? world.sites.get().hint : undefined;
+}
+
+/** For `curl` and `wget`. RFC 2606 keeps some names out of DNS, so they stand for the host of an Ingress or route. */
+export function hintFor(url: Url, names: Names, outcome: HttpOutcome): string | undefined {
+  const { host, port } = url;
+  const hint = siteHintFor(url, names, outcome);
+  if (hint === undefined || outcome.ok || !/\.(?:example|test)$/i.test(host)) return hint;
+  return (
+    `${host} is not in DNS. To reach it at the ADDRESS of an Ingress or Gateway, run:\n` +
+    `  curl --resolve ${host}:${port}:ADDRESS ${urlText(url)}`
+  );
 }
 
 /** Sends one request on a new connection. */
