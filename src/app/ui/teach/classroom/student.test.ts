@@ -1,4 +1,4 @@
-import { afterEach, expect, it, vi } from "vitest";
+import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { LOG_FORMAT, type ClassEntry } from "../../../class/entry";
 import type { Board } from "../../../class/board";
 import { DEFAULT_VIEW, type ViewState } from "../../../../shared/contracts/views";
@@ -80,6 +80,8 @@ it("shows a student's own answer again when the teacher returns to its question"
 });
 
 it("warns of an undelivered vote also after a reload", async () => {
+  const entries = LOG.splice(0);
+  onTestFinished(() => void LOG.push(...entries));
   const stored = new Map([
     ["kubarium.class.answer", "q 1"],
     ["kubarium.class.undelivered", "q"],
