@@ -69,6 +69,8 @@ export function SlideFrame({ onOverview, showsProblems = false, ...options }: Sl
       <section
         className="slide-footer"
         data-own-text={Boolean(slide?.caption)}
+        data-slide-position={slide && !options.isLoading ? `${slide.index + 1}.${slide.step + 1}` : undefined}
+        data-slide-steps={slide?.stepCount}
         data-empty={(slide?.body && !slide.caption && !slide.question) || undefined}
         aria-label={onOverview && deckMessages().slide.caption}
       >

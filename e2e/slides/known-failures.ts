@@ -1,0 +1,11 @@
+/** Slides that fail the check until they get a new picture or new content. */
+import type { Rule } from "./step-problems";
+
+interface KnownFailure {
+  readonly lecture: string;
+  readonly slides: readonly number[];
+  readonly rules: readonly Rule[];
+  readonly needs: string;
+}
+
+export const KNOWN_FAILURES: readonly KnownFailure[] = [];

@@ -1,0 +1,18 @@
+/** Prints the problems of `npm run slides` as they are found, without stack traces. */
+import type { Reporter, TestCase, TestError, TestResult } from "@playwright/test/reporter";
+
+export default class SlidesReporter implements Reporter {
+  onStdOut(chunk: string | Buffer): void {
+    process.stdout.write(chunk);
+  }
+
+  onError({ message }: TestError): void {
+    console.error(message);
+  }
+
+  onTestEnd({ title }: TestCase, { status, errors, duration }: TestResult): void {
+    // The failed expectations have been printed as problems.
+    for (const error of errors) if (!error.snippet?.includes("expect.soft")) this.onError(error);
+    console.log(`${title}: ${status} in ${Math.round(duration / 1000)} s`);
+  }
+}

@@ -1,0 +1,89 @@
+/** Each step of the lectures is legible and complete on four screens. `npm run slides` runs it for chosen slides. */
+// Covers: app/lessons/lecture, app/ui/pages/student-page, app/ui/views
+import { expect, test, type Browser, type Page } from "@playwright/test";
+import { readFileSync } from "node:fs";
+import path from "node:path";
+import { startClassServer } from "../fixtures/class-server";
+import { skipPainting } from "../fixtures/painting";
+import { SOAK } from "../fixtures/soak";
+import { KNOWN_FAILURES } from "./known-failures";
+import { checkSlide, type Finding } from "./screens";
+
+/** `.ci/slides.mjs` passes a list of these. */
+interface Run {
+  /** A lecture's id, or the path of a deck file. */
+  readonly deck: string;
+  readonly language: string;
+  /** By default, all. */
+  readonly slides?: readonly number[];
+  /** The folder for a picture of each step on each screen. */
+  readonly pictures?: string;
+}
+
+const LECTURES = ["architecture", "workloads", "networking", "storage"];
+/** One slide of each picture. */
+const SAMPLE: readonly Run[] = [{ deck: "workloads", language: "de", slides: [2] }];
+
+async function present(projector: Page, teacher: string, { deck, language, slides }: Run): Promise<void> {
+  const isLecture = LECTURES.includes(deck);
+  const query = isLecture ? `lecture=${deck}&slide=${slides?.[0] ?? 1}` : "present=1";
+  await projector.goto(teacher.replace("/#", `/?${query}&lang=${language}#`));
+  if (!isLecture) {
+    await projector.waitForFunction(() => "kubarium" in window);
+    await projector.evaluate(
+      async (text) => {
+        await window.kubarium.ready;
+        await window.kubarium.deck.open(text);
+      },
+      readFileSync(deck, "utf8"),
+    );
+    await projector.getByRole("button", { name: /^(?:Start pres|Present|Präsentation starten)/ }).click();
+  }
+  await projector.locator("[data-slide-position]").waitFor({ state: "attached" });
+}
+
+/** One line for each problem of a slide, with the steps and screens that have it. */
+function summarize(findings: readonly Finding[]): string[] {
+  const places = new Map<string, string[]>();
+  for (const { slide, step, screen, rule, text } of findings) {
+    const key = `slide ${slide}, ${rule}: ${text}`;
+    places.set(key, [...(places.get(key) ?? []), `${step}-${screen}`]);
+  }
+  return [...places].map(([problem, where]) => `${problem} (${where.join(" ")})`);
+}
+
+async function check(browser: Browser, projector: Page, run: Run): Promise<void> {
+  const { deck, language, slides, pictures } = run;
+  const server = await startClassServer();
+  const device = await browser.newPage({ hasTouch: true, locale: language });
+  try {
+    if (!pictures) for (const page of [projector, device]) await page.addInitScript(skipPainting);
+    await present(projector, server.teacher, run);
+    await device.goto(server.address);
+    const onJudged = (page: Page, name: string): unknown =>
+      pictures && page.screenshot({ path: path.join(pictures, `${name}.jpg`), quality: 80 });
+    const count = Number((await projector.locator("[data-slide-number]").textContent())?.match(/\d+$/));
+    for (const slide of slides ?? Array.from({ length: count }, (_, at) => at + 1)) {
+      const known = KNOWN_FAILURES.filter((one) => one.lecture === deck && one.slides.includes(slide));
+      const findings = await checkSlide({ projector, device, onJudged }, slide);
+      const unknown = findings.filter(({ rule }) => !known.some(({ rules }) => rules.includes(rule)));
+      if (pictures) for (const line of summarize(unknown)) console.log(`${path.basename(pictures)}: ${line}`);
+      expect.soft(pictures ? unknown.length : summarize(unknown), `slide ${slide}`).toEqual(pictures ? 0 : []);
+    }
+  } finally {
+    await device.close();
+    await server.stop();
+  }
+}
+
+const chosen: readonly Run[] | undefined = JSON.parse(process.env["KUBARIUM_SLIDES"] ?? "null") ?? undefined;
+const whole = LECTURES.flatMap((deck) => ["en", "de"].map((language): Run => ({ deck, language })));
+for (const run of chosen ?? [...SAMPLE, ...whole])
+  test(
+    `${run.deck}, slides ${run.slides?.join(", ") ?? "all"} (${run.language})`,
+    whole.includes(run) ? SOAK : {},
+    async ({ browser, page }) => {
+      test.setTimeout(120_000 * (run.slides?.length ?? 20) + 120_000);
+      await check(browser, page, run);
+    },
+  );
