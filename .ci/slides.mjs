@@ -24,7 +24,8 @@ The pictures are saved in reports/slides.`;
 function slidesOf(list) {
   return list.split(",").flatMap((range) => {
     const [first = 0, last = first] = /^\d+(?:-\d+)?$/.test(range) ? range.split("-").map(Number) : [];
-    if (first < 1 || last < first || last > MAX_SLIDE) throw new Error(`"${range}" is not a range of slides.`);
+    if (first < 1 || last < first || last > MAX_SLIDE)
+      throw new Error(`"${range}" is not a range of slides.`);
     return Array.from({ length: last - first + 1 }, (_, at) => first + at);
   });
 }

@@ -12,7 +12,7 @@ export default class SlidesReporter implements Reporter {
 
   onTestEnd({ title }: TestCase, { status, errors, duration }: TestResult): void {
     // The failed expectations have been printed as problems.
-    for (const error of errors) if (!error.snippet?.includes("expect.soft")) this.onError(error);
+    for (const error of errors) if (!/^Error: slide \d+\n/.test(error.message ?? "")) this.onError(error);
     console.log(`${title}: ${status} in ${Math.round(duration / 1000)} s`);
   }
 }

@@ -47,16 +47,24 @@ function readSubjects(): string[] {
   );
 }
 
-async function judge(page: Page, position: string, isProjector: boolean, subjects: string[]): Promise<Verdict> {
+async function judge(
+  page: Page,
+  position: string,
+  isProjector: boolean,
+  subjects: string[],
+): Promise<Verdict> {
   const once = async (): Promise<Verdict> => {
     await page.evaluate(settle, position);
     const { problems, arrows } = await page.evaluate(judgeStep, { isProjector, subjects });
     const covered = await page.evaluate(findCoveredText);
-    return { arrows, problems: [...problems, ...covered.map((text) => ({ rule: "covered", text }) as const)] };
+    return {
+      arrows,
+      problems: [...problems, ...covered.map((text) => ({ rule: "covered", text }) as const)],
+    };
   };
   // On a busy machine, a picture may still wait for its query. So a problem counts once it has lasted.
   let verdict = await once();
-  for (let same = 0; verdict.problems.length > 0 && same < 3; ) {
+  for (let same = 0; verdict.problems.length > 0 && same < 2;) {
     const next = await once();
     same = JSON.stringify(next) === JSON.stringify(verdict) ? same + 1 : 0;
     verdict = next;
@@ -80,7 +88,10 @@ async function checkStep(screens: Screens, slide: number, step: number): Promise
     for (let tries = 0; arrows < projected.arrows && tries < 3; tries++)
       ({ problems, arrows } = await judge(device, position, false, subjects));
     await onJudged?.(device, nameOn(screen));
-    const lost = { rule: "arrow", text: `${arrows} arrows, but ${projected.arrows} on the projector` } as const;
+    const lost = {
+      rule: "arrow",
+      text: `${arrows} arrows, but ${projected.arrows} on the projector`,
+    } as const;
     for (const problem of [...problems, ...(arrows < projected.arrows ? [lost] : [])])
       findings.push({ ...problem, slide, step, screen });
   }

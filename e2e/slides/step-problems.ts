@@ -50,7 +50,9 @@ export function judgeStep({ isProjector, subjects }: Expectation): Verdict {
       if (textOverflow === "ellipsis" || webkitLineClamp !== "none") box = outer;
       if (mayScroll && /auto|scroll/.test(overflowY) && frame.matches("[data-slide-code], [data-slide-body]"))
         return false;
-      const isCard = frame.matches(".part, .box, .traffic-card, .slide-picture, main");
+      const isCard = frame.matches(
+        ".picture-card, .picture-node, .picture-pod, .box, .traffic-card, .slide-picture, main",
+      );
       if (display === "contents" || display === "inline") continue;
       if (overflowX === "visible" && overflowY === "visible" && !isCard) continue;
       if (Math.max(outer.left - box.left, box.right - outer.right) > TOLERANCE) return true;
@@ -91,14 +93,20 @@ export function judgeStep({ isProjector, subjects }: Expectation): Verdict {
     const span = (from: "left" | "top", to: "right" | "bottom"): number =>
       Math.max(...boxes.map((box) => box[to])) - Math.min(...boxes.map((box) => box[from]));
     const [across, down] = [span("left", "right") / width, span("top", "bottom") / height];
-    if (boxes.length === 0 || height < MIN_HEIGHT) return report("picture", "the picture is blank, or too low");
+    if (boxes.length === 0 || height < MIN_HEIGHT)
+      return report("picture", "the picture is blank, or too low");
     if ((height > width ? down : Math.max(across, down)) < MIN_SHARE)
-      report("picture", `the picture uses ${Math.round(100 * across)} × ${Math.round(100 * down)} % of its frame`);
+      report(
+        "picture",
+        `the picture uses ${Math.round(100 * across)} × ${Math.round(100 * down)} % of its frame`,
+      );
     if (down > 1 / MIN_SHARE) report("picture", `only ${Math.round(100 / down)} % of the picture is in view`);
   }
 
   function checkArrow(path: SVGPathElement, ends: readonly DOMRect[]): void {
-    const { x, y } = path.getPointAtLength(path.getTotalLength()).matrixTransform(path.getScreenCTM() ?? undefined);
+    const { x, y } = path
+      .getPointAtLength(path.getTotalLength())
+      .matrixTransform(path.getScreenCTM() ?? undefined);
     const reach = 1.2 * Number.parseFloat(getComputedStyle(path).fontSize);
     // An arrow ends at the edge of a box, and not somewhere on its surface.
     const isAtEdge = ({ left, right, top, bottom }: DOMRect): boolean =>
@@ -130,11 +138,14 @@ export function judgeStep({ isProjector, subjects }: Expectation): Verdict {
   }
   const drawn = all("*", frame);
   const texts = drawn.flatMap(checkText);
-  const isPart = (one: Element): boolean => isBox(one) && !one.querySelector(":is(.react-flow, .picture-frame)");
+  const isPart = (one: Element): boolean => isBox(one) && !one.querySelector(".react-flow, .picture-frame");
   const parts = drawn.filter((one) => one instanceof HTMLElement && !one.matches(".stage") && isPart(one));
   const boxes = [...texts, ...parts.map(boxOf)].filter(({ width, height }) => width * height > 0);
   checkPicture(frame, boxes);
-  const arrows = all("[data-arrow]:not([data-arrow=idle], [data-arrow=former], .wire) > path:first-child", frame);
+  const arrows = all(
+    "[data-arrow]:not([data-arrow=idle], [data-arrow=former], .wire) > path:first-child",
+    frame,
+  );
   for (const path of arrows) if (path instanceof SVGPathElement) checkArrow(path, boxes);
   for (const subject of subjects)
     if (all(subject, frame).length === 0) report("subject", `the caption's subject ${subject} is not drawn`);

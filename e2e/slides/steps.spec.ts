@@ -68,7 +68,9 @@ async function check(browser: Browser, projector: Page, run: Run): Promise<void>
       const findings = await checkSlide({ projector, device, onJudged }, slide);
       const unknown = findings.filter(({ rule }) => !known.some(({ rules }) => rules.includes(rule)));
       if (pictures) for (const line of summarize(unknown)) console.log(`${path.basename(pictures)}: ${line}`);
-      expect.soft(pictures ? unknown.length : summarize(unknown), `slide ${slide}`).toEqual(pictures ? 0 : []);
+      expect
+        .soft(pictures ? unknown.length : summarize(unknown), `slide ${slide}`)
+        .toEqual(pictures ? 0 : []);
     }
   } finally {
     await device.close();

@@ -70,6 +70,8 @@ export interface Slide {
   readonly isInterrupted?: boolean;
   /** The step asks for the status line, which is otherwise shown only after an action. */
   readonly showsStatus?: boolean;
+  /** The instant of the step before, with which the picture is compared. */
+  readonly since?: { readonly time: number; readonly done: number } | undefined;
   /** Virtual microseconds since the step before. */
   readonly elapsed?: number;
   /** The slide's or the step's own sentences. If null, the caption is that of the station, stop or beat. */

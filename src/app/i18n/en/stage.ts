@@ -165,17 +165,16 @@ export const stage = {
       terminating: "Terminating",
       succeeded: "Completed",
       unknown: "Unknown",
-      believed: "gone",
+      believed: "not running",
       orphan: "orphan",
       "no-image": "No image",
       exited: "Exited",
       failed: "Failed",
     } satisfies Record<PodWord, string>,
-    /** The pod exists in etcd, but is not running on its node. */
-    ghost: "not running",
-    /** The pod works, although its node is reported as not ready. The second form is for narrow pods. */
+    /** On a slide, a pod of the step before. */
+    deleted: "Deleted",
+    /** The pod works, although its node is reported as not ready. */
     stillRuns: "still running",
-    runs: "running",
     reportedAs: (status: string) => `reported as ${status}`,
     unresponsive: "no answer",
     restarts: (count: number) => plural(count, "restart"),

@@ -1,7 +1,7 @@
 /** Tests that the status, the card, the map and Why name the recorded cause of a problem. */
 import { describe, expect, it } from "vitest";
 import { SECOND } from "../../../machine/kernel/time";
-import { podTitle } from "../views/machines/pods/pod-cell";
+import { podTitle } from "../views/shared/kit/pod-state";
 import "../../../engine/lazy/whole";
 import type { ClusterConfig } from "../../../cluster/commands";
 import { inspect } from "../../../scene/inspection/inspect";

@@ -16,7 +16,7 @@ import { FAULT_SIGNS } from "../core/components/fault-signs";
 import { faults, type FaultMessages } from "../../i18n/en/faults";
 import { captionToString } from "../../i18n/captions";
 import { reasonText } from "../../i18n/why";
-import { podStatusLabel } from "../views/machines/pods/pod-cell";
+import { podStatusLabel } from "../views/shared/kit/pod-state";
 
 const sent = vi.hoisted((): Command[] => []);
 vi.mock("../core/session/session-transport", () => ({

@@ -9,7 +9,7 @@ import { captionToString } from "../../i18n/captions";
 import { milestoneReason } from "../../i18n/milestones";
 import { applyDelta, fromSnapshot, podsSelector } from "../core/scene/indexed-scene";
 import { areUsersPodsOff } from "../core/scene/user-services";
-import { lookOf } from "../views/machines/pods/pod-level";
+import { lookOf } from "../views/shared/kit/pod-state";
 import { milestonesOf, tallyOf } from "../views/workload-cards/milestones";
 
 const WEB = "Deployment/default/web";

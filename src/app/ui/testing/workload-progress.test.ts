@@ -19,7 +19,7 @@ import {
   progressNoteOf,
   qualifiersOf,
 } from "../views/workload-cards/card-content";
-import { podStatusLabel } from "../views/machines/pods/pod-cell";
+import { podStatusLabel } from "../views/shared/kit/pod-state";
 import { hasPodChurn } from "../views/machines/pods/pod-forecast";
 import { milestonesOf, tallyOf } from "../views/workload-cards/milestones";
 

@@ -129,6 +129,11 @@ export function slideOf(
     stepCount: steps.length,
     caption: shown?.text ? shown.caption : null,
     question: shown?.question ?? null,
+    // A class receives this as JSON, which has no infinite number.
+    since: previous && {
+      time: previous.instant.time,
+      done: Math.min(previous.instant.done, Number.MAX_SAFE_INTEGER),
+    },
     elapsed: shown && previous ? Math.max(0, shown.instant.time - previous.instant.time) : 0,
     isEnd: position.index === position.count - 1 && step === steps.length - 1,
     showsStatus: shown?.view.status === true,

@@ -25,10 +25,8 @@ const styleOf = ({ font, width, height, scale }: Fit): CSSProperties => ({
 export function Picture({ captionSlot }: FigurePicture): ReactNode {
   const [size, observe] = useSize();
   const view = useNavigation(useShallow(drawnViewOf));
-  const shape = useNavigation(({ diagram }) => (diagram.parts ? "parts" : diagram.view));
   const context = useMemo(() => ({ captionSlot }), [captionSlot]);
-  const fit =
-    size && size.w > 0 && size.h > 0 ? fitView(view.name === "inside" ? "inside" : shape, size) : undefined;
+  const fit = size && size.w > 0 && size.h > 0 ? fitView(view.name, size) : undefined;
   return (
     <div ref={observe} className="figure-picture" role="img" aria-label={figureMessages().picture}>
       {fit && (

@@ -1,40 +1,13 @@
-/** Chooses the scale at which a view fills a figure. */
-import type { ViewName } from "../../../../shared/contracts/views";
+/** Chooses the font of a figure's picture, and the scale of a view that has no frame of its own. */
+import type { Size } from "../../views/shared/kit/geometry";
 
-type Size = readonly [w: number, h: number];
-
-/** `parts` is Loops with chosen parts, which is drawn as on a slide. */
-type Layout = ViewName | "inside" | "parts";
-
-/** The sizes that each view can be laid out for, in pixels, the preferred one first. */
-const LAYOUT_SIZES: Readonly<Record<Layout, readonly Size[]>> = {
-  loops: [
-    [640, 262],
-    [340, 430],
-    [510, 230],
-  ],
-  parts: [
-    [820, 350],
-    [340, 560],
-  ],
-  machines: [[560, 320]],
-  objects: [
-    [820, 340],
-    [640, 340],
-  ],
-  traffic: [[700, 320]],
-  sequence: [[760, 320]],
-  inside: [
-    [720, 320],
-    [420, 380],
-  ],
+/** The least sizes that these views can be laid out for, in pixels. */
+const LAYOUT_SIZES: Readonly<Record<string, Size | undefined>> = {
+  machines: { w: 560, h: 320 },
+  traffic: { w: 700, h: 320 },
 };
-
-/** Below this scale, a later size is used if it gives larger text. */
-const MIN_PREFERRED_SCALE = 0.8;
-
-const FONT = 14;
-
+/** The font of a picture of this size. A larger picture has a larger font. */
+const BASE = { font: 14, w: 680, h: 280 };
 /** An area in which the map's text would be too small, and the compact map fits. */
 const COMPACT_MAP = { maxWidth: 420, minHeight: 380 };
 
@@ -43,14 +16,14 @@ export type Fit = Readonly<Record<"width" | "height" | "font" | "scale", number>
   readonly isCompact?: true;
 };
 
-export function fitView(view: Layout, area: Readonly<Record<"w" | "h", number>>): Fit {
-  if (view === "machines" && area.w < COMPACT_MAP.maxWidth && area.h >= COMPACT_MAP.minHeight)
-    return { width: area.w, height: area.h, font: FONT, scale: 1, isCompact: true };
-  const scales = LAYOUT_SIZES[view].map(([w, h]) => Math.min(area.w / w, area.h / h));
-  const best = scales.find((one) => one >= MIN_PREFERRED_SCALE) ?? Math.max(...scales);
-  // React Flow measures the Objects view's handles on the screen, so that view must zoom by its font size.
-  if (view === "objects") return { width: area.w, height: area.h, font: FONT * best, scale: 1 };
+export function fitView(view: string, { w, h }: Size): Fit {
+  const font = BASE.font * Math.max(1, Math.min(w / BASE.w, h / BASE.h));
+  const unscaled = { width: w, height: h, font, scale: 1 };
+  if (view === "machines" && w < COMPACT_MAP.maxWidth && h >= COMPACT_MAP.minHeight)
+    return { ...unscaled, isCompact: true };
+  const size = LAYOUT_SIZES[view];
+  if (!size) return unscaled;
   // The map enlarges itself, which keeps its canvas sharp.
-  const scale = view === "machines" ? Math.min(1, best) : best;
-  return { width: Math.floor(area.w / scale), height: Math.floor(area.h / scale), font: FONT, scale };
+  const scale = Math.min(w / size.w, h / size.h, view === "machines" ? 1 : Infinity);
+  return { width: Math.floor(w / scale), height: Math.floor(h / scale), font: BASE.font, scale };
 }

@@ -18,6 +18,7 @@ import { drawnViewOf, type DrawnView } from "../../core/navigation/layers";
 import { useIsOpen, useNavigation } from "../../core/navigation/navigation";
 import { useCluster } from "../../core/scene/cluster-store";
 import { useSlide } from "../../core/session/slide";
+import { useShowsAddresses } from "../../core/settings/map-details";
 import { resumePresenting, stopPresenting, useUi } from "../../core/settings/ui-store";
 import { Placement } from "../machines/placement/lazy-placement";
 import { useShowsPlacement } from "../machines/placement/use-shows-placement";
@@ -61,12 +62,14 @@ function Picture({ View, isStacked, isPreview, isLoading, isInert, progress }: P
   const view = useNavigation(useShallow(drawnViewOf));
   const isTouring = useIsOpen("tour");
   // The phone's own map always has the control plane.
-  const showsPlacement = useShowsPlacement() && isStacked && view.name === "machines";
+  const [hasPlacement, hasAddresses] = [useShowsPlacement(), useShowsAddresses()];
+  const showsPlacement = hasPlacement && isStacked && view.name === "machines";
+  const isFramed = hasPlacement || hasAddresses;
   // A view keeps its last result until the next arrives, which must not be another session's.
   const session = useCluster((state) => (state.status === "running" ? state.session : undefined));
   const zoom = pictureZoom(row, isPreview);
-  // Views enlarge themselves. React Flow measures Objects on the screen, so that view also shrinks by its font.
-  const scale = view.name === "objects" ? 1 : Math.min(1, zoom);
+  // A picture in a frame follows its font. Only a preview and the map are laid out larger, and then scaled.
+  const scale = isPreview || (view.name === "machines" && !isFramed) ? Math.min(1, zoom) : 1;
   const unit = zoom / scale;
   const windowSize = useMemo(() => [PROJECTOR.w * unit, PROJECTOR.h * unit], [unit]);
   const style = {
@@ -118,7 +121,7 @@ export function SlideScreen(props: SlideScreenProps & WithView): ReactNode {
     <div
       ref={observe}
       className="slide-screen"
-      style={isStacked ? undefined : styleVars({ "--u": `${unit}px` })}
+      style={styleVars({ "--u": `${unit}px` })}
       data-slide
       data-present
       data-small={isStacked || undefined}

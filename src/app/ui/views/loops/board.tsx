@@ -6,7 +6,7 @@ import { afterFirst } from "../../../../shared/text/path";
 import { loopsMessages } from "../../../i18n/loops";
 import { showDiagram } from "../../core/navigation/navigation";
 import { useUi, type Highlighted } from "../../core/settings/ui-store";
-import { styleOf, type Rect, type Size } from "../machines/layout/geometry";
+import { styleOf, type Rect, type Size } from "../shared/kit/geometry";
 import { useTruth } from "../shared/use-scene";
 import { ControlPlaneFrame, Hub, ManagerCard } from "./control-plane";
 import { EtcdTable } from "./etcd-table";

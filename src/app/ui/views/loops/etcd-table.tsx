@@ -8,7 +8,7 @@ import { styleVars } from "../../core/components/style-vars";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { entityMark } from "../../core/navigation/entity-mark";
 import { isStopped, transitionText } from "../machines/cards/process-attributes";
-import { styleOf } from "../machines/layout/geometry";
+import { styleOf } from "../shared/kit/geometry";
 import { useTruth } from "../shared/use-scene";
 import { ImageVersion } from "./image-version";
 import type { LoopsLayout } from "./layout";

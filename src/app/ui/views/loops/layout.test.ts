@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { LoopKind, RecordView } from "../../../../scene/loops/types";
-import { bottom, crossesRect, overlap, rect, right } from "../machines/layout/geometry";
+import { bottom, crossesRect, overlap, rect, right } from "../shared/kit/geometry";
 import { layOutLoops, USER, type LayoutInput } from "./layout";
 import { podGrid } from "./pod-grid";
 import { recordRows } from "./record-rows";

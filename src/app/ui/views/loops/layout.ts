@@ -2,7 +2,7 @@
 import type { LoopKind, ReconcilerView } from "../../../../scene/loops/types";
 import type { Component } from "../../../../shared/contracts/components";
 import type { DiagramParts } from "../../../../shared/contracts/views";
-import { bottom, rect, right, type Rect, type Size } from "../machines/layout/geometry";
+import { bottom, rect, right, type Rect, type Size } from "../shared/kit/geometry";
 import { hasStrip, PROVIDER_STRIP, splitWorkers, stripBelow, type ProviderNeed } from "./provider-place";
 import { clamp, splitUser, stackedSlide, wideSlide, type Regions, type RowCounts } from "./slide-regions";
 

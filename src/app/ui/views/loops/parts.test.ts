@@ -3,7 +3,7 @@ import type { LoopsView } from "../../../../scene/loops/types";
 import type { Component } from "../../../../shared/contracts/components";
 import { DEFAULT_VIEW, type DiagramParts } from "../../../../shared/contracts/views";
 import { INITIAL_NAVIGATION, reduceNavigation } from "../../core/navigation/reducer";
-import { bottom, crossesRect, overlap, right, type Size } from "../machines/layout/geometry";
+import { bottom, crossesRect, overlap, right, type Size } from "../shared/kit/geometry";
 import { isOnWorker, layOutLoops, MANAGER, USER, type LoopsLayout } from "./layout";
 import { reduceView } from "./parts";
 import { podGrid } from "./pod-grid";

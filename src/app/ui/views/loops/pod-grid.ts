@@ -1,6 +1,6 @@
 /** Places a worker's pods in their area, as large as their number allows. */
-import { rect, type Rect } from "../machines/layout/geometry";
-import type { PodLevel } from "../machines/layout/pod-places";
+import { rect, type Rect } from "../shared/kit/geometry";
+import type { PodLevel } from "../shared/kit/pod-cell";
 
 export interface PodGrid {
   readonly level: PodLevel;

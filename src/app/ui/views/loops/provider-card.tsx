@@ -6,7 +6,7 @@ import { loopsMessages } from "../../../i18n/loops";
 import { ComponentIcon } from "../../core/components/component-icon";
 import { entityMark } from "../../core/navigation/entity-mark";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
-import { styleOf, type Rect } from "../machines/layout/geometry";
+import { styleOf, type Rect } from "../shared/kit/geometry";
 import { useTruth } from "../shared/use-scene";
 import { widthOf } from "./loop-text";
 import { itemGrid } from "./provider-place";

@@ -1,5 +1,5 @@
 /** Makes room for the cloud provider beside or below the workers. Lengths are in em. */
-import { bottom, rect, right, type Rect } from "../machines/layout/geometry";
+import { bottom, rect, right, type Rect } from "../shared/kit/geometry";
 import { clamp } from "./slide-regions";
 
 /** An `optional` card is drawn only if the workers keep their pods beside their loops. */

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { LoopsView, ReconcilerView } from "../../../../scene/loops/types";
-import { overlap, rect } from "../machines/layout/geometry";
+import { overlap, rect } from "../shared/kit/geometry";
 import { layOutLoops, type LoopsLayout } from "./layout";
 import { itemGrid } from "./provider-place";
 import { stepOf } from "./step";

@@ -1,6 +1,6 @@
 /** Assigns etcd's records to its rows. */
 import type { RecordView } from "../../../../scene/loops/types";
-import type { Rect } from "../machines/layout/geometry";
+import type { Rect } from "../shared/kit/geometry";
 
 export interface RecordRow {
   readonly record: RecordView;

@@ -1,6 +1,6 @@
 /** The wires between the API server and the other parts, and the arrows of a step along them. */
 import { afterFirst } from "../../../../shared/text/path";
-import { bottom, centreX, centreY, line, right, type Point, type Rect } from "../machines/layout/geometry";
+import { bottom, centreX, centreY, line, right, type Point, type Rect } from "../shared/kit/geometry";
 import { hasPart, USER, type LoopsLayout } from "./layout";
 
 export interface Arrow {

@@ -8,7 +8,7 @@ import {
   processStateText,
   transitionText,
 } from "../machines/cards/process-attributes";
-import { styleOf, type Rect } from "../machines/layout/geometry";
+import { styleOf, type Rect } from "../shared/kit/geometry";
 import { useHost, useSelectedOf, useTruth } from "../shared/use-scene";
 import { NARROW } from "./loop-row";
 import { widthOf } from "./loop-text";

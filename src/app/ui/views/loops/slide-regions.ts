@@ -1,5 +1,5 @@
 /** Divides a slide, or a figure with `parts`, among the diagram's parts. Lengths are in em. */
-import { bottom, rect, right, type Rect, type Size } from "../machines/layout/geometry";
+import { bottom, rect, right, type Rect, type Size } from "../shared/kit/geometry";
 
 export type Regions = Readonly<Record<"controlPlane" | "etcd" | "hub" | "user" | "column" | "workers", Rect>>;
 

@@ -12,7 +12,7 @@ import { listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { entityMark } from "../../core/navigation/entity-mark";
 import { isBarePod } from "../shared/focus";
 import { useShowsSystemPods } from "../../core/settings/system-pods";
-import { styleOf, type Rect } from "../machines/layout/geometry";
+import { styleOf, type Rect } from "../shared/kit/geometry";
 import { Scaler } from "../workload-cards/scaler";
 import { useFollowable } from "./use-loops";
 

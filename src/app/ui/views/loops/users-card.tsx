@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { ComponentIcon } from "../../core/components/component-icon";
 import { entityMark } from "../../core/navigation/entity-mark";
 import { UsersSummary } from "../machines/cards/outside-card";
-import { styleOf, type Rect } from "../machines/layout/geometry";
+import { styleOf, type Rect } from "../shared/kit/geometry";
 import { useSelectedMark } from "./use-instance";
 
 export function UsersCard({ box }: { readonly box: Rect }): ReactNode {

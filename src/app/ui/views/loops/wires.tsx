@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import type { ReconcilerView } from "../../../../scene/loops/types";
 import { loopsMessages } from "../../../i18n/loops";
 import { useReducedMotion } from "../../core/hooks/use-media";
-import { bottom, svgPath, type Point, type Rect } from "../machines/layout/geometry";
+import { bottom, svgPath, type Point, type Rect } from "../shared/kit/geometry";
 import { hasPart, isInManager, isOnWorker, MANAGER, USER, type LoopsLayout } from "./layout";
 import { arrowsOf, providerArrow, storeArrow, wireBelow, wireBeside, wireTo, type Arrow } from "./routes";
 import type { ProviderCall, Step } from "./step";

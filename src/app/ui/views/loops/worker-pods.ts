@@ -1,7 +1,7 @@
 /** Chooses the pods that are drawn on a worker. */
 import type { LoopsView } from "../../../../scene/loops/types";
 import type { PodView } from "../../../worker/protocol/protocol";
-import { isGhost } from "../machines/pods/pod-level";
+import { isGhost } from "../shared/kit/pod-state";
 
 /** A pod that is only bound to the node is not there until its kubelet has acted. */
 function isPresent(pod: PodView, truth: boolean): boolean {

@@ -13,9 +13,9 @@ import {
   nodeStatusText,
   NodeStatusLabel,
   PowerButton,
-} from "../machines/cards/host-card";
-import { styleOf, type Rect } from "../machines/layout/geometry";
-import { PodCell } from "../machines/pods/pod-cell";
+} from "../shared/kit/host-card";
+import { styleOf, type Rect } from "../shared/kit/geometry";
+import { PodCell } from "../shared/kit/pod-cell";
 import { useHost, usePodsOf, useSelectedOf, useTruth } from "../shared/use-scene";
 import { ImageVersion } from "./image-version";
 import type { WorkerPlace } from "./layout";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { fc } from "../../../../testing/harness/property";
 import { apiLink, runtimeLink, uplink } from "./layout/card-lines";
 import { MIN_LINE_LENGTH, withExtras } from "./layout/card-plans";
-import { crossesRect, overlap, pointsOnCard, type Point } from "./layout/geometry";
+import { crossesRect, overlap, pointsOnCard, type Point } from "../shared/kit/geometry";
 import { processRect } from "./layout/layout";
 import { machines, testStageGeometry } from "./testing/stage-geometry";
 import { causalPathOf } from "./wires/causal-path";

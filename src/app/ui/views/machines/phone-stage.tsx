@@ -26,7 +26,7 @@ import { isStopped, processDisplayName, processAttributes } from "./cards/proces
 import { OutsideCard } from "./cards/outside-card";
 import { PodGrid } from "./pods/pod-grid";
 import { MASTER_PARTS, NODE_PARTS } from "./layout/card-plans";
-import type { PodLevel } from "./layout/pod-places";
+import type { PodLevel } from "../shared/kit/pod-cell";
 import { PodStack } from "./pods/pod-stack";
 import { ProcessBox } from "./cards/process-box";
 import { PhoneServices } from "./cards/phone-services";
@@ -39,7 +39,7 @@ import { useHoverHighlight } from "../selection/use-pointed";
 import { useHost, useSelectedOf, useTruth } from "../shared/use-scene";
 import { VolumesOf } from "./volumes/volumes";
 import { WaitingRow } from "./pods/waiting-row";
-import { HostCard, HostHead, isRunning } from "./cards/host-card";
+import { HostCard, HostHead, isRunning } from "../shared/kit/host-card";
 import { EtcdLog } from "./cards/etcd-log";
 import { Quorum } from "./cards/frames";
 import { MachineVersion } from "./cards/version-label";

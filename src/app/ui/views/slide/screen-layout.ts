@@ -1,22 +1,24 @@
 /** Chooses a slide's layout and scale for a box that is not the projector's window. */
-type Size = Readonly<Record<"w" | "h", number>>;
+import type { Size } from "../shared/kit/geometry";
 
 /** A slide on a projector, and its picture (px). */
 export const PROJECTOR: Size = { w: 1280, h: 720 };
 const PICTURE: Size = { w: 1184, h: 496 };
-
-/** A smaller box gets the phone's layout. */
+/** A smaller or an upright box gets the stacked layout. */
 const MIN_WIDE: Size = { w: 760, h: 440 };
-/** These keep the smallest text of the caption and of the picture at 12 px. */
+/** The stacked layout has a phone's unit, and that of a projector from this size on. */
+const STACKED = { minUnit: 0.66, w: 800, h: 1000 };
+/** These keep the smallest text of the caption and of the map at 12 px. */
 const MIN_UNIT = 0.71;
 const MIN_SCALE = 0.75;
 
 /** `unit` is the style sheet's `--u`. A preview is the projector's slide in miniature, however small. */
 export function screenLayout({ w, h }: Size, isPreview: boolean): { isStacked: boolean; unit: number } {
-  return {
-    isStacked: !isPreview && (w < MIN_WIDE.w || h < MIN_WIDE.h),
-    unit: Math.max(isPreview ? 0 : MIN_UNIT, Math.min(w / PROJECTOR.w, h / PROJECTOR.h)),
-  };
+  const isStacked = !isPreview && (w < MIN_WIDE.w || h < MIN_WIDE.h || h > w);
+  const unit = isStacked
+    ? Math.max(STACKED.minUnit, Math.min(w / STACKED.w, h / STACKED.h))
+    : Math.max(isPreview ? 0 : MIN_UNIT, Math.min(w / PROJECTOR.w, h / PROJECTOR.h));
+  return { isStacked, unit };
 }
 
 /** The size of a wide slide's picture relative to the projector's. */

@@ -48,7 +48,7 @@ function Panel({ kind, lines, isStacked, isLoading }: PanelProps): ReactNode {
   useLayoutEffect(() => {
     const line = firstChange < 0 ? null : ref.current?.querySelector<HTMLElement>("[data-changed]");
     if (line) ref.current?.scrollTo(0, line.offsetTop - ref.current.clientHeight / 2);
-  }, [firstChange]);
+  }, [firstChange, size]);
   return (
     <div
       ref={ref}

@@ -31,6 +31,7 @@ export interface SlideFrameProps extends CaptionOptions {
 
 export function SlideFrame({ onOverview, showsProblems = false, ...options }: SlideFrameProps): ReactNode {
   const slide = useSlide((state) => state.slide);
+  const isAdvanced = useSlide((state) => state.isAdvanced);
   const position = slide && deckMessages().position(slide.index + 1, slide.count);
   // Only on the projector do the header and the caption lie outside another landmark.
   const Header = onOverview ? "header" : "div";
@@ -70,6 +71,7 @@ export function SlideFrame({ onOverview, showsProblems = false, ...options }: Sl
         className="slide-footer"
         data-own-text={Boolean(slide?.caption)}
         data-slide-position={slide && !options.isLoading ? `${slide.index + 1}.${slide.step + 1}` : undefined}
+        data-advanced={isAdvanced || undefined}
         data-slide-steps={slide?.stepCount}
         data-empty={(slide?.body && !slide.caption && !slide.question) || undefined}
         aria-label={onOverview && deckMessages().slide.caption}

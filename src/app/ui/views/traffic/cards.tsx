@@ -9,7 +9,7 @@ import { ComponentIcon, InlineIcon } from "../../core/components/component-icon"
 import { useCluster } from "../../core/scene/cluster-store";
 import { entityMark } from "../../core/navigation/entity-mark";
 import { useNavigation } from "../../core/navigation/navigation";
-import { PodCell } from "../machines/pods/pod-cell";
+import { PodCell } from "../shared/kit/pod-cell";
 import { useSelectedOf, useTruth } from "../shared/use-scene";
 import { detailOf } from "./labels";
 import { hasLongServiceName } from "./layout";

@@ -2,7 +2,7 @@
  * Routes a request's legs between measured boxes. Inside a machine, lines run beside and between the pods: on the left
  * towards the rules, and on the right away from them. Between machines, they run in a lane below them.
  */
-import { bottom, right, type Point, type Rect } from "../layout/geometry";
+import { bottom, right, type Point, type Rect } from "../../shared/kit/geometry";
 
 export interface End {
   readonly kind: "pod" | "rules" | "node" | "outside";

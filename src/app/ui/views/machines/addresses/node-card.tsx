@@ -9,10 +9,17 @@ import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { useUi } from "../../../core/settings/ui-store";
 import { useVisiblePods } from "../../shared/pod-visibility";
 import { useHost, useSelectedOf, useTruth } from "../../shared/use-scene";
-import { HostCard, HostName, HostSigns, isRunning, NodeStatusLabel, PowerButton } from "../cards/host-card";
+import {
+  HostCard,
+  HostName,
+  HostSigns,
+  isRunning,
+  NodeStatusLabel,
+  PowerButton,
+} from "../../shared/kit/host-card";
 import { isStopped } from "../cards/process-attributes";
 import { ProcessBox } from "../cards/process-box";
-import { PodCell } from "../pods/pod-cell";
+import { PodCell } from "../../shared/kit/pod-cell";
 import { HopBox } from "./hop-box";
 import type { Packet } from "./packet";
 import { RulesBox } from "./rules-box";

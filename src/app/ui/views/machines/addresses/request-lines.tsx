@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import { NODE_RULES } from "../../../../../shared/contracts/stage-symbols";
 import { deepEqual } from "../../../../../shared/data/deep-equal";
 import type { RequestPath } from "../../../core/settings/ui-store";
-import { rect, type Point, type Rect } from "../layout/geometry";
+import { rect, type Point, type Rect } from "../../shared/kit/geometry";
 import { routeOf, type End } from "./leg-routes";
 import { callLegs, type Leg } from "./call-legs";
 import type { Packet } from "./packet";

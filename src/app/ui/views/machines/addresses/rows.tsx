@@ -16,7 +16,7 @@ import { serviceLabel } from "../../../core/scene/user-services";
 import { ownMasters } from "../../../core/settings/map-details";
 import { useHost, useSelected, useTruth } from "../../shared/use-scene";
 import { Quorum } from "../cards/frames";
-import { HostCard, HostName, HostSigns } from "../cards/host-card";
+import { HostCard, HostName, HostSigns } from "../../shared/kit/host-card";
 import { OutsideCard } from "../cards/outside-card";
 import type { Packet } from "./packet";
 import { OutdatedSign } from "./rules-box";

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { apiLink, runtimeLink, uplink, uplinkNames } from "../layout/card-lines";
 import type { CardPlan } from "../layout/card-plans";
-import { svgPath, type Point } from "../layout/geometry";
+import { svgPath, type Point } from "../../shared/kit/geometry";
 
 interface CardLinesProps {
   readonly plan: CardPlan;

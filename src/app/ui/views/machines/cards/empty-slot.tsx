@@ -5,7 +5,7 @@ import type { ProcessView } from "../../../../worker/protocol/protocol";
 import { contextOf, perform } from "../../../core/actions/registry";
 import { startAction } from "../../../core/actions/start-stop";
 import { useCluster } from "../../../core/scene/cluster-store";
-import { styleOf, type Rect } from "../layout/geometry";
+import { styleOf, type Rect } from "../../shared/kit/geometry";
 import { useHost } from "../../shared/use-scene";
 import { OMIT_FROM_PICTURES } from "../../../core/components/picture-role";
 

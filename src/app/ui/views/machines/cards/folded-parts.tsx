@@ -6,8 +6,8 @@ import { listsOf, sceneOf, useCluster } from "../../../core/scene/cluster-store"
 import { useNavigation } from "../../../core/navigation/navigation";
 import { useBoard } from "../../../core/session/board";
 import { useSelected, useSelectedOf, useTruth } from "../../shared/use-scene";
-import { styleOf, type Rect } from "../layout/geometry";
-import { isRunning } from "./host-card";
+import { styleOf, type Rect } from "../../shared/kit/geometry";
+import { isRunning } from "../../shared/kit/host-card";
 import { isStopped } from "./process-attributes";
 import { ProcessBox } from "./process-box";
 

@@ -10,7 +10,7 @@ import { text } from "../../../../i18n/text";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { symbolMark } from "../../../core/navigation/entity-mark";
 import { useVoterCount } from "../../shared/quorum";
-import { styleOf, bottom, right, overlap, type Rect } from "../layout/geometry";
+import { styleOf, bottom, right, overlap, type Rect } from "../../shared/kit/geometry";
 import type { StageLayout } from "../layout/layout";
 import type { StagePlaces } from "../layout/pod-places";
 import { processDisplayName } from "./process-attributes";
@@ -18,7 +18,7 @@ import { OMIT_FROM_PICTURES } from "../../../core/components/picture-role";
 import { isManaged, isShared, useHidesMasters } from "../../../core/settings/map-details";
 import { useTruth } from "../../shared/use-scene";
 import { ProviderNote, ProviderToggle } from "./provider-card";
-import { ZoneLabel } from "./zone-label";
+import { ZoneLabel } from "../../shared/kit/zone-label";
 
 type Row = "masters" | "workers";
 

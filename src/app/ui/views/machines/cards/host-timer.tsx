@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { HostView, TimerView } from "../../../../worker/protocol/protocol";
 import { text } from "../../../../i18n/text";
-import type { Size } from "../layout/geometry";
+import type { Size } from "../../shared/kit/geometry";
 import { TimerRing } from "./timer-ring";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { useVisiblePods } from "../../shared/pod-visibility";

@@ -12,10 +12,10 @@ import {
   NodeStatusLabel,
   PowerButton,
   StartupTaint,
-} from "./host-card";
+} from "../../shared/kit/host-card";
 import { HostTimer, KubeletLease, leaseLabelPlace, useIsEvictionBelow } from "./host-timer";
 import { CAPACITY_HEIGHT, type CardPlan } from "../layout/card-plans";
-import { bottom, styleOf, type Rect, type Size } from "../layout/geometry";
+import { bottom, styleOf, type Rect, type Size } from "../../shared/kit/geometry";
 import { MachinePods, type MachineProps } from "../pods/machine-pods";
 import { ProcessBox } from "./process-box";
 import { isStopped } from "./process-attributes";

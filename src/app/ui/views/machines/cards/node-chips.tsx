@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { chipText } from "../../../../i18n/placement";
 import { text } from "../../../../i18n/text";
 import type { NodeChip } from "../../../../../scene/model/hosts";
-import { styleOf, type Rect } from "../layout/geometry";
+import { styleOf, type Rect } from "../../shared/kit/geometry";
 
 /** Estimated widths in pixels, at the font size of the large stage. */
 const WIDTH = { letter: 8.4, padding: 30, more: 26 };

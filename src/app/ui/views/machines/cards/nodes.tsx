@@ -4,7 +4,7 @@ import type { Node, NodeProps } from "@xyflow/react";
 import { memo } from "react";
 import type { ComponentType, ReactNode } from "react";
 import { Staggered } from "../../../core/components/staggered";
-import type { Rect } from "../layout/geometry";
+import type { Rect } from "../../shared/kit/geometry";
 import { RACK_SIZE } from "../layout/layout";
 import { MachineCard } from "./machine-card";
 import { MoreServices } from "./more-services";

@@ -9,7 +9,7 @@ import { Crown } from "../../../core/components/glyphs";
 import { text } from "../../../../i18n/text";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { CLOUD_NAME_WIDTH, NODE_PARTS, type CardPlan } from "../layout/card-plans";
-import { styleOf, type Rect } from "../layout/geometry";
+import { styleOf, type Rect } from "../../shared/kit/geometry";
 import { EmptySlot, keepFocus } from "./empty-slot";
 import { EtcdLog } from "./etcd-log";
 import {

@@ -10,7 +10,7 @@ import { symbolMark } from "../../../core/navigation/entity-mark";
 import { entityMark } from "../../selection/entity";
 import { DEFAULT_PODS_PER_NODE } from "../pods/pod-forecast";
 import { useSelectedOf, useTruth } from "../../shared/use-scene";
-import { FaultSigns, nodeStatusText, PowerButton } from "./host-card";
+import { FaultSigns, nodeStatusText, PowerButton } from "../../shared/kit/host-card";
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
 import { useShowsSystemPods } from "../../../core/settings/system-pods";
 

@@ -5,7 +5,7 @@ import { text } from "../../../../i18n/text";
 import { ComponentIcon } from "../../../core/components/component-icon";
 import { symbolMark } from "../../../core/navigation/entity-mark";
 import { RULES_NAME_WIDTH } from "../layout/card-plans";
-import { styleOf, type Rect } from "../layout/geometry";
+import { styleOf, type Rect } from "../../shared/kit/geometry";
 import { useSelected } from "../../shared/use-scene";
 
 interface RulesSymbolProps {

@@ -3,7 +3,7 @@
  * dimensions are part of the link format and must never change.
  */
 import type { Camera } from "../../../core/settings/ui-store";
-import { bottom, rect, right, type Rect } from "./geometry";
+import { bottom, rect, right, type Rect } from "../../shared/kit/geometry";
 import type { StageLayout } from "./layout";
 
 type Places = ReadonlyMap<string, Rect>;

@@ -1,6 +1,6 @@
 /** The lines on a card, in its coordinates, which messages and arrows follow. Icons have none to each other. */
 import { MIN_LINE_LENGTH, type CardPlan } from "./card-plans";
-import { bottom, centreX, centreY, line, right, type Point, type Rect } from "./geometry";
+import { bottom, centreX, centreY, line, right, type Point, type Rect } from "../../shared/kit/geometry";
 
 /** The minimum distance of a line's end from a corner of its box. */
 const CORNER = 8;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { EXTRAS, smallPlan, withExtras, workerPlan } from "./card-plans";
-import { bottom, overlap } from "./geometry";
+import { bottom, overlap } from "../../shared/kit/geometry";
 
 it.each([
   [264, 209, "names"],

@@ -1,5 +1,5 @@
 /** The plan of a machine's card, and the plans of workers. All masters share one plan, as do all workers. */
-import { bottom, rect, right, type Rect, type Size } from "./geometry";
+import { bottom, rect, right, type Rect, type Size } from "../../shared/kit/geometry";
 
 /** Level of detail: names with metrics, spaced names, the same with smaller gaps, or smaller names. */
 export type Detail = "figures" | "names" | "dense" | "tight";

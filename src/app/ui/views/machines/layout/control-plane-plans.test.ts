@@ -6,7 +6,7 @@ import { controlWires, serviceWires } from "../wires/wire-paths";
 import { apiLink } from "./card-lines";
 import { MASTER_PARTS, NODE_PARTS } from "./card-plans";
 import { PROVIDER_CARD } from "./control-plane-plans";
-import { crossesRect, expandRect } from "./geometry";
+import { crossesRect, expandRect } from "../../shared/kit/geometry";
 import { processRect } from "./layout";
 
 const managed = testStageGeometry({ masterCards: "provider" });

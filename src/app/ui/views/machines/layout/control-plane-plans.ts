@@ -8,7 +8,7 @@ import {
   withRuntime,
 } from "./card-plans";
 import type { CardPlan, Detail } from "./card-plans";
-import { bottom, rect, right, type Rect, type Size } from "./geometry";
+import { bottom, rect, right, type Rect, type Size } from "../../shared/kit/geometry";
 import { hubPlan, masterPlan, portsOf, type HubRows } from "./master-plans";
 
 /** The ID of the card that stands for the hidden masters. Machine names contain no spaces. */

@@ -2,7 +2,16 @@
  * Lanes between the cards, shared by wires and messages. Control traffic enters from above, user traffic from below.
  */
 import { uplink } from "./card-lines";
-import { bottom, centreX, centreY, line, crossesRect, right, type Point, type Rect } from "./geometry";
+import {
+  bottom,
+  centreX,
+  centreY,
+  line,
+  crossesRect,
+  right,
+  type Point,
+  type Rect,
+} from "../../shared/kit/geometry";
 import { processRect, type StageLayout } from "./layout";
 import { hasName, POD_GAP, slotRect, type StagePlaces } from "./pod-places";
 

@@ -3,7 +3,7 @@ import { DEFAULT_CONFIG } from "../../../core/scene/cluster-store";
 import { machines, PROJECTOR, testStageGeometry } from "../testing/stage-geometry";
 import { cameraInLink, cameraOnStage } from "./camera";
 import { MASTER_PARTS, NODE_PARTS } from "./card-plans";
-import { bottom, centreX, centreY, overlap, right, type Rect } from "./geometry";
+import { bottom, centreX, centreY, overlap, right, type Rect } from "../../shared/kit/geometry";
 import { hasName, lettersIn, placePods } from "./pod-places";
 import { zonesOf } from "./worker-grid";
 import { masterPlan } from "./master-plans";

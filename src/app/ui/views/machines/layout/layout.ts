@@ -11,7 +11,7 @@ import {
   type Point,
   type Rect,
   type Size,
-} from "./geometry";
+} from "../../shared/kit/geometry";
 import { COLUMN_GAP, workerGrid, type WorkerGrid, type Zone } from "./worker-grid";
 import { podHostPlan, PROVIDER_CARD, providerPlan } from "./control-plane-plans";
 import { masterPlan } from "./master-plans";

@@ -1,6 +1,6 @@
 /** The plan of a master: the API server is the hub, with etcd above it and its other clients in a column beside it. */
 import { MASTER_PARTS, PAD, signsIn, WIDE, type CardPlan, type Detail, type Parts } from "./card-plans";
-import { bottom, centreX, rect, right, type Rect } from "./geometry";
+import { bottom, centreX, rect, right, type Rect } from "../../shared/kit/geometry";
 
 /** The top and height of etcd, the gap below it, the height and gap of the column's rows, and the padding below. */
 export type HubRows = Readonly<Record<"top" | "etcd" | "gap" | "row" | "rowGap" | "below", number>>;

@@ -1,5 +1,5 @@
 /** Places the workstation, the API load balancer, the provider and the users in the bands between the rows. */
-import { centreX, centreY, rect, right, type Rect } from "./geometry";
+import { centreX, centreY, rect, right, type Rect } from "../../shared/kit/geometry";
 
 interface Bands {
   readonly cloud: boolean;

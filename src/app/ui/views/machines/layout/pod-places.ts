@@ -1,10 +1,8 @@
 /** Lays out pods on their machine. */
 import type { CardPlan } from "./card-plans";
-import { bottom, onCard, rect, right, type Rect } from "./geometry";
+import { bottom, onCard, rect, right, type Rect } from "../../shared/kit/geometry";
+import type { PodLevel } from "../../shared/kit/pod-cell";
 import type { StageLayout } from "./layout";
-
-/** A pod's level of detail: name and state, name only, icon, or colour. */
-export type PodLevel = "card" | "name" | "square" | "dot";
 
 export interface PodPlace extends Rect {
   readonly level: PodLevel;

@@ -3,7 +3,7 @@ import { serviceStatusText } from "../../../../i18n/service-status";
 import type { ServiceView, TrafficView } from "../../../../worker/protocol/protocol";
 import { serviceLabel } from "../../../core/scene/user-services";
 import { testStageGeometry } from "../testing/stage-geometry";
-import { right } from "./geometry";
+import { right } from "../../shared/kit/geometry";
 import { placeServices, serviceRow, type ServiceRow } from "./service-places";
 
 function service(name: string, overrides: Partial<ServiceView> = {}): ServiceView {

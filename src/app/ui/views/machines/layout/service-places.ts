@@ -2,7 +2,7 @@
 import { awaitsAddress, serviceStatusText } from "../../../../i18n/service-status";
 import type { Scene, ServiceView } from "../../../../worker/protocol/protocol";
 import { serviceLabel, userServices } from "../../../core/scene/user-services";
-import { right, type Rect } from "./geometry";
+import { right, type Rect } from "../../shared/kit/geometry";
 import type { StageLayout } from "./layout";
 
 export interface ShownService {

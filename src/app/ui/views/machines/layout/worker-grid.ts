@@ -2,7 +2,7 @@
 import { compareText } from "../../../../../shared/text/compare";
 import type { ClusterConfig, HostView } from "../../../../worker/protocol/protocol";
 import type { CardPlan } from "./card-plans";
-import { rect, type Rect, type Size } from "./geometry";
+import { rect, type Rect, type Size } from "../../shared/kit/geometry";
 
 export interface Zone {
   /** Empty for workers without a zone. */

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { rect } from "../layout/geometry";
+import { rect } from "../../shared/kit/geometry";
 import { boundsOf, createCanvasRegion, SHRINK_MS } from "./cropped-canvas";
 
 const STAGE = { w: 1010, h: 500 };

@@ -2,8 +2,8 @@
  * Crops the message canvas to the part of the stage that is in use. The browser copies and composites a changed canvas
  * whole, so the cost of a frame grows with the canvas's area, however little is drawn on it.
  */
-import { bottom, expandRect, rect, right } from "../layout/geometry";
-import type { Rect, Size } from "../layout/geometry";
+import { bottom, expandRect, rect, right } from "../../shared/kit/geometry";
+import type { Rect, Size } from "../../shared/kit/geometry";
 import type { Route } from "../wires/routes";
 
 /** Edges are multiples of this, so that they fall on device pixels at the usual pixel ratios. */

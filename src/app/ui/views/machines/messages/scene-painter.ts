@@ -5,7 +5,7 @@ import { forgetArrived, bufferedMessages } from "../../../core/scene/messages";
 import { displayClock, requestSlowPaint } from "../../../core/scene/ticker";
 import { useNavigation } from "../../../core/navigation/navigation";
 import { useUi } from "../../../core/settings/ui-store";
-import type { Rect } from "../layout/geometry";
+import type { Rect } from "../../shared/kit/geometry";
 import { boundsOf, CroppedCanvas } from "./cropped-canvas";
 import type { CanvasPalette } from "./draw";
 import { colourOf, drawCross, drawHead, drawLabel, drawNoEntry, drawShape, canvasPaletteOf } from "./draw";

@@ -9,7 +9,7 @@ import type { HostView, PodView, Verdict } from "../../../../worker/protocol/pro
 import { Cross } from "../../../core/components/glyphs";
 import { useTruth } from "../../shared/use-scene";
 import { holdsRequests, MAX_SEGMENTS, percent } from "../cards/capacity";
-import { HostCard, HostName, HostSigns, NodeStatusLabel } from "../cards/host-card";
+import { HostCard, HostName, HostSigns, NodeStatusLabel } from "../../shared/kit/host-card";
 import { MAX_CHIPS, MAX_PODS, requestOf } from "./content";
 import { PlacedPods } from "./placed-pods";
 

@@ -4,8 +4,8 @@ import { requestsText, type Resource } from "../../../../i18n/placement";
 import { text } from "../../../../i18n/text";
 import type { PodView } from "../../../../worker/protocol/protocol";
 import { useSelectedOf, useTruth } from "../../shared/use-scene";
-import { PodCell } from "../pods/pod-cell";
-import { useShowsNamespaces } from "../pods/pod-namespaces";
+import { PodCell } from "../../shared/kit/pod-cell";
+import { useShowsNamespaces } from "../../shared/kit/pod-namespaces";
 import { listedPods } from "./content";
 
 const MAX_LETTERS = 18;

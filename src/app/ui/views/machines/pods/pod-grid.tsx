@@ -5,9 +5,9 @@ import type { PodView } from "../../../../worker/protocol/protocol";
 import { Cross } from "../../../core/components/glyphs";
 import { currentScene } from "../../../core/scene/cluster-store";
 import { useNavigation } from "../../../core/navigation/navigation";
-import { PodCell } from "./pod-cell";
-import { useShowsNamespaces } from "./pod-namespaces";
-import type { PodLevel } from "../layout/pod-places";
+import { PodCell } from "../../shared/kit/pod-cell";
+import { useShowsNamespaces } from "../../shared/kit/pod-namespaces";
+import type { PodLevel } from "../../shared/kit/pod-cell";
 import { usePodsOf, useTruth } from "../../shared/use-scene";
 import { useVisiblePods } from "../../shared/pod-visibility";
 

@@ -1,7 +1,7 @@
 /** Derives each machine's pod layout requirements from its pods and the current caption. */
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
 import type { PodView } from "../../../../worker/protocol/protocol";
-import { namespacePrefix, spansNamespaces } from "./pod-namespaces";
+import { namespacePrefix, spansNamespaces } from "../../shared/kit/pod-namespaces";
 import type { PodNeeds } from "../layout/pod-places";
 
 /** @param highlighted ids that are selected or mentioned in the caption */

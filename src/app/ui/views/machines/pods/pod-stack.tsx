@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { baseName } from "../../../../../shared/text/path";
 import type { PodView } from "../../../../worker/protocol/protocol";
 import { text } from "../../../../i18n/text";
-import { lookOf } from "./pod-level";
+import { lookOf } from "../../shared/kit/pod-state";
 import { useTruth } from "../../shared/use-scene";
 
 type Look = ReturnType<typeof lookOf>;

@@ -1,7 +1,7 @@
 /** The path of a volume from its pod's old machine to the new one. */
 import type { Highlighted } from "../../../core/settings/ui-store";
 import { currentScene } from "../../../core/scene/cluster-store";
-import { line, type Point, type Rect } from "../layout/geometry";
+import { line, type Point, type Rect } from "../../shared/kit/geometry";
 import { slotRect, VOLUME_HEIGHT, type StagePlaces } from "../layout/pod-places";
 import type { Hop } from "../wires/discs";
 

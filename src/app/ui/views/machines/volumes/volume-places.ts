@@ -1,6 +1,6 @@
 /** Positions each volume below the pod that uses it, or used it last. */
 import type { PodView, VolumeView } from "../../../../worker/protocol/protocol";
-import { bottom, onCard, overlap, right, type Rect } from "../layout/geometry";
+import { bottom, onCard, overlap, right, type Rect } from "../../shared/kit/geometry";
 import { hasName, slotRect, VOLUME_HEIGHT, type StagePlaces } from "../layout/pod-places";
 
 const ICON_WIDTH = 22;

@@ -8,7 +8,7 @@ import { preloadable } from "../../../core/components/preloadable";
 import { listsOf, useCluster } from "../../../core/scene/cluster-store";
 import { useUi, type Highlighted } from "../../../core/settings/ui-store";
 import { comparedText, wantHaveText } from "../../../../i18n/views";
-import { centreY, right, svgPath } from "../layout/geometry";
+import { centreY, right, svgPath } from "../../shared/kit/geometry";
 import type { StageGeometry } from "./routes";
 import { useApplyHighlight, useHighlight } from "../../selection/use-highlight";
 import { causalPathOf } from "./causal-path";

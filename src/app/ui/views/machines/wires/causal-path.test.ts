@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { actorsFromPaths } from "../../../../../shared/contracts/actors";
 import type { CaptionView } from "../../../../worker/protocol/protocol";
 import { testStageGeometry } from "../testing/stage-geometry";
-import { crossesRect, expandRect, type Point } from "../layout/geometry";
+import { crossesRect, expandRect, type Point } from "../../shared/kit/geometry";
 import { processRect } from "../layout/layout";
 import { causalPathOf } from "./causal-path";
 

@@ -7,7 +7,7 @@ import { currentScene } from "../../../core/scene/cluster-store";
 import { symbolMark } from "../../../core/navigation/entity-mark";
 import type { Highlighted } from "../../../core/settings/ui-store";
 import { entityMark } from "../../selection/entity";
-import { centreY, right, type Point } from "../layout/geometry";
+import { centreY, right, type Point } from "../../shared/kit/geometry";
 import { cardOf } from "../layout/lanes";
 import { processRect } from "../layout/layout";
 import { slotRect } from "../layout/pod-places";

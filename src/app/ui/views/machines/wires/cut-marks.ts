@@ -1,7 +1,7 @@
 /** Places markers on cut or degraded wires: one per link, or one for a fully isolated host. */
 import type { LinkView } from "../../../../worker/protocol/protocol";
 import type { StageLayout } from "../layout/layout";
-import { svgPath } from "../layout/geometry";
+import { svgPath } from "../../shared/kit/geometry";
 import { controlLane, railY, cardOf } from "../layout/lanes";
 import { wiredNames } from "./wire-paths";
 import { PROVIDER_CARD } from "../layout/control-plane-plans";

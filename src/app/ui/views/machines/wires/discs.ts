@@ -1,7 +1,7 @@
 /**
  * Places the numbered discs of a step, each as near to its arrow or component as it can be without covering a label.
  */
-import { expandRect, onCard, overlap, rect, type Point, type Rect } from "../layout/geometry";
+import { expandRect, onCard, overlap, rect, type Point, type Rect } from "../../shared/kit/geometry";
 import type { StageGeometry } from "./routes";
 
 /** Radius of a numbered disc. */

@@ -8,7 +8,7 @@ import type { PodView } from "../../../../worker/protocol/protocol";
 import { useStaggered } from "../../../core/components/staggered";
 import { currentScene, sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { symbolMark } from "../../../core/navigation/entity-mark";
-import { svgPath } from "../layout/geometry";
+import { svgPath } from "../../shared/kit/geometry";
 import type { StageLayout } from "../layout/layout";
 import type { StageGeometry } from "./routes";
 import { useTruth } from "../../shared/use-scene";

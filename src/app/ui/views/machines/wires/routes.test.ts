@@ -1,6 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { testStageGeometry } from "../testing/stage-geometry";
-import { bottom, centreX, onCard, crossesRect, expandRect, type Point, type Rect } from "../layout/geometry";
+import {
+  bottom,
+  centreX,
+  onCard,
+  crossesRect,
+  expandRect,
+  type Point,
+  type Rect,
+} from "../../shared/kit/geometry";
 import { processRect, rulesRect } from "../layout/layout";
 import { slotRect } from "../layout/pod-places";
 import type { RoutePoint } from "./routes";

@@ -2,8 +2,17 @@
 import { NODE_RULES } from "../../../../../shared/contracts/stage-symbols";
 import type { PodView } from "../../../../worker/protocol/protocol";
 import type { CardPlan } from "../layout/card-plans";
-import { bottom, centreX, centreY, line, onCard, pointsOnCard, crossesRect, right } from "../layout/geometry";
-import type { Point, Rect } from "../layout/geometry";
+import {
+  bottom,
+  centreX,
+  centreY,
+  line,
+  onCard,
+  pointsOnCard,
+  crossesRect,
+  right,
+} from "../../shared/kit/geometry";
+import type { Point, Rect } from "../../shared/kit/geometry";
 import {
   belowPod,
   bypassingBalancer,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { testStageGeometry } from "../testing/stage-geometry";
 import { cloudWire, crosses, partitionedBy, controlWires, serviceWires } from "./wire-paths";
-import { bottom, centreX, centreY } from "../layout/geometry";
+import { bottom, centreX, centreY } from "../../shared/kit/geometry";
 import { controlLane, railY } from "../layout/lanes";
 import { processRect } from "../layout/layout";
 import { slotRect } from "../layout/pod-places";

@@ -11,7 +11,7 @@ import {
   svgPath,
   type Point,
   type Rect,
-} from "../layout/geometry";
+} from "../../shared/kit/geometry";
 import { belowPod, cardOf, cloudLane, controlLane, dataLane } from "../layout/lanes";
 import { processRect, type StageLayout } from "../layout/layout";
 import { BAND_OUTSET } from "../layout/master-plans";

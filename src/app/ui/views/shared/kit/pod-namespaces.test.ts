@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { orphanView } from "../../../../../scene/views/pod-view";
 import type { PodView } from "../../../../worker/protocol/protocol";
 import { namespacePrefix, spansNamespaces } from "./pod-namespaces";
-import { podNameLength } from "./pod-needs";
+import { podNameLength } from "../../machines/pods/pod-needs";
 
 const podIn = (namespace: string): PodView =>
   orphanView(

@@ -1,17 +1,18 @@
-/** One pod in its slot: a card, a square or a dot. */
+/** One pod in its slot on the map: a card, a square or a dot. Its text is cut to a number of letters. */
 import { clsx } from "clsx";
 import { memo, useId } from "react";
 import type { CSSProperties, ReactNode } from "react";
 import type { PodView } from "../../../../worker/protocol/protocol";
 import { PodStateIcon } from "../../../core/components/glyphs";
 import { text } from "../../../../i18n/text";
-import { podProblemText } from "../../../../i18n/views";
-import { entityMark } from "../../selection/entity";
-import { fillOf, isAbnormal, isGhost, lookOf } from "./pod-level";
-import type { PodLevel } from "../layout/pod-places";
-import { useWorkloadLetter } from "../../shared/workload-letters";
+import type { Change } from "./changes";
+import { isAbnormal, isGhost, lookOf, podAttributes, podStatusLabel } from "./pod-state";
+import { useWorkloadLetter } from "../workload-letters";
 import { namespacePrefix } from "./pod-namespaces";
 import { Countdown, nextBackoff } from "./backoff";
+
+/** A pod's level of detail: name and state, name only, icon, or colour. */
+export type PodLevel = "card" | "name" | "square" | "dot";
 
 interface PodCellProps {
   readonly pod: PodView;
@@ -28,13 +29,12 @@ interface PodCellProps {
   readonly style?: CSSProperties | undefined;
   /** The pod is collapsed. */
   readonly hidden?: boolean;
+  readonly change?: Change | undefined;
 }
 
 const DEFAULT_MAX_CHARS = 10;
 /** The width of "1/2", "40s" or "new", in characters of the name. */
 export const FIGURE_CHARS = 4;
-/** The width of "not running" and its icon, in characters of the name. */
-const GHOST_LABEL_CHARS = 10;
 
 /** The width of a letter of the status, and of the icon, in characters of the name. */
 const STATUS_CHARS = { letter: 0.8, icon: 1.8 };
@@ -65,30 +65,6 @@ function RestartTicks({ count }: { readonly count: number }): ReactNode {
       ))}
     </span>
   );
-}
-
-/** The status below the name. Without `truth`, reflects only the recorded state. */
-export function podStatusLabel(pod: PodView, truth: boolean): string {
-  const { words } = text.pod;
-  if (pod.isStatic) return text.diagnosis.staticPod;
-  if (isGhost(pod, truth)) return pod.unresponsive ? text.pod.unresponsive : words.believed;
-  if (truth && pod.stillRuns) return text.pod.stillRuns;
-  const hidden = !truth && (pod.word === "believed" || pod.word === "orphan");
-  return words[hidden ? pod.look : pod.word];
-}
-
-/** A pod's tooltip and accessible name. */
-export function podTitle(pod: PodView, truth: boolean): string {
-  const reported = truth && pod.stillRuns ? `, ${text.pod.reportedAs(podStatusLabel(pod, false))}` : "";
-  const word = podStatusLabel(pod, truth) + reported;
-  const restarts = pod.restarts > 0 ? `, ${text.pod.restarts(pod.restarts)}` : "";
-  const revision = pod.revision ? `, ${text.revisions.long[pod.revision]}` : "";
-  const problem = podProblemText(pod);
-  const { readyContainers: count } = pod;
-  const ready = count ? `, ${text.pod.readyContainers(count.ready, count.total)}` : "";
-  const backoff = nextBackoff(pod, truth) ? text.pod.backoff : "";
-  const notes = [problem, backoff, pod.standsIn ? text.pod.standsIn : ""].filter((note) => note !== "");
-  return [`${pod.namespace}/${pod.name}: ${word}${ready}${restarts}${revision}`, ...notes].join(". ");
 }
 
 export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
@@ -124,40 +100,26 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
   const maxChars = available - prefix.length;
   const isMarked = level === "name" && maxChars >= Math.min(12, pod.shortName.length + 2);
   const name = truncatePodName(pod.shortName, isMarked ? maxChars - 2 : maxChars, props.keepsSuffix);
-  const isGone = isGhost(pod, truth) && !pod.unresponsive;
-  const isNarrow = letters < GHOST_LABEL_CHARS;
-  const label = truth && pod.stillRuns && isNarrow ? text.pod.runs : podStatusLabel(pod, truth);
-  const word = isGone && !isNarrow ? text.pod.ghost : label;
+  const word = podStatusLabel(pod, truth);
   // The icon repeats the status, so it gives way to a countdown or a revision.
   const noteChars = (countdown ? FIGURE_CHARS + 1 : 0) + (revision ? FIGURE_CHARS : 0);
   const fitsIcon =
-    (noteChars === 0 && !pod.stillRuns) ||
+    (noteChars === 0 && !pod.stillRuns && !isGhost(pod, truth)) ||
     (word.length + noteChars) * STATUS_CHARS.letter + STATUS_CHARS.icon <= letters;
   const abnormal = level === "dot" && isAbnormal(pod, truth);
-  const title = podTitle(pod, truth);
   return (
     <button
       type="button"
       className={clsx("pod", selected && "selected", born && "born", abnormal && "abnormal")}
-      data-entity={entityMark("pod", pod.uid)}
-      data-pod={`${pod.namespace}/${pod.name}`}
-      data-believed={pod.recorded ? pod.status : ""}
-      data-actual={pod.actual}
+      {...podAttributes(pod, truth)}
+      data-change={props.change}
       style={style}
       hidden={hidden}
       data-away={hidden}
       data-level={level}
       data-padded={(level === "card" && letters > name.length) || undefined}
-      data-ghost={isGhost(pod, truth) || undefined}
-      data-look={pod.look}
-      data-fill={fillOf(pod, truth)}
-      data-recorded={pod.recorded}
-      data-revision={pod.revision}
       data-corner={(level === "name" && pod.revision === "new" && figure !== revision) || undefined}
-      data-stands-in={pod.standsIn}
       tabIndex={level === "dot" && !abnormal ? -1 : 0}
-      title={title}
-      aria-label={title}
       aria-describedby={backoff && countdownId}
     >
       {(isMarked || level === "square" || abnormal) && mark}

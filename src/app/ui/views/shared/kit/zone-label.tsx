@@ -2,7 +2,7 @@ import type { CSSProperties, ReactNode } from "react";
 import { text } from "../../../../i18n/text";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { useMapDetails } from "../../../core/settings/map-details";
-import { useSelected, useTruth } from "../../shared/use-scene";
+import { useSelected, useTruth } from "../use-scene";
 
 /** Names a machine's zone while it is selected, while any zone is down, and when a lesson asks for it. */
 export function ZoneLabel({

@@ -14,8 +14,8 @@ import { withShortNames } from "../../../../i18n/short-names";
 import { text } from "../../../../i18n/text";
 import { sizeText } from "../../../../i18n/units";
 import { useCluster } from "../../../core/scene/cluster-store";
-import { entityMark } from "../../selection/entity";
-import { useSelected, useTruth } from "../../shared/use-scene";
+import { entityMark } from "../../../core/navigation/entity-mark";
+import { useSelected, useTruth } from "../use-scene";
 import { isManaged } from "../../../core/settings/map-details";
 import { ZoneLabel } from "./zone-label";
 

@@ -2,8 +2,8 @@ import { expect, it } from "vitest";
 import type { PodView } from "../../../../worker/protocol/protocol";
 import { truncatePodName } from "./pod-cell";
 import type { Scene } from "../../../../../scene/model/scene";
-import { isPodVisible } from "../../shared/pod-visibility";
-import { assignWorkloadLetters } from "../../shared/workload-letters";
+import { isPodVisible } from "../pod-visibility";
+import { assignWorkloadLetters } from "../workload-letters";
 import { countdownText } from "./backoff";
 
 it.each([

@@ -1,0 +1,100 @@
+/** Maps a pod's state to its outline, its fill and its word, which are the same in every picture. */
+import type { PodView } from "../../../../../scene/model/pods";
+import { text } from "../../../../i18n/text";
+import { podProblemText } from "../../../../i18n/views";
+import { entityMark } from "../../../core/navigation/entity-mark";
+import { nextBackoff } from "./backoff";
+
+export type Fill = "full" | "half" | "low" | "none";
+
+const BY_LOOK: Readonly<Record<PodView["look"], Fill>> = {
+  ready: "full",
+  "not-ready": "half",
+  creating: "low",
+  pending: "none",
+  crash: "none",
+  terminating: "full",
+  succeeded: "full",
+  unknown: "none",
+};
+
+/** The fill shows the actual state with `truth`, otherwise the believed state. */
+export function fillOf(pod: PodView, truth: boolean): Fill {
+  if (pod.look === "succeeded") return "full";
+  if (!truth) return BY_LOOK[pod.look];
+  if (pod.unresponsive) return "none";
+  switch (pod.actual) {
+    case "ready":
+      return "full";
+    case "running":
+      return "half";
+    case "starting":
+      return "low";
+    case "none":
+    case "exited":
+      return "none";
+  }
+}
+
+/** True if the pod is recorded as running, or as being started, but nothing runs or responds. */
+export function isGhost(pod: PodView, truth: boolean): boolean {
+  const { look, recorded, noPower, phase } = pod;
+  if (!truth || !recorded) return false;
+  if (look === "creating" || look === "crash") return noPower === true && phase !== "Failed";
+  return (look === "ready" || look === "not-ready") && fillOf(pod, true) === "none";
+}
+
+/** The recorded look, or "believed" for a ghost pod. */
+export const lookOf = (pod: PodView, truth: boolean): PodView["look"] | "believed" =>
+  isGhost(pod, truth) ? "believed" : pod.look;
+
+/** Abnormal pods are never hidden in a group. */
+export const isAbnormal = (pod: PodView, truth: boolean): boolean =>
+  (pod.look !== "ready" && pod.look !== "succeeded" && pod.look !== "creating") ||
+  !pod.recorded ||
+  isGhost(pod, truth);
+
+/** The status below the name. Without `truth`, reflects only the recorded state. */
+export function podStatusLabel(pod: PodView, truth: boolean): string {
+  const { words } = text.pod;
+  if (pod.isStatic) return text.diagnosis.staticPod;
+  if (isGhost(pod, truth)) return pod.unresponsive ? text.pod.unresponsive : words.believed;
+  if (truth && pod.stillRuns) return text.pod.stillRuns;
+  const hidden = !truth && (pod.word === "believed" || pod.word === "orphan");
+  return words[hidden ? pod.look : pod.word];
+}
+
+/** A pod's tooltip and accessible name. */
+export function podTitle(pod: PodView, truth: boolean): string {
+  const reported = truth && pod.stillRuns ? `, ${text.pod.reportedAs(podStatusLabel(pod, false))}` : "";
+  const word = podStatusLabel(pod, truth) + reported;
+  const restarts = pod.restarts > 0 ? `, ${text.pod.restarts(pod.restarts)}` : "";
+  const revision = pod.revision ? `, ${text.revisions.long[pod.revision]}` : "";
+  const problem = podProblemText(pod);
+  const { readyContainers: count } = pod;
+  const ready = count ? `, ${text.pod.readyContainers(count.ready, count.total)}` : "";
+  const backoff = nextBackoff(pod, truth) ? text.pod.backoff : "";
+  const notes = [problem, backoff, pod.standsIn ? text.pod.standsIn : ""].filter((note) => note !== "");
+  return [`${pod.namespace}/${pod.name}: ${word}${ready}${restarts}${revision}`, ...notes].join(". ");
+}
+
+export function podAttributes(
+  pod: PodView,
+  truth: boolean,
+): Readonly<Record<string, string | boolean | undefined>> {
+  const title = podTitle(pod, truth);
+  return {
+    "data-entity": entityMark("pod", pod.uid),
+    "data-pod": `${pod.namespace}/${pod.name}`,
+    "data-believed": pod.recorded ? pod.status : "",
+    "data-actual": pod.actual,
+    "data-ghost": isGhost(pod, truth) || undefined,
+    "data-look": pod.look,
+    "data-fill": fillOf(pod, truth),
+    "data-recorded": pod.recorded,
+    "data-revision": pod.revision,
+    "data-stands-in": pod.standsIn,
+    "aria-label": title,
+    title,
+  };
+}
