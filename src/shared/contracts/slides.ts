@@ -1,4 +1,5 @@
 /** A slide's sentences and question, and its displayed step. All text but a text slide's body is plain. */
+import type { Target } from "./targets";
 
 /** A deck's limits, in both file formats. Lengths are in characters. */
 export const DECK_LIMITS = { slides: 100, steps: 200, answers: 6, title: 200, sentence: 300, notes: 10_000 };
@@ -70,6 +71,8 @@ export interface Slide {
   readonly isInterrupted?: boolean;
   /** The step asks for the status line, which is otherwise shown only after an action. */
   readonly showsStatus?: boolean;
+  /** Marked in the picture. */
+  readonly point?: readonly Target[] | undefined;
   /** The instant of the step before, with which the picture is compared. */
   readonly since?: { readonly time: number; readonly done: number } | undefined;
   /** Virtual microseconds since the step before. */

@@ -65,11 +65,7 @@ export const legend: LegendMessages = {
     taint: "Ein Taint. Er hält Pods fern, die ihn nicht tolerieren.",
     label: "Ein Label des Nodes. Pods können Nodes danach auswählen.",
     rejection: "Der Grund, aus dem der Scheduler den gewählten Pod nicht auf diesen Node legt",
-    wire: "Das Netzwerk. Gestrichelt: Hier kommt gerade nichts an.",
     rail: "Der etcd-Cluster: Jedes Mitglied spricht mit allen anderen",
-    endpoint: "Der Service schickt Anfragen an diesen Pod. Wähle einen Service, um seine Linien zu sehen.",
-    deadEndpoint: "Anfragen auf dieser Linie schlagen fehl",
-    watch: "Ein Watch: Der API-Server meldet einer Komponente eine Änderung",
     hop: "Die Schritte dessen, was der Satz erzählt, der Reihe nach",
     refused: "Am API-Server: Er hat die Anfrage abgelehnt",
     cut: "Das Netzwerk ist getrennt. Ein Klick verbindet es.",
@@ -83,6 +79,21 @@ export const legend: LegendMessages = {
     loopPath:
       "Ein Watch (gepunktet) meldet die Änderung, der Loop schreibt an den API-Server (Write), " +
       "und etcd speichert (Store)",
+  },
+  meanings: {
+    idle: "Eine Netzwerkverbindung: Diese beiden erreichen einander",
+    request: "Eine Anfrage oder ein Schreibzugriff",
+    watch: "Ein Watch: Der API-Server meldet einer Komponente eine Änderung",
+    response: "Eine Antwort",
+    owns: "Eine Owner Reference, vom Besitzer zum abhängigen Objekt",
+    refers: "Ein Verweis über einen Namen oder einen Selektor",
+    mounts: "Der Pod hängt dieses Volume ein",
+    former: "Eine Verbindung, die ausgefallen oder gerade beendet ist",
+  },
+  lineStates: {
+    ok: "Anfragen auf dieser Linie gelingen. Wähle einen Service, um die Linien zu seinen Pods zu sehen.",
+    current: "Der aktuelle Schritt",
+    failed: "Anfragen auf dieser Linie schlagen fehl, oder der Verweis führt ins Leere",
   },
   shapes: {
     write: "Schreiben",

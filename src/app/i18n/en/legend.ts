@@ -62,11 +62,7 @@ export const legend = {
     taint: "A taint. It repels pods that do not tolerate it.",
     label: "A node label. Pods can select nodes by it.",
     rejection: "The scheduler's reason for not placing the selected pod on this node",
-    wire: "A network link. It is dashed while it is down.",
     rail: "The etcd cluster: each member talks to all others",
-    endpoint: "The Service sends requests to this pod. Select a Service to see its lines.",
-    deadEndpoint: "Requests along this line fail",
-    watch: "A watch: the API server notifies a component of a change",
     hop: "The steps that the caption describes, in order",
     refused: "The API server rejected the request",
     cut: "The link is cut. Click to restore it.",
@@ -79,6 +75,21 @@ export const legend = {
     disconnected: "The process runs, but cannot reach an API server",
     loopPath:
       "A watch (dotted) notifies a loop, the loop writes to the API server, and etcd stores the change",
+  },
+  meanings: {
+    idle: "A network link: these two can talk",
+    request: "A request or a write",
+    watch: "A watch: the API server notifies a component of a change",
+    response: "A response",
+    owns: "An owner reference, from the owner to its dependent",
+    refers: "A reference by name or by selector",
+    mounts: "The pod mounts this volume",
+    former: "A connection that is down, or that has just ended",
+  },
+  lineStates: {
+    ok: "Requests along this line succeed. Select a Service to see the lines to its pods.",
+    current: "The current step",
+    failed: "Requests along this line fail, or the reference leads nowhere",
   },
   shapes: {
     write: "write",

@@ -40,6 +40,8 @@ export interface WrittenStep {
   readonly picture: WrittenPicture;
   /** A read-only command line. */
   readonly command: string | undefined;
+  /** The targets of its `point:` line, as written. */
+  readonly point: readonly string[];
   /** The conditions that the step's words state. */
   readonly claims: readonly string[];
   /** An index into the views that a kept slide's `session` block holds. */

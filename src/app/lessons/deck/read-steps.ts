@@ -7,6 +7,7 @@ import type { Part } from "../format/outline";
 import type { ProblemCollector } from "../format/problem";
 import { isReadOnly, READ_ONLY_COMMANDS } from "../format/read-only";
 import { readSpan } from "../format/span";
+import { beginsWithTarget, readTargets } from "../format/target";
 import type { StepInstant, WrittenPicture, WrittenStep } from "./deck";
 import { readItems, type Item, type Row } from "./items";
 import { readPosition, withSetting } from "./picture";
@@ -23,7 +24,7 @@ export interface StepContext {
 
 const OPENING: WrittenStep = {
   ...{ row: 0, at: { kind: "start" }, text: undefined, picture: {} },
-  ...{ command: undefined, claims: [], kept: undefined },
+  ...{ command: undefined, claims: [], point: [], kept: undefined },
 };
 /** Unlike a wait, it can name an exact microsecond. */
 const AFTER = /^after (?<span>(?<count>\d{1,7}(?:\.\d{1,6})?) ?(?<unit>[a-z]+))(?: |$)/;
@@ -85,8 +86,14 @@ function readOptions(
   return { picture, kept };
 }
 
-/** True for a line below a step that chooses its code, rather than its words. */
-export const isCodeRow = ({ text }: Pick<Row, "text">): boolean => /^\s*(?:\$ |yaml:)/.test(text);
+const POINT = /^\s*point:/;
+/** A sentence may begin with "point:" too. */
+const isPointRow = ({ text }: Pick<Row, "text">): boolean =>
+  POINT.test(text) && beginsWithTarget(normalizeCode(text).replace(POINT, ""));
+
+/** True for a line below a step that chooses its code or its targets, rather than its words. */
+export const isCodeRow = (row: Pick<Row, "text">): boolean =>
+  /^\s*(?:\$ |yaml:)/.test(row.text) || isPointRow(row);
 
 /** The first line is the sentence. A leading backslash keeps a line from being read as anything but words. */
 function readWords(rows: readonly Row[], { findings, original }: StepContext): SlideText | undefined {
@@ -108,7 +115,7 @@ function readStep({ text, line, below }: Item, context: StepContext): WrittenSte
   const [at, rest] = readInstant(head.trim().replaceAll(/\s+/g, " "), claims, line, context);
   const options = readOptions(rest, line, findings);
   let [picture, command]: [WrittenPicture, string | undefined] = [options.picture, undefined];
-  for (const row of below.filter(isCodeRow)) {
+  for (const row of below.filter((one) => isCodeRow(one) && !isPointRow(one))) {
     const value = normalizeCode(row.text).trim();
     if (command !== undefined || (value.startsWith("$") && picture.yaml))
       findings.add(row.line, "second-code", {});
@@ -125,7 +132,11 @@ function readStep({ text, line, below }: Item, context: StepContext): WrittenSte
     below.filter((row) => !isCodeRow(row)),
     context,
   );
-  return { row: line - context.first, at, text: words, picture, command, claims, kept: options.kept };
+  const point = below
+    .filter(isPointRow)
+    .flatMap((row) => readTargets(normalizeCode(row.text).replace(POINT, ""), row.line, findings))
+    .map((target) => target.text);
+  return { row: line - context.first, at, text: words, picture, command, claims, point, kept: options.kept };
 }
 
 /**

@@ -1,21 +1,13 @@
 /** Parses the things that a step points at, as in `point: worker-2, control + web`. */
-import type { InsidePlace } from "../../../shared/contracts/components";
+import { TARGET_GROUPS, type NamedTarget, type Target } from "../../../shared/contracts/targets";
 import { INSIDE_NAMES, readInside } from "./inside";
 import { nearest } from "./nearest";
 import type { ProblemCollector } from "./problem";
 
-const GROUPS = ["masters", "workers", "users"] as const;
-
-/** Names may contain `{name}` placeholders. Those of API objects may begin with `NAMESPACE/`. */
-export type Target = { readonly text: string } & (
-  | { readonly kind: (typeof GROUPS)[number] | "terminal" }
-  | { readonly kind: NamedKind; readonly name: string }
-  | { readonly kind: "component"; readonly place: InsidePlace }
-);
-type NamedKind = "machine" | "pod" | "pods" | "service" | "workload" | "scale-up" | "scale-down" | "action";
+export type { Target };
 
 const NAME = String.raw`((?:[\w{}-]+/)?[\w{}.-]+)`;
-const NAMED: readonly (readonly [NamedKind, RegExp])[] = [
+const NAMED: readonly (readonly [NamedTarget, RegExp])[] = [
   ["machine", /^((?:master|worker)-\d+|\{\w+\})$/],
   ["machine", /^machine ([\w{}.-]+)$/],
   ["pod", new RegExp(`^pod ${NAME}$`)],
@@ -32,7 +24,7 @@ const KNOWN =
   "workload NAME, control + NAME, control - NAME, control ACTION, control terminal";
 
 function targetOf(text: string): Target | undefined {
-  const group = GROUPS.find((candidate) => candidate === text);
+  const group = TARGET_GROUPS.find((candidate) => candidate === text);
   if (group !== undefined) return { text, kind: group };
   if (text === "control terminal") return { text, kind: "terminal" };
   for (const [kind, pattern] of NAMED) {
@@ -48,7 +40,7 @@ function correctionOf(text: string): string {
   const [, name = "", host = ""] = /^(.*?)( on \S+)?$/.exec(text) ?? [];
   const [, first = "", rest = ""] = /^([a-z]*)(.*)$/i.exec(text) ?? [];
   const candidates = [
-    nearest(name, [...GROUPS, ...INSIDE_NAMES.keys()]) + host,
+    nearest(name, [...TARGET_GROUPS, ...INSIDE_NAMES.keys()]) + host,
     nearest(first, [...KEYWORDS, "master", "worker"]) + rest,
     text.replace(/^pods /, "pods of "),
     text.replace(/^(?:deployment|statefulset|daemonset|job) /i, "workload "),

@@ -1,10 +1,11 @@
 /** Checks that the targets, fields and evidence of the step being played exist in the running cluster. */
+import { withNames } from "../../lessons/judge/check-evaluator";
 import { vi } from "vitest";
 import type { Excerpt } from "../../lessons/format/excerpt";
 import { isBreakQuestion, type Step } from "../../lessons/format/lesson";
 import type { Target } from "../../lessons/format/target";
 import { draw } from "../views/inside/draw";
-import { locate, type Location } from "../learn/lessons/evidence/locate";
+import { locate, type Location } from "../core/navigation/locate";
 import { fetchObject, indexOfHop, useEvidence } from "../learn/lessons/evidence/show-evidence";
 import { pathsOf } from "../core/components/yaml-lines";
 import { usePlayer } from "../learn/lessons/player-state";
@@ -13,7 +14,7 @@ import { getLayer, useNavigation } from "../core/navigation/navigation";
 import { sendToWorker } from "../core/session/worker-connection";
 
 const entitiesOf = (target: Target): Location["entities"] =>
-  locate(target, sceneNow(), usePlayer.getState().names).entities;
+  locate(target, sceneNow(), (name) => withNames(name, usePlayer.getState().names)).entities;
 
 /** Actions are checked against the source, in `play.test.ts`. */
 const exists = (target: Target): boolean =>

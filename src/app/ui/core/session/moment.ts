@@ -60,6 +60,8 @@ export interface StepDetails {
   readonly yaml?: readonly Excerpt[] | undefined;
   /** A read-only command line, shown with its output instead of `yaml`. */
   readonly command?: string | undefined;
+  /** The targets that are marked in the picture, each as in a `point:` line. */
+  readonly point?: readonly string[] | undefined;
   /** Conditions that state what the step's words claim. */
   readonly claims?: readonly string[] | undefined;
   /** The step's line in its slide's text, from 0. */

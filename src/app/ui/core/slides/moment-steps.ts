@@ -2,6 +2,8 @@
 import type { SlideCode, SlideText } from "../../../../shared/contracts/slides";
 import { formatCaption } from "../../../i18n/captions";
 import { moveMessages } from "../../../i18n/moves";
+import { ProblemCollector } from "../../../lessons/format/problem";
+import { readTargets } from "../../../lessons/format/target";
 import type { CaptionView } from "../../../worker/protocol/protocol";
 import { pinPresent } from "../playback/time-navigation";
 import type { Step } from "../playback/tracks";
@@ -82,10 +84,10 @@ export function missingSteps(
 
 /** The first step is the opening. A moment that plays must be open, and not yet changed by an action. */
 export function stepsOfMoment(moment: Moment): readonly SlideStep[] {
-  const { title, time, view, text, question, plays, yaml, command, claims, row } = moment;
+  const { title, time, view, text, question, plays, yaml, command, claims, point, row } = moment;
   const recording = currentRecording();
   const instant = { time, done: plays?.done ?? Infinity };
-  const opening: Picture = { instant, beat: null, view, text, yaml, command, claims, row };
+  const opening: Picture = { instant, beat: null, view, text, yaml, command, claims, point, row };
   const played = plays && recording ? playedPictures(moment, opening, recording) : [];
   const stepOf = (picture: Picture, state?: NonNullable<Slide["question"]>["state"]): SlideStep => {
     const own = picture.text ?? { sentence: question && state === "asked" ? question.text : title, more: "" };
@@ -129,6 +131,7 @@ export function slideOf(
     stepCount: steps.length,
     caption: shown?.text ? shown.caption : null,
     question: shown?.question ?? null,
+    point: shown?.point && readTargets(shown.point.join(), 0, new ProblemCollector()),
     // A class receives this as JSON, which has no infinite number.
     since: previous && {
       time: previous.instant.time,

@@ -52,7 +52,7 @@ const CreatePanel = lazyComponent(() =>
 const BrowserPanel = lazyComponent(() =>
   import("../../panels/browser/browser-panel").then((m) => m.BrowserPanel),
 );
-const Legend = lazyComponent(() => import("../../learn/help/legend").then((m) => m.Legend));
+const Legend = lazyComponent(() => import("../../views/legend/legend").then((m) => m.Legend));
 const DeckPanel = lazyComponent(() => import("../../teach/deck-editor/deck-panel").then((m) => m.DeckPanel));
 const DeckBar = lazyComponent(() => import("../../teach/deck/deck-bar").then((m) => m.DeckBar));
 const Tour = preloadable<object>(

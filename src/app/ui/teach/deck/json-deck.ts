@@ -22,7 +22,7 @@ type Entry = Omit<Moment, "origin"> & Readonly<Record<"outline" | "thumbnail", s
 
 const MEMBERS = [
   ...["title", "notes", "minutes", "time", "view", "text", "question", "plays"],
-  ...["body", "prose", "yaml", "command", "claims", "outline", "session", "thumbnail"],
+  ...["body", "prose", "yaml", "command", "claims", "point", "outline", "session", "thumbnail"],
 ];
 
 export function writeDeck(moments: readonly Entry[]): string {
@@ -94,10 +94,11 @@ function excerptOf(input: unknown): Excerpt | [] {
     : [];
 }
 
-const detailsOf = ({ yaml, command, claims }: Fields): StepDetails => ({
+const detailsOf = ({ yaml, command, claims, point }: Fields): StepDetails => ({
   yaml: Array.isArray(yaml) ? yaml.flatMap(excerptOf) : undefined,
   command: stringOf(command) ?? undefined,
   claims: stringsOf(claims),
+  point: stringsOf(point),
 });
 
 function stepOf(input: unknown): MomentStep | null {

@@ -148,13 +148,17 @@ const oneLine = (text: string): string => text.replaceAll(/[\r\n\u2028]+/g, " ")
 
 /** A backslash keeps the parser from taking words for a command, a fence or an empty line. */
 export const wordsLine = (text: string): string =>
-  `  ${/^(?:\s*$|\s*(?:[$\\`~]|yaml:))/.test(text) ? "\\" : ""}${oneLine(text)}`;
+  `  ${/^(?:\s*$|\s*(?:[$\\`~]|yaml:|point:))/.test(text) ? "\\" : ""}${oneLine(text)}`;
 
-function stepText(head: string, { text, yaml = [], command, claims = [] }: MomentStep | Moment): string {
+function stepText(
+  head: string,
+  { text, yaml = [], command, claims = [], point = [] }: MomentStep | Moment,
+): string {
   return [
     ["-", head, ...claims.map((claim) => `\`${claim}\``)].join(" "),
     ...(text ? [wordsLine(text.sentence), ...(text.more ? [wordsLine(text.more)] : [])] : []),
     ...yaml.map(({ kind, name, fields }) => `  yaml: ${kind}/${name} ${fields.join(", ")}`.trimEnd()),
+    ...(point.length > 0 ? [`  point: ${point.join(", ")}`] : []),
     ...(command === undefined ? [] : [`  $ ${command}`]),
   ].join("\n");
 }
@@ -208,6 +212,7 @@ function contentOf({
   yaml,
   command,
   claims,
+  point,
   time,
   minutes,
 }: MomentContent): unknown {
@@ -224,6 +229,7 @@ function contentOf({
     yaml,
     command,
     claims,
+    point,
     time,
     minutes,
     plays: plays && { done: plays.done, steps },

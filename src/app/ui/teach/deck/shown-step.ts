@@ -87,7 +87,8 @@ export function publishSlide(): void {
     // YAML follows the cluster, but a command's output belongs to the step.
     ...(isInterrupted && prepared.code?.kind === "command" && { code: undefined }),
     ...(isInterrupted && prepared.code?.kind === "yaml" && { code: { ...prepared.code, since: drawn.time } }),
-    ...((isInterrupted || hasOtherCaption) && !isStillAsked && { caption: null, question: null }),
+    ...((isInterrupted || hasOtherCaption) &&
+      !isStillAsked && { caption: null, question: null, point: undefined }),
   };
   if (!deepEqual(slide, useSlide.getState().slide)) slideShown(slide);
 }

@@ -132,6 +132,7 @@ function wordsOf(
     text: step?.text && fillText(step.text),
     yaml: yaml?.length ? yaml.map((one): Excerpt => ({ ...one, name: fill(one.name) })) : undefined,
     command: step?.command && fill(step.command),
+    point: step?.point.length ? step.point.map(fill) : undefined,
     claims: step?.claims.length ? step.claims.map(fill) : undefined,
   };
 }

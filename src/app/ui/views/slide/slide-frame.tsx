@@ -5,6 +5,7 @@ import { slideMessages } from "../../../i18n/slide";
 import { useSlide } from "../../core/session/slide";
 import { withCodeSpans } from "./code-spans";
 import { SlideCaption, type CaptionOptions } from "./slide-caption";
+import { SlidePointers } from "./slide-pointers";
 import { SlideProblems } from "./slide-problems";
 import { SlideStatus } from "./slide-status";
 import { useFittedText } from "../shared/use-fitted-text";
@@ -67,6 +68,7 @@ export function SlideFrame({ onOverview, showsProblems = false, ...options }: Sl
         )}
       </Header>
       {showsProblems && <SlideProblems />}
+      {slide?.point && <SlidePointers targets={slide.point} />}
       <section
         className="slide-footer"
         data-own-text={Boolean(slide?.caption)}

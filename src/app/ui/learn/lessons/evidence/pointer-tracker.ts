@@ -1,13 +1,13 @@
 /** Follows the elements of a step's targets as the cluster, the view and the selection change. */
 import type { Target } from "../../../../lessons/format/target";
-import type { Names } from "../../../../lessons/judge/check-evaluator";
+import { withNames, type Names } from "../../../../lessons/judge/check-evaluator";
 import { powerAction } from "../../../core/actions/host-actions";
 import { actionsFor, contextOf } from "../../../core/actions/registry";
 import { revealPointed, useBoard } from "../../../core/session/board";
 import { currentScene } from "../../../core/scene/cluster-store";
 import type { Entity } from "../../../core/navigation/entity-mark";
 import { getLayer, useNavigation } from "../../../core/navigation/navigation";
-import { isControl, locate, powerButtonsOf, type Location } from "./locate";
+import { isControl, locate, powerButtonsOf, type Location } from "../../../core/navigation/locate";
 import { elementsOf, joinNeighbors, scrollTo, visibleBoxOf, type Box } from "./outline-boxes";
 
 /** The value of `data-pointed`. */
@@ -44,7 +44,9 @@ export class PointerTracker {
   update(): readonly Outline[] {
     const scene = currentScene();
     if (!scene) return [];
-    const located = new Map(this.#targets.map((target) => [target, locate(target, scene, this.#names)]));
+    const located = new Map(
+      this.#targets.map((target) => [target, locate(target, scene, (name) => withNames(name, this.#names))]),
+    );
     const ids = [...located.values()].flatMap(({ entities }) => entities.map(({ id }) => id));
     if (ids.join() !== useBoard.getState().pointed.join()) revealPointed(ids);
     const subjects = [...located].flatMap(([target, location]) => (isControl(target) ? [] : [location]));

@@ -5,7 +5,7 @@ import { allActions, contextOf } from "../../../core/actions/registry";
 import type { ActionContext } from "../../../core/actions/types";
 import { currentScene } from "../../../core/scene/cluster-store";
 import { lessonMessages } from "../messages";
-import { locate } from "./locate";
+import { locate } from "../../../core/navigation/locate";
 
 function labelOf(target: Target, context: ActionContext): string {
   const { targets, onMachine, unnamedButton } = lessonMessages().evidence;
@@ -22,6 +22,8 @@ function labelOf(target: Target, context: ActionContext): string {
 /** A button has the label that it shows once the first target is selected. */
 export function targetLabels(targets: readonly Target[], names: Names): string {
   const scene = currentScene();
-  const [subject = null] = scene ? targets.flatMap((target) => locate(target, scene, names).entities) : [];
+  const [subject = null] = scene
+    ? targets.flatMap((target) => locate(target, scene, (name) => withNames(name, names)).entities)
+    : [];
   return targets.map((target) => withNames(labelOf(target, contextOf(subject)), names)).join(", ");
 }

@@ -1,7 +1,8 @@
 import type { ReactNode } from "react";
 import { apiLink, runtimeLink, uplink, uplinkNames } from "../layout/card-lines";
 import type { CardPlan } from "../layout/card-plans";
-import { svgPath, type Point } from "../../shared/kit/geometry";
+import { Arrow } from "../../shared/kit/arrow";
+import type { Point } from "../../shared/kit/geometry";
 
 interface CardLinesProps {
   readonly plan: CardPlan;
@@ -18,10 +19,10 @@ export function CardLines({ plan, running, leadsCloud }: CardLinesProps): ReactN
   const { runtime } = plan;
   const dashedUnlessRunning = (points: readonly Point[] | undefined, ...ends: readonly string[]): ReactNode =>
     points && (
-      <path
+      <Arrow
         key={ends.join()}
-        d={svgPath(points)}
-        data-down={ends.every((end) => running.includes(end)) ? undefined : ""}
+        points={points}
+        meaning={ends.every((end) => running.includes(end)) ? "idle" : "former"}
       />
     );
   return (
@@ -30,7 +31,7 @@ export function CardLines({ plan, running, leadsCloud }: CardLinesProps): ReactN
       {running.includes("kube-apiserver") &&
         running.map((name) => {
           const points = apiLink(plan, name);
-          return points && <path key={name} data-api-line={name} d={svgPath(points)} />;
+          return points && <Arrow key={name} points={points} meaning="idle" data-api-line={name} />;
         })}
       <g className="uplinks">
         {uplinkNames(plan)

@@ -6,6 +6,13 @@ import { onSlowPaint, paintText } from "../../../core/scene/ticker";
 const RADIUS = 6;
 const CIRCUMFERENCE = 2 * Math.PI * RADIUS;
 
+/** Runs clockwise from the top. An arc that ends at its start is not drawn, so it stops just short of it. */
+function arcOf(length: number): string {
+  const angle = Math.min(length, CIRCUMFERENCE - 0.05) / RADIUS;
+  const end = [8 + RADIUS * Math.sin(angle), 8 - RADIUS * Math.cos(angle)];
+  return `M8 ${8 - RADIUS}A${RADIUS} ${RADIUS} 0 ${Number(angle > Math.PI)} 1 ${end.join(" ")}`;
+}
+
 interface TimerRingProps {
   /** Virtual microseconds. */
   readonly start: number;
@@ -18,7 +25,7 @@ interface TimerRingProps {
 }
 
 export function TimerRing({ start, end, warnBelow, words, title }: TimerRingProps): ReactNode {
-  const arc = useRef<SVGCircleElement>(null);
+  const arc = useRef<SVGPathElement>(null);
   const label = useRef<HTMLSpanElement>(null);
   useEffect(() => {
     let lastLength = NaN;
@@ -28,8 +35,7 @@ export function TimerRing({ start, end, warnBelow, words, title }: TimerRingProp
       const isLow = share < warnBelow;
       // A change of less than a pixel is not worth a repaint.
       const length = Math.ceil(share * CIRCUMFERENCE);
-      if (length !== lastLength)
-        arc.current?.setAttribute("stroke-dasharray", `${length} ${CIRCUMFERENCE.toFixed(1)}`);
+      if (length !== lastLength) arc.current?.setAttribute("d", arcOf(length));
       lastLength = length;
       if (isLow !== wasLow) {
         wasLow = isLow;
@@ -44,7 +50,7 @@ export function TimerRing({ start, end, warnBelow, words, title }: TimerRingProp
       <svg aria-hidden width="16" height="16" viewBox="0 0 16 16" fill="none" strokeWidth="3">
         {title !== undefined && <title>{title}</title>}
         <circle cx="8" cy="8" r={RADIUS} stroke="var(--line2)" />
-        <circle ref={arc} cx="8" cy="8" r={RADIUS} stroke="var(--ready)" transform="rotate(-90 8 8)" />
+        <path ref={arc} stroke="var(--ready)" />
       </svg>
       {words && <span ref={label} className="ring-text" />}
     </>

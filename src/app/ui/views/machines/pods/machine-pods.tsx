@@ -10,6 +10,7 @@ import { usePodChanges } from "./pod-grid";
 import { useShowsNamespaces } from "../../shared/kit/pod-namespaces";
 import { PodStack } from "./pod-stack";
 import { usePodsOf, useSelectedOf, useTruth } from "../../shared/use-scene";
+import { podChange, useSceneBefore } from "../../shared/kit/changes";
 import { useVisiblePods } from "../../shared/pod-visibility";
 
 export interface MachineProps {
@@ -24,6 +25,7 @@ export const MachinePods = memo(function MachinePods({ id, plan, places }: Machi
   const truth = useTruth();
   const showsNamespace = useShowsNamespaces();
   const selected = useSelectedOf("pod");
+  const before = useSceneBefore();
   const { born, left } = usePodChanges(pods);
   const styles = useMemo(() => new Map([...places].map(([slot, place]) => [slot, styleOf(place)])), [places]);
   if (places.size === 0 && visible.length > 0)
@@ -57,6 +59,7 @@ export const MachinePods = memo(function MachinePods({ id, plan, places }: Machi
               showsNamespace={showsNamespace}
               style={styles.get(pod.slot)}
               hidden={!place}
+              change={podChange(before, pod, truth)}
             />
           )
         );

@@ -11,6 +11,7 @@ import { FIGURE_CHARS, PodCell } from "../../shared/kit/pod-cell";
 import { namespacePrefix, useShowsNamespaces } from "../../shared/kit/pod-namespaces";
 import { usePodsOf, useSelectedOf, useTruth } from "../../shared/use-scene";
 import { VolumesOf } from "../volumes/volumes";
+import { podChange, useSceneBefore } from "../../shared/kit/changes";
 import { useVisiblePods } from "../../shared/pod-visibility";
 import type { PodView } from "../../../../../scene/model/pods";
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
@@ -56,6 +57,7 @@ function WaitingPods({
   const truth = useTruth();
   const selected = useSelectedOf("pod");
   const showsNamespace = useShowsNamespaces();
+  const before = useSceneBefore();
   const claims = useCluster((state) =>
     listsOf(state).volumes.some((id) => sceneOf(state)?.volumes[id]?.node === ""),
   );
@@ -93,6 +95,7 @@ function WaitingPods({
               truth={truth}
               selected={pod.uid === selected}
               born={false}
+              change={podChange(before, pod, truth)}
               showsNamespace={showsNamespace}
               letters={letters + 2 + (pod.revision ? FIGURE_CHARS : 0)}
             />

@@ -8,7 +8,8 @@ import { preloadable } from "../../../core/components/preloadable";
 import { listsOf, useCluster } from "../../../core/scene/cluster-store";
 import { useUi, type Highlighted } from "../../../core/settings/ui-store";
 import { comparedText, wantHaveText } from "../../../../i18n/views";
-import { centreY, right, svgPath } from "../../shared/kit/geometry";
+import { Arrow, ArrowLabel, Arrows } from "../../shared/kit/arrow";
+import { centreY, right } from "../../shared/kit/geometry";
 import type { StageGeometry } from "./routes";
 import { useApplyHighlight, useHighlight } from "../../selection/use-highlight";
 import { causalPathOf } from "./causal-path";
@@ -78,46 +79,30 @@ export function BeatPath(props: {
   return (
     <>
       <Comparison layout={layout} beat={beat} />
-      <svg className="beat-path" aria-hidden>
-        <marker
-          id="beat-tip"
-          viewBox="0 0 9 10"
-          refX={7}
-          refY={5}
-          markerWidth={9}
-          markerHeight={10}
-          markerUnits="userSpaceOnUse"
-          orient="auto"
-        >
-          <polygon points="0 0 9 5 0 10" />
-        </marker>
+      <Arrows em={16} className="beat-path">
         {/* Lines pass behind the load balancer's name. */}
         <clipPath id="beat-clip">
           <path clipRule="evenodd" d={`M-99 -99H1e5V1e5H-99zM${x} ${y}h${w}v${h}h${-w}z`} />
         </clipPath>
-        <g clipPath="url(#beat-clip)" markerEnd="url(#beat-tip)">
-          {way.watches?.map(svgPath).map((path) => (
-            <path key={path} d={path} data-watch />
+        <g clipPath="url(#beat-clip)">
+          {way.watches?.map((points, at) => (
+            <Arrow key={at} points={points} meaning="watch" state="current" data-watch />
           ))}
-          {way.paths.map(svgPath).map((path) => (
-            <path key={path} d={path} />
+          {way.paths.map((points, at) => (
+            <Arrow key={at} points={points} meaning="request" state="current" />
           ))}
         </g>
-        {way.hops.map((hop) => (
-          <g
-            key={hop.number}
-            transform={`translate(${hop.x} ${hop.y})`}
-            data-refused={hop === stop || undefined}
-          >
-            <circle r={hop === stop ? RADIUS + 4 : RADIUS} />
-            {hop === stop ? (
+        {way.hops.map((hop) =>
+          hop === stop ? (
+            <g key={hop.number} transform={`translate(${hop.x} ${hop.y})`} data-refused>
+              <circle r={RADIUS + 4} />
               <rect x={-9} y={-2.5} width={18} height={5} />
-            ) : (
-              <text y={5.5}>{hop.number}</text>
-            )}
-          </g>
-        ))}
-      </svg>
+            </g>
+          ) : (
+            <ArrowLabel key={hop.number} at={[hop.x, hop.y]} number={hop.number} />
+          ),
+        )}
+      </Arrows>
     </>
   );
 }

@@ -49,7 +49,7 @@ const stagePaths = (beat: Highlighted): (readonly string[])[] =>
 const directionOf = ([x0, y0]: Point, [x, y]: Point): Point => [Math.sign(x - x0), Math.sign(y - y0)];
 
 /** The corners of a route. Repeated points would leave an arrowhead without a direction. */
-function cornersOf(route: Route | undefined): Point[] {
+export function cornersOf(route: Route | undefined): Point[] {
   const flat = route?.points ?? [];
   const points = flat.flatMap((x, at): Point[] => {
     const y = flat[at + 1] ?? 0;

@@ -3,6 +3,7 @@ import { useStoreApi } from "@xyflow/react";
 import { useState } from "react";
 import type { PointerEvent, ReactNode } from "react";
 import { text } from "../../../../i18n/text";
+import { Arrow } from "../../shared/kit/arrow";
 import { cutAll } from "./cuts";
 import type { StageLayout } from "../layout/layout";
 import { partitionedBy } from "./wire-paths";
@@ -63,14 +64,14 @@ export function CutLayer({ layout }: { readonly layout: StageLayout }): ReactNod
         onPointerCancel={() => setStroke(null)}
       >
         {stroke && (
-          <line
-            x1={stroke.x0}
-            y1={stroke.y0}
-            x2={stroke.x1}
-            y2={stroke.y1}
-            stroke="var(--bad-text)"
-            strokeWidth="2"
-            strokeDasharray="6 4"
+          <Arrow
+            points={[
+              [stroke.x0, stroke.y0],
+              [stroke.x1, stroke.y1],
+            ]}
+            meaning="idle"
+            state="failed"
+            end="none"
           />
         )}
       </svg>

@@ -8,6 +8,7 @@ import type { LinkView } from "../../../../worker/protocol/protocol";
 import { listsOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import type { StageLayout } from "../layout/layout";
 import { entityMark } from "../../selection/entity";
+import { Arrow } from "../../shared/kit/arrow";
 import type { CutMark } from "./cut-marks";
 import { cutMarks } from "./cut-marks";
 import { heal } from "./cuts";
@@ -27,7 +28,7 @@ function Cut({ mark }: { readonly mark: CutMark }): ReactNode {
   const Sign = bad ? Turtle : Scissors;
   return (
     <g className={bad ? "cut bad" : "cut"}>
-      {path && <path d={path} />}
+      {path && <Arrow points={[]} path={path} meaning="idle" state="failed" end="none" />}
       <g transform={`translate(${x} ${y})`}>
         <circle r="11" />
         <Sign x={-7} y={-7} size={14} aria-hidden />

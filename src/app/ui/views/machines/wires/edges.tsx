@@ -8,6 +8,7 @@ import type { PodView } from "../../../../worker/protocol/protocol";
 import { useStaggered } from "../../../core/components/staggered";
 import { currentScene, sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { symbolMark } from "../../../core/navigation/entity-mark";
+import { Arrow } from "../../shared/kit/arrow";
 import { svgPath } from "../../shared/kit/geometry";
 import type { StageLayout } from "../layout/layout";
 import type { StageGeometry } from "./routes";
@@ -24,25 +25,27 @@ function markOf({ kind, source, target, parts }: Wire): string {
 }
 
 function WirePath({ wire }: { readonly wire: Wire }): ReactNode {
-  const { kind, target, points, pods, path = svgPath(points) } = wire;
+  const { kind, target, points, pods, path } = wire;
   const truth = useTruth();
   const isBroken = useCluster((state) => {
     const scene = sceneOf(state);
     return scene ? isWireBroken(wire, scene) : false;
   });
-  const [x = 0, y = 0] = points.at(-1) ?? [];
-  const isUp = points.at(-2)?.[0] === x;
+  const isDown = truth && isBroken;
+  const carriesRequests = kind === "users" || kind === "endpoint";
   return (
-    <g
-      className={clsx("wire", kind, truth && isBroken && "broken")}
+    <Arrow
+      {...{ points, path }}
+      meaning={carriesRequests ? "request" : isDown ? "former" : "idle"}
+      state={carriesRequests ? (isDown ? "failed" : "ok") : undefined}
+      end={pods ? "head" : "none"}
+      className={clsx("wire", kind, isDown && "broken")}
       data-wire={kind}
       data-to={target}
       data-entity={markOf(wire)}
     >
-      <path d={path} />
-      <path className="hit-area" d={path} />
-      {pods && <path className="tip" d={`M${x} ${y}${isUp ? "l5 8h-10z" : "m3 0l-6 5v-10z"}`} />}
-    </g>
+      <path className="hit-area" d={path ?? svgPath(points)} />
+    </Arrow>
   );
 }
 

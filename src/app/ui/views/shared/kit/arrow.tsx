@@ -28,7 +28,7 @@ export interface ArrowLabelProps {
 
 /** A number alone is drawn in a disc. */
 export function ArrowLabel({ at: [x, y], number, text, anchor = "middle" }: ArrowLabelProps): ReactNode {
-  const radius = 0.66 * use(EmContext);
+  const radius = 0.625 * use(EmContext);
   if (text || number === undefined)
     return (
       <text className="arrow-label" x={x} y={y} textAnchor={anchor}>

@@ -8,7 +8,9 @@ import { legendGroups } from "./legend-entries";
 it("lists each symbol, message, component and figure once", () => {
   const shown = legendGroups(legend).flatMap(({ entries }) => entries.map(([means]) => means));
   const all = [
-    ...[legend.signs, legend.shapes, text.stage.parts].flatMap((words) => Object.values<string>(words)),
+    ...[legend.signs, legend.meanings, legend.lineStates, legend.shapes, text.stage.parts].flatMap((words) =>
+      Object.values<string>(words),
+    ),
     ...FAULT_SIGNS.map(([fault]) => faults[fault].sign),
     ...Object.values(legend.figures).map(({ means }) => means),
   ];

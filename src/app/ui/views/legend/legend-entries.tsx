@@ -10,6 +10,8 @@ import type { LegendMessages } from "../../../i18n/en/legend";
 import { faultMessages } from "../../../i18n/faults";
 import { text } from "../../../i18n/text";
 import type { PodRevision } from "../../../../scene/model/pods";
+import { Arrow } from "../shared/kit/arrow";
+import { LINE_MEANINGS, type LineMeaning, type LineState } from "../shared/kit/line-styles";
 import { NO_ENTRY, SHAPE_SIGNS, sign } from "./shape-signs";
 
 const pod = (look: PodIconName, fill: string): ReactNode => (
@@ -28,9 +30,15 @@ const revision = (which: PodRevision): ReactNode => (
   <span className="pod size-6" data-level="square" data-look="ready" data-fill="full" data-revision={which} />
 );
 
-const line = (kind: string): ReactNode => (
-  <svg width="36" height="8">
-    <path className={`wire ${kind}`} d="M0 4h36" />
+const line = (meaning: LineMeaning, state?: LineState): ReactNode => (
+  <svg className="overflow-visible text-[16px]" width="40" height="12" aria-hidden>
+    <Arrow
+      points={[
+        [0, 6],
+        [40, 6],
+      ]}
+      {...{ meaning, state }}
+    />
   </svg>
 );
 
@@ -120,7 +128,7 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
   ],
   [signs.lease, sign(<path d="M8 2a6 6 0 1 1-6 6" stroke="var(--ready)" strokeWidth="3" />)],
   [signs.rules, <ComponentIcon key="rules" name="rules" />],
-  [signs.fold, sign(<path d="M0 8h16" stroke="var(--mut)" strokeWidth="4" strokeDasharray="4 2" />)],
+  [signs.fold, sign(<path d="M0 8h4m2 0h4m2 0h4" stroke="var(--mut)" strokeWidth="4" />)],
   [signs.uninitialized, <Ban key="uninitialized" size={16} />],
   [signs.cordon, <Lock key="cordon" size={16} />],
   [
@@ -170,17 +178,13 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
   ],
 ];
 
-const lines = (signs: LegendMessages["signs"]): Entry[] => [
-  [signs.wire, line("")],
-  [
-    signs.rail,
-    <svg key="rail" width="36" height="14">
-      <rect className="wire rail" x="1" y="1" width="34" height="12" rx="5" />
-    </svg>,
-  ],
-  [signs.endpoint, line("endpoint")],
-  [signs.deadEndpoint, line("endpoint broken")],
-  [signs.watch, line("watch")],
+const lines = ({ signs, meanings, lineStates }: LegendMessages): Entry[] => [
+  ...LINE_MEANINGS.map((meaning): Entry => [meanings[meaning], line(meaning)]),
+  ...(["ok", "current", "failed"] as const).map((state): Entry => [
+    lineStates[state],
+    line("request", state),
+  ]),
+  [signs.rail, <span key="rail" className="h-3.5 w-9 rounded-md border-2 border-(--pull)/75" />],
   [
     signs.hop,
     <b key="hop" className="size-5 rounded-full bg-gold text-center leading-5 text-bg">
@@ -207,18 +211,21 @@ const loops = (signs: LegendMessages["signs"]): Entry[] => [
   ],
 ];
 
-export const legendGroups = ({ groups, signs, shapes, figures }: LegendMessages): readonly Group[] => [
-  { title: groups.pods, entries: pods(signs) },
-  { title: groups.machines, entries: machines(signs) },
-  { title: groups.lines, entries: lines(signs) },
-  { title: groups.loops, entries: loops(signs) },
-  { title: groups.messages, entries: SHAPE_SIGNS.map((one) => [shapes[one.shape], one.sign]) },
-  {
-    title: groups.parts,
-    entries: Object.entries(text.stage.parts).map(([part, name]) => [
-      name,
-      <ComponentIcon key={part} name={part} />,
-    ]),
-  },
-  { title: groups.figures, entries: Object.values(figures).map(({ name, means }) => [means, name]) },
-];
+export function legendGroups(words: LegendMessages): readonly Group[] {
+  const { groups, signs, shapes, figures } = words;
+  return [
+    { title: groups.pods, entries: pods(signs) },
+    { title: groups.machines, entries: machines(signs) },
+    { title: groups.lines, entries: lines(words) },
+    { title: groups.loops, entries: loops(signs) },
+    { title: groups.messages, entries: SHAPE_SIGNS.map((one) => [shapes[one.shape], one.sign]) },
+    {
+      title: groups.parts,
+      entries: Object.entries(text.stage.parts).map(([part, name]) => [
+        name,
+        <ComponentIcon key={part} name={part} />,
+      ]),
+    },
+    { title: groups.figures, entries: Object.values(figures).map(({ name, means }) => [means, name]) },
+  ];
+}

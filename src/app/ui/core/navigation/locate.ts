@@ -1,14 +1,13 @@
-/** Resolves a lesson's target to entities of the scene, and to selectors for their elements in any view. */
-import type { InsidePlace } from "../../../../../shared/contracts/components";
+/** Resolves a step's target to entities of the scene, and to selectors for their elements in any view. */
+import type { InsidePlace } from "../../../../shared/contracts/components";
+import type { Target } from "../../../../shared/contracts/targets";
 import {
   displayName,
   namespacedKey,
   type NamespacedName,
-} from "../../../../../shared/kubernetes/namespaced-name";
-import type { Target } from "../../../../lessons/format/target";
-import { withNames, type Names } from "../../../../lessons/judge/check-evaluator";
-import type { PodView, Scene } from "../../../../worker/protocol/protocol";
-import { entityMark, type Entity, type EntityKind } from "../../../core/navigation/entity-mark";
+} from "../../../../shared/kubernetes/namespaced-name";
+import type { PodView, Scene } from "../../../worker/protocol/protocol";
+import { entityMark, type Entity, type EntityKind } from "./entity-mark";
 
 export interface Location {
   /** Empty for an action or the terminal, and if the cluster has no such target. */
@@ -16,6 +15,9 @@ export interface Location {
   /** Alternatives, best first. The first that matches a drawn element is used. */
   readonly selectors: readonly string[];
 }
+
+/** Replaces the placeholders in a name. */
+type Fill = (name: string) => string;
 
 export const isControl = ({ kind }: Target): boolean =>
   kind === "action" || kind === "terminal" || kind === "scale-up" || kind === "scale-down";
@@ -66,9 +68,9 @@ const pods = (views: readonly PodView[]): Location =>
   );
 
 /** In the sequence diagram, the rows about it. A small card draws no components, so its machine is the last resort. */
-function component({ component: name, host, loop }: InsidePlace, scene: Scene, names: Names): Location {
+function component({ component: name, host, loop }: InsidePlace, scene: Scene, fill: Fill): Location {
   const all = Object.values(scene.hosts)
-    .filter(({ id }) => host === undefined || id === withNames(host, names))
+    .filter(({ id }) => host === undefined || id === fill(host))
     .flatMap(({ processes }) => processes.filter((process) => process.name === name));
   // Every member of etcd takes part in a write.
   const leaders = name === "etcd" ? [] : all.filter(({ alive, role }) => alive && role === "leading");
@@ -88,8 +90,8 @@ function component({ component: name, host, loop }: InsidePlace, scene: Scene, n
   return { entities, selectors: [loop === undefined ? rows : withData("controller", [loop]), ...selectors] };
 }
 
-export function locate(target: Target, scene: Scene, names: Names): Location {
-  const name = "name" in target ? withNames(target.name, names) : "";
+export function locate(target: Target, scene: Scene, fill: Fill = (name) => name): Location {
+  const name = "name" in target ? fill(target.name) : "";
   const hosts = Object.values(scene.hosts);
   const workloads = called(scene.workloads, name);
   switch (target.kind) {
@@ -102,7 +104,7 @@ export function locate(target: Target, scene: Scene, names: Names): Location {
     case "users":
       return locationOf("host", ["users"], "[data-traffic-node][data-role=users]");
     case "component":
-      return component(target.place, scene, names);
+      return component(target.place, scene, fill);
     case "pod":
       return pods(called(scene.pods, name));
     case "pods":
