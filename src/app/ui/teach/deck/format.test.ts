@@ -99,6 +99,21 @@ it.each([
   expect(parseDeck(file).slides[0]!.problems).toEqual([]);
 });
 
+it("reads a step's targets, and keeps a sentence that begins like them", () => {
+  const slideWith = (row: string): string =>
+    `## A\nshow: loops\n\n${block("steps", `- start\n  Look.\n  ${row}`)}`;
+  const stepWith = (row: string) => parseDeck(slideWith(row)).slides[0]?.steps[0];
+  expect(stepWith("point: worker-2,  pod {pod}")).toMatchObject({
+    point: ["worker-2", "pod {pod}"],
+    text: { more: "" },
+  });
+  expect(stepWith("point: nothing is stored")).toMatchObject({
+    point: [],
+    text: { more: "point: nothing is stored" },
+  });
+  expect(messagesOf(slideWith("point: worker-2, wrokers"))).toEqual([expect.stringMatching(/^7: .*workers/)]);
+});
+
 it("needs only a heading, and keeps sentences and code as text", () => {
   const body = `Parts: a server and its clients\n\n${block("yaml", "show: all\n\n# not a heading")}`.trim();
   expect(
