@@ -60,7 +60,8 @@ const unreadable = (page: Page): Promise<string[]> =>
     const isOver = (a: DOMRect, b: DOMRect): boolean =>
       Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 &&
       Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > Math.max(2, a.height / 3);
-    const { scrollWidth, clientWidth, scrollHeight, clientHeight } = view.querySelector(".picture") ?? view;
+    const { scrollWidth, clientWidth, scrollHeight, clientHeight } =
+      view.querySelector(".picture-frame") ?? view;
     return [
       ...(scrollWidth > clientWidth + 1 ? ["too wide"] : []),
       ...(!isPhone && scrollHeight > clientHeight + 1 ? ["too high"] : []),

@@ -12,7 +12,6 @@ export const etcd: InsideMessages["etcd"] = {
   entries: "Einträge",
   entry: (index) => `Eintrag ${index}`,
   later: "Spätere Einträge",
-  noneLater: "noch keine",
   stations: { append: "Eintragen", replicate: "Kopieren", commit: "Commit", apply: "Anwenden" },
   roles: {
     leader: "Leader",

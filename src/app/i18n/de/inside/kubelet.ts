@@ -38,7 +38,6 @@ export const kubelet: InsideMessages["kubelet"] = {
   watch: (node) => `Watch: Pods mit nodeName ${node}`,
   none: "keine",
   noGap: "nichts zu starten oder zu stoppen",
-  running: "läuft",
   empty: "leer",
   sandbox: "Sandbox",
   noSandbox: "keine Sandbox",

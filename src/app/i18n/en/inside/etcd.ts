@@ -12,7 +12,6 @@ export const etcd = {
   entries: "Entries",
   entry: (index: number) => `entry ${index}`,
   later: "Later entries",
-  noneLater: "none yet",
   stations: { append: "Append", replicate: "Replicate", commit: "Commit", apply: "Apply" },
   roles: {
     leader: "leader",

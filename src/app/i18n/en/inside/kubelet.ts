@@ -38,7 +38,6 @@ export const kubelet = {
   watch: (node: string) => `watch: pods with nodeName ${node}`,
   none: "none",
   noGap: "nothing to start or stop",
-  running: "running",
   empty: "empty",
   sandbox: "sandbox",
   noSandbox: "no sandbox",

@@ -5,6 +5,7 @@ import type { InsideView } from "../../../../scene/inside/types";
 import { styleVars } from "../../core/components/style-vars";
 import { NameChip } from "../../core/components/chip";
 import { insideMessages } from "../../../i18n/inside";
+import { Card } from "../shared/kit/card";
 import "./faults.css";
 
 function Frozen({ view, backlog }: { readonly view: InsideView; readonly backlog: Backlog }): ReactNode {
@@ -13,7 +14,7 @@ function Frozen({ view, backlog }: { readonly view: InsideView; readonly backlog
   const age = (at: number): number => Math.round((view.time - at) / 1e6);
   const stale = view.isFrozen && process !== "containerd" && view.stale;
   return (
-    <div className="box backlog" data-backlog={unread}>
+    <Card className="backlog" isFailing data-backlog={unread}>
       <p>
         <b>{words.frozenFor(isMachine ? view.host : process, age(since))}</b>
         {stale && <span>{words.staleCache(age(stale.since), stale.missed)}</span>}
@@ -28,7 +29,7 @@ function Frozen({ view, backlog }: { readonly view: InsideView; readonly backlog
           </NameChip>
         ))}
       </p>
-    </div>
+    </Card>
   );
 }
 

@@ -10,8 +10,6 @@ import { insideMessages } from "../../../i18n/inside";
 import type { CaptionText } from "../../../i18n/captions";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { FigurePictureContext } from "../shared/figure-picture";
-import { useIsOnSlide } from "../shared/on-slide";
-import { useFittedText } from "../shared/use-fitted-text";
 import { leaveInside, lookInside, toggleDetails } from "../../core/navigation/inside";
 import { getLayer, useIsOpen, useLayer } from "../../core/navigation/navigation";
 import { useUi } from "../../core/settings/ui-store";
@@ -19,10 +17,8 @@ import { lookAtTime, branchAtViewedInstant } from "../../core/playback/time-navi
 import { useBoard } from "../../core/session/board";
 import type { Station } from "./drawing";
 import "./inside.css";
-import "./slide.css";
 import { InsideCaptionBar } from "./caption-bar";
 import { draw } from "./draw";
-import { Faults } from "./faults";
 import { Header } from "./header";
 import { showRound } from "./lists";
 import { StationContext } from "./station";
@@ -92,22 +88,17 @@ function useDetails({ picture }: InsideView): readonly [details: "shown" | "hidd
   return [isShown ? "shown" : "hidden", button];
 }
 
-/** On a phone the stations overflow the picture, whose height changes with the terminal and the lesson. */
-function useStationInView(ref: RefObject<HTMLElement | null>, id: string | undefined): void {
+/** The frame follows only the current station. This also shows a round's result, and a call in a long list. */
+function useStationInView(id: string | undefined): RefObject<HTMLDivElement | null> {
+  const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const picture = ref.current;
-    if (!picture) return;
+    const picture = ref.current?.querySelector(".picture");
+    if (!picture?.parentElement) return;
     const observer = new ResizeObserver(() => intoView(picture.querySelector(`[data-station="${id}"]`)));
-    observer.observe(picture);
+    for (const part of [picture, picture.parentElement]) observer.observe(part);
     return () => observer.disconnect();
-  }, [ref, id]);
-}
-
-/** A slide cannot scroll, so its drawing shrinks until it fits. Queues and lists are measured once a second. */
-function useFittedPicture(view: InsideView, station: string | undefined): RefObject<HTMLDivElement | null> {
-  const { component, host, loop, round, time } = view;
-  const content = [component, host, loop, round?.id, round?.state, station, Math.floor(time / 1e6)].join();
-  return useFittedText(useIsOnSlide() ? content : "");
+  }, [id]);
+  return ref;
 }
 
 /** All captions of the round, for screen readers. */
@@ -139,14 +130,17 @@ function ComponentView({
   const { steps } = walk;
   const current = steps[walk.index];
   const [details, detailsButton] = useDetails(view);
-  const shown = useMemo(() => ({ stations, current }), [stations, current]);
+  const shown = useMemo(
+    () => ({ stations, current, showsDetails: details === "shown" }),
+    [stations, current, details],
+  );
   const round = view.round?.id;
   useEffect(() => {
     if (place.behind && round !== undefined && place === getLayer("inside")?.place)
       lookInside({ component, host, loop, round });
   }, [place, component, host, loop, round]);
-  const pictureRef = useFittedPicture(view, current?.id);
-  useStationInView(pictureRef, (current ?? steps.at(-1))?.id);
+  const ref = useStationInView((current ?? steps.at(-1))?.id);
+
   const captions = {
     evicted: isForgotten ? frame.forgotten : undefined,
     unhealthy: problem,
@@ -159,6 +153,7 @@ function ComponentView({
   useStationTrack(response, walk, caption);
   return (
     <div
+      ref={ref}
       className="opened component-inside"
       data-component={`${host}/${component}`}
       data-loop={loop}
@@ -169,19 +164,7 @@ function ComponentView({
         {detailsButton}
         {tools}
       </Header>
-      <StationContext value={shown}>
-        <div
-          ref={pictureRef}
-          className="picture"
-          translate="no"
-          role="group"
-          aria-label={component}
-          tabIndex={0}
-        >
-          <Faults view={view} />
-          {picture}
-        </div>
-      </StationContext>
+      <StationContext value={shown}>{picture}</StationContext>
       <StationList steps={steps} />
       <InsideCaptionBar
         caption={caption}

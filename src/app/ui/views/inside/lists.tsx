@@ -8,7 +8,7 @@ import { currentScene } from "../../core/scene/cluster-store";
 import { lookInside } from "../../core/navigation/inside";
 import { getLayer } from "../../core/navigation/navigation";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
-import "./lists.css";
+import { useShowsDetails } from "./station";
 
 /** Formats a time like the clock below the stage. */
 export function timeText(at: number): string {
@@ -39,13 +39,34 @@ export function TruncatedList({
   );
 }
 
+const MAX_SQUARES = 24;
+
+/** A count of pods or addresses, as squares. */
+export function Squares({
+  count,
+  lookOf,
+}: {
+  readonly count: number;
+  readonly lookOf: (at: number) => "wanted" | "ready" | "unready" | "missing" | "surplus";
+}): ReactNode {
+  return (
+    <div className="tally" data-many={count > 5} aria-hidden>
+      <TruncatedList max={MAX_SQUARES} total={count}>
+        {Array.from({ length: Math.min(count, MAX_SQUARES) }, (_, at) => (
+          <i key={at} data-tally={lookOf(at)} />
+        ))}
+      </TruncatedList>
+    </div>
+  );
+}
+
 interface RoundChipsProps {
   readonly view: InsideView;
   readonly title: string;
   /** The selectable rounds, oldest first. */
   readonly rounds: readonly { readonly id: number; readonly at: number; readonly label: string }[];
   readonly maxChips?: number;
-  /** A trailing button. */
+  /** A trailing button, which also remains without the details. */
   readonly children?: ReactNode;
 }
 
@@ -54,6 +75,12 @@ export function RoundChips({ view, title, rounds, maxChips = 3, children }: Roun
   const shown = view.round?.id;
   const at = rounds.findIndex(({ id }) => id === shown);
   const from = Math.max(0, Math.min(rounds.length - maxChips, at < 0 ? Infinity : at - 1));
+  if (!useShowsDetails())
+    return (
+      <div className="chips round-chips" {...OMIT_FROM_PICTURES}>
+        {children}
+      </div>
+    );
   return (
     <div className="chips round-chips" {...OMIT_FROM_PICTURES} role="group" aria-label={title}>
       <small>{title}</small>
@@ -86,7 +113,7 @@ export function RoundChips({ view, title, rounds, maxChips = 3, children }: Roun
           ))}
         </SelectButton>
       )}
-      <span className="ml-auto flex-none">{children}</span>
+      {children}
     </div>
   );
 }

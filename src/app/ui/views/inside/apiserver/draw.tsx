@@ -6,37 +6,46 @@ import type { ReactNode } from "react";
 import type { ApiserverPicture, RequestBrief } from "../../../../../scene/inside/apiserver-types";
 import type { InsideView } from "../../../../../scene/inside/types";
 import { insideMessages } from "../../../../i18n/inside";
+import { Card } from "../../shared/kit/card";
+import type { Form } from "../../shared/kit/forms";
 import type { Drawing } from "../drawing";
 import { RoundChips, showRound } from "../lists";
-import { Heading, useStation } from "../station";
+import { Picture } from "../picture";
+import { Box, Heading, Result, StateSign, useShowsDetails, useStation } from "../station";
 import "./apiserver.css";
 import { requestLine } from "./request-line";
 import { SendRequest } from "./send-request";
 import { stationsOf, type GateStation } from "./stations";
 
-const SIGNS = { done: "✓", failed: "✕", waiting: "…", ahead: "", skipped: "" };
+const FORMS: readonly Form[] = [
+  { name: "wide", w: 43 },
+  { name: "narrow", w: 24 },
+  { name: "brief", w: 27 },
+];
+const LIST_FORMS: readonly Form[] = [{ name: "wide list", w: 61 }, ...FORMS];
 
 const senderOf = ({ client }: RequestBrief): string => client || insideMessages().apiserver.you;
 const isRefused = ({ status = 0 }: RequestBrief): boolean => status >= 400;
 
 function Gate(props: GateStation & Pick<RequestBrief, "status">): ReactNode {
-  const { id, outcome, highlight, status, isOptional } = props;
-  const { title, term, state, marks, isReached } = useStation(id);
+  const { id, outcome, highlight, status } = props;
+  const { title, term, state, marks, card, isReached } = useStation(id);
   return (
-    <div className="gate" data-optional={isOptional || undefined}>
-      <i data-state={state} aria-hidden>
-        {SIGNS[state]}
-      </i>
-      <div className="box" {...marks}>
+    <div className="gate" data-gate={id}>
+      <StateSign state={state} />
+      <Box className="row" {...marks} {...card}>
         <Heading title={title} term={term} />
-        {isReached && (
-          <p title={outcome}>
-            {state === "failed" && <b>{status} </b>}
-            {highlight && <em>{highlight}</em>}
-            {outcome}
-          </p>
-        )}
-      </div>
+        <Result of={id}>
+          {/* Space for a refusal would give it away. */}
+          {(props.state !== "failed" || isReached) && (
+            <p title={outcome}>
+              {state === "failed" && <b>{status} </b>}
+              {highlight && <em>{highlight}</em>}
+              {outcome}
+            </p>
+          )}
+        </Result>
+      </Box>
     </div>
   );
 }
@@ -44,62 +53,82 @@ function Gate(props: GateStation & Pick<RequestBrief, "status">): ReactNode {
 function RecentRequests({ view }: { readonly view: InsideView<ApiserverPicture> }): ReactNode {
   const words = insideMessages().apiserver;
   return (
-    <div className="box newest-requests">
+    <Box surface="zone" className="newest-requests">
       <Heading title={words.newest} term={words.leftOut} />
-      <div>
+      <div className="scrolling">
         {view.picture.requests.toReversed().map((one) => (
-          <button
+          <Card
+            as="button"
             key={one.id}
-            type="button"
             data-round={one.id}
+            isSelected={one.id === view.round?.id}
             aria-pressed={one.id === view.round?.id}
             title={`${senderOf(one)}: ${requestLine(one)}`}
             onClick={() => showRound(view, one.id)}
           >
-            <b>{senderOf(one)}</b>
+            <b className="truncate">{senderOf(one)}</b>
             <span className="passed" aria-hidden>
               {one.gates.map(({ id, state }) => (
-                <i key={id} data-state={state}>
-                  {state === "failed" && SIGNS.failed}
+                <i key={id} className="state-sign" data-state={state}>
+                  {state === "failed" && "✕"}
                 </i>
               ))}
             </span>
-            <span>{requestLine(one)}</span>
-            <span className={isRefused(one) ? "text-bad" : "text-mut"}>{one.status ?? SIGNS.waiting}</span>
-          </button>
+            <span className="truncate">{requestLine(one)}</span>
+            <span className={isRefused(one) ? "text-bad" : "text-mut"}>{one.status ?? "…"}</span>
+          </Card>
         ))}
       </div>
-    </div>
+    </Box>
   );
 }
 
-export function drawApiserver(view: InsideView<ApiserverPicture>): Drawing {
+interface GatesProps {
+  readonly view: InsideView<ApiserverPicture>;
+  readonly stations: readonly GateStation[];
+}
+
+function Gates({ view, stations }: GatesProps): ReactNode {
   const { request, requests } = view.picture;
   const words = insideMessages().apiserver;
-  const stations = stationsOf(request);
+  const showsDetails = useShowsDetails();
+  const gates = stations.filter(({ isOptional }) => showsDetails || !isOptional);
+  const signs = gates.map(({ id }) => `[data-gate=${id}] > .state-sign`);
+  const links = gates.map(({ id }, at) => ({
+    from: signs[at - 1] ?? ".request-line",
+    to: signs[at] ?? "",
+    station: id,
+  }));
   const chips = requests.map((one) => ({
     ...one,
     label: `${isRefused(one) ? `✕ ${one.status} ` : ""}${requestLine(one)}`,
   }));
-  const picture = (
-    <div className="gates">
-      <div className="gate-rail">
-        <div className="box request-line">
-          <p>
-            <b>{request && senderOf(request)}</b> {request && requestLine(request)}
-            {request?.namespace &&
-              request.namespace !== "default" &&
-              ` ${words.inNamespace(request.namespace)}`}
-          </p>
-          <SendRequest />
+  return (
+    <Picture view={view} forms={showsDetails ? LIST_FORMS : FORMS} links={links}>
+      <div className="gates">
+        <div className="gate-rail">
+          <Box surface="inset" className="row request-line">
+            <p>
+              <b>{request && senderOf(request)}</b> {request && requestLine(request)}
+              {request?.namespace &&
+                request.namespace !== "default" &&
+                ` ${words.inNamespace(request.namespace)}`}
+            </p>
+            <SendRequest />
+          </Box>
+          {gates.map((gate) => (
+            <Gate key={gate.id} {...gate} status={request?.status} />
+          ))}
         </div>
-        {stations.map((station) => (
-          <Gate key={station.id} {...station} status={request?.status} />
-        ))}
+        {showsDetails && <RecentRequests view={view} />}
       </div>
-      <RecentRequests view={view} />
       <RoundChips view={view} title={words.requests} rounds={chips} />
-    </div>
+    </Picture>
   );
-  return { stations, idle: words.idle, picture };
+}
+
+export function drawApiserver(view: InsideView<ApiserverPicture>): Drawing {
+  const stations = stationsOf(view.picture.request);
+  const { idle } = insideMessages().apiserver;
+  return { stations, idle, picture: <Gates view={view} stations={stations} /> };
 }

@@ -8,7 +8,7 @@ export interface GateStation extends Station {
   readonly outcome: string;
   /** A highlighted line above the outcome. */
   readonly highlight: string | undefined;
-  /** The request is a read, and the gate applies only to writes. A slide omits it. */
+  /** The request is a read, and the gate applies only to writes. It is drawn only with the details. */
   readonly isOptional: boolean;
 }
 

@@ -10,41 +10,27 @@ import type {
 import type { AddressDiff } from "../../../../../shared/contracts/address-diff";
 import { insideMessages } from "../../../../i18n/inside";
 import { phraseText } from "../../../../i18n/views";
-import { TruncatedList } from "../lists";
-import { useStation } from "../station";
+import { Value } from "../../shared/kit/card";
+import { Squares, TruncatedList } from "../lists";
+import { useShowsDetails } from "../station";
 import { hasFailed, marksNodeNotReady } from "./stations";
 
 interface SyncProps {
   readonly sync: SyncView;
 }
 
-const MAX_SQUARES = 24;
-
-type SquareStyle = "wanted" | "ready" | "unready" | "missing" | "surplus";
-
-function Squares({
-  count,
-  lookOf,
-}: {
-  readonly count: number;
-  readonly lookOf: (at: number) => SquareStyle;
-}): ReactNode {
-  return (
-    <div className="tally" data-many={count > 5} aria-hidden>
-      <TruncatedList max={MAX_SQUARES} total={count}>
-        {Array.from({ length: Math.min(count, MAX_SQUARES) }, (_, at) => (
-          <i key={at} data-tally={lookOf(at)} />
-        ))}
-      </TruncatedList>
-    </div>
-  );
-}
+/** A long kind wraps between its words. */
+const Kind = ({ kind }: { readonly kind: string }): ReactNode => (
+  <small>{kind.split(/(?<=[a-z])(?=[A-Z])/).flatMap((word, at) => [word, <wbr key={at} />])}</small>
+);
 
 function CachedObject({ object: { kind, name, fields } }: { readonly object: CachedObjectView }): ReactNode {
   return (
     <div className="object">
-      <small>{kind}</small>
-      <b title={name}>{name}</b>
+      <Kind kind={kind} />
+      <b className="truncate" title={name}>
+        {name}
+      </b>
       {fields?.slice(0, 2).map((field) => (
         <span key={field.name}>
           {field.name}:{" "}
@@ -52,7 +38,7 @@ function CachedObject({ object: { kind, name, fields } }: { readonly object: Cac
             field.value
           ) : (
             <>
-              <s>{field.was}</s> <em>{field.value}</em>
+              <s>{field.was}</s> <Value isChanged>{field.value}</Value>
             </>
           )}
         </span>
@@ -88,16 +74,19 @@ export function StoredObject({ missed: { stored, cached } }: { readonly missed: 
 export function StaleObject({ missed: { stored, cached } }: { readonly missed: MissedWrite }): ReactNode {
   return (
     <div className="object" data-stale>
-      <small>{cached.kind}</small>
-      <b title={cached.name}>{cached.name}</b>
+      <Kind kind={cached.kind} />
+      <b className="truncate" title={cached.name}>
+        {cached.name}
+      </b>
       <span className="bad">{differenceText(cached, stored)}</span>
-      <strong className="bad">{insideMessages().controller.outOfDate}</strong>
+      <strong>{insideMessages().controller.outOfDate}</strong>
     </div>
   );
 }
 
 export function CacheBox({ sync: { copies: cached, members, memberCount, revision } }: SyncProps): ReactNode {
   const words = insideMessages().controller;
+  const showsDetails = useShowsDetails();
   const sets = members
     .filter(({ replicas }) => replicas !== undefined)
     .toSorted((a, b) => (b.replicas ?? 0) - (a.replicas ?? 0));
@@ -122,7 +111,7 @@ export function CacheBox({ sync: { copies: cached, members, memberCount, revisio
           )}
         </div>
       )}
-      {revision > 0 && <small className="aside detail">{words.asOf(revision)}</small>}
+      {showsDetails && revision > 0 && <small className="extra">{words.asOf(revision)}</small>}
     </>
   );
 }
@@ -141,7 +130,8 @@ export function QueueBox({
         </NameChip>
       )}
       {sync && (
-        <small>
+        <small className={sync.queue?.retries === 0 ? "extra" : undefined}>
+          {" "}
           {!sync.queue
             ? words.noQueue
             : sync.queue.retries > 0
@@ -184,7 +174,9 @@ function Addresses({ diff: { want, have, total, sample } }: { readonly diff: Add
         <TruncatedList max={total > sample.length ? sample.length - 1 : total} total={total}>
           {sample.map(({ ip, change }) => (
             <span key={ip} data-address={change}>
-              {CHANGE_SIGNS[change]} {ip}
+              <Value isChanged={change !== "kept"}>
+                {CHANGE_SIGNS[change]} {ip}
+              </Value>
             </span>
           ))}
         </TruncatedList>
@@ -195,7 +187,7 @@ function Addresses({ diff: { want, have, total, sample } }: { readonly diff: Add
 
 export function CompareBox({ sync: { addresses, silence, counts, compared, acts } }: SyncProps): ReactNode {
   const words = insideMessages().controller;
-  if (!useStation("compare").isReached) return null;
+
   if (addresses) return <Addresses diff={addresses} />;
   if (silence) {
     const { age, limit } = silence;
@@ -230,7 +222,7 @@ export function CompareBox({ sync: { addresses, silence, counts, compared, acts 
           count={Math.max(want, have)}
           lookOf={(at) => (at >= have ? "missing" : at >= want ? "surplus" : "ready")}
         />
-        <em className="aside">{words.gap(want - have)}</em>
+        <em className="extra">{words.gap(want - have)}</em>
       </>
     );
   }
@@ -252,7 +244,7 @@ export function CompareBox({ sync: { addresses, silence, counts, compared, acts 
 export function ActBox({ sync }: SyncProps): ReactNode {
   const { compared, acts, unlisted } = sync;
   const words = insideMessages().controller;
-  if (!useStation("act").isReached) return null;
+  const showsDetails = useShowsDetails();
   const summary = marksNodeNotReady(sync)
     ? words.markNotReady
     : (compared ?? acts.length === 0) && phraseText(compared?.action ?? "nothing");
@@ -260,7 +252,7 @@ export function ActBox({ sync }: SyncProps): ReactNode {
   return (
     <>
       {summary && <em>{summary}</em>}
-      <div className={isRoutine ? "requests detail" : "requests"}>
+      <div className="requests" hidden={Boolean(isRoutine) && !showsDetails}>
         <TruncatedList max={2} total={acts.length + unlisted}>
           {acts.map((act) => (
             <small

@@ -6,8 +6,8 @@ import { insideMessages } from "../../../../i18n/inside";
 import { phraseText } from "../../../../i18n/views";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
-import { Loop, Owner, stalledWatchLabel } from "../loop";
-import { Arrow, StationBox, useStation } from "../station";
+import { Loop, stalledWatchLabel } from "../loop";
+import { Result, StationBox, useStation } from "../station";
 import { ActBox, CompareBox, CacheBox, QueueBox, StaleObject, StoredObject } from "./boxes";
 import "./controller.css";
 import { TriggerButton, loopName, LoopTabs } from "./loops";
@@ -26,6 +26,7 @@ function ControllerLoop({ view }: { readonly view: InsideView<ControllerPicture>
   const words = insideMessages().controller;
   const main = sync && mainAct(sync);
   const { isReached } = useStation("act");
+
   const watched = sync?.change
     ? words.watched(sync.change.kind, sync.change.type)
     : sync
@@ -35,35 +36,40 @@ function ControllerLoop({ view }: { readonly view: InsideView<ControllerPicture>
     <>
       <LoopTabs view={view} />
       <Loop
+        view={view}
+        className="controller-loop"
+        path={["queue", "compare", "act"]}
         watch={{
           station: "watch",
           label: (
             <>
-              {informer && <small className="listed">{words.listed(informer.kind, informer.lists)}</small>}
+              {informer && (
+                <small className="listed extra">{words.listed(informer.kind, informer.lists)}</small>
+              )}
               {stale ? stalledWatchLabel(view) : watched}
             </>
           ),
           isCut: stale !== undefined,
         }}
-        owner={<Owner component={component} detail={view.loop} />}
+        owner={[component, view.loop]}
         source={informer?.missed && <StoredObject missed={informer.missed} />}
         write={{ station: "act", label: isReached && main?.line }}
         other={(main?.isCloud ?? component === "cloud-controller-manager") ? words.cloudApi : undefined}
       >
-        <StationBox id="copy" className="sync">
+        <StationBox id="copy">
           {sync ? <CacheBox sync={sync} /> : informer?.missed && <StaleObject missed={informer.missed} />}
         </StationBox>
-        <Arrow to="queue" />
-        <StationBox id="queue" className="sync">
+
+        <StationBox id="queue">
           <QueueBox picture={picture} />
         </StationBox>
-        <Arrow to="compare" />
-        <StationBox id="compare" className="sync">
-          {sync && <CompareBox sync={sync} />}
+
+        <StationBox id="compare">
+          <Result of="compare">{sync && <CompareBox sync={sync} />}</Result>
         </StationBox>
-        <Arrow to="act" />
-        <StationBox id="act" className="sync">
-          {sync && <ActBox sync={sync} />}
+
+        <StationBox id="act">
+          <Result of="act">{sync && <ActBox sync={sync} />}</Result>
         </StationBox>
       </Loop>
       <RoundChips

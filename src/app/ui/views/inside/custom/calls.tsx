@@ -6,7 +6,8 @@ import type { InsideView } from "../../../../../scene/inside/types";
 import { markLine } from "../../../core/navigation/controller";
 import { showStation } from "../../../core/navigation/inside";
 import { useLayer } from "../../../core/navigation/navigation";
-import { Heading, StationContext, useStation } from "../station";
+import { Card } from "../../shared/kit/card";
+import { Box, Heading, StationContext, useStation } from "../station";
 import type { CallStation } from "./stations";
 
 export interface CallsProps {
@@ -15,13 +16,13 @@ export interface CallsProps {
 }
 
 function CallRow({ call, onClick }: { readonly call: CallStation; readonly onClick: () => void }): ReactNode {
-  const { marks } = useStation(call.id);
+  const { marks, card } = useStation(call.id);
   return (
-    <button type="button" {...marks} data-line={call.line} onClick={onClick}>
+    <Card as="button" surface="inset" {...marks} {...card} data-line={call.line} onClick={onClick}>
       <small>{call.line}</small>
       <code title={call.title}>{call.title}</code>
       <span>{call.term}</span>
-    </button>
+    </Card>
   );
 }
 
@@ -49,18 +50,14 @@ export function CallsBox({ view, calls }: CallsProps): ReactNode {
   const note = earlier ? custom.earlier[earlier] : pod && replicas > 1 && custom.replica(pod, replicas);
   const isReached = reconcile && (currentCall ?? !current);
   return (
-    <div
-      className="box reconcile"
-      data-state={isReached ? "done" : "ahead"}
-      data-lit={currentCall !== undefined}
-    >
+    <Box className="reconcile" isInactive={!isReached}>
       <Heading title={custom.reconcile.title} term={note || custom.reconcile.term} />
-      <div className="calls">
+      <div className="calls scrolling">
         {calls.map((call, index) => (
           <CallRow key={call.id} call={call} onClick={() => showStation(round, offset + index)} />
         ))}
         {unlisted > 0 && <small>{frame.more(unlisted)}</small>}
       </div>
-    </div>
+    </Box>
   );
 }

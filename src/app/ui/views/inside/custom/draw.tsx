@@ -13,10 +13,13 @@ import { QueueState } from "../controller/boxes";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
 import { Loop } from "../loop";
-import { Arrow, StationBox, StationContext } from "../station";
+import { formsOf } from "../picture";
+import { StationBox, StationContext } from "../station";
 import { CallsBox, type CallsProps } from "./calls";
 import "./custom.css";
 import { callStationsOf, firstReadOf, problemCaption, triggerStationsOf } from "./stations";
+
+const FORMS = formsOf(56, 26);
 
 function labelOf({ outcome, writes, method, hasFailedCall }: ReconcileBrief): string {
   const { outcomes, wrote, failedCall } = insideMessages().custom;
@@ -47,6 +50,10 @@ function CustomLoop({ view, calls }: CallsProps): ReactNode {
   return (
     <>
       <Loop
+        view={view}
+        forms={FORMS}
+        className="custom-loop"
+        path={["queue", calls[0]?.id ?? ""]}
         watch={{ station: "watch", label: watchLabel(view), isCut: view.stale !== undefined }}
         write={{ station: write?.id ?? "", label: write?.request }}
       >
@@ -55,13 +62,13 @@ function CustomLoop({ view, calls }: CallsProps): ReactNode {
             <code key={kind}>{firstReadOf(kind, reconcile) ?? `${kind}: ${count}`}</code>
           ))}
         </StationBox>
-        <Arrow to="queue" />
+
         <StationBox id="queue">
           {reconcile && <NameChip title={reconcile.key}>{reconcile.key}</NameChip>}
           {reconcile && reconcile.retries > 0 && <small>{controller.attempt(reconcile.retries + 1)}</small>}
           <QueueState {...view.picture} />
         </StationBox>
-        <Arrow to={calls[0]?.id ?? ""} />
+
         <CallsBox view={view} calls={calls} />
       </Loop>
       {chips.length > 0 && (

@@ -4,9 +4,8 @@ import type { KeysView } from "../../../../../scene/inside/etcd-types";
 import { Button } from "../../../core/components/button";
 import { insideMessages } from "../../../../i18n/inside";
 import { chooseDetail } from "../../../core/navigation/inside";
-import { useLayer } from "../../../core/navigation/navigation";
 import { TruncatedList } from "../lists";
-import { Heading, useStation } from "../station";
+import { Box, Heading, useStation } from "../station";
 
 /** Opening a folder unmounts its button, so move focus to the list first. */
 function open({ currentTarget }: MouseEvent, path: string): void {
@@ -31,7 +30,7 @@ function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
       >
         ‹&nbsp;{folder.replaceAll(/(?<=.)\//g, "/\u200b")}
       </button>
-      <div className="key-list" tabIndex={-1}>
+      <div className="key-list scrolling" tabIndex={-1}>
         <TruncatedList max={children.length} total={childCount}>
           {children.map(({ name, keys }) => {
             const path = folder + name;
@@ -53,6 +52,7 @@ function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
       {value && (
         <>
           <pre
+            className="scrolling"
             translate="no"
             key={value.key}
             role="group"
@@ -69,17 +69,27 @@ function Folder({ folder, children, childCount, value }: KeysView): ReactNode {
   );
 }
 
-export function Keys({ keys }: { readonly keys: KeysView | undefined }): ReactNode {
+export function Keys({
+  keys,
+  isBrowsed,
+}: {
+  readonly keys: KeysView | undefined;
+  readonly isBrowsed: boolean;
+}): ReactNode {
   const words = insideMessages().etcd;
-  const isBrowsed = Boolean(useLayer("inside")?.place.detail);
+
   const { isReached } = useStation("apply");
   return (
-    <div className="box etcd-keys" data-browsed={isBrowsed}>
+    <Box className="etcd-keys" data-browsed={isBrowsed}>
       <div className="flex justify-between">
         <Heading title={words.keeps} term={keys ? words.size(keys.total, keys.revision) : words.noKeys} />
-        {isBrowsed && <Button onClick={() => chooseDetail("")}>{words.close}</Button>}
+        {isBrowsed && (
+          <Button className="flex-none" onClick={() => chooseDetail("")}>
+            {words.close}
+          </Button>
+        )}
       </div>
       {keys && <Folder {...keys} value={isBrowsed || isReached ? keys.value : undefined} />}
-    </div>
+    </Box>
   );
 }

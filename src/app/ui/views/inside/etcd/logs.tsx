@@ -1,19 +1,23 @@
 /** Table of the Raft logs, one row per member. */
-import type { ReactNode } from "react";
+import { useContext, type ReactNode } from "react";
 import type { EntryView, EtcdPicture } from "../../../../../scene/inside/etcd-types";
 import type { InsideView } from "../../../../../scene/inside/types";
 import { insideMessages } from "../../../../i18n/inside";
+import { Value } from "../../shared/kit/card";
+import { Name } from "../../shared/kit/text";
 import { TruncatedList } from "../lists";
-import { useStation } from "../station";
-import { isOnDisk, labelOf } from "./stations";
+import { Box, shownStation, StationContext, useStation, type ShownStation } from "../station";
+import { isOnDisk, labelOf, STATIONS } from "./stations";
 import { majorityOf } from "../../../../../shared/kubernetes/quorum";
 
-/** Shows the last entry's state only up to the station being narrated. */
-function useEntries({ entries, members }: EtcdPicture): readonly EntryView[] {
-  const isAppended = useStation("append").isReached;
-  const isReplicated = useStation("replicate").isReached;
-  const isCommitted = useStation("commit").isReached;
-  const isApplied = useStation("apply").isReached;
+type LogsProps = Pick<EtcdPicture, "entries" | "members">;
+
+/** Shows the last entry's state only up to the stations that it has passed. */
+function entriesAfter(
+  { entries, members }: LogsProps,
+  hasPassed: (station: string) => boolean,
+): readonly EntryView[] {
+  const [isAppended, isReplicated, isCommitted, isApplied] = STATIONS.map(hasPassed);
   const last = entries.at(-1);
   if (!last || !isAppended) return entries;
   const shown = isApplied ? last.copies : (last.copiesAtQuorum ?? last.copies);
@@ -27,12 +31,46 @@ function useEntries({ entries, members }: EtcdPicture): readonly EntryView[] {
   ];
 }
 
-export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode {
-  const { members } = picture;
-  const entries = useEntries(picture);
+function Replica({
+  entry: { index, copies: replicas },
+  member,
+  isOpen,
+  isChanged,
+}: {
+  readonly entry: EntryView;
+  readonly member: number;
+  readonly isOpen: boolean;
+  readonly isChanged: boolean;
+}): ReactNode {
+  const words = insideMessages().etcd;
+  const state = replicas[member] ?? "missing";
+  return (
+    <td data-copy={replicas[member]}>
+      <Box className="row" isInactive={!isOnDisk(state)} isActing={isOpen && isOnDisk(state)}>
+        {state !== "missing" && index !== undefined && <b>{words.entry(index)}</b>}{" "}
+        <small>
+          <Value isChanged={isChanged}>{words.replicationStates[state]}</Value>
+        </small>
+      </Box>
+    </td>
+  );
+}
+
+const isDown = (role: string | undefined): boolean =>
+  role === "frozen" || role === "stopped" || role === "no-power";
+
+export function Logs(props: LogsProps): ReactNode {
+  const { members } = props;
+  const stations = useContext(StationContext);
+  const station = (id: string): ShownStation => shownStation(stations, id);
+  const entries = entriesAfter(props, (id) => station(id).isReached);
+  const before = entriesAfter(
+    props,
+    (id) => station(id).isReached && (id === "append" || !station(id).isCurrent),
+  );
   const words = insideMessages().etcd;
   return (
-    <table className="raft-logs" data-dense={members.length > 4} aria-label={words.title(members.length)}>
+    <table className="raft-logs" aria-label={words.title(members.length)}>
       <thead>
         <tr>
           <td>
@@ -41,7 +79,9 @@ export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode 
           {entries.map((entry) => (
             <th key={entry.id} scope="col" title={labelOf(entry)}>
               <small>{entry.kind}</small>
-              <b>{entry.name}</b>
+              <b className="min-w-0">
+                <Name name={entry.name} />
+              </b>
               <small>{words.operations[entry.deed]}</small>
             </th>
           ))}
@@ -49,15 +89,18 @@ export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode 
       </thead>
       <tbody>
         {members.map(({ host, role }, at) => (
-          <tr key={host} data-member={role}>
+          <tr key={host} data-member={role} data-down={isDown(role) || undefined}>
             <th scope="row">
               <b>{host}</b> <small>{role && words.roles[role]}</small>
             </th>
-            {entries.map(({ id, index, copies: replicas }) => (
-              <td key={id} data-copy={replicas[at]}>
-                {replicas[at] !== "missing" && index !== undefined && <b>{words.entry(index)}</b>}{" "}
-                <small>{words.replicationStates[replicas[at] ?? "missing"]}</small>
-              </td>
+            {entries.map((entry, column) => (
+              <Replica
+                key={entry.id}
+                entry={entry}
+                member={at}
+                isOpen={entry === entries.at(-1)}
+                isChanged={entry.copies[at] !== before[column]?.copies[at]}
+              />
             ))}
           </tr>
         ))}
@@ -68,10 +111,12 @@ export function Logs({ picture }: { readonly picture: EtcdPicture }): ReactNode 
             <b>{words.stations.commit}</b>
             <small>{words.quorum(majorityOf(entries.at(-1)?.voters ?? members.length))}</small>
           </th>
-          {entries.map(({ id, copies: replicas, state }) => (
+          {entries.map(({ id, copies: replicas, state }, column) => (
             <td key={id} data-entry={state}>
               <b>{words.count(replicas.filter(isOnDisk).length, replicas.length)}</b>
-              <small>{words.states[state]}</small>
+              <small>
+                <Value isChanged={state !== before[column]?.state}>{words.states[state]}</Value>
+              </small>
             </td>
           ))}
         </tr>
@@ -89,16 +134,14 @@ export function LaterEntries({
   readonly view: InsideView<EtcdPicture>;
 }): ReactNode {
   const words = insideMessages().etcd;
-  const { isReached } = useStation("apply");
+
   const position = picture.rounds.findIndex(({ id }) => id === round?.id);
-  const later =
-    isReached && position >= 0
-      ? picture.rounds.slice(position + 1).filter(({ index }) => index !== undefined)
-      : [];
+  const later = picture.rounds.slice(position + 1).filter(({ index }) => index !== undefined);
+  if (!useStation("apply").isReached || position < 0 || later.length === 0) return null;
   return (
-    <div className="box later-entries">
+    <Box surface="zone" className="later-entries">
       <h3 className="heading">{words.later}</h3>
-      {later.length === 0 && <small>{words.noneLater}</small>}
+
       <TruncatedList max={MAX_LATER_ENTRIES} total={later.length}>
         {later
           .filter((entry) => entry.deed !== "status" || entry.kind === "Pod")
@@ -108,6 +151,6 @@ export function LaterEntries({
             </p>
           ))}
       </TruncatedList>
-    </div>
+    </Box>
   );
 }

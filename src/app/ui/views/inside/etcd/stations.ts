@@ -4,7 +4,7 @@ import { insideMessages } from "../../../../i18n/inside";
 import type { Station } from "../drawing";
 import { majorityOf } from "../../../../../shared/kubernetes/quorum";
 
-const STATIONS = ["append", "replicate", "commit", "apply"] as const;
+export const STATIONS = ["append", "replicate", "commit", "apply"] as const;
 
 export const isOnDisk = (replica: EntryView["copies"][number] | undefined): boolean =>
   replica === "stored" || replica === "applied";

@@ -1,8 +1,10 @@
 /** The four columns of the kubelet's loop. */
+import { clsx } from "clsx";
 import { useContext } from "react";
 import type { ReactNode } from "react";
 import type {
   KubeletPicture,
+  PodLine,
   PodSyncView,
   StepId,
   StepView,
@@ -12,77 +14,109 @@ import { styleVars } from "../../../core/components/style-vars";
 import { NameChip } from "../../../core/components/chip";
 import { insideMessages } from "../../../../i18n/inside";
 import { formatShortDuration } from "../../../../i18n/span";
+import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
+import { Value } from "../../shared/kit/card";
+import { Pod } from "../../shared/kit/pod";
+import { Name } from "../../shared/kit/text";
 import { TruncatedList, showRound } from "../lists";
-import { Heading, StationBox, StationContext, useStation } from "../station";
+import { Box, Heading, StateSign, StationBox, StationContext, useShowsDetails, useStation } from "../station";
 
 export interface KubeletProps {
   readonly view: InsideView<KubeletPicture>;
 }
 
-interface PodListProps {
-  readonly limit: number;
-  /** System pods come last. */
-  readonly pods: readonly { readonly isSystem: boolean }[];
-  /** One element for each pod. */
-  readonly children: readonly ReactNode[];
+interface PodChipProps {
+  readonly line: PodLine;
+  readonly note?: string | undefined;
+  /** Replaces the opening of the inspector. */
+  readonly onClick?: (() => void) | undefined;
 }
 
-/** A truncated list in which system pods are shown and counted only with the details. */
-function PodList({ limit, pods, children }: PodListProps): ReactNode {
-  const { more } = insideMessages().frame;
-  const userPods = pods.filter(({ isSystem }) => !isSystem).length;
+/** A pod that the scene lacks, such as a static one, has only its name. */
+function PodChip({ line: { uid, name }, note, onClick }: PodChipProps): ReactNode {
+  const pod = useCluster((state) => sceneOf(state)?.pods[uid]);
+  // Without the details, the round's pod is enough.
+  const className = useShowsDetails() ? undefined : "extra";
+  const action = onClick && { onClick, "data-entity": undefined };
+  if (pod) return <Pod pod={pod} level="name" className={className} badge={note} {...action} />;
+  return (
+    <NameChip
+      as={onClick ? "button" : "span"}
+      className={clsx("text-left", className)}
+      title={name}
+      {...action}
+    >
+      {name} {note}
+    </NameChip>
+  );
+}
+
+/** System pods are listed only with the details. */
+function PodList({
+  max,
+  chips,
+}: {
+  readonly max: number;
+  readonly chips: readonly PodChipProps[];
+}): ReactNode {
+  const showsDetails = useShowsDetails();
+  const listed = chips.filter(({ line }) => showsDetails || !line.isSystem);
   return (
     <>
-      {children.slice(0, limit)}
-      {pods.length > limit && <small className="detail">{more(pods.length - limit)}</small>}
-      {userPods > limit && <small className="more-user-pods">{more(userPods - limit)}</small>}
+      {listed.slice(0, max).map((chip) => (
+        <PodChip key={chip.line.uid} {...chip} />
+      ))}
+      {listed.length > max && (
+        <small className={showsDetails ? undefined : "extra"}>
+          {insideMessages().frame.more(listed.length - max)}
+        </small>
+      )}
     </>
   );
 }
 
 export function DesiredPodsBox({ view }: KubeletProps): ReactNode {
   const { sync, wanted } = view.picture;
+  const chips = wanted.map((line) => ({
+    line,
+    onClick: line.round === undefined ? undefined : () => showRound(view, line.round),
+  }));
   return (
-    <StationBox id="should" className="pod-sync">
+    <StationBox id="should">
       {sync && (
         <NameChip data-lit title={sync.name}>
           {sync.why === "deleted" || sync.why === "ended" ? <s>{sync.name}</s> : sync.name}
         </NameChip>
       )}
-      <PodList limit={5} pods={wanted}>
-        {wanted.map(({ uid, name, isSystem, round }) => (
-          <NameChip
-            as="button"
-            key={uid}
-            type="button"
-            title={name}
-            data-minor={isSystem}
-            disabled={round === undefined}
-            onClick={() => showRound(view, round)}
-          >
-            {name}
-          </NameChip>
-        ))}
-      </PodList>
+      <PodList max={5} chips={chips} />
     </StationBox>
   );
 }
 
-const SIGNS = { done: "✓", failed: "✕", waiting: "●", ahead: "○", skipped: "○" };
-
-function Step({ step: { id, reason, left } }: { readonly step: StepView }): ReactNode {
-  const { title, term, state, marks, isReached } = useStation(id);
+function Step({
+  step: { id, reason, left },
+  hasTerm,
+}: {
+  readonly step: StepView;
+  readonly hasTerm: boolean;
+}): ReactNode {
+  const { title, term, state, marks, card, isReached } = useStation(id);
+  const needsAttention = card.isActing === true || card.isFailing === true;
   return (
     <li {...marks}>
-      <span aria-hidden>{SIGNS[state]}</span>
+      <StateSign state={state} />
       {title}
-      <small title={term}>
-        {isReached && left !== undefined && `${formatShortDuration(left)} `}
-        {(isReached && reason) || term}
-      </small>
+      {(hasTerm || needsAttention) && (
+        <small className={needsAttention ? undefined : "extra truncate"} title={term}>
+          {isReached && left !== undefined && `${formatShortDuration(left)} `}
+          {(isReached && reason) || term}
+        </small>
+      )}
     </li>
   );
 }
+
+const MAX_STEPS_WITH_TERMS = 6;
 
 export function SyncStepsBox({
   view: {
@@ -91,16 +125,18 @@ export function SyncStepsBox({
   },
 }: KubeletProps): ReactNode {
   const { gap, noGap } = insideMessages().kubelet;
+  const { current, showsDetails } = useContext(StationContext);
+  const steps = sync?.steps ?? [];
   return (
-    <div className="box pod-sync">
+    <Box className="sync-steps" isActing={steps.some(({ id }) => id === current?.id)}>
       <Heading {...gap} {...(component === "containerd" && { term: "kubelet" })} />
       {sync?.steps.length === 0 && <small>{noGap}</small>}
       <ol>
-        {sync?.steps.map((step) => (
-          <Step key={step.id} step={step} />
+        {steps.map((step) => (
+          <Step key={step.id} step={step} hasTerm={showsDetails && steps.length <= MAX_STEPS_WITH_TERMS} />
         ))}
       </ol>
-    </div>
+    </Box>
   );
 }
 
@@ -114,13 +150,20 @@ export function Sandbox({ sync: { name, before, after } }: { readonly sync: PodS
   const asOf = (...steps: StepId[]): typeof after =>
     remaining.some(({ id }) => steps.some((step) => step === id)) ? before : after;
   const { ip } = asOf("sandbox", "teardown");
+  const isCreated = current?.id === "sandbox" && ip !== before.ip;
+  const isChanging = current?.id === "container" || current?.id === "signal";
   return (
-    <div className="sandbox" data-exists={ip !== undefined}>
-      <code title={name}>{name}</code>
+    <Box
+      surface="zone"
+      className="sandbox"
+      isInactive={ip === undefined}
+      change={isCreated ? "new" : undefined}
+    >
+      <Name name={name} title={name} />
       <small>{ip === undefined ? words.noSandbox : `${words.sandbox} ${ip}`}</small>
       {ip !== undefined && (
         <div>
-          <NameChip data-minor>pause</NameChip>
+          <NameChip className="text-mut">pause</NameChip>
           <TruncatedList max={3}>
             {asOf("image", "container", "signal").containers.map(({ name: own, state, pulled, exitCode }) => (
               <NameChip
@@ -129,15 +172,19 @@ export function Sandbox({ sync: { name, before, after } }: { readonly sync: PodS
                 data-runs={state}
                 style={styleVars({ "--pulled": pulled ?? 0 })}
               >
-                {pulled === undefined
-                  ? `${own}${state === "exited" ? ` exit ${exitCode}` : ""}`
-                  : `↓ ${pulled} % ${own}`}
+                <Value
+                  isChanged={isChanging && state !== before.containers.find((one) => one.name === own)?.state}
+                >
+                  {pulled === undefined
+                    ? `${own}${state === "exited" ? ` exit ${exitCode}` : ""}`
+                    : `↓ ${pulled} % ${own}`}
+                </Value>
               </NameChip>
             ))}
           </TruncatedList>
         </div>
       )}
-    </div>
+    </Box>
   );
 }
 
@@ -149,20 +196,13 @@ export function RunningPodsBox({
 }: KubeletProps): ReactNode {
   const words = insideMessages().kubelet;
   return (
-    <StationBox id="runs" className={component === "containerd" ? "pod-sync is-visited" : "pod-sync"}>
+    <StationBox id="runs" className={component === "containerd" ? "is-visited" : ""}>
       {isRuntimeDown && <strong>{words.down}</strong>}
       {sync && <Sandbox sync={sync} />}
       <PodList
-        pods={running}
-        limit={Math.max(1, 5 - (sync?.after.containers.length ?? 0) - Number(isRuntimeDown))}
-      >
-        {running.map(({ uid, name, isSystem, containers }) => (
-          <NameChip as="p" key={uid} data-minor={isSystem} data-runs={containers > 0 ? "running" : "missing"}>
-            <code title={name}>{name}</code>
-            {containers > 0 ? words.running : words.empty}
-          </NameChip>
-        ))}
-      </PodList>
+        chips={running.map((line) => ({ line, note: line.containers > 0 ? undefined : words.empty }))}
+        max={Math.max(1, 5 - (sync?.after.containers.length ?? 0) - Number(isRuntimeDown))}
+      />
     </StationBox>
   );
 }
@@ -178,18 +218,18 @@ export function StatusReportBox({
   // The kubelet also reports status while a step is waiting.
   const isShown = useStation("report").isReached || !current || current.state === "waiting";
   return (
-    <StationBox id="report" className="pod-sync">
+    <StationBox id="report">
       {sync && isShown && sync.report.state !== "gone" && (
-        <div className="grid">
-          <code title={sync.name}>{sync.name}</code>
+        <div className="status-report">
+          <Name name={sync.name} title={sync.name} />
           <b>{sync.report.status.replaceAll(/(?<=[a-z])(?=[A-Z])/g, "\u200b")}</b>
           {sync.report.isReady ? words.ready : words.unready}
           {sync.report.state === "failed" && <strong>{words.unsent}</strong>}
         </div>
       )}
       {lease && (
-        <div className="mt-auto grid">
-          <code title={host}>{host}</code>
+        <div className={clsx("status-report", !lease.isLate && "extra")}>
+          <Name name={host} title={host} />
           {words.alive}
           {lease.isLate ? <strong>{words.ago(lease.age)}</strong> : <small>{words.ago(lease.age)}</small>}
         </div>

@@ -2,7 +2,13 @@
 import type { ReactNode } from "react";
 import type { CsiVolumeView } from "../../../../../scene/inside/kubelet-types";
 import { insideMessages } from "../../../../i18n/inside";
-import { Arrow, useStation } from "../station";
+import { Value } from "../../shared/kit/card";
+import { shortenName } from "../../shared/kit/text";
+import { chain, formsOf, Picture } from "../picture";
+import { Box, Heading, Result, useStation } from "../station";
+import type { KubeletProps } from "./boxes";
+
+const MAX_LETTERS = 18;
 
 interface StepProps {
   readonly id: "provision" | "bind" | "attach" | "mount";
@@ -17,44 +23,49 @@ interface StepProps {
 
 function Step({ id, work, calls, instead, result, subject }: StepProps): ReactNode {
   const { actors, driver, pending } = insideMessages().kubeletTopics;
-  const { title, term, state, marks } = useStation(id);
+  const { title, term, state, marks, card, isCurrent } = useStation(id);
+  const className = card.isActing ? undefined : "extra";
   return (
-    <div className="box" {...marks}>
-      <h3 className="heading">
-        {state === "done" && <span aria-hidden>✓ </span>}
-        {title} <small>{term}</small>
-      </h3>
-      <p>{instead ?? actors[id]}</p>
-      <div>
-        {instead === undefined && work && (
-          <p className="driver">
-            <span>
-              <b>{driver}</b> {work}
-            </span>
-            {calls?.map((call) => (
-              <small key={call}>{call}</small>
-            ))}
-          </p>
-        )}
-      </div>
-      <p>
-        {state === "waiting" && <b>{pending}</b>}
-        {state === "done" && (
-          <>
-            {result} <code title={subject}>{subject}</code>
-          </>
-        )}
-      </p>
-    </div>
+    <Box {...marks} {...card}>
+      <Heading title={state === "done" ? `✓ ${title}` : title} term={term} />
+      <p className={className}>{instead ?? actors[id]}</p>
+      {instead === undefined && work && (
+        <p className="driver">
+          <span>
+            <b>{driver}</b> {work}
+          </span>
+          {calls?.map((call) => (
+            <small key={call} className={className}>
+              {call}
+            </small>
+          ))}
+        </p>
+      )}
+      <Result of={id}>
+        <p className="mt-auto">
+          {state === "waiting" && <b>{pending}</b>}
+          {state !== "waiting" && state !== "failed" && (
+            <>
+              {result}{" "}
+              <code title={subject}>
+                <Value isChanged={isCurrent}>{shortenName(subject, MAX_LETTERS)}</Value>
+              </code>
+            </>
+          )}
+        </p>
+      </Result>
+    </Box>
   );
 }
 
-export function CsiDrawing({ csi }: { readonly csi: CsiVolumeView }): ReactNode {
+const LINKS = chain(".topic", ["bind", "attach", "mount"]);
+
+export function CsiDrawing({ view, csi }: KubeletProps & { readonly csi: CsiVolumeView }): ReactNode {
   const { work, results, skipped, simplified } = insideMessages().kubeletTopics;
   const { origin, size, volume, claim, node, path, driver } = csi;
   return (
-    <div className="topic" data-topic="csi">
-      <div className="stations">
+    <Picture view={view} forms={formsOf(56, 26)} links={LINKS}>
+      <div className="topic stacked" data-topic="csi">
         <Step
           id="provision"
           work={work.provision}
@@ -63,14 +74,14 @@ export function CsiDrawing({ csi }: { readonly csi: CsiVolumeView }): ReactNode 
           result={results.provision(size)}
           subject={volume}
         />
-        <Arrow to="bind" />
+
         <Step
           id="bind"
           instead={origin === "earlier" ? skipped.bind : undefined}
           result={results.bind}
           subject={claim}
         />
-        <Arrow to="attach" />
+
         <Step
           id="attach"
           work={work.attach}
@@ -78,7 +89,7 @@ export function CsiDrawing({ csi }: { readonly csi: CsiVolumeView }): ReactNode 
           result={results.attach}
           subject={node}
         />
-        <Arrow to="mount" />
+
         <Step
           id="mount"
           work={work.mount}
@@ -88,6 +99,6 @@ export function CsiDrawing({ csi }: { readonly csi: CsiVolumeView }): ReactNode 
         />
       </div>
       <small>{simplified.csi(driver)}</small>
-    </div>
+    </Picture>
   );
 }

@@ -6,8 +6,8 @@ import type { InsideView } from "../../../../../scene/inside/types";
 import { insideMessages } from "../../../../i18n/inside";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
-import { Loop, Owner, stalledWatchLabel } from "../loop";
-import { Arrow, StationContext } from "../station";
+import { Loop, stalledWatchLabel } from "../loop";
+import { StationContext } from "../station";
 import { SyncStepsBox, StatusReportBox, RunningPodsBox, DesiredPodsBox, type KubeletProps } from "./boxes";
 import { CsiDrawing } from "./csi-drawing";
 import { EvictionDrawing } from "./eviction-drawing";
@@ -22,10 +22,15 @@ function KubeletLoop({ view }: KubeletProps): ReactNode {
   const { stale, host } = view;
   const { sync, lease } = view.picture;
   const isRuntime = view.component === "containerd";
+  const { current } = useContext(StationContext);
+  const [first, ...later] = sync?.steps.map(({ id }) => id) ?? [];
   const ofKubelet = (label: string): string => (isRuntime ? `kubelet · ${label}` : label);
   return (
     <Loop
-      owner={<Owner component="kubelet" detail={host} />}
+      view={view}
+      className="kubelet-loop"
+      owner={["kubelet", host]}
+      path={[first ?? "runs", later.find((id) => id === current?.id) ?? "runs", "report"]}
       source={isRuntime ? <small>{words.onlyKubelet}</small> : undefined}
       watch={{
         station: "should",
@@ -39,11 +44,11 @@ function KubeletLoop({ view }: KubeletProps): ReactNode {
       }}
     >
       <DesiredPodsBox view={view} />
-      <Arrow to={sync?.steps[0]?.id ?? "runs"} />
+
       <SyncStepsBox view={view} />
-      <Arrow to={sync?.steps[1]?.id ?? "runs"} />
+
       <RunningPodsBox view={view} />
-      <Arrow to="report" />
+
       <StatusReportBox view={view} />
     </Loop>
   );
@@ -54,9 +59,10 @@ function KubeletDrawing({ view }: KubeletProps): ReactNode {
   const { stations, current } = useContext(StationContext);
   const { sync } = view.picture;
   const topic = topicOf(stations, current, view.component === "containerd");
-  if (topic === "eviction" && sync?.eviction) return <EvictionDrawing eviction={sync.eviction} />;
-  if (topic === "csi" && sync?.csi) return <CsiDrawing csi={sync.csi} />;
-  if (topic === "network" && sync?.network) return <NetworkDrawing sync={sync} network={sync.network} />;
+  if (topic === "eviction" && sync?.eviction) return <EvictionDrawing view={view} eviction={sync.eviction} />;
+  if (topic === "csi" && sync?.csi) return <CsiDrawing view={view} csi={sync.csi} />;
+  if (topic === "network" && sync?.network)
+    return <NetworkDrawing view={view} sync={sync} network={sync.network} />;
   return <KubeletLoop view={view} />;
 }
 

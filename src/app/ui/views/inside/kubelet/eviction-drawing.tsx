@@ -2,7 +2,11 @@
 import type { ReactNode } from "react";
 import type { CandidateView, EvictionView } from "../../../../../scene/inside/kubelet-types";
 import { insideMessages } from "../../../../i18n/inside";
-import { StationBox, useStation } from "../station";
+import { Value } from "../../shared/kit/card";
+import { Name } from "../../shared/kit/text";
+import { chain, formsOf, Picture } from "../picture";
+import { Result, StationBox } from "../station";
+import type { KubeletProps } from "./boxes";
 import { mebibytes } from "./topic-stations";
 
 const CRITERIA = ["exceeds", "priority", "excess"] as const;
@@ -24,32 +28,37 @@ function Row({ pod: { name, qosClass, usage, request, priority }, rank, decidedB
   return (
     <tr data-evicted={rank === 0}>
       <th scope="row">
-        <code title={name}>{name}</code> {rank === 0 && <strong>{table.evicted}</strong>}
+        <Name name={name} title={name} /> {rank === 0 && <strong>{table.evicted}</strong>}
       </th>
       <td>{qosClass}</td>
       <td>{mebibytes(usage)}</td>
       <td>{mebibytes(request)}</td>
       {CRITERIA.map((id) => (
-        <td key={id}>{id === decidedBy && rank < 2 ? <mark>{values[id]}</mark> : values[id]}</td>
+        <td key={id}>
+          <Value isChanged={id === decidedBy && rank < 2}>{values[id]}</Value>
+        </td>
       ))}
     </tr>
   );
 }
 
-export function EvictionDrawing({ eviction }: { readonly eviction: EvictionView }): ReactNode {
+export function EvictionDrawing({
+  view,
+  eviction,
+}: KubeletProps & { readonly eviction: EvictionView }): ReactNode {
   const { kubeletTopics, frame } = insideMessages();
   const { table, available: describeAvailable, simplified } = kubeletTopics;
   const { available, threshold, ranking, total, decidedBy } = eviction;
-  const { isReached } = useStation("rank");
+
   return (
-    <div className="topic" data-topic="eviction">
-      <StationBox id="pressure">
-        <p>{describeAvailable(mebibytes(available), mebibytes(threshold))}</p>
-      </StationBox>
-      <StationBox id="rank">
-        {isReached && (
-          <div className="overflow-x-auto" role="group" aria-label={table.label} tabIndex={0}>
-            <table>
+    <Picture view={view} forms={formsOf(44, 30)} links={chain(".topic", ["rank"])}>
+      <div className="topic" data-topic="eviction">
+        <StationBox id="pressure" className="row">
+          <p>{describeAvailable(mebibytes(available), mebibytes(threshold))}</p>
+        </StationBox>
+        <StationBox id="rank">
+          <Result of="rank">
+            <table aria-label={table.label}>
               <thead>
                 <tr>
                   {table.facts.map((title) => (
@@ -70,11 +79,11 @@ export function EvictionDrawing({ eviction }: { readonly eviction: EvictionView 
                 ))}
               </tbody>
             </table>
-          </div>
-        )}
-        {isReached && total > ranking.length && <small>{frame.more(total - ranking.length)}</small>}
-      </StationBox>
+            {total > ranking.length && <small>{frame.more(total - ranking.length)}</small>}
+          </Result>
+        </StationBox>
+      </div>
       <small>{simplified.eviction}</small>
-    </div>
+    </Picture>
   );
 }

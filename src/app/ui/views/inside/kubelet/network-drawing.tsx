@@ -3,13 +3,17 @@ import type { ReactNode } from "react";
 import type { PodNetworkView, PodSyncView } from "../../../../../scene/inside/kubelet-types";
 import { InlineIcon } from "../../../core/components/component-icon";
 import { insideMessages } from "../../../../i18n/inside";
+import { Value } from "../../shared/kit/card";
 import { TruncatedList } from "../lists";
-import { Heading, useStation } from "../station";
-import { Sandbox } from "./boxes";
+import { chain, formsOf, Picture } from "../picture";
+import { Box, Heading, Result, useStation } from "../station";
+import { Sandbox, type KubeletProps } from "./boxes";
 
 const MAX_CALLS = 6;
 
-/** An arrow between two programs, with the name of its interface and the calls made through it. */
+const LINKS = chain(".topic", ["cri", "cri", "cni", "cni"]);
+
+/** The interface between two programs, and the calls made through it. */
 function Interface({
   id,
   children,
@@ -18,13 +22,13 @@ function Interface({
   readonly children: ReactNode;
 }): ReactNode {
   const { stations, noCall } = insideMessages().kubeletTopics;
-  const { marks } = useStation(id);
+  const { marks, card } = useStation(id);
   return (
-    <div className="box interface" {...marks}>
+    <Box surface="zone" {...marks} {...card}>
       <Heading {...stations[id]} />
-      <i aria-hidden />
+
       {children || <small>{noCall}</small>}
-    </div>
+    </Box>
   );
 }
 
@@ -43,43 +47,43 @@ function Plugin({
   readonly network: PodNetworkView;
 }): ReactNode {
   const { plugin } = insideMessages().kubeletTopics;
-  const { marks } = useStation("network");
-  const { isReached } = useStation("cni");
+  const { marks, card } = useStation("network");
+  const { isCurrent } = useStation("cni");
   return (
-    <div className="box" {...(ip === undefined && marks)}>
+    <Box {...(ip === undefined && { ...marks, ...card })}>
       <Heading {...plugin.heading} />
       {ip === undefined && <strong>{plugin.notReady}</strong>}
-      {ip !== undefined && isReached && !isHostNetwork && (
-        <>
+      {ip !== undefined && !isHostNetwork && (
+        <Result of="cni">
           <p>{plugin.connects}</p>
           <p>
-            {plugin.assigns} <mark>{ip}</mark>
+            {plugin.assigns} <Value isChanged={isCurrent}>{ip}</Value>
           </p>
           {podCidr && (
             <p>
               {plugin.from} <code>{podCidr}</code>
             </p>
           )}
-        </>
+        </Result>
       )}
-    </div>
+    </Box>
   );
 }
 
-interface NetworkProps {
+interface NetworkProps extends KubeletProps {
   readonly sync: PodSyncView;
   readonly network: PodNetworkView;
 }
 
-export function NetworkDrawing({ sync, network }: NetworkProps): ReactNode {
+export function NetworkDrawing({ view, sync, network }: NetworkProps): ReactNode {
   const { roles, during, simplified } = insideMessages().kubeletTopics;
   const { calls, ip, isHostNetwork } = network;
   return (
-    <div className="topic" data-topic="network">
-      <div className="stations">
-        <div className="box">
+    <Picture view={view} forms={formsOf(56, 26)} links={LINKS}>
+      <div className="topic stacked" data-topic="network">
+        <Box>
           <Program name="kubelet" role={roles.kubelet} />
-        </div>
+        </Box>
         <Interface id="cri">
           {calls.length > 0 && (
             <TruncatedList max={MAX_CALLS}>
@@ -91,20 +95,20 @@ export function NetworkDrawing({ sync, network }: NetworkProps): ReactNode {
             </TruncatedList>
           )}
         </Interface>
-        <div className="box pod-sync">
+        <Box>
           <Program name="containerd" role={roles.containerd} />
           <Sandbox sync={sync} />
-        </div>
+        </Box>
         <Interface id="cni">
           {ip !== undefined && !isHostNetwork && (
             <p>
-              <code>ADD</code> <small className="block">{during}</small>
+              <code>ADD</code> <small>{during}</small>
             </p>
           )}
         </Interface>
         <Plugin network={network} />
       </div>
       <small>{simplified.network}</small>
-    </div>
+    </Picture>
   );
 }

@@ -5,15 +5,17 @@ import type { ProxyPicture } from "../../../../../scene/inside/proxy-types";
 import type { InsideView } from "../../../../../scene/inside/types";
 import { insideMessages } from "../../../../i18n/inside";
 import type { Drawing } from "../drawing";
-import { RoundChips } from "../lists";
-import { Loop, Owner, stalledWatchLabel } from "../loop";
-import { Heading, StationContext, useStation } from "../station";
+import { RoundChips, Squares } from "../lists";
+import { LegLabel, Loop, stalledWatchLabel } from "../loop";
+import { formsOf } from "../picture";
+import { Box, Heading, StationContext, useStation } from "../station";
 import { SendRequest, ServiceChoice, type ProxyProps } from "./controls";
 import "./proxy.css";
-import { Rules } from "./rules";
+import { linksOf, Rules, withRemoved } from "./rules";
 import { stationsOf } from "./stations";
 
 const MAX_SQUARES = 5;
+const FORMS = formsOf(46, 26);
 
 function ProxyLoop({ view }: ProxyProps): ReactNode {
   const { proxy: words, controller } = insideMessages();
@@ -25,42 +27,59 @@ function ProxyLoop({ view }: ProxyProps): ReactNode {
     isOfRound && picture.round ? [picture.round, picture.ofRound] : [undefined, picture.now];
   const cache = useStation("copy");
   const written = useStation("rules");
-  const replaced = round?.kind === "change" && !written.isReached ? round.replaced : undefined;
+  const replaced = round?.kind === "change" ? round.replaced : undefined;
+  const drawn = replaced && !written.isReached ? replaced : rules;
+  const rows = withRemoved(drawn, written.isCurrent ? replaced : undefined);
+  const hasFailed = useStation("pod").state === "failed";
+  const writes = { station: "rules", label: isOrphaned ? words.orphaned : words.writes, isCut: isOrphaned };
+  const write = {
+    from: ".loop-body",
+    to: ".kernel",
+    via: ".kernel-leg i",
+    station: "rules",
+    isFailed: isOrphaned,
+  };
+  const kernel = (
+    <>
+      <div className="kernel-leg">
+        <LegLabel leg={writes} way="down" />
+        {believed !== undefined && (
+          <Box className="row" isInactive>
+            <b>{words.believed(believed).title}</b> {words.believed(believed).term}
+          </Box>
+        )}
+      </div>
+      <Rules service={service} rules={drawn} rows={rows} round={round} />
+    </>
+  );
   return (
     <>
       <Loop
+        view={view}
+        className="proxier"
+        forms={FORMS}
+        owner={[view.component, view.host]}
         watch={{
           station: "watch",
           label: stale ? stalledWatchLabel(view) : words.stations.watch.term,
           isCut: stale !== undefined,
         }}
+        path={[]}
+        below={kernel}
+        links={[write, ...linksOf(rows, round, hasFailed)]}
       >
-        <div className="proxier">
-          <div className="box cache-box" {...(round?.kind === "change" && cache.marks)}>
-            <Owner component={view.component} detail={view.host} />
-            <Heading {...words.stations.copy} />
-            <ServiceChoice view={view} />
-            {rules && (!isOrphaned || cache.isCurrent) && (
-              <>
-                {rules.known <= MAX_SQUARES &&
-                  Array.from({ length: rules.known }, (_, at) => (
-                    <i key={at} data-target={at < rules.ready ? "up" : "unknown"} />
-                  ))}
-                {words.ready(rules.ready, rules.known)}
-              </>
-            )}
-          </div>
-          {believed !== undefined && (
-            <div className="box" data-state="skipped">
-              <Heading {...words.believed(believed)} />
-            </div>
+        <Box className="row cache-box" {...(round?.kind === "change" && { ...cache.marks, ...cache.card })}>
+          <Heading {...words.stations.copy} />
+          <ServiceChoice view={view} />
+          {rules && (!isOrphaned || cache.isCurrent) && (
+            <>
+              {rules.known <= MAX_SQUARES && (
+                <Squares count={rules.known} lookOf={(at) => (at < rules.ready ? "ready" : "unready")} />
+              )}
+              {words.ready(rules.ready, rules.known)}
+            </>
           )}
-          <p className="leg down" data-state={isOrphaned ? "failed" : written.state}>
-            <i aria-hidden />
-            <span>{isOrphaned ? words.orphaned : words.writes}</span>
-          </p>
-          <Rules service={service} rules={replaced ?? rules} round={round} />
-        </div>
+        </Box>
       </Loop>
       <RoundChips
         view={view}

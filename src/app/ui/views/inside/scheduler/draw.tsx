@@ -7,7 +7,8 @@ import type { InsideView } from "../../../../../scene/inside/types";
 import { insideMessages } from "../../../../i18n/inside";
 import type { Drawing } from "../drawing";
 import { TruncatedList, RoundChips } from "../lists";
-import { Arrow, Heading, StationBox, StationContext, useStation } from "../station";
+import { chain, formsOf, Picture } from "../picture";
+import { Box, Heading, StationBox, StationContext, useStation } from "../station";
 import { amountText, NodeRows, pluginName } from "./rows";
 import "./scheduler.css";
 import { stationsOf } from "./stations";
@@ -26,63 +27,74 @@ const Pods = ({ queue }: { readonly queue: QueuesView["active"] | undefined }): 
 function Queues({ picture: { attempt, queues: now } }: { readonly picture: SchedulerPicture }): ReactNode {
   const words = insideMessages().scheduler;
   // While narrating a round, show the queues as they were then.
-  const isNarrating = useContext(StationContext).current !== undefined;
+  const { current, showsDetails } = useContext(StationContext);
+  const isNarrating = current !== undefined;
   const queues = isNarrating ? attempt?.queues : now;
   return (
     <StationBox id="queue" className="queues">
       {isNarrating && <NameChip data-lit>{attempt?.pod}</NameChip>}
       <Pods queue={queues?.active} />
       {!isNarrating && queues?.active.count === 0 && <small>{words.empty}</small>}
-      {(["backoff", "unschedulable"] as const).map((name) => (
-        <div key={name} data-queue={name} data-empty={!queues?.[name].count}>
-          <Heading {...words.queues[name]} />
-          <Pods queue={queues?.[name]} />
-        </div>
-      ))}
+      {(["backoff", "unschedulable"] as const)
+        .filter((name) => showsDetails || queues?.[name].count)
+        .map((name) => (
+          <div key={name} data-queue={name} data-empty={!queues?.[name].count}>
+            <Heading {...words.queues[name]} />
+            <Pods queue={queues?.[name]} />
+          </div>
+        ))}
     </StationBox>
   );
 }
 
-function Column({ id, children }: { readonly id: string; readonly children?: ReactNode }): ReactNode {
-  const { title, term, marks } = useStation(id);
+function Scores({ plugins }: Pick<AttemptView, "plugins">): ReactNode {
+  const { title, term, marks, card } = useStation("score");
   return (
-    <h3 className="heading" {...marks}>
-      {title} <small>{children || term}</small>
-    </h3>
+    <Box {...marks} {...card}>
+      <Heading title={title} term={plugins.length > 0 ? title : term} />
+      <small className="plugins">
+        {plugins.map(({ name, weight }) => (
+          <i key={name} title={name}>
+            {pluginName(name)}
+            {weight > 1 && ` ×${weight}`}
+          </i>
+        ))}
+      </small>
+    </Box>
   );
 }
 
-function Table({ attempt }: { readonly attempt: AttemptView | undefined }): ReactNode {
-  const words = insideMessages().scheduler;
+const FORMS = formsOf(45, 24);
+const LINKS = [
+  { from: ".queues", to: ".columns > :first-child", station: "filter" },
+  ...chain(".columns", ["score", "bind"]),
+];
+
+function Attempt({ view }: { readonly view: InsideView<SchedulerPicture> }): ReactNode {
+  const { attempt } = view.picture;
   const requests = (["cpu", "memory"] as const).flatMap((of) =>
     attempt?.requests[of] ? amountText(of, attempt.requests[of]) : [],
   );
-  const plugins = attempt?.plugins ?? [];
   return (
-    <div className="nodes">
+    <Picture view={view} forms={FORMS} links={LINKS}>
       {attempt && (
         <p>
           <NameChip as="b" data-lit>
             {attempt.pod}
           </NameChip>{" "}
-          {words.requests(requests.join(", "))}
+          {insideMessages().scheduler.requests(requests.join(", "))}
         </p>
       )}
-      <div className="columns">
-        <Column id="filter" />
-        <Column id="score">
-          {plugins.length > 0 &&
-            plugins.map(({ name, weight }) => (
-              <i key={name} title={name}>
-                {pluginName(name)}
-                {weight > 1 && ` ×${weight}`}
-              </i>
-            ))}
-        </Column>
-        <Column id="bind" />
+      <div className="scheduling stacked">
+        <Queues picture={view.picture} />
+        <div className="columns">
+          <StationBox id="filter" />
+          <Scores plugins={attempt?.plugins ?? []} />
+          <StationBox id="bind" />
+        </div>
+        {attempt && <NodeRows attempt={attempt} />}
       </div>
-      {attempt && <NodeRows attempt={attempt} />}
-    </div>
+    </Picture>
   );
 }
 
@@ -94,11 +106,7 @@ export function drawScheduler(view: InsideView<SchedulerPicture>): Drawing {
     idle: words.captions.idle,
     picture: (
       <>
-        <div className="stations scheduling">
-          <Queues picture={view.picture} />
-          <Arrow to="filter" />
-          <Table attempt={attempt} />
-        </div>
+        <Attempt view={view} />
         <RoundChips
           view={view}
           title={words.rounds}

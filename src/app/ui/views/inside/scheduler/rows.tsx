@@ -5,7 +5,10 @@ import { insideMessages } from "../../../../i18n/inside";
 import { withShortNames } from "../../../../i18n/short-names";
 import { bytesText } from "../../../../i18n/units";
 import { useCluster } from "../../../core/scene/cluster-store";
-import { useStation } from "../station";
+import { Card, Value } from "../../shared/kit/card";
+import { Node } from "../../shared/kit/node";
+import { useHost } from "../../shared/use-scene";
+import { Result, useStation } from "../station";
 
 /** Formats a resource quantity in the units used in manifests. */
 export const amountText = (of: "cpu" | "memory", amount: number): string =>
@@ -15,8 +18,37 @@ export const pluginName = (name: string): string => insideMessages().scheduler.s
 
 const percent = (part: number, all: number): string => `${(100 * part) / all}%`;
 
-function NodeName({ name }: { readonly name: string }): ReactNode {
-  return <b title={name}>{useCluster(({ config }) => withShortNames(config)(name))}</b>;
+interface RowProps {
+  readonly name: string;
+  /** Names a group of nodes. */
+  readonly label?: string | undefined;
+  readonly isDropped?: boolean;
+  readonly isChosen: boolean;
+  readonly children: ReactNode;
+}
+
+/** A group of nodes, or a node that no longer exists, is a plain card. */
+function Row({ name, label, isDropped, isChosen, children }: RowProps): ReactNode {
+  const host = useHost(name);
+  const shortName = useCluster(({ config }) => withShortNames(config)(name));
+  const row = {
+    className: "node-row",
+    "data-node": name,
+    "data-dropped": isDropped,
+    "data-chosen": isChosen,
+  };
+  if (host && label === undefined)
+    return (
+      <Node host={host} isBrief {...row}>
+        {children}
+      </Node>
+    );
+  return (
+    <Card surface="zone" {...row}>
+      <b title={label ?? name}>{label ?? shortName}</b>
+      {children}
+    </Card>
+  );
 }
 
 function FeasibleNodeRow({
@@ -32,35 +64,45 @@ function FeasibleNodeRow({
   const maxTotal = Math.max(1, ...attempt.feasible.map(({ total }) => total));
   const isChosen = node.name === chosen && score.isReached;
   return (
-    <li data-node={node.name} data-chosen={isChosen}>
-      <NodeName name={node.name} />
-      <b className="fits">{filter.isReached && `✓ ${words.fits}`}</b>
+    <Row name={node.name} isChosen={isChosen}>
+      <Result of="filter">
+        <b className="fits">
+          <Value isChanged={filter.isCurrent}>✓ {words.fits}</Value>
+        </b>
+      </Result>
       <div className="points">
-        {score.isReached && plugins.length === 0 && (
-          <small>{feasibleCount === 1 ? words.onlyOne : words.allEqual}</small>
-        )}
-        {score.isReached && plugins.length > 0 && (
-          <>
-            <span className="shares">
-              {plugins.map(({ name }, i) => {
-                const points = node.points[i] ?? 0;
-                return (
-                  <i
-                    key={name}
-                    title={`${pluginName(name)} (${name}): ${points}`}
-                    style={{ width: percent(points, maxTotal) }}
-                  >
-                    {points > maxTotal / 11 && <span>{points}</span>}
-                  </i>
-                );
-              })}
-            </span>
-            <b>{node.total}</b>
-          </>
-        )}
+        <Result of="score">
+          {plugins.length === 0 ? (
+            <small>{feasibleCount === 1 ? words.onlyOne : words.allEqual}</small>
+          ) : (
+            <>
+              <span className="shares">
+                {plugins.map(({ name }, i) => {
+                  const points = node.points[i] ?? 0;
+                  return (
+                    <i
+                      key={name}
+                      title={`${pluginName(name)} (${name}): ${points}`}
+                      style={{ width: percent(points, maxTotal) }}
+                    >
+                      <span>{points}</span>
+                    </i>
+                  );
+                })}
+              </span>
+              <b>
+                <Value isChanged={score.isCurrent}>{node.total}</Value>
+              </b>
+            </>
+          )}
+        </Result>
       </div>
-      <b className="outcome">{isChosen && bind.isReached && (binding === "failed" ? "✕" : words.chosen)}</b>
-    </li>
+      <em>
+        <Value isChanged={bind.isCurrent}>
+          {isChosen && bind.isReached && (binding === "failed" ? "✕" : words.chosen)}
+        </Value>
+      </em>
+    </Row>
   );
 }
 
@@ -91,25 +133,33 @@ function FilteredNodeRow({
 }): ReactNode {
   const words = insideMessages().scheduler;
   const { name, count, areMasters, plugin, short } = row;
-  const { isReached } = useStation("filter");
+  const { isReached, isCurrent } = useStation("filter");
   const isNominated = useStation("bind").isReached && count === 1 && attempt.preemption?.node === name;
   const victims = (isNominated && attempt.preemption?.victims) || [];
   return (
-    <li data-node={name} data-dropped={isReached} data-chosen={isNominated}>
-      {count === 1 && name !== "" ? <NodeName name={name} /> : <b>{words.nodes(count, areMasters)}</b>}
-      <b className="fails" title={plugin}>
-        {isReached && `✕ ${words.filters[short?.of ?? plugin] ?? ""}`}
-      </b>
+    <Row
+      name={name}
+      label={count === 1 && name !== "" ? undefined : words.nodes(count, areMasters)}
+      isDropped={isReached}
+      isChosen={isNominated}
+    >
+      <Result of="filter">
+        <strong title={plugin}>
+          <Value isChanged={isCurrent}>✕ {words.filters[short?.of ?? plugin]}</Value>
+        </strong>
+      </Result>
       <div className="points">
-        {isReached && <Reason row={row} attempt={attempt} />}
+        <Result of="filter">
+          <Reason row={row} attempt={attempt} />
+        </Result>
         {victims[0] !== undefined && (
-          <small data-victims title={victims.join(", ")}>
+          <em data-victims title={victims.join(", ")}>
             {words.preempts(victims[0], victims.length - 1)}
-          </small>
+          </em>
         )}
       </div>
-      <b className="outcome">{isNominated && words.nominated}</b>
-    </li>
+      {isNominated && <em>{words.nominated}</em>}
+    </Row>
   );
 }
 
@@ -117,16 +167,15 @@ export function NodeRows({ attempt }: { readonly attempt: AttemptView }): ReactN
   const { feasible, dropped, nodeCount } = attempt;
   const more = dropped.reduce((rest, { count }) => rest - count, nodeCount - feasible.length);
   return (
-    <>
-      <ul>
-        {feasible.map((node) => (
-          <FeasibleNodeRow key={node.name} node={node} attempt={attempt} />
-        ))}
-        {dropped.map((row) => (
-          <FilteredNodeRow key={row.name} row={row} attempt={attempt} />
-        ))}
-      </ul>
+    <div className="nodes">
+      {feasible.map((node) => (
+        <FeasibleNodeRow key={node.name} node={node} attempt={attempt} />
+      ))}
+      {dropped.map((row) => (
+        <FilteredNodeRow key={row.name} row={row} attempt={attempt} />
+      ))}
+
       {more > 0 && <small>{insideMessages().scheduler.moreNodes(more)}</small>}
-    </>
+    </div>
   );
 }
