@@ -22,7 +22,13 @@ interface Run {
 
 const LECTURES = ["architecture", "workloads", "networking", "storage"];
 /** One slide of each picture. */
-const SAMPLE: readonly Run[] = [{ deck: "workloads", language: "de", slides: [2] }];
+const SAMPLE: readonly Run[] = [
+  { deck: "architecture", language: "de", slides: [2, 8, 19] },
+  { deck: "workloads", language: "de", slides: [12, 13] },
+  { deck: "networking", language: "de", slides: [17] },
+];
+/** The lectures open only some of the components. */
+const INSIDE_VIEWS = "e2e/slides/inside-views.md";
 
 async function present(projector: Page, teacher: string, { deck, language, slides }: Run): Promise<void> {
   const isLecture = LECTURES.includes(deck);
@@ -55,11 +61,14 @@ function summarize(findings: readonly Finding[]): string[] {
 async function check(browser: Browser, projector: Page, run: Run): Promise<void> {
   const { deck, language, slides, pictures } = run;
   const server = await startClassServer();
-  const device = await browser.newPage({ hasTouch: true, locale: language });
+  const device = await browser.newPage({ hasTouch: true });
   try {
     if (!pictures) for (const page of [projector, device]) await page.addInitScript(skipPainting);
     await present(projector, server.teacher, run);
-    await device.goto(server.address);
+    const address = new URL(server.address);
+    address.searchParams.set("lang", language);
+    await device.goto(address.href);
+    await expect(device.locator("html")).toHaveAttribute("lang", language);
     const onJudged = (page: Page, name: string): unknown =>
       pictures && page.screenshot({ path: path.join(pictures, `${name}.jpg`), quality: 80 });
     const count = Number((await projector.locator("[data-slide-number]").textContent())?.match(/\d+$/));
@@ -79,7 +88,9 @@ async function check(browser: Browser, projector: Page, run: Run): Promise<void>
 }
 
 const chosen: readonly Run[] | undefined = JSON.parse(process.env["KUBARIUM_SLIDES"] ?? "null") ?? undefined;
-const whole = LECTURES.flatMap((deck) => ["en", "de"].map((language): Run => ({ deck, language })));
+const whole = [...LECTURES, INSIDE_VIEWS].flatMap((deck) =>
+  ["en", "de"].map((language): Run => ({ deck, language })),
+);
 for (const run of chosen ?? [...SAMPLE, ...whole])
   test(
     `${run.deck}, slides ${run.slides?.join(", ") ?? "all"} (${run.language})`,
