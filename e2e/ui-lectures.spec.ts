@@ -82,3 +82,12 @@ test("a traced request moves no pod, and its policy's box hides no machine's rul
   await expect(page.locator(".addressed-pods .pod")).toHaveText(names);
   expect(await places()).toEqual(first);
 });
+
+test("a step marks the rule that it adds, and strikes out the one that it removes", async ({ page }) => {
+  await page.goto("/?lecture=networking&slide=11");
+  await pressUntil(page, '[data-slide-step="2"]');
+  const rules = page.locator("[data-rules=worker-1]");
+  await expect(rules.locator("[data-gone-rule]")).toHaveAttribute("data-gone-rule", /:80$/);
+  await expect(rules.locator("[data-change=new]")).toHaveAttribute("data-service-rule", /:8080$/);
+  await expect(page.locator("[data-leg][data-arrow=response]")).toHaveCount(2);
+});

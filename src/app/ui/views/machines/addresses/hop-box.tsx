@@ -1,16 +1,24 @@
-/** On a slide, shows inside a machine what was decided there: a DNS answer, an HTTP rule, a policy or a closed port. */
+/** Shows inside a node what was decided there: a DNS answer, an HTTP rule, a policy or a closed port. */
 import { Check, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { addressMessages } from "../../../../i18n/addresses";
+import { Card } from "../../shared/kit/card";
 import { decisionText } from "./decision-text";
-import type { Decision } from "./packet";
+import type { Decision, Packet } from "./packet";
 
-export function HopBox({ hop }: Decision): ReactNode {
+export function HopBox({ hop, packet }: Pick<Decision, "hop"> & { readonly packet: Packet }): ReactNode {
   const { title, note, rows, omittedRows } = decisionText(hop);
+  const isCurrent = hop.kind === packet.kind;
   return (
-    <div className="hop-box" data-hop-box={hop.kind}>
+    <Card
+      className="hop-box"
+      data-hop-box={hop.kind}
+      aria-current={isCurrent ? "step" : undefined}
+      isActing={isCurrent}
+      isFailing={hop.cause !== undefined}
+    >
       <span className="rules-title">
-        <b>{title}</b> <span>{note}</span>
+        <b>{title}</b> <small>{note}</small>
       </span>
       {omittedRows > 0 && <small>{addressMessages().more(omittedRows)}</small>}
       {rows.map(({ subject, result, isMatched }) => (
@@ -19,6 +27,6 @@ export function HopBox({ hop }: Decision): ReactNode {
           <code>{subject}</code> <small>{result}</small>
         </span>
       ))}
-    </div>
+    </Card>
   );
 }

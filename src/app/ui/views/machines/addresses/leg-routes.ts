@@ -1,81 +1,114 @@
 /**
- * Routes a request's legs between measured boxes. Inside a machine, lines run beside and between the pods: on the left
- * towards the rules, and on the right away from them. Between machines, they run in a lane below them.
+ * Routes a request's legs between measured boxes. Lines run on the left towards a node's rules, and on the right away
+ * from them. Between nodes, they run in a lane below each, and beside nodes that lie below each other.
  */
-import { bottom, right, type Point, type Rect } from "../../shared/kit/geometry";
+import {
+  bottom,
+  centreX,
+  centreY,
+  crossesRect,
+  right,
+  type Point,
+  type Rect,
+} from "../../shared/kit/geometry";
+import { between } from "../../shared/kit/polyline";
 
 export interface End {
   readonly kind: "pod" | "rules" | "node" | "outside";
   readonly box: Rect;
-  /** The machine's name and the box of its pods. Absent outside the machines. */
-  readonly host?: string;
-  readonly pods?: Rect;
-  /** A hop's box lies between the machine's rules and its pods. */
-  readonly hasHopBox?: boolean;
+  /** The node, or for an end outside the nodes, all of them. */
+  readonly node: Rect;
+  /** The area of the node's pods. */
+  readonly pods: Rect;
 }
 
-/** Distances in em. */
-const BESIDE_PODS = 0.45;
-const ABOVE_POD = 0.65;
-const POD_INSET = 1.2;
-const LABEL_HEIGHT = 1.4;
-/** A share of the machine's width. */
+export interface Surroundings {
+  readonly em: number;
+  /** Pods and the hop's box, which no line may cross. */
+  readonly obstacles: readonly Rect[];
+}
+
+/** Distances in em. Each side has its own, so that a line to the rules never lies on one from them. */
+const SIDES = {
+  left: { abovePod: 0.55, lane: 1.05, share: 0.2 },
+  right: { abovePod: 0.95, lane: 0.65, share: 0.7 },
+};
+const BESIDE = 0.7;
+/** A line to a node stays clear of its first pods, so that it does not seem to reach one. */
 const NODE_ENTRY = 0.85;
 
-/** The line from an end to the side of its machine's pods. */
-function toSide({ kind, box, pods = box }: End, isLeft: boolean, em: number): Point[] {
-  const side = isLeft ? pods.x - BESIDE_PODS * em : right(pods) + BESIDE_PODS * em;
-  if (kind === "rules") return [[side, bottom(box)]];
-  const [x, y] = [box.x + (isLeft ? POD_INSET * em : box.w * 0.7), box.y - ABOVE_POD * em];
+type Side = keyof typeof SIDES;
+
+const besideOf = (box: Rect, side: Side, em: number): number =>
+  side === "left" ? box.x - BESIDE * em : right(box) + BESIDE * em;
+
+const isClear = (points: readonly Point[], { obstacles }: Surroundings): boolean =>
+  !obstacles.some((box) => crossesRect(points, box));
+
+/** The line from an end to the side of its node's pods. */
+function toSide({ kind, box, pods }: End, side: Side, em: number): Point[] {
+  const beside = besideOf(pods, side, em);
+  if (kind !== "pod") return [[beside, kind === "rules" ? bottom(box) : bottom(pods) - em]];
+  const [x, y] = [box.x + SIDES[side].share * box.w, box.y - SIDES[side].abovePod * em];
   return [
     [x, box.y],
     [x, y],
-    [side, y],
+    [beside, y],
   ];
 }
 
-function toLane(end: End, isLeft: boolean, lane: number, em: number): Point[] {
-  const { kind, box, pods = box } = end;
-  const isCovered = kind === "rules" || bottom(pods) - bottom(box) > em;
-  // A line to a machine stays clear of its first pods, so that it does not seem to reach one.
-  const start: Point = [
-    box.x + box.w * (kind === "node" ? NODE_ENTRY : 0.5),
-    kind === "outside" ? box.y : bottom(box),
+function toLane(end: End, side: Side, around: Surroundings): Point[] {
+  const { kind, box, node } = end;
+  const lane = bottom(node) + SIDES[side].lane * around.em;
+  const x = kind === "node" ? box.x + NODE_ENTRY * box.w : centreX(box);
+  const straight: Point[] = [
+    [x, kind === "outside" ? box.y : bottom(box)],
+    [x, lane],
   ];
-  const points = isCovered ? toSide(end, isLeft, em) : [start];
-  return [...points, [points.at(-1)?.[0] ?? 0, lane]];
+  if (kind !== "rules" && isClear(straight, around)) return straight;
+  return [...toSide(end, side, around.em), [besideOf(end.pods, side, around.em), lane]];
 }
 
-/** Arrives above the first pod, beside its label. With enough room, it passes above the line that returns to a pod. */
-function upToRules({ box, pods = box }: End, rules: number, em: number): readonly Point[] {
-  const [start, end] = [box.x + POD_INSET * em, pods.x + POD_INSET * em];
-  const y = Math.min(box.y - ABOVE_POD * em, Math.max(box.y - 2 * ABOVE_POD * em, rules + LABEL_HEIGHT * em));
-  return [
-    [start, box.y],
-    [start, y],
-    [end, y],
-    [end, rules],
-  ];
+/** The line from an end to the side of all nodes, if they lie below each other. */
+function toMargin(end: End, side: Side, around: Surroundings): Point[] {
+  const { kind, box, node } = end;
+  const edge: Point = [side === "left" ? box.x : right(box), centreY(box)];
+  const points = kind === "rules" ? [edge] : toLane(end, side, around);
+  return [...points, [besideOf(node, side, around.em), points.at(-1)?.[1] ?? 0]];
 }
 
-export function routeOf(from: End, to: End, lane: number, em: number): readonly Point[] {
-  const isLeft = to.kind === "rules";
-  if (from.kind === "outside" && to.kind === "outside") {
-    const y = to.box.y + to.box.h / 2;
-    return [
-      [right(from.box), y],
-      [to.box.x, y],
-    ];
-  }
-  if (from.host === to.host && from.kind === "rules" && to.kind === "node") {
-    const start = toSide(from, false, em);
-    return [...start, [start[0]?.[0] ?? 0, (to.pods ?? to.box).y]];
-  }
-  if (from.host === undefined || from.host !== to.host || from.kind === "node" || to.kind === "node")
-    return [...toLane(from, isLeft, lane, em), ...toLane(to, isLeft, lane, em).toReversed()];
-  const [out, back] = [toSide(from, isLeft, em), toSide(to, isLeft, em)];
-  const isTopRow = Math.abs(from.box.y - (from.pods?.y ?? 0)) < 2;
-  if (isLeft && isTopRow && !from.hasHopBox) return upToRules(from, bottom(to.box), em);
-  const isSameRow = from.kind === to.kind && Math.abs(from.box.y - to.box.y) < 2;
-  return isSameRow ? [...out.slice(0, 2), ...back.slice(0, 2).toReversed()] : [...out, ...back.toReversed()];
+function withinNode(from: End, to: End, side: Side, around: Surroundings): readonly Point[] {
+  const [out, back] = [toSide(from, side, around.em), toSide(to, side, around.em)];
+  const [[x0, y0] = [0, 0], [x1, y1] = [0, 0]] = [out[0], back[0]];
+  const x = from.kind === "pod" ? x0 : x1;
+  const straight: Point[] = [
+    [x, y0],
+    [x, y1],
+  ];
+  if ([from, to].some(({ kind }) => kind === "rules") && isClear(straight, around)) return straight;
+  const kept = from.kind === to.kind && y0 === y1 ? 2 : undefined;
+  return [...out.slice(0, kept), ...back.slice(0, kept).toReversed()];
+}
+
+export function routeOf(from: End, to: End, around: Surroundings): readonly Point[] {
+  if (from.kind === "outside" && to.kind === "outside") return between(from.box, to.box);
+  const side = to.kind === "rules" ? "left" : "right";
+  const isInside = [from, to].every(({ kind }) => kind !== "outside");
+  const isSameRow = Math.abs(bottom(from.node) - bottom(to.node)) < around.em;
+  const passesNoLane = from.kind === "rules" || (from.kind === "pod" && to.kind !== "node");
+  if (isInside && isSameRow && from.node.x === to.node.x && passesNoLane)
+    return withinNode(from, to, side, around);
+  const leave = isSameRow ? toLane : toMargin;
+  return [...leave(from, side, around), ...leave(to, side, around).toReversed()];
+}
+
+/** The place of a leg's number: on its longest segment, and clear of the head. */
+export function numberPlace(points: readonly Point[], em: number): Point {
+  const segments = points.slice(1).map(([x, y], at) => {
+    const [x0, y0] = points[at] ?? [x, y];
+    const length = Math.hypot(x - x0, y - y0);
+    const share = 0.5 - (0.3 * em) / Math.max(em, length);
+    return { length, place: [x0 + (x - x0) * share, y0 + (y - y0) * share] as const };
+  });
+  return segments.toSorted((a, b) => b.length - a.length)[0]?.place ?? [0, 0];
 }

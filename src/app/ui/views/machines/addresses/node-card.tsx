@@ -4,31 +4,29 @@ import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { addressMessages } from "../../../../i18n/addresses";
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
-import type { NodeAddresses, PodView } from "../../../../worker/protocol/protocol";
+import type { HostView, NodeAddresses, PodView } from "../../../../worker/protocol/protocol";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { useUi } from "../../../core/settings/ui-store";
+import { Value } from "../../shared/kit/card";
+import { gonePods, useSceneBefore } from "../../shared/kit/changes";
+import { isRunning } from "../../shared/kit/host-card";
+import { Node } from "../../shared/kit/node";
+import { Pod } from "../../shared/kit/pod";
+import { namespacePrefix } from "../../shared/kit/pod-namespaces";
 import { useVisiblePods } from "../../shared/pod-visibility";
 import { useHost, useSelectedOf, useTruth } from "../../shared/use-scene";
-import {
-  HostCard,
-  HostName,
-  HostSigns,
-  isRunning,
-  NodeStatusLabel,
-  PowerButton,
-} from "../../shared/kit/host-card";
 import { isStopped } from "../cards/process-attributes";
 import { ProcessBox } from "../cards/process-box";
-import { PodCell } from "../../shared/kit/pod-cell";
 import { HopBox } from "./hop-box";
 import type { Packet } from "./packet";
 import { RulesBox } from "./rules-box";
 
 const MAX_PODS = 4;
-const NAME_LETTERS = 16;
 
 interface NodeCardProps {
   readonly node: NodeAddresses;
+  /** The node in the step before. */
+  readonly before: NodeAddresses | undefined;
   readonly service: string;
   readonly packet: Packet | undefined;
   readonly hasRules: boolean;
@@ -45,7 +43,7 @@ function InRange({ address, range }: { readonly address: string; readonly range:
   if (!address.startsWith(prefix)) return address;
   return (
     <>
-      <span className="range-prefix">{prefix}</span>
+      <b>{prefix}</b>
       {address.slice(prefix.length)}
     </>
   );
@@ -56,6 +54,12 @@ function Pods({ node, service }: NodeCardProps): ReactNode {
   const truth = useTruth();
   const selected = useSelectedOf("pod");
   const pods = useVisiblePods(node.name);
+  const before = useSceneBefore();
+  const gone = useCluster(
+    useShallow((state) =>
+      gonePods(before, sceneOf(state)).filter((pod) => pod.node === node.name && !isInSystemNamespace(pod)),
+    ),
+  );
   const onPath = useUi((state) => state.explained?.request?.shown);
   const endpoints = useCluster((state) => sceneOf(state)?.services[service]?.pods);
   const isolated = useCluster(
@@ -66,89 +70,101 @@ function Pods({ node, service }: NodeCardProps): ReactNode {
   );
   const rank = ({ uid }: PodView): number =>
     onPath?.includes(uid) ? 3 : uid === selected ? 2 : Number(endpoints?.includes(uid) === true);
-  const shown = pods
+  const listed = pods
     .toSorted((a, b) => rank(b) - rank(a))
-    .slice(0, pods.length > MAX_PODS ? MAX_PODS - 1 : undefined)
-    .toSorted((a, b) => Number(isInSystemNamespace(a)) - Number(isInSystemNamespace(b)) || a.slot - b.slot);
+    .slice(0, pods.length > MAX_PODS ? MAX_PODS - 1 : undefined);
+  const shown = [...gone.slice(0, MAX_PODS - listed.length), ...listed].toSorted(
+    (a, b) => Number(isInSystemNamespace(a)) - Number(isInSystemNamespace(b)) || a.slot - b.slot,
+  );
+  const shield = <Shield className="isolated" role="img" aria-label={addressMessages().policy.selects} />;
   return (
     <div className="addressed-pods">
       {shown.map((pod) => {
-        const ip = addressOf(pod, truth);
+        const isGone = gone.includes(pod);
+        const ip = isGone ? "" : addressOf(pod, truth);
+        const prefix = isInSystemNamespace(pod) ? "" : namespacePrefix(pod.namespace);
         return (
-          <div key={pod.uid} data-end={`${node.name}/${pod.name}/`}>
-            <PodCell
-              {...{ pod, truth }}
-              level="name"
-              selected={pod.uid === selected}
-              born={false}
-              letters={NAME_LETTERS}
-              showsNamespace={pod.namespace !== "default" && !isInSystemNamespace(pod)}
-            />
+          <Pod
+            key={pod.uid}
+            pod={{ ...pod, shortName: prefix + pod.shortName }}
+            level="name"
+            isGone={isGone}
+            badge={isolated.includes(pod.uid) && shield}
+            data-end={isGone ? undefined : `${node.name}/${pod.name}/`}
+          >
             <code data-ip={ip || undefined}>
               {ip ? <InRange address={ip} range={node.podCidr} /> : pod.ip ? <s>{pod.ip}</s> : "–"}
             </code>
-            {isolated.includes(pod.uid) && (
-              <Shield
-                className="isolated"
-                size="1em"
-                role="img"
-                aria-label={addressMessages().policy.selects}
-              />
-            )}
-          </div>
+          </Pod>
         );
       })}
-      {pods.length > shown.length && (
-        <small data-more-pods>{addressMessages().morePods(pods.length - shown.length)}</small>
+      {pods.length > listed.length && (
+        <small data-more-pods>{addressMessages().morePods(pods.length - listed.length)}</small>
       )}
     </div>
   );
 }
 
-export function NodeCard(props: NodeCardProps): ReactNode {
-  const { node, service, packet, hasRules } = props;
+const proxyOf = ({ processes }: HostView): HostView["processes"][number] | undefined =>
+  processes.find(({ name }) => name === "kube-proxy");
+
+function ProxyLine({ host }: { readonly host: HostView }): ReactNode {
   const words = addressMessages();
+  const truth = useTruth();
+  const was = useSceneBefore()?.hosts[host.id];
+  const isWriting = (one: HostView): boolean => {
+    const process = proxyOf(one);
+    return process !== undefined && (!truth || (isRunning(one) && !isStopped(process)));
+  };
+  const proxy = proxyOf(host);
+  return (
+    proxy && (
+      <div className="proxy-line">
+        <ProcessBox process={proxy} rect={undefined} form="names" />
+        <small>
+          <Value isChanged={was !== undefined && isWriting(was) !== isWriting(host)}>
+            {isWriting(host) ? words.writes : words.writesNothing}
+          </Value>
+        </small>
+        {isWriting(host) && <CornerRightDown size="1em" aria-hidden />}
+      </div>
+    )
+  );
+}
+
+export function NodeCard(props: NodeCardProps): ReactNode {
+  const { node, before, service, packet, hasRules } = props;
   const truth = useTruth();
   const host = useHost(node.name);
   if (!host) return null;
-  const proxy = host.processes.find(({ name }) => name === "kube-proxy");
-  const isWriting = proxy !== undefined && (!truth || (isRunning(host) && !isStopped(proxy)));
   const match = packet?.hasMatched && packet.match?.host === host.id ? packet.match : undefined;
-  const hasLabels = match !== undefined && packet?.kind !== "response";
+  const detail = (
+    <>
+      <code data-ip={host.ip}>{host.ip}</code>
+      {node.podCidr && (
+        <small className="pod-range">
+          {addressMessages().podRange}{" "}
+          <code data-pod-range={node.podCidr}>
+            <InRange address={node.podCidr} range={node.podCidr} />
+          </code>
+        </small>
+      )}
+      {hasRules && <ProxyLine host={host} />}
+    </>
+  );
   return (
-    <HostCard host={host} className="addressed-node" data-end={`${host.id}/`}>
-      <div className="node-line">
-        <HostName host={host} />
-        <code data-ip={host.ip}>{host.ip}</code>
-        {node.podCidr && (
-          <span className="pod-range">
-            {words.podRange}{" "}
-            <code data-pod-range={node.podCidr}>
-              <InRange address={node.podCidr} range={node.podCidr} />
-            </code>
-          </span>
-        )}
+    <Node host={host} detail={detail} isBrief className="addressed-node" data-end={`${host.id}/`}>
+      {hasRules && (
+        <RulesBox
+          {...{ node, before, service, match }}
+          isHidden={!truth && !packet}
+          isCurrent={match !== undefined && packet?.kind === "service"}
+        />
+      )}
+      <div className="below-rules">
+        <Pods {...props} />
+        {packet?.decision?.host === host.id && <HopBox hop={packet.decision.hop} packet={packet} />}
       </div>
-      <div className="node-line proxy-line">
-        {hasRules && proxy && <ProcessBox process={proxy} rect={undefined} form="names" />}
-        {hasRules && isWriting && (
-          <small className="writes">
-            {words.writes} <CornerRightDown size="1em" aria-hidden />
-          </small>
-        )}
-        <span className="node-state">
-          <NodeStatusLabel host={host} quiet brief />
-          <HostSigns host={host} />
-          <PowerButton host={host} />
-        </span>
-      </div>
-      {hasRules && <RulesBox {...{ node, service, match }} isHidden={!truth && !packet} />}
-      <div className="leg-labels" data-from-pod={packet?.caller.includes("/") || undefined} aria-hidden>
-        {hasLabels && <b>{`(1) ${words.to} ${match.address}`}</b>}
-        {hasLabels && match.endpoint && <b>{`(2) ${words.to} ${match.endpoint}`}</b>}
-      </div>
-      {packet?.decision?.host === host.id && <HopBox {...packet.decision} />}
-      <Pods {...props} />
-    </HostCard>
+    </Node>
   );
 }

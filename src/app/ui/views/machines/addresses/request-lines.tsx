@@ -1,118 +1,78 @@
-/** Draws a request's path over the picture of addresses. Its styles come with the tour. */
-import { useLayoutEffect, useRef, useState, type ReactNode } from "react";
+/** Draws a request's path over the picture of addresses. */
+import { useCallback, useState, type ReactNode } from "react";
 import { NODE_RULES } from "../../../../../shared/contracts/stage-symbols";
-import { deepEqual } from "../../../../../shared/data/deep-equal";
 import type { RequestPath } from "../../../core/settings/ui-store";
-import { rect, type Point, type Rect } from "../../shared/kit/geometry";
-import { routeOf, type End } from "./leg-routes";
+import { MeasuredArrows, type MeasuredArrow, type Measurement } from "../../shared/kit/measured-arrows";
 import { callLegs, type Leg } from "./call-legs";
+import { numberPlace, routeOf, type End } from "./leg-routes";
 import type { Packet } from "./packet";
 
-interface Line {
-  readonly state: Leg["state"];
-  readonly points: readonly Point[];
-  /** The packet reaches a machine but none of its pods, or a policy drops it. */
-  readonly isLost: boolean;
-}
-
-/** The distance of the two lanes below the machines, and the length of an arrowhead (em). */
-const LANES = [0.75, 1.1];
-const ARROW = 0.6;
-const CROSS_ARM = 0.4;
-
-function measure(
-  picture: HTMLElement,
-  legs: readonly Leg[],
-  em: number,
-  isDropped: boolean,
-): readonly Line[] {
-  const origin = picture.getBoundingClientRect();
-  // The speaker's window scales its slide.
-  const scale = origin.width / picture.offsetWidth || 1;
-  const boxOf = (element: Element): Rect => {
-    const { x, y, width, height } = element.getBoundingClientRect();
-    return rect((x - origin.x) / scale, (y - origin.y) / scale, width / scale, height / scale);
-  };
+function endOf(end: string, { parent, boxOf }: Measurement): End | undefined {
   const find = (name: string, value: string): Element | null =>
-    picture.querySelector(`[data-${name}="${CSS.escape(value)}"]`);
-  const endOf = (end: string): End | undefined => {
-    const [host = "", name] = end.split("/");
-    const node = find("end", `${host}/`) ?? find("end", end);
-    const pods = node?.querySelector(".addressed-pods");
-    if (!node || !pods) return node ? { kind: "outside", box: boxOf(node) } : undefined;
-    const isRules = end === `${host}/${NODE_RULES}`;
-    const part = isRules ? find("rules", host) : name && find("end", end);
-    if (!part) return { kind: "node", box: boxOf(node), host, pods: boxOf(pods) };
-    const hasHopBox = Boolean(node.querySelector(".hop-box")?.clientHeight);
-    return { kind: isRules ? "rules" : "pod", box: boxOf(part), host, pods: boxOf(pods), hasHopBox };
-  };
-  const nodes = picture.querySelector(".addressed-nodes");
-  const { y, h } = nodes ? boxOf(nodes) : rect(0, 0, 0, 0);
-  return legs.flatMap(({ from, to, state }) => {
-    const [start, end] = [endOf(from), endOf(to)];
-    const lane = y + h + (LANES[Number(start?.kind === "outside")] ?? 0) * em;
-    const isLost = state === "failed" && (isDropped || end?.kind === "node");
-    return start && end ? { state, isLost, points: routeOf(start, end, lane, em) } : [];
-  });
-}
-
-function Arrow({ points, state, isLost, em }: Line & { readonly em: number }): ReactNode {
-  const [[x0, y0] = [0, 0], [x, y] = [0, 0]] = points.slice(-2);
-  const [angle, size] = [Math.atan2(y - y0, x - x0), ARROW * em];
-  if (isLost) {
-    const arm = CROSS_ARM * em;
-    const cross = `M${x - arm} ${y - arm} ${x + arm} ${y + arm}M${x - arm} ${y + arm} ${x + arm} ${y - arm}`;
-    return (
-      <g data-leg={state}>
-        <path d={`M${points.join(" ")}${cross}`} />
-      </g>
-    );
+    parent.querySelector(`[data-${name}="${CSS.escape(value)}"]`);
+  const [host = "", name] = end.split("/");
+  const card = find("end", `${host}/`) ?? find("end", end);
+  const [node, pods] = [boxOf(card), boxOf(card?.querySelector(".addressed-pods"))];
+  if (!node || !pods) {
+    const all = boxOf(".addressed-nodes");
+    return node && all && { kind: "outside", box: node, node: all, pods: all };
   }
-  const shaft = [
-    ...points.slice(0, -1),
-    [x - 0.8 * size * Math.cos(angle), y - 0.8 * size * Math.sin(angle)],
-  ];
-  return (
-    <g data-leg={state}>
-      <path d={`M${shaft.join(" ")}`} />
-      <polygon
-        points={`0,0 ${-size},${-0.6 * size} ${-size},${0.6 * size}`}
-        transform={`translate(${x} ${y}) rotate(${(angle * 180) / Math.PI})`}
-      />
-    </g>
-  );
+  const isRules = end === `${host}/${NODE_RULES}`;
+  const box = boxOf(isRules ? find("rules", host) : name ? find("end", end) : null);
+  return { kind: !box ? "node" : isRules ? "rules" : "pod", box: box ?? node, node, pods };
 }
 
-export function RequestLines({
-  path,
-  packet,
-}: {
+/** The legs in the order and the direction in which the packet takes them. */
+function travelled(legs: readonly Leg[], { kind }: Packet): readonly Leg[] {
+  const made = legs.filter(({ state }) => state !== "next");
+  return kind === "response" ? made.toReversed() : made;
+}
+
+const keyOf = ({ from, to }: Leg, { stop }: RequestPath, { kind }: Packet): string =>
+  [stop?.trace.id, from, to, kind === "response"].join();
+
+interface RequestLinesProps {
   readonly path: RequestPath;
   readonly packet: Packet;
-}): ReactNode {
-  const svg = useRef<SVGSVGElement>(null);
-  const [drawn, setDrawn] = useState<{ readonly lines: readonly Line[]; readonly em: number }>();
-  useLayoutEffect(() => {
-    const picture = svg.current?.parentElement;
-    if (!picture) return undefined;
-    const update = (): void => {
-      const em = Number.parseFloat(getComputedStyle(picture).fontSize);
-      const lines = measure(picture, callLegs(path, packet), em, packet.kind === "policy").map((line) =>
-        packet.kind === "response" ? { ...line, points: line.points.toReversed() } : line,
-      );
-      setDrawn((before) => (deepEqual(before, { lines, em }) ? before : { lines, em }));
-    };
-    // Pods come and go without a render of this component. An observer also reports once at its start.
-    const observer = new ResizeObserver(update);
-    for (const part of [picture, ...picture.querySelectorAll("[data-end], [data-rules]")])
-      observer.observe(part);
-    return () => observer.disconnect();
-  });
-  return (
-    <svg ref={svg} className="request-path" aria-hidden>
-      {drawn?.lines.map((line, at) => (
-        <Arrow key={at} {...line} em={drawn.em} />
-      ))}
-    </svg>
+}
+
+/** The legs of the stop that was displayed before. Only the dot depends on them, so a link needs none. */
+function useLegsBefore({ path, packet }: RequestLinesProps): readonly string[] {
+  const stop = `${path.stop?.trace.id} ${path.stop?.index}`;
+  const now = travelled(callLegs(path, packet), packet).map((leg) => keyOf(leg, path, packet));
+  const [seen, setSeen] = useState({ stop, now, before: now.slice(0, 0) });
+  if (seen.stop !== stop) setSeen({ stop, now, before: seen.now });
+  return seen.before;
+}
+
+export function RequestLines({ path, packet }: RequestLinesProps): ReactNode {
+  const before = useLegsBefore({ path, packet });
+  const route = useCallback(
+    (measurement: Measurement): readonly MeasuredArrow[] => {
+      const { parent, em, boxOf } = measurement;
+      const obstacles = [...parent.querySelectorAll(".pod, .hop-box")].flatMap((one) => boxOf(one) ?? []);
+      const legs = callLegs(path, packet);
+      const made = travelled(legs, packet);
+      const added = made.filter((leg) => !before.includes(keyOf(leg, path, packet)));
+      const isResponse = packet.kind === "response";
+      return legs.flatMap((leg): MeasuredArrow | [] => {
+        const [from, to] = [endOf(leg.from, measurement), endOf(leg.to, measurement)];
+        if (!from || !to) return [];
+        const forward = routeOf(from, to, { em, obstacles });
+        const points = isResponse ? forward.toReversed() : forward;
+        const number = made.indexOf(leg) + 1;
+        return {
+          points,
+          meaning: isResponse ? "response" : "request",
+          state: leg.state === "next" ? "ahead" : leg.state,
+          radius: 0.3,
+          label: number > 0 ? { at: numberPlace(points, em), number } : undefined,
+          order: added.includes(leg) ? [added.indexOf(leg), added.length] : undefined,
+          "data-leg": leg.state,
+        };
+      });
+    },
+    [path, packet, before],
   );
+  return <MeasuredArrows route={route} />;
 }

@@ -1,5 +1,4 @@
 /** The rows around the expanded machines: the control plane and the Service, folded machines, and the network. */
-import { clsx } from "clsx";
 import { Check, ChevronDown, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
@@ -14,6 +13,8 @@ import { select } from "../../../core/navigation/navigation";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { serviceLabel } from "../../../core/scene/user-services";
 import { ownMasters } from "../../../core/settings/map-details";
+import { Card, Value } from "../../shared/kit/card";
+import { useIsOnSlide } from "../../shared/on-slide";
 import { useHost, useSelected, useTruth } from "../../shared/use-scene";
 import { Quorum } from "../cards/frames";
 import { HostCard, HostName, HostSigns } from "../../shared/kit/host-card";
@@ -82,24 +83,26 @@ export function TopRow({
   const view = useCluster((state) => sceneOf(state)?.services[service]);
   const label = useCluster((state) => view && serviceLabel(sceneOf(state)?.services ?? {}, view));
   const isSelected = useSelected("service", service);
+  const isOnSlide = useIsOnSlide();
   const ip = view?.clusterIP === "None" ? "" : view?.clusterIP;
   // A load balancer stands for its Service.
   const isEntity = view !== undefined && balancer?.service !== service;
   return (
     <div className="address-row top-row">
       {hasControlPlane && (
-        <div className="control-line">
+        <Card surface="zone" className="address-row control-line">
           <b>{text.stage.controlPlane}</b>
           {masters.map((id) => (
             <FoldedHost key={id} id={id} />
           ))}
           <Quorum />
-        </div>
+        </Card>
       )}
       {hasRules && (
-        <button
-          type="button"
-          className={clsx("address-box", isSelected && "selected")}
+        <Card
+          as="button"
+          className="address-box"
+          isSelected={isSelected}
           data-rules-of={service}
           data-entity={isEntity ? entityMark("service", service) : undefined}
           data-service={isEntity ? service : undefined}
@@ -117,9 +120,9 @@ export function TopRow({
           ) : (
             view.type
           )}
-        </button>
+        </Card>
       )}
-      {hasRules && !packet && <ServiceChoice id={service} />}
+      {hasRules && !packet && !isOnSlide && <ServiceChoice id={service} />}
     </div>
   );
 }
@@ -131,7 +134,7 @@ export function FoldedNodes({ nodes }: { readonly nodes: readonly NodeAddresses[
     MAX_FOLDED,
   );
   return (
-    <div className="address-row">
+    <div className="address-row folded-row">
       {shown.map((node) => (
         <FoldedHost key={node.name} id={node.name} node={node} />
       ))}
@@ -145,8 +148,8 @@ export function FoldedNodes({ nodes }: { readonly nodes: readonly NodeAddresses[
 function PacketLine({ packet }: { readonly packet: Packet }): ReactNode {
   const words = addressMessages();
   const address = (end: "source" | "destination"): ReactNode => (
-    <code data-packet={end} data-changed={packet[end] !== packet.sent[end]}>
-      {packet[end]}
+    <code data-packet={end}>
+      <Value isChanged={packet[end] !== packet.sent[end]}>{packet[end]}</Value>
     </code>
   );
   return (
@@ -161,8 +164,15 @@ function PacketLine({ packet }: { readonly packet: Packet }): ReactNode {
   );
 }
 
-/** On a slide, which has no card for the stop: what the client gets, or else the route that the packet takes. */
-function PacketNote({ packet: { result, route } }: { readonly packet: Packet }): ReactNode {
+/** The result that the client gets, or else the route that the packet takes. */
+function PacketNote({
+  packet,
+  children,
+}: {
+  readonly packet: Packet | undefined;
+  readonly children: ReactNode;
+}): ReactNode {
+  const { result, route } = packet ?? {};
   const words = addressMessages();
   if (result) {
     const { ok, status, error = "cancelled" } = result;
@@ -175,12 +185,12 @@ function PacketNote({ packet: { result, route } }: { readonly packet: Packet }):
       </b>
     );
   }
-  return (
-    route?.podCidr && (
-      <b className="packet-note" data-route={route.podCidr}>
-        {words.route} <code>{route.podCidr}</code> → {route.to}
-      </b>
-    )
+  return route?.podCidr ? (
+    <b className="packet-note" data-route={route.podCidr}>
+      {words.route} <code>{route.podCidr}</code> → {route.to}
+    </b>
+  ) : (
+    children
   );
 }
 
@@ -204,21 +214,24 @@ export function NetworkRow({ packet, balancer, hasUsers }: NetworkRowProps): Rea
         </div>
       )}
       {balancer && (
-        <button
-          type="button"
+        <Card
+          as="button"
           className="address-box"
+          aria-current={packet?.kind === "load-balancer" ? "step" : undefined}
           data-end="balancer"
           data-entity={entityMark("service", balancer.service)}
           data-service={balancer.service}
         >
           <span>{words.loadBalancer}</span> <code>{balancer.address}</code>
-        </button>
+        </Card>
       )}
-      <div className="network-band">
-        <b>{(packet && client) || balancer ? words.network : words.podNetwork}</b>
-        {packet && <PacketNote packet={packet} />}
-        {packet && <PacketLine packet={packet} />}
-      </div>
+      <Card surface="zone" className="network-band">
+        <PacketNote packet={packet}>
+          <small>{(packet && client) || balancer ? words.network : words.podNetwork}</small>
+        </PacketNote>
+        {/* A lookup's line leads to the DNS server, and its box has the answer. */}
+        {packet && packet.decision?.hop.kind !== "dns" && <PacketLine packet={packet} />}
+      </Card>
     </div>
   );
 }

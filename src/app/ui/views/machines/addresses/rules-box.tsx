@@ -1,13 +1,14 @@
 /** One machine's kernel rules for the drawn Service. */
-import { clsx } from "clsx";
 import { TriangleAlert } from "lucide-react";
 import { Fragment, type ReactNode } from "react";
 import { addressMessages } from "../../../../i18n/addresses";
 import { text } from "../../../../i18n/text";
-import type { NodeAddresses, RuleGroup, RuleMatch, RuleRow } from "../../../../worker/protocol/protocol";
+import type { NodeAddresses, RuleGroup, RuleMatch } from "../../../../worker/protocol/protocol";
 import { symbolMark } from "../../../core/navigation/entity-mark";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
+import { Card, Value } from "../../shared/kit/card";
 import { useHost, useSelected } from "../../shared/use-scene";
+import { comparedRows, type ComparedRow } from "./rule-changes";
 
 export const OutdatedSign = (): ReactNode => (
   <b className="outdated-sign">
@@ -20,36 +21,46 @@ interface GroupProps {
   readonly match: RuleMatch | undefined;
 }
 
-function Row({ group, match, row: { target, state } }: GroupProps & { readonly row: RuleRow }): ReactNode {
+function Row({ group, match, row }: GroupProps & { readonly row: ComparedRow }): ReactNode {
+  const { target, state, change, isChanged = false } = row;
   const words = addressMessages();
   const [address = ""] = group.addresses;
   const verdict = target === "reject" || target === "drop" ? words.targets[target] : undefined;
-  const isMatched = match?.address === address && (verdict ? !match.endpoint : match.endpoint === target);
+  const isWritten = state !== "missing" && change !== "gone";
+  const isMatched =
+    isWritten && match?.address === address && (verdict ? !match.endpoint : match.endpoint === target);
   const percent = 100 / group.endpointCount;
   const share = verdict ? "" : percent < 1 ? `<${words.share(1)}` : words.share(Math.round(percent));
-  const hook = state === "missing" ? "data-missing-rule" : "data-service-rule";
+  const hook = isWritten ? "data-service-rule" : change ? "data-gone-rule" : "data-missing-rule";
   return (
-    <span
+    <Card
       className="rule-row"
-      {...{ [hook]: `${address} ${target}` }}
-      data-state={state}
-      data-matched={(isMatched && state !== "missing") || undefined}
+      surface="inset"
+      {...{ [hook]: `${address} ${target}`, change }}
+      data-state={change === "gone" ? undefined : state}
+      data-matched={isMatched || undefined}
+      isActing={isMatched}
+      isInactive={state === "missing"}
     >
       <code className="rule-address">{address}</code> →{" "}
       {verdict ? <span>{verdict}</span> : <code>{target}</code>}{" "}
-      <small>{state === "current" ? share : words.states[state]}</small>
-      {isMatched && state !== "missing" && <span className="sr-only"> {words.matched}</span>}
-    </span>
+      <small>
+        <Value isChanged={isChanged}>
+          {change === "gone" ? words.states.removed : state === "current" ? share : words.states[state]}
+        </Value>
+      </small>
+      {isMatched && <span className="sr-only"> {words.matched}</span>}
+    </Card>
   );
 }
 
-function Group({ group, match }: GroupProps): ReactNode {
+function Group({ group, match, before }: GroupProps & Pick<RulesBoxProps, "before">): ReactNode {
   const words = addressMessages();
   const [address, ...others] = group.addresses;
   return (
     <>
       <code className="rule-heading">{address}</code>
-      {group.rows.map((row) => (
+      {comparedRows(group, before).map((row) => (
         <Row key={row.target} {...{ group, match, row }} />
       ))}
       {group.omittedRows > 0 && <small data-more-rules>{words.moreRules(group.omittedRows)}</small>}
@@ -71,13 +82,17 @@ function Group({ group, match }: GroupProps): ReactNode {
 
 interface RulesBoxProps {
   readonly node: NodeAddresses;
+  /** The node in the step before. */
+  readonly before: NodeAddresses | undefined;
   readonly service: string;
   readonly match: RuleMatch | undefined;
   /** Rules are actual state. */
   readonly isHidden: boolean;
+  /** The request stops here. */
+  readonly isCurrent: boolean;
 }
 
-export function RulesBox({ node, service, match, isHidden }: RulesBoxProps): ReactNode {
+export function RulesBox({ node, before, service, match, isHidden, isCurrent }: RulesBoxProps): ReactNode {
   const words = addressMessages();
   const { name, table, omittedAddresses } = node;
   const isSelected = useSelected("symbol", `rules/${name}`);
@@ -90,9 +105,11 @@ export function RulesBox({ node, service, match, isHidden }: RulesBoxProps): Rea
   const groups = isHidden ? [] : node.groups;
   const isOutdated = node.isOutdated && !isHidden;
   return (
-    <button
-      type="button"
-      className={clsx("node-rules kernel-rules", isSelected && "selected")}
+    <Card
+      as="button"
+      className="node-rules kernel-rules"
+      isSelected={isSelected}
+      aria-current={isCurrent ? "step" : undefined}
       data-entity={symbolMark("rules", name)}
       data-rules={name}
       data-rules-outdated={isOutdated || undefined}
@@ -100,14 +117,14 @@ export function RulesBox({ node, service, match, isHidden }: RulesBoxProps): Rea
     >
       <span className="rules-title">
         <b>{words.rules}</b>{" "}
-        <span>{words.inKernel([...new Set(groups.map(({ protocol }) => protocol))].join(", "))}</span>{" "}
+        <small>{words.inKernel([...new Set(groups.map(({ protocol }) => protocol))].join(", "))}</small>{" "}
         {isOutdated && <OutdatedSign />}
       </span>
       {groups.map((group) => (
-        <Group key={group.addresses[0]} group={group} match={match} />
+        <Group key={group.addresses[0]} {...{ group, match, before }} />
       ))}
       {groups.length === 0 && <small data-no-rules>{words.empty[isHidden ? "hidden" : reason]}</small>}
       {!isHidden && omittedAddresses > 0 && <small>{words.moreAddresses(omittedAddresses)}</small>}
-    </button>
+    </Card>
   );
 }

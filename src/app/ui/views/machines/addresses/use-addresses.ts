@@ -3,7 +3,7 @@ import { useEffect, useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { deepEqual } from "../../../../../shared/data/deep-equal";
 import { firstPart } from "../../../../../shared/text/path";
-import type { AddressesQuery, AddressesView, Scene } from "../../../../worker/protocol/protocol";
+import type { AddressesView, Scene } from "../../../../worker/protocol/protocol";
 import type { Entity } from "../../../core/navigation/entity-mark";
 import { useNavigation } from "../../../core/navigation/navigation";
 import { listsOf, sceneOf, useCluster, type ClusterState } from "../../../core/scene/cluster-store";
@@ -12,8 +12,11 @@ import { userServices } from "../../../core/scene/user-services";
 import { sendToWorker } from "../../../core/session/worker-connection";
 import { podHosts, showAddresses, useMapDetails } from "../../../core/settings/map-details";
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
+import { useResultBefore } from "../../shared/kit/changes";
 import { useSelectedOf } from "../../shared/use-scene";
 import type { Packet } from "./packet";
+
+const MAX_EXPANDED = 3;
 
 const defaultService = (scene: Scene | null): string =>
   (scene && (scene.services[scene.traffic.service ?? ""] ?? userServices(scene.services)[0])?.id) ??
@@ -50,27 +53,28 @@ function nodesOf(state: ClusterState, path: readonly string[]): readonly string[
   return [...new Set([...others, ...podHosts(state)])];
 }
 
-function addressesQuery(query: AddressesQuery): (at: number | undefined) => Promise<AddressesView | null> {
+type Query = (at: number | undefined) => Promise<AddressesView>;
+
+function unlessUnchanged(query: Query): (at: number | undefined) => Promise<AddressesView | null> {
   let last: AddressesView | undefined;
   return async (at) => {
-    const view = await sendToWorker({ t: "addresses", query: { ...query, at } });
+    const view = await query(at);
     return deepEqual(view, last) ? null : (last = view);
   };
 }
 
+/** The displayed rules, and on a slide those of the step before. */
 export function useAddresses(
   packet: Packet | undefined,
-  maxExpanded: number,
-): AddressesView | Error | undefined {
+): readonly [AddressesView | Error | undefined, AddressesView | undefined] {
   const service = useService(packet);
   const entity = useNavigation((state) => state.selected);
   const selected = useCluster((state) => hostOf(entity, sceneOf(state)));
   const nodes = useCluster(useShallow((state) => nodesOf(state, packet?.hosts ?? [])));
-  return useQuery(
-    useMemo(() => {
-      const preferred = [selected ?? [], packet?.hosts ?? []].flat();
-      const isPathOnly = packet !== undefined;
-      return addressesQuery({ service, nodes, preferred, maxExpanded, isPathOnly, match: packet?.match });
-    }, [service, nodes, selected, packet, maxExpanded]),
-  );
+  const query = useMemo((): Query => {
+    const preferred = [selected ?? [], packet?.hosts ?? []].flat();
+    const options = { maxExpanded: MAX_EXPANDED, isPathOnly: packet !== undefined, match: packet?.match };
+    return (at) => sendToWorker({ t: "addresses", query: { service, nodes, preferred, ...options, at } });
+  }, [service, nodes, selected, packet]);
+  return [useQuery(useMemo(() => unlessUnchanged(query), [query])), useResultBefore(query)];
 }

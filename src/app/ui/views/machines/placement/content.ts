@@ -1,10 +1,7 @@
-/** Chooses the resources and pods that the placement picture shows, and computes its height. */
+/** Chooses the resources and pods that the placement picture shows. */
 import { amountsOf, RESOURCES, type Resource } from "../../../../i18n/placement";
 import type { NodeView } from "../../../../../scene/model/hosts";
 import type { PodView } from "../../../../worker/protocol/protocol";
-
-export const MAX_PODS = 4;
-export const MAX_CHIPS = 2;
 
 type Requests = Pick<PodView, "cpuMilli" | "memoryBytes">;
 
@@ -27,29 +24,3 @@ export function listedPods<T extends Pick<PodView, "look">>(pods: readonly T[], 
   const kept = new Set(pods.toSorted((a, b) => rank(a) - rank(b)).slice(0, max));
   return pods.filter((pod) => kept.has(pod));
 }
-
-interface Content {
-  readonly nodes: readonly Readonly<Record<"pods" | "chips", number>>[];
-  readonly resources: number;
-  readonly hasZones: boolean;
-  readonly hasWaiting: boolean;
-}
-
-/** In em. These must match `placement.css`. `waiting` includes a node's row for the scheduler's reason. */
-const HEIGHT = { head: 4.2, zone: 1.5, chip: 2.1, resource: 4.6, pod: 3.4, count: 1.7, waiting: 6.6 };
-
-const listHeight = (count: number, max: number, row: number): number =>
-  Math.min(count, max) * row + (count > max ? HEIGHT.count : 0);
-
-/** The height in em, from which the style sheet derives the largest font that fits. */
-export const heightOf = ({ nodes, resources, hasZones, hasWaiting }: Content): number =>
-  HEIGHT.head +
-  Math.max(
-    0,
-    ...nodes.map(
-      ({ pods, chips }) => listHeight(pods, MAX_PODS, HEIGHT.pod) + listHeight(chips, MAX_CHIPS, HEIGHT.chip),
-    ),
-  ) +
-  resources * HEIGHT.resource +
-  (hasZones ? HEIGHT.zone : 0) +
-  (hasWaiting ? HEIGHT.waiting : 0);

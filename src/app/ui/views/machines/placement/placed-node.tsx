@@ -1,21 +1,27 @@
 /** A node with the facts that decide where a pod runs: taints, labels, requests and the scheduler's reason. */
-import { Ban, Tag } from "lucide-react";
+import { Ban, Tag, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { objectsMessages } from "../../../../i18n/objects";
 import { amountsOf, capacityText, chipText, verdictText, type Resource } from "../../../../i18n/placement";
 import { text } from "../../../../i18n/text";
 import type { NodeChip, NodeView } from "../../../../../scene/model/hosts";
 import type { HostView, PodView, Verdict } from "../../../../worker/protocol/protocol";
-import { Cross } from "../../../core/components/glyphs";
 import { useTruth } from "../../shared/use-scene";
 import { holdsRequests, MAX_SEGMENTS, percent } from "../cards/capacity";
-import { HostCard, HostName, HostSigns, NodeStatusLabel } from "../../shared/kit/host-card";
-import { MAX_CHIPS, MAX_PODS, requestOf } from "./content";
+import { Card, Value } from "../../shared/kit/card";
+import { useSceneBefore } from "../../shared/kit/changes";
+import { Node } from "../../shared/kit/node";
+import { requestOf } from "./content";
 import { PlacedPods } from "./placed-pods";
+
+const MAX_PODS = 4;
+const MAX_CHIPS = 2;
 
 interface PlacedNodeProps {
   readonly host: HostView;
   readonly pods: readonly PodView[];
+  /** The pods that the step removed. */
+  readonly gone: readonly PodView[];
   readonly resources: readonly Resource[];
   /** Set if the scheduler rejected this node for the first unschedulable pod. */
   readonly verdict: Verdict | undefined;
@@ -29,6 +35,7 @@ type BarsProps = Pick<PlacedNodeProps, "host" | "pods"> & {
 /** The rest of the requested bar belongs to pods that are not drawn, such as kube-proxy. */
 function Bars({ host, node, pods, resource }: BarsProps): ReactNode {
   const truth = useTruth();
+  const was = useSceneBefore()?.hosts[host.id]?.node;
   const words = objectsMessages().nodes;
   const name = text.placement[resource];
   const [requested, total] = amountsOf(node, resource);
@@ -36,7 +43,11 @@ function Bars({ host, node, pods, resource }: BarsProps): ReactNode {
   return (
     <div className="placed-bars" data-capacity={`${host.id}/${resource}`}>
       <span>{words.requested(name)}</span>
-      <b>{capacityText(node, resource)}</b>
+      <b>
+        <Value isChanged={was ? amountsOf(was, resource)[0] !== requested : false}>
+          {capacityText(node, resource)}
+        </Value>
+      </b>
       <span className="bar">
         <b style={{ width: percent(requested, total) }}>
           {pods.length <= MAX_SEGMENTS &&
@@ -60,19 +71,33 @@ function Bars({ host, node, pods, resource }: BarsProps): ReactNode {
   );
 }
 
-function Chips({ chips }: { readonly chips: readonly NodeChip[] }): ReactNode {
+const lacks = (chips: readonly NodeChip[], chip: NodeChip): boolean =>
+  !chips.some((one) => chipText(one) === chipText(chip));
+
+function Chips({ host }: Pick<PlacedNodeProps, "host">): ReactNode {
+  const was = useSceneBefore()?.hosts[host.id];
+  const chips = host.node?.chips ?? [];
+  const before = was ? (was.node?.chips ?? []) : chips;
+  const gone = before.slice(0, MAX_CHIPS).filter((chip) => lacks(chips, chip));
   const rest = chips.slice(MAX_CHIPS);
   return (
     <>
-      {chips.slice(0, MAX_CHIPS).map((chip) => {
+      {[...gone, ...chips.slice(0, MAX_CHIPS)].map((chip) => {
+        const change = gone.includes(chip) ? "gone" : lacks(before, chip) ? "new" : undefined;
         const [Icon, hook] = chip.effect
           ? [Ban, { "data-taint": chip.key }]
           : [Tag, { "data-label": chip.key }];
         return (
-          <p key={chipText(chip)} className="placed-chip" {...hook}>
+          <Card
+            key={chipText(chip)}
+            as="p"
+            className="placed-chip"
+            change={change}
+            {...(change !== "gone" && hook)}
+          >
             <Icon size="1em" aria-hidden />
             {chipText(chip)}
-          </p>
+          </Card>
         );
       })}
       {rest.length > 0 && <p title={rest.map(chipText).join(", ")}>{text.stage.more(rest.length)}</p>}
@@ -80,24 +105,23 @@ function Chips({ chips }: { readonly chips: readonly NodeChip[] }): ReactNode {
   );
 }
 
-export function PlacedNode({ host, pods, resources, verdict }: PlacedNodeProps): ReactNode {
+export function PlacedNode({ host, pods, gone, resources, verdict }: PlacedNodeProps): ReactNode {
   const { node } = host;
   return (
-    <HostCard host={host} className="placed-node">
-      <header>
-        <HostName host={host} />
-        <HostSigns host={host} />
-        <NodeStatusLabel host={host} quiet={false} />
-      </header>
-      {node?.chips && <Chips chips={node.chips} />}
+    <Node host={host} showsReady className="placed-node">
       {node && resources.map((resource) => <Bars key={resource} {...{ host, node, pods, resource }} />)}
-      <PlacedPods pods={pods} max={MAX_PODS} resources={resources} />
+      <PlacedPods
+        pods={[...gone, ...pods].toSorted((a, b) => a.slot - b.slot)}
+        max={MAX_PODS}
+        resources={resources}
+      />
       {verdict && (
         <p className="rejection" data-rejection={host.id} title={verdict.reason}>
-          <Cross />
+          <X size="1em" aria-hidden />
           {verdictText(verdict)}
         </p>
       )}
-    </HostCard>
+      <Chips host={host} />
+    </Node>
   );
 }

@@ -1,47 +1,66 @@
 /** A list of pods, each with its requests for the displayed resources. */
-import type { ReactNode } from "react";
+import { useState, type ReactNode } from "react";
 import { requestsText, type Resource } from "../../../../i18n/placement";
 import { text } from "../../../../i18n/text";
 import type { PodView } from "../../../../worker/protocol/protocol";
-import { useSelectedOf, useTruth } from "../../shared/use-scene";
-import { PodCell } from "../../shared/kit/pod-cell";
+import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
+import { Pod } from "../../shared/kit/pod";
 import { useShowsNamespaces } from "../../shared/kit/pod-namespaces";
+import { lookOf } from "../../shared/kit/pod-state";
+import { useTruth } from "../../shared/use-scene";
+import { useWorkloadLetter } from "../../shared/workload-letters";
 import { listedPods } from "./content";
 
-const MAX_LETTERS = 18;
-
 interface PlacedPodsProps {
+  /** They include those that the step removed. */
   readonly pods: readonly PodView[];
   readonly max: number;
   readonly resources: readonly Resource[];
 }
 
-export function PlacedPods({ pods, max, resources }: PlacedPodsProps): ReactNode {
-  const truth = useTruth();
-  const selected = useSelectedOf("pod");
-  const showsNamespace = useShowsNamespaces();
-  const listed = listedPods(pods, max);
-  const requestsOf = (pod: PodView): string =>
-    requestsText({
-      ...pod,
-      cpuMilli: resources.includes("cpu") ? pod.cpuMilli : 0,
-      memoryBytes: resources.includes("memory") ? pod.memoryBytes : 0,
-    });
+function PlacedPod({
+  pod,
+  resources,
+}: Pick<PlacedPodsProps, "resources"> & { readonly pod: PodView }): ReactNode {
+  const [truth, letter, showsNamespace] = [useTruth(), useWorkloadLetter(pod.workload), useShowsNamespaces()];
+  const isGone = useCluster((state) => !sceneOf(state)?.pods[pod.uid]);
+  const amounts = requestsText({
+    ...pod,
+    cpuMilli: resources.includes("cpu") ? pod.cpuMilli : 0,
+    memoryBytes: resources.includes("memory") ? pod.memoryBytes : 0,
+  });
+  const requests = amounts && <b title={text.placement.requests(amounts)}>{amounts}</b>;
+  // The icon of any other state takes the letter's usual place.
+  const hasIcon = isGone || lookOf(pod, truth) !== "ready";
+  const detail = (
+    <>
+      {hasIcon && letter && <b className="sign">{letter}</b>}{" "}
+      {showsNamespace && <span data-pod-namespace={pod.namespace}>{pod.namespace}</span>}
+    </>
+  );
   return (
-    <ul className="placed-pods">
+    <Pod {...{ pod, isGone, detail }} level="card" badge={resources.length === 1 && requests}>
+      {resources.length > 1 && requests}
+    </Pod>
+  );
+}
+
+/** Orders the pods by their first appearance, since a new pod can have an earlier slot, and would move the others. */
+function useInOrderOfArrival(pods: readonly PodView[]): readonly PodView[] {
+  const [order, setOrder] = useState<readonly string[]>([]);
+  const added = pods.map(({ uid }) => uid).filter((uid) => !order.includes(uid));
+  if (added.length > 0) setOrder([...order, ...added]);
+  return pods.toSorted((a, b) => order.indexOf(a.uid) - order.indexOf(b.uid));
+}
+
+export function PlacedPods({ pods, max, resources }: PlacedPodsProps): ReactNode {
+  const listed = listedPods(useInOrderOfArrival(pods), max);
+  return (
+    <div className="placed-pods">
       {listed.map((pod) => (
-        <li key={pod.uid}>
-          <PodCell
-            {...{ pod, truth, showsNamespace }}
-            level="card"
-            selected={pod.uid === selected}
-            born={false}
-            letters={MAX_LETTERS}
-          />
-          {requestsOf(pod) && <b title={text.placement.requests(requestsOf(pod))}>{requestsOf(pod)}</b>}
-        </li>
+        <PlacedPod key={pod.uid} {...{ pod, resources }} />
       ))}
-      {pods.length > listed.length && <li>{text.stage.more(pods.length - listed.length)}</li>}
-    </ul>
+      {pods.length > listed.length && <p>{text.stage.more(pods.length - listed.length)}</p>}
+    </div>
   );
 }

@@ -2,6 +2,7 @@
 import { useRef, type ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { groupBy } from "../../../../../shared/data/group-by";
+import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
 import { RESOURCES } from "../../../../i18n/placement";
 import { text } from "../../../../i18n/text";
 import type { PodView } from "../../../../worker/protocol/protocol";
@@ -13,13 +14,18 @@ import { isUnschedulable, useCapacitySetting } from "../../../core/settings/capa
 import { podHosts, useMapDetails } from "../../../core/settings/map-details";
 import { useApplyHighlight, useHighlight } from "../../selection/use-highlight";
 import { isPodVisible, useVisibility } from "../../shared/pod-visibility";
+import { Card } from "../../shared/kit/card";
+import { gonePods, useSceneBefore } from "../../shared/kit/changes";
+import { Frame } from "../../shared/kit/frame";
 import { useMapKeys } from "../use-map-keys";
-import { heightOf, scarceResources } from "./content";
+import { scarceResources } from "./content";
 import { PlacedNode } from "./placed-node";
 import { PlacedPods } from "./placed-pods";
 import "./placement.css";
 
 const MAX_WAITING = 2;
+/** The least width of a node, without and with bars (em). */
+const NODE_WIDTH = { pods: 11.5, bars: 15 };
 
 /** The visible pods of the given nodes, and those without a node. */
 function useDrawnPods(nodes: readonly string[]): readonly PodView[] {
@@ -49,47 +55,46 @@ export function Placement(): ReactNode {
   const nodes = hosts.flatMap(({ node }) => node ?? []);
   const resources = showsAll ? RESOURCES : scarceResources(nodes, waiting);
   const showsZones = useMapDetails(({ zones }) => zones);
-  const height = heightOf({
-    nodes: hosts.map(({ id, node }) => ({
-      pods: podsOf.get(id)?.length ?? 0,
-      chips: node?.chips?.length ?? 0,
-    })),
-    resources: resources.length,
-    hasZones: showsZones,
-    hasWaiting: waiting.length > 0,
-  });
+  const before = useSceneBefore();
+  const gone = useCluster(
+    useShallow((state) => gonePods(before, sceneOf(state)).filter((pod) => !isInSystemNamespace(pod))),
+  );
+  const unplaced = [...gone.filter(({ node }) => node === ""), ...waiting];
+  const width = NODE_WIDTH[resources.length > 0 ? "bars" : "pods"] * Math.max(2, hosts.length);
   useMapKeys(frame);
   useApplyHighlight(frame, useHighlight(), pods);
   return (
     <div ref={frame} className="placement-frame" translate="no">
-      <div
+      <Frame
         className="placement"
-        style={styleVars({ "--columns": Math.max(1, hosts.length), "--height": height })}
+        forms={[
+          { name: "row", w: width },
+          { name: "upright", w: 20 },
+        ]}
       >
         <div className="placement-zones">
           {[...groupBy(hosts, ({ zone }) => (showsZones ? zone : ""))].map(([zone, members]) => (
             <div key={zone} className="placement-zone" style={styleVars({ "--nodes": members.length })}>
               {zone && <b>{text.stage.zone(zone)}</b>}
-              <div>
-                {members.map((host) => (
-                  <PlacedNode
-                    key={host.id}
-                    {...{ host, resources }}
-                    pods={podsOf.get(host.id) ?? []}
-                    verdict={verdicts.find(({ node, reason }) => node === host.id && reason !== "")}
-                  />
-                ))}
-              </div>
+              {members.map((host) => (
+                <PlacedNode
+                  key={host.id}
+                  {...{ host, resources }}
+                  pods={podsOf.get(host.id) ?? []}
+                  gone={gone.filter(({ node }) => node === host.id)}
+                  verdict={verdicts.find(({ node, reason }) => node === host.id && reason !== "")}
+                />
+              ))}
             </div>
           ))}
         </div>
-        {waiting.length > 0 && (
-          <div className="placement-waiting" data-entity={symbolMark("waiting")}>
+        {unplaced.length > 0 && (
+          <Card surface="zone" className="placement-waiting" data-entity={symbolMark("waiting")}>
             <p>{text.stage.withoutNode}</p>
-            <PlacedPods pods={waiting} max={MAX_WAITING} resources={resources} />
-          </div>
+            <PlacedPods pods={unplaced} max={MAX_WAITING} resources={resources} />
+          </Card>
         )}
-      </div>
+      </Frame>
     </div>
   );
 }
