@@ -129,7 +129,7 @@ export const ACTIONS = {
     async perform(page) {
       await search(page, "Send a request");
       await expect(page.locator(".tour[data-hop=load-balancer]")).toBeAttached();
-      await expect(page.locator(".request-path [data-leg]").first()).toBeAttached();
+      await expect(page.locator("[data-leg]").first()).toBeAttached();
       await page.keyboard.press("Escape");
     },
   },

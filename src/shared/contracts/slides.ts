@@ -73,7 +73,7 @@ export interface Slide {
   readonly showsStatus?: boolean;
   /** Marked in the picture. */
   readonly point?: readonly Target[] | undefined;
-  /** The instant of the step before, with which the picture is compared. */
+  /** The picture is compared with this instant: of the last step that showed it, or else of the step before. */
   readonly since?: { readonly time: number; readonly done: number } | undefined;
   /** Virtual microseconds since the step before. */
   readonly elapsed?: number;

@@ -116,6 +116,9 @@ function codeOf(moment: Moment, shown: SlideStep, previous: SlideStep | undefine
   return shown.yaml && { kind: "yaml", excerpts: shown.yaml, since: previous?.instant.time ?? null };
 }
 
+const pictureOf = (step: SlideStep | undefined): string | undefined =>
+  step?.view.inside?.path ?? step?.view.diagram.view;
+
 export function slideOf(
   moment: Moment,
   steps: readonly SlideStep[],
@@ -123,6 +126,8 @@ export function slideOf(
   position: Position,
 ): Slide {
   const [shown, previous] = [steps[step], steps[step - 1]];
+  // A picture that returns after another view shows what has changed since it was last displayed.
+  const compared = steps.slice(0, step).findLast((one) => pictureOf(one) === pictureOf(shown)) ?? previous;
   const problems = [...(moment.problems ?? []), ...missingSteps(moment, steps).map(({ message }) => message)];
   return {
     ...position,
@@ -133,9 +138,9 @@ export function slideOf(
     question: shown?.question ?? null,
     point: shown?.point && readTargets(shown.point.join(), 0, new ProblemCollector()),
     // A class receives this as JSON, which has no infinite number.
-    since: previous && {
-      time: previous.instant.time,
-      done: Math.min(previous.instant.done, Number.MAX_SAFE_INTEGER),
+    since: compared && {
+      time: compared.instant.time,
+      done: Math.min(compared.instant.done, Number.MAX_SAFE_INTEGER),
     },
     elapsed: shown && previous ? Math.max(0, shown.instant.time - previous.instant.time) : 0,
     isEnd: position.index === position.count - 1 && step === steps.length - 1,
