@@ -88,13 +88,13 @@ test("a paused Deployment is held, and a presentation keeps the status", async (
 test("the diagram fits 700×400 and a phone, without scrolling or small text", async ({ page }) => {
   await openLoops(page);
   await scaleUp(page);
-  for (const [width, height, shape] of [
-    [700, 400, "low"],
-    [390, 844, "stacked"],
+  for (const [width, height, form, font] of [
+    [700, 400, "compact", "13px"],
+    [390, 844, "stacked", "14px"],
   ] as const) {
     await page.setViewportSize({ width, height });
-    await expect(page.locator(".loops-board")).toHaveAttribute("data-shape", shape);
-    await expect(page.locator(".loops-board")).toHaveCSS("font-size", "14px");
+    await expect(page.locator(".loops-board")).toHaveAttribute("data-form", form);
+    await expect(page.locator(".loops-board")).toHaveCSS("font-size", font);
     await expect(page.locator(".loops-board")).toBeInViewport({ ratio: 1 });
     await expect(loop(page, "kube-proxy/worker-3")).toBeInViewport({ ratio: 1 });
     expect(await page.locator(".loops-board").ariaSnapshot()).toContain(

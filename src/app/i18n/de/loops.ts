@@ -15,7 +15,6 @@ export const loops: LoopsMessages = {
   newPart: "Neu in diesem Diagramm",
   titles: { manager: "Controller-Manager", scheduler: "Scheduler", cloud: "Cloud-Controller" },
   runsOn: "läuft auf",
-  onlyPath: "der einzige Weg zu etcd",
   unreachable: "keine Antwort",
   writesFail: "schreibt nicht",
   noQuorum: "kein Quorum",

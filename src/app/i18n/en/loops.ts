@@ -62,7 +62,6 @@ export const loops = {
   newPart: "New in this diagram",
   titles: { manager: "Controller manager", scheduler: "Scheduler", cloud: "Cloud controller" },
   runsOn: "runs on",
-  onlyPath: "the only path to etcd",
   unreachable: "does not respond",
   writesFail: "writes fail",
   noQuorum: "no quorum",

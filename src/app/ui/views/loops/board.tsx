@@ -1,13 +1,17 @@
-/** The diagram below the masters' chips, at a known size. */
-import type { ReactNode } from "react";
+/** The diagram, in its frame. */
+import { useState, type ReactNode } from "react";
 import type { LoopsView, ReconcilerView } from "../../../../scene/loops/types";
 import type { DiagramParts } from "../../../../shared/contracts/views";
 import { afterFirst } from "../../../../shared/text/path";
 import { loopsMessages } from "../../../i18n/loops";
 import { showDiagram } from "../../core/navigation/navigation";
-import { useUi, type Highlighted } from "../../core/settings/ui-store";
-import { styleOf, type Rect, type Size } from "../shared/kit/geometry";
-import { useTruth } from "../shared/use-scene";
+import type { Highlighted } from "../../core/settings/ui-store";
+import { Arrows } from "../shared/kit/arrow";
+import { Card } from "../shared/kit/card";
+import { Frame } from "../shared/kit/frame";
+import { styleOf, type Rect } from "../shared/kit/geometry";
+import { useSelectedOf, useTruth } from "../shared/use-scene";
+import type { Comparison } from "./changes";
 import { ControlPlaneFrame, Hub, ManagerCard } from "./control-plane";
 import { EtcdTable } from "./etcd-table";
 import {
@@ -18,166 +22,166 @@ import {
   isOnWorker,
   layOutLoops,
   MANAGER,
+  needsOf,
   runtimeOf,
   USER,
-  type LoopsVariant,
+  within,
+  type LayoutInput,
+  type LoopsLayout,
 } from "./layout";
 import { LoopRow } from "./loop-row";
 import { asReported, sentenceOf } from "./loop-text";
 import { providerNeedOf } from "./parts";
-import { FolderRow, ProviderCard } from "./provider-card";
+import { FolderRow, placeItems, ProviderCard } from "./provider-card";
 import { recordRows } from "./record-rows";
+import { formsOf, type LoopsVariant } from "./regions";
 import { RuntimeRow } from "./runtime-row";
 import { isRuntimeActing, providerCallOf, stepOf } from "./step";
-import { RECENT } from "./use-loops";
 import { UserCard } from "./user-card";
 import { UsersCard } from "./users-card";
-import { LEG_SECONDS, legsOf, StepPath, Wires } from "./wires";
+import { legsOf, StepPath, Wires } from "./wires";
 import { Worker } from "./worker";
 import "./board.css";
-import "./outlines.css";
-import "./figure-board.css";
-import "./slide-board.css";
 
 interface BoardProps extends Pick<DiagramParts, "parts" | "loops"> {
-  readonly view: LoopsView;
-  readonly frame: Size;
+  readonly comparison: Comparison;
   readonly variant: LoopsVariant;
   readonly hasUsers: boolean;
   readonly caption: Highlighted | undefined;
-  readonly pointedMaster: string;
-  readonly onPoint: (master: string) => void;
   readonly onChoose: (workloadId: string) => void;
 }
 
 function OtherWorkers({ count, box }: { readonly count: number; readonly box: Rect }): ReactNode {
   return (
-    <button
-      type="button"
-      className="loops-card loops-worker text-mut"
+    <Card
+      as="button"
+      surface="zone"
+      className="loops-hub"
       style={styleOf(box)}
       title={loopsMessages().otherWorkers(count)}
       onClick={() => showDiagram("machines")}
     >
       +{count}
-    </button>
+    </Card>
   );
 }
 
-export function Board(props: BoardProps): ReactNode {
-  const { view, frame, variant, parts, caption, pointedMaster, onPoint, onChoose } = props;
-  const isOnSlide = variant === "slide";
-  const minFont = useUi((state) => (state.present && !isOnSlide ? 16 : 14));
-  const { workers, otherWorkers, workload } = view;
-  const loops = (useTruth() ? view.loops : view.loops.map(asReported)).filter((loop) =>
-    hasPart(props, componentOf(loop)),
+interface Plan {
+  readonly loops: readonly ReconcilerView[];
+  readonly step: ReturnType<typeof stepOf> | undefined;
+  readonly rows: ReturnType<typeof recordRows>;
+  readonly items: ReturnType<typeof placeItems> | undefined;
+  readonly legs: ReturnType<typeof legsOf>;
+}
+
+const listedIn = ({ records }: LoopsView): LoopsView["records"] => records.filter(({ count }) => count !== 0);
+
+/** Chooses the loops, records and items to draw, and the step's arrows between them. */
+function planOf({ comparison, caption, parts }: BoardProps, layout: LoopsLayout, truth: boolean): Plan {
+  const { view } = comparison;
+  const loops = (truth ? view.loops : view.loops.map(asReported)).filter((loop) =>
+    hasPart(layout, componentOf(loop)),
   );
-  const records = view.records.filter(({ count }) => count !== 0);
-  const layout = layOutLoops({
-    frame,
-    minFont,
-    variant,
-    parts,
-    loops: view.loops,
-    workers,
-    hasOtherWorkers: otherWorkers > 0,
-    hasUsers: props.hasUsers,
-    recordCount: records.length,
-    provider: providerNeedOf(
-      view,
-      props,
-      caption !== undefined && providerCallOf(caption) === "load-balancer",
-    ),
-    hasFolders: view.folders !== undefined,
-  });
-  const { font, boxes } = layout;
   // A controller without a row acts as its manager.
-  const drawn = loops.filter((loop) => boxes.has(loop.id) || !isInManager(loop));
+  const drawn = loops.filter((loop) => layout.boxes.has(loop.id) || !isInManager(loop));
   const step = caption && stepOf(caption, { ...view, loops: drawn });
+  const rows = recordRows(listedIn(view), layout.recordSlots, step?.written ?? [], parts !== undefined);
+  const called = step?.providerCall && caption?.about;
+  const items = layout.provider && placeItems(comparison, layout.provider, layout.font, called);
+  const targets = {
+    row: rows.find(({ record }) => step?.written.includes(record.id))?.box,
+    freeSlot: layout.recordSlots.find(({ y }) => rows.every(({ box }) => box.y !== y)),
+    item: items?.placed.find(({ isActing }) => isActing)?.box,
+  };
+  return { loops, step, rows, items, legs: step ? legsOf(layout, step, targets) : [] };
+}
+
+function Diagram({ layout, ...props }: BoardProps & { readonly layout: LoopsLayout }): ReactNode {
+  const { comparison, variant, caption, onChoose } = props;
+  const { view, before } = comparison;
+  const { font, boxes } = layout;
+  const { loops, step, rows, items, legs } = planOf(props, layout, useTruth());
+  const [[pointed, setPointed], selectedHost] = [useState(""), useSelectedOf("host")];
+  const isOnSlide = variant === "slide";
+  const subjects = caption?.key === undefined ? [] : caption.about;
   const isActing = (id: string): boolean => step?.actors.some((actor) => actor.id === id) ?? false;
-  const rows = recordRows(records, layout.recordSlots, step?.written ?? [], parts !== undefined);
-  const written = rows.find(({ record }) => step?.written.includes(record.id));
-  // A deleted or unlisted record has no row, and its arrow must not point at another's.
-  const freeSlot = layout.recordSlots.find(({ y }) => rows.every(({ box }) => box.y !== y));
-  const legs = step ? legsOf(layout, step, written?.box, freeSlot) : [];
-  const renderLoop = (loop: ReconcilerView): ReactNode => {
-    const box = boxes.get(loop.id);
-    const state = {
-      isActing: isActing(loop.id),
-      isRecent: view.time - loop.changedAt < RECENT,
-      pointedMaster,
-      isOnSlide,
-      isStandalone: !isOnWorker(loop) && !(layout.manager && isInManager(loop)),
-    };
-    if (!box)
-      return (
-        <p key={loop.id} className="sr-only">
-          {sentenceOf(loop)}
-        </p>
-      );
-    return <LoopRow key={loop.id} loop={loop} box={box} font={font} {...state} />;
-  };
-  const renderRuntime = (host: string): ReactNode => {
-    const box = boxes.get(runtimeOf(host));
-    const acts = caption !== undefined && isRuntimeActing(caption, host);
-    return box && <RuntimeRow host={host} box={box} font={font} isActing={acts} />;
-  };
+  const renderLoop = (loop: ReconcilerView, box: Rect | undefined): ReactNode =>
+    box ? (
+      <LoopRow
+        key={loop.id}
+        {...{ loop, box, font, isOnSlide }}
+        isActing={isActing(loop.id)}
+        isChanged={before?.loops.some(({ id, state }) => id === loop.id && state !== loop.state) ?? false}
+        pointedMaster={pointed || selectedHost}
+      />
+    ) : (
+      <p key={loop.id} className="sr-only">
+        {sentenceOf(loop)}
+      </p>
+    );
   return (
-    <div
-      className="loops-board"
-      style={{ width: layout.size.w, height: layout.size.h, fontSize: font }}
-      data-shape={layout.shape}
-      data-variant={variant}
-      data-figure={(variant !== "app" && !isOnSlide) || undefined}
-      data-stepping={legs.length > 0 || undefined}
-    >
-      <ControlPlaneFrame layout={layout} onPoint={onPoint} />
-      <Wires layout={layout} loops={loops} step={step} />
+    <>
+      <ControlPlaneFrame layout={layout} onPoint={setPointed} />
       {hasPart(layout, "etcd") && (
-        <EtcdTable
-          view={{ ...view, records }}
-          layout={layout}
-          rows={rows}
-          step={step}
-          delay={isOnSlide ? undefined : legs.length * LEG_SECONDS}
-        />
+        <EtcdTable records={listedIn(view)} {...{ comparison, layout, rows, step, subjects }} />
       )}
       {hasPart(layout, "kube-apiserver") && (
         <Hub layout={layout} isActing={step?.at === "kube-apiserver" && !step.isStored} />
       )}
       <ManagerCard layout={layout} view={view} isActing={isActing(MANAGER)} />
-      {loops.filter((loop) => !isOnWorker(loop)).map(renderLoop)}
+      {loops.filter((loop) => !isOnWorker(loop)).map((loop) => renderLoop(loop, boxes.get(loop.id)))}
       {boxes.has(USER) && (
         <UserCard
           box={layout.user}
-          workloadId={workload}
+          workloadId={view.workload}
           isActing={isActing(USER)}
-          isOnSlide={isOnSlide}
-          onChoose={onChoose}
+          {...{ isOnSlide, onChoose }}
         />
       )}
       {layout.users && <UsersCard box={layout.users} />}
-      {[...layout.workers].map(([name, place]) => (
-        <Worker key={name} name={name} place={place} font={font} view={view} isOnSlide={isOnSlide}>
-          {loops.filter((loop) => isOnWorker(loop) && afterFirst(loop.id) === name).map(renderLoop)}
-          {renderRuntime(name)}
-          <FolderRow host={name} view={view} box={boxes.get(foldersOf(name))} font={font} />
-        </Worker>
-      ))}
-      {view.provider && layout.provider && (
-        <ProviderCard
-          provider={view.provider}
-          box={layout.provider}
-          font={font}
-          called={step?.providerCall && caption?.about}
+      {[...layout.workers].map(([name, place]) => {
+        const boxOf = (id: string, box = boxes.get(id)): Rect | undefined => box && within(place.box, box);
+        const own = loops.filter((loop) => isOnWorker(loop) && afterFirst(loop.id) === name);
+        const isStarting = caption !== undefined && isRuntimeActing(caption, name);
+        return (
+          <Worker key={name} {...{ name, place, font, view, subjects }} showsReady={!isOnSlide}>
+            {own.map((loop) => renderLoop(loop, boxOf(loop.id)))}
+            <RuntimeRow host={name} box={boxOf(runtimeOf(name))} font={font} isActing={isStarting} />
+            <FolderRow host={name} view={view} box={boxOf(foldersOf(name))} font={font} />
+          </Worker>
+        );
+      })}
+      {items && layout.provider && <ProviderCard items={items} box={layout.provider} font={font} />}
+      {view.otherWorkers > 0 && <OtherWorkers count={view.otherWorkers} box={layout.otherWorkers} />}
+      <Arrows em={font}>
+        <Wires layout={layout} loops={loops} step={step} />
+        <StepPath
+          key={JSON.stringify([caption?.path, caption?.about, caption?.key, step?.actors])}
+          legs={legs}
         />
-      )}
-      {otherWorkers > 0 && <OtherWorkers count={otherWorkers} box={layout.otherWorkers} />}
-      <StepPath
-        key={JSON.stringify([caption?.path, caption?.about, caption?.key, step?.actors])}
-        layout={layout}
-        legs={legs}
-      />
-    </div>
+      </Arrows>
+    </>
+  );
+}
+
+export function Board(props: BoardProps): ReactNode {
+  const { comparison, variant, parts, hasUsers, caption } = props;
+  const { view } = comparison;
+  const callsBalancer = caption !== undefined && providerCallOf(caption) === "load-balancer";
+  const input: LayoutInput = {
+    variant,
+    parts,
+    hasUsers,
+    loops: view.loops,
+    workers: view.workers,
+    hasOtherWorkers: view.otherWorkers > 0,
+    recordCount: listedIn(view).length,
+    provider: providerNeedOf(view, props, callsBalancer),
+    hasFolders: view.folders !== undefined,
+  };
+  return (
+    <Frame forms={formsOf(needsOf(input))} className="loops-board">
+      {(fit) => <Diagram {...props} layout={layOutLoops(input, fit)} />}
+    </Frame>
   );
 }

@@ -1,5 +1,4 @@
 /** The control plane's frame, the masters' chips, the API server and the controller manager's card. */
-import { clsx } from "clsx";
 import { Lock, Power } from "lucide-react";
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
@@ -13,9 +12,10 @@ import { ComponentIcon } from "../../core/components/component-icon";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { entityMark } from "../../core/navigation/entity-mark";
 import { useHidesMasters } from "../../core/settings/map-details";
+import { Card } from "../shared/kit/card";
 import { isRunning } from "../shared/kit/host-card";
 import { transitionText } from "../machines/cards/process-attributes";
-import { rect, right, styleOf, type Rect } from "../shared/kit/geometry";
+import { rect, right, styleOf } from "../shared/kit/geometry";
 import { useTruth } from "../shared/use-scene";
 import { hasPart, isInManager, MANAGER, type LoopsLayout } from "./layout";
 import { useNewPart } from "./new-part";
@@ -25,19 +25,21 @@ import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
 interface MastersProps {
   /** Receives the master under the pointer or the focus, or "". */
   readonly onPoint: (master: string) => void;
-  /** The place within a slide's diagram, where a single master has no chip. */
-  readonly box?: Rect;
-  /** The diagram counts the Nodes, so it must name a single master too. */
-  readonly countsNodes?: boolean;
+  readonly layout: LoopsLayout;
 }
 
-export function Masters({ onPoint, box, countsNodes = false }: MastersProps): ReactNode {
+/** Outside the app, a single master has no chip, and is named only if it runs pods or the Nodes are counted. */
+function Masters({
+  onPoint,
+  layout: { controlPlane, etcd, hub, boxes, form, variant },
+}: MastersProps): ReactNode {
   const words = loopsMessages();
   const masters = useCluster(useShallow(mastersOf));
   const shorten = withShortNames(useCluster((state) => state.config));
   const [truth, selected] = [useTruth(), useSelectedMark()];
   const isShared = useCluster((state) => state.config?.controlPlane === "shared");
-  const style = box && styleOf(box);
+  const x = Math.min(etcd.x, hub.x);
+  const style = styleOf(rect(x, controlPlane.y, right(controlPlane) - x, etcd.y - controlPlane.y));
   if (useHidesMasters())
     return (
       <div className="loops-masters" style={style} role="group" aria-label={words.controlPlane}>
@@ -46,30 +48,30 @@ export function Masters({ onPoint, box, countsNodes = false }: MastersProps): Re
         {words.runByProvider}
       </div>
     );
-  if (box && masters.length <= 1)
+  if (variant !== "app" && masters.length <= 1)
     return (
       <div className="loops-masters" style={style}>
         <b>{words.controlPlane}</b>
-        {(isShared || countsNodes) && masters[0] && `${words.runsOn} ${shorten(masters[0].id)}`}
+        {(isShared || boxes.has("node")) && masters[0] && `${words.runsOn} ${shorten(masters[0].id)}`}
       </div>
     );
   return (
     <div className="loops-masters" style={style} role="group" aria-label={words.controlPlane}>
       <b>{words.controlPlane}</b>
-      <span className="@max-[62em]:hidden">{words.runsOn}</span>
+      {form !== "stacked" && words.runsOn}
       {masters.map((host) => {
         const isDown = truth ? !isRunning(host) : host.node?.word === "NotReady";
         const mark = entityMark("host", host.id);
         return (
-          <button
+          <Card
             key={host.id}
-            type="button"
-            className={clsx(isDown && "hatched")}
+            as="button"
+            isFailing={isDown}
+            isSelected={selected === mark}
             data-host={host.id}
             data-entity={mark}
             data-actual={host.powered ? "on" : "off"}
-            data-failing={isDown || undefined}
-            data-selected={selected === mark || undefined}
+
             aria-label={isDown ? `${host.id}: ${text.stage.down}` : host.id}
             onPointerEnter={() => onPoint(host.id)}
             onPointerLeave={() => onPoint("")}
@@ -78,7 +80,7 @@ export function Masters({ onPoint, box, countsNodes = false }: MastersProps): Re
           >
             {isDown && <Power size="0.9em" strokeWidth={3} aria-hidden />}
             {shorten(host.id)}
-          </button>
+          </Card>
         );
       })}
     </div>
@@ -94,25 +96,26 @@ const CONTROL_PLANE = [
 ] as const;
 
 /** Without any of its components, a question mark stands above the workers instead. */
-export function ControlPlaneFrame({
-  layout,
-  onPoint,
-}: Pick<MastersProps, "onPoint"> & { readonly layout: LoopsLayout }): ReactNode {
-  const { controlPlane, etcd, workers, variant } = layout;
+export function ControlPlaneFrame({ layout, onPoint }: MastersProps): ReactNode {
+  const { controlPlane, workers } = layout;
   if (!CONTROL_PLANE.some((part) => hasPart(layout, part))) {
     const { x } = [...workers.values()][0]?.box ?? controlPlane;
     return (
-      <p className="loops-placeholder" style={styleOf({ ...controlPlane, x, w: right(controlPlane) - x })}>
+      <Card
+        as="p"
+        isInactive
+        className="loops-placeholder"
+        style={styleOf({ ...controlPlane, x, w: right(controlPlane) - x })}
+      >
         <b aria-hidden>?</b>
         <span>{loopsMessages().noControlPlane}</span>
-      </p>
+      </Card>
     );
   }
-  const head = rect(etcd.x, controlPlane.y, right(controlPlane) - etcd.x, etcd.y - controlPlane.y);
   return (
     <>
-      <div className="loops-zone" style={styleOf(controlPlane)} />
-      {variant === "slide" && <Masters box={head} countsNodes={layout.boxes.has("node")} onPoint={onPoint} />}
+      <Card surface="zone" style={styleOf(controlPlane)} />
+      <Masters layout={layout} onPoint={onPoint} />
     </>
   );
 }
@@ -122,10 +125,7 @@ interface PartProps {
   readonly isActing: boolean;
 }
 
-/** Below this width (em) the hub has no room for its description. */
-const MIN_DESCRIBED_WIDTH = 6;
-
-export function Hub({ layout: { hub, font, variant }, isActing }: PartProps): ReactNode {
+export function Hub({ layout: { hub }, isActing }: PartProps): ReactNode {
   const words = loopsMessages();
   const newPart = useNewPart("kube-apiserver");
   const server = useInstance("kube-apiserver");
@@ -136,30 +136,26 @@ export function Hub({ layout: { hub, font, variant }, isActing }: PartProps): Re
   const failure = isDown ? words.unreachable : writes !== "ok" && words.writesFail;
   const state = transitionText(server) || failure;
   return (
-    <button
-      type="button"
-      className={clsx("loops-card loops-hub", isDown && "hatched")}
+    <Card
+      as="button"
+      className="loops-hub"
       style={styleOf(hub)}
+      isActing={isActing}
+      isSelected={isSelected}
+      isFailing={Boolean(failure)}
       {...newPart}
       data-entity={mark}
       data-writes={writes}
-      data-acting={isActing || undefined}
-      data-selected={isSelected || undefined}
-      data-failing={Boolean(failure) || undefined}
     >
       <ComponentIcon name="kube-apiserver" />
-      <b>{text.stage.parts["kube-apiserver"]}</b>
-      {state ? (
-        <strong>{state}</strong>
-      ) : (
-        variant !== "slide" && hub.w / font >= MIN_DESCRIBED_WIDTH && <span>{words.onlyPath}</span>
-      )}
-    </button>
+      <b className="loops-title">{text.stage.parts["kube-apiserver"]}</b>
+      {state && <strong>{state}</strong>}
+    </Card>
   );
 }
 
 /** Below this width (em) the card uses the component's short name. */
-const MIN_FULL_NAME_WIDTH = 18;
+const MIN_FULL_NAME_WIDTH = 20;
 
 export function ManagerCard({ layout, isActing, view }: PartProps & { readonly view: LoopsView }): ReactNode {
   const words = loopsMessages();
@@ -175,24 +171,18 @@ export function ManagerCard({ layout, isActing, view }: PartProps & { readonly v
   const others = view.otherControllers + view.loops.filter(({ id }) => !layout.boxes.has(id)).length;
   return (
     <>
-      <div
-        className="loops-card"
-        style={styleOf(layout.manager)}
-        {...newPart}
-        data-entity={mark}
-        data-selected={isSelected || undefined}
-      />
-      <div className="loops-head" style={styleOf(head)} data-acting={isActing || undefined}>
+      <Card style={styleOf(layout.manager)} isSelected={isSelected} {...newPart} data-entity={mark} />
+      <Card className="loops-head" style={styleOf(head)} isActing={isActing}>
         <button
           type="button"
-          className="truncate font-semibold"
+          className="loops-title truncate"
           data-entity={mark}
           data-process={process}
           title={newPart && words.newPart}
         >
           {isOnSlide ? words.titles.manager : name}
         </button>
-        {others > 0 && !isOnSlide && (
+        {others > 0 && layout.variant === "app" && (
           <button
             type="button"
             className="loops-link"
@@ -204,7 +194,7 @@ export function ManagerCard({ layout, isActing, view }: PartProps & { readonly v
             {words.more(others)}
           </button>
         )}
-      </div>
+      </Card>
     </>
   );
 }

@@ -1,26 +1,31 @@
 /** etcd as a table of records. */
-import { m } from "framer-motion";
 import type { ReactNode } from "react";
-import type { LoopsView, RecordView } from "../../../../scene/loops/types";
+import type { RecordView } from "../../../../scene/loops/types";
 import { loopsMessages } from "../../../i18n/loops";
+import { text } from "../../../i18n/text";
 import { ComponentIcon } from "../../core/components/component-icon";
 import { styleVars } from "../../core/components/style-vars";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { entityMark } from "../../core/navigation/entity-mark";
+import { useSlide } from "../../core/session/slide";
 import { isStopped, transitionText } from "../machines/cards/process-attributes";
+import { Card, Value } from "../shared/kit/card";
+import type { Change } from "../shared/kit/changes";
 import { styleOf } from "../shared/kit/geometry";
+import { Version } from "../shared/kit/pod";
+import { Name } from "../shared/kit/text";
 import { useTruth } from "../shared/use-scene";
-import { ImageVersion } from "./image-version";
+import { recordChange, type Comparison } from "./changes";
 import type { LoopsLayout } from "./layout";
 import { useNewPart } from "./new-part";
 import type { RecordRow } from "./record-rows";
 import {
   columnsOf,
+  currentVersionOf,
   isSlice,
   keyOf,
   lacksExternalIp,
   recordLabel,
-  splitName,
   valueText,
   type Part,
 } from "./record-text";
@@ -33,77 +38,82 @@ const lacksNode = ({ kind, spec: { value } }: RecordView): boolean =>
 
 interface RowProps extends RecordRow {
   readonly isWritten: boolean;
-  /** Marks the field that changed last. */
-  readonly isChanged: boolean;
-  /** The time after the write has reached etcd (s). Without it, the changed field does not pulse. */
-  readonly delay: number | undefined;
+  readonly isNamed: boolean;
+  readonly change: Change | undefined;
+  readonly isChanged: (part: Part) => boolean;
   /** Follows the name. */
   readonly children: ReactNode;
 }
 
-function Row({ record, box, isWritten, isChanged, delay, children }: RowProps): ReactNode {
-  const { id, entity, health } = record;
+function Row({ record, box, isWritten, isNamed, change, isChanged, children }: RowProps): ReactNode {
+  const { id, health } = record;
+  const isGone = change === "gone";
+  const entity = isGone ? "" : record.entity;
   const isSelected = useSelectedMark() === entity && entity !== "";
   const { title, name } = keyOf(record);
-  const [start, suffix] = splitName(record, name);
-  const label = recordLabel(record);
-  const parts: readonly Part[] = isSlice(record) || lacksExternalIp(record) ? ["status"] : ["spec", "status"];
-  const Tag = entity === "" ? "div" : "button";
+  const label = isGone ? `${record.kind} ${name}: ${text.pod.deleted}` : recordLabel(record);
+  const spans = isSlice(record) || lacksExternalIp(record);
+  const parts: readonly Part[] = spans ? ["status"] : ["spec", "status"];
   return (
-    <Tag
+    <Card
+      as={entity === "" ? "div" : "button"}
       className="loops-record"
       style={styleOf(box)}
       role={entity === "" ? "img" : undefined}
-      data-record={id}
+      isActing={isWritten}
+      isSelected={isSelected}
+      change={change}
+      {...(isGone ? { "data-gone-record": id } : { "data-record": id, "data-record-health": health })}
       data-entity={entity || undefined}
-      data-record-health={health}
-      data-acting={isWritten || undefined}
-      data-selected={isSelected || undefined}
+      data-lit={isNamed || undefined}
+      data-spans={spans || undefined}
       aria-label={label}
       title={label}
     >
       <span className="loops-key">
-        <span>{title}</span>{" "}
-        <code>
-          <span>{start}</span>
-          {suffix}
-        </code>
+        <small>{title}</small> <Name name={name} />
         {children}
       </span>
       {parts.map((part) => {
-        const field = record[part];
-        const isNew = isChanged && field.changedAt === changedAt(record);
-        const isUnmet = health !== "ok" && (part === "status" || lacksNode(record));
+        const isUnmet = !isGone && health !== "ok" && (part === "status" || lacksNode(record));
         return (
-          <span
-            key={part}
-            data-part={isSlice(record) ? "endpoints" : part}
-            data-changed={isNew || undefined}
-            data-unmet={isUnmet || undefined}
-          >
-            <m.span
-              key={`${isNew && field.changedAt} ${isWritten}`}
-              animate={isNew && delay !== undefined ? { scale: [1, 1.25, 1] } : {}}
-              transition={{ duration: 0.6, delay: isWritten ? (delay ?? 0) : 0 }}
-            >
-              {valueText(record, part)}
-            </m.span>
+          <span key={part} data-part={isSlice(record) ? "endpoints" : part} data-unmet={isUnmet || undefined}>
+            <Value isChanged={!change && isChanged(part)}>
+              {isGone && part === "status" ? text.pod.deleted : valueText(record, part)}
+            </Value>
           </span>
         );
       })}
-    </Tag>
+    </Card>
   );
 }
 
 interface EtcdProps {
-  readonly view: LoopsView;
+  readonly comparison: Comparison;
+  readonly records: readonly RecordView[];
   readonly layout: LoopsLayout;
   readonly rows: readonly RecordRow[];
   readonly step: Step | undefined;
-  readonly delay: RowProps["delay"];
+  /** The ids that the caption names. */
+  readonly subjects: readonly string[];
 }
 
-export function EtcdTable({ view, layout, rows, step, delay }: EtcdProps): ReactNode {
+/** Outside a slide, the field that changed last is marked for a moment, or while its write is narrated. */
+function isFieldChanged(
+  { comparison: { view, before }, step }: EtcdProps,
+  record: RecordView,
+  part: Part,
+): boolean {
+  if (before)
+    return before.records.some(
+      (was) => was.id === record.id && valueText(was, part) !== valueText(record, part),
+    );
+  const isRecent = step?.isStored ? step.written.includes(record.id) : view.time - changedAt(record) < RECENT;
+  return isRecent && record[part].changedAt === changedAt(record);
+}
+
+export function EtcdTable(props: EtcdProps): ReactNode {
+  const { comparison, records, layout, rows, step, subjects } = props;
   const words = loopsMessages();
   const newPart = useNewPart("etcd");
   const member = useInstance("etcd");
@@ -111,13 +121,15 @@ export function EtcdTable({ view, layout, rows, step, delay }: EtcdProps): React
   const isSelected = useSelectedMark() === mark;
   const isDown = useTruth() && (!member || isStopped(member));
   const lacksQuorum = useCluster((state) => sceneOf(state)?.health.writes === "no-quorum");
-  const hidden = view.records.length - rows.length;
-  const { mode, key, spec, hasVersions } = columnsOf(
-    view.records,
-    layout.etcd.w / layout.font,
-    layout.variant === "slide",
-  );
+  // The first step of a slide has changed nothing.
+  const isLive = useSlide(({ slide }) => !slide || slide.isInterrupted);
+  const hidden = records.length - rows.length;
+  const { mode, key, spec, hasVersions } = columnsOf(records, layout.etcd.w / layout.font);
   const failure = isDown ? words.states.stopped : lacksQuorum && words.noQuorum;
+  const current = currentVersionOf(comparison.view);
+  // A pod that waits or fails may be on no worker.
+  const isNamed = ({ kind, health, about }: RecordView): boolean =>
+    !step?.written.length && kind === "Pod" && health !== "ok" && about.some((id) => subjects.includes(id));
   return (
     <section
       className="contents"
@@ -125,36 +137,54 @@ export function EtcdTable({ view, layout, rows, step, delay }: EtcdProps): React
       data-columns={mode}
       style={styleVars({ "--key": `${key}em`, "--spec": `${spec}em` })}
     >
-      <div
-        className="loops-card grid place-items-center text-mut"
+      <Card
+        className="loops-placeholder"
         style={styleOf(layout.etcd)}
+        isSelected={isSelected}
+        isFailing={Boolean(failure)}
         {...newPart}
         data-entity={mark}
-        data-selected={isSelected || undefined}
-        data-failing={Boolean(failure) || undefined}
       >
-        {view.records.length === 0 && words.noRecords}
-      </div>
-      <button type="button" className="loops-record" style={styleOf(layout.etcdHead)} data-entity={mark}>
+        {records.length === 0 && words.noRecords}
+      </Card>
+      <Card
+        as="button"
+        className="loops-record"
+        style={styleOf(layout.etcdHead)}
+        data-entity={mark}
+        data-lit={step?.at === "etcd" || undefined}
+      >
         <span className="loops-key">
-          <b className="loops-title" data-gold={step?.at === "etcd" || undefined}>
+          <b className="loops-title">
             <ComponentIcon name="etcd" /> etcd
           </b>{" "}
           {transitionText(member) ||
-            (failure ? <b className="text-bad">{failure}</b> : hidden > 0 && <i>{words.more(hidden)}</i>)}
+            (failure ? (
+              <b className="text-bad">{failure}</b>
+            ) : (
+              hidden > 0 && <small>{words.more(hidden)}</small>
+            ))}
         </span>
-        <i data-part="spec">spec</i>
-        <i data-part="status">status</i>
-      </button>
-      {rows.map(({ record, box }) => {
-        const isWritten = step?.written.includes(record.id) ?? false;
-        const isChanged = step?.isStored ? isWritten : view.time - changedAt(record) < RECENT;
-        return (
-          <Row key={record.id} {...{ record, box, isWritten, isChanged, delay }}>
-            {hasVersions && record.imageVersion && <ImageVersion version={record.imageVersion} view={view} />}
-          </Row>
-        );
-      })}
+        <small data-part="spec">spec</small>
+        <small data-part="status">status</small>
+      </Card>
+      {rows.map(({ record, box }) => (
+        <Row
+          key={record.id}
+          record={record}
+          box={box}
+          isWritten={step?.written.includes(record.id) ?? false}
+          isNamed={isNamed(record)}
+          change={recordChange(record, comparison)}
+          isChanged={(part) =>
+            (isLive || comparison.before !== undefined) && isFieldChanged(props, record, part)
+          }
+        >
+          {hasVersions && record.imageVersion && (
+            <Version version={record.imageVersion} isCurrent={record.imageVersion === current} />
+          )}
+        </Row>
+      ))}
     </section>
   );
 }

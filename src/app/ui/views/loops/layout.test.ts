@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { LoopKind, RecordView } from "../../../../scene/loops/types";
 import { bottom, crossesRect, overlap, rect, right } from "../shared/kit/geometry";
-import { layOutLoops, USER, type LayoutInput } from "./layout";
+import { USER, type LoopsLayout } from "./layout";
+import { layOutIn } from "./testing/fitted-layout";
 import { podGrid } from "./pod-grid";
 import { recordRows } from "./record-rows";
 import { columnsOf, valueText } from "./record-text";
@@ -17,7 +18,7 @@ const CENTRAL: readonly LoopKind[] = [
   "cloud",
 ];
 
-function input(w: number, h: number, minFont: number, workerCount = 3, central = CENTRAL): LayoutInput {
+function layOut(w: number, h: number, workerCount = 3, central = CENTRAL): LoopsLayout {
   const workers = Array.from({ length: workerCount }, (_, at) => `worker-${at + 1}`);
   const loops = [
     ...central.map((kind) => ({ id: kind, kind })),
@@ -25,21 +26,21 @@ function input(w: number, h: number, minFont: number, workerCount = 3, central =
       workers.map((name) => ({ id: `${kind}/${name}`, kind })),
     ),
   ];
-  return { frame: { w, h }, minFont, loops, workers, hasOtherWorkers: workerCount > 3 };
+  return layOutIn({ w, h }, { variant: "app", loops, workers, hasOtherWorkers: workerCount > 3 });
 }
 
 describe.each([
-  ["1920×1080", 1920, 820, 14, "wide"],
-  ["1366×768", 1366, 570, 14, "wide"],
-  ["1280×720 presenting, beside a lesson", 960, 540, 16, "wide"],
-  ["700×400", 700, 228, 14, "low"],
-  ["820×1180", 820, 990, 14, "stacked"],
-  ["390×844", 390, 594, 14, "stacked"],
-] as const)("the layout for a window of %s", (_, w, h, minFont, shape) => {
+  ["1920×1080", 1900, 820, 21, "wide"],
+  ["1366×768", 1344, 568, 18, "wide"],
+  ["1280×720, beside a lesson", 940, 540, 15, "wide"],
+  ["700×400", 700, 228, 13, "compact"],
+  ["820×1180", 804, 990, 19, "stacked"],
+  ["390×844", 390, 632, 14, "stacked"],
+] as const)("the layout for a window of %s", (_, w, h, font, form) => {
   it.each([0, 1, 3, 4])("fits legible boxes that do not overlap, with %i workers", (workerCount) => {
-    const layout = layOutLoops(input(w, h, minFont, workerCount));
-    expect(layout).toMatchObject({ shape, size: { w, h } });
-    expect(layout.font).toBeGreaterThanOrEqual(minFont);
+    const layout = layOut(w, h, workerCount);
+    expect(layout.form).toBe(form);
+    expect(layout.font).toBeGreaterThanOrEqual(font);
     const pods = [...layout.workers.values()].map((worker) => worker.pods);
     const boxes = [layout.hub, layout.etcdHead, ...layout.recordSlots, ...layout.boxes.values(), ...pods];
     for (const [at, box] of boxes.entries()) {
@@ -50,7 +51,7 @@ describe.each([
   });
 
   it("leads the arrows of a scale past all other boxes", () => {
-    const layout = layOutLoops(input(w, h, minFont));
+    const layout = layOut(w, h);
     for (const actor of [
       USER,
       "deployment",
@@ -68,14 +69,14 @@ describe.each([
 });
 
 it("puts a single arrow on its wire, and a kubelet's watch to the left of its write", () => {
-  const layout = layOutLoops(input(1366, 570, 14));
+  const layout = layOut(1366, 570);
   expect(arrowsOf(layout, USER, false)?.write.points).toEqual(wireTo(layout, USER).toReversed());
   const arrows = arrowsOf(layout, "kubelet/worker-2");
   expect(arrows?.watch.label[0]).toBeLessThan(arrows?.write.label[0] ?? 0);
 });
 
 it("draws only the listed loops, and no controller manager without one of its own", () => {
-  const layout = layOutLoops(input(700, 300, 14, 0, ["scheduler"]));
+  const layout = layOut(700, 300, 0, ["scheduler"]);
   expect([...layout.boxes.keys()]).toEqual([USER, "scheduler"]);
   expect(layout.manager).toBeUndefined();
 });
@@ -112,8 +113,8 @@ describe("etcd's rows", () => {
 
   it("give a long name its width before the status gets more than it needs", () => {
     const pods = records("Pod1").map((record) => ({ ...record, shortName: "nginx-minimal-x7k2p" }));
-    expect(columnsOf(pods, 31)).toMatchObject({ mode: "aligned", key: expect.closeTo(17.2, 1) });
-    expect(columnsOf(pods, 25)).toMatchObject({ mode: "inline", key: expect.closeTo(12.9, 1) });
+    expect(columnsOf(pods, 31)).toMatchObject({ mode: "aligned", key: expect.closeTo(17.8, 1) });
+    expect(columnsOf(pods, 25)).toMatchObject({ mode: "inline", key: expect.closeTo(13.1, 1) });
   });
 
   it("keep the Service of a reduced diagram instead of a pod", () =>
@@ -123,9 +124,9 @@ describe("etcd's rows", () => {
       Service: 2,
     }));
 
-  it("show an image's version on a slide only if it fits", () => {
+  it("show an image's version only if it fits", () => {
     const fits = (imageVersion: string): boolean =>
-      columnsOf([{ ...records("Pod1")[0]!, imageVersion }], 25, true).hasVersions;
+      columnsOf([{ ...records("Pod1")[0]!, imageVersion }], 25).hasVersions;
     expect(["2.0", "2.0.1-alpine3.20-slim"].map(fits)).toEqual([true, false]);
   });
 

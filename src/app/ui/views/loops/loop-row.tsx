@@ -1,5 +1,4 @@
 /** One loop: its name, two numbers and its state. */
-import { m } from "framer-motion";
 import { Unplug } from "lucide-react";
 import { useId, type ReactNode, type SyntheticEvent } from "react";
 import type { ReconcilerView } from "../../../../scene/loops/types";
@@ -13,6 +12,7 @@ import { entityMark } from "../../core/navigation/entity-mark";
 import { transitionText } from "../machines/cards/process-attributes";
 import { styleOf, type Rect } from "../shared/kit/geometry";
 import { Countdown } from "../shared/kit/backoff";
+import { Card, Value } from "../shared/kit/card";
 import { componentOf, isInManager, isOnWorker } from "./layout";
 import { labelsOf, sentenceOf, slideLabelsOf } from "./loop-text";
 import { useNewPart } from "./new-part";
@@ -23,11 +23,9 @@ interface LoopRowProps {
   readonly box: Rect;
   readonly font: number;
   readonly isActing: boolean;
-  /** The loop has just changed, so its state is animated. */
-  readonly isRecent: boolean;
+  /** Its state differs from that of the step before. */
+  readonly isChanged: boolean;
   readonly pointedMaster: string;
-  /** The loop has a card of its own. */
-  readonly isStandalone: boolean;
   readonly isOnSlide: boolean;
 }
 
@@ -61,11 +59,9 @@ function useTransitionText(loop: ReconcilerView): string {
 
 /** Below this width (em) a row drops its padding, and its icon unless that replaces the name. */
 export const NARROW = 11;
-/** From this height (em) a standalone loop has a second line for its numbers. */
-const TALL = 3.3;
 
 export function LoopRow(props: LoopRowProps): ReactNode {
-  const { loop, box, font, isActing, isRecent, pointedMaster, isStandalone, isOnSlide } = props;
+  const { loop, box, font, isActing, isChanged, pointedMaster, isOnSlide } = props;
   const { id, kind, state, process, controller, deadline, isDisconnected } = loop;
   const mark = useMark(loop);
   const transition = useTransitionText(loop);
@@ -74,13 +70,9 @@ export function LoopRow(props: LoopRowProps): ReactNode {
   const countdownId = useId();
   const isNarrow = box.w / font < NARROW;
   const hasCountdown = deadline !== undefined && state === "working" && !isNarrow;
-  const isTall = isStandalone && !isOnSlide && box.h / font >= TALL;
-  const icons =
-    (isNarrow ? 2.1 : isStandalone ? 4.5 : 4.1) + (hasCountdown ? 2.6 : 0) + (isDisconnected ? 1.3 : 0);
+  const icons = (isNarrow ? 2.1 : 4.1) + (hasCountdown ? 2.6 : 0) + (isDisconnected ? 1.3 : 0);
   const width = box.w / font - icons;
-  const { name, numbers, note } = isOnSlide
-    ? slideLabelsOf(loop, width, transition)
-    : labelsOf(loop, width, isTall, transition);
+  const { name, numbers, note } = (isOnSlide ? slideLabelsOf : labelsOf)(loop, width, transition);
   const isLed = !isOnWorker(loop) && state !== "stopped" && firstPart(process) === pointedMaster;
   const sentence = sentenceOf(loop, transition);
   // The stage's own handlers know only the process, and would open its most recent controller.
@@ -92,8 +84,12 @@ export function LoopRow(props: LoopRowProps): ReactNode {
     openInside(kind === "custom" ? place : { ...place, loop: controller });
   };
   return (
-    <button
-      type="button"
+    <Card
+      as="button"
+      surface={isInManager(loop) ? "inset" : "card"}
+      isActing={isActing}
+      isSelected={isSelected}
+      isInactive={state === "stopped"}
       className="loops-loop"
       style={styleOf(box)}
       {...(!isInManager(loop) && newPart)}
@@ -105,10 +101,7 @@ export function LoopRow(props: LoopRowProps): ReactNode {
       data-entity={mark}
       data-disconnected={isDisconnected}
       data-narrow={isNarrow || undefined}
-      data-standalone={isStandalone || undefined}
-      data-tall={isTall || undefined}
-      data-acting={isActing || undefined}
-      data-selected={isSelected || undefined}
+      data-standalone={(!isInManager(loop) && !isOnWorker(loop)) || undefined}
       data-led={isLed || undefined}
       aria-label={sentence}
       aria-describedby={hasCountdown ? countdownId : undefined}
@@ -120,19 +113,15 @@ export function LoopRow(props: LoopRowProps): ReactNode {
         <ComponentIcon name={kind === "autoscaler" ? kind : componentOf(loop)} />
       )}
       <span className="loops-name">{name}</span>
-      {note !== "" && <span className="loops-note">{note}</span>}
+      {note !== "" && (
+        <span className="loops-note">
+          <Value isChanged={isChanged}>{note}</Value>
+        </span>
+      )}
       {isDisconnected && <Unplug size="1em" className="flex-none text-bad" aria-hidden />}
       {hasCountdown && <Countdown id={countdownId} end={deadline} />}
       <span className="loops-numbers">{numbers}</span>
-      <m.span
-        key={`${state} ${loop.desired} ${loop.observed}`}
-        className="flex-none"
-        initial={isRecent && { scale: 2, rotate: state === "working" ? -360 : -45 }}
-        animate={{ scale: 1, rotate: 0 }}
-        transition={{ type: "spring", duration: 0.7, bounce: 0.35 }}
-      >
-        <LoopStateIcon state={transition ? "working" : state} />
-      </m.span>
-    </button>
+      <LoopStateIcon state={transition ? "working" : state} />
+    </Card>
   );
 }

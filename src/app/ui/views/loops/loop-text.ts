@@ -3,6 +3,7 @@ import type { ReconcilerView } from "../../../../scene/loops/types";
 import { afterFirst } from "../../../../shared/text/path";
 import { trimEnd } from "../../../../shared/text/trim";
 import { changeWordings, loopsMessages } from "../../../i18n/loops";
+import { widthOf } from "../shared/kit/text";
 import { componentOf, isInManager, isOnWorker } from "./layout";
 
 type StorageKind = "volume-binder" | "attach" | "attacher" | "provisioner";
@@ -94,14 +95,6 @@ function notesOf({
   ];
 }
 
-/** Average widths of a character, in em. */
-const CHARACTER = { letter: 0.545, digit: 0.62, space: 0.27 };
-
-export const widthOf = (label: string): number =>
-  label
-    .split("")
-    .reduce((sum, one) => sum + CHARACTER[one === " " ? "space" : /\d/.test(one) ? "digit" : "letter"], 0);
-
 /** The width that words between the numbers need at least, and the gap before a note (em). */
 const [MIN_WORDED_WIDTH, GAP] = [7.5, 0.6];
 
@@ -111,19 +104,12 @@ type Labels = Record<"name" | "numbers" | "note", string>;
 export function labelsOf(
   loop: ReconcilerView,
   width: number,
-  hasTwoLines = false,
+
   transition = "",
   names = namesOf(loop),
 ): Labels {
   const notes = transition ? [transition] : notesOf(loop);
   const isStopped = loop.state === "stopped";
-  if (hasTwoLines) {
-    const longest = (labels: readonly string[], max: number): string =>
-      labels.find((label) => widthOf(label) <= max) ?? labels.at(-1) ?? "";
-    // The second line also has the width of the icons, and shows a note instead of the numbers.
-    const numbers = longest(notes.length > 0 ? notes : numbersOf(loop), width + 2);
-    return { name: longest(names, width / 1.3), numbers, note: "" };
-  }
   if (transition)
     return {
       name: names.find((name) => widthOf(name + transition) <= width) ?? "",
@@ -158,9 +144,7 @@ export function slideLabelsOf(loop: ReconcilerView, width: number, transition = 
   const hasTitle = kind === "cloud" || (kind === "scheduler" && schedulerName === undefined);
   const names = hasTitle ? [loopsMessages().titles[kind]] : namesOf(loop);
   const [name = ""] = loop.backend === "local-path" && width < MIN_LOCAL_PATH_WIDTH ? names.slice(1) : names;
-  const { numbers, note } = labelsOf(state === "stopped" ? unmeasured : loop, width, false, transition, [
-    name,
-  ]);
+  const { numbers, note } = labelsOf(state === "stopped" ? unmeasured : loop, width, transition, [name]);
   return { name, note, numbers: widthOf(name + numbers) <= width + MAX_EXCESS ? numbers : "" };
 }
 

@@ -8,5 +8,6 @@ export const NewPartsContext = createContext<readonly Component[] | undefined>(u
 /** The attributes of a part's card, if the part is new. */
 export function useNewPart(part: Component): Readonly<Record<string, string>> | undefined {
   const isNew = use(NewPartsContext)?.includes(part);
-  return isNew ? { "data-new-part": part, "aria-description": loopsMessages().newPart } : undefined;
+  const marks = { "data-new-part": part, "data-change": "new", "data-lit": "" };
+  return isNew ? { ...marks, "aria-description": loopsMessages().newPart } : undefined;
 }

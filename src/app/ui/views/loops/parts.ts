@@ -2,7 +2,7 @@
 import type { LoopKind, LoopsView, RecordView } from "../../../../scene/loops/types";
 import type { DiagramParts } from "../../../../shared/contracts/views";
 import type { ProviderNeed } from "./provider-place";
-import { componentOf, hasPart, MANAGER, SLIDE_RECORD_ROWS } from "./layout";
+import { componentOf, hasPart, MANAGER, RECORD_ROWS } from "./layout";
 import { lacksExternalIp } from "./record-text";
 
 const STORAGE_LOOPS: readonly LoopKind[] = ["volume-binder", "provisioner", "attach"];
@@ -32,7 +32,7 @@ export function reduceView(view: LoopsView, { loops, parts }: DiagramParts): Loo
     return USERS_OF_RECORD.get(kind)?.some(loops ? isChosen : isDrawn) ?? true;
   };
   const listed = view.records.filter(isListed);
-  const isCrowded = parts !== undefined && listed.length > SLIDE_RECORD_ROWS.many;
+  const isCrowded = parts !== undefined && listed.length > RECORD_ROWS.slide;
   const { provider, folders, ...rest } = view;
   const hasStorage = STORAGE_LOOPS.some(isDrawn);
   return {

@@ -3,15 +3,18 @@ import { Folder, HardDrive, Network, type LucideIcon } from "lucide-react";
 import type { ReactNode } from "react";
 import type { DiskView, LoopsView, ProviderView } from "../../../../scene/loops/types";
 import { loopsMessages } from "../../../i18n/loops";
+import { text } from "../../../i18n/text";
 import { ComponentIcon } from "../../core/components/component-icon";
 import { entityMark } from "../../core/navigation/entity-mark";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { Card, Value } from "../shared/kit/card";
+import { changeOf, type Change } from "../shared/kit/changes";
 import { styleOf, type Rect } from "../shared/kit/geometry";
+import { fitting } from "../shared/kit/text";
 import { useTruth } from "../shared/use-scene";
-import { widthOf } from "./loop-text";
-import { itemGrid } from "./provider-place";
+import type { Comparison } from "./changes";
+import { itemGrid, type ItemGrid } from "./provider-place";
 import { useSelectedMark } from "./use-instance";
-import "./provider.css";
 
 interface Item {
   readonly id: string;
@@ -27,7 +30,7 @@ interface Item {
 
 function diskItem({ name, gib, zone, nodes, claim, formerClaim, shortName, about }: DiskView): Item {
   const words = loopsMessages().provider;
-  const [own, size] = [claim || shortName, `${gib}Gi`];
+  const [own, size] = [claim || formerClaim || shortName, `${gib}Gi`];
   const [place = "", briefPlace = place] = words.attachment(nodes);
   return {
     id: name,
@@ -56,45 +59,79 @@ function balancerItem({ service, ip }: ProviderView["loadBalancers"][number]): I
 /** The widths of an item's padding, and of its icon (em). */
 const [PADDING, ICON] = [0.9, 1.35];
 
-const fitting = (wordings: readonly string[], width: number): string | undefined =>
-  wordings.find((wording) => widthOf(wording) <= width) ?? wordings.at(-1);
-
-interface ProviderProps {
-  readonly provider: ProviderView;
+interface PlacedItem extends Item {
   readonly box: Rect;
-  readonly font: number;
-  /** The ids that the step names, if it calls the provider. */
-  readonly called: readonly string[] | undefined;
+  readonly isActing: boolean;
+  readonly change: Change | undefined;
 }
 
-export function ProviderCard({ provider, box, font, called }: ProviderProps): ReactNode {
+interface PlacedItems extends Omit<ItemGrid, "cells"> {
+  readonly placed: readonly PlacedItem[];
+  readonly hidden: number;
+}
+
+function itemsOf(
+  { provider }: LoopsView,
+  gone?: Comparison["gone"],
+): (Item & { readonly isGone: boolean })[] {
+  return [...(provider?.disks ?? []), ...(provider?.loadBalancers ?? [])].map((one) =>
+    Object.assign("gib" in one ? diskItem(one) : balancerItem(one), { isGone: gone?.has(one) ?? false }),
+  );
+}
+
+/** @param called the ids that the step names, if it calls the provider. Their items are the last to be left out. */
+export function placeItems(
+  { view, before, gone }: Comparison,
+  card: Rect,
+  font: number,
+  called: readonly string[] | undefined,
+): PlacedItems {
+  const [all, earlier] = [itemsOf(view, gone), before && itemsOf(before)];
+  const { cells, ...grid } = itemGrid(card, font, all.length);
+  const isActing = ({ about }: Item): boolean => about.some((id) => called?.includes(id));
+  const kept = new Set(
+    [...all.filter(isActing), ...all.filter((item) => !isActing(item))].slice(0, cells.length),
+  );
+  const placed: PlacedItem[] = [];
+  for (const item of all.filter((one) => kept.has(one))) {
+    const was = earlier?.find(({ id }) => id === item.id);
+    const change = item.isGone ? "gone" : earlier && changeOf(was?.detail[0], item.detail[0] ?? "");
+    placed.push({ ...item, box: cells[placed.length] ?? card, isActing: isActing(item), change });
+  }
+  return { ...grid, placed, hidden: all.length - placed.length };
+}
+
+interface ProviderProps {
+  readonly items: PlacedItems;
+  readonly box: Rect;
+  readonly font: number;
+}
+
+export function ProviderCard({
+  items: { head, placed, hidden, hasTwoLines },
+  box,
+  font,
+}: ProviderProps): ReactNode {
   const words = loopsMessages();
   const mark = entityMark("host", "cloud");
   const isSelected = useSelectedMark() === mark;
   const isSilent = useCluster((state) => sceneOf(state)?.cloud.up === false);
   const isDown = useTruth() && isSilent;
-  const all = [...provider.disks.map(diskItem), ...provider.loadBalancers.map(balancerItem)];
-  const { head, cells, hasTwoLines } = itemGrid(box, font, all.length);
-  const isActing = ({ about }: Item): boolean => about.some((id) => called?.includes(id));
-  const kept = new Set(
-    [...all.filter(isActing), ...all.filter((item) => !isActing(item))].slice(0, cells.length),
-  );
-  const items = all.filter((item) => kept.has(item));
-  const hidden = all.length - items.length;
-  const title = fitting(words.provider.names, head.w / font - ICON - PADDING - (hidden > 0 ? 2.4 : 0));
+  const title = fitting(words.provider.names, head.w / font / 1.1 - ICON - (hidden > 0 ? 2.4 : 0));
   return (
     <section className="contents" aria-label={words.provider.names[0]} data-provider>
-      <div
-        className="loops-card loops-provider"
+      <Card
+        className="loops-placeholder"
         style={styleOf(box)}
+        isInactive
+        isSelected={isSelected}
+        isFailing={isDown}
         data-entity={mark}
-        data-selected={isSelected || undefined}
-        data-failing={isDown || undefined}
       >
-        {all.length === 0 && words.provider.empty}
-      </div>
+        {placed.length === 0 && words.provider.empty}
+      </Card>
       <div className="loops-head" style={styleOf(head)}>
-        <button type="button" className="flex items-center gap-[0.35em] font-semibold" data-entity={mark}>
+        <button type="button" className="loops-title" data-entity={mark}>
           <ComponentIcon name="cloud" />{" "}
           {isDown ? <span className="text-bad">{words.unreachable}</span> : title}
         </button>
@@ -104,24 +141,28 @@ export function ProviderCard({ provider, box, font, called }: ProviderProps): Re
           </span>
         )}
       </div>
-      {items.map((item, at) => {
-        const cell = cells[at] ?? box;
-        const width = cell.w / font - PADDING;
+      {placed.map(({ id, icon: Icon, box: cell, change, isActing, ...item }) => {
+        const [width, isGone] = [cell.w / font - PADDING, change === "gone"];
+        const label = isGone ? `${item.title[0]}: ${text.pod.deleted}` : item.label;
+        const value = (wordings: readonly string[], room: number): ReactNode => (
+          <Value isChanged={change === "changed"}>{fitting(wordings, room)}</Value>
+        );
         return (
-          <div
-            key={item.id}
+          <Card
+            key={id}
             className="loops-resource"
             style={styleOf(cell)}
             role="img"
-            aria-label={item.label}
-            title={item.label}
-            data-acting={isActing(item) || undefined}
-            {...item.attributes}
+            aria-label={label}
+            title={label}
+            isActing={isActing}
+            change={change === "changed" ? undefined : change}
+            {...(isGone ? { "data-gone-resource": id } : item.attributes)}
           >
-            <item.icon size="1em" aria-hidden />
-            <b>{fitting(hasTwoLines ? item.title : item.brief, width - ICON)}</b>
-            {hasTwoLines && <span>{fitting(item.detail, width)}</span>}
-          </div>
+            <Icon size="1em" aria-hidden />
+            <b>{hasTwoLines ? fitting(item.title, width - ICON) : value(item.brief, width - ICON)}</b>
+            {hasTwoLines && <small>{value(item.detail, width)}</small>}
+          </Card>
         );
       })}
     </section>
@@ -147,7 +188,7 @@ export function FolderRow({ host, view, box, font }: FoldersProps): ReactNode {
       : [`${words.folder} ${name}`, name];
   const label = folders.map(({ path, claim }) => words.folderLabel(path, claim)).join(" ");
   return (
-    <div
+    <Card
       className="loops-resource"
       style={styleOf(box)}
       role="img"
@@ -157,6 +198,6 @@ export function FolderRow({ host, view, box, font }: FoldersProps): ReactNode {
     >
       <Folder size="1em" aria-hidden />
       <b>{fitting(wordings, box.w / font - PADDING - ICON)}</b>
-    </div>
+    </Card>
   );
 }

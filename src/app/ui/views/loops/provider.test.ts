@@ -1,9 +1,11 @@
 import { expect, it } from "vitest";
 import type { LoopsView, ReconcilerView } from "../../../../scene/loops/types";
-import { overlap, rect } from "../shared/kit/geometry";
-import { layOutLoops, type LoopsLayout } from "./layout";
+import { centreY, crossesRect, overlap, rect, right } from "../shared/kit/geometry";
+import type { LoopsLayout } from "./layout";
 import { itemGrid } from "./provider-place";
+import { providerArrow } from "./routes";
 import { stepOf } from "./step";
+import { layOutIn } from "./testing/fitted-layout";
 import { legsOf } from "./wires";
 
 const [MANAGER, CLOUD] = ["master-1/kube-controller-manager", "master-1/cloud-controller-manager"];
@@ -30,14 +32,10 @@ const VIEW: LoopsView = {
 const OF_CLAIM = { claims: ["data"] };
 
 const layoutIn = (w: number, h: number): LoopsLayout =>
-  layOutLoops({
-    frame: { w, h },
-    minFont: 14,
-    loops: LOOPS,
-    workers: WORKERS,
-    hasOtherWorkers: false,
-    provider: "disks",
-  });
+  layOutIn(
+    { w, h },
+    { variant: "app", loops: LOOPS, workers: WORKERS, hasOtherWorkers: false, provider: "disks" },
+  );
 
 it.each([
   [
@@ -74,7 +72,7 @@ it.each([
     { ...message, id: 1, at: 0, cause: 0, weight: 1 as const, about: [], path, wrote },
     VIEW,
   );
-  const legs = legsOf(layoutIn(1280, 560), step, undefined);
+  const legs = legsOf(layoutIn(1280, 560), step, {});
   expect([...step.actors.map(({ id }) => id), ...legs.map(({ kind }) => kind)].join(" ")).toBe(expected);
 });
 
@@ -83,9 +81,9 @@ it.each([
   [700, 400],
   [390, 560],
 ])("keeps the provider clear of the workers and inside a frame of %i×%i", (w, h) => {
-  const { provider, workers, size } = layoutIn(w, h);
+  const { provider, workers } = layoutIn(w, h);
   expect([...workers.values()].filter(({ box }) => !provider || overlap(box, provider))).toEqual([]);
-  expect(provider && provider.x + provider.w <= size.w && provider.y + provider.h <= size.h + 1).toBe(true);
+  expect(provider && provider.x + provider.w <= w && provider.y + provider.h <= h + 1).toBe(true);
 });
 
 it("gives a few disks two lines each, and as many of 20 as fit one line", () => {
@@ -96,4 +94,16 @@ it("gives a few disks two lines each, and as many of 20 as fit one line", () => 
     3,
     false,
   ]);
+});
+
+it.each([
+  [1280, 560],
+  [390, 632],
+])("leads the provider's arrow past the workers and the other disks, in a frame of %i×%i", (w, h) => {
+  const layout = layoutIn(w, h);
+  const [first, second] = itemGrid(layout.provider!, layout.font, 2).cells;
+  const { points } = providerArrow(layout, "provisioner", second)!;
+  const others = [first!, ...[...layout.workers.values()].map(({ box }) => box)];
+  expect(points.at(-1)).toEqual([right(second!), Math.round(centreY(second!))]);
+  expect(others.filter((box) => crossesRect(points, box))).toEqual([]);
 });

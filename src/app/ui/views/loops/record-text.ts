@@ -1,7 +1,7 @@
 /** The text of etcd's records, and the widths of their columns. */
-import type { RecordView } from "../../../../scene/loops/types";
+import type { LoopsView, RecordView } from "../../../../scene/loops/types";
 import { loopsMessages } from "../../../i18n/loops";
-import { widthOf } from "./loop-text";
+import { MONO_WIDTH, widthOf } from "../shared/kit/text";
 
 export type Part = "spec" | "status";
 
@@ -65,31 +65,21 @@ export function recordLabel(record: RecordView): string {
     : words.record(subject, spec.join(", "), status.join(", "));
 }
 
-const GENERATED: ReadonlySet<string> = new Set([
-  "Pod",
-  "ReplicaSet",
-  "Job",
-  "EndpointSlice",
-  "PersistentVolumeClaim",
-]);
-
-/** Splits off the suffix that tells a workload's objects apart, so that only the start of a name is cut. */
-export function splitName({ kind }: RecordView, name: string): readonly [start: string, suffix: string] {
-  const at = GENERATED.has(kind) ? name.search(/-[^-]{1,8}$/) : -1;
-  return at > 0 ? [name.slice(0, at), name.slice(at)] : [name, ""];
-}
+/** The version of the image that the workload's spec names. */
+export const currentVersionOf = ({ records, workload }: LoopsView): string | undefined =>
+  records.find(({ id }) => id === workload)?.imageVersion;
 
 interface Columns {
   /** `inline`: the names follow their kinds directly. `brief` also leaves out the spec. */
   readonly mode: "aligned" | "inline" | "brief";
   readonly key: number;
   readonly spec: number;
-  /** The key ends with the version of the image: on a slide, if no name is cut for it. */
+  /** The key ends with the version of the image, if no name is cut for it. */
   readonly hasVersions: boolean;
 }
 
 // Widths are in em.
-const LETTER = 0.565;
+
 /** The padding of the card and the row, and the gaps between the columns. */
 const SPACING = 2.3;
 const KIND = { aligned: 6.45, gap: 0.5 };
@@ -100,17 +90,16 @@ const VERSION_PADDING = 0.9;
 const MIN_INLINE_WIDTH = 18.5;
 
 /** The names get their width first. The result does not depend on a status, so that no column moves during a story. */
-export function columnsOf(records: readonly RecordView[], width: number, isOnSlide = false): Columns {
+export function columnsOf(records: readonly RecordView[], width: number): Columns {
   const room = width - SPACING;
   const rows = records.filter((record) => !isSlice(record));
   const widest = (measure: (key: ReturnType<typeof keyOf>) => number): number =>
-    Math.max(KIND.aligned + 5 * LETTER, ...rows.map(keyOf).map(measure));
-  const names = widest(({ title, name }) => widthOf(title) + KIND.gap + name.length * LETTER);
+    Math.max(KIND.aligned + 5 * MONO_WIDTH, ...rows.map(keyOf).map(measure));
+  const names = widest(({ title, name }) => widthOf(title) + KIND.gap + name.length * MONO_WIDTH);
   const version = Math.max(0, ...rows.map(({ imageVersion = "" }) => widthOf(imageVersion)));
-  const hasVersions =
-    isOnSlide && version > 0 && names + version + VERSION_PADDING + SPEC.min + STATUS.min <= room;
+  const hasVersions = version > 0 && names + version + VERSION_PADDING + SPEC.min + STATUS.min <= room;
   const extra = hasVersions ? version + VERSION_PADDING : 0;
-  const aligned = widest(({ name }) => KIND.aligned + name.length * LETTER) + extra;
+  const aligned = widest(({ name }) => KIND.aligned + name.length * MONO_WIDTH) + extra;
   const inline = names + extra;
   if (width < MIN_INLINE_WIDTH) return { mode: "brief", key: room - STATUS.min, spec: 0, hasVersions };
   const texts = rows.filter(({ spec: { value }, kind }) => kind !== "Pod" && !("count" in value));
@@ -121,9 +110,9 @@ export function columnsOf(records: readonly RecordView[], width: number, isOnSli
   const mode = aligned + longestSpec + STATUS.aligned <= room ? "aligned" : "inline";
   const key = Math.min(mode === "aligned" ? aligned : inline, room - SPEC.min - STATUS.min);
   const spec = Math.min(longestSpec, room - key - STATUS.min);
-  // A slide prefers space between the columns to room for the longest status.
+  // Space between the columns comes before room for the longest status.
   const free = room - key - spec;
-  const gap = isOnSlide ? Math.min(1, (free - STATUS.aligned) / 2) : 0;
+  const gap = Math.min(1, (free - STATUS.aligned) / 2);
   const spare = Math.max(0, gap, (free - STATUS.max) / 3);
   return { mode, key: key + spare, spec: spec + spare, hasVersions };
 }

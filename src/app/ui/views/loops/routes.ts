@@ -1,9 +1,10 @@
 /** The wires between the API server and the other parts, and the arrows of a step along them. */
 import { afterFirst } from "../../../../shared/text/path";
 import { bottom, centreX, centreY, line, right, type Point, type Rect } from "../shared/kit/geometry";
+import { withoutRepeats } from "../shared/kit/polyline";
 import { hasPart, USER, type LoopsLayout } from "./layout";
 
-export interface Arrow {
+export interface Route {
   readonly points: readonly Point[];
   /** The label's position, and the part of the label that is there. */
   readonly label: Point;
@@ -14,33 +15,27 @@ export interface Arrow {
 
 /** The width of a label with its word, in em. */
 const LABEL_WIDTH = 4;
-/** The distance of the watch and the write from their wire, in em: beside the API server, and below it. */
-const OFFSET = { beside: 0.32, below: 0.45 };
+/** The distance between a watch and a write, in em. */
+const SPACING = 0.62;
 
-const withoutRepeats = (points: readonly Point[]): Point[] =>
-  points.filter(([x, y], at) => x !== points[at - 1]?.[0] || y !== points[at - 1]?.[1]);
-
-const stemOf = ({ shape, hub, font }: LoopsLayout): Point => [
-  Math.round(shape === "stacked" ? hub.x + font * 0.7 : centreX(hub)),
+const stemOf = ({ form, hub, font }: LoopsLayout): Point => [
+  Math.round(form === "stacked" ? hub.x + font * 0.45 : centreX(hub)),
   bottom(hub),
 ];
 
 /** The wire to the top of a box below the control plane. */
 export function wireBelow(layout: LoopsLayout, box: Rect): Point[] {
-  const { controlPlane, font, shape } = layout;
+  const { controlPlane, font } = layout;
   const stem = stemOf(layout);
-  const isSlide = layout.variant === "slide";
-  const reach = Math.min(box.w / 2 - font, isSlide ? 4 * font : Infinity);
-  const isAbove = (isSlide || shape !== "stacked") && Math.abs(stem[0] - centreX(box)) < reach;
-  const drop = shape === "wide" ? (isSlide ? 0.75 : 0.55) : isSlide ? 0.45 : 0.1;
-  const bus = bottom(controlPlane) + Math.round(font * drop);
+  const isAbove = Math.abs(stem[0] - centreX(box)) < Math.min(box.w / 2 - font, 4 * font);
+  const bus = Math.round(bottom(controlPlane) + (box.y - bottom(controlPlane)) * 0.38);
   return isAbove ? line(stem, box.y) : line(stem, bus, Math.round(centreX(box)), box.y);
 }
 
 /** The wire to a box of the control plane. It ends at the card that contains the box. */
 export function wireBeside(layout: LoopsLayout, box: Rect): Point[] {
   const y = Math.round(centreY(box));
-  if (layout.shape === "stacked" && box.y > layout.hub.y) return line(stemOf(layout), y, box.x);
+  if (layout.form === "stacked" && box.y > layout.hub.y) return line(stemOf(layout), y, box.x);
   return [
     [right(layout.hub), y],
     [box.x, y],
@@ -69,43 +64,41 @@ export function arrowsOf(
   layout: LoopsLayout,
   actor: string,
   isPair = true,
-): Record<"watch" | "write", Arrow> | undefined {
-  const { font, shape, hub } = layout;
+): Record<"watch" | "write", Route> | undefined {
+  const { font, form, hub } = layout;
   const wire = wireTo(layout, actor);
   const [from, to] = [wire[0], wire.at(-1)];
   if (!from || !to) return undefined;
   const isBelow = to[1] > bottom(layout.controlPlane);
-  // Going down, the watch is on the left, so that the labels read in order.
-  const offset =
-    isBelow && shape !== "stacked"
-      ? -OFFSET[shape === "wide" && layout.variant !== "slide" ? "below" : "beside"]
-      : OFFSET.beside;
-  const arrow = (side: 1 | -1): Arrow => {
-    const along = parallel(wire, isPair ? side * Math.round(offset * font) : 0);
+  // Other parts share a bent wire, so one arrow covers it, and the other runs above it.
+  const [watch, write] =
+    from[1] === to[1] ? [-0.5, 0.5] : form === "stacked" ? [-1, 0] : to[0] > from[0] ? [0, -1] : [1, 0];
+  const arrow = (side: 1 | -1): Route => {
+    const along = parallel(wire, isPair ? Math.round((side < 0 ? watch : write) * SPACING * font) : 0);
     const points = side < 0 ? along : along.toReversed();
     if (from[1] === to[1]) {
-      const end = shape === "stacked" ? to[0] : (layout.manager?.x ?? to[0]);
+      const end = form === "stacked" ? to[0] : (layout.manager?.x ?? to[0]);
       const label: Point = [(from[0] + end) / 2, to[1] + (isPair ? side * 1.25 : -0.95) * font];
       return { points, label, anchor: "middle", hasWord: end - from[0] >= LABEL_WIDTH * font };
     }
-    if (shape === "stacked") {
-      const label: Point = [hub.x + font * (side < 0 ? 2 : 7), bottom(hub) + font * 0.8];
+    if (form === "stacked") {
+      const label: Point = [hub.x + font * (side < 0 || !isPair ? 2 : 8), bottom(hub) + font * 0.8];
       return { points, label, anchor: "start", hasWord: true };
     }
-    const label: Point = [to[0] + side * font * (isPair ? 1.1 : 0.6), to[1] - font * 0.62];
-    return { points, label, anchor: side < 0 ? "end" : "start", hasWord: isBelow && shape === "wide" };
+    const label: Point = [(along.at(-1)?.[0] ?? 0) + side * font * 0.55, to[1] - font * 0.7];
+    return { points, label, anchor: side < 0 ? "end" : "start", hasWord: isBelow && form === "wide" };
   };
   return { watch: arrow(-1), write: arrow(1) };
 }
 
 /** From the API server to a record's row, or to the middle of etcd. */
-export function storeArrow({ shape, font, hub, etcd }: LoopsLayout, row?: Rect): Arrow {
-  if (shape === "stacked") {
-    const x = Math.round(centreX(hub));
-    const label: Point = [x + font * 0.7, (hub.y + bottom(etcd)) / 2];
-    return { points: line([x, hub.y], bottom(etcd)), label, anchor: "start", hasWord: true };
-  }
+export function storeArrow(layout: LoopsLayout, row?: Rect): Route {
+  const { form, font, hub, etcd } = layout;
   const y = Math.round(centreY(row ?? etcd));
+  if (form === "stacked") {
+    const points = line([stemOf(layout)[0], hub.y], y, (row ?? etcd).x);
+    return { points, label: [hub.x + 2 * font, (hub.y + bottom(etcd)) / 2], anchor: "start", hasWord: true };
+  }
   return {
     points: [
       [hub.x, y],
@@ -117,19 +110,14 @@ export function storeArrow({ shape, font, hub, etcd }: LoopsLayout, row?: Rect):
   };
 }
 
-/** From a loop down to the provider, around the loops below it. Stacked workers leave no way there. */
-export function providerArrow(
-  { provider, boxes, controlPlane, font, shape }: LoopsLayout,
-  actor: string,
-): Arrow | undefined {
+/** From a loop down the right side, to one of the provider's items, or else to its card. */
+export function providerArrow(layout: LoopsLayout, actor: string, item: Rect | undefined): Route | undefined {
+  const { provider, boxes, controlPlane, user, workers, font } = layout;
   const box = boxes.get(actor);
-  if (!box || !provider || shape === "stacked") return undefined;
-  const isLowest = ![...boxes.values()].some(({ y }) => y > box.y && y < bottom(controlPlane));
-  const x = Math.round(isLowest ? right(box) - 2 * font : right(box) + 0.3 * font);
-  const y = Math.round(centreY(box));
-  const points: Point[] = isLowest
-    ? line([x, bottom(box)], provider.y)
-    : [[right(box), y], ...line([x, y], provider.y)];
-  const label: Point = [x - 0.6 * font, (bottom(controlPlane) + provider.y) / 2];
-  return { points, label, anchor: "end", hasWord: true };
+  if (!box || !provider) return undefined;
+  const [x, y] = [Math.round(right(provider) - 0.2 * font), Math.round(centreY(box))];
+  const down = item ? line([x, y], Math.round(centreY(item)), right(item)) : line([x, y], provider.y);
+  const below = ([...workers.values()][0]?.box ?? user).y;
+  const label: Point = [x - 0.6 * font, Math.min(below - 0.65 * font, bottom(controlPlane) + 1.2 * font)];
+  return { points: [[right(box), y], ...down], label, anchor: "end", hasWord: true };
 }

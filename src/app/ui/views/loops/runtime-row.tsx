@@ -8,15 +8,16 @@ import {
   processStateText,
   transitionText,
 } from "../machines/cards/process-attributes";
+import { Card } from "../shared/kit/card";
 import { styleOf, type Rect } from "../shared/kit/geometry";
+import { widthOf } from "../shared/kit/text";
 import { useHost, useSelectedOf, useTruth } from "../shared/use-scene";
 import { NARROW } from "./loop-row";
-import { widthOf } from "./loop-text";
 import { useNewPart } from "./new-part";
 
 interface RuntimeRowProps {
   readonly host: string;
-  readonly box: Rect;
+  readonly box: Rect | undefined;
   readonly font: number;
   readonly isActing: boolean;
 }
@@ -27,21 +28,22 @@ const FIXED_WIDTH = 9.8;
 export function RuntimeRow({ host, box, font, isActing }: RuntimeRowProps): ReactNode {
   const process = useHost(host)?.processes.find(({ name }) => name === "containerd");
   const [truth, selected, newPart] = [useTruth(), useSelectedOf("process"), useNewPart("containerd")];
-  if (!process) return null;
+  if (!process || !box) return null;
   const isDown = truth && isStopped(process);
   const note = isDown ? processStateText(process, true) : transitionText(process);
   const isNarrow = box.w / font < NARROW;
   return (
-    <button
-      type="button"
+    <Card
+      as="button"
       {...processAttributes(process, isDown, false)}
       {...newPart}
       className="loops-loop"
       style={styleOf(box)}
       data-state={isDown ? "stopped" : undefined}
       data-narrow={isNarrow || undefined}
-      data-acting={isActing || undefined}
-      data-selected={selected === process.id || undefined}
+      isActing={isActing}
+      isInactive={isDown}
+      isSelected={selected === process.id}
     >
       {!isNarrow && <ComponentIcon name={process.name} />}
       <span className="loops-name">{process.name}</span>
@@ -49,6 +51,6 @@ export function RuntimeRow({ host, box, font, isActing }: RuntimeRowProps): Reac
         <span className="loops-note">{note}</span>
       )}
       {note !== "" && <LoopStateIcon state={transitionText(process) ? "working" : "stopped"} />}
-    </button>
+    </Card>
   );
 }

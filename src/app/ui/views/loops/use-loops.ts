@@ -10,6 +10,7 @@ import type { Highlighted } from "../../core/settings/ui-store";
 import { useQuery } from "../../core/scene/use-query";
 import { sendToWorker } from "../../core/session/worker-connection";
 import { useHighlight } from "../selection/use-highlight";
+import { useResultBefore } from "../shared/kit/changes";
 import { followableIds } from "./followable";
 import { changedAt } from "./step";
 
@@ -107,3 +108,13 @@ export function useLoops(workload: string, { caption, exactTime }: Narrated): Lo
     ),
   );
 }
+
+/** The view at a slide's step before. */
+export const useLoopsBefore = (workload: string): LoopsView | undefined =>
+  useResultBefore(
+    useCallback(
+      (at) =>
+        sendToWorker({ t: "loops", query: { at, workload, usersService: currentScene()?.traffic.service } }),
+      [workload],
+    ),
+  );

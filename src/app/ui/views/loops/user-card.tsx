@@ -1,5 +1,4 @@
 /** The user, as one more client of the API server: chooses the workload, and scales it. */
-import { User } from "lucide-react";
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { groupBy } from "../../../../shared/data/group-by";
@@ -12,6 +11,7 @@ import { listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { entityMark } from "../../core/navigation/entity-mark";
 import { isBarePod } from "../shared/focus";
 import { useShowsSystemPods } from "../../core/settings/system-pods";
+import { Card } from "../shared/kit/card";
 import { styleOf, type Rect } from "../shared/kit/geometry";
 import { Scaler } from "../workload-cards/scaler";
 import { useFollowable } from "./use-loops";
@@ -75,24 +75,20 @@ export function UserCard({ box, workloadId, isActing, isOnSlide, onChoose }: Use
     </>
   );
   return (
-    <div className="loops-card loops-user" style={styleOf(box)} data-acting={isActing || undefined}>
+    <Card className="loops-hub loops-user" style={styleOf(box)} isActing={isActing}>
+      <b className="loops-title">
+        <ComponentIcon name="kubectl" /> {text.stage.you}
+      </b>
       {isOnSlide ? (
         <>
-          <User size="1em" aria-hidden />
-          <b className="text-[1.15em]">{text.stage.you}</b>
-          <span className="text-mut">kubectl</span>
-          <div className="loops-user-controls" {...OMIT_FROM_PICTURES}>
+          <small>kubectl</small>
+          <div className="loops-hub" {...OMIT_FROM_PICTURES}>
             {controls}
           </div>
         </>
       ) : (
-        <>
-          <b className="loops-title">
-            <ComponentIcon name="kubectl" /> <span>{text.stage.you}</span>
-          </b>
-          {controls}
-        </>
+        controls
       )}
-    </div>
+    </Card>
   );
 }

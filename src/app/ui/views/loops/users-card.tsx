@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { ComponentIcon } from "../../core/components/component-icon";
 import { entityMark } from "../../core/navigation/entity-mark";
 import { UsersSummary } from "../machines/cards/outside-card";
+import { Card } from "../shared/kit/card";
 import { styleOf, type Rect } from "../shared/kit/geometry";
 import { useSelectedMark } from "./use-instance";
 
@@ -10,15 +11,15 @@ export function UsersCard({ box }: { readonly box: Rect }): ReactNode {
   const mark = entityMark("host", "users");
   const isSelected = useSelectedMark() === mark;
   return (
-    <button
-      type="button"
-      className="loops-card loops-users"
+    <Card
+      as="button"
+      className="loops-hub loops-users"
       style={styleOf(box)}
       data-entity={mark}
-      data-selected={isSelected || undefined}
+      isSelected={isSelected}
     >
       <ComponentIcon name="users" />
       <UsersSummary />
-    </button>
+    </Card>
   );
 }

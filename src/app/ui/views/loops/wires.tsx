@@ -1,14 +1,12 @@
-/** The wires, and the numbered path of the current step. */
-import { m } from "framer-motion";
+/** The wires, and the numbered arrows of the current step. */
 import type { ReactNode } from "react";
 import type { ReconcilerView } from "../../../../scene/loops/types";
 import { loopsMessages } from "../../../i18n/loops";
-import { useReducedMotion } from "../../core/hooks/use-media";
-import { bottom, svgPath, type Point, type Rect } from "../shared/kit/geometry";
+import { Arrow } from "../shared/kit/arrow";
+import { bottom, type Point, type Rect } from "../shared/kit/geometry";
 import { hasPart, isInManager, isOnWorker, MANAGER, USER, type LoopsLayout } from "./layout";
-import { arrowsOf, providerArrow, storeArrow, wireBelow, wireBeside, wireTo, type Arrow } from "./routes";
+import { arrowsOf, providerArrow, storeArrow, wireBelow, wireBeside, wireTo, type Route } from "./routes";
 import type { ProviderCall, Step } from "./step";
-import "./wires.css";
 
 interface WiresProps {
   readonly layout: LoopsLayout;
@@ -19,19 +17,15 @@ interface WiresProps {
 
 export function Wires({ layout, loops, step }: WiresProps): ReactNode {
   if (!hasPart(layout, "kube-apiserver")) return null;
-  const { manager, workers, size } = layout;
-  const actors = step?.actors.filter(({ watches, writes }) => watches || writes) ?? [];
-  const hasArrows = (id: string): boolean => actors.some((actor) => actor.id === id);
-  const isBelow = (points: readonly Point[]): boolean =>
-    (points.at(-1)?.[1] ?? 0) > bottom(layout.controlPlane);
+  const { manager, workers, controlPlane, font } = layout;
+  const hasArrows = (id: string): boolean =>
+    step?.actors.some((actor) => actor.id === id && (actor.watches || actor.writes)) ?? false;
   const inManager = loops.filter(isInManager);
   const isManagerActing = hasArrows(MANAGER) || inManager.some(({ id }) => hasArrows(id));
-  const standalone = loops.filter(
-    (loop) => !(manager && isInManager(loop)) && !isOnWorker(loop) && !hasArrows(loop.id),
-  );
+  const standalone = loops.filter((loop) => !isInManager(loop) && !isOnWorker(loop) && !hasArrows(loop.id));
   const wires: readonly (readonly [readonly Point[], (ReconcilerView | undefined)?])[] = [
     [step?.isStored || !hasPart(layout, "etcd") ? [] : storeArrow(layout).points],
-    [wireTo(layout, USER)],
+    [hasArrows(USER) ? [] : wireTo(layout, USER)],
     [manager && !isManagerActing ? wireBeside(layout, manager) : [], inManager[0]],
     ...standalone.map((loop) => [wireTo(layout, loop.id), loop] as const),
     ...[...workers].map(([name, { box }]) => {
@@ -40,50 +34,46 @@ export function Wires({ layout, loops, step }: WiresProps): ReactNode {
       return [hasWire ? wireBelow(layout, box) : [], own[0]] as const;
     }),
   ];
-  return (
-    <svg className="loops-wires" width={size.w} height={size.h} aria-hidden>
-      {wires.map(([points, loop], at) => {
-        const isIdle = loop?.isDisconnected ?? loop?.state === "stopped";
-        const [x = 0, y = 0] = points.at(-1) ?? [];
-        return (
-          points.length > 0 && (
-            <g key={at} data-down={isIdle || undefined}>
-              <path d={svgPath(points)} />
-              {loop?.isDisconnected && isBelow(points) && (
-                <text x={x} y={y - layout.font * 0.66} textAnchor="middle">
-                  {loopsMessages().noConnection}
-                </text>
-              )}
-            </g>
-          )
-        );
-      })}
-      {/* A watch and a write run on both sides of the shared wire, which is covered between them. */}
-      {actors.map(({ id, watches, writes }) => {
-        const points = wireTo(layout, id);
-        return watches && writes && isBelow(points) && <path key={id} d={svgPath(points)} data-covered />;
-      })}
-    </svg>
-  );
+  return wires.map(([points, loop], at) => {
+    if (!loop?.isDisconnected)
+      return <Arrow key={at} points={points} meaning={loop?.state === "stopped" ? "former" : "idle"} />;
+    const [x = 0, y = 0] = points.at(-1) ?? [];
+    const isBelow = y > bottom(controlPlane);
+    const label = { at: [x + font * 0.7, y - font * 0.6], text: loopsMessages().noConnection } as const;
+    // The rest of a worker's wire is shared with the others, and still works.
+    return (
+      <g key={at}>
+        {isBelow && <Arrow points={points.slice(0, -1)} meaning="idle" />}
+        <Arrow
+          points={points.slice(-2)}
+          meaning="idle"
+          state="failed"
+          label={isBelow && layout.form === "wide" ? { ...label, anchor: "start" } : undefined}
+        />
+      </g>
+    );
+  });
 }
-
-/** The time that a message takes along one arrow (s). */
-export const LEG_SECONDS = 0.45;
 
 export interface Leg {
   readonly kind: "watch" | "write" | "store" | "call" | ProviderCall;
   /** Only the first is labelled. */
-  readonly arrows: readonly Arrow[];
+  readonly arrows: readonly Route[];
 }
 
-/** The parts of a step's path, in order. `row` is that of the written record. */
-export function legsOf(
-  layout: LoopsLayout,
-  { actors, isStored, isCall, providerCall }: Step,
-  row: Rect | undefined,
-  freeSlot?: Rect,
-): Leg[] {
-  const arrows = (kind: "watch" | "write"): Arrow[] =>
+/** The places that a step's arrows point at. */
+interface Targets {
+  readonly row?: Rect | undefined;
+  /** Stands in for a record that has no row. */
+  readonly freeSlot?: Rect | undefined;
+  /** The provider's disk or load balancer. */
+  readonly item?: Rect | undefined;
+}
+
+/** The parts of a step's path, in order. */
+export function legsOf(layout: LoopsLayout, step: Step, { row, freeSlot, item }: Targets): Leg[] {
+  const { actors, isStored, isCall, providerCall } = step;
+  const arrows = (kind: "watch" | "write"): Route[] =>
     actors.flatMap(({ id, watches, writes }) =>
       (kind === "watch" ? watches : writes) ? (arrowsOf(layout, id, watches && writes)?.[kind] ?? []) : [],
     );
@@ -93,7 +83,7 @@ export function legsOf(
   const legs: Leg[] = [
     { kind: isCall ? "call" : "watch", arrows: arrows("watch") },
     ...(providerCall
-      ? [{ kind: providerCall, arrows: actors.flatMap(({ id }) => providerArrow(layout, id) ?? []) }]
+      ? [{ kind: providerCall, arrows: actors.flatMap(({ id }) => providerArrow(layout, id, item) ?? []) }]
       : []),
     { kind: isCall ? "call" : "write", arrows: arrows("write") },
     { kind: "store", arrows: reachesEtcd ? [storeArrow(layout, row ?? freeSlot)] : [] },
@@ -101,88 +91,22 @@ export function legsOf(
   return legs.filter((leg) => leg.arrows.length > 0);
 }
 
-/** The share of the polyline's length at each of its points. */
-function progressOf(points: readonly Point[]): number[] {
-  let length = 0;
-  const distances = points.map(([x, y], at) => {
-    const [x0, y0] = points[at - 1] ?? [x, y];
-    return (length += Math.hypot(x - x0, y - y0));
-  });
-  return distances.map((distance) => distance / length);
-}
-
-interface ArrowProps {
-  readonly points: readonly Point[];
-  readonly font: number;
-  /** The time at which the message leaves (s); undefined if none is animated. */
-  readonly delay: number | undefined;
-}
-
-function ArrowShape({ points, font, delay }: ArrowProps): ReactNode {
-  const [[x0, y0] = [0, 0], [x, y] = [0, 0]] = points.slice(-2);
-  const size = font * 0.6;
-  const [dx, dy] = [Math.sign(x - x0) * size, Math.sign(y - y0) * size];
-  const base: Point = [x - dx, y - dy];
-  const head: Point[] = [
-    [x, y],
-    [base[0] - dy / 2, base[1] - dx / 2],
-    [base[0] + dy / 2, base[1] + dx / 2],
-  ];
-  const travel = {
-    delay: delay ?? 0,
-    duration: LEG_SECONDS,
-    times: progressOf(points),
-    ease: "linear",
-  } as const;
-  return (
-    <>
-      <path d={svgPath([...points.slice(0, -1), base])} />
-      <polygon points={head.join(" ")} />
-      {delay !== undefined && (
-        <m.circle
-          r={font * 0.42}
-          initial={{ opacity: 0, cx: points[0]?.[0] ?? 0, cy: points[0]?.[1] ?? 0 }}
-          animate={{ cx: points.map(([px]) => px), cy: points.map(([, py]) => py), opacity: [0, 1, 1, 0] }}
-          transition={{ cx: travel, cy: travel, opacity: { ...travel, times: [0, 0.05, 0.9, 1] } }}
-        />
-      )}
-    </>
-  );
-}
-
-export function StepPath({
-  layout,
-  legs,
-}: {
-  readonly layout: LoopsLayout;
-  readonly legs: readonly Leg[];
-}): ReactNode {
-  const isStill = useReducedMotion();
-  const { font, size } = layout;
-  return (
-    <svg className="loops-path" width={size.w} height={size.h} aria-hidden>
-      {legs.map(({ kind, arrows }, at) => {
-        const delay = isStill ? undefined : at * LEG_SECONDS;
-        const [first] = arrows;
+export function StepPath({ legs }: { readonly legs: readonly Leg[] }): ReactNode {
+  return legs.map(({ kind, arrows }, turn) => (
+    <g key={turn} data-leg={kind}>
+      {arrows.map(({ points, label, anchor, hasWord }, at) => {
+        const text = hasWord ? loopsMessages().legs[kind] : undefined;
         return (
-          <m.g
-            key={kind}
-            data-leg={kind}
-            initial={!isStill && layout.variant !== "slide" && { opacity: 0 }}
-            animate={{ opacity: 1 }}
-            transition={{ delay: delay ?? 0, duration: 0.15 }}
-          >
-            {arrows.map(({ points }) => (
-              <ArrowShape key={points.join()} points={points} font={font} delay={delay} />
-            ))}
-            {first && (
-              <text x={first.label[0]} y={first.label[1]} textAnchor={first.anchor}>
-                {first.hasWord ? `${at + 1} ${loopsMessages().legs[kind]}` : at + 1}
-              </text>
-            )}
-          </m.g>
+          <Arrow
+            key={at}
+            points={points}
+            meaning={kind === "watch" ? "watch" : "request"}
+            state="current"
+            order={[turn, legs.length]}
+            label={at === 0 ? { at: label, number: turn + 1, text, anchor } : undefined}
+          />
         );
       })}
-    </svg>
-  );
+    </g>
+  ));
 }

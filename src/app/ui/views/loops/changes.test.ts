@@ -1,0 +1,40 @@
+import { expect, it } from "vitest";
+import type { LoopsView } from "../../../../scene/loops/types";
+import { compare, recordChange } from "./changes";
+
+const FIELD = { value: { key: "text", text: "" }, changedAt: 0 } as const;
+const RECORD = { shortName: "", about: [], spec: FIELD, status: FIELD, health: "ok" } as const;
+const EMPTY = {
+  time: 0,
+  workload: "",
+  loops: [],
+  otherControllers: 0,
+  workers: [],
+  otherWorkers: 0,
+  uids: [],
+};
+
+/** `Pod*` is a row of folded pods. */
+const viewOf = (ids: string): LoopsView => ({
+  ...EMPTY,
+  records: ids.split(" ").map((id) => ({
+    ...RECORD,
+    id,
+    entity: id,
+    kind: id.slice(0, -1),
+    ...(id.endsWith("*") && { count: 2 }),
+  })),
+});
+
+it.each([
+  ["Pod1 Pod2 Pod3", "Pod1 Pod3 Pod4", "Pod1 Pod2:gone Pod3 Pod4:new"],
+  ["Pod1 Pod2", "Pod1 Pod*", "Pod1 Pod*"],
+  ["Pod1 Pod*", "Pod1 Pod2", "Pod1 Pod2"],
+  ["Job1 Job2 Service1", "Job2", "Job2 Service1:gone"],
+])("shows the step from %s to %s as %s", (before, now, expected) => {
+  const comparison = compare(viewOf(now), viewOf(before));
+  const rows = comparison.view.records.map((one) =>
+    [one.id, recordChange(one, comparison)].filter(Boolean).join(":"),
+  );
+  expect(rows.join(" ")).toBe(expected);
+});

@@ -1,0 +1,59 @@
+/** Compares the view with that of a slide's step before. */
+import type { LoopsView, RecordView } from "../../../../scene/loops/types";
+import type { Change } from "../shared/kit/changes";
+
+/** Each item that has gone follows the one that it followed before. */
+function withGone<Item>(
+  now: readonly Item[],
+  before: readonly Item[],
+  idOf: (item: Item) => string,
+  isGone: (item: Item) => boolean = () => true,
+): Item[] {
+  const all = [...now];
+  let next = 0;
+  for (const item of before) {
+    const at = all.findIndex((one) => idOf(one) === idOf(item));
+    if (at >= 0) next = at + 1;
+    else if (isGone(item)) all.splice(next++, 0, item);
+  }
+  return all;
+}
+
+/** The view lists each object of these kinds, unless it folds them. Of other kinds, it lists only the relevant ones. */
+const COMPLETE = new Set(["Pod", "PersistentVolumeClaim", "PersistentVolume", "VolumeAttachment"]);
+
+/** True if a record that the view does not list cannot exist at its time. */
+const isAbsent = ({ kind, count }: RecordView, { records }: LoopsView): boolean =>
+  count === undefined &&
+  !records.some((one) => one.kind === kind && (one.count !== undefined || !COMPLETE.has(kind)));
+
+export interface Comparison {
+  /** It also has the records, disks and load balancers that have gone. */
+  readonly view: LoopsView;
+  readonly before: LoopsView | undefined;
+  /** The members of the view's lists that are from the step before. */
+  readonly gone: ReadonlySet<object>;
+}
+
+export function compare(now: LoopsView, before: LoopsView | undefined): Comparison {
+  if (!before || before.forgotten || before.workload !== now.workload || before.time > now.time)
+    return { view: now, before: undefined, gone: new Set() };
+  const isDeleted = (record: RecordView): boolean => isAbsent(record, now);
+  const records = withGone(now.records, before.records, ({ id }) => id, isDeleted);
+  const { disks: oldDisks = [], loadBalancers: oldBalancers = [] } = before.provider ?? {};
+  const provider = now.provider && {
+    disks: withGone(now.provider.disks, oldDisks, ({ name }) => name),
+    loadBalancers: withGone(now.provider.loadBalancers, oldBalancers, ({ service }) => service),
+  };
+  const gone = new Set([...before.records, ...oldDisks, ...oldBalancers]);
+  return { view: { ...now, records, ...(provider && { provider }) }, before, gone };
+}
+
+/** A StatefulSet's pod keeps its name, so only its entity tells that it is new. */
+export function recordChange(record: RecordView, { before, gone }: Comparison): Change | undefined {
+  if (gone.has(record)) return "gone";
+  if (!before || record.count !== undefined) return undefined;
+  const was = before.records.find(({ id }) => id === record.id);
+  const wasFolded = before.records.some(({ kind, count }) => kind === record.kind && count);
+  return (was ? was.entity !== record.entity : !wasFolded) ? "new" : undefined;
+}
