@@ -7,8 +7,10 @@ import { perform } from "../../../core/actions/registry";
 import { attempt } from "../../../core/actions/requests";
 import { Button, ignoreDoubleClick } from "../../../core/components/button";
 import { run } from "../../../core/session/session-transport";
-import { Files } from "./files";
-import { actualLabel, exitLabel, hasProcess, reportedLabel } from "./labels";
+import { Card, Value } from "../../shared/kit/card";
+import { Name } from "../../shared/kit/text";
+import { filePlacesOf, Files } from "./files";
+import { actualLabel, exitLabel, hasChanged, hasProcess, reportedLabel } from "./labels";
 import { Settings } from "./settings";
 import { useCanAct } from "./use-pod";
 
@@ -17,22 +19,29 @@ const FORMATS = {
   memory: bytesText,
 } as const;
 
+interface UsageProps extends ResourceFigures {
+  readonly resource: keyof typeof FORMATS;
+  readonly usedBefore: number | undefined;
+}
+
+/** Usage always varies a little, so only a change by this share of the limit is marked. */
+const MARKED_SHARE = 0.1;
+
 /** A usage bar that ends at the limit, with a tick at the request. Without a limit, the bar is open-ended. */
-function Usage({
-  resource,
-  used,
-  request,
-  limit,
-}: ResourceFigures & { readonly resource: "cpu" | "memory" }): ReactNode {
+function Usage({ resource, used, usedBefore, request, limit }: UsageProps): ReactNode {
   if ((used ?? request ?? limit) === undefined) return null;
   const words = podMessages();
   const format = FORMATS[resource];
   const max = limit || 1.5 * Math.max(used ?? 0, request ?? 0);
   const percent = (amount: number): string => `${Math.min(100, (100 * amount) / max)}%`;
+  const isChanged = Math.abs((used ?? 0) - (usedBefore ?? used ?? 0)) > MARKED_SHARE * (limit || Infinity);
   return (
     <div className="usage" data-resource={resource}>
       <span>
-        {words.resources[resource]} <b>{used !== undefined && format(used)}</b>
+        {words.resources[resource]}{" "}
+        <b>
+          <Value isChanged={isChanged}>{used !== undefined && format(used)}</Value>
+        </b>
       </span>
       <span>
         {request ? `${words.request(format(request))} · ` : ""}
@@ -65,42 +74,96 @@ function injectFault(
   perform({ id, group: "selected", label: () => label, perform: send });
 }
 
-interface ContainerCardProps {
+interface ContainerProps {
   readonly pod: PodDetail;
   readonly container: PodContainer;
   readonly showsActual: boolean;
-  /** The headline is about this container. */
-  readonly isCurrent: boolean;
 }
 
-export function ContainerCard({ pod, container, showsActual, isCurrent }: ContainerCardProps): ReactNode {
+function Foot({ pod, container, showsActual }: ContainerProps): ReactNode {
   const words = podMessages();
   const { name, role, image, actual, reported, ports } = container;
-  const state = showsActual ? actualLabel(container) : reportedLabel(container);
-  const restarts = showsActual ? container.restarts : (reported?.restarts ?? 0);
-  const exit = showsActual && actual.kind !== "exited" ? container.exits.at(-1) : undefined;
-  const lastExit = exit && exitLabel(container, exit);
   const isRunning = showsActual ? hasProcess(container) : reported?.state === "running";
   const isActive = { crash: false, hang: actual.kind === "hung", leak: container.isLeaking };
   const hasButtons = useCanAct() && pod.goneAt === undefined && (isRunning || role !== "init");
   const canInject = (fault: keyof typeof isActive): boolean => isRunning && !(showsActual && isActive[fault]);
   return (
-    <li
-      className="box"
+    <div className="card-foot">
+      <small className="truncate" title={image}>
+        {image}
+      </small>
+      {showsActual && ports.length > 0 && <b>{words.listens(ports.map((port) => `:${port}`).join(" "))}</b>}
+      <div className="pod-buttons">
+        {hasButtons &&
+          FAULTS.map((one) => (
+            <Button
+              key={one.id}
+              data-action={one.id}
+              aria-label={`${words.buttons[one.fault]} ${name}`}
+              title={words.hints[one.fault]}
+              // Not `disabled`, which would drop the keyboard's focus.
+              aria-disabled={!canInject(one.fault)}
+              onClick={ignoreDoubleClick(() => canInject(one.fault) && injectFault(pod, name, one))}
+            >
+              {words.buttons[one.fault]}
+            </Button>
+          ))}
+      </div>
+    </div>
+  );
+}
+
+/** `brief` leaves out usage without a limit, and `lists` all but the state, the settings and the files. */
+export type Content = "all" | "brief" | "lists";
+
+interface ContainerCardProps extends ContainerProps {
+  readonly before: PodDetail | undefined;
+  readonly content: Content;
+  /** The headline is about this container. */
+  readonly isCurrent: boolean;
+}
+
+export function ContainerCard({ before, content, isCurrent, ...props }: ContainerCardProps): ReactNode {
+  const words = podMessages();
+  const { pod, container, showsActual } = props;
+  const { name, role, actual } = container;
+  const was = before?.containers.find((one) => one.name === name);
+  const stateOf = showsActual ? actualLabel : reportedLabel;
+  const restartsOf = (one: PodContainer): number => (showsActual ? one : one.reported)?.restarts ?? 0;
+  const [state, restarts] = [stateOf(container), restartsOf(container)];
+  const exit = showsActual && actual.kind !== "exited" ? container.exits.at(-1) : undefined;
+  const lastExit = exit && exitLabel(container, exit);
+  const isGone = was && before?.goneAt === undefined && pod.goneAt !== undefined && !hasProcess(container);
+  const resources = (["cpu", "memory"] as const).filter(
+    (resource) => content === "all" || (content === "brief" && container[resource].limit),
+  );
+  const isRunning = showsActual ? hasProcess(container) : container.reported?.state === "running";
+  return (
+    <Card
+      as="li"
       data-container={name}
       data-role={role}
       data-activity={showsActual ? actual.kind : undefined}
       data-tone={state.tone}
       aria-current={isCurrent}
+      isInactive={showsActual && actual.kind === "not-started"}
+      change={isGone ? "gone" : before && !was ? "new" : undefined}
     >
       <div className="card-line">
-        <h3 title={name}>{name}</h3>
+        <h3 title={name}>
+          <Name name={name} />
+        </h3>
         <small>{words.roles[role]}</small>
+        <p className="container-state">
+          <strong>
+            <Value isChanged={hasChanged(was, container, (one) => stateOf(one).text)}>{state.text}</Value>
+          </strong>
+          {restarts > 0 && (
+            <Value isChanged={hasChanged(was, container, restartsOf)}>{words.restarts(restarts)}</Value>
+          )}
+        </p>
       </div>
-      <p className="card-line">
-        <strong>{state.text}</strong> {restarts > 0 && <small>{words.restarts(restarts)}</small>}
-      </p>
-      {lastExit && (
+      {lastExit && (content !== "lists" || filePlacesOf(pod, container, before, false).length === 0) && (
         <p data-last-exit={exit.cause} data-tone={lastExit.tone}>
           {words.lastExit} <strong>{lastExit.text}</strong>
         </p>
@@ -110,41 +173,21 @@ export function ContainerCard({ pod, container, showsActual, isCurrent }: Contai
           {words.reported} <b>{reportedLabel(container).text}</b>
         </p>
       )}
-      {showsActual && <Settings container={container} />}
-      {showsActual && <Files pod={pod} container={container} />}
-      {(["cpu", "memory"] as const).map((resource) => (
-        <Usage
-          key={resource}
-          resource={resource}
-          {...container[resource]}
-          {...(!showsActual && { used: undefined })}
-        />
-      ))}
-      {container.figures === "assumed" && isRunning && <small className="card-extra">{words.assumed}</small>}
-      <div className="card-foot">
-        <small>
-          <span title={image}>{image}</span>
-          {showsActual && ports.length > 0 && (
-            <b>{words.listens(ports.map((port) => `:${port}`).join(" "))}</b>
-          )}
-        </small>
-        <div className="pod-buttons">
-          {hasButtons &&
-            FAULTS.map((one) => (
-              <Button
-                key={one.id}
-                data-action={one.id}
-                aria-label={`${words.buttons[one.fault]} ${name}`}
-                title={words.hints[one.fault]}
-                // Not `disabled`, which would drop the keyboard's focus.
-                aria-disabled={!canInject(one.fault)}
-                onClick={ignoreDoubleClick(() => canInject(one.fault) && injectFault(pod, name, one))}
-              >
-                {words.buttons[one.fault]}
-              </Button>
-            ))}
-        </div>
+      {showsActual && <Settings container={container} before={was} />}
+      {showsActual && <Files pod={pod} container={container} before={before} />}
+      <div className="usages">
+        {resources.map((resource) => (
+          <Usage
+            key={resource}
+            resource={resource}
+            usedBefore={was?.[resource].used}
+            {...container[resource]}
+            {...(!showsActual && { used: undefined })}
+          />
+        ))}
       </div>
-    </li>
+      {container.figures === "assumed" && isRunning && content !== "lists" && <small>{words.assumed}</small>}
+      {content !== "lists" && <Foot {...props} />}
+    </Card>
   );
 }

@@ -6,8 +6,11 @@ import { Button } from "../../../core/components/button";
 import { styleVars } from "../../../core/components/style-vars";
 import { toggleDetails } from "../../../core/navigation/inside";
 import { useLayer } from "../../../core/navigation/navigation";
-import { ContainerCard } from "./container-card";
-import { volumeKindOf } from "./labels";
+import { Card, Value } from "../../shared/kit/card";
+import { Connections } from "./connections";
+import { ContainerCard, type Content } from "./container-card";
+import { filePlacesOf } from "./files";
+import { hasChanged, volumeKindOf } from "./labels";
 
 /** More containers or volumes wrap into several rows, where names replace the connecting lines. */
 const MAX_COLUMNS = 4;
@@ -15,117 +18,115 @@ const MAX_COLUMNS = 4;
 /** The relative width of a card. The application's containers have the most to show. */
 const weightOf = ({ role }: PodContainer): number => (role === "container" ? 1.6 : 1);
 
-/** The centre of a container's card, in percent of the row. */
-function centreOf(containers: readonly PodContainer[], name: string): number {
-  let [total, centre] = [0, 0];
-  for (const container of containers) {
-    if (container.name === name) centre = total + weightOf(container) / 2;
-    total += weightOf(container);
-  }
-  return (100 * centre) / total;
+const isConfiguration = (type: string): boolean => type === "configMap" || type === "secret";
+
+interface VolumeProps {
+  readonly volume: PodVolume;
+  readonly namespace: string;
+  /** Lines show which containers mount it. */
+  readonly isConnected: boolean;
 }
 
-function Volumes({
-  pod: { containers, namespace },
-  volumes,
-}: {
-  readonly pod: PodDetail;
-  readonly volumes: readonly PodVolume[];
-}): ReactNode {
+function Volume({
+  volume: { name, type, source, isMissing, mounts },
+  namespace,
+  isConnected,
+}: VolumeProps): ReactNode {
   const { notMounted, readOnly, replaces, missingIn } = podMessages();
   // Those who mount configuration often expect it to be added to the image's files.
-  const placeOf = (type: string, { path, isFolder }: PodVolume["mounts"][number]): string =>
-    isFolder && (type === "configMap" || type === "secret") ? replaces(path) : path;
-  const lines = volumes.flatMap(({ mounts }, index) =>
-    mounts.map(({ container }) => {
-      const from = centreOf(containers, container);
-      const to = (100 * (index + 0.5)) / volumes.length;
-      return `M${from} 0C${from} 8 ${to} 2 ${to} 10`;
-    }),
+  const places = mounts.map(({ path, isFolder }) =>
+    isFolder && isConfiguration(type) ? replaces(path) : path,
   );
   return (
-    <div className="pod-volumes" data-connected={Math.max(containers.length, volumes.length) <= MAX_COLUMNS}>
-      <svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden>
-        <path d={lines.join("")} />
-      </svg>
-      <ul>
-        {volumes.map(({ name, type, source, isMissing, mounts }) => (
-          <li
-            key={name}
-            data-pod-volume={name}
-            data-has-row={containers.some(({ filePlaces }) => filePlaces.some((one) => one.volume === name))}
-            data-type={isMissing ? "missing" : type}
-            title={mounts
-              .map((one) => `${one.container}: ${one.path}${one.readOnly ? ` (${readOnly})` : ""}`)
-              .join("\n")}
-          >
-            {volumeKindOf({ type })} <b>{source ?? name}</b>{" "}
-            {isMissing ? (
-              <strong data-tone="bad">{missingIn(namespace)}</strong>
-            ) : (
-              <small>
-                {[...new Set(mounts.map((mount) => placeOf(type, mount)))].join(" · ") || notMounted}
-              </small>
-            )}{" "}
-            {mounts.length > 0 && (
-              <small className="mounted-by">
-                → {[...new Set(mounts.map(({ container }) => container))].join(", ")}
-              </small>
-            )}
-          </li>
-        ))}
-      </ul>
-    </div>
+    <Card
+      as="li"
+      data-pod-volume={name}
+      data-type={isMissing ? "missing" : type}
+      title={mounts
+        .map((one) => `${one.container}: ${one.path}${one.readOnly ? ` (${readOnly})` : ""}`)
+        .join("\n")}
+    >
+      {volumeKindOf({ type })} <b>{source ?? name}</b>{" "}
+      {isMissing ? (
+        <strong data-tone="bad">{missingIn(namespace)}</strong>
+      ) : (
+        <small>{[...new Set(places)].join(" · ") || notMounted}</small>
+      )}{" "}
+      {mounts.length > 0 && (
+        <small className={isConnected ? "sr-only" : undefined}>
+          → {[...new Set(mounts.map(({ container }) => container))].join(", ")}
+        </small>
+      )}
+    </Card>
   );
 }
 
 interface DrawingProps {
   readonly pod: PodDetail;
+  readonly before: PodDetail | undefined;
   readonly showsActual: boolean;
+  readonly content: Content;
   /** The container that the headline is about. */
   readonly current: string | undefined;
 }
 
-export function Drawing({ pod, showsActual, current }: DrawingProps): ReactNode {
+export function Drawing({ current, ...props }: DrawingProps): ReactNode {
   const { network, modelled, buttons } = podMessages();
-  const { ip, containers } = pod;
+  const { pod, before, showsActual, content } = props;
+  const { ip, containers, namespace } = pod;
   const showsDetails = useLayer("inside")?.showsDetails ?? false;
-  const volumes = pod.volumes.filter(({ automatic }) => showsDetails || !automatic);
+  const isListed = ({ name, type, isMissing }: PodVolume): boolean =>
+    (isConfiguration(type) && !isMissing) ||
+    containers.some((one) => filePlacesOf(pod, one, before, false).some(({ volume }) => volume === name));
+  const volumes = pod.volumes.filter(
+    (one) => (showsDetails || !one.automatic) && !(content === "lists" && isListed(one)),
+  );
+  const isMany = containers.length > MAX_COLUMNS;
+  const isConnected = !isMany && volumes.length <= MAX_COLUMNS;
+  const hasLimit = containers.some(({ cpu, memory }) => cpu.limit ?? memory.limit);
+  const hasUsage = (content === "all" && (showsDetails || !isMany)) || (content === "brief" && hasLimit);
+  const hasNote = content === "all" || (content === "brief" && containers.length > 1 && !hasLimit);
   return (
-    <div
+    <Card
       className="pod-drawing"
-      data-many={containers.length > MAX_COLUMNS}
-      data-expanded={showsDetails}
-      data-gone={pod.goneAt !== undefined}
+      surface="zone"
+      isInactive={pod.goneAt !== undefined}
+      data-many={isMany}
+      data-connected={isConnected && volumes.length > 0}
+      style={styleVars({ "--cards": containers.map((one) => `minmax(0, ${weightOf(one)}fr)`).join(" ") })}
     >
       <div className="pod-address">
         <p>
           Pod{" "}
-          <b translate="no" className="mono">
-            {ip}
+          <b className="mono">
+            <Value isChanged={hasChanged(before, pod, (one) => one.ip)}>{ip}</Value>
           </b>{" "}
-          <small>{network[pod.hostNetwork ? "host" : ip ? "shared" : "none"]}</small>
+          {hasNote && <small>{network[pod.hostNetwork ? "host" : ip ? "shared" : "none"]}</small>}
         </p>
-        {showsActual && pod.node && <small className="card-extra">{modelled}</small>}
+        {showsActual && pod.node && hasUsage && <small>{modelled}</small>}
         <Button data-details-toggle aria-pressed={showsDetails} onClick={toggleDetails}>
           {buttons.details}
         </Button>
       </div>
-      <ol
-        className="pod-containers"
-        style={styleVars({ "--cards": containers.map((one) => `minmax(0, ${weightOf(one)}fr)`).join(" ") })}
-      >
+      <ol className="pod-containers">
         {containers.map((container) => (
           <ContainerCard
             key={container.name}
-            pod={pod}
+            {...props}
+            content={isMany && !showsDetails ? "lists" : content}
             container={container}
-            showsActual={showsActual}
             isCurrent={container.name === current}
           />
         ))}
       </ol>
-      {volumes.length > 0 && <Volumes pod={pod} volumes={volumes} />}
-    </div>
+      {volumes.length > 0 && (
+        <ul className="pod-volumes">
+          {volumes.map((volume) => (
+            <Volume key={volume.name} {...{ volume, namespace, isConnected }} />
+          ))}
+        </ul>
+      )}
+      {!isMany && <Connections containers={containers} volumes={isConnected ? volumes : []} />}
+    </Card>
   );
 }

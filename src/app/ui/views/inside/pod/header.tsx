@@ -11,6 +11,8 @@ import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import type { Entity } from "../../../core/navigation/entity-mark";
 import { closeLayer, inspect, navigate, useNavigation } from "../../../core/navigation/navigation";
 import { useUi } from "../../../core/settings/ui-store";
+import { Value } from "../../shared/kit/card";
+import { hasChanged } from "./labels";
 import { useCanAct } from "./use-pod";
 
 function PodButtons({
@@ -55,12 +57,13 @@ function PodButtons({
 interface HeaderProps {
   readonly name: string;
   readonly pod: PodDetail | undefined;
+  readonly before: PodDetail | undefined;
   /** The container whose logs open first. */
   readonly container: string | undefined;
   readonly children: ReactNode;
 }
 
-export function Header({ name, pod, container, children }: HeaderProps): ReactNode {
+export function Header({ name, pod, before, container, children }: HeaderProps): ReactNode {
   const words = podMessages();
   const back = text.top.views[useNavigation(({ diagram }) => diagram.view)];
   const node = useCluster(({ config }) => withShortNames(config)(pod?.node ?? ""));
@@ -69,17 +72,22 @@ export function Header({ name, pod, container, children }: HeaderProps): ReactNo
   const isReady = exists && pod.ready === pod.total && !pod.deletion;
   const showsActual = useUi(({ truth }) => truth);
   const isStale = isReady && showsActual && pod.containers.some(({ differs }) => differs);
+  const statusOf = ({ goneAt, status, ready, total }: PodDetail): string =>
+    goneAt === undefined ? `${status} · ${words.ready(ready, total)}` : words.deleted;
+  const isChanged = (valueOf: (one: PodDetail) => unknown): boolean =>
+    pod !== undefined && hasChanged(before, pod, valueOf);
   return (
     <div className="where">
       <Button aria-label={back} onClick={() => closeLayer("inside")}>
         ‹ <span>{back}</span>
       </Button>
       <h2 title={name}>
-        {node && <span>{node} ›</span>} {shortName ?? name}
+        {node && <span>{node} ›</span>}{" "}
+        <Value isChanged={isChanged(({ uid }) => uid)}>{shortName ?? name}</Value>
       </h2>
       <strong data-pod-status data-tone={isReady && !isStale ? "good" : "warning"}>
         {isStale && "API: "}
-        {exists ? `${pod.status} · ${words.ready(pod.ready, pod.total)}` : pod && words.deleted}
+        <Value isChanged={isChanged(statusOf)}>{pod && statusOf(pod)}</Value>
       </strong>
       <div className="pod-buttons">
         {exists && <PodButtons pod={pod} container={container} />}

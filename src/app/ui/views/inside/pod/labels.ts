@@ -109,6 +109,10 @@ export function reportedLabel(container: PodContainer): Label {
     : { text: states.running, tone: "good" };
 }
 
+/** True if the slide has a step before, in which the subject had another value. */
+export const hasChanged = <T>(before: T | undefined, now: T, valueOf: (one: T) => unknown): boolean =>
+  before !== undefined && valueOf(before) !== valueOf(now);
+
 /** Undefined if the setting equals its source. */
 export const outdatedReason = ({ state }: Setting): OutdatedReason | undefined =>
   state === "current" || state === "updated" ? undefined : state;

@@ -1,5 +1,6 @@
 /** One row of a pod's timeline. Labels are shortened or omitted where they would overlap. */
 import type { ReactNode } from "react";
+import { widthOf } from "../../shared/kit/text";
 import type { Label } from "./labels";
 import type { Bar, Lane, Mark } from "./lanes";
 import type { TimeRange } from "./time-range";
@@ -13,13 +14,13 @@ export interface Scale extends TimeRange {
 const fractionOf = ({ from, to }: Scale, time: number): number =>
   Math.max(0, Math.min(1, (time - from) / (to - from)));
 export const percentOf = (scale: Scale, time: number): string => `${fractionOf(scale, time) * 100}%`;
-const offsetOf = (scale: Scale, time: number): number => fractionOf(scale, time) * scale.width;
+export const offsetOf = (scale: Scale, time: number): number => fractionOf(scale, time) * scale.width;
 
-/** Estimates a label's width in em, including padding. */
-const widthOf = (text: string): number => text.length * 0.53 + 0.7;
+/** The width of a label in em, including its padding. */
+const labelWidth = (text: string): number => widthOf(text) + 0.7;
 
 const fittingText = ({ text, short = "" }: Label, space: number): string | undefined =>
-  [text, short].find((one) => widthOf(one) <= space);
+  [text, short].find((one) => labelWidth(one) <= space);
 
 const shareOf = (scale: Scale, { from, to = scale.now }: Bar): number =>
   fractionOf(scale, to) - fractionOf(scale, from);
@@ -56,7 +57,7 @@ function Exits({ marks, scale }: MarksProps): ReactNode {
   const placed: ReactNode[] = [];
   let freeUntil = scale.width;
   for (const [index, { at, text, tone }] of [...marks.entries()].toReversed()) {
-    const [x, width] = [offsetOf(scale, at), widthOf(text)];
+    const [x, width] = [offsetOf(scale, at), labelWidth(text)];
     const isCovered = x > freeUntil;
     const fitsAfter = x + width <= freeUntil;
     const isNewest = placed.length === 0;
@@ -72,7 +73,7 @@ function Exits({ marks, scale }: MarksProps): ReactNode {
         data-covered={isCovered}
         data-at={at}
         title={text}
-        style={{ left: percentOf(scale, at) }}
+        style={{ left: percentOf(scale, at), maxWidth: `${isBefore ? x : scale.width - x}em` }}
       >
         {(fitsAfter || isBefore || isNewest) && text}
       </span>,

@@ -7,23 +7,33 @@ import { Loading } from "../../../core/components/loading";
 import { styleVars } from "../../../core/components/style-vars";
 import { intoView } from "../../../core/hooks/into-view";
 import { openPod } from "../../../core/navigation/inside";
+import { useLayer } from "../../../core/navigation/navigation";
 import { useUi } from "../../../core/settings/ui-store";
+import type { Form } from "../../shared/kit/forms";
+import { Frame } from "../../shared/kit/frame";
+import { useIsOnSlide } from "../../shared/on-slide";
 import "../inside.css";
 import { useOpenAnimation } from "../use-opening";
 import { Drawing } from "./drawing";
+import { filePlacesOf } from "./files";
 import { Header } from "./header";
 import { headlineOf, type Headline } from "./headline";
 import { lanesOf, withNotesOf } from "./lanes";
 import "./pod.css";
-import "./slide.css";
 import { Timeline } from "./timeline";
 import "./timeline.css";
-import { usePod, type PodResponse } from "./use-pod";
+import { usePod, usePodBefore, type PodResponse } from "./use-pod";
 
 interface PodInsideProps {
   readonly target: PodQuery;
   readonly tools: ReactNode;
 }
+
+const UPRIGHT: Form = { name: "upright", w: 23, maxScale: 2.2 };
+const FORMS = {
+  timeline: [{ name: "wide", w: 38 }, { name: "low", w: 68 }, UPRIGHT],
+  lists: [{ name: "wide", w: 30 }, UPRIGHT],
+} satisfies Record<string, readonly Form[]>;
 
 /** Scrolls to the lane and the card of a container. */
 function useContainerInView(container: string | undefined): RefObject<HTMLDivElement | null> {
@@ -37,10 +47,11 @@ function useContainerInView(container: string | undefined): RefObject<HTMLDivEle
 }
 
 function PodContent({
-  target: { namespace, name },
+  target,
   tools,
   response,
 }: PodInsideProps & { readonly response: PodResponse | Error }): ReactNode {
+  const { namespace, name } = target;
   const words = podMessages();
   const showsActual = useUi(({ truth }) => truth);
   const { viewed, present }: Partial<PodResponse> = response instanceof Error ? {} : response;
@@ -53,23 +64,32 @@ function PodContent({
   const lanes =
     present && present !== viewed ? withNotesOf(viewedLanes, lanesOf(present, showsActual)) : viewedLanes;
   const replacement = viewed?.replacement;
-  const pictureRef = useContainerInView(container);
+  const before = usePodBefore(target, viewed?.uid);
+  const showsDetails = useLayer("inside")?.showsDetails ?? false;
+  const isBrief = useIsOnSlide() && !showsDetails;
+  const hasLists = viewed?.containers.some(
+    (one) => one.settingCount > 0 || filePlacesOf(viewed, one, before, false).length > 0,
+  );
+  const content = !isBrief ? "all" : showsActual && hasLists ? "lists" : "brief";
+  const ref = useContainerInView(container);
 
   return (
-    <div className="opened pod-inside" data-inside-pod={`${namespace}/${name}`}>
-      <Header name={name} pod={viewed} container={container}>
+    <div ref={ref} className="opened pod-inside" data-inside-pod={`${namespace}/${name}`}>
+      <Header name={name} pod={viewed} before={before} container={container}>
         {tools}
       </Header>
       {present && (
-        <div
-          ref={pictureRef}
-          className="picture"
+        <Frame
+          className="pod-picture"
+          forms={FORMS[content === "lists" ? content : "timeline"]}
+          subject={`${present.uid} ${showsDetails} ${showsActual}`}
           translate="no"
-          style={styleVars({ "--lanes": lanes.length, "--containers": present.containers.length })}
         >
-          {viewed && <Drawing pod={viewed} showsActual={showsActual} current={container} />}
-          {lanes.length > 0 && <Timeline key={present.uid} pod={present} lanes={lanes} />}
-        </div>
+          {viewed && <Drawing pod={viewed} current={container} {...{ before, showsActual, content }} />}
+          {lanes.length > 0 && content !== "lists" && (
+            <Timeline key={present.uid} pod={present} lanes={lanes} />
+          )}
+        </Frame>
       )}
       <div className="band">
         <div data-inside-caption>

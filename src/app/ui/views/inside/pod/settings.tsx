@@ -4,13 +4,14 @@ import type { ReactNode } from "react";
 import { podMessages } from "../../../../i18n/pod";
 import type { PodContainer, Setting } from "../../../../../scene/pod/types";
 import { useLayer } from "../../../core/navigation/navigation";
+import { Value } from "../../shared/kit/card";
 import { outdatedReason } from "./labels";
-import "./settings.css";
+import { ListRow } from "./list-row";
 
 /** Further rows are counted until Details is pressed. */
 const MAX_ROWS = 4;
 
-function Value({ setting: { isSet, value } }: { readonly setting: Setting }): ReactNode {
+function Content({ setting: { isSet, value } }: { readonly setting: Setting }): ReactNode {
   const { hidden, unset, empty } = podMessages().settings;
   if (!isSet || value === "") return <i>{isSet ? empty : unset}</i>;
   if (value !== undefined) return <b title={value}>{value}</b>;
@@ -21,38 +22,52 @@ function Value({ setting: { isSet, value } }: { readonly setting: Setting }): Re
   );
 }
 
-function Row({ setting }: { readonly setting: Setting }): ReactNode {
+interface RowProps {
+  readonly setting: Setting;
+  /** The container's settings in the step before. */
+  readonly before: readonly Setting[] | undefined;
+}
+
+function Row({ setting, before }: RowProps): ReactNode {
   const { origin, states, inSource, noKey, hasKeys } = podMessages().settings;
   const { type, name, source, sourceValue, state, missing } = setting;
   const stored = missing?.keys ? missing.keys.join(", ") : sourceValue;
   const reason = outdatedReason(setting);
-  const from = origin[type](`${source.kind} ${source.name}`);
+  const was = before?.find((one) => one.type === type && one.name === name);
+  const isChanged = before !== undefined && (was?.value !== setting.value || was?.isSet !== setting.isSet);
   return (
-    <li
+    <ListRow
       data-setting={name}
       data-setting-outdated={reason}
       data-setting-updated={state === "updated" || undefined}
+      origin={origin[type](`${source.kind} ${source.name}`)}
+      name={name}
+      value={
+        <Value isChanged={isChanged}>
+          <Content setting={setting} />
+        </Value>
+      }
     >
-      <div>
-        <small title={from}>{from}</small>
-        <code title={name}>{name}</code>
-      </div>
-      <Value setting={setting} />
-      <div>
-        <em>
+      <em>
+        <Value isChanged={was !== undefined && was.state !== state}>
           {reason && <History aria-hidden />} {missing?.keys ? noKey(missing.key) : states[state]}
-        </em>
-        {stored && (
-          <small title={stored}>
-            {missing ? hasKeys : inSource} <code>{stored}</code>
-          </small>
-        )}
-      </div>
-    </li>
+        </Value>
+      </em>
+      {stored && (
+        <small title={stored}>
+          {missing ? hasKeys : inSource} <code>{stored}</code>
+        </small>
+      )}
+    </ListRow>
   );
 }
 
-export function Settings({ container }: { readonly container: PodContainer }): ReactNode {
+interface SettingsProps {
+  readonly container: PodContainer;
+  readonly before: PodContainer | undefined;
+}
+
+export function Settings({ container, before }: SettingsProps): ReactNode {
   const { label, more, moreOutdated } = podMessages().settings;
   const { name, settings, settingCount } = container;
   const showsDetails = useLayer("inside")?.showsDetails ?? false;
@@ -64,7 +79,7 @@ export function Settings({ container }: { readonly container: PodContainer }): R
   return (
     <ul className="pod-settings" aria-label={label(name)}>
       {rows.map((setting) => (
-        <Row key={`${setting.type} ${setting.name}`} setting={setting} />
+        <Row key={`${setting.type} ${setting.name}`} setting={setting} before={before?.settings} />
       ))}
       {settingCount > shown.length && (
         <li data-more-settings>

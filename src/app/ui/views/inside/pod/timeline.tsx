@@ -7,12 +7,29 @@ import { Button } from "../../../core/components/button";
 import { useSizeInEm } from "../../../core/hooks/use-size";
 import { useCluster } from "../../../core/scene/cluster-store";
 import { lookAtExactTime } from "../../../core/playback/time-navigation";
-import { LaneRow, Legend, percentOf, type Scale } from "./lane-row";
+import { styleVars } from "../../../core/components/style-vars";
+import { widthOf } from "../../shared/kit/text";
+import { LaneRow, Legend, offsetOf, percentOf, type Scale } from "./lane-row";
 import type { Lane } from "./lanes";
 import { rangeOf, ticksOf } from "./time-range";
 
 /** The space for one label of the axis, in em. */
 const TICK_WIDTH = 6;
+
+/** Leaves out a label that would extend beyond the axis by more than a character or so. */
+function Tick({
+  scale,
+  at,
+  age,
+}: {
+  readonly scale: Scale;
+  readonly at: number;
+  readonly age: string;
+}): ReactNode {
+  const x = offsetOf(scale, at);
+  const fits = widthOf(age) / 2 < Math.min(x, scale.width - x) + 0.8;
+  return fits && <small style={{ left: percentOf(scale, at) }}>{age}</small>;
+}
 
 /** The moments that the arrow keys visit, in order. Passed probes are too many to be useful. */
 const momentsOf = (lanes: readonly Lane[]): readonly { readonly at: number; readonly text: string }[] =>
@@ -65,14 +82,12 @@ export function Timeline({
   };
 
   return (
-    <div className="pod-timeline">
+    <div className="pod-timeline" style={styleVars({ "--lanes": lanes.length })}>
       <div className="pod-lane lane-axis">
         <small className="lane-name">{timeline.age}</small>
         <div ref={axis} className="lane-track" aria-hidden>
           {ticksOf(scale, createdAt, width / TICK_WIDTH).map((at) => (
-            <small key={at} style={{ left: percentOf(scale, at) }}>
-              {exactSpanText(at - createdAt)}
-            </small>
+            <Tick key={at} scale={scale} at={at} age={exactSpanText(at - createdAt)} />
           ))}
         </div>
         <span className="lane-note">

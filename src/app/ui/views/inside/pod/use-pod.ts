@@ -1,9 +1,10 @@
 /** Queries the worker for the open pod, and refreshes it as time passes. */
-import { useMemo } from "react";
+import { useCallback, useMemo } from "react";
 import type { PodDetail, PodQuery } from "../../../../../scene/pod/types";
-import { useCluster } from "../../../core/scene/cluster-store";
+import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { useQuery } from "../../../core/scene/use-query";
 import { sendToWorker } from "../../../core/session/worker-connection";
+import { gonePods, useResultBefore, useSceneBefore } from "../../shared/kit/changes";
 import { useIsOnSlide } from "../../shared/on-slide";
 
 export interface PodResponse {
@@ -29,6 +30,22 @@ function podQuery(target: PodQuery, isOnSlide: boolean): (at: number | undefined
 export function usePod(target: PodQuery): PodResponse | Error | undefined {
   const isOnSlide = useIsOnSlide();
   return useQuery(useMemo(() => podQuery(target, isOnSlide), [target, isOnSlide]));
+}
+
+/** The pod in the slide's step before. A pod that is new is compared with the one that it replaces. */
+export function usePodBefore({ namespace, name }: PodQuery, uid = ""): PodDetail | undefined {
+  const before = useSceneBefore();
+  const earlierName = useCluster((state) => {
+    const scene = sceneOf(state);
+    const workload = before?.pods[uid] ? undefined : scene?.pods[uid]?.workload;
+    return (workload && gonePods(before, scene).find((pod) => pod.workload === workload)?.name) || name;
+  });
+  return useResultBefore(
+    useCallback(
+      (at: number) => sendToWorker({ t: "pod", query: { namespace, name: earlierName, at } }),
+      [namespace, earlierName],
+    ),
+  );
 }
 
 /** False for a student who follows the teacher. */
