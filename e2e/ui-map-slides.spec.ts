@@ -28,7 +28,7 @@ test("a slide tells dead etcd members from the living one, and fits a phone and 
   ]) {
     await page.setViewportSize(size);
     await expect(map.locator(".pod:visible")).toHaveCount(2);
-    for (const part of await map.locator(":is(.proc, .pod, .service):visible").all())
+    for (const part of await map.locator(":is([data-process], .pod, .service):visible").all())
       await expect(part).toBeInViewport({ ratio: 0.9 });
     expect(await map.locator("*").evaluateAll(smallTexts)).toEqual([]);
   }

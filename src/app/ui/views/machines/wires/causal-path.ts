@@ -43,7 +43,7 @@ function endsOf({ about, path = [] }: Highlighted): string[] {
 }
 
 /** A write continues from the API server to the etcd on the same machine. */
-const stagePaths = (beat: Highlighted): (readonly string[])[] =>
+export const stagePaths = (beat: Highlighted): (readonly string[])[] =>
   actorPathsOf(beat).map((path) => (beat.wrote ? [...path, `${firstPart(path.at(-1) ?? "")}/etcd`] : path));
 
 const directionOf = ([x0, y0]: Point, [x, y]: Point): Point => [Math.sign(x - x0), Math.sign(y - y0)];

@@ -5,8 +5,8 @@ import { sceneOf, useCluster, type ClusterState } from "../../../core/scene/clus
 import { useUi } from "../../../core/settings/ui-store";
 import { NO_SERVICES, serviceRow, withEntry, type ServiceRow } from "../layout/service-places";
 import { useSelectedOf } from "../../shared/use-scene";
-import { MoreServices } from "./more-services";
-import { ServiceCard } from "./service-card";
+import { MoreServices } from "../cards/more-services";
+import { ServiceCard } from "../cards/service-card";
 
 export function PhoneServices(): ReactNode {
   const selected = useSelectedOf("service");
