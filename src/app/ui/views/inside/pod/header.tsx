@@ -83,7 +83,9 @@ export function Header({ name, pod, before, container, children }: HeaderProps):
       </Button>
       <h2 title={name}>
         {node && <span>{node} ›</span>}{" "}
-        <Value isChanged={isChanged(({ uid }) => uid)}>{shortName ?? name}</Value>
+        <Value isChanged={isChanged(({ uid }) => uid)}>
+          <b>{shortName ?? name}</b>
+        </Value>
       </h2>
       <strong data-pod-status data-tone={isReady && !isStale ? "good" : "warning"}>
         {isStale && "API: "}

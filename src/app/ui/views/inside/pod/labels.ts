@@ -57,7 +57,8 @@ export function exitLabel(container: PodContainer, exit: ContainerExit): Label {
   // The process had no chance to return a code.
   if (cause === "power-loss") return { text: exits[cause], tone: "bad" };
   // A bare number would read as the count of failed probes.
-  if (cause === "liveness" || cause === "startup") return { text: withCode(exits[cause], code), tone: "bad" };
+  if (cause === "liveness" || cause === "startup")
+    return { text: withCode(exits[cause], code), short: exits[cause], tone: "bad" };
   if (cause === "crash" && container.role === "init") return label(initFailed, "bad");
   return cause === "completed" ? { text: exits[cause], tone: "good" } : label(exits[cause], "bad");
 }

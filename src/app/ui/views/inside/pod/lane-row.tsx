@@ -56,8 +56,11 @@ interface MarksProps {
 function Exits({ marks, scale }: MarksProps): ReactNode {
   const placed: ReactNode[] = [];
   let freeUntil = scale.width;
-  for (const [index, { at, text, tone }] of [...marks.entries()].toReversed()) {
-    const [x, width] = [offsetOf(scale, at), labelWidth(text)];
+  for (const [index, mark] of [...marks.entries()].toReversed()) {
+    const { at, tone } = mark;
+    const x = offsetOf(scale, at);
+    const text = fittingText(mark, Math.max(x, scale.width - x)) || (mark.short ?? mark.text);
+    const width = labelWidth(text);
     const isCovered = x > freeUntil;
     const fitsAfter = x + width <= freeUntil;
     const isNewest = placed.length === 0;
@@ -72,7 +75,7 @@ function Exits({ marks, scale }: MarksProps): ReactNode {
         data-before={isBefore}
         data-covered={isCovered}
         data-at={at}
-        title={text}
+        title={mark.text}
         style={{ left: percentOf(scale, at), maxWidth: `${isBefore ? x : scale.width - x}em` }}
       >
         {(fitsAfter || isBefore || isNewest) && text}

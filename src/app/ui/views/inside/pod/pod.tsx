@@ -1,7 +1,7 @@
 /** The inside view of a pod, shown in place of the diagram. */
 import { useEffect, useRef, type ReactNode, type RefObject } from "react";
 import { podMessages } from "../../../../i18n/pod";
-import type { PodQuery } from "../../../../../scene/pod/types";
+import type { PodDetail, PodQuery } from "../../../../../scene/pod/types";
 import { Button } from "../../../core/components/button";
 import { Loading } from "../../../core/components/loading";
 import { styleVars } from "../../../core/components/style-vars";
@@ -14,6 +14,7 @@ import { Frame } from "../../shared/kit/frame";
 import { useIsOnSlide } from "../../shared/on-slide";
 import "../inside.css";
 import { useOpenAnimation } from "../use-opening";
+import type { Content } from "./container-card";
 import { Drawing } from "./drawing";
 import { filePlacesOf } from "./files";
 import { Header } from "./header";
@@ -29,11 +30,16 @@ interface PodInsideProps {
   readonly tools: ReactNode;
 }
 
-const UPRIGHT: Form = { name: "upright", w: 23, maxScale: 2.2 };
-const FORMS = {
-  timeline: [{ name: "wide", w: 38 }, { name: "low", w: 68 }, UPRIGHT],
-  lists: [{ name: "wide", w: 30 }, UPRIGHT],
-} satisfies Record<string, readonly Form[]>;
+/** The results of probes need the longest track. A slide has less to show, so its font may grow further. */
+function formsOf({ containers }: PodDetail, content: Content): readonly Form[] {
+  const hasProbes = containers.some(({ probes }) => probes.length > 0);
+  const w = content === "lists" ? 30 : hasProbes || containers.length > 2 ? 38 : 33;
+  return [
+    { name: "wide", w, ...(content !== "all" && { maxScale: 1.8 }) },
+    ...(content === "lists" ? [] : [{ name: "low", w: 68 }]),
+    { name: "upright", w: 23, maxScale: 2.2 },
+  ];
+}
 
 /** Scrolls to the lane and the card of a container. */
 function useContainerInView(container: string | undefined): RefObject<HTMLDivElement | null> {
@@ -81,7 +87,7 @@ function PodContent({
       {present && (
         <Frame
           className="pod-picture"
-          forms={FORMS[content === "lists" ? content : "timeline"]}
+          forms={formsOf(present, content)}
           subject={`${present.uid} ${showsDetails} ${showsActual}`}
           translate="no"
         >

@@ -68,14 +68,18 @@ function Part({ process, isOff = false, isSummary = false }: PartProps): ReactNo
       {...processAttributes(process, isDead, isSelected)}
       {...(isSummary && summaryAttributes(process, isDead))}
       className="compact-part"
-      surface="inset"
+
       isInactive={isAbsent}
       isFailing={isDead && !isAbsent}
       isSelected={isSelected}
       change={was && !isOff && stateOf(was) !== stateOf(process) ? "changed" : undefined}
     >
       {processDisplayName(process.name)}
-      {process.role === "leading" && !isDead && !isSummary && <Crown />}
+      {process.role === "leading" && !isDead && !isSummary && (
+        <span className="lead">
+          <Crown size="1em" />
+        </span>
+      )}
       {note && <small>{note}</small>}
     </Card>
   );
@@ -160,7 +164,7 @@ export const CompactNode = memo(function CompactNode({ id, level }: CompactNodeP
     <Node
       host={host}
       isBrief
-      showsReady={level !== undefined}
+      showsReady
       detail={
         <>
           <ZoneLabel host={id} />
@@ -183,7 +187,7 @@ export const CompactNode = memo(function CompactNode({ id, level }: CompactNodeP
               <Card
                 as="button"
                 className="compact-part"
-                surface="inset"
+
                 data-entity={symbolMark("rules", id)}
                 data-rules={id}
                 aria-label={text.stage.rulesOf(id)}
