@@ -77,7 +77,7 @@ function Part({ process, isOff = false, isSummary = false }: PartProps): ReactNo
       {processDisplayName(process.name)}
       {process.role === "leading" && !isDead && !isSummary && (
         <span className="lead">
-          <Crown size="1em" />
+          <Crown size={14} />
         </span>
       )}
       {note && <small>{note}</small>}
