@@ -1,6 +1,8 @@
 /** The map as the picture of a slide. */
 // Covers: app/ui/views/machines, app/ui/views/slide
 import { expect } from "@playwright/test";
+import { findCoveredText } from "./fixtures/covered-text";
+import { open } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
 /** Runs in the page. */
@@ -31,5 +33,28 @@ test("a slide tells dead etcd members from the living one, and fits a phone and 
     for (const part of await map.locator(":is([data-process], .pod, .service):visible").all())
       await expect(part).toBeInViewport({ ratio: 0.9 });
     expect(await map.locator("*").evaluateAll(smallTexts)).toEqual([]);
+  }
+});
+
+const DECK = [
+  "---\nformat: 1\nkind: deck\ntitle: Arrows\n---",
+  "## Scaling\n\nshow: machines",
+  "```do\n$ kubectl scale deployment web --replicas=4\nwait 10 s\n```",
+  "```steps\n- start\n  Three pods run.\n- pods-created\n```",
+].join("\n\n");
+
+test("a phone numbers the watch and the writes of a step, and they cross no text", async ({ page }) => {
+  await open(page);
+  await page.evaluate((deck) => window.kubarium.deck.open(deck), DECK);
+  await page.getByRole("button", { name: /^(?:Start pres|Present)/ }).click();
+  await page.locator('[data-slide-position="1.1"]').waitFor({ state: "attached" });
+  await page.keyboard.press("PageDown");
+  for (const size of [
+    { width: 390, height: 760 },
+    { width: 844, height: 390 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect(page.locator(".compact-map .arrow-number")).toHaveText(["1", "2", "3"]);
+    await expect.poll(() => page.evaluate(findCoveredText)).toEqual([]);
   }
 });

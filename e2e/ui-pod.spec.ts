@@ -145,3 +145,10 @@ test("lists a container's settings, and marks a variable that its ConfigMap has 
   await expect(row.locator("b")).toHaveText("<i>blue");
   await expect(page.locator(HEADLINE)).toContainText("until the container starts again");
 });
+
+test("a slide marks a restart, and strikes out the file that it has cost", async ({ page }) => {
+  await page.goto("/?lecture=storage&slide=6&step=3");
+  const card = page.locator("[data-container=db]");
+  await expect(card.locator("[data-change=gone]")).toHaveText("/tmp/log", { timeout: 30_000 });
+  await expect(card.locator("[data-changed-value]")).toHaveText(["1 restart", "no files"]);
+});
