@@ -109,7 +109,7 @@ export function CompactMap({ stage }: { readonly stage: RefObject<HTMLElement | 
   const columnsOf = (count: number): number => Math.max(1, Math.min(MAX_COLUMNS, count));
   const [left, right] = [shared ? 0 : columnsOf(isHidden ? 1 : masters.length), columnsOf(workers.length)];
   const forms: Form[] = [
-    { name: "wide", w: COLUMN * Math.max(4, left + right + 1) },
+    { name: "wide", w: COLUMN * Math.max(4, left + right) },
     { name: "upright", w: COLUMN * Math.max(2, left, right), maxScale: 2 },
   ];
   const ends = new Set(links.flatMap(({ from, to }) => [from, to].map(firstPart)));
