@@ -1,25 +1,21 @@
 /** Draws what lies behind the cards: the headings of the sections, and a frame around each namespace. */
 import type { CSSProperties, ReactNode } from "react";
 import { objectsMessages } from "../../../i18n/objects";
-import type { Board, Box, Heading } from "./board";
+import type { Rect } from "../shared/kit/geometry";
+import type { Board, Heading } from "./board";
+import { EM } from "./chip-rows";
 
 /** A narrower heading has no space for its second part. */
 const MIN_DETAIL_WIDTH = 280;
 
-const styleOf = ({ x, y, w, h }: Box): CSSProperties => ({
-  left: `${x / 16}em`,
-  top: `${y / 16}em`,
-  width: `${w / 16}em`,
-  height: `${h / 16}em`,
+export const styleOf = ({ x, y, w, h }: Rect): CSSProperties => ({
+  left: `${x / EM}em`,
+  top: `${y / EM}em`,
+  width: `${w / EM}em`,
+  height: `${h / EM}em`,
 });
 
-export function Backdrop({
-  board,
-  style,
-}: {
-  readonly board: Board;
-  readonly style: CSSProperties;
-}): ReactNode {
+export function Backdrop({ board }: { readonly board: Board }): ReactNode {
   const words = objectsMessages();
   const details: Readonly<Record<Heading["key"], string>> = {
     owning: "ownerReferences",
@@ -28,7 +24,7 @@ export function Backdrop({
     limits: "",
   };
   return (
-    <div className="objects-backdrop" style={style}>
+    <>
       {board.frames.map((frame) => (
         <div
           key={frame.namespace}
@@ -36,10 +32,10 @@ export function Backdrop({
           data-namespace={frame.namespace}
           style={styleOf(frame)}
         >
-          <p>
-            <span>{words.namespace}</span> <b>{frame.namespace}</b>
+          <p className="objects-heading">
+            <small>{words.namespace}</small> <b>{frame.namespace}</b>
           </p>
-          {frame.isEmpty && <span>{words.empty}</span>}
+          {frame.isEmpty && <small>{words.empty}</small>}
         </div>
       ))}
       {board.headings.map((heading) => (
@@ -48,9 +44,9 @@ export function Backdrop({
           className="objects-heading"
           style={styleOf(heading)}
         >
-          <b>{words[heading.key]}</b> {heading.w >= MIN_DETAIL_WIDTH && <span>{details[heading.key]}</span>}
+          <b>{words[heading.key]}</b> {heading.w >= MIN_DETAIL_WIDTH && <small>{details[heading.key]}</small>}
         </p>
       ))}
-    </div>
+    </>
   );
 }

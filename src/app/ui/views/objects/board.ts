@@ -1,19 +1,22 @@
 /** Arranges the displayed namespaces side by side or stacked, and the sections within each. The unit is 1/16 em. */
 import type { Card, ObjectsView } from "../../../../scene/objects/types";
 import { namespacesOf } from "../../../../shared/contracts/views";
-import { DENSITIES, GAP, type Density } from "./card-height";
-import { MARGIN } from "./columns";
-import { layoutOf, type Layout, type LayoutArea } from "./layout";
-import { isPermission, limitsLayout, permissionsLayout, type SectionLayout } from "./section-layouts";
+import { centreY, type Rect } from "../shared/kit/geometry";
+import { GAP, type Density } from "./card-height";
+import { MARGIN, NARROW_WIDTH } from "./columns";
+import { columnsFor, layoutOf, type Layout } from "./layout";
+import {
+  COLUMN_WIDTH,
+  isPermission,
+  limitsLayout,
+  permissionsLayout,
+  PERMISSIONS_WIDTH,
+  type SectionLayout,
+} from "./section-layouts";
 
 export type Drawing = Pick<ObjectsView, "namespace" | "cards" | "edges" | "hiddenKinds">;
 
-export interface Box extends LayoutArea {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface PlacedCard extends Box {
+export interface PlacedCard extends Rect {
   readonly density: Density;
   /** The width between its section's columns. */
   readonly gap: number;
@@ -21,152 +24,135 @@ export interface PlacedCard extends Box {
   readonly isLeftOfPods: boolean;
 }
 
-export interface Heading extends Box {
+export interface Heading extends Rect {
   readonly key: "owning" | "finding" | "permissions" | "limits";
 }
 
 export interface BoardOptions {
-  readonly isSideBySide: boolean;
+  /** The number of namespaces side by side. */
+  readonly across: number;
+  readonly density: Density;
   readonly hasHeadings: boolean;
-  readonly canScroll: boolean;
+  readonly isUpright: boolean;
 }
 
-export interface Board extends LayoutArea {
+export interface Board {
+  readonly h: number;
   /** In tab order. */
   readonly places: ReadonlyMap<string, PlacedCard>;
   readonly headings: readonly Heading[];
   /** One for each namespace, if there are several. */
-  readonly frames: readonly (Box & { readonly namespace: string; readonly isEmpty: boolean })[];
+  readonly frames: readonly (Rect & { readonly namespace: string; readonly isEmpty: boolean })[];
   /** By namespace, the layout of its workloads. */
   readonly layouts: ReadonlyMap<string, Layout>;
-  /** The index in `DENSITIES` of the densest layout. */
-  readonly density: number;
-  /** The number of columns in all layouts. It drops when columns are merged. */
-  readonly columns: number;
 }
 
 const HEADING_HEIGHT = 30;
 const EMPTY_HEIGHT = 56;
-const MIN_WORKLOAD_SHARE = 0.4;
+/** Before the font grows, edges get this much more space between two columns. */
+const EXTRA_GAP = 12;
 
-interface Section {
-  readonly key: "permissions" | "limits";
-  readonly layout: SectionLayout;
-}
+type Parts = Readonly<Record<"workloads" | "permissions" | "limits", readonly Card[]>>;
 
-interface Area {
-  readonly namespace: string;
-  readonly workloads: readonly Card[];
-  readonly sections: readonly Section[];
-}
-
-function areaOf({ cards, edges }: Drawing, namespace: string, width: number): Area {
+function partsOf({ cards }: Drawing, namespace: string): Parts {
   const own = cards.filter(({ area = namespace }) => area === namespace);
-  const [permissions, limits] = [own.filter(isPermission), own.filter(({ role }) => role === "limit")];
-  const sections: readonly Section[] = [
-    { key: "permissions", layout: permissionsLayout(permissions, edges, width) },
-    { key: "limits", layout: limitsLayout(limits, width) },
-  ];
   return {
-    namespace,
     workloads: own.filter((card) => !isPermission(card) && card.role !== "limit"),
-    sections: sections.filter(({ layout }) => layout.places.size > 0),
+    permissions: own.filter(isPermission),
+    limits: own.filter(({ role }) => role === "limit"),
   };
 }
 
-class BoardBuilder {
-  readonly places = new Map<string, PlacedCard>();
-  readonly headings: Heading[] = [];
-  readonly layouts = new Map<string, Layout>();
-  minWidth = 0;
-  readonly #width: number;
-  readonly #headingHeight: number;
-
-  constructor(width: number, headingHeight: number) {
-    this.#width = width;
-    this.#headingHeight = headingHeight;
+/** The width of a namespace on an upright screen, with its columns merged, and with a column for each role. */
+export function widthsOf(drawing: Drawing): Readonly<Record<"upright" | "least" | "most", number>> {
+  let [upright, least, most] = [COLUMN_WIDTH, COLUMN_WIDTH, COLUMN_WIDTH];
+  for (const namespace of namespacesOf(drawing.namespace)) {
+    const { workloads: cards, permissions } = partsOf(drawing, namespace);
+    const { minWidth, owners, finders } = columnsFor({ ...drawing, cards }, Infinity);
+    const hasRows = permissions.some(({ role }) => role !== "subject");
+    const mergedFor = (width: number): number =>
+      Math.min(NARROW_WIDTH, columnsFor({ ...drawing, cards }, width).minWidth);
+    [upright, least] = [Math.max(upright, mergedFor(0)), Math.max(least, mergedFor(NARROW_WIDTH))];
+    most = Math.max(
+      most,
+      minWidth + (owners.length + finders.length) * EXTRA_GAP,
+      hasRows ? PERMISSIONS_WIDTH : 0,
+    );
   }
-
-  /** @returns the next free y coordinate */
-  addWorkloads(namespace: string, layout: Layout, x: number, y: number, hasHeadings: boolean): number {
-    const { owners, pods, finders, gap, minWidth } = layout.columns;
-    this.layouts.set(namespace, layout);
-    const [left, right] = [(owners[0] ?? pods).x, finders[0]?.x ?? this.#width];
-    if (hasHeadings && owners.length > 0) this.#addHeading("owning", x + left, y, right - left);
-    if (hasHeadings && finders.length > 0) this.#addHeading("finding", x + right, y, this.#width - right);
-    const top = y + (hasHeadings ? this.#headingHeight : 0);
-    return this.#add({ ...layout, gap, minWidth }, x, top, layout.density, pods.x);
-  }
-
-  addSection({ key, layout }: Section, x: number, y: number): number {
-    this.#addHeading(key, x + MARGIN, y, this.#width - MARGIN);
-    return this.#add(layout, x, y + this.#headingHeight, "full", 0);
-  }
-
-  #addHeading(key: Heading["key"], x: number, y: number, w: number): void {
-    if (this.#headingHeight > 0) this.headings.push({ key, x, y, w, h: this.#headingHeight });
-  }
-
-  #add(layout: SectionLayout, left: number, top: number, density: Density, podsX: number): number {
-    const { places, gap, height, minWidth } = layout;
-    this.minWidth = Math.max(this.minWidth, minWidth);
-    for (const [id, { x, y, w, h }] of places)
-      this.places.set(id, { x: left + x, y: top + y, w, h, density, gap, isLeftOfPods: x < podsX });
-    return top + height;
-  }
+  return { upright, least, most };
 }
 
-/** A namespace's share of the height, if namespaces are stacked. */
-const weightOf = ({ workloads }: Area): number =>
-  workloads.length === 0 ? 0 : Math.max(1.5, workloads.filter(({ role }) => role === "pod").length);
-
-/** The board is wider than `area` if its columns need it. */
-export function boardOf(drawing: Drawing, area: LayoutArea, options: BoardOptions, before?: Board): Board {
+/** @param before the previous board, whose cards keep their places */
+export function boardOf(drawing: Drawing, total: number, options: BoardOptions, before?: Board): Board {
+  const { across, density, hasHeadings, isUpright } = options;
   const names = namespacesOf(drawing.namespace);
   const isFramed = names.length > 1;
-  const across = options.isSideBySide ? names.length : 1;
-  const width = (area.w + GAP) / across - GAP;
-  const areas = names.map((namespace) => areaOf(drawing, namespace, width));
-  const headingHeight = options.hasHeadings ? HEADING_HEIGHT : 0;
-  const titleHeight = isFramed ? HEADING_HEIGHT : 0;
-  const fixedHeightOf = ({ workloads, sections }: Area): number =>
-    sections.reduce((sum, { layout }) => sum + headingHeight + layout.height, 0) +
-    (isFramed ? titleHeight + GAP : workloads.length > 0 ? headingHeight : 0) +
-    (workloads.length + sections.length === 0 ? EMPTY_HEIGHT : 0);
-  const builder = new BoardBuilder(width, headingHeight);
-  let top = 0;
-  const frames = areas.map((one, index) => {
-    const { namespace, workloads, sections } = one;
-    const [x, y] = across > 1 ? [index * (width + GAP), 0] : [0, top];
-    const sharing = across > 1 ? [one] : areas.slice(index);
-    const total = (of: (other: Area) => number): number => sharing.reduce((sum, other) => sum + of(other), 0);
-    const isEmpty = workloads.length + sections.length === 0;
-    let next = y + titleHeight + (isEmpty ? EMPTY_HEIGHT : 0);
+  const width = (total + GAP) / across - GAP;
+  const [places, layouts] = [new Map<string, PlacedCard>(), new Map<string, Layout>()];
+  const headings: Heading[] = [];
+  let next = -GAP;
+  const frames = names.map((namespace, index) => {
+    const { workloads, permissions, limits } = partsOf(drawing, namespace);
+    const [x, y] = across > 1 ? [index * (width + GAP), 0] : [0, next + GAP];
+    const isEmpty = workloads.length + permissions.length + limits.length === 0;
+    next = y + (isFramed ? HEADING_HEIGHT : 0) + (isEmpty ? EMPTY_HEIGHT : 0);
+    const addHeading = (key: Heading["key"], left: number, right: number): void =>
+      void headings.push({ key, x: x + left, y: next, w: right - left, h: HEADING_HEIGHT });
+    const add = ({ places: own, gap, height }: SectionLayout, podsX: number, isTitled: boolean): void => {
+      if (isTitled) next += HEADING_HEIGHT;
+      for (const [id, { top: _top, ...one }] of own)
+        places.set(id, { ...one, x: x + one.x, y: next + one.y, density, gap, isLeftOfPods: one.x <= podsX });
+      next += height;
+    };
     if (workloads.length > 0) {
-      const free = area.h - y - total(fixedHeightOf);
-      // If the other sections need scrolling anyway, the workloads give up no detail for them.
-      const isLong = options.canScroll && free < area.h * MIN_WORKLOAD_SHARE;
-      const h = isLong ? area.h - HEADING_HEIGHT : (free * weightOf(one)) / total(weightOf);
       const layout = layoutOf(
         { ...drawing, cards: workloads },
-        { w: width, h },
+        width,
+        density,
         before?.layouts.get(namespace),
       );
-      next = builder.addWorkloads(namespace, layout, x, next, options.hasHeadings && !isFramed);
+      const { owners, pods, finders, gap } = layout.columns;
+      const [isTitled, right] = [hasHeadings && !isFramed, finders[0]?.x ?? width];
+      if (isTitled && owners[0]) addHeading("owning", owners[0].x, right);
+      if (isTitled && finders[0]) addHeading("finding", right, width);
+      layouts.set(namespace, layout);
+      add({ ...layout, gap }, pods.x, isTitled);
     }
-    for (const section of sections) next = builder.addSection(section, x, next);
-    top = next + GAP;
+    for (const [key, section] of [
+      ["permissions", permissionsLayout(permissions, drawing.edges, width, isUpright)],
+      ["limits", limitsLayout(limits, width)],
+    ] as const) {
+      if (section.places.size === 0) continue;
+      if (hasHeadings) addHeading(key, MARGIN, width);
+      add(section, 0, hasHeadings);
+    }
     return { namespace, isEmpty, x, y, w: width, h: next - y };
   });
-  if (builder.minWidth > width + 1)
-    return boardOf(drawing, { ...area, w: (builder.minWidth + GAP) * across - GAP }, options, before);
-  const { places, headings, layouts } = builder;
   const h = Math.max(0, ...frames.map((frame) => frame.y + frame.h));
-  const all = [...layouts.values()];
+  const drawn = isFramed ? frames.map((frame) => (across > 1 ? { ...frame, h } : frame)) : [];
+  return { places, headings, layouts, h, frames: drawn };
+}
+
+/** The part of the height that spacing stretches: from the first card's center to the last one's, or all frames. */
+export function stretchOf({ places, frames, headings, h }: Board): {
+  readonly from: number;
+  readonly length: number;
+} {
+  const centers = frames.length > 0 ? [0, h] : [...places.values(), ...headings].map(centreY);
+  const from = Math.min(...centers);
+  return { from, length: Math.max(...centers) - from };
+}
+
+/** Multiplies the vertical distances between the cards' centers. */
+export function withSpacing(board: Board, spacing: number): Board {
+  if (spacing === 1) return board;
+  const { from, length } = stretchOf(board);
+  const moved = <T extends Rect>(box: T): T => ({ ...box, y: box.y + (centreY(box) - from) * (spacing - 1) });
   return {
-    ...{ places, headings, layouts, w: area.w, h },
-    frames: isFramed ? frames.map((frame) => (across > 1 ? { ...frame, h } : frame)) : [],
-    density: Math.max(0, ...all.map(({ density }) => DENSITIES.indexOf(density))),
-    columns: all.reduce((sum, { columns }) => sum + columns.owners.length + columns.finders.length, 0),
+    ...board,
+    h: board.h + length * (spacing - 1),
+    places: new Map([...board.places].map(([id, card]) => [id, moved(card)])),
+    headings: board.headings.map(moved),
+    frames: board.frames.map((frame) => ({ ...frame, y: frame.y * spacing, h: frame.h * spacing })),
   };
 }

@@ -1,17 +1,16 @@
 /** Breaks labels and selectors into rows that fit a card. Both the layout and the card use the result. */
 import type { Card, Chip } from "../../../../scene/objects/types";
+import { objectsMessages } from "../../../i18n/objects";
+import { MONO_WIDTH, shortenName, widthOf as textWidthOf } from "../shared/kit/text";
 
-/** The width of a character in the monospace font. This and the other sizes must match `chips.css`. */
-export const MONO_WIDTH = 9.15;
+/** The number of layout units in one em. */
+export const EM = 16;
+export const LETTER = MONO_WIDTH * EM;
+/** A line of the kit's text. */
+export const LINE = 1.25 * EM;
 /** A card's borders and padding. */
-export const CARD_INSET = 16;
-const CHIP_PADDING = 12;
-const CHECK_WIDTH = 15;
-const CHIP_GAP = 4;
-/** The width of the word "selects", in any language. */
-const LEAD_WIDTH = 53;
-const CHIP_LINE = 20;
-const ROW_GAP = 4;
+export const CARD_INSET = 18;
+export const CHIP = { padding: 10, check: 14, gap: 4 };
 const MAX_ROWS = 4;
 /** As many characters of a hash as a ReplicaSet's short name has. */
 const HASH_LENGTH = 5;
@@ -30,13 +29,6 @@ export interface ChipRows {
   readonly height: number;
 }
 
-/** Cuts the middle, since names often differ only at their end. */
-export function shortened(text: string, max: number): string {
-  if (text.length <= max) return text;
-  const head = Math.ceil((max - 1) / 2);
-  return `${text.slice(0, head)}…${text.slice(text.length - Math.max(0, max - 1 - head))}`;
-}
-
 /** Prefers the whole text, then a key without its prefix, then two lines. */
 function linesOf({ text, generated, count }: Chip, max: number): readonly string[] {
   const end = text.search(/=| \(/) + 1 || text.length;
@@ -45,32 +37,32 @@ function linesOf({ text, generated, count }: Chip, max: number): readonly string
   const shortKey = generated ? key.replace(/^.*-/, "…") : key.replace(/^(!?).*\//, "$1…/");
   const line = [key + value, shortKey + value].find(({ length }) => length <= max);
   if (line !== undefined) return [line];
-  return [shortened(shortKey.trim(), max), shortened(value, max)].filter(Boolean);
+  return [shortenName(shortKey.trim(), max), shortenName(value, max)].filter(Boolean);
 }
 
-const insetOf = ({ matches }: Chip): number => CHIP_PADDING + (matches ? CHECK_WIDTH : 0);
+const insetOf = ({ matches }: Chip): number => CHIP.padding + (matches ? CHIP.check : 0);
 
 const widthOf = ({ chip, lines }: FittedChip): number =>
-  insetOf(chip) + MONO_WIDTH * Math.max(0, ...lines.map(({ length }) => length));
+  insetOf(chip) + LETTER * Math.max(0, ...lines.map(({ length }) => length));
 
 /** @param width the card's outer width */
 export function chipRowsOf({ selector, labels = [] }: Card, width: number): ChipRows {
   const chips = selector ?? labels;
   const available = width - CARD_INSET;
-  const countWidth = CHIP_GAP + MONO_WIDTH * `+${chips.length}`.length;
+  const countWidth = CHIP.gap + LETTER * `+${chips.length}`.length;
   const rows: FittedChip[][] = selector ? [[]] : [];
-  let used = selector ? LEAD_WIDTH : Infinity;
+  let used = selector ? textWidthOf(objectsMessages().edges.selects) * EM : Infinity;
   for (const [index, chip] of chips.entries()) {
     const fit = (space: number): FittedChip => ({
       chip,
-      lines: linesOf(chip, Math.floor((space - insetOf(chip)) / MONO_WIDTH)),
+      lines: linesOf(chip, Math.floor((space - insetOf(chip)) / LETTER)),
     });
     const reserveIn = (row: number): number =>
       row === MAX_ROWS && index < chips.length - 1 ? countWidth : 0;
     const whole = fit(available);
-    if (used + CHIP_GAP + widthOf(whole) + reserveIn(rows.length) <= available) {
+    if (used + CHIP.gap + widthOf(whole) + reserveIn(rows.length) <= available) {
       rows.at(-1)?.push(whole);
-      used += CHIP_GAP + widthOf(whole);
+      used += CHIP.gap + widthOf(whole);
     } else if (rows.length < MAX_ROWS) {
       const first = fit(available - reserveIn(rows.length + 1));
       rows.push([first]);
@@ -79,7 +71,7 @@ export function chipRowsOf({ selector, labels = [] }: Card, width: number): Chip
   }
   // "selects all pods" has no chip, and may need a second line.
   const lineCounts = chips.length === 0 && selector ? [2] : rows.map(lineCountOf);
-  const height = lineCounts.reduce((sum, count) => sum + count * CHIP_LINE + ROW_GAP, 0);
+  const height = lineCounts.reduce((sum, count) => sum + count * LINE + CHIP.gap, 0);
   return { rows, omitted: chips.slice(rows.flat().length), height };
 }
 

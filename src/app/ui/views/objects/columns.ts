@@ -24,6 +24,8 @@ export type Drawn = Pick<ObjectsView, "cards"> & Partial<Pick<ObjectsView, "hidd
 export const BRACKET = 20;
 export const MARGIN = BRACKET + 2;
 const MIN_WIDTH = { owner: 168, set: 152, pod: 188, slice: 132, finder: 152, gap: 25 };
+/** Three columns are squeezed to this width, which a phone has at the smallest font. */
+export const NARROW_WIDTH = 480;
 const MAX_STRETCH = 1.4;
 const MAX_GAP = 130;
 
@@ -87,6 +89,8 @@ export function columnsOf(drawn: Drawn, depth: number, width: number): Columns {
     if (finders > 1) finders--;
     else owners--;
   }
+  // In an even narrower area, a single level of owners goes above its pods.
+  if (needed.owners === 1 && finders > 0 && width < NARROW_WIDTH - MIN_WIDTH.gap) owners = 0;
   const { all, gap, minWidth } = spread(widths(), width);
   const pods = all[owners] ?? { x: MARGIN, w: MIN_WIDTH.pod };
   return {

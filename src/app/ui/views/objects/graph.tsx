@@ -1,136 +1,135 @@
-/** Renders the object graph with React Flow. It grows to fill its container, or scrolls. */
-import { ConnectionMode, ReactFlow } from "@xyflow/react";
-import { useContext, useEffect, useMemo, useRef, useState } from "react";
-import type { ReactNode, RefObject } from "react";
-import type { ObjectsView } from "../../../../scene/objects/types";
+/** The object graph: cards at computed places, over one layer of arrows. */
+import { use, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import type { ReactNode } from "react";
 import type { CaptionView } from "../../../../scene/model/captions";
-import { intoView } from "../../core/hooks/into-view";
+import type { Card, ObjectNode, ObjectsView } from "../../../../scene/objects/types";
+import { groupBy } from "../../../../shared/data/group-by";
 import { objectsMessages } from "../../../i18n/objects";
+import { styleVars } from "../../core/components/style-vars";
+import { intoView } from "../../core/hooks/into-view";
+import { entityOfMark } from "../../core/navigation/entity-mark";
 import { clearSelection } from "../selection/entity";
-import { useBatches } from "../shared/use-batches";
-import { READ_ONLY_FLOW } from "../shared/read-only-flow";
 import { onArrowKey } from "../shared/arrow-keys";
 import { FigurePictureContext } from "../shared/figure-picture";
+import type { Fit } from "../shared/kit/forms";
+import { Frame } from "../shared/kit/frame";
 import { useIsOnSlide } from "../shared/on-slide";
+import { useBatches } from "../shared/use-batches";
 import { Backdrop } from "./backdrop";
 import type { Board } from "./board";
-import { NODE_TYPES } from "./card-node";
-import { elementsOf, type Elements } from "./elements";
-import { fitOf, type Container, type Fit } from "./fit";
-import { EDGE_TYPES } from "./relation-edge";
-import { spacingOf, withSpacing } from "./spacing";
+import { SQUARE } from "./card-height";
+import { cardText, edgeText, headOf, labelTexts } from "./card-text";
+import { withChanges, type StepDrawing } from "./changes";
+import { CARD_INSET, CHIP, EM } from "./chip-rows";
+import { Edges } from "./edges";
+import { planOf, type Arrangement, type Medium, type Plan } from "./forms";
+import { PlacedObject, type CardItem } from "./object-card";
 
-function useContainer(element: RefObject<HTMLElement | null>): Container | undefined {
-  const [size, setSize] = useState<Omit<Container, "medium">>();
-  useEffect(() => {
-    const observer = new ResizeObserver(([entry]) => {
-      if (!entry || entry.contentRect.width === 0) return;
-      const { width: w, height: h } = entry.contentRect;
-      setSize({ w, h, baseZoom: parseFloat(getComputedStyle(entry.target).fontSize) / 16 });
-    });
-    if (element.current) observer.observe(element.current);
-    return () => observer.disconnect();
-  }, [element]);
-  const isFigure = useContext(FigurePictureContext) !== null;
-  const medium = useIsOnSlide() ? "slide" : isFigure ? "figure" : "app";
-  return useMemo(() => size && { ...size, medium }, [size, medium]);
+const SIZES = styleVars({
+  "--inset": `${CARD_INSET / EM}em`,
+  "--chip-padding": `${CHIP.padding / EM}em`,
+  "--chip-gap": `${CHIP.gap / EM}em`,
+  "--square": `${SQUARE / EM}em`,
+});
+
+const isAbout = ({ about }: CaptionView, { id, mark }: ObjectNode): boolean =>
+  about.includes(id) || about.includes(entityOfMark(mark)?.id ?? id);
+
+function narratedCount(card: Card, captions: readonly CaptionView[]): number | undefined {
+  const last = captions.findLast((caption) => caption.key.endsWith("-scaled") && isAbout(caption, card));
+  return last?.key === "replicaset-scaled" || last?.key === "deployment-scaled"
+    ? last.values.before
+    : undefined;
 }
 
-interface GraphProps {
-  readonly view: ObjectsView;
+const nameOf = (card: Card | undefined): string =>
+  card?.missing ? cardText(card).join(" ") : card?.folded ? headOf(card) : `${card?.kind} ${card?.shortName}`;
+
+function itemsOf(drawing: StepDrawing, board: Board, captions: readonly CaptionView[]): CardItem[] {
+  const cards = new Map(drawing.cards.map((card) => [card.id, card]));
+  const edges = drawing.edges.filter(({ change }) => change !== "gone");
+  const outOf = groupBy(edges, ({ from }) => from);
+  return [...board.places].flatMap(([id, place]) => {
+    const card = cards.get(id);
+    if (card === undefined) return [];
+    const members: readonly ObjectNode[] = card.folded?.members ?? [card];
+    const lit = members.flatMap((one) => (captions.some((caption) => isAbout(caption, one)) ? one.id : []));
+    const description = [
+      ...(outOf.get(id) ?? []).map((edge) => `${edgeText(edge)} ${nameOf(cards.get(edge.to))}`),
+      ...labelTexts(card),
+      ...(board.frames.length > 0 ? [`${objectsMessages().namespace} ${card.area}`] : []),
+    ].join(", ");
+    const earlier = card.was?.summary;
+    const countBefore = earlier && "want" in earlier ? earlier.want : narratedCount(card, captions);
+    return { card, place, lit, countBefore, description };
+  });
+}
+
+interface PictureProps {
+  readonly drawing: StepDrawing;
   readonly captions: readonly CaptionView[];
-}
-
-type FlowProps = GraphProps & { readonly container: Container };
-
-interface Picture extends FlowProps, Elements {
+  readonly plan: Plan;
   readonly fit: Fit;
-  /** The fit's board, after its cards were moved apart by `spacing`. */
-  readonly board: Board;
-  readonly spacing: number;
-  /** The space above the graph (px). */
-  readonly top: number;
+  readonly onArranged: (arrangement: Arrangement) => void;
 }
 
-function pictureOf(props: FlowProps, before?: Picture): Picture {
-  const { view, container, captions } = props;
-  const previous = before?.container === container ? before : undefined;
-  const fit = previous?.view === view ? previous.fit : fitOf(view, container, previous?.fit);
-  const isSlide = container.medium === "slide";
-  const spacing = isSlide ? spacingOf(fit.board, container.h / fit.zoom, previous?.spacing) : 1;
-  const board = withSpacing(fit.board, spacing);
-  const free = isSlide ? Math.max(0, container.h - board.h * fit.zoom) : 0;
-  // A slide's graph is centered, and then stays where it is while it fits.
-  const top = previous?.fit.zoom === fit.zoom && previous.top <= free ? previous.top : Math.floor(free / 2);
-  return { ...props, fit, board, spacing, top, ...elementsOf(view, board, captions, before) };
-}
-
-/** Derives each layout from the previous one. */
-function usePicture(props: FlowProps): Picture {
-  const [picture, setPicture] = useState(() => pictureOf(props));
-  const { view, container, captions } = picture;
-  if (view !== props.view || container !== props.container || captions !== props.captions)
-    setPicture(pictureOf(props, picture));
-  return picture;
-}
-
-function Flow(props: FlowProps): ReactNode {
-  const { fit, board, top, container, ...all } = usePicture(props);
-  const nodes = useBatches(all.nodes);
-  const edges = useMemo(() => {
-    const ids = new Set(nodes.map(({ id }) => id));
-    return all.edges.filter(({ source, target }) => ids.has(source) && ids.has(target));
-  }, [nodes, all.edges]);
-  const { zoom } = fit;
-  const viewport = useMemo(() => ({ x: 0, y: top, zoom }), [top, zoom]);
-  const flow = useRef<HTMLDivElement>(null);
-  const lit = nodes.find(({ data }) => data.lit.length > 0)?.id;
+function Picture({ drawing, captions, plan, fit, onArranged }: PictureProps): ReactNode {
+  const arrangement = useMemo(() => plan.arrange(fit), [plan, fit]);
+  useLayoutEffect(() => onArranged(arrangement), [onArranged, arrangement]);
+  const { board, top } = arrangement;
+  const items = useBatches(useMemo(() => itemsOf(drawing, board, captions), [drawing, board, captions]));
+  const ref = useRef<HTMLDivElement>(null);
+  const followed = fit.form.startsWith("long") && items.find(({ lit }) => lit.length > 0)?.card.id;
   useEffect(() => {
-    if (lit !== undefined) intoView(flow.current?.querySelector("button[data-lit]"));
-  }, [lit]);
-  const words = objectsMessages();
-  const size = {
-    minWidth: board.w * zoom > container.w + 1 ? board.w * zoom : undefined,
-    height: Math.floor(Math.max(board.h * zoom, container.h)),
-  };
+    if (followed) intoView(ref.current?.querySelector("button[data-lit]"));
+  }, [followed]);
   return (
-    <div className="relative" style={size}>
-      <Backdrop board={board} style={{ top, fontSize: 16 * zoom }} />
-      <ReactFlow
-        ref={flow}
-        aria-label={words.graph(props.view.namespace)}
-        nodes={nodes}
-        edges={edges}
-        nodeTypes={NODE_TYPES}
-        edgeTypes={EDGE_TYPES}
-        defaultViewport={viewport}
-        viewport={viewport}
-        onPaneClick={clearSelection}
-        onKeyDownCapture={onArrowKey}
-        {...READ_ONLY}
-      />
+    <div ref={ref} className="objects-board" style={{ top: `${top / EM}em`, height: `${board.h / EM}em` }}>
+      <Backdrop board={board} />
+      <Edges edges={drawing.edges} items={items} font={fit.font} />
+      {items.map((item) => (
+        <PlacedObject key={item.card.id} {...item} />
+      ))}
     </div>
   );
 }
 
-/** The browser handles scrolling. */
-const READ_ONLY = {
-  ...READ_ONLY_FLOW,
-  connectionMode: ConnectionMode.Loose,
-  minZoom: 0.05,
-  maxZoom: 8,
-  panOnDrag: false,
-  zoomOnScroll: false,
-  zoomOnPinch: false,
-  preventScrolling: false,
-};
+/** Derives each plan from the arrangement that was last displayed. */
+function createPlanner(): {
+  readonly plan: (drawing: StepDrawing, medium: Medium) => Plan;
+  readonly remember: (arrangement: Arrangement) => void;
+} {
+  let last: Arrangement | undefined;
+  return {
+    plan: (drawing, medium) => planOf(drawing, medium, last),
+    remember: (arrangement) => void (last = arrangement),
+  };
+}
 
-export function Graph(props: GraphProps): ReactNode {
-  const element = useRef<HTMLDivElement>(null);
-  const container = useContainer(element);
+interface GraphProps {
+  readonly view: ObjectsView;
+  /** The view at a slide's step before. */
+  readonly before: ObjectsView | undefined;
+  readonly captions: readonly CaptionView[];
+}
+
+export function Graph({ view, before, captions }: GraphProps): ReactNode {
+  const isFigure = use(FigurePictureContext) !== null;
+  const medium = useIsOnSlide() ? "slide" : isFigure ? "figure" : "app";
+  const [planner] = useState(createPlanner);
+  const drawing = useMemo(() => withChanges(view, before), [view, before]);
+  const plan = useMemo(() => planner.plan(drawing, medium), [planner, drawing, medium]);
   return (
-    <div ref={element} className="objects">
-      {container && <Flow {...props} container={container} />}
-    </div>
+    <Frame
+      forms={plan.forms}
+      className="objects"
+      style={SIZES}
+      role="group"
+      aria-label={objectsMessages().graph(view.namespace)}
+      onClick={({ target }) => target instanceof Element && target.matches(".objects") && clearSelection()}
+      onKeyDownCapture={onArrowKey}
+    >
+      {(fit) => <Picture {...{ drawing, captions, plan, fit }} onArranged={planner.remember} />}
+    </Frame>
   );
 }

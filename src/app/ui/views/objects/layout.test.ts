@@ -36,10 +36,10 @@ function graphOf(sets: readonly string[], more: readonly Card[] = []): Pick<Obje
 
 it("keeps card positions stable during a rolling update with a lesson open", () => {
   const area = { w: 940, h: 450 };
-  let before = layoutOf(graphOf(["abc"]), area);
+  let before = layoutOf(graphOf(["abc"]), area.w, "full");
   expect(new Set([...before.places.values()].map(({ x }) => x)).size).toBe(5);
   for (const step of ["abc/", "abc/d", "ac/de", "c/def", "/def"]) {
-    const next = layoutOf(graphOf(step.split("/")), area, before);
+    const next = layoutOf(graphOf(step.split("/")), area.w, "full", before);
     for (const [id, place] of next.places)
       expect(place, `${id} at ${step}`).toEqual(before.places.get(id) ?? place);
     expect(next.height).toBeLessThanOrEqual(area.h);
@@ -65,7 +65,7 @@ it("keeps cards within the width and without overlap, whatever the previous layo
     let layout: Layout | undefined;
     for (const [pods, others, w] of all) {
       const graph = graphOf(pods, others);
-      layout = layoutOf(graph, { w, h: 600 }, layout);
+      layout = layoutOf(graph, w, "full", layout);
       const places = [...layout.places.values()];
       expect(places).toHaveLength(graph.cards.length);
       const misplaced = places.filter(

@@ -1,10 +1,11 @@
 /**
  * Lays out the object graph. Owners and pods form stacked trees, and other cards go beside their related objects. A
- * card keeps its previous position unless one above needs the space, or gaps would push others out of view.
+ * card keeps its previous position unless one above needs the space.
  */
 import type { Card, ObjectsView } from "../../../../scene/objects/types";
 import { groupBy } from "../../../../shared/data/group-by";
-import { DENSITIES, GAP, heightOf, LINE, type Density } from "./card-height";
+import { GAP, heightOf, type Density } from "./card-height";
+import { LINE } from "./chip-rows";
 import { columnOf, columnsOf, type Column, type Columns, type Drawn } from "./columns";
 
 export interface Place extends Column {
@@ -14,17 +15,11 @@ export interface Place extends Column {
   readonly top: number;
 }
 
-export interface LayoutArea {
-  readonly w: number;
-  readonly h: number;
-}
-
 export interface Layout {
   /** The position of each card, in tab order. */
   readonly places: ReadonlyMap<string, Place>;
   readonly columns: Columns;
   readonly height: number;
-  readonly density: Density;
 }
 
 type Graph = Drawn & Pick<ObjectsView, "edges">;
@@ -35,27 +30,36 @@ const MAX_DRIFT = 300;
 const isInTree = ({ role, missing }: Card): boolean =>
   role === "pod" ? missing?.key !== "no-object" : role === "owner" || role === "set" || role === "rule";
 
+type Children = ReadonlyMap<string | undefined, readonly Card[]>;
+
+function childrenOf(cards: readonly Card[]): Children {
+  const tree = cards.filter(isInTree);
+  const ids = new Set<string | undefined>(tree.map(({ id }) => id));
+  return groupBy(tree, ({ parent }) => (ids.has(parent) ? parent : undefined));
+}
+
+function depthBelow(children: Children, id?: string): number {
+  const owners = (children.get(id) ?? []).filter(({ role }) => role === "owner" || role === "set");
+  return Math.max(0, ...owners.map((card) => 1 + depthBelow(children, card.id)));
+}
+
+export const columnsFor = (graph: Drawn, width: number): Columns =>
+  columnsOf(graph, depthBelow(childrenOf(graph.cards)), width);
+
 class CardPlacer {
   readonly places = new Map<string, Place>();
   readonly columns: Columns;
-  readonly #children: ReadonlyMap<string | undefined, readonly Card[]>;
+  readonly #children: Children;
   readonly #before: ReadonlyMap<string, Place> | undefined;
   readonly #density: Density;
 
   constructor(graph: Graph, width: number, density: Density, before?: Layout) {
-    const tree = graph.cards.filter(isInTree);
-    const ids = new Set<string | undefined>(tree.map(({ id }) => id));
-    this.#children = groupBy(tree, ({ parent }) => (ids.has(parent) ? parent : undefined));
-    this.#before = before?.places;
+    this.#children = childrenOf(graph.cards);
+    this.columns = columnsFor(graph, width);
+    this.#before = before?.columns.owners.length === this.columns.owners.length ? before.places : undefined;
     this.#density = density;
-    this.columns = columnsOf(graph, this.#depthBelow(undefined), width);
     this.#stack(this.#children.get(undefined) ?? [], 0, GAP);
     this.#placeRelatedCards(graph);
-  }
-
-  #depthBelow(id: string | undefined): number {
-    const owners = (this.#children.get(id) ?? []).filter(({ role }) => role === "owner" || role === "set");
-    return Math.max(0, ...owners.map((card) => 1 + this.#depthBelow(card.id)));
   }
 
   /** A card's previous top coordinate. Returns Infinity for new cards and for piles, which can fill any gap. */
@@ -181,24 +185,7 @@ class CardPlacer {
 export const bottomOf = (places: ReadonlyMap<string, Place>): number =>
   Math.max(0, ...[...places.values()].map(({ y, h }) => y + h)) + GAP;
 
-/** If no layout fits, keep the gaps until they make it this many times taller than a fresh one. */
-const MAX_HEIGHT_RATIO = 1.4;
-
-/** Takes the first density that fits. If none does, the graph scrolls, and keeps its labels. */
-export function layoutOf(graph: Graph, area: LayoutArea, before?: Layout): Layout {
-  const placed = (density: Density, from?: Layout): Layout => {
-    const { places, columns } = new CardPlacer(graph, area.w, density, from);
-    return { places, columns, height: bottomOf(places), density };
-  };
-  const tried: Layout[] = [];
-  for (const density of DENSITIES)
-    if (tried.every(({ height }) => height > area.h)) tried.push(placed(density));
-  const [full = placed("full"), compact = full] = tried;
-  const fresh =
-    tried.find(({ height }) => height <= area.h) ?? (compact.height < full.height ? compact : full);
-  if (before === undefined || before.columns.owners.length !== fresh.columns.owners.length) return fresh;
-  if (before.density === "minimal" && fresh.density !== "minimal") return fresh;
-  if (before.density === "compact" && full.height < area.h * 0.75) return fresh;
-  const kept = placed(before.density, before);
-  return kept.height <= (fresh.height <= area.h ? area.h : fresh.height * MAX_HEIGHT_RATIO) ? kept : fresh;
+export function layoutOf(graph: Graph, width: number, density: Density, before?: Layout): Layout {
+  const { places, columns } = new CardPlacer(graph, width, density, before);
+  return { places, columns, height: bottomOf(places) };
 }

@@ -59,7 +59,7 @@ function useRegisterActions(view: ObjectsView | undefined): void {
 
 export function Objects(): ReactNode {
   const captions = useHighlightedCaptions();
-  const view = useObjects(captions);
+  const { view, before } = useObjects(captions);
   useRegisterActions(view instanceof Error ? undefined : view);
   if (view === undefined) return <Loading />;
   if (view instanceof Error) return <p className="objects-note">{view.message}</p>;
@@ -68,7 +68,12 @@ export function Objects(): ReactNode {
     <>
       <Tools view={view} />
       {view.cards.length > 0 ? (
-        <Graph key={`${view.namespace} ${view.hiddenKinds.join()}`} view={view} captions={captions} />
+        <Graph
+          key={`${view.namespace} ${view.hiddenKinds.join()}`}
+          view={view}
+          before={before}
+          captions={captions}
+        />
       ) : view.workloads.length > 0 ? (
         <WorkloadList rows={view.workloads} />
       ) : (

@@ -10,7 +10,6 @@ export interface SectionLayout {
   readonly height: number;
   /** The width between columns. */
   readonly gap: number;
-  readonly minWidth: number;
 }
 
 const PERMISSION_ROLES = ["subject", "binding", "rbac-role"];
@@ -19,7 +18,10 @@ const PERMISSION_WIDTHS = [150, 164, 196];
 const WIDE_ROLE = 300;
 /** A binding stays near the top of a tall role, so that both are in view. */
 const MAX_OFFSET = 70;
-const LIMIT_WIDTH = 340;
+const STACKED_WIDTH = 240;
+/** The least width of a section with one column. */
+export const COLUMN_WIDTH = 340;
+export const PERMISSIONS_WIDTH = spread(PERMISSION_WIDTHS, 0).minWidth;
 
 export const isPermission = ({ role }: Card): boolean => PERMISSION_ROLES.includes(role);
 
@@ -28,12 +30,14 @@ export function permissionsLayout(
   cards: readonly Card[],
   edges: readonly ObjectEdge[],
   width: number,
+  isUpright: boolean,
 ): SectionLayout {
-  const { minWidth } = spread(PERMISSION_WIDTHS, width);
+  const isStacked =
+    isUpright || width < PERMISSIONS_WIDTH * 0.9 || cards.every(({ role }) => role === "subject");
   const widths = PERMISSION_WIDTHS.map((w, at) =>
-    at === 2 ? Math.max(w, Math.min(WIDE_ROLE, w + width - minWidth)) : w,
+    at === 2 ? Math.max(w, Math.min(WIDE_ROLE, w + width - PERMISSIONS_WIDTH)) : w,
   );
-  const { all: columns, gap } = spread(widths, width);
+  const { all: columns, gap } = spread(isStacked ? [STACKED_WIDTH] : widths, width);
   const byId = new Map(cards.map((card) => [card.id, card]));
   const outOf = groupBy(edges, ({ from }) => from);
   const places = new Map<string, Place>();
@@ -41,7 +45,8 @@ export function permissionsLayout(
     const top = bottomOf(places);
     const stacks = columns.map((column, at) =>
       row
-        .filter(({ id, role }) => role === PERMISSION_ROLES[at] && !places.has(id))
+        .filter(({ id, role }) => (isStacked || role === PERMISSION_ROLES[at]) && !places.has(id))
+        .sort((a, b) => PERMISSION_ROLES.indexOf(a.role) - PERMISSION_ROLES.indexOf(b.role))
         .map((card) => ({ id: card.id, ...column, h: heightOf(card, column.w, "full") })),
     );
     const heights = stacks.map((stack) => stack.reduce((sum, { h }) => sum + h + GAP, 0));
@@ -56,13 +61,13 @@ export function permissionsLayout(
   for (const binding of cards.filter(({ role }) => role === "binding"))
     placeRow([binding, ...(outOf.get(binding.id) ?? []).flatMap(({ to }) => byId.get(to) ?? [])]);
   placeRow(cards);
-  return { places, height: bottomOf(places), gap, minWidth };
+  return { places, height: bottomOf(places), gap };
 }
 
 /** Fills as many columns as fit, always adding to the shortest. */
 export function limitsLayout(cards: readonly Card[], width: number): SectionLayout {
   const available = width - 2 * MARGIN + GAP;
-  const count = Math.max(1, Math.floor(available / LIMIT_WIDTH));
+  const count = Math.max(1, Math.floor(available / COLUMN_WIDTH));
   const w = Math.floor(available / count) - GAP;
   const bottoms = Array.from({ length: count }, () => GAP);
   const places = new Map<string, Place>();
@@ -73,5 +78,5 @@ export function limitsLayout(cards: readonly Card[], width: number): SectionLayo
     places.set(card.id, { x: MARGIN + at * (w + GAP), w, y, h, top: y });
     bottoms[at] = y + h + GAP;
   }
-  return { places, height: bottomOf(places), gap: GAP, minWidth: LIMIT_WIDTH };
+  return { places, height: bottomOf(places), gap: GAP };
 }

@@ -1,6 +1,7 @@
 /** Breaks a role's rules, or a namespace's limits, into lines that fit a card. */
 import type { TableRow } from "../../../../scene/objects/types";
-import { CARD_INSET, MONO_WIDTH, shortened } from "./chip-rows";
+import { shortenName } from "../shared/kit/text";
+import { CARD_INSET, LETTER } from "./chip-rows";
 
 const MAX_ROWS = 6;
 /** The lines for one row's items, after the line on which its heads end. */
@@ -22,7 +23,7 @@ export interface TableLines {
 
 /** A resource loses its API group first. */
 const fitted = (word: string, max: number): string =>
-  word.length <= max ? word : shortened(word.replace(/^([a-z]+\.)[a-z][^/[,:]+/, "$1…"), max);
+  word.length <= max ? word : shortenName(word.replace(/^([a-z]+\.)[a-z][^/[,:]+/, "$1…"), max);
 
 function rowLines({ heads, items }: TableRow, max: number): TableLine[] {
   const lines = [{ head: "", rest: "", isIndented: false }];
@@ -55,7 +56,7 @@ function rowLines({ heads, items }: TableRow, max: number): TableLine[] {
 
 /** @param width the card's outer width */
 export function tableLinesOf(rows: readonly TableRow[], width: number): TableLines {
-  const max = Math.floor((width - CARD_INSET) / MONO_WIDTH);
+  const max = Math.floor((width - CARD_INSET) / LETTER);
   const shown = rows.length > MAX_ROWS ? rows.slice(0, MAX_ROWS - 1) : rows;
   return { lines: shown.flatMap((row) => rowLines(row, max)), omitted: rows.length - shown.length };
 }

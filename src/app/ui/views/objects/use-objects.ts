@@ -7,9 +7,16 @@ import { entityMark } from "../../core/navigation/entity-mark";
 import { useNavigation } from "../../core/navigation/navigation";
 import { useQuery } from "../../core/scene/use-query";
 import { sendToWorker } from "../../core/session/worker-connection";
+import { useResultBefore } from "../shared/kit/changes";
 import { useIsOnSlide } from "../shared/on-slide";
 
-export function useObjects(captions: readonly CaptionView[]): ObjectsView | Error | undefined {
+interface Views {
+  readonly view: ObjectsView | Error | undefined;
+  /** The view at a slide's step before. */
+  readonly before: ObjectsView | undefined;
+}
+
+export function useObjects(captions: readonly CaptionView[]): Views {
   const namespace = useNavigation(({ diagram }) => diagram.namespace);
   const workload = useNavigation(({ diagram }) => diagram.workload);
   const hiddenKinds = useNavigation(({ diagram }) => diagram.hiddenKinds);
@@ -18,7 +25,18 @@ export function useObjects(captions: readonly CaptionView[]): ObjectsView | Erro
   );
   const isOnSlide = useIsOnSlide();
   const last = useRef<{ readonly view: ObjectsView; readonly epoch: number }>(undefined);
-  return useQuery(
+  // This query is sent first, so that a deleted object's card never leaves its place.
+  const earlier = useResultBefore(
+    useCallback(
+      (at) => {
+        const lastNamespace = last.current?.view.namespace;
+        const query = { at, namespace, workload, hiddenKinds, isOnSlide, selected, lastNamespace };
+        return sendToWorker({ t: "objects", query });
+      },
+      [namespace, workload, hiddenKinds, isOnSlide, selected],
+    ),
+  );
+  const now = useQuery(
     useCallback(
       async (looked) => {
         const state = useCluster.getState();
@@ -45,4 +63,6 @@ export function useObjects(captions: readonly CaptionView[]): ObjectsView | Erro
       [namespace, workload, hiddenKinds, isOnSlide, selected, captions],
     ),
   );
+  const isComparable = !(now instanceof Error) && earlier?.namespace === now?.namespace;
+  return { view: now, before: (isComparable && earlier) || undefined };
 }

@@ -4,7 +4,8 @@ import type { WorkloadRow } from "../../../../scene/objects/types";
 import { objectsMessages } from "../../../i18n/objects";
 import { useBatches } from "../shared/use-batches";
 import { updateDiagram } from "../../core/navigation/navigation";
-import { ObjectName } from "./object-name";
+import { Card } from "../shared/kit/card";
+import { Name } from "../shared/kit/text";
 
 export function WorkloadList({ rows }: { readonly rows: readonly WorkloadRow[] }): ReactNode {
   const words = objectsMessages();
@@ -16,16 +17,18 @@ export function WorkloadList({ rows }: { readonly rows: readonly WorkloadRow[] }
           const [kind, name] = id.split("/");
           return (
             <li key={id}>
-              <button type="button" className="object" onClick={() => openWorkload(id)}>
-                <span className="object-kind">
-                  {name ? kind : id === "rest" ? words.rest : words.barePods}
-                </span>
-                {name && <ObjectName name={name} />}
+              <Card as="button" surface="inset" className="object" onClick={() => openWorkload(id)}>
+                <small>{name ? kind : id === "rest" ? words.rest : words.barePods}</small>
+                {name && (
+                  <b>
+                    <Name name={name} />
+                  </b>
+                )}
                 <span className="object-line">
                   {words.pods(pods)}{" "}
                   {deadEnds > 0 && <b className="text-bad">· {words.deadEnds(deadEnds)}</b>}
                 </span>
-              </button>
+              </Card>
             </li>
           );
         })}

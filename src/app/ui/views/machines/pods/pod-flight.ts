@@ -20,7 +20,7 @@ function cloneOf(pod: Element, from: DOMRect): HTMLElement {
   const clone = document.createElement("div");
   clone.className = "pod";
   clone.ariaHidden = "true";
-  clone.textContent = pod.querySelector(".podname, .object-name")?.textContent ?? "";
+  clone.textContent = pod.querySelector(".podname")?.textContent ?? "";
   for (const name of ["data-look", "data-fill"]) clone.setAttribute(name, pod.getAttribute(name) ?? "");
   clone.dataset["flying"] = "";
   clone.style.cssText =

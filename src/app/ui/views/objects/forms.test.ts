@@ -1,11 +1,13 @@
 import { expect, it } from "vitest";
-import type { Card, Role } from "../../../../scene/objects/types";
+import type { Card, ObjectsView, Role } from "../../../../scene/objects/types";
 import { pathOfView, viewOfPath } from "../../../../shared/contracts/views";
 import { fc } from "../../../../testing/harness/property";
+import { chooseFit, type Fit } from "../shared/kit/forms";
+import type { Size } from "../shared/kit/geometry";
 import type { Drawing } from "./board";
-import { CARD_INSET, chipRowsOf, MONO_WIDTH } from "./chip-rows";
-import { fitOf } from "./fit";
-import { spacingOf, withSpacing } from "./spacing";
+import { withChanges } from "./changes";
+import { CARD_INSET, CHIP, chipRowsOf, LETTER } from "./chip-rows";
+import { planOf, type Arrangement, type Medium } from "./forms";
 import { tableLinesOf } from "./table-lines";
 
 const CHIPS = [{ text: "app=web" }];
@@ -29,36 +31,50 @@ function drawingOf(namespaces: readonly string[], pods: number, hasSections = fa
   return { namespace: namespaces.join(), cards, edges: [], hiddenKinds: ["endpointslice"] };
 }
 
-it("enlarges a small graph beside a slide's code panel, with all details", () => {
-  const { zoom, board } = fitOf(drawingOf(["shop"], 3), { w: 816, h: 496, baseZoom: 1, medium: "slide" });
-  expect(zoom * 16).toBeGreaterThan(18.5);
-  expect(board.density).toBe(0);
+function fitted(drawing: Drawing, frame: Size, medium: Medium, base = 16): Fit & Arrangement {
+  const { forms, arrange } = planOf(drawing, medium);
+  const fit = chooseFit(forms, frame, base, () => 0);
+  if (!fit) throw new Error("No form was chosen.");
+  return { ...fit, ...arrange(fit) };
+}
+
+it.each([1, 2, 3, 4, 5, 6, 7, 8])("has 18 px beside a code panel with %i pods", (pods) => {
+  const { font, share, density } = fitted(drawingOf(["shop"], pods), { w: 756, h: 496 }, "slide");
+  expect(font).toBeGreaterThanOrEqual(18);
+  expect(share).toBe(1);
+  if (pods <= 3) expect(density).toBe("full");
 });
 
-it.each([1, 2, 3, 4, 5, 6, 7, 8])(
-  "keeps 18 px beside a code panel, and spreads %i pods within the frame",
-  (pods) => {
-    const { zoom, board } = fitOf(drawingOf(["shop"], pods), {
-      w: 756,
-      h: 496,
-      baseZoom: 1,
-      medium: "slide",
-    });
-    expect(zoom * 16).toBeGreaterThanOrEqual(18);
-    const spread = withSpacing(board, spacingOf(board, 496 / zoom));
-    expect(spread.h * zoom).toBeLessThanOrEqual(496);
-    expect(spread.h).toBeGreaterThanOrEqual(Math.min(board.h * 1.39, (0.89 * 496) / zoom));
-    for (const { y, h } of spread.places.values()) expect(y >= 0 && y + h <= spread.h).toBe(true);
-  },
-);
+it.each([
+  { w: 366, h: 400 },
+  { w: 540, h: 200 },
+])("fits a phone's frame of $w × $h", (frame) => {
+  expect(fitted(drawingOf(["shop"], 3), frame, "slide", 13).share).toBe(1);
+});
 
-it("shrinks a graph to a narrow slide, but lets the app scroll", () => {
-  const widthIn = (medium: "slide" | "app"): number => {
-    const { zoom, board } = fitOf(drawingOf(["shop"], 3), { w: 380, h: 800, baseZoom: 0.75, medium });
-    return Math.round(board.w * zoom);
+it("scrolls a large graph in the app at the app's font", () => {
+  expect(fitted(drawingOf(["shop"], 40), { w: 900, h: 500 }, "app")).toMatchObject({
+    form: "long",
+    font: 16,
+  });
+});
+
+it("keeps a deleted pod and its edge for one step", () => {
+  const viewOf = (pods: number): ObjectsView => {
+    const drawing = drawingOf(["a"], pods);
+    const edges = drawing.cards.flatMap(({ id, parent }) =>
+      parent ? ({ from: parent, to: id, type: "owns" } as const) : [],
+    );
+    return { ...drawing, edges, version: "", namespaces: [], workloads: [], omitted: 0 };
   };
-  expect(widthIn("slide")).toBe(380);
-  expect(widthIn("app")).toBeGreaterThan(380);
+  for (const [now, before, change] of [
+    [1, 2, "gone"],
+    [2, 1, "new"],
+  ] as const) {
+    const { cards, edges } = withChanges(viewOf(now), viewOf(before));
+    expect(cards.filter((card) => card.change)).toMatchObject([{ id: "a/1", change }]);
+    expect(edges.filter((edge) => edge.change)).toMatchObject([{ to: "a/1", change }]);
+  }
 });
 
 it("keeps each card inside its namespace's frame, without overlap", () => {
@@ -69,7 +85,7 @@ it("keeps each card inside its namespace's frame, without overlap", () => {
     .map((choices) => drawingOf(...choices));
   fc.assert(
     fc.property(drawings, size, medium, (drawing, area, where) => {
-      const { places, frames } = fitOf(drawing, { ...area, baseZoom: 1, medium: where }).board;
+      const { places, frames } = fitted(drawing, area, where).board;
       expect(places.size).toBe(drawing.cards.length);
       const misplaced = [...places].filter(([id, a]) => {
         const frame = frames.find(({ namespace }) => id.startsWith(namespace));
@@ -99,7 +115,7 @@ it("shortens or counts labels that do not fit a card", () => {
           (sum, { lines }) => sum + Math.max(...lines.map(({ length }) => length)),
           0,
         );
-        expect(letters * MONO_WIDTH + row.length * 12).toBeLessThanOrEqual(w - CARD_INSET);
+        expect(letters * LETTER + row.length * CHIP.padding).toBeLessThanOrEqual(w - CARD_INSET);
       }
     }),
   );
@@ -111,7 +127,7 @@ it("shortens or counts the verbs and resources that do not fit a card", () => {
     fc.property(words, words, width, (heads, items, w) => {
       const { lines } = tableLinesOf([{ heads, items }], w);
       for (const { head, rest, isIndented } of lines)
-        expect(((head + rest).length + Number(isIndented)) * MONO_WIDTH).toBeLessThanOrEqual(w - CARD_INSET);
+        expect(((head + rest).length + Number(isIndented)) * LETTER).toBeLessThanOrEqual(w - CARD_INSET);
       const shown = lines.flatMap(({ head, rest }) => (head + rest).split(" "));
       const count = shown.reduce((sum, one) => sum + Number(/^\+(\d+)/.exec(one)?.[1] ?? 1), 0);
       expect(count).toBe(heads.length + items.length);

@@ -1,0 +1,64 @@
+/** The lines below a card's name, broken for its width. Both the layout and the card use the result. */
+import type { Card } from "../../../../scene/objects/types";
+import { objectsMessages } from "../../../i18n/objects";
+import { widthOf } from "../shared/kit/text";
+import { aroundCount, linesOf, refusalTexts } from "./card-text";
+import { CARD_INSET, EM } from "./chip-rows";
+import { tableLinesOf } from "./table-lines";
+
+export interface CardLine {
+  readonly kind?: "count" | "code" | "refusal" | undefined;
+  readonly start?: string;
+  readonly strong?: string;
+  readonly end?: string;
+}
+
+const MAX_WRAPPED_LINES = 5;
+
+/** @param width the card's outer width */
+export const fits = (text: string, width: number): boolean => widthOf(text) * EM <= width - CARD_INSET;
+
+/** A claim has its summary in its first line, so that it is as high as its pod. */
+export const isLow = ({ role, missing }: Card): boolean => role === "claim" && !missing;
+
+function wrapped(text: string, width: number, kind?: "refusal"): CardLine[] {
+  const lines: string[] = [];
+  for (const word of text.split(" ")) {
+    const longer = `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && (fits(longer, width) || lines.length === MAX_WRAPPED_LINES))
+      lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines.map((start) => ({ kind, start }));
+}
+
+function summaryLines(card: Card, width: number): CardLine[] {
+  const { summary, missing, role } = card;
+  if (missing || role === "subject" || role === "binding")
+    return [
+      ...linesOf(card).flatMap((text) => wrapped(text, width)),
+      ...refusalTexts(card).flatMap((text) => wrapped(text, width, "refusal")),
+    ];
+  if (summary?.key === "table" && summary.rows.length > 0) {
+    const { lines, omitted } = tableLinesOf(summary.rows, width);
+    return [
+      ...lines.map(({ head, rest, isIndented }): CardLine => {
+        return { kind: "code", start: isIndented ? " " : "", strong: head, end: rest };
+      }),
+      ...(omitted > 0 ? [{ start: objectsMessages().more(omitted) }] : []),
+    ];
+  }
+  if (!summary || !("want" in summary)) return isLow(card) ? [] : linesOf(card).map((start) => ({ start }));
+  const [start, end] = aroundCount(summary);
+  const count = { kind: "count", start, strong: String(summary.want) } as const;
+  const image = { start: summary.image.replaceAll(/\s+/g, " ") };
+  if (summary.key === "replicas") return [image, count];
+  if (fits(start + count.strong + end, width)) return [{ ...count, end }];
+  return end ? [count, { start: end.trim() }] : [image, { ...count, start: "replicas: " }];
+}
+
+/** "Terminating" is too long to follow the kind. */
+export const cardLinesOf = (card: Card, width: number): readonly CardLine[] => [
+  ...(card.note === "ending" ? [{ start: objectsMessages().notes.ending }] : []),
+  ...summaryLines(card, width),
+];
