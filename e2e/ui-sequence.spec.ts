@@ -9,7 +9,7 @@ test("steps through a scale-up row by row, and shows an arrow's request", async 
   await page.goto("/?view=sequence&present=1");
   await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
   await page.keyboard.press("+");
-  const arrows = page.locator("[data-arrow]");
+  const arrows = page.locator("[data-row]:has([data-arrow])");
   await expect(arrows.first()).toContainText("scale web to 4");
   await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 8e6));
   await expect(arrows).toHaveCount(10);

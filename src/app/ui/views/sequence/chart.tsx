@@ -1,17 +1,19 @@
 /** The lanes and rows of the sequence diagram, virtualized to the viewport. */
-import { useLayoutEffect, useMemo, useRef } from "react";
+import { useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { KeyboardEvent, ReactNode, RefObject } from "react";
-import type { SequenceView } from "../../../../scene/sequence/types";
+import type { Row, SequenceView } from "../../../../scene/sequence/types";
 import { styleVars } from "../../core/components/style-vars";
 import { sequenceMessages } from "../../../i18n/sequence";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { updateDiagram, useNavigation } from "../../core/navigation/navigation";
+import { useSceneBefore } from "../shared/kit/changes";
+import type { Fit } from "../shared/kit/forms";
+import { Frame } from "../shared/kit/frame";
 import { useIsOnSlide } from "../shared/on-slide";
 import { LaneHeaders } from "./heads";
-import { HEADER_HEIGHT, layoutOf, scaleToFit, topOfRow, type Layout, type Section } from "./layout";
+import { HEADER_HEIGHT, formsOf, layoutOf, topOfRow, type Layout, type Section } from "./layout";
 import { Legend } from "./legend";
 import { SequenceRow, type RowState } from "./row";
-import { useViewport, type Viewport } from "./use-viewport";
 import { timeText } from "./labels";
 import { useBoard } from "../../core/session/board";
 
@@ -23,6 +25,14 @@ const MOVES: Readonly<Partial<Record<string, number>>> = {
   Home: -Infinity,
   End: Infinity,
 };
+
+/** The visible part of the rows. */
+interface Viewport {
+  readonly top: number;
+  readonly height: number;
+  /** The size of one em in pixels. The others are in em. */
+  readonly em: number;
+}
 
 /** Scrolls `row` and the next two into view whenever it changes. */
 function useScrollToRow(
@@ -92,18 +102,8 @@ function timeAt({ rows, began, depth }: SequenceView, index: number): string {
   return own === (before || earlier) ? "" : own;
 }
 
-/** On a slide, the em is scaled so that the whole diagram fills the viewport. */
-function useScaledViewport(ref: RefObject<HTMLElement | null>, { lanes, rows }: SequenceView): Viewport {
-  const { width, height, top, em } = useViewport(ref);
-  const isOnSlide = useIsOnSlide();
-  const scale = useMemo(
-    () => (isOnSlide && em > 0 ? scaleToFit(lanes, rows, { width, height }, em) : 1),
-    [isOnSlide, lanes, rows, width, height, em],
-  );
-  return { width: width / scale, height: height / scale, top: top / scale, em: em * scale };
-}
-
 interface Scrolling extends Viewport {
+  readonly onScroll: () => void;
   readonly layout: Layout;
   /** When viewing the past, the last row at or before that instant. */
   readonly reached: number | undefined;
@@ -113,11 +113,16 @@ function useScrolling(
   ref: RefObject<HTMLElement | null>,
   view: SequenceView,
   current: number | undefined,
+  { w, h, font: em, form }: Fit,
 ): Scrolling {
   const { rows, lanes } = view;
-  const viewport = useScaledViewport(ref, view);
-  const { width, height, top } = viewport;
-  const layout = useMemo(() => layoutOf(lanes, rows, { width, height }), [lanes, rows, width, height]);
+  const layout = useMemo(
+    () => layoutOf(lanes, rows, { w: w / em, h: h / em }, form === "long"),
+    [lanes, rows, w, h, em, form],
+  );
+  const [scrollTop, setScrollTop] = useState(0);
+  const [top, height] = [scrollTop / em, h / em - layout.legendHeight];
+  const viewport = { top, height, em };
   const reached = useCluster(({ looking }) =>
     looking ? rows.findLastIndex(({ at }) => at <= looking.time) : undefined,
   );
@@ -130,7 +135,7 @@ function useScrolling(
   useScrollToRow(ref, layout, viewport, current ?? reached ?? (lastPointed < 0 ? undefined : lastPointed));
   useFollow(ref, rows.length, plays && seesEnd && current === undefined && view.depth !== "messages");
   useRovingFocus(ref, current);
-  return { ...viewport, layout, reached };
+  return { ...viewport, layout, reached, onScroll: () => setScrollTop(ref.current?.scrollTop ?? 0) };
 }
 
 interface ChartProps {
@@ -140,22 +145,30 @@ interface ChartProps {
   readonly onOpen: (row: number) => void;
 }
 
-export function Chart({ view, current, onOpen }: ChartProps): ReactNode {
+/** The first and the last row to highlight: the selected one, those of a slide's step, or that of the beat. */
+function useLitRows({ rows }: SequenceView, current: number | undefined): readonly [number, number] {
+  const beat = useCluster((state) => sceneOf(state)?.beat?.id ?? 0);
+  const since = useSceneBefore()?.time ?? Infinity;
+  const now = useCluster(({ looking }) => (since === Infinity ? Infinity : (looking?.time ?? Infinity)));
+  const isNew = ({ at }: Row): boolean => at > since && at <= now;
+  if (current === undefined && rows.some(isNew)) return [rows.findIndex(isNew), rows.findLastIndex(isNew)];
+  const lit = current ?? rows.findIndex(({ sentences }) => sentences.includes(beat));
+  return [lit, lit];
+}
+
+function Sections({ view, current, onOpen, fit }: ChartProps & { readonly fit: Fit }): ReactNode {
   const { rows } = view;
   const ref = useRef<HTMLDivElement>(null);
-  const { layout, reached, top, height, em } = useScrolling(ref, view, current);
-  const drawn =
-    em === 0
-      ? []
-      : layout.sections
-          .map((section) => ({ section, shown: renderedRows(section, layout, [top, top + height], current) }))
-          .filter(({ shown }) => shown.length > 0);
-  const beat = useCluster((state) => sceneOf(state)?.beat?.id ?? 0);
+  const { layout, reached, top, height, em, onScroll } = useScrolling(ref, view, current, fit);
+  const drawn = layout.sections
+    .map((section) => ({ section, shown: renderedRows(section, layout, [top, top + height], current) }))
+    .filter(({ shown }) => shown.length > 0);
   const selected = useNavigation((state) => state.selected?.id ?? "");
-  const lit = current ?? rows.findIndex(({ sentences }) => sentences.includes(beat));
-  const litRow = rows[lit];
+  const [first, last] = useLitRows(view, current);
+  const litRow = rows[last];
+  const isLit = (at: number): boolean => at >= first && at <= last;
   const stateOf = (at: number): RowState => {
-    if (at === lit) return at === current ? "current" : "lit";
+    if (isLit(at)) return at === current ? "current" : "lit";
     return at > (current ?? reached ?? Infinity) ? "ahead" : "past";
   };
   const sizes = {
@@ -165,47 +178,58 @@ export function Chart({ view, current, onOpen }: ChartProps): ReactNode {
     "--times": layout.times,
   };
   return (
-    <div
-      ref={ref}
-      className="seq-chart"
-      translate="no"
-      role="presentation"
-      onKeyDown={(event) => move(event, current, rows.length)}
-    >
+    <>
+      {" "}
       <div
-        style={{ ...styleVars(sizes), fontSize: em || undefined }}
-        data-roomy={layout.rowHeight > 2.4 && layout.times > 0}
+        ref={ref}
+        style={{ height: `${height}em` }}
+        onScroll={onScroll}
+        className="seq-chart"
+        translate="no"
+        role="presentation"
+        onKeyDown={(event) => move(event, current, rows.length)}
       >
-        {drawn.map(({ section, shown }) => (
-          <div
-            key={section.start}
-            className="seq-section"
-            style={styleVars({ "--top": section.top, "--height": section.height })}
-          >
-            <LaneHeaders section={section} lit={litRow?.kind === "watch" ? litRow.to : litRow?.from} />
-            <ol aria-label={sequenceMessages().title}>
-              {shown.map(
-                (at) =>
-                  rows[at] && (
-                    <SequenceRow
-                      key={at}
-                      row={rows[at]}
-                      index={at}
-                      count={rows.length}
-                      section={section}
-                      time={timeAt(view, at)}
-                      state={stateOf(at)}
-                      isSelected={rows[at].about.includes(selected)}
-                      isTabStop={at === (current ?? drawn[0]?.shown[0])}
-                      onOpen={onOpen}
-                    />
-                  ),
-              )}
-            </ol>
-          </div>
-        ))}
-        {em > 0 && <Legend rows={rows} layout={layout} />}
+        <div style={styleVars(sizes)}>
+          {drawn.map(({ section, shown }) => (
+            <div
+              key={section.start}
+              className="seq-section"
+              style={styleVars({ "--top": section.top, "--height": section.height })}
+            >
+              <LaneHeaders section={section} lit={litRow?.kind === "watch" ? litRow.to : litRow?.from} />
+              <ol aria-label={sequenceMessages().title}>
+                {shown.map(
+                  (at) =>
+                    rows[at] && (
+                      <SequenceRow
+                        key={at}
+                        row={rows[at]}
+                        index={at}
+                        count={rows.length}
+                        section={section}
+                        time={layout.times > 0 ? timeAt(view, at) : ""}
+                        state={stateOf(at)}
+                        turn={isLit(at) ? at - first : 0}
+                        turns={last - first + 1}
+                        em={em}
+                        isSelected={rows[at].about.includes(selected)}
+                        isTabStop={at === (current ?? drawn[0]?.shown[0])}
+                        onOpen={onOpen}
+                      />
+                    ),
+                )}
+              </ol>
+            </div>
+          ))}
+        </div>
       </div>
-    </div>
+      <Legend rows={rows} em={em} />
+    </>
   );
+}
+
+export function Chart(props: ChartProps): ReactNode {
+  const [{ lanes, rows }, isOnSlide] = [props.view, useIsOnSlide()];
+  const forms = useMemo(() => formsOf(lanes, rows, isOnSlide), [lanes, rows, isOnSlide]);
+  return <Frame forms={forms}>{(fit) => <Sections {...props} fit={fit} />}</Frame>;
 }

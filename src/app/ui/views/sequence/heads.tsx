@@ -4,6 +4,7 @@ import { openInside } from "../../core/actions/inside-actions";
 import { InlineIcon } from "../../core/components/component-icon";
 import { styleVars } from "../../core/components/style-vars";
 import { sequenceMessages } from "../../../i18n/sequence";
+import { Card } from "../shared/kit/card";
 import type { Section } from "./layout";
 import { fullName, isHub, nameOf } from "./labels";
 
@@ -17,13 +18,14 @@ export function LaneHeaders({ section, lit }: LaneHeadersProps): ReactNode {
   const columns = [...section.columns.values()];
   return (
     <>
-      <div className="seq-heads" data-wide={section.isWide}>
+      <div className="seq-heads">
         {columns.map(({ lane, x, width }) => (
-          <button
+          <Card
+            as="button"
+            surface="inset"
             key={lane.id}
-            type="button"
             data-lane={lane.id}
-            data-told={lane.id === lit}
+            isActing={lane.id === lit}
             disabled={!lane.place}
             title={lane.place ? sequenceMessages().lookInside(fullName(lane)) : fullName(lane)}
             style={styleVars({ "--x": x, "--width": width })}
@@ -33,8 +35,8 @@ export function LaneHeaders({ section, lit }: LaneHeadersProps): ReactNode {
               {section.hasIcons && <InlineIcon name={lane.process || "kubectl"} />}
               {nameOf(lane).title}
             </b>{" "}
-            <span>{nameOf(lane).below}</span>
-          </button>
+            <small>{nameOf(lane).below}</small>
+          </Card>
         ))}
       </div>
       {columns.map(({ lane, x }) => (

@@ -1,24 +1,27 @@
 /**
- * Lays out lanes and rows, in em. Text never shrinks: if the lanes do not fit, the rows are split into sections,
+ * Lays out lanes and rows, in em. If the lanes do not fit, the rows are split into sections,
  * each with its own lane headers.
  */
 import type { Lane, Row } from "../../../../scene/sequence/types";
+import type { Form } from "../shared/kit/forms";
+import type { Size } from "../shared/kit/geometry";
+import { widthOf as textWidthOf } from "../shared/kit/text";
 import { nameOf } from "./labels";
 
 /** Height of the lane headers, and padding below a section's last row. */
 export const HEADER_HEIGHT = 3.1;
 const SECTION_PADDING = 0.4;
-const ROW = { min: 1.75, scrolling: 2.2, max: 2.9 };
-/** Below this width the time column is hidden. */
+/** The least and the greatest height of a row. */
+const ROW = { fitted: { min: 1.5, max: 5 }, long: { min: 1.75, max: 2.9 } };
+const SCROLLING_ROW = 2.2;
+/** The space at the right of the lanes. A long diagram has its scrollbar there. */
+const MARGIN = { fitted: 0.3, long: 1 };
+const LEGEND_LINE = 1.4;
+/** Below this width the time column is hidden, and the legend has two lines. */
 const NARROW = 40;
 const TIME_COLUMN_WIDTH = 4;
-/** Average width of a bold character. */
-const CHAR_WIDTH = 0.55;
-
-export interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+/** Bold letters are this much wider. */
+const BOLD = 1.04;
 
 export interface Column {
   readonly lane: Lane;
@@ -33,13 +36,13 @@ export interface Section {
   readonly end: number;
   readonly top: number;
   readonly height: number;
-  /** Whether there is space for larger lane names. */
-  readonly isWide: boolean;
   readonly hasIcons: boolean;
   readonly columns: ReadonlyMap<string, Column>;
 }
 
-export interface Layout extends Size {
+export interface Layout {
+  readonly height: number;
+  readonly legendHeight: number;
   readonly sections: readonly Section[];
   readonly rowHeight: number;
   /** Width of the time column. */
@@ -48,7 +51,7 @@ export interface Layout extends Size {
 
 function widthOf(lane: Lane): number {
   const { title, below } = nameOf(lane);
-  return Math.min(13, Math.max(title.length, below.length * 0.92) * CHAR_WIDTH + 0.9);
+  return Math.min(13, Math.max(textWidthOf(title) * BOLD, textWidthOf(below)) + 0.8);
 }
 
 interface Run {
@@ -74,16 +77,20 @@ function split(rows: readonly Row[], fits: (ids: ReadonlySet<string>) => boolean
   return starts.map((start, at) => ({ start, ids: idsOf(start, starts[at + 1] ?? rows.length) }));
 }
 
-export function layoutOf(lanes: readonly Lane[], rows: readonly Row[], size: Size): Layout {
-  const times = size.width < NARROW ? 0 : TIME_COLUMN_WIDTH;
-  const available = size.width - times - 0.3;
+export function layoutOf(lanes: readonly Lane[], rows: readonly Row[], size: Size, isLong: boolean): Layout {
+  const kind = isLong ? "long" : "fitted";
+  const legendHeight = (size.w < NARROW ? 2 : 1) * LEGEND_LINE;
+  const times = size.w < NARROW ? 0 : TIME_COLUMN_WIDTH;
+  const available = size.w - times - MARGIN[kind];
   const widths = new Map(lanes.map((lane) => [lane.id, widthOf(lane)]));
   const need = (ids: ReadonlySet<string>): number =>
     [...ids].reduce((sum, id) => sum + (widths.get(id) ?? 0), 0);
   const runs = split(rows, (ids) => need(ids) <= available);
   const fitting =
-    (size.height - 0.1 - runs.length * (HEADER_HEIGHT + SECTION_PADDING)) / Math.max(1, rows.length);
-  const rowHeight = fitting < ROW.min ? ROW.scrolling : Math.min(ROW.max, fitting);
+    (size.h - legendHeight - 0.1 - runs.length * (HEADER_HEIGHT + SECTION_PADDING)) /
+    Math.max(1, rows.length);
+  const rowHeight =
+    fitting >= ROW[kind].min ? Math.min(ROW[kind].max, fitting) : isLong ? SCROLLING_ROW : ROW.fitted.min;
   let top = 0;
   const sections = runs.map(({ start, ids }, at): Section => {
     const end = runs[at + 1]?.start ?? rows.length;
@@ -102,39 +109,39 @@ export function layoutOf(lanes: readonly Lane[], rows: readonly Row[], size: Siz
       end,
       top: top - height,
       height,
-      isWide: slack > 4.4,
       hasIcons: slack > 2.2,
       columns: new Map(columns),
     };
   });
-  return { sections, rowHeight, times, width: size.width, height: top };
+  return { sections, rowHeight, times, legendHeight, height: top };
 }
 
-/** The range of a slide's text size, in percent. Smaller text would be illegible, so a longer diagram scrolls. */
-const SLIDE_SCALE = { max: 126, min: 70, step: 2 };
-/** The smallest text on any slide, in pixels. */
-const MIN_SLIDE_FONT = 12;
+const MIN_WIDTH = 22;
+/** A slide's font has this scale if possible. To avoid scrolling, it shrinks by `MAX_SHRINK` at most. */
+const [SLIDE_SCALE, MAX_SHRINK] = [1.125, 1.3];
 
-/**
- * The largest scale at which the diagram has the fewest sections and needs no scrolling. Without one, the text keeps
- * its size. @param em the unscaled font size, in pixels
- */
-export function scaleToFit(
-  lanes: readonly Lane[],
-  rows: readonly Row[],
-  { width, height }: Size,
-  em: number,
-): number {
-  const minScale = Math.max(SLIDE_SCALE.min / 100, MIN_SLIDE_FONT / em);
-  let best = { scale: Math.max(1, minScale), sections: Infinity };
-  for (let percent = SLIDE_SCALE.max; percent / 100 >= minScale; percent -= SLIDE_SCALE.step) {
-    const scale = percent / 100;
-    if (rows.length * ROW.min * scale > height) continue;
-    const layout = layoutOf(lanes, rows, { width: width / scale, height: height / scale });
-    const sections = layout.sections.length;
-    if (sections < best.sections && layout.height * scale <= height) best = { scale, sections };
-  }
-  return best.scale;
+/** The app's diagram is long: it scrolls by itself, and renders only the rows in view. A slide tries to fit it. */
+export function formsOf(lanes: readonly Lane[], rows: readonly Row[], isOnSlide: boolean): readonly Form[] {
+  const long = { name: "long", w: MIN_WIDTH, h: 0, maxScale: 1 };
+  if (!isOnSlide) return [long];
+  const h = ({ w }: Size): number => {
+    const { height, legendHeight } = layoutOf(lanes, rows, { w, h: 0 }, false);
+    return height + legendHeight + 0.1;
+  };
+  const fitsShrunk = (size: Size): boolean => h({ w: size.w * MAX_SHRINK, h: 0 }) <= size.h * MAX_SHRINK;
+  const all = lanes.reduce((sum, lane) => sum + widthOf(lane), TIME_COLUMN_WIDTH + MARGIN.long);
+  // An upright frame tries sections first, but a slightly smaller font is better.
+  const isNearlyWhole = (size: Size): boolean => size.h > size.w && size.w * SLIDE_SCALE >= all;
+  return [
+    { name: "whole", w: Math.max(MIN_WIDTH, all), h },
+    {
+      name: "sections",
+      w: MIN_WIDTH,
+      h: (size) => (isNearlyWhole(size) ? Infinity : h(size)),
+      maxScale: SLIDE_SCALE,
+    },
+    { ...long, h: (size) => (fitsShrunk(size) ? Infinity : 0), maxScale: SLIDE_SCALE },
+  ];
 }
 
 export function topOfRow({ sections, rowHeight }: Layout, row: number): number {

@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import type { Lane, Row } from "../../../../scene/sequence/types";
 import { useNavigation } from "../../core/navigation/navigation";
-import { layoutOf, scaleToFit } from "./layout";
+import { chooseFit } from "../shared/kit/forms";
+import { formsOf, layoutOf } from "./layout";
 import { toMermaid } from "./mermaid";
 import { stepRow } from "./use-walk";
 
@@ -53,7 +54,7 @@ it("truncates to Mermaid's size limit and adds a note", () => {
 it.each([24, 58, 300])("gives each row its lanes within a width of %i em", (width) => {
   const lanes = Array.from({ length: 30 }, (_, at) => lane(`process-${at}`));
   const rows = Array.from({ length: 200 }, (_, at) => arrow(lanes[at % 3]!.id, lanes[(7 * at) % 30]!.id));
-  const { sections } = layoutOf(lanes, rows, { width, height: 30 });
+  const { sections } = layoutOf(lanes, rows, { w: width, h: 30 }, true);
   expect(sections.length === 1).toBe(width === 300);
   expect(
     sections.flatMap(({ start, end, columns }) =>
@@ -61,7 +62,7 @@ it.each([24, 58, 300])("gives each row its lanes within a width of %i em", (widt
     ),
   ).toEqual(rows);
   const columns = sections.flatMap((section) => [...section.columns.values()]);
-  expect(columns.filter((one) => one.width < 5 || one.x + one.width / 2 > width)).toEqual([]);
+  expect(columns.filter((one) => one.width < 4.5 || one.x + one.width / 2 > width)).toEqual([]);
 });
 
 it("passes the key on when stepping past the first or last row", () => {
@@ -71,22 +72,22 @@ it("passes the key on when stepping past the first or last row", () => {
   expect(walk).toEqual(["passes", 0, 1, "passes", "passes", 1, 0, null, "passes"]);
 });
 
-it("scales a slide's diagram to its height, unless the text would become illegible", () => {
+it("fits a slide's diagram to its height, unless the text would become illegible", () => {
   const lanes = [lane("a"), lane("b")];
-  const scaleOf = (length: number): number =>
-    scaleToFit(
-      lanes,
-      Array.from({ length }, () => arrow("a", "b")),
-      { width: 74, height: 31 },
-      16,
-    );
-  expect([3, 12, 20, 200].map(scaleOf)).toEqual([1.26, 1.26, 0.8, 1]);
+  const fits = [3, 20, 200].map((length) => {
+    const rows = Array.from({ length }, () => arrow("a", "b"));
+    return chooseFit(formsOf(lanes, rows, true), { w: 1184, h: 496 }, 16, () => 0);
+  });
+  expect(fits).toMatchObject([
+    { form: "whole", font: 24 },
+    { form: "whole", font: 14 },
+    { form: "long", font: 18 },
+  ]);
 });
 
-it.each([5, 10, 14, 16])("splits a slide on a phone, and turns text of %i px into at least 12 px", (em) => {
+it("splits a slide on a phone into sections that fit", () => {
   const lanes = Array.from({ length: 7 }, (_, at) => lane(`lane-${at}`));
   const rows = lanes.flatMap(({ id }) => [arrow("lane-0", id), arrow(id, "lane-0")]);
-  const font = em * scaleToFit(lanes, rows, { width: 374 / em, height: 420 / em }, em);
-  expect(font).toBeGreaterThanOrEqual(12);
-  expect(layoutOf(lanes, rows, { width: 374 / font, height: 420 / font }).height * font).toBeLessThan(420);
+  const fit = chooseFit(formsOf(lanes, rows, true), { w: 374, h: 420 }, 13, () => 0);
+  expect(fit).toMatchObject({ form: "sections", share: 1 });
 });
