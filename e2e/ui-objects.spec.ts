@@ -10,10 +10,10 @@ const pass = (page: Page, seconds: number): Promise<unknown> =>
 /** Lists text that is too small, truncated or out of view. */
 const unreadable = (page: Page): Promise<(string | null)[]> =>
   page.locator(".objects").evaluate((view) =>
-    [...view.querySelectorAll<HTMLElement>(".object :is(span, b):not(:empty)")]
+    [...view.querySelectorAll<HTMLElement>(":is(.object, .pod) :is(span, b, small, code):not(:empty)")]
       .filter((word) => {
-        const { height, bottom } = word.getBoundingClientRect();
-        const size = (parseFloat(getComputedStyle(word).fontSize) * height) / word.offsetHeight;
+        const { bottom } = word.getBoundingClientRect();
+        const size = parseFloat(getComputedStyle(word).fontSize);
         return (
           size < 15.9 || word.scrollWidth > word.clientWidth || bottom > view.getBoundingClientRect().bottom
         );

@@ -46,6 +46,8 @@ const SHORT_KINDS: Readonly<Record<string, string>> = {
   PodDisruptionBudget: "PDB",
 };
 
+const NARROW_KINDS: Readonly<Record<string, string>> = { ReplicaSet: "RS", ServiceAccount: "SA" };
+
 function Lines({ card, place: { w }, countBefore }: CardItem): ReactNode {
   const earlier = card.was && cardLinesOf(card.was, w);
   const isChanged = (line: CardLine): boolean => earlier?.some((one) => deepEqual(one, line)) === false;
@@ -81,8 +83,9 @@ function Head({ card, place: { w } }: CardItem): ReactNode {
   const entity = entityOfMark(card.mark);
   const letter = useWorkloadLetter(entity?.kind === "workload" ? entity.id : "");
   const textOf = (one: StepCard): string => {
-    const isNarrowAccount = one.kind === "ServiceAccount" && !fits(one.kind, w);
-    const kind = isNarrowAccount ? "SA" : (own(SHORT_KINDS, one.kind) ?? one.kind);
+    const whole = one.note === "old" || one.note === "new" ? headOf(one) : one.kind;
+    const kind =
+      own(SHORT_KINDS, one.kind) ?? (fits(whole, w) ? one.kind : (own(NARROW_KINDS, one.kind) ?? one.kind));
     if (isLow(one)) return [kind, ...linesOf(one)].join(" · ");
     const omitsNote = one.note === "ending" || (one.note === "yours" && !fits(headOf({ ...one, kind }), w));
     return headOf({ ...one, kind, note: omitsNote ? undefined : one.note });
