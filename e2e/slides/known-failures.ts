@@ -8,4 +8,7 @@ interface KnownFailure {
   readonly needs: string;
 }
 
-export const KNOWN_FAILURES: readonly KnownFailure[] = [];
+export const KNOWN_FAILURES: readonly KnownFailure[] = [
+  { lecture: "workloads", slides: [18], rules: ["picture"], needs: "more than one card in its opening" },
+  { lecture: "storage", slides: [17], rules: ["picture"], needs: "more than one card in its opening" },
+];

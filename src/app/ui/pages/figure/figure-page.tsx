@@ -98,7 +98,7 @@ export function FigurePage({ figure }: FigureProps): ReactNode {
   const isDrawn = phase === "ready" || phase === "resetting";
   const hasOwnCaption = place !== undefined && !place.pod;
   return (
-    <FigureFrame data-figure-view={view} data-figure-parts={figure.parts?.join(",")}>
+    <FigureFrame data-figure-view={view}>
       {isDrawn && <Picture captionSlot={captionSlot} />}
       {phase === "starting" && <Loading />}
       {phase !== "stopped" && (

@@ -1,5 +1,6 @@
 /** Chooses the font of a figure's picture, and the scale of a view that has no frame of its own. */
-import type { Size } from "../../views/shared/kit/geometry";
+
+type Size = Readonly<Record<"w" | "h", number>>;
 
 /** The least sizes that these views can be laid out for, in pixels. */
 const LAYOUT_SIZES: Readonly<Record<string, Size | undefined>> = {

@@ -5,7 +5,7 @@ import { CloseButton } from "../../core/components/button";
 import { legend as english } from "../../../i18n/en/legend";
 import { activeTranslations } from "../../../i18n/text";
 import { closeLayer } from "../../core/navigation/navigation";
-import { usePresentScale } from "../../core/hooks/present-scale";
+import { usePresentScale } from "../../core/components/present-scale";
 import { legendGroups } from "./legend-entries";
 
 export function Legend(): ReactNode {

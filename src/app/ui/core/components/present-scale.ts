@@ -1,4 +1,4 @@
-import { sideScale, useWindowSize } from "./use-media";
+import { sideScale, useWindowSize } from "../hooks/use-media";
 import { useUi } from "../settings/ui-store";
 
 /** Zoom factor that keeps overlays legible from the back row in projector mode. */

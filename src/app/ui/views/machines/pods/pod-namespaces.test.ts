@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { orphanView } from "../../../../../scene/views/pod-view";
 import type { PodView } from "../../../../worker/protocol/protocol";
-import { namespacePrefix, spansNamespaces } from "./pod-namespaces";
-import { podNameLength } from "../../machines/pods/pod-needs";
+import { namespacePrefix, spansNamespaces } from "../../shared/kit/pod-namespaces";
+import { podNameLength } from "./pod-needs";
 
 const podIn = (namespace: string): PodView =>
   orphanView(

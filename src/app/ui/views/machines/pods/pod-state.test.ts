@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import type { HostView } from "../../../../../scene/model/hosts";
 import type { PodView } from "../../../../../scene/model/pods";
 import type { WorkloadView } from "../../../../../scene/model/workloads";
-import { hasPodChurn, slotsNeeded } from "../../machines/pods/pod-forecast";
-import { fillOf, isAbnormal, isGhost } from "./pod-state";
+import { hasPodChurn, slotsNeeded } from "./pod-forecast";
+import { fillOf, isAbnormal, isGhost } from "../../shared/kit/pod-state";
 
 const pod = (look: PodView["look"], actual: PodView["actual"], recorded = true): PodView =>
   ({ look, actual, recorded }) as PodView;
