@@ -7,12 +7,12 @@ export default class SlidesReporter implements Reporter {
   }
 
   onError({ message }: TestError): void {
-    console.error(message);
+    process.stderr.write(`${message}\n`);
   }
 
   onTestEnd({ title }: TestCase, { status, errors, duration }: TestResult): void {
     // The failed expectations have been printed as problems.
     for (const error of errors) if (!/^Error: slide \d+\n/.test(error.message ?? "")) this.onError(error);
-    console.log(`${title}: ${status} in ${Math.round(duration / 1000)} s`);
+    this.onStdOut(`${title}: ${status} in ${Math.round(duration / 1000)} s\n`);
   }
 }

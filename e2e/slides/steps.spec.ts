@@ -76,7 +76,8 @@ async function check(browser: Browser, projector: Page, run: Run): Promise<void>
       const known = KNOWN_FAILURES.filter((one) => one.lecture === deck && one.slides.includes(slide));
       const findings = await checkSlide({ projector, device, onJudged }, slide);
       const unknown = findings.filter(({ rule }) => !known.some(({ rules }) => rules.includes(rule)));
-      if (pictures) for (const line of summarize(unknown)) console.log(`${path.basename(pictures)}: ${line}`);
+      if (pictures)
+        for (const line of summarize(unknown)) process.stdout.write(`${path.basename(pictures)}: ${line}\n`);
       expect
         .soft(pictures ? unknown.length : summarize(unknown), `slide ${slide}`)
         .toEqual(pictures ? 0 : []);

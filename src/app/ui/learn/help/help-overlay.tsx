@@ -14,7 +14,7 @@ import { keyText } from "../../../i18n/views";
 import { simulated as inEnglish } from "../../../i18n/en/simulated";
 import { closeLayer } from "../../core/navigation/navigation";
 import { setSingleKeys, useUi } from "../../core/settings/ui-store";
-import { usePresentScale } from "../../core/components/present-scale";
+import { usePresentScale } from "./present-scale";
 import { Simulated } from "./simulated";
 import { resetHelpStore, setHelpTab, useHelpStore } from "./help-store";
 import { GlossaryList } from "./glossary-list";

@@ -11,7 +11,7 @@ import { contextOf, isEnabled, perform } from "../../core/actions/registry";
 import { FLOATING_CARD } from "../../core/components/card";
 import { DIALOG_OVERLAY } from "../../core/components/dialog";
 import { openGlossaryTerm } from "../help/help-store";
-import { usePresentScale } from "../../core/components/present-scale";
+import { usePresentScale } from "../help/present-scale";
 import { closeLayer, inspect, setLayerOpen } from "../../core/navigation/navigation";
 import { CommandIndex, initialCommands } from "./command-index";
 import { canOpen, openLessonResult, ResultText } from "./content-results";

@@ -5,13 +5,15 @@ import { CloseButton } from "../../core/components/button";
 import { legend as english } from "../../../i18n/en/legend";
 import { activeTranslations } from "../../../i18n/text";
 import { closeLayer } from "../../core/navigation/navigation";
-import { usePresentScale } from "../../core/components/present-scale";
+import { sideScale, useWindowSize } from "../../core/hooks/use-media";
+import { useUi } from "../../core/settings/ui-store";
 import { legendGroups } from "./legend-entries";
 
 export function Legend(): ReactNode {
   const box = useRef<HTMLElement>(null);
   const words = activeTranslations?.legend ?? english;
-  const zoom = usePresentScale();
+  const [width = 0] = useWindowSize();
+  const zoom = useUi(({ present }) => (present ? sideScale(width) : 1));
   useEffect(() => {
     box.current?.focus();
   }, []);

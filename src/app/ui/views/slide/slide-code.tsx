@@ -47,7 +47,7 @@ function Panel({ kind, lines, isStacked, isLoading }: PanelProps): ReactNode {
   const firstChange = lines.findIndex(({ isChanged }) => isChanged);
   useLayoutEffect(() => {
     const line = firstChange < 0 ? null : ref.current?.querySelector<HTMLElement>("[data-changed]");
-    if (line) ref.current?.scrollTo(0, line.offsetTop - ref.current.clientHeight / 2);
+    if (line && size) ref.current?.scrollTo(0, line.offsetTop - ref.current.clientHeight / 2);
   }, [firstChange, size]);
   return (
     <div

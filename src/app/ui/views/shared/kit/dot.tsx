@@ -18,11 +18,8 @@ interface DotProps {
   readonly radius: number;
 }
 
-export function Dot({ points, order: [index, count], radius }: DotProps): ReactNode {
+function MovingDot({ points, order: [index, count], radius }: DotProps): ReactNode {
   const ref = useRef<SVGCircleElement>(null);
-  const step = useSlide(({ slide }) => slide?.step);
-  const isStill = useSlide(({ slide, isAdvanced }) => slide !== null && !slide.isInterrupted && !isAdvanced);
-  const isReduced = useReducedMotion();
   const route = JSON.stringify(points);
   useEffect(() => {
     const { current: dot } = ref;
@@ -40,8 +37,14 @@ export function Dot({ points, order: [index, count], radius }: DotProps): ReactN
       () => [],
     );
     return () => void started.then((all) => all.forEach((animation) => animation.cancel()));
-  }, [route, step, index, count, isStill, isReduced]);
-  return (
-    !isStill && !isReduced && <circle ref={ref} className="arrow-dot" r={radius} {...OMIT_FROM_PICTURES} />
-  );
+  }, [route, index, count]);
+  return <circle ref={ref} className="arrow-dot" r={radius} {...OMIT_FROM_PICTURES} />;
+}
+
+/** On a slide, only a forward press starts it. */
+export function Dot(props: DotProps): ReactNode {
+  const step = useSlide(({ slide }) => slide?.step);
+  const isStill = useSlide(({ slide, isAdvanced }) => slide !== null && !slide.isInterrupted && !isAdvanced);
+  const isReduced = useReducedMotion();
+  return !isReduced && !isStill && <MovingDot key={step} {...props} />;
 }

@@ -1,5 +1,5 @@
-import { sideScale, useWindowSize } from "../hooks/use-media";
-import { useUi } from "../settings/ui-store";
+import { sideScale, useWindowSize } from "../../core/hooks/use-media";
+import { useUi } from "../../core/settings/ui-store";
 
 /** Zoom factor that keeps overlays legible from the back row in projector mode. */
 export function usePresentScale(): number {
