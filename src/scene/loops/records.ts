@@ -120,8 +120,19 @@ class Rows {
     const about = kind === "Pod" ? [uid] : kind === "Service" ? [id, objectKey(object)] : [id];
     const entity = kind === "CronJob" ? `workload:${id}` : markOf(subjectOf(object), object);
     const [spec, status] = [this.#field(object, specOf), this.#field(object, statusOf)];
+    const createdAt = this.#changedAt(object, () => 0);
     const state = isDeleting(object) ? ({ health: "pending", finalizers } as const) : { health };
-    const row = { id, kind, shortName: shortNameOf(kind, name), entity, about, spec, status, ...state };
+    const row = {
+      id,
+      kind,
+      shortName: shortNameOf(kind, name),
+      entity,
+      about,
+      createdAt,
+      spec,
+      status,
+      ...state,
+    };
     const imageVersion = this.#imageVersions.get(object);
     return imageVersion ? { ...row, imageVersion } : row;
   }

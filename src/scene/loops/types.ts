@@ -71,6 +71,8 @@ export interface RecordView {
   readonly count?: number;
   /** The version of its image, usually the tag. Set once the workload has been updated. */
   readonly imageVersion?: string;
+  /** The time of its first write. A row for several objects has none. */
+  readonly createdAt?: number;
   readonly spec: RecordField;
   readonly status: RecordField;
   /** Set while the object is being deleted: the finalizers that hold it. */

@@ -14,13 +14,15 @@ const EMPTY = {
   uids: [],
 };
 
-/** `Pod*` is a row of folded pods. */
+/** `Pod*` is a row of folded pods. Number 4 is created during the step, and number 5 outlasts it. */
 const viewOf = (ids: string): LoopsView => ({
   ...EMPTY,
   records: ids.split(" ").map((id) => ({
     ...RECORD,
     id,
     entity: id,
+    about: [id],
+    createdAt: Number(id.endsWith("4")),
     kind: id.slice(0, -1),
     ...(id.endsWith("*") && { count: 2 }),
   })),
@@ -31,8 +33,10 @@ it.each([
   ["Pod1 Pod2", "Pod1 Pod*", "Pod1 Pod*"],
   ["Pod1 Pod*", "Pod1 Pod2", "Pod1 Pod2"],
   ["Job1 Job2 Service1", "Job2", "Job2 Service1:gone"],
+  ["Pod1 Pod5 Service5 EndpointSlice1", "Pod1 Pod4", "Pod1 Pod4:new"],
+  ["ReplicaSet2", "ReplicaSet1 ReplicaSet2", "ReplicaSet1 ReplicaSet2"],
 ])("shows the step from %s to %s as %s", (before, now, expected) => {
-  const comparison = compare(viewOf(now), viewOf(before));
+  const comparison = compare(viewOf(now), viewOf(before), (id) => id.endsWith("5"));
   const rows = comparison.view.records.map((one) =>
     [one.id, recordChange(one, comparison)].filter(Boolean).join(":"),
   );

@@ -35,10 +35,17 @@ export interface Comparison {
   readonly gone: ReadonlySet<object>;
 }
 
-export function compare(now: LoopsView, before: LoopsView | undefined): Comparison {
+/** @param exists true for the id of a pod or a Service that is stored, although its labels may no longer match */
+export function compare(
+  now: LoopsView,
+  before: LoopsView | undefined,
+  exists: (id: string) => boolean,
+): Comparison {
   if (!before || before.forgotten || before.workload !== now.workload || before.time > now.time)
     return { view: now, before: undefined, gone: new Set() };
-  const isDeleted = (record: RecordView): boolean => isAbsent(record, now);
+  const hasService = before.records.some(({ kind, about }) => kind === "Service" && about.some(exists));
+  const isDeleted = (record: RecordView): boolean =>
+    isAbsent(record, now) && !(record.kind === "EndpointSlice" ? hasService : record.about.some(exists));
   const records = withGone(now.records, before.records, ({ id }) => id, isDeleted);
   const { disks: oldDisks = [], loadBalancers: oldBalancers = [] } = before.provider ?? {};
   const provider = now.provider && {
@@ -49,11 +56,8 @@ export function compare(now: LoopsView, before: LoopsView | undefined): Comparis
   return { view: { ...now, records, ...(provider && { provider }) }, before, gone };
 }
 
-/** A StatefulSet's pod keeps its name, so only its entity tells that it is new. */
+/** An object that was merely not listed before, such as a ReplicaSet without pods, is not new. */
 export function recordChange(record: RecordView, { before, gone }: Comparison): Change | undefined {
   if (gone.has(record)) return "gone";
-  if (!before || record.count !== undefined) return undefined;
-  const was = before.records.find(({ id }) => id === record.id);
-  const wasFolded = before.records.some(({ kind, count }) => kind === record.kind && count);
-  return (was ? was.entity !== record.entity : !wasFolded) ? "new" : undefined;
+  return before && (record.createdAt ?? 0) > before.time ? "new" : undefined;
 }

@@ -2,7 +2,7 @@
 import { use, useMemo, type ReactNode } from "react";
 import { loopsMessages } from "../../../i18n/loops";
 import { Loading } from "../../core/components/loading";
-import { sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { currentScene, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { FigurePictureContext } from "../shared/figure-picture";
 import { useNavigation } from "../../core/navigation/navigation";
 import { useIsOnSlide } from "../shared/on-slide";
@@ -19,6 +19,9 @@ interface LoopsProps {
   readonly status?: ReactNode;
 }
 
+const isStored = (id: string): boolean =>
+  currentScene()?.pods[id]?.recorded === true || currentScene()?.services[id] !== undefined;
+
 export function Loops({ small, status }: LoopsProps): ReactNode {
   const narrated = useNarrated();
   const [workload, choose] = useWorkload();
@@ -27,7 +30,7 @@ export function Loops({ small, status }: LoopsProps): ReactNode {
   const { loops, parts, newParts } = useNavigation(({ diagram }) => diagram);
   const comparison = useMemo(() => {
     if (!whole || whole instanceof Error || whole.forgotten) return undefined;
-    const compared = compare(whole, before);
+    const compared = compare(whole, before, isStored);
     return { ...compared, view: reduceView(compared.view, { loops, parts }) };
   }, [whole, before, loops, parts]);
   const isPresented = useIsOnSlide();

@@ -38,7 +38,7 @@ export function withChanges(view: ObjectsView, before: ObjectsView | undefined):
       .map(({ labels: _labels, targets: _targets, ...card }): StepCard => ({ ...card, change: "gone" })),
     ...view.cards.map((card): StepCard => {
       const was = earlier.get(card.id);
-      const isNew = !idsBefore.has(card.id) && !card.folded;
+      const isNew = !idsBefore.has(card.id) && !card.folded && !card.missing;
       // A released pod stays beside its former owner for this step.
       return { ...card, was, parent: card.parent ?? was?.parent, change: isNew ? "new" : undefined };
     }),

@@ -8,7 +8,9 @@ import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { Card, Value } from "../shared/kit/card";
 import { useSceneBefore } from "../shared/kit/changes";
 import { Pod, Version } from "../shared/kit/pod";
+import { podTitle } from "../shared/kit/pod-state";
 import { Name } from "../shared/kit/text";
+import { useTruth } from "../shared/use-scene";
 import { headOf } from "./card-text";
 import type { CardProps } from "./object-card";
 import { useIsTarget, useTargets } from "./pointing";
@@ -19,6 +21,7 @@ export function PodCard({ card, place, lit, describedBy, children }: CardProps):
   const current = useCluster((state) => sceneOf(state)?.pods[uid]);
   const earlier = useSceneBefore()?.pods[uid];
   const isTarget = useIsTarget(card.id);
+  const truth = useTruth();
   const pod = current ?? earlier;
   // The graph can be a moment behind the scene.
   if (!pod)
@@ -36,6 +39,8 @@ export function PodCard({ card, place, lit, describedBy, children }: CardProps):
       pod={pod}
       level={place.density === "full" ? "card" : "name"}
       isGone={!current}
+      isApartFromNode
+      {...(isUnowned && current && { "aria-label": `${podTitle(pod, truth)}, ${detail}` })}
       badge={
         current &&
         revision && <Version version={text.revisions.short[revision]} isCurrent={revision === "new"} />
@@ -55,7 +60,7 @@ const Square = memo(function Square({
   ...rest
 }: ComponentProps<"button"> & { readonly uid: string }): ReactNode {
   const pod = useCluster((state) => sceneOf(state)?.pods[uid]);
-  return pod ? <Pod pod={pod} level="square" {...rest} /> : <i />;
+  return pod ? <Pod pod={pod} level="square" isApartFromNode {...rest} /> : <i />;
 });
 
 /** A group of pod squares with a single tab stop. Arrow keys move between them. */

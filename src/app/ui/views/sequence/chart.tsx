@@ -179,7 +179,6 @@ function Sections({ view, current, onOpen, fit }: ChartProps & { readonly fit: F
   };
   return (
     <>
-      {" "}
       <div
         ref={ref}
         style={{ height: `${height}em` }}

@@ -42,7 +42,11 @@ export function SlidePointers({ targets }: { readonly targets: readonly Target[]
     };
     // The picture may still be loading, or waiting for its query.
     const observer = new MutationObserver(update);
-    observer.observe(picture, { childList: true, subtree: true, attributeFilter: ["hidden", "data-form"] });
+    observer.observe(picture, {
+      childList: true,
+      subtree: true,
+      attributeFilter: ["hidden", "data-form", "data-pointed"],
+    });
     update();
     return () => {
       observer.disconnect();

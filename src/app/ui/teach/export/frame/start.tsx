@@ -1,5 +1,4 @@
 /** Starts the page as a capture frame: only a slide, for the page that created the frame. */
-import { MotionGlobalConfig } from "framer-motion";
 import type { ReactNode } from "react";
 import { assertDefined } from "../../../../../shared/assert";
 import { initLanguage } from "../../../core/actions/language";
@@ -17,7 +16,6 @@ const CapturePage = (): ReactNode => (
 );
 
 export async function startCapture(): Promise<void> {
-  MotionGlobalConfig.skipAnimations = true;
   // Views must not take the focus from the page.
   document.body.inert = true;
   // An export has the language that was chosen for it, whatever the browser translates.

@@ -68,7 +68,7 @@ function Part({ process, isOff = false, isSummary = false }: PartProps): ReactNo
       {...processAttributes(process, isDead, isSelected)}
       {...(isSummary && summaryAttributes(process, isDead))}
       className="compact-part"
-
+      data-slot={isDead && process.stopped ? process.id : undefined}
       isInactive={isAbsent}
       isFailing={isDead && !isAbsent}
       isSelected={isSelected}
@@ -187,7 +187,6 @@ export const CompactNode = memo(function CompactNode({ id, level }: CompactNodeP
               <Card
                 as="button"
                 className="compact-part"
-
                 data-entity={symbolMark("rules", id)}
                 data-rules={id}
                 aria-label={text.stage.rulesOf(id)}

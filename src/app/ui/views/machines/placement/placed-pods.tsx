@@ -1,5 +1,6 @@
 /** A list of pods, each with its requests for the displayed resources. */
 import { useState, type ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
 import { requestsText, type Resource } from "../../../../i18n/placement";
 import { text } from "../../../../i18n/text";
 import type { PodView } from "../../../../worker/protocol/protocol";
@@ -47,20 +48,28 @@ function PlacedPod({
 
 /** Orders the pods by their first appearance, since a new pod can have an earlier slot, and would move the others. */
 function useInOrderOfArrival(pods: readonly PodView[]): readonly PodView[] {
-  const [order, setOrder] = useState<readonly string[]>([]);
-  const added = pods.map(({ uid }) => uid).filter((uid) => !order.includes(uid));
-  if (added.length > 0) setOrder([...order, ...added]);
-  return pods.toSorted((a, b) => order.indexOf(a.uid) - order.indexOf(b.uid));
+  const [ranks, setRanks] = useState<ReadonlyMap<string, number>>(new Map());
+  const ordered = pods.toSorted(
+    (a, b) => (ranks.get(a.uid) ?? ranks.size) - (ranks.get(b.uid) ?? ranks.size),
+  );
+  if (pods.some(({ uid }) => !ranks.has(uid))) setRanks(new Map(ordered.map(({ uid }, at) => [uid, at])));
+  return ordered;
 }
 
 export function PlacedPods({ pods, max, resources }: PlacedPodsProps): ReactNode {
-  const listed = listedPods(useInOrderOfArrival(pods), max);
+  const ordered = useInOrderOfArrival(pods);
+  const existing = useCluster(useShallow((state) => ordered.filter(({ uid }) => sceneOf(state)?.pods[uid])));
+  // A removed pod gets only a spare place, and is not counted.
+  const kept = new Set(listedPods(existing, max));
+  const more = existing.length - kept.size;
+  for (const pod of ordered) if (kept.size < max) kept.add(pod);
+  const listed = ordered.filter((pod) => kept.has(pod));
   return (
     <div className="placed-pods">
       {listed.map((pod) => (
         <PlacedPod key={pod.uid} {...{ pod, resources }} />
       ))}
-      {pods.length > listed.length && <p>{text.stage.more(pods.length - listed.length)}</p>}
+      {more > 0 && <p>{text.stage.more(more)}</p>}
     </div>
   );
 }

@@ -52,12 +52,19 @@ export function useResultBefore<T>(query: (at: number) => Promise<T>): T | undef
 export const changeOf = (before: string | undefined, now: string): Change | undefined =>
   before === undefined ? "new" : before === now ? undefined : "changed";
 
-/** A pod that has got its node is new there. */
-export function podChange(before: Scene | undefined, pod: PodView, truth: boolean): Change | undefined {
+/** @param isOnNode it is drawn on its node, so it is new there once it is scheduled */
+export function podChange(
+  before: Scene | undefined,
+  pod: PodView,
+  truth: boolean,
+  isOnNode = true,
+): Change | undefined {
   const was = before?.pods[pod.uid];
   const stateOf = (one: PodView): string =>
-    `${podStatusLabel(one, truth)} ${one.restarts} ${one.readyContainers?.ready}`;
-  return before && changeOf(was?.node === pod.node ? stateOf(was) : undefined, stateOf(pod));
+    `${podStatusLabel(one, truth)} ${one.node} ${one.restarts} ${one.readyContainers?.ready}`;
+  return (
+    before && changeOf(was && (!isOnNode || was.node === pod.node) ? stateOf(was) : undefined, stateOf(pod))
+  );
 }
 
 /** The pods of the step before that no longer exist. */

@@ -46,7 +46,9 @@ function applyFit<Name extends string>(
   const scale = frame.closest("[inert]") ? chosen.share : 1;
   const fit =
     scale < 1 ? { ...chosen, w: Math.floor(size.w / scale), h: Math.floor(size.h / scale) } : chosen;
-  setUp(fit.form, fit.font, fit.w, fit.h, scale);
+  // A measured picture must be able to get lower again.
+  const isMeasured = forms.find(({ name }) => name === fit.form)?.h === undefined;
+  setUp(fit.form, fit.font, fit.w, isMeasured && scale === 1 ? size.h : fit.h, scale);
   frame.toggleAttribute("data-scrolls", scale === 1 && fit.share < 1);
   frame.scrollTop = scrollTop;
   return fit;
@@ -76,7 +78,9 @@ export function Frame<Name extends string>(props: FrameProps<Name>): ReactNode {
       const now = sizesNow();
       if (deepEqual(now, sizes)) return;
       const isResized = now[0] !== sizes[0] || now[1] !== sizes[1];
-      const next = applyFit(frame, picture, stable, isResized ? undefined : font);
+      const first = applyFit(frame, picture, stable, isResized ? undefined : font);
+      // A scroll bar may have come or gone.
+      const next = frame.clientWidth === now[0] ? first : applyFit(frame, picture, stable, first?.font);
       [sizes, font] = [sizesNow(), next?.font];
       if (isComputed && next) setFit((before) => (deepEqual(before, next) ? before : next));
     };

@@ -34,6 +34,8 @@ interface PodProps extends ComponentProps<"button"> {
   readonly level: "card" | "name" | "square";
   /** The pod is from the step before, and no longer exists. */
   readonly isGone?: boolean;
+  /** The picture does not group pods by their nodes, so scheduling does not move it. */
+  readonly isApartFromNode?: boolean;
   /** Follows the name, such as a `Version`. Without it, a pod of a rollout says whether it is old or new. */
   readonly badge?: ReactNode;
   /** Follows the status if it fits, such as the node or the namespace. */
@@ -45,6 +47,7 @@ export function Pod({
   pod,
   level,
   isGone,
+  isApartFromNode,
   badge,
   detail,
   className,
@@ -53,7 +56,7 @@ export function Pod({
 }: PodProps): ReactNode {
   const [truth, isSelected, before] = [useTruth(), useSelected("pod", pod.uid), useSceneBefore()];
   const [letter, countdownId] = [useWorkloadLetter(pod.workload), useId()];
-  const change = isGone ? "gone" : podChange(before, pod, truth);
+  const change = isGone ? "gone" : podChange(before, pod, truth, !isApartFromNode);
   const look = lookOf(pod, truth);
   const { restarts, readyContainers: count, revision } = pod;
   const backoff = level === "card" && !isGone ? nextBackoff(pod, truth) : undefined;
@@ -67,8 +70,8 @@ export function Pod({
       {...(isGone ? gone : podAttributes(pod, truth))}
       data-level={level}
       data-change={change}
-      aria-describedby={backoff && countdownId}
       {...rest}
+      aria-describedby={clsx(backoff && countdownId, rest["aria-describedby"]) || undefined}
     >
       {level === "square" ? (
         look === "ready" && !isGone ? (
