@@ -35,11 +35,11 @@ const STACKED_PADDING = 0.4;
 
 type Heights = Readonly<Record<"etcd" | "hub" | "column" | "workers", number>>;
 
-function stackedHeights(needs: Needs): Record<"least" | "ideal", Heights> {
+function stackedHeights(needs: Needs): Record<"min" | "ideal", Heights> {
   const { variant, hasColumn, recordRows, loopRows, workerRows } = needs;
   const [hub, rows] = [variant === "app" ? 3.9 : 2.7, hasColumn ? loopRows : 0];
   return {
-    least: { etcd: 8.8, hub, column: 1.5 * Math.min(rows, 6), workers: 3.5 + 1.4 * workerRows },
+    min: { etcd: 8.8, hub, column: 1.5 * Math.min(rows, 6), workers: 3.5 + 1.4 * workerRows },
     ideal: { etcd: 1.4 * (recordRows + 1) + 0.6, hub, column: 1.8 * rows, workers: 5 + 1.5 * workerRows },
   };
 }
@@ -53,7 +53,7 @@ const PACKED_SCALE = 1.125;
 
 export function formsOf(needs: Needs): Form<LoopsForm>[] {
   const { variant, isReduced, hasColumn, workerCount } = needs;
-  const { least, ideal } = stackedHeights(needs);
+  const { min, ideal } = stackedHeights(needs);
   const [w, fixed] = [
     workerCount > 2 || (variant === "slide" && hasColumn) ? 27.5 : 24,
     fixedHeightOf(needs),
@@ -64,7 +64,7 @@ export function formsOf(needs: Needs): Form<LoopsForm>[] {
     { name: "compact", w: hasColumn ? 48 : 36, h: 17.4, maxScale: PACKED_SCALE },
     { name: "stacked", w, h: fixed + sumOf(ideal), maxScale: 2.4 },
     // A slide's sentences name its records, so it takes the smallest font before it leaves one out.
-    { name: "stacked", w, h: fixed + sumOf(least), maxScale: variant === "slide" ? 0 : PACKED_SCALE },
+    { name: "stacked", w, h: fixed + sumOf(min), maxScale: variant === "slide" ? 0 : PACKED_SCALE },
   ];
 }
 
@@ -115,11 +115,11 @@ export function splitUser({ x, y, w, h }: Rect): readonly [user: Rect, users: Re
 /** The wires run along the left side. The user's controls do not fit beside the workers, so they follow the hub. */
 export function stacked(size: Size, needs: Needs): Regions {
   const [gutter, controls] = [1.9, 8.4];
-  const { least, ideal } = stackedHeights(needs);
+  const { min, ideal } = stackedHeights(needs);
   const free = size.h - fixedHeightOf(needs);
-  const share = (free - sumOf(least)) / (sumOf(ideal) - sumOf(least));
+  const share = (free - sumOf(min)) / (sumOf(ideal) - sumOf(min));
   const heightOf = (part: keyof Heights): number =>
-    share > 1 ? (ideal[part] * free) / sumOf(ideal) : least[part] + share * (ideal[part] - least[part]);
+    share > 1 ? (ideal[part] * free) / sumOf(ideal) : min[part] + share * (ideal[part] - min[part]);
   const above = { ...size, h: size.h - (needs.hasProvider ? PROVIDER_STRIP : 0) };
   const user = { w: needs.variant === "slide" ? 4.4 : 0, h: heightOf("workers") };
   const outer = outerRegions(above, user, BAND, 0.3);

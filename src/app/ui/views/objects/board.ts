@@ -64,22 +64,22 @@ function partsOf({ cards }: Drawing, namespace: string): Parts {
 }
 
 /** The width of a namespace on an upright screen, with its columns merged, and with a column for each role. */
-export function widthsOf(drawing: Drawing): Readonly<Record<"upright" | "least" | "most", number>> {
-  let [upright, least, most] = [COLUMN_WIDTH, COLUMN_WIDTH, COLUMN_WIDTH];
+export function widthsOf(drawing: Drawing): Readonly<Record<"upright" | "min" | "max", number>> {
+  let [upright, min, max] = [COLUMN_WIDTH, COLUMN_WIDTH, COLUMN_WIDTH];
   for (const namespace of namespacesOf(drawing.namespace)) {
     const { workloads: cards, permissions } = partsOf(drawing, namespace);
     const { minWidth, owners, finders } = columnsFor({ ...drawing, cards }, Infinity);
     const hasRows = permissions.some(({ role }) => role !== "subject");
     const mergedFor = (width: number): number =>
       Math.min(NARROW_WIDTH, columnsFor({ ...drawing, cards }, width).minWidth);
-    [upright, least] = [Math.max(upright, mergedFor(0)), Math.max(least, mergedFor(NARROW_WIDTH))];
-    most = Math.max(
-      most,
+    [upright, min] = [Math.max(upright, mergedFor(0)), Math.max(min, mergedFor(NARROW_WIDTH))];
+    max = Math.max(
+      max,
       minWidth + (owners.length + finders.length) * EXTRA_GAP,
       hasRows ? PERMISSIONS_WIDTH : 0,
     );
   }
-  return { upright, least, most };
+  return { upright, min, max };
 }
 
 /** @param before the previous board, whose cards keep their places */

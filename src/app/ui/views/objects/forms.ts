@@ -51,7 +51,7 @@ const FIRST_SHARE = 0.8;
 const isSameFrame = (a: Size, b: Size): boolean => Math.abs(a.w / a.h - b.w / b.h) < 0.001;
 
 function formsOf(drawing: Drawing, medium: Medium, pods: number): GraphForm[] {
-  const { upright, least, most } = widthsOf(drawing);
+  const { upright, min, max } = widthsOf(drawing);
   const count = namespacesOf(drawing.namespace).length;
   const common = { hasHeadings: medium !== "slide", isUpright: false };
   // Namespaces are side by side if they fit.
@@ -64,11 +64,11 @@ function formsOf(drawing: Drawing, medium: Medium, pods: number): GraphForm[] {
   const maxScale = medium === "app" ? 1 : SLIDE_SCALE;
   const scrolling = pods > MAX_FULL_PODS ? "compact" : "full";
   return [
-    ...both("wide", most, "full"),
-    ...DENSITIES.flatMap((density) => both(density, least, density, { maxScale })),
+    ...both("wide", max, "full"),
+    ...DENSITIES.flatMap((density) => both(density, min, density, { maxScale })),
     // The narrowest form, which an upright frame tries first.
     { ...common, name: "upright", w: (upright - 1) / EM, density: "full", across: 1, isUpright: true },
-    ...(medium === "app" ? both("long", least, scrolling, { maxScale, h: 0 }) : []),
+    ...(medium === "app" ? both("long", min, scrolling, { maxScale, h: 0 }) : []),
   ];
 }
 

@@ -98,7 +98,7 @@ export function Drawing({ current, ...props }: DrawingProps): ReactNode {
       <div className="pod-address">
         <p>
           Pod{" "}
-          <b className="mono">
+          <b className="mono" translate="no">
             <Value isChanged={hasChanged(before, pod, (one) => one.ip)}>{ip}</Value>
           </b>{" "}
           {hasNote && <small>{network[pod.hostNetwork ? "host" : ip ? "shared" : "none"]}</small>}

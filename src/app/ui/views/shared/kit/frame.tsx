@@ -95,7 +95,7 @@ export function Frame<Name extends string>(props: FrameProps<Name>): ReactNode {
       observer.disconnect();
       cancelAnimationFrame(request);
     };
-    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- a new subject or cluster lets the font grow again
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- a new subject or cluster refits
   }, [stable, subject, session, isComputed]);
   useSubjectInView(frameRef);
   return (
