@@ -54,6 +54,7 @@ const sections = (names: string): string[] => names.split("").map((name) => `## 
 async function tabWith(names: string): Promise<Tab> {
   const tab = await openTab();
   await tab.createDeck("Talk", sections(names));
+  await tab.editDeck(tab.listedDeck().id, (text) => text);
   return tab;
 }
 const afterReload = async (): Promise<string[]> => (await openTab()).titles();
@@ -238,4 +239,23 @@ describe.each(["dd0d36696", "fadd3f68b"])("a deck of build %s", (build) => {
     disk.records.set("deck", record);
     expect(await afterReload()).toEqual(["a", expect.stringContaining("Scaling")]);
   });
+});
+
+it("stores a new deck only with its first change, and discards it for a pasted one", async () => {
+  const tab = await tabWith("ab");
+  await tab.createDeck("Untitled", sections("x"));
+  await tab.createDeck("Untitled", sections("y"));
+  expect([tab.titles(), tab.listedDeck().name, await afterReload()]).toEqual([
+    ["ab", "y"],
+    "Untitled",
+    ["ab"],
+  ]);
+  await tab.addPastedDeck(sections("cd").join("\n\n"));
+  expect([tab.titles().toSorted(), (await afterReload()).toSorted()]).toEqual([
+    ["ab", "cd"],
+    ["ab", "cd"],
+  ]);
+  await tab.createDeck("Untitled", sections("z"));
+  await tab.deleteDeck(tab.listedDeck().id);
+  expect(tab.listedDeck().slides.map(({ title }) => title)).toEqual(["c", "d"]);
 });

@@ -51,6 +51,8 @@ let local = base;
 let old: { readonly hash: string; readonly deck: StoredDeck } | undefined;
 let lastUsedId = OWN_DECK.id;
 let queue: Promise<void> = Promise.resolve();
+/** A new deck is stored with its first change. Until then, listing another deck discards it. */
+let draft: { readonly id: string; readonly deck: StoredDeck; readonly idBefore: string } | undefined;
 
 /** Typed text is stored after this pause, since each write has all decks. */
 const TYPING_PAUSE_MS = 400;
@@ -59,14 +61,32 @@ let typingTimer: ReturnType<typeof setTimeout> | undefined;
 const otherTabs = new BroadcastChannel("kubarium.deck");
 otherTabs.onmessage = () => void sync();
 
-useCatalog.subscribe(({ listedId, decks }, before) => {
+useCatalog.subscribe(({ listedId, usersId, decks }, before) => {
   if (listedId !== before.listedId && decks[listedId]?.kind === "own") lastUsedId = listedId;
+  if (usersId !== before.usersId && before.usersId === draft?.id) discardDraft();
 });
+
+export function discardDraft(): void {
+  if (!draft) return;
+  const { id, idBefore } = draft;
+  draft = undefined;
+  if (lastUsedId === id) lastUsedId = idBefore;
+  if (useCatalog.getState().listedId === id) listDeck(lastUsedId);
+  removeDeck(id);
+}
+
+/** Lists a new deck, without storing it yet. */
+export function showDraft(id: string, deck: StoredDeck): void {
+  draft = { id, deck, idBefore: lastUsedId };
+  putDeck({ ...deck, id, kind: "own" });
+  listDeck(id);
+}
 
 /** Replaces this tab's decks. Only those that differ are parsed. */
 function publish(decks: StoredDecks): void {
   const before = local;
   local = decks;
+  if (draft && draft.id in decks) draft = undefined;
   for (const [id, deck] of Object.entries(decks))
     if (!deepEqual(deck, before[id])) putDeck({ ...deck, id, kind: "own" });
   for (const id of Object.keys(before).filter((key) => !(key in decks))) {
@@ -178,13 +198,15 @@ export async function loadVisibleDeck(): Promise<Deck> {
 /** The listed personal deck, or else the one that was used last. */
 export const currentOwnId = (): string => (listedDeck().kind === "own" ? listedDeck().id : lastUsedId);
 
-export const storedDeck = (id: string): StoredDeck | undefined => local[id];
+export const storedDeck = (id: string): StoredDeck | undefined =>
+  local[id] ?? (draft?.id === id ? draft.deck : undefined);
 
 function confirmUnload(event: Event): void {
   if (local !== base) event.preventDefault();
 }
 
 function change(id: string, deck: StoredDeck | undefined): void {
+  if (draft?.id === id && !deck) return discardDraft();
   addEventListener("beforeunload", confirmUnload);
   const { [id]: _, ...others } = local;
   publish(deck ? { ...local, [id]: deck } : others);

@@ -3,7 +3,7 @@ import { create } from "zustand";
 import { DECK_LIMITS } from "../../../../shared/contracts/slides";
 import { deckMessages } from "../../../i18n/deck";
 import { listDeck, OWN_DECK, parseDeck, useCatalog, type Deck, type DeckContent } from "./catalog";
-import { currentOwnId, loadDeck, storeDeck, storedDeck } from "./deck-store";
+import { currentOwnId, discardDraft, loadDeck, showDraft, storeDeck, storedDeck } from "./deck-store";
 import {
   blockNamed,
   editSlides,
@@ -74,7 +74,9 @@ function unusedTitle(title: string): string {
 
 export async function createDeck(title: string, slides: readonly string[]): Promise<void> {
   await loadDeck();
-  await addDeck({
+  // A new deck that was never changed must not keep its title taken.
+  discardDraft();
+  showDraft(unusedId(OWN_DECK.id), {
     text: insertSlides(frontMatterOf(unusedTitle(title)), slides.join("\n\n")),
     attachments: {},
     origin: "own",
