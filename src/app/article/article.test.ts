@@ -42,8 +42,8 @@ describe("the article's HTML", () => {
         match.slice(1),
       );
       expect(figures).toEqual(
-        (await readLecture(lecture)).slides.flatMap(({ body }, index) =>
-          body ? [] : [[lecture.name, `${index + 1}`]],
+        (await readLecture(lecture)).slides.flatMap(({ body, prose }, index) =>
+          body || !prose ? [] : [[lecture.name, `${index + 1}`]],
         ),
       );
       for (const file of ["article", "workloads", "networking", "storage"])

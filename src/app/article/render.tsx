@@ -36,8 +36,9 @@ const LOCALES: readonly Locale[] = [
 ];
 const WORDS_PER_MINUTE = 200;
 
+/** A title slide has no section, and neither has an opening without prose. */
 const sectionsOf = ({ slides }: WrittenDeck): readonly WrittenSlide[] =>
-  slides.filter(({ body }) => !body?.isTitle);
+  slides.filter(({ body, prose, steps }) => !body?.isTitle && (prose !== "" || !steps[0]?.body?.isTitle));
 
 const minutesOf = ({ intro, slides }: WrittenDeck): number =>
   Math.ceil([intro, ...slides.map(({ prose }) => prose)].join(" ").split(/\s+/).length / WORDS_PER_MINUTE);
@@ -152,7 +153,7 @@ function Article(props: ArticleProps): ReactNode {
         <main>
           <header className="mb-8 border-b border-(--line) py-8 sm:pt-14 sm:pb-10 print:pt-0">
             <p className="text-sm font-semibold text-(--gold) print:hidden">
-              {words.summary(minutesOf(lecture), lecture.slides.filter(({ body }) => !body).length)}
+              {words.summary(minutesOf(lecture), sectionsOf(lecture).filter(({ body }) => !body).length)}
             </p>
             <h1 className="mt-3 text-4xl/[1.08] font-bold tracking-[-0.03em] text-balance sm:text-[3.5rem]">
               {lecture.title}

@@ -25,12 +25,24 @@ export interface DisplayedQuestion extends Omit<SlideQuestion, "right"> {
   readonly right: number | null;
 }
 
-/** The content of a slide without a picture. */
+/** The parts of a text that can appear one press at a time. */
+export const REVEALS = ["items", "last-column"] as const;
+export type Reveal = (typeof REVEALS)[number];
+
+/** The content of a slide, or of a step, without a picture. */
 export interface SlideBody {
   /** Paragraphs, lists, tables and code. */
   readonly markdown: string;
   /** The title is large, and the Markdown, if any, is its subtitle. */
   readonly isTitle: boolean;
+  readonly reveal?: Reveal | undefined;
+  /** The number of those parts that the displayed step shows; undefined for all. */
+  readonly revealed?: number | undefined;
+}
+
+export interface StepBody extends SlideBody {
+  /** Replaces the slide's title. */
+  readonly title?: string | undefined;
 }
 
 /** The ids of the lessons that a text slide links to. */

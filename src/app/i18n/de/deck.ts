@@ -14,6 +14,7 @@ export const deck: DeckMessages = {
   fromScript: "Geöffnete Präsentation",
   fromOtherTab: (title) => `${title} (aus einem anderen Tab)`,
   position: (position, count) => `${position} von ${count}`,
+  skipped: "übersprungen",
   overview: {
     title: "Zu einer Folie springen",
     hint: "Auf jeder Folie kannst du auch eine Nummer tippen und Enter drücken.",

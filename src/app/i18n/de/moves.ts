@@ -7,8 +7,12 @@ export const moves: MoveMessages = {
   timedOut: (condition) => `„wait until ${condition}“ wurde nach 20 Minuten abgebrochen.`,
   noValue: (name) => `„let ${name}“ hat keinen Wert gefunden.`,
   neverOccurs: (step) => `Der Schritt „${step}“ tritt nie ein.`,
-  afterEnd: (step) =>
-    `Der Schritt „${step}“ liegt nach dem Ende der Folie. Ergänze ein „wait“ im Block „do“.`,
+  afterEnd: (step, seconds) =>
+    `Der Schritt „${step}“ kommt zu spät: Der Block „do“ der Folie endet nach ` +
+    `${seconds.toLocaleString("de", { maximumFractionDigits: 1 })} s. Lass ihn länger warten.`,
+  notReported:
+    "„ready“ zählt Pods, die tatsächlich laufen, aber Kubernetes meldet nicht alle davon als Ready. " +
+    "Für die Condition Ready, über die Readiness-Probes entscheiden, schreibe „believed“.",
   noRequest: "Die Folie zeigt eine Anfrage, aber keine Aktion sendet sie.",
   unmet: (condition, value) =>
     `„${condition}“ trifft nicht zu: ${value ? `Der Wert ist ${value}` : "Objekt oder Wert fehlt"}`,

@@ -14,6 +14,7 @@ export const deck = {
   fromScript: "Opened deck",
   fromOtherTab: (title: string) => `${title} (from another tab)`,
   position: (position: number, count: number) => `${position} of ${count}`,
+  skipped: "skipped",
   overview: {
     title: "Go to a slide",
     hint: "On any slide, you can also type a number and press Enter.",

@@ -6,7 +6,12 @@ export const moves = {
   timedOut: (condition: string) => `"wait until ${condition}" timed out after 20 minutes.`,
   noValue: (name: string) => `"let ${name}" found no value.`,
   neverOccurs: (step: string) => `The step "${step}" never occurs.`,
-  afterEnd: (step: string) => `The step "${step}" is after the slide's end. Add a wait to its "do" block.`,
+  afterEnd: (step: string, seconds: number) =>
+    `The step "${step}" is too late: the slide's "do" block ends after ${Number(seconds.toFixed(1))} s. ` +
+    "Let it wait longer.",
+  notReported:
+    '"ready" counts pods that actually run, but Kubernetes does not report all of these as Ready. ' +
+    'For the Ready condition, which readiness probes decide, write "believed".',
   noRequest: "The slide shows a request, but no move sends it.",
   unmet: (condition: string, value: string) =>
     `"${condition}" does not hold: ${value ? `the value is ${value}` : "its subject has no value, or does not exist"}`,

@@ -1,6 +1,12 @@
 /** Types of a parsed deck. */
 import type { Component } from "../../../shared/contracts/components";
-import type { Excerpt, SlideBody, SlideQuestion, SlideText } from "../../../shared/contracts/slides";
+import type {
+  Excerpt,
+  SlideBody,
+  SlideQuestion,
+  SlideText,
+  StepBody,
+} from "../../../shared/contracts/slides";
 import type { DiagramParts, HiddenKind } from "../../../shared/contracts/views";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import type { StepView } from "../format/lesson";
@@ -38,6 +44,8 @@ export interface WrittenStep {
   readonly at: StepInstant;
   readonly text: SlideText | undefined;
   readonly picture: WrittenPicture;
+  /** Set for a text step, which shows this instead of the picture. */
+  readonly body?: StepBody | undefined;
   /** A read-only command line. */
   readonly command: string | undefined;
   /** The targets of its `point:` line, as written. */
@@ -71,6 +79,8 @@ export interface WrittenSlide {
   /** Speaker notes, as plain text. */
   readonly notes: string;
   readonly minutes: number | undefined;
+  /** The clicker and exports pass it. It keeps its number. */
+  readonly isSkipped: boolean;
   readonly question: SlideQuestion | undefined;
   /** Set for a text slide, whose script has no moves. */
   readonly body: SlideBody | undefined;

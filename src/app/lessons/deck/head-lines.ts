@@ -1,17 +1,20 @@
 /** Separates a slide's head lines, such as `show: loops`, from its prose. */
+import { REVEALS, type Reveal } from "../../../shared/contracts/slides";
 import { nearest } from "../format/nearest";
 import { normalizeCode } from "../format/normalize";
 import type { Part } from "../format/outline";
 import { ProblemCollector } from "../format/problem";
 import type { WrittenPicture } from "./deck";
 import { withSetting } from "./picture";
-import { HEAD_LINES } from "./vocabulary";
+import { HEAD_LINES, SWITCH_LINES } from "./vocabulary";
 
 export interface Head {
   picture: WrittenPicture;
   minutes?: number | undefined;
   id?: string;
   lesson?: string;
+  isSkipped?: boolean;
+  reveal?: Reveal | undefined;
   /** The text after `cluster:`. */
   cluster?: Part;
 }
@@ -53,6 +56,11 @@ function readRow(
   if (findings.problems.length >= MAX_PROBLEMS) return false;
   const { word = "", rest = "" } = HEAD_LINE.exec(row)?.groups ?? {};
   const [field, value] = [word.toLowerCase(), normalizeCode(rest).trim()];
+  if (SWITCH_LINES.includes(`${field}: ${value.toLowerCase()}`)) {
+    if (field === "skip") head.isSkipped = true;
+    else head.reveal = REVEALS.find((parts) => parts === value.toLowerCase());
+    return true;
+  }
   if (!HEAD_LINES.includes(field)) {
     const near = isFirst && word === field ? nearest(word, HEAD_LINES) : "";
     if (near) findings.add(line, "unknown-field", { field, near, known: HEAD_LINES.join(", ") });

@@ -1,5 +1,5 @@
 /** Parses one section of a deck. */
-import { DECK_LIMITS, type SlideQuestion } from "../../../shared/contracts/slides";
+import { DECK_LIMITS, type SlideBody, type SlideQuestion } from "../../../shared/contracts/slides";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import { readClusterBlock } from "../format/front-matter";
 import { readMoves, readMovesByLine, type Move } from "../format/move";
@@ -113,11 +113,11 @@ function scriptOf(
 function textOf(
   parts: readonly Part[],
   question: Part | undefined,
-  isTitle: boolean,
+  layout: Omit<SlideBody, "markdown">,
 ): Pick<WrittenSlide, "body" | "prose"> {
   const end = question ? parts.indexOf(question) : parts.length;
   const proseOf = (some: readonly Part[]): string => readHead(some, new ProblemCollector()).prose;
-  return { body: { markdown: proseOf(parts.slice(0, end)), isTitle }, prose: proseOf(parts.slice(end)) };
+  return { body: { markdown: proseOf(parts.slice(0, end)), ...layout }, prose: proseOf(parts.slice(end)) };
 }
 
 export function readSlide(section: Section, context: SlideContext): Omit<WrittenSlide, "lines" | "problems"> {
@@ -145,6 +145,7 @@ export function readSlide(section: Section, context: SlideContext): Omit<Written
   const isText =
     !cluster && Object.keys(head.picture).length === 0 && !PICTURE_BLOCKS.some((name) => blocks.has(name));
   const isTitle = /^\s*#(?!#)/.test(original(first)) || (prose === "" && !question);
+  const reveal = head.reveal && { reveal: head.reveal };
   return {
     ...{
       title,
@@ -152,13 +153,16 @@ export function readSlide(section: Section, context: SlideContext): Omit<Written
       id: head.id ?? "",
       lesson: head.lesson ?? "",
       minutes: head.minutes,
+      isSkipped: head.isSkipped === true,
       picture: head.picture,
     },
     question: question && questionOf(question, findings),
-    ...(isText ? textOf(parts, question, isTitle) : { body: undefined, prose }),
+    ...(isText ? textOf(parts, question, { isTitle, ...reveal }) : { body: undefined, prose }),
     session: session?.text.replaceAll(/\s/g, ""),
     ...scriptOf(blocks, cluster, context),
-    steps: steps ? readSteps(steps, question !== undefined, context) : [],
+    steps: (steps ? readSteps(steps, question !== undefined, context) : []).map((step) =>
+      step.body ? { ...step, body: { ...step.body, ...reveal } } : step,
+    ),
     alt: unwrap(blocks.get("description")?.text ?? ""),
     buttons: buttons ? buttonsOf(buttons, findings) : [],
   };

@@ -11,6 +11,7 @@ import { beginsWithTarget, readTargets } from "../format/target";
 import type { StepInstant, WrittenPicture, WrittenStep } from "./deck";
 import { readItems, type Item, type Row } from "./items";
 import { readPosition, withSetting } from "./picture";
+import { readStepBody, TEXT_VIEWS } from "./text-step";
 import { INSTANTS, STEP_OPTIONS } from "./vocabulary";
 
 export interface StepContext {
@@ -71,11 +72,13 @@ function readOptions(
   text: string,
   line: number,
   findings: ProblemCollector,
-): Pick<WrittenStep, "picture" | "kept"> {
+): Pick<WrittenStep, "picture" | "kept"> & { readonly textView: string | undefined } {
+  let textView: string | undefined;
   let [picture, kept]: [WrittenPicture, number | undefined] = [{}, undefined];
   for (const option of text.replaceAll(", ", ",").split(" ").filter(Boolean)) {
     const [field = "", value = ""] = option.split("=");
     if (field === "view") kept = readPosition({ field, value, line }, findings);
+    else if (field === "show" && TEXT_VIEWS.includes(value)) textView = value;
     else if (STEP_OPTIONS.includes(field)) picture = withSetting(picture, { field, value, line }, findings);
     else {
       const near = nearest(field, STEP_OPTIONS);
@@ -83,7 +86,7 @@ function readOptions(
       break;
     }
   }
-  return { picture, kept };
+  return { picture, kept, textView };
 }
 
 const POINT = /^\s*point:/;
@@ -114,6 +117,14 @@ function readStep({ text, line, below }: Item, context: StepContext): WrittenSte
   const head = pieces.filter((_, i) => i % 2 === 0).join(" ");
   const [at, rest] = readInstant(head.trim().replaceAll(/\s+/g, " "), claims, line, context);
   const options = readOptions(rest, line, findings);
+  const common = { row: line - context.first, at, claims, kept: options.kept };
+  if (options.textView !== undefined) {
+    const rows = Array.from({ length: (below.at(-1)?.line ?? line) - line }, (_, i) =>
+      context.original(line + 1 + i),
+    );
+    const body = readStepBody(rows, options.textView === "title", line + 1, findings);
+    return { ...OPENING, ...common, body };
+  }
   let [picture, command]: [WrittenPicture, string | undefined] = [options.picture, undefined];
   for (const row of below.filter((one) => isCodeRow(one) && !isPointRow(one))) {
     const value = normalizeCode(row.text).trim();
@@ -136,7 +147,7 @@ function readStep({ text, line, below }: Item, context: StepContext): WrittenSte
     .filter(isPointRow)
     .flatMap((row) => readTargets(normalizeCode(row.text).replace(POINT, ""), row.line, findings))
     .map((target) => target.text);
-  return { row: line - context.first, at, text: words, picture, command, claims, point, kept: options.kept };
+  return { ...common, text: words, picture, command, point };
 }
 
 /**

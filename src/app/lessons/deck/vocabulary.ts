@@ -1,4 +1,5 @@
 /** The words of the deck format, for the parser and the editor's completion. */
+import { REVEALS } from "../../../shared/contracts/slides";
 import { VIEW_ADDRESSES } from "../../../shared/contracts/views";
 import { INSIDE_NAMES } from "../format/inside";
 import { MAP_PARTS } from "../format/lesson";
@@ -6,6 +7,9 @@ import { MAP_PARTS } from "../format/lesson";
 export const HEAD_LINES: readonly string[] = [
   ...["show", "yaml", "minutes", "cluster", "parts", "adds", "loops", "hide", "id", "lesson"],
 ];
+
+/** Prose may begin with these words too, so each is a head line only as a whole. */
+export const SWITCH_LINES: readonly string[] = ["skip: yes", ...REVEALS.map((parts) => `reveal: ${parts}`)];
 
 export const BLOCKS: readonly string[] = [
   ...["cluster", "setup", "question", "do", "steps", "say", "session", "description", "buttons"],

@@ -35,7 +35,10 @@ export async function playSlide(text: string, id: string): Promise<PlayedSlide> 
   await openMoment(moment);
   const all = stepsOfMoment(moment);
   // A question after the slide's own sentences is a step that the source does not list.
-  const steps = moment.text && moment.question ? all.toSpliced(1, 1) : all;
+  const steps = all.filter(
+    ({ question, row, stepBody }, i) =>
+      !(question?.state === "asked" && row === all[i - 1]?.row) && stepBody?.revealed === undefined,
+  );
   const [recording, opening] = [currentRecording(), all[0]?.instant];
   const unmet = steps.flatMap(({ claims = [], instant }) =>
     unmetClaims(claims, assertDefined(recording, "no recording"), opening ?? instant, instant),

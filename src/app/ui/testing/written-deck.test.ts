@@ -134,3 +134,44 @@ it("plays the example in the manual", async () => {
     .toMatchObject({ output: expect.stringMatching(/^NAME.*(\nshop-.*Running.*){2}\n$/) });
   expect(useSlideReview.getState()).toMatchObject({ slideId: listedDeck().slides[2]!.id, marks: [] });
 });
+
+it("warns of `ready` beside pods that are not reported as Ready, and says when a slide ends", async () => {
+  const probe = { readinessProbe: { httpGet: { port: 80 }, initialDelaySeconds: 20 } };
+  const spec = JSON.stringify({ spec: { containers: [{ name: "tickets", image: "nginx", ...probe }] } });
+  const run = `$ kubectl run tickets --image=nginx --overrides='${spec}'`;
+  const deck = (property: string): string =>
+    `${HEAD}## Tickets\n${block("do", run, `wait until pod tickets.${property} is yes`)}` +
+    block("steps", `- end \`pod tickets.${property} is yes\``, "- after 10 s").replace(
+      "- end",
+      "- start\n- end",
+    );
+  put(deck("ready"), "probe");
+  await presentDeck(0);
+  const warning = expect.stringContaining('write "believed"');
+  expect(useSlideReview.getState().marks).toEqual([
+    { row: 8, message: expect.stringMatching(/"do" block ends after \d(?:\.\d)? s/) },
+    { row: 3, message: warning },
+    { row: 7, message: warning },
+  ]);
+  put(deck("believed"), "reported");
+  await presentDeck(0);
+  expect(useSlideReview.getState().marks).toEqual([]);
+});
+
+it("asks a question after the text steps that open its slide", async () => {
+  const steps = block("steps", "- start show=title", "  Part 2", "- same", "  Three pods run.", "- end");
+  const question = block("question", "How many?", "", "- [x] Four", "- [ ] Three");
+  put(`${HEAD}## Scaling\n${question}${block("do", "scale web to 4", "wait 5 s")}${steps}`, "divider");
+  await presentDeck(0);
+  const shown = [];
+  for (let at = 0; at < slide().stepCount; at++) {
+    await showStepAt(at);
+    shown.push([slide().body?.markdown, slide().question?.state, podNames().length]);
+  }
+  expect(shown).toEqual([
+    ["Part 2", undefined, 3],
+    [undefined, undefined, 3],
+    [undefined, "asked", 3],
+    [undefined, "answered", 4],
+  ]);
+});

@@ -4,7 +4,14 @@ import type { Condition } from "../../../lessons/format/condition";
 import { workloadToDeleteFrom, type Move } from "../../../lessons/format/move";
 import { moveCommand } from "../../../lessons/judge/move-command";
 import type { PropertyValue } from "../../../lessons/judge/read-property";
-import { addName, holds, valueOf, withNames, type Names } from "../../../lessons/judge/check-evaluator";
+import {
+  addName,
+  holds,
+  valueOf,
+  withNames,
+  type CheckContext,
+  type Names,
+} from "../../../lessons/judge/check-evaluator";
 import type { Command, HistoryEntry, Scene } from "../../../worker/protocol/protocol";
 import { currentScene, useCluster } from "../scene/cluster-store";
 import { fromSnapshot, type MutableScene } from "../scene/indexed-scene";
@@ -56,6 +63,8 @@ export interface MoveSession {
   readonly outputOf: (line: string, time: number) => string | undefined;
   readonly wait: (duration: number, shouldContinue: () => boolean) => Promise<unknown>;
   readonly waitUntil: typeof passTime;
+  /** Called as a `wait until` ends, with the move's position. */
+  readonly onReached?: (condition: Condition, context: CheckContext, index: number) => void;
 }
 
 export const stageSession = (waitUntil = passTime): MoveSession => ({
@@ -123,7 +132,8 @@ export async function runMoves(
           () => holds(condition, sight()),
           shouldContinue,
         );
-        if (!isReached && shouldContinue())
+        if (isReached) session.onReached?.(condition, sight(), index);
+        else if (shouldContinue())
           failures.push({ index, kind: "vain", condition, now: valueOf(condition.left, sight()) });
         break;
       }

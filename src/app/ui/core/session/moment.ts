@@ -1,6 +1,12 @@
 /** A moment: one branch of a session up to an instant, and the view of it. Import this from lazy code only. */
 import { pathOfPlace, placeOfPath, type InsideState } from "../../../../shared/contracts/components";
-import type { Excerpt, SlideBody, SlideQuestion, SlideText } from "../../../../shared/contracts/slides";
+import type {
+  Excerpt,
+  SlideBody,
+  SlideQuestion,
+  SlideText,
+  StepBody,
+} from "../../../../shared/contracts/slides";
 import type { ViewState } from "../../../../shared/contracts/views";
 import { deepEqual } from "../../../../shared/data/deep-equal";
 import { SeekCancelledError } from "../../../worker/client/client";
@@ -56,6 +62,8 @@ export interface MomentView extends MapDetails {
 
 /** The parts of a step, or of a moment's opening, that only a deck in Markdown has. */
 export interface StepDetails {
+  /** Replaces the picture, for this step only. */
+  readonly stepBody?: StepBody | undefined;
   /** Fields of live objects, shown beside the picture. */
   readonly yaml?: readonly Excerpt[] | undefined;
   /** A read-only command line, shown with its output instead of `yaml`. */
@@ -88,6 +96,8 @@ export interface Moment extends StepDetails {
   readonly notes: string;
   /** The time that the speaker plans for it. */
   readonly minutes?: number | undefined;
+  /** The clicker and exports pass it. */
+  readonly isSkipped?: boolean | undefined;
   /** A saved session with one branch. It ends at `time`, unless a tour or `plays` needs the rest. */
   readonly session: string;
   /** The displayed time, in virtual microseconds. */

@@ -1,5 +1,5 @@
 /** Lists and shows the steps of the open moment, for the page and the export's frame. Import this lazily. */
-import type { SlideCode, SlideText } from "../../../../shared/contracts/slides";
+import type { SlideCode, SlideText, StepBody } from "../../../../shared/contracts/slides";
 import { formatCaption } from "../../../i18n/captions";
 import { moveMessages } from "../../../i18n/moves";
 import { ProblemCollector } from "../../../lessons/format/problem";
@@ -21,6 +21,7 @@ import type { Instant, Recording } from "../scene/recording";
 import { slideShown, useSlide, type Slide } from "../session/slide";
 import { knownOutput, loadOutputs, useOutputCount, type TimedCommand } from "./command-output";
 import { firstInstantOf } from "./recorded-conditions";
+import { revealedParts } from "./reveal";
 
 interface Picture extends StepDetails {
   readonly instant: Instant;
@@ -72,25 +73,28 @@ export function missingSteps(
   shown: readonly SlideStep[],
 ): readonly { readonly row: number; readonly message: string }[] {
   const words = moveMessages();
+  const length = Math.max(0, (currentRecording()?.end.time ?? start) - start);
   return (plays?.steps ?? []).flatMap(({ row, beat, when, time = start }) => {
     if (row === undefined || shown.some((step) => step.row === row)) return [];
     const name = beat ?? (when && `when ${when}`);
     return {
       row,
-      message: name ? words.neverOccurs(name) : words.afterEnd(`after ${(time - start) / 1e6} s`),
+      message: name
+        ? words.neverOccurs(name)
+        : words.afterEnd(`after ${(time - start) / 1e6} s`, length / 1e6),
     };
   });
 }
 
-/** The first step is the opening. A moment that plays must be open, and not yet changed by an action. */
-export function stepsOfMoment(moment: Moment): readonly SlideStep[] {
-  const { title, time, view, text, question, plays, yaml, command, claims, point, row } = moment;
+function wholeSteps(moment: Moment): readonly SlideStep[] {
+  const { title, time, view, text, question, plays, yaml, command, claims, point, row, stepBody } = moment;
   const recording = currentRecording();
   const instant = { time, done: plays?.done ?? Infinity };
-  const opening: Picture = { instant, beat: null, view, text, yaml, command, claims, point, row };
+  const opening: Picture = { instant, beat: null, view, text, yaml, command, claims, point, row, stepBody };
   const played = plays && recording ? playedPictures(moment, opening, recording) : [];
   const stepOf = (picture: Picture, state?: NonNullable<Slide["question"]>["state"]): SlideStep => {
-    const own = picture.text ?? { sentence: question && state === "asked" ? question.text : title, more: "" };
+    const sentence = question && state === "asked" ? question.text : (picture.stepBody?.title ?? title);
+    const own = picture.text ?? { sentence, more: "" };
     return {
       ...picture,
       at: picture.beat?.at ?? picture.instant.time,
@@ -98,14 +102,42 @@ export function stepsOfMoment(moment: Moment): readonly SlideStep[] {
       question: question && state ? { ...question, state } : null,
     };
   };
-  if (!question) return [opening, ...played].map((picture) => stepOf(picture));
+  const pictures = [opening, ...played];
+  if (!question) return pictures.map((picture) => stepOf(picture));
+  // The question follows the text steps that open the slide, and is asked before anything has happened.
+  const firstPicture = pictures.findIndex((picture) => !picture.stepBody);
+  const askedAt =
+    pictures[firstPicture]?.instant.time === time ? firstPicture : Math.max(0, firstPicture - 1);
+  const [asked = opening, ...later] = pictures.slice(askedAt);
   return [
-    ...(text ? [stepOf(opening)] : []),
-    stepOf({ ...opening, text: undefined }, "asked"),
-    ...played.slice(0, -1).map((picture) => stepOf(picture, "playing")),
-    stepOf(played.at(-1) ?? opening, "answered"),
+    ...pictures.slice(0, askedAt + (asked.text ? 1 : 0)).map((picture) => stepOf(picture)),
+    stepOf({ ...asked, text: undefined }, "asked"),
+    ...later.slice(0, -1).map((picture) => stepOf(picture, "playing")),
+    stepOf(later.at(-1) ?? asked, "answered"),
   ];
 }
+
+/** Puts one step before a whole text for each part that it reveals. A step's caption names the part that it adds. */
+function withReveals(step: SlideStep, body: StepBody | undefined): readonly SlideStep[] {
+  const parts = body ? revealedParts(body) : [];
+  if (!body || parts.length === 0) return [step];
+  const captionAt = (count: number): Step["caption"] => ({
+    ...{ subject: "", more: "" },
+    sentence: parts[count - 1]?.split("\n", 1)[0] || step.caption.sentence,
+  });
+  const partial = parts.map((_, revealed) => ({
+    ...{ ...step, text: undefined, question: null, caption: captionAt(revealed) },
+    stepBody: { ...body, revealed },
+  }));
+  return [...partial, step.question ? step : { ...step, caption: captionAt(parts.length) }];
+}
+
+/** The first step is the opening. A moment that plays must be open, and not yet changed by an action. */
+export const stepsOfMoment = (moment: Moment): readonly SlideStep[] =>
+  wholeSteps(moment).flatMap((step, i, all) => {
+    const isRepeated = i > 0 && step.stepBody === all[i - 1]?.stepBody;
+    return withReveals(step, isRepeated ? undefined : (step.stepBody ?? (i === 0 ? moment.body : undefined)));
+  });
 
 const commandOf = ({ command, instant }: SlideStep): TimedCommand | undefined =>
   command === undefined ? undefined : { line: command, time: instant.time };
@@ -131,7 +163,7 @@ export function slideOf(
   const problems = [...(moment.problems ?? []), ...missingSteps(moment, steps).map(({ message }) => message)];
   return {
     ...position,
-    title: moment.title,
+    title: shown?.stepBody?.title ?? moment.title,
     step,
     stepCount: steps.length,
     caption: shown?.text ? shown.caption : null,
@@ -146,7 +178,7 @@ export function slideOf(
     isEnd: position.index === position.count - 1 && step === steps.length - 1,
     showsStatus: shown?.view.status === true,
     isRecorded: moment.plays !== undefined,
-    body: moment.body,
+    body: shown?.stepBody ?? moment.body,
     problems: problems.length > 0 ? problems : undefined,
     code: shown && codeOf(moment, shown, previous),
   };

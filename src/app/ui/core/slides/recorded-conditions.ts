@@ -5,6 +5,7 @@ import { CheckEvaluator, type CheckContext, type Verdict } from "../../../lesson
 import type { PropertyValue } from "../../../lessons/judge/read-property";
 import { applyDelta } from "../scene/indexed-scene";
 import type { Instant, Recording } from "../scene/recording";
+import { countsUnreadyPods } from "./unreported-readiness";
 
 const parse = (text: string): Condition | undefined => readCondition(text, 0, new ProblemCollector());
 
@@ -43,6 +44,19 @@ export function firstInstantOf(
   for (const [instant, context] of scenesBetween(recording, opening, from, recording.end))
     if (evaluator.evaluate(context, opening.time)[0]?.met) return instant;
   return undefined;
+}
+
+/** The conditions that hold at an instant only because they count pods that are not reported as Ready. */
+export function conditionsOnUnreadyPods(
+  texts: readonly string[],
+  recording: Recording,
+  at: Instant,
+): readonly string[] {
+  const [[, context] = []] = texts.length > 0 ? scenesBetween(recording, at, at, at) : [];
+  return texts.filter((text) => {
+    const condition = parse(text);
+    return condition && context && countsUnreadyPods(condition, context);
+  });
 }
 
 /** The claims that are false at an instant. Timed ones, such as `always`, count from the opening. */

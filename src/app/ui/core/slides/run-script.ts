@@ -9,6 +9,7 @@ import { runMoves, SECOND, type MoveFailure, type MoveSession } from "../moves/m
 import type { Instant } from "../scene/recording";
 import type { Moment } from "../session/moment";
 import { BackgroundCluster } from "./background-cluster";
+import { countsUnreadyPods } from "./unreported-readiness";
 
 export interface ScriptRun {
   /** A saved session that lasts until the slide's end. */
@@ -21,6 +22,8 @@ export interface ScriptRun {
   readonly shortNames: Names;
   /** Those of the slide's own moves. */
   readonly failures: Readonly<Record<keyof SlideMoves, readonly MoveFailure[]>>;
+  /** The positions of the waits that ended on pods that were not reported as Ready. */
+  readonly earlyWaits: Readonly<Record<keyof SlideMoves, readonly number[]>>;
   /** The ids of the requests that they traced. */
   readonly traces: readonly number[];
 }
@@ -92,24 +95,31 @@ async function playSlide(
 ): Promise<Played> {
   const now = (): Instant => ({ time: cluster.time, done: cluster.history.length });
   const lastTrace = cluster.scene.lastTrace?.id ?? 0;
-  const prepared = await runMoves(setup, known, always, "setup", sessionOf(cluster, false));
+  const earlyWaits: Record<keyof SlideMoves, number[]> = { setup: [], played: [] };
+  const sessionFor = (block: keyof SlideMoves): MoveSession => ({
+    ...sessionOf(cluster, block === "played"),
+    onReached: (condition, context, index) =>
+      countsUnreadyPods(condition, context) && earlyWaits[block].push(index),
+  });
+  const prepared = await runMoves(setup, known, always, "setup", sessionFor("setup"));
   const start = now();
   // Views query the cluster by time alone, so the opening must precede the first action.
   if (played.length > 0) await cluster.runFor(1);
-  const { names, failures } = await runMoves(
-    played,
-    prepared.names,
-    always,
-    "hidden",
-    sessionOf(cluster, true),
-  );
+  const { names, failures } = await runMoves(played, prepared.names, always, "hidden", sessionFor("played"));
   const last = played.findLast(({ kind }) => kind !== "let")?.kind;
   if (last === "typed" || last === "done") await finishStory(cluster);
   const traces = Array.from(
     { length: (cluster.scene.lastTrace?.id ?? 0) - lastTrace },
     (_, i) => lastTrace + 1 + i,
   );
-  return { start, end: now(), names, traces, failures: { setup: prepared.failures, played: failures } };
+  return {
+    start,
+    end: now(),
+    names,
+    traces,
+    earlyWaits,
+    failures: { setup: prepared.failures, played: failures },
+  };
 }
 
 /** Earlier slides run exactly as when they are shown. Only afterwards do their commands become this slide's setup. */

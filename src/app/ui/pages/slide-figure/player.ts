@@ -25,6 +25,8 @@ interface OpenSlide {
 let opened: OpenSlide | undefined;
 /** The requested step. It can lie beyond the last one until the slide has opened. */
 let target = 0;
+/** Unless its address names a step, the figure opens after the slide's text steps. */
+let opensAtPicture = false;
 let names: Names = {};
 let releaseClock: (() => void) | undefined;
 
@@ -47,6 +49,12 @@ async function open(moment: Moment, position: Position): Promise<void> {
   await openMoment(moment);
   const steps = stepsOfMoment(moment);
   opened = { moment, position, steps };
+  if (opensAtPicture)
+    target = Math.max(
+      0,
+      steps.findIndex(({ stepBody }) => !stepBody),
+    );
+  opensAtPicture = false;
   target = Math.min(target, steps.length - 1);
   showMomentStep(moment, steps, target, position);
   startReached(assertDefined(steps[0], "a slide has no step").instant);
@@ -54,6 +62,7 @@ async function open(moment: Moment, position: Position): Promise<void> {
 
 export async function runSlide({ lecture: place }: Figure): Promise<void> {
   target = slideIndexOf(place?.step ?? null, Number.MAX_SAFE_INTEGER);
+  opensAtPicture = !place?.step;
   useFigure.subscribe(syncClaim);
   useSlide.subscribe(syncClaim);
   try {
@@ -73,6 +82,7 @@ export async function runSlide({ lecture: place }: Figure): Promise<void> {
 /** Shows the nearest step, and discards what the buttons have done. While the slide opens, the last request counts. */
 export function stepTo(index: number): void {
   target = Math.max(0, Math.min(index, (opened?.steps.length ?? Infinity) - 1));
+  opensAtPicture = false;
   movesCancelled();
   if (!opened || useFigure.getState().phase !== "ready") return;
   const { moment, steps, position } = opened;

@@ -8,7 +8,9 @@ import {
   MOVE_EXAMPLES,
   SHOW_VALUES,
   STEP_OPTIONS,
+  SWITCH_LINES,
 } from "../../../lessons/deck/vocabulary";
+import { TEXT_VIEWS } from "../../../lessons/deck/text-step";
 import { CAPTION_KEYS } from "../deck/catalog";
 import { blocksOf } from "../deck/edits";
 import { useSlideReview } from "../deck/slide-review";
@@ -45,7 +47,7 @@ export function completeDeck({ state, pos, explicit }: CompletionContext): Compl
   if (block === "steps")
     return (
       after(/^[-*+] +([\w-]*)$/, instants) ??
-      after(/^[-*+] .* show=([\w/-]*)$/, () => listed(SHOW_VALUES)) ??
+      after(/^[-*+] .* show=([\w/-]*)$/, () => listed([...SHOW_VALUES, ...TEXT_VIEWS])) ??
       after(new RegExp(`^[-*+] +\\S[^\`]* ${word}`), () => listed(STEP_OPTIONS, "="))
     );
   if (block === "setup" || block === "do")
@@ -59,6 +61,8 @@ export function completeDeck({ state, pos, explicit }: CompletionContext): Compl
       BLOCKS.map((label) => snippetCompletion(`${label}\n\${}\n${fence}`, { label })),
     ) ??
     after(/^show: *([\w /-]*)$/, () => listed(SHOW_VALUES)) ??
-    (isInHead ? after(new RegExp(`^${word}`), () => listed(HEAD_LINES, ": ")) : null)
+    (isInHead
+      ? after(new RegExp(`^${word}`), () => [...listed(HEAD_LINES, ": "), ...listed(SWITCH_LINES)])
+      : null)
   );
 }

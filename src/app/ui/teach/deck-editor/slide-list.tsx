@@ -2,6 +2,7 @@
 import { clsx } from "clsx";
 import { ArrowDown, ArrowUp, CircleAlert, ListX, Plus, Replace, Trash2 } from "lucide-react";
 import { useEffect, useRef, useState, type DragEvent, type KeyboardEvent, type ReactNode } from "react";
+import { deckMessages } from "../../../i18n/deck";
 import { deckEditorMessages } from "../../../i18n/deck-editor";
 import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
@@ -158,7 +159,9 @@ function SlideRow(props: RowProps): ReactNode {
       </button>
       <div className="flex flex-wrap items-center justify-end pr-1 pb-0.5 pl-7">
         <span className="flex-1 text-[12px] whitespace-nowrap text-mut">
-          {minutes !== undefined && words.planned(start, start + minutes)}
+          {slide.isSkipped
+            ? deckMessages().skipped
+            : minutes !== undefined && words.planned(start, start + minutes)}
         </span>
         {isEditable && <Tools {...props} plays={plays} />}
       </div>

@@ -19,7 +19,7 @@ export interface DeckSource extends DeckContent {
   readonly fileName?: string | undefined;
 }
 
-export interface DeckSlide extends Pick<WrittenSlide, "title" | "notes" | "minutes"> {
+export interface DeckSlide extends Pick<WrittenSlide, "title" | "notes" | "minutes" | "isSkipped"> {
   /** Stays the same through edits and reordering. */
   readonly id: string;
   /** As in the text, with its lines and errors. */
@@ -107,9 +107,9 @@ function slidesOf(
     const presented = written.problems.length > 0 && good?.problems.length === 0 ? good : written;
     const attachment =
       presented.session === undefined ? undefined : attachments[attachmentKey(presented.session)];
-    const { title, notes, minutes } = written;
+    const { title, notes, minutes, isSkipped } = written;
     return {
-      ...{ id: matches[i]?.id ?? newId(written), title, notes, minutes, written, presented },
+      ...{ id: matches[i]?.id ?? newId(written), title, notes, minutes, isSkipped, written, presented },
       thumbnail: attachment?.thumbnail ?? "",
       origin: presented.session === undefined ? origin : attachment?.isOwn ? "own" : "external",
     };

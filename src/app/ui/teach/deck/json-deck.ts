@@ -1,10 +1,12 @@
 /** Reads and writes a deck as JSON, which docs/file-formats.md describes. */
 import {
   DECK_LIMITS,
+  REVEALS,
   type Excerpt,
   type SlideBody,
   type SlideQuestion,
   type SlideText,
+  type StepBody,
 } from "../../../../shared/contracts/slides";
 import { isRecord } from "../../../../shared/data/record";
 import { deckMessages } from "../../../i18n/deck";
@@ -23,6 +25,7 @@ type Entry = Omit<Moment, "origin"> & Readonly<Record<"outline" | "thumbnail", s
 const MEMBERS = [
   ...["title", "notes", "minutes", "time", "view", "text", "question", "plays"],
   ...["body", "prose", "yaml", "command", "claims", "point", "outline", "session", "thumbnail"],
+  ...["stepBody", "isSkipped"],
 ];
 
 export function writeDeck(moments: readonly Entry[]): string {
@@ -81,8 +84,17 @@ function questionOf({ text, answers, right }: Fields): SlideQuestion | null {
     : null;
 }
 
-const bodyOf = ({ markdown, isTitle }: Fields): SlideBody | null =>
-  typeof markdown === "string" ? { markdown, isTitle: isTitle === true } : null;
+function bodyOf({ markdown, isTitle, reveal: name }: Fields): SlideBody | null {
+  const reveal = REVEALS.find((parts) => parts === name);
+  return typeof markdown === "string"
+    ? { markdown, isTitle: isTitle === true, ...(reveal && { reveal }) }
+    : null;
+}
+
+function stepBodyOf(fields: Fields): StepBody | undefined {
+  const [body, title] = [bodyOf(fields), stringOf(fields["title"])?.slice(0, DECK_LIMITS.title)];
+  return body ? { ...body, ...(title && { title }) } : undefined;
+}
 
 const stringsOf = (list: unknown): readonly string[] | undefined =>
   Array.isArray(list) ? list.flatMap((item) => stringOf(item) ?? []) : undefined;
@@ -94,7 +106,8 @@ function excerptOf(input: unknown): Excerpt | [] {
     : [];
 }
 
-const detailsOf = ({ yaml, command, claims, point }: Fields): StepDetails => ({
+const detailsOf = ({ yaml, command, claims, point, stepBody }: Fields): StepDetails => ({
+  stepBody: stepBodyOf(fieldsOf(stepBody)),
   yaml: Array.isArray(yaml) ? yaml.flatMap(excerptOf) : undefined,
   command: stringOf(command) ?? undefined,
   claims: stringsOf(claims),
@@ -143,6 +156,7 @@ export function momentOfEntry(input: unknown, invalid: (field: string) => Error)
     title,
     notes,
     minutes: isNumber(minutes) && minutes > 0 ? minutes : undefined,
+    isSkipped: fieldsOf(input)["isSkipped"] === true || undefined,
     time: at,
     view: viewOf(view),
     text: member("text", textOf),

@@ -101,6 +101,7 @@ export function keptMoment(slide: WrittenSlide, { moment, views }: KeptData): Ke
     question = moment.question,
     prose = moment.prose,
     problems,
+    isSkipped,
   } = written;
   if (written.body) return { ...written, outline: "" };
   if (slide.steps.length === 0)
@@ -112,6 +113,7 @@ export function keptMoment(slide: WrittenSlide, { moment, views }: KeptData): Ke
       question,
       prose,
       problems,
+      isSkipped,
       view: written.view,
       yaml: written.yaml ?? moment.yaml,
     };
@@ -152,10 +154,13 @@ export const wordsLine = (text: string): string =>
 
 function stepText(
   head: string,
-  { text, yaml = [], command, claims = [], point = [] }: MomentStep | Moment,
+  { text, yaml = [], command, claims = [], point = [], stepBody }: MomentStep | Moment,
 ): string {
+  const show = stepBody ? [`show=${stepBody.isTitle ? "title" : "text"}`] : [];
   return [
-    ["-", head, ...claims.map((claim) => `\`${claim}\``)].join(" "),
+    ["-", head, ...show, ...claims.map((claim) => `\`${claim}\``)].join(" "),
+    ...(stepBody?.title ? [`  # ${oneLine(stepBody.title)}`] : []),
+    ...(stepBody?.markdown ? [stepBody.markdown.replaceAll(/^(?=.)/gm, "  ")] : []),
     ...(text ? [wordsLine(text.sentence), ...(text.more ? [wordsLine(text.more)] : [])] : []),
     ...yaml.map(({ kind, name, fields }) => `  yaml: ${kind}/${name} ${fields.join(", ")}`.trimEnd()),
     ...(point.length > 0 ? [`  point: ${point.join(", ")}`] : []),
@@ -190,14 +195,23 @@ function stepsText(moment: Moment, views: Partial<MomentView>[]): string {
 const questionText = ({ text, answers, right }: SlideQuestion): string =>
   `${text}\n\n${answers.map((answer, i) => `- [${i === right ? "x" : " "}] ${answer}`).join("\n")}`;
 
-function section({ title, minutes, notes, body }: Moment, parts: readonly string[], prose = ""): string {
+function section(moment: Moment, parts: readonly string[], prose = ""): string {
+  const { title, minutes, notes, body, isSkipped, plays } = moment;
+  const reveal = [body, ...[moment, ...(plays?.steps ?? [])].map(({ stepBody }) => stepBody)].find(
+    Boolean,
+  )?.reveal;
   const heading =
     oneLine(title)
       .trim()
       .replaceAll("\\", "\\\\")
       .replace(/#(?=#*$)/, "\\#") || "\\";
   const isReadable = /^\d{1,4}(?:\.\d\d?)?$/.test(String(minutes));
-  const head = [`${body?.isTitle ? "#" : "##"} ${heading}`, isReadable ? `minutes: ${minutes}` : ""];
+  const lines = [
+    isReadable && `minutes: ${minutes}`,
+    isSkipped && "skip: yes",
+    reveal && `reveal: ${reveal}`,
+  ];
+  const head = [`${body?.isTitle ? "#" : "##"} ${heading}`, lines.filter(Boolean).join("\n")];
   return `${[...head, body?.markdown, ...parts, block("say", notes), prose].filter(Boolean).join("\n\n")}\n`;
 }
 
@@ -215,6 +229,7 @@ function contentOf({
   point,
   time,
   minutes,
+  stepBody,
 }: MomentContent): unknown {
   const steps = plays?.steps?.map(({ row: _row, ...step }) => ({
     ...step,
@@ -232,6 +247,7 @@ function contentOf({
     point,
     time,
     minutes,
+    stepBody,
     plays: plays && { done: plays.done, steps },
   };
   return parseJson(JSON.stringify(content));

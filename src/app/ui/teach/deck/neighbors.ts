@@ -4,7 +4,7 @@ import { preparedRun, prepareMoment, retainPrepared, type Moment } from "../../c
 import { nextSlidePrepared } from "../../core/session/slide";
 import { loadOutputs } from "../../core/slides/command-output";
 import type { DeckSlide } from "./catalog";
-import { indexOf } from "./presentation-reducer";
+import { indexAfter, indexOf } from "./presentation-reducer";
 import { dispatch, slideAt, usePresentation } from "./presentation-store";
 import { needsReopening, publishNotes, shownSteps } from "./shown-step";
 import { knownMoment, loadMoment } from "./slide-moments";
@@ -33,7 +33,8 @@ const MAX_ANNOUNCED_CHARS = 256 * 1024;
 function announce(moment: Moment): void {
   const { session } = moment;
   const prepared = session.length <= MAX_ANNOUNCED_CHARS && isSharedUnasked(session) && preparedRun(moment);
-  if (prepared) nextSlidePrepared({ index: indexOf(usePresentation.getState()) + 1, ...prepared });
+  const state = usePresentation.getState();
+  if (prepared) nextSlidePrepared({ index: indexAfter(state.deck, indexOf(state), 1), ...prepared });
 }
 
 async function prepareSlide(slide: DeckSlide, signal: AbortSignal, isStale: () => boolean): Promise<boolean> {

@@ -50,6 +50,16 @@ export const NO_PRESENTATION: Presentation = {
 export const indexOf = ({ deck, shown }: Pick<Presentation, "deck" | "shown">): number =>
   deck.slides.findIndex(({ id }) => id === shown?.id);
 
+/** The index of the slide that lies this many slides further for a clicker, which passes skipped ones; -1 for none. */
+export function indexAfter({ slides }: Pick<Deck, "slides">, from: number, offset: number): number {
+  const by = Math.sign(offset);
+  let index = from;
+  for (let left = Math.abs(offset); left > 0; left--)
+    do index += by;
+    while (slides[index]?.isSkipped);
+  return slides[index] ? index : -1;
+}
+
 export function reducePresentation(state: Presentation, event: PresentationEvent): Presentation {
   const { deck, shown, step, presses } = state;
   switch (event.type) {
@@ -87,7 +97,10 @@ export function reducePresentation(state: Presentation, event: PresentationEvent
 export function placeIn({ lastSlides, lastSteps }: Presentation, deck: Deck, wanted?: number): Place {
   const { slides } = deck;
   const left = slides.findIndex(({ id }) => id === lastSlides[deck.id]);
-  const index = Math.max(0, Math.min(wanted ?? left, slides.length - 1));
+  const index = Math.max(
+    0,
+    Math.min(wanted ?? (left < 0 ? indexAfter(deck, -1, 1) : left), slides.length - 1),
+  );
   return { index, step: lastSteps[slides[index]?.id ?? ""] ?? 0 };
 }
 
@@ -137,7 +150,8 @@ export function targetOf(state: Presentation, stepCounts: readonly (number | und
     const by = state.presses[count];
     if (!by) break;
     count++;
-    if (state.deck.slides[index + by]) [index, step] = [index + by, by > 0 ? 0 : Infinity];
+    const next = indexAfter(state.deck, index, by);
+    if (next >= 0) [index, step] = [next, by > 0 ? 0 : Infinity];
     else isPastEnd ||= by > 0;
   }
   return { index, step, count, isPastEnd };

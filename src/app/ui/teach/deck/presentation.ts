@@ -46,7 +46,7 @@ import { engineOf } from "./json-deck";
 import type { DeckMoment } from "./kept-slide";
 import { outlineOf } from "./outline";
 import { prepareNeighbors, retainSlides } from "./neighbors";
-import { indexOf, openingStep, placeIn, targetOf, type Place } from "./presentation-reducer";
+import { indexAfter, indexOf, openingStep, placeIn, targetOf, type Place } from "./presentation-reducer";
 import { dispatch, usePresentation } from "./presentation-store";
 import { knownMoment, loadMoment } from "./slide-moments";
 import {
@@ -154,7 +154,7 @@ async function show(deck: Deck, place: Place, onOpened?: () => void): Promise<vo
   const slide = slides[place.index];
   if (!slide) throw new Error(deckMessages().errors.noSuchMoment(String(place.index), slides.length));
   const moment = await switchSession(async () => {
-    retainSlides(slides.slice(Math.max(0, place.index - 1), place.index + 2));
+    retainSlides([-1, 0, 1].flatMap((offset) => slides[indexAfter(deck, place.index, offset)] ?? []));
     // Before the first moment, there is no bar to show the progress.
     const opened = await (get().shown ? open(deck, slide) : coverStageDuring(open(deck, slide)));
     onOpened?.();
@@ -248,7 +248,7 @@ function showListed(choose: (deck: Deck) => Place, onOpened?: () => void): Promi
 function knownStepCount(slide: DeckSlide): number | undefined {
   if (slide.id === get().shown?.id) return shownSteps().length;
   const { body, question } = slide.presented;
-  if (body && !question) return 1;
+  if (body && !body.reveal && !question) return 1;
   const moment = slide.presented.session === undefined ? undefined : knownMoment(slide);
   return moment && !moment.plays ? stepsOfMoment(moment).length : stepCounts.get(slide);
 }
@@ -279,7 +279,7 @@ async function applyPresses(): Promise<void> {
       // The user cancelled the replay.
       if (failureText(error) === undefined) return cancelSwitch();
       toastError(deckMessages().notShown(slide.title), error);
-      [index, step] = [index + by, by > 0 ? 0 : Infinity];
+      [index, step] = [indexAfter(get().deck, index, by), by > 0 ? 0 : Infinity];
     }
   }
   // Presses that arrived during the drawing are then applied together.

@@ -82,6 +82,9 @@ export function publishSlide(): void {
   const isStillAsked = prepared.question?.state === "asked" && !hasActed() && !hasOtherCaption;
   const slide = {
     ...prepared,
+    isEnd: step === drawn.steps.length - 1 && !slideAt(1),
+    // A text step gives way to the cluster that the teacher acts on.
+    ...(isInterrupted && !shown.body && { body: undefined }),
     ...(prepared.body && hostedPage() && { hostedAt: hostedPage() }),
     ...(isInterrupted && { isInterrupted, isRecorded: false, elapsed: 0 }),
     // YAML follows the cluster, but a command's output belongs to the step.

@@ -31,7 +31,7 @@ export function SlideOverview(): ReactNode {
       }}
     >
       <ol className="my-3 columns-[20em]">
-        {deck.slides.map(({ id, title }, index) => (
+        {deck.slides.map(({ id, title, isSkipped }, index) => (
           <li key={id} className="break-inside-avoid">
             <button
               ref={id === shown?.id ? current : undefined}
@@ -44,7 +44,10 @@ export function SlideOverview(): ReactNode {
               onClick={() => void jumpTo(index)}
               onKeyDown={moveFocus}
             >
-              <span className="w-[3ch] flex-none text-right text-mut tabular-nums">{index + 1}</span> {title}
+              <span className="w-[3ch] flex-none text-right text-mut tabular-nums">{index + 1}</span>{" "}
+              <span className={clsx(isSkipped && "text-mut")}>
+                {title} {isSkipped && `(${deckMessages().skipped})`}
+              </span>
             </button>
           </li>
         ))}

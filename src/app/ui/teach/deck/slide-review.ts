@@ -3,9 +3,10 @@ import { create } from "zustand";
 import { moveMessages } from "../../../i18n/moves";
 import { captionTextOf } from "../../core/playback/story";
 import { currentRecording } from "../../core/scene/displayed-scene";
+import type { Recording } from "../../core/scene/recording";
 import { useSlide } from "../../core/session/slide";
 import { missingSteps, type SlideStep } from "../../core/slides/moment-steps";
-import { unmetClaims } from "../../core/slides/recorded-conditions";
+import { conditionsOnUnreadyPods, unmetClaims } from "../../core/slides/recorded-conditions";
 import type { DeckSlide } from "./catalog";
 import { slideAt, usePresentation } from "./presentation-store";
 import { needsReopening, shownSteps } from "./shown-step";
@@ -22,7 +23,7 @@ interface SlideReview {
   readonly slideId: string | null;
   /** All that occurred, in order. */
   readonly captions: readonly { readonly key: string; readonly sentence: string }[];
-  /** Failed moves, steps that never occur, and conditions that do not hold. */
+  /** Failed moves, steps that never occur, and conditions that do not hold, or may not mean what they say. */
   readonly marks: readonly Mark[];
   /** Each displayed step's line. */
   readonly stepRows: readonly (number | undefined)[];
@@ -40,6 +41,28 @@ function failureMarks(slide: DeckSlide): readonly Mark[] {
       message: failureMessage(failure),
     })),
   );
+}
+
+/** The conditions that say `ready` where Kubernetes does not. An author who also writes `believed` knows both. */
+function readinessMarks(
+  slide: DeckSlide,
+  steps: readonly SlideStep[],
+  recording: Recording,
+): readonly Mark[] {
+  const { moveRows, steps: written } = slide.presented;
+  const message = moveMessages().notReported;
+  const waits = (["setup", "played"] as const).flatMap((block) =>
+    (runOf(slide)?.earlyWaits[block] ?? []).map((index) => moveRows[block][index] ?? 0),
+  );
+  const stated = steps.filter(({ row, claims = [], instant }) => {
+    const at = written.find((step) => step.row === row)?.at;
+    const texts = [...claims, ...(at?.kind === "when" ? [at.condition] : [])];
+    return (
+      !texts.some((text) => /\.believed\b/.test(text)) &&
+      conditionsOnUnreadyPods(texts, recording, instant).length > 0
+    );
+  });
+  return Array.from(new Set([...waits, ...stated.map(({ row = 0 }) => row)]), (row) => ({ row, message }));
 }
 
 let reviewed: readonly SlideStep[] | undefined;
@@ -62,7 +85,12 @@ function review(): void {
   useSlideReview.setState({
     slideId: shown.id,
     captions: beats.map((beat) => ({ key: beat.key, sentence: captionTextOf(beat).sentence })),
-    marks: [...failureMarks(slide), ...missingSteps(shown, steps), ...unmet],
+    marks: [
+      ...failureMarks(slide),
+      ...missingSteps(shown, steps),
+      ...unmet,
+      ...readinessMarks(slide, steps, recording),
+    ],
     stepRows: steps.map(({ row }) => row),
   });
 }

@@ -5,9 +5,10 @@ import type { DeckSlide } from "./catalog";
 import { knownMoment } from "./slide-moments";
 
 export const minutesOf = (slides: readonly DeckSlide[]): number =>
-  slides.reduce((sum, { minutes = 0 }) => sum + minutes, 0);
+  slides.reduce((sum, { minutes = 0, isSkipped }) => sum + (isSkipped ? 0 : minutes), 0);
 
-function nextWords([shown, next]: readonly DeckSlide[], step: SlideStep | undefined): SpeakerCue["next"] {
+function nextWords([shown, ...later]: readonly DeckSlide[], step: SlideStep | undefined): SpeakerCue["next"] {
+  const next = later.find(({ isSkipped }) => !isSkipped);
   if (shown && step) {
     const { sentence, more } = shortCaption(step.caption);
     return { title: knownMoment(shown)?.title ?? shown.title, isNewSlide: false, sentence, more };

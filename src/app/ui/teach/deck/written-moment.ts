@@ -126,9 +126,11 @@ function wordsOf(
     sentence: fillWords(sentence, history),
     more: fillWords(more, history),
   });
-  const yaml = step?.command === undefined ? (step?.picture.yaml ?? slide.picture.yaml) : undefined;
+  const { body } = step ?? {};
+  const yaml = step?.command === undefined && !body ? (step?.picture.yaml ?? slide.picture.yaml) : undefined;
   return {
     row: step?.row,
+    stepBody: body && { ...body, markdown: fillWords(body.markdown, history) },
     text: step?.text && fillText(step.text),
     yaml: yaml?.length ? yaml.map((one): Excerpt => ({ ...one, name: fill(one.name) })) : undefined,
     command: step?.command && fill(step.command),
@@ -162,6 +164,7 @@ export function writtenMoment(slide: WrittenSlide, history: SlideHistory): Momen
     ...{ session, minutes, title: fill(title), notes: fill(notes), prose: fill(prose) || undefined },
     question: question && { ...question, text: fill(question.text), answers: question.answers.map(fill) },
     problems: problems.length > 0 ? problems : undefined,
+    isSkipped: slide.isSkipped || undefined,
   };
   if (body || slide.problems.length > 0)
     return { ...common, time: end.time, view: viewOf({}), body: body ?? { markdown: "", isTitle: false } };
@@ -170,10 +173,11 @@ export function writtenMoment(slide: WrittenSlide, history: SlideHistory): Momen
   const view = viewOfStep(slide, opening, true, history);
   // A step replaces only the members that it has.
   const defaults = typeof view.addresses === "string" && { addresses: null };
+  const firstPicture = steps.find((step) => !step.body);
   const listed = rest.map((step): MomentStep => ({
     ...instantOf(step, history),
     ...wordsOf(slide, step, history),
-    view: { ...defaults, ...viewOfStep(slide, step, false, history) },
+    view: { ...defaults, ...viewOfStep(slide, step, step === firstPicture, history) },
   }));
   return {
     ...{ ...common, ...wordsOf(slide, opening, history), time },

@@ -1,6 +1,6 @@
 /** A handout's document. It is self-contained, so it has its own style sheet. */
 import type { ReactNode } from "react";
-import { answerLetter } from "../../../../shared/contracts/slides";
+import { answerLetter, type StepBody } from "../../../../shared/contracts/slides";
 import { deckMessages } from "../../../i18n/deck";
 import { exportMessages } from "../../../i18n/exporting";
 import { spanText } from "../../../i18n/units";
@@ -168,16 +168,19 @@ const Question = ({ text, answers, right }: NonNullable<HandoutSection["question
   </div>
 );
 
+const stepMarkdown = ({ title, markdown }: StepBody): string =>
+  title ? `# ${title}\n\n${markdown}` : markdown;
+
 /** `picture` is a data URL. A text slide has none. */
 type SectionProps = HandoutSection & { readonly picture: string | undefined };
 
 function Section(props: SectionProps): ReactNode {
-  const { index, title, picture, body, captions, question, outcome, prose, notes } = props;
+  const { index, title, picture, body, texts = [], captions, question, outcome, prose, notes } = props;
   const words = exportMessages();
   const shown = outcome.at(-1) ?? captions.at(-1);
   const length = [...captions, ...outcome]
     .flatMap(({ sentence, more }) => [sentence, more])
-    .concat(question?.text ?? "", question?.answers ?? [], prose ?? "", notes)
+    .concat(question?.text ?? "", question?.answers ?? [], prose ?? "", notes, texts.map(stepMarkdown))
     .join("").length;
   const layout = body?.isTitle ? "title" : !body && length > MAX_TEXT_BELOW ? "beside" : "below";
   return (
@@ -197,6 +200,7 @@ function Section(props: SectionProps): ReactNode {
         </div>
       )}
       <div className="steps">
+        {texts.length > 0 && <Markdown text={texts.map(stepMarkdown).join("\n\n")} />}
         <Captions list={captions} start={1} />
         {question && <Question {...question} />}
         <Captions list={outcome} start={captions.length + 1} />

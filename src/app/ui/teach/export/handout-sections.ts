@@ -44,12 +44,12 @@ function withoutRepeats(
 
 /** Beside an open question, omits all that the class has not seen yet, since any of it may contain the answer. */
 export function sectionOf(
-  { index, title, body, question, prose, ...steps }: HandoutText,
+  { index, title, body, texts, question, prose, ...steps }: HandoutText,
   { choices, notes }: Pick<Slide, "choices" | "notes">,
   withNotes: boolean,
 ): HandoutSection {
   const captions = withoutRepeats(steps.captions, title);
-  const seen = { index, title, body, captions };
+  const seen = { index, title, body, texts, captions };
   if (question && choices) return { ...seen, question: { ...question, right: null }, outcome: [], notes: "" };
   const outcome = withoutRepeats(steps.outcome, title, captions.at(-1));
   return { ...seen, question, outcome, prose, notes: withNotes ? notes : "" };

@@ -73,7 +73,9 @@ async function deckPage(
     const picture = slide.handout.body ? undefined : await pictureOfView(slide, box);
     sections.push({ ...sectionOf(slide.handout, slide, withNotes), picture });
   }
-  const remarks = failures.map(({ index }) => exportMessages().skipped(index + 1, jobs[index]?.title ?? ""));
+  const remarks = failures.map(({ index }) =>
+    exportMessages().skipped(jobs[index]?.number ?? 1, jobs[index]?.title ?? ""),
+  );
   return (
     <LinkBase value={publicPage() ?? thisPage()}>
       <DeckHandout lang={document.documentElement.lang} {...{ title, sections, remarks }} />

@@ -20,6 +20,8 @@ const MAX_BEATS = 60;
 /** A deck's slide must run its moves first, so a job is loaded only when its turn is near. */
 export interface PlannedJob {
   readonly title: string;
+  /** A slide's number in its deck. */
+  readonly number?: number;
   /** The exact number of pictures is known only once the job's moment is open. */
   readonly estimate: number;
   readonly load: (signal?: AbortSignal) => Promise<CaptureJob>;
@@ -129,9 +131,10 @@ function estimatePictures({ question, steps }: WrittenSlide, isHandout: boolean)
 
 async function planDeck(isHandout: boolean): Promise<CapturePlan> {
   const { name, slides } = await loadVisibleDeck();
-  if (slides.length === 0) throw new Error(exportMessages().noDeck);
+  if (slides.every(({ isSkipped }) => isSkipped)) throw new Error(exportMessages().noDeck);
   const jobs = slides.map((slide, index): PlannedJob => ({
     title: slide.title,
+    number: index + 1,
     estimate: estimatePictures(slide.presented, isHandout),
     load: async (signal) => ({
       moment: await loadCurrentMoment(slide, signal),
@@ -141,7 +144,11 @@ async function planDeck(isHandout: boolean): Promise<CapturePlan> {
       requestConsent: () => Promise.resolve("none"),
     }),
   }));
-  return { title: name.replace(/\.(?:json|md)$/i, "") || exportMessages().sources.deck, jobs, isDeck: true };
+  return {
+    title: name.replace(/\.(?:json|md)$/i, "") || exportMessages().sources.deck,
+    jobs: jobs.filter((_, index) => !slides[index]?.isSkipped),
+    isDeck: true,
+  };
 }
 
 export const planCapture = (source: ExportSource, isHandout: boolean): Promise<CapturePlan | StoryPlan> =>

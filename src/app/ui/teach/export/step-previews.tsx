@@ -149,7 +149,7 @@ export function Steps({ source, format, theme, contents, onClose }: StepsProps):
         )}
         {failures.map(({ index, reason }) => (
           <p key={index} role="alert" data-export-failure className="pb-3 text-bad">
-            {words.skipped(index + 1, plan?.jobs[index]?.title ?? "")} {reason}
+            {words.skipped(plan?.jobs[index]?.number ?? 1, plan?.jobs[index]?.title ?? "")} {reason}
           </p>
         ))}
         <ol

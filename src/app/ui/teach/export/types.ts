@@ -1,4 +1,5 @@
 /** The data that the page and its capture frame exchange. */
+import type { StepBody } from "../../../../shared/contracts/slides";
 import type { CaptionText } from "../../../i18n/captions";
 import type { CaptionView, Moment as RecordedInstant, Scene } from "../../../worker/protocol/protocol";
 import type { Consent } from "../../../worker/protocol/sandbox";
@@ -118,6 +119,8 @@ export interface StepCaption extends Pick<CaptionText, "sentence" | "more"> {
 
 /** The text of a deck's slide, for a handout. */
 export interface HandoutText extends Pick<Moment, "title" | "question" | "body" | "prose"> {
+  /** Of the slide's text steps. */
+  readonly texts?: readonly StepBody[] | undefined;
   /** The slide's position in its deck, from 0. */
   readonly index: number;
   /** The captions of the steps before the question, or of all steps if there is none. */

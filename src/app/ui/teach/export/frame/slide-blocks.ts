@@ -30,6 +30,7 @@ function paragraphsOf(
   parent: Element,
   nodes: readonly Node[] = [...parent.childNodes],
 ): readonly Paragraph[] {
+  if (parent.matches("[data-unrevealed]")) return [];
   if (parent.matches("pre")) return codeLines(parent);
   const paragraphs: Paragraph[] = [];
   let runs: TextRun[] = [];

@@ -124,12 +124,17 @@ const needsView = ({ text, beat, view }: SlideStep): boolean =>
 async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
   const { moment, position = NO_POSITION } = job;
   const { title, question, body, prose } = moment;
-  const steps = stepsOfMoment(moment);
+  const all = stepsOfMoment(moment).filter(({ stepBody }) => stepBody?.revealed === undefined);
+  const texts = [...new Set(all.flatMap(({ stepBody }) => stepBody ?? []))];
+  // The picture is that of the last step that has one.
+  const steps = all.filter(
+    (step, i) => !step.stepBody || step.question || (i === 0 && texts.length === all.length),
+  );
   const captions: StepCaption[] = [];
   const outcome: StepCaption[] = [];
   const rendered = (): RenderedStep => ({
     count: question ? 2 : 1,
-    handout: { title, question, body, prose, index: position.index, captions, outcome: [...outcome] },
+    handout: { title, question, body, texts, prose, index: position.index, captions, outcome: [...outcome] },
   });
   const add = (list: StepCaption[], caption: CaptionText, elapsed = 0): void =>
     void list.push({ ...shortCaption(caption), elapsed });

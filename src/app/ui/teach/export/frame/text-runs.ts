@@ -32,6 +32,7 @@ export function styleOf(element: Element): Omit<TextRun, "text"> {
 }
 
 export function runsOf(element: Element): readonly TextRun[] {
+  if (element.matches("[data-unrevealed]")) return [];
   const style = styleOf(element);
   // Dots and the check mark become characters.
   if (element.matches("i:empty"))
