@@ -1,6 +1,7 @@
 /** Plays each lecture against real clusters, and checks what each step claims. */
 import { describe, expect, it, vi } from "vitest";
 import { LECTURES, loadLectureText } from "../../lessons/lecture/lectures";
+import { revealedParts } from "../core/slides/reveal";
 import { findLesson } from "../learn/lessons/catalog";
 import { parseDeck } from "../teach/deck/catalog";
 import { playSlide } from "./play-slide";
@@ -19,22 +20,34 @@ describe.each(LECTURES)("$name", async (lecture) => {
     const { problems, steps, unmet } = await playSlide(english, slide.id);
     expect(problems).toBeUndefined();
     expect(steps).toHaveLength(slide.steps.length);
-    expect(steps.filter(({ text, beat, question }) => !text && !beat && question?.state !== "asked")).toEqual(
-      [],
-    );
+    expect(
+      steps.filter(
+        ({ text, beat, stepBody, question }) => !text && !beat && !stepBody && question?.state !== "asked",
+      ),
+    ).toEqual([]);
     expect(unmet).toEqual([]);
   });
 
   it("takes 45 minutes, and few enough presses", () => {
-    expect(slides.reduce((sum, { minutes = 0 }) => sum + minutes, 0)).toBe(45);
-    const presses = slides.map(({ steps, question }) => Math.max(1, steps.length) + (question ? 1 : 0));
-    expect(presses.reduce((sum, count) => sum + count)).toBeLessThanOrEqual(
-      lecture.name === "architecture" ? 99 : 90,
-    );
+    const shown = slides.filter(({ isSkipped }) => !isSkipped);
+    expect(shown.reduce((sum, { minutes = 0 }) => sum + minutes, 0)).toBe(45);
+    const revealed = shown
+      .flatMap((slide) => [slide, ...slide.steps])
+      .flatMap(({ body }) => (body ? revealedParts(body) : []));
+    const presses = shown.map(({ steps, question }) => Math.max(1, steps.length) + (question ? 1 : 0));
+    expect(presses.reduce((sum, count) => sum + count, revealed.length)).toBeLessThanOrEqual(100);
+  });
+
+  it("opens with its title, its goals and the shop", () => {
+    const [title, goals, shop] = slides[0]!.steps;
+    expect([title?.body?.isTitle, goals?.body?.title]).toEqual([true, "Goals"]);
+    expect(shop?.claims).toEqual(expect.arrayContaining(["db.believed is 1", "users.ok is 100"]));
   });
 
   it("gives each picture an anchor, notes, prose, a description, a condition and an existing lesson", () => {
-    const incomplete = pictures.filter(
+    // An opening without prose has no section in the article.
+    const sections = pictures.filter((slide) => slide !== slides[0] || slide.prose);
+    const incomplete = sections.filter(
       ({ id, notes, prose, alt, lesson, steps }) =>
         !(id && notes && prose && alt && findLesson(lesson) && steps.some(({ claims }) => claims.length > 0)),
     );
@@ -50,7 +63,7 @@ describe.each(LECTURES)("$name", async (lecture) => {
       expect(translated.question?.right).toBe(slide.question?.right);
       const structureOf = ({ script, picture, steps, buttons }: typeof slide) => [
         ...[script, picture, buttons.map(({ move }) => move)],
-        steps.map(({ text, row: _row, ...step }) => [step, text !== undefined]),
+        steps.map(({ text, body, row: _row, ...step }) => [step, text !== undefined, body?.isTitle]),
       ];
       expect(structureOf(translated)).toEqual(structureOf(slide));
     }
