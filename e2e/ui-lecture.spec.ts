@@ -14,7 +14,7 @@ async function press(page: Page, key: string): Promise<string> {
   const before = await positionOf(page);
   await page.keyboard.press(key);
   await expect.poll(() => positionOf(page), { intervals: [50], timeout: 60_000 }).not.toBe(before);
-  await expect(page.locator("[data-slide-caption]")).not.toBeEmpty();
+  await expect(page.locator("[data-slide-caption]:not(:empty), [data-slide-body]").first()).toBeVisible();
   return positionOf(page);
 }
 
@@ -31,7 +31,7 @@ for (const [first, backTo] of [
       page.on("pageerror", (error) => errors.push(error));
       await page.goto("/");
       await chooseFromMenu(page, "lectures", "Kubernetes architecture");
-      await expect(page.locator("[data-slide-title]")).toHaveText("Workers run your containers");
+      await expect(page.locator("[data-slide-title]")).toHaveText("Kubernetes architecture");
       await page.keyboard.type(`${first}\n`);
       await expect.poll(() => positionOf(page)).toBe(`${first - 1}/0`);
       const visited = [await positionOf(page)];

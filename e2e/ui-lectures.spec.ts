@@ -38,7 +38,7 @@ test("Teach presents a lecture, whose address survives a reload in another langu
 test("an unknown lecture opens the first, and the note lists them all", async ({ page }) => {
   await page.goto("/?lecture=storrage");
   await expect(page.locator("[data-toast]")).toContainText("architecture, workloads, networking, storage");
-  await expect(page.locator("[data-slide-title]")).toHaveText("Workers run your containers");
+  await expect(page.locator("[data-slide-title]")).toHaveText("Kubernetes architecture");
   await expect(page).toHaveURL(/\?lecture&slide=1\b/);
 });
 

@@ -1,0 +1,88 @@
+/** Revealed parts, text steps and skipped slides, on the projector and in exports. */
+// Covers: app/ui/teach/deck, app/ui/teach/export, app/ui/views/slide
+import { expect, type Page } from "@playwright/test";
+import { strFromU8, unzipSync } from "fflate";
+import { SOAK } from "./fixtures/soak";
+import { test } from "./fixtures/tab";
+
+const DECK = `---
+format: 1
+kind: deck
+cluster: { masters: 1, workers: 1, traffic: 0 }
+---
+
+## Recap
+
+reveal: last-column
+
+| Object  | Component  |
+| ------- | ---------- |
+| Pod     | kubelet    |
+| Service | kube-proxy |
+
+## Dropped
+
+skip: yes
+
+Too advanced.
+
+## Pods
+
+show: application
+
+~~~steps
+- start show=text
+  ## Goals
+  - Count the pods
+- same
+  Three pods run.
+~~~
+`;
+
+async function present(page: Page): Promise<void> {
+  await page.goto("/?present=1");
+  await page.waitForFunction(() => "kubarium" in window);
+  await page.evaluate(async (text) => {
+    await window.kubarium.ready;
+    await window.kubarium.deck.open(text);
+    await window.kubarium.deck.show(0);
+  }, DECK);
+}
+
+test("a clicker reveals a column, passes a skipped slide, and goes from text to a picture", async ({
+  page,
+}) => {
+  await present(page);
+  const cells = page.locator("[data-slide-body] td:visible");
+  await expect(cells).toHaveText(["Pod", "Service"]);
+  await page.keyboard.press("PageDown");
+  await expect(cells).toHaveText(["Pod", "kubelet", "Service"]);
+  await page.keyboard.press("PageDown");
+  await expect(cells).toHaveCount(4);
+  await page.keyboard.press("PageDown");
+  await expect(page.locator('[data-slide-position="3.1"]')).toBeAttached();
+  await expect(page.locator("[data-slide-title]")).toHaveText("Goals");
+  await page.keyboard.press("PageDown");
+  await expect(page.locator("[data-slide-title]")).toHaveText("Pods");
+  await expect(page.locator("main [data-pod]")).toHaveCount(3);
+  await page.keyboard.type("2\n");
+  await expect(page.locator("[data-slide-body]")).toHaveText("Too advanced.");
+});
+
+test("exports have each step, and no skipped slide", SOAK, async ({ page }) => {
+  await present(page);
+  const exported = async (format: "pptx" | "handout"): Promise<Uint8Array> =>
+    new Uint8Array(
+      await page.evaluate(async (chosen) => {
+        const file = await window.kubarium.export({ source: "deck", format: chosen });
+        return [...new Uint8Array(await file.arrayBuffer())];
+      }, format),
+    );
+  const files = unzipSync(await exported("pptx"));
+  const slides = [1, 2, 3, 4, 5, 6].flatMap((number) => files[`ppt/slides/slide${number}.xml`] ?? []);
+  const words = slides.map((xml) => strFromU8(xml).match(/kubelet|kube-proxy|advanced|Count the/g) ?? []);
+  expect(words).toEqual([[], ["kubelet"], ["kubelet", "kube-proxy"], ["Count the"], []]);
+  const handout = strFromU8(await exported("handout"));
+  expect(handout).toMatch(/kube-proxy.*<img.*Count the pods.*Three pods run/s);
+  expect(handout).not.toContain("advanced");
+});
