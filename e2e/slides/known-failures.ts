@@ -9,6 +9,5 @@ interface KnownFailure {
 }
 
 export const KNOWN_FAILURES: readonly KnownFailure[] = [
-  { lecture: "workloads", slides: [18], rules: ["picture"], needs: "more than one card in its opening" },
   { lecture: "storage", slides: [17], rules: ["picture"], needs: "more than one card in its opening" },
 ];

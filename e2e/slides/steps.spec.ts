@@ -24,7 +24,7 @@ const LECTURES = ["architecture", "workloads", "networking", "storage"];
 /** One slide of each picture. */
 const SAMPLE: readonly Run[] = [
   { deck: "architecture", language: "de", slides: [2, 8, 19] },
-  { deck: "workloads", language: "de", slides: [12, 13] },
+  { deck: "workloads", language: "de", slides: [12, 13, 19] },
   { deck: "networking", language: "de", slides: [17] },
   { deck: "storage", language: "de", slides: [9] },
 ];

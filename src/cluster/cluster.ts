@@ -104,7 +104,9 @@ export class Cluster {
     this.kernel = new Kernel({ seed: config.seed, slimFact, ...options });
     this.kernel.tracer = () => this.tracer;
     this.recorded = new Recorded(this.kernel.network);
-    this.kernel.callObserver = this.callCounter = new CallCounter(this.recorded);
+    this.kernel.callObserver = this.callCounter = new CallCounter(this.recorded, (connection, isOk) =>
+      this.podRecorder?.callEnded(connection, isOk),
+    );
     this.podRecorder = options.rounds ? new PodRecorder(this.kernel, this.recorded) : undefined;
     this.loopLog = options.rounds ? new LoopLog(this.kernel, podProblem) : undefined;
     this.applies = new ApplyLog(this.kernel, this.#entries);

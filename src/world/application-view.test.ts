@@ -195,3 +195,27 @@ it("names the use of a Secret, and never its value", () => {
   ]);
   expect(JSON.stringify(nodes)).not.toMatch(/hunter2|aHVudGVyMg/);
 });
+
+it("charts an autoscaler's load, metrics and replicas, the same in the past as it did live", () => {
+  const world = new ClusterHarness({ masters: 1, traffic: 0 });
+  const scalingOf = (at?: number) =>
+    applicationOf(world.cluster, { at, scaling: { workload: null } }).scaling;
+  expect(scalingOf()).toBeUndefined();
+  viewAfter(world, 0, "kubectl autoscale deployment web --min=3 --max=5 --cpu=10%");
+  expect(scalingOf()).toMatchObject({
+    workload: "Deployment/default/web",
+    load: [],
+    desired: [{ value: 3 }],
+  });
+  world.cluster.machines.users.control.requestsPerSecond = 30;
+  world.run(70 * SECOND);
+  const live = scalingOf()!;
+  expect(live.desired.at(-1)?.value).toBe(5);
+  expect(live.load.at(-1)?.value).toBeGreaterThan(25);
+  expect(live.metrics).toMatchObject([{ name: "cpu", target: { text: "10%", at: live.from } }]);
+  expect(live.metrics[0]?.current?.value).toBeGreaterThan(10);
+  viewAfter(world, 20, "kubectl delete hpa web", "kubectl autoscale deployment web --max=5 --memory=20Mi");
+  expect(scalingOf(live.to)).toEqual(live);
+  expect(scalingOf()?.from).toBeGreaterThanOrEqual(live.to);
+  expect(scalingOf()?.metrics).toMatchObject([{ name: "memory", target: { text: "20Mi" } }]);
+});

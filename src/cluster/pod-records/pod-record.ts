@@ -57,11 +57,21 @@ interface ContainerStart extends Pick<ContainerConfig, "env" | "mounts"> {
   readonly volumes: ReadonlyMap<string, FileLog>;
 }
 
+/** A call to another container of the same pod, at localhost or at the pod's own address. */
+export interface LocalCall {
+  /** The name of the container that accepted it. */
+  readonly to: string;
+  readonly address: string;
+  readonly isOk: boolean;
+}
+
 export class ContainerRecord {
   readonly events = new BoundedLog<ContainerEvent>();
   readonly samples = new BoundedLog<ProcessSample>();
   /** The variables and mounts with which the runtime started each process. */
   readonly starts = new BoundedLog<ContainerStart>();
+  /** A call is left out if the same process has already made it with the same result. */
+  readonly calls = new BoundedLog<LocalCall>();
   /** Probe results, keyed by probe type. */
   readonly probes = new Map<string, BoundedLog<ProbeSeries>>();
   isHung = false;

@@ -4,6 +4,8 @@ import { deepEqual } from "../../shared/data/deep-equal";
 import { SERVICE_NAME_LABEL } from "../../kubernetes/api/kinds/endpoint-slice";
 import { objectKey } from "../../kubernetes/api/objects/meta";
 import type { EndpointSlice, Pod } from "../../kubernetes/api/types";
+import { isLoopback } from "../../machine/kernel/bind-address";
+import type { Connection } from "../../machine/kernel/connection";
 import type { Host } from "../../machine/kernel/host";
 import type { Kernel, KernelRecorder } from "../../machine/kernel/kernel";
 import type { ExitStatus, Process } from "../../machine/kernel/process";
@@ -79,9 +81,28 @@ export class PodRecorder implements KernelRecorder, PodObserver {
     const { last } = container.samples;
     const isStandIn = isRecord(view) && view["standsIn"] === true;
     const isSimilar = last?.ports.length === listeners.length && last.isStandIn === isStandIn;
-    if (isSimilar && last.cpu === cpu && last.memory === memory) return;
-    if (isSimilar && at - last.at < SECOND) Object.assign(last, { cpu, memory });
+    // A new process must not overwrite the usage at which the one before it was killed.
+    const continues = isSimilar && last.at >= (container.starts.last?.at ?? 0);
+    if (continues && last.cpu === cpu && last.memory === memory) return;
+    if (continues && at - last.at < SECOND) Object.assign(last, { cpu, memory });
     else container.samples.add({ at, cpu, memory, isStandIn, ports: listeners.map(({ port }) => port) });
+  }
+
+  callEnded({ client, server, ip, port }: Connection, isOk: boolean): void {
+    if (!server?.group || !client.group || client.group === server.group) return;
+    if (ip !== client.ip && !isLoopback(ip)) return;
+    // See `containerGroup`.
+    const [[, uid = "", from = ""], [, serverUid, to = ""]] = [
+      client.group.split("/"),
+      server.group.split("/"),
+    ];
+    const container = uid === serverUid ? this.#containerOf(uid, from) : undefined;
+    if (container === undefined) return;
+    const address = `${ip === client.ip ? ip : "localhost"}:${port}`;
+    const last = container.calls.entries.findLast((call) => call.to === to);
+    const isKnown = last?.address === address && last.isOk === isOk;
+    if (!isKnown || last.at < (container.starts.last?.at ?? 0))
+      container.calls.add({ at: this.#kernel.now, to, address, isOk });
   }
 
   processEnded(process: Process, { code, reason }: ExitStatus): void {

@@ -68,14 +68,19 @@ function failureOf({ server }: Connection, result: RpcResult): CallFailure | und
   return server ? "timeout" : "unreachable";
 }
 
+type CallListener = (connection: Connection, isOk: boolean) => void;
+
 export class CallCounter implements CallObserver {
   /** All series, ordered by the time of their last call. */
   readonly series = new Map<string, CallSeries>();
   readonly log: CallLog;
   readonly #recorded: Recorded;
+  readonly #onCall: CallListener | undefined;
   #attribution: PodCallAttribution | undefined;
 
-  constructor(recorded: Recorded) {
+  /** @param onCall also receives the calls that are not counted */
+  constructor(recorded: Recorded, onCall?: CallListener) {
+    this.#onCall = onCall;
     this.#recorded = recorded;
     this.log = new CallLog(recorded);
   }
@@ -83,12 +88,14 @@ export class CallCounter implements CallObserver {
   callEnded(connection: Connection, result: RpcResult, request?: unknown): void {
     const { client, ip, port } = connection;
     if (typeof port === "string" || (!result.ok && result.error === "closed")) return;
+    const failure = failureOf(connection, result);
+    this.#onCall?.(connection, failure === undefined);
     const ends =
       client.host.name === "users" ? { caller: "users", target: ip } : this.#pods?.endsOfCall(connection);
     if (ends === undefined) return;
     // The host and path decide which route the users call.
     const site = ends.pod ? "" : textIn(at(request, "headers"), "host") + textIn(request, "path");
-    const series = this.#count(client, ends, port, failureOf(connection, result), site);
+    const series = this.#count(client, ends, port, failure, site);
     series.ip = ip;
     series.request = request;
     series.isTls = connection.certificate !== undefined;

@@ -21,6 +21,7 @@ import {
   versionsOf,
   type Versions,
 } from "./responses";
+import { scalingOf } from "./scaling";
 import type { ApplicationNode, ApplicationQuery, ApplicationView, CallEdge } from "./types";
 import { usedObjectsOf } from "./used-objects";
 
@@ -183,5 +184,6 @@ export function applicationOf(cluster: Cluster, query: ApplicationQuery): Applic
     samples: sampleOf([callCounter.log.responses, callCounter.log.podCalls], time)
       .map((call) => ({ ...responseOf(call, catalog, versions), hops: hopsOf(call, catalog, drawnEnds) }))
       .filter(({ hops }) => hops.length > 0),
+    ...(query.scaling && { scaling: scalingOf(cluster, catalog, chosen, query.scaling.workload, time) }),
   };
 }

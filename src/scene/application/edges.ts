@@ -20,7 +20,7 @@ const DANGLING_IDLE_SECONDS = 30;
 /**
  * Counts the calls in the whole seconds before `end`. Excludes the current second, so that past and live views agree.
  */
-function countOf(all: readonly CallSeries[], end: number, seconds: number): number {
+export function countOf(all: readonly CallSeries[], end: number, seconds: number): number {
   let sum = 0;
   for (const { counts, firstSecond, lastSecond } of all) {
     const start = Math.max(end - seconds, firstSecond, lastSecond - HISTORY_SECONDS + 1);
@@ -73,7 +73,7 @@ function stageOf({ failure }: CallSeries): number {
   return typeof failure === "number" ? 3 : failure === "timeout" ? 2 : 1;
 }
 
-const endsOf = ({ ends, port, request }: CallSeries, catalog: Catalog): EdgeEnds =>
+export const endsOf = ({ ends, port, request }: CallSeries, catalog: Catalog): EdgeEnds =>
   catalog.endsOf(ends, port, request);
 
 function edgeOf(all: readonly CallSeries[], catalog: Catalog, end: number): CallEdge | undefined {

@@ -1,6 +1,7 @@
 /** The parts of an application, and the calls between them. An object's id is `KIND/NAMESPACE/NAME`. */
 import type { PolicyDenial } from "../../shared/contracts/policy-denial";
 import type { TraceRequest } from "../../shared/contracts/request-trace";
+import type { Sample } from "../../shared/contracts/samples";
 import type { CallFailure } from "../../cluster/traffic/call-counter";
 
 export type { CallFailure };
@@ -9,6 +10,40 @@ export interface ApplicationQuery {
   readonly at?: number | undefined;
   /** Defaults to `default`, or to the first namespace with workloads if that has none. */
   readonly namespace?: string | null;
+  /** Also asks for the scaling of this workload. By default, that of the one that was last scaled. */
+  readonly scaling?: { readonly workload: string | null } | undefined;
+}
+
+/** A value of an autoscaler's metric. `text` has its unit, as in `92%` or `200Mi`. */
+export interface MetricSample extends Sample {
+  readonly text: string;
+}
+
+export interface MetricHistory {
+  /** A resource such as `cpu`, or the name of another metric. */
+  readonly name: string;
+  /** Its time is that of its last change. */
+  readonly target: MetricSample;
+  /** The periods in which the autoscaler had measurements. */
+  readonly periods: readonly { readonly samples: readonly MetricSample[]; readonly to: number }[];
+  readonly current: MetricSample | undefined;
+}
+
+/** An autoscaler's recent past. Each sample holds until the next. */
+export interface ScalingHistory {
+  /** The id of its target, which may not exist. */
+  readonly workload: string;
+  /** The targets of all autoscalers in the displayed namespaces. */
+  readonly workloads: readonly string[];
+  readonly from: number;
+  readonly to: number;
+  readonly min: number;
+  readonly max: number;
+  /** Requests per second to the workload. Empty if it got none. */
+  readonly load: readonly Sample[];
+  readonly metrics: readonly MetricHistory[];
+  readonly desired: readonly Sample[];
+  readonly ready: readonly Sample[];
 }
 
 export interface ServicePort {
@@ -138,4 +173,6 @@ export interface ApplicationView {
   readonly responses: readonly UserResponse[];
   /** At most five requests of the last second, oldest first. */
   readonly samples: readonly SampledRequest[];
+  /** Set if the query asks for it, and the displayed namespaces have an autoscaler. */
+  readonly scaling?: ScalingHistory | undefined;
 }

@@ -82,6 +82,14 @@ export interface PodView {
   readonly noPower?: true;
   /** The pod's `spec.schedulerName`, unless it is the default. */
   readonly scheduler?: string;
+  /** Its `spec.priority`, unless that is 0 or the pod is in a system namespace. */
+  readonly priority?: number;
+  /** The node on which the scheduler has preempted pods for it. */
+  readonly nominatedNode?: string;
+  /** The scheduler has deleted it, to make room for a pod of higher priority. */
+  readonly isPreempted?: true;
+  /** The keys of its tolerations, except those that Kubernetes adds for the conditions of a node. */
+  readonly tolerated?: readonly string[];
   /** True if a stand-in replaces a program that is not modelled. */
   readonly standsIn?: boolean;
   /** true for mirror pods of the control plane and other pods of kube-system that the stage draws as processes. */

@@ -1,13 +1,14 @@
 import { isPodTerminal } from "../../kubernetes/api/objects/meta";
 import type { Container, ContainerStatus, Pod } from "../../kubernetes/api/types";
 import { restartDecision } from "../../cluster/diagnosis/pod";
-import type { PodRecord, PodVersion } from "../../cluster/pod-records/pod-record";
+import type { ContainerRecord, LocalCall, PodRecord, PodVersion } from "../../cluster/pod-records/pod-record";
 import { ANY_PORT } from "../../machine/kernel/listener";
 import type { Micros } from "../../machine/kernel/time";
 import { desiredResources } from "../../kubernetes/node/kubelet/containers/container-resources";
 import { isSidecar } from "../../kubernetes/node/kubelet/pods/pod-kind";
 import { ContainerTimeline } from "./container-timeline";
 import { filePlacesOf } from "./files";
+import { memoryCurveOf } from "./memory-curve";
 import { probeLanesOf } from "./probes";
 import { missingSettingsOf, settingsOf } from "./settings";
 import type { StoredAt } from "./setting-sources";
@@ -76,6 +77,8 @@ export function containersOf(
         request: resources.memoryRequest || undefined,
         limit: resources.memoryLimit || undefined,
       },
+      memoryCurve: memoryCurveOf(samples, exits, time),
+      calls: run ? callsOf(record, run.startedAt, time) : [],
       figures: samples.at(-1)?.isStandIn ? "assumed" : "modelled",
       spans,
       exits,
@@ -86,6 +89,11 @@ export function containersOf(
       filePlaces: run || hasVolumes ? filePlacesOf(pod, container, record, time, run !== undefined) : [],
     };
   });
+}
+
+function callsOf(record: ContainerRecord | undefined, from: Micros, time: Micros): LocalCall[] {
+  const calls = record?.calls.until(time).filter(({ at }) => at >= from) ?? [];
+  return [...new Map(calls.map(({ to, address, isOk }) => [to, { to, address, isOk }])).values()];
 }
 
 function reportedStateOf({ state = {}, ready, restartCount }: ContainerStatus): ReportedState {

@@ -263,3 +263,30 @@ it("reflects a direct deletion in etcd and a restored backup", () => {
   world.run(60 * SECOND);
   expect([world.pod({ name }).goneAt, world.pod().goneAt]).toEqual([undefined, expect.any(Number)]);
 });
+
+it("plots memory up to the limit, down to zero at the kill, and no further than the queried time", () => {
+  const world = new World();
+  const limit = 64 * 2 ** 20;
+  world.create({ containers: [{ ...WEB, resources: { limits: { memory: "64Mi" } } }] });
+  world.do({ type: "leak-memory", namespace: "default", pod: "p" });
+  world.run(2.5 * SECOND);
+  const { time, containers } = world.pod();
+  world.run(15 * SECOND);
+  const { memoryCurve, exits } = world.app;
+  const atKill = memoryCurve.filter(({ at }) => at === exits[0]!.at).map(({ value }) => value);
+  expect(atKill[0]).toBeGreaterThan(limit);
+  expect(atKill.at(-1)).toBe(0);
+  expect(memoryCurve.at(-1)!.value).toBeLessThan(limit / 2);
+  expect(world.pod({ at: time }).containers[0]!.memoryCurve).toEqual(containers[0]!.memoryCurve);
+});
+
+it("lists a container's calls to another one of its pod, from the first call on", () => {
+  const world = new World();
+  const script = "sleep 15; while sleep 1; do wget -qO- localhost:8080; wget -qO- localhost:9; done";
+  world.create({ containers: [WEB, shell("monitor", script)] });
+  expect(world.pod().containers.map(({ calls }) => calls)).toEqual([
+    [],
+    [{ to: "app", address: "localhost:8080", isOk: true }],
+  ]);
+  expect(world.pod({ at: world.pod().createdAt + 12 * SECOND }).containers[1]!.calls).toEqual([]);
+});

@@ -1,4 +1,6 @@
 /** Plain data for a pod's inside view and its timeline. All times are virtual microseconds. */
+import type { Sample } from "../../shared/contracts/samples";
+import type { LocalCall } from "../../cluster/pod-records/pod-record";
 import type { RestartDecision } from "../../cluster/diagnosis/pod";
 import type { Micros } from "../../machine/kernel/time";
 import type { StopCause } from "../../kubernetes/node/runtime/cri/pod-observer";
@@ -149,6 +151,10 @@ export interface PodContainer {
   readonly ports: readonly number[];
   readonly cpu: ResourceFigures;
   readonly memory: ResourceFigures;
+  /** The corners of its memory usage over time, which is zero between two runs. */
+  readonly memoryCurve: readonly Sample[];
+  /** The running process's last call to each other container of the pod. */
+  readonly calls: readonly LocalCall[];
   /** Usage and ports come from a model of the image, or are assumed for an unknown image. Nothing is measured. */
   readonly figures: "modelled" | "assumed";
   /** The container's activity spans, in chronological order and without overlaps. */

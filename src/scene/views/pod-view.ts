@@ -1,3 +1,4 @@
+import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { isPodReady } from "../../kubernetes/api/objects/meta";
 import { podRequests } from "../../kubernetes/api/objects/pod-requests";
 import { podSummary } from "../../kubernetes/api/printing/pod";
@@ -23,6 +24,20 @@ export interface PodPlace {
   readonly isNodeUnready?: boolean;
   /** True if the pod's machine has no power. */
   readonly noPower?: boolean;
+}
+
+function schedulingOf({ spec, status }: Pod): Partial<PodView> {
+  const { priority, tolerations = [] } = spec;
+  const nominatedNode = status.nominatedNodeName;
+  const tolerated = tolerations.flatMap(({ key }) =>
+    key && !key.startsWith("node.kubernetes.io/") ? key : [],
+  );
+  return {
+    ...(priority ? { priority } : {}),
+    ...(nominatedNode && !spec.nodeName ? { nominatedNode } : {}),
+    ...(status.conditions?.some(({ reason }) => reason === "PreemptionByScheduler") && { isPreempted: true }),
+    ...(tolerated.length > 0 && { tolerated }),
+  };
 }
 
 /** Builds the view of a pod from its object in etcd and its actual state on the host. */
@@ -67,6 +82,7 @@ export function podView(pod: Pod, actual: ActualPodState | undefined, place: Pod
     ...(stillRuns && { stillRuns }),
     ...(place.noPower && { noPower: true }),
     ...(scheduler !== SCHEDULER_NAME && { scheduler }),
+    ...(!isInSystemNamespace(pod.metadata) && schedulingOf(pod)),
     system: isDrawnAsProcess(pod),
   };
 }

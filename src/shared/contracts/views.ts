@@ -50,7 +50,10 @@ export interface DiagramParts {
   readonly loops?: readonly (typeof LOOP_KINDS)[number][] | undefined;
 }
 
-/** The kinds, sections and `labels` that Objects can leave out. A slide's map can leave out the `control-plane`. */
+/**
+ * The kinds, sections and `labels` that Objects can leave out. A slide's map can leave out the `control-plane`, and its
+ * pod the `timeline`.
+ */
 export const HIDDEN_KINDS = [
   "deployment",
   "replicaset",
@@ -74,6 +77,7 @@ export const HIDDEN_KINDS = [
   "permissions",
   "labels",
   "control-plane",
+  "timeline",
 ] as const;
 export type HiddenKind = (typeof HIDDEN_KINDS)[number];
 
@@ -90,7 +94,9 @@ export interface ViewState extends DiagramParts {
   /** The comma-separated namespaces of Objects and Application; null follows the selection or the caption. */
   readonly namespace: string | null;
   readonly hiddenKinds?: readonly HiddenKind[] | undefined;
-  /** The expanded workload in a namespace that has many. */
+  /** Application shows the charts of an autoscaler instead of its graph. */
+  readonly showsScaling?: boolean | undefined;
+  /** The expanded workload in a namespace that has many, or the one whose scaling is shown. */
   readonly workload: string | null;
   readonly depth: Depth;
   /** The root of the Sequence view; null means the last action. */
@@ -111,12 +117,17 @@ export const DEFAULT_VIEW: ViewState = {
 /** The picture of the nodes, for a lesson, which has no `hide:` line. */
 const NODES_PATH = "machines/no-control-plane";
 
+/** The charts of the Application view. */
+export const SCALING_PATH = "autoscaling";
+
 /**
  * Parses `objects`, `objects/NAMESPACES`, `objects/NAMESPACES/no-KIND,no-KIND`, `application/NAMESPACES`,
- * `sequence/DEPTH` or `sequence/DEPTH/ROOT`.
+ * `autoscaling/NAMESPACES`, `sequence/DEPTH` or `sequence/DEPTH/ROOT`.
  */
 export function viewOfPath(path: string): ViewState | undefined {
   const [name, detail, root = ""] = path.split("/");
+  if (name === SCALING_PATH)
+    return { ...DEFAULT_VIEW, view: "traffic", namespace: detail || null, showsScaling: true };
   const view = viewNamed(name);
   if (view === undefined) return undefined;
   if (view === "objects" && root.startsWith("no-")) {
@@ -138,7 +149,8 @@ export function addressesOfPath(path: string): string | undefined {
   return whole && (name ? `${namespace}/${name}` : "");
 }
 
-export function pathOfView({ view, namespace, hiddenKinds, depth, root }: ViewState): string {
+export function pathOfView({ view, namespace, hiddenKinds, showsScaling, depth, root }: ViewState): string {
+  if (view === "traffic" && showsScaling) return namespace ? `${SCALING_PATH}/${namespace}` : SCALING_PATH;
   if (view === "objects" && hiddenKinds?.length)
     return `${view}/${namespace ?? ""}/${hiddenKinds.map((kind) => `no-${kind}`).join(",")}`;
   if ((view === "objects" || view === "traffic") && namespace !== null)

@@ -35,6 +35,18 @@ export const application: ApplicationMessages = {
   responses: (count, failed, versions) =>
     `Letzte Antworten: ${count}, davon Fehler: ${failed}.` +
     versions.map(([label, served]) => ` Von ${label}: ${served}.`).join(""),
+  scaling: {
+    show: "Autoscaling",
+    workload: "Workload",
+    none: "Dieser Namespace hat keinen HorizontalPodAutoscaler.",
+    load: "Anfragen",
+    usage: (resource) => `${resource}-Nutzung`,
+    ofRequests: "der Requests",
+    unknown: "unbekannt",
+    target: (value) => `Ziel ${value}`,
+    replicas: (workload) => `Replicas: ${workload}`,
+    ready: (count) => `${count} bereit`,
+  },
   lines: {
     ok: (to) => `Sendet Anfragen an ${to}.`,
     idle: (to) => `Kann Anfragen an ${to} senden.`,

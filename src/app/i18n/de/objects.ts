@@ -74,6 +74,11 @@ export const objects: ObjectsMessages = {
   nodes: {
     requested: (resource) => `${resource} angefordert`,
     used: (resource) => `${resource} genutzt`,
+    priority: (value) => `Priorität ${value}`,
+    preempted: "verdrängt",
+    nominated: (pod) => `Macht Platz für ${pod}`,
+    tolerates: (keys) => `toleriert Taint ${keys.join(", ")}`,
+    noOwner: "ohne Besitzer",
   },
   disks: {
     provider: "Cloud-Anbieter",

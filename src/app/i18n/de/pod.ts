@@ -24,6 +24,9 @@ export const pod: PodMessages = {
     crash: "Beendet den Prozess des Containers",
     hang: "Der Prozess läuft weiter, antwortet aber nicht mehr",
   },
+  calls: (address) => `ruft ${address} auf`,
+  memoryCurve: (container, peak, limit) =>
+    `Die Speichernutzung von ${container} im Verlauf: höchstens ${peak}, ${limit}`,
   network: {
     shared: "Alle Container teilen diese Adresse und localhost.",
     host: "Nutzt das Netzwerk seines Nodes.",

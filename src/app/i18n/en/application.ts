@@ -37,6 +37,18 @@ export const application = {
   responses: (count: number, failed: number, versions: readonly (readonly [string, number])[]) =>
     `Of the last ${plural(count, "response")}, ${failed} failed.` +
     versions.map(([label, served]) => ` ${served} came from ${label}.`).join(""),
+  scaling: {
+    show: "Autoscaling",
+    workload: "Workload",
+    none: "This namespace has no HorizontalPodAutoscaler.",
+    load: "Traffic",
+    usage: (resource: string) => `${resource} usage`,
+    ofRequests: "of pod requests",
+    unknown: "unknown",
+    target: (value: string) => `target ${value}`,
+    replicas: (workload: string) => `Replicas of ${workload}`,
+    ready: (count: number) => `${count} ready`,
+  },
   lines: {
     ok: (to: string) => `Sends requests to ${to}.`,
     idle: (to: string) => `Can send requests to ${to}.`,

@@ -77,6 +77,11 @@ export const objects = {
   nodes: {
     requested: (resource: string) => `${resource} requested`,
     used: (resource: string) => `${resource} in use`,
+    priority: (value: number) => `priority ${value}`,
+    preempted: "preempted",
+    nominated: (pod: string) => `Making room for ${pod}`,
+    tolerates: (keys: readonly string[]) => `tolerates taint ${keys.join(", ")}`,
+    noOwner: "no owner",
   },
   /** The disks and folders in the picture of the nodes. */
   disks: {

@@ -24,6 +24,9 @@ export const pod = {
     crash: "Kills the container's process",
     hang: "The process keeps running, but stops responding",
   },
+  calls: (address: string) => `calls ${address}`,
+  memoryCurve: (container: string, peak: string, limit: string) =>
+    `The memory usage of ${container} over time: at most ${peak}, ${limit}`,
   network: {
     shared: "All containers share this address and localhost.",
     host: "Uses the network of its node.",

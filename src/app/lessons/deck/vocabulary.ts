@@ -1,6 +1,6 @@
 /** The words of the deck format, for the parser and the editor's completion. */
 import { REVEALS } from "../../../shared/contracts/slides";
-import { VIEW_ADDRESSES } from "../../../shared/contracts/views";
+import { SCALING_PATH, VIEW_ADDRESSES } from "../../../shared/contracts/views";
 import { INSIDE_NAMES } from "../format/inside";
 import { MAP_PARTS } from "../format/lesson";
 
@@ -25,6 +25,7 @@ export const STEP_OPTIONS: readonly string[] = [
 export const SHOW_VALUES: readonly string[] = [
   ...VIEW_ADDRESSES,
   ...MAP_PARTS,
+  SCALING_PATH,
   "gap",
   "request",
   ...Array.from(INSIDE_NAMES.keys(), (name) => `inside ${name}`),

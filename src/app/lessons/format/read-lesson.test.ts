@@ -285,7 +285,7 @@ it("parses the show directive and removes it from the text", () => {
           field: "show",
           takes:
             "masters, workers, hands, system, zones, provider, addresses, " +
-            "machines, loops, objects, application, sequence, gap, request, inside …",
+            "machines, loops, objects, application, sequence, autoscaling, gap, request, inside …",
         },
       },
     ],

@@ -1,5 +1,5 @@
 /** Parses the value of `show`. */
-import { addressesOfPath, viewOfPath, VIEW_ADDRESSES } from "../../../shared/contracts/views";
+import { addressesOfPath, SCALING_PATH, viewOfPath, VIEW_ADDRESSES } from "../../../shared/contracts/views";
 import { INSIDE_NAMES, readInside } from "./inside";
 import { MAP_PARTS, type StepView } from "./lesson";
 import { nearest } from "./nearest";
@@ -15,7 +15,7 @@ export function readView(input: string, line: number, findings: ProblemCollector
     const isInside = /^inside\b/i.test(input);
     const known = isInside
       ? [...INSIDE_NAMES.keys(), "pod NAME"]
-      : [...MAP_PARTS, ...VIEW_ADDRESSES, "gap", "request", "inside …"];
+      : [...MAP_PARTS, ...VIEW_ADDRESSES, SCALING_PATH, "gap", "request", "inside …"];
     const near = nearest(input.replace(/^inside /i, ""), known);
     const field = isInside ? "show: inside" : "show";
     findings.add(line, "wrong-field", { field, takes: known.join(", "), ...(near && { near }) });

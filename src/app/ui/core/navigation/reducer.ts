@@ -129,6 +129,7 @@ function transition(state: NavigationState, action: NavigationAction): Navigatio
         newParts: _newParts,
         loops: _loops,
         hiddenKinds: _hidden,
+        showsScaling: _scaling,
         ...whole
       } = state.diagram;
       return { ...state, diagram: { ...(action.changes.view ? whole : state.diagram), ...action.changes } };

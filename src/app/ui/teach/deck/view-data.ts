@@ -31,6 +31,7 @@ const diagramOf = ({
   newParts,
   loops,
   hiddenKinds,
+  showsScaling,
 }: Fields): ViewState => ({
   view: viewNamed(view) ?? DEFAULT_VIEW.view,
   depth: DEPTHS.find((name) => name === depth) ?? DEFAULT_VIEW.depth,
@@ -45,6 +46,7 @@ const diagramOf = ({
   ...(Array.isArray(hiddenKinds) && {
     hiddenKinds: HIDDEN_KINDS.filter((kind) => hiddenKinds.includes(kind)),
   }),
+  ...(showsScaling === true && { showsScaling }),
   ...(Array.isArray(loops) && { loops: loops.flatMap((loop) => LOOP_KINDS.filter((kind) => kind === loop)) }),
 });
 

@@ -6,6 +6,7 @@ import type { ApplicationGraph } from "../../../../scene/application/types";
 import { Loading } from "../../core/components/loading";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
 import { styleVars } from "../../core/components/style-vars";
+import { useNavigation } from "../../core/navigation/navigation";
 import { NamespaceSelect } from "../objects/namespace-select";
 import { clearSelection } from "../selection/entity";
 import { SelectionBar } from "../selection/selection-bar";
@@ -17,6 +18,8 @@ import { planOf } from "./forms";
 import { Headline } from "./headline";
 import { applicationMermaid } from "./mermaid";
 import { Picture } from "./picture";
+import { Scaling } from "./scaling";
+import { ScalingTools } from "./scaling-tools";
 import { STYLE_SIZES } from "./sizes";
 import { RequestsContext, useApplication, useDrawing } from "./use-application";
 import "../objects/objects.css";
@@ -44,15 +47,19 @@ function Board({ drawing, namespace }: { readonly drawing: Drawing; readonly nam
 
 const Content = memo(function Content({ graph }: { readonly graph: ApplicationGraph }): ReactNode {
   const drawing = useDrawing(graph);
+  const showsScaling = useNavigation(({ diagram }) => diagram.showsScaling);
   const words = objectsMessages();
   if (drawing === undefined) return <Loading />;
   return (
     <>
       <div className="view-tools objects-tools" {...OMIT_FROM_PICTURES}>
         <NamespaceSelect {...graph} />
+        <ScalingTools graph={graph} />
         {drawing.omitted > 0 && <span>{words.omitted(drawing.omitted)}</span>}
       </div>
-      {drawing.entries.length + drawing.tiers.length > 0 ? (
+      {showsScaling && !graph.forgotten ? (
+        <Scaling />
+      ) : drawing.entries.length + drawing.tiers.length > 0 ? (
         <>
           <Headline graph={graph} drawing={drawing} />
           <Board drawing={drawing} namespace={graph.namespace} />

@@ -5,10 +5,10 @@ import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
 import { useReducedMotion } from "../../core/hooks/use-media";
 import { useCluster } from "../../core/scene/cluster-store";
 import { useSlide } from "../../core/session/slide";
+import { shapeOf } from "../shared/kit/responses";
 import { keyframesOf, pathOf } from "./request-path";
 import type { Line } from "./routing";
 import { RequestsContext } from "./use-application";
-import { shapeOf } from "./users-card";
 
 /** In em per second, with the limits of one dot's duration. */
 const SPEED = 36;

@@ -6,13 +6,13 @@ import { baseName } from "../../../../shared/text/path";
 import { Card as Box, Value } from "../shared/kit/card";
 import type { Rect } from "../shared/kit/geometry";
 import { Pod, Version } from "../shared/kit/pod";
+import { shapeOf } from "../shared/kit/responses";
 import { fitting } from "../shared/kit/text";
 import { Heading, Notes, placeAt, PlacedCard, useIsSelected, type Surroundings } from "./cards";
 import type { Card, Link, Tier } from "./drawing";
 import { follow } from "./follow";
 import { callText } from "./labels";
 import { PADDING, titleWidth } from "./sizes";
-import { shapeOf } from "./users-card";
 
 type TierProps = Surroundings & { readonly tier: Tier };
 

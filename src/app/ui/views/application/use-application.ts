@@ -38,18 +38,21 @@ function useNamespace(): string | null {
 /** An unchanged graph keeps its reference. */
 export function useApplication(): ApplicationView | Error | undefined {
   const namespace = useNamespace();
+  const scaling = useNavigation(
+    useShallow(({ diagram }) => (diagram.showsScaling ? { workload: diagram.workload } : undefined)),
+  );
   const last = useRef<ApplicationGraph>(undefined);
   return useQuery(
     useCallback(
       async (past) => {
         const view = await sendToWorker({
           t: "application",
-          query: { at: past ?? currentScene()?.time, namespace },
+          query: { at: past ?? currentScene()?.time, namespace, scaling },
         });
         if (!last.current || !deepEqual(last.current, view.graph)) last.current = view.graph;
         return { ...view, graph: last.current };
       },
-      [namespace],
+      [namespace, scaling],
     ),
   );
 }

@@ -94,6 +94,12 @@ function Foot({ pod, container, showsActual }: ContainerProps): ReactNode {
         {image}
       </small>
       {showsActual && ports.length > 0 && <b>{words.listens(ports.map((port) => `:${port}`).join(" "))}</b>}
+      {showsActual &&
+        container.calls.map(({ to, address, isOk }) => (
+          <b key={to} className={isOk ? "" : "text-bad"} data-local-call={to}>
+            {words.calls(address)}
+          </b>
+        ))}
       <div className="pod-buttons">
         {hasButtons &&
           FAULTS.map((one) => (
@@ -122,9 +128,17 @@ interface ContainerCardProps extends ContainerProps {
   readonly content: Content;
   /** The headline is about this container. */
   readonly isCurrent: boolean;
+  /** The timeline plots its memory, which on a slide replaces the bar. */
+  readonly isPlotted: boolean;
 }
 
-export function ContainerCard({ before, content, isCurrent, ...props }: ContainerCardProps): ReactNode {
+export function ContainerCard({
+  before,
+  content,
+  isCurrent,
+  isPlotted,
+  ...props
+}: ContainerCardProps): ReactNode {
   const words = podMessages();
   const { pod, container, showsActual } = props;
   const { name, role, actual } = container;
@@ -136,7 +150,9 @@ export function ContainerCard({ before, content, isCurrent, ...props }: Containe
   const lastExit = exit && exitLabel(container, exit);
   const isGone = was && before?.goneAt === undefined && pod.goneAt !== undefined && !hasProcess(container);
   const resources = (["cpu", "memory"] as const).filter(
-    (resource) => content === "all" || (content === "brief" && container[resource].limit),
+    (resource) =>
+      content === "all" ||
+      (content === "brief" && container[resource].limit && !(isPlotted && resource === "memory")),
   );
   const isRunning = showsActual ? hasProcess(container) : container.reported?.state === "running";
   return (

@@ -1,4 +1,5 @@
 /** Draws a pod: its address, its containers in the order in which they start, and its volumes, inside or outside it. */
+import { clsx } from "clsx";
 import type { ReactNode } from "react";
 import { podMessages } from "../../../../i18n/pod";
 import type { PodContainer, PodDetail } from "../../../../../scene/pod/types";
@@ -16,6 +17,10 @@ import { Volumes } from "./volumes";
 /** More containers or volumes wrap into several rows, where names replace the connecting lines. */
 const MAX_COLUMNS = 4;
 
+/** Calls run above a row of containers, and between or beside stacked ones. */
+const ROOM_FOR_CALLS =
+  "pt-[2.5em] in-data-[form=upright]:gap-[2.6em]! in-data-[form=upright]:pt-0 in-data-[form=upright]:has-[>:nth-child(3)]:pr-[1.4em]";
+
 /** The relative width of a card. The application's containers have the most to show. */
 const weightOf = ({ role }: PodContainer): number => (role === "container" ? 1.6 : 1);
 
@@ -24,11 +29,13 @@ interface DrawingProps {
   readonly before: PodDetail | undefined;
   readonly showsActual: boolean;
   readonly content: Content;
+  /** The containers whose memory the timeline plots. */
+  readonly plotted: readonly PodContainer[];
   /** The container that the headline is about. */
   readonly current: string | undefined;
 }
 
-export function Drawing({ current, ...props }: DrawingProps): ReactNode {
+export function Drawing({ current, plotted, ...props }: DrawingProps): ReactNode {
   const { network, modelled, buttons } = podMessages();
   const { pod, before, showsActual, content } = props;
   const { ip, containers } = pod;
@@ -36,6 +43,7 @@ export function Drawing({ current, ...props }: DrawingProps): ReactNode {
   const volumes = drawnVolumesOf(pod, showsDetails);
   const isMany = containers.length > MAX_COLUMNS;
   const isConnected = !isMany && volumes.length <= MAX_COLUMNS;
+  const hasCalls = showsActual && !isMany && containers.some(({ calls }) => calls.length > 0);
   const hasLimit = containers.some(({ cpu, memory }) => cpu.limit ?? memory.limit);
   const hasUsage = (content === "all" && (showsDetails || !isMany)) || (content === "brief" && hasLimit);
   const hasNote = content === "all" || (content === "brief" && containers.length > 1 && !hasLimit);
@@ -66,7 +74,7 @@ export function Drawing({ current, ...props }: DrawingProps): ReactNode {
             {buttons.details}
           </Button>
         </div>
-        <ol className="pod-containers">
+        <ol className={clsx("pod-containers", hasCalls && ROOM_FOR_CALLS)}>
           {containers.map((container) => (
             <ContainerCard
               key={container.name}
@@ -74,13 +82,16 @@ export function Drawing({ current, ...props }: DrawingProps): ReactNode {
               content={isMany && !showsDetails ? "lists" : content}
               container={container}
               isCurrent={container.name === current}
+              isPlotted={plotted.includes(container)}
             />
           ))}
         </ol>
         {listOf("inside")}
       </Card>
       {listOf("outside")}
-      {!isMany && <Connections containers={containers} volumes={isConnected ? volumes : []} />}
+      {!isMany && (
+        <Connections containers={containers} showsCalls={hasCalls} volumes={isConnected ? volumes : []} />
+      )}
     </div>
   );
 }

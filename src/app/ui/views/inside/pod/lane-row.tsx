@@ -1,7 +1,8 @@
 /** One row of a pod's timeline. Labels are shortened or omitted where they would overlap. */
 import type { ReactNode } from "react";
+import { exactSpanText } from "../../../../i18n/units";
 import { widthOf } from "../../shared/kit/text";
-import type { Label } from "./labels";
+import { SECOND, type Label } from "./labels";
 import type { Bar, Lane, Mark } from "./lanes";
 import type { TimeRange } from "./time-range";
 
@@ -25,6 +26,17 @@ const fittingText = ({ text, short = "" }: Label, space: number): string | undef
 const shareOf = (scale: Scale, { from, to = scale.now }: Bar): number =>
   fractionOf(scale, to) - fractionOf(scale, from);
 
+/** A back-off that has ended states its length, which shows how the delay grows. */
+function barText(scale: Scale, bar: Bar): string | undefined {
+  const { kind, from, to, text } = bar;
+  const short =
+    kind === "back-off" && to !== undefined && exactSpanText(Math.round((to - from) / SECOND) * SECOND);
+  return fittingText(
+    short ? { ...bar, text: `${text} ${short}`, short } : bar,
+    shareOf(scale, bar) * scale.width,
+  );
+}
+
 /** Names the containers' bars that are too short for a label. */
 export function Legend({
   lanes,
@@ -35,7 +47,11 @@ export function Legend({
 }): ReactNode {
   const unlabelled = lanes
     .flatMap(({ kind, bars }) => (kind === "container" ? bars : []))
-    .filter((bar) => shareOf(scale, bar) > 0 && !fittingText(bar, shareOf(scale, bar) * scale.width));
+    .filter(
+      (bar) =>
+        shareOf(scale, bar) > 0 &&
+        (bar.kind === "back-off" ? !barText(scale, bar)?.includes(bar.text) : !barText(scale, bar)),
+    );
   return (
     <div className="lane-legend" aria-hidden>
       {Array.from(new Map(unlabelled.map((bar) => [bar.text, bar])).values(), ({ kind, text, tone }) => (
@@ -129,7 +145,7 @@ export function LaneRow({ lane, scale }: { readonly lane: Lane; readonly scale: 
                 title={bar.text}
                 style={{ left: percentOf(scale, from), width: `${share * 100}%` }}
               >
-                {fittingText(bar, share * scale.width)}
+                {barText(scale, bar)}
               </span>
             )
           );

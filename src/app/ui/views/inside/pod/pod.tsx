@@ -7,7 +7,7 @@ import { Loading } from "../../../core/components/loading";
 import { styleVars } from "../../../core/components/style-vars";
 import { intoView } from "../../../core/hooks/into-view";
 import { openPod } from "../../../core/navigation/inside";
-import { useLayer } from "../../../core/navigation/navigation";
+import { useLayer, useNavigation } from "../../../core/navigation/navigation";
 import { useUi } from "../../../core/settings/ui-store";
 import type { Form } from "../../shared/kit/forms";
 import { Frame } from "../../shared/kit/frame";
@@ -20,6 +20,7 @@ import { filePlacesOf } from "./files";
 import { Header } from "./header";
 import { headlineOf, type Headline } from "./headline";
 import { lanesOf, withNotesOf } from "./lanes";
+import { plottedContainers } from "./memory-lane";
 import "./pod.css";
 import { Timeline } from "./timeline";
 import "./timeline.css";
@@ -31,13 +32,16 @@ interface PodInsideProps {
 }
 
 /** The results of probes need the longest track. A slide has less to show, so its font may grow further. */
-function formsOf({ containers }: PodDetail, content: Content): readonly Form[] {
+function formsOf({ containers }: PodDetail, content: Content, hidesTimeline: boolean): readonly Form[] {
   const hasProbes = containers.some(({ probes }) => probes.length > 0);
   const w = content === "lists" ? 30 : hasProbes || containers.length > 2 ? 38 : 33;
+  const upright = { name: "upright", w: 23, maxScale: 2.2 };
+  // Without a timeline, stacked containers fill the height.
+  if (hidesTimeline && content !== "lists") return [upright, { name: "wide", w, maxScale: 1.8 }];
   return [
     { name: "wide", w, ...(content !== "all" && { maxScale: 1.8 }) },
     ...(content === "lists" ? [] : [{ name: "low", w: 68 }]),
-    { name: "upright", w: 23, maxScale: 2.2 },
+    upright,
   ];
 }
 
@@ -52,6 +56,11 @@ function useContainerInView(container: string | undefined): RefObject<HTMLDivEle
   return ref;
 }
 
+const missingHeadline = ({ name, namespace }: PodQuery, response: PodResponse | Error): Headline =>
+  response instanceof Error
+    ? { sentence: response.message, more: "" }
+    : { sentence: podMessages().unknown(name, namespace), more: podMessages().unknownHint };
+
 function PodContent({
   target,
   tools,
@@ -61,11 +70,10 @@ function PodContent({
   const words = podMessages();
   const showsActual = useUi(({ truth }) => truth);
   const { viewed, present }: Partial<PodResponse> = response instanceof Error ? {} : response;
-  const missing: Headline =
-    response instanceof Error
-      ? { sentence: response.message, more: "" }
-      : { sentence: words.unknown(name, namespace), more: words.unknownHint };
-  const { sentence, more, container } = viewed ? headlineOf(viewed, showsActual) : missing;
+
+  const { sentence, more, container } = viewed
+    ? headlineOf(viewed, showsActual)
+    : missingHeadline(target, response);
   const viewedLanes = viewed ? lanesOf(viewed, showsActual) : [];
   const lanes =
     present && present !== viewed ? withNotesOf(viewedLanes, lanesOf(present, showsActual)) : viewedLanes;
@@ -77,6 +85,11 @@ function PodContent({
     (one) => one.settingCount > 0 || filePlacesOf(viewed, one, before, false).length > 0,
   );
   const content = !isBrief ? "all" : showsActual && hasLists ? "lists" : "brief";
+  const hidesTimeline = useNavigation(
+    ({ diagram }) => isBrief && diagram.hiddenKinds?.includes("timeline") === true,
+  );
+  const hasTimeline = lanes.length > 0 && content !== "lists" && !hidesTimeline;
+  const plotted = viewed && showsActual && hasTimeline ? plottedContainers(viewed) : [];
   const ref = useContainerInView(container);
 
   return (
@@ -87,14 +100,14 @@ function PodContent({
       {present && (
         <Frame
           className="pod-picture"
-          forms={formsOf(present, content)}
+          forms={formsOf(present, content, hidesTimeline)}
           subject={`${present.uid} ${showsDetails} ${showsActual}`}
           translate="no"
         >
-          {viewed && <Drawing pod={viewed} current={container} {...{ before, showsActual, content }} />}
-          {lanes.length > 0 && content !== "lists" && (
-            <Timeline key={present.uid} pod={present} lanes={lanes} />
+          {viewed && (
+            <Drawing pod={viewed} current={container} {...{ before, showsActual, content, plotted }} />
           )}
+          {hasTimeline && <Timeline key={present.uid} pod={present} {...{ lanes, plotted }} />}
         </Frame>
       )}
       <div className="band">

@@ -1,20 +1,23 @@
 /** A pod's timeline. It always ends at the present, and a cursor marks the time being viewed. */
-import { useRef, useState, type KeyboardEvent, type MouseEvent, type ReactNode } from "react";
+import { Fragment, useRef, useState, type KeyboardEvent, type MouseEvent, type ReactNode } from "react";
 import { podMessages } from "../../../../i18n/pod";
 import { exactSpanText } from "../../../../i18n/units";
-import type { PodDetail } from "../../../../../scene/pod/types";
+import type { PodContainer, PodDetail } from "../../../../../scene/pod/types";
 import { Button } from "../../../core/components/button";
 import { useSizeInEm } from "../../../core/hooks/use-size";
 import { useCluster } from "../../../core/scene/cluster-store";
 import { lookAtExactTime } from "../../../core/playback/time-navigation";
 import { styleVars } from "../../../core/components/style-vars";
 import { widthOf } from "../../shared/kit/text";
+import { useIsOnSlide } from "../../shared/on-slide";
 import { LaneRow, Legend, offsetOf, percentOf, type Scale } from "./lane-row";
 import type { Lane } from "./lanes";
+import { MemoryLane } from "./memory-lane";
 import { rangeOf, ticksOf } from "./time-range";
 
 /** The space for one label of the axis, in em. */
 const TICK_WIDTH = 6;
+const ROWS_PER_CURVE = 5;
 
 /** Leaves out a label that would extend beyond the axis by more than a character or so. */
 function Tick({
@@ -42,13 +45,24 @@ const momentsOf = (lanes: readonly Lane[]): readonly { readonly at: number; read
     )
     .toSorted((a, b) => a.at - b.at);
 
-export function Timeline({
-  pod,
-  lanes,
-}: {
-  readonly pod: PodDetail;
+interface LanesProps {
   readonly lanes: readonly Lane[];
-}): ReactNode {
+  /** The containers whose memory is plotted above their lanes. */
+  readonly plotted: readonly PodContainer[];
+}
+
+const Rows = ({ lanes, plotted, scale }: LanesProps & { readonly scale: Scale }): ReactNode =>
+  lanes.map((lane) => {
+    const container = plotted.find(({ name }) => name === lane.id);
+    return (
+      <Fragment key={lane.id}>
+        {container && <MemoryLane container={container} range={scale} />}
+        <LaneRow lane={lane} scale={scale} />
+      </Fragment>
+    );
+  });
+
+export function Timeline({ pod, lanes, plotted }: LanesProps & { readonly pod: PodDetail }): ReactNode {
   const { timeline, buttons } = podMessages();
   const { createdAt, time: now } = pod;
   const viewed = useCluster(({ looking }) => looking?.time);
@@ -60,6 +74,9 @@ export function Timeline({
   const showsAll = wantsAll || cursor < recent.from;
   const scale: Scale = { ...(showsAll ? rangeOf(pod, lanes, true) : recent), now, width };
   const moments = momentsOf(lanes);
+  const rows = lanes.length + ROWS_PER_CURVE * plotted.length;
+  // In the app, notes come and go while time passes, which must not rescale the tracks.
+  const hasNotes = !useIsOnSlide() || recent.from > createdAt || lanes.some(({ note }) => note);
 
   const onClick = ({ clientX, target }: MouseEvent): void => {
     const box = axis.current?.getBoundingClientRect();
@@ -82,7 +99,10 @@ export function Timeline({
   };
 
   return (
-    <div className="pod-timeline" style={styleVars({ "--lanes": lanes.length })}>
+    <div
+      className="pod-timeline"
+      style={styleVars({ "--lanes": rows, ...(!hasNotes && { "--note-width": "0.8em" }) })}
+    >
       <div className="pod-lane lane-axis">
         <small className="lane-name">{timeline.age}</small>
         <div ref={axis} className="lane-track" aria-hidden>
@@ -116,9 +136,7 @@ export function Timeline({
         onClick={onClick}
         onKeyDown={onKeyDown}
       >
-        {lanes.map((lane) => (
-          <LaneRow key={lane.id} lane={lane} scale={scale} />
-        ))}
+        <Rows {...{ lanes, plotted, scale }} />
         {cursor <= scale.to && (
           <div className="lane-cursor">
             <i style={{ left: percentOf(scale, cursor) }} />

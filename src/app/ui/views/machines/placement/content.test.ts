@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { NodeView } from "../../../../../scene/model/hosts";
-import { listedPods, scarceResources } from "./content";
+import { differencesOf, listedPods, scarceResources } from "./content";
 
 const nodeWith = (cpuRequestedMilli: number, memoryRequestedBytes: number): NodeView => ({
   ...{ word: "Ready", reason: "", since: 0, schedulable: true, taints: [], timers: [], maxPods: 110 },
@@ -28,4 +28,13 @@ it("keeps a failing pod among 500, in its order", () => {
     (_, at) => ({ at, look: at === 400 ? "crash" : "ready" }) as const,
   );
   expect(listedPods(pods, 3).map(({ at }) => at)).toEqual([0, 1, 400]);
+});
+
+it("shows priorities and kinds only where the pods differ in them", () => {
+  const [web, logs] = [{ workload: "Deployment/default/web" }, { workload: "DaemonSet/default/logs" }];
+  expect(differencesOf([web, web], [], false)).toMatchObject({ topPriority: undefined, hasKinds: false });
+  expect(differencesOf([{ ...web, priority: -5 }, logs], [], false)).toMatchObject({
+    topPriority: 0,
+    hasKinds: true,
+  });
 });

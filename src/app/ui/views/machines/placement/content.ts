@@ -28,3 +28,31 @@ export function listedPods<T extends Pick<PodView, "look">>(
   const kept = new Set(pods.toSorted((a, b) => rank(a) - rank(b)).slice(0, max));
   return pods.filter((pod) => kept.has(pod));
 }
+
+/** The facts that pods show, since they tell them apart or decide where they run. */
+export interface Differences {
+  /** Set if their priorities differ. */
+  readonly topPriority: number | undefined;
+  readonly hasKinds: boolean;
+  /** The keys of the nodes' taints. */
+  readonly taints: ReadonlySet<string>;
+}
+
+/** `Pod` for a pod without an owner. */
+export const kindOf = ({ workload }: Pick<PodView, "workload">): string => workload.split("/")[0] ?? "";
+
+/** @param hasStorage disks leave no height for the kinds of workloads */
+export function differencesOf(
+  pods: readonly Pick<PodView, "workload" | "priority">[],
+  nodes: readonly Pick<NodeView, "chips">[],
+  hasStorage: boolean,
+): Differences {
+  const priorities = new Set(pods.map(({ priority = 0 }) => priority));
+  return {
+    topPriority: priorities.size > 1 ? Math.max(...priorities) : undefined,
+    hasKinds: !hasStorage && new Set(pods.map(kindOf)).size > 1,
+    taints: new Set(
+      nodes.flatMap(({ chips = [] }) => chips.flatMap(({ key, effect }) => (effect ? key : []))),
+    ),
+  };
+}

@@ -11,7 +11,7 @@ import { holdsRequests, MAX_SEGMENTS, percent } from "../cards/capacity";
 import { Card, Value } from "../../shared/kit/card";
 import { useSceneBefore } from "../../shared/kit/changes";
 import { Node } from "../../shared/kit/node";
-import { requestOf } from "./content";
+import { requestOf, type Differences } from "./content";
 import { PlacedPods } from "./placed-pods";
 import { StorageCard } from "./storage/storage-card";
 import type { Storage } from "./storage/use-storage";
@@ -26,6 +26,9 @@ interface PlacedNodeProps {
   /** The pods that the step removed. */
   readonly gone: readonly PodView[];
   readonly resources: readonly Resource[];
+  readonly differences: Differences;
+  /** The pod for which the scheduler has preempted others here. */
+  readonly nominee: PodView | undefined;
   /** Set if the scheduler rejected this node for the first unschedulable pod. */
   readonly verdict: Verdict | undefined;
   /** Undefined if the picture has no disks or folders. */
@@ -110,7 +113,8 @@ function Chips({ host }: Pick<PlacedNodeProps, "host">): ReactNode {
   );
 }
 
-export function PlacedNode({ host, pods, gone, resources, verdict, storage }: PlacedNodeProps): ReactNode {
+export function PlacedNode(props: PlacedNodeProps): ReactNode {
+  const { host, pods, gone, resources, differences, nominee, verdict, storage } = props;
   const { node } = host;
   const { listed: folders = [], more = 0 } = storage?.folders.get(host.id) ?? {};
   const joined = new Set(storage?.all.flatMap(({ view }) => view.mounts.map(({ uid }) => uid)));
@@ -120,13 +124,18 @@ export function PlacedNode({ host, pods, gone, resources, verdict, storage }: Pl
       <PlacedPods
         pods={[...gone, ...pods].toSorted((a, b) => a.slot - b.slot)}
         max={MAX_PODS[storage ? "withStorage" : "alone"]}
-        {...{ resources, joined }}
+        {...{ resources, differences, joined }}
       />
       {folders.map((folder) => (
         <StorageCard key={folder.view.id} storage={folder} />
       ))}
       {more > 0 && <p data-more={more}>{objectsMessages().disks.moreFolders(more)}</p>}
-      {verdict && (
+      {nominee && (
+        <Card as="p" isActing className="truncate px-[0.4em] font-semibold" data-nominee={nominee.name}>
+          {objectsMessages().nodes.nominated(nominee.shortName)}
+        </Card>
+      )}
+      {verdict && !nominee && (
         <p className="rejection" data-rejection={host.id} title={verdict.reason}>
           <X size="1em" aria-hidden />
           {verdictText(verdict)}

@@ -1,11 +1,12 @@
 /** The map without the control plane: the nodes with their pods and disks, and the pods that have no node. */
+import { clsx } from "clsx";
 import { useCallback, useMemo, useRef, type ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { groupBy } from "../../../../../shared/data/group-by";
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
 import { RESOURCES } from "../../../../i18n/placement";
 import { text } from "../../../../i18n/text";
-import type { HostView, PodView } from "../../../../worker/protocol/protocol";
+import type { HostView, PodView, Verdict } from "../../../../worker/protocol/protocol";
 import { Loading } from "../../../core/components/loading";
 import { styleVars } from "../../../core/components/style-vars";
 import { symbolMark } from "../../../core/navigation/entity-mark";
@@ -20,9 +21,11 @@ import { gonePods, useSceneBefore } from "../../shared/kit/changes";
 import { Frame } from "../../shared/kit/frame";
 import { MeasuredArrows, type Measurement } from "../../shared/kit/measured-arrows";
 import { useMapKeys } from "../use-map-keys";
-import { scarceResources } from "./content";
+import { useIsOnSlide } from "../../shared/on-slide";
+import { differencesOf, scarceResources } from "./content";
 import { PlacedNode } from "./placed-node";
 import { PlacedPods } from "./placed-pods";
+import { PlacedUsers } from "./placed-users";
 import { Provider, UnboundClaims } from "./storage/provider";
 import { routeStorage } from "./storage/routes";
 import { providerWidth, spacingOf } from "./storage/sizes";
@@ -33,6 +36,9 @@ import "./storage/storage.css";
 const MAX_WAITING = 2;
 /** The least width of a node: with pods only, with their lines, and with bars (em). */
 const NODE_WIDTH = { pods: 11.5, lines: 12.5, bars: 15 };
+const USERS_WIDTH = 32;
+/** Below the users, nodes with only pods have height to spare for a larger font. */
+const PLAIN_SCALE = 1.8;
 
 /** The visible pods of the given nodes, and those without a node. */
 function useDrawnPods(nodes: readonly string[]): readonly PodView[] {
@@ -46,6 +52,27 @@ function useDrawnPods(nodes: readonly string[]): readonly PodView[] {
   );
 }
 
+/** The scheduler's reasons for the first unschedulable pod. */
+function useVerdicts(waiting: readonly PodView[]): readonly Verdict[] {
+  const unschedulable = waiting.find(isUnschedulable)?.uid;
+  // No details are requested for a link.
+  const inspection = useInspection({ kind: unschedulable ? "pod" : "link", id: unschedulable ?? "" });
+  return (unschedulable && inspection?.why.verdicts) || [];
+}
+
+function useGonePods(): readonly PodView[] {
+  const before = useSceneBefore();
+  return useCluster(
+    useShallow((state) => gonePods(before, sceneOf(state)).filter((pod) => !isInSystemNamespace(pod))),
+  );
+}
+
+/** A lesson has the users' results in its status line. */
+function useHasUsers(): boolean {
+  const isOnSlide = useIsOnSlide();
+  return useCluster((state) => isOnSlide && (sceneOf(state)?.traffic.requestsPerSecond ?? 0) > 0);
+}
+
 interface NodesProps {
   readonly hosts: readonly HostView[];
   readonly pods: readonly PodView[];
@@ -55,10 +82,7 @@ interface NodesProps {
 function Nodes({ hosts, pods, storage }: NodesProps): ReactNode {
   const podsOf = groupBy(pods, ({ node }) => node);
   const waiting = podsOf.get("") ?? [];
-  const unschedulable = waiting.find(isUnschedulable)?.uid;
-  // No details are requested for a link.
-  const inspection = useInspection({ kind: unschedulable ? "pod" : "link", id: unschedulable ?? "" });
-  const verdicts = (unschedulable && inspection?.why.verdicts) || [];
+  const verdicts = useVerdicts(waiting);
   const showsAll = useCapacitySetting(({ isOn }) => isOn);
   const nodes = hosts.flatMap(({ node }) => node ?? []);
   const resources = showsAll ? RESOURCES : scarceResources(nodes, waiting);
@@ -68,22 +92,27 @@ function Nodes({ hosts, pods, storage }: NodesProps): ReactNode {
     ({ config }) => disks.listed.length > 0 || (config.cloud && unbound.length > 0),
   );
   const hasStorage = hasProvider || all.length > 0;
-  const before = useSceneBefore();
-  const gone = useCluster(
-    useShallow((state) => gonePods(before, sceneOf(state)).filter((pod) => !isInSystemNamespace(pod))),
-  );
+  const [gone, hasUsers] = [useGonePods(), useHasUsers()];
   const unplaced = [...gone.filter(({ node }) => node === ""), ...waiting];
+  const differences = differencesOf(pods, nodes, hasStorage);
   const nodeWidth = NODE_WIDTH[resources.length > 0 ? "bars" : hasStorage ? "lines" : "pods"];
+  const rowWidth = Math.max(nodeWidth * Math.max(2, hosts.length), providerWidth(disks, hosts));
+  const isPlain = hasUsers && resources.length === 0 && !hasStorage;
   const route = useCallback((measurement: Measurement) => routeStorage(all, measurement), [all]);
   return (
     <Frame
-      className="placement"
+      className={clsx("placement", hasUsers && "grid-rows-[auto_1fr]!")}
       forms={[
-        { name: "row", w: Math.max(nodeWidth * Math.max(2, hosts.length), providerWidth(disks, hosts)) },
+        {
+          name: "row",
+          w: Math.max(rowWidth, hasUsers ? USERS_WIDTH : 0),
+          ...(isPlain && { maxScale: PLAIN_SCALE }),
+        },
         { name: "upright", w: 20 },
       ]}
       data-has-storage={hasStorage || undefined}
     >
+      {hasUsers && <PlacedUsers />}
       <div className="placement-zones">
         {[...groupBy(hosts, ({ zone }) => (showsZones ? zone : ""))].map(([zone, members]) => (
           <div key={zone} className="placement-zone" style={styleVars({ "--nodes": members.length })}>
@@ -91,7 +120,8 @@ function Nodes({ hosts, pods, storage }: NodesProps): ReactNode {
             {members.map((host) => (
               <PlacedNode
                 key={host.id}
-                {...{ host, resources }}
+                {...{ host, resources, differences }}
+                nominee={waiting.find(({ nominatedNode }) => nominatedNode === host.id)}
                 pods={podsOf.get(host.id) ?? []}
                 gone={gone.filter(({ node }) => node === host.id)}
                 verdict={verdicts.find(({ node, reason }) => node === host.id && reason !== "")}
@@ -108,7 +138,7 @@ function Nodes({ hosts, pods, storage }: NodesProps): ReactNode {
           {unplaced.length > 0 && (
             <Card surface="zone" className="placement-waiting" data-entity={symbolMark("waiting")}>
               <p>{text.stage.withoutNode}</p>
-              <PlacedPods pods={unplaced} max={MAX_WAITING} resources={resources} />
+              <PlacedPods pods={unplaced} max={MAX_WAITING} {...{ resources, differences }} />
             </Card>
           )}
         </div>

@@ -36,6 +36,8 @@ interface PodProps extends ComponentProps<"button"> {
   readonly isGone?: boolean;
   /** The picture does not group pods by their nodes, so scheduling does not move it. */
   readonly isApartFromNode?: boolean;
+  /** The picture marks the workload itself. */
+  readonly omitsLetter?: boolean;
   /** Follows the name, such as a `Version`. Without it, a pod of a rollout says whether it is old or new. */
   readonly badge?: ReactNode;
   /** Follows the status if it fits, such as the node or the namespace. */
@@ -48,6 +50,7 @@ export function Pod({
   level,
   isGone,
   isApartFromNode,
+  omitsLetter,
   badge,
   detail,
   className,
@@ -61,7 +64,7 @@ export function Pod({
   const { restarts, readyContainers: count, revision } = pod;
   const backoff = level === "card" && !isGone ? nextBackoff(pod, truth) : undefined;
   const icon = isGone ? <Cross /> : <PodStateIcon look={look} />;
-  const sign = letter && <b className="sign">{letter}</b>;
+  const sign = letter && !omitsLetter && <b className="sign">{letter}</b>;
   const gone = { disabled: true, "data-gone-pod": pod.uid, "aria-label": `${pod.name}: ${text.pod.deleted}` };
   return (
     <button

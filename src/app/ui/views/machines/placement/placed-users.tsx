@@ -1,0 +1,95 @@
+/** The users above the nodes: their last responses, and a line to each node on which their Service has a pod. */
+import { Users } from "lucide-react";
+import { useCallback, type ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { applicationMessages } from "../../../../i18n/application";
+import type { ApplicationView } from "../../../../../scene/application/types";
+import { currentScene, sceneOf, useCluster, type ClusterState } from "../../../core/scene/cluster-store";
+import { useQuery } from "../../../core/scene/use-query";
+import { sendToWorker } from "../../../core/session/worker-connection";
+import { Card } from "../../shared/kit/card";
+import { bottom, right } from "../../shared/kit/geometry";
+import { MeasuredArrows, type MeasuredArrow, type Measurement } from "../../shared/kit/measured-arrows";
+import { isGhost } from "../../shared/kit/pod-state";
+import { FailedResponses, ResponseMarks } from "../../shared/kit/responses";
+import { useTruth } from "../../shared/use-scene";
+
+const serviceOf = (state: ClusterState): string => sceneOf(state)?.traffic.service ?? "default/web";
+
+/** By node, whether all of its endpoints run. A Service still lists a pod whose machine has just failed. */
+function servingNodes(state: ClusterState, truth: boolean): Record<string, boolean> {
+  const scene = sceneOf(state);
+  const nodes = new Map<string, boolean>();
+  for (const pod of scene?.services[serviceOf(state)]?.pods.flatMap((uid) => scene.pods[uid] ?? []) ?? [])
+    nodes.set(pod.node, nodes.get(pod.node) !== false && !isGhost(pod, truth));
+  return Object.fromEntries(nodes);
+}
+
+function routeUsers(
+  nodes: Record<string, boolean>,
+  isServed: boolean,
+  { parent, em, boxOf }: Measurement,
+): MeasuredArrow[] {
+  const users = boxOf("[data-placed-users]");
+  // A line to a lower node would cross those above it.
+  if (!users || parent.dataset["form"] === "upright") return [];
+  return Object.entries(nodes).flatMap(([id, runs]): MeasuredArrow[] => {
+    const node = boxOf(`[data-host="${CSS.escape(id)}"]`);
+    if (!node) return [];
+    // A zone's name lies on the left.
+    const x = right(node) - 3 * em;
+    const state = runs ? (isServed ? "ok" : undefined) : "failed";
+    return [
+      {
+        meaning: "request",
+        state,
+        points: [
+          [x, bottom(users)],
+          [x, node.y],
+        ],
+        "data-users-to": id,
+      },
+    ];
+  });
+}
+
+export function PlacedUsers(): ReactNode {
+  const words = applicationMessages();
+  const truth = useTruth();
+  const nodes = useCluster(useShallow((state) => servingNodes(state, truth)));
+  const [namespace = ""] = useCluster(serviceOf).split("/");
+  const view = useQuery(
+    useCallback(
+      (past): Promise<ApplicationView> =>
+        sendToWorker({ t: "application", query: { at: past ?? currentScene()?.time, namespace } }),
+      [namespace],
+    ),
+  );
+  const responses = view === undefined || view instanceof Error ? [] : view.responses;
+  const isServed = responses.some(({ isOk }) => isOk);
+  const route = useCallback(
+    (measurement: Measurement) => routeUsers(nodes, isServed, measurement),
+    [nodes, isServed],
+  );
+  return (
+    <>
+      <Card
+        className="mb-[1em] flex flex-wrap items-center justify-between gap-x-[0.6em] px-[0.6em] py-[0.2em] in-data-[form=upright]:mb-0"
+        data-placed-users
+      >
+        <p className="grid">
+          <b className="flex items-center gap-[0.3em]">
+            <Users size="1em" aria-hidden />
+            {words.users}
+          </b>
+          <FailedResponses responses={responses} />
+        </p>
+        <div className="w-[18em]">
+          <ResponseMarks responses={responses} columns={20} size={0.9} />
+        </div>
+        <small className="w-[5.6em] in-data-[form=upright]:hidden">{words.lastResponses}</small>
+      </Card>
+      <MeasuredArrows route={route} />
+    </>
+  );
+}

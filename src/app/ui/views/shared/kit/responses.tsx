@@ -1,0 +1,66 @@
+/** The users' last responses: a mark for each, in the shape of the version that served it, or a cross. */
+import type { ReactNode } from "react";
+import { applicationMessages } from "../../../../i18n/application";
+import type { UserResponse, Version } from "../../../../../scene/application/types";
+import { styleVars } from "../../../core/components/style-vars";
+import "./responses.css";
+
+/** The stylesheet has this many shapes, each with its own colour. */
+const SHAPES = 3;
+
+export const shapeOf = (version: Version | undefined): number => (version?.rank ?? 0) % SHAPES;
+
+interface Props {
+  readonly responses: readonly UserResponse[];
+}
+
+const failuresOf = (responses: readonly UserResponse[]): number =>
+  responses.filter(({ isOk }) => !isOk).length;
+
+export function servedVersions(responses: readonly UserResponse[]): Version[] {
+  const served = responses.flatMap(({ isOk, version }) => (isOk && version ? version : []));
+  return [...new Map(served.map((one) => [one.rank, one])).values()].sort((a, b) => a.rank - b.rank);
+}
+
+export function FailedResponses({ responses }: Props): ReactNode {
+  const failed = failuresOf(responses);
+  return (
+    <b className={failed > 0 ? "text-bad" : "text-good"} data-failed={failed}>
+      {applicationMessages().failedCount(failed)}
+    </b>
+  );
+}
+
+interface MarksProps extends Props {
+  readonly columns: number;
+  /** The side of a mark, in em. */
+  readonly size: number;
+  readonly isIdle?: boolean;
+}
+
+export function ResponseMarks({ responses, columns, size, isIdle }: MarksProps): ReactNode {
+  const counts = servedVersions(responses).map(
+    ({ label }) =>
+      [label, responses.filter(({ isOk, version }) => isOk && version?.label === label).length] as const,
+  );
+  return (
+    <div
+      className="application-responses"
+      role="img"
+      aria-label={applicationMessages().responses(responses.length, failuresOf(responses), counts)}
+      data-idle={isIdle || undefined}
+      style={styleVars({ "--columns": columns, "--size": `${size}em` })}
+    >
+      {responses.map(({ isOk, version, pod }, index) => (
+        // A place keeps its element, so that a new response changes only the marks that differ.
+        <i
+          key={index}
+          data-response={isOk ? "ok" : "failed"}
+          data-shape={shapeOf(version)}
+          data-version={version?.label}
+          data-served-by={pod}
+        />
+      ))}
+    </div>
+  );
+}
