@@ -14,7 +14,7 @@ import { RequestsContext } from "./use-application";
 
 const MINUTE = 60_000_000;
 const TICK_STEPS = [0.5, 1, 2, 5].map((minutes) => minutes * MINUTE);
-const MAX_TICKS = 4;
+const MAX_TICKS = 5;
 /** The space above the highest value holds a label. */
 const HEADROOM = 1.35;
 /** Labels need this share of the axis. */
@@ -73,6 +73,8 @@ function MetricChart({
   const highest = maxOf(samples);
   const scale = { ...range, max: HEADROOM * Math.max(highest, 1.5 * target.value, 1) };
   const peak = samples.find(({ value }) => value === highest && value > 1.1 * target.value);
+  // The target's label keeps away from the peak.
+  const isPeakEarly = peak !== undefined && shareOfTime(scale, peak.at) < 0.5;
   return (
     <Chart
       kind="metric"
@@ -85,7 +87,12 @@ function MetricChart({
         <Curve key={index} scale={scale} samples={asSteps(period.samples, period.to)} />
       ))}
       <Level className="text-gold" scale={scale} sample={target} />
-      <PlotLabel className="text-gold" scale={scale} sample={{ ...target, at: range.from }} data-target>
+      <PlotLabel
+        className={clsx("text-gold", isPeakEarly && "-translate-x-full")}
+        scale={scale}
+        sample={{ ...target, at: isPeakEarly ? range.to : range.from }}
+        data-target
+      >
         {words.target(target.text)}
       </PlotLabel>
       {peak && (

@@ -73,6 +73,7 @@ export function SlideFrame({ onOverview, showsProblems = false, ...options }: Sl
         className="slide-footer"
         data-own-text={Boolean(slide?.caption)}
         data-slide-position={slide && !options.isLoading ? `${slide.index + 1}.${slide.step + 1}` : undefined}
+        data-asks={slide?.question ? "" : undefined}
         data-advanced={isAdvanced || undefined}
         data-slide-steps={slide?.stepCount}
         data-empty={(slide?.body && !slide.caption && !slide.question) || undefined}

@@ -20,7 +20,7 @@ const serviceOf = (state: ClusterState): string => sceneOf(state)?.traffic.servi
 function servingNodes(state: ClusterState, truth: boolean): Record<string, boolean> {
   const scene = sceneOf(state);
   const nodes = new Map<string, boolean>();
-  for (const pod of scene?.services[serviceOf(state)]?.pods.flatMap((uid) => scene.pods[uid] ?? []) ?? [])
+  for (const pod of scene?.services[serviceOf(state)]?.pods?.flatMap((uid) => scene.pods[uid] ?? []) ?? [])
     nodes.set(pod.node, nodes.get(pod.node) !== false && !isGhost(pod, truth));
   return Object.fromEntries(nodes);
 }
