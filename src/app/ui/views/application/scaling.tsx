@@ -47,7 +47,12 @@ const Chart = ({ kind, title, value, note, className, children }: ChartProps): R
     data-chart={kind}
     aria-label={title}
   >
-    <header className="flex min-w-0 flex-col justify-center gap-x-[0.6em] in-data-[form=upright]:flex-row in-data-[form=upright]:flex-wrap in-data-[form=upright]:items-baseline in-data-[form=upright]:justify-start">
+    <header
+      className={clsx(
+        "flex min-w-0 flex-col justify-center gap-x-[0.6em] in-data-[form=upright]:flex-row",
+        "in-data-[form=upright]:flex-wrap in-data-[form=upright]:items-baseline in-data-[form=upright]:justify-start",
+      )}
+    >
       <b className="truncate text-ink">{title}</b>
       <b className="text-[1.4em] leading-[1.1]">{value}</b>
       {note && <small>{note}</small>}

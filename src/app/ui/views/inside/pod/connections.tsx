@@ -1,4 +1,4 @@
-/** The lines of a pod's drawing: from a container to the one that waits for it, to those that it calls, and to its volumes. */
+/** The lines of a pod's drawing: from a container to the next in start order, to those it calls, and to volumes. */
 import { useCallback, type ReactNode } from "react";
 import type { PodContainer } from "../../../../../scene/pod/types";
 import { bottom, centreX, centreY, line, right, type Point, type Rect } from "../../shared/kit/geometry";

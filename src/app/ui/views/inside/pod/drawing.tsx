@@ -18,8 +18,10 @@ import { Volumes } from "./volumes";
 const MAX_COLUMNS = 4;
 
 /** Calls run above a row of containers, and between or beside stacked ones. */
-const ROOM_FOR_CALLS =
-  "pt-[2.5em] in-data-[form=upright]:gap-[2.6em]! in-data-[form=upright]:pt-0 in-data-[form=upright]:has-[>:nth-child(3)]:pr-[1.4em]";
+const CALL_SPACING = clsx(
+  "pt-[2.5em] in-data-[form=upright]:gap-[2.6em]! in-data-[form=upright]:pt-0",
+  "in-data-[form=upright]:has-[>:nth-child(3)]:pr-[1.4em]",
+);
 
 /** The relative width of a card. The application's containers have the most to show. */
 const weightOf = ({ role }: PodContainer): number => (role === "container" ? 1.6 : 1);
@@ -74,7 +76,7 @@ export function Drawing({ current, plotted, ...props }: DrawingProps): ReactNode
             {buttons.details}
           </Button>
         </div>
-        <ol className={clsx("pod-containers", hasCalls && ROOM_FOR_CALLS)}>
+        <ol className={clsx("pod-containers", hasCalls && CALL_SPACING)}>
           {containers.map((container) => (
             <ContainerCard
               key={container.name}

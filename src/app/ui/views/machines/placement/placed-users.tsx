@@ -1,4 +1,5 @@
 /** The users above the nodes: their last responses, and a line to each node on which their Service has a pod. */
+import { clsx } from "clsx";
 import { Users } from "lucide-react";
 import { useCallback, type ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
@@ -74,7 +75,10 @@ export function PlacedUsers(): ReactNode {
   return (
     <>
       <Card
-        className="mb-[1em] flex flex-wrap items-center justify-between gap-x-[0.6em] px-[0.6em] py-[0.2em] in-data-[form=upright]:mb-0"
+        className={clsx(
+          "flex flex-wrap items-center justify-between gap-x-[0.6em] px-[0.6em] py-[0.2em]",
+          "mb-[1em] in-data-[form=upright]:mb-0",
+        )}
         data-placed-users
       >
         <p className="grid">
