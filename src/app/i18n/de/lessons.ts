@@ -7,6 +7,7 @@ export const lessons: LessonMessages = {
   intro: "Jede dauert ein paar Minuten. Du rätst zuerst, probierst es selbst und siehst, warum es so kommt.",
   filter: "Filter",
   evidence: {
+    excerpt: "(Auszug)",
     notFound: "existiert nicht",
     notSet: (fields) => `nicht gesetzt: ${fields}`,
     noOutput: "(keine Ausgabe)",

@@ -7,6 +7,7 @@ export const slide: SlideMessages = {
   yaml: "Felder der Objekte in diesem Schritt",
   command: "Ein Befehl und seine Ausgabe",
   changed: "Geändert:",
+  excerpt: "Auszug",
   notFound: (object) => `${object} existiert nicht`,
   notSet: (fields) => `nicht gesetzt: ${fields}`,
   noOutput: "(keine Ausgabe)",

@@ -14,6 +14,7 @@ export const lessons = {
   intro: "Each lesson takes a few minutes: predict the result, try it, and read the explanation.",
   filter: "Filter",
   evidence: {
+    excerpt: "(excerpt)",
     notFound: "does not exist",
     notSet: (fields: string) => `not set: ${fields}`,
     noOutput: "(no output)",

@@ -6,6 +6,7 @@ export const slide = {
   yaml: "Fields of the objects at this step",
   command: "A command and its output",
   changed: "Changed:",
+  excerpt: "Excerpt",
   notFound: (object: string) => `${object} does not exist`,
   notSet: (fields: string) => `not set: ${fields}`,
   noOutput: "(no output)",

@@ -6,6 +6,8 @@ export interface CodeLine {
   /** A `note` is neither YAML nor output. */
   readonly role?: "command" | "note";
   readonly isChanged?: boolean;
+  /** Stays visible when the panel scrolls. */
+  readonly isSticky?: boolean;
 }
 
 /** The panel's own font size, and that of short lines. These four repeat `content.css`. */

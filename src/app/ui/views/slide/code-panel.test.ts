@@ -19,7 +19,7 @@ const version = (fields: readonly string[], object: unknown, before?: unknown) =
 const printed = (...versions: readonly ReturnType<typeof version>[]): readonly string[] =>
   excerptLines(versions).map(({ text, isChanged }) => (isChanged ? `${text} *` : text));
 
-const HEAD = ["kind: Deployment", "metadata:", "  name: web"];
+const HEAD = ["# Excerpt", "kind: Deployment", "metadata:", "  name: web"];
 
 it("prints the kind and the name once, before the chosen fields", () => {
   expect(printed(version(["labels", "name", "kind"], deployment([])))).toEqual([

@@ -59,9 +59,12 @@ export interface ExcerptVersions {
   readonly before: unknown;
 }
 
-export const excerptLines = (versions: readonly ExcerptVersions[]): readonly CodeLine[] =>
-  versions.flatMap(({ excerpt, object, before }, at): readonly CodeLine[] => {
+/** The first line says that these are no manifests, since a student may copy them. */
+export const excerptLines = (versions: readonly ExcerptVersions[]): readonly CodeLine[] => [
+  { ...note(slideMessages().excerpt), isSticky: true },
+  ...versions.flatMap(({ excerpt, object, before }, at): readonly CodeLine[] => {
     const lines = print(excerpt, object);
     const marked = before === undefined ? lines : markChanges(lines, print(excerpt, before));
     return at === 0 ? marked : [{ text: "---", role: "note" }, ...marked];
-  });
+  }),
+];

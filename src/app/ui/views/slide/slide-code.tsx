@@ -26,10 +26,14 @@ interface PanelProps extends SlideCodeProps {
   readonly lines: readonly CodeLine[];
 }
 
-const Line = ({ text, role, isChanged }: CodeLine): ReactNode => (
+const Line = ({ text, role, isChanged, isSticky }: CodeLine): ReactNode => (
   <>
     {isChanged && <span className="sr-only select-none">{slideMessages().changed} </span>}
-    <span data-line={role ?? ""} data-changed={isChanged}>{`${text}\n`}</span>
+    <span
+      data-line={role ?? ""}
+      data-changed={isChanged}
+      className={isSticky ? "sticky -top-1.5 bg-(--zone)" : undefined}
+    >{`${text}\n`}</span>
   </>
 );
 

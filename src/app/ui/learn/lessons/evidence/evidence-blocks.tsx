@@ -60,14 +60,14 @@ function LiveExcerpt({ excerpt, names, initial }: ExcerptProps): ReactNode {
   );
   const object = result === undefined || result instanceof Error ? initial : result.object;
   if (object === undefined) return null;
-  const { notFound, notSet } = lessonMessages().evidence;
+  const { excerpt: mark, notFound, notSet } = lessonMessages().evidence;
   const title = `${excerpt.kind}/${withNames(excerpt.name, names)}`;
   const lines = yamlLines(object, excerpt.fields);
   return (
     <figure className="lesson-evidence" data-yaml={title}>
       <figcaption>
         {title}{" "}
-        {lines.length === 0 && <i>{object === null ? notFound : notSet(excerpt.fields.join(", "))}</i>}
+        <i>{lines.length > 0 ? mark : object === null ? notFound : notSet(excerpt.fields.join(", "))}</i>
       </figcaption>
       {lines.length > 0 && (
         <pre translate="no" tabIndex={0} style={fitting(lines.map(({ text }) => text))}>
