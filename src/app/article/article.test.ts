@@ -29,6 +29,7 @@ describe("the article's HTML", () => {
     for (const [index, { id, lesson }] of LECTURE.slides.entries()) {
       expect(html.split(` id="${id}"`)).toHaveLength(2);
       expect(html).toContain(`?lesson=${lesson}&amp;lang=${lang}`);
+      expect(html).toContain(`"./?lecture&amp;slide=${index + 1}&amp;manifests&amp;lang=${lang}"`);
       expect(html).toContain(`"./?figure&amp;lecture&amp;slide=${index + 1}&amp;lang=${lang}"`);
       expect(html).toContain(`?lecture&amp;slide=${index + 1}&amp;lang=${lang}`);
     }

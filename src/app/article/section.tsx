@@ -70,6 +70,15 @@ const FigureSlot = ({ param, slide, number, slideNumber, lang, words }: SectionP
         {words.start}
       </button>
     </div>
+    <p className="mt-1 text-right text-[0.94rem] text-(--mut) noscript:hidden print:hidden">
+      <a
+        className={clsx(LINK, "inline-block py-1.5")}
+        href={`${lectureAddress(param)}&slide=${slideNumber}&manifests&lang=${lang}`}
+        target="_blank"
+      >
+        {words.manifests}
+      </a>
+    </p>
   </figure>
 );
 

@@ -21,6 +21,7 @@ import { controllerTests } from "./en/controller-tests";
 import { forms } from "./en/forms";
 import { files } from "./en/files";
 import { folders } from "./en/folders";
+import { slideFiles } from "./en/slide-files";
 import { pod } from "./en/pod";
 import { manifestHelp } from "./en/manifest-help";
 import { rejected } from "./en/rejected";
@@ -100,6 +101,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     forms,
     files,
     folders,
+    slideFiles,
     pod,
     drafts,
     gap,

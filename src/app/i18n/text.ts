@@ -13,6 +13,7 @@ import type { TestResultMessages } from "./en/test-results";
 import type { ChecklistMessages } from "./en/checklist";
 import type { FormMessages } from "./en/forms";
 import type { FolderMessages } from "./en/folders";
+import type { SlideFileMessages } from "./en/slide-files";
 import type { FileMessages } from "./en/files";
 import type { GapMessages } from "./en/gap";
 import type { AddressMessages } from "./en/addresses";
@@ -96,6 +97,7 @@ export interface Translations {
   readonly checklist: ChecklistMessages;
   readonly forms: FormMessages;
   readonly folders: FolderMessages;
+  readonly slideFiles: SlideFileMessages;
   readonly pod: PodMessages;
   readonly files: FileMessages;
   readonly gap: GapMessages;

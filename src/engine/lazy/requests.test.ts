@@ -85,6 +85,7 @@ function examples(now: number): Examples {
     "check-manifests": [{ t: "check-manifests", files: [] }],
     sequence: [{ t: "sequence", query: {} }],
     disks: [{ t: "disks", at: undefined }],
+    "slide-objects": [{ t: "slide-objects", at: 0 }],
     "authored-object": [{ t: "authored-object", mark: "workload:Deployment/default/web" }],
     gap: [{ t: "gap", query: {} }],
     pod: [{ t: "pod", query: { namespace: "kube-system", name: "etcd-master-1" } }],

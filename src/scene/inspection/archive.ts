@@ -12,6 +12,14 @@ interface Version {
   readonly object: ApiObject | undefined;
 }
 
+/** A creation or an update by a user or by the installer, and not by a component or a pod. */
+export interface UserWrite {
+  readonly subject: string;
+  readonly at: Micros;
+  readonly prev: ApiObject | undefined;
+  readonly next: ApiObject;
+}
+
 /** The stored objects at one point in time. */
 export interface Records {
   /** Looks up an object by fact subject, such as `pods/default/web-1` or `nodes/worker-1`. */
@@ -24,6 +32,8 @@ export interface Records {
 
 /** Stores every object version seen in the trace, for inspecting a cluster's past. */
 class Archive {
+  /** Never compacted, since it grows only with the history. */
+  readonly userWrites: UserWrite[] = [];
   readonly #cluster: Cluster;
   readonly #versions = new Map<string, Version[]>();
   #lastFact = 0;
@@ -44,7 +54,9 @@ class Archive {
     if (trace.lastFact === this.#lastFact) return;
     for (const { kind, subject, at, data } of trace.factsAfter(this.#lastFact)) {
       if (kind !== "object") continue;
-      const { prev, next, type } = data;
+      const { prev, next, type, user } = data;
+      if (next && type !== "status" && !user.startsWith("system:"))
+        this.userWrites.push({ subject, at, prev, next });
       // A twin's initial objects have no write in the trace.
       if (prev && !this.#versions.has(subject)) this.#add(subject, { at: 0, object: prev });
       // Old facts no longer hold their objects.
@@ -164,3 +176,9 @@ export function versionsOf(cluster: Cluster, subject: string): readonly Version[
 
 /** The subjects of all objects with a retained version. */
 export const subjectsOf = (cluster: Cluster): readonly string[] => archiveOf(cluster).subjects();
+
+/** Oldest first. */
+export function userWritesOf(cluster: Cluster): readonly UserWrite[] {
+  updateArchive(cluster);
+  return archiveOf(cluster).userWrites;
+}

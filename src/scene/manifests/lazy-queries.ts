@@ -1,6 +1,7 @@
 import { Lazy } from "../../shared/lazy";
 import type { authoredAt } from "./authored/authored-at";
 import type { checkManifests } from "./check";
+import type { slideObjects } from "./slide/slide-objects";
 import type { controllerSources } from "./workstation/controller-sources";
 import type { folderDiff } from "./workstation/folder-diff";
 import type { beginFolderLine } from "./workstation/folder-line";
@@ -15,6 +16,7 @@ interface ManifestQueries {
   readonly folderDiff: typeof folderDiff;
   readonly folderObjects: typeof folderObjects;
   readonly authoredAt: typeof authoredAt;
+  readonly slideObjects: typeof slideObjects;
   readonly checkManifests: typeof checkManifests;
   readonly builtInSchemas: typeof builtInSchemas;
   readonly customSchema: typeof customSchema;

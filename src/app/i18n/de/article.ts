@@ -14,6 +14,7 @@ export const article: ArticleMessages = {
   reveal: "Antwort anzeigen",
   lesson: "In einer Lektion üben",
   slide: (number) => `Folie ${number} öffnen`,
+  manifests: "In Dateien öffnen",
   series: "Alle Artikel",
   closingTitle: "Probiere es selbst aus",
   closing:

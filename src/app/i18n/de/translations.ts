@@ -16,6 +16,7 @@ import { controllerTests } from "./controller-tests";
 import { controllerEditor } from "./controller-editor";
 import { forms } from "./forms";
 import { folders } from "./folders";
+import { slideFiles } from "./slide-files";
 import { drafts } from "./drafts";
 import { files } from "./files";
 import { gap } from "./gap";
@@ -84,6 +85,7 @@ export const german: Translations = {
   controllerTests,
   forms,
   folders,
+  slideFiles,
   pod,
   drafts,
   files,

@@ -13,6 +13,7 @@ export const article = {
   reveal: "Show the answer",
   lesson: "Practice in a lesson",
   slide: (number: number): string => `Open slide ${number}`,
+  manifests: "Open in Files",
   series: "All articles",
   closingTitle: "Try it yourself",
   closing:

@@ -40,6 +40,7 @@ export const queryHandlers = (cluster: () => Cluster): QueryHandlers => ({
     manifestQueries.get().customSchema(cluster(), apiVersion, kind, definition),
   "object-summaries": ({ at }) => manifestQueries.get().objectSummaries(cluster(), at),
   "authored-object": ({ mark, at }) => manifestQueries.get().authoredAt(cluster(), mark, at),
+  "slide-objects": ({ at }) => manifestQueries.get().slideObjects(cluster(), at),
   "check-manifests": ({ files, isUpdate, at }) =>
     manifestQueries.get().checkManifests(cluster(), files, isUpdate, at),
 });

@@ -3,6 +3,7 @@ import type { AuthoredObject } from "../../../shared/contracts/authored-object";
 import type { FolderObject } from "../../../shared/contracts/folders";
 import type { BuiltInSchemas, KindSchema, ObjectSummary } from "../../../shared/contracts/manifest-help";
 import type { ManifestFile, ManifestReport } from "../../../shared/contracts/manifests";
+import type { SlideObjects } from "../../../shared/contracts/slide-objects";
 
 export type ManifestRequest =
   /** Returns the objects that were applied from a folder, and exist now or at an earlier time. */
@@ -20,6 +21,8 @@ export type ManifestRequest =
   | { readonly t: "object-summaries"; readonly at: number | undefined }
   /** The object with this `data-entity` mark, or its top controller, as its author would write it. */
   | { readonly t: "authored-object"; readonly mark: string; readonly at?: number | undefined }
+  /** The objects that a slide's author wrote, each as at this time if it had been written by then. */
+  | { readonly t: "slide-objects"; readonly at: number }
   /** Checks files as `kubectl apply -f FOLDER` would. `isUpdate` marks a stored object that is being edited. */
   | {
       readonly t: "check-manifests";
@@ -32,6 +35,7 @@ export interface ManifestReplies {
   readonly "folder-objects": readonly FolderObject[];
   readonly "controller-sources": readonly string[];
   readonly "authored-object": AuthoredObject | null;
+  readonly "slide-objects": SlideObjects;
   readonly "check-manifests": ManifestReport;
   readonly "built-in-schemas": BuiltInSchemas;
   readonly "custom-schema": KindSchema | undefined;
@@ -42,6 +46,7 @@ const TYPES: Readonly<Record<ManifestRequest["t"], true>> = {
   "folder-objects": true,
   "controller-sources": true,
   "authored-object": true,
+  "slide-objects": true,
   "check-manifests": true,
   "built-in-schemas": true,
   "custom-schema": true,

@@ -4,6 +4,7 @@ import { builtInSchemas } from "../../../scene/manifests/help/built-in-schemas";
 import { customSchema } from "../../../scene/manifests/help/custom-schema";
 import { objectSummaries } from "../../../scene/manifests/help/object-summaries";
 import { manifestQueries } from "../../../scene/manifests/lazy-queries";
+import { slideObjects } from "../../../scene/manifests/slide/slide-objects";
 import { controllerSources } from "../../../scene/manifests/workstation/controller-sources";
 import { folderDiff } from "../../../scene/manifests/workstation/folder-diff";
 import { beginFolderLine } from "../../../scene/manifests/workstation/folder-line";
@@ -15,6 +16,7 @@ manifestQueries.provide({
   folderDiff,
   folderObjects,
   authoredAt,
+  slideObjects,
   checkManifests,
   builtInSchemas,
   customSchema,

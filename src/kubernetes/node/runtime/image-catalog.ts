@@ -145,7 +145,8 @@ function lesson(behaviour: Partial<Behaviour>): Image {
 /** The program of `kubarium/controller`. */
 export const controllerProgram = new Lazy<Executable>("the runtime of users' controllers");
 
-const TEACHING = "docker.io/kubarium/";
+/** The start of the repositories that exist only in Kubarium. */
+export const TEACHING = "docker.io/kubarium/";
 
 const SYSTEMS: Readonly<Record<string, readonly [string, string, string]>> = {
   alpine: ["Alpine Linux v3.22", "alpine", "3.22.0"],

@@ -33,7 +33,10 @@ function topOwner(entries: readonly Entry[], start: Entry): Entry {
   }
 }
 
-function definitionOf(stored: StoredObjects, [subject, object]: Entry): ResourceDefinition | undefined {
+export function definitionOf(
+  stored: StoredObjects,
+  [subject, object]: Entry,
+): ResourceDefinition | undefined {
   // Only definitions are stored under this subject.
   const crd = stored.get(`customresourcedefinitions/${firstPart(subject)}`) as
     | CustomResourceDefinition

@@ -2,6 +2,7 @@
 import { fieldElement } from "../../../kubernetes/api/fields/element";
 import { childOf, type MaybeSet } from "../../../kubernetes/api/fields/field-set";
 import type { ResourceDefinition } from "../../../kubernetes/api/resource";
+import type { Shape } from "../../../kubernetes/api/schema/shape";
 import { shapeOf } from "../../../kubernetes/api/schema/shapes";
 import type { ApiObject } from "../../../kubernetes/api/types";
 import type { ManifestFile } from "../../../shared/contracts/manifests";
@@ -41,11 +42,18 @@ const fileName = ({ kind, metadata: { name = "" } }: ApiObject): string =>
     .replace(/[^a-z0-9.]+/g, "-")
     .replace(/^[-.]+/, "");
 
+const shapeFor = ({ apiVersion, kind }: ApiObject, definition: ResourceDefinition): Shape | undefined =>
+  definition.custom?.shape ?? shapeOf(apiVersion, kind);
+
 /** @param definition the object's kind, in the object's version */
-export function authoredFile(object: ApiObject, definition: ResourceDefinition): ManifestFile {
-  const shape = definition.custom?.shape ?? shapeOf(object.apiVersion, object.kind);
+export function authoredContent(object: ApiObject, definition: ResourceDefinition): object {
+  const shape = shapeFor(object, definition);
   const ownership = ownershipOf(object, shape);
   const content = withoutGenerated(ownedPart(object, definition, shape, ownership), shape, ownership);
-  const shortest = withoutDefaults(content, definition, shape, ownership.written);
-  return { name: fileName(object), text: manifestText(withStringData(shortest, ownership.written), shape) };
+  return withStringData(withoutDefaults(content, definition, shape, ownership.written), ownership.written);
 }
+
+export const authoredFile = (object: ApiObject, definition: ResourceDefinition): ManifestFile => ({
+  name: fileName(object),
+  text: manifestText(authoredContent(object, definition), shapeFor(object, definition)),
+});

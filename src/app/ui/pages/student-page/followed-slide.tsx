@@ -1,9 +1,11 @@
 /** The teacher's slide on a following device, where the student can vote, or leave to experiment. */
 import type { ReactNode } from "react";
 import { lazyComponent } from "../../core/components/lazy-component";
+import { SlideFilesButton } from "../../core/files/slide-files-button";
 import { area } from "../../core/lazy-parts/lazy-parts";
 import { dockTabOf } from "../../core/navigation/layers";
 import { useNavigation } from "../../core/navigation/navigation";
+import { useSlide } from "../../core/session/slide";
 import { ClassBar, ClassWarning } from "../../teach/classroom/class-bar";
 import { useLockstep } from "../../teach/classroom/lockstep";
 import { chooseAnswer, useStudent } from "../../teach/classroom/student";
@@ -15,15 +17,26 @@ import { UnresponsiveNote } from "../app-frame/unresponsive-note";
 
 const Gap = lazyComponent(() => import("../../panels/gap-chart/gap").then((m) => m.Gap));
 
+const openFiles = async (): Promise<void> => (await import("./followed-files")).openFollowedFiles();
+
 export function FollowedSlide(): ReactNode {
   const { board, answer, tally } = useStudent();
   const isReplaying = useLockstep((state) => state.isReplaying);
   const showsGap = useNavigation((state) => dockTabOf(state) === "gap");
+  // The files name the slide's later changes, which may answer its question.
+  const isAsked = useSlide(({ slide }) => slide?.question?.state === "asked");
   const id = board?.question?.id;
   const votes = tally && tally.question === id ? tally.counts : null;
   return (
     <div className="flex h-full flex-col">
-      <ClassBar buttons={<TryButton isWaiting={isReplaying} />} />
+      <ClassBar
+        buttons={
+          <>
+            {!isReplaying && !isAsked && <SlideFilesButton open={openFiles} />}
+            <TryButton isWaiting={isReplaying} />
+          </>
+        }
+      />
       <main className="flex min-h-0 flex-1 flex-col">
         <ClassWarning />
         {area(

@@ -8,6 +8,7 @@ import { perform } from "../../core/actions/registry";
 import { attempt } from "../../core/actions/requests";
 import { Bar } from "../../core/components/bar";
 import { Button } from "../../core/components/button";
+import { SlideFilesButton } from "../../core/files/slide-files-button";
 import { step } from "../../core/playback/tracks";
 import { openLayer, useIsOpen } from "../../core/navigation/navigation";
 import { useCluster } from "../../core/scene/cluster-store";
@@ -76,8 +77,9 @@ export function DeckBar(): ReactNode {
         )}
         <Button title={words.resetHint} onClick={() => attempt(words.reset, resetMoment())}>
           <RotateCcw size="1em" aria-hidden />
-          {words.reset}
+          <span className="phone:sr-only">{words.reset}</span>
         </Button>
+        {present && <SlideFilesButton open={async () => (await import("./slide-files")).openSlideFiles()} />}
         <Button className="phone:hidden" onClick={() => openLayer({ name: "export" })}>
           {text.top.export}…
         </Button>

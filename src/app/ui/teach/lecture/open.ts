@@ -1,5 +1,6 @@
 /** Presents a lecture, and keeps the address and the language in line with it. */
 import { deckMessages } from "../../../i18n/deck";
+import { slideFileMessages } from "../../../i18n/slide-files";
 import {
   findLecture,
   FIRST_LECTURE,
@@ -8,6 +9,7 @@ import {
   type Lecture,
 } from "../../../lessons/lecture/lectures";
 import { useLanguage } from "../../core/actions/language";
+import { attempt } from "../../core/actions/requests";
 import { setQueryParam } from "../../core/navigation/address";
 import { openLayer } from "../../core/navigation/navigation";
 import { toast } from "../../core/settings/ui-store";
@@ -26,7 +28,7 @@ export async function openLecture(lecture: Lecture, index?: number, step?: numbe
   await presentDeck(index, step);
 }
 
-/** Opens the lecture and the step that the address names, and the handout if it asks. */
+/** Opens the lecture and the step that the address names, and the handout or the manifests if it asks. */
 export async function openLinkedLecture(): Promise<void> {
   const params = new URLSearchParams(location.search);
   const [index, step] = ["slide", "step"].map((name) => slideIndexOf(params.get(name), Infinity));
@@ -34,6 +36,13 @@ export async function openLinkedLecture(): Promise<void> {
   await openLecture(lecture ?? FIRST_LECTURE, index, step);
   const { unknownLecture, knownLectures } = deckMessages();
   if (!lecture) toast("info", unknownLecture, knownLectures(LECTURES.map(({ name }) => name).join(", ")));
+  if (params.has("manifests")) {
+    setQueryParam("manifests", null);
+    attempt(
+      slideFileMessages().open,
+      import("../deck/slide-files").then(({ openSlideFiles }) => openSlideFiles()),
+    );
+  }
   if (!params.has("handout")) return;
   setQueryParam("handout", null);
   openLayer({ name: "export", source: "deck", format: "handout" });
