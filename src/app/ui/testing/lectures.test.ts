@@ -1,7 +1,7 @@
 /** Plays each lecture against real clusters, and checks what each step claims. */
 import { describe, expect, it, vi } from "vitest";
 import { LECTURES, loadLectureText } from "../../lessons/lecture/lectures";
-import { revealedParts } from "../core/slides/reveal";
+import { revealedParts } from "../../lessons/deck/reveal";
 import { findLesson } from "../learn/lessons/catalog";
 import { parseDeck } from "../teach/deck/catalog";
 import { playSlide } from "./play-slide";

@@ -2,6 +2,7 @@
 import type { SlideCode, SlideText, StepBody } from "../../../../shared/contracts/slides";
 import { formatCaption } from "../../../i18n/captions";
 import { moveMessages } from "../../../i18n/moves";
+import { revealedParts } from "../../../lessons/deck/reveal";
 import { ProblemCollector } from "../../../lessons/format/problem";
 import { readTargets } from "../../../lessons/format/target";
 import type { CaptionView } from "../../../worker/protocol/protocol";
@@ -21,7 +22,6 @@ import type { Instant, Recording } from "../scene/recording";
 import { slideShown, useSlide, type Slide } from "../session/slide";
 import { knownOutput, loadOutputs, useOutputCount, type TimedCommand } from "./command-output";
 import { firstInstantOf } from "./recorded-conditions";
-import { revealedParts } from "./reveal";
 
 interface Picture extends StepDetails {
   readonly instant: Instant;

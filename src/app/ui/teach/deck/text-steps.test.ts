@@ -28,7 +28,8 @@ function displayed(text: string) {
 
 const OPENING = `## Workers\n\n${block(
   "steps",
-  "- start show=title\n  # Week 1\n  A subtitle\n- same show=text\n  Goals:\n\n  - one\n    - nested\n  - two\n- same\n  A caption.",
+  "- start show=title\n  # Week 1\n  A subtitle\n" +
+    "- same show=text\n  Goals:\n\n  - one\n    - nested\n  - two\n- same\n  A caption.",
 )}`;
 
 describe("a text step", () => {

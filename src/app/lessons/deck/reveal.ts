@@ -1,6 +1,6 @@
 /** Finds the parts of a text slide that appear one press at a time. `useRevealed` hides the same parts. */
 import { lexer, type Token, type Tokens } from "marked";
-import { DECK_LIMITS, type Reveal, type SlideBody } from "../../../../shared/contracts/slides";
+import { DECK_LIMITS, type Reveal, type SlideBody } from "../../../shared/contracts/slides";
 
 const isList = (token: Token): token is Tokens.List => token.type === "list";
 const isTable = (token: Token): token is Tokens.Table => token.type === "table";
