@@ -167,6 +167,8 @@ export interface ReconcilerView {
   readonly lastState?: Exclude<LoopState, "stopped">;
   /** The time at which the numbers or the state last changed. */
   readonly changedAt: number;
+  /** The cluster has no such component. */
+  readonly isMissing?: true;
   /** The process runs, but its machine is cut off from the API servers. */
   readonly isDisconnected?: true;
   /** Set if `state` is `blocked`. */

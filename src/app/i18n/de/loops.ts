@@ -24,6 +24,7 @@ export const loops: LoopsMessages = {
   noConnection: "keine Verbindung",
   notStarted: "nicht gestartet",
   notRunning: "läuft nicht",
+  missing: "nicht vorhanden",
   noScheduler: "die Pods verlangen diesen Scheduler, aber keiner mit diesem Namen läuft",
   workload: "Workload",
   forgotten: "Die Aufzeichnungen aus dieser Zeit sind nicht mehr verfügbar.",

@@ -71,6 +71,7 @@ export const loops = {
   noConnection: "no connection",
   notStarted: "not started",
   notRunning: "not running",
+  missing: "missing",
   noScheduler: "the pods ask for this scheduler, and none of that name runs",
   workload: "Workload",
   forgotten: "Records from this time are no longer available.",

@@ -78,10 +78,12 @@ function notesOf({
   blockedBy,
   heldBy,
   isDisconnected,
+  isMissing,
   process,
   schedulerName,
 }: ReconcilerView): readonly string[] {
   const words = loopsMessages();
+  if (isMissing) return [words.missing];
   if (state === "stopped")
     return [process !== "" ? words.states.stopped : schedulerName ? words.notRunning : words.notStarted];
   if (isDisconnected) return [words.noConnection];
@@ -171,7 +173,7 @@ export function sentenceOf(loop: ReconcilerView, transition = ""): string {
   // Some of Kubernetes' messages end with a full stop.
   const sentence = words.sentence(
     subject,
-    trimEnd(transition, "…") || words.states[loop.state],
+    trimEnd(transition, "…") || (loop.isMissing ? words.missing : words.states[loop.state]),
     trimEnd(details, "."),
   );
   const isDriver = loop.kind === "provisioner" || loop.kind === "attacher";

@@ -122,7 +122,7 @@ it("shows the status of four pods on each worker of a slide", () => {
   expect([...workers.values()].map(({ pods }) => podGrid(pods, font, 4).level)).toEqual(["card", "card"]);
 });
 
-it("lists a record only with the part or the loop that uses it", () => {
+it("lists a record only with the part or the loop that uses it, and adds a chosen loop that is missing", () => {
   const field = { value: { key: "text", text: "" }, changedAt: 0 } as const;
   const common = { shortName: "", entity: "", about: [], spec: field, status: field, health: "ok" } as const;
   const records = ["Deployment", "ReplicaSet", "Pod", "Service", "Node"].map((kind) => ({
@@ -148,6 +148,9 @@ it("lists a record only with the part or the loop that uses it", () => {
   expect(kinds({ parts: ["etcd"] })).toBe("Deployment Pod");
   expect(kinds({ parts: PARTS, loops: BASIC })).toBe("Deployment ReplicaSet Pod");
   expect(kinds({ parts: ["etcd"], loops: ["cloud"] })).toBe("Deployment Pod Service");
+  const withCloud = reduceView(view, { loops: ["cloud"] });
+  expect(withCloud.loops).toMatchObject([{ kind: "cloud", isMissing: true }]);
+  expect(reduceView(withCloud, { loops: ["cloud"] }).loops).toHaveLength(1);
 });
 
 it("highlights the runtime of the worker that restarts a container", () => {

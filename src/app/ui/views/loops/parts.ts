@@ -1,5 +1,5 @@
 /** Reduces the view to the loops and parts that a slide or a figure chose. */
-import type { LoopKind, LoopsView, RecordView } from "../../../../scene/loops/types";
+import type { LoopKind, LoopsView, ReconcilerView, RecordView } from "../../../../scene/loops/types";
 import type { DiagramParts } from "../../../../shared/contracts/views";
 import type { ProviderNeed } from "./provider-place";
 import { componentOf, hasPart, MANAGER, RECORD_ROWS } from "./layout";
@@ -16,6 +16,17 @@ const USERS_OF_RECORD: ReadonlyMap<string, readonly LoopKind[]> = new Map([
   ["PersistentVolume", STORAGE_LOOPS],
   ["VolumeAttachment", ["attach"]],
 ]);
+
+/** Stands for a chosen cloud loop in a cluster without a cloud, since its absence leaves the work undone. */
+const MISSING_CLOUD_LOOP: ReconcilerView = {
+  id: "cloud",
+  kind: "cloud",
+  process: "",
+  controller: "",
+  state: "stopped",
+  changedAt: 0,
+  isMissing: true,
+};
 
 const isEmptyReplicaSet = ({ kind, spec, status }: RecordView): boolean =>
   kind === "ReplicaSet" && [spec, status].every(({ value }) => "count" in value && value.count === 0);
@@ -34,6 +45,8 @@ export function reduceView(view: LoopsView, { loops, parts }: DiagramParts): Loo
   const listed = view.records.filter(isListed);
   const isCrowded = parts !== undefined && listed.length > RECORD_ROWS.slide;
   const { provider, folders, ...rest } = view;
+  const lacksCloud =
+    loops?.includes("cloud") && !view.forgotten && !view.loops.some(({ kind }) => kind === "cloud");
   const hasStorage = STORAGE_LOOPS.some(isDrawn);
   return {
     ...rest,
@@ -44,7 +57,10 @@ export function reduceView(view: LoopsView, { loops, parts }: DiagramParts): Loo
         loadBalancers: isDrawn("cloud") ? provider.loadBalancers : [],
       },
     }),
-    loops: view.loops.filter(({ kind }) => kind === "kubelet" || isChosen(kind)),
+    loops: [
+      ...view.loops.filter(({ kind }) => kind === "kubelet" || isChosen(kind)),
+      ...(lacksCloud ? [MISSING_CLOUD_LOOP] : []),
+    ],
     records: isCrowded ? listed.filter((record) => !isEmptyReplicaSet(record)) : listed,
   };
 }
