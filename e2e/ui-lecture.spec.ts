@@ -40,7 +40,7 @@ for (const [first, backTo] of [
         expect(await page.locator("[data-toast]").allTextContents()).toEqual([]);
       }
       expect(visited.filter((position) => position.endsWith("/0"))).toHaveLength(21 - first);
-      await expect(page).toHaveURL(/\?lecture&slide=20\b.*&step=6\b/);
+      await expect(page).toHaveURL(/\?lecture&slide=20\b.*&step=7\b/);
       for (const position of visited.slice(visited.indexOf(`${backTo - 1}/0`), -1).toReversed())
         expect(await press(page, "PageUp")).toBe(position);
       expect(errors).toEqual([]);
@@ -122,6 +122,12 @@ test("shows the versions and the users during the rolling update", async ({ page
   await page.locator(".loops-board").waitFor();
   await expect(page.locator('[data-record^="Pod/"] [data-image-version]')).toHaveText(["1.0", "1.0", "2.0"]);
   await expect(page.locator(".loops-board [data-served]")).toContainText("100");
+});
+
+test("outlines the machines that a step points at on the map", async ({ page }) => {
+  await page.goto("/?lecture&slide=13");
+  const master = page.locator("[data-host=master-1][data-pointed=step]");
+  await expect(master).not.toHaveCSS("outline-color", "rgba(0, 0, 0, 0)");
 });
 
 test("shows the controls under a pointer that arrived before their code", async ({ page }) => {

@@ -50,7 +50,7 @@ it("sends the request through the load balancer and a node's rules, past the con
   const { steps } = await open("services");
   const [trace] = await sendToWorker({ t: "traces" });
   expect(trace).toMatchObject({ ok: true, id: steps[1]!.view.tour!.trace });
-  expect(trace!.hops.map(({ kind }) => kind)).toEqual(["load-balancer", "service", "pod"]);
+  expect(trace!.hops.map(({ kind }) => kind)).toEqual(["load-balancer", "service", "route", "pod"]);
   expect(JSON.stringify(trace)).not.toContain("master-1");
 });
 
