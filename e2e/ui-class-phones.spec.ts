@@ -59,6 +59,7 @@ test("a homework link opens its lesson, on the hosted copy once there is one", a
     await expect(lesson.locator(".lesson")).toBeVisible();
     await lesson.close();
 
+    await expect(page.locator(".slide-homework-code")).toContainText(/\?assign=\d+,/);
     const notice = page.locator("[data-class-notice=links]");
     await notice.getByRole("textbox").fill("https://example.org/kubarium");
     await notice.getByRole("textbox").press("Enter");

@@ -96,6 +96,8 @@ export interface Slide {
   readonly body?: SlideBody | undefined;
   /** The address of a hosted copy, to which the body's links lead. */
   readonly hostedAt?: string | undefined;
+  /** The address of the class server, on which those links work until it stops. */
+  readonly classAt?: string | undefined;
   readonly code?: SlideCode | undefined;
   /** Errors in the slide's text, moves that failed, and steps that never occur. */
   readonly problems?: readonly string[] | undefined;

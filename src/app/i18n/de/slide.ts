@@ -15,6 +15,12 @@ export const slide: SlideMessages = {
   moreProblems: (count) => (count === 1 ? "… und 1 weiteres Problem" : `… und ${count} weitere Probleme`),
   chosen: (letter) => `Deine Antwort: ${letter}`,
   correct: (letter) => `Deine Antwort ${letter} ist richtig.`,
-  openHomework: "Hausaufgabe öffnen auf",
+  homework: {
+    hosted: "Hausaufgabe öffnen auf",
+    class:
+      "Öffne im Unterricht diese Adresse. Hänge später den Teil ab „?“ an die Adresse deines Kubariums an.",
+    own: "Hol dir Kubarium von deiner Lehrkraft, starte es mit npm start und hänge dies an seine Adresse an:",
+    needsHost: "Für einen QR-Code starte mit npm run class, oder bestätige eine Adresse mit Enter.",
+  },
   wrong: (letter, right) => `Du hast ${letter} gewählt. Richtig ist ${right}.`,
 };

@@ -14,7 +14,13 @@ export const slide = {
   moreProblems: (count: number) => (count === 1 ? "… and 1 more problem" : `… and ${count} more problems`),
   chosen: (letter: string) => `Your answer: ${letter}`,
   correct: (letter: string) => `Your answer ${letter} is correct.`,
-  openHomework: "Open the homework at",
+  homework: {
+    hosted: "Open the homework at",
+    class:
+      "During the class, open this address. Later, add the part from “?” to the address of your own Kubarium.",
+    own: "Get Kubarium from your teacher, run npm start in its folder, and add this to the page's address:",
+    needsHost: "For a QR code, start with npm run class, or enter an address and press Enter.",
+  },
   wrong: (letter: string, right: string) => `You chose ${letter}. The correct answer is ${right}.`,
 };
 export type SlideMessages = typeof slide;

@@ -1,7 +1,7 @@
 /** Keeps the current lesson and step in the URL, so that a reload resumes there, including during a class. */
 import { LESSON_PARAMS, setAddress } from "../../core/navigation/address";
 import { usePlayer, type PlayerState } from "./player-state";
-import { defaultCourseOf, findLesson } from "./catalog";
+import { allLessons, defaultCourseOf, findLesson, numberOf } from "./catalog";
 
 function updateUrl({ playing, step, course }: PlayerState): void {
   const address = new URL(location.href);
@@ -15,11 +15,15 @@ function updateUrl({ playing, step, course }: PlayerState): void {
   if (address.href !== location.href) setAddress(address);
 }
 
-/** The lessons of a homework link (`?assign=ID,ID`), and its ids that name no lesson. */
+/** Replaces a lesson's number with its id. */
+const toId = (name: string): string =>
+  allLessons().find((entry) => numberOf(entry) === Number(name))?.id ?? name;
+
+/** The lessons of a homework link (`?assign=ID,NUMBER`), and its ids that name no lesson. */
 export function assignmentFromUrl(): { readonly ids: string[]; readonly unknown: string[] } | undefined {
   const list = new URLSearchParams(globalThis.location?.search).get("assign");
   if (list === null) return undefined;
-  const ids = [...new Set(list.split(/[\s,]+/))].filter((id) => id !== "");
+  const ids = [...new Set(list.split(/[\s,]+/).map(toId))].filter((id) => id !== "");
   return { ids: ids.filter(findLesson), unknown: ids.filter((id) => !findLesson(id)) };
 }
 

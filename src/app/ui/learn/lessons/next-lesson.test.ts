@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { lessonFromUrl } from "../../core/navigation/lesson-request";
-import { syncLessonToUrl } from "./lesson-url";
+import { assignmentFromUrl, syncLessonToUrl } from "./lesson-url";
 import { lessonAfter } from "./next-lesson";
 import { usePlayer } from "./player-state";
 import { ALL_LESSONS, allLessons, defaultCourseOf, lessonsOf, numberOf, positionInCourse } from "./catalog";
@@ -53,5 +53,14 @@ it("stays in the lesson's default course if the URL names no other", () => {
   usePlayer.setState({ course: ALL_LESSONS });
   expect(lessonFromUrl()?.course).toBe(ALL_LESSONS);
   end();
+  vi.unstubAllGlobals();
+});
+
+it("finds a homework link's lessons by their ids or numbers, each once", () => {
+  vi.stubGlobal("location", { search: "?assign=5,44-etcd,,07,44,999,5-x" });
+  expect(assignmentFromUrl()).toEqual({
+    ids: ["05-a-rolling-update", "44-etcd", "07-requests-not-usage"],
+    unknown: ["999", "5-x"],
+  });
   vi.unstubAllGlobals();
 });

@@ -293,7 +293,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
             {showsResults ? (
               area(results)
             ) : hasBody ? (
-              area(<SlideBody hasTitle={!present} />)
+              area(<SlideBody hasTitle={!present} hasControls />)
             ) : (
               <MainView small={small} hasSidePanel={hasSidePanel} isListForced={isListForced} />
             )}

@@ -11,6 +11,7 @@ import {
 import { isSeekCancelled, reachPin } from "../../core/playback/time-navigation";
 import { isInPast, useCluster } from "../../core/scene/cluster-store";
 import { publishLessonContent, useBoard } from "../../core/session/board";
+import { useClasses } from "../../core/session/classes";
 import { currentView, isSameReplay, showView, type Moment } from "../../core/session/moment";
 import { cueChanged, slideShown, useSlide, type Slide } from "../../core/session/slide";
 import { hostedPage, onHostedPageChanged } from "../../core/settings/hosted-page";
@@ -80,12 +81,14 @@ export function publishSlide(): void {
   const isInterrupted = hasActed() || ((hasRun() || isInPast(useCluster.getState())) && !isLayerOpen("tour"));
   const hasOtherCaption = walkState() !== drawn.walk;
   const isStillAsked = prepared.question?.state === "asked" && !hasActed() && !hasOtherCaption;
+  const { offer } = useClasses.getState();
   const slide = {
     ...prepared,
     isEnd: step === drawn.steps.length - 1 && !slideAt(1),
     // A text step gives way to the cluster that the teacher acts on.
     ...(isInterrupted && !shown.body && { body: undefined }),
     ...(prepared.body && hostedPage() && { hostedAt: hostedPage() }),
+    ...(prepared.body && offer && { classAt: offer.address }),
     ...(isInterrupted && { isInterrupted, isRecorded: false, elapsed: 0 }),
     // YAML follows the cluster, but a command's output belongs to the step.
     ...(isInterrupted && prepared.code?.kind === "command" && { code: undefined }),
@@ -97,6 +100,7 @@ export function publishSlide(): void {
 }
 
 onHostedPageChanged(publishSlide);
+useClasses.subscribe(publishSlide);
 
 export function publishNotes(): void {
   const { deck, step, shown } = usePresentation.getState();

@@ -2,6 +2,7 @@
 import { exportMessages } from "../../../i18n/exporting";
 import { lendWorkers } from "../../core/session/frame-workers";
 import { useCapacitySetting } from "../../core/settings/capacity";
+import { hostedPage } from "../../core/settings/hosted-page";
 import type { Theme } from "../../core/settings/ui-store";
 import type { CapturePlan, PlannedJob } from "./sources";
 import { FRAME, type CaptureJob, type Renderer, type Slide } from "./types";
@@ -122,7 +123,7 @@ export async function captureSlides(plan: CapturePlan, options: CaptureOptions):
         loaded = await waitFor(loading);
         upcoming = plan.jobs[index + 1]?.load(signal);
         const next = upcoming?.then(({ moment }) => moment).catch(() => undefined);
-        ({ drawn } = await waitFor(render({ ...loaded, next }, add)));
+        ({ drawn } = await waitFor(render({ ...loaded, next, hostedAt: hostedPage() }, add)));
       } catch (error) {
         if (!onFailure || !plan.isDeck || signal?.aborted) throw error;
         await waitFor(drawn);

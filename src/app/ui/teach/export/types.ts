@@ -33,6 +33,8 @@ export interface CaptureJob {
   readonly next?: Promise<Moment | undefined> | undefined;
   /** The page's recording from the last action to the session's end, which replaces that of the replay. */
   readonly recording?: { readonly scene: Scene; readonly moments: readonly RecordedInstant[] } | undefined;
+  /** The address of the teacher's hosted copy, since the frame reads no preferences. */
+  readonly hostedAt?: string | undefined;
   /** Decides whether a controller of an external moment may run. */
   readonly requestConsent: (source: string) => Promise<Consent>;
 }

@@ -1,20 +1,45 @@
-/** A QR code for the lessons that a slide links to. */
+/** Shows students how to reach the lessons that a slide links to: a QR code, and an address to type. */
 import type { ReactNode } from "react";
 import { slideMessages } from "../../../i18n/slide";
+import { HostedPageField } from "../../core/components/hosted-page-field";
 import { QrCode } from "../../core/components/qr-code";
+import { hostedPageEntered } from "../../core/settings/hosted-page";
+import type { HomeworkLink } from "./homework-link";
 
-interface Props {
-  readonly hostedAt: string;
-  readonly lessons: readonly string[];
+/** A phone cannot scan itself. */
+export function HomeworkCode({ href }: Pick<HomeworkLink, "href">): ReactNode {
+  return (
+    <div className="float-right mt-[0.35em] ml-[0.8em] size-[calc(340*var(--u))] in-data-small:hidden">
+      <QrCode text={href} />
+    </div>
+  );
 }
 
-export function HomeworkCode({ hostedAt, lessons }: Props): ReactNode {
-  const { lang } = document.documentElement;
-  const link = `${hostedAt}?assign=${lessons.join(",")}${lang === "en" ? "" : `&lang=${lang}`}`;
+export function HomeworkAddress({ page, href, typed }: HomeworkLink): ReactNode {
+  const words = slideMessages().homework;
   return (
-    <a className="slide-homework-code" href={link} target="_blank" rel="noreferrer">
-      <QrCode text={link} />
-      {slideMessages().openHomework} <span translate="no">{hostedAt.replace(/^https?:\/\/|\/$/g, "")}</span>
-    </a>
+    <p className="clear-both pt-[0.3em]" data-homework-page={page}>
+      <span className="text-[max(var(--min-font),0.7em)] text-mut">{words[page]}</span>
+      <br />
+      <a
+        className="slide-homework-code mono font-semibold wrap-anywhere no-underline!"
+        href={href}
+        target="_blank"
+        rel="noreferrer"
+        translate="no"
+      >
+        {typed}
+      </a>
+    </p>
+  );
+}
+
+/** For the teacher. Like a slide's other controls, it appears when the pointer moves. */
+export function HomeworkHostField(): ReactNode {
+  return (
+    <div className="mt-2 flex flex-wrap items-center gap-x-4 text-base text-mut" data-slide-controls>
+      <p>{slideMessages().homework.needsHost}</p>
+      <HostedPageField isInline onEnter={hostedPageEntered} />
+    </div>
   );
 }

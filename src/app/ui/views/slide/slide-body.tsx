@@ -4,8 +4,10 @@ import { linkedLessons } from "../../../../shared/contracts/slides";
 import { slideMessages } from "../../../i18n/slide";
 import { LinkBase, Markdown } from "../../core/components/markdown";
 import { useSlide } from "../../core/session/slide";
+import { publicPage } from "../../core/settings/hosted-page";
 import { withCodeSpans } from "./code-spans";
-import { HomeworkCode } from "./homework-code";
+import { HomeworkAddress, HomeworkCode, HomeworkHostField } from "./homework-code";
+import { homeworkLink } from "./homework-link";
 import { useFittedText } from "../shared/use-fitted-text";
 import { useRevealed } from "./use-revealed";
 import "./content.css";
@@ -16,15 +18,20 @@ const MIN_PERCENT = 16;
 export interface SlideBodyProps {
   /** Also draws a text slide's title, for a screen without the slide's header. */
   readonly hasTitle?: boolean;
+  /** On the teacher's own page, which can ask for the address of a hosted copy. */
+  readonly hasControls?: boolean;
 }
 
-export function SlideBody({ hasTitle = false }: SlideBodyProps): ReactNode {
+export function SlideBody({ hasTitle = false, hasControls = false }: SlideBodyProps): ReactNode {
   const title = useSlide(({ slide }) => slide?.title ?? "");
   const body = useSlide(({ slide }) => slide?.body);
   const { markdown = "", isTitle = false } = body ?? {};
-  const hostedAt = useSlide(({ slide }) => slide?.hostedAt);
+  const hostedAt = useSlide(({ slide }) => slide?.hostedAt) ?? publicPage();
+  const classAt = useSlide(({ slide }) => slide?.classAt);
   const lessons = linkedLessons({ markdown, isTitle });
-  const box = useFittedText(JSON.stringify([title, markdown, isTitle, hasTitle, hostedAt]), MIN_PERCENT);
+  const link =
+    lessons.length > 0 && homeworkLink(lessons, { hostedAt, classAt }, document.documentElement.lang);
+  const box = useFittedText(JSON.stringify([title, markdown, isTitle, hasTitle, link]), MIN_PERCENT);
   const prose = useRef<HTMLDivElement>(null);
   useRevealed(prose, body);
   return (
@@ -36,12 +43,14 @@ export function SlideBody({ hasTitle = false }: SlideBodyProps): ReactNode {
       data-slide-body={isTitle ? "title" : "text"}
     >
       {(isTitle || hasTitle) && <h1 data-slide-title>{withCodeSpans(title)}</h1>}
-      {hostedAt && lessons.length > 0 && <HomeworkCode {...{ hostedAt, lessons }} />}
+      {link && link.page !== "own" && !isTitle && <HomeworkCode href={link.href} />}
       <div ref={prose} className="slide-prose **:data-unrevealed:invisible">
         <LinkBase value={hostedAt}>
           <Markdown text={markdown} />
         </LinkBase>
+        {link && <HomeworkAddress {...link} />}
       </div>
+      {hasControls && link && link.page === "own" && <HomeworkHostField />}
     </div>
   );
 }

@@ -6,6 +6,7 @@ import { sandboxHandler } from "../../../core/session/code-consent";
 import { openMoment, prepareMoment } from "../../../core/session/moment";
 import { openSession } from "../../../core/session/session-startup";
 import { useSlide } from "../../../core/session/slide";
+import { hostedPageEntered } from "../../../core/settings/hosted-page";
 import { PICTURE_SCALE, type CaptureJob, type Renderer } from "../types";
 import { readCaption, readLayout } from "./slide-text";
 import { stepsOf } from "./steps";
@@ -26,6 +27,7 @@ async function open({ moment, requestConsent, recording }: CaptureJob): Promise<
 let previous: Promise<void> = Promise.resolve();
 
 export const render: Renderer = async (job, onSlide) => {
+  hostedPageEntered(job.hostedAt);
   await open(job);
   void job.next?.then((moment) => moment && prepareMoment(moment));
   for await (const { count, handout } of stepsOf(job)) {

@@ -1,0 +1,22 @@
+import { expect, it } from "vitest";
+import { homeworkLink } from "./homework-link";
+
+const LESSONS = ["05-a-rolling-update", "70-readiness-liveness-and-startup-probes"];
+const [hostedAt, classAt] = ["https://example.org/kubarium/", "http://192.168.1.20:8080"];
+
+it.each([
+  [{ hostedAt }, "hosted", "example.org/kubarium/?assign=5,70"],
+  [{ hostedAt, classAt }, "hosted", "example.org/kubarium/?assign=5,70"],
+  [{ classAt }, "class", "192.168.1.20:8080/?assign=5,70"],
+  [{ hostedAt: "http://localhost:5173/", classAt }, "class", "192.168.1.20:8080/?assign=5,70"],
+  [{ classAt: "http://127.0.0.1:8080/" }, "own", "?assign=5,70"],
+  [{}, "own", "?assign=5,70"],
+])("leads to the most lasting page that students can reach: %o", (pages, page, typed) => {
+  expect(homeworkLink(LESSONS, pages, "en")).toMatchObject({ page, typed });
+});
+
+it("keeps the language, and an id without a number", () => {
+  expect(homeworkLink(["10-daemonsets", "mine"], { hostedAt }, "de").href).toBe(
+    `${hostedAt}?assign=10,mine&lang=de`,
+  );
+});
