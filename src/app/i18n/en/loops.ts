@@ -72,6 +72,7 @@ export const loops = {
   notStarted: "not started",
   notRunning: "not running",
   missing: "missing",
+  notInstalled: "not installed",
   noScheduler: "the pods ask for this scheduler, and none of that name runs",
   workload: "Workload",
   forgotten: "Records from this time are no longer available.",

@@ -173,7 +173,7 @@ export function sentenceOf(loop: ReconcilerView, transition = ""): string {
   // Some of Kubernetes' messages end with a full stop.
   const sentence = words.sentence(
     subject,
-    trimEnd(transition, "…") || (loop.isMissing ? words.missing : words.states[loop.state]),
+    trimEnd(transition, "…") || (loop.isMissing ? words.notInstalled : words.states[loop.state]),
     trimEnd(details, "."),
   );
   const isDriver = loop.kind === "provisioner" || loop.kind === "attacher";
