@@ -45,6 +45,7 @@ import { programs } from "../../machine/userland/programs";
 import { sshdProgram } from "../../tools/terminal/sshd";
 import { Terminals } from "../../tools/terminal/terminal";
 import { Users } from "../traffic/users";
+import { workstationAddress } from "../traffic/published-site";
 import { Workstation } from "./workstation";
 import { provisionNode } from "./node-disk";
 import { provisionWorkstation, addHostsEntry } from "./workstation-disk";
@@ -97,7 +98,10 @@ export class Machines {
     const outside = addExternalHosts(kernel);
     this.workstation = new Workstation({ ip: ADDRESSES.loadBalancer, port: ADDRESSES.apiPort });
     this.#workstation = outside.workstation;
-    this.terminals = new Terminals(provisionWorkstation(outside.workstation, config));
+    this.terminals = new Terminals({
+      ...provisionWorkstation(outside.workstation, config),
+      published: (name) => workstationAddress(recorded, name),
+    });
     outside.workstation.disk.provision(KUBE_PROXY_MANIFEST, {
       asText: () => kubeProxyManifest(this.#network),
     });

@@ -2,7 +2,7 @@
 import type { TraceRequest } from "../../shared/contracts/request-trace";
 import { err, ok, type Result } from "../../shared/result";
 import { describeInput } from "../../shared/text/describe-input";
-import { joinKey, objectKey } from "../../kubernetes/api/objects/meta";
+import { joinKey } from "../../kubernetes/api/objects/meta";
 import type { Host } from "../../machine/kernel/host";
 import type { Process } from "../../machine/kernel/process";
 import type { Task } from "../../machine/kernel/task";
@@ -18,7 +18,7 @@ import { namesOfMachine, resolve, type Names } from "../../machine/userland/netw
 import { clientResultOf } from "../../machine/userland/network/traced";
 import type { Cluster } from "../cluster";
 import type { Plan } from "../plan";
-import type { Recorded } from "../recorded";
+import { publishedAddress, workstationAddress } from "../traffic/published-site";
 import { TraceRecord } from "./trace-record";
 
 /** The DNS timeout covers the resolver's two attempts. */
@@ -87,8 +87,10 @@ function machineSource({ kernel, recorded }: Cluster, name: string): Result<Sour
   if (host === undefined)
     return err(`from must be "users", a machine or NAMESPACE/POD, not ${describeInput(name)}`);
   const names = namesOfMachine(() => diskFiles(host.disk));
-  const published = (hostname: string): string | undefined => publishedAddress(recorded, hostname);
-  return ok({ host, ip: host.ip, names: host.kind === "users" ? { ...names, published } : names });
+  const lookUp = host.kind === "users" ? publishedAddress : workstationAddress;
+  const published = (hostname: string): string | undefined => lookUp(recorded, hostname);
+  const isOutside = host.kind === "users" || host.kind === "workstation";
+  return ok({ host, ip: host.ip, names: isOutside ? { ...names, published } : names });
 }
 
 function podSource({ kernel, recorded }: Cluster, key: string): Result<Source, string> {
@@ -106,30 +108,6 @@ function podSource({ kernel, recorded }: Cluster, key: string): Result<Source, s
     return ok({ host, ip: sandbox.ip, names: { hosts, dns: sandbox.config.dns } });
   }
   return err(`the pod ${describeInput(key)} is not running on any node`);
-}
-
-/** Public DNS is assumed to point the hosts of an Ingress or HTTPRoute at its address. */
-function publishedAddress(objects: Recorded, name: string): string | undefined {
-  objects.refresh();
-  const matches = (host = ""): boolean =>
-    host === name || (host.startsWith("*.") && name.endsWith(host.slice(1)));
-  const ofIngresses = [...objects.ingresses.values()]
-    .filter(({ spec }) => spec.rules?.some(({ host }) => matches(host)))
-    .map(({ status }) => status.loadBalancer?.ingress?.[0]?.ip);
-  const parents = new Set(
-    [...objects.httpRoutes.values()]
-      .filter(({ spec }) => spec?.hostnames?.some(matches))
-      .flatMap(({ metadata, spec }) =>
-        (spec.parentRefs ?? []).map((ref) => joinKey(ref.namespace ?? metadata.namespace, ref.name)),
-      ),
-  );
-  const ofGateways = [...objects.gateways.values()]
-    .filter(
-      (gateway) =>
-        parents.has(objectKey(gateway)) || gateway.spec?.listeners?.some(({ hostname }) => matches(hostname)),
-    )
-    .map(({ status }) => status?.addresses?.[0]?.value);
-  return [...ofIngresses, ...ofGateways].find((ip) => ip !== undefined);
 }
 
 function* send(process: Process, target: Target, names: Names): Task<ClientResult> {

@@ -1,4 +1,5 @@
 /** Finds the host name and path under which an Ingress or Gateway publishes a Service. */
+import { joinKey, objectKey } from "../../kubernetes/api/objects/meta";
 import type { Ingress } from "../../kubernetes/api/types";
 import type { Site } from "../../kubernetes/node/traffic/users";
 import type { Recorded } from "../recorded";
@@ -32,6 +33,29 @@ export function entryOf(recorded: Recorded, ingress: Ingress): IngressEntry | un
   if (name === undefined) return undefined;
   const route = routeTo(ingress, name) ?? { host: concreteHost(rules[0]?.host), path: "/" };
   return { service: `${ingress.metadata.namespace}/${name}`, site: siteAt(recorded, ingress, route) };
+}
+
+/** Public DNS is assumed to point the hosts of an Ingress or HTTPRoute at its address. */
+export function addressOfName(objects: Recorded, name: string): string | undefined {
+  const matches = (host = ""): boolean =>
+    host === name || (host.startsWith("*.") && name.endsWith(host.slice(1)));
+  const ofIngresses = [...objects.ingresses.values()]
+    .filter(({ spec }) => spec.rules?.some(({ host }) => matches(host)))
+    .map(({ status }) => status.loadBalancer?.ingress?.[0]?.ip);
+  const parents = new Set(
+    [...objects.httpRoutes.values()]
+      .filter(({ spec }) => spec?.hostnames?.some(matches))
+      .flatMap(({ metadata, spec }) =>
+        (spec.parentRefs ?? []).map((ref) => joinKey(ref.namespace ?? metadata.namespace, ref.name)),
+      ),
+  );
+  const ofGateways = [...objects.gateways.values()]
+    .filter(
+      (gateway) =>
+        parents.has(objectKey(gateway)) || gateway.spec?.listeners?.some(({ hostname }) => matches(hostname)),
+    )
+    .map(({ status }) => status?.addresses?.[0]?.value);
+  return [...ofIngresses, ...ofGateways].find((ip) => ip !== undefined);
 }
 
 function byIngress(recorded: Recorded, { namespace, name }: ServiceRef): Site | undefined {

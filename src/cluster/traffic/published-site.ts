@@ -3,6 +3,7 @@ import { namespacedKey } from "../../shared/kubernetes/namespaced-name";
 import { Lazy } from "../../shared/lazy";
 import type { Ingress, Service } from "../../kubernetes/api/types";
 import type { Host } from "../../machine/kernel/host";
+import { outsideAddress } from "../../machine/sites/sites";
 import type { Site } from "../../kubernetes/node/traffic/users";
 import type { Recorded } from "../recorded";
 
@@ -24,6 +25,7 @@ export interface IngressEntry {
 /** Looks up the routes of Ingresses and Gateways. It is loaded before any of them can exist. */
 export const namedSites = new Lazy<{
   readonly siteByName: (recorded: Recorded, service: string) => Site | undefined;
+  readonly addressOfName: (recorded: Recorded, name: string) => string | undefined;
   readonly entryOf: (recorded: Recorded, ingress: Ingress) => IngressEntry | undefined;
 }>("the site lookup");
 
@@ -46,6 +48,17 @@ export function siteOf(
     (isNamed ? namedSites.get().siteByName(recorded, key) : undefined) ?? byService(recorded, key, entryNode)
   );
 }
+
+/** The address of an Ingress's or HTTPRoute's host, as users resolve it. */
+export function publishedAddress(recorded: Recorded, name: string): string | undefined {
+  recorded.refresh();
+  const isNamed = recorded.ingresses.size + recorded.httpRoutes.size + recorded.gateways.size > 0;
+  return isNamed ? namedSites.get().addressOfName(recorded, name) : undefined;
+}
+
+/** The workstation resolves the same hosts, but an Ingress cannot take over a site from which it downloads. */
+export const workstationAddress = (recorded: Recorded, name: string): string | undefined =>
+  outsideAddress(name) ?? publishedAddress(recorded, name);
 
 /** The Service that serves the target's requests, as `namespace/name`. It may not exist. */
 export const serviceOf = (recorded: Recorded, target: TrafficTarget): string | undefined =>

@@ -26,6 +26,8 @@ export interface Machine {
   readonly variables: Readonly<Record<string, string>>;
   /** Whether a program is installed. */
   readonly has: (program: string) => boolean;
+  /** Looks up additional external DNS records. */
+  readonly published?: (name: string) => string | undefined;
 }
 
 const everywhere = (): readonly ReadonlyMap<string, ShellProgram>[] => [
@@ -46,7 +48,7 @@ const firstNodeOf = ({ kernel }: Host): string =>
   )?.name ?? "worker-1";
 
 /** Builds the `System` for a machine, on which each program runs as a separate process. */
-export function machineSystem({ host, has }: Machine): System {
+export function machineSystem({ host, has, published }: Machine): System {
   const { kernel } = host;
   let made: System["files"] | undefined;
   const files = (): System["files"] => (made ??= lazyProcFiles.get()(host, diskFiles(host.disk)));
@@ -67,7 +69,7 @@ export function machineSystem({ host, has }: Machine): System {
     get files() {
       return files();
     },
-    names: namesOfMachine(files),
+    names: { ...namesOfMachine(files), ...(published && { published }) },
     dialect: GNU,
     folder: "/usr/local/bin",
     aliases: new Map(ALIASES),
