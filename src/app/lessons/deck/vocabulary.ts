@@ -47,5 +47,6 @@ export const MOVE_EXAMPLES: readonly string[] = [
   "heal worker-1",
   "add worker",
   "users 10",
+  "send users to ingress shop",
   "send a request from pod {pod} to http://web/",
 ];

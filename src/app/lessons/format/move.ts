@@ -66,6 +66,11 @@ const traceRequest: CommandFactory = (from, url) => ({ type: "trace-request", fr
 const traceFromPod: CommandFactory = (pod, url) =>
   traceRequest(pod.includes("/") ? pod : `default/${pod}`, url);
 
+const sendUsers: CommandFactory = (kind, path) => {
+  const [name = "", namespace = "default"] = path.split("/").toReversed();
+  return { type: "set-traffic-target", kind: kind === "ingress" ? "Ingress" : "Service", namespace, name };
+};
+
 /** Without a container's name, the fault hits all containers of the pod. */
 const containerFault =
   (fault: { type: "crash-container"; hangs?: true } | { type: "leak-memory" }): CommandFactory =>
@@ -133,6 +138,7 @@ const STAGE_ACTIONS: readonly (readonly [string, CommandFactory])[] = [
   ["add worker", () => ({ type: "add-worker" })],
   [`remove ${HOST}`, (host) => ({ type: "remove-worker", host })],
   [String.raw`users (\d+)`, (count) => ({ type: "set-traffic", requestsPerSecond: Number(count) })],
+  [`send users to (service|ingress) ${POD}`, sendUsers],
   [SCALE, scale],
   [`bind ${HOST} to ${HOST}`, bind],
   [`send one request(?: to ${HOST})?(?: on ${HOST})?`, sendRequest],
