@@ -4,6 +4,7 @@ import { FNV_START, hex8, mixText } from "../../shared/encoding/hash";
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { namespacesOf } from "../../shared/contracts/views";
 import type { Cluster } from "../../cluster/cluster";
+import { withAddresses } from "./addresses";
 import { fold } from "./fold";
 import { graphOf, type NamespaceGraph } from "./graph";
 import { withoutKinds } from "./hide";
@@ -152,10 +153,11 @@ function namespacePart(
       ? [...main.workloads.filter((one) => one !== row), { ...row, deadEnds }]
       : main.workloads;
   const part = joined(isListed && query.workload !== "rest" ? [main] : [main, rest]);
+  const cards = query.isOnSlide ? withAddresses(stored, part.cards, part.edges) : part.cards;
   return {
     ...part,
     workloads,
-    cards: part.cards.map((card) => ({ ...simplified(card, query), area: namespace })),
+    cards: cards.map((card) => ({ ...simplified(card, query), area: namespace })),
   };
 }
 

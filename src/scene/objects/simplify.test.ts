@@ -33,5 +33,12 @@ it("names an old ReplicaSet on a slide, hides labels on request, and summarizes 
     { key: "replicas", want: 3, image: "web:2.0" },
   ]);
   expect(onSlide.map(({ note }) => note)).not.toContain("yours");
+  const addressesOf = (wanted: string): string[] =>
+    onSlide.flatMap(({ kind, addresses = [] }) => (kind === wanted ? addresses : [])).toSorted();
+  expect(addressesOf("Pod")).toHaveLength(3);
+  expect(addressesOf("EndpointSlice")).toEqual(addressesOf("Pod"));
+  expect(addressesOf("Service")).toEqual([
+    world.cluster.recorded.services.get("default/web")?.spec.clusterIP,
+  ]);
   expect(cardsOf({ hiddenKinds: ["labels"] }).some(hasChips)).toBe(false);
 });

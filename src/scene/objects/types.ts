@@ -135,6 +135,8 @@ export interface Card extends ObjectNode {
   readonly parent?: string | undefined;
   /** The displayed namespace in whose area the card is drawn. */
   readonly area?: string;
+  /** On a slide: an EndpointSlice's ready addresses, and the addresses of its Service and its pods. */
+  readonly addresses?: readonly string[];
   readonly labels?: readonly Chip[];
   /** An empty selector matches every pod. */
   readonly selector?: readonly Chip[];

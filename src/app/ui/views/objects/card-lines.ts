@@ -14,6 +14,7 @@ export interface CardLine {
 }
 
 const MAX_WRAPPED_LINES = 5;
+const MAX_ADDRESSES = 4;
 
 /** @param width the card's outer width */
 export const fits = (text: string, width: number): boolean => widthOf(text) * EM <= width - CARD_INSET;
@@ -58,9 +59,16 @@ function summaryLines(card: Card, width: number): CardLine[] {
   return end ? [count, { start: end.trim() }] : [image, { ...count, start: "replicas: " }];
 }
 
+/** The addresses of an EndpointSlice follow its count of ready endpoints, which also covers those left out. */
+function withAddresses(lines: readonly CardLine[], { addresses = [], role }: Card): CardLine[] {
+  const shown =
+    addresses.length > MAX_ADDRESSES ? [...addresses.slice(0, MAX_ADDRESSES - 1), "…"] : addresses;
+  return lines.toSpliced(role === "slice" ? 1 : 0, 0, ...shown.map((strong) => ({ strong })));
+}
+
 /** "Terminating" is too long to follow the kind. */
 export const cardLinesOf = (card: Card, width: number): readonly CardLine[] => [
   ...(card.note === "ending" ? [{ start: objectsMessages().notes.ending }] : []),
-  ...summaryLines(card, width),
+  ...withAddresses(summaryLines(card, width), card),
   ...(card.linkReason ? wrapped(card.linkReason, width, "refusal") : []),
 ];

@@ -79,6 +79,7 @@ export const cardText = (card: Card): readonly string[] =>
     headOf(card),
     card.name,
     ...linesOf(card),
+    ...(card.addresses ?? []),
     ...refusalTexts(card),
     ...selectorTexts(card),
     card.linkReason ?? "",

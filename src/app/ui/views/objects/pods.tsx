@@ -32,6 +32,7 @@ export function PodCard({ card, place, lit, describedBy, children }: CardProps):
     );
   const { revision } = pod;
   const isUnowned = card.note === "unowned";
+  const [address] = card.addresses ?? [];
   const detail = isUnowned ? objectsMessages().notes.unowned : pod.node;
   const isReleased = isUnowned && card.was !== undefined && card.was.note !== "unowned";
   return (
@@ -45,7 +46,15 @@ export function PodCard({ card, place, lit, describedBy, children }: CardProps):
         current &&
         revision && <Version version={text.revisions.short[revision]} isCurrent={revision === "new"} />
       }
-      detail={current && detail && <Value isChanged={isReleased}>· {detail}</Value>}
+      detail={
+        address && !isUnowned ? (
+          <b className="text-ink" data-ip={current && address}>
+            {current ? address : <s>{address}</s>}
+          </b>
+        ) : (
+          current && detail && <Value isChanged={isReleased}>· {detail}</Value>
+        )
+      }
       data-lit={lit.length > 0 || undefined}
       data-targeted={isTarget || undefined}
       aria-describedby={describedBy}
