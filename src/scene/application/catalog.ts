@@ -105,7 +105,8 @@ export class Catalog {
       const node = { ...nodeOfId(objectIdOf(object)), role: "route", mark: markOf(subject, object) } as const;
       const [parent] = listAt(object, "spec.parentRefs");
       const gatewayKey = `${textIn(parent, "namespace") || node.namespace}/${textIn(parent, "name")}`;
-      const gateway = this.stored.get(`gateways.gateway.networking.k8s.io/${gatewayKey}`);
+      const gatewaySubject = `gateways.gateway.networking.k8s.io/${gatewayKey}`;
+      const gateway = this.stored.get(gatewaySubject);
       const [ip] = publishedIps(gateway ?? object);
       // Without a cloud, an Ingress has a machine's address, and is reached through a node port.
       const front =
@@ -120,6 +121,7 @@ export class Catalog {
       this.nodes.set(node.id, {
         ...node,
         balancer: front?.balancer,
+        gateway: gateway && { name: gateway.metadata.name ?? "", mark: markOf(gatewaySubject, gateway) },
         controller:
           gateway?.metadata.name ?? (front && (className || nodeOfId(front.selects?.[0] ?? front.id).name)),
         rules: rules.map(({ prefix, ...rule }) => ({

@@ -48,7 +48,7 @@ function matchOf(match: unknown): Pick<PathRule, "match" | "prefix"> {
 function gatewayRules(route: ApiObject): PathRule[] {
   const [host = ""] = textsIn(at(route, "spec.hostnames"));
   const weightOf = (backend: Record<string, unknown>): number => Number(backend["weight"] ?? 1);
-  return listAt(route, "spec.rules").flatMap((rule) => {
+  return listAt(route, "spec.rules").flatMap((rule, group) => {
     const [matches, backends] = [listAt(rule, "matches"), listAt(rule, "backendRefs")];
     const total = backends.reduce((sum, backend) => sum + weightOf(backend), 0);
     const targets = backends.map((backend) => ({
@@ -58,6 +58,7 @@ function gatewayRules(route: ApiObject): PathRule[] {
           : undefined,
       port: JSON.stringify(backend["port"] ?? 0),
       percent: backends.length > 1 ? Math.round((100 * weightOf(backend)) / (total || 1)) : undefined,
+      split: backends.length > 1 ? { weight: weightOf(backend), group } : undefined,
     }));
     return (matches.length > 0 ? matches : [{}]).flatMap((match) =>
       (targets.length > 0 ? targets : [{}]).map((target) => ({ host, ...matchOf(match), ...target })),

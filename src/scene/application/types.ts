@@ -64,6 +64,8 @@ export interface RouteRule {
   readonly port?: string | undefined;
   /** The backend's share of the rule's requests, if the rule has several. */
   readonly percent?: number | undefined;
+  /** The written weight from which that share follows, and the index of the rule in the object. */
+  readonly split?: { readonly weight: number; readonly group: number } | undefined;
   /** A request that the rule's host and path match. Absent while the route has no address. */
   readonly request?: TraceRequest | undefined;
 }
@@ -112,6 +114,8 @@ export interface ApplicationNode {
   readonly rules?: readonly RouteRule[];
   /** The Gateway, class or workload that serves a route. */
   readonly controller?: string | undefined;
+  /** The Gateway to which a route is attached. */
+  readonly gateway?: { readonly name: string; readonly mark: string } | undefined;
   readonly uses?: readonly UsedObject[];
   /** The versions of a workload's pods, by UID, if there are several. */
   readonly versions?: Readonly<Record<string, Version>>;

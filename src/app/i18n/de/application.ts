@@ -14,6 +14,8 @@ export const application: ApplicationMessages = {
   },
   missing: "existiert nicht",
   servedBy: (controller) => `über ${controller}`,
+  weight: (weight) => `Gewicht ${weight}`,
+  share: (count, total) => `${count} von ${total}`,
   endpoints: (count) => (count > 1 ? `${count} Pods bereit` : `${count || "kein"} Pod bereit`),
   addresses: (count) => (count > 1 ? `${count} Endpoints` : `${count || "kein"} Endpoint`),
   ready: (ready, want) => `${ready} von ${want} bereit`,

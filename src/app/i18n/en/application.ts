@@ -16,6 +16,8 @@ export const application = {
   },
   missing: "does not exist",
   servedBy: (controller: string) => `by ${controller}`,
+  weight: (weight: number) => `weight ${weight}`,
+  share: (count: number, total: number) => `${count} of ${total}`,
   endpoints: (count: number) => (count === 0 ? "no ready pod" : plural(count, "ready pod")),
   addresses: (count: number) => (count === 0 ? "no endpoint" : plural(count, "endpoint")),
   ready: (ready: number, want: number) => `${ready} of ${want} ready`,

@@ -36,9 +36,13 @@ export function usersCard({ isEntryClosed }: Sources): Card {
   };
 }
 
-export function balancerCard(address: string): Card {
+/** A Gateway stands for the load balancer that has its address. */
+export function balancerCard(address: string, gateway: ApplicationNode["gateway"]): Card {
   const identity = { key: "balancer", id: "balancer", role: "balancer" } as const;
-  return { ...identity, kind: applicationMessages().balancer, name: "", lines: [address], notes: [] };
+  const title = gateway
+    ? { kind: "Gateway", ...gateway }
+    : { kind: applicationMessages().balancer, name: "" };
+  return { ...identity, ...title, lines: [address], notes: [] };
 }
 
 export function routeCard(sources: Sources, node: ApplicationNode): Card {
@@ -47,9 +51,10 @@ export function routeCard(sources: Sources, node: ApplicationNode): Card {
   const hosts = new Set(rules.flatMap(({ host, match }) => (match ? host : [])));
   const [host = ""] = hosts.size === 1 ? hosts : [];
   const notes = notesOf(sources.broken.get(node.id));
+  const isBelowGateway = node.gateway && node.balancer && sources.entry === node.id;
   return {
     ...baseOf(sources, node),
-    lines: [host, controller ? words.servedBy(controller) : ""].filter(Boolean),
+    lines: [host, controller && !isBelowGateway ? words.servedBy(controller) : ""].filter(Boolean),
     rules: rules.map((rule) => ({ ...rule, match: rule.match ? (host ? "" : rule.host) + rule.match : "*" })),
     notes,
     isFailing: notes.length > 0,

@@ -22,12 +22,12 @@ import { entityMark } from "../../core/navigation/entity-mark";
 import { useNavigation } from "../../core/navigation/navigation";
 import { Card as Box, Value } from "../shared/kit/card";
 import type { Rect } from "../shared/kit/geometry";
-import { Name, widthOf } from "../shared/kit/text";
+import { Name } from "../shared/kit/text";
 import type { Card, Drawing, Note } from "./drawing";
-import { follow } from "./follow";
-import { callText, kindOf, rateOf, ruleTarget, titleOf } from "./labels";
+import { kindOf, titleOf } from "./labels";
 import type { Layout } from "./layout";
-import { PADDING, ruleWidth } from "./sizes";
+import { Rules } from "./rules";
+import { PADDING } from "./sizes";
 import { FailedCount, UsersBody } from "./users-card";
 
 /** By kind, or else by role. */
@@ -110,39 +110,6 @@ export function Notes({ notes }: { readonly notes: readonly Note[] | undefined }
       )}
     </p>
   ));
-}
-
-function Rules({
-  card,
-  drawing,
-  width,
-}: {
-  readonly card: Card;
-  readonly drawing: Drawing;
-  readonly width: number;
-}): ReactNode {
-  return card.rules?.map((rule, index) => {
-    const { call, state } = drawing.links.find((link) => link.from === card.key && link.rule === index) ?? {};
-    const rate = call?.total ? rateOf(call) : "";
-    const text = `${rule.match} ${ruleTarget(rule)}`;
-    return (
-      <button
-        key={`${index} ${text}`}
-        type="button"
-        className="application-rule"
-        data-call={rule.to && `${card.id} ${rule.to}`}
-        data-state={state}
-        title={[applicationMessages().followRule(text), call && callText(call)].filter(Boolean).join("\n")}
-        onClick={() => follow(rule)}
-      >
-        <code>{rule.match}</code>{" "}
-        <small className={ruleWidth(rule) + widthOf(rate) + 0.5 > width ? "sr-only" : undefined}>
-          {rate}
-        </small>{" "}
-        <Name name={ruleTarget(rule)} />
-      </button>
-    );
-  });
 }
 
 export function PlacedCard({

@@ -39,10 +39,11 @@ export function drawingOf(input: Input, before?: Input): Drawing {
       ? { ...card, changedLines: card.lines.filter((line) => !was.lines.includes(line)) }
       : { ...card, change: "new" };
   };
-  const balancer = sources.isEntryClosed ? undefined : sources.nodes.get(sources.entry ?? "")?.balancer;
+  const { balancer, gateway } =
+    (sources.isEntryClosed ? undefined : sources.nodes.get(sources.entry ?? "")) ?? {};
   const entries = [
     ...(sources.entry === undefined ? [] : [usersCard(sources)]),
-    ...(balancer === undefined ? [] : [balancerCard(balancer)]),
+    ...(balancer === undefined ? [] : [balancerCard(balancer, gateway)]),
     ...routes.map((node) => routeCard(sources, node)),
   ].map((card) => marked(withDenials(sources, card)));
   const tiers = rows.map((tier) => ({

@@ -47,6 +47,8 @@ export interface Link {
   readonly state: LinkState;
   /** Requests that pass here succeed, so the line is green. */
   readonly isSucceeding?: boolean;
+  /** The share of its rule's requests that a weighted backend should get, in percent. */
+  readonly percent?: number | undefined;
   /** The calls that pass here. Selecting the line traces one. */
   readonly call?: CallEdge | undefined;
   /** Shown in the label of a workload's call. */

@@ -72,7 +72,7 @@ function usersLinks(sources: Sources, entries: readonly Card[]): Link[] {
 function ruleLinks(sources: Sources, { id, rules = [] }: Card): Link[] {
   const problems = sources.broken.get(id) ?? [];
   const isIgnored = problems.some(({ key }) => key === "no-controller");
-  return rules.flatMap(({ to, port }, rule): Link[] => {
+  return rules.flatMap(({ to, port, percent }, rule): Link[] => {
     if (to === undefined || !sources.nodes.has(to)) return [];
     const call = sources.edges.find((edge) => edge.from === id && edge.to === to && edge.rule === rule);
     const isOfRule = ({ key, values, link }: Problem): boolean =>
@@ -80,7 +80,7 @@ function ruleLinks(sources: Sources, { id, rules = [] }: Card): Link[] {
       link?.to === to &&
       (values.missing !== "port" || values.servicePort === port);
     const isBroken = isIgnored || problems.some(isOfRule);
-    const link = { ...callLink(sources, id, to, call), rule };
+    const link = { ...callLink(sources, id, to, call), rule, percent };
     return [isBroken ? { ...link, state: "broken", isSucceeding: false } : link];
   });
 }

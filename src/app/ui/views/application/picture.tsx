@@ -18,8 +18,11 @@ import { MANY_TIERS } from "./tiers";
 /** The further tiers of a large picture, and its lines, are added in later tasks. */
 const FIRST_TIERS = 2;
 
+/** The line to a weighted backend is wider with its share, in em. */
+const STROKE = { min: 0.07, range: 0.33 };
+
 function LinkArrow({ link, points }: Line): ReactNode {
-  const { from, to, pod, meaning, state, call } = link;
+  const { from, to, pod, meaning, state, call, percent } = link;
   const isFailed = state === "broken" || state === "blocked";
   const isSelector = meaning === "refers" && !to.includes(" ");
   return (
@@ -27,6 +30,11 @@ function LinkArrow({ link, points }: Line): ReactNode {
       points={points}
       meaning={meaning}
       radius={0.25}
+      style={
+        percent === undefined
+          ? undefined
+          : { strokeWidth: `${STROKE.min + (STROKE.range * percent) / 100}em` }
+      }
       state={isFailed ? "failed" : link.isSucceeding ? "ok" : undefined}
       end={state === "blocked" || (isSelector && !isFailed) ? "bar" : undefined}
       {...(meaning !== "former" && {

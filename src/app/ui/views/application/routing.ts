@@ -4,7 +4,7 @@ import { bottom, centreX, centreY, line, right, type Point, type Rect } from "..
 import { LANE, type Structure } from "./columns";
 import { cardsOf, type Card, type Drawing, type Link } from "./drawing";
 import type { Layout } from "./layout";
-import { clamp, LINE, RULE, textHeight } from "./sizes";
+import { clamp, LINE, RULE, rulesHeight, textHeight } from "./sizes";
 import { BUS, USED_GAP } from "./workload-layout";
 
 export interface Line {
@@ -90,7 +90,8 @@ class Router {
     const [card, label] = [this.#cards.get(link.from), labels.get(link)];
     if (label === undefined) {
       const rules = card && link.rule !== undefined ? textHeight(card, from.w) : undefined;
-      const y = rules && from.y + rules + (link.rule ?? 0) * (RULE.h + RULE.gap) + RULE.gap + RULE.h / 2;
+      const y =
+        rules && from.y + rules + rulesHeight(card?.rules?.slice(0, link.rule)) + RULE.gap + RULE.h / 2;
       return [[right(from), y ?? centreY(from)]];
     }
     const calls = this.#structure.callsOf.get(link.from) ?? [];

@@ -1,5 +1,6 @@
 /** Estimates the size of each card from its text, in em. The stylesheet gets `STYLE_SIZES` as variables. */
 import { applicationMessages } from "../../../i18n/application";
+import type { RouteRule } from "../../../../scene/application/types";
 import { MONO_WIDTH, widthOf } from "../shared/kit/text";
 import type { Card, DrawnPod, Note } from "./drawing";
 import { kindOf, ruleTarget } from "./labels";
@@ -11,12 +12,13 @@ export const RULE = { h: 1.55, gap: 0.2 };
 export const HEADER = 1.75;
 export const RESPONSES = 40;
 const ICON = 1.35;
+/** A weighted backend prefers this much further width, for its bar. */
+const SPLIT_ROOM = 8;
 /** Bold text is this much wider than the kit's estimate. */
 const BOLD = 1.04;
 
 export const STYLE_SIZES = {
   "--padding": `calc(${PADDING.y}em - 2px) calc(${PADDING.x}em - 2px)`,
-  "--rule": `${RULE.h}em`,
   "--rule-gap": `${RULE.gap}em`,
 };
 
@@ -49,8 +51,17 @@ export const notesHeight = (notes: readonly Note[] = [], width: number): number 
 export const titleWidth = (card: Card): number =>
   (card.role === "workload" ? 0 : ICON) + widthOf(`${kindOf(card)} `) + card.name.length * MONO_WIDTH + 0.2;
 
-export const ruleWidth = ({ match, ...rule }: NonNullable<Card["rules"]>[number]): number =>
-  match.length * MONO_WIDTH + widthOf(ruleTarget(rule)) + 1.4;
+export const ruleWidth = ({ match, to, split }: RouteRule): number =>
+  match.length * MONO_WIDTH +
+  widthOf(ruleTarget({ to })) +
+  (split ? BOLD * widthOf(applicationMessages().weight(split.weight)) + SPLIT_ROOM : 0) +
+  1.4;
+
+/** A weighted backend has a second line for its bar. */
+export const ruleHeight = ({ split }: RouteRule): number => RULE.h + (split ? LINE : 0);
+
+export const rulesHeight = (rules: readonly RouteRule[] = []): number =>
+  sum(rules.map((rule) => ruleHeight(rule) + RULE.gap));
 
 /** The width at which nothing but a note wraps. */
 export const naturalWidth = (card: Card): number =>
@@ -77,7 +88,7 @@ export const textHeight = ({ lines }: Card, width: number): number =>
 
 export const cardHeight = (card: Card, width: number): number =>
   textHeight(card, width) +
-  (card.rules?.length ?? 0) * (RULE.h + RULE.gap) +
+  rulesHeight(card.rules) +
   notesHeight(card.notes, width - 2 * PADDING.x) +
   PADDING.y;
 

@@ -71,7 +71,7 @@ export function SlideFrame({ onOverview, showsProblems = false, ...options }: Sl
       {slide?.point && <SlidePointers targets={slide.point} />}
       <section
         className="slide-footer"
-        data-own-text={Boolean(slide?.caption)}
+        data-own-text={Boolean(slide?.caption) || slide?.question?.state === "asked"}
         data-slide-position={slide && !options.isLoading ? `${slide.index + 1}.${slide.step + 1}` : undefined}
         data-has-question={slide?.question ? "" : undefined}
         data-advanced={isAdvanced || undefined}
