@@ -23,9 +23,10 @@ function ingressRules({ spec }: Ingress): HttpRule[] {
   const backendsOf = ({ service }: NonNullable<typeof spec.defaultBackend>): string[] =>
     service ? [`${service.name}:${service.port?.number || service.port?.name}`] : [];
   const rules = (spec.rules ?? []).flatMap(({ host = "", http }) =>
-    (http?.paths ?? []).map(({ path, backend }) => ({
+    (http?.paths ?? []).map(({ path, pathType, backend }) => ({
       host,
       path: path || "/",
+      isPrefix: pathType === "Prefix",
       backends: backendsOf(backend),
     })),
   );
@@ -40,7 +41,14 @@ function routeRules({ spec }: HttpRoute): HttpRule[] {
     rules.flatMap(({ matches = [], backendRefs = [] }) => {
       const paths = matches.length > 0 ? matches.map(({ path }) => path?.value ?? "/") : ["/"];
       const backends = backendRefs.map(({ name, port }) => [name, port].filter(Boolean).join(":"));
-      return [...new Set(paths)].map((path) => ({ host, path, backends }));
+      // A match with further conditions may not apply, even if its path does.
+      const isPrefix = (value: string): boolean =>
+        matches.length === 0 ||
+        matches.some(
+          ({ path, ...others }) =>
+            path?.value === value && path.type === "PathPrefix" && Object.keys(others).length === 0,
+        );
+      return [...new Set(paths)].map((path) => ({ host, path, isPrefix: isPrefix(path), backends }));
     }),
   );
 }

@@ -44,6 +44,8 @@ export interface HttpRule {
   readonly host: string;
   /** "" for the default backend. */
   readonly path: string;
+  /** The path also matches the paths below it. */
+  readonly isPrefix?: boolean;
   /** Each as `SERVICE:PORT`. */
   readonly backends: readonly string[];
 }

@@ -51,8 +51,8 @@ export interface DiagramParts {
 }
 
 /**
- * The kinds, sections and `labels` that Objects can leave out. A slide's map can leave out the `control-plane`, and its
- * pod the `timeline`.
+ * The kinds, sections and `labels` that Objects can leave out. A slide's map can leave out the `control-plane` and the
+ * `rules`, and its pod the `timeline`.
  */
 export const HIDDEN_KINDS = [
   "deployment",
@@ -78,6 +78,7 @@ export const HIDDEN_KINDS = [
   "labels",
   "control-plane",
   "timeline",
+  "rules",
 ] as const;
 export type HiddenKind = (typeof HIDDEN_KINDS)[number];
 

@@ -51,6 +51,8 @@ export const addresses: AddressMessages = {
   dns: { lookup: (name) => `Abfrage von ${name}`, notFound: "unbekannt", noResponse: "keine Antwort" },
   ingress: {
     ruleFor: (site) => `Regel für ${site}`,
+    shorter: "kürzer",
+    longest: "am längsten",
     noRule: "keine Regel passt",
     ignored: "kein Controller bedient ihn",
     fallback: "jede andere Anfrage",

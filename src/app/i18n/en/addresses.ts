@@ -51,6 +51,8 @@ export const addresses = {
   dns: { lookup: (name: string) => `lookup of ${name}`, notFound: "not found", noResponse: "no response" },
   ingress: {
     ruleFor: (site: string) => `rule for ${site}`,
+    shorter: "shorter",
+    longest: "longest",
     noRule: "no rule matches",
     ignored: "no controller serves it",
     fallback: "any other request",

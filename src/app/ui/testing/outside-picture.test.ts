@@ -9,7 +9,8 @@ import { SceneBuilder } from "../../../scene/scene-builder";
 import { assertDefined } from "../../../shared/assert";
 import { ClusterHarness } from "../../../testing/harness/cluster-harness";
 import { KubectlStation } from "../../../testing/harness/kubectl";
-import { callLegs } from "../views/machines/addresses/call-legs";
+import { Operator } from "../../../testing/harness/operator";
+import { callLegs, withoutRules } from "../views/machines/addresses/call-legs";
 import { entranceOf, permanentLines, type Entrance } from "../views/machines/addresses/entrance";
 import { packetAt, type Packet } from "../views/machines/addresses/packet";
 import { routerRows } from "../views/machines/addresses/router-rows";
@@ -76,6 +77,9 @@ function stopsOf(url: string, from = "users"): readonly Stop[] {
     const view = viewOf({ service: packet.service ?? "default/web", traced: packet.traced });
     const legs = callLegs(path, packet).filter(({ state }) => state !== "next");
     expect(legs.slice(1).map((leg) => leg.from)).toEqual(legs.slice(0, -1).map(({ to }) => to));
+    const joined = withoutRules(legs);
+    expect(joined.slice(1).map((leg) => leg.from)).toEqual(joined.slice(0, -1).map(({ to }) => to));
+    expect(joined.filter((leg) => `${leg.from} ${leg.to}`.includes("/rules"))).toEqual([]);
     const ends = [...legs.slice(0, 1).map((leg) => leg.from), ...legs.map(({ to }) => to)];
     const way = ends
       .map((end) => /^worker-\d\/([a-z]+)/.exec(end)?.[1] ?? end.replace(/[:/].*/, ""))
@@ -124,6 +128,21 @@ it("draws an Ingress without a controller as ignored, and with one all its rules
   expect([atPod?.way, response?.way]).toEqual(Array(2).fill("users balancer port rules ingress web"));
   expect(atPod?.view.service).toBe("ingress-nginx/ingress-nginx-controller");
   expect(rowsAt(atPod)).toEqual(["shop.example/ false", "shop.example/api true"]);
+  const shorterAt = (stop: Stop | undefined): boolean[] =>
+    routerRows(stop?.view.httpRules ?? [], stop?.packet.routing?.hop).rows.map(({ isShorter }) => isShorter);
+  expect(shorterAt(atPod)).toEqual([true, false]);
+  expect(shorterAt(stopsOf("http://shop.example/cart").at(-1))).toEqual([false, false]);
+});
+
+it("resolves the host of an Ingress on the workstation, but not on a node or in place of a public site", () => {
+  kubectl("create ingress fake --class=nginx --rule=raw.githubusercontent.com/*=web:80", 70);
+  const operator = new Operator(world);
+  const printed = (line: string): string => operator.type(line).screen;
+  expect(printed("curl -sS http://shop.example/api")).toContain("kubarium/web:1.0");
+  expect(printed("curl -sS http://other.example/ || true")).toContain("Could not resolve host");
+  expect(printed("ssh worker-1 curl -sS http://shop.example/ || true")).toContain("Could not resolve host");
+  expect(printed(`curl -sS ${CONTROLLER} | grep -m1 kind:`)).toContain("kind: Namespace");
+  expect(stopsOf("http://shop.example/", "workstation").at(-1)?.packet.result?.ok).toBe(true);
 });
 
 it("crosses out the nodes that the load balancer holds to be unhealthy, now and in the past", () => {

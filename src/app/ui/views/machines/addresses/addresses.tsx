@@ -58,7 +58,8 @@ function Picture({ stage, view, before, path, packet }: PictureProps): ReactNode
   const folded = nodes.filter((node) => !node.isExpanded);
   const hidden = useNavigation(({ diagram }) => diagram.hiddenKinds);
   const rulesOnPath = path?.stop?.trace.hops.some(({ kind }) => kind === "service") === true;
-  const hasRules = !hidden?.includes("service") || rulesOnPath;
+  const hasService = !hidden?.includes("service");
+  const hasRules = hidden?.includes("rules") ? packet?.kind === "service" : hasService || rulesOnPath;
   const hasControlPlane = !hidden?.includes("control-plane");
   const truth = useTruth();
   const entrance = useMemo(() => entranceOf(view, packet, truth), [view, packet, truth]);
@@ -66,7 +67,7 @@ function Picture({ stage, view, before, path, packet }: PictureProps): ReactNode
   const portsBefore = earlier && entranceOf(earlier, undefined, truth)?.ports;
   const hasEntrance = entrance !== undefined;
   // The load balancer stands for its Service, unless that has the only card that a step can be about.
-  const balanced = packet || !hasRules ? entrance?.balancer?.service : undefined;
+  const balanced = packet || !hasService ? entrance?.balancer?.service : undefined;
   const nodesBefore = before?.service === service ? before.nodes : [];
   const router = packet?.routing && (
     <RouterBox routing={packet.routing} rules={view.httpRules} packet={packet} />
@@ -82,8 +83,8 @@ function Picture({ stage, view, before, path, packet }: PictureProps): ReactNode
       data-packet-at={packet?.kind}
       data-entrance={hasEntrance ? (hasControlPlane ? "full" : "brief") : undefined}
     >
-      {(hasRules || hasControlPlane) && (
-        <TopRow {...{ service, nodes, packet, balanced, hasRules, hasControlPlane }} />
+      {(hasService || hasControlPlane) && (
+        <TopRow {...{ service, nodes, packet, balanced, hasService, hasControlPlane }} />
       )}
       {entrance ? (
         <OutsideRow {...{ entrance, packet }} standsForService={balanced !== undefined}>
@@ -106,7 +107,7 @@ function Picture({ stage, view, before, path, packet }: PictureProps): ReactNode
         {entrance && others}
       </div>
       {(packet || !entrance) && <NetworkRow {...{ packet, hasEntrance }} hasUsers={hasControlPlane} />}
-      {(packet || entrance) && <RequestLines {...{ path, packet, entrance, nodes }} />}
+      {(packet || entrance) && <RequestLines {...{ path, packet, entrance, nodes, hasRules }} />}
     </Frame>
   );
 }

@@ -1,4 +1,5 @@
 /** Chooses the legs to draw: those of one call, since the machines show the rules of that call's Service. */
+import { NODE_RULES } from "../../../../../shared/contracts/stage-symbols";
 import type { RequestPath } from "../../../core/settings/ui-store";
 import { BALANCER, portEnd } from "./entrance";
 import type { Packet } from "./packet";
@@ -45,3 +46,13 @@ export function callLegs(path: RequestPath, packet: Packet): readonly Leg[] {
   if (!(balancer || outsider) || kind === "dns" || !isFirstCall) return legs;
   return [...entering(legs[0], `${path.stop?.trace.host}/`, packet), ...legs.slice(1)];
 }
+
+const isRules = (end: string): boolean => end.endsWith(`/${NODE_RULES}`);
+
+/** Joins each leg to a node's rules with the leg from them, for a picture that does not draw the rules. */
+export const withoutRules = (legs: readonly Leg[]): readonly Leg[] =>
+  legs.flatMap((leg, at) => {
+    if (isRules(leg.to)) return [];
+    const first = legs.slice(0, at + 1).findLast(({ from }) => !isRules(from));
+    return first ? { ...leg, from: first.from } : [];
+  });

@@ -127,9 +127,12 @@ export function entranceRoutes(
     areas: boxesOf(".addressed-node"),
     lines: permanent.map(([, points]) => points),
   });
-  const routes = legs.map((leg, at) =>
-    free.has(leg) ? [...(fixed[at] ?? []), ...(found[[...free.keys()].indexOf(leg)] ?? [])] : fixed[at],
-  );
+  const routes = legs.map((leg, at) => {
+    if (!free.has(leg)) return fixed[at];
+    const points = found[[...free.keys()].indexOf(leg)] ?? [];
+    // The line may leave the port off its centre, and must still do so straight down.
+    return [...(fixed[at] ?? []).map(([x, y]): Point => [points[0]?.[0] ?? x, y]), ...points];
+  });
   const idle = permanent.filter(([, points]) => !routes.includes(points));
   const arrows = idle.flatMap(([one, points]) =>
     permanentArrows(

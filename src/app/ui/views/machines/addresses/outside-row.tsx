@@ -1,4 +1,5 @@
 /** The users and the load balancer above the nodes, and the port on a node's upper edge. */
+import { clsx } from "clsx";
 import { X } from "lucide-react";
 import type { ReactNode } from "react";
 import { addressMessages } from "../../../../i18n/addresses";
@@ -61,6 +62,9 @@ export function NodePort({ node, entrance, before }: NodePortProps): ReactNode {
   );
 }
 
+/** Balances the users' card with a space on the other side, as far as there is room. */
+const CENTERS_BALANCER = "after:-ml-[min(5em,12%)] after:max-w-[13em] after:grow";
+
 interface OutsideRowProps {
   readonly entrance: Entrance;
   readonly packet: Packet | undefined;
@@ -75,7 +79,7 @@ export function OutsideRow({ entrance, packet, standsForService, children }: Out
   const checks = balancer?.checks ?? [];
   const healthy = checks.filter((health) => health === "passing").length;
   return (
-    <div className="outside-row">
+    <div className={clsx("outside-row", client && balancer && CENTERS_BALANCER)}>
       {client && (
         <div data-end={`${client}/`}>
           <OutsideCard id={client} />

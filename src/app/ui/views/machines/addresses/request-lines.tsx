@@ -5,7 +5,7 @@ import type { NodeAddresses } from "../../../../worker/protocol/protocol";
 import type { RequestPath } from "../../../core/settings/ui-store";
 import type { Point } from "../../shared/kit/geometry";
 import { MeasuredArrows, type MeasuredArrow, type Measurement } from "../../shared/kit/measured-arrows";
-import { callLegs, type Leg } from "./call-legs";
+import { callLegs, withoutRules, type Leg } from "./call-legs";
 import { permanentLines, type Entrance } from "./entrance";
 import { entranceRoutes, leavesPort } from "./entrance-routes";
 import { numberPlace, routeOf, type End } from "./leg-routes";
@@ -37,6 +37,7 @@ interface RequestLinesProps {
   readonly packet: Packet | undefined;
   readonly entrance: Entrance | undefined;
   readonly nodes: readonly NodeAddresses[];
+  readonly hasRules: boolean;
 }
 
 const keyOf = ({ from, to }: Leg, { path, packet }: Pick<RequestLinesProps, "path" | "packet">): string =>
@@ -66,8 +67,11 @@ function innerRoutes(
   });
 }
 
-export function RequestLines({ path, packet, entrance, nodes }: RequestLinesProps): ReactNode {
-  const legs = useMemo(() => (path && packet ? callLegs(path, packet) : []), [path, packet]);
+export function RequestLines({ path, packet, entrance, nodes, hasRules }: RequestLinesProps): ReactNode {
+  const legs = useMemo(() => {
+    const all = path && packet ? callLegs(path, packet) : [];
+    return hasRules ? all : withoutRules(all);
+  }, [path, packet, hasRules]);
   const made = useMemo(() => travelled(legs, packet), [legs, packet]);
   const keys = made.map((leg) => keyOf(leg, { path, packet }));
   const before = useLegsBefore(keys, path);

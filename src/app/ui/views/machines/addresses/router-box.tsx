@@ -20,6 +20,7 @@ export function RouterBox({ routing, rules, packet }: RouterBoxProps): ReactNode
   const { rows, omitted } = routerRows(rules, hop);
   const isCurrent = !hop || packet.kind === "ingress";
   const failure = isIgnored ? words.ingress.ignored : isDecided && !hop?.object && words.ingress.noRule;
+  const hasRivals = isDecided && rows.some(({ isShorter }) => isShorter);
   return (
     <Card
       className="hop-box"
@@ -36,8 +37,9 @@ export function RouterBox({ routing, rules, packet }: RouterBoxProps): ReactNode
         </b>{" "}
         {hop && !isIgnored && <small>{words.ingress.ruleFor(hop.requestHost + hop.requestPath)}</small>}
       </span>
-      {rows.map(({ site, backend, isWinner }, at) => {
+      {rows.map(({ site, backend, isWinner, isShorter }, at) => {
         const isMatched = isWinner && isDecided;
+        const isRival = isShorter && isDecided;
         return (
           <Card
             key={at}
@@ -46,9 +48,12 @@ export function RouterBox({ routing, rules, packet }: RouterBoxProps): ReactNode
             isActing={isMatched}
             data-http-rule={site}
             data-matched={isMatched || undefined}
+            data-shorter-match={isRival || undefined}
           >
             <Check size="1em" aria-hidden />
-            <code>{site}</code> {backend && <small>→ {backend}</small>}
+            <code>{site}</code> {isRival && <span className="text-mut">{words.ingress.shorter} </span>}
+            {isMatched && hasRivals && <b>{words.ingress.longest} </b>}
+            {backend && <small>→ {backend}</small>}
             {isMatched && <span className="sr-only"> {words.matched}</span>}
           </Card>
         );

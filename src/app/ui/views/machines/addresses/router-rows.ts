@@ -8,6 +8,8 @@ export interface RouterRow {
   readonly site: string;
   readonly backend: string;
   readonly isWinner: boolean;
+  /** It matches the request too, but the winner's path is longer. */
+  readonly isShorter: boolean;
 }
 
 /** More rows would leave a slide's text too small, so they are counted. */
@@ -20,6 +22,13 @@ function likeness({ host, path, backends }: HttpRule, { ruleHost, rulePath, serv
   if (path === "") return Number(rulePath === "/" && hasBackend);
   return path !== rulePath || !hasBackend ? 0 : host === ruleHost ? 3 : host === "" ? 2 : 0;
 }
+
+/** A prefix matches whole path elements, so `/api` does not match `/apis`. */
+const isShorterMatch = ({ host, path, isPrefix }: HttpRule, winner: HttpRule, requested: string): boolean =>
+  isPrefix === true &&
+  host === winner.host &&
+  path.length < winner.path.length &&
+  `${requested}/`.startsWith(path.endsWith("/") ? path : `${path}/`);
 
 export function routerRows(
   stored: readonly HttpRule[],
@@ -46,6 +55,7 @@ export function routerRows(
       site: rule.path === "" ? addressMessages().ingress.fallback : (rule.host || "*") + rule.path,
       backend: (rule === winner && chosen.length > 0 ? chosen : rule.backends).join(", "),
       isWinner: rule === winner,
+      isShorter: winner !== undefined && isShorterMatch(rule, winner, hop?.requestPath ?? ""),
     }));
   return { rows, omitted: all.length - rows.length };
 }

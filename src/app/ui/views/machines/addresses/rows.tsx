@@ -77,7 +77,7 @@ interface TopRowProps {
   readonly packet: Packet | undefined;
   /** The Service that the load balancer's card stands for. */
   readonly balanced: string | undefined;
-  readonly hasRules: boolean;
+  readonly hasService: boolean;
   readonly hasControlPlane: boolean;
 }
 
@@ -86,7 +86,7 @@ export function TopRow({
   nodes,
   packet,
   balanced,
-  hasRules,
+  hasService,
   hasControlPlane,
 }: TopRowProps): ReactNode {
   const words = addressMessages();
@@ -108,7 +108,7 @@ export function TopRow({
           <Quorum />
         </Card>
       )}
-      {hasRules && (
+      {hasService && (
         <Card
           as="button"
           className="address-box"
@@ -132,7 +132,7 @@ export function TopRow({
           )}
         </Card>
       )}
-      {hasRules && !packet && !isOnSlide && <ServiceChoice id={service} />}
+      {hasService && !packet && !isOnSlide && <ServiceChoice id={service} />}
     </div>
   );
 }
