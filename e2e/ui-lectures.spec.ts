@@ -67,7 +67,7 @@ for (const lecture of LECTURES)
     await expect(page.locator("[data-slide-body] a").first()).toHaveAttribute("href", /\?lesson=/);
   });
 
-test("a traced request moves no pod, and its policy's box hides no machine's rules", async ({ page }) => {
+test("a traced request moves no pod, and is one line on a slide that hides the rules", async ({ page }) => {
   await page.goto("/?lecture=networking&slide=17");
   const places = async (): Promise<unknown> =>
     page
@@ -75,7 +75,8 @@ test("a traced request moves no pod, and its policy's box hides no machine's rul
       .evaluateAll((pods) => pods.map((pod) => pod.getBoundingClientRect().x));
   await pressUntil(page, '[data-slide-step="2"]');
   await expect(page.locator("[data-hop-box=policy] [data-matched]")).toBeVisible();
-  await expect(page.locator("[data-service-rule]:visible")).toHaveCount(2);
+  await expect(page.locator("[data-service-rule]")).toHaveCount(0);
+  await expect(page.locator("[data-leg]")).toHaveCount(1);
   const [first, names] = [await places(), await page.locator(".addressed-pods .pod").allTextContents()];
   await page.keyboard.press("PageDown");
   await expect(page.locator("[data-packet-result=failed]")).toBeVisible();
@@ -85,6 +86,9 @@ test("a traced request moves no pod, and its policy's box hides no machine's rul
 
 test("a step marks the rule that it adds, and strikes out the one that it removes", async ({ page }) => {
   await page.goto("/?lecture=networking&slide=11");
+  await pressUntil(page, '[data-slide-step="1"]');
+  await expect(page.locator("[data-hop-box=pod]")).toBeVisible();
+  await expect(page.locator("[data-service-rule]:visible")).toHaveCount(2);
   await pressUntil(page, '[data-slide-step="2"]');
   const rules = page.locator("[data-rules=worker-1]");
   await expect(rules.locator("[data-gone-rule]")).toHaveAttribute("data-gone-rule", /:80$/);
