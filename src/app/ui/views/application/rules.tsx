@@ -28,7 +28,7 @@ function ShareBar({ share, percent }: ShareBarProps): ReactNode {
           style={{ left: `calc(${percent}% - 1px)` }}
         />
       </span>
-      <b className="min-w-[5.2em] text-right tabular-nums">
+      <b className="min-w-[6.4em] text-right tabular-nums">
         {share ? words.share(share.count, share.total) : `${percent}%`}
       </b>
     </span>
