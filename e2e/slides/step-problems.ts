@@ -48,7 +48,7 @@ export function judgeStep({ isProjector, subjects }: Expectation): Verdict {
       const { textOverflow, webkitLineClamp, overflowX, overflowY, display } = getComputedStyle(frame);
       const outer = boxOf(frame);
       if (textOverflow === "ellipsis" || webkitLineClamp !== "none") box = outer;
-      if (mayScroll && /auto|scroll/.test(overflowY) && frame.matches("[data-slide-code], [data-slide-body]"))
+      if (mayScroll && /auto|scroll/.test(overflowY) && frame.matches(".code-box, [data-slide-body]"))
         return false;
       const isCard = frame.matches(".picture-card, .picture-node, .picture-pod, .box, .slide-picture, main");
       if (display === "contents" || display === "inline") continue;
@@ -123,7 +123,8 @@ export function judgeStep({ isProjector, subjects }: Expectation): Verdict {
     }
   }
 
-  const [frame] = all("[data-slide] .stage-grid:not(:has([data-slide-body]))");
+  const isCodeOnly = all("[data-replaces-picture]").length > 0;
+  const [frame] = isCodeOnly ? [] : all("[data-slide] .stage-grid:not(:has([data-slide-body]))");
   const words = "[data-slide-caption], [data-slide-title], [data-slide-code], [data-slide-body]";
   for (const one of all(`:is(${words}), :is(${words}) *`)) checkText(one);
   const changed = all("[data-slide-code] [data-changed]");
@@ -131,7 +132,9 @@ export function judgeStep({ isProjector, subjects }: Expectation): Verdict {
   for (const control of all("[data-slide] :is(.stage-grid button, li:has(> button)):not([inert] *)"))
     checkControl(control);
   if (!frame) {
-    if (all("[data-slide-body]").length === 0) report("picture", "there is no picture");
+    if (!isCodeOnly && all("[data-slide-body]").length === 0) report("picture", "there is no picture");
+    if (isCodeOnly && document.querySelector("[data-undrawn-targets]"))
+      report("subject", "the code replaces the picture that the step points at");
     return { problems: [...problems.values()], arrows: 0 };
   }
   const drawn = all("*", frame);

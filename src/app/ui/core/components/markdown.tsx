@@ -12,6 +12,8 @@ export interface TextRenderer {
   (text: string): ReactNode;
   /** Renders a code block that names no language, or a shell. */
   readonly commands?: (code: string) => ReactNode;
+  /** Renders a code block of any language, or returns false for the default. */
+  readonly code?: (code: string) => ReactNode;
 }
 
 /** Code wraps only between words, so that readers can retype it. */
@@ -79,7 +81,8 @@ function renderToken(token: Token, renderText: TextRenderer): ReactNode {
       return <code>{(token as Tokens.Codespan).text}</code>;
     case "code": {
       const { text, lang = "" } = token as Tokens.Code;
-      return (SHELL_LANGUAGE.test(lang) && renderText.commands?.(text)) || <CodeBlock code={text} />;
+      const commands = SHELL_LANGUAGE.test(lang) && renderText.commands?.(text);
+      return commands || renderText.code?.(text) || <CodeBlock code={text} />;
     }
     case "br":
       return <br />;

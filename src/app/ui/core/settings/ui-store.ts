@@ -87,6 +87,8 @@ export interface UiState {
   readonly dockHeight: number | null;
   /** Height in pixels of the last command's output; null before the first. */
   readonly outputHeight: number | null;
+  /** On a slide, the terminal's last output does not fit beside the picture. */
+  readonly isOutputWide: boolean;
   /** A file is open in the editor, at the right of the stage. */
   readonly editing: boolean;
   /** The entities hovered elsewhere on the page, which the stage highlights. */
@@ -127,6 +129,7 @@ export const useUi = create<UiState>()(() => ({
   gapFrom: null,
   dockHeight: null,
   outputHeight: null,
+  isOutputWide: false,
   editing: false,
   pointed: null,
   explained: null,
@@ -150,6 +153,7 @@ export const togglePresenting = (): void => set(({ present }) => ({ present: !pr
 export const showSystemPods = (systemPods: boolean): void => set({ systemPods });
 
 export const setOutputHeight = (outputHeight: number): void => set({ outputHeight });
+export const outputWidthMeasured = (isOutputWide: boolean): void => set({ isOutputWide });
 export const setPendingLesson = (lesson: UiState["lesson"]): void => set({ lesson });
 export const resizeDock = (dockHeight: number | null): void => set({ dockHeight });
 export const setGapStart = (gapFrom: number | null): void => set({ gapFrom });

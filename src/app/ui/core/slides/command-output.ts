@@ -12,8 +12,8 @@ export interface TimedCommand {
   readonly line: string;
 }
 
-/** Far more than fits on a slide. */
-const MAX_OUTPUT_CHARS = 8000;
+/** A class receives the output with each step. Longer output ends with an ellipsis. */
+const MAX_OUTPUT_CHARS = 32_000;
 
 /** By session, and then by time and line. */
 const outputs = new Map<string, Map<string, string>>();
@@ -37,7 +37,8 @@ async function outputAt(
     return problemText({ line: 0, key: "not-read-only", values: { text: line, known: READ_ONLY_COMMANDS } });
   await cluster.client.send({ t: "open", text, until: time, withStandby: false });
   if (cluster.hasRefusedCode) return moveMessages().needsConsent;
-  return (await cluster.typeLine(line, { hidden: true })).printed.slice(0, MAX_OUTPUT_CHARS);
+  const { printed } = await cluster.typeLine(line, { hidden: true });
+  return printed.length > MAX_OUTPUT_CHARS ? `${printed.slice(0, MAX_OUTPUT_CHARS)}\n…` : printed;
 }
 
 const queue = createTaskQueue();

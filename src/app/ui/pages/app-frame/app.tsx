@@ -255,7 +255,8 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const isNarrow = useMedia(NARROW);
   const hasCard = !small && hasStage && (!touring || isSlide) && WITH_SELECTION_CARD.has(view);
   // An open dock takes the caption's row, and the selection's card with it.
-  const isCardInDock = useIsOpen("dock") && !present;
+  const hasDock = useIsOpen("dock");
+  const isCardInDock = hasDock && !present;
   const exportsFromViewBar = (present && small) || embedded || top !== undefined;
   usePodFlight(!small);
   const watched = useClasses(({ offer, console }) => offer !== null || console);
@@ -276,13 +277,17 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
       <div
         className={editsDeck || editsFiles ? "work max-[1000px]:flex-col" : "work"}
         data-taught={taught || undefined}
+        data-has-dock={hasDock || undefined}
+        data-edits-deck={editsDeck || undefined}
       >
-        {hasCode && !editsDeck && part(<SlideCode isStacked={small} />)}
+        {hasCode &&
+          !editsDeck &&
+          part(<SlideCode isStacked={small} screen={present ? "projector" : "editor"} />)}
         {writing && overlay(<ControllerPane />)}
         {editsFiles && overlay(<FilesPanel />)}
         <div className="relative flex min-w-0 flex-1 flex-col has-[~[data-covers]]:invisible">
           {showsMoment && !present && part(<EditedSlideFrame />)}
-          {hasCode && editsDeck && part(<SlideCode isStacked />)}
+          {hasCode && editsDeck && part(<SlideCode isStacked screen="editor" />)}
           {writing && part(<TestRunBar />)}
           <main
             className="stage-grid flex-1"
@@ -293,7 +298,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
             {showsResults ? (
               area(results)
             ) : hasBody ? (
-              area(<SlideBody hasTitle={!present} hasControls />)
+              area(<SlideBody hasTitle={!present} hasControls isStacked={small} />)
             ) : (
               <MainView small={small} hasSidePanel={hasSidePanel} isListForced={isListForced} />
             )}

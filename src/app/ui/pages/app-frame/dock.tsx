@@ -139,6 +139,7 @@ function SizeButtons(): ReactNode {
       <Button
         tone="plain"
         icon
+        data-dock-height
         label={height === null ? text.dock.taller : text.dock.shorter}
         onClick={() => setDockHeight(height === null ? window.innerHeight * TALL_FRACTION : null)}
       >

@@ -19,29 +19,31 @@ interface LineProps {
 
 const Line = memo(function Line({ line, onWhatIf }: LineProps): ReactNode {
   const [, indent = "", key = "", rest = ""] = LINE.exec(line) ?? [];
-  if (onWhatIf !== undefined)
-    return (
-      <>
-        {indent}
-        <span className="text-pull">{key}</span>{" "}
-        <button
-          type="button"
-          className="text-gold underline decoration-dotted underline-offset-3"
-          title={text.top.whatIf}
-          onClick={onWhatIf}
-        >
-          {rest.trim()}
-        </button>
-        {"\n"}
-      </>
-    );
+  // A wrapped value continues to the right of its key.
+  const hang = `min(${indent.length + 2}ch, 12em)`;
   return (
-    <>
+    <span className="block" style={{ paddingLeft: hang, textIndent: `calc(-1 * ${hang})` }}>
       {indent}
       <span className="text-pull">{key}</span>
-      {SCALAR.test(rest) ? <span className="text-gold">{rest}</span> : rest}
+      {onWhatIf ? (
+        <>
+          {" "}
+          <button
+            type="button"
+            className="indent-0 text-gold underline decoration-dotted underline-offset-3"
+            title={text.top.whatIf}
+            onClick={onWhatIf}
+          >
+            {rest.trim()}
+          </button>
+        </>
+      ) : SCALAR.test(rest) ? (
+        <span className="text-gold">{rest}</span>
+      ) : (
+        rest
+      )}
       {"\n"}
-    </>
+    </span>
   );
 });
 
@@ -71,7 +73,7 @@ export function YamlView({ object, label, whatIfHandlers }: YamlViewProps): Reac
     () => stringify(withoutManagedFields(object), { lineWidth: 0, aliasDuplicateObjects: false }),
     [object],
   );
-  const lines = yaml.split("\n");
+  const lines = yaml.trimEnd().split("\n");
   const opening = useSlide(({ slide }) => slide !== null) ? lines.indexOf("spec:") : -1;
   // Status fields are not settings, so they get no "What if" button.
   const status = lines.indexOf("status:");
@@ -87,7 +89,7 @@ export function YamlView({ object, label, whatIfHandlers }: YamlViewProps): Reac
       translate="no"
       className={clsx(
         "mono text-[12px]/[1.45] font-[450] whitespace-pre-wrap wrap-anywhere",
-        "min-[900px]:in-data-slide:text-[14px]/[1.25]",
+        "min-[900px]:in-data-slide:text-[length:calc(12.5*var(--u))]/[1.2]",
       )}
       aria-label={label}
       data-yaml

@@ -8,14 +8,16 @@ import { styled } from "../../core/components/styled";
 import { FloatingCard } from "../../core/components/card";
 import { useMedia, useWindowSize } from "../../core/hooks/use-media";
 import { text } from "../../../i18n/text";
+import { slideMessages } from "../../../i18n/slide";
 import { togglePlay } from "../../core/actions/global-actions";
 import { useCluster } from "../../core/scene/cluster-store";
-import { getLayer, useNavigation } from "../../core/navigation/navigation";
+import { getLayer, useIsOpen, useNavigation } from "../../core/navigation/navigation";
 import { setEditing, useUi } from "../../core/settings/ui-store";
 import { DraftNotes } from "./draft-notes";
 import { dropEditor, useEditing } from "./editing";
 import { KeyRow } from "./key-row";
 import { TOUCH_SCREEN } from "./screen-keyboard";
+import { useRowsBelow } from "./slide-output";
 import { terminalScreen } from "./terminal-screen";
 
 const EditorPanel = lazy(() => import("./editor-panel").then((m) => ({ default: m.EditorPanel })));
@@ -46,6 +48,26 @@ function PausedNote(): ReactNode {
   );
 }
 
+/** On a slide, long output is shown from its start, so the rest needs a mention. */
+function MoreRows(): ReactNode {
+  const count = useRowsBelow();
+  const { moreLines, nextLines } = slideMessages();
+  return (
+    count > 0 && (
+      <Button
+        className="absolute right-6.5 bottom-2.5 z-10"
+        title={nextLines}
+        data-more-lines
+        // The terminal keeps the focus.
+        onMouseDown={(event) => event.preventDefault()}
+        onClick={terminalScreen().scrollDown}
+      >
+        {moreLines(count)}
+      </Button>
+    )
+  );
+}
+
 export function TerminalPanel({
   shown,
   reader,
@@ -73,7 +95,9 @@ export function TerminalPanel({
   const present = useUi((state) => state.present);
   const [, height = 0] = useWindowSize();
   const size = present ? Math.round(Math.max(18, height / 40)) : wide ? 15 : narrow ? 11 : 13;
-  useEffect(() => screen.setFontSize(size), [screen, size]);
+  // On a slide, the rows are as close as those of its code.
+  const lineHeight = useIsOpen("moment") && present ? 1 : 1.2;
+  useEffect(() => screen.setFont(size, lineHeight), [screen, size, lineHeight]);
   useEffect(() => screen.setReader(reader), [screen, reader]);
   // Focus the terminal when it opens and when the editor closes.
   useLayoutEffect(() => {
@@ -96,6 +120,7 @@ export function TerminalPanel({
       />
       {isTouched && !isWatched && <KeyRow />}
       {!editing && !isWatched && <DraftNotes />}
+      <MoreRows />
       <PausedNote />
       {editing && (
         <Suspense fallback={<DelayedNote>{text.editor.loading}</DelayedNote>}>

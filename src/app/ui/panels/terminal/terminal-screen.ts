@@ -20,6 +20,8 @@ import {
 } from "../../core/navigation/navigation";
 import { highlight, useUi } from "../../core/settings/ui-store";
 import { trackOutputHeight } from "./output-height";
+import { lineAt } from "./logical-line";
+import { outputForSlide, trackSlideOutput } from "./slide-output";
 import { Console } from "./console";
 import { openEditor } from "./editing";
 import { LineRefIndex, entityOf } from "./object-refs";
@@ -38,8 +40,10 @@ export interface TerminalScreen {
   readonly fit: () => void;
   readonly focus: () => void;
   readonly setReader: (on: boolean) => void;
-  readonly setFontSize: (size: number) => void;
+  readonly setFont: (size: number, lineHeight: number) => void;
   readonly onChange: (listener: () => void) => () => void;
+  /** Scrolls down by a page. */
+  readonly scrollDown: () => void;
   /** Sends the sequence of one key. */
   readonly press: (sequence: string) => void;
 }
@@ -89,20 +93,6 @@ function newTerminal(): Terminal {
     scrollback: SCROLLBACK,
     theme: themeOf(document.documentElement),
   });
-}
-
-/** The text and row range of the logical line that contains `row`, with wrapped rows joined. */
-function lineAt(
-  terminal: Terminal,
-  row: number,
-): { readonly text: string; readonly from: number; readonly to: number } {
-  const buffer = terminal.buffer.active;
-  let from = row;
-  while (from > 0 && buffer.getLine(from)?.isWrapped === true) from--;
-  let to = from;
-  let text = buffer.getLine(from)?.translateToString() ?? "";
-  while (buffer.getLine(to + 1)?.isWrapped === true) text += buffer.getLine(++to)?.translateToString() ?? "";
-  return { text: text.trimEnd(), from, to };
 }
 
 /** Makes lines about an object highlight it on hover and select it on click. */
@@ -237,8 +227,15 @@ function createTerminalScreen(): TerminalScreen {
   followOutput(terminal);
   const rows = new LineRefIndex();
   const listeners = new Set<() => void>();
-  const beginOutput = trackOutputHeight(terminal);
-  const console = newConsole(terminal, beginOutput, () => listeners.forEach((listener) => listener()));
+  const beginHeight = trackOutputHeight(terminal);
+  const beginSlideOutput = trackSlideOutput(terminal, () => console.running);
+  const beginOutput = (isDemonstrated?: boolean): void => {
+    beginHeight(isDemonstrated);
+    beginSlideOutput();
+  };
+  const console: Console = newConsole(terminal, beginOutput, () =>
+    listeners.forEach((listener) => listener()),
+  );
   const home = newHome(terminal);
 
   terminal.onData((data) => console.type(data));
@@ -252,7 +249,7 @@ function createTerminalScreen(): TerminalScreen {
     if (news.t === "edit") edit(news, console);
     if (news.t === "browse") browse(news.url);
     if (news.t === "output" && news.ref) rows.note(news.text, news.ref);
-    console.handleEvent(news);
+    console.handleEvent(news.t === "output" ? { ...news, text: outputForSlide(terminal, news.text) } : news);
   });
   useUi.subscribe((state, before) => {
     if (state.theme !== before.theme) terminal.options.theme = themeOf(document.documentElement);
@@ -284,10 +281,11 @@ function createTerminalScreen(): TerminalScreen {
       void console.begin().then(() => echoExternalCommands(console, beginOutput));
     },
     focus: () => terminal.focus(),
+    scrollDown: () => terminal.scrollPages(1),
     setReader: (on) => void (terminal.options.screenReaderMode = on),
-    setFontSize(size) {
-      if (terminal.options.fontSize === size) return;
-      terminal.options.fontSize = size;
+    setFont(fontSize, lineHeight) {
+      if (terminal.options.fontSize === fontSize && terminal.options.lineHeight === lineHeight) return;
+      terminal.options = { fontSize, lineHeight };
       fit?.();
     },
     onChange(listener) {

@@ -51,6 +51,7 @@ import { dispatch, usePresentation } from "./presentation-store";
 import { knownMoment, loadMoment } from "./slide-moments";
 import {
   adoptEdits,
+  closeSlideTerminal,
   drawStep,
   forgetStep,
   hasActed,
@@ -311,6 +312,7 @@ export function jumpTo(index: number): Promise<void> {
 
 function press(by: 1 | -1): true {
   closeLayer("overview");
+  closeSlideTerminal();
   dispatch({ type: "pressed", by });
   if (pendingTasks === 0) void enqueue(applyPresses);
   return true;

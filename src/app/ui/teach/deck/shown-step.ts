@@ -1,6 +1,6 @@
 /** Draws the presented step, and publishes its slide for as long as the stage agrees with it. */
 import { deepEqual } from "../../../../shared/data/deep-equal";
-import { isLayerOpen } from "../../core/navigation/navigation";
+import { closeLayer, getLayer, isLayerOpen } from "../../core/navigation/navigation";
 import {
   requestOutputs,
   showMomentStep,
@@ -118,11 +118,17 @@ export function hideLaterSteps(): void {
     reachPin().catch((error: unknown) => isSeekCancelled(error) && showView(prepared));
 }
 
+/** On the projector, the terminal has the code panel's place, which the next step needs again. */
+export function closeSlideTerminal(): void {
+  if (useUi.getState().present && getLayer("dock")?.tab === "kubectl") closeLayer("dock");
+}
+
 export function drawStep(steps: readonly SlideStep[], step: number): void {
   const { shown } = usePresentation.getState();
   if (!shown) return;
   // The changes that follow are not the teacher's.
   forgetStep();
+  closeSlideTerminal();
   dispatch({ type: "step-shown", step });
   if (useUi.getState().present) dispatch({ type: "step-presented" });
   showMomentStep(shown, steps, step, position());

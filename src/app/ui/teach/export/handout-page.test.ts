@@ -102,3 +102,22 @@ it("escapes HTML in every text, and refers to no other file", () => {
   expect(html.match(/ src="[^"]*"/g)).toEqual([' src="data:,last"']);
   expect(html.match(/&lt;script&gt;/g)).toHaveLength(12);
 });
+
+it("prints each step's code under its caption, YAML only when it changes, and none after an open question", () => {
+  const code = (...lines: readonly string[]): StepCaption["code"] =>
+    lines.map((text) => ({ text, isCommand: text.startsWith("$"), isChanged: false }));
+  const captions = [
+    { ...caption("The manifest."), code: code("$ cat a.yaml", "kind: <Pod>") },
+    { ...caption("The manifest."), code: code("$ kubectl get pods", "a Running") },
+    { ...caption("Before."), code: code("replicas: 1") },
+  ];
+  const question = { text: "How many?", answers: ["One", "Two"], right: 1 };
+  const asked = { captions, question, questionCode: code("replicas: 1") };
+  const outcome = [{ ...caption("After."), code: code("replicas: 2") }];
+  const slides = [slide(asked, { choices: question.answers }), slide({ ...asked, outcome })];
+  expect(textOf(htmlOf(slides))).toBe(
+    "1 Pods The manifest. $ cat a.yaml kind: &lt;Pod&gt; The manifest. $ kubectl get pods a Running " +
+      "Before. replicas: 1 How many? ☐ A. One ☑ B. Two (correct) After. replicas: 2",
+  );
+  expect(htmlOf(slides, { answers: false })).not.toContain("replicas: 2");
+});

@@ -5,6 +5,7 @@ import { deckMessages } from "../../../i18n/deck";
 import { exportMessages } from "../../../i18n/exporting";
 import { spanText } from "../../../i18n/units";
 import { Markdown } from "../../core/components/markdown";
+import { CODE_STYLE, HandoutCode, isWideCode } from "./handout-code";
 import type { HandoutSection } from "./handout-sections";
 import type { StepCaption } from "./types";
 
@@ -142,10 +143,11 @@ const Captions = ({
 }): ReactNode =>
   list.length > 0 && (
     <ol start={start}>
-      {list.map(({ sentence, more, elapsed }, at) => (
+      {list.map(({ sentence, more, elapsed, code }, at) => (
         <li key={at}>
           {elapsed >= MIN_ELAPSED && <time>{deckMessages().slide.later(spanText(elapsed))}: </time>}
           <b>{sentence}</b> {more}
+          <HandoutCode code={code} />
         </li>
       ))}
     </ol>
@@ -182,7 +184,12 @@ function Section(props: SectionProps): ReactNode {
     .flatMap(({ sentence, more }) => [sentence, more])
     .concat(question?.text ?? "", question?.answers ?? [], prose ?? "", notes, texts.map(stepMarkdown))
     .join("").length;
-  const layout = body?.isTitle ? "title" : !body && length > MAX_TEXT_BELOW ? "beside" : "below";
+  const codes = [...captions, { code: props.questionCode }, ...outcome].flatMap(({ code }) =>
+    code ? [code] : [],
+  );
+  // The column beside a picture is too narrow for code.
+  const isBeside = !body && length > MAX_TEXT_BELOW && codes.length === 0;
+  const layout = body?.isTitle ? "title" : isBeside ? "beside" : "below";
   return (
     <section className={layout} data-handout-slide={index + 1}>
       <h2>
@@ -199,10 +206,11 @@ function Section(props: SectionProps): ReactNode {
           <Markdown text={body.markdown} />
         </div>
       )}
-      <div className="steps">
+      <div className={codes.some(isWideCode) ? "steps wide" : "steps"}>
         {texts.length > 0 && <Markdown text={texts.map(stepMarkdown).join("\n\n")} />}
         <Captions list={captions} start={1} />
         {question && <Question {...question} />}
+        <HandoutCode code={props.questionCode} />
         <Captions list={outcome} start={captions.length + 1} />
       </div>
       <div className="prose">
@@ -221,7 +229,7 @@ export const DeckHandout = ({
   sections,
   ...page
 }: DocumentProps & { readonly sections: readonly SectionProps[] }): ReactNode => (
-  <Page {...page} css={DECK_STYLE}>
+  <Page {...page} css={DECK_STYLE + CODE_STYLE}>
     {sections.map((section) => (
       <Section key={section.index} {...section} />
     ))}

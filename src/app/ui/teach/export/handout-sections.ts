@@ -22,6 +22,19 @@ export const handoutSlides = <T extends Pick<Slide, "handout" | "choices">>(
   withAnswers: boolean,
 ): readonly T[] => slides.filter(({ handout, choices }) => !handout?.question || withAnswers === !choices);
 
+const textOf = (code: StepCaption["code"]): string | undefined => code?.map(({ text }) => text).join("\n");
+
+/** Drops the YAML that stays beside the picture unchanged. A command is printed at each step that has it. */
+function withoutRepeatedCode(steps: readonly Pick<StepCaption, "code">[]): readonly StepCaption["code"][] {
+  let printed: string | undefined;
+  return steps.map(({ code }) => {
+    if (!code || code[0]?.isCommand) return code;
+    const isRepeated = textOf(code) === printed;
+    printed = textOf(code);
+    return isRepeated ? undefined : code;
+  });
+}
+
 /** A step without a caption repeats the title, and one that changes only the picture repeats the caption before it. */
 function withoutRepeats(
   captions: readonly StepCaption[],
@@ -31,12 +44,13 @@ function withoutRepeats(
   const kept: StepCaption[] = [];
   let elapsed = 0;
   for (const caption of captions) {
-    const { sentence, more } = caption;
+    const { sentence, more, code } = caption;
     const previous = kept.at(-1) ?? before;
     elapsed += caption.elapsed;
-    if ((sentence === title && !more) || (sentence === previous?.sentence && more === previous.more))
-      continue;
-    kept.push({ sentence, more, elapsed });
+    const isRepeated =
+      (sentence === title && !more) || (sentence === previous?.sentence && more === previous.more);
+    if (isRepeated && !code) continue;
+    kept.push({ sentence, more, elapsed, code });
     elapsed = 0;
   }
   return kept;
@@ -48,9 +62,12 @@ export function sectionOf(
   { choices, notes }: Pick<Slide, "choices" | "notes">,
   withNotes: boolean,
 ): HandoutSection {
-  const captions = withoutRepeats(steps.captions, title);
-  const seen = { index, title, body, texts, captions };
+  const codes = withoutRepeatedCode([...steps.captions, { code: steps.questionCode }, ...steps.outcome]);
+  const withCode = (list: readonly StepCaption[], start: number): readonly StepCaption[] =>
+    list.map((caption, at) => ({ ...caption, code: codes[start + at] }));
+  const captions = withoutRepeats(withCode(steps.captions, 0), title);
+  const seen = { index, title, body, texts, captions, questionCode: codes[steps.captions.length] };
   if (question && choices) return { ...seen, question: { ...question, right: null }, outcome: [], notes: "" };
-  const outcome = withoutRepeats(steps.outcome, title, captions.at(-1));
+  const outcome = withoutRepeats(withCode(steps.outcome, steps.captions.length + 1), title, captions.at(-1));
   return { ...seen, question, outcome, prose, notes: withNotes ? notes : "" };
 }

@@ -68,7 +68,6 @@ async function deckPage(
   const sections = [];
   for (const slide of chosen) {
     if (!slide.handout) continue;
-    // The full width includes the code beside the view.
     const box = { ...slide.layout.view, x: MARGIN, width: FRAME.width - 2 * MARGIN };
     const picture = slide.handout.body ? undefined : await pictureOfView(slide, box);
     sections.push({ ...sectionOf(slide.handout, slide, withNotes), picture });

@@ -1,7 +1,7 @@
 import { strFromU8, unzipSync } from "fflate";
 import { expect, it, vi } from "vitest";
 import { encodePptx } from "./pptx";
-import type { TextBox } from "./types";
+import type { TextBlock, TextBox, TextRun } from "./types";
 
 // Node has no canvas.
 vi.mock("./crop", () => ({ pictureOfView: () => Promise.resolve("data:image/png;base64,AAAA") }));
@@ -72,4 +72,32 @@ it("keeps the language, links, struck text and a list's first number", async () 
     new RegExp(`Id="${id}"[^>]* Target="https://example.org/\\?lesson=a&amp;lang=de"`),
   );
   expect(xmlOf("ppt/slides/slide1.xml")).toMatch(/startAt="3".*strike="sngStrike"/s);
+});
+
+it("continues code that does not fit on further slides, without the picture", async () => {
+  const box = { x: 0, y: 0, width: 96, height: 96 };
+  const run = (text: string): TextRun => ({ text, color: "0a0f1c", size: 14, isBold: false });
+  const column = (text: string): TextBlock => ({
+    kind: "text",
+    box,
+    paragraphs: [{ runs: [run(text)], lineHeight: 18, spaceBefore: 0 }],
+    panel: { fill: "eeeeee", padding: { x: 18, y: 14 } },
+  });
+  const layout = {
+    background: "ffffff",
+    view: box,
+    title: { box, paragraphs: [[run("Shop")]] },
+    caption: { box, paragraphs: [] },
+    labels: [],
+    code: column("first"),
+    laterCode: [[column("left"), column("right")]],
+  };
+  const slide = { picture: new Blob(), caption: { subject: "", sentence: "", more: "" }, notes: "", layout };
+  const parts = unzipSync(new Uint8Array(await (await encodePptx([slide], "")).arrayBuffer()));
+  const contentOf = (number: number): unknown =>
+    strFromU8(parts[`ppt/slides/slide${number}.xml`] ?? new Uint8Array()).match(/<p:pic>|(?<=<a:t>)\w+/g);
+  expect([1, 2].map(contentOf)).toEqual([
+    ["Shop", "<p:pic>", "first"],
+    ["Shop", "left", "right"],
+  ]);
 });

@@ -66,12 +66,20 @@ async function addSlide(file: PptxGenJS, step: Slide): Promise<void> {
   slide.addNotes(xmlText(notes));
 }
 
+/** A step, and a further slide for each page of its code that did not fit. */
+function withLaterCode(step: Slide): readonly Slide[] {
+  const { background, view, title, caption, labels, laterCode = [] } = step.layout;
+  const frame = { background, view, title, caption, labels };
+  return [step, ...laterCode.map((body) => ({ ...step, layout: { ...frame, body } }))];
+}
+
 export async function encodePptx(
-  slides: readonly Slide[],
+  steps: readonly Slide[],
   title: string,
   signal?: AbortSignal,
   lang: string = globalThis.document?.documentElement.lang ?? "en",
 ): Promise<Blob> {
+  const slides = steps.flatMap(withLaterCode);
   const file = new PptxGenJS();
   Object.assign(file, {
     layout: "LAYOUT_WIDE",

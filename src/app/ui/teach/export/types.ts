@@ -105,18 +105,28 @@ export interface SlideLayout {
   readonly background: Color;
   /** The picture, without a code panel beside it. On a text slide, the text's area. */
   readonly view: Box;
-  /** A text slide's content, which replaces the picture. */
+  /** A text slide's content, or the columns of long code, which replace the picture. */
   readonly body?: readonly Block[] | undefined;
   readonly code?: TextBlock | undefined;
+  /** The pages of code that do not fit on the slide, each with its columns. */
+  readonly laterCode?: readonly (readonly TextBlock[])[];
   readonly title: TextBox;
   readonly caption: TextBox;
   /** A question's answers, the cluster's status, the elapsed time and the slide's position. */
   readonly labels: readonly TextBox[];
 }
 
+export interface PrintedLine {
+  readonly text: string;
+  readonly isCommand: boolean;
+  readonly isChanged: boolean;
+}
+
 export interface StepCaption extends Pick<CaptionText, "sentence" | "more"> {
   /** Virtual microseconds since the step before. */
   readonly elapsed: number;
+  /** The step's YAML, or its command and output. */
+  readonly code?: readonly PrintedLine[] | undefined;
 }
 
 /** The text of a deck's slide, for a handout. */
@@ -129,6 +139,8 @@ export interface HandoutText extends Pick<Moment, "title" | "question" | "body" 
   readonly captions: readonly StepCaption[];
   /** Those after the question, as far as the picture. */
   readonly outcome: readonly StepCaption[];
+  /** The code beside the open question. */
+  readonly questionCode?: readonly PrintedLine[] | undefined;
 }
 
 export interface Slide {

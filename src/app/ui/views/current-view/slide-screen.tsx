@@ -131,7 +131,7 @@ export function SlideScreen(props: SlideScreenProps & WithView): ReactNode {
       {size && <SlideFrame {...options} />}
       {size && hasBody && (
         <div className="work">
-          <SlideBody />
+          <SlideBody isStacked={isStacked} />
         </div>
       )}
       {size && !hasBody && (

@@ -1,5 +1,6 @@
-/** Sizes the code panel and its text. Lengths are in pixels of a slide at 1280×720. */
+/** Sizes the code panel, and breaks its text into columns and pages. Lengths are in pixels of a slide at 1280×720. */
 import { isTable } from "../../core/components/command-output";
+import { PICTURE } from "./screen-layout";
 
 export interface CodeLine {
   readonly text: string;
@@ -10,52 +11,229 @@ export interface CodeLine {
   readonly isSticky?: boolean;
 }
 
-/** The panel's own font size, and that of short lines. These four repeat `content.css`. */
-export const MAX_FONT = 21;
+/** The panel's own font size, and that of short lines. These three repeat `code.css`. */
+export const PANEL_FONT = 21;
 const PADDING = { x: 18, y: 14 };
-const LINE_HEIGHT = 1.45;
+const COLUMN_GAP = 44;
 /** A character's width as a share of the font size. */
 const CHAR_WIDTH = 0.605;
+const LEADING = { normal: 1.45, tight: 1.25 };
 
-const LEGIBLE_FONT = 18;
-/** Other text wraps, but a table's columns must stay aligned. */
-const MIN_TABLE_FONT = 8;
+/** `max` is for code that has the whole slide. Below `min`, code is cut instead. */
+const FONT = { max: 25, legible: 18, min: 14 };
+/** In characters. A wrapped line keeps at least half of the narrow panel. */
+const MAX_HANG = 14;
 /** There are few widths, so that the picture rarely moves between steps. */
 const WIDTHS = { narrow: 340, medium: 400, wide: 580 };
 
-export type PanelWidth = keyof typeof WIDTHS;
+type SideWidth = keyof typeof WIDTHS;
+/** `full` takes the picture's place. */
+export type PanelWidth = SideWidth | "full";
+
+export interface CodeArea extends Readonly<Record<"width" | "height", number>> {
+  /** A device's smallest font size, which may exceed the slide's. */
+  readonly minFont?: number;
+}
+
+export interface CodeLayout {
+  readonly font: number;
+  readonly leading: number;
+  /** Each page has one or two columns. All but the last leave a row for the number of the remaining lines. */
+  readonly pages: readonly (readonly (readonly CodeLine[])[])[];
+}
+
+interface Style extends Omit<CodeLayout, "pages"> {
+  readonly columns: 1 | 2;
+}
 
 const contentOf = (lines: readonly CodeLine[]): readonly string[] =>
   lines.flatMap(({ text, role }) => (role ? [] : text));
 const longest = (rows: readonly string[]): number => rows.reduce((max, row) => Math.max(max, row.length), 1);
 
-/** Only a command's output may take half of the slide. */
-export function panelWidth(lines: readonly CodeLine[]): PanelWidth {
+/** Other text wraps, but a table's columns must stay aligned. Blank lines separate the tables of several kinds. */
+export const hasTable = (lines: readonly CodeLine[]): boolean =>
+  isTable(contentOf(lines).filter((row) => row !== "" && !row.startsWith("$ ")));
+
+export const indentOf = ({ text }: CodeLine): number => text.length - text.trimStart().length;
+
+/** The indentation of a line's further rows, in characters. */
+export const hangOf = (line: CodeLine): number => (line.role ? 0 : Math.min(indentOf(line) + 2, MAX_HANG));
+
+/** A command or a note wraps between its words, and other text anywhere. */
+function rowsOf(line: CodeLine, chars: number): number {
+  const { text, role } = line;
+  if (!role) return 1 + Math.ceil(Math.max(0, text.length - chars) / Math.max(1, chars - hangOf(line)));
+  let [rows, used] = [1, 0];
+  for (const { length } of text.split(/(?<= )/)) {
+    if (used > 0 && used + length > chars) [rows, used] = [rows + 1, 0];
+    for (used += length; used > chars; used -= chars) rows++;
+  }
+  return rows;
+}
+
+function gridOf(area: CodeArea, { font, leading, columns }: Style): Record<"chars" | "rows", number> {
+  const width = (area.width - 2 * PADDING.x - (columns - 1) * COLUMN_GAP) / columns;
+  return {
+    chars: Math.max(1, Math.floor(width / (font * CHAR_WIDTH))),
+    rows: Math.floor((area.height - 2 * PADDING.y) / (font * leading)),
+  };
+}
+
+/** The index after the last of the lines from `start` on that fit in `rows`. */
+function endOf(heights: readonly number[], start: number, rows: number): number {
+  let [end, left] = [start, rows];
+  while ((left -= heights[end] ?? Infinity) >= 0) end++;
+  return end;
+}
+
+/** A space of indentation at the top of the second column is as bad as moving the break by this many lines. */
+const LINES_PER_SPACE = 2;
+
+/** Breaks near the middle, before a line that is indented little, so that a block stays with its key. */
+function inTwoColumns(lines: readonly CodeLine[], first: number, last: number): (readonly CodeLine[])[] {
+  const costOf = (at: number): number => {
+    const line = lines[at];
+    return line?.text ? LINES_PER_SPACE * indentOf(line) + Math.abs(at - 0.25 - lines.length / 2) : Infinity;
+  };
+  let best = last;
+  for (let at = Math.max(1, first); at < last; at++) if (costOf(at) < costOf(best)) best = at;
+  return [lines.slice(0, best), lines.slice(best)];
+}
+
+/** The lines as one page, if they fit. */
+function onePage(lines: readonly CodeLine[], area: CodeArea, style: Style): CodeLayout["pages"] | undefined {
+  const { chars, rows } = gridOf(area, style);
+  if (lines.length > rows * style.columns) return undefined;
+  const heights = lines.map((line) => rowsOf(line, chars));
+  const last = endOf(heights, 0, rows);
+  if (last === lines.length) return [[lines]];
+  const first = lines.length - endOf(heights.toReversed(), 0, rows);
+  return style.columns === 2 && first <= last ? [inTwoColumns(lines, first, last)] : undefined;
+}
+
+function paginate(lines: readonly CodeLine[], area: CodeArea, style: Style): CodeLayout {
+  const { chars, rows } = gridOf(area, style);
+  const heights = lines.map((line) => rowsOf(line, chars));
+  // A key at the end of a column would lose its block.
+  const breakAfter = (start: number, available: number): number => {
+    const end = Math.max(start + 1, endOf(heights, start, available));
+    const [before, after] = [lines[end - 1], lines[end]];
+    return end > start + 1 && before && after && indentOf(after) > indentOf(before) ? end - 1 : end;
+  };
+  const pages = [];
+  for (let start = 0; start < lines.length;) {
+    const middle = style.columns === 2 ? breakAfter(start, rows) : start;
+    const isLast = endOf(heights, middle, rows) >= lines.length;
+    const end = isLast ? lines.length : breakAfter(middle, rows - 1);
+    pages.push([lines.slice(start, middle), lines.slice(middle, end)].filter(({ length }) => length > 0));
+    start = end;
+  }
+  return { font: style.font, leading: style.leading, pages };
+}
+
+/** Splits a line that is longer than a column, so that a page can end within it. */
+function withinColumns(lines: readonly CodeLine[], area: CodeArea, style: Style): readonly CodeLine[] {
+  const { chars, rows } = gridOf(area, style);
+  const size = Math.max(1, rows - 1) * Math.max(1, chars - MAX_HANG);
+  return lines.flatMap((line) =>
+    rowsOf(line, chars) < Math.max(2, rows)
+      ? line
+      : Array.from({ length: Math.ceil(line.text.length / size) }, (_, at) => ({
+          ...line,
+          text: line.text.slice(at * size, (at + 1) * size),
+        })),
+  );
+}
+
+const fontsBetween = (max: number, min: number): readonly number[] =>
+  Array.from({ length: Math.max(0, Math.floor(2 * (max - min))) + 1 }, (_, at) =>
+    Math.max(min, max - at / 2),
+  );
+
+/** The first style that fits: unwrapped before wrapped, one column before two, and a large font before a small one. */
+function fitOnePage(
+  lines: readonly CodeLine[],
+  area: CodeArea,
+  fonts: readonly number[],
+  isFull: boolean,
+): CodeLayout | undefined {
+  const length = longest(contentOf(lines));
+  const smallest = Math.min(...fonts);
+  const leadings = smallest < FONT.legible ? [LEADING.tight] : [LEADING.normal, LEADING.tight];
+  // Text that wraps anyway needs as few breaks as possible.
+  const wrappedFonts = fonts.filter((font) => font <= Math.max(FONT.legible, smallest));
+  const attempts = (hasTable(lines) ? [false] : [false, true]).flatMap((wraps) =>
+    (isFull ? ([1, 2] as const) : ([1] as const)).flatMap((columns) =>
+      leadings.map((leading) => ({ wraps, columns, leading })),
+    ),
+  );
+  for (const { wraps, ...attempt } of attempts)
+    for (const font of wraps ? wrappedFonts : fonts) {
+      const style = { ...attempt, font };
+      const pages = (wraps || length <= gridOf(area, style).chars) && onePage(lines, area, style);
+      if (pages) return { font, leading: style.leading, pages };
+    }
+  return undefined;
+}
+
+const fitsLegibly = (lines: readonly CodeLine[], width: number): boolean =>
+  fitOnePage(lines, { width, height: PICTURE.h }, [FONT.legible], false) !== undefined;
+
+/** The panel's width beside the picture. Only a command's output starts at half of the slide. */
+export function sideWidth(lines: readonly CodeLine[]): SideWidth {
   const widthOf = (rows: readonly string[]): number =>
-    longest(rows) * CHAR_WIDTH * LEGIBLE_FONT + 2 * PADDING.x;
+    longest(rows) * CHAR_WIDTH * FONT.legible + 2 * PADDING.x;
   const needed = widthOf(contentOf(lines));
   // A command wraps between its words.
   const words = lines.flatMap(({ text, role }) => (role === "command" ? text.split(" ") : []));
-  if (Math.max(needed, widthOf(words)) <= WIDTHS.narrow) return "narrow";
-  return needed > WIDTHS.medium && lines[0]?.role === "command" ? "wide" : "medium";
+  const isNarrow = Math.max(needed, widthOf(words)) <= WIDTHS.narrow;
+  if (needed > WIDTHS.medium && lines[0]?.role === "command") return "wide";
+  if (isNarrow && fitsLegibly(lines, WIDTHS.narrow)) return "narrow";
+  return needed <= WIDTHS.medium || fitsLegibly(lines, WIDTHS.medium) ? "medium" : "wide";
 }
 
-/** The largest font size at which the lines fit. If they do not, `count` leaves a row for the number of the others. */
-export function fitLines(
-  lines: readonly CodeLine[],
-  panel: Readonly<Record<"width" | "height", number>>,
-): Readonly<Record<"font" | "count", number>> {
-  const [width, height] = [panel.width - 2 * PADDING.x, panel.height - 2 * PADDING.y];
-  const content = contentOf(lines);
-  const minFont = lines[0]?.role === "command" && isTable(content) ? MIN_TABLE_FONT : LEGIBLE_FONT;
-  const unwrapped = Math.floor((2 * width) / (longest(content) * CHAR_WIDTH)) / 2;
-  const countAt = (font: number, spareRows: number): number => {
-    const columns = Math.max(1, Math.floor(width / (font * CHAR_WIDTH)));
-    let rows = Math.floor(height / (font * LINE_HEIGHT)) - spareRows;
-    const cut = lines.findIndex(({ text }) => (rows -= Math.ceil(Math.max(1, text.length) / columns)) < 0);
-    return cut < 0 ? lines.length : cut;
+/** It depends on the lines alone, so that all screens agree on whether a step has a picture. */
+export function panelWidth(lines: readonly CodeLine[]): PanelWidth {
+  const width = sideWidth(lines);
+  if (fitsLegibly(lines, WIDTHS[width])) return width;
+  return fitsLegibly(lines, WIDTHS.wide) ? "wide" : "full";
+}
+
+/** Tries two columns if `isFull`, then a smaller font, and only then further pages. */
+export function fitLines(lines: readonly CodeLine[], area: CodeArea, isFull: boolean): CodeLayout {
+  const min = Math.max(FONT.min, area.minFont ?? 0);
+  const legible = Math.max(FONT.legible, min);
+  const fitted =
+    fitOnePage(lines, area, fontsBetween(isFull ? FONT.max : PANEL_FONT, legible), isFull) ??
+    fitOnePage(lines, area, fontsBetween(legible, min), isFull);
+  if (fitted) return fitted;
+  const paged = (columns: 1 | 2): CodeLayout => {
+    const style = { font: min, leading: LEADING.tight, columns };
+    return paginate(withinColumns(lines, area, style), area, style);
   };
-  let font = Math.max(minFont, Math.min(unwrapped, MAX_FONT));
-  while (font > LEGIBLE_FONT && countAt(font, 0) < lines.length) font -= 0.5;
-  return { font, count: countAt(font, 0) === lines.length ? lines.length : countAt(font, 1) };
+  const single = paged(1);
+  const double = isFull && !hasTable(lines) ? paged(2) : single;
+  return double.pages.length < single.pages.length ? double : single;
+}
+
+/** A text slide's code block that would not fit at its usual size has more lines, or is a table with longer ones. */
+const MAX_PLAIN_BLOCK = { lines: 14, chars: 72 };
+
+export const isLongBlock = (lines: readonly CodeLine[]): boolean =>
+  lines.length > MAX_PLAIN_BLOCK.lines ||
+  (longest(contentOf(lines)) > MAX_PLAIN_BLOCK.chars && hasTable(lines));
+
+/** The height at which a text slide's code is legible, up to that of a picture, and the height that it can use. */
+export function blockHeights(lines: readonly CodeLine[]): Readonly<Record<"min" | "max", number>> {
+  const heightOf = (style: Style): number => {
+    const { chars } = gridOf({ width: PICTURE.w, height: 0 }, style);
+    const rows = lines.reduce((sum, line) => sum + rowsOf(line, chars), 0);
+    return Math.ceil(rows / style.columns) * style.font * style.leading + 2 * PADDING.y + 1;
+  };
+  const legible = { font: FONT.legible, leading: LEADING.tight };
+  const single = heightOf({ ...legible, columns: 1 });
+  return {
+    min: Math.min(PICTURE.h, single, hasTable(lines) ? single : heightOf({ ...legible, columns: 2 })),
+    max: heightOf({ font: FONT.max, leading: LEADING.normal, columns: 1 }),
+  };
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { fitLines, panelWidth, type CodeLine } from "./code-layout";
+import { fitLines, isLongBlock, panelWidth, type CodeLine } from "./code-layout";
 import { excerptLines } from "./excerpt-lines";
 
 const deployment = (images: readonly string[], readyReplicas?: number): unknown => ({
@@ -48,12 +48,49 @@ it("marks the changed one of two equal lines, and a field that was removed", () 
 
 const repeated = (count: number, text: string): CodeLine[] => Array.from({ length: count }, () => ({ text }));
 const PANEL = { width: 340, height: 496 };
+const SLIDE = { width: 1184, height: 496 };
+const COMMAND: CodeLine = { text: "$ cat shop.yaml", role: "command" };
 
-it("shrinks YAML to 18 px, and then leaves a row for the count of the remaining lines", () => {
-  expect(fitLines(repeated(12, "a: b"), PANEL)).toEqual({ font: 21, count: 12 });
-  expect(fitLines(repeated(17, "a: b"), PANEL)).toEqual({ font: 18.5, count: 17 });
-  expect(fitLines(repeated(40, "a: b"), PANEL)).toEqual({ font: 18, count: 16 });
-  expect(fitLines(repeated(40, "a".repeat(50)), PANEL)).toEqual({ font: 18, count: 8 });
+/** The font, and the number of lines in each column of each page. */
+function fitted(...args: Parameters<typeof fitLines>): readonly [number, ...number[][]] {
+  const { font, pages } = fitLines(...args);
+  return [font, ...pages.map((columns) => columns.map(({ length }) => length))];
+}
+
+it("keeps code beside the picture for as long as it fits at 18 px", () => {
+  expect([12, 17, 20].map((count) => fitted(repeated(count, "a: b"), PANEL, false))).toEqual([
+    [21, [12]],
+    [18.5, [17]],
+    [18.5, [20]],
+  ]);
+  expect([20, 21].map((count) => panelWidth(repeated(count, "a: b")))).toEqual(["narrow", "full"]);
+  expect([8, 15].map((count) => panelWidth(repeated(count, "a".repeat(45))))).toEqual(["medium", "wide"]);
+});
+
+it("gives long code two columns, then shrinks it to 14 px, and only then adds pages", () => {
+  const layouts = [34, 46, 60].map((count) => fitted([COMMAND, ...repeated(count, "a: b")], SLIDE, true));
+  expect(layouts).toEqual([
+    [20.5, [18, 17]],
+    [15.5, [24, 23]],
+    [14, [26, 25], [10]],
+  ]);
+});
+
+it("starts the second column with a line that is indented little", () => {
+  const lines = [...repeated(13, "    a: b"), { text: "spec:" }, ...repeated(15, "    a: b")];
+  expect(fitLines(lines, SLIDE, true).pages[0]?.[1]?.[0]).toEqual({ text: "spec:" });
+});
+
+it("loses no text on any number of pages, also of one long line or in a tiny box", () => {
+  const lines = [COMMAND, ...repeated(200, "  key: value"), { text: "x".repeat(9000) }];
+  const textOf = (all: readonly CodeLine[]): string => all.map(({ text }) => text).join("");
+  for (const area of [SLIDE, { ...PANEL, minFont: 17 }, { width: 20, height: 10 }])
+    expect(textOf(fitLines(lines, area, area === SLIDE).pages.flat(2))).toBe(textOf(lines));
+});
+
+it("leaves a text slide's short code block as it is", () => {
+  const blocks = [repeated(14, "a: b"), repeated(15, "a: b"), repeated(2, "web-1  Ok ".repeat(8))];
+  expect(blocks.map(isLongBlock)).toEqual([false, true, true]);
 });
 
 it("widens the panel for a command's long word", () => {
@@ -66,9 +103,12 @@ it("widens the panel for a command's long word", () => {
   ]);
 });
 
-it("gives only a command's output the wide panel, and shrinks its table instead of wrapping it", () => {
-  const table = repeated(3, "web-1  Ok ".repeat(8));
-  const lines = [{ text: "$ kubectl get pods", role: "command" } as const, ...table];
-  expect([panelWidth(table), panelWidth(lines)]).toEqual(["medium", "wide"]);
-  expect(fitLines(lines, { ...PANEL, width: 580 })).toEqual({ font: 11, count: 4 });
+it("gives a wide table the whole slide instead of shrinking or wrapping it", () => {
+  const table = (cells: number): CodeLine[] => [COMMAND, ...repeated(3, "web-1  Ok ".repeat(cells))];
+  expect([4, 8].map((cells) => panelWidth(table(cells)))).toEqual(["wide", "full"]);
+  expect(panelWidth([...table(8), { text: "" }, ...table(8).slice(1)])).toBe("full");
+  expect([8, 12].map((cells) => fitted(table(cells), SLIDE, true))).toEqual([
+    [23.5, [4]],
+    [15.5, [4]],
+  ]);
 });

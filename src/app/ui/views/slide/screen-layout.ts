@@ -3,7 +3,7 @@ import type { Size } from "../shared/kit/geometry";
 
 /** A slide on a projector, and its picture (px). */
 export const PROJECTOR: Size = { w: 1280, h: 720 };
-const PICTURE: Size = { w: 1184, h: 496 };
+export const PICTURE: Size = { w: 1184, h: 496 };
 /** A smaller or an upright box gets the stacked layout. */
 const MIN_WIDE: Size = { w: 760, h: 440 };
 /** The stacked layout has a phone's unit, and that of a projector from this size on. */

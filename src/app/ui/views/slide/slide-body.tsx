@@ -8,6 +8,7 @@ import { publicPage } from "../../core/settings/hosted-page";
 import { withCodeSpans } from "./code-spans";
 import { HomeworkAddress, HomeworkCode, HomeworkHostField } from "./homework-code";
 import { homeworkLink } from "./homework-link";
+import { withLongCode } from "./long-code-block";
 import { useFittedText } from "../shared/use-fitted-text";
 import { useRevealed } from "./use-revealed";
 import "./content.css";
@@ -20,9 +21,11 @@ export interface SlideBodyProps {
   readonly hasTitle?: boolean;
   /** On the teacher's own page, which can ask for the address of a hosted copy. */
   readonly hasControls?: boolean;
+  /** The text scrolls, so its code needs no columns. */
+  readonly isStacked?: boolean;
 }
 
-export function SlideBody({ hasTitle = false, hasControls = false }: SlideBodyProps): ReactNode {
+export function SlideBody({ hasTitle = false, hasControls = false, isStacked = false }: SlideBodyProps): ReactNode {
   const title = useSlide(({ slide }) => slide?.title ?? "");
   const body = useSlide(({ slide }) => slide?.body);
   const { markdown = "", isTitle = false } = body ?? {};
@@ -46,7 +49,7 @@ export function SlideBody({ hasTitle = false, hasControls = false }: SlideBodyPr
       {link && link.page !== "own" && !isTitle && <HomeworkCode href={link.href} />}
       <div ref={prose} className="slide-prose **:data-unrevealed:invisible">
         <LinkBase value={hostedAt}>
-          <Markdown text={markdown} />
+          <Markdown text={markdown} pens={isStacked ? undefined : withLongCode} />
         </LinkBase>
         {link && <HomeworkAddress {...link} />}
       </div>

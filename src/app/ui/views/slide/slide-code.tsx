@@ -1,24 +1,25 @@
-/** The panel beside a slide's picture: fields of live objects, or a command and its output. */
+/** The panel beside a slide's picture, or in its place: fields of live objects, or a command and its output. */
 import { useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import type { Slide, SlideCode as Code } from "../../../../shared/contracts/slides";
 import { slideMessages } from "../../../i18n/slide";
+import { Button } from "../../core/components/button";
 import { narrowTable } from "../../core/components/command-output";
 import { Loading } from "../../core/components/loading";
-import { styleVars } from "../../core/components/style-vars";
-import { useSizeInEm } from "../../core/hooks/use-size";
+import { hasGridPanel, hasLayer } from "../../core/navigation/layers";
+import { useNavigation } from "../../core/navigation/navigation";
 import { useSlide } from "../../core/session/slide";
-import { fitLines, MAX_FONT, panelWidth, type CodeLine } from "./code-layout";
+import { fitLines, hasTable, panelWidth, sideWidth, type CodeLine } from "./code-layout";
+import { CodePages, unbroken, useCodeArea, withinLimit } from "./code-pages";
+import { useAside } from "./use-aside";
 import { useExcerpts } from "./use-excerpts";
-import "./content.css";
-
-/** A stacked panel scrolls, and shows at most this many lines. */
-const MAX_STACKED_LINES = 100;
 
 export interface SlideCodeProps {
   /** The panel lies above the picture. */
   readonly isStacked: boolean;
   /** The cluster is not yet at the slide's step. */
   readonly isLoading?: boolean;
+  /** Only the app has these screens, on which the teacher can open other panels. */
+  readonly screen?: "projector" | "editor";
 }
 
 interface PanelProps extends SlideCodeProps {
@@ -26,49 +27,67 @@ interface PanelProps extends SlideCodeProps {
   readonly lines: readonly CodeLine[];
 }
 
-const Line = ({ text, role, isChanged, isSticky }: CodeLine): ReactNode => (
-  <>
-    {isChanged && <span className="sr-only select-none">{slideMessages().changed} </span>}
-    <span
-      data-line={role ?? ""}
-      data-changed={isChanged}
-      className={isSticky ? "sticky -top-1.5 bg-(--zone)" : undefined}
-    >{`${text}\n`}</span>
-  </>
-);
+/** True if the teacher is working with the picture, so that code may not replace it. */
+function useNeedsPicture(screen: SlideCodeProps["screen"]): boolean {
+  const isInterrupted = useSlide(({ slide }) => slide?.isInterrupted === true);
+  const hasPanel = useNavigation(
+    (state) => hasGridPanel(state) || hasLayer(state, "dock") || hasLayer(state, "browser"),
+  );
+  return isInterrupted || screen === "editor" || (screen === "projector" && hasPanel);
+}
 
-function Panel({ kind, lines, isStacked, isLoading }: PanelProps): ReactNode {
+/** Shows the first changed line, or else the start. */
+function scrollToChange(box: HTMLElement, isStacked: boolean): void {
+  const top = box.querySelector<HTMLElement>("[data-changed]")?.offsetTop ?? 0;
+  const height = Math.max(1, box.clientHeight);
+  box.scrollTo(0, isStacked ? top - height / 2 : top - (top % height));
+}
+
+function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelProps): ReactNode {
   const words = slideMessages();
+  const lines = withinLimit(allLines);
   const ref = useRef<HTMLDivElement>(null);
-  const size = useSizeInEm(ref);
+  const area = useCodeArea(ref);
+  const step = useSlide(({ slide }) => `${slide?.index}.${slide?.step}`);
+  const [stepWithPicture, setStepWithPicture] = useState("");
+  const needsPicture = useNeedsPicture(screen);
+  const needed = panelWidth(lines);
+  const wanted = needed === "full" && (needsPicture || stepWithPicture === step) ? sideWidth(lines) : needed;
   // The picture keeps its size while the next lines load.
-  const [width, setWidth] = useState(() => panelWidth(lines));
-  if (!isLoading && width !== panelWidth(lines)) setWidth(panelWidth(lines));
-  const { font, count } =
-    size && !isStacked
-      ? fitLines(lines, { width: size.width * MAX_FONT, height: size.height * MAX_FONT })
-      : { font: MAX_FONT, count: MAX_STACKED_LINES };
+  const [width, setWidth] = useState(wanted);
+  if (!isLoading && width !== wanted) setWidth(wanted);
+  const isFull = width === "full";
   const firstChange = lines.findIndex(({ isChanged }) => isChanged);
   useLayoutEffect(() => {
-    const line = firstChange < 0 ? null : ref.current?.querySelector<HTMLElement>("[data-changed]");
-    if (line && size) ref.current?.scrollTo(0, line.offsetTop - ref.current.clientHeight / 2);
-  }, [firstChange, size]);
+    if (ref.current && area) scrollToChange(ref.current, isStacked);
+  }, [firstChange, area, step, isStacked]);
   return (
     <div
       ref={ref}
       role="group"
       aria-label={words[kind]}
       tabIndex={0}
+      className="code-box"
       data-slide-code={kind}
       data-width={isStacked ? undefined : width}
+      data-replaces-picture={isFull || undefined}
+      data-table={hasTable(lines) || undefined}
     >
-      <pre translate="no" style={styleVars({ "--fit": font / MAX_FONT })}>
-        {lines.slice(0, count).map((line, at) => (
-          <Line key={at} {...line} />
-        ))}
-        {count < lines.length && <Line text={words.moreLines(lines.length - count)} role="note" />}
-      </pre>
-      {isLoading && <Loading />}
+      {needed === "full" && !needsPicture && (
+        <Button
+          className={
+            isStacked
+              ? "sticky left-0 mb-1 flex-none self-start"
+              : "absolute right-2 bottom-2 z-1 in-data-preview:hidden"
+          }
+          data-picture-toggle={screen ?? "device"}
+          onClick={() => setStepWithPicture(isFull ? step : "")}
+        >
+          {isFull ? words.showPicture : words.enlargeCode}
+        </Button>
+      )}
+      <CodePages {...(area && !isStacked ? fitLines(lines, area, isFull) : unbroken(lines))} />
+      {isLoading && <Loading floating />}
     </div>
   );
 }
@@ -77,7 +96,7 @@ function Excerpts(
   props: SlideCodeProps & { readonly slide: Slide; readonly code: Extract<Code, { kind: "yaml" }> },
 ): ReactNode {
   const lines = useExcerpts(props.code, props.slide, props.isLoading === true);
-  return <Panel kind="yaml" lines={lines ?? []} isStacked={props.isStacked} isLoading={!lines} />;
+  return <Panel {...props} kind="yaml" lines={lines ?? []} isLoading={!lines} />;
 }
 
 function outputLines(output: string | null): readonly CodeLine[] {
@@ -90,9 +109,10 @@ function outputLines(output: string | null): readonly CodeLine[] {
 
 export function SlideCode(props: SlideCodeProps): ReactNode {
   const slide = useSlide((state) => (state.slide?.code && !state.slide.body ? state.slide : null));
-  if (!slide?.code) return null;
+  const aside = useAside();
+  if (!slide?.code || (aside && props.screen === "projector")) return null;
   if (slide.code.kind === "yaml") return <Excerpts {...props} slide={slide} code={slide.code} />;
   const { line, output } = slide.code;
   const lines = [{ text: `$ ${line}`, role: "command" } as const, ...outputLines(output)];
-  return <Panel kind="command" lines={lines} isStacked={props.isStacked} isLoading={output === null} />;
+  return <Panel {...props} kind="command" lines={lines} isLoading={output === null} />;
 }

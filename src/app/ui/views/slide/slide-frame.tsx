@@ -2,17 +2,22 @@
 import type { ReactNode } from "react";
 import { deckMessages } from "../../../i18n/deck";
 import { slideMessages } from "../../../i18n/slide";
+import { dockTabOf, findLayer, hasLayer, viewOf } from "../../core/navigation/layers";
+import { useNavigation } from "../../core/navigation/navigation";
 import { useSlide } from "../../core/session/slide";
 import { withCodeSpans } from "./code-spans";
 import { SlideCaption, type CaptionOptions } from "./slide-caption";
 import { SlidePointers } from "./slide-pointers";
 import { SlideProblems } from "./slide-problems";
 import { SlideStatus } from "./slide-status";
+import { useAside } from "./use-aside";
 import { useFittedText } from "../shared/use-fitted-text";
 import "./slide.css";
 import "./content.css";
 import "./stacked.css";
 import "./views.css";
+import "./code.css";
+import "./aside.css";
 
 function Title({ title }: { readonly title: string }): ReactNode {
   const box = useFittedText(title);
@@ -21,6 +26,22 @@ function Title({ title }: { readonly title: string }): ReactNode {
       <h1 data-slide-title>{withCodeSpans(title)}</h1>
     </div>
   );
+}
+
+/** The teacher's panels, for the style sheets. With `:has()` instead, each change of the picture would restyle it all. */
+function usePanelAttributes(): Readonly<Record<`data-${string}`, string | true | undefined>> {
+  const hasBody = useSlide(({ slide }) => slide?.body !== undefined);
+  const hasCard = useNavigation(
+    (state) => viewOf(state).name === "machines" && !hasLayer(state, "inspector"),
+  );
+  const hasDock = useNavigation((state) => dockTabOf(state) !== null);
+  const showsYaml = useNavigation((state) => findLayer(state, "inspector")?.tab === "yaml");
+  return {
+    "data-aside": useAside(),
+    "data-has-card": (hasCard && !hasBody) || undefined,
+    "data-has-dock": hasDock || undefined,
+    "data-shows-yaml": showsYaml || undefined,
+  };
 }
 
 export interface SlideFrameProps extends CaptionOptions {
@@ -34,12 +55,13 @@ export function SlideFrame({ onOverview, showsProblems = false, ...options }: Sl
   const slide = useSlide((state) => state.slide);
   const isAdvanced = useSlide((state) => state.isAdvanced);
   const position = slide && deckMessages().position(slide.index + 1, slide.count);
+  const panels = usePanelAttributes();
   // Only on the projector do the header and the caption lie outside another landmark.
   const Header = onOverview ? "header" : "div";
   // Both keep their height without a slide, so that the view is laid out only once.
   return (
     <>
-      <Header className="slide-header">
+      <Header className="slide-header" {...(onOverview && panels)}>
         {slide && (
           <>
             {slide.body?.isTitle ? <div className="slide-title" /> : <Title title={slide.title} />}

@@ -6,7 +6,7 @@ import { trackAt } from "../../core/playback/tracks";
 import { leaveInside } from "../../core/navigation/inside";
 
 const FRAME = clsx(
-  "tour contents text-[clamp(17px,1.5vw,34px)] leading-tight in-[.work:has(>[data-deck])]:text-[15px]",
+  "tour contents text-[clamp(17px,1.5vw,34px)] leading-tight in-data-edits-deck:text-[15px]",
   "present:text-[clamp(20px,1.75vw,40px)] stacked:text-[15px]",
   "buttons:h-[1.8em] buttons:flex-none buttons:rounded-[0.5em] buttons:border-transparent",
   "buttons:bg-card2 buttons:px-[0.5em] buttons:text-ink",

@@ -1,8 +1,9 @@
-/** Reads a text slide's body and the code panel as paragraphs, lists, tables and code. */
+/** Reads a text slide's body as paragraphs, lists, tables and code. */
 import type { Block, Box, Paragraph, TableBlock, TextBlock, TextRun } from "../types";
+import { readCodePages } from "./code-blocks";
 import { boxOf, hexOf, runsOf, styleOf, textBoxOf } from "./text-runs";
 
-const BLOCKS = "p, h4, ul, ol, li, blockquote, pre, table, thead, tbody, tr";
+const BLOCKS = "p, h4, ul, ol, li, blockquote, pre, [data-code-block], table, thead, tbody, tr";
 
 const lengthOf = (element: Element, property: string): number =>
   Number.parseFloat(getComputedStyle(element).getPropertyValue(property)) || 0;
@@ -32,6 +33,8 @@ function paragraphsOf(
 ): readonly Paragraph[] {
   if (parent.matches("[data-unrevealed]")) return [];
   if (parent.matches("pre")) return codeLines(parent);
+  if (parent.matches("[data-code-block]"))
+    return readCodePages(parent)[0]?.flatMap((one) => one.paragraphs) ?? [];
   const paragraphs: Paragraph[] = [];
   let runs: TextRun[] = [];
   const endLine = (): void => {
@@ -55,8 +58,8 @@ function paragraphsOf(
   return paragraphs;
 }
 
-function codeBlock(panel: Element, paragraphs: readonly Paragraph[], inset = 0): TextBlock {
-  const padding = { x: lengthOf(panel, "padding-left") + inset, y: lengthOf(panel, "padding-top") };
+function codeBlock(panel: Element, paragraphs: readonly Paragraph[]): TextBlock {
+  const padding = { x: lengthOf(panel, "padding-left"), y: lengthOf(panel, "padding-top") };
   const fill = hexOf(getComputedStyle(panel).backgroundColor);
   return { kind: "text", box: boxOf(panel), paragraphs, panel: { fill, padding } };
 }
@@ -87,13 +90,9 @@ export function readBody(prose: Element): readonly Block[] {
     if (node instanceof HTMLTableElement) blocks.push(...textBlock(prose, text.splice(0)), tableBlock(node));
     else if (node instanceof HTMLPreElement)
       blocks.push(...textBlock(prose, text.splice(0)), codeBlock(node, codeLines(node)));
+    else if (node instanceof Element && node.matches("[data-code-block]"))
+      blocks.push(...textBlock(prose, text.splice(0)), ...(readCodePages(node)[0] ?? []));
     else text.push(node);
   }
   return [...blocks, ...textBlock(prose, text)];
-}
-
-export function readCodePanel(panel: Element): TextBlock {
-  const lines = [...panel.querySelectorAll("[data-line]")];
-  const paragraphs = lines.map((line) => codeLine(line.textContent.trimEnd(), line));
-  return codeBlock(panel, paragraphs, lines[0] && lengthOf(lines[0], "padding-right"));
 }

@@ -2,7 +2,8 @@
 import { assertDefined } from "../../../../../shared/assert";
 import type { CaptionText } from "../../../../i18n/captions";
 import type { SlideLayout } from "../types";
-import { readBody, readCodePanel } from "./slide-blocks";
+import { readCodePages } from "./code-blocks";
+import { readBody } from "./slide-blocks";
 import { boxOf, hexOf, textBoxOf } from "./text-runs";
 
 /** Arrows, outlines and shadows reach this far beyond the view (px). */
@@ -16,11 +17,14 @@ export function readLayout(): SlideLayout {
   const labels = findAll("[data-slide-answer], [data-slide-elapsed], .slide-header p, .slide-dots");
   const [body] = findAll("[data-slide-body]");
   const [code] = findAll("[data-slide-code]");
+  const [firstPage, ...laterPages] = code ? readCodePages(code) : [];
+  const isCodeOnly = code?.matches("[data-replaces-picture]") === true;
   return {
     background: hexOf(getComputedStyle(find("[data-slide]")).backgroundColor),
     view: boxOf(body ?? find(".stage-grid"), VIEW_BLEED),
-    body: body && readBody(find(".slide-prose")),
-    code: code && readCodePanel(code),
+    body: isCodeOnly ? firstPage : body && readBody(find(".slide-prose")),
+    code: isCodeOnly ? undefined : firstPage?.[0],
+    laterCode: [...laterPages, ...findAll("[data-code-block]").flatMap((box) => readCodePages(box).slice(1))],
     title: textBoxOf(find(".slide-title:has(h1), [data-slide-body] > h1")),
     caption: textBoxOf(find("[data-slide-caption]"), findAll("[data-slide-caption] > p")),
     labels: labels.map((label) => textBoxOf(label)),

@@ -6,10 +6,11 @@ import { onRecordedFrames, showPresent } from "../../../core/scene/displayed-sce
 import { fromSnapshot } from "../../../core/scene/indexed-scene";
 import { showMomentView } from "../../../core/session/moment";
 import { showMomentStep, slideOf, stepsOfMoment, type SlideStep } from "../../../core/slides/moment-steps";
-import { slideShown, type Slide } from "../../../core/session/slide";
+import { slideShown, useSlide, type Slide } from "../../../core/session/slide";
 import { displayClock, requestPaint } from "../../../core/scene/ticker";
 import { sendToWorker } from "../../../core/session/worker-connection";
 import type { CaptureJob, HandoutText, RecordedBeat, StepCaption } from "../types";
+import { readCodeLines } from "./code-blocks";
 import { readCaption } from "./slide-text";
 import { setBreakpoint } from "../../../core/playback/controls";
 import { captionTextOf, shortCaption } from "../../../core/playback/story";
@@ -120,7 +121,15 @@ async function* momentSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
 const needsView = ({ text, beat, view }: SlideStep): boolean =>
   !text && (!beat || view.inside !== null || view.tour !== null || view.diagram.view === "sequence");
 
-/** Collects every step's caption, but renders only the steps that need it. */
+/** A handout has the code as text, so its picture gets the whole width. */
+async function removeCode(): Promise<void> {
+  const { slide } = useSlide.getState();
+  if (!slide?.code) return;
+  slideShown({ ...slide, code: undefined });
+  await settle();
+}
+
+/** Collects every step's caption and code, but renders only the steps that need it. */
 async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
   const { moment, position = NO_POSITION } = job;
   const { title, question, body, prose } = moment;
@@ -132,23 +141,38 @@ async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
   );
   const captions: StepCaption[] = [];
   const outcome: StepCaption[] = [];
+  let questionCode: StepCaption["code"];
   const rendered = (): RenderedStep => ({
     count: question ? 2 : 1,
-    handout: { title, question, body, texts, prose, index: position.index, captions, outcome: [...outcome] },
+    handout: {
+      title,
+      question,
+      body,
+      texts,
+      prose,
+      index: position.index,
+      captions,
+      outcome: [...outcome],
+      questionCode,
+    },
   });
-  const add = (list: StepCaption[], caption: CaptionText, elapsed = 0): void =>
-    void list.push({ ...shortCaption(caption), elapsed });
+  const add = (list: StepCaption[], caption: CaptionText, elapsed = 0, code?: StepCaption["code"]): void =>
+    void list.push({ ...shortCaption(caption), elapsed, code });
   for (const [index, step] of steps.entries()) {
     const isAsked = step.question?.state === "asked";
-    const isShown = isAsked || index === steps.length - 1 || needsView(step);
+    const { elapsed, code: source } = slideOf(moment, steps, index, position);
+    const isShown = source !== undefined || isAsked || index === steps.length - 1 || needsView(step);
     if (isShown) {
       showMomentStep(moment, steps, index, position);
       await settle();
     }
-    const { elapsed } = slideOf(moment, steps, index, position);
-    if (isAsked) yield rendered();
-    else if (step.text || !body)
-      add(step.question ? outcome : captions, needsView(step) ? readCaption() : step.caption, elapsed);
+    const code = source && readCodeLines();
+    if (isAsked) {
+      questionCode = code;
+      await removeCode();
+      yield rendered();
+    } else if (step.text || !body)
+      add(step.question ? outcome : captions, needsView(step) ? readCaption() : step.caption, elapsed, code);
   }
   const first = enterViewTrack(job, steps);
   if (first !== undefined) {
@@ -158,6 +182,7 @@ async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
     if (rest.length > 0) viewTrack()?.show(first + rest.length - 1);
     await settle();
   }
+  await removeCode();
   yield rendered();
 }
 

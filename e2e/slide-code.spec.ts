@@ -1,0 +1,98 @@
+/** Long code on a slide, and the panels that take its place. */
+// Covers: app/ui/panels/terminal, app/ui/teach/export, app/ui/views/slide
+import { expect, type Page } from "@playwright/test";
+import { strFromU8, unzipSync } from "fflate";
+import { enterLine, openTerminal, terminalRow } from "./combinations/controls";
+import { SOAK } from "./fixtures/soak";
+import { test } from "./fixtures/tab";
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+const keys = (count: number): string =>
+  Array.from({ length: count }, (_, at) => `key${at + 1}: value`).join("\n");
+
+const DECK = `---
+format: 1
+kind: deck
+title: Long code
+---
+
+## Files
+
+~~~setup
+$ cat > short.yaml <<EOF
+${keys(34)}
+EOF
+$ cat > long.yaml <<EOF
+${keys(70)}
+EOF
+~~~
+
+~~~steps
+- start
+  Two columns.
+  $ cat short.yaml
+- same
+  Two pages.
+  $ cat long.yaml
+- same
+  Beside the picture.
+  yaml: deployment/web spec.replicas
+- same
+  Again.
+  yaml: deployment/web spec.replicas
+~~~
+
+## A block
+
+~~~yaml
+${keys(80)}
+~~~
+`;
+
+async function present(page: Page): Promise<void> {
+  await page.goto("/?present=1");
+  await page.waitForFunction(() => "kubarium" in window);
+  await page.evaluate(async (text) => {
+    await window.kubarium.ready;
+    await window.kubarium.deck.open(text);
+    await window.kubarium.deck.show(0);
+  }, DECK);
+}
+
+test("long code takes the slide, and the terminal takes its place until the next press", async ({ page }) => {
+  await present(page);
+  const code = page.locator("[data-slide-code]");
+  await expect(code.getByText("key34:")).toBeInViewport({ ratio: 1 });
+  await expect(page.locator("#stage")).toBeHidden();
+
+  await page.keyboard.press("PageDown");
+  await code.getByRole("button", { name: "… 20 more lines" }).click();
+  await expect(code.getByText("key70:")).toBeInViewport({ ratio: 1 });
+
+  await page.keyboard.press("PageDown");
+  await expect(code).toHaveAttribute("data-width", "narrow");
+  await openTerminal(page);
+  await expect(code).toHaveCount(0);
+  await enterLine(page, "kubectl describe deployment web");
+  await expect(page.locator(".dock [data-more-lines]")).toBeVisible();
+  await expect(terminalRow(page, /^Name:\s+web/)).toBeVisible();
+  await expect(page.locator(".dock")).toHaveCSS("width", "1184px");
+
+  await page.keyboard.press("PageDown");
+  await expect(page.locator(".dock")).toBeHidden();
+  await expect(code).toContainText("replicas: 3");
+});
+
+test("PowerPoint has all of the code as text", SOAK, async ({ page }) => {
+  await present(page);
+  const bytes = await page.evaluate(async () => {
+    const file = await window.kubarium.export({ source: "deck", format: "pptx" });
+    return [...new Uint8Array(await file.arrayBuffer())];
+  });
+  const counts = Object.entries(unzipSync(Uint8Array.from(bytes)))
+    .filter(([name]) => /^ppt\/slides\/slide\d+\.xml$/.test(name))
+    .map(([, xml]) => strFromU8(xml).match(/<a:t>key\d+: value/g)?.length ?? 0);
+  expect(counts).toHaveLength(7);
+  expect(counts.reduce((sum, count) => sum + count)).toBe(34 + 70 + 80);
+});

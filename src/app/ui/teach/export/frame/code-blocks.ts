@@ -1,0 +1,48 @@
+/** Reads all of the code in the code panel or in a long code block, including the pages that are scrolled away. */
+import type { PrintedLine, TextBlock } from "../types";
+import { boxOf, hexOf, styleOf } from "./text-runs";
+
+const linesIn = (element: Element): readonly HTMLElement[] => [
+  ...element.querySelectorAll<HTMLElement>("[data-line]"),
+];
+
+const textOf = (line: Element): string => line.textContent.trimEnd();
+
+/** For each page, a block for each of its columns, placed as if that page were in view. */
+export function readCodePages(box: Element): readonly (readonly TextBlock[])[] {
+  const { y, height } = boxOf(box);
+  const { backgroundColor, paddingLeft, paddingTop } = getComputedStyle(box);
+  const [fill, bleed] = [hexOf(backgroundColor), { x: Number.parseFloat(paddingLeft), y: 0 }];
+  // Reading a style is slow, and there are few different ones.
+  const styles = new Map<string, ReturnType<typeof styleOf>>();
+  const runOf = (line: HTMLElement) => {
+    const key = `${line.dataset["line"]} ${line.dataset["changed"]}`;
+    const style = styles.get(key) ?? styleOf(line);
+    styles.set(key, style);
+    return { ...style, text: textOf(line) };
+  };
+  const blockOf = (column: Element): TextBlock => {
+    const lines = linesIn(column);
+    const { lineHeight, paddingRight } = getComputedStyle(lines[0] ?? column);
+    const format = { lineHeight: Number.parseFloat(lineHeight), spaceBefore: 0 };
+    const padding = { x: bleed.x + Number.parseFloat(paddingRight), y: Number.parseFloat(paddingTop) };
+    return {
+      kind: "text",
+      box: { ...boxOf(column, bleed), y, height },
+      paragraphs: lines.map((line) => ({ runs: [runOf(line)], ...format })),
+      panel: { fill, padding },
+    };
+  };
+  return [...box.querySelectorAll("[data-code-page]")].map(({ children }) => [...children].map(blockOf));
+}
+
+/** The displayed step's code, for a handout. */
+export function readCodeLines(): readonly PrintedLine[] | undefined {
+  const panel = document.querySelector("[data-slide-code]");
+  if (!panel) return undefined;
+  return linesIn(panel).map((line) => ({
+    text: textOf(line),
+    isCommand: line.matches("[data-line=command]"),
+    isChanged: line.matches("[data-changed]"),
+  }));
+}

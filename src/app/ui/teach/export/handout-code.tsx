@@ -1,0 +1,31 @@
+/** A step's code in a deck's handout. */
+import type { ReactNode } from "react";
+import type { PrintedLine } from "./types";
+
+/** Half of a page's width holds this many characters. */
+const MAX_COLUMN_CHARS = 58;
+
+export const CODE_STYLE = `
+.code { margin: .2em 0 .3em; font-size: .85em; line-height: 1.25 }
+.code > * { display: block }
+.code mark { background: #eee; color: inherit; font-weight: 600 }
+.steps.wide { columns: auto }`;
+
+/** True if the code would wrap in one of two columns. A command may wrap. */
+export const isWideCode = (code: readonly PrintedLine[] = []): boolean =>
+  code.some(({ text, isCommand }) => !isCommand && text.length > MAX_COLUMN_CHARS);
+
+function Line({ text, isCommand, isChanged }: PrintedLine): ReactNode {
+  const Tag = isCommand ? "b" : isChanged ? "mark" : "span";
+  const hang = `${Math.min(text.length - text.trimStart().length + 2, MAX_COLUMN_CHARS / 2)}ch`;
+  return <Tag style={{ paddingLeft: hang, textIndent: `-${hang}` }}>{`${text}\n`}</Tag>;
+}
+
+export const HandoutCode = ({ code }: { readonly code: readonly PrintedLine[] | undefined }): ReactNode =>
+  code && (
+    <pre className="code" translate="no">
+      {code.map((line, at) => (
+        <Line key={at} {...line} />
+      ))}
+    </pre>
+  );
