@@ -56,8 +56,8 @@ async function present(page: Page): Promise<void> {
   await page.evaluate(async (text) => {
     await window.kubarium.ready;
     await window.kubarium.deck.open(text);
-    await window.kubarium.deck.show(0);
   }, DECK);
+  await page.getByRole("button", { name: "Present the deck" }).click();
 }
 
 test("long code takes the slide, and the terminal takes its place until the next press", async ({ page }) => {

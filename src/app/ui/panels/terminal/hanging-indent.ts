@@ -1,7 +1,7 @@
 /** The indentation, and a key whose value is aligned with others, as in `kubectl describe`. */
 const MARGIN = /^( +)(?:[^:]{1,40}: {2,})?/;
 
-/** Breaks each indented line that exceeds `columns`, and continues it below its value. A terminal would start at the left. */
+/** Breaks each indented line that exceeds `columns`, and continues it below its value. */
 export const withHangingIndent = (output: string, columns: number): string =>
   output
     .split("\n")

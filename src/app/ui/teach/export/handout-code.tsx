@@ -9,7 +9,13 @@ export const CODE_STYLE = `
 .code { margin: .2em 0 .3em; font-size: .85em; line-height: 1.25 }
 .code > * { display: block }
 .code mark { background: #eee; color: inherit; font-weight: 600 }
-.steps.wide { columns: auto }`;
+.steps.wide { columns: auto }
+section.long, .long .steps li { break-inside: auto }`;
+
+/** A section with more lines of code may not fit on one page. */
+const MAX_UNBROKEN_LINES = 45;
+
+export const isLongCode = (lines: readonly PrintedLine[]): boolean => lines.length > MAX_UNBROKEN_LINES;
 
 /** True if the code would wrap in one of two columns. A command may wrap. */
 export const isWideCode = (code: readonly PrintedLine[] = []): boolean =>

@@ -5,7 +5,7 @@ import { deckMessages } from "../../../i18n/deck";
 import { exportMessages } from "../../../i18n/exporting";
 import { spanText } from "../../../i18n/units";
 import { Markdown } from "../../core/components/markdown";
-import { CODE_STYLE, HandoutCode, isWideCode } from "./handout-code";
+import { CODE_STYLE, HandoutCode, isLongCode, isWideCode } from "./handout-code";
 import type { HandoutSection } from "./handout-sections";
 import type { StepCaption } from "./types";
 
@@ -191,7 +191,7 @@ function Section(props: SectionProps): ReactNode {
   const isBeside = !body && length > MAX_TEXT_BELOW && codes.length === 0;
   const layout = body?.isTitle ? "title" : isBeside ? "beside" : "below";
   return (
-    <section className={layout} data-handout-slide={index + 1}>
+    <section className={isLongCode(codes.flat()) ? `${layout} long` : layout} data-handout-slide={index + 1}>
       <h2>
         {!body?.isTitle && <span>{index + 1} </span>}
         {title}

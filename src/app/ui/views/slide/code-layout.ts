@@ -108,7 +108,9 @@ function onePage(lines: readonly CodeLine[], area: CodeArea, style: Style): Code
   const last = endOf(heights, 0, rows);
   if (last === lines.length) return [[lines]];
   const first = lines.length - endOf(heights.toReversed(), 0, rows);
-  return style.columns === 2 && first <= last ? [inTwoColumns(lines, first, last)] : undefined;
+  // A larger font is not worth a break in the middle of a block.
+  const choices = style.font > FONT.legible ? 2 : 0;
+  return style.columns === 2 && first + choices <= last ? [inTwoColumns(lines, first, last)] : undefined;
 }
 
 function paginate(lines: readonly CodeLine[], area: CodeArea, style: Style): CodeLayout {

@@ -70,7 +70,7 @@ it("keeps code beside the picture for as long as it fits at 18 px", () => {
 it("gives long code two columns, then shrinks it to 14 px, and only then adds pages", () => {
   const layouts = [34, 46, 60].map((count) => fitted([COMMAND, ...repeated(count, "a: b")], SLIDE, true));
   expect(layouts).toEqual([
-    [20.5, [18, 17]],
+    [19.5, [18, 17]],
     [15.5, [24, 23]],
     [14, [26, 25], [10]],
   ]);

@@ -28,7 +28,7 @@ function Title({ title }: { readonly title: string }): ReactNode {
   );
 }
 
-/** The teacher's panels, for the style sheets. With `:has()` instead, each change of the picture would restyle it all. */
+/** The teacher's panels, for the style sheets. With `:has()`, each change of the picture would restyle it all. */
 function usePanelAttributes(): Readonly<Record<`data-${string}`, string | true | undefined>> {
   const hasBody = useSlide(({ slide }) => slide?.body !== undefined);
   const hasCard = useNavigation(
