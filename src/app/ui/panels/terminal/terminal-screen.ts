@@ -215,6 +215,26 @@ function newHome(terminal: Terminal): HTMLElement {
   return home;
 }
 
+/** @returns a function to call at the start of a command or of a lesson's demonstration */
+function trackOutput(terminal: Terminal, isRunning: () => boolean): (isDemonstrated?: boolean) => void {
+  const beginHeight = trackOutputHeight(terminal);
+  const beginSlideOutput = trackSlideOutput(terminal, isRunning);
+  return (isDemonstrated) => {
+    beginHeight(isDemonstrated);
+    beginSlideOutput();
+  };
+}
+
+function handleEvents(terminal: Terminal, console: Console, rows: LineRefIndex): void {
+  onTerminalEvent((news: TerminalEvent) => {
+    if (news.session !== SESSION) return;
+    if (news.t === "edit") edit(news, console);
+    if (news.t === "browse") browse(news.url);
+    if (news.t === "output" && news.ref) rows.note(news.text, news.ref);
+    console.handleEvent(news.t === "output" ? { ...news, text: outputForSlide(terminal, news.text) } : news);
+  });
+}
+
 let instance: TerminalScreen | undefined;
 
 /** Returns the terminal, creating it on first use. */
@@ -227,12 +247,7 @@ function createTerminalScreen(): TerminalScreen {
   followOutput(terminal);
   const rows = new LineRefIndex();
   const listeners = new Set<() => void>();
-  const beginHeight = trackOutputHeight(terminal);
-  const beginSlideOutput = trackSlideOutput(terminal, () => console.running);
-  const beginOutput = (isDemonstrated?: boolean): void => {
-    beginHeight(isDemonstrated);
-    beginSlideOutput();
-  };
+  const beginOutput = trackOutput(terminal, () => console.running);
   const console: Console = newConsole(terminal, beginOutput, () =>
     listeners.forEach((listener) => listener()),
   );
@@ -244,13 +259,7 @@ function createTerminalScreen(): TerminalScreen {
   terminal.attachCustomKeyEventHandler((event) => handlePageKey(event, terminal, console));
   linkRows(terminal, rows);
   linkAddresses(terminal);
-  onTerminalEvent((news: TerminalEvent) => {
-    if (news.session !== SESSION) return;
-    if (news.t === "edit") edit(news, console);
-    if (news.t === "browse") browse(news.url);
-    if (news.t === "output" && news.ref) rows.note(news.text, news.ref);
-    console.handleEvent(news.t === "output" ? { ...news, text: outputForSlide(terminal, news.text) } : news);
-  });
+  handleEvents(terminal, console, rows);
   useUi.subscribe((state, before) => {
     if (state.theme !== before.theme) terminal.options.theme = themeOf(document.documentElement);
   });

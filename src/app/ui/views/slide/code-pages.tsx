@@ -30,7 +30,7 @@ export function useCodeArea(ref: RefObject<HTMLElement | null>): CodeArea | unde
     const { current: box } = ref;
     if (!box) return;
     const observer = new ResizeObserver(([entry]) => {
-      const [{ inlineSize = 0, blockSize = 0 } = {}] = entry?.borderBoxSize ?? [];
+      const { inlineSize, blockSize } = entry?.borderBoxSize[0] ?? { inlineSize: 0, blockSize: 0 };
       const style = getComputedStyle(box);
       const unit = Number.parseFloat(style.fontSize) / PANEL_FONT;
       const minFont = (Number.parseFloat(style.getPropertyValue("--min-font")) || 0) / unit;

@@ -37,8 +37,8 @@ function useNeedsPicture(screen: SlideCodeProps["screen"]): boolean {
 }
 
 /** Shows the first changed line, or else the start. */
-function scrollToChange(box: HTMLElement, isStacked: boolean): void {
-  const top = box.querySelector<HTMLElement>("[data-changed]")?.offsetTop ?? 0;
+function scrollToChange(box: HTMLElement, line: number, isStacked: boolean): void {
+  const top = line < 0 ? 0 : (box.querySelector<HTMLElement>("[data-changed]")?.offsetTop ?? 0);
   const height = Math.max(1, box.clientHeight);
   box.scrollTo(0, isStacked ? top - height / 2 : top - (top % height));
 }
@@ -48,8 +48,8 @@ function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelPro
   const lines = withinLimit(allLines);
   const ref = useRef<HTMLDivElement>(null);
   const area = useCodeArea(ref);
-  const step = useSlide(({ slide }) => `${slide?.index}.${slide?.step}`);
-  const [stepWithPicture, setStepWithPicture] = useState("");
+  const step = useSlide(({ slide }) => slide && `${slide.index}.${slide.step}`);
+  const [stepWithPicture, setStepWithPicture] = useState<string | null>();
   const needsPicture = useNeedsPicture(screen);
   const needed = panelWidth(lines);
   const wanted = needed === "full" && (needsPicture || stepWithPicture === step) ? sideWidth(lines) : needed;
@@ -59,7 +59,7 @@ function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelPro
   const isFull = width === "full";
   const firstChange = lines.findIndex(({ isChanged }) => isChanged);
   useLayoutEffect(() => {
-    if (ref.current && area) scrollToChange(ref.current, isStacked);
+    if (ref.current && area && step) scrollToChange(ref.current, firstChange, isStacked);
   }, [firstChange, area, step, isStacked]);
   return (
     <div
@@ -81,7 +81,7 @@ function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelPro
               : "absolute right-2 bottom-2 z-1 in-data-preview:hidden"
           }
           data-picture-toggle={screen ?? "device"}
-          onClick={() => setStepWithPicture(isFull ? step : "")}
+          onClick={() => setStepWithPicture(isFull ? step : undefined)}
         >
           {isFull ? words.showPicture : words.enlargeCode}
         </Button>
