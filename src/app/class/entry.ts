@@ -3,6 +3,7 @@
  * latest `begin`, and need only the last entry for each compaction key.
  */
 import type { InsideState } from "../../shared/contracts/components";
+import type { SlideImage } from "../../shared/contracts/images";
 import type { Slide, SpeakerCue } from "../../shared/contracts/slides";
 import type { ViewState } from "../../shared/contracts/views";
 import type { TestReport } from "../worker/protocol/controller-test";
@@ -38,6 +39,15 @@ export interface NextSlide {
   readonly run: LeaderRun;
 }
 
+/** A part of the `data:` address of an image on the projected slide. It follows the first step that shows it. */
+export interface ImagePart {
+  readonly t: "image";
+  readonly image: Omit<SlideImage, "url" | "source">;
+  readonly index: number;
+  readonly count: number;
+  readonly data: string;
+}
+
 /** Entries about the cluster. */
 export type ClusterEntry =
   /** A new cluster or session. All earlier entries are obsolete. */
@@ -66,6 +76,7 @@ export type ClusterEntry =
 
 export type ClassEntry =
   | ClusterEntry
+  | ImagePart
   /** Sent when there was no other entry for `LEADER_HEARTBEAT_MS`, so that devices notice when the teacher is gone. */
   | { readonly t: "alive" }
   /** The current lesson content; null without a lesson. */
@@ -161,9 +172,19 @@ export type ConsoleAction =
   | "next-step"
   | "show-me";
 
+const IMAGE_KEY = "image ";
+
+/** A device keeps its images when a new cluster begins, so it needs an entry with such a key only once. */
+export const isImageKey = (key = ""): boolean => key.startsWith(IMAGE_KEY);
+
+function classKey(entry: ClassEntry): string | undefined {
+  if (entry.t === "image") return `${IMAGE_KEY}${entry.image?.id} ${entry.index}`;
+  return entry.t === "begin" ? "all" : entry.t === "history" ? undefined : entry.t;
+}
+
 /** Compaction rule of each log: late joiners skip superseded entries. See `Replaces`. */
 export const COMPACTION_KEYS = {
-  class: ({ t }: ClassEntry) => (t === "begin" ? "all" : t === "history" ? undefined : t),
+  class: classKey,
   students: ({ who }: StudentEntry) => `who ${who}`,
   // Actions must not run again when the stage is reopened.
   desk: ({ t }: ConsoleEntry) => (t === "do" ? "passing" : t),

@@ -1,7 +1,19 @@
-import type { ClassEntry } from "./entry";
+import type { SlideImage } from "../../shared/contracts/images";
+import type { ClassEntry, ImagePart } from "./entry";
 
 /** Maximum chunk size in JSON characters. Large messages delay later ones, and transports limit their size. */
 const MAX_LENGTH = 256 * 1024;
+
+export function splitImage({ url, source: _source, ...image }: SlideImage): readonly ImagePart[] {
+  const count = Math.ceil(url.length / MAX_LENGTH);
+  return Array.from({ length: count }, (_, index) => ({
+    t: "image",
+    image,
+    index,
+    count,
+    data: url.slice(index * MAX_LENGTH, (index + 1) * MAX_LENGTH),
+  }));
+}
 
 /** Splits a long history entry, such as that of an opened file, into chunks. A single item is never split. */
 export function splitClassEntry(entry: ClassEntry): readonly ClassEntry[] {

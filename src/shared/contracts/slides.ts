@@ -94,6 +94,8 @@ export interface Slide {
   readonly question: DisplayedQuestion | null;
   /** Replaces the picture. */
   readonly body?: SlideBody | undefined;
+  /** The ids of the body's images, by name. A class receives the images in entries of their own. */
+  readonly images?: Readonly<Record<string, string>> | undefined;
   /** The address of a hosted copy, to which the body's links lead. */
   readonly hostedAt?: string | undefined;
   readonly code?: SlideCode | undefined;

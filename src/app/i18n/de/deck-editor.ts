@@ -21,7 +21,7 @@ export const deckEditor: DeckEditorMessages = {
   deleteDeck: "Präsentation löschen",
   add: "In deine kopieren",
   download: "Herunterladen",
-  downloadHint: "Die Präsentation als Markdown-Datei herunterladen",
+  downloadHint: "Die Präsentation als Markdown-Datei herunterladen, oder mit ihren Bildern als Zip-Datei",
   export: "Exportieren…",
   beforeSharing: "Prüfe diese Präsentation, bevor du sie teilst.",
   total: (slides, minutes) =>

@@ -45,6 +45,29 @@ export const deck: DeckMessages = {
     "Hier haben ihre Pods andere Nodes oder Zustände.",
   notStored: "Die Präsentation konnte in diesem Browser nicht gespeichert werden",
   notStoredHint: "Deine letzten Änderungen gibt es nur in diesem Tab. Lade die Präsentation herunter.",
+  images: {
+    add: "Bild hinzufügen",
+    description: "Beschreibung",
+    missing: (name) =>
+      `Das Bild „${name}“ fehlt. Lege seine Datei hier ab, oder zusammen mit der Präsentation.`,
+    remote: "Bilder werden nicht aus dem Web geladen. Speichere dieses, und füge seine Datei hier ein.",
+    refused: (name) => `Das Bild „${name}“ wurde nicht hinzugefügt`,
+    readOnly:
+      "Diese Präsentation ist schreibgeschützt, und ihr fehlt kein Bild dieses Namens. Kopiere sie zuerst.",
+    noSlide: "Wähle zuerst eine Folie, oder füge eine hinzu.",
+    badZip: "Die Zip-Datei ist beschädigt oder verschlüsselt. Entpacke sie, und lege den Ordner hier ab.",
+    faults: {
+      format: "Eine Präsentation nimmt nur PNG-, JPEG-, WebP- und SVG-Dateien an.",
+      damaged: "Die Datei ist unvollständig oder beschädigt.",
+      complex: "Es hat zu viele Formen. Speichere es als PNG-Datei.",
+      pixels: (width, height, max) =>
+        `Es hat ${width} × ${height} Pixel, aber höchstens ${max} Millionen lassen sich verkleinern.`,
+      large: (size, max) =>
+        `Es braucht ${size.toLocaleString("de")} MB, erlaubt sind ${max} MB. Schneide es zu, oder speichere es als JPEG.`,
+      deckFull: (max) =>
+        `Eine Präsentation kann höchstens ${max} MB Bilder haben. Entferne einige, oder teile sie.`,
+    },
+  },
   errors: {
     storageFull: "Sein Speicher ist voll.",
     damaged: "Diese Präsentationsdatei ist unvollständig oder beschädigt. Lade oder kopiere sie erneut.",

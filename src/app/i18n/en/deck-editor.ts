@@ -20,7 +20,7 @@ export const deckEditor = {
   deleteDeck: "Delete the deck",
   add: "Copy to your decks",
   download: "Download",
-  downloadHint: "Download the deck as a Markdown file",
+  downloadHint: "Download the deck as a Markdown file, or with its images as a zip file",
   export: "Export…",
   beforeSharing: "Check this deck before you share it.",
   total: (slides: number, minutes: number) =>

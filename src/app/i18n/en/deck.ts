@@ -43,6 +43,28 @@ export const deck = {
   differsHint: "Another version of Kubarium kept this slide. Here, its pods have other nodes or states.",
   notStored: "The deck could not be saved in this browser",
   notStoredHint: "Your latest changes exist only in this tab. Download the deck to keep them.",
+  images: {
+    add: "Add the image",
+    description: "Description",
+    missing: (name: string) =>
+      `The image “${name}” is missing. Drop its file here, or together with the deck.`,
+    remote: "Images are not loaded from the web. Save this one, and paste or drop its file here.",
+    refused: (name: string) => `The image “${name}” was not added`,
+    readOnly: "This deck is read-only, and lacks no image of this name. First copy it to your decks.",
+    noSlide: "First choose or add a slide.",
+    badZip: "The zip file is damaged or encrypted. Unpack it, and drop the folder.",
+    faults: {
+      format: "A deck takes only PNG, JPEG, WebP and SVG files.",
+      damaged: "The file is incomplete or damaged.",
+      complex: "It has too many shapes. Save it as a PNG file.",
+      pixels: (width: number, height: number, max: number) =>
+        `It has ${width} × ${height} pixels, but at most ${max} million can be scaled down.`,
+      large: (size: number, max: number) =>
+        `It needs ${size} MB, but an image can have at most ${max} MB. Crop it, or save it as a JPEG file.`,
+      deckFull: (max: number) =>
+        `A deck can have at most ${max} MB of images. Remove some, or split the deck.`,
+    },
+  },
   errors: {
     storageFull: "Its storage is full.",
     damaged: "This deck file is incomplete or damaged. Download or copy it again.",

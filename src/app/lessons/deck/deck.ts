@@ -8,6 +8,7 @@ import type {
   StepBody,
 } from "../../../shared/contracts/slides";
 import type { DiagramParts, HiddenKind } from "../../../shared/contracts/views";
+import type { ImageReference } from "../../../shared/text/image-references";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import type { StepView } from "../format/lesson";
 import type { Move } from "../format/move";
@@ -108,6 +109,7 @@ export interface WrittenDeck {
   /** The text before the first heading, in Markdown. */
   readonly intro: string;
   readonly slides: readonly WrittenSlide[];
+  readonly images: readonly ImageReference[];
   /** Those outside any slide, as in the front matter. */
   readonly problems: readonly Problem[];
   /** The file exceeds a limit, or has another format or kind. It then has no slides. */

@@ -3,6 +3,7 @@ import { DEFAULT_CLUSTER } from "../../../cluster/default-cluster";
 import { MAX_FILE_BYTES } from "../../../shared/contracts/file-limit";
 import { DECK_LIMITS } from "../../../shared/contracts/slides";
 import { describeInput } from "../../../shared/text/describe-input";
+import { readImages } from "../../../shared/text/image-references";
 import { readCluster, readFields, textOf } from "../format/front-matter";
 import { normalizeLessonFile, rowsOf } from "../format/normalize";
 import { readOutline, type Section } from "../format/outline";
@@ -59,7 +60,7 @@ const byLine = (a: Problem, b: Problem): number => a.line - b.line;
 export function readDeck(file: string, captionKeys: readonly string[]): WrittenDeck {
   const findings = new ProblemCollector();
   const refused = (title = ""): WrittenDeck => ({
-    ...{ title, description: "", intro: "", slides: [], isRefused: true },
+    ...{ title, description: "", intro: "", slides: [], images: [], isRefused: true },
     problems: findings.problems.toSorted(byLine),
   });
   if (file.length > MAX_FILE_BYTES) {
@@ -67,7 +68,8 @@ export function readDeck(file: string, captionKeys: readonly string[]): WrittenD
     return refused();
   }
   const outlineFindings = new ProblemCollector();
-  const { head, rows, intro, sections } = outlineOfDeck(file, outlineFindings);
+  const { text, images } = readImages(file);
+  const { head, rows, intro, sections } = outlineOfDeck(text, outlineFindings);
   const { title, description, cluster, isRefused } = readAbout(head, findings);
   const excess = sections[DECK_LIMITS.slides];
   if (excess) findings.add(excess.line, "too-many", { what: "slides", most: DECK_LIMITS.slides });
@@ -90,5 +92,5 @@ export function readDeck(file: string, captionKeys: readonly string[]): WrittenD
     slides.push({ ...slide, lines: { first, last }, problems });
   }
   const problems = [...findings.problems, ...within(1, (sections[0]?.line ?? Infinity) - 1)].toSorted(byLine);
-  return { title, description, intro: prose, slides, problems, isRefused: false };
+  return { title, description, intro: prose, slides, images, problems, isRefused: false };
 }

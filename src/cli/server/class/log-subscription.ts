@@ -1,4 +1,5 @@
 import type { WebSocket } from "ws";
+import { isImageKey } from "../../../app/class/entry";
 import type { MemoryLog } from "../../../app/class/memory-log";
 
 /** A serialized log entry, which the server never parses again. */
@@ -22,6 +23,8 @@ export class LogSubscription {
   readonly #socket: WebSocket;
   readonly #batchMs: number;
   readonly #stop: () => void;
+  /** Each slide begins the log anew, and then has its images again for late joiners. */
+  readonly #sentImages = new Set<string | undefined>();
   #sent: number;
   #paused = false;
   #ended = false;
@@ -60,8 +63,10 @@ export class LogSubscription {
     this.#log.read(this.#sent, (line, number) => this.#paused || this.#send(line, number))();
   }
 
-  #send({ bytes }: EncodedEntry, number: number): void {
+  #send({ bytes, word }: EncodedEntry, number: number): void {
     this.#sent = number;
+    if (this.#sentImages.has(word)) return;
+    if (isImageKey(word)) this.#sentImages.add(word);
     this.#paused = this.#socket.bufferedAmount >= MAX_BACKLOG_BYTES;
     // One message in two fragments.
     this.#socket.send(`{"t":"entry","id":${this.#id},"number":${number},"entry":`, { fin: false });

@@ -4,8 +4,10 @@
  */
 import { lexer, type Token, type Tokens } from "marked";
 import { createContext, Fragment, memo, use, type ReactNode } from "react";
+import type { SlideImage } from "../../../../shared/contracts/images";
 import { withUnbrokenUnits } from "../../../i18n/units";
 import { afterComments, decodeEntities } from "./markdown-source";
+import { markdownToText } from "./markdown-to-text";
 
 /** Renders runs of plain text in document order. Not called for code or links. */
 export interface TextRenderer {
@@ -53,10 +55,47 @@ function Link({ href, children }: { readonly href: string; readonly children: Re
   );
 }
 
+export interface ShownImage {
+  readonly image: SlideImage;
+  readonly description: string;
+}
+
+export interface ImageRenderer {
+  readonly find: (address: string) => SlideImage | undefined;
+  /** Renders an image within a line, an item or a cell. */
+  readonly inline: (shown: ShownImage) => ReactNode;
+  /** Renders a paragraph that has only images. */
+  readonly figure: (shown: readonly ShownImage[]) => ReactNode;
+}
+
+/** Only a deck has images. Elsewhere, and if it lacks one, the description is shown. */
+export const MarkdownImages = createContext<ImageRenderer | undefined>(undefined);
+
+const isImage = (token: Token): token is Tokens.Image => token.type === "image";
+
+/** Renders the tokens as images if all of them can be, and otherwise the children. */
+function Images(props: {
+  readonly tokens: readonly Token[];
+  readonly isFigure?: boolean;
+  readonly children: ReactNode;
+}): ReactNode {
+  const { tokens, isFigure = false, children } = props;
+  const renderer = use(MarkdownImages);
+  const parts = tokens.filter(({ raw }) => raw.trim() !== "");
+  const shown = parts.filter(isImage).flatMap(({ href, text }) => {
+    const image = renderer?.find(href);
+    return image ? { image, description: markdownToText(text) } : [];
+  });
+  if (!renderer || !shown[0] || shown.length < parts.length) return children;
+  return isFigure ? renderer.figure(shown) : renderer.inline(shown[0]);
+}
+
 function renderToken(token: Token, renderText: TextRenderer): ReactNode {
   switch (token.type) {
     case "paragraph":
-      return <p>{renderChildren(token as Tokens.Paragraph, renderText)}</p>;
+      return paragraph(token as Tokens.Paragraph, renderText);
+    case "image":
+      return <Images tokens={[token]}>{renderChildren(token, renderText)}</Images>;
     case "heading":
       return <h4>{renderChildren(token as Tokens.Heading, renderText)}</h4>;
     case "strong": {
@@ -112,6 +151,17 @@ function renderToken(token: Token, renderText: TextRenderer): ReactNode {
     default:
       return renderChildren(token as Tokens.Text, renderText);
   }
+}
+
+function paragraph(token: Tokens.Paragraph, renderText: TextRenderer): ReactNode {
+  const text = <p>{renderChildren(token, renderText)}</p>;
+  return token.tokens.some(isImage) ? (
+    <Images tokens={token.tokens} isFigure>
+      {text}
+    </Images>
+  ) : (
+    text
+  );
 }
 
 function table({ header, rows }: Tokens.Table, renderText: TextRenderer): ReactNode {

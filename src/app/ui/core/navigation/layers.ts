@@ -39,6 +39,18 @@ export interface PromptOptions {
   readonly choices?: readonly PromptChoice[];
 }
 
+/** A file that arrived with a deck, and is read only if the deck names it. */
+export interface DeckAsset {
+  readonly path: string;
+  readonly read: () => Promise<Blob>;
+}
+
+/** A deck's file and the files beside it. Without a deck, they are images for the listed one. */
+export interface DeckFiles {
+  readonly file?: { readonly name: string; readonly content: string } | undefined;
+  readonly assets?: readonly DeckAsset[] | undefined;
+}
+
 /** A file and its path within the picked folder. */
 export interface PickedFile {
   readonly path: string;
@@ -116,8 +128,8 @@ type Overlay =
       /** The element that gets the focus back. */
       readonly opener?: Element | null;
     }
-  /** The panel opens `file`, which was dropped on the page. */
-  | { readonly name: "deck"; readonly file?: { readonly name: string; readonly content: string } }
+  /** The panel opens the files, which were dropped on the page. */
+  | ({ readonly name: "deck" } & DeckFiles)
   /** The dialog opens `files`, which were dropped on the page. */
   | { readonly name: "homework"; readonly files?: readonly PickedFile[] }
   /** An empty `url` keeps the last page. */

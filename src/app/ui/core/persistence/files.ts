@@ -3,7 +3,7 @@ import { folderMessages } from "../../../i18n/folders";
 import { persistenceMessages } from "../../../i18n/persistence";
 import { toastError } from "../actions/requests";
 import { isLayerOpen, openLayer, useNavigation } from "../navigation/navigation";
-import { findLayer, type PickedFile } from "../navigation/layers";
+import { findLayer, type DeckFiles, type PickedFile } from "../navigation/layers";
 import { embedded, setPendingLesson, type Toast } from "../settings/ui-store";
 import { decode } from "./decode";
 import type { Drop } from "./drops";
@@ -21,6 +21,16 @@ export async function readTextFile(file: File): Promise<TextFile> {
   if (file.size > MAX_FILE_BYTES)
     throw new Error(persistenceMessages().tooLarge(MAX_FILE_BYTES / 1024 / 1024));
   return { name: file.name, content: decode(new Uint8Array(await file.arrayBuffer())) };
+}
+
+/** For the deck panel, which takes any text for a deck. */
+export async function readDeckFiles(files: readonly File[]): Promise<readonly DeckFiles[]> {
+  const { findDeckFiles } = await import("./deck-files");
+  const found = await findDeckFiles(
+    files.map((file) => ({ path: file.name, file })),
+    true,
+  );
+  return found ? [found] : Promise.all(files.map(async (file) => ({ file: await readTextFile(file) })));
 }
 
 /** True for possible cluster dumps: folders, archives, Node lists, or files too large to be handwritten. */
@@ -62,6 +72,9 @@ function offerFiles(chosen: readonly PickedFile[]): Toast["button"] {
 async function open(chosen: readonly PickedFile[]): Promise<void> {
   // The dialog names each file that is no result.
   if (isLayerOpen("homework")) return openResults(chosen);
+  const { findDeckFiles } = await import("./deck-files");
+  const deckFiles = await findDeckFiles(chosen, isLayerOpen("deck"));
+  if (deckFiles) return openLayer({ name: "deck", ...deckFiles });
   const { hasResult } = await import("./detect-results");
   if (await hasResult(chosen)) return openResults(chosen);
   for (const one of chosen) {

@@ -1,5 +1,6 @@
 /** A moment: one branch of a session up to an instant, and the view of it. Import this from lazy code only. */
 import { pathOfPlace, placeOfPath, type InsideState } from "../../../../shared/contracts/components";
+import type { ImageTable } from "../../../../shared/contracts/images";
 import type {
   Excerpt,
   SlideBody,
@@ -113,6 +114,8 @@ export interface Moment extends StepDetails {
   readonly body?: SlideBody | undefined;
   /** The handout's text, in Markdown. */
   readonly prose?: string | undefined;
+  /** The images of its deck. */
+  readonly images?: ImageTable | undefined;
   /** Messages about errors in its text, and about moves that failed. */
   readonly problems?: readonly string[] | undefined;
   /** The moment opens after `done` commands, and the rest of its session follows in steps: by default, every beat. */

@@ -1,5 +1,6 @@
 /** Lists and shows the steps of the open moment, for the page and the export's frame. Import this lazily. */
 import type { SlideCode, SlideText, StepBody } from "../../../../shared/contracts/slides";
+import { imageIdsIn } from "../../../../shared/text/image-references";
 import { formatCaption } from "../../../i18n/captions";
 import { moveMessages } from "../../../i18n/moves";
 import { ProblemCollector } from "../../../lessons/format/problem";
@@ -161,6 +162,7 @@ export function slideOf(
   // A picture that returns after another view shows what has changed since it was last displayed.
   const compared = steps.slice(0, step).findLast((one) => pictureOf(one) === pictureOf(shown)) ?? previous;
   const problems = [...(moment.problems ?? []), ...missingSteps(moment, steps).map(({ message }) => message)];
+  const body = shown?.stepBody ?? moment.body;
   return {
     ...position,
     title: shown?.stepBody?.title ?? moment.title,
@@ -178,7 +180,8 @@ export function slideOf(
     isEnd: position.index === position.count - 1 && step === steps.length - 1,
     showsStatus: shown?.view.status === true,
     isRecorded: moment.plays !== undefined,
-    body: shown?.stepBody ?? moment.body,
+    body,
+    ...(moment.images && { images: imageIdsIn(body?.markdown ?? "", moment.images) }),
     problems: problems.length > 0 ? problems : undefined,
     code: shown && codeOf(moment, shown, previous),
   };

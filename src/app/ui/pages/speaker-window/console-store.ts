@@ -6,6 +6,7 @@ import type { Board } from "../../../class/board";
 import type { ClassEntry, TeacherConsoleState, ConsoleAction, ConsoleEntry } from "../../../class/entry";
 import type { ClassLogs } from "../../../class/log";
 import { readKey } from "../../core/session/bridge";
+import { imagePartReceived } from "../../core/session/images";
 import { followEntry, isClusterEntry } from "../../teach/classroom/lockstep";
 import { toast } from "../../core/settings/ui-store";
 import { consoleMessages } from "./messages";
@@ -53,6 +54,7 @@ export function estimateClassStart(now: number, elapsed: number, before: number)
 function onClassEntry(entry: ClassEntry): void {
   if (entry.t === "board") useConsoleStore.setState({ board: entry.board });
   if (entry.t === "stand") useConsoleStore.setState({ playing: entry.stand.playing });
+  if (entry.t === "image") imagePartReceived(entry);
   if (isClusterEntry(entry)) followEntry(entry);
 }
 

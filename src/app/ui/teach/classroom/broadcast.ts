@@ -7,8 +7,9 @@ import { insideStateOf } from "../../core/navigation/serialize";
 import { useUi } from "../../core/settings/ui-store";
 import { COMPACTION_KEYS, type ClassEntry } from "../../../class/entry";
 import { MemoryLog } from "../../../class/memory-log";
-import { splitClassEntry } from "../../../class/split-entry";
+import { splitClassEntry, splitImage } from "../../../class/split-entry";
 import { useBoard } from "../../core/session/board";
+import { imageWithId } from "../../core/session/images";
 import { startLeading } from "./lockstep";
 import { useTestReports } from "../../learn/controller-editor/tests/test-report";
 import { useMapDetails } from "../../core/settings/map-details";
@@ -19,6 +20,18 @@ function broadcast(entry: ClassEntry): void {
   // Drop entries that precede the cluster's `begin` entry.
   if (entry.t === "begin" || broadcastLog.size > 0)
     for (const piece of splitClassEntry(entry)) void broadcastLog.append(piece);
+}
+
+/** The ids of the images in the log. */
+const loggedImages = new Set<string>();
+
+function broadcastImages(ids: readonly string[]): void {
+  for (const id of ids) {
+    const image = loggedImages.has(id) ? undefined : imageWithId(id);
+    if (!image) continue;
+    loggedImages.add(id);
+    for (const part of splitImage(image)) broadcast(part);
+  }
 }
 
 export const broadcastHeartbeat = (): void => broadcast({ t: "alive" });
@@ -58,7 +71,9 @@ export function recallStudents(): void {
 export function startBroadcasting(): void {
   startLeading((entry) => {
     broadcast(entry);
+    if (entry.t === "stand") broadcastImages(Object.values(entry.projection?.slide.images ?? {}));
     if (entry.t !== "begin") return;
+    loggedImages.clear();
     broadcast({ t: "board", board: useBoard.getState().board });
     broadcastTally();
     if (useTestReports.getState().own) broadcastTests();

@@ -17,6 +17,7 @@ import { saveStudentValue, loadStudentValue } from "./student-storage";
 import { CoalescingWriter } from "./coalescing-writer";
 import { stayConnected } from "./reconnect";
 import { classroomMessages } from "./messages";
+import { imagePartReceived } from "../../core/session/images";
 import { mirrorView } from "../../core/session/mirrored-stage";
 
 /** The teacher's page counts devices that reported within the last 25 s. */
@@ -111,6 +112,7 @@ function onEntry(entry: ClassEntry): void {
     saveStudentValue("undelivered", "");
     set({ isVoteUndelivered: false });
   }
+  if (entry.t === "image") imagePartReceived(entry);
   if (!alone) followStage(entry);
   if (isClusterEntry(entry)) {
     if (entry.t === "begin") set({ begun: true, config: entry.config });

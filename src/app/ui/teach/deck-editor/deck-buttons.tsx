@@ -1,6 +1,7 @@
 /** Chooses a deck, and creates, opens, copies, renames, downloads and deletes decks. */
 import { Copy, Pencil, Trash2 } from "lucide-react";
 import { useRef, type ReactNode } from "react";
+import { deckMessages } from "../../../i18n/deck";
 import { deckEditorMessages } from "../../../i18n/deck-editor";
 import { persistenceMessages } from "../../../i18n/persistence";
 import { useLanguage } from "../../core/actions/language";
@@ -9,8 +10,9 @@ import { Button } from "../../core/components/button";
 import { Select } from "../../core/components/field";
 import { MenuItem } from "../../core/components/menu";
 import { MenuButton } from "../../core/components/menu-button";
+import type { DeckFiles } from "../../core/navigation/layers";
 import { closeLayer, openLayer } from "../../core/navigation/navigation";
-import { readTextFile } from "../../core/persistence/files";
+import { readDeckFiles } from "../../core/persistence/files";
 import { listDeck, useCatalog, type Deck } from "../deck/catalog";
 import { openDeckFile } from "../deck/commands";
 import { storedDeck } from "../deck/deck-store";
@@ -18,6 +20,7 @@ import { createDeck, deleteDeck, duplicateDeck, nameOf, renameDeck } from "../de
 import { leaveDeck } from "../deck/presentation";
 import { usePresentation } from "../deck/presentation-store";
 import { addLectureToCatalog, LECTURES, type Lecture } from "../lecture/open";
+import { addImages } from "./add-images";
 import { useEditedPart } from "./edited-part";
 import { showSlideAt } from "./slide-editor";
 
@@ -78,6 +81,12 @@ async function remove({ id }: Deck): Promise<void> {
   if (usePresentation.getState().deck.id === id) await leaveDeck();
 }
 
+export function openDeckFiles({ file, assets = [] }: DeckFiles): void {
+  if (file)
+    attempt(persistenceMessages().notOpened(file.name), openDeckFile(file.name, file.content, assets));
+  else attempt(deckMessages().images.add, addImages(assets));
+}
+
 function OpenButton(): ReactNode {
   const picker = useRef<HTMLInputElement>(null);
   return (
@@ -86,13 +95,14 @@ function OpenButton(): ReactNode {
       <input
         ref={picker}
         type="file"
+        multiple
         hidden
         onChange={({ target }) => {
-          for (const file of target.files ?? [])
-            attempt(
-              persistenceMessages().notOpened(file.name),
-              readTextFile(file).then(({ name, content }) => openDeckFile(name, content)),
-            );
+          const files = [...(target.files ?? [])];
+          attempt(
+            persistenceMessages().notOpened(files.map(({ name }) => name).join(", ")),
+            readDeckFiles(files).then((decks) => decks.forEach(openDeckFiles)),
+          );
           // Allows picking the same file again.
           target.value = "";
         }}

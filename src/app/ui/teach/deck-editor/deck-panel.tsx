@@ -12,7 +12,7 @@ import { useMedia } from "../../core/hooks/use-media";
 import { closeLayer, openLayer, useLayer } from "../../core/navigation/navigation";
 import type { SensitiveContent } from "../../core/persistence/sensitive-content";
 import { listedDeck, useCatalog, type Deck } from "../deck/catalog";
-import { keepAsSlide, openDeckFile } from "../deck/commands";
+import { keepAsSlide } from "../deck/commands";
 import { loadDeck, storedDeck, useDeck } from "../deck/deck-store";
 import { duplicateDeck, undoEdit, useUndoable } from "../deck/own-decks";
 import { isPreviewPending, presentDeck } from "../deck/presentation";
@@ -20,7 +20,7 @@ import type { Presentation } from "../deck/presentation-reducer";
 import { usePresentation } from "../deck/presentation-store";
 import { downloadDeck, sensitiveContentOf } from "../deck/sharing";
 import { addLectureToCatalog, LECTURES } from "../lecture/open";
-import { DeckButtons, DeckChoice } from "./deck-buttons";
+import { DeckButtons, DeckChoice, openDeckFiles } from "./deck-buttons";
 import { editedDeck, editSlideAt, useEditedPart } from "./edited-part";
 import { SlideEditor } from "./slide-editor";
 import { SlideList } from "./slide-list";
@@ -83,12 +83,12 @@ function Warnings({ deck }: { readonly deck: Deck }): ReactNode {
 }
 
 function useDroppedFile(): void {
-  const file = useLayer("deck")?.file;
+  const { file, assets } = useLayer("deck") ?? {};
   useEffect(() => {
-    if (!file) return;
+    if (!file && !assets) return;
     openLayer({ name: "deck" });
-    attempt(persistenceMessages().notOpened(file.name), openDeckFile(file.name, file.content));
-  }, [file]);
+    openDeckFiles({ file, assets });
+  }, [file, assets]);
 }
 
 /** Edits the slide that the stage has moved to, unless the editor has moved the stage, or the user is typing. */
@@ -125,7 +125,11 @@ function MainButtons({ deck }: { readonly deck: Deck }): ReactNode {
       ) : (
         <Button onClick={() => attempt(words.add, duplicateDeck(deck))}>{words.add}</Button>
       )}
-      <Button disabled={deck.text === ""} title={words.downloadHint} onClick={() => downloadDeck(deck)}>
+      <Button
+        disabled={deck.text === ""}
+        title={words.downloadHint}
+        onClick={() => attempt(words.download, downloadDeck(deck))}
+      >
         {words.download}
       </Button>
       <Button disabled={isEmpty} onClick={() => openLayer({ name: "export" })}>

@@ -1,5 +1,5 @@
 /** A controlled CodeMirror editor for a part of a deck's text. */
-import { Annotation, Compartment, EditorState } from "@codemirror/state";
+import { Annotation, Compartment, EditorState, Transaction } from "@codemirror/state";
 import { EditorView, lineNumbers } from "@codemirror/view";
 import { useEffect, useEffectEvent, useId, useRef, type ReactNode } from "react";
 import { isMarkdownDeck } from "../../../../shared/contracts/deck-header";
@@ -8,6 +8,7 @@ import { editorSetup, releaseTab, tabHandling } from "../../core/components/edit
 import { parseDeck } from "../deck/catalog";
 import { commonEnds } from "../deck/edits";
 import { addPastedDeck } from "../deck/own-decks";
+import { imageSupport } from "./image-support";
 import { deckSupport, markedLines, type LineMark } from "./language";
 
 /** All lines are the deck's, from 1. */
@@ -53,6 +54,7 @@ export function MarkdownEditor(props: Props): ReactNode {
         },
       }),
       deckSupport(),
+      imageSupport,
       EditorState.readOnly.of(readOnly),
       EditorState.phrases.of({ Completions: deckEditorMessages().editor.completions }),
       EditorView.contentAttributes.of({ tabindex: "0", "aria-describedby": hintId }),
@@ -78,7 +80,9 @@ export function MarkdownEditor(props: Props): ReactNode {
       to: current.length - end,
       insert: content.slice(start, content.length - end),
     };
-    view?.dispatch({ changes, annotations: fromProps.of(true) });
+    // After an undo, the address would be replaced with its name again, and hide all earlier changes.
+    const isShortened = current.startsWith("data:", start);
+    view?.dispatch({ changes, annotations: [fromProps.of(true), Transaction.addToHistory.of(!isShortened)] });
   }, [content]);
 
   useEffect(() => {

@@ -11,6 +11,7 @@ import { area } from "../../core/lazy-parts/lazy-parts";
 import { toast } from "../../core/settings/ui-store";
 import { problemText, type Deck } from "../deck/catalog";
 import { blocksOf, editSlides, rowsOf, withLineBreaks } from "../deck/edits";
+import { imageWarning } from "../deck/images/deck-images";
 import { editDeck } from "../deck/own-decks";
 import { isPreviewPending, previewSlide, showStepAt } from "../deck/presentation";
 import { usePresentation } from "../deck/presentation-store";
@@ -73,7 +74,7 @@ function useStageFollowing(cursor: { readonly line: number } | undefined): void 
   }, [cursor]);
 }
 
-function useMarks({ problems, slides }: Deck): readonly LineMark[] {
+function useMarks({ problems, slides, images, imageReferences }: Deck): readonly LineMark[] {
   const { slideId, marks } = useSlideReview();
   return useMemo(() => {
     const errors = [...problems, ...slides.flatMap(({ written }) => written.problems)].slice(0, MAX_MARKS);
@@ -87,8 +88,14 @@ function useMarks({ problems, slides }: Deck): readonly LineMark[] {
         message,
         isError: false,
       })),
+      ...imageReferences
+        .flatMap((reference) => {
+          const message = imageWarning(reference, images);
+          return message === undefined ? [] : { line: reference.line, message, isError: false };
+        })
+        .slice(0, MAX_MARKS),
     ].toSorted((a, b) => a.line - b.line);
-  }, [problems, slides, slideId, marks]);
+  }, [problems, slides, images, imageReferences, slideId, marks]);
 }
 
 function InsertSteps({ deck, index }: { readonly deck: Deck; readonly index: number }): ReactNode {

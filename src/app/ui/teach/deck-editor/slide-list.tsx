@@ -16,6 +16,7 @@ import { loadMoment } from "../deck/slide-moments";
 import { minutesOf } from "../deck/speaker-cue";
 import { editSlideAt, useEditedPart } from "./edited-part";
 import { showSlideAt } from "./slide-editor";
+import { SlideThumbnail } from "./slide-thumbnail";
 
 const DRAG_TYPE = "application/x-kubarium-moment";
 const ROW_BUTTON = "flex w-full cursor-pointer gap-1.5 rounded-md p-1.5 text-left -outline-offset-2";
@@ -94,7 +95,7 @@ const ErrorMarker = (): ReactNode => (
 
 function SlideRow(props: RowProps): ReactNode {
   const { deck, slide, index, start, onChosen } = props;
-  const { id, title, thumbnail, minutes, written } = slide;
+  const { id, title, minutes, written } = slide;
   const words = deckEditorMessages();
   const isEditable = deck.kind === "own";
   const isCurrent = useEditedPart(({ slideId }) => slideId === id);
@@ -148,14 +149,7 @@ function SlideRow(props: RowProps): ReactNode {
         <span className="min-w-4 flex-none text-right text-mut tabular-nums">{index + 1}</span>{" "}
         <span className="line-clamp-3 min-h-6 min-w-0 flex-1 font-medium wrap-anywhere">{title}</span>
         {written.problems.length > 0 && <ErrorMarker />}
-        {thumbnail && (
-          <img
-            className="h-9 w-16 flex-none rounded-sm border border-line2"
-            src={thumbnail}
-            alt=""
-            draggable={false}
-          />
-        )}
+        <SlideThumbnail slide={slide} />
       </button>
       <div className="flex flex-wrap items-center justify-end pr-1 pb-0.5 pl-7">
         <span className="flex-1 text-[12px] whitespace-nowrap text-mut">

@@ -1,6 +1,7 @@
 /** The data of kept slides that is stored beside a deck's text, and never in it. */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
+import type { ImageTable } from "../../../../shared/contracts/images";
 import { DECK_LIMITS } from "../../../../shared/contracts/slides";
 
 export interface Attachment {
@@ -15,6 +16,7 @@ export interface DeckContent {
   readonly text: string;
   /** By `attachmentKey`. */
   readonly attachments: Readonly<Record<string, Attachment>>;
+  readonly images?: ImageTable | undefined;
 }
 
 /** Each keystroke parses the deck again, and a session can have megabytes. */

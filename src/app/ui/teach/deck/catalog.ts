@@ -19,7 +19,8 @@ export interface DeckSource extends DeckContent {
   readonly fileName?: string | undefined;
 }
 
-export interface DeckSlide extends Pick<WrittenSlide, "title" | "notes" | "minutes" | "isSkipped"> {
+export interface DeckSlide
+  extends Pick<WrittenSlide, "title" | "notes" | "minutes" | "isSkipped">, Pick<DeckContent, "images"> {
   /** Stays the same through edits and reordering. */
   readonly id: string;
   /** As in the text, with its lines and errors. */
@@ -35,6 +36,7 @@ export interface Deck extends DeckSource, Pick<WrittenDeck, "problems" | "isRefu
   /** Empty if the deck has neither a title nor a file. */
   readonly name: string;
   readonly slides: readonly DeckSlide[];
+  readonly imageReferences: WrittenDeck["images"];
 }
 
 interface Catalog {
@@ -47,7 +49,7 @@ interface Catalog {
 
 export const OWN_DECK: Deck = {
   ...{ id: "own", kind: "own", origin: "own", name: "", text: "", attachments: {} },
-  ...{ slides: [], problems: [], isRefused: false },
+  ...{ slides: [], imageReferences: [], problems: [], isRefused: false },
 };
 
 export const useCatalog = create<Catalog>()(() => ({
@@ -89,7 +91,7 @@ function matchSlides(
 }
 
 function slidesOf(
-  { id: deckId, attachments, origin }: DeckSource,
+  { id: deckId, attachments, images, origin }: DeckSource,
   all: readonly WrittenSlide[],
   earlier: readonly DeckSlide[],
 ): readonly DeckSlide[] {
@@ -110,6 +112,7 @@ function slidesOf(
     const { title, notes, minutes, isSkipped } = written;
     return {
       ...{ id: matches[i]?.id ?? newId(written), title, notes, minutes, isSkipped, written, presented },
+      ...(images && { images }),
       thumbnail: attachment?.thumbnail ?? "",
       origin: presented.session === undefined ? origin : attachment?.isOwn ? "own" : "external",
     };
@@ -119,9 +122,10 @@ function slidesOf(
 /** Adds a deck, or a new version of it. If the text is refused, the deck keeps its slides. */
 export function putDeck(source: DeckSource): void {
   const earlier = useCatalog.getState().decks[source.id]?.slides ?? [];
-  const { title, slides, problems, isRefused } = parseDeck(source.text);
+  const { title, slides, images, problems, isRefused } = parseDeck(source.text);
   const deck: Deck = {
     ...{ ...source, problems, isRefused, name: title || (source.fileName ?? "") },
+    imageReferences: images,
     slides: isRefused ? earlier : slidesOf(source, slides, earlier),
   };
   useCatalog.setState(({ decks }) => ({ decks: { ...decks, [deck.id]: deck } }));

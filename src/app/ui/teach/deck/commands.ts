@@ -4,6 +4,7 @@ import { formatCaption } from "../../../i18n/captions";
 import { deckMessages } from "../../../i18n/deck";
 import { moveMessages } from "../../../i18n/moves";
 import { text } from "../../../i18n/text";
+import type { DeckAsset } from "../../core/navigation/layers";
 import { storyTrack } from "../../core/playback/story";
 import { trackAt } from "../../core/playback/tracks";
 import { useSlide } from "../../core/session/slide";
@@ -14,6 +15,7 @@ import { toast, useUi } from "../../core/settings/ui-store";
 import { readDeckFile, writeDeck } from "./deck-file";
 import { listedDeck, listUsersDeck, parseDeck, problemText, showOpenedDeck, type DeckSlide } from "./catalog";
 import { loadDeck, useDeck } from "./deck-store";
+import { fileOf, usedImages } from "./images/deck-images";
 import { hasSteps, withoutSteps, type DeckMoment } from "./kept-slide";
 import { captureWithSteps, displayedAction } from "./moment-with-steps";
 import { outlineOf } from "./outline";
@@ -91,8 +93,12 @@ export async function removeSteps(deckId: string, slide: DeckSlide): Promise<voi
 }
 
 /** Lists a file's deck in the panel, beside the personal decks. A presented file stays on the projector. */
-export async function openDeckFile(name: string, content: string): Promise<void> {
-  showOpenedDeck(name, await readDeckFile(content, "external"), "external");
+export async function openDeckFile(
+  name: string,
+  content: string,
+  assets?: readonly DeckAsset[],
+): Promise<void> {
+  showOpenedDeck(name, await readDeckFile(content, "external", assets), "external");
   const [{ id, problems, slides }, { shown, deck }] = [listedDeck(), usePresentation.getState()];
   const isValid = problems.length === 0 && slides.every(({ written }) => written.problems.length === 0);
   if (isValid && shown && deck.id === id && useUi.getState().present) closeLayer("deck");
@@ -126,7 +132,7 @@ export interface DeckApi {
   readonly list: () => Promise<readonly Pick<Moment, "title" | "notes" | "time">[]>;
   /** Shows a moment, paused. The first has index 0. */
   readonly show: (index: number) => Promise<void>;
-  /** The text of a deck file: JSON with each slide's session, or the Markdown exactly as written. */
+  /** The text of a deck file: JSON with each slide's session and the images, or the Markdown exactly as written. */
   readonly save: (options?: { readonly format?: "json" | "markdown" }) => Promise<string>;
   /** Opens a deck file beside the personal decks. On invalid input, rejects with a message and changes nothing. */
   readonly open: (text: string) => Promise<void>;
@@ -155,7 +161,11 @@ export const deckApi: DeckApi = {
     const format = requireText(options?.format ?? "json");
     if (format === "markdown") return (await loadDeck()).text;
     if (format !== "json") throw new TypeError(`expected the format "json" or "markdown", not "${format}"`);
-    return writeDeck(await momentsOf(await loadDeck()));
+    const deck = await loadDeck();
+    return writeDeck(
+      await momentsOf(deck),
+      usedImages(deck).map(({ name, image }) => [name, fileOf(image)]),
+    );
   },
   open: async (content) => openFromScript(requireText(content)),
 };

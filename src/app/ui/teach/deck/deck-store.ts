@@ -8,6 +8,8 @@ import { requestPersistence } from "../../core/settings/persistent-storage";
 import { toast, useUi } from "../../core/settings/ui-store";
 import { listDeck, listedDeck, OWN_DECK, putDeck, removeDeck, useCatalog, type Deck } from "./catalog";
 import { frontMatterOf, insertSlides } from "./edits";
+import { readDataAddresses, withShortAddresses } from "./images/deck-images";
+import { dropUnusedImages, loadImages, storeImages } from "./images/image-store";
 import { attachmentKey, sectionsOf, type DeckMoment } from "./kept-slide";
 import { mergeDecks, type StoredDeck, type StoredDecks } from "./merge";
 import { usePresentation } from "./presentation-store";
@@ -123,6 +125,7 @@ async function write(): Promise<void> {
   if (local === base && !old) return;
   const sent = local;
   let decks = sent;
+  await storeImages(sent, store());
   await update<DecksRecord>(
     KEY,
     (stored) => {
@@ -132,6 +135,7 @@ async function write(): Promise<void> {
     },
     store(),
   );
+  await loadImages(decks, store());
   base = decks;
   void requestPersistence();
   publish(mergeDecks(sent, local, decks));
@@ -146,11 +150,29 @@ async function write(): Promise<void> {
 
 async function read(): Promise<void> {
   const record = completed(await get<DecksRecord>(KEY, store()));
+  // A failure only wastes space.
+  if (!useDeck.getState().isLoaded) await dropUnusedImages(record.decks, store()).catch(() => undefined);
+  await loadImages(record.decks, store());
   const merged = mergeDecks(base, local, record.decks);
   base = record.decks;
   publish(merged);
   if (!useDeck.getState().isLoaded) restoreLastUsed(record);
   useDeck.setState({ isLoaded: true, ...(local === base && !old && { storageError: null }) });
+}
+
+/** Gives the decks the images of their `data:` addresses. */
+async function adoptDataAddresses(): Promise<void> {
+  for (const { id, imageReferences } of Object.values(useCatalog.getState().decks)) {
+    const before = local[id];
+    if (!before || !imageReferences.some(({ data }) => data)) continue;
+    const added = await readDataAddresses(before);
+    // The user may have typed meanwhile.
+    const latest = local[id];
+    if (!latest) continue;
+    const deck = { ...latest, images: { ...latest.images, ...added } };
+    const text = withShortAddresses(deck);
+    if (text !== latest.text || Object.keys(added).length > 0) change(id, { ...deck, text });
+  }
 }
 
 function restoreLastUsed({ decks, lastUsedId: stored }: DecksRecord): void {
@@ -174,9 +196,16 @@ function sync(): Promise<void> {
   clearTimeout(typingTimer);
   typingTimer = undefined;
   queue = queue.then(async () => {
-    if (!useDeck.getState().isLoaded) await readOldRecord().catch(reportStorageError);
+    const isFirst = !useDeck.getState().isLoaded;
+    if (isFirst) await readOldRecord().catch(reportStorageError);
+    await adoptDataAddresses().catch(reportStorageError);
     await write().catch(reportStorageError);
     await read().catch(reportStorageError);
+    // Earlier versions stored `data:` addresses without their images.
+    if (isFirst)
+      await adoptDataAddresses()
+        .then(() => (local === base ? undefined : write()))
+        .catch(reportStorageError);
     useDeck.setState({ isLoaded: true });
   });
   return queue;

@@ -28,7 +28,11 @@ const MEMBERS = [
   ...["stepBody", "isSkipped"],
 ];
 
-export function writeDeck(moments: readonly Entry[]): string {
+/** @param images `data:` addresses, by name */
+export function writeDeck(
+  moments: readonly Entry[],
+  images: readonly (readonly [string, string])[] = [],
+): string {
   const rows = moments.map((moment) =>
     JSON.stringify(
       Object.fromEntries(MEMBERS.map((name) => [name, fieldsOf(moment)[name]])),
@@ -39,7 +43,8 @@ export function writeDeck(moments: readonly Entry[]): string {
           : value,
     ),
   );
-  return `{"format":${FORMAT},"kind":"${KIND}","moments":[\n${rows.join(",\n")}\n]}\n`;
+  const files = images.length > 0 ? `,\n"images":${JSON.stringify(Object.fromEntries(images))}` : "";
+  return `{"format":${FORMAT},"kind":"${KIND}","moments":[\n${rows.join(",\n")}\n]${files}}\n`;
 }
 
 export function parseJson(text: string): unknown {

@@ -279,6 +279,7 @@ async function sectionOf(moment: DeckMoment): Promise<{ readonly text: string; r
     ...moment,
     session: undefined,
     thumbnail: undefined,
+    images: undefined,
     notes: undefined,
     id: undefined,
     origin: undefined,

@@ -6,7 +6,7 @@ import { parseDeck, type DeckSource } from "./catalog";
 import { joinSections, rowsOf, splitSections, withTitle } from "./edits";
 import { attachmentKey } from "./kept-slide";
 
-export type StoredDeck = Pick<DeckSource, "text" | "attachments" | "origin">;
+export type StoredDeck = Pick<DeckSource, "text" | "attachments" | "images" | "origin">;
 export type StoredDecks = Readonly<Record<string, StoredDeck>>;
 
 /** The versions of a value that survive: the changed one, or both if they differ. A change outlasts a deletion. */
@@ -65,6 +65,18 @@ function mergeText(base: string, ours: string, theirs: string): string | undefin
   return joinSections(ours, { head, slides });
 }
 
+type Table<T> = Readonly<Record<string, T>>;
+
+/** If both have changed an entry, ours stays. */
+function mergeTables<T>(base: Table<T> = {}, ours: Table<T> = {}, theirs: Table<T> = {}): Table<T> {
+  const entries = keysOf(ours, theirs).flatMap((key) =>
+    survivors(base[key], ours[key], theirs[key])
+      .slice(0, 1)
+      .map((entry) => [key, entry] as const),
+  );
+  return Object.fromEntries(entries);
+}
+
 function mergeDeck(
   base: StoredDeck | undefined,
   ours: StoredDeck,
@@ -73,12 +85,9 @@ function mergeDeck(
   const text =
     ours.origin === theirs.origin ? mergeText(base?.text ?? "", ours.text, theirs.text) : undefined;
   if (text === undefined) return undefined;
-  const attachments = keysOf(ours.attachments, theirs.attachments).flatMap((key) =>
-    survivors(base?.attachments[key], ours.attachments[key], theirs.attachments[key])
-      .slice(0, 1)
-      .map((attachment) => [key, attachment] as const),
-  );
-  return { text, attachments: Object.fromEntries(attachments), origin: ours.origin };
+  const attachments = mergeTables(base?.attachments, ours.attachments, theirs.attachments);
+  const images = (ours.images ?? theirs.images) && mergeTables(base?.images, ours.images, theirs.images);
+  return { text, attachments, ...(images && { images }), origin: ours.origin };
 }
 
 /** Applies the changes from `base` to `ours` to `theirs`. Their version of a deck that cannot be merged is added. */

@@ -88,12 +88,13 @@ export const addPastedDeck = (text: string): Promise<void> =>
   addDeck({ text, attachments: {}, origin: "own" });
 
 /** A copy of a file stays external, so that its controllers still need consent. */
-export async function duplicateDeck({ text, attachments, kind, origin, name }: Deck): Promise<void> {
+export async function duplicateDeck({ text, attachments, images, kind, origin, name }: Deck): Promise<void> {
   await loadDeck();
   const title = unusedTitle(name);
   await addDeck({
     text: title === name ? text : withTitle(text, title),
     attachments,
+    ...(images && { images }),
     origin: kind === "built-in" ? "own" : origin,
   });
 }
@@ -125,9 +126,9 @@ export function addSlide(id: string, { text, attachments }: DeckContent, index?:
   if (parseDeck(inserted).slides.length <= slides.length) throw new Error(errors.refused);
   return addDeck(
     {
+      ...deck,
       text: inserted,
       attachments: { ...deck.attachments, ...attachments },
-      origin: deck.origin,
     },
     id,
   );

@@ -27,10 +27,10 @@ it("scans a kept slide again only when its session changes", async () => {
   expect(mocks.findSensitiveContent).toHaveBeenCalledTimes(2);
 });
 
-it("warns about a file that is too large to open, and still saves it", () => {
-  downloadDeck({ name: "My talk", text: "" });
+it("warns about a file that is too large to open, and still saves it", async () => {
+  await downloadDeck({ name: "My talk", text: "" });
   expect(mocks.toast).not.toHaveBeenCalled();
-  downloadDeck({ name: "old.json", text: "x".repeat(MAX_FILE_BYTES + 1) });
+  await downloadDeck({ name: "old.json", text: "x".repeat(MAX_FILE_BYTES + 1) });
   expect(mocks.toast).toHaveBeenCalledWith("bad", expect.any(String), expect.stringContaining("50 MiB"));
   expect(mocks.download.mock.calls.map(([name]) => name)).toEqual(["My-talk.md", "old.md"]);
 });

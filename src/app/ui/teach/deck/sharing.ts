@@ -5,6 +5,7 @@ import { download, fileName } from "../../core/components/download";
 import { findSensitiveContent, type SensitiveContent } from "../../core/persistence/sensitive-content";
 import { toast } from "../../core/settings/ui-store";
 import type { Deck, DeckSlide } from "./catalog";
+import { usedImages } from "./images/deck-images";
 import { loadMoment } from "./slide-moments";
 
 type Scan = Promise<readonly SensitiveContent[]>;
@@ -31,9 +32,12 @@ export async function sensitiveContentOf({ slides }: Pick<Deck, "slides">): Scan
 }
 
 /** Also saves a file that is too large to open, since it may be the only copy. */
-export function downloadDeck({ name, text }: Pick<Deck, "name" | "text">): void {
+export async function downloadDeck(deck: Pick<Deck, "name" | "text" | "images">): Promise<void> {
+  const { name, text } = deck;
+  const named = (ending: string): string => fileName(name.replace(/\.(?:md|json)$/i, ""), ending);
   const file = new Blob([text], { type: "text/markdown" });
-  download(fileName(name.replace(/\.(?:md|json)$/i, ""), "md"), file);
+  if (usedImages(deck).length === 0) download(named("md"), file);
+  else download(named("zip"), await (await import("./images/zip-deck")).zipDeck(named("md"), deck));
   const { tooLarge, tooLargeHint } = deckMessages();
   if (file.size > MAX_FILE_BYTES) toast("bad", tooLarge, tooLargeHint(MAX_FILE_BYTES / 1024 / 1024));
 }

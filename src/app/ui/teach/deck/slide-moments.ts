@@ -44,8 +44,8 @@ export function knownMoment(slide: DeckSlide): DeckMoment | undefined {
   const known = moments.get(slide);
   const content = known ? undefined : contentOf(slide);
   if (!content) return known;
-  const { id, origin, thumbnail } = slide;
-  const moment = { ...content, id, origin, thumbnail };
+  const { id, origin, thumbnail, images } = slide;
+  const moment = { ...content, id, origin, thumbnail, ...(images && { images }) };
   moments.set(slide, moment);
   return moment;
 }

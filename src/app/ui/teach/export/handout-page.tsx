@@ -1,10 +1,11 @@
 /** A handout's document. It is self-contained, so it has its own style sheet. */
 import type { ReactNode } from "react";
+import type { ImageTable } from "../../../../shared/contracts/images";
 import { answerLetter, type StepBody } from "../../../../shared/contracts/slides";
 import { deckMessages } from "../../../i18n/deck";
 import { exportMessages } from "../../../i18n/exporting";
 import { spanText } from "../../../i18n/units";
-import { Markdown } from "../../core/components/markdown";
+import { HandoutMarkdown } from "./handout-markdown";
 import type { HandoutSection } from "./handout-sections";
 import type { StepCaption } from "./types";
 
@@ -172,7 +173,10 @@ const stepMarkdown = ({ title, markdown }: StepBody): string =>
   title ? `# ${title}\n\n${markdown}` : markdown;
 
 /** `picture` is a data URL. A text slide has none. */
-type SectionProps = HandoutSection & { readonly picture: string | undefined };
+type SectionProps = HandoutSection & {
+  readonly picture: string | undefined;
+  readonly images?: ImageTable | undefined;
+};
 
 function Section(props: SectionProps): ReactNode {
   const { index, title, picture, body, texts = [], captions, question, outcome, prose, notes } = props;
@@ -196,17 +200,23 @@ function Section(props: SectionProps): ReactNode {
       )}
       {body && (
         <div className="body">
-          <Markdown text={body.markdown} />
+          <HandoutMarkdown text={body.markdown} images={props.images} maxHeight="78mm" />
         </div>
       )}
       <div className="steps">
-        {texts.length > 0 && <Markdown text={texts.map(stepMarkdown).join("\n\n")} />}
+        {texts.length > 0 && (
+          <HandoutMarkdown
+            text={texts.map(stepMarkdown).join("\n\n")}
+            images={props.images}
+            maxHeight="45mm"
+          />
+        )}
         <Captions list={captions} start={1} />
         {question && <Question {...question} />}
         <Captions list={outcome} start={captions.length + 1} />
       </div>
       <div className="prose">
-        {prose && <Markdown text={prose} />}
+        {prose && <HandoutMarkdown text={prose} images={props.images} maxHeight="45mm" />}
         {notes && (
           <aside>
             <b>{words.contents.notes}:</b> {notes}

@@ -60,7 +60,7 @@ async function storyPage(
 }
 
 async function deckPage(
-  { title, jobs }: CapturePlan,
+  { title, jobs, images }: CapturePlan,
   failures: Capture["failures"] = [],
   chosen: readonly Slide[],
   withNotes: boolean,
@@ -71,7 +71,7 @@ async function deckPage(
     // The full width includes the code beside the view.
     const box = { ...slide.layout.view, x: MARGIN, width: FRAME.width - 2 * MARGIN };
     const picture = slide.handout.body ? undefined : await pictureOfView(slide, box);
-    sections.push({ ...sectionOf(slide.handout, slide, withNotes), picture });
+    sections.push({ ...sectionOf(slide.handout, slide, withNotes), picture, images });
   }
   const remarks = failures.map(({ index }) =>
     exportMessages().skipped(jobs[index]?.number ?? 1, jobs[index]?.title ?? ""),

@@ -2,6 +2,7 @@
 import PptxGenJS from "pptxgenjs";
 import { exportMessages } from "../../../i18n/exporting";
 import { pictureOfView } from "./crop";
+import { addImages } from "./pptx-images";
 import { repairPackage } from "./pptx-package";
 import { addBlock, inInches, oneLine, textOf, textOfBlock, xmlText } from "./pptx-text";
 import type { Slide, SlideLayout, TextBlock, TextBox } from "./types";
@@ -62,6 +63,7 @@ async function addSlide(file: PptxGenJS, step: Slide): Promise<void> {
   slide.addText(outline ? textOfBlock(outline) : textOf(layout.caption), { placeholder: "caption" });
   for (const block of layout.body ?? []) if (block !== outline) addBlock(slide, block);
   if (layout.code) addBlock(slide, layout.code);
+  await addImages(slide, layout.images);
   for (const label of layout.labels) addLabel(slide, label);
   slide.addNotes(xmlText(notes));
 }

@@ -1,4 +1,5 @@
 /** Turns the story, the open tour or the deck into capture jobs. Reads the session, and changes nothing. */
+import type { ImageTable } from "../../../../shared/contracts/images";
 import { exportMessages } from "../../../i18n/exporting";
 import { userActionText } from "../../../i18n/views";
 import type { WrittenSlide } from "../../../lessons/deck/deck";
@@ -9,6 +10,7 @@ import { useCluster } from "../../core/scene/cluster-store";
 import { sandboxHandler } from "../../core/session/code-consent";
 import { currentRecording, sceneAtBeat } from "../../core/scene/displayed-scene";
 import { isPodOpen } from "../../core/navigation/inside";
+import { imageWithId } from "../../core/session/images";
 import { captureMoment } from "../../core/session/moment";
 import { getLayer, isLayerOpen } from "../../core/navigation/navigation";
 import { sendToWorker } from "../../core/session/worker-connection";
@@ -32,6 +34,7 @@ export interface CapturePlan {
   readonly jobs: readonly PlannedJob[];
   /** The other jobs continue if one fails. */
   readonly isDeck?: boolean;
+  readonly images?: ImageTable | undefined;
   /** The number of beats that a long story omits before its last one. */
   readonly omitted?: number;
 }
@@ -130,7 +133,7 @@ function estimatePictures({ question, steps }: WrittenSlide, isHandout: boolean)
 }
 
 async function planDeck(isHandout: boolean): Promise<CapturePlan> {
-  const { name, slides } = await loadVisibleDeck();
+  const { name, slides, images } = await loadVisibleDeck();
   if (slides.every(({ isSkipped }) => isSkipped)) throw new Error(exportMessages().noDeck);
   const jobs = slides.map((slide, index): PlannedJob => ({
     title: slide.title,
@@ -140,6 +143,7 @@ async function planDeck(isHandout: boolean): Promise<CapturePlan> {
       moment: await loadCurrentMoment(slide, signal),
       steps: isHandout ? "handout" : "moment",
       position: { index, count: slides.length },
+      images: Object.values(slide.images ?? {}).flatMap((id) => imageWithId(id) ?? []),
       // Consent for the displayed session does not cover a deck from a file.
       requestConsent: () => Promise.resolve("none"),
     }),
@@ -147,6 +151,7 @@ async function planDeck(isHandout: boolean): Promise<CapturePlan> {
   return {
     title: name.replace(/\.(?:json|md)$/i, "") || exportMessages().sources.deck,
     jobs: jobs.filter((_, index) => !slides[index]?.isSkipped),
+    images,
     isDeck: true,
   };
 }

@@ -1,4 +1,5 @@
 /** The data that the page and its capture frame exchange. */
+import type { SlideImage } from "../../../../shared/contracts/images";
 import type { StepBody } from "../../../../shared/contracts/slides";
 import type { CaptionText } from "../../../i18n/captions";
 import type { CaptionView, Moment as RecordedInstant, Scene } from "../../../worker/protocol/protocol";
@@ -29,6 +30,8 @@ export interface CaptureJob {
   readonly steps: "moment" | "handout" | "track" | readonly RecordedBeat[];
   /** The moment's position in its deck. */
   readonly position?: { readonly index: number; readonly count: number };
+  /** Those of the moment's deck. */
+  readonly images?: readonly SlideImage[];
   /** The next job's moment, if it loads. It is replayed while this one is captured. */
   readonly next?: Promise<Moment | undefined> | undefined;
   /** The page's recording from the last action to the session's end, which replaces that of the replay. */
@@ -99,12 +102,21 @@ export interface TableBlock {
 
 export type Block = TextBlock | TableBlock;
 
+export interface PlacedImage {
+  readonly box: Box;
+  readonly url: string;
+  readonly description: string;
+  /** The background of a transparent image. */
+  readonly fill: Color;
+}
+
 export interface SlideLayout {
   readonly background: Color;
   /** The picture, without a code panel beside it. On a text slide, the text's area. */
   readonly view: Box;
   /** A text slide's content, which replaces the picture. */
   readonly body?: readonly Block[] | undefined;
+  readonly images?: readonly PlacedImage[];
   readonly code?: TextBlock | undefined;
   readonly title: TextBox;
   readonly caption: TextBox;

@@ -1,9 +1,11 @@
 /** A text slide's Markdown, or a title slide, in place of the picture. */
+import { clsx } from "clsx";
 import { useRef, type ReactNode } from "react";
 import { linkedLessons } from "../../../../shared/contracts/slides";
 import { slideMessages } from "../../../i18n/slide";
-import { LinkBase, Markdown } from "../../core/components/markdown";
+import { LinkBase, Markdown, MarkdownImages } from "../../core/components/markdown";
 import { useSlide } from "../../core/session/slide";
+import { useBodyImages } from "./body-images";
 import { withCodeSpans } from "./code-spans";
 import { HomeworkCode } from "./homework-code";
 import { useFittedText } from "../shared/use-fitted-text";
@@ -24,12 +26,17 @@ export function SlideBody({ hasTitle = false }: SlideBodyProps): ReactNode {
   const { markdown = "", isTitle = false } = body ?? {};
   const hostedAt = useSlide(({ slide }) => slide?.hostedAt);
   const lessons = linkedLessons({ markdown, isTitle });
-  const box = useFittedText(JSON.stringify([title, markdown, isTitle, hasTitle, hostedAt]), MIN_PERCENT);
+  const images = useBodyImages(markdown);
+  const box = useFittedText(
+    JSON.stringify([title, markdown, isTitle, hasTitle, hostedAt, images.key]),
+    MIN_PERCENT,
+  );
   const prose = useRef<HTMLDivElement>(null);
-  useRevealed(prose, body);
+  useRevealed(prose, body && { ...body, markdown: images.text });
   return (
     <div
       ref={box}
+      className={hostedAt && lessons.length > 0 ? undefined : images.bodyClass}
       role="group"
       aria-label={slideMessages().text}
       tabIndex={0}
@@ -37,9 +44,11 @@ export function SlideBody({ hasTitle = false }: SlideBodyProps): ReactNode {
     >
       {(isTitle || hasTitle) && <h1 data-slide-title>{withCodeSpans(title)}</h1>}
       {hostedAt && lessons.length > 0 && <HomeworkCode {...{ hostedAt, lessons }} />}
-      <div ref={prose} className="slide-prose **:data-unrevealed:invisible">
+      <div ref={prose} className={clsx("slide-prose **:data-unrevealed:invisible", images.proseClass)}>
         <LinkBase value={hostedAt}>
-          <Markdown text={markdown} />
+          <MarkdownImages value={images.renderer}>
+            <Markdown text={images.text} />
+          </MarkdownImages>
         </LinkBase>
       </div>
     </div>

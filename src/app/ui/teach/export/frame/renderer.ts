@@ -3,6 +3,7 @@ import { exportMessages } from "../../../../i18n/exporting";
 import type { Consent } from "../../../../worker/protocol/sandbox";
 import { screenshotOfPage } from "../../../core/persistence/screenshot";
 import { sandboxHandler } from "../../../core/session/code-consent";
+import { imageLoaded } from "../../../core/session/images";
 import { openMoment, prepareMoment } from "../../../core/session/moment";
 import { openSession } from "../../../core/session/session-startup";
 import { useSlide } from "../../../core/session/slide";
@@ -26,6 +27,7 @@ async function open({ moment, requestConsent, recording }: CaptureJob): Promise<
 let previous: Promise<void> = Promise.resolve();
 
 export const render: Renderer = async (job, onSlide) => {
+  for (const image of job.images ?? []) imageLoaded(image);
   await open(job);
   void job.next?.then((moment) => moment && prepareMoment(moment));
   for await (const { count, handout } of stepsOf(job)) {

@@ -41,7 +41,11 @@ function paragraphsOf(
   };
   for (const node of nodes) {
     if (!(node instanceof Element)) runs.push({ ...styleOf(parent), text: node.textContent ?? "" });
-    else if (node.matches("th, td")) runs.push(...runsOf(node), { ...styleOf(node), text: "   " });
+    else if (node.matches("img, [data-slide-figure]")) {
+      // An empty line leaves room for the picture.
+      endLine();
+      paragraphs.push({ ...codeLine("", parent), lineHeight: boxOf(node).height });
+    } else if (node.matches("th, td")) runs.push(...runsOf(node), { ...styleOf(node), text: "   " });
     else if (!node.matches(`br, ${BLOCKS}`)) runs.push(...runsOf(node));
     else {
       endLine();
@@ -75,7 +79,7 @@ function textBlock(prose: Element, nodes: readonly Node[]): readonly TextBlock[]
   range.setStartBefore(start);
   range.setEndAfter(end);
   const { y, height } = range.getBoundingClientRect();
-  const box: Box = { ...boxOf(prose), y, height };
+  const box: Box = { ...boxOf(start instanceof Element ? start : prose), y, height };
   return [{ kind: "text", box, paragraphs: [{ ...first, spaceBefore: 0 }, ...others] }];
 }
 
@@ -87,6 +91,8 @@ export function readBody(prose: Element): readonly Block[] {
     if (node instanceof HTMLTableElement) blocks.push(...textBlock(prose, text.splice(0)), tableBlock(node));
     else if (node instanceof HTMLPreElement)
       blocks.push(...textBlock(prose, text.splice(0)), codeBlock(node, codeLines(node)));
+    else if (node instanceof Element && node.matches("[data-slide-figure]"))
+      blocks.push(...textBlock(prose, text.splice(0)));
     else text.push(node);
   }
   return [...blocks, ...textBlock(prose, text)];

@@ -7,6 +7,7 @@ import { boxOf, hexOf, textBoxOf } from "./text-runs";
 
 /** Arrows, outlines and shadows reach this far beyond the view (px). */
 const VIEW_BLEED = { x: 24, y: 6 };
+const IMAGES = "img[data-slide-image]:not([data-unrevealed] *)";
 
 const find = (selector: string): Element =>
   assertDefined(document.querySelector(selector), `the slide has no ${selector}`);
@@ -21,6 +22,12 @@ export function readLayout(): SlideLayout {
     view: boxOf(body ?? find(".stage-grid"), VIEW_BLEED),
     body: body && readBody(find(".slide-prose")),
     code: code && readCodePanel(code),
+    images: Array.from(document.querySelectorAll<HTMLImageElement>(IMAGES), (image) => ({
+      box: boxOf(image),
+      url: image.src,
+      description: image.alt,
+      fill: hexOf(getComputedStyle(image).backgroundColor),
+    })),
     title: textBoxOf(find(".slide-title:has(h1), [data-slide-body] > h1")),
     caption: textBoxOf(find("[data-slide-caption]"), findAll("[data-slide-caption] > p")),
     labels: labels.map((label) => textBoxOf(label)),

@@ -1,0 +1,92 @@
+/** Finds a deck and its images among picked files, in a folder or in a zip file. */
+import { isDeck } from "../../../../shared/contracts/deck-header";
+import { MAX_FILE_BYTES } from "../../../../shared/contracts/file-limit";
+import { inflate } from "../../../../shared/encoding/gunzip";
+import { crc32, readZip, type ZipEntry } from "../../../../shared/encoding/zip";
+import { plainPath } from "../../../../shared/text/image-references";
+import { baseName } from "../../../../shared/text/path";
+import { deckMessages } from "../../../i18n/deck";
+import { persistenceMessages } from "../../../i18n/persistence";
+import type { DeckAsset, DeckFiles, PickedFile } from "../navigation/layers";
+import { decode } from "./decode";
+import { HEADER_BYTES, readImageHeader } from "./image-header";
+
+/** A larger archive is a cluster's dump, which is read off the main thread. */
+const MAX_ZIP_BYTES = 4 * MAX_FILE_BYTES;
+/** A repository can have thousands of texts, so only those nearest to its root are read. */
+const MAX_TEXTS = 50;
+const MARKDOWN = /\.(?:md|markdown)$/i;
+const IMAGE = /\.(?:png|jpe?g|webp|svg)$/i;
+/** Operating systems add these to folders and archives. */
+const SYSTEM_FILE = /(?:^|\/)(?:__MACOSX\/|\._|(?:\.DS_Store|Thumbs\.db|desktop\.ini)$)/i;
+
+const startOf = async (file: Blob): Promise<Uint8Array> =>
+  new Uint8Array(await file.slice(0, HEADER_BYTES).arrayBuffer());
+
+async function unpack({ packed, method, isEncrypted, size, crc }: ZipEntry): Promise<Blob> {
+  if (size > MAX_FILE_BYTES) throw new Error(persistenceMessages().tooLarge(MAX_FILE_BYTES / 1024 / 1024));
+  const bytes = packed && method === "deflate" ? inflate(packed, size)?.bytes : packed;
+  if (!bytes || !method || isEncrypted || crc32(bytes) !== crc) throw new Error(deckMessages().images.badZip);
+  return new Blob([new Uint8Array(bytes)]);
+}
+
+async function entriesOf(file: File): Promise<readonly DeckAsset[] | undefined> {
+  if (file.size > MAX_ZIP_BYTES || (await file.slice(0, 2).text()) !== "PK") return undefined;
+  const entries: DeckAsset[] = [];
+  readZip(new Uint8Array(await file.arrayBuffer()), (entry) => {
+    if (!/[/\\]$/.test(entry.name)) entries.push({ path: plainPath(entry.name), read: () => unpack(entry) });
+  });
+  return entries;
+}
+
+async function textOf({ read }: DeckAsset): Promise<string> {
+  const file = await read();
+  return file.size > MAX_FILE_BYTES ? "" : decode(new Uint8Array(await file.arrayBuffer()));
+}
+
+async function deckAmong(all: readonly DeckAsset[], isArchive: boolean): Promise<DeckFiles | undefined> {
+  const files = all.filter(({ path }) => !SYSTEM_FILE.test(path));
+  const others = files.filter(({ path }) => !IMAGE.test(path));
+  /** Beside nothing but images, a text needs no front matter to be a deck. */
+  const isAlone = others.length === 1 && files.length > 1;
+  const texts = others
+    .filter(({ path }) => isAlone || MARKDOWN.test(path))
+    .toSorted((a, b) => a.path.split("/").length - b.path.split("/").length);
+  for (const text of texts.slice(0, MAX_TEXTS)) {
+    const isMarkdown = isAlone && MARKDOWN.test(text.path);
+    const content = await (isMarkdown ? textOf(text) : textOf(text).catch(() => ""));
+    const hasImages = content.includes("![");
+    if (!(isDeck(content) ? isArchive || isAlone || hasImages : isMarkdown && hasImages)) continue;
+    const name = baseName(text.path);
+    const folder = text.path.slice(0, -name.length);
+    const assets = files
+      .filter((file) => file !== text)
+      .map(({ path, read }) => ({ path: path.startsWith(folder) ? path.slice(folder.length) : path, read }));
+    return { file: { name, content }, assets };
+  }
+  return undefined;
+}
+
+const assetOf = ({ path, file }: PickedFile): DeckAsset => ({ path, read: () => Promise.resolve(file) });
+
+/** A format that decks do not accept counts too, so that it is refused with the reason. */
+async function areImages(chosen: readonly PickedFile[]): Promise<boolean> {
+  for (const { file } of chosen)
+    if (!file.type.startsWith("image/") && !readImageHeader(await startOf(file))) return false;
+  return chosen.length > 0;
+}
+
+/**
+ * Undefined for other files, and for a plain deck file.
+ * @param takesImages images without a deck are meant for the deck that is listed
+ */
+export async function findDeckFiles(
+  picked: readonly PickedFile[],
+  takesImages: boolean,
+): Promise<DeckFiles | undefined> {
+  const chosen = picked.filter(({ path }) => !SYSTEM_FILE.test(path));
+  const assets = chosen.map(assetOf);
+  if (takesImages && (await areImages(chosen))) return { assets };
+  const entries = chosen.length === 1 && chosen[0] ? await entriesOf(chosen[0].file) : undefined;
+  return deckAmong(entries ?? assets, entries !== undefined);
+}
