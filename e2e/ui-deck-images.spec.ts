@@ -21,7 +21,8 @@ title: Pictures
 ![Absent](none.png)
 `;
 const SVG = `<svg xmlns="http://www.w3.org/2000/svg" width="200" height="100"><script>document.title="ran"</script>
-<image href="/linked.png" width="9" height="9"/><rect x="20" y="20" width="160" height="60" fill="none" stroke="#000"/></svg>`;
+<image href="/linked.png" width="9" height="9"/>
+<rect x="20" y="20" width="160" height="60" fill="none" stroke="#000"/></svg>`;
 
 /** Drops or pastes files. `photo` is a JPEG of 4000 × 2000 px that stands upright by its EXIF data. */
 function deliver(page: Page, type: "drop" | "paste", files: Readonly<Record<string, string>>): Promise<void> {

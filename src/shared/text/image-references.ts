@@ -1,6 +1,7 @@
 /** Finds the images that a Markdown text refers to, also in forms that people write but CommonMark lacks. */
 import type { ImageTable } from "../contracts/images";
 import { hex8, twoHashes } from "../encoding/hash";
+import { percentDecode } from "./percent-decode";
 
 interface Span {
   readonly from: number;
@@ -129,17 +130,9 @@ export const plainPath = (path: string): string =>
     .filter((part) => !/^\.*$|:$/.test(part))
     .join("/");
 
-function decoded(address: string): string {
-  try {
-    return decodeURIComponent(address);
-  } catch {
-    return address;
-  }
-}
-
 /** The name of the file that an address means; undefined for a remote one. */
 export const imageName = (address: string): string | undefined =>
-  REMOTE.test(address) ? undefined : plainPath(decoded(address.replaceAll(/\\([_()[\]*#&!-])/g, "$1")));
+  REMOTE.test(address) ? undefined : plainPath(percentDecode(address.replaceAll(/\\([_()[\]*#&!-])/g, "$1")));
 
 /** Each keystroke parses the deck again, and an address can have megabytes. */
 const dataNames = new Map<string, string>();

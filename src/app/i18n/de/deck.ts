@@ -52,8 +52,7 @@ export const deck: DeckMessages = {
       `Das Bild „${name}“ fehlt. Lege seine Datei hier ab, oder zusammen mit der Präsentation.`,
     remote: "Bilder werden nicht aus dem Web geladen. Speichere dieses, und füge seine Datei hier ein.",
     refused: (name) => `Das Bild „${name}“ wurde nicht hinzugefügt`,
-    readOnly:
-      "Diese Präsentation ist schreibgeschützt, und ihr fehlt kein Bild dieses Namens. Kopiere sie zuerst.",
+    readOnly: "Diese Präsentation ist schreibgeschützt. Kopiere sie zuerst in deine Präsentationen.",
     noSlide: "Wähle zuerst eine Folie, oder füge eine hinzu.",
     badZip: "Die Zip-Datei ist beschädigt oder verschlüsselt. Entpacke sie, und lege den Ordner hier ab.",
     faults: {
@@ -63,7 +62,7 @@ export const deck: DeckMessages = {
       pixels: (width, height, max) =>
         `Es hat ${width} × ${height} Pixel, aber höchstens ${max} Millionen lassen sich verkleinern.`,
       large: (size, max) =>
-        `Es braucht ${size.toLocaleString("de")} MB, erlaubt sind ${max} MB. Schneide es zu, oder speichere es als JPEG.`,
+        `Es braucht ${size.toLocaleString("de")} MB, erlaubt sind ${max} MB. Schneide es zu, oder nimm JPEG.`,
       deckFull: (max) =>
         `Eine Präsentation kann höchstens ${max} MB Bilder haben. Entferne einige, oder teile sie.`,
     },

@@ -50,7 +50,7 @@ export const deck = {
       `The image “${name}” is missing. Drop its file here, or together with the deck.`,
     remote: "Images are not loaded from the web. Save this one, and paste or drop its file here.",
     refused: (name: string) => `The image “${name}” was not added`,
-    readOnly: "This deck is read-only, and lacks no image of this name. First copy it to your decks.",
+    readOnly: "This deck is read-only. First copy it to your decks.",
     noSlide: "First choose or add a slide.",
     badZip: "The zip file is damaged or encrypted. Unpack it, and drop the folder.",
     faults: {

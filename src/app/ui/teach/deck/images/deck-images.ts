@@ -58,7 +58,7 @@ export class ImageBudget {
     for (const { image } of usedImages(content)) this.#count(image);
   }
 
-  hasRoomFor(bytes: number): boolean {
+  fits(bytes: number): boolean {
     return this.#bytes + bytes <= IMAGE_LIMITS.deckBytes;
   }
 
@@ -70,7 +70,7 @@ export class ImageBudget {
       .catch((): ImageFault => ({ kind: "damaged" }));
     if ("kind" in image) return image;
     const bytes = sizeOfAddress(fileOf(image));
-    if (!this.#ids.has(image.id) && !this.hasRoomFor(bytes)) return { kind: "deck-full", bytes };
+    if (!this.#ids.has(image.id) && !this.fits(bytes)) return { kind: "deck-full", bytes };
     this.#count(image);
     imageLoaded(image);
     return image.id;
@@ -96,7 +96,7 @@ export function readDataAddresses(content: Content): Promise<ImageTable> {
     const entry = entryOf(content.images ?? {}, name);
     const isDue =
       typeof entry === "object"
-        ? entry.kind === "deck-full" && budget.hasRoomFor(entry.bytes)
+        ? entry.kind === "deck-full" && budget.fits(entry.bytes)
         : !imageWithId(entry);
     return data !== undefined && isDue ? [[name, dataAsset(name, data)] as const] : [];
   });
