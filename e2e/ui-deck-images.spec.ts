@@ -92,36 +92,29 @@ test("keeps dropped and pasted images through a reload, a zip file and a script"
   expect(requests.filter((url) => /linked|none\.png/.test(url))).toEqual([]);
 });
 
-test(
-  "sends each image once to a device, also to one that joins late",
-  { tag: "@soak" },
-  async ({ page, browser }) => {
-    const server = await startClassServer();
-    const student = await browser.newPage();
-    try {
-      const parts: string[] = [];
-      student.on("websocket", (socket) =>
-        socket.on(
-          "framereceived",
-          ({ payload }) => payload.includes("base64") && parts.push(String(payload)),
-        ),
-      );
-      await dropDeck(page, server.teacher);
-      await page.getByRole("button", { name: "Present the deck" }).click();
-      await page.locator('[data-slide-position="1.1"]').waitFor({ state: "attached" });
-      await student.goto(server.address);
-      for (const [name, key] of [
-        ["Two boxes", "PageDown"],
-        ["A photo", "PageUp"],
-        ["Two boxes", "Shift"],
-      ] as const) {
-        await expect(student.getByRole("img", { name })).toBeVisible();
-        await page.keyboard.press(key);
-      }
-      expect(parts).toHaveLength(2);
-    } finally {
-      await student.close();
-      await server.stop();
+test("sends each image once to a device, also to one that joins late @soak", async ({ page, browser }) => {
+  const server = await startClassServer();
+  const student = await browser.newPage();
+  try {
+    const parts: string[] = [];
+    student.on("websocket", (socket) =>
+      socket.on("framereceived", ({ payload }) => payload.includes("base64") && parts.push(String(payload))),
+    );
+    await dropDeck(page, server.teacher);
+    await page.getByRole("button", { name: "Present the deck" }).click();
+    await page.locator('[data-slide-position="1.1"]').waitFor({ state: "attached" });
+    await student.goto(server.address);
+    for (const [name, key] of [
+      ["Two boxes", "PageDown"],
+      ["A photo", "PageUp"],
+      ["Two boxes", "Shift"],
+    ] as const) {
+      await expect(student.getByRole("img", { name })).toBeVisible();
+      await page.keyboard.press(key);
     }
-  },
-);
+    expect(parts).toHaveLength(2);
+  } finally {
+    await student.close();
+    await server.stop();
+  }
+});

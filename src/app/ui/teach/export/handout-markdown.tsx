@@ -36,18 +36,20 @@ interface Props {
   readonly maxHeight: string;
 }
 
-export function HandoutMarkdown({ text, images = {}, maxHeight }: Props): ReactNode {
-  const renderer: ImageRenderer = {
-    find: (address) => imageAt(images, address),
-    inline: (shown) => picture(shown, "7em"),
-    figure: (all) => (
-      <div style={FIGURE}>
-        {all.map((shown, i) => (
-          <div key={i}>{picture(shown, maxHeight)}</div>
-        ))}
-      </div>
-    ),
-  };
+const rendererOf = (images: ImageTable, maxHeight: string): ImageRenderer => ({
+  find: (address) => imageAt(images, address),
+  inline: (shown) => picture(shown, "7em"),
+  figure: (all) => (
+    <div style={FIGURE}>
+      {all.map((shown, i) => (
+        <div key={i}>{picture(shown, maxHeight)}</div>
+      ))}
+    </div>
+  ),
+});
+
+export function HandoutMarkdown({ text, images, maxHeight }: Props): ReactNode {
+  const renderer = rendererOf(images ?? {}, maxHeight);
   return (
     <MarkdownImages value={renderer}>
       <Markdown text={separateFigures(text, (address) => renderer.find(address) !== undefined).markdown} />

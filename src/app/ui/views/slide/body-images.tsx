@@ -20,7 +20,7 @@ const BODY_RATIO = 2.1;
 const BACKDROPS = { light: "bg-white", dark: "bg-neutral-900" };
 const PROSE_BESIDE = { left: "pl-[54%] in-data-small:pl-0", right: "pr-[54%] in-data-small:pr-0" };
 const FIGURE_BESIDE = "absolute inset-y-0 w-[51%] in-data-small:static in-data-small:w-auto";
-const NO_IMAGES: ImageTable = {};
+const NO_IMAGES: Readonly<Record<string, string>> = {};
 
 const ratioOf = ({ width, height }: SlideImage): number => width / height;
 
@@ -115,7 +115,7 @@ export function useBodyImages(markdown: string): BodyImages {
   const table = useSlide(({ slide }) => slide?.images) ?? NO_IMAGES;
   const key = useImages(({ images }) =>
     Object.values(table)
-      .filter((id) => typeof id === "string" && images.has(id))
+      .filter((id) => images.has(id))
       .join(),
   );
   return useMemo(() => {
