@@ -14,6 +14,8 @@ export const application: ApplicationMessages = {
   },
   missing: "existiert nicht",
   servedBy: (controller) => `über ${controller}`,
+  weight: (weight) => `Gewicht ${weight}`,
+  share: (count, total) => `${count} von ${total}`,
   endpoints: (count) => (count > 1 ? `${count} Pods bereit` : `${count || "kein"} Pod bereit`),
   addresses: (count) => (count > 1 ? `${count} Endpoints` : `${count || "kein"} Endpoint`),
   ready: (ready, want) => `${ready} von ${want} bereit`,
@@ -35,6 +37,18 @@ export const application: ApplicationMessages = {
   responses: (count, failed, versions) =>
     `Letzte Antworten: ${count}, davon Fehler: ${failed}.` +
     versions.map(([label, served]) => ` Von ${label}: ${served}.`).join(""),
+  scaling: {
+    show: "Autoscaling",
+    workload: "Workload",
+    none: "Dieser Namespace hat keinen HorizontalPodAutoscaler.",
+    load: "Anfragen",
+    usage: (resource) => `${resource}-Nutzung`,
+    ofRequests: "der Requests",
+    unknown: "unbekannt",
+    target: (value) => `Ziel ${value}`,
+    replicas: (workload) => `Replicas: ${workload}`,
+    ready: (count) => `${count} bereit`,
+  },
   lines: {
     ok: (to) => `Sendet Anfragen an ${to}.`,
     idle: (to) => `Kann Anfragen an ${to} senden.`,

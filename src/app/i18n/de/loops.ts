@@ -24,6 +24,8 @@ export const loops: LoopsMessages = {
   noConnection: "keine Verbindung",
   notStarted: "nicht gestartet",
   notRunning: "läuft nicht",
+  missing: "fehlt",
+  notInstalled: "nicht installiert",
   noScheduler: "die Pods verlangen diesen Scheduler, aber keiner mit diesem Namen läuft",
   workload: "Workload",
   forgotten: "Die Aufzeichnungen aus dieser Zeit sind nicht mehr verfügbar.",

@@ -71,6 +71,8 @@ export const loops = {
   noConnection: "no connection",
   notStarted: "not started",
   notRunning: "not running",
+  missing: "missing",
+  notInstalled: "not installed",
   noScheduler: "the pods ask for this scheduler, and none of that name runs",
   workload: "Workload",
   forgotten: "Records from this time are no longer available.",

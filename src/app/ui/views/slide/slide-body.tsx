@@ -5,9 +5,11 @@ import { linkedLessons } from "../../../../shared/contracts/slides";
 import { slideMessages } from "../../../i18n/slide";
 import { LinkBase, Markdown, MarkdownImages } from "../../core/components/markdown";
 import { useSlide } from "../../core/session/slide";
+import { publicPage } from "../../core/settings/hosted-page";
 import { useBodyImages } from "./body-images";
 import { withCodeSpans } from "./code-spans";
-import { HomeworkCode } from "./homework-code";
+import { HomeworkAddress, HomeworkCode, HomeworkHostField } from "./homework-code";
+import { homeworkLink } from "./homework-link";
 import { useFittedText } from "../shared/use-fitted-text";
 import { useRevealed } from "./use-revealed";
 import "./content.css";
@@ -18,17 +20,22 @@ const MIN_PERCENT = 16;
 export interface SlideBodyProps {
   /** Also draws a text slide's title, for a screen without the slide's header. */
   readonly hasTitle?: boolean;
+  /** On the teacher's own page, which can ask for the address of a hosted copy. */
+  readonly hasControls?: boolean;
 }
 
-export function SlideBody({ hasTitle = false }: SlideBodyProps): ReactNode {
+export function SlideBody({ hasTitle = false, hasControls = false }: SlideBodyProps): ReactNode {
   const title = useSlide(({ slide }) => slide?.title ?? "");
   const body = useSlide(({ slide }) => slide?.body);
   const { markdown = "", isTitle = false } = body ?? {};
-  const hostedAt = useSlide(({ slide }) => slide?.hostedAt);
+  const hostedAt = useSlide(({ slide }) => slide?.hostedAt) ?? publicPage();
+  const classAt = useSlide(({ slide }) => slide?.classAt);
   const lessons = linkedLessons({ markdown, isTitle });
   const images = useBodyImages(markdown);
+  const link =
+    lessons.length > 0 && homeworkLink(lessons, { hostedAt, classAt }, document.documentElement.lang);
   const box = useFittedText(
-    JSON.stringify([title, markdown, isTitle, hasTitle, hostedAt, images.key]),
+    JSON.stringify([title, markdown, isTitle, hasTitle, link, images.key]),
     MIN_PERCENT,
   );
   const prose = useRef<HTMLDivElement>(null);
@@ -36,21 +43,23 @@ export function SlideBody({ hasTitle = false }: SlideBodyProps): ReactNode {
   return (
     <div
       ref={box}
-      className={hostedAt && lessons.length > 0 ? undefined : images.bodyClass}
+      className={link && link.page !== "own" ? undefined : images.bodyClass}
       role="group"
       aria-label={slideMessages().text}
       tabIndex={0}
       data-slide-body={isTitle ? "title" : "text"}
     >
       {(isTitle || hasTitle) && <h1 data-slide-title>{withCodeSpans(title)}</h1>}
-      {hostedAt && lessons.length > 0 && <HomeworkCode {...{ hostedAt, lessons }} />}
+      {link && link.page !== "own" && !isTitle && <HomeworkCode href={link.href} />}
       <div ref={prose} className={clsx("slide-prose **:data-unrevealed:invisible", images.proseClass)}>
         <LinkBase value={hostedAt}>
           <MarkdownImages value={images.renderer}>
             <Markdown text={images.text} />
           </MarkdownImages>
         </LinkBase>
+        {link && <HomeworkAddress {...link} />}
       </div>
+      {hasControls && link && link.page === "own" && <HomeworkHostField />}
     </div>
   );
 }
