@@ -1,10 +1,12 @@
 /** A text slide's Markdown, or a title slide, in place of the picture. */
+import { clsx } from "clsx";
 import { useRef, type ReactNode } from "react";
 import { linkedLessons } from "../../../../shared/contracts/slides";
 import { slideMessages } from "../../../i18n/slide";
-import { LinkBase, Markdown } from "../../core/components/markdown";
+import { LinkBase, Markdown, MarkdownImages } from "../../core/components/markdown";
 import { useSlide } from "../../core/session/slide";
 import { publicPage } from "../../core/settings/hosted-page";
+import { useBodyImages } from "./body-images";
 import { withCodeSpans } from "./code-spans";
 import { HomeworkAddress, HomeworkCode, HomeworkHostField } from "./homework-code";
 import { homeworkLink } from "./homework-link";
@@ -32,14 +34,19 @@ export function SlideBody({ hasTitle = false, hasControls = false, isStacked = f
   const hostedAt = useSlide(({ slide }) => slide?.hostedAt) ?? publicPage();
   const classAt = useSlide(({ slide }) => slide?.classAt);
   const lessons = linkedLessons({ markdown, isTitle });
+  const images = useBodyImages(markdown);
   const link =
     lessons.length > 0 && homeworkLink(lessons, { hostedAt, classAt }, document.documentElement.lang);
-  const box = useFittedText(JSON.stringify([title, markdown, isTitle, hasTitle, link]), MIN_PERCENT);
+  const box = useFittedText(
+    JSON.stringify([title, markdown, isTitle, hasTitle, link, images.key]),
+    MIN_PERCENT,
+  );
   const prose = useRef<HTMLDivElement>(null);
-  useRevealed(prose, body);
+  useRevealed(prose, body && { ...body, markdown: images.text });
   return (
     <div
       ref={box}
+      className={link && link.page !== "own" ? undefined : images.bodyClass}
       role="group"
       aria-label={slideMessages().text}
       tabIndex={0}
@@ -47,9 +54,11 @@ export function SlideBody({ hasTitle = false, hasControls = false, isStacked = f
     >
       {(isTitle || hasTitle) && <h1 data-slide-title>{withCodeSpans(title)}</h1>}
       {link && link.page !== "own" && !isTitle && <HomeworkCode href={link.href} />}
-      <div ref={prose} className="slide-prose **:data-unrevealed:invisible">
+      <div ref={prose} className={clsx("slide-prose **:data-unrevealed:invisible", images.proseClass)}>
         <LinkBase value={hostedAt}>
-          <Markdown text={markdown} pens={isStacked ? undefined : withLongCode} />
+          <MarkdownImages value={images.renderer}>
+            <Markdown text={images.text} pens={isStacked ? undefined : withLongCode} />
+          </MarkdownImages>
         </LinkBase>
         {link && <HomeworkAddress {...link} />}
       </div>

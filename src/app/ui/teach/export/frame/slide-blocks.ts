@@ -44,7 +44,11 @@ function paragraphsOf(
   };
   for (const node of nodes) {
     if (!(node instanceof Element)) runs.push({ ...styleOf(parent), text: node.textContent ?? "" });
-    else if (node.matches("th, td")) runs.push(...runsOf(node), { ...styleOf(node), text: "   " });
+    else if (node.matches("img, [data-slide-figure]")) {
+      // An empty line leaves room for the picture.
+      endLine();
+      paragraphs.push({ ...codeLine("", parent), lineHeight: boxOf(node).height });
+    } else if (node.matches("th, td")) runs.push(...runsOf(node), { ...styleOf(node), text: "   " });
     else if (!node.matches(`br, ${BLOCKS}`)) runs.push(...runsOf(node));
     else {
       endLine();
@@ -78,7 +82,7 @@ function textBlock(prose: Element, nodes: readonly Node[]): readonly TextBlock[]
   range.setStartBefore(start);
   range.setEndAfter(end);
   const { y, height } = range.getBoundingClientRect();
-  const box: Box = { ...boxOf(prose), y, height };
+  const box: Box = { ...boxOf(start instanceof Element ? start : prose), y, height };
   return [{ kind: "text", box, paragraphs: [{ ...first, spaceBefore: 0 }, ...others] }];
 }
 
@@ -92,6 +96,8 @@ export function readBody(prose: Element): readonly Block[] {
       blocks.push(...textBlock(prose, text.splice(0)), codeBlock(node, codeLines(node)));
     else if (node instanceof Element && node.matches("[data-code-block]"))
       blocks.push(...textBlock(prose, text.splice(0)), ...(readCodePages(node)[0] ?? []));
+    else if (node instanceof Element && node.matches("[data-slide-figure]"))
+      blocks.push(...textBlock(prose, text.splice(0)));
     else text.push(node);
   }
   return [...blocks, ...textBlock(prose, text)];
