@@ -11,6 +11,7 @@ import { slide } from "./en/slide";
 import { teacherConsole } from "./en/console";
 import { deck } from "./en/deck";
 import { deckEditor } from "./en/deck-editor";
+import { replay } from "./en/replay";
 import { embed } from "./en/embed";
 import { exporting } from "./en/exporting";
 import { faults } from "./en/faults";
@@ -109,6 +110,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     checklist,
     deck,
     deckEditor,
+    replay,
     learning,
     search,
     exporting,

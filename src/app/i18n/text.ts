@@ -5,6 +5,7 @@
  */
 import type { DeckMessages } from "./en/deck";
 import type { DeckEditorMessages } from "./en/deck-editor";
+import type { ReplayMessages } from "./en/replay";
 import type { SearchMessages } from "./en/search";
 import type { LearningMessages } from "./en/learning";
 import type { ExportMessages } from "./en/exporting";
@@ -104,6 +105,7 @@ export interface Translations {
   readonly controllerTests: ControllerTestMessages;
   readonly deck: DeckMessages;
   readonly deckEditor: DeckEditorMessages;
+  readonly replay: ReplayMessages;
   readonly learning: LearningMessages;
   readonly search: SearchMessages;
   readonly exporting: ExportMessages;

@@ -103,6 +103,8 @@ export interface Slide {
   readonly code?: SlideCode | undefined;
   /** Errors in the slide's text, moves that failed, and steps that never occur. */
   readonly problems?: readonly string[] | undefined;
+  /** The differences from the written slide after **Change and replay**, such as `periodSeconds: 2 → 10`. */
+  readonly changes?: readonly string[] | undefined;
 }
 
 /** For the speaker's window only, since the next step may answer an open question. */

@@ -12,6 +12,7 @@ export const slide: SlideMessages = {
   nextLines: "Die nächsten Zeilen zeigen",
   changed: "Geändert:",
   excerpt: "Auszug",
+  changedSlide: "Geändert",
   notFound: (object) => `${object} existiert nicht`,
   notSet: (fields) => `nicht gesetzt: ${fields}`,
   noOutput: "(keine Ausgabe)",

@@ -8,6 +8,7 @@ import { slide } from "./slide";
 import { teacherConsole } from "./console";
 import { deck } from "./deck";
 import { deckEditor } from "./deck-editor";
+import { replay } from "./replay";
 import { embed } from "./embed";
 import { exporting } from "./exporting";
 import { faults } from "./faults";
@@ -94,6 +95,7 @@ export const german: Translations = {
   checklist,
   deck,
   deckEditor,
+  replay,
   learning,
   search,
   exporting,

@@ -11,6 +11,7 @@ export const slide = {
   nextLines: "Show the next lines",
   changed: "Changed:",
   excerpt: "Excerpt",
+  changedSlide: "Changed",
   notFound: (object: string) => `${object} does not exist`,
   notSet: (fields: string) => `not set: ${fields}`,
   noOutput: "(no output)",

@@ -114,8 +114,9 @@ function selectNode(position: number): void {
 /** @returns whether the press was handled */
 export function pressKey(press: KeyPress): boolean {
   const { key, ctrlKey, metaKey, altKey } = press;
-  // Swallow text typed for the palette while it loads.
-  if (isLayerOpen("palette") && key.length === 1 && !ctrlKey && !metaKey) return true;
+  // Swallow text typed for the palette or a slide's editor while it loads.
+  if ((isLayerOpen("palette") || isLayerOpen("replay")) && key.length === 1 && !ctrlKey && !metaKey)
+    return true;
   if (isForTerminal(press)) return false;
   if (/^[1-9]$/.test(key) && !ctrlKey && !metaKey && !altKey && !isShortcutDisabled(key)) {
     selectNode(Number(key) - 1);

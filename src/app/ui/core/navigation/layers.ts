@@ -96,6 +96,7 @@ type Overlay =
         | "legend"
         | "moment"
         | "overview"
+        | "replay"
         | "help"
         | "palette"
         | "progress"
@@ -236,6 +237,7 @@ export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
   inspector: { level: "panel", requires: ({ selected }) => selected !== null && selected.kind !== "link" },
   create: { level: "panel", perSession: true, excludes: ["inspector", "legend"] },
   overview: { level: "dialog", requires: (state) => hasLayer(state, "moment") },
+  replay: { level: "dialog", requires: (state) => hasLayer(state, "moment") },
   help: { level: "dialog" },
   palette: { level: "dialog" },
   progress: { level: "dialog", excludes: ["homework"] },

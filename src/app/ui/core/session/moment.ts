@@ -118,6 +118,8 @@ export interface Moment extends StepDetails {
   readonly images?: ImageTable | undefined;
   /** Messages about errors in its text, and about moves that failed. */
   readonly problems?: readonly string[] | undefined;
+  /** Set if the teacher has changed the slide's moves. Such a moment is part of no deck. */
+  readonly changes?: readonly string[] | undefined;
   /** The moment opens after `done` commands, and the rest of its session follows in steps: by default, every beat. */
   readonly plays?: { readonly done: number; readonly steps?: readonly MomentStep[] | undefined } | undefined;
 }

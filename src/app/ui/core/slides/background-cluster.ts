@@ -2,10 +2,18 @@
 import { LESSON_SESSION } from "../../../../shared/contracts/shell-sessions";
 import { moveMessages } from "../../../i18n/moves";
 import type { ClusterClient } from "../../../worker/client/client";
-import type { ClockView, HistoryEntry, PageRequest, PodView, Scene } from "../../../worker/protocol/protocol";
+import type {
+  CaptionView,
+  ClockView,
+  HistoryEntry,
+  PageRequest,
+  PodView,
+  Scene,
+} from "../../../worker/protocol/protocol";
 import type { LineResult } from "../moves/lesson-shell";
 import { LESSON_WAIT_TIMEOUT } from "../moves/moves";
 import { applyDelta, fromSnapshot, type IndexedScene } from "../scene/indexed-scene";
+import type { Instant } from "../scene/recording";
 import { startBackgroundClient } from "../session/worker-connection";
 
 /** Terminal columns. Wide, so that no program cuts or wraps its lines. */
@@ -22,6 +30,7 @@ export class BackgroundCluster {
   readonly shortNames = new Map<string, string>();
   /** A controller's code was about to start, and was not allowed to. */
   hasRefusedCode = false;
+  readonly #captions: CaptionView[] = [];
   #folded: IndexedScene | undefined;
   #clock: ClockView | undefined;
   #line = { id: "", printed: "" };
@@ -39,6 +48,9 @@ export class BackgroundCluster {
         for (const { delta } of [...passed, { delta: last }]) {
           if (this.#folded) applyDelta(this.#folded, delta);
           this.#notePods(delta.upsert.pods ?? []);
+          this.#captions.push(
+            ...(delta.captions ?? []).filter(({ weight, background }) => weight > 0 && !background),
+          );
         }
         this.#clock = clock;
       },
@@ -71,6 +83,16 @@ export class BackgroundCluster {
 
   get time(): number {
     return this.#clock?.time ?? 0;
+  }
+
+  get now(): Instant {
+    return { time: this.time, done: this.history.length };
+  }
+
+  /** @returns a function that lists the main captions since this call */
+  watchCaptions(): () => readonly CaptionView[] {
+    const from = this.#captions.length;
+    return () => this.#captions.slice(from);
   }
 
   get isStoryOver(): boolean {

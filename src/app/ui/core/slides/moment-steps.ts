@@ -184,6 +184,7 @@ export function slideOf(
     ...(moment.images && { images: imageIdsIn(body?.markdown ?? "", moment.images) }),
     problems: problems.length > 0 ? problems : undefined,
     code: shown && codeOf(moment, shown, previous),
+    changes: moment.changes,
   };
 }
 

@@ -1,15 +1,33 @@
 /** Turns a written slide's moves into a history, by running them on a background cluster. */
 import { moveMessages } from "../../../i18n/moves";
 import type { SlideMoves, SlideScript } from "../../../lessons/deck/deck";
+import type { Move } from "../../../lessons/format/move";
 import type { Names } from "../../../lessons/judge/check-evaluator";
 import { SeekCancelledError } from "../../../worker/client/client";
-import type { HistoryEntry } from "../../../worker/protocol/protocol";
+import type { CaptionView, HistoryEntry } from "../../../worker/protocol/protocol";
 import type { MoveMode } from "../moves/lesson-shell";
-import { runMoves, SECOND, type MoveFailure, type MoveSession } from "../moves/moves";
+import { runMoves, SECOND, type MoveFailure, type MoveSession, type MovesOutcome } from "../moves/moves";
 import type { Instant } from "../scene/recording";
 import type { Moment } from "../session/moment";
 import { BackgroundCluster } from "./background-cluster";
 import { countsUnreadyPods } from "./unreported-readiness";
+
+/** The run of one `setup` or `do` block. */
+export interface BlockRun extends MovesOutcome {
+  readonly start: Instant;
+  readonly end: Instant;
+  readonly captions: readonly CaptionView[];
+}
+
+export interface Block {
+  readonly moves: readonly Move[];
+  readonly mode: "setup" | "hidden";
+  readonly names: Names;
+  readonly session: MoveSession;
+}
+
+/** Called for each block of a script in order, also for an empty one. The history ends with the last one's `end`. */
+export type BlockPlayer = (block: Block) => Promise<BlockRun>;
 
 export interface ScriptRun {
   /** A saved session that lasts until the slide's end. */
@@ -26,6 +44,8 @@ export interface ScriptRun {
   readonly earlyWaits: Readonly<Record<keyof SlideMoves, readonly number[]>>;
   /** The ids of the requests that they traced. */
   readonly traces: readonly number[];
+  /** `setup` and `do` of each earlier slide, and then the slide's own. */
+  readonly blocks: readonly BlockRun[];
 }
 
 const MAX_STORY = 10 * 60 * SECOND;
@@ -33,7 +53,7 @@ const MAX_STORY = 10 * 60 * SECOND;
 const MAX_STORY_PAUSE = 3 * SECOND;
 
 /** Polls at virtual times, so that equal moves always give the same history. */
-async function pollUntil(
+export async function pollUntil(
   cluster: BackgroundCluster,
   timeout: number,
   reached: () => Promise<boolean> | boolean,
@@ -76,7 +96,10 @@ function sessionOf(cluster: BackgroundCluster, isByUser: boolean): MoveSession {
   };
 }
 
-async function finishStory(cluster: BackgroundCluster): Promise<void> {
+/** A `do` block that ends with an action runs until its captions end. */
+export async function finishStory(cluster: BackgroundCluster, { moves, mode }: Block): Promise<void> {
+  const last = moves.findLast(({ kind }) => kind !== "let")?.kind;
+  if (mode === "setup" || (last !== "typed" && last !== "done")) return;
   let activeAt = cluster.time;
   await pollUntil(cluster, MAX_STORY, () => {
     if (!cluster.isStoryOver) activeAt = cluster.time;
@@ -84,16 +107,23 @@ async function finishStory(cluster: BackgroundCluster): Promise<void> {
   });
 }
 
-type Played = Omit<ScriptRun, "session" | "shortNames">;
+const playAsWritten =
+  (cluster: BackgroundCluster): BlockPlayer =>
+  async (block) => {
+    const [start, captions] = [cluster.now, cluster.watchCaptions()];
+    const outcome = await runMoves(block.moves, block.names, () => true, block.mode, block.session);
+    await finishStory(cluster, block);
+    return { ...outcome, start, end: cluster.now, captions: captions() };
+  };
 
-const always = (): boolean => true;
+type Played = Omit<ScriptRun, "session" | "shortNames">;
 
 async function playSlide(
   cluster: BackgroundCluster,
   { setup, played }: SlideMoves,
-  known: Names,
+  known: Pick<Played, "names" | "blocks">,
+  playBlock: BlockPlayer,
 ): Promise<Played> {
-  const now = (): Instant => ({ time: cluster.time, done: cluster.history.length });
   const lastTrace = cluster.scene.lastTrace?.id ?? 0;
   const earlyWaits: Record<keyof SlideMoves, number[]> = { setup: [], played: [] };
   const sessionFor = (block: keyof SlideMoves): MoveSession => ({
@@ -101,24 +131,28 @@ async function playSlide(
     onReached: (condition, context, index) =>
       countsUnreadyPods(condition, context) && earlyWaits[block].push(index),
   });
-  const prepared = await runMoves(setup, known, always, "setup", sessionFor("setup"));
-  const start = now();
+  const prepared = await playBlock({
+    moves: setup,
+    mode: "setup",
+    names: known.names,
+    session: sessionFor("setup"),
+  });
   // Views query the cluster by time alone, so the opening must precede the first action.
   if (played.length > 0) await cluster.runFor(1);
-  const { names, failures } = await runMoves(played, prepared.names, always, "hidden", sessionFor("played"));
-  const last = played.findLast(({ kind }) => kind !== "let")?.kind;
-  if (last === "typed" || last === "done") await finishStory(cluster);
+  const shown = await playBlock({
+    moves: played,
+    mode: "hidden",
+    names: prepared.names,
+    session: sessionFor("played"),
+  });
   const traces = Array.from(
     { length: (cluster.scene.lastTrace?.id ?? 0) - lastTrace },
     (_, i) => lastTrace + 1 + i,
   );
   return {
-    start,
-    end: now(),
-    names,
-    traces,
-    earlyWaits,
-    failures: { setup: prepared.failures, played: failures },
+    ...{ start: prepared.end, end: shown.end, names: shown.names, traces, earlyWaits },
+    failures: { setup: prepared.failures, played: shown.failures },
+    blocks: [...known.blocks, prepared, shown],
   };
 }
 
@@ -137,13 +171,21 @@ function withSetup(session: string, count: number): string {
   return JSON.stringify({ ...saved, lines });
 }
 
-async function play(cluster: BackgroundCluster, script: SlideScript): Promise<ScriptRun> {
+export async function playScript(
+  cluster: BackgroundCluster,
+  script: SlideScript,
+  playBlock = playAsWritten(cluster),
+): Promise<ScriptRun> {
   const { send } = cluster.client;
   await send({ t: "init", config: script.cluster, withStandby: false });
-  let names: Names = {};
-  for (const moves of script.earlier) ({ names } = await playSlide(cluster, moves, names));
-  const played = await playSlide(cluster, script, names);
-  const session = await send({ t: "save", brief: true });
+  let known: Pick<Played, "names" | "blocks"> = { names: {}, blocks: [] };
+  for (const moves of script.earlier) known = await playSlide(cluster, moves, known, playBlock);
+  const played = await playSlide(cluster, script, known, playBlock);
+  const session = await send({
+    t: "save",
+    brief: true,
+    ...(played.end.time < cluster.time && { upTo: played.end }),
+  });
   const shortNames = Object.fromEntries(
     Object.entries(played.names).map(([name, value]) => [
       name,
@@ -190,7 +232,7 @@ function startJob(key: string, script: SlideScript, origin: Moment["origin"]): J
   const job: Job = {
     cancel,
     waiting: 0,
-    done: play(cluster, script).then(finish).catch(fail).finally(cancel),
+    done: playScript(cluster, script).then(finish).catch(fail).finally(cancel),
   };
   jobs.set(key, job);
   return job;

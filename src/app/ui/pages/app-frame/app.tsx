@@ -55,6 +55,9 @@ const BrowserPanel = lazyComponent(() =>
 const FilesPanel = lazyComponent(() => import("../../panels/files/files-panel").then((m) => m.FilesPanel));
 const Legend = lazyComponent(() => import("../../views/legend/legend").then((m) => m.Legend));
 const DeckPanel = lazyComponent(() => import("../../teach/deck-editor/deck-panel").then((m) => m.DeckPanel));
+const ReplayButton = lazyComponent(() =>
+  import("../../teach/replay/replay-button").then((m) => m.ReplayButton),
+);
 const DeckBar = lazyComponent(() => import("../../teach/deck/deck-bar").then((m) => m.DeckBar));
 const Tour = preloadable<object>(
   () => import("../../views/tour/tour").then((m) => m.Tour),
@@ -272,7 +275,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
     >
       <SkipLink />
       {!present && !embedded && (top ?? <TopBar forcedList={enlarged} small={small} />)}
-      {showsMoment && part(<DeckBar />)}
+      {showsMoment && part(<DeckBar>{part(<ReplayButton />)}</DeckBar>)}
       {isSlide && <PresentedSlide />}
       <div
         className={editsDeck || editsFiles ? "work max-[1000px]:flex-col" : "work"}

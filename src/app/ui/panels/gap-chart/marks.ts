@@ -2,6 +2,7 @@
 import type { UserAction } from "../../../../scene/narration/user-actions";
 import type { GapView } from "../../../../scene/gap/types";
 import { firstPart } from "../../../../shared/text/path";
+import { shorten } from "../../../../shared/text/shorten";
 import type { CaptionView } from "../../../worker/protocol/protocol";
 import { gapMessages } from "../../../i18n/gap";
 import { userActionText } from "../../../i18n/views";
@@ -68,9 +69,6 @@ export interface PlacedMark {
   label?: { readonly words: string; readonly left: number; readonly width: number } | undefined;
 }
 
-const shorten = (words: string): string =>
-  words.length > MAX_LABEL_LENGTH ? `${words.slice(0, MAX_LABEL_LENGTH - 1)}…` : words;
-
 /** Lays out marks left to right without overlapping labels. No label starts left of `minLeft`. */
 export function placeMarks(marks: readonly Mark[], scale: Scale, minLeft: number): PlacedMark[] {
   const placed: (PlacedMark & { also?: string })[] = [];
@@ -79,7 +77,7 @@ export function placeMarks(marks: readonly Mark[], scale: Scale, minLeft: number
     const near = placed.find((one) => Math.abs(one.x - x) < MERGE_DISTANCE);
     if (!near) placed.push({ mark, x });
     else if (!mark.caption && mark.isUnrelated === near.mark.isUnrelated && mark.words !== near.mark.words)
-      near.also = near.also === undefined ? shorten(mark.words) : "…";
+      near.also = near.also === undefined ? shorten(mark.words, MAX_LABEL_LENGTH) : "…";
     else if (near.mark.caption && mark.at >= near.mark.at && mark.words !== near.mark.words)
       near.also ??= mark.words;
   }
@@ -98,7 +96,7 @@ export function placeMarks(marks: readonly Mark[], scale: Scale, minLeft: number
     return left === undefined ? undefined : { words, left, width };
   };
   for (const one of placed) {
-    const short = shorten(one.mark.words);
+    const short = shorten(one.mark.words, MAX_LABEL_LENGTH);
     one.label =
       (one.also === undefined ? undefined : fit(`${short}, ${one.also}`, one.x)) ?? fit(short, one.x);
   }

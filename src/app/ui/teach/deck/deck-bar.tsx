@@ -22,7 +22,8 @@ import { useControlsOnActivity } from "./use-controls";
 import { startVoting } from "./voting";
 import { text } from "../../../i18n/text";
 
-export function DeckBar(): ReactNode {
+/** @param children further buttons for the slide */
+export function DeckBar({ children }: { readonly children?: ReactNode }): ReactNode {
   const words = deckMessages();
   const { shown, deck, isNextReady, isSwitching } = usePresentation();
   const { slides } = deck;
@@ -75,6 +76,7 @@ export function DeckBar(): ReactNode {
             <Maximize size="1em" />
           </Button>
         )}
+        {children}
         <Button title={words.resetHint} onClick={() => attempt(words.reset, resetMoment())}>
           <RotateCcw size="1em" aria-hidden />
           <span className="phone:sr-only">{words.reset}</span>

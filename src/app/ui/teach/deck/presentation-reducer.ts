@@ -76,7 +76,7 @@ export function reducePresentation(state: Presentation, event: PresentationEvent
       return {
         ...state,
         lastSlides: { ...state.lastSlides, [deck.id]: shown.id },
-        lastSteps: { ...state.lastSteps, [shown.id]: step },
+        lastSteps: { ...state.lastSteps, [shown.id]: shown.changes ? 0 : step },
       };
     case "words-edited":
       return { ...state, shown: event.moment };

@@ -150,22 +150,22 @@ async function warnIfDifferent({ outline, session, title, plays }: DeckMoment, s
 }
 
 /** Opens a slide at the nearest step. The stage keeps its picture until then. */
-async function show(deck: Deck, place: Place, onOpened?: () => void): Promise<void> {
+async function show(deck: Deck, place: Place, onOpened?: () => void, changed?: DeckMoment): Promise<void> {
   const { slides } = deck;
   const slide = slides[place.index];
   if (!slide) throw new Error(deckMessages().errors.noSuchMoment(String(place.index), slides.length));
   const moment = await switchSession(async () => {
     retainSlides([-1, 0, 1].flatMap((offset) => slides[indexAfter(deck, place.index, offset)] ?? []));
     // Before the first moment, there is no bar to show the progress.
-    const opened = await (get().shown ? open(deck, slide) : coverStageDuring(open(deck, slide)));
+    const opened = await (get().shown ? open(deck, slide, changed) : coverStageDuring(open(deck, slide)));
     onOpened?.();
-    closeLayer("lesson", "controller", "files");
+    closeLayer("lesson", "controller", "files", "replay");
     // Those components unmount in a microtask, and may change the view as they do.
     await Promise.resolve();
     // Experiments during a talk must not evict the user's own sessions from the browser's storage.
     excludeFromAutosave();
     const steps = stepsOfMoment(opened);
-    stepCounts.set(slide, steps.length);
+    if (!changed) stepCounts.set(slide, steps.length);
     const questionAt = steps.findIndex(({ question }) => question?.state === "asked");
     const { step, count } = openingStep(get().presses, place.step, steps.length, questionAt);
     forgetStep();
@@ -196,8 +196,8 @@ async function loadLatest(deckId: string, slide: DeckSlide): Promise<DeckMoment>
     .catch((error: unknown) => (edited ? loadLatest(deckId, edited) : Promise.reject(error)));
 }
 
-async function open(deck: Deck, slide: DeckSlide): Promise<DeckMoment> {
-  const moment = knownMoment(slide) ?? (await loadLatest(deck.id, slide));
+async function open(deck: Deck, slide: DeckSlide, changed?: DeckMoment): Promise<DeckMoment> {
+  const moment = changed ?? knownMoment(slide) ?? (await loadLatest(deck.id, slide));
   confirmSharingWithClass(moment.session);
   void prepareMoment(moment);
   let restore = restoreSession;
@@ -209,8 +209,9 @@ async function open(deck: Deck, slide: DeckSlide): Promise<DeckMoment> {
 
 /** Shows a step of the presented deck, and discards what the teacher has done on the stage. */
 async function showPlace(place: Place): Promise<void> {
-  const steps = shownSteps();
-  if (place.index !== indexOf(get()) || needsReopening()) await show(get().deck, place);
+  const [steps, { deck, shown }] = [shownSteps(), get()];
+  if (place.index !== indexOf(get())) await show(deck, place);
+  else if (needsReopening()) await show(deck, place, undefined, shown?.changes ? shown : undefined);
   else drawStep(steps, Math.min(place.step, steps.length - 1));
 }
 
@@ -311,7 +312,7 @@ export function jumpTo(index: number): Promise<void> {
 }
 
 function press(by: 1 | -1): true {
-  closeLayer("overview");
+  closeLayer("overview", "replay");
   closeSlideTerminal();
   dispatch({ type: "pressed", by });
   if (pendingTasks === 0) void enqueue(applyPresses);
@@ -348,11 +349,13 @@ function slideTrack(): Track | undefined {
   return track ?? (pendingTasks > 0 ? emptyTrack(press) : undefined);
 }
 
-/** Discards what was done since the moment opened. */
-export function resetMoment(): Promise<void> {
+/** Discards what was done since the moment opened. @param changed replaces the slide until it is left or reset */
+export function resetMoment(changed?: DeckMoment): Promise<void> {
   cancelSwitch();
   return enqueue(async () => {
-    if (get().shown) await show(get().deck, { index: indexOf(get()), step: 0 });
+    const { deck, shown } = get();
+    if (shown && (changed ?? shown).id === shown.id)
+      await show(deck, { index: indexOf(get()), step: 0 }, undefined, changed);
   });
 }
 

@@ -7,6 +7,7 @@ import { useNavigation } from "../../core/navigation/navigation";
 import { useSlide } from "../../core/session/slide";
 import { withCodeSpans } from "./code-spans";
 import { SlideCaption, type CaptionOptions } from "./slide-caption";
+import { SlideChanges } from "./slide-changes";
 import { SlidePointers } from "./slide-pointers";
 import { SlideProblems } from "./slide-problems";
 import { SlideStatus } from "./slide-status";
@@ -65,6 +66,7 @@ export function SlideFrame({ onOverview, showsProblems = false, ...options }: Sl
         {slide && (
           <>
             {slide.body?.isTitle ? <div className="slide-title" /> : <Title title={slide.title} />}
+            <SlideChanges />
             <SlideStatus
               isShown={!options.isLoading && (slide.showsStatus === true || slide.isInterrupted === true)}
             />
@@ -113,6 +115,7 @@ export function EditedSlideFrame(): ReactNode {
   return (
     <>
       <SlideProblems />
+      <SlideChanges />
       {slide && (slide.caption ?? slide.question) && (
         <section className="slide-footer" aria-label={deckMessages().slide.caption}>
           <SlideCaption slide={slide} />

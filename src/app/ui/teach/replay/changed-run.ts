@@ -1,0 +1,204 @@
+/** Runs changed moves. Their waits were written for other values, so the written run shows how long to wait. */
+import { deepEqual } from "../../../../shared/data/deep-equal";
+import { moveMessages } from "../../../i18n/moves";
+import { replayMessages } from "../../../i18n/replay";
+import type { SlideScript } from "../../../lessons/deck/deck";
+import type { Move } from "../../../lessons/format/move";
+import type { CaptionView } from "../../../worker/protocol/protocol";
+import { runMoves, SECOND, type MoveFailure, type MoveSession } from "../../core/moves/moves";
+import type { Instant } from "../../core/scene/recording";
+import type { Moment } from "../../core/session/moment";
+import { BackgroundCluster } from "../../core/slides/background-cluster";
+import {
+  finishStory,
+  playScript,
+  pollUntil,
+  type Block,
+  type BlockRun,
+  type ScriptRun,
+} from "../../core/slides/run-script";
+import { blocksOfScript } from "./draft";
+
+/** Enough for an eviction, or for three probes with a period of three minutes. */
+const SLIDE_TIMEOUT = 10 * 60 * SECOND;
+/** For the blocks that run before the slide opens. */
+const EARLIER_TIMEOUT = 3 * 60 * SECOND;
+/** After this long without a caption, a wait whose expected captions have all occurred has missed its value. */
+const SETTLED = 30 * SECOND;
+/** A block with fixed waits is lengthened by at most this factor, or else to `EARLIER_TIMEOUT`. */
+const MAX_STRETCH = 20;
+const MAX_TAIL = 8 * SECOND;
+
+/** A move fails because of the change, so the slide cannot show what the teacher meant. */
+export class RejectedMove extends Error {
+  readonly move: Move;
+
+  constructor(move: Move, message: string) {
+    super(message);
+    this.move = move;
+  }
+}
+
+export interface Written {
+  readonly script: SlideScript;
+  readonly run: ScriptRun;
+}
+
+/** The same block in the written slide. */
+interface Reference {
+  readonly moves: readonly Move[];
+  readonly run: BlockRun | undefined;
+  readonly isLast: boolean;
+}
+
+/** The written captions of a kind that has not occurred. */
+export function missingCaptions(
+  written: readonly CaptionView[],
+  occurred: readonly CaptionView[],
+): readonly CaptionView[] {
+  const keys = new Set(occurred.map(({ key }) => key));
+  return written.filter(({ key }) => !keys.has(key));
+}
+
+export function failureText(failure: MoveFailure): string {
+  if (failure.kind === "vain") return failure.condition.text;
+  return failure.kind === "failed" ? failure.said.trim() : replayMessages().noValue(failure.name);
+}
+
+class ChangedBlock {
+  readonly #cluster: BackgroundCluster;
+  readonly #block: Block;
+  readonly #reference: Reference;
+  readonly #start: Instant;
+  readonly #captions: () => readonly CaptionView[];
+  readonly #writtenDuration: number;
+  /** All waits share it, so that a block with several that never end takes no longer. */
+  #timeLeft: number;
+
+  constructor(cluster: BackgroundCluster, block: Block, reference: Reference) {
+    const { run, isLast } = reference;
+    [this.#cluster, this.#block, this.#reference] = [cluster, block, reference];
+    [this.#start, this.#captions] = [cluster.now, cluster.watchCaptions()];
+    this.#writtenDuration = run ? run.end.time - run.start.time : 0;
+    this.#timeLeft = Math.max(isLast ? SLIDE_TIMEOUT : EARLIER_TIMEOUT, this.#writtenDuration);
+  }
+
+  get #quietFor(): number {
+    return this.#cluster.time - (this.#captions().at(-1)?.at ?? this.#start.time);
+  }
+
+  get #missing(): number {
+    return missingCaptions(this.#reference.run?.captions ?? [], this.#captions()).length;
+  }
+
+  readonly #waitUntil: MoveSession["waitUntil"] = async (timeout, reached, shouldContinue) => {
+    const from = this.#cluster.time;
+    const hasMissed = (): boolean =>
+      this.#captions().length > 0 &&
+      this.#missing === 0 &&
+      this.#quietFor >= Math.max(SETTLED, 2 * this.#writtenDuration);
+    const limit = Math.min(timeout, Math.max(this.#timeLeft, SETTLED));
+    const isReached = await this.#block.session.waitUntil(
+      limit,
+      () => reached() || hasMissed(),
+      shouldContinue,
+    );
+    if (!isReached) this.#timeLeft -= this.#cluster.time - from;
+    return isReached;
+  };
+
+  /** A played move that only fails as a consequence is part of the outcome. */
+  #rejects(move: Move, failure: MoveFailure): boolean {
+    const isEdited = !this.#reference.moves.some((written) => deepEqual(written, move));
+    return failure.kind !== "vain" && (isEdited || this.#block.mode === "setup");
+  }
+
+  /** Lengthens the block until the written captions have occurred, and new ones have paused as they did there. */
+  async #catchUp(): Promise<Instant> {
+    const [cluster, { run }] = [this.#cluster, this.#reference];
+    const last = run?.captions.at(-1);
+    if (!run || !last || this.#timeLeft <= 0) return cluster.now;
+    // A caption can precede the end by a part of the polling interval.
+    const tail = Math.min(MAX_TAIL, run.end.time - last.at) - SECOND;
+    const pause = async (): Promise<Instant> => {
+      await pollUntil(cluster, 2 * SETTLED, () => this.#quietFor >= tail);
+      return cluster.now;
+    };
+    const stretched = Math.max(EARLIER_TIMEOUT, MAX_STRETCH * this.#writtenDuration);
+    const deadline = this.#start.time + Math.min(this.#timeLeft, stretched);
+    let end = await pause();
+    for (let missing = this.#missing; missing > 0; missing = this.#missing) {
+      const before = missing;
+      if (!(await pollUntil(cluster, deadline - cluster.time, () => this.#missing < before))) break;
+      // A picture at the instant of a caption would lack its effect.
+      await cluster.runFor(SECOND);
+      end = await pause();
+    }
+    // Only the last block's history can be cut.
+    return this.#reference.isLast ? end : cluster.now;
+  }
+
+  async play(): Promise<BlockRun> {
+    const { moves, mode } = this.#block;
+    const session = { ...this.#block.session, waitUntil: this.#waitUntil };
+    let { names } = this.#block;
+    const failures: MoveFailure[] = [];
+    // Counted from the end, since the draft can add moves for the default Deployment.
+    const shift = this.#reference.moves.length - moves.length;
+    for (const [index, move] of moves.entries()) {
+      const outcome = await runMoves([move], names, () => true, mode, session);
+      const [failure] = outcome.failures;
+      ({ names } = outcome);
+      const failsAsWritten = this.#reference.run?.failures.some(
+        (one) => one.index === index + shift || deepEqual(this.#reference.moves[one.index], move),
+      );
+      if (!failure || failsAsWritten) continue;
+      if (this.#rejects(move, failure)) {
+        const text = failureText(failure);
+        throw new RejectedMove(move, failure.kind === "failed" ? replayMessages().rejected(text) : text);
+      }
+      failures.push({ ...failure, index });
+    }
+    await finishStory(this.#cluster, this.#block);
+    const waitsOf = (all: readonly Move[]): readonly Move[] => all.filter(({ kind }) => kind === "wait");
+    // The teacher may have chosen the slide's end.
+    const hasOwnEnd = mode !== "setup" && !deepEqual(waitsOf(moves), waitsOf(this.#reference.moves));
+    const end = hasOwnEnd || moves.length === 0 ? this.#cluster.now : await this.#catchUp();
+    const captions = this.#captions().filter(({ at }) => at <= end.time);
+    return { names, failures, start: this.#start, end, captions };
+  }
+}
+
+export interface ChangedRun extends ScriptRun {
+  /** For how long the slide's `do` block ran, also beyond its `end`. */
+  readonly observed: number;
+}
+
+/** Its `failures` omit those of the written run. Rejects with `RejectedMove`, or with a message for the user. */
+export async function runChanged(
+  script: SlideScript,
+  written: Written,
+  origin: Moment["origin"],
+  signal: AbortSignal,
+): Promise<ChangedRun> {
+  signal.throwIfAborted();
+  const cluster = new BackgroundCluster(origin === "external");
+  const close = (): void => cluster.client.close();
+  signal.addEventListener("abort", close);
+  // Counted from the end, since the teacher may have deleted an earlier slide.
+  let index = -blocksOfScript(script).length;
+  const play = (block: Block): Promise<BlockRun> => {
+    const [moves = [], run] = [blocksOfScript(written.script).at(index), written.run.blocks.at(index)];
+    return new ChangedBlock(cluster, block, { moves, run, isLast: ++index === 0 }).play();
+  };
+  const requireConsent = (): void => {
+    if (cluster.hasRefusedCode) throw new Error(moveMessages().needsConsent);
+  };
+  try {
+    const run = await playScript(cluster, script, play).finally(requireConsent);
+    return { ...run, observed: cluster.time - run.start.time };
+  } finally {
+    signal.removeEventListener("abort", close);
+    close();
+  }
+}
