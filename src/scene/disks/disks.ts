@@ -16,6 +16,7 @@ import { diskNameOf, isResourceReport, resourcesOn } from "../loops/resources";
 import { shortVolumeName } from "../loops/storage-values";
 import { storedAt, type StoredObjects } from "../objects/stored";
 import { containerSpecsOf } from "../pod/containers";
+import { chainsOf } from "./chains";
 import type { DisksView, StorageMount, StorageState, StorageView } from "./types";
 
 const MAX_FILES = 4;
@@ -104,7 +105,7 @@ function firstNodeOf({ loopLog }: Cluster, disk: string, time: Micros): string {
 const mainOf = (volumes: readonly PersistentVolume[]): PersistentVolume | undefined =>
   volumes.find(({ status }) => status.phase === "Bound") ?? volumes[0];
 
-export function disksOf(cluster: Cluster, at?: Micros): DisksView {
+export function disksOf(cluster: Cluster, at?: Micros, withChains = false): DisksView {
   const { kernel, loopLog, podRecorder } = cluster;
   const time = Math.min(at ?? Infinity, kernel.now);
   const disks = resourcesOn(loopLog, "cloud", time).filter((resource) => resource.type === "disk");
@@ -113,7 +114,7 @@ export function disksOf(cluster: Cluster, at?: Micros): DisksView {
       log.truncatedAt !== undefined || log.until(time).length > 0 ? { node, path, log } : [],
     ),
   );
-  const stored = disks.length + folders.length > 0 ? storedAt(cluster, at) : undefined;
+  const stored = withChains || disks.length + folders.length > 0 ? storedAt(cluster, at) : undefined;
   if (!stored) return { storage: [] };
   const volumesOf = groupBy(
     [...stored.values()].filter(isVolume),
@@ -145,5 +146,6 @@ export function disksOf(cluster: Cluster, at?: Micros): DisksView {
       mounts: mountsOn(node, path, volumes),
     };
   });
-  return { storage: [...diskViews, ...folderViews] };
+  const storage = [...diskViews, ...folderViews];
+  return { storage, ...(withChains && { chains: chainsOf(stored, storage) }) };
 }

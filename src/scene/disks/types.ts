@@ -43,7 +43,35 @@ export interface StorageView {
   readonly hasMoreFiles: boolean;
 }
 
+export interface ChainClaim extends NamespacedName {
+  readonly uid: string;
+  /** The requested size. Empty once the claim is deleted. */
+  readonly size: string;
+  /** As in `kubectl get`. Undefined for a deleted claim that its volume still names. */
+  readonly status: string | undefined;
+}
+
+export interface ChainVolume {
+  readonly name: string;
+  readonly shortName: string;
+  readonly status: string;
+  readonly reclaimPolicy: string;
+}
+
+/** A claim with its pods, its volume and that volume's data. Each part can exist without the others. */
+export interface Chain {
+  /** The UIDs of the pods that name the claim, and have not ended. */
+  readonly pods: readonly string[];
+  readonly claim: ChainClaim | undefined;
+  readonly volume: ChainVolume | undefined;
+  /** The claim and the volume name each other. */
+  readonly isBound: boolean;
+  readonly storage: StorageView | undefined;
+}
+
 export interface DisksView {
   /** The disks in the order of their creation, and then the folders. */
   readonly storage: readonly StorageView[];
+  /** Only on request. */
+  readonly chains?: readonly Chain[];
 }

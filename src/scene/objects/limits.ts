@@ -1,6 +1,7 @@
 /** Builds the cards of a namespace's LimitRanges and ResourceQuotas. */
 import type { HiddenKind } from "../../shared/contracts/views";
 import type { ApiObject, LimitRange, ResourceQuota } from "../../kubernetes/api/types";
+import { compareQuantities } from "../../kubernetes/api/notation/quantity";
 import type { NamespaceGraph } from "./graph";
 import { isHidden } from "./hide";
 import type { Part } from "./parts";
@@ -32,6 +33,15 @@ function quotaRows({ spec, status }: ResourceQuota): TableRow[] {
   ];
 }
 
+/** A limit of zero forbids a resource, so it is not used up. */
+function exhaustedOf(object: ApiObject): Pick<Card, "exhausted"> {
+  const { hard = {}, used = {} } = (isKind(object, "ResourceQuota") ? object.status : undefined) ?? {};
+  const exhausted = Object.entries(hard).flatMap(([name, limit]) =>
+    compareQuantities(limit, "0") > 0 && compareQuantities(used[name] ?? "0", limit) >= 0 ? name : [],
+  );
+  return exhausted.length > 0 ? { exhausted } : {};
+}
+
 function rowsOf(object: ApiObject): TableRow[] | undefined {
   if (isKind(object, "LimitRange")) return rangeRows(object);
   return isKind(object, "ResourceQuota") ? quotaRows(object) : undefined;
@@ -43,7 +53,7 @@ export function limitsOf({ objects, nodes }: NamespaceGraph, hiddenKinds: readon
     const rows = rowsOf(object);
     const node = rows && nodes.get(id);
     if (rows && node && !isHidden(node.kind, hiddenKinds))
-      cards.push({ ...node, role: "limit", summary: { key: "table", rows } });
+      cards.push({ ...node, ...exhaustedOf(object), role: "limit", summary: { key: "table", rows } });
   }
   return { cards: cards.slice(0, MAX_LIMITS), edges: [], omitted: Math.max(0, cards.length - MAX_LIMITS) };
 }

@@ -144,6 +144,8 @@ export interface Card extends ObjectNode {
   readonly targets?: readonly string[];
   /** For a ServiceAccount, the requests of its pods that are currently refused. */
   readonly refused?: readonly RefusedRequest[];
+  /** For a ResourceQuota, the limits that leave no room. */
+  readonly exhausted?: readonly string[];
   /** The page sets it for a broken link that starts here, and has no dead end. */
   readonly linkReason?: string;
   readonly folded?: {

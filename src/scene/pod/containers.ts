@@ -35,6 +35,7 @@ export function containersOf(
   { pod, isGone }: PodVersion,
   time: Micros,
   stored: StoredAt,
+  revealed: readonly string[] = [],
 ): PodContainer[] {
   const { initContainerStatuses = [], containerStatuses = [], ephemeralContainerStatuses = [] } = pod.status;
   const statuses = [...initContainerStatuses, ...containerStatuses, ...ephemeralContainerStatuses];
@@ -53,7 +54,7 @@ export function containersOf(
     // During a resize, the status has the values in effect.
     const resources = desiredResources(run && status?.resources ? status : container);
     const exit = role === "ephemeral" ? undefined : exits.at(-1);
-    const input = { pod, record: podRecord, container, time, stored };
+    const input = { pod, record: podRecord, container, time, stored, revealed };
     const settings = run ? settingsOf(input) : actual.kind === "blocked" ? missingSettingsOf(input) : [];
     return {
       name,

@@ -57,7 +57,7 @@ export function podDetailOf(cluster: Cluster, query: PodQuery): PodDetail | unde
     deletion: deletionOf(versions),
     goneAt: isGone ? version.at : undefined,
     replacement: replacement && identityOf(replacement.first.pod),
-    containers: containersOf(record, version, time, (at) => recordsAt(cluster, at)),
+    containers: containersOf(record, version, time, (at) => recordsAt(cluster, at), query.revealed),
     volumes: volumesOf(pod, recordsAt(cluster, time)),
     variableSources: variableSourcesOf(pod, recordsAt(cluster, time)),
     services: serviceLanesOf(record, time),

@@ -5,6 +5,7 @@ import { isApiAccess } from "../../kubernetes/node/kubelet/volumes/volume-manage
 import { volumePath } from "../../kubernetes/node/kubelet/volumes/volume-paths";
 import type { ContainerConfig, Mount } from "../../kubernetes/node/runtime/cri/types";
 import type { Micros } from "../../machine/kernel/time";
+import { encodeBase64 } from "../../shared/encoding/base64";
 import { Sources, type SourceValue, type SourceValues, type StoredAt } from "./setting-sources";
 import type { OutdatedReason, Setting } from "./types";
 
@@ -17,6 +18,8 @@ interface SettingsInput {
   readonly container: Container;
   readonly time: Micros;
   readonly stored: StoredAt;
+  /** The Secrets whose values are included. */
+  readonly revealed: readonly string[];
 }
 
 interface Context extends SettingsInput {
@@ -34,6 +37,8 @@ interface Comparison {
   readonly isSourceMissing: boolean;
   /** False if the source of the container's value is no longer on record. */
   readonly isTraced: boolean;
+  /** The object from which the container has its value. */
+  readonly readFrom: Setting["source"] | undefined;
 }
 
 const RANKS: Readonly<Partial<Record<Setting["state"], number>>> = { updated: 1, current: 2 };
@@ -59,12 +64,12 @@ export function missingSettingsOf({ pod, container, time, stored }: SettingsInpu
     const missing = { key, keys: data && Object.keys(data).slice(0, MAX_KEYS) };
     const unset = { isSet: false, value: undefined, sourceValue: undefined };
     return value === undefined
-      ? { type: "variable", name, source, ...unset, missing, state: "source-missing" }
+      ? { type: "variable", name, source, key, ...unset, missing, state: "source-missing" }
       : [];
   });
 }
 
-function variablesOf({ container, start, now, sourcesAt }: Context): Setting[] {
+function variablesOf({ container, start, now, sourcesAt, revealed }: Context): Setting[] {
   const actual = new Map(start.env.map(({ name, value }) => [name, value]));
   const read = sourcesAt(start.at).variablesOf(container);
   return compare((name) => actual.get(name), read, now.variablesOf(container), now).map((one) =>
@@ -73,6 +78,7 @@ function variablesOf({ container, start, now, sourcesAt }: Context): Setting[] {
       one,
       "read-at-start",
       container.envFrom?.some(({ secretRef }) => secretRef) === true,
+      revealed,
     ),
   );
 }
@@ -90,7 +96,8 @@ function filesOf(context: Context): Setting[] {
   });
 }
 
-function filesOfMount({ pod, record, time, start, now, sourcesAt }: Context, mount: Mount): Setting[] {
+function filesOfMount(context: Context, mount: Mount): Setting[] {
+  const { pod, record, time, start, now, sourcesAt, revealed } = context;
   const { hostPath, containerPath, subPath } = mount;
   const uid = record.first.pod.metadata.uid;
   const volume = pod.spec.volumes?.find((one) => volumePath(uid, one) === hostPath);
@@ -109,7 +116,7 @@ function filesOfMount({ pod, record, time, start, now, sourcesAt }: Context, mou
     const rest = subPath === undefined ? `/${one.name}` : partBelow(one.name, subPath);
     if (rest === undefined) return [];
     const name = containerPath.replace(/\/$/, "") + rest;
-    const setting = settingOf("file", { ...one, name }, reason, mayBeSecret);
+    const setting = settingOf("file", { ...one, name }, reason, mayBeSecret, revealed);
     const isUpdated = setting.state === "current" && atStart?.files.get(one.name)?.content !== one.actual;
     return isUpdated ? { ...setting, state: "updated" } : setting;
   });
@@ -145,6 +152,7 @@ function compare(
           wanted,
           isSourceMissing,
           isTraced: read.has(name) || actual === wanted,
+          readFrom: read.get(name)?.source,
         };
   });
 }
@@ -155,13 +163,22 @@ function settingOf(
   comparison: Comparison,
   reason: OutdatedReason,
   mayBeSecret: boolean,
+  revealed: readonly string[],
 ): Setting {
-  const { name, actual, wanted, isSourceMissing, isTraced } = comparison;
-  const { source } = comparison.origin;
-  const [value, sourceValue] =
-    source.kind === "Secret" || (mayBeSecret && !isTraced) ? [] : excerpts(actual, wanted);
+  const { name, actual, wanted, isSourceMissing, isTraced, readFrom } = comparison;
+  const { source, key } = comparison.origin;
+  // An outdated value may be that of another Secret.
+  const isRevealed =
+    source.kind === "Secret" &&
+    revealed.includes(source.name) &&
+    (actual === wanted || readFrom?.name === source.name);
+  const isHidden = source.kind === "Secret" ? !isRevealed : mayBeSecret && !isTraced;
+  const [value, sourceValue] = isHidden ? [] : excerpts(actual, wanted);
+  // Binary data was replaced when it was decoded.
+  const isText = isRevealed && wanted !== undefined && !wanted.includes("\uFFFD");
+  const encoded = isText && { encoded: excerpts(encodeBase64(wanted), undefined)[0] ?? "" };
   const state = actual === wanted ? "current" : isSourceMissing ? "source-missing" : reason;
-  return { type, name, source, isSet: actual !== undefined, value, sourceValue, state };
+  return { type, name, source, key, ...encoded, isSet: actual !== undefined, value, sourceValue, state };
 }
 
 /** One line of each text: the first in which they differ. Equal texts give only the first line of one. */

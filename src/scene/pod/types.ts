@@ -12,6 +12,8 @@ export interface PodQuery {
   readonly uid?: string | undefined;
   /** An earlier time to describe. The default is the present. */
   readonly at?: Micros | undefined;
+  /** The names of the Secrets whose values the response may contain. */
+  readonly revealed?: readonly string[] | undefined;
 }
 
 export interface PodIdentity {
@@ -113,11 +115,14 @@ export interface Setting {
   /** The variable's name, or the file's path in the container. */
   readonly name: string;
   readonly source: { readonly kind: "ConfigMap" | "Secret"; readonly name: string };
+  readonly key: string;
+  /** The start of a revealed Secret's value, in base64 as the API shows it. */
+  readonly encoded?: string;
   /** False if the source has a key that the container lacks. */
   readonly isSet: boolean;
-  /** One shortened line of the container's value. Undefined for a Secret, and if it is not set. */
+  /** One shortened line of the container's value. Undefined for a Secret that is not revealed, and if it is not set. */
   readonly value: string | undefined;
-  /** The same line of the source's value, if it differs. Undefined for a Secret. */
+  /** The same line of the source's value, if it differs. Undefined for a Secret that is not revealed. */
   readonly sourceValue: string | undefined;
   /** Set if the container cannot be created without this key. `keys` are some of those that the source has. */
   readonly missing?: { readonly key: string; readonly keys: readonly string[] | undefined };

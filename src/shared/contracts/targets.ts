@@ -11,6 +11,9 @@ export type NamedTarget =
   | "workload"
   | "claim"
   | "disk"
+  | "configmap"
+  | "secret"
+  | "setting"
   | "scale-up"
   | "scale-down"
   | "action";

@@ -51,8 +51,8 @@ export interface DiagramParts {
 }
 
 /**
- * The kinds, sections and `labels` that Objects can leave out. A slide's map can leave out the `control-plane` and the
- * `rules`, and its pod the `timeline`.
+ * The kinds, sections and `labels` that Objects can leave out. A slide's map can leave out the `control-plane`, the
+ * `nodes` and the `rules`, and its pod the `timeline`.
  */
 export const HIDDEN_KINDS = [
   "deployment",
@@ -73,6 +73,7 @@ export const HIDDEN_KINDS = [
   "secret",
   "limitrange",
   "resourcequota",
+  "nodes",
   "workloads",
   "permissions",
   "labels",

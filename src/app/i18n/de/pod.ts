@@ -86,10 +86,12 @@ export const pod: PodMessages = {
   volumes: { inside: "Volumes im Pod", outside: "Volumes und Objekte außerhalb des Pods" },
   settings: {
     label: (container) => `Konfiguration von ${container}`,
-    origin: {
-      variable: (source) => `Variable, aus ${source}`,
-      file: (source) => `Datei, aus ${source}`,
-    },
+    types: { variable: "Variable", file: "Datei" },
+    from: (source) => `, aus ${source}`,
+    sources: "ConfigMaps und Secrets",
+    image: (name) => `Image ${name}`,
+    encoded: "in base64",
+    decoded: "dekodiert",
     states: {
       current: "aktuell",
       updated: "aktualisiert",
@@ -123,7 +125,12 @@ export const pod: PodMessages = {
   },
   files: {
     label: (container) => `Dateien von ${container}`,
-    own: "in den Container geschrieben",
+    own: "eigenes Dateisystem",
+    outcomes: {
+      kept: "✓ erhalten",
+      container: "✕ mit dem alten Container gelöscht",
+      pod: "✕ mit dem alten Pod gelöscht",
+    },
     empty: "keine Dateien",
     count: (count, hasMore) => `${hasMore ? "über " : ""}${plural(count, "Datei", "Dateien")}`,
   },

@@ -41,7 +41,8 @@ export const status: Pick<Translations["text"], "services" | "revisions" | "diag
         `${pod} ${DELAYS[action]} ` +
         `${pod === waitsFor ? "er" : waitsFor} ${until === "ready" ? "bereit" : "entfernt"} ist`,
       needsLabel: (labels) => `Label ${labels.join(" oder ")} fehlt`,
-      volumeLocation: ({ scope, names }) => `Volume ${LOCATIONS[scope]} ${names.join(", ")}`,
+      volumeLocation: ({ scope, names }) =>
+        `Volume ${LOCATIONS[scope]} ${names.join(", ")}`.replace("Zone zone", "zone"),
     },
 
     health: {

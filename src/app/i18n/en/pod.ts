@@ -86,10 +86,12 @@ export const pod = {
   volumes: { inside: "Volumes in the pod", outside: "Volumes and objects outside the pod" },
   settings: {
     label: (container: string) => `Configuration of ${container}`,
-    origin: {
-      variable: (source: string) => `variable, from ${source}`,
-      file: (source: string) => `file, from ${source}`,
-    },
+    types: { variable: "variable", file: "file" },
+    from: (source: string) => `, from ${source}`,
+    sources: "ConfigMaps and Secrets",
+    image: (name: string) => `image ${name}`,
+    encoded: "in base64",
+    decoded: "decoded",
     states: {
       current: "current",
       updated: "updated",
@@ -122,7 +124,8 @@ export const pod = {
   },
   files: {
     label: (container: string) => `Files of ${container}`,
-    own: "written to the container’s own file system",
+    own: "its own file system",
+    outcomes: { kept: "✓ kept", container: "✕ lost with the old container", pod: "✕ lost with the old pod" },
     empty: "no files",
     count: (count: number, hasMore: boolean) => `${hasMore ? "over " : ""}${plural(count, "file")}`,
   },

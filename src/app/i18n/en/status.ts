@@ -30,8 +30,11 @@ export const status = {
       `${pod} ${action === "delete" ? "stays" : `is not ${action}d`} ` +
       `until ${pod === waitsFor ? "it" : waitsFor} is ${until}`,
     needsLabel: (labels: readonly string[]) => `Needs label ${labels.join(" or ")}`,
-    volumeLocation: ({ scope, names }: VolumeLocation) =>
-      `Volume ${scope === "node" ? "is on" : scope === "label" ? "needs label" : `is in ${scope}`} ${names.join(", ")}`,
+    volumeLocation: ({ scope, names }: VolumeLocation) => {
+      const place = scope === "node" ? "is on" : scope === "label" ? "needs label" : `is in ${scope}`;
+      // A zone's name often begins with the word.
+      return `Volume ${place} ${names.join(", ")}`.replace("zone zone", "zone");
+    },
   },
 
   health: {

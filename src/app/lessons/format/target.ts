@@ -16,14 +16,30 @@ const NAMED: readonly (readonly [NamedTarget, RegExp])[] = [
   ["workload", new RegExp(`^workload ${NAME}$`)],
   ["claim", new RegExp(`^claim ${NAME}$`)],
   ["disk", new RegExp(`^disk ${NAME}$`)],
+  ["configmap", new RegExp(`^configmap ${NAME}$`)],
+  ["secret", new RegExp(`^secret ${NAME}$`)],
+  ["setting", /^setting ([\w{}./-]+)$/],
   ["scale-up", new RegExp(String.raw`^control \+ ${NAME}$`)],
   ["scale-down", new RegExp(`^control [-−] ${NAME}$`)],
   ["action", /^control ([a-z][a-z\d-]*)$/],
 ];
-const KEYWORDS = ["machine", "pod", "pods", "service", "workload", "claim", "disk", "control"];
+const KEYWORDS = [
+  "machine",
+  "pod",
+  "pods",
+  "service",
+  "workload",
+  "claim",
+  "disk",
+  "configmap",
+  "secret",
+  "setting",
+  "control",
+];
 const KNOWN =
   "worker-2, masters, workers, users, api server, kubelet on worker-2, pod NAME, pods of NAME, service NAME, " +
-  "workload NAME, claim NAME, disk NAME, control + NAME, control - NAME, control ACTION, control terminal";
+  "workload NAME, claim NAME, disk NAME, configmap NAME, secret NAME, setting NAME, " +
+  "control + NAME, control - NAME, control ACTION, control terminal";
 
 function targetOf(text: string): Target | undefined {
   const group = TARGET_GROUPS.find((candidate) => candidate === text);

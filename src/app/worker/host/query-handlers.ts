@@ -29,7 +29,7 @@ export const queryHandlers = (cluster: () => Cluster): QueryHandlers => ({
   "object-names": ({ at }) => diagrams.get().objectNamesOf(cluster(), at),
   addresses: ({ query }) => diagrams.get().addressesOf(cluster(), query),
   application: ({ query }) => diagrams.get().applicationOf(cluster(), query),
-  disks: ({ at }) => diagrams.get().disksOf(cluster(), at),
+  disks: ({ at, withChains }) => diagrams.get().disksOf(cluster(), at, withChains),
   pod: ({ query }) => lazyPodDetail.get()(cluster(), query),
   "controller-status": () => lazyControllerStatus.get()(cluster()),
   "controller-result": ({ goal, at }) => lazyControllerResult.get()(cluster(), goal, at),

@@ -237,7 +237,7 @@ export type PageRequest =
   | { readonly t: "gap"; readonly query: GapQuery }
   /** Queries a component's internals; null stops watching. */
   | { readonly t: "inside"; readonly query: InsideQuery | null }
-  | { readonly t: "disks"; readonly at: number | undefined }
+  | { readonly t: "disks"; readonly at: number | undefined; readonly withChains?: boolean }
   | { readonly t: "pod"; readonly query: PodQuery }
   | { readonly t: "controller-status" }
   | { readonly t: "controller-result"; readonly goal: ControllerGoal; readonly at?: number | undefined }

@@ -140,6 +140,13 @@ export function locate(target: Target, scene: Scene, fill: Fill = (name) => name
     case "claim":
     case "disk":
       return storage(target.kind, name, scene);
+    case "configmap":
+    case "secret": {
+      const object = `${target.kind === "secret" ? "Secret" : "ConfigMap"}/${name.split("/").at(-1)}`;
+      return { entities: [], selectors: [withData("object", [object])] };
+    }
+    case "setting":
+      return { entities: [], selectors: [withData("setting", [name])] };
     case "scale-up":
     case "scale-down": {
       const button = `button:${target.kind === "scale-up" ? "last" : "first"}-of-type`;

@@ -38,7 +38,8 @@ function summaryLines(card: Card, width: number): CardLine[] {
   const { summary, missing, role } = card;
   if (missing || role === "subject" || role === "binding")
     return [
-      ...linesOf(card).flatMap((text) => wrapped(text, width)),
+      // A generated name is often wider than its estimate.
+      ...linesOf(card).flatMap((text) => wrapped(text, role === "subject" ? width - EM : width)),
       ...refusalTexts(card).flatMap((text) => wrapped(text, width, "refusal")),
     ];
   if (summary?.key === "table" && summary.rows.length > 0) {
@@ -48,6 +49,7 @@ function summaryLines(card: Card, width: number): CardLine[] {
         return { kind: "code", start: isIndented ? " " : "", strong: head, end: rest };
       }),
       ...(omitted > 0 ? [{ start: objectsMessages().more(omitted) }] : []),
+      ...refusalTexts(card).flatMap((text) => wrapped(text, width, "refusal")),
     ];
   }
   if (!summary || !("want" in summary)) return isLow(card) ? [] : linesOf(card).map((start) => ({ start }));

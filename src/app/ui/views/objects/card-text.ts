@@ -55,8 +55,9 @@ export function linesOf({ summary, missing }: Card): readonly string[] {
     .map((state) => `${summary[state]} ${words.states[state]}`);
 }
 
-export function refusalTexts({ refused = [] }: Card): readonly string[] {
+export function refusalTexts({ refused = [], exhausted }: Card): readonly string[] {
   const words = objectsMessages();
+  if (exhausted) return [words.exhausted(exhausted.join(", "))];
   const more = refused.length - MAX_REFUSALS;
   return [...refused.slice(0, MAX_REFUSALS).map(words.refused), ...(more > 0 ? [words.more(more)] : [])];
 }

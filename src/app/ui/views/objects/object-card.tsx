@@ -123,7 +123,8 @@ function ObjectCard(props: CardProps): ReactNode {
     "aria-label": label,
     "data-broken-link": card.linkReason && true,
     isFailing:
-      Boolean(card.refused ?? card.linkReason) || (missing !== undefined && missing.key !== "optional"),
+      Boolean(card.refused ?? card.exhausted ?? card.linkReason) ||
+      (missing !== undefined && missing.key !== "optional"),
     ...pointing,
   };
   const gone = { disabled: true, "aria-label": `${card.kind} ${card.name}: ${text.pod.deleted}` };

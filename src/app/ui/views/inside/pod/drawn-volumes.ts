@@ -6,6 +6,9 @@ export type Place = "inside" | "outside";
 /** The types of volume that are created and deleted with their pod. */
 const INSIDE = new Set(["emptyDir", "ephemeral", "projected", "downwardAPI", "image", "csi", "gitRepo"]);
 
+export const placeOf = ({ type }: Pick<PodVolume, "type">): Place =>
+  INSIDE.has(type) ? "inside" : "outside";
+
 export interface DrawnVolume extends Omit<PodVolume, "automatic" | "name"> {
   /** Undefined for a ConfigMap or Secret that only supplies variables. */
   readonly name: string | undefined;
@@ -25,7 +28,7 @@ export function drawnVolumesOf(
     .map((volume): DrawnVolume => {
       const read = variableSources.find(({ type, name }) => type === volume.type && name === volume.source);
       if (read) unmounted.delete(read);
-      const place = INSIDE.has(volume.type) ? "inside" : "outside";
+      const place = placeOf(volume);
       const isMissing = volume.isMissing || read?.isMissing === true;
       return Object.assign({}, volume, { place, isMissing, readers: read?.containers ?? [] } as const);
     });

@@ -1,15 +1,19 @@
 /** Lists the files that a container has in its volumes, and those that it has written to its own file system. */
+import { FileText } from "lucide-react";
 import { Fragment, type ReactNode } from "react";
 import { podMessages } from "../../../../i18n/pod";
 import type { FilePlace, PodContainer, PodDetail } from "../../../../../scene/pod/types";
 import { useLayer } from "../../../core/navigation/navigation";
 import { Value } from "../../shared/kit/card";
+import { placeOf } from "./drawn-volumes";
 import { ListRow } from "./list-row";
 
 interface ComparedPlace extends FilePlace {
   /** The files that the slide's step has added and removed. */
   readonly added: readonly string[];
   readonly gone: readonly string[];
+  /** Set if the step has replaced the container or the pod: the files were kept, or ended with that one. */
+  readonly outcome: "kept" | "container" | "pod" | undefined;
 }
 
 export const isOwn = ({ volume }: FilePlace): boolean => volume === undefined;
@@ -19,17 +23,28 @@ const isFilled = ({ files, gone }: ComparedPlace): boolean => files.length + gon
 /** The places of a container, or none if they are not worth listing. */
 export function filePlacesOf(
   pod: PodDetail,
-  { name, filePlaces }: PodContainer,
+  { name, filePlaces, restarts }: PodContainer,
   before: PodDetail | undefined,
   showsDetails: boolean,
 ): readonly ComparedPlace[] {
-  const earlier = before?.containers.find((one) => one.name === name)?.filePlaces;
-  const places = filePlaces.map((place) => {
-    const found = earlier?.find(({ path }) => path === place.path);
+  const earlier = before?.containers.find((one) => one.name === name);
+  const isNewPod = before !== undefined && before.uid !== pod.uid;
+  const isReplaced = earlier !== undefined && (isNewPod || earlier.restarts !== restarts);
+  const ending = (place: FilePlace): ComparedPlace["outcome"] => {
+    const volume = pod.volumes.find((one) => one.name === place.volume);
+    if (!volume) return "container";
+    return isNewPod && placeOf(volume) === "inside" ? "pod" : undefined;
+  };
+  const places = filePlaces.map((place): ComparedPlace => {
+    const found = earlier?.filePlaces.find(({ path }) => path === place.path);
     // A file that is missing from a partial list may still exist.
     const was = found && !found.hasMore && !place.hasMore ? found.files : place.files;
     const added = place.files.filter((file) => !was.includes(file));
-    return { ...place, added, gone: was.filter((file) => !place.files.includes(file)) };
+    const gone = was.filter((file) => !place.files.includes(file));
+    // A new process may write a file of the same name, so only a volume that outlasts the change has kept it.
+    const lost = ending(place);
+    const outcome = gone.length > 0 ? lost : !lost && found?.files.length ? "kept" : undefined;
+    return { ...place, added, gone, outcome: isReplaced ? outcome : undefined };
   });
   // Several containers leave no room for the list.
   const isRelevant = ({ volume }: FilePlace): boolean => pod.containers.length === 1 && volume !== undefined;
@@ -56,7 +71,9 @@ export function FileNames({ place: { files, added, gone } }: PlaceProps): ReactN
 
 export function FileCount({ place }: PlaceProps): ReactNode {
   const words = podMessages().files;
-  const { files, gone, hasMore } = place;
+  const { files, gone, hasMore, outcome } = place;
+  if (outcome)
+    return <strong data-tone={outcome === "kept" ? "good" : "bad"}>{words.outcomes[outcome]}</strong>;
   return (
     isFilled(place) && (
       <em>
@@ -85,9 +102,14 @@ export function OwnFiles({ pod, container, before }: OwnFilesProps): ReactNode {
       <ListRow
         data-files={place.path}
         data-file-count={place.files.length}
+        data-outcome={place.outcome}
         origin={words.own}
         name={place.path}
-        value={<FileNames place={place} />}
+        value={
+          <>
+            <FileText aria-hidden /> <FileNames place={place} />
+          </>
+        }
       >
         <FileCount place={place} />
       </ListRow>

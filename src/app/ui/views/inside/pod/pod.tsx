@@ -15,6 +15,7 @@ import { useIsOnSlide } from "../../shared/on-slide";
 import "../inside.css";
 import { useOpenAnimation } from "../use-opening";
 import type { Content } from "./container-card";
+import { DataDrawing, dataFormsOf } from "./data/data-drawing";
 import { Drawing } from "./drawing";
 import { filePlacesOf } from "./files";
 import { Header } from "./header";
@@ -90,6 +91,7 @@ function PodContent({
   );
   const hasTimeline = lanes.length > 0 && content !== "lists" && !hidesTimeline;
   const plotted = viewed && showsActual && hasTimeline ? plottedContainers(viewed) : [];
+  const dataForms = viewed && content === "lists" ? dataFormsOf(viewed) : undefined;
   const ref = useContainerInView(container);
 
   return (
@@ -100,11 +102,12 @@ function PodContent({
       {present && (
         <Frame
           className="pod-picture"
-          forms={formsOf(present, content, hidesTimeline)}
+          forms={dataForms ?? formsOf(present, content, hidesTimeline)}
           subject={`${present.uid} ${showsDetails} ${showsActual}`}
           translate="no"
         >
-          {viewed && (
+          {viewed && dataForms && <DataDrawing pod={viewed} before={before} />}
+          {viewed && !dataForms && (
             <Drawing pod={viewed} current={container} {...{ before, showsActual, content, plotted }} />
           )}
           {hasTimeline && <Timeline key={present.uid} pod={present} {...{ lanes, plotted }} />}

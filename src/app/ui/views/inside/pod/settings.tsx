@@ -7,11 +7,26 @@ import { useLayer } from "../../../core/navigation/navigation";
 import { Value } from "../../shared/kit/card";
 import { outdatedReason } from "./labels";
 import { ListRow } from "./list-row";
+import { usePointedNames } from "./use-pod";
 
 /** Further rows are counted until Details is pressed. */
 const MAX_ROWS = 4;
 
-function Content({ setting: { isSet, value } }: { readonly setting: Setting }): ReactNode {
+/** The worker puts outdated settings first. A fixed order keeps a row in its place when its state changes. */
+export const listedSettings = (
+  { settings, settingCount }: PodContainer,
+  showsDetails: boolean,
+): readonly Setting[] =>
+  (showsDetails || settingCount <= MAX_ROWS ? settings : settings.slice(0, MAX_ROWS - 1)).toSorted((a, b) =>
+    a.name.localeCompare(b.name, "en"),
+  );
+
+export const earlierSetting = (
+  before: readonly Setting[] | undefined,
+  { type, name }: Setting,
+): Setting | undefined => before?.find((one) => one.type === type && one.name === name);
+
+export function SettingValue({ isSet, value }: Pick<Setting, "isSet" | "value">): ReactNode {
   const { hidden, unset, empty } = podMessages().settings;
   if (!isSet || value === "") return <i>{isSet ? empty : unset}</i>;
   if (value !== undefined) return <b title={value}>{value}</b>;
@@ -29,23 +44,29 @@ interface RowProps {
 }
 
 function Row({ setting, before }: RowProps): ReactNode {
-  const { origin, states, inSource, noKey, hasKeys } = podMessages().settings;
+  const { types, from, states, inSource, noKey, hasKeys } = podMessages().settings;
   const { type, name, source, sourceValue, state, missing } = setting;
   const stored = missing?.keys ? missing.keys.join(", ") : sourceValue;
   const reason = outdatedReason(setting);
-  const was = before?.find((one) => one.type === type && one.name === name);
+  const was = earlierSetting(before, setting);
+  const isPointed = usePointedNames("setting").includes(name);
   const isChanged = before !== undefined && (was?.value !== setting.value || was?.isSet !== setting.isSet);
   return (
     <ListRow
       data-setting={name}
       data-setting-outdated={reason}
       data-setting-updated={state === "updated" || undefined}
-      origin={origin[type](`${source.kind} ${source.name}`)}
+      isActing={isPointed}
+      origin={types[type]}
+      source={from(`${source.kind} ${source.name}`)}
       name={name}
       value={
-        <Value isChanged={isChanged}>
-          <Content setting={setting} />
-        </Value>
+        <>
+          {isChanged && was?.value && <del data-change="gone">{was.value}</del>}{" "}
+          <Value isChanged={isChanged}>
+            <SettingValue {...setting} />
+          </Value>
+        </>
       }
     >
       <em>
@@ -72,13 +93,11 @@ export function Settings({ container, before }: SettingsProps): ReactNode {
   const { name, settings, settingCount } = container;
   const showsDetails = useLayer("inside")?.showsDetails ?? false;
   if (settingCount === 0) return null;
-  const shown = showsDetails || settingCount <= MAX_ROWS ? settings : settings.slice(0, MAX_ROWS - 1);
+  const shown = listedSettings(container, showsDetails);
   const outdated = settings.slice(shown.length).filter(outdatedReason).length;
-  // The worker puts outdated settings first. A fixed order keeps a row in its place when its state changes.
-  const rows = shown.toSorted((a, b) => a.name.localeCompare(b.name, "en"));
   return (
     <ul className="pod-settings" aria-label={label(name)}>
-      {rows.map((setting) => (
+      {shown.map((setting) => (
         <Row key={`${setting.type} ${setting.name}`} setting={setting} before={before?.settings} />
       ))}
       {settingCount > shown.length && (

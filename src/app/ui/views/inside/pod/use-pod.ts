@@ -1,8 +1,10 @@
 /** Queries the worker for the open pod, and refreshes it as time passes. */
 import { useCallback, useMemo } from "react";
+import { useShallow } from "zustand/react/shallow";
 import type { PodDetail, PodQuery } from "../../../../../scene/pod/types";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { useQuery } from "../../../core/scene/use-query";
+import { useSlide } from "../../../core/session/slide";
 import { sendToWorker } from "../../../core/session/worker-connection";
 import { gonePods, useResultBefore, useSceneBefore } from "../../shared/kit/changes";
 import { useIsOnSlide } from "../../shared/on-slide";
@@ -27,9 +29,22 @@ function podQuery(target: PodQuery, isOnSlide: boolean): (at: number | undefined
   };
 }
 
+/** The names of one kind that the slide's step points at. */
+export const usePointedNames = (kind: "secret" | "setting"): readonly string[] =>
+  useSlide(
+    useShallow(({ slide }) => slide?.point?.flatMap((one) => (one.kind === kind ? one.name : [])) ?? []),
+  );
+
+/** A Secret's values are requested only while a step points at it. */
 export function usePod(target: PodQuery): PodResponse | Error | undefined {
   const isOnSlide = useIsOnSlide();
-  return useQuery(useMemo(() => podQuery(target, isOnSlide), [target, isOnSlide]));
+  const secrets = usePointedNames("secret");
+  return useQuery(
+    useMemo(() => {
+      const revealed = secrets.map((name) => name.replace(`${target.namespace}/`, ""));
+      return podQuery({ ...target, revealed }, isOnSlide);
+    }, [target, isOnSlide, secrets]),
+  );
 }
 
 /** The pod in the slide's step before. A pod that is new is compared with the one that it replaces. */

@@ -46,6 +46,10 @@ function Volume({ volume, column, pod, before, showsActual, isConnected }: Volum
       data-volume={type === "persistentVolumeClaim" ? `${pod.namespace}/${source}` : undefined}
       data-type={isMissing ? "missing" : type}
       data-files={files?.path}
+      data-outcome={files?.outcome}
+      data-object={
+        type === "configMap" || type === "secret" ? `${volumeKindOf({ type })}/${source}` : undefined
+      }
       data-file-count={files?.files.length}
       title={mounts
         .map((one) => `${one.container}: ${one.path}${one.readOnly ? ` (${readOnly})` : ""}`)

@@ -1,3 +1,3 @@
 import { preloadable } from "../../../core/components/preloadable";
 
-export const Placement = preloadable(() => import("./placement").then((m) => m.Placement));
+export const Placement = preloadable(() => import("./picture").then((m) => m.Picture));

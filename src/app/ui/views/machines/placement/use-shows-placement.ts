@@ -6,10 +6,13 @@ import { podHosts, useShowsAddresses } from "../../../core/settings/map-details"
 /** More nodes do not fit side by side, so the whole map is drawn. */
 const MAX_NODES = 6;
 
-/** True if a slide or a lesson hides the control plane. A request's tour and cutting a link need the whole map. */
+/** True if a slide or a lesson hides the control plane or the nodes. A tour and cutting a link need the map. */
 export function useShowsPlacement(): boolean {
   const isRequested = useNavigation(
     ({ diagram }) => diagram.view === "machines" && diagram.hiddenKinds?.includes("control-plane") === true,
+  );
+  const hidesNodes = useNavigation(
+    ({ diagram }) => diagram.view === "machines" && diagram.hiddenKinds?.includes("nodes") === true,
   );
   const hasSlide = useSlide(({ slide }) => slide !== null);
   const hasLesson = useIsOpen("lesson");
@@ -19,5 +22,5 @@ export function useShowsPlacement(): boolean {
     useIsOpen("cutting"),
     useShowsAddresses(),
   ];
-  return fits && (hasSlide || hasLesson) && !isTouring && !isCutting && !showsAddresses;
+  return (fits || hidesNodes) && (hasSlide || hasLesson) && !isTouring && !isCutting && !showsAddresses;
 }

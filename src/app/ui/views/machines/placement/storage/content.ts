@@ -1,9 +1,10 @@
 /** Decides which disks, folders and lines are drawn, and what the step has changed about them. */
 import type { StorageMount, StorageView } from "../../../../../../scene/disks/types";
 import { groupBy } from "../../../../../../shared/data/group-by";
+import { namespacedKey, type NamespacedName } from "../../../../../../shared/kubernetes/namespaced-name";
 
-/** The last two are lines that the step has removed. */
-export type LineKind = "mounted" | "attached" | "unmounted" | "detached";
+/** An `unreachable` disk is in another zone than the node. The last two are lines that the step has removed. */
+export type LineKind = "mounted" | "attached" | "unreachable" | "unmounted" | "detached";
 
 export interface StorageLine {
   readonly kind: LineKind;
@@ -69,6 +70,28 @@ export function compareStorage(
       const change = !is ? "gone" : before && !was ? "new" : undefined;
       return { view, was, change, lines: linesOf(is, was, before !== undefined) };
     });
+}
+
+/**
+ * Adds a line from each node that cannot have a zonal disk, while the disk's pod is unschedulable.
+ * @param blocked the claims of the unschedulable pods
+ * @param zones those of the nodes
+ */
+export function withUnreachable(
+  all: readonly DrawnStorage[],
+  blocked: readonly NamespacedName[],
+  nodes: readonly string[],
+  zones: readonly (string | undefined)[],
+): DrawnStorage[] {
+  const keys = new Set(blocked.map(namespacedKey));
+  return all.map((one) => {
+    const { zone, claim } = one.view;
+    if (!zone || !claim || one.change === "gone" || !keys.has(namespacedKey(claim))) return one;
+    const lines = nodes
+      .filter((_, at) => zones[at] !== zone)
+      .map((node): StorageLine => ({ kind: "unreachable", node, isNew: false }));
+    return { ...one, lines: [...one.lines, ...lines] };
+  });
 }
 
 export const hasChangedLine = ({ lines }: DrawnStorage): boolean =>

@@ -123,8 +123,8 @@ export function routeStorage(all: readonly DrawnStorage[], measurement: Measurem
       if (!source || (type === "folder" && !source.others)) return [];
       return {
         points: (type === "disk" ? toDisk : toFolder)(source, port),
-        meaning: isFormer(one.kind) ? "former" : "mounts",
-        state: one.isNew ? "current" : undefined,
+        meaning: isFormer(one.kind) ? "former" : one.kind === "unreachable" ? "refers" : "mounts",
+        state: one.isNew ? "current" : one.kind === "unreachable" ? "failed" : undefined,
         radius: 0.3,
         ...(one.isNew && { order: [0, 1] }),
         "data-storage-line": one.kind,

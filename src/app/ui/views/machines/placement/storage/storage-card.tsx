@@ -2,7 +2,7 @@
 import { FileText, Folder, HardDrive } from "lucide-react";
 import { Fragment, type ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
-import type { StorageView } from "../../../../../../scene/disks/types";
+import type { StorageMount, StorageView } from "../../../../../../scene/disks/types";
 import { groupBy } from "../../../../../../shared/data/group-by";
 import { displayName, namespacedKey } from "../../../../../../shared/kubernetes/namespaced-name";
 import { objectsMessages } from "../../../../../i18n/objects";
@@ -32,8 +32,8 @@ function useWording({ nodes }: StorageView): Wording {
   return ({ kind, node }) => (kind === "attached" && stopped.includes(node) ? "stranded" : kind);
 }
 
-const pathsOf = (lines: readonly StorageLine[]): string =>
-  [...new Set(lines.flatMap(({ mount }) => mount?.paths ?? []))].join(", ");
+export const pathsOf = (mounts: readonly (StorageMount | undefined)[]): string =>
+  [...new Set(mounts.flatMap((mount) => mount?.paths ?? []))].join(", ");
 
 /** Says all that the card and its lines show. */
 function spokenText({ view, change, lines }: DrawnStorage, wordingOf: Wording): string {
@@ -42,7 +42,7 @@ function spokenText({ view, change, lines }: DrawnStorage, wordingOf: Wording): 
   const { spoken } = words;
   const lineTexts = lines.map((line) => {
     const [kind, pod] = [wordingOf(line), line.mount?.pod ?? ""];
-    if (kind === "mounted") return spoken.mounted(pod, line.node, pathsOf([line]));
+    if (kind === "mounted") return spoken.mounted(pod, line.node, pathsOf([line.mount]));
     return spoken[kind](kind === "unmounted" ? pod : line.node);
   });
   return [
@@ -75,7 +75,9 @@ function Labels({ storage, wordingOf }: PartProps & { readonly wordingOf: Wordin
       {[...groupBy(ordered, ({ kind }) => kind)].map(([kind, group]) => {
         const isStranded = group.every((line) => wordingOf(line) === "stranded");
         const label =
-          kind === "mounted" ? words.mounted(pathsOf(group)) : words[isStranded ? "stranded" : kind];
+          kind === "mounted"
+            ? words.mounted(pathsOf(group.map(({ mount }) => mount)))
+            : words[isStranded ? "stranded" : kind];
         return (
           <b
             key={kind}
@@ -92,8 +94,10 @@ function Labels({ storage, wordingOf }: PartProps & { readonly wordingOf: Wordin
   );
 }
 
-function Files({ storage: { view, was } }: PartProps): ReactNode {
-  const { files, hasMoreFiles } = view;
+export function Files({ view, was }: Pick<DrawnStorage, "view" | "was">): ReactNode {
+  const { hasMoreFiles } = view;
+  // Formatting leaves this folder on every disk, so it is of interest only on an otherwise empty one.
+  const files = view.files?.filter((file, _, all) => file !== "lost+found/" || all.length === 1);
   // A file that is missing from a partial list may have existed.
   const earlier = was && !was.hasMoreFiles ? was.files : undefined;
   return (
@@ -137,7 +141,7 @@ function Names({ storage: { view, was } }: PartProps): ReactNode {
         </span>
       )}
       <span>
-        {volume && <small>{words.volume}</small>}
+        {volume && <small>{`${named ? "→ " : ""}${words.volume}`}</small>}
         <Name name={volume?.shortName ?? name} />
       </span>
     </span>
@@ -182,7 +186,7 @@ export function StorageCard({ storage }: PartProps): ReactNode {
             </Value>
           </strong>
         </span>
-        <Files storage={storage} />
+        <Files {...{ view, was }} />
         <Names storage={storage} />
       </Card>
     </div>

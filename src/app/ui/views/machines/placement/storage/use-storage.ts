@@ -8,8 +8,9 @@ import { sceneOf, useCluster } from "../../../../core/scene/cluster-store";
 import { useQuery } from "../../../../core/scene/use-query";
 import { useBoard } from "../../../../core/session/board";
 import { sendToWorker } from "../../../../core/session/worker-connection";
+import { isUnschedulable } from "../../../../core/settings/capacity";
 import { useResultBefore } from "../../../shared/kit/changes";
-import { compareStorage, listedStorage, type DrawnStorage } from "./content";
+import { compareStorage, listedStorage, withUnreachable, type DrawnStorage } from "./content";
 
 /** This many disks fit beside code. With more nodes, each can have one. */
 const MAX_DISKS = 4;
@@ -36,17 +37,17 @@ const countExisting = (all: readonly DrawnStorage[]): number =>
 
 const query = (at: number | undefined): Promise<DisksView> => sendToWorker({ t: "disks", at });
 
-function changesOnly(): (at: number | undefined) => Promise<DisksView | null> {
+export function changesOnly(send: typeof query): (at: number | undefined) => Promise<DisksView | null> {
   let last: DisksView | undefined;
   return async (at) => {
-    const view = await query(at);
+    const view = await send(at);
     return deepEqual(view, last) ? null : (last = view);
   };
 }
 
 /** Undefined until the first result arrives, if the cluster has claims. */
 export function useStorage(nodes: readonly string[]): Storage | undefined {
-  const now = useQuery(useMemo(() => changesOnly(), []));
+  const now = useQuery(useMemo(() => changesOnly(query), []));
   const before = useResultBefore(query);
   const pointed = useBoard((state) => state.pointed);
   const claims = useCluster((state) => sceneOf(state)?.volumes);
@@ -57,10 +58,21 @@ export function useStorage(nodes: readonly string[]): Storage | undefined {
       ),
     ),
   );
+  const zones = useCluster(useShallow((state) => nodes.map((node) => sceneOf(state)?.hosts[node]?.zone)));
+  const blocked = useCluster(
+    useShallow((state) =>
+      Object.values(sceneOf(state)?.volumes ?? {}).filter((claim) => {
+        const pod = sceneOf(state)?.pods[claim.pod];
+        return pod !== undefined && isUnschedulable(pod);
+      }),
+    ),
+  );
   const isLoading = now === undefined && Object.keys(claims ?? {}).length > 0;
   return useMemo(() => {
     if (isLoading) return undefined;
-    const drawn = now && !(now instanceof Error) ? compareStorage(now.storage, before?.storage, nodes) : [];
+    const compared =
+      now && !(now instanceof Error) ? compareStorage(now.storage, before?.storage, nodes) : [];
+    const drawn = withUnreachable(compared, blocked, nodes, zones);
     const list = (all: readonly DrawnStorage[], max: number): Listed => {
       const listed = listedStorage(all, max, pointed);
       return { listed, more: countExisting(all) - countExisting(listed) };
@@ -69,5 +81,5 @@ export function useStorage(nodes: readonly string[]): Storage | undefined {
     const disks = list(byNode.get("") ?? [], Math.max(MAX_DISKS, nodes.length));
     const folders = new Map(nodes.map((node) => [node, list(byNode.get(node) ?? [], MAX_FOLDERS)]));
     return { disks, folders, unbound, all: [disks, ...folders.values()].flatMap(({ listed }) => listed) };
-  }, [isLoading, now, before, nodes, pointed, unbound]);
+  }, [isLoading, now, before, nodes, pointed, unbound, blocked, zones]);
 }
