@@ -147,10 +147,11 @@ test("lists a container's settings, and marks a variable that its ConfigMap has 
 });
 
 test("a slide marks a restart, and strikes out the file that it has cost", async ({ page }) => {
-  await page.goto("/?lecture=storage&slide=6&step=3");
+  await page.goto("/?lecture=storage&slide=6&step=4");
   const card = page.locator("[data-container=db]");
   await expect(card.locator("[data-change=gone]")).toHaveText("/tmp/log", { timeout: 30_000 });
-  await expect(card.locator("[data-changed-value]")).toHaveText(["1 restart", "no files"]);
+  await expect(card.locator("[data-changed-value]")).toHaveText(["1 restart"]);
+  await expect(page.locator("[data-outcome=kept]")).toHaveCount(2);
   await expect(page.locator(".pod-boundary [data-pod-volume]")).toContainText(["index"]);
   await expect(page.locator("[data-place=outside] [data-pod-volume=data]")).toContainText("orders");
 });

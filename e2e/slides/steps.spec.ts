@@ -6,7 +6,6 @@ import path from "node:path";
 import { startClassServer } from "../fixtures/class-server";
 import { skipPainting } from "../fixtures/painting";
 import { SOAK } from "../fixtures/soak";
-import { KNOWN_FAILURES } from "./known-failures";
 import { checkSlide, type Finding } from "./screens";
 
 /** `.ci/slides.mjs` passes a list of these. */
@@ -74,13 +73,11 @@ async function check(browser: Browser, projector: Page, run: Run): Promise<void>
       pictures && page.screenshot({ path: path.join(pictures, `${name}.jpg`), quality: 80 });
     const count = Number((await projector.locator("[data-slide-number]").textContent())?.match(/\d+$/));
     for (const slide of slides ?? Array.from({ length: count }, (_, at) => at + 1)) {
-      const known = KNOWN_FAILURES.filter((one) => one.lecture === deck && one.slides.includes(slide));
       const findings = await checkSlide({ projector, device, onJudged }, slide);
-      const unknown = findings.filter(({ rule }) => !known.some(({ rules }) => rules.includes(rule)));
       if (pictures)
-        for (const line of summarize(unknown)) process.stdout.write(`${path.basename(pictures)}: ${line}\n`);
+        for (const line of summarize(findings)) process.stdout.write(`${path.basename(pictures)}: ${line}\n`);
       expect
-        .soft(pictures ? unknown.length : summarize(unknown), `slide ${slide}`)
+        .soft(pictures ? findings.length : summarize(findings), `slide ${slide}`)
         .toEqual(pictures ? 0 : []);
     }
   } finally {

@@ -3,6 +3,7 @@ import { expect, it, vi } from "vitest";
 import english from "../../lessons/lecture/4-storage/en.md?raw";
 import { sendToWorker } from "../core/session/worker-connection";
 import type { SlideStep } from "../core/slides/moment-steps";
+import { compareChains } from "../views/machines/placement/chains/content";
 import { compareStorage } from "../views/machines/placement/storage/content";
 import { playSlide } from "./play-slide";
 
@@ -31,7 +32,7 @@ it.each([
   ["edit-configmap", ["file blue, variable blue", "file green, variable blue"]],
   ["restart", ["file green, variable blue", "file green, variable green"]],
   ["crash", ["/tmp/log, index, orders", "index, orders"]],
-  ["delete-pod", ["index, orders", "orders"]],
+  ["delete-pod", ["/tmp/log, index, orders", "orders"]],
   ["checks", ["kubernetes-admin create pods: admission"]],
   ["service-account", [`${API} list configmaps: authorization`]],
   ["rbac", [`${API} list configmaps: 200`, `${API} list secrets: authorization`]],
@@ -41,25 +42,55 @@ it.each([
   expect([...new Set(seen)].filter(Boolean)).toEqual(expected);
 });
 
+it("reveals a Secret's value, plain and encoded, only if that Secret is asked for", async () => {
+  const { steps } = await playSlide(english, "secret");
+  const [, namespace = "", name = ""] = steps[0]?.view?.inside?.path.split("/") ?? [];
+  const settingsWith = async (...revealed: string[]): Promise<unknown> =>
+    (await sendToWorker({ t: "pod", query: { namespace, name, revealed } }))?.containers[0]?.settings;
+  expect(await settingsWith("db")).toMatchObject([{ key: "password", value: "tulip", encoded: "dHVsaXA=" }]);
+  expect(JSON.stringify([await settingsWith(), await settingsWith("other")])).not.toMatch(/tulip|dHVsaXA/);
+});
+
+it("shows the disk's former and new line in the same step", async () => {
+  const { steps } = await playSlide(english, "disk-follows");
+  const views = await Promise.all(steps.map(({ instant }) => sendToWorker({ t: "disks", at: instant.time })));
+  const drawn = views.map(({ storage }, at) => compareStorage(storage, views[at - 1]?.storage, [])[0]);
+  expect(drawn.map((one) => one?.lines.map(({ kind, node }) => `${kind} ${node}`).join(", "))).toEqual([
+    "mounted worker-1",
+    "mounted worker-1",
+    "detached worker-1, mounted worker-2",
+  ]);
+  expect(drawn.at(-1)?.view.files?.[0]).toBe("orders");
+});
+
 it.each([
-  ["disk-follows", "data", ["mounted", "detached", "attached", "mounted"]],
-  ["scale-down", "data-db-1", ["mounted", "mounted", "detached", "mounted"]],
+  [
+    "claim",
+    "data",
+    ["0 Pending - -", "1 Pending - -", "1 Pending new new", "1 Bound Bound 0", "1 Bound Bound 1"],
+  ],
+  ["scale-down", "data-db-1", ["1 Bound Bound 1", "0 Bound Bound 0"]],
   [
     "delete-claim",
     "data-db-1",
-    ["mounted", "terminating mounted", "released unmounted attached", "gone detached"],
+    ["1 Bound Bound 1", "1 Terminating Bound 1", "0 gone Released 1", "0 gone gone gone"],
   ],
-])("draws the disk of the slide %s as its words say", async (id, claim, expected) => {
+])("draws the pods, claim, volume and disk of the slide %s as its words say", async (id, name, expected) => {
   const { steps } = await playSlide(english, id);
-  const views = await Promise.all(steps.map(({ instant }) => sendToWorker({ t: "disks", at: instant.time })));
-  const drawn = views.map(({ storage }, at) =>
-    compareStorage(storage, views[at - 1]?.storage, []).find(({ view }) => view.names.includes(claim)),
+  const views = await Promise.all(
+    steps.map(({ instant }) => sendToWorker({ t: "disks", at: instant.time, withChains: true })),
   );
-  const states = drawn.map((one) =>
-    [one?.change ?? one?.view.state, ...(one?.lines.map(({ kind }) => kind) ?? [])]
-      .join(" ")
-      .replace("bound ", ""),
+  const states = views.flatMap(({ chains = [] }, at) =>
+    compareChains(chains, views[at - 1]?.chains)
+      .filter(({ chain }) => chain.claim?.name === name)
+      .map(({ chain: { pods, claim, volume, storage }, changes }) =>
+        [
+          pods.length,
+          changes.claim ?? claim?.status,
+          changes.volume ?? volume?.status ?? "-",
+          changes.storage ?? storage?.nodes.length ?? "-",
+        ].join(" "),
+      ),
   );
-  expect(states).toEqual(expected);
-  expect(drawn.at(-1)?.view.files?.[0]).toBe("orders");
+  expect([...new Set(states)]).toEqual(expected);
 });

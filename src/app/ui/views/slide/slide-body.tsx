@@ -27,7 +27,11 @@ export interface SlideBodyProps {
   readonly isStacked?: boolean;
 }
 
-export function SlideBody({ hasTitle = false, hasControls = false, isStacked = false }: SlideBodyProps): ReactNode {
+export function SlideBody({
+  hasTitle = false,
+  hasControls = false,
+  isStacked = false,
+}: SlideBodyProps): ReactNode {
   const title = useSlide(({ slide }) => slide?.title ?? "");
   const body = useSlide(({ slide }) => slide?.body);
   const { markdown = "", isTitle = false } = body ?? {};
@@ -42,7 +46,7 @@ export function SlideBody({ hasTitle = false, hasControls = false, isStacked = f
     MIN_PERCENT,
   );
   const prose = useRef<HTMLDivElement>(null);
-  useRevealed(prose, body && { ...body, markdown: images.text });
+  useRevealed(prose, body);
   return (
     <div
       ref={box}

@@ -9,7 +9,8 @@ const PARTS: Readonly<Record<Reveal, string>> = {
 };
 
 export function useRevealed(root: RefObject<HTMLElement | null>, body: SlideBody | undefined): void {
-  const { markdown, reveal, revealed } = body ?? {};
+  const { reveal, revealed } = body ?? {};
+  // Any render can replace the parts' elements.
   useLayoutEffect(() => {
     if (!reveal || revealed === undefined || !Object.hasOwn(PARTS, reveal)) return undefined;
     const hidden = [...(root.current?.querySelectorAll(PARTS[reveal]) ?? [])].slice(revealed);
@@ -17,5 +18,5 @@ export function useRevealed(root: RefObject<HTMLElement | null>, body: SlideBody
     return () => {
       for (const part of hidden) part.removeAttribute("data-unrevealed");
     };
-  }, [root, markdown, reveal, revealed]);
+  });
 }

@@ -145,7 +145,13 @@ export function DataDrawing({ pod, before }: DataDrawingProps): ReactNode {
           <PodLine {...{ pod, before }} image={sources.length > 0 ? container?.image : undefined} />
           <ol className="contents">
             {container && (
-              <ContainerCard {...context} container={container} content="lists" isCurrent={false} />
+              <ContainerCard
+                {...context}
+                container={container}
+                content="lists"
+                isCurrent={false}
+                isPlotted={false}
+              />
             )}
           </ol>
           <Volumes {...context} place="inside" volumes={volumes} isConnected />

@@ -34,12 +34,10 @@ function storedKeyOf(setting: Setting): SourceKey {
 
 /** In the order of the settings, so that the lines rarely cross. An object without a listed setting comes last. */
 export function sourcesOf(settings: readonly Setting[], volumes: readonly DrawnVolume[]): readonly Source[] {
-  const named = volumes
-    .filter(isSource)
-    .map(({ type, source: name = "", isMissing }) => ({
-      source: { kind: volumeKindOf({ type }), name },
-      isMissing,
-    }));
+  const named = volumes.filter(isSource).map(({ type, source: name = "", isMissing }) => ({
+    source: { kind: volumeKindOf({ type }), name },
+    isMissing,
+  }));
   const missing = new Set(named.filter(({ isMissing }) => isMissing).map(sourceIdOf));
   const used = groupBy(settings, sourceIdOf);
   return Array.from(
