@@ -59,7 +59,7 @@ function summarize(findings: readonly Finding[]): string[] {
 }
 
 async function check(browser: Browser, projector: Page, run: Run): Promise<void> {
-  const { deck, language, slides, pictures } = run;
+  const { language, slides, pictures } = run;
   const server = await startClassServer();
   const device = await browser.newPage({ hasTouch: true });
   try {

@@ -4,7 +4,8 @@ import { LECTURES, loadLectureText } from "../../lessons/lecture/lectures";
 import { revealedParts } from "../../lessons/deck/reveal";
 import { findLesson } from "../learn/lessons/catalog";
 import { parseDeck } from "../teach/deck/catalog";
-import { playSlide } from "./play-slide";
+import { draftOf, readDraft } from "../teach/replay/draft";
+import { deckOf, playSlide } from "./play-slide";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));
 vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
@@ -52,6 +53,14 @@ describe.each(LECTURES)("$name", async (lecture) => {
         !(id && notes && prose && alt && findLesson(lesson) && steps.some(({ claims }) => claims.length > 0)),
     );
     expect(incomplete.map(({ title }) => title)).toEqual([]);
+  });
+
+  it("reads each slide back unchanged from the text that Change and replay shows", () => {
+    const deck = deckOf(german);
+    for (const { written } of deck.slides) {
+      const { script, errors } = readDraft(draftOf(deck, written), written.script);
+      expect({ script, errors }, written.title).toEqual({ script: written.script, errors: [] });
+    }
   });
 
   it("has every text in German, with the same correct answers", () => {

@@ -1,5 +1,5 @@
 /** **Open in Files** on a following device. Import this lazily. */
-import { openSlideFolder } from "../../core/files/open-slide";
+import { openSlideFolder } from "../../core/slide-files/open-slide";
 import { useCluster } from "../../core/scene/cluster-store";
 import { useSlide } from "../../core/session/slide";
 import { sendToWorker } from "../../core/session/worker-connection";

@@ -1,7 +1,7 @@
 /** The teacher's slide on a following device, where the student can vote, or leave to experiment. */
 import type { ReactNode } from "react";
 import { lazyComponent } from "../../core/components/lazy-component";
-import { SlideFilesButton } from "../../core/files/slide-files-button";
+import { SlideFilesButton } from "../../core/slide-files/slide-files-button";
 import { area } from "../../core/lazy-parts/lazy-parts";
 import { dockTabOf } from "../../core/navigation/layers";
 import { useNavigation } from "../../core/navigation/navigation";

@@ -8,7 +8,7 @@ import { perform } from "../../core/actions/registry";
 import { attempt } from "../../core/actions/requests";
 import { Bar } from "../../core/components/bar";
 import { Button } from "../../core/components/button";
-import { SlideFilesButton } from "../../core/files/slide-files-button";
+import { SlideFilesButton } from "../../core/slide-files/slide-files-button";
 import { step } from "../../core/playback/tracks";
 import { openLayer, useIsOpen } from "../../core/navigation/navigation";
 import { useCluster } from "../../core/scene/cluster-store";

@@ -1,7 +1,7 @@
 /** **Open in Files** for the presented slide. Import this lazily. */
 import type { SlideObjects } from "../../../../shared/contracts/slide-objects";
 import { moveMessages } from "../../../i18n/moves";
-import { openSlideFolder } from "../../core/files/open-slide";
+import { openSlideFolder } from "../../core/slide-files/open-slide";
 import { closeLayer } from "../../core/navigation/navigation";
 import { useCluster } from "../../core/scene/cluster-store";
 import type { Moment } from "../../core/session/moment";

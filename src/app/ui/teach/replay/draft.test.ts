@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { LECTURES, loadLectureText } from "../../../lessons/lecture/lectures";
 import { listedDeck, showOpenedDeck, type Deck } from "../deck/catalog";
 import { differencesOf } from "./differences";
 import { draftOf, readDraft } from "./draft";
@@ -15,14 +14,6 @@ const deck = deckOf(probes);
 const [probe, chained, scaling] = deck.slides.map(({ written }) => written);
 
 describe("a draft", () => {
-  it.each(LECTURES)("reads back as the same script on each slide of $name", async (lecture) => {
-    const lectureDeck = deckOf(await loadLectureText(lecture, "de"));
-    for (const { written } of lectureDeck.slides) {
-      const { script, errors } = readDraft(draftOf(lectureDeck, written), written.script);
-      expect({ script, errors }, written.title).toEqual({ script: written.script, errors: [] });
-    }
-  });
-
   it("has the manifest of the slide that it continues, and none of the words", () => {
     const text = draftOf(deck, chained!);
     expect(text).toMatch(/periodSeconds: 2[^]*hang api[^]*crash api/);

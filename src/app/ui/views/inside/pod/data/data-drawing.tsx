@@ -102,6 +102,16 @@ function PodLine({
   );
 }
 
+/** @param links the arguments of `routeData`, as JSON */
+const useRoute = (links: string): ((measurement: Measurement) => ReturnType<typeof routeData>) =>
+  useCallback(
+    (measurement) => {
+      const [settingLinks, mounted] = JSON.parse(links);
+      return routeData(settingLinks, mounted, measurement);
+    },
+    [links],
+  );
+
 export function DataDrawing({ pod, before }: DataDrawingProps): ReactNode {
   const { settings, sources, volumes, places } = partsOf(pod);
   const earlier = before && partsOf(before);
@@ -116,13 +126,7 @@ export function DataDrawing({ pod, before }: DataDrawingProps): ReactNode {
     })),
     volumes.map(({ mounts }) => mounts.length > 0),
   ]);
-  const route = useCallback(
-    (measurement: Measurement) => {
-      const [settingLinks, mounted] = JSON.parse(links);
-      return routeData(settingLinks, mounted, measurement);
-    },
-    [links],
-  );
+  const route = useRoute(links);
   const [container] = pod.containers;
   const isNew = before !== undefined && before.uid !== pod.uid;
   const context = { pod, before, showsActual: true };

@@ -6,7 +6,14 @@ import { baseName } from "../../../../shared/text/path";
 import { slideFileMessages } from "../../../i18n/slide-files";
 import { openLayer } from "../navigation/navigation";
 import { toast } from "../settings/ui-store";
-import { createFolder, loadFolders, openFolder, showFile, useFolders, type Folder } from "./folder-store";
+import {
+  createFolder,
+  loadFolders,
+  openFolder,
+  showFile,
+  useFolders,
+  type Folder,
+} from "../files/folder-store";
 import { slideFolder } from "./slide-folder";
 
 /** Compares only texts, since a folder may have shortened or changed a name. */

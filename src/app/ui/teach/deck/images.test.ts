@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, vi } from "vitest";
-import type { SlideImage } from "../../../../../shared/contracts/images";
+import type { SlideImage } from "../../../../shared/contracts/images";
 import { backdropOf } from "./backdrop";
 import { matchFiles } from "./match-files";
 
@@ -37,10 +37,10 @@ const storedIds = (): string[] => [...disk.keys()].filter((key) => key.startsWit
 async function openTab() {
   vi.resetModules();
   const tab = {
-    ...(await import("../deck-store")),
-    ...(await import("../catalog")),
-    ...(await import("../own-decks")),
-    ...(await import("../deck-file")),
+    ...(await import("./deck-store")),
+    ...(await import("./catalog")),
+    ...(await import("./own-decks")),
+    ...(await import("./deck-file")),
     ...(await import("./deck-images")),
   };
   await tab.loadDeck();
