@@ -21,8 +21,8 @@ export function SlideFilesButton({ open }: { readonly open: () => Promise<void> 
   return (
     hasPicture && (
       <Button title={words.openHint} data-action="open-slide-files" aria-disabled={isBusy} onClick={onClick}>
-        <FileCode size="1em" aria-hidden />
-        <span className="phone:sr-only">{words.open}</span>
+        <FileCode size="1em" className="flex-none" aria-hidden />
+        <span className="max-sm:sr-only phone:sr-only">{words.open}</span>
       </Button>
     )
   );

@@ -32,22 +32,29 @@ function routeUsers(
   { parent, em, boxOf }: Measurement,
 ): MeasuredArrow[] {
   const users = boxOf("[data-placed-users]");
-  // A line to a lower node would cross those above it.
-  if (!users || parent.dataset["form"] === "upright") return [];
+  if (!users) return [];
+  const isUpright = parent.dataset["form"] === "upright";
   return Object.entries(nodes).flatMap(([id, runs]): MeasuredArrow[] => {
     const node = boxOf(`[data-host="${CSS.escape(id)}"]`);
     if (!node) return [];
-    // A zone's name lies on the left.
-    const x = right(node) - 3 * em;
+    // A zone's name lies on the left. Nodes below each other are reached through the margin.
+    const x = isUpright ? users.x + 0.4 * em : right(node) - 3 * em;
+    const y = isUpright ? node.y + 1.2 * em : node.y;
     const state = runs ? (isServed ? "ok" : undefined) : "failed";
     return [
       {
         meaning: "request",
         state,
-        points: [
-          [x, bottom(users)],
-          [x, node.y],
-        ],
+        points: isUpright
+          ? [
+              [x, bottom(users)],
+              [x, y],
+              [node.x, y],
+            ]
+          : [
+              [x, bottom(users)],
+              [x, y],
+            ],
         "data-users-to": id,
       },
     ];

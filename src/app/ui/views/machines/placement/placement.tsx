@@ -113,7 +113,7 @@ function Nodes({ hosts, pods, storage }: NodesProps): ReactNode {
       data-has-storage={hasStorage || undefined}
     >
       {hasUsers && <PlacedUsers />}
-      <div className="placement-zones">
+      <div className={clsx("placement-zones", hasUsers && "in-data-[form=upright]:ml-[1.4em]")}>
         {[...groupBy(hosts, ({ zone }) => (showsZones ? zone : ""))].map(([zone, members]) => (
           <div key={zone} className="placement-zone" style={styleVars({ "--nodes": members.length })}>
             {zone && <b>{text.stage.zone(zone)}</b>}
