@@ -1,5 +1,4 @@
 /** The button and the shortcut that open the dialog. Its code loads only then. */
-import { clsx } from "clsx";
 import { Pencil } from "lucide-react";
 import type { ReactNode } from "react";
 import { deckMessages } from "../../../i18n/deck";
@@ -39,19 +38,12 @@ export function ReplayButton(): ReactNode {
   const id = usePresentation(({ shown }) => shown?.id);
   const present = useUi((state) => state.present);
   const [isOpen, editsDeck] = [useIsOpen("replay"), useIsOpen("deck")];
-  const [hasDock, hasFiles] = [useIsOpen("dock"), useIsOpen("files")];
   if (!isOffered || (editsDeck && !present)) return null;
   const label = deckMessages().replay;
-  // It lies in the code panel's corner, unless a panel is there.
-  const isInCorner = present && !hasDock && !hasFiles && !editsDeck;
   return (
     <>
       <Button
-        className={clsx(
-          "phone:hidden",
-          isInCorner &&
-            "fixed bottom-[calc(var(--footer)+10*var(--u))] left-[calc(var(--margin)+12*var(--u))] bg-card",
-        )}
+        className="phone:hidden"
         title={labelWithKey(label, action.id)}
         aria-haspopup="dialog"
         data-change-slide
