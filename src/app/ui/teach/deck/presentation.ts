@@ -61,6 +61,7 @@ import {
   publishSlide,
   shownSteps,
 } from "./shown-step";
+import { loadPlaceholder } from "./text-placeholder";
 
 const { getState: get } = usePresentation;
 
@@ -243,7 +244,11 @@ function showListed(choose: (deck: Deck) => Place, onOpened?: () => void): Promi
     if (kind === "own") await loadDeck();
     // A deck that was left meanwhile has changed the list.
     listDeck(id);
-    await show(listedDeck(), choose(listedDeck()), onOpened);
+    const [deck, place] = [listedDeck(), choose(listedDeck())];
+    const text =
+      !get().shown && (await coverStageDuring(loadPlaceholder(deck.slides[place.index], place.step)));
+    await show(deck, place, onOpened, text || undefined);
+    if (text) await show(get().deck, { ...place, step: get().step });
   });
 }
 
