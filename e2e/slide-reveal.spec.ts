@@ -30,12 +30,21 @@ Too advanced.
 
 show: application
 
+~~~question
+How many?
+
+- [x] Three
+- [ ] Four
+~~~
+
 ~~~steps
 - start show=text
   ## Goals
   - Count the pods
 - same
   Three pods run.
+- same show=text
+  The count is right.
 ~~~
 `;
 
@@ -69,20 +78,20 @@ test("a clicker reveals a column, passes a skipped slide, and goes from text to 
   await expect(page.locator("[data-slide-body]")).toHaveText("Too advanced.");
 });
 
-test("exports have each step, and no skipped slide", SOAK, async ({ page }) => {
+test("exports have each step, and neither a skipped slide nor a hidden answer", SOAK, async ({ page }) => {
   await present(page);
   const exported = async (format: "pptx" | "handout"): Promise<Uint8Array> =>
     new Uint8Array(
       await page.evaluate(async (chosen) => {
-        const file = await window.kubarium.export({ source: "deck", format: chosen });
+        const file = await window.kubarium.export({ source: "deck", format: chosen, answers: false });
         return [...new Uint8Array(await file.arrayBuffer())];
       }, format),
     );
   const files = unzipSync(await exported("pptx"));
   const slides = [1, 2, 3, 4, 5, 6].flatMap((number) => files[`ppt/slides/slide${number}.xml`] ?? []);
   const words = slides.map((xml) => strFromU8(xml).match(/kubelet|kube-proxy|advanced|Count the/g) ?? []);
-  expect(words).toEqual([[], ["kubelet"], ["kubelet", "kube-proxy"], ["Count the"], []]);
+  expect(words).toEqual([[], ["kubelet"], ["kubelet", "kube-proxy"], ["Count the"], [], []]);
   const handout = strFromU8(await exported("handout"));
   expect(handout).toMatch(/kube-proxy.*<img.*Count the pods.*Three pods run/s);
-  expect(handout).not.toContain("advanced");
+  expect(handout).not.toMatch(/advanced|count is right/);
 });

@@ -92,6 +92,8 @@ export interface Slide {
   /** The slide's or the step's own sentences. If null, the caption is that of the station, stop or beat. */
   readonly caption: (SlideText & { readonly subject: string }) | null;
   readonly question: DisplayedQuestion | null;
+  /** The slide has a question whose answer a later step gives. */
+  readonly hidesAnswer?: boolean | undefined;
   /** Replaces the picture. */
   readonly body?: SlideBody | undefined;
   /** The ids of the body's images, by name. A class receives the images in entries of their own. */

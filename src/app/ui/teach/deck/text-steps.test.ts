@@ -91,6 +91,11 @@ describe("reveal", () => {
     ]);
   });
 
+  it("says on each step before the answer that it hides one", () => {
+    const text = `## T\n\nreveal: items\n\n- a\n\n${block("question", "Why?\n\n- [x] A\n- [ ] B")}`;
+    expect(displayed(text).map(({ hidesAnswer }) => hidesAnswer)).toEqual([true, true, undefined]);
+  });
+
   it("tells the speaker the next part", () => {
     const steps = stepsOfMoment(momentIn(`## T\n\nreveal: last-column\n\n${TABLE}`));
     expect(steps.map(({ caption }) => caption.sentence)).toEqual(["T", "x", "y"]);

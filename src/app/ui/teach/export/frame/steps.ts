@@ -134,21 +134,25 @@ async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
   const { moment, position = NO_POSITION } = job;
   const { title, question, body, prose } = moment;
   const all = stepsOfMoment(moment).filter(({ stepBody }) => stepBody?.revealed === undefined);
-  const texts = [...new Set(all.flatMap(({ stepBody }) => stepBody ?? []))];
+  const textsOf = (some: readonly SlideStep[]): HandoutText["texts"] => [
+    ...new Set(some.flatMap(({ stepBody }) => stepBody ?? [])),
+  ];
+  const isTextOnly = all.every(({ stepBody }) => stepBody);
   // The picture is that of the last step that has one.
   const steps = all.filter(
-    (step, i) => !step.stepBody || step.question || (i === 0 && texts.length === all.length),
+    (step, i) => !step.stepBody || step.question?.state === "asked" || (i === 0 && isTextOnly),
   );
   const captions: StepCaption[] = [];
   const outcome: StepCaption[] = [];
   let questionCode: StepCaption["code"];
-  const rendered = (): RenderedStep => ({
+  /** @param seen the steps that a class has seen by then */
+  const rendered = (seen = all): RenderedStep => ({
     count: question ? 2 : 1,
     handout: {
       title,
       question,
       body,
-      texts,
+      texts: textsOf(seen),
       prose,
       index: position.index,
       captions,
@@ -170,7 +174,7 @@ async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
     if (isAsked) {
       questionCode = code;
       await removeCode();
-      yield rendered();
+      yield rendered(all.slice(0, all.indexOf(step) + 1));
     } else if (step.text || !body)
       add(step.question ? outcome : captions, needsView(step) ? readCaption() : step.caption, elapsed, code);
   }
