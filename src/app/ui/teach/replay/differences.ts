@@ -60,11 +60,16 @@ interface Row {
   readonly isSecret: boolean;
 }
 
-/** Any row of a command or a manifest that creates a Secret may hold its value. */
+const SECRET = /kind["']?: *["']?Secret\b|^\$ .*\s(?:secrets?)[\s/]/m;
+
+/** Any row of a command or a manifest for a Secret may hold its value, and so may a file that it names. */
 function filledRows(text: string): readonly Row[] {
   let line = 0;
-  return text.split(/\n(?=\$ |`{3}|---$)|(?<=^EOF)\n/m).flatMap((part) => {
-    const isSecret = /kind"?: *"?Secret\b|\b(?:create|patch) secret/.test(part);
+  const parts = text.split(/\n(?=\$ |`{3}|---$)|(?<=^EOF)\n/m);
+  const named = new Set(parts.filter((part) => SECRET.test(part)).flatMap((part) => part.split(/[\s=]+/)));
+  return parts.flatMap((part) => {
+    const file = /^\$ .*?> *([^\s<>]+)/.exec(part)?.[1];
+    const isSecret = SECRET.test(part) || (file !== undefined && named.has(file));
     return rowsOf(part)
       .map((row) => ({ text: row.trimEnd(), line: ++line, isSecret }))
       .filter((row) => row.text !== "" && !row.text.startsWith("## "));

@@ -60,6 +60,11 @@ it.each([
   ["kind: Secret\ndata:\n  key: old", "kind: Secret\ndata:\n  key: new", ["Secret: •••"]],
   ["data:\n  key: old\nkind: Secret", "data:\n  key: new\nkind: Secret", ["Secret: •••"]],
   ["$ kubectl create secret generic a --from-literal=k=old", "", ["Secret: •••"]],
+  ...[
+    "$ kubectl create -n shop secret generic a --from-literal=k=old",
+    "kind: 'Secret'\ndata:\n  key: old",
+    "$ echo old > pw.txt\n$ kubectl create secret generic a --from-file=k=pw.txt",
+  ].map((text): [string, string, string[]] => [text, text.replace("old", "new"), ["Secret: •••"]]),
 ])("describes the change from %j to %j", (written, draft, labels) => {
   expect(differencesOf(written, draft).map(({ label }) => label)).toEqual(labels);
 });
