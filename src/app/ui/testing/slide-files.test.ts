@@ -192,3 +192,15 @@ it("names the commands that install an add-on, instead of its objects", async ()
   expect(end.prerequisites).toEqual(lines.map((line) => ({ line, purpose: "add-on" })));
   expect(end.objects.map(({ kind }) => kind)).toEqual(["Deployment", "Service", "Pod"]);
 });
+
+it("takes a here-document that is piped to kubectl for the slide's own", async () => {
+  const moves = [
+    "$ cat <<END | kubectl apply -f -",
+    "{ apiVersion: v1, kind: Namespace, metadata: { name: shop } }",
+    "END",
+  ];
+  const head = "---\ncluster: { masters: 1, workers: 0, workload: none }\n---";
+  const { slides } = parseDeck([head, "## A", "~~~setup", ...moves, "wait 1 s", "~~~"].join("\n"));
+  const { end } = await play(slides[0]!.script);
+  expect(end).toMatchObject({ prerequisites: [], objects: [{ kind: "Namespace", name: "shop" }] });
+});

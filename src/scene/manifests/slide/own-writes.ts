@@ -25,7 +25,10 @@ function writesByAction(cluster: Cluster): Map<Command | undefined, UserWrite[]>
 }
 
 /** Without a here-document, which is data. */
-const commandPart = (line: string): string => line.split(/<<.*\n/, 1)[0] ?? "";
+function commandPart(line: string): string {
+  const end = line.includes("<<") ? line.indexOf("\n", line.indexOf("<<")) : -1;
+  return end < 0 ? line : line.slice(0, end);
+}
 
 const DOWNLOAD = /(?:-[fk]|--filename|--kustomize|curl|wget)\b[^|;&\n]{0,200}https?:\/\//;
 /** kubectl, its alias, or a script, which is the author's own. */
@@ -49,7 +52,7 @@ const changesPlacement = ({ prev, next }: UserWrite): boolean =>
   isKind(next, "Node") &&
   ["metadata.labels", "spec.taints"].some((path) => !deepEqual(at(prev, path), at(next, path)));
 
-/** Adds the earlier lines that a prerequisite needs: they add a chart repository, or write a file that it names. */
+/** Adds the earlier lines that a prerequisite needs: for a chart repository, or a file or namespace that it names. */
 function withPreparations(
   { history }: Cluster,
   purposes: ReadonlyMap<Command, Prerequisite["purpose"]>,
@@ -59,7 +62,9 @@ function withPreparations(
   for (const { command } of history.entries.toReversed()) {
     if (command.type !== "shell" || command.hidden) continue;
     const text = commandPart(command.line);
-    const provided = /^helm repo add\b/.test(text) ? "helm" : />\s*(\S+)/.exec(text)?.[1];
+    const provided = /^helm repo add\b/.test(text)
+      ? "helm"
+      : /(?:>\s*|^kubectl create (?:namespace|ns) )([^\s<]+)/.exec(text)?.[1];
     const purpose = purposes.get(command) ?? needed.get(provided ?? "");
     if (purpose === undefined) continue;
     found.push({ line: command.line, purpose });
