@@ -88,8 +88,8 @@ export interface PodView {
   readonly nominatedNode?: string;
   /** The scheduler has deleted it, to make room for a pod of higher priority. */
   readonly isPreempted?: true;
-  /** The keys of its tolerations, except those that Kubernetes adds for the conditions of a node. */
-  readonly tolerated?: readonly string[];
+  /** The taints that it tolerates, except those for a node's conditions. A missing member matches any. */
+  readonly tolerated?: readonly Partial<Readonly<Record<"key" | "value" | "effect", string>>>[];
   /** True if a stand-in replaces a program that is not modelled. */
   readonly standsIn?: boolean;
   /** true for mirror pods of the control plane and other pods of kube-system that the stage draws as processes. */

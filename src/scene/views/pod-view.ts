@@ -29,9 +29,13 @@ export interface PodPlace {
 function schedulingOf({ spec, status }: Pod): Partial<PodView> {
   const { priority, tolerations = [] } = spec;
   const nominatedNode = status.nominatedNodeName;
-  const tolerated = tolerations.flatMap(({ key }) =>
-    key && !key.startsWith("node.kubernetes.io/") ? key : [],
-  );
+  const tolerated = tolerations
+    .filter(({ key }) => !key?.startsWith("node.kubernetes.io/"))
+    .map(({ key, operator, value = "", effect }) => ({
+      ...(key && { key }),
+      ...(operator !== "Exists" && { value }),
+      ...(effect && { effect }),
+    }));
   return {
     ...(priority ? { priority } : {}),
     ...(nominatedNode && !spec.nodeName ? { nominatedNode } : {}),

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { NodeView } from "../../../../../scene/model/hosts";
-import { differencesOf, listedPods, scarceResources } from "./content";
+import { differencesOf, listedPods, scarceResources, toleratedKeys } from "./content";
 
 const nodeWith = (cpuRequestedMilli: number, memoryRequestedBytes: number): NodeView => ({
   ...{ word: "Ready", reason: "", since: 0, schedulable: true, taints: [], timers: [], maxPods: 110 },
@@ -37,4 +37,14 @@ it("shows priorities and kinds only where the pods differ in them", () => {
     topPriority: 0,
     hasKinds: true,
   });
+});
+
+it.each([
+  [{ key: "gpu", value: "yes" }, ["gpu"]],
+  [{}, ["gpu"]],
+  [{ key: "gpu", value: "no" }, []],
+  [{ key: "gpu", effect: "NoExecute" }, []],
+])("names the taints that %j tolerates", (toleration, keys) => {
+  const taints = [{ key: "gpu", value: "yes", effect: "NoSchedule" }];
+  expect(toleratedKeys({ tolerated: [toleration] }, taints)).toEqual(keys);
 });

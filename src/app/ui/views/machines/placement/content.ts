@@ -34,8 +34,20 @@ export interface Differences {
   /** Set if their priorities differ. */
   readonly topPriority: number | undefined;
   readonly hasKinds: boolean;
-  /** The keys of the nodes' taints. */
-  readonly taints: ReadonlySet<string>;
+  readonly taints: NonNullable<NodeView["chips"]>;
+}
+
+/** The keys of those taints that a pod tolerates. */
+export function toleratedKeys(
+  { tolerated = [] }: Pick<PodView, "tolerated">,
+  taints: Differences["taints"],
+): readonly string[] {
+  const matched = taints.filter((taint) =>
+    tolerated.some((one) =>
+      (["key", "value", "effect"] as const).every((name) => (one[name] ?? taint[name]) === taint[name]),
+    ),
+  );
+  return [...new Set(matched.map(({ key }) => key))];
 }
 
 /** `Pod` for a pod without an owner. */
@@ -51,8 +63,6 @@ export function differencesOf(
   return {
     topPriority: priorities.size > 1 ? Math.max(...priorities) : undefined,
     hasKinds: !hasStorage && new Set(pods.map(kindOf)).size > 1,
-    taints: new Set(
-      nodes.flatMap(({ chips = [] }) => chips.flatMap(({ key, effect }) => (effect ? key : []))),
-    ),
+    taints: nodes.flatMap(({ chips = [] }) => chips.filter(({ effect }) => effect)),
   };
 }

@@ -11,7 +11,7 @@ import { isBarePod } from "../../shared/focus";
 import { Pod } from "../../shared/kit/pod";
 import { useShowsNamespaces } from "../../shared/kit/pod-namespaces";
 import { useWorkloadLetter } from "../../shared/workload-letters";
-import { kindOf, listedPods, type Differences } from "./content";
+import { kindOf, toleratedKeys, listedPods, type Differences } from "./content";
 
 interface PlacedPodsProps {
   /** They include those that the step removed. */
@@ -33,8 +33,8 @@ function Facts({
   differences: { topPriority, hasKinds, taints },
 }: Omit<PlacedPodProps, "resources">): ReactNode {
   const words = objectsMessages().nodes;
-  const { priority = 0, tolerated = [], isPreempted } = pod;
-  const keys = tolerated.filter((key) => taints.has(key));
+  const { priority = 0, isPreempted } = pod;
+  const keys = toleratedKeys(pod, taints);
   return (
     <>
       {hasKinds && (
