@@ -5,6 +5,7 @@ export const IMAGE_LIMITS = {
   side: 1920,
   bytes: 2 * 1024 * 1024,
   deckBytes: 20 * 1024 * 1024,
+  deckCount: 500,
   /** Of a file before it is scaled down. Decoding takes four bytes for each. */
   pixels: 70_000_000,
 };

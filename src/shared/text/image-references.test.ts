@@ -13,16 +13,23 @@ it.each([
   ["![](file:///C:/img/a\\_b.png)", "img/a_b.png"],
   ["![a][Logo]\n\n[logo]: <gru\u0308n.svg>", "grün.svg"],
   ["```steps\n- same show=text\n  ![a](a.png)\n```", "a.png"],
+  ["```say\nHello\n´´´\n![a](a.png)", "a.png"],
 ])("finds the file of %j, also after rewriting it", (markdown, name) => {
   const { text, images } = readImages(markdown);
   expect(images).toMatchObject([{ name, isRemote: false }]);
   expect(imageIdsIn(text, { [name.toUpperCase()]: "id" })).toEqual({ [name]: "id" });
 });
 
-it.each(["`![a](a.png)`", "\\![a](a.png)", "````md\n```\n![a](a.png)\n````", "![a](a.png", "![a][none]"])(
-  "finds no image in %j",
-  (text) => expect(readImages(text)).toEqual({ text, images: [] }),
-);
+it.each([
+  "'''setup\necho '![a](b c)'\n'''",
+  "```steps\n- end\n  $ echo '![a](b c)'\n```",
+  "- a\n    ```\n    ![a](b c)\n    ```",
+  "`![a](a.png)`",
+  "\\![a](a.png)",
+  "````md\n```\n![a](a.png)\n````",
+  "![a](a.png",
+  "![a][none]",
+])("finds no image in %j", (text) => expect(readImages(text)).toEqual({ text, images: [] }));
 
 it("takes no remote address or inherited member for a file", () => {
   const text = "![](https://example.org/a.png) ![](//example.org/a.png) ![](constructor)";

@@ -35,10 +35,11 @@ interface Rewritten {
 /** A single slide's text is shorter, and so does not displace the deck's. */
 const MIN_CACHED_LENGTH = 100_000;
 const LINE_BREAK = /\r\n|[\n\r\u2028]/;
-const FENCE = /^ {0,3}(`{3,}|~{3,})([^`\r\n]{0,1000})$/gm;
-/** Escapes and code come first, so that an image within them is skipped. */
+/** As in a deck, also with a word processor's quotes. */
+const FENCE = /^[ \t\u00A0]{0,100}["“”„«»]?(`{3,}|~{3,}|[´‘’']{3})["“”„«»]?([^`\r\n]{0,1000})$/gm;
+/** Escapes, code and a step's command come first, so that an image within them is skipped. */
 const IMAGE =
-  /\\.|`[^`\r\n]{1,1000}`|!\[((?:[^[\]\\]|\\.|\[[^[\]]{0,100}\]){0,1000})\](?:\[([^[\]]{0,100})\])?/g;
+  /\\.|\n[ \t]{1,100}\$ .*|`[^`\r\n]{1,1000}`|!\[((?:[^[\]\\]|\\.|\[[^[\]]{0,100}\]){0,1000})\](?:\[([^[\]]{0,100})\])?/g;
 const DEFINITION = /^ {0,3}\[([^[\]\r\n]{1,100})\]:(.+)$/gm;
 const TITLE = /\s(?:"[^"]*"|'[^']*'|[“„][^“”„]*[“”])$/;
 const DATA = /^data:/i;
@@ -49,8 +50,8 @@ const REMOTE = /^(?!file:)(?:[a-z][a-z\d+.-]+:|\/\/)/i;
 function proseSpans(text: string): readonly Span[] {
   const spans: Span[] = [];
   let [from, open, isCode] = [0, "", false];
-  for (const { index, 0: row, 1: ticks = "", 2: rest = "" } of text.matchAll(FENCE)) {
-    const word = rest.trim().toLowerCase();
+  for (const { index, 0: row, 1: typed = "", 2: rest = "" } of text.matchAll(FENCE)) {
+    const [ticks, word] = [/^[`~]/.test(typed) ? typed : "```", rest.trim().toLowerCase()];
     if (open !== "" && !(ticks.startsWith(open) && word === "")) continue;
     if (!isCode) spans.push({ from, to: index });
     [from, open, isCode] = [index + row.length, open === "" ? ticks : "", open === "" && word !== "steps"];

@@ -64,8 +64,8 @@ export const deck: DeckMessages = {
         `Es hat ${width} × ${height} Pixel, aber höchstens ${max} Millionen lassen sich verkleinern.`,
       large: (size, max) =>
         `Es braucht ${size.toLocaleString("de")} MB, erlaubt sind ${max} MB. Schneide es zu, oder nimm JPEG.`,
-      deckFull: (max) =>
-        `Eine Präsentation kann höchstens ${max} MB Bilder haben. Entferne einige, oder teile sie.`,
+      deckFull: (max, count) =>
+        `Eine Präsentation fasst höchstens ${count} Bilder mit zusammen ${max} MB. Entferne einige, oder teile sie.`,
     },
   },
   errors: {

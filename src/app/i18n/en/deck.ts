@@ -62,8 +62,8 @@ export const deck = {
         `It has ${width} × ${height} pixels, but at most ${max} million can be scaled down.`,
       large: (size: number, max: number) =>
         `It needs ${size} MB, but an image can have at most ${max} MB. Crop it, or save it as a JPEG file.`,
-      deckFull: (max: number) =>
-        `A deck can have at most ${max} MB of images. Remove some, or split the deck.`,
+      deckFull: (max: number, count: number) =>
+        `A deck can have at most ${count} images, of ${max} MB in all. Remove some, or split the deck.`,
     },
   },
   errors: {

@@ -28,6 +28,15 @@ it("leaves other files alone, and takes images only for an open panel", async ()
   expect((await findDeckFiles(image, true))?.assets).toHaveLength(1);
 });
 
+it.each([
+  { "r/docs/t.md": DECK, "r/docs/img/a.png": "" },
+  { "r/t.md": DECK.replace("img/", "https://example.org/"), "r/a.png": "" },
+])("leaves a repository of manifests that also has a deck: %j", async (files) => {
+  const repository = { ...files, "r/k8s/web.yaml": "kind: Service" };
+  for (const chosen of [picked(repository), picked({ "r.zip": zipOf(repository) })])
+    expect(await findDeckFiles(chosen, false)).toBeUndefined();
+});
+
 it("reports a damaged zip file", async () => {
   const zip = zipOf({ "t.md": DECK, "a.png": "" }).fill(0x41, 40, 42);
   await expect(findDeckFiles(picked({ "t.zip": zip }), false)).rejects.toThrow("damaged");

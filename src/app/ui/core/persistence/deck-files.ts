@@ -3,7 +3,7 @@ import { isDeck } from "../../../../shared/contracts/deck-header";
 import { MAX_FILE_BYTES } from "../../../../shared/contracts/file-limit";
 import { inflate } from "../../../../shared/encoding/gunzip";
 import { crc32, readZip, type ZipEntry } from "../../../../shared/encoding/zip";
-import { plainPath } from "../../../../shared/text/image-references";
+import { plainPath, readImages } from "../../../../shared/text/image-references";
 import { baseName } from "../../../../shared/text/path";
 import { deckMessages } from "../../../i18n/deck";
 import { persistenceMessages } from "../../../i18n/persistence";
@@ -49,6 +49,9 @@ async function deckAmong(all: readonly DeckAsset[], isArchive: boolean): Promise
   const others = files.filter(({ path }) => !IMAGE.test(path));
   /** Beside nothing but images, a text needs no front matter to be a deck. */
   const isAlone = others.length === 1 && files.length > 1;
+  /** A repository goes to the workstation, unless the deck lies at its root and has its images there. */
+  const hasManifests = others.some(({ path }) => /\.ya?ml$/i.test(path));
+  const names = new Set(files.map(({ path }) => baseName(path).toLowerCase()));
   const texts = others
     .filter(({ path }) => isAlone || MARKDOWN.test(path))
     .toSorted((a, b) => a.path.split("/").length - b.path.split("/").length);
@@ -57,6 +60,11 @@ async function deckAmong(all: readonly DeckAsset[], isArchive: boolean): Promise
     const content = await (isMarkdown ? textOf(text) : textOf(text).catch(() => ""));
     const hasImages = content.includes("![");
     if (!(isDeck(content) ? isArchive || isAlone || hasImages : isMarkdown && hasImages)) continue;
+    const hasOwnImages = (): boolean =>
+      readImages(content).images.some(
+        ({ name, isRemote }) => !isRemote && names.has(baseName(name).toLowerCase()),
+      );
+    if (hasManifests && (text.path.split("/").length > 2 || !hasOwnImages())) continue;
     const name = baseName(text.path);
     const folder = text.path.slice(0, -name.length);
     const assets = files

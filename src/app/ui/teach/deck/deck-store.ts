@@ -170,7 +170,8 @@ async function adoptDataAddresses(): Promise<void> {
     const latest = local[id];
     if (!latest) continue;
     const deck = { ...latest, images: { ...latest.images, ...added } };
-    const text = withShortAddresses(deck);
+    // Only an edit may rewrite the text, since a tab with an earlier version drops `images`.
+    const text = latest.text === base[id]?.text ? latest.text : withShortAddresses(deck);
     if (text !== latest.text || Object.keys(added).length > 0) change(id, { ...deck, text });
   }
 }

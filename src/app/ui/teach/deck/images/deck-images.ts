@@ -22,6 +22,9 @@ const MB = 1024 * 1024;
 /** The image's file, as a `data:` address. */
 export const fileOf = ({ source, url }: SlideImage): string => source ?? url;
 
+/** An SVG's drawing can be much larger than its file. */
+const bytesOf = (image: SlideImage): number => Math.max(...[fileOf(image), image.url].map(sizeOfAddress));
+
 export const dataAsset = (path: string, address: string): DeckAsset => ({
   path,
   read: async () => new Blob([await bytesOfAddress(address)]),
@@ -59,17 +62,18 @@ export class ImageBudget {
   }
 
   fits(bytes: number): boolean {
-    return this.#bytes + bytes <= IMAGE_LIMITS.deckBytes;
+    return this.#bytes + bytes <= IMAGE_LIMITS.deckBytes && this.#ids.size < IMAGE_LIMITS.deckCount;
   }
 
   /** Reads a file, and keeps its image in memory if the deck has room for it. @returns its id. Never rejects. */
   async add({ read }: DeckAsset): Promise<string | ImageFault> {
+    if (this.#ids.size >= IMAGE_LIMITS.deckCount) return { kind: "deck-full", bytes: 0 };
     const { readImage } = await import("./read-image");
     const image = await read()
       .then(readImage)
       .catch((): ImageFault => ({ kind: "damaged" }));
     if ("kind" in image) return image;
-    const bytes = sizeOfAddress(fileOf(image));
+    const bytes = bytesOf(image);
     if (!this.#ids.has(image.id) && !this.fits(bytes)) return { kind: "deck-full", bytes };
     this.#count(image);
     imageLoaded(image);
@@ -84,7 +88,7 @@ export class ImageBudget {
   }
 
   #count(image: SlideImage): void {
-    if (!this.#ids.has(image.id)) this.#bytes += sizeOfAddress(fileOf(image));
+    if (!this.#ids.has(image.id)) this.#bytes += bytesOf(image);
     this.#ids.add(image.id);
   }
 }
@@ -124,7 +128,9 @@ export function faultText(fault: ImageFault): string {
   const megabytes = (bytes: number): number => Math.ceil((10 * bytes) / MB) / 10;
   if (fault.kind === "pixels") return faults.pixels(fault.width, fault.height, IMAGE_LIMITS.pixels / 1e6);
   if (fault.kind === "large") return faults.large(megabytes(fault.bytes), IMAGE_LIMITS.bytes / MB);
-  return fault.kind === "deck-full" ? faults.deckFull(IMAGE_LIMITS.deckBytes / MB) : faults[fault.kind];
+  return fault.kind === "deck-full"
+    ? faults.deckFull(IMAGE_LIMITS.deckBytes / MB, IMAGE_LIMITS.deckCount)
+    : faults[fault.kind];
 }
 
 /** Says why a reference shows only its description; undefined if it has its image. */

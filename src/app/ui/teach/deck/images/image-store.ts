@@ -24,9 +24,13 @@ const idsOf = (decks: Decks): readonly string[] => [
   ),
 ];
 
-/** Call this before the decks are written, so that no other tab reads a deck without its images. */
+/**
+ * Call this before the decks are written, so that no other tab reads a deck without its images. If storage is full,
+ * deleting an image's line lets the text be stored again.
+ */
 export async function storeImages(decks: Decks, store: UseStore): Promise<void> {
-  const images = idsOf(decks).flatMap((id) => imageWithId(id) ?? []);
+  const used = new Set(Object.values(decks).flatMap(usedIds));
+  const images = idsOf(decks).flatMap((id) => (used.has(id) && imageWithId(id)) || []);
   const stored = images.length > 0 ? await get<Index>(INDEX_KEY, store) : undefined;
   for (const image of images.filter(({ id }) => stored?.[id] === undefined)) {
     await set(keyOf(image.id), image, store);

@@ -49,7 +49,10 @@ async function scale({ file, drawing }: ScaleRequest): Promise<SlideImage | Imag
   const encode = (type: string): Promise<Blob> => canvas.convertToBlob({ type, quality: QUALITY });
   if (drawing) {
     const png = await encode("image/png");
-    return describe(file, png.size > IMAGE_LIMITS.bytes ? await encode("image/webp") : png, canvas);
+    const picture = png.size > IMAGE_LIMITS.bytes ? await encode("image/webp") : png;
+    return picture.size > IMAGE_LIMITS.bytes
+      ? { kind: "large", bytes: picture.size }
+      : describe(file, picture, canvas);
   }
   const scaled = isLarge ? await encode(file.type) : file;
   // A browser compresses less well than most programs, so a file can grow as it is scaled down.
