@@ -5,7 +5,7 @@ import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { useSlide } from "../session/slide";
 
-/** A slide's **Open in Files**. A phone shows only its icon. */
+/** A slide's **Open in Files**. A narrow bar shows only its icon. */
 export function SlideFilesButton({ open }: { readonly open: () => Promise<void> }): ReactNode {
   const words = slideFileMessages();
   const hasPicture = useSlide(({ slide }) => slide !== null && !slide.body);
@@ -22,7 +22,7 @@ export function SlideFilesButton({ open }: { readonly open: () => Promise<void> 
     hasPicture && (
       <Button title={words.openHint} data-action="open-slide-files" aria-disabled={isBusy} onClick={onClick}>
         <FileCode size="1em" className="flex-none" aria-hidden />
-        <span className="max-sm:sr-only phone:sr-only">{words.open}</span>
+        <span className="max-sm:sr-only max-xl:in-data-slide-controls:sr-only">{words.open}</span>
       </Button>
     )
   );

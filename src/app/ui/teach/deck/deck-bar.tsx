@@ -79,7 +79,7 @@ export function DeckBar({ children }: { readonly children?: ReactNode }): ReactN
         {children}
         <Button title={words.resetHint} onClick={() => attempt(words.reset, resetMoment())}>
           <RotateCcw size="1em" aria-hidden />
-          <span className="phone:sr-only">{words.reset}</span>
+          <span className="max-xl:sr-only">{words.reset}</span>
         </Button>
         {present && <SlideFilesButton open={async () => (await import("./slide-files")).openSlideFiles()} />}
         <Button className="phone:hidden" onClick={() => openLayer({ name: "export" })}>
