@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import type { SlideImage } from "../../../../shared/contracts/images";
-import { backdropOf } from "./backdrop";
-import { matchFiles } from "./match-files";
+import { backdropOf } from "./images/backdrop";
+import { matchFiles } from "./images/match-files";
 
 const disk = vi.hoisted(() => new Map<string, unknown>());
 vi.mock("idb-keyval", () => ({
@@ -13,7 +13,7 @@ vi.mock("idb-keyval", () => ({
     void disk.set(key, structuredClone(next(structuredClone(disk.get(key))))),
 }));
 // Node has no canvas, so each file counts as a PNG, with its first letters as the id.
-vi.mock("./read-image", () => ({
+vi.mock("./images/read-image", () => ({
   async readImage(file: Blob): Promise<SlideImage> {
     const bytes = Buffer.from(await file.arrayBuffer());
     const url = `data:image/png;base64,${bytes.toString("base64")}`;
@@ -41,7 +41,7 @@ async function openTab() {
     ...(await import("./catalog")),
     ...(await import("./own-decks")),
     ...(await import("./deck-file")),
-    ...(await import("./deck-images")),
+    ...(await import("./images/deck-images")),
   };
   await tab.loadDeck();
   return { ...tab, ids: () => tab.usedImages(tab.listedDeck()).map(({ image }) => image.id) };
