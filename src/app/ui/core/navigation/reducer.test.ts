@@ -31,6 +31,7 @@ const LAYERS: Layer[] = [
   { name: "create" },
   { name: "files" },
   { name: "overview" },
+  { name: "replay" },
   { name: "progress" },
   { name: "homework" },
   { name: "tour", stop: 2 },
