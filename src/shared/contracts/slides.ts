@@ -93,7 +93,7 @@ export interface Slide {
   readonly caption: (SlideText & { readonly subject: string }) | null;
   readonly question: DisplayedQuestion | null;
   /** The slide has a question whose answer a later step gives. */
-  readonly hidesAnswer?: boolean | undefined;
+  readonly isQuestionPending?: boolean | undefined;
   /** Replaces the picture. */
   readonly body?: SlideBody | undefined;
   /** The ids of the body's images, by name. A class receives the images in entries of their own. */

@@ -170,7 +170,8 @@ export function slideOf(
     stepCount: steps.length,
     caption: shown?.text ? shown.caption : null,
     question: shown?.question ?? null,
-    hidesAnswer: steps.slice(step + 1).some(({ question }) => question?.state === "answered") || undefined,
+    isQuestionPending:
+      steps.slice(step + 1).some(({ question }) => question?.state === "answered") || undefined,
     point: shown?.point && readTargets(shown.point.join(), 0, new ProblemCollector()),
     // A class receives this as JSON, which has no infinite number.
     since: compared && {

@@ -24,7 +24,7 @@ export function FollowedSlide(): ReactNode {
   const isReplaying = useLockstep((state) => state.isReplaying);
   const showsGap = useNavigation((state) => dockTabOf(state) === "gap");
   // The files name the slide's later changes, which may answer its question.
-  const hidesAnswer = useSlide(({ slide }) => slide?.hidesAnswer === true);
+  const isQuestionPending = useSlide(({ slide }) => slide?.isQuestionPending === true);
   const id = board?.question?.id;
   const votes = tally && tally.question === id ? tally.counts : null;
   return (
@@ -32,7 +32,7 @@ export function FollowedSlide(): ReactNode {
       <ClassBar
         buttons={
           <>
-            {!isReplaying && !hidesAnswer && <SlideFilesButton open={openFiles} />}
+            {!isReplaying && !isQuestionPending && <SlideFilesButton open={openFiles} />}
             <TryButton isWaiting={isReplaying} />
           </>
         }

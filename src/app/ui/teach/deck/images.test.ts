@@ -84,7 +84,7 @@ it("opens a deck with more than 20 MB of images, and warns about those beyond", 
   const text = `## A\n${[...names, "10.png", "none.png"].map((name) => `![](${name})`).join("\n")}`;
   const { images } = await tab.readDeckFile(text, "external", files);
   expect(tab.parseDeck(text).images.flatMap((one) => tab.imageWarning(one, images) ?? [])).toEqual([
-    expect.stringMatching(/20\.png.*at most 20 MB/),
+    expect.stringMatching(/20\.png.*of 20 MB/),
     expect.stringMatching(/none\.png.*missing/),
   ]);
 });

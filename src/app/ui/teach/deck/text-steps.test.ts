@@ -93,7 +93,11 @@ describe("reveal", () => {
 
   it("says on each step before the answer that it hides one", () => {
     const text = `## T\n\nreveal: items\n\n- a\n\n${block("question", "Why?\n\n- [x] A\n- [ ] B")}`;
-    expect(displayed(text).map(({ hidesAnswer }) => hidesAnswer)).toEqual([true, true, undefined]);
+    expect(displayed(text).map(({ isQuestionPending }) => isQuestionPending)).toEqual([
+      true,
+      true,
+      undefined,
+    ]);
   });
 
   it("tells the speaker the next part", () => {
