@@ -87,5 +87,5 @@ it("says what no longer happens after a change in the slide that it continues", 
   await presentDeck(1);
   expect(await change("spec:", "spec:\n  restartPolicy: Never")).toEqual([]);
   expect(slide()).toMatchObject({ changes: ["+ restartPolicy: Never"], problems: undefined });
-  expect(captions().at(-1)).toMatch(/does not happen within 10 min: The kubelet restarted/);
+  expect(captions().at(-1)).toMatch(/does not happen within \d+ s: The kubelet restarted/);
 });

@@ -18,6 +18,7 @@ import {
   type ScriptRun,
 } from "../../core/slides/run-script";
 import { blocksOfScript } from "./draft";
+import { slowdownOf } from "./slowdown";
 
 /** Enough for an eviction, or for three probes with a period of three minutes. */
 const SLIDE_TIMEOUT = 10 * 60 * SECOND;
@@ -25,9 +26,12 @@ const SLIDE_TIMEOUT = 10 * 60 * SECOND;
 const EARLIER_TIMEOUT = 3 * 60 * SECOND;
 /** After this long without a caption, a wait whose expected captions have all occurred has missed its value. */
 const SETTLED = 30 * SECOND;
+/** An event can fall elsewhere in the period of the loop that causes it. */
+const PAUSE_MARGIN = 2;
 /** A block with fixed waits is lengthened by at most this factor, or else to `EARLIER_TIMEOUT`. */
 const MAX_STRETCH = 20;
 const MAX_TAIL = 8 * SECOND;
+const PROGRESS_INTERVAL_MS = 200;
 
 /** A move fails because of the change, so the slide cannot show what the teacher meant. */
 export class RejectedMove extends Error {
@@ -49,6 +53,8 @@ interface Reference {
   readonly moves: readonly Move[];
   readonly run: BlockRun | undefined;
   readonly isLast: boolean;
+  /** The factor by which the change may lengthen its pauses. */
+  readonly slowdown: number;
 }
 
 /** The written captions of a kind that has not occurred. */
@@ -63,6 +69,12 @@ export function missingCaptions(
 export function failureText(failure: MoveFailure): string {
   if (failure.kind === "vain") return failure.condition.text;
   return failure.kind === "failed" ? failure.said.trim() : replayMessages().noValue(failure.name);
+}
+
+/** The longest time for which a block had no caption, before one or before its end. */
+function longestPause({ start, captions, end }: BlockRun): number {
+  const times = [...captions.map(({ at }) => at), end.time];
+  return times.reduce((max, time, i) => Math.max(max, time - (times[i - 1] ?? start.time)), SECOND);
 }
 
 class ChangedBlock {
@@ -91,6 +103,14 @@ class ChangedBlock {
     return missingCaptions(this.#reference.run?.captions ?? [], this.#captions()).length;
   }
 
+  /** No timer, start or rollout is pending, and any pause of the written block would have ended by now. */
+  get #isAtRest(): boolean {
+    const { run, slowdown } = this.#reference;
+    if (!run || !this.#cluster.isStoryOver) return false;
+    const idleFor = Math.min(this.#quietFor, this.#cluster.time - (this.#cluster.history.at(-1)?.at ?? 0));
+    return idleFor >= Math.max(SETTLED, PAUSE_MARGIN * slowdown * longestPause(run));
+  }
+
   readonly #waitUntil: MoveSession["waitUntil"] = async (timeout, reached, shouldContinue) => {
     const from = this.#cluster.time;
     const hasMissed = (): boolean =>
@@ -98,11 +118,9 @@ class ChangedBlock {
       this.#missing === 0 &&
       this.#quietFor >= Math.max(SETTLED, 2 * this.#writtenDuration);
     const limit = Math.min(timeout, Math.max(this.#timeLeft, SETTLED));
-    const isReached = await this.#block.session.waitUntil(
-      limit,
-      () => reached() || hasMissed(),
-      shouldContinue,
-    );
+    const isOver = (): boolean => reached() || hasMissed();
+    await this.#block.session.waitUntil(limit, () => isOver() || this.#isAtRest, shouldContinue);
+    const isReached = isOver();
     if (!isReached) this.#timeLeft -= this.#cluster.time - from;
     return isReached;
   };
@@ -129,7 +147,10 @@ class ChangedBlock {
     let end = await pause();
     for (let missing = this.#missing; missing > 0; missing = this.#missing) {
       const before = missing;
-      if (!(await pollUntil(cluster, deadline - cluster.time, () => this.#missing < before))) break;
+      // Only a run that outlasts its end reports what it has waited for.
+      const isOver = (): boolean => this.#missing < before || (cluster.time > end.time && this.#isAtRest);
+      await pollUntil(cluster, deadline - cluster.time, isOver);
+      if (this.#missing === before) break;
       // A picture at the instant of a caption would lack its effect.
       await cluster.runFor(SECOND);
       end = await pause();
@@ -169,27 +190,56 @@ class ChangedBlock {
   }
 }
 
+let prepared: BackgroundCluster | undefined;
+
+/**
+ * Starts the next run's worker while the teacher types. A cold one needs seconds to boot and to load kubectl.
+ * @returns a function that gives it up, unless a run has taken it
+ */
+export function prepareRun(script: SlideScript, origin: Moment["origin"]): () => void {
+  const cluster = (prepared = new BackgroundCluster(origin === "external"));
+  const { send, close } = cluster.client;
+  // The second request waits for all code that a command needs. The run itself reports any failure.
+  void Promise.allSettled([
+    send({ t: "prepare", config: script.cluster }),
+    send({ t: "unfinished", line: "" }),
+  ]);
+  return () => {
+    if (prepared !== cluster) return;
+    prepared = undefined;
+    close();
+  };
+}
+
 export interface ChangedRun extends ScriptRun {
   /** For how long the slide's `do` block ran, also beyond its `end`. */
   readonly observed: number;
 }
 
-/** Its `failures` omit those of the written run. Rejects with `RejectedMove`, or with a message for the user. */
+/**
+ * Its `failures` omit those of the written run. Rejects with `RejectedMove`, or with a message for the user.
+ * @param onProgress receives the simulated time so far
+ */
 export async function runChanged(
   script: SlideScript,
   written: Written,
   origin: Moment["origin"],
   signal: AbortSignal,
+  onProgress?: (simulated: number) => void,
 ): Promise<ChangedRun> {
   signal.throwIfAborted();
-  const cluster = new BackgroundCluster(origin === "external");
+  const cluster = prepared ?? new BackgroundCluster(origin === "external");
+  prepared = undefined;
   const close = (): void => cluster.client.close();
   signal.addEventListener("abort", close);
+  const slowdown = slowdownOf(written.script, script);
+  let progress: ReturnType<typeof setInterval> | undefined;
   // Counted from the end, since the teacher may have deleted an earlier slide.
   let index = -blocksOfScript(script).length;
   const play = (block: Block): Promise<BlockRun> => {
     const [moves = [], run] = [blocksOfScript(written.script).at(index), written.run.blocks.at(index)];
-    return new ChangedBlock(cluster, block, { moves, run, isLast: ++index === 0 }).play();
+    progress ??= setInterval(() => onProgress?.(cluster.time - cluster.scene.openedAt), PROGRESS_INTERVAL_MS);
+    return new ChangedBlock(cluster, block, { moves, run, slowdown, isLast: ++index === 0 }).play();
   };
   const requireConsent = (): void => {
     if (cluster.hasRefusedCode) throw new Error(moveMessages().needsConsent);
@@ -198,6 +248,7 @@ export async function runChanged(
     const run = await playScript(cluster, script, play).finally(requireConsent);
     return { ...run, observed: cluster.time - run.start.time };
   } finally {
+    clearInterval(progress);
     signal.removeEventListener("abort", close);
     close();
   }

@@ -3,6 +3,7 @@ import { listedDeck, showOpenedDeck, type Deck } from "../deck/catalog";
 import { differencesOf } from "./differences";
 import { draftOf, readDraft } from "./draft";
 import { firstValue } from "./first-value";
+import { slowdownOf } from "./slowdown";
 import probes from "./testdata/probes.txt?raw";
 
 function deckOf(text: string): Deck {
@@ -45,6 +46,32 @@ describe("a draft", () => {
       return text.slice(0, firstValue(text, readDraft(text, slide.script), slide).to);
     });
     expect(before).toEqual([expect.stringMatching(/periodSeconds: 2$/), expect.stringMatching(/web to 4$/)]);
+  });
+
+  it("opens at the field that the slide's words name", () => {
+    const named = deckOf(
+      probes
+        .replace("httpGet.port, periodSeconds", "periodSeconds, failureThreshold")
+        .replace("periodSeconds: 2", "periodSeconds: 2, failureThreshold: 3")
+        .replace("Written opening.", "The failureThreshold decides."),
+    );
+    const { written } = named.slides[0]!;
+    const text = draftOf(named, written);
+    expect(text.slice(0, firstValue(text, readDraft(text, written.script), written).to)).toMatch(
+      /Threshold: 3$/,
+    );
+  });
+
+  it.each([
+    ["hang api", "crash api", 1],
+    ["periodSeconds: 2", "periodSeconds: 10", 5],
+    ["periodSeconds: 2", "periodSeconds: 1", 2],
+    ["periodSeconds: 2", "periodSeconds: 2, initialDelaySeconds: 90", 90],
+    ["periodSeconds: 2", "periodSeconds: 2m", Infinity],
+    [", periodSeconds: 2", "", Infinity],
+  ])("expects that %j as %j delays an event by at most a factor of %d", (from, to, factor) => {
+    const { script } = readDraft(draftOf(deck, probe!).replace(from, to), probe!.script);
+    expect(slowdownOf(probe!.script, script)).toBe(factor);
   });
 });
 

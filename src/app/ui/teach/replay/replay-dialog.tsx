@@ -2,7 +2,8 @@
 import { closeCompletion } from "@codemirror/autocomplete";
 import { closeSearchPanel } from "@codemirror/search";
 import type { EditorView } from "@codemirror/view";
-import { CircleAlert } from "lucide-react";
+import { clsx } from "clsx";
+import { CircleAlert, LoaderCircle } from "lucide-react";
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import { deckMessages } from "../../../i18n/deck";
 import { moveMessages } from "../../../i18n/moves";
@@ -12,6 +13,7 @@ import { failureText } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
 import { ModalDialog } from "../../core/components/dialog";
 import { closeLayer } from "../../core/navigation/navigation";
+import { prepareRun } from "./changed-run";
 import { readDraft, type DraftError } from "./draft";
 import { DraftEditor } from "./draft-editor";
 import { firstValue } from "./first-value";
@@ -22,6 +24,7 @@ const close = (): void => closeLayer("replay");
 
 interface Replaying {
   readonly isRunning: boolean;
+  readonly progress?: string;
   readonly errors: readonly DraftError[];
   /** The reason for a failure that belongs to no line. */
   readonly failure?: string | undefined;
@@ -34,11 +37,15 @@ function useReplay(edit: Edit): readonly [Replaying, start: (text: string) => vo
   const [state, setState] = useState(IDLE);
   const running = useRef<AbortController>(null);
   useEffect(() => () => running.current?.abort(), []);
+  useEffect(() => prepareRun(edit.slide.written.script, edit.slide.origin), [edit]);
   const start = (text: string): void => {
     if (state.isRunning) return;
     const { signal } = (running.current = new AbortController());
-    setState({ ...IDLE, isRunning: true });
-    void replay(edit, text, signal)
+    const report = (progress: string): void => {
+      if (!signal.aborted) setState({ ...IDLE, isRunning: true, progress });
+    };
+    report(replayMessages().starting);
+    void replay(edit, text, signal, report)
       .then(
         (errors): Replaying => ({ ...IDLE, errors }),
         (error: unknown): Replaying => ({ ...IDLE, failure: failureText(error) }),
@@ -66,6 +73,28 @@ function Errors({ errors: [error], failure }: Replaying): ReactNode {
           <CircleAlert aria-hidden size="1.2em" className="flex-none text-bad" />
           <span className="min-w-0 wrap-anywhere whitespace-pre-line">{message}</span>
         </p>
+      )}
+    </div>
+  );
+}
+
+/** Covers the editor, which keeps the focus. A screen reader omits the line that keeps changing. */
+function Progress({ isRunning, progress }: Replaying): ReactNode {
+  return (
+    <div role="status" className="pointer-events-none absolute inset-0 z-10 grid place-items-center">
+      {isRunning && (
+        <div
+          className={clsx(
+            "flex max-w-[90%] flex-col items-center gap-[0.4em] px-[1.5em] py-[1em] text-center text-[1.9em]",
+            "rounded-2xl border-2 border-gold bg-card shadow-2xl",
+          )}
+        >
+          <LoaderCircle aria-hidden size="2em" className="text-gold motion-safe:animate-spin" />
+          <b>{replayMessages().running}</b>
+          <span aria-hidden className="tabular-nums" translate="no">
+            {progress}
+          </span>
+        </div>
       )}
     </div>
   );
@@ -105,16 +134,14 @@ function EditDialog({ edit }: { readonly edit: Edit }): ReactNode {
         onReplay={() => start(text)}
         onForward={() => (text === edit.shown ? close() : start(text))}
       />
+      <Progress {...state} />
       <Errors {...state} />
       <div className="mt-[0.6em] flex flex-none items-center gap-[0.5em]">
         <p className="min-w-0 flex-1 truncate text-[0.9em] text-mut">
-          <span role="status">{state.isRunning && words.running}</span>
-          {!state.isRunning && changes === "" && words.hint}
-          {!state.isRunning && (
-            <b className="font-mono text-gold" translate="no">
-              {changes}
-            </b>
-          )}
+          {changes === "" && words.hint}
+          <b className="font-mono text-gold" translate="no">
+            {changes}
+          </b>
         </p>
         <Button className="h-[2.2em] text-[0.85em]" onClick={close}>
           {words.cancel}

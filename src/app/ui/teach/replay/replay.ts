@@ -121,8 +121,17 @@ function changedMoment(
   };
 }
 
-/** Shows the changed slide at its start. @returns the errors that prevent that, which change nothing */
-export async function replay(edit: Edit, text: string, signal: AbortSignal): Promise<readonly DraftError[]> {
+/**
+ * Shows the changed slide at its start.
+ * @param onProgress receives a line about the work so far
+ * @returns the errors that prevent that, which change nothing
+ */
+export async function replay(
+  edit: Edit,
+  text: string,
+  signal: AbortSignal,
+  onProgress?: (line: string) => void,
+): Promise<readonly DraftError[]> {
   const { written, origin } = edit.slide;
   const { script, lines, errors } = readDraft(text, written.script);
   if (errors.length > 0) return errors;
@@ -132,8 +141,11 @@ export async function replay(edit: Edit, text: string, signal: AbortSignal): Pro
   }
   try {
     const before = await runScript(written.script, origin, signal);
-    const run = await runChanged(script, { script: written.script, run: before }, origin, signal);
+    const run = await runChanged(script, { script: written.script, run: before }, origin, signal, (time) =>
+      onProgress?.(replayMessages().simulated(spanText(time))),
+    );
     signal.throwIfAborted();
+    onProgress?.(replayMessages().recording);
     const changes = changesOf(edit, text);
     const block = before.blocks.at(-1);
     const moment = changedMoment(
