@@ -12,7 +12,6 @@ export const deckEditor: DeckEditorMessages = {
     "an, oder kopiere eine Vorlesung. Du kannst auch eine Situation und eine Ansicht herstellen und dann " +
     "„Als Folie festhalten“ wählen.",
   create: "Neue Präsentation",
-  untitled: "Unbenannte Präsentation",
   duplicateLecture: "Vorlesung kopieren",
   open: "Datei öffnen…",
   rename: "Präsentation umbenennen",

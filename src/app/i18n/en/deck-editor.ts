@@ -11,7 +11,6 @@ export const deckEditor = {
     "A deck is a Markdown file of slides that you present with a clicker. Start a new deck, or copy a " +
     "lecture. You can also set up a situation and a view, and then choose “Keep as a slide”.",
   create: "New deck",
-  untitled: "Untitled deck",
   duplicateLecture: "Copy a lecture",
   open: "Open a file…",
   rename: "Rename the deck",

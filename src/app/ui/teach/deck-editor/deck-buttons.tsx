@@ -126,7 +126,7 @@ export function DeckButtons({ deck }: { readonly deck: Deck }): ReactNode {
     });
   return (
     <>
-      <Button onClick={() => attempt(words.create, createDeck(words.untitled, Object.values(words.starter)))}>
+      <Button onClick={() => attempt(words.create, createDeck(Object.values(words.starter)))}>
         {words.create}
       </Button>
       <CopyLectureMenu />

@@ -33,7 +33,7 @@ export interface DeckSlide
 }
 
 export interface Deck extends DeckSource, Pick<WrittenDeck, "problems" | "isRefused"> {
-  /** Empty if the deck has neither a title nor a file. */
+  /** Empty if the deck has no title, file or title slide. */
   readonly name: string;
   readonly slides: readonly DeckSlide[];
   readonly imageReferences: WrittenDeck["images"];
@@ -61,6 +61,10 @@ export const useCatalog = create<Catalog>()(() => ({
 export const CAPTION_KEYS: readonly string[] = Object.keys(story.captions);
 
 export const parseDeck = (text: string): WrittenDeck => readDeck(text, CAPTION_KEYS);
+
+/** Without a `title` line, a deck is named after its file, or else after its title slide. */
+export const titleOf = ({ title, slides }: WrittenDeck, fileName = ""): string =>
+  title || fileName || (slides.find(({ body }) => body?.isTitle)?.title ?? "");
 
 export const listedDeck = ({ decks, listedId }: Catalog = useCatalog.getState()): Deck =>
   decks[listedId] ?? OWN_DECK;
@@ -122,9 +126,10 @@ function slidesOf(
 /** Adds a deck, or a new version of it. If the text is refused, the deck keeps its slides. */
 export function putDeck(source: DeckSource): void {
   const earlier = useCatalog.getState().decks[source.id]?.slides ?? [];
-  const { title, slides, images, problems, isRefused } = parseDeck(source.text);
+  const parsed = parseDeck(source.text);
+  const { slides, images, problems, isRefused } = parsed;
   const deck: Deck = {
-    ...{ ...source, problems, isRefused, name: title || (source.fileName ?? "") },
+    ...{ ...source, problems, isRefused, name: titleOf(parsed, source.fileName) },
     imageReferences: images,
     slides: isRefused ? earlier : slidesOf(source, slides, earlier),
   };

@@ -53,8 +53,8 @@ type Tab = Awaited<ReturnType<typeof openTab>>;
 const sections = (names: string): string[] => names.split("").map((name) => `## ${name}\n\nText ${name}`);
 async function tabWith(names: string): Promise<Tab> {
   const tab = await openTab();
-  await tab.createDeck("Talk", sections(names));
-  await tab.editDeck(tab.listedDeck().id, (text) => text);
+  await tab.createDeck(sections(names));
+  await tab.renameDeck(tab.listedDeck().id, "Talk");
   return tab;
 }
 const afterReload = async (): Promise<string[]> => (await openTab()).titles();
@@ -243,19 +243,29 @@ describe.each(["dd0d36696", "fadd3f68b"])("a deck of build %s", (build) => {
 
 it("stores a new deck only with its first change, and discards it for a pasted one", async () => {
   const tab = await tabWith("ab");
-  await tab.createDeck("Untitled", sections("x"));
-  await tab.createDeck("Untitled", sections("y"));
-  expect([tab.titles(), tab.listedDeck().name, await afterReload()]).toEqual([
-    ["ab", "y"],
-    "Untitled",
-    ["ab"],
-  ]);
+  await tab.createDeck(["# y"]);
+  await tab.createDeck(["# y"]);
+  expect([tab.titles(), tab.listedDeck().name, await afterReload()]).toEqual([["ab", "y"], "y", ["ab"]]);
   await tab.addPastedDeck(sections("cd").join("\n\n"));
   expect([tab.titles().toSorted(), (await afterReload()).toSorted()]).toEqual([
     ["ab", "cd"],
     ["ab", "cd"],
   ]);
-  await tab.createDeck("Untitled", sections("z"));
+  await tab.createDeck(sections("z"));
   await tab.deleteDeck(tab.listedDeck().id);
   expect(tab.listedDeck().slides.map(({ title }) => title)).toEqual(["c", "d"]);
+});
+
+it("names a new deck after its title slide, until it is renamed", async () => {
+  const tab = await openTab();
+  const retitle = (title: string): Promise<void> =>
+    tab.editDeck(tab.listedDeck().id, (text) => text.replace(/^# .*/m, `# ${title}`));
+  await tab.createDeck(["# Title"]);
+  await retitle("Shop");
+  expect(tab.listedDeck().name).toBe("Shop");
+  await tab.createDeck(["# Shop"]);
+  expect(tab.listedDeck().name).toBe("Shop (2)");
+  await tab.renameDeck(tab.listedDeck().id, "Week 3");
+  for (const title of ["Week 3", "Week 3: Pods"]) await retitle(title);
+  expect(tab.listedDeck().name).toBe("Week 3");
 });

@@ -128,8 +128,8 @@ const PLAIN_TITLE = /^(?!(?:null|true|false)$)\p{L}(?:[\p{L}\p{N} ,.()'-]*[\p{L}
 const titleRow = (title: string): string =>
   `title: ${PLAIN_TITLE.test(title) ? title : JSON.stringify(title)}`;
 
-export const frontMatterOf = (title: string): string =>
-  `---\nformat: 1\nkind: deck\n${titleRow(title)}\n---\n`;
+export const frontMatterOf = (title?: string): string =>
+  `---\nformat: 1\nkind: deck\n${title === undefined ? "" : `${titleRow(title)}\n`}---\n`;
 
 export function withTitle(text: string, title: string): string {
   if (text.startsWith("\uFEFF")) return `\uFEFF${withTitle(text.slice(1), title)}`;

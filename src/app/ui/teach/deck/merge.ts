@@ -2,7 +2,7 @@
 import { DECK_LIMITS } from "../../../../shared/contracts/slides";
 import { deepEqual } from "../../../../shared/data/deep-equal";
 import { deckMessages } from "../../../i18n/deck";
-import { parseDeck, type DeckSource } from "./catalog";
+import { parseDeck, titleOf, type DeckSource } from "./catalog";
 import { joinSections, rowsOf, splitSections, withTitle } from "./edits";
 import { attachmentKey } from "./kept-slide";
 
@@ -100,7 +100,7 @@ export function mergeDecks(base: StoredDecks, ours: StoredDecks, theirs: StoredD
     const merged = other ? mergeDeck(base[id], deck, other) : deck;
     decks[id] = merged ?? deck;
     if (merged || !other) continue;
-    const title = deckMessages().fromOtherTab(parseDeck(other.text).title);
+    const title = deckMessages().fromOtherTab(titleOf(parseDeck(other.text)));
     decks[`own-${attachmentKey(other.text)}`] = { ...other, text: withTitle(other.text, title) };
   }
   return decks;

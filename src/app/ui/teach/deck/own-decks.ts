@@ -2,7 +2,7 @@
 import { create } from "zustand";
 import { DECK_LIMITS } from "../../../../shared/contracts/slides";
 import { deckMessages } from "../../../i18n/deck";
-import { listDeck, OWN_DECK, parseDeck, useCatalog, type Deck, type DeckContent } from "./catalog";
+import { listDeck, OWN_DECK, parseDeck, titleOf, useCatalog, type Deck, type DeckContent } from "./catalog";
 import { currentOwnId, discardDraft, loadDeck, showDraft, storeDeck, storedDeck } from "./deck-store";
 import {
   blockNamed,
@@ -72,12 +72,15 @@ function unusedTitle(title: string): string {
   return unused;
 }
 
-export async function createDeck(title: string, slides: readonly string[]): Promise<void> {
+/** It has no `title` line, so its name follows its title slide until it is renamed. */
+export async function createDeck(slides: readonly string[]): Promise<void> {
   await loadDeck();
   // A new deck that was never changed must not keep its title taken.
   discardDraft();
+  const text = slides.join("\n\n");
+  const title = titleOf(parseDeck(text));
   showDraft(unusedId(OWN_DECK.id), {
-    text: insertSlides(frontMatterOf(unusedTitle(title)), slides.join("\n\n")),
+    text: insertSlides(frontMatterOf(), title ? text.replace(title, unusedTitle(title)) : text),
     attachments: {},
     origin: "own",
   });
