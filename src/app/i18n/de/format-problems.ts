@@ -14,6 +14,8 @@ export const formatProblems: FormatProblemMessages = {
   "unknown-block": ({ block, near, known }) =>
     `ein Block „${block}“ ist nicht bekannt; ${suggestion(near, known)}`,
   "open-block": ({ block }) => `der Block „${block}“ hat kein Ende: danach fehlt eine Zeile \`\`\``,
+  "indented-fence": ({ block }) =>
+    `diese Zeile ist eingerückt und beendet den Block „${block}“ deshalb nicht: entferne die Leerzeichen davor`,
   "second-block": ({ block }) =>
     `der Schritt hat schon einen Block „${block}“; ein neuer Schritt beginnt mit ##`,
   "no-answers": () => "eine Frage braucht mindestens zwei Antworten, jede als: - [ ] Text",

@@ -17,6 +17,8 @@ export const formatProblems: FormatProblemMessages = {
   "unknown-field": ({ field, near, known }) => `unknown field "${field}"; ${suggestion(near, known)}`,
   "unknown-block": ({ block, near, known }) => `unknown block "${block}"; ${suggestion(near, known)}`,
   "open-block": ({ block }) => `the block "${block}" is not closed: add a line with \`\`\` after it`,
+  "indented-fence": ({ block }) =>
+    `this line is indented, so it does not close the block "${block}": remove the spaces at its start`,
   "second-block": ({ block }) => `the step already has a "${block}" block; a new step begins with ##`,
   "no-answers": () => "a question needs at least two answers, each as: - [ ] text",
   "cluster-shape": ({ said: text }) => `write the cluster in YAML, with lines such as "masters: 1" (${text})`,

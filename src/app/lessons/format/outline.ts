@@ -78,6 +78,12 @@ interface Fenced {
   readonly rows: string[];
 }
 
+/** The line of a fence that would close the block, if it were not indented. */
+function indentedFenceOf({ ticks, line, rows }: Fenced): number | undefined {
+  const index = rows.findIndex((row) => row.trimStart().startsWith(ticks));
+  return rows[index]?.trim() === ticks ? line + 1 + index : undefined;
+}
+
 class Outline {
   readonly sections: Section[] = [];
   readonly #blocks: readonly string[];
@@ -115,7 +121,10 @@ class Outline {
   /** Ends the text, or an unclosed block. */
   end(): void {
     if (this.#fenced !== undefined) {
-      this.#findings.add(this.#fenced.line, "open-block", { block: this.#fenced.word });
+      const { line, word: block } = this.#fenced;
+      const indented = indentedFenceOf(this.#fenced);
+      if (indented === undefined) this.#findings.add(line, "open-block", { block });
+      else this.#findings.add(indented, "indented-fence", { block });
       this.#close();
     }
     this.#endProse();

@@ -11,6 +11,7 @@ export interface Problems {
   readonly "unknown-field": { readonly field: string; readonly near: string; readonly known: string };
   readonly "unknown-block": { readonly block: string; readonly near: string; readonly known: string };
   readonly "open-block": { readonly block: string };
+  readonly "indented-fence": { readonly block: string };
   readonly "second-block": { readonly block: string };
   readonly "no-answers": object;
   /** The block is no YAML mapping; `said` is the parser's error, or the value. */

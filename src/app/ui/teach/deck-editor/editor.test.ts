@@ -3,6 +3,7 @@ import { EditorState } from "@codemirror/state";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { listedDeck, OWN_DECK, parseDeck, putDeck, removeDeck } from "../deck/catalog";
 import { moveSlide } from "../deck/edits";
+import { closingLines } from "./closing-lines";
 import { completeDeck } from "./completion";
 import { contentTyped, cursorMovedTo, editSlideAt, useEditedPart } from "./edited-part";
 import { withSteps } from "./insert-steps";
@@ -91,4 +92,32 @@ it.each([
 ])("completes %j with %s", (doc, label) => {
   const result = completeDeck(new CompletionContext(EditorState.create({ doc }), doc.length, false));
   expect(result?.options.map((option) => option.label)).toEqual(label && expect.arrayContaining([label]));
+});
+
+it.each([
+  ["```yaml\na:\n      b: 1\n      ``|", "`", "```"],
+  ["  ~~~\n      b: 1\n      ~~|", "~", "  ~~~"],
+  ["```yaml\n    b: 1\n    ``|\n\n```say\nHello\n```", "`", "```"],
+  ["```setup\n$ kubectl apply -f - <<EOF\n    b: 1\n    EO|\n```", "F", "EOF"],
+  ["```setup\n$ cat <<EOF\nEOF\n    EO|\n```", "F", "    EOF"],
+  ["````steps\n- end show=text\n  ``|", "`", "  ```"],
+  ["```steps\n- end show=text\n    ``|\n```", "`", "    ```"],
+  ["- item\n  ``|", "`", "  ```"],
+])("indents the line in %j, when %j is typed, as %j", (marked, insert, line) => {
+  const from = marked.indexOf("|");
+  const { state } = EditorState.create({ doc: marked.replace("|", ""), extensions: closingLines }).update({
+    changes: { from, insert },
+    selection: { anchor: from + 1 },
+    userEvent: "input.type",
+  });
+  const { text, to } = state.doc.lineAt(state.selection.main.head);
+  expect([text, to]).toEqual([line, state.selection.main.head]);
+});
+
+it("reports an unclosed block at its indented fence", () => {
+  const problemsOf = (text: string): unknown => parseDeck(text).slides[0]?.problems;
+  expect(problemsOf("## A\n```yaml\n    a: 1\n    ```\n## B")).toMatchObject([
+    { line: 4, key: "indented-fence" },
+  ]);
+  expect(problemsOf("## A\n```md\n    ```sh\n    ```\n## B")).toMatchObject([{ line: 2, key: "open-block" }]);
 });

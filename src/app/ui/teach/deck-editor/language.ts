@@ -5,6 +5,7 @@ import { Decoration, EditorView, keymap, WidgetType, type DecorationSet } from "
 import { deckEditorMessages } from "../../../i18n/deck-editor";
 import { KEY_COLOUR } from "../../core/components/editor-setup";
 import { blocksOf } from "../deck/edits";
+import { closingLines } from "./closing-lines";
 import { completeDeck } from "./completion";
 
 /** A shorter line in a `session` block is being typed, or is no session. */
@@ -87,6 +88,7 @@ const theme = EditorView.theme({
 export const deckSupport = (): Extension => [
   theme,
   EditorView.lineWrapping,
+  closingLines,
   EditorView.decorations.compute(["doc"], ({ doc }) => colors(doc)),
   EditorView.decorations.compute(["doc"], ({ doc }) => foldedSessions(doc)),
   EditorView.atomicRanges.of(({ state }) => foldedSessions(state.doc)),
