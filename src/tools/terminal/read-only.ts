@@ -44,11 +44,22 @@ const HELM_READS: ReadonlySet<string> = new Set(
 
 const READERS: ReadonlySet<string> = new Set(
   (
-    "cat ls head tail wc sort uniq grep cut tr base64 tac sed awk diff date sleep clear env printenv which hostname " +
-    "whoami seq ping nc read test [ jq dig df free top ip ifconfig arp route ss netstat sha256sum " +
+    "cat ls head tail wc sort uniq grep cut tr base64 tac sed awk diff date sleep clear printenv which hostname " +
+    "whoami seq ping nc read test [ jq dig df free top ifconfig arp ss netstat sha256sum " +
     "break continue cd pwd echo printf export unset alias unalias history type help true false " +
-    ": exit logout xdg-open open"
+    ": exit logout xdg-open open ll nslookup host getent ps pgrep pidof id groups uname uptime nproc lscpu " +
+    "lsmod lsof lsb_release stat du tree file readlink realpath basename dirname less more nl column egrep fgrep " +
+    "od xxd hexdump strings md5sum journalctl dmesg iptables-save"
   ).split(" "),
+);
+
+/** The read-only subcommands of a machine's programs. */
+const READING_VERBS: ReadonlyMap<string, readonly string[]> = new Map(
+  Object.entries({
+    crictl: "ps pods images info inspect inspecti inspectp logs stats version",
+    systemctl: "status show cat is-active is-enabled is-failed list-units list-unit-files",
+    ufw: "status",
+  }).map(([program, verbs]) => [program, ["", ...verbs.split(" ")]]),
 );
 
 /** Flags of kubectl that come before its verb and take a value. */
@@ -75,11 +86,52 @@ function remoteCommand(words: readonly string[]): string {
 
 /** `curl` options that write a file or send data. */
 const CURL_CHANGES = /^(?:-\w*[oOdFTX]|--(?:output|remote-name|data|form|json|request|upload-file))/;
-const CURL_READ_METHOD = /^(?:-\w*X|--request[ =]) ?(?:GET|HEAD)\b/;
+const CURL_READS = /^(?:-\w*X|--request[ =]) ?(?:GET|HEAD)\b|^(?:-[fsSLk]*o|--output) \/dev\/null$/;
+
+/** The command that follows the options and variables of `sudo`, `env` or `timeout`. */
+function wrappedCommand(words: readonly string[]): readonly string[] {
+  const at = words.findIndex((word, i) => !/^[-\d]|^\w+=/.test(word) && !/^-[ug]$/.test(words[i - 1] ?? ""));
+  return at < 0 ? [] : words.slice(at);
+}
+
+/** Without a command, it is a session in which anything may be typed. */
+const runsReader = (command: readonly string[]): boolean => command.length > 0 && looksOnly(command);
+
+/** Decides for the programs that run another command, and returns undefined for all others. */
+function passesOnRead(program: string, rest: readonly string[]): boolean | undefined {
+  switch (program) {
+    case "sudo":
+    case "timeout":
+      return runsReader(wrappedCommand(rest));
+    case "env":
+      return looksOnly(wrappedCommand(rest));
+    case "sh":
+    case "bash":
+      return /^-\w*c$/.test(rest[0] ?? "") && readsOnly(rest[1] ?? "?");
+    case "ssh": {
+      const command = remoteCommand(rest);
+      return command !== "" && readsOnly(command);
+    }
+    case "watch": {
+      const from = rest.findIndex(
+        (word, i) => !word.startsWith("-") && !/^(?:-n|--interval)$/.test(rest[i - 1] ?? ""),
+      );
+      return from < 0 || readsOnly(rest.slice(from).join(" "));
+    }
+    case "xargs":
+      return looksOnly(plainWords(rest));
+    default:
+      return undefined;
+  }
+}
+
+const isExec = ([program, ...rest]: readonly string[]): boolean =>
+  (program === "kubectl" || program === "k") && plainWords(rest)[0] === "exec";
 
 function looksOnly(words: readonly string[]): boolean {
   const [program, ...rest] = words;
   if (program === undefined) return true;
+  if (isExec(words) && rest.includes("--")) return runsReader(rest.slice(rest.indexOf("--") + 1));
   const [verb = "", second = ""] = plainWords(rest);
   switch (program) {
     case "k":
@@ -94,28 +146,28 @@ function looksOnly(words: readonly string[]): boolean {
       return !rest.some((word) => /^(?:-[nEr]*i|--in-place)/.test(word));
     case "curl":
       return !rest.some(
-        (word, i) => CURL_CHANGES.test(word) && !CURL_READ_METHOD.test(`${word} ${rest[i + 1] ?? ""}`),
+        (word, i) => CURL_CHANGES.test(word) && !CURL_READS.test(`${word} ${rest[i + 1] ?? ""}`),
       );
     case "wget":
-      return rest.some((word, i) => /^-\w*O-$/.test(word) || (/^-\w*O$/.test(word) && rest[i + 1] === "-"));
+      return (
+        !rest.some((word) => /^--(?:post|method)/.test(word)) &&
+        rest.some((word, i) => /^-\w*O-$/.test(word) || (/^-\w*O$/.test(word) && rest[i + 1] === "-"))
+      );
     case "etcdutl":
       return !rest.includes("restore");
-    case "ssh": {
-      const command = remoteCommand(rest);
-      return command !== "" && readsOnly(command);
-    }
-    case "watch": {
-      const from = rest.findIndex(
-        (word, i) => !word.startsWith("-") && !/^(?:-n|--interval)$/.test(rest[i - 1] ?? ""),
-      );
-      return from < 0 || readsOnly(rest.slice(from).join(" "));
-    }
-    case "xargs":
-      return looksOnly(plainWords(rest));
-    case "ll":
-      return true;
+    case "iptables":
+      return rest.some((word) => /^(?:-[nvx]*[LS][nvx]*|--list|--list-rules)$/.test(word));
+    case "ip":
+    case "route":
+      return !rest.some((word) => /^(?:add|del|delete|set|change|replace|flush|exec)$/.test(word));
+    case "find":
+      return !rest.some((word) => /^-(?:delete|exec|ok|fprint)/.test(word));
+    case "mount":
+      return rest.length === 0;
     default:
-      return READERS.has(program);
+      return (
+        passesOnRead(program, rest) ?? READING_VERBS.get(program)?.includes(verb) ?? READERS.has(program)
+      );
   }
 }
 
@@ -136,6 +188,13 @@ function commandReads(command: Command): boolean {
 export function readsOnly(line: string): boolean {
   const script = parseScript(line);
   return !script.ok || [...commandsOf(script.value)].every(commandReads);
+}
+
+/** Whether the line runs a command in a container, whose requests have a story even if it only reads. */
+export function runsInPod(line: string): boolean {
+  const script = parseScript(line);
+  const commands = script.ok ? [...commandsOf(script.value)] : [];
+  return commands.some((one) => one.kind === "simple" && isExec(one.words.map((w) => literal(w) ?? "?")));
 }
 
 /** Whether the line needs more input, because a quote, here-document or pipe is unterminated. */

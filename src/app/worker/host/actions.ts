@@ -19,7 +19,8 @@ export function isAction({ command }: Pick<HistoryEntry, "command">): boolean {
       return false;
     case "shell":
       return (
-        narratesKubeletCall(command) || (command.hidden !== true && !lines.get().readsOnly(command.line))
+        narratesKubeletCall(command) ||
+        (command.hidden !== true && (!isReadOnlyLine({ command }) || lines.get().runsInPod(command.line)))
       );
     default:
       return true;

@@ -97,9 +97,11 @@ export class StepWatch {
     return this.#commandsUntil(Infinity).find((command) => programsOf(command).includes(wanted))?.at;
   }
 
-  /** User actions since the step began. */
+  /** User actions since the step began. If the step asks for `kubectl exec`, a read in a pod is one. */
   get actions(): readonly MarkView[] {
-    return useCluster.getState().clock.marks.filter(({ done, isRead }) => done >= this.done && !isRead);
+    const countsReads = this.step.moves.some((move) => move.kind === "typed" && / exec /.test(move.line));
+    const { marks } = useCluster.getState().clock;
+    return marks.filter(({ done, isRead }) => done >= this.done && (countsReads || !isRead));
   }
 
   /** True once the learner has acted, or has run a read-only command that the step asks for. */

@@ -430,7 +430,7 @@ useCluster.subscribe(({ session, epoch, clock, pinned }, before) => {
     return forgetResumable();
   }
   publishSlide();
-  const hasNewAction = clock.marks.length > before.clock.marks.length;
+  const hasNewAction = clock.marks.slice(before.clock.marks.length).some(({ isRead }) => !isRead);
   // A real client acts on the present, whichever stop of a tour is shown.
   if (hasNewAction) returnToPresent();
   // A selection would keep Loops on its workload, while the captions describe the command's.

@@ -42,11 +42,13 @@ export function useRequestClock({ id, ok, startedAt, endedAt }: RequestTrace): b
   const isPast = useCluster(({ looking }) => looking !== null);
   useEffect(
     () =>
-      useCluster.subscribe(({ clock: { marks, led }, looking }, before) => {
+      useCluster.subscribe(({ clock: { marks, led }, looking, pinned }, before) => {
         if (led) return;
         if (looking && looking.time < startedAt) return leaveInside();
         const action = marks.length > before.clock.marks.length ? marks.at(-1) : undefined;
         if (!action || action.deed.key === "trace-request" || action.at < endedAt) return;
+        // A read keeps a slide's step.
+        if (pinned && action.isRead) return;
         if (ok && !isLayerOpen("inspector")) leaveInside();
         else setActedAfter(id);
       }),
