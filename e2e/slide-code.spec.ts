@@ -74,10 +74,16 @@ test("long code takes the slide, and the terminal takes its place until the next
   await expect(code).toHaveAttribute("data-width", "narrow");
   await openTerminal(page);
   await expect(code).toHaveCount(0);
-  await enterLine(page, "kubectl describe deployment web");
+  await enterLine(page, "kubectl describe pods");
   await expect(page.locator(".dock [data-more-lines]")).toBeVisible();
-  await expect(terminalRow(page, /^Name:\s+web/)).toBeVisible();
+  await expect(terminalRow(page, /^Name:\s+web.*│/)).toBeVisible();
   await expect(page.locator(".dock")).toHaveCSS("width", "1184px");
+  await page.keyboard.press("Space");
+  await expect(terminalRow(page, /^Events:|\bConditions:/).first()).toBeVisible();
+  await enterLine(page, "kubectl exec deploy/web -- env | grep HOSTNAME");
+  await expect(terminalRow(page, /^HOSTNAME=web/)).toBeVisible();
+  await expect(page.locator("#stage")).toBeVisible();
+  await expect(page.locator("[data-slide-caption]")).toContainText("Beside the picture.");
 
   await page.keyboard.press("PageDown");
   await expect(page.locator(".dock")).toBeHidden();

@@ -1,6 +1,7 @@
 /** Look inside, the inspector and a request's tour on a slide. */
 // Covers: app/ui/teach/lecture, app/ui/views/selection, app/ui/views/slide
 import { expect } from "@playwright/test";
+import { enterLine, openTerminal, terminalRow } from "./combinations/controls";
 import { test } from "./fixtures/tab";
 
 test.use({ viewport: { width: 1280, height: 720 } });
@@ -26,4 +27,28 @@ test("shows the step's YAML, rules and addresses, and not the setup", async ({ p
   await expect(page.locator("[data-packet=destination]")).toBeVisible({ timeout: 30_000 });
   await page.locator(".node-rules").first().click();
   await expect(lookInside).toBeVisible();
+});
+
+test("a selection adds no objects, and long YAML gets two columns", async ({ page }) => {
+  await page.goto("/?lecture=workloads&slide=6&step=2");
+  await page.getByRole("button", { name: /^ReplicaSet, web/ }).click();
+  await page.getByRole("button", { name: "Inspect", exact: true }).click();
+  await page.getByRole("tab", { name: "YAML" }).click();
+  await expect(page.locator("[data-yaml]").getByText("restartPolicy:")).toBeInViewport();
+  await page.getByRole("tab", { name: "Summary" }).click();
+  await expect(page.getByRole("button", { name: /^Service, web/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^ServiceAccount/ })).toHaveCount(0);
+});
+
+test("a read in a pod or on a node keeps the stop of a request's tour", async ({ page }) => {
+  await page.goto("/?lecture=networking&slide=6&step=2");
+  const caption = page.locator("[data-slide-caption]");
+  await expect(caption).toContainText("web calls the cluster IP");
+  await openTerminal(page);
+  await enterLine(page, "kubectl exec deploy/api -- cat /etc/resolv.conf");
+  await expect(terminalRow(page, /^nameserver/)).toBeVisible();
+  await enterLine(page, "ssh worker-1 sudo iptables-save | grep default/api");
+  await expect(terminalRow(page, /DNAT/).first()).toBeVisible();
+  await expect(caption).toContainText("web calls the cluster IP");
+  await expect(page.locator("[data-control=undo]")).toHaveCount(0);
 });

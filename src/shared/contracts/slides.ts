@@ -83,6 +83,8 @@ export interface Slide {
   readonly isInterrupted?: boolean;
   /** The step asks for the status line, which is otherwise shown only after an action. */
   readonly showsStatus?: boolean;
+  /** The step was kept with a selection. Only then does a selection add objects to the picture. */
+  readonly hasSelection?: boolean | undefined;
   /** Marked in the picture. */
   readonly point?: readonly Target[] | undefined;
   /** The picture is compared with this instant: of the last step that showed it, or else of the step before. */

@@ -3,7 +3,8 @@
 /** kubectl separates columns by three spaces. Two fit more tables into the column, and keep them aligned. */
 export function narrowTable(text: string): string {
   const rows = text.trimEnd().split("\n");
-  const isGap = (at: number): boolean => rows.every((row) => (row[at] ?? " ") === " ");
+  const gaps: boolean[] = [];
+  const isGap = (at: number): boolean => (gaps[at] ??= rows.every((row) => (row[at] ?? " ") === " "));
   const isSpare = (at: number): boolean => at > 2 && isGap(at) && isGap(at - 1) && isGap(at - 2);
   return rows.map((row) => row.replaceAll(" ", (space, at: number) => (isSpare(at) ? "" : space))).join("\n");
 }

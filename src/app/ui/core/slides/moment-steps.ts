@@ -181,6 +181,7 @@ export function slideOf(
     elapsed: shown && previous ? Math.max(0, shown.instant.time - previous.instant.time) : 0,
     isEnd: position.index === position.count - 1 && step === steps.length - 1,
     showsStatus: shown?.view.status === true,
+    hasSelection: shown?.view.selected ? true : undefined,
     isRecorded: moment.plays !== undefined,
     body,
     ...(moment.images && { images: imageIdsIn(body?.markdown ?? "", moment.images) }),

@@ -22,7 +22,10 @@ const Line = memo(function Line({ line, onWhatIf }: LineProps): ReactNode {
   // A wrapped value continues to the right of its key.
   const hang = `min(${indent.length + 2}ch, 12em)`;
   return (
-    <span className="block" style={{ paddingLeft: hang, textIndent: `calc(-1 * ${hang})` }}>
+    <span
+      className="block break-inside-avoid"
+      style={{ paddingLeft: hang, textIndent: `calc(-1 * ${hang})` }}
+    >
       {indent}
       <span className="text-pull">{key}</span>
       {onWhatIf ? (
@@ -62,6 +65,21 @@ function scrollToTop(anchor: HTMLElement | null): void {
   if (panel) panel.scrollTop = anchor.offsetTop;
 }
 
+/** The rows that the inspector shows on a slide. */
+const SLIDE_ROWS = 20;
+
+/** In two columns, if there is room. `aside.css` then gives the inspector the whole slide. */
+function Pages({ lines }: { readonly lines: readonly ReactNode[] }): ReactNode {
+  const size = 2 * SLIDE_ROWS;
+  return Array.from({ length: Math.ceil(lines.length / size) }, (_, page) => (
+    <span key={page} className="@container block" data-yaml-page>
+      <span className="block border-line @min-[60em]:mb-1 @min-[60em]:columns-2 @min-[60em]:border-b @min-[60em]:pb-1">
+        {lines.slice(page * size, (page + 1) * size)}
+      </span>
+    </span>
+  ));
+}
+
 interface YamlViewProps {
   readonly object: unknown;
   readonly label: string;
@@ -74,7 +92,8 @@ export function YamlView({ object, label, whatIfHandlers }: YamlViewProps): Reac
     [object],
   );
   const lines = yaml.trimEnd().split("\n");
-  const opening = useSlide(({ slide }) => slide !== null) ? lines.indexOf("spec:") : -1;
+  const isOnSlide = useSlide(({ slide }) => slide !== null);
+  const opening = isOnSlide ? lines.indexOf("spec:") : -1;
   // Status fields are not settings, so they get no "What if" button.
   const status = lines.indexOf("status:");
   const handlerOf = (line: string, number: number): (() => void) | undefined =>
@@ -84,19 +103,21 @@ export function YamlView({ object, label, whatIfHandlers }: YamlViewProps): Reac
   const drawn = lines.map((line, number) => (
     <Line key={number} line={line} onWhatIf={handlerOf(line, number)} />
   ));
+  const [before, rest] = [drawn.slice(0, Math.max(0, opening)), drawn.slice(Math.max(0, opening))];
+  const isLong = isOnSlide && rest.length > SLIDE_ROWS;
   return (
     <pre
       translate="no"
       className={clsx(
         "mono text-[12px]/[1.45] font-[450] whitespace-pre-wrap wrap-anywhere",
-        "min-[900px]:in-data-slide:text-[length:calc(12.5*var(--u))]/[1.2]",
+        "min-[900px]:in-data-slide:text-[length:calc(11*var(--u))]/[1.2]",
       )}
       aria-label={label}
       data-yaml
     >
-      {drawn.slice(0, Math.max(0, opening))}
+      {before}
       {opening >= 0 && <span ref={scrollToTop} className="block" />}
-      {drawn.slice(Math.max(0, opening))}
+      {isLong ? <Pages lines={rest} /> : rest}
     </pre>
   );
 }

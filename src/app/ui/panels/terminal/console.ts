@@ -154,7 +154,7 @@ export class Console {
 
   /** Handles a command's start and output events from the worker. */
   handleEvent(news: TerminalEvent): void {
-    if (news.t === "output") this.#print(news.text);
+    if (news.t === "output") this.print(news.text);
     if (news.t !== "started") return;
     this.#running = news.id;
     this.#changed();
@@ -412,7 +412,7 @@ export class Console {
     }
   }
 
-  #print(output: string): void {
+  print(output: string): void {
     if (output === "") return;
     this.#screen.write(printable(output));
     this.#midLine = !output.endsWith("\n") && !output.endsWith("\u001B[3J");

@@ -55,13 +55,16 @@ export function entityOf(object: ObjectRef, scene: MutableScene | null): Entity 
 /** The oldest lines are evicted first. */
 const MAX_LINES = 20_000;
 
+/** On a slide, a table's columns may be closer than they were printed. */
+const keyOf = (line: string): string => line.trimEnd().replaceAll(/ +/g, " ");
+
 /** Maps a line's text to its object. The latest entry wins. */
 export class LineRefIndex {
   readonly #refs = new Map<string, ObjectRef>();
 
   note(text: string, ref: ObjectRef): void {
     for (const line of text.split("\n")) {
-      const key = line.trimEnd();
+      const key = keyOf(line);
       if (key === "") continue;
       this.#refs.delete(key);
       this.#refs.set(key, ref);
@@ -73,6 +76,6 @@ export class LineRefIndex {
   }
 
   find(line: string): ObjectRef | undefined {
-    return this.#refs.get(line.trimEnd());
+    return this.#refs.get(keyOf(line));
   }
 }

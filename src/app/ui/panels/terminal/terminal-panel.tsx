@@ -17,7 +17,7 @@ import { DraftNotes } from "./draft-notes";
 import { dropEditor, useEditing } from "./editing";
 import { KeyRow } from "./key-row";
 import { TOUCH_SCREEN } from "./screen-keyboard";
-import { useRowsBelow } from "./slide-output";
+import { useFontScale, useRowsBelow } from "./slide-output";
 import { terminalScreen } from "./terminal-screen";
 
 const EditorPanel = lazy(() => import("./editor-panel").then((m) => ({ default: m.EditorPanel })));
@@ -55,14 +55,16 @@ function MoreRows(): ReactNode {
   return (
     count > 0 && (
       <Button
-        className="absolute right-6.5 bottom-2.5 z-10"
+        tone="primary"
+        className="absolute right-6.5 bottom-1 z-10 h-[1.6em]! text-[length:max(14px,2.5vh)]!"
         title={nextLines}
+        aria-keyshortcuts="Space ArrowDown"
         data-more-lines
         // The terminal keeps the focus.
         onMouseDown={(event) => event.preventDefault()}
         onClick={terminalScreen().scrollDown}
       >
-        {moreLines(count)}
+        {moreLines(count)} <span aria-hidden>↓</span>
       </Button>
     )
   );
@@ -94,7 +96,8 @@ export function TerminalPanel({
   }, [screen]);
   const present = useUi((state) => state.present);
   const [, height = 0] = useWindowSize();
-  const size = present ? Math.round(Math.max(18, height / 40)) : wide ? 15 : narrow ? 11 : 13;
+  const scale = useFontScale();
+  const size = present ? Math.round(scale * Math.max(18, height / 40)) : wide ? 15 : narrow ? 11 : 13;
   // On a slide, the rows are as close as those of its code.
   const lineHeight = useIsOpen("moment") && present ? 1 : 1.2;
   useEffect(() => screen.setFont(size, lineHeight), [screen, size, lineHeight]);

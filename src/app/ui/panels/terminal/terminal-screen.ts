@@ -21,7 +21,7 @@ import {
 import { highlight, useUi } from "../../core/settings/ui-store";
 import { trackOutputHeight } from "./output-height";
 import { lineAt } from "./logical-line";
-import { outputForSlide, trackSlideOutput } from "./slide-output";
+import { SlideOutput } from "./slide-output";
 import { Console } from "./console";
 import { openEditor } from "./editing";
 import { LineRefIndex, entityOf } from "./object-refs";
@@ -146,8 +146,12 @@ const MAX_HINT_SCAN_LENGTH = 4000;
 /** Waiting lines that the page entered for dropped files. They must not replace the tabs of a folder in Files. */
 const enteredLines = new Set<string>();
 
-function newConsole(terminal: Terminal, beginOutput: () => void, changed: () => void): Console {
-  const write = createBufferedWriter(terminal);
+function newConsole(
+  terminal: Terminal,
+  write: (text: string) => void,
+  output: Readonly<Record<"begin" | "end", () => void>>,
+  changed: () => void,
+): Console {
   let printed = "";
   onTerminalEvent((news) => {
     if (news.session === SESSION && news.t === "output" && printed.length < MAX_HINT_SCAN_LENGTH)
@@ -161,10 +165,12 @@ function newConsole(terminal: Terminal, beginOutput: () => void, changed: () => 
     },
     {
       async run(line, width) {
-        beginOutput();
+        output.begin();
         printed = "";
         const request = { t: "shell", session: SESSION, line, width } as const;
-        const end = await (enteredLines.delete(line) ? send(request) : sendTypedLine(request));
+        const end = await (enteredLines.delete(line) ? send(request) : sendTypedLine(request)).finally(
+          output.end,
+        );
         const remark = nameHintFor(printed);
         if (remark !== "") write(`\u001B[90m${remark}\u001B[0m\r\n`);
         return end;
@@ -180,10 +186,11 @@ function newConsole(terminal: Terminal, beginOutput: () => void, changed: () => 
 }
 
 /** Notifies the console when the cluster is rewound or replaced. */
-function watchRewinds(console: Console): void {
+function watchRewinds(console: Console, slideOutput: SlideOutput): void {
   useCluster.subscribe((state, before) => {
     if (state.epoch === before.epoch) return;
     highlight(null);
+    slideOutput.flush();
     const opened = sceneOf(state)?.openedAt ?? 0;
     const { rewound, another } = text.terminal;
     const isReplaced = before.status === "starting" && !state.recovered;
@@ -208,7 +215,7 @@ function echoExternalCommands(console: Console, beginOutput: (isDemonstrated: bo
 
 function newHome(terminal: Terminal): HTMLElement {
   const home = document.createElement("div");
-  home.className = "terminal-home";
+  home.className = "terminal-home size-full";
   home.translate = false;
   home.addEventListener("focusin", () => stopDemonstrating());
   readScreenKeyboard(home, (keys) => terminal.input(keys));
@@ -216,22 +223,22 @@ function newHome(terminal: Terminal): HTMLElement {
 }
 
 /** @returns a function to call at the start of a command or of a lesson's demonstration */
-function trackOutput(terminal: Terminal, isRunning: () => boolean): (isDemonstrated?: boolean) => void {
+function trackOutput(terminal: Terminal, slideOutput: SlideOutput): (isDemonstrated?: boolean) => void {
   const beginHeight = trackOutputHeight(terminal);
-  const beginSlideOutput = trackSlideOutput(terminal, isRunning);
   return (isDemonstrated) => {
     beginHeight(isDemonstrated);
-    beginSlideOutput();
+    slideOutput.begin();
   };
 }
 
-function handleEvents(terminal: Terminal, console: Console, rows: LineRefIndex): void {
+function handleEvents(slideOutput: SlideOutput, console: Console, rows: LineRefIndex): void {
   onTerminalEvent((news: TerminalEvent) => {
     if (news.session !== SESSION) return;
     if (news.t === "edit") edit(news, console);
     if (news.t === "browse") browse(news.url);
     if (news.t === "output" && news.ref) rows.note(news.text, news.ref);
-    console.handleEvent(news.t === "output" ? { ...news, text: outputForSlide(terminal, news.text) } : news);
+    if (news.t === "output") slideOutput.add(news.text);
+    else console.handleEvent(news);
   });
 }
 
@@ -247,19 +254,22 @@ function createTerminalScreen(): TerminalScreen {
   followOutput(terminal);
   const rows = new LineRefIndex();
   const listeners = new Set<() => void>();
-  const beginOutput = trackOutput(terminal, () => console.running);
-  const console: Console = newConsole(terminal, beginOutput, () =>
-    listeners.forEach((listener) => listener()),
-  );
+  const write = createBufferedWriter(terminal);
+  const slideOutput = new SlideOutput(terminal, { write, console: () => console, fit: () => fit?.() });
+  const beginOutput = trackOutput(terminal, slideOutput);
+  const output = { begin: beginOutput, end: () => slideOutput.flush(true) };
+  const console: Console = newConsole(terminal, write, output, () => listeners.forEach((one) => one()));
   const home = newHome(terminal);
 
   terminal.onData((data) => console.type(data));
   // Resizing rewraps all lines, including the prompt.
   terminal.onResize(() => console.refresh());
-  terminal.attachCustomKeyEventHandler((event) => handlePageKey(event, terminal, console));
+  terminal.attachCustomKeyEventHandler(
+    (event) => !slideOutput.turnsPage(event) && handlePageKey(event, terminal, console),
+  );
   linkRows(terminal, rows);
   linkAddresses(terminal);
-  handleEvents(terminal, console, rows);
+  handleEvents(slideOutput, console, rows);
   useUi.subscribe((state, before) => {
     if (state.theme !== before.theme) terminal.options.theme = themeOf(document.documentElement);
   });
@@ -276,7 +286,7 @@ function createTerminalScreen(): TerminalScreen {
       }
       fit = openFitted(terminal, home);
       fit();
-      watchRewinds(console);
+      watchRewinds(console, slideOutput);
       const early = takeTyped();
       if (early !== "") console.type(early);
       onLines((lines) => {

@@ -6,6 +6,7 @@ import { currentScene, useCluster } from "../../core/scene/cluster-store";
 import { entityMark } from "../../core/navigation/entity-mark";
 import { useNavigation } from "../../core/navigation/navigation";
 import { useQuery } from "../../core/scene/use-query";
+import { useSlide } from "../../core/session/slide";
 import { sendToWorker } from "../../core/session/worker-connection";
 import { useResultBefore } from "../shared/kit/changes";
 import { useIsOnSlide } from "../shared/on-slide";
@@ -37,8 +38,10 @@ export function useObjects(captions: readonly CaptionView[]): Views {
   const focused = useFocusedNamespace();
   const workload = useNavigation(({ diagram }) => diagram.workload);
   const hiddenKinds = useNavigation(({ diagram }) => diagram.hiddenKinds);
+  // A selection adds the objects that it uses, which a slide has not introduced.
+  const isFixed = useSlide(({ slide }) => slide !== null && !slide.hasSelection);
   const selected = useNavigation((state) =>
-    state.selected ? entityMark(state.selected.kind, state.selected.id) : "",
+    state.selected && !isFixed ? entityMark(state.selected.kind, state.selected.id) : "",
   );
   const isOnSlide = useIsOnSlide();
   const last = useRef<{

@@ -1,0 +1,63 @@
+import { expect, it } from "vitest";
+import { fc } from "../../../../testing/harness/property";
+import { arrangeOutput, chooseGrid } from "./output-layout";
+
+const BESIDE = { columns: 64, rows: 17 };
+const WHOLE = [
+  { columns: 106, rows: 17 },
+  { columns: 119, rows: 19 },
+  { columns: 136, rows: 22 },
+];
+const arranged = (output: string, columns: number): string =>
+  arrangeOutput(output, { columns, rows: 17 }, true);
+const keys = (count: number): string => Array.from({ length: count }, (_, at) => `k${at}: v\n`).join("");
+const HASH = `  ID:   ${"0".repeat(90)}\n`;
+
+it("continues a long value below its key, or below the aligned values", () => {
+  expect(arranged("  path: /var/run/secrets/token\n  ID:   0123456789abcdefghij\n", 20)).toBe(
+    "  path: /var/run/sec\n    rets/token\n  ID:   0123456789ab\n        cdefghij\n",
+  );
+});
+
+it("breaks between words, and leaves colored lines as they are", () => {
+  expect(arranged("-j DNAT --to 10.244.2.4:8080\n", 20)).toBe("-j DNAT --to\n  10.244.2.4:8080\n");
+  const colored = "  \u001B[31mimage: registry/web\u001B[0m";
+  expect(arranged(colored, 20)).toBe(colored);
+});
+
+it("narrows each table, and then moves its last columns to a further one", () => {
+  const pods = "NAME    READY   STATUS    NODE\nweb-1   1/1     Running   worker-1\n";
+  expect(arranged(`A   B   C\na   b   c\n${pods}`, 31)).toBe(
+    "A   B   C\na   b   c\nNAME   READY  STATUS   NODE\nweb-1  1/1    Running  worker-1\n",
+  );
+  expect(arranged(pods, 25)).toBe(
+    "NAME   READY  STATUS\nweb-1  1/1    Running\n\nNAME   NODE\nweb-1  worker-1\n",
+  );
+});
+
+it("keeps the picture despite a few long lines, and gives long output two columns", () => {
+  expect(chooseGrid(keys(8) + HASH, BESIDE, WHOLE)).toBe(BESIDE);
+  expect(chooseGrid(keys(30) + HASH, BESIDE, WHOLE)).toBe(WHOLE[0]);
+  expect(arranged(keys(30), 106)).toMatch(/^k0: v .*k15: v\n/);
+});
+
+it("gives a wide table below two columns the whole width", () => {
+  const events = `Events:\n  Type    Age  Message\n  Normal  3s   ${"word ".repeat(12)}end\n`;
+  expect(arranged(keys(30) + events, 106)).toMatch(/k29: v\nEvents:\n.*Message\n.*end\n$/);
+});
+
+it("shrinks the font for a table's rows", () => {
+  expect(chooseGrid(`A  B  C\na  b  ${"c".repeat(125)}\n`, BESIDE, WHOLE)).toBe(WHOLE[2]);
+});
+
+it("loses no character of a line, and exceeds no row", () => {
+  const line = fc.array(fc.constantFrom("a", "key:", " ", "   ", "\t", "0".repeat(30)), { maxLength: 40 });
+  fc.assert(
+    fc.property(line, fc.integer({ min: 2, max: 60 }), (parts, columns) => {
+      const text = parts.join("");
+      const result = arrangeOutput(text, { columns, rows: 17 }, false);
+      expect(result.replaceAll(/\s/g, "")).toBe(text.replaceAll(/\s/g, ""));
+      expect(result.split("\n").filter(({ length }) => length > columns)).toEqual([]);
+    }),
+  );
+});
