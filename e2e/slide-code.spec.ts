@@ -79,8 +79,8 @@ test("long code takes the slide, and the terminal takes its place until the next
   await expect(terminalRow(page, /^Name:\s+web.*│/)).toBeVisible();
   await expect(page.locator(".dock")).toHaveCSS("width", "1184px");
   await page.keyboard.press("Space");
-  await expect(terminalRow(page, /^Events:|\bConditions:/).first()).toBeVisible();
-  await enterLine(page, "kubectl exec deploy/web -- env | grep HOSTNAME");
+  await expect(terminalRow(page, "kubectl describe pods")).toHaveCount(0);
+  await page.keyboard.type("kubectl exec deploy/web -- env | grep HOSTNAME\n");
   await expect(terminalRow(page, /^HOSTNAME=web/)).toBeVisible();
   await expect(page.locator("#stage")).toBeVisible();
   await expect(page.locator("[data-slide-caption]")).toContainText("Beside the picture.");
