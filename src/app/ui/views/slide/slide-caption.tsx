@@ -7,6 +7,7 @@ import { deckMessages } from "../../../i18n/deck";
 import { withShortNames } from "../../../i18n/short-names";
 import { text } from "../../../i18n/text";
 import { spanText, withUnbrokenUnits } from "../../../i18n/units";
+import type { CaptionView } from "../../../worker/protocol/protocol";
 import { CaptionLines } from "../../core/components/caption-lines";
 import { captionTextOf } from "../../core/playback/story";
 import { trackStore, type Track } from "../../core/playback/tracks";
@@ -36,16 +37,27 @@ function useViewTrack(): Track | undefined {
   return [stations?.(), tour?.(), rows?.()].find(captionOf);
 }
 
+/** A pod's removal is not a beat, so the caption of its deletion can outlast the pod. */
+function beatText(beat: CaptionView, arePodsGone: boolean): CaptionText {
+  const words = captionTextOf(beat);
+  return beat.key === "pods-deleted" && arePodsGone
+    ? { ...words, more: captionTextOf({ ...beat, key: "pods-gone" }).sentence }
+    : words;
+}
+
 function useCaption(
-  { caption, question, body }: Slide,
+  { caption, question, body, isInterrupted }: Slide,
   track: Track | undefined,
   isLoading: boolean,
 ): CaptionText {
   const beat = useCluster((state) => (isLoading || body ? null : sceneOf(state)?.beat));
+  const hasPods = useCluster(
+    (state) => beat?.about.some((id) => sceneOf(state)?.pods[id]?.recorded) === true,
+  );
   const short = withShortNames(useCluster((state) => state.config));
   if (question?.state === "asked") return { ...NO_CAPTION, sentence: question.text };
   const { subject, sentence, more } =
-    caption ?? captionOf(track) ?? (beat ? captionTextOf(beat) : NO_CAPTION);
+    caption ?? captionOf(track) ?? (beat ? beatText(beat, isInterrupted === true && !hasPods) : NO_CAPTION);
   const format = (part: string): string => withUnbrokenUnits(short(part));
   return { subject: format(subject), sentence: format(sentence), more: format(more) };
 }
