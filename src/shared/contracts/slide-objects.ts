@@ -40,4 +40,6 @@ export interface SlideObjects {
   /** In an order in which they can be applied. */
   readonly objects: readonly SlideObject[];
   readonly prerequisites: readonly Prerequisite[];
+  /** The index of the first object that the slide's moves write, or else of the last one that its setup writes. */
+  readonly mainIndex?: number | undefined;
 }

@@ -75,6 +75,8 @@ export interface Slide {
   /** 0 as the slide opens. */
   readonly step: number;
   readonly stepCount: number;
+  /** The step's virtual time, which an interruption does not change. */
+  readonly time?: number | undefined;
   /** The last step of the last slide. */
   readonly isEnd?: boolean;
   /** The step chooses the displayed instant, from the recording. */
@@ -105,6 +107,8 @@ export interface Slide {
   /** The address of the class server, on which those links work until it stops. */
   readonly classAt?: string | undefined;
   readonly code?: SlideCode | undefined;
+  /** The first excerpt of each of its steps, without repeats. */
+  readonly excerpted?: readonly Pick<Excerpt, "kind" | "name">[] | undefined;
   /** Errors in the slide's text, moves that failed, and steps that never occur. */
   readonly problems?: readonly string[] | undefined;
   /** The differences from the written slide after **Change and replay**, such as `periodSeconds: 2 → 10`. */

@@ -11,6 +11,7 @@ export const slideFiles: SlideFileMessages = {
   removed: "(entfernt)",
   deleted: "Am Ende der Folie existiert dieses Objekt nicht mehr.",
   needsAddOn: (file) => `Ein Add-on definiert diese Objektart. Installiere es zuerst: siehe ${file}.`,
+  runFirst: (file) => `Führe auf einem anderen Cluster zuerst die Befehle in ${file} aus.`,
   simulatedImage: (image) => `Das Image ${image} gibt es nur in Kubarium.`,
   missingImage: (image) => `Das Image ${image} gibt es nicht, auch nicht in Kubarium.`,
   substitute: (image) => `Nimm auf einem echten Cluster ${image}, ebenfalls ein Webserver auf Port 8080.`,

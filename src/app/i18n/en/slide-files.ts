@@ -10,6 +10,7 @@ export const slideFiles = {
   removed: "(removed)",
   deleted: "This object no longer exists at the slide's end.",
   needsAddOn: (file: string) => `An add-on defines this kind. Install it first: see ${file}.`,
+  runFirst: (file: string) => `On another cluster, first run the commands in ${file}.`,
   simulatedImage: (image: string) => `The image ${image} exists only in Kubarium.`,
   missingImage: (image: string) => `The image ${image} does not exist, even in Kubarium.`,
   substitute: (image: string) => `On a real cluster, use ${image}, also a web server on port 8080.`,

@@ -153,6 +153,19 @@ describe("a slide that creates, changes and deletes objects", () => {
     ]);
   });
 
+  it("opens the slide's subject, which names the prerequisites", async () => {
+    const { end } = await playOnce();
+    const opened = async (slide: object): Promise<string | undefined> => {
+      await openSlideFolder({ title: "After", ...slide }, end);
+      return useFolders.getState().activeFile;
+    };
+    const excerpted = [{ kind: "service", name: "web" }];
+    expect(await opened({})).toBe("2-web-deployment.yaml");
+    expect(await opened({ excerpted })).toBe("3-web-service.yaml");
+    expect(await opened({ excerpted, point: [{ kind: "workload", name: "shop/api" }] })).toMatch(/^5-api/);
+    expect(textsOf(slideFolder("After", end))["3-web-service.yaml"]).toContain("0-prerequisites.sh");
+  });
+
   it("keeps any title inside its comment", async () => {
     const folder = slideFolder("../`a`\nkind: Pod\u2028b\0", (await playOnce()).end);
     expect(folder.name).toBe("a-kind-pod-b");

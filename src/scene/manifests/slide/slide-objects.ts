@@ -77,7 +77,21 @@ export function slideObjects(cluster: Cluster, time: Micros): SlideObjects {
     ...opening,
     ...remaining,
   ]);
-  const objects = [...own.values()].flatMap((all) => slideObject(all, { time, remaining, known, own }));
+  const bySubject = new Map(
+    Array.from(own, ([subject, all]) => [subject, slideObject(all, { time, remaining, known, own })]),
+  );
+  // Before any command, there are only the installer's writes.
+  const firstCommand = cluster.history.entries.find(({ command }) => canBeFollowed(command))?.at ?? Infinity;
+  const written = current.find(({ at }) => at > start) ?? current.findLast(({ at }) => at > firstCommand);
   const rank = ({ kind }: SlideObject): number => Number(!FIRST_KINDS.has(kind));
-  return { objects: objects.toSorted((a, b) => rank(a) - rank(b)), prerequisites };
+  const objects = [...bySubject.values()].flat().toSorted((a, b) => rank(a) - rank(b));
+  const main = bySubject.get(written?.subject ?? "");
+  return {
+    objects,
+    prerequisites,
+    mainIndex: Math.max(
+      0,
+      objects.findIndex((one) => one === main),
+    ),
+  };
 }

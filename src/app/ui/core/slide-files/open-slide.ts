@@ -22,23 +22,27 @@ function holdsExactly(folder: Folder, files: readonly ManifestFile[]): boolean {
   return folder.files.length === files.length && files.every(({ text }) => texts.has(text));
 }
 
-/** The index of the object whose excerpt the step shows, or -1. */
-function excerptedIndex({ code }: Pick<Slide, "code">, { objects }: SlideObjects): number {
-  const [excerpt] = code?.kind === "yaml" ? code.excerpts : [];
-  if (!excerpt) return -1;
-  const named = objects.filter(({ name }) => name === baseName(excerpt.name));
-  const found = named.find(({ kind }) => kind.toLowerCase() === excerpt.kind.toLowerCase()) ?? named[0];
-  return found ? objects.indexOf(found) : -1;
+type ShownSlide = Pick<Slide, "title" | "code" | "point" | "excerpted">;
+
+/** The index of the slide's subject: the step's excerpt or target, another step's excerpt, or what its moves write. */
+function subjectIndex({ code, point = [], excerpted = [] }: ShownSlide, found: SlideObjects): number {
+  const { objects, mainIndex = 0 } = found;
+  const targets = point.flatMap((one) => ("name" in one && one.kind !== "setting" ? one : []));
+  for (const wanted of [...(code?.kind === "yaml" ? code.excerpts : []), ...targets, ...excerpted]) {
+    const named = objects.filter(({ name }) => name === baseName(wanted.name));
+    // The target `claim` is a PersistentVolumeClaim.
+    const object =
+      named.find(({ kind }) => kind.toLowerCase().endsWith(wanted.kind.toLowerCase())) ?? named[0];
+    if (object) return objects.indexOf(object);
+  }
+  return mainIndex;
 }
 
 /**
  * Opens the folder that has exactly the slide's files, or else a new one, so an edited folder stays as it is.
  * @returns false if the slide has no files
  */
-export async function openSlideFolder(
-  slide: Pick<Slide, "title" | "code">,
-  found: SlideObjects,
-): Promise<boolean> {
+export async function openSlideFolder(slide: ShownSlide, found: SlideObjects): Promise<boolean> {
   const { name, files } = slideFolder(slide.title, found);
   if (files.length === 0) {
     toast("info", slideFileMessages().none, slideFileMessages().noneWhy);
@@ -48,8 +52,7 @@ export async function openSlideFolder(
   const folder =
     useFolders.getState().folders.find((one) => holdsExactly(one, files)) ?? createFolder(name, files);
   openFolder(folder.id);
-  // Prerequisites come first, since the manifests may not work without them.
-  const first = files[found.prerequisites.length > 0 ? 0 : Math.max(0, excerptedIndex(slide, found))];
+  const first = files[files.length - found.objects.length + subjectIndex(slide, found)] ?? files[0];
   showFile(folder.files.find(({ text }) => text === first?.text)?.name ?? "");
   openLayer({ name: "files" });
   return true;

@@ -23,7 +23,7 @@ function notesOn(object: SlideObject, hasPrerequisites: boolean): readonly strin
   const words = slideFileMessages();
   const { images, provisioner, needsAddOn, isCreatedLater, laterChanges, isDeleted } = object;
   return [
-    needsAddOn && hasPrerequisites ? words.needsAddOn(PREREQUISITES) : [],
+    hasPrerequisites ? words[needsAddOn ? "needsAddOn" : "runFirst"](PREREQUISITES) : [],
     images.flatMap(({ name, exists, substitute }) =>
       exists
         ? [

@@ -149,6 +149,11 @@ function codeOf(moment: Moment, shown: SlideStep, previous: SlideStep | undefine
   return shown.yaml && { kind: "yaml", excerpts: shown.yaml, since: previous?.instant.time ?? null };
 }
 
+function excerptedIn(steps: readonly SlideStep[]): Slide["excerpted"] {
+  const excerpts = steps.flatMap(({ yaml }) => yaml?.[0] ?? []);
+  return [...new Map(excerpts.map(({ kind, name }) => [`${kind}/${name}`, { kind, name }])).values()];
+}
+
 const pictureOf = (step: SlideStep | undefined): string | undefined =>
   step?.view.inside?.path ?? step?.view.diagram.view;
 
@@ -168,6 +173,7 @@ export function slideOf(
     title: shown?.stepBody?.title ?? moment.title,
     step,
     stepCount: steps.length,
+    time: shown?.instant.time,
     caption: shown?.text ? shown.caption : null,
     question: shown?.question ?? null,
     isQuestionPending:
@@ -187,6 +193,7 @@ export function slideOf(
     ...(moment.images && { images: imageIdsIn(body?.markdown ?? "", moment.images) }),
     problems: problems.length > 0 ? problems : undefined,
     code: shown && codeOf(moment, shown, previous),
+    excerpted: excerptedIn(steps),
     changes: moment.changes,
   };
 }

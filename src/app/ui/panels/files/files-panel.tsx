@@ -10,6 +10,7 @@ import { Loading } from "../../core/components/loading";
 import { loadFolders, openFolderOf, showFile, useFolders, type Folder } from "../../core/files/folder-store";
 import { applyLine, useLastApply } from "../../core/files/workstation/apply-folder";
 import { useRestoreFocus } from "../../core/hooks/focus";
+import { useMedia } from "../../core/hooks/use-media";
 import type { EditorProblem } from "../../core/manifest-editor/editor-problem";
 import { ProblemList, ToolNote } from "../../core/manifest-editor/problem-list";
 import { toolCommand } from "../../core/manifest-editor/tool-command";
@@ -18,10 +19,12 @@ import { currentScene, useCluster } from "../../core/scene/cluster-store";
 import { useConcealsLinks } from "../../core/scene/concealed-links";
 import { useProblems } from "../../core/scene/problems";
 import { useQuery } from "../../core/scene/use-query";
+import { useSlide } from "../../core/session/slide";
 import { useUi } from "../../core/settings/ui-store";
 import { Changes } from "./changes";
 import { folderProblems, storedForRejections } from "./cluster-problems";
 import { FileEditor } from "./file-editor";
+import { download } from "./folder-actions";
 import { Header } from "./header";
 import { ApplyOutput, IngressOffer, RemovedObjects, SkippedNotice, StorageNotice } from "./notices";
 import { collapsePanel, pressApply, revealLines, toggleChanges, usePanel } from "./panel-store";
@@ -33,6 +36,13 @@ const PANEL = clsx(
   "text-[max(14px,min(1.1vw,2vh))] leading-[1.35]",
   "in-data-present:w-[42vw] in-data-present:text-[max(18px,min(1.42vw,2.55vh))]",
   "[&_.btn]:h-[2em] [&_.btn]:min-w-[2em] [&_.btn]:flex-none [&_.btn:not(.primary)]:text-ink",
+);
+
+/** The tabs stand beside the editor, and the view is covered. */
+const WHOLE_SLIDE = clsx(
+  "absolute! inset-0 z-5 grid! w-auto! grid-cols-[fit-content(30%)_minmax(0,1fr)]",
+  "grid-rows-[minmax(0,1fr)_fit-content(36%)_auto] overflow-hidden rounded-[1em] border",
+  "[&~div_#stage]:invisible",
 );
 
 const NONE: readonly never[] = [];
@@ -62,7 +72,7 @@ function Footer({ folder }: { readonly folder: Folder }): ReactNode {
   const hasCluster = useCluster(({ status }) => status === "running");
   const line = applyLine(folder);
   return (
-    <footer className="flex flex-none flex-wrap items-center gap-[0.4em] border-t border-line p-[0.4em]">
+    <footer className="col-span-full flex flex-none flex-wrap items-center gap-[0.4em] border-t border-line p-[0.4em]">
       <Button
         tone="primary"
         title={words.applyKeys}
@@ -75,7 +85,11 @@ function Footer({ folder }: { readonly folder: Folder }): ReactNode {
       </Button>
       <code
         translate="no"
-        className="mono flex-[1_1_8em] text-[0.86em] text-mut wrap-anywhere max-sm:-order-1 max-sm:basis-full"
+        title={line}
+        className={clsx(
+          "mono flex-[1_1_8em] text-[0.86em] text-mut wrap-anywhere max-sm:-order-1 max-sm:basis-full",
+          "min-[1000px]:in-data-slide:basis-0 min-[1000px]:in-data-slide:truncate",
+        )}
       >
         {line}
       </code>
@@ -87,7 +101,18 @@ function Footer({ folder }: { readonly folder: Folder }): ReactNode {
       >
         {words.showChanges}
       </Button>
-      <Button className="hidden" data-files-toggle onClick={() => collapsePanel(!isCollapsed)}>
+      <Button
+        className="hidden in-data-whole-slide:inline-flex"
+        data-action="download-files"
+        onClick={() => download(folder)}
+      >
+        {words.download}
+      </Button>
+      <Button
+        className="hidden min-[1000px]:in-data-slide:inline-flex"
+        data-files-toggle
+        onClick={() => collapsePanel(!isCollapsed)}
+      >
         {isCollapsed ? words.showFiles : words.showCluster}
       </Button>
     </footer>
@@ -120,7 +145,7 @@ function OpenFolder({ folder, file }: { readonly folder: Folder; readonly file: 
         )}
       </Radix.Content>
       <div
-        className="relative max-h-[36%] overflow-auto border-line2 has-[li,pre,code,button,[data-skipped]]:border-t"
+        className="relative col-span-full max-h-[36%] overflow-auto in-data-whole-slide:max-h-none border-line2 has-[li,pre,code,button,[data-skipped]]:border-t"
         data-files-messages
       >
         <StorageNotice folder={folder} />
@@ -154,6 +179,9 @@ export function FilesPanel(): ReactNode {
   // Between two editors, only a wide screen has room for the view.
   const hasOtherEditor = useUi((state) => state.editing);
   const isCollapsed = usePanel((state) => state.isCollapsed) || hasFailed || hasOtherEditor;
+  const isPresenting = useUi((state) => state.present);
+  const isOnSlide = useSlide(({ slide }) => slide !== null) && isPresenting;
+  const isWhole = useMedia("(width >= 1000px)") && isOnSlide && !isCollapsed;
   useRestoreFocus();
   useEffect(() => {
     void loadFolders().then(() => {
@@ -163,10 +191,11 @@ export function FilesPanel(): ReactNode {
   }, []);
   return (
     <section
-      className={clsx(PANEL, hasOtherEditor && "max-[1800px]:hidden")}
+      className={clsx(PANEL, isWhole && WHOLE_SLIDE, hasOtherEditor && "max-[1800px]:hidden")}
       aria-label={text.transport.files}
       data-files-panel
       data-collapsed={isCollapsed}
+      data-whole-slide={isWhole || undefined}
     >
       {folder && file ? <OpenFolder key={folder.id} folder={folder} file={file} /> : <Loading />}
     </section>

@@ -1,4 +1,5 @@
 /** The panel's top row: a tab for each file, and the menu of folders. */
+import { clsx } from "clsx";
 import { CircleX, Ellipsis, Plus } from "lucide-react";
 import { DropdownMenu, Tabs } from "radix-ui";
 import { useEffect, useRef, type ReactNode } from "react";
@@ -19,6 +20,7 @@ import {
   removeFile,
   removeFolder,
 } from "./folder-actions";
+import { usePanel } from "./panel-store";
 
 interface Props {
   readonly folder: Folder;
@@ -91,13 +93,20 @@ function FileTabs({
   const appliedTexts = applied && new Map(applied.map(({ name, text }) => [name, text]));
   const failing = new Set(problems.filter(isSevere).map((problem) => problem.file));
   const active = useRef<HTMLButtonElement>(null);
+  const isCollapsed = usePanel((state) => state.isCollapsed);
   useEffect(() => {
     active.current?.scrollIntoView({ block: "nearest" });
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the ref moves to the tab of each new file
-  }, [file]);
+  }, [file, isCollapsed]);
   return (
     <Tabs.List
-      className="relative flex max-h-[min(6em,20vh)] min-w-0 flex-wrap overflow-y-auto"
+      className={clsx(
+        "relative flex max-h-[min(6em,20vh)] min-w-0 flex-wrap overflow-y-auto",
+        // Half a row shows that there are more.
+        "in-data-slide:max-h-[5em]",
+        "in-data-whole-slide:col-span-full in-data-whole-slide:row-2 in-data-whole-slide:max-h-none!",
+        "in-data-whole-slide:content-start in-data-whole-slide:*:h-[1.6em] in-data-whole-slide:*:w-full",
+      )}
       aria-label={words.tabs(folder.name)}
     >
       {folder.files.map(({ name, text }) => (
@@ -130,7 +139,12 @@ export function Header(props: Props & { readonly problems: readonly EditorProble
     </Button>
   );
   return (
-    <header className="flex flex-none gap-[0.2em] p-[0.4em]">
+    <header
+      className={clsx(
+        "flex flex-none gap-[0.2em] border-line p-[0.4em] in-data-whole-slide:grid in-data-whole-slide:border-r",
+        "grid-cols-[auto_1fr_auto_auto] grid-rows-[auto_minmax(0,1fr)]",
+      )}
+    >
       <FileTabs {...props} />
       <Button
         tone="plain"

@@ -42,7 +42,7 @@ export async function openSlideFiles(): Promise<void> {
     // Another slide ends the worker that was asked.
     (error: unknown) => (isLeft() ? NO_OBJECTS : Promise.reject(error)),
   );
-  if (isLeft() || !(await openSlideFolder({ title: shown.title, code: slide.code }, found))) return;
+  if (isLeft() || !(await openSlideFolder({ ...slide, title: shown.title }, found))) return;
   const unsubscribe = usePresentation.subscribe((now) => {
     if (now.shown?.id === shown.id && now.step === step) return;
     unsubscribe();
