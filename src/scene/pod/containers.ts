@@ -7,10 +7,10 @@ import type { Micros } from "../../machine/kernel/time";
 import { desiredResources } from "../../kubernetes/node/kubelet/containers/container-resources";
 import { isSidecar } from "../../kubernetes/node/kubelet/pods/pod-kind";
 import { ContainerTimeline } from "./container-timeline";
-import { filePlacesOf } from "./files";
+import { filePlacesOf, type LastingLog } from "./files";
 import { memoryCurveOf } from "./memory-curve";
 import { probeLanesOf } from "./probes";
-import { missingSettingsOf, settingsOf } from "./settings";
+import { missingSettingsOf, settingsOf, storedSettingsOf } from "./settings";
 import type { StoredAt } from "./setting-sources";
 import type { ContainerRole, PodContainer, ReportedState } from "./types";
 
@@ -35,6 +35,7 @@ export function containersOf(
   { pod, isGone }: PodVersion,
   time: Micros,
   stored: StoredAt,
+  lastingLog: LastingLog,
   revealed: readonly string[] = [],
 ): PodContainer[] {
   const { initContainerStatuses = [], containerStatuses = [], ephemeralContainerStatuses = [] } = pod.status;
@@ -87,7 +88,8 @@ export function containersOf(
       probes: probeLanesOf(container, record, run?.startedAt, time),
       settings: settings.slice(0, MAX_SETTINGS),
       settingCount: settings.length,
-      filePlaces: run || hasVolumes ? filePlacesOf(pod, container, record, time, run !== undefined) : [],
+      storedSettings: run ? [] : storedSettingsOf(input).slice(0, MAX_SETTINGS),
+      filePlaces: filePlacesOf(input, run || hasVolumes ? record : undefined, run !== undefined, lastingLog),
     };
   });
 }

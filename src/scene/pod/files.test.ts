@@ -58,8 +58,14 @@ it("lists the files that each place has at a time, through moves, a restart and 
   expect(files(beforeCrash)).toEqual(["/ /tmp/a", "/cache e/b", "/data f"]);
   expect(files(atStart)).toEqual(["/", "/cache", "/data"]);
 
-  world.play(40, "get pod p -o yaml > p.yaml", "replace --force -f p.yaml");
+  world.play(10, "get pod p -o yaml > p.yaml", "delete pod p");
+  expect(files()).toEqual(["/data f"]);
+  world.play(40, "create -f p.yaml");
+  const { createdAt } = podDetailOf(world.cluster, { namespace: "default", name: "p" })!;
+  expect(files(createdAt)).toEqual(["/data f"]);
   expect(files()).toEqual(["/", "/cache", "/data f"]);
   exec(`for i in $(seq ${MAX_FILES + 5}); do touch /cache/$i; done`);
   expect(places()[1]).toMatchObject({ hasMore: true, files: { length: MAX_FILES } });
+  world.play(10, "delete pod p", "delete pvc files");
+  expect(files()).toEqual([]);
 });

@@ -7,7 +7,9 @@ import type { PodRecord, PodVersion, Timed } from "../../cluster/pod-records/pod
 import { SECOND, type Micros } from "../../machine/kernel/time";
 import { isMirror, isStatic } from "../../kubernetes/node/kubelet/pods/pod-kind";
 import { recordsAt } from "../inspection/archive";
+import { shortPodName } from "../pod-name";
 import { containersOf } from "./containers";
+import { lastingLogs } from "./files";
 import { replacementOf } from "./replacement";
 import type { Interval, PodDeletion, PodDetail, PodIdentity, PodQuery, ServiceLane } from "./types";
 import { variableSourcesOf, volumesOf } from "./volumes";
@@ -36,8 +38,10 @@ export function podDetailOf(cluster: Cluster, query: PodQuery): PodDetail | unde
   const owner = controllerOf(pod);
   const scheduling = pod.status.conditions?.find(({ type }) => type === "PodScheduled");
   const replacement = replacementOf(record, records, time);
+  const lastingLog = lastingLogs(records, time, recordsAt(cluster, time));
   return {
     ...identityOf(pod),
+    shortName: shortPodName(pod.metadata.name),
     time,
     node: pod.spec.nodeName || undefined,
     ip: versions.findLast((one) => one.pod.status.podIP)?.pod.status.podIP,
@@ -57,7 +61,14 @@ export function podDetailOf(cluster: Cluster, query: PodQuery): PodDetail | unde
     deletion: deletionOf(versions),
     goneAt: isGone ? version.at : undefined,
     replacement: replacement && identityOf(replacement.first.pod),
-    containers: containersOf(record, version, time, (at) => recordsAt(cluster, at), query.revealed),
+    containers: containersOf(
+      record,
+      version,
+      time,
+      (at) => recordsAt(cluster, at),
+      lastingLog,
+      query.revealed,
+    ),
     volumes: volumesOf(pod, recordsAt(cluster, time)),
     variableSources: variableSourcesOf(pod, recordsAt(cluster, time)),
     services: serviceLanesOf(record, time),

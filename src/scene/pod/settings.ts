@@ -69,6 +69,21 @@ export function missingSettingsOf({ pod, container, time, stored }: SettingsInpu
   });
 }
 
+/** The settings that the container would get if it started now. A file is named by its path in the volume. */
+export function storedSettingsOf({ pod, container, time, stored, revealed }: SettingsInput): Setting[] {
+  const now = new Sources(stored(time), pod.metadata.namespace);
+  const listOf = (type: Setting["type"], values: SourceValues): Setting[] =>
+    compare((name) => values.get(name)?.value, values, values, now).map((one) =>
+      settingOf(type, one, "not-synced", false, revealed),
+    );
+  const mounted = new Set(container.volumeMounts?.map(({ name }) => name));
+  const volumes = (pod.spec.volumes ?? []).filter((one) => mounted.has(one.name) && !isApiAccess(one));
+  return [
+    ...volumes.flatMap((volume) => listOf("file", now.filesOf(volume))),
+    ...listOf("variable", now.variablesOf(container)),
+  ];
+}
+
 function variablesOf({ container, start, now, sourcesAt, revealed }: Context): Setting[] {
   const actual = new Map(start.env.map(({ name, value }) => [name, value]));
   const read = sourcesAt(start.at).variablesOf(container);

@@ -172,7 +172,12 @@ export interface PodContainer {
   readonly settings: readonly Setting[];
   /** The number of settings, including those beyond the list's limit. */
   readonly settingCount: number;
-  /** Its own file system is listed while it runs, and its volumes from its first start until the pod ends. */
+  /** While it has no process: the settings that it would get from the stored objects. */
+  readonly storedSettings: readonly Setting[];
+  /**
+   * Its own file system is listed while it runs, and its volumes from its first start until the pod ends. Claims and
+   * NFS volumes are also listed before and after that.
+   */
   readonly filePlaces: readonly FilePlace[];
 }
 
@@ -218,6 +223,7 @@ export interface PodDeletion {
 }
 
 export interface PodDetail extends PodIdentity {
+  readonly shortName: string;
   /** The time described. Nothing later is included. */
   readonly time: Micros;
   readonly node: string | undefined;

@@ -3,6 +3,8 @@ import { expect, it, vi } from "vitest";
 import english from "../../lessons/lecture/4-storage/en.md?raw";
 import { sendToWorker } from "../core/session/worker-connection";
 import type { SlideStep } from "../core/slides/moment-steps";
+import { filePlacesOf } from "../views/inside/pod/files";
+import { followPod, type FindPod } from "../views/inside/pod/follow";
 import { compareChains } from "../views/machines/placement/chains/content";
 import { compareStorage } from "../views/machines/placement/storage/content";
 import { playSlide } from "./play-slide";
@@ -40,6 +42,24 @@ it.each([
   const { steps } = await playSlide(english, id);
   const seen = await Promise.all(steps.map(describeStep));
   expect([...new Set(seen)].filter(Boolean)).toEqual(expected);
+});
+
+it("follows a deleted pod to its replacement, and says at each time which files are kept", async () => {
+  const { steps } = await playSlide(english, "delete-pod");
+  const [, namespace = "", name = ""] = steps[0]?.view?.inside?.path.split("/") ?? [];
+  const find: FindPod = (query) => sendToWorker({ t: "pod", query: { namespace, name, ...query } });
+  const old = (await find({}))!;
+  const next = (await find({ ...old.replacement }))!;
+  for (const at of [old.goneAt, undefined]) {
+    const { viewed, before } = await followPod(find, steps[0]!.instant.time, at);
+    expect(viewed?.uid).toBe(next.uid);
+    const places = filePlacesOf(viewed!, viewed!.containers[0]!, before, false);
+    expect(places.map(({ files, outcome }) => `${files.join()} ${outcome}`)).toEqual([
+      " container",
+      " pod",
+      "orders kept",
+    ]);
+  }
 });
 
 it("reveals a Secret's value, plain and encoded, only if that Secret is asked for", async () => {

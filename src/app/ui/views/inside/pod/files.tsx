@@ -6,6 +6,7 @@ import type { FilePlace, PodContainer, PodDetail } from "../../../../../scene/po
 import { useLayer } from "../../../core/navigation/navigation";
 import { Value } from "../../shared/kit/card";
 import { placeOf } from "./drawn-volumes";
+import { hasEnded } from "./labels";
 import { ListRow } from "./list-row";
 
 interface ComparedPlace extends FilePlace {
@@ -29,13 +30,18 @@ export function filePlacesOf(
 ): readonly ComparedPlace[] {
   const earlier = before?.containers.find((one) => one.name === name);
   const isNewPod = before !== undefined && before.uid !== pod.uid;
-  const isReplaced = earlier !== undefined && (isNewPod || earlier.restarts !== restarts);
+  const isPodOver = isNewPod || (before !== undefined && hasEnded(pod));
+  const isReplaced = earlier !== undefined && (isPodOver || earlier.restarts !== restarts);
   const ending = (place: FilePlace): ComparedPlace["outcome"] => {
     const volume = pod.volumes.find((one) => one.name === place.volume);
-    if (!volume) return "container";
-    return isNewPod && placeOf(volume) === "inside" ? "pod" : undefined;
+    if (isOwn(place)) return "container";
+    return volume && isPodOver && placeOf(volume) === "inside" ? "pod" : undefined;
   };
-  const places = filePlaces.map((place): ComparedPlace => {
+  // A pod that has ended, or not yet started, lacks the places whose files were lost.
+  const emptied = (isPodOver ? (earlier?.filePlaces ?? []) : [])
+    .filter((place) => ending(place) && !filePlaces.some(({ path }) => path === place.path))
+    .map(({ path, volume }): FilePlace => ({ path, volume, files: [], hasMore: false }));
+  const places = [...emptied, ...filePlaces].map((place): ComparedPlace => {
     const found = earlier?.filePlaces.find(({ path }) => path === place.path);
     // A file that is missing from a partial list may still exist.
     const was = found && !found.hasMore && !place.hasMore ? found.files : place.files;

@@ -84,14 +84,14 @@ export function Header({ name, pod, before, container, children }: HeaderProps):
       <h2 title={name}>
         {node && <span>{node} ›</span>}{" "}
         <Value isChanged={isChanged(({ uid }) => uid)}>
-          <b>{shortName ?? name}</b>
+          <b>{shortName ?? pod?.shortName ?? name}</b>
         </Value>
       </h2>
       <strong data-pod-status data-tone={isReady && !isStale ? "good" : "warning"}>
         {isStale && "API: "}
         <Value isChanged={isChanged(statusOf)}>{pod && statusOf(pod)}</Value>
       </strong>
-      <div className="pod-buttons">
+      <div className="pod-buttons in-data-slide:top-0 in-data-slide:[&_.btn]:h-full! in-data-slide:[&_.btn]:min-h-0!">
         {exists && <PodButtons pod={pod} container={container} />}
         {children}
       </div>

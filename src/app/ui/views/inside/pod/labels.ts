@@ -7,6 +7,7 @@ import type {
   ExitCause,
   OutdatedReason,
   PodContainer,
+  PodDetail,
   PodVolume,
   Setting,
 } from "../../../../../scene/pod/types";
@@ -35,6 +36,10 @@ export const timeLeft = (until: number, now: number): string =>
 
 export const hasProcess = ({ actual: { kind } }: PodContainer): boolean =>
   kind === "running" || kind === "hung" || kind === "pre-stop" || kind === "stopping";
+
+/** True if the pod is deleted or has failed, and none of its containers runs. */
+export const hasEnded = ({ deletion, failure, containers }: PodDetail): boolean =>
+  (deletion ?? failure) !== undefined && !containers.some(hasProcess);
 
 /** True if the run ended with SIGKILL at the end of its grace period. */
 export function wasKilled({ spans }: PodContainer, { at }: ContainerExit): boolean {

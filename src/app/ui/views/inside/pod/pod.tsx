@@ -62,15 +62,20 @@ const missingHeadline = ({ name, namespace }: PodQuery, response: PodResponse | 
     ? { sentence: response.message, more: "" }
     : { sentence: podMessages().unknown(name, namespace), more: podMessages().unknownHint };
 
+const hasLists = (pod: PodDetail | undefined, before: PodDetail | undefined): boolean =>
+  pod?.containers.some((one) => one.settingCount > 0 || filePlacesOf(pod, one, before, false).length > 0) ??
+  false;
+
 function PodContent({
   target,
   tools,
   response,
 }: PodInsideProps & { readonly response: PodResponse | Error }): ReactNode {
-  const { namespace, name } = target;
   const words = podMessages();
   const showsActual = useUi(({ truth }) => truth);
-  const { viewed, present }: Partial<PodResponse> = response instanceof Error ? {} : response;
+  const found: Partial<PodResponse> = response instanceof Error ? {} : response;
+  const { viewed, present, original } = found;
+  const { namespace, name } = viewed ?? target;
 
   const { sentence, more, container } = viewed
     ? headlineOf(viewed, showsActual)
@@ -79,13 +84,12 @@ function PodContent({
   const lanes =
     present && present !== viewed ? withNotesOf(viewedLanes, lanesOf(present, showsActual)) : viewedLanes;
   const replacement = viewed?.replacement;
-  const before = usePodBefore(target, viewed?.uid);
+  const before = usePodBefore(target, viewed?.uid) ?? found.before;
   const showsDetails = useLayer("inside")?.showsDetails ?? false;
   const isBrief = useIsOnSlide() && !showsDetails;
-  const hasLists = viewed?.containers.some(
-    (one) => one.settingCount > 0 || filePlacesOf(viewed, one, before, false).length > 0,
-  );
-  const content = !isBrief ? "all" : showsActual && hasLists ? "lists" : "brief";
+  // After an interruption, the picture keeps the form that it had at the step.
+  const showsLists = showsActual && (hasLists(viewed, before) || hasLists(original, undefined));
+  const content = !isBrief ? "all" : showsLists ? "lists" : "brief";
   const hidesTimeline = useNavigation(
     ({ diagram }) => isBrief && diagram.hiddenKinds?.includes("timeline") === true,
   );
@@ -138,13 +142,14 @@ function PodContent({
 export function PodInside(props: PodInsideProps): ReactNode {
   const response = usePod(props.target);
   const section = useRef<HTMLElement>(null);
+  const viewed = response instanceof Error ? undefined : response?.viewed;
   useOpenAnimation(section);
   return (
     <section
       ref={section}
       id="stage"
       className="inside"
-      aria-label={podMessages().label(props.target.name)}
+      aria-label={podMessages().label((viewed ?? props.target).name)}
       tabIndex={-1}
     >
       {response ? <PodContent {...props} response={response} /> : <Loading />}

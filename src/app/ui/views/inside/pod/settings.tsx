@@ -14,7 +14,7 @@ const MAX_ROWS = 4;
 
 /** The worker puts outdated settings first. A fixed order keeps a row in its place when its state changes. */
 export const listedSettings = (
-  { settings, settingCount }: PodContainer,
+  { settings, settingCount }: Pick<PodContainer, "settings" | "settingCount">,
   showsDetails: boolean,
 ): readonly Setting[] =>
   (showsDetails || settingCount <= MAX_ROWS ? settings : settings.slice(0, MAX_ROWS - 1)).toSorted((a, b) =>

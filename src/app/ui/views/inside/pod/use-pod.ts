@@ -8,20 +8,24 @@ import { useSlide } from "../../../core/session/slide";
 import { sendToWorker } from "../../../core/session/worker-connection";
 import { gonePods, useResultBefore, useSceneBefore } from "../../shared/kit/changes";
 import { useIsOnSlide } from "../../shared/on-slide";
+import { followPod, type FindPod, type FollowedPod } from "./follow";
 
-export interface PodResponse {
-  /** The pod at the time being viewed. */
-  readonly viewed: PodDetail | undefined;
+export interface PodResponse extends FollowedPod {
   readonly present: PodDetail | undefined;
 }
 
 /** A slide shows whichever pod has the name at the step's time, and nothing of its later steps. */
-function podQuery(target: PodQuery, isOnSlide: boolean): (at: number | undefined) => Promise<PodResponse> {
-  const find = (query: Partial<PodQuery>): Promise<PodDetail | undefined> =>
-    sendToWorker({ t: "pod", query: { ...target, ...query } });
+function podQuery(
+  target: PodQuery,
+  isOnSlide: boolean,
+  interruptedAt: number | undefined,
+): (at: number | undefined) => Promise<PodResponse> {
+  const find: FindPod = (query) => sendToWorker({ t: "pod", query: { ...target, ...query } });
   // A StatefulSet reuses the name at once, which would hide how the previous pod ended.
   let uid: string | undefined;
   return async (at) => {
+    if (isOnSlide && interruptedAt !== undefined)
+      return followPod(find, interruptedAt, at).then((found) => ({ ...found, present: found.viewed }));
     if (isOnSlide) return find({ at }).then((pod) => ({ viewed: pod, present: pod }));
     const viewed = (uid === undefined ? undefined : await find({ uid, at })) ?? (await find({ at }));
     if (at === undefined || uid === undefined) uid = viewed?.owner ? viewed.uid : undefined;
@@ -39,11 +43,12 @@ export const usePointedNames = (kind: "secret" | "setting"): readonly string[] =
 export function usePod(target: PodQuery): PodResponse | Error | undefined {
   const isOnSlide = useIsOnSlide();
   const secrets = usePointedNames("secret");
+  const interruptedAt = useSlide(({ slide }) => (slide?.isInterrupted ? slide.time : undefined));
   return useQuery(
     useMemo(() => {
       const revealed = secrets.map((name) => name.replace(`${target.namespace}/`, ""));
-      return podQuery({ ...target, revealed }, isOnSlide);
-    }, [target, isOnSlide, secrets]),
+      return podQuery({ ...target, revealed }, isOnSlide, interruptedAt);
+    }, [target, isOnSlide, secrets, interruptedAt]),
   );
 }
 

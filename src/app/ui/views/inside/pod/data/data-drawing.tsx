@@ -5,9 +5,7 @@ import { podMessages } from "../../../../../i18n/pod";
 import { Button } from "../../../../core/components/button";
 import { styleVars } from "../../../../core/components/style-vars";
 import { toggleDetails } from "../../../../core/navigation/inside";
-import { sceneOf, useCluster } from "../../../../core/scene/cluster-store";
 import { Card, Value } from "../../../shared/kit/card";
-import { useSceneBefore } from "../../../shared/kit/changes";
 import type { Form } from "../../../shared/kit/forms";
 import type { LineState } from "../../../shared/kit/line-styles";
 import { MeasuredArrows, type Measurement } from "../../../shared/kit/measured-arrows";
@@ -38,10 +36,14 @@ interface Parts {
 
 function partsOf(pod: PodDetail): Parts {
   const settings = pod.containers.flatMap((one) => listedSettings(one, false));
+  // A ConfigMap or Secret keeps its values while no process has them.
+  const stored = pod.containers.flatMap(({ storedSettings }) =>
+    listedSettings({ settings: storedSettings, settingCount: storedSettings.length }, false),
+  );
   const all = drawnVolumesOf(pod, false);
   const volumes = all.filter((one) => !isSource(one));
   const places = [...new Set(volumes.map(({ place }) => place))];
-  return { settings, sources: sourcesOf(settings, all), volumes, places };
+  return { settings, sources: sourcesOf([...settings, ...stored], all), volumes, places };
 }
 
 /** The picture's forms, or undefined if the pod has too many parts for it. */
@@ -80,19 +82,17 @@ function PodLine({
   before,
   image,
 }: DataDrawingProps & { readonly image: string | undefined }): ReactNode {
-  const name = useCluster((state) => sceneOf(state)?.pods[pod.uid]?.shortName) ?? pod.name;
-  const earlier = useSceneBefore()?.pods[before?.uid ?? ""];
-  const isNew = earlier !== undefined && earlier.uid !== pod.uid;
+  const isNew = before !== undefined && before.uid !== pod.uid;
   return (
     <div className="data-pod-line">
       Pod
       {isNew && (
         <del data-change="gone">
-          <Name name={earlier.shortName} />
+          <Name name={before.shortName} />
         </del>
       )}
       <Value isChanged={isNew}>
-        <Name className="font-bold" name={name} />
+        <Name className="font-bold" name={pod.shortName} />
       </Value>
       {image && <small className="truncate">{podMessages().settings.image(image)}</small>}
       <Button data-details-toggle aria-pressed={false} onClick={toggleDetails}>
@@ -145,7 +145,12 @@ export function DataDrawing({ pod, before }: DataDrawingProps): ReactNode {
         data-places={places.join(" ")}
         style={styleVars({ "--rows": Math.max(1, volumes.length), "--columns": places.length })}
       >
-        <Card className="pod-boundary" surface="zone" change={isNew ? "new" : undefined}>
+        <Card
+          className="pod-boundary"
+          surface="zone"
+          isInactive={pod.goneAt !== undefined}
+          change={isNew ? "new" : undefined}
+        >
           <PodLine {...{ pod, before }} image={sources.length > 0 ? container?.image : undefined} />
           <ol className="contents">
             {container && (
