@@ -62,6 +62,22 @@ it("follows a deleted pod to its replacement, and says at each time which files 
   }
 });
 
+it("follows a deleted pod through a rollout, and keeps its ConfigMap's values", async () => {
+  const { steps } = await playSlide(english, "restart");
+  const [, namespace = "", name = ""] = steps[0]?.view?.inside?.path.split("/") ?? [];
+  const find: FindPod = (query) => sendToWorker({ t: "pod", query: { namespace, name, ...query } });
+  const { viewed, before } = await followPod(find, steps[0]!.instant.time, undefined);
+  const values = [before, viewed].map((pod) =>
+    pod?.containers[0]?.settings.map(({ value }) => value).toSorted(),
+  );
+  expect(values).toEqual([
+    ["blue", "green"],
+    ["green", "green"],
+  ]);
+  const unstarted = await find({ name: viewed!.name, at: viewed!.createdAt });
+  expect(unstarted?.containers[0]?.storedSettings).toMatchObject([{ value: "green" }, { value: "green" }]);
+});
+
 it("reveals a Secret's value, plain and encoded, only if that Secret is asked for", async () => {
   const { steps } = await playSlide(english, "secret");
   const [, namespace = "", name = ""] = steps[0]?.view?.inside?.path.split("/") ?? [];

@@ -145,7 +145,10 @@ function OpenFolder({ folder, file }: { readonly folder: Folder; readonly file: 
         )}
       </Radix.Content>
       <div
-        className="relative col-span-full max-h-[36%] overflow-auto in-data-whole-slide:max-h-none border-line2 has-[li,pre,code,button,[data-skipped]]:border-t"
+        className={clsx(
+          "relative col-span-full max-h-[36%] overflow-auto in-data-whole-slide:max-h-none",
+          "border-line2 has-[li,pre,code,button,[data-skipped]]:border-t",
+        )}
         data-files-messages
       >
         <StorageNotice folder={folder} />
