@@ -159,9 +159,10 @@ describe("a slide that creates, changes and deletes objects", () => {
       await openSlideFolder({ title: "After", ...slide }, end);
       return useFolders.getState().activeFile;
     };
-    const excerpted = [{ kind: "service", name: "web" }];
-    expect(await opened({})).toBe("2-web-deployment.yaml");
-    expect(await opened({ excerpted })).toBe("3-web-service.yaml");
+    const excerpted = [{ kind: "configmap", name: "kept" }];
+    // The first two moves have no wait between them, so either write can be stored first.
+    expect(await opened({})).toMatch(/^[23]-web-/);
+    expect(await opened({ excerpted })).toBe("4-kept-configmap.yaml");
     expect(await opened({ excerpted, point: [{ kind: "workload", name: "shop/api" }] })).toMatch(/^5-api/);
     expect(textsOf(slideFolder("After", end))["3-web-service.yaml"]).toContain("0-prerequisites.sh");
   });
