@@ -3,7 +3,10 @@
  * A vitest setup file for tests that share a process. The page keeps state in its modules, so each file gets fresh
  * ones, and leaves no timer or stubbed global behind. Vitest itself limits `vi.mock` to its file.
  */
+import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, vi } from "vitest";
+
+const MAX_IMPORT_WAIT_MS = 5000;
 
 // The prebuilt simulation is not affected, and stays loaded and optimized.
 vi.resetModules();
@@ -32,8 +35,11 @@ Object.assign(globalThis, {
 });
 
 // Registered first, so it runs after the file's own hooks.
-afterAll(() => {
+afterAll(async () => {
   vi.useRealTimers();
+  for (const cancel of cancellations) cancel();
+  // An import that ended during the next file would give it modules without its mocks.
+  await Promise.race([vi.dynamicImportSettled(), delay(MAX_IMPORT_WAIT_MS, undefined, { ref: false })]);
   vi.unstubAllGlobals();
   vi.unstubAllEnvs();
   Object.assign(globalThis, { setTimeout, setInterval, setImmediate });
