@@ -106,7 +106,7 @@ test.describe("without JavaScript", () => {
     await page.getByRole("navigation").getByRole("link", { name: "Without the scheduler" }).click();
     const section = page.locator("section:target");
     await expect(section.getByRole("heading")).toBeInViewport();
-    await expect(section.locator("figure p")).toBeVisible();
+    await expect(section.locator("[data-figure-address] p")).toBeVisible();
     await expect(section.locator("details p")).toBeHidden();
     await section.getByText("Show the answer").click();
     await expect(section.locator("details p")).toBeVisible();

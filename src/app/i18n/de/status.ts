@@ -42,7 +42,7 @@ export const status: Pick<Translations["text"], "services" | "revisions" | "diag
         `${pod === waitsFor ? "er" : waitsFor} ${until === "ready" ? "bereit" : "entfernt"} ist`,
       needsLabel: (labels) => `Label ${labels.join(" oder ")} fehlt`,
       volumeLocation: ({ scope, names }) =>
-        `Volume ${LOCATIONS[scope]} ${names.join(", ")}`.replace("Zone zone", "zone"),
+        `Volume ${scope === "zone" && names[0]?.startsWith(scope) ? "liegt in" : LOCATIONS[scope]} ${names.join(", ")}`,
     },
 
     health: {

@@ -31,9 +31,9 @@ export const status = {
       `until ${pod === waitsFor ? "it" : waitsFor} is ${until}`,
     needsLabel: (labels: readonly string[]) => `Needs label ${labels.join(" or ")}`,
     volumeLocation: ({ scope, names }: VolumeLocation) => {
-      const place = scope === "node" ? "is on" : scope === "label" ? "needs label" : `is in ${scope}`;
       // A zone's name often begins with the word.
-      return `Volume ${place} ${names.join(", ")}`.replace("zone zone", "zone");
+      const area = names[0]?.startsWith(scope) ? "is in" : `is in ${scope}`;
+      return `Volume ${scope === "node" ? "is on" : scope === "label" ? "needs label" : area} ${names.join(", ")}`;
     },
   },
 
