@@ -14,6 +14,8 @@ export const deck: DeckMessages = {
   fromScript: "Geöffnete Präsentation",
   fromOtherTab: (title) => `${title} (aus einem anderen Tab)`,
   position: (position, count) => `${position} von ${count}`,
+  readPast:
+    "Der Cluster lief während des Befehls weiter, also kann die Ausgabe einen späteren Schritt zeigen.",
   skipped: "übersprungen",
   overview: {
     title: "Zu einer Folie springen",

@@ -14,6 +14,7 @@ export const deck = {
   fromScript: "Opened deck",
   fromOtherTab: (title: string) => `${title} (from another tab)`,
   position: (position: number, count: number) => `${position} of ${count}`,
+  readPast: "The cluster went on while the command ran, so its output can show a later step.",
   skipped: "skipped",
   overview: {
     title: "Go to a slide",

@@ -183,6 +183,16 @@ it("keeps the shell's state between reads, and then continues the deck", async (
   expect([currentScene()?.beat?.key, desired()]).toEqual(["deployment-scaled", 3]);
 });
 
+it("says when a read has taken the cluster past a later step", async () => {
+  await press(1, 1, 1);
+  const { sentence } = topTrack().steps[slide().step]!.caption;
+  await typeLine("sleep 10");
+  await press();
+  expect(slide().caption).toMatchObject({ sentence, more: expect.stringContaining("later step") });
+  await press(1);
+  expect(slide().caption?.more ?? "").not.toContain("later step");
+});
+
 it("reveals no later step while a question is open", async () => {
   await press(1);
   lookAtTime(Infinity);

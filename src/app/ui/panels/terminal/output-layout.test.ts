@@ -61,3 +61,21 @@ it("loses no character of a line, and exceeds no row", () => {
     }),
   );
 });
+
+it("splits a table whose first column takes half of the width", () => {
+  const table = [
+    ["NAME", "CAPACITY", "RECLAIM POLICY", "CLAIM"],
+    ["p".repeat(50), "1Gi", "Delete", "c".repeat(20)],
+  ];
+  const rows = table.map((cells) =>
+    cells
+      .map((cell, at) => cell.padEnd(at === 0 ? 52 : 18))
+      .join("")
+      .trimEnd(),
+  );
+  const arranged = arrangeOutput(rows.join("\n"), { columns: 90, rows: 20 }, false).split("\n");
+  expect(arranged.filter((row) => row.startsWith("NAME")).map((row) => row.split(/ {2,}/))).toEqual([
+    ["NAME", "CAPACITY", "RECLAIM POLICY"],
+    ["NAME", "CLAIM"],
+  ]);
+});

@@ -77,7 +77,8 @@ function splitTable(table: readonly string[], columns: number): readonly string[
   const last = starts.at(-1) ?? Infinity;
   if (last <= columns - MIN_LAST_COLUMN) return table.flatMap((row) => wrap(row, columns, last));
   const cut = starts.findLast((at) => at <= columns) ?? 0;
-  if (cut < 2 * second || cut === 0) return table.flatMap((row) => wrap(row, columns));
+  if (cut - second < Math.min(second, MIN_LAST_COLUMN) || cut === 0)
+    return table.flatMap((row) => wrap(row, columns));
   const others = table.map((row) => row.slice(0, second) + row.slice(cut));
   return [...table.map((row) => row.slice(0, cut).trimEnd()), "", ...splitTable(others, columns)];
 }

@@ -1,5 +1,6 @@
 /** Draws the presented step, and publishes its slide for as long as the stage agrees with it. */
 import { deepEqual } from "../../../../shared/data/deep-equal";
+import { deckMessages } from "../../../i18n/deck";
 import { closeLayer, getLayer, isLayerOpen } from "../../core/navigation/navigation";
 import {
   requestOutputs,
@@ -67,6 +68,14 @@ export function needsReopening(): boolean {
   return hasActed() || hasRun() || rewinding > 0 || branches.current !== drawn?.branch;
 }
 
+/** True if a read has taken the cluster past a later step, so that its output can contradict the picture. */
+function hasReadPast(later: readonly SlideStep[]): boolean {
+  const { clock, pinned } = useCluster.getState();
+  const isPassed = ({ instant: { time, done } }: SlideStep): boolean =>
+    pinned?.cluster === "reached" && done <= pinned.done && time > pinned.time && time <= clock.time;
+  return later.some(isPassed);
+}
+
 function position(): Pick<Slide, "index" | "count"> {
   const state = usePresentation.getState();
   return { index: indexOf(state), count: state.deck.slides.length };
@@ -82,8 +91,14 @@ export function publishSlide(): void {
   const hasOtherCaption = walkState() !== drawn.walk;
   const isStillAsked = prepared.question?.state === "asked" && !hasActed() && !hasOtherCaption;
   const { offer } = useClasses.getState();
+  const [own, ...later] = drawn.steps.slice(step);
+  // The slide has shown these values, so it goes on showing them.
+  const secrets = prepared.point?.filter(({ kind }) => kind === "secret") ?? [];
   const slide = {
     ...prepared,
+    ...(own &&
+      !isStillAsked &&
+      hasReadPast(later) && { caption: { ...own.caption, more: deckMessages().readPast } }),
     isEnd: step === drawn.steps.length - 1 && !slideAt(1),
     // A text step gives way to the cluster that the teacher acts on.
     ...(isInterrupted && !shown.body && { body: undefined }),
@@ -94,7 +109,7 @@ export function publishSlide(): void {
     ...(isInterrupted && prepared.code?.kind === "command" && { code: undefined }),
     ...(isInterrupted && prepared.code?.kind === "yaml" && { code: { ...prepared.code, since: drawn.time } }),
     ...((isInterrupted || hasOtherCaption) &&
-      !isStillAsked && { caption: null, question: null, point: undefined }),
+      !isStillAsked && { caption: null, question: null, point: secrets.length > 0 ? secrets : undefined }),
   };
   if (!deepEqual(slide, useSlide.getState().slide)) slideShown(slide);
 }
