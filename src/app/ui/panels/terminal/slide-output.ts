@@ -41,7 +41,7 @@ export class SlideOutput {
   #hasPrinted = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The width that the terminal gains with the whole slide, in pixels. */
-  #spareWidth = 0;
+  #unusedWidth = 0;
   /** Until the user types, the last output decides the scroll position. */
   #isUntouched = false;
 
@@ -118,8 +118,8 @@ export class SlideOutput {
     const dock = screen?.closest(".dock");
     if (!screen?.clientWidth || !dock?.parentElement) return;
     const now = { isWide: useUi.getState().isOutputWide, scale: useFontScale.getState() };
-    if (!now.isWide) this.#spareWidth = dock.parentElement.clientWidth - dock.getBoundingClientRect().width;
-    const spare = isLayerOpen("inspector") ? 0 : this.#spareWidth / screen.clientWidth;
+    if (!now.isWide) this.#unusedWidth = dock.parentElement.clientWidth - dock.getBoundingClientRect().width;
+    const spare = isLayerOpen("inspector") ? 0 : this.#unusedWidth / screen.clientWidth;
     const sizeOf = (isWide: boolean, scale: number): Size => ({
       ...{ isWide, scale },
       columns: Math.floor((cols * (1 + spare * (Number(isWide) - Number(now.isWide))) * now.scale) / scale),
