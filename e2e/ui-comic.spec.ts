@@ -144,7 +144,7 @@ for (const address of ["present=1&lesson=01-want-three-have-three", "lang=de"])
             const said = page.locator("#stage .caption .message");
             await expect(said).toBeInViewport({ ratio: 1 });
             await expect(worker).toBeVisible();
-            expect(await lies(), `${name} at ${screen.width}`).toEqual([]);
+            await expect.poll(lies, `${name} at ${screen.width}`).toEqual([]);
             if (name === "endless") continue;
             // A clipped caption would overflow by a whole line. Poll, because the greeting is replaced when the lesson
             // loads.

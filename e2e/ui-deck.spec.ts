@@ -120,13 +120,13 @@ test("edits a copy of the lecture beside its slide, and keeps the cursor through
   await page.getByRole("button", { name: "Copy a lecture" }).click();
   await page.getByRole("menuitem", { name: "Kubernetes architecture" }).click();
   await expect(rows).toHaveCount(20);
-  await rows.first().getByRole("button").first().click();
+  await rows.nth(1).getByRole("button").first().click();
   await page.locator("[data-slide-caption]").waitFor();
   const lecture = await saved();
-  await replaceLine(page, /^ {2}Two machines/, "  a");
+  await replaceLine(page, /^ {2}The control plane manages/, "  a");
   await page.keyboard.type(" + lot");
   await expect(page.locator("[data-slide-caption]")).toContainText("a + lot");
-  const reworded = lecture.replace(/^ {2}Two machines.*/m, "  a + lot");
+  const reworded = lecture.replace(/^ {2}The control plane manages.*/m, "  a + lot");
   expect(await saved()).toBe(reworded);
 
   await page.keyboard.press("ControlOrMeta+End");
@@ -135,8 +135,9 @@ test("edits a copy of the lecture beside its slide, and keeps the cursor through
   await page.keyboard.type("text\nkept\n```");
   await expect(rows).toHaveCount(21);
   expect((await saved()).replace("\n\n## New\nminutes: x\n```text\nkept\n```", "")).toBe(reworded);
+  await page.locator("[data-slide-body]").waitFor();
   expect(await layoutProblems(page, "[data-deck]")).toEqual([]);
-  await rows.nth(1).getByRole("button", { name: "Delete" }).click();
+  await rows.nth(2).getByRole("button", { name: "Delete" }).click();
   expect(await saved()).toBe(reworded);
 });
 

@@ -202,7 +202,7 @@ test("prints a deck's handout with and without answers, and names a slide that f
   await page.bringToFront();
   await paper.setContent(strFromU8(await exported(page, "Handout")));
   await expect(paper.locator("main")).toContainText(
-    /Controllers <b>compare<\/b>.*asks for three.*☑ B\. Three.*ReplicaSet controller.*run again.*replaces it.*Damaged/,
+    /Controllers <b>compare<\/b>.*asks for three.*☑ B\. Three.*ReplicaSet controller.*run again.*replaces it.*Damaged/s,
   );
   await expect(paper.getByRole("img")).toHaveJSProperty("naturalWidth", 1848);
   expect(String(await paper.pdf({ format: "Letter" })).match(/\/Type \/Page\b/g)).toHaveLength(1);
@@ -221,6 +221,6 @@ test("prints a deck's handout with and without answers, and names a slide that f
   await dialog.getByRole("checkbox", { name: "Answers" }).uncheck();
   await dialog.getByRole("button", { name: "Print…" }).click();
   expect(await printed).toMatch(
-    /asks for three replicas\. How many pods run afterwards\?☐ A\. Two☐ B\. Three$/,
+    /asks for three replicas\..*replicas: 3\s*How many pods run afterwards\?☐ A\. Two☐ B\. Three$/s,
   );
 });
