@@ -99,6 +99,7 @@ function examples(now: number): Examples {
     open: [{ t: "open", text: "{}" }],
     recover: [{ t: "recover", config, branch, branches: [], withoutLast: false, twin: "{}" }],
     "test-controller": [{ t: "test-controller", source: "", exercise: "site", test: "quiet" }],
+    "test-lab": [{ t: "test-lab", cluster: config, setup: [], steps: [], names: {}, files: [] }],
     future: [
       { t: "future", text: "{}", variation: { id: "a", what: { key: "told", text: "a" }, steps: [] } },
     ],

@@ -63,6 +63,8 @@ export interface TrafficView {
   readonly hasNoAddress?: true;
   /** Success rate of requests to the current target over the last 10 virtual seconds, 0..1; -1 without requests. */
   readonly okShare: number;
+  /** The number of all requests that have failed; absent for none. */
+  readonly failures?: number;
   readonly lastError: string;
   /** The recorded cause of `lastError`, if it is known. */
   readonly cause?: FailureCause;

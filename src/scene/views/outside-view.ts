@@ -30,6 +30,7 @@ export function trafficView(cluster: Cluster): TrafficView {
     ...(hasRecovered && { hasRecovered }),
     ...(failing && failing.ips.length > 0 && { failingIps: failing.ips }),
     ...(failing?.isDown && { isDown: true }),
+    ...(users.failures > 0 && { failures: users.failures }),
     lastError: outcomes.lastError,
     ...(cause && { cause }),
     shutOutBy: outcomes.ok < outcomes.total ? (policyNarrationOf(cluster)?.shutOutBy(cluster) ?? []) : [],

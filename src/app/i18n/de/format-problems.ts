@@ -48,6 +48,22 @@ export const formatProblems: FormatProblemMessages = {
   "wrong-wait": ({ text }) => `„${text}“ ist keine Zeit; schreib 10 min oder up to 10 min`,
   "incident-shape": () => "ein Störfall hat genau einen Schritt, und darin einen Block „check“",
   "no-steps": () => "nach dem zweiten --- steht kein Text",
+  "no-tasks": () => "das Lab hat keine Aufgabe; beginne eine mit einer Zeile wie: ## Titel",
+  "task-id": ({ id }) =>
+    id === ""
+      ? "die Aufgabe hat keine id; ergänze eine Zeile wie: id: deploy"
+      : `die id „${id}“ ist ungültig; erlaubt sind bis zu 40 Kleinbuchstaben, Ziffern und Bindestriche`,
+  "task-id-twice": ({ id }) => `eine frühere Aufgabe hat schon die id „${id}“`,
+  "no-test": () => "die Aufgabe hat keinen Block „test“",
+  "no-expectation": () =>
+    "der Test erwartet nichts von den Dateien; ergänze eine Zeile wie: - Es läuft `web.ready is 1`",
+  "second-apply": () => "ein Test kann nur ein „apply files“ haben",
+  "not-in-test": ({ text, word }) => `„${text}“: ein Test kann „${word}“ nicht verwenden`,
+  "block-twice": ({ block }) => `es gibt schon einen Block „${block}“`,
+  "misplaced-block": ({ block, belongsInTask }) =>
+    `ein Block „${block}“ gehört ${belongsInTask ? "zu einer Aufgabe, unter ihr ##" : "vor die erste Aufgabe"}`,
+  "file-name": ({ block, name }) =>
+    `${name === "" ? "der Block nennt keine Datei" : `„${name}“ ist kein Dateiname`}; schreibe: ${block} web.yaml`,
   "long-file": ({ length, most: max }) =>
     `die Datei hat ${length} Zeichen, möglich sind ${max}: ist es die richtige Datei?`,
   "long-text": ({ length, most: max }) =>
@@ -84,6 +100,7 @@ export const formatProblems: FormatProblemMessages = {
   "second-code": () => "ein Schritt zeigt entweder einen Befehl oder YAML",
   "too-many": ({ what, most: max }) =>
     ({
+      tasks: `ein Lab kann höchstens ${max} Aufgaben haben`,
       slides: `eine Präsentation kann höchstens ${max} Folien haben`,
       steps: `eine Folie kann höchstens ${max} Schritte haben`,
       answers: `eine Frage kann höchstens ${max} Antworten haben`,

@@ -33,6 +33,7 @@ import { manifestHelp } from "./manifest-help";
 import { moves } from "./moves";
 import { objects } from "./objects";
 import { phrases } from "./phrases";
+import { labResults } from "./lab-results";
 import { rejected } from "./rejected";
 import { syntaxFaults } from "./syntax-faults";
 import { denialReason } from "./policy-denial";
@@ -62,6 +63,7 @@ export const german: Translations = {
   why,
   workstation,
   rejected,
+  labResults,
   syntaxFaults,
   denialReason,
   simulated,

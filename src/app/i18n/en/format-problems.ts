@@ -48,6 +48,22 @@ export const formatProblems: FormatProblemMessages = {
   "wrong-wait": ({ text }) => `"${text}" is not a duration; write 10 min, or up to 10 min`,
   "incident-shape": () => 'an incident must have exactly one step, with a "check" block',
   "no-steps": () => "there is no text after the second ---",
+  "no-tasks": () => "the lab has no task; start one with a line such as: ## Title",
+  "task-id": ({ id }) =>
+    id === ""
+      ? "the task has no id; add a line such as: id: deploy"
+      : `the id "${id}" is invalid; use at most 40 lowercase letters, digits and hyphens`,
+  "task-id-twice": ({ id }) => `an earlier task already has the id "${id}"`,
+  "no-test": () => 'the task has no "test" block',
+  "no-expectation": () =>
+    "the test expects nothing of the files; add a line such as: - It runs `web.ready is 1`",
+  "second-apply": () => 'a test can have only one "apply files"',
+  "not-in-test": ({ text, word }) => `"${text}": a test cannot use "${word}"`,
+  "block-twice": ({ block }) => `there already is a "${block}" block`,
+  "misplaced-block": ({ block, belongsInTask }) =>
+    `a "${block}" block belongs ${belongsInTask ? "to a task, below its ## heading" : "before the first task"}`,
+  "file-name": ({ block, name }) =>
+    `${name === "" ? "the block names no file" : `"${name}" is no valid file name`}; write: ${block} web.yaml`,
   "long-file": ({ length, most: max }) =>
     `the file has ${length} characters, but the limit is ${max}; is it the right file?`,
   "long-text": ({ length, most: max }) =>
@@ -77,6 +93,7 @@ export const formatProblems: FormatProblemMessages = {
   "second-code": () => "a step shows either one command, or YAML",
   "too-many": ({ what, most: max }) =>
     ({
+      tasks: `a lab can have at most ${max} tasks`,
       slides: `a deck can have at most ${max} slides`,
       steps: `a slide can have at most ${max} steps`,
       answers: `a question can have at most ${max} answers`,

@@ -85,7 +85,12 @@ export function readFields(
   return { fields, lineOf, suggestions };
 }
 
-export function readFrontMatter(text: string | undefined, findings: ProblemCollector): FrontMatter {
+/** @param requiredKind set for a file that must be a lab */
+export function readFrontMatter(
+  text: string | undefined,
+  findings: ProblemCollector,
+  requiredKind?: "lab",
+): FrontMatter {
   const read = readFields(text, FIELDS, findings);
   if (!read) return { title: "", minutes: 0, cures: "", courses: [], cluster: DEFAULT_CLUSTER };
   const { fields, lineOf, suggestions } = read;
@@ -99,8 +104,10 @@ export function readFrontMatter(text: string | undefined, findings: ProblemColle
     findings.add(lineOf("format"), "other-format", { format: describeInput(format) });
   if (minutes !== undefined && typeof minutes !== "number")
     findings.add(lineOf("minutes"), "wrong-field", { field: "minutes", takes: "a number" });
+  if (requiredKind && fields["kind"] !== requiredKind)
+    findings.add(lineOf("kind"), "wrong-field", { field: "kind", takes: requiredKind });
   return {
-    ...readKind(fields["kind"], lineOf("kind"), findings),
+    ...(!requiredKind && readKind(fields["kind"], lineOf("kind"), findings)),
     title: textOf(title),
     ...(subject !== undefined && { subject: textOf(subject) }),
     minutes: Number.isFinite(minutes) ? (minutes as number) : 0,

@@ -189,16 +189,18 @@ export const readMoves = (text: string, first: number, findings: ProblemCollecto
   ...readMovesByLine(text, first, findings).values(),
 ];
 
+/** @param readOther returns true for a row that it has read as something else than a move */
 export function readMovesByLine(
   text: string,
   first: number,
   findings: ProblemCollector,
+  readOther?: (row: string, line: number) => boolean,
 ): ReadonlyMap<number, Move> {
   const moves = new Map<number, Move>();
   const rows = text.split("\n");
   for (let i = 0; i < rows.length; i++) {
     const row = (rows[i] as string).trim();
-    if (row === "") continue;
+    if (row === "" || readOther?.(row, first + i)) continue;
     if (row.startsWith("$ ")) {
       const word = HERE_DOCUMENT.exec(row)?.groups?.["word"];
       const from = i;

@@ -6,6 +6,8 @@ import type { ProblemCollector } from "./problem";
 export interface Part {
   /** The word after the opening fence; "" for text between blocks. */
   readonly block: string;
+  /** The rest of the opening line, for a type of block that takes a name. */
+  readonly name?: string;
   readonly text: string;
   /** The first line of the text. */
   readonly line: number;
@@ -74,6 +76,7 @@ const DISPLAY_LANGUAGES: ReadonlySet<string> = new Set([
 interface Fenced {
   readonly ticks: string;
   readonly word: string;
+  readonly name: string | undefined;
   readonly line: number;
   readonly rows: string[];
 }
@@ -87,30 +90,34 @@ function indentedFenceOf({ ticks, line, rows }: Fenced): number | undefined {
 class Outline {
   readonly sections: Section[] = [];
   readonly #blocks: readonly string[];
+  readonly #namedBlocks: readonly string[];
   readonly #findings: ProblemCollector;
   #fenced: Fenced | undefined;
   #prose: { readonly line: number; readonly rows: string[] } | undefined;
 
-  constructor(blocks: readonly string[], findings: ProblemCollector) {
+  constructor(blocks: readonly string[], findings: ProblemCollector, namedBlocks: readonly string[]) {
     this.#blocks = blocks;
+    this.#namedBlocks = namedBlocks;
     this.#findings = findings;
   }
 
   read(row: string, line: number): void {
     const { ticks, word = "" } = FENCE.exec(row.length > MAX_FENCE_LENGTH ? "" : row)?.groups ?? {};
-    const tag = word.trim().toLowerCase();
+    const firstWord = word.split(/\s/, 1)[0]?.toLowerCase() ?? "";
+    const name = this.#namedBlocks.includes(firstWord) ? word.slice(firstWord.length).trim() : undefined;
+    const tag = name === undefined ? word.trim().toLowerCase() : firstWord;
     const fenced = this.#fenced;
     if (fenced !== undefined) {
       if (ticks?.startsWith(fenced.ticks) && tag === "") this.#close();
       else if (ticks !== undefined && fenced.ticks.length <= ticks.length && this.#blocks.includes(tag)) {
         // Another lesson block starts here, so the current one lacks its closing fence.
         this.end();
-        this.#fenced = { ticks, word: tag, line, rows: [] };
+        this.#fenced = { ticks, word: tag, name, line, rows: [] };
       } else fenced.rows.push(row);
       return;
     }
     const title = HEADING.exec(row)?.groups?.["title"];
-    if (ticks !== undefined) this.#open({ ticks, word: tag, line, rows: [] });
+    if (ticks !== undefined) this.#open({ ticks, word: tag, name, line, rows: [] });
     else if (title === undefined) this.#appendProse(row, line);
     else {
       this.#endProse();
@@ -143,9 +150,10 @@ class Outline {
 
   #close(): void {
     if (this.#fenced === undefined) return;
-    const { ticks, word, line, rows } = this.#fenced;
+    const { ticks, word, name, line, rows } = this.#fenced;
     this.#fenced = undefined;
-    if (this.#blocks.includes(word)) this.#add({ block: word, text: rows.join("\n"), line: line + 1 });
+    if (this.#blocks.includes(word))
+      this.#add({ block: word, ...(name !== undefined && { name }), text: rows.join("\n"), line: line + 1 });
     else for (const [i, row] of [ticks, ...rows, ticks].entries()) this.#appendProse(row, line + i);
   }
 
@@ -171,14 +179,16 @@ class Outline {
 /**
  * @param first the line number of the first row
  * @param blocks the known block types; other blocks are display-only code
+ * @param namedBlocks those of them that are followed by a name
  */
 export function readOutline(
   rows: readonly string[],
   first: number,
   blocks: readonly string[],
   findings: ProblemCollector,
+  namedBlocks: readonly string[] = [],
 ): readonly Section[] {
-  const outline = new Outline(blocks, findings);
+  const outline = new Outline(blocks, findings, namedBlocks);
   for (const [i, row] of rows.entries()) outline.read(row, first + i);
   outline.end();
   return outline.sections;

@@ -42,6 +42,17 @@ export interface Problems {
   /** An incident is one step, with checks. */
   readonly "incident-shape": object;
   readonly "no-steps": object;
+  // Only in labs.
+  readonly "no-tasks": object;
+  readonly "task-id": { readonly id: string };
+  readonly "task-id-twice": { readonly id: string };
+  readonly "no-test": object;
+  readonly "no-expectation": object;
+  readonly "second-apply": object;
+  readonly "not-in-test": { readonly text: string; readonly word: string };
+  readonly "block-twice": { readonly block: string };
+  readonly "misplaced-block": { readonly block: string; readonly belongsInTask: boolean };
+  readonly "file-name": { readonly block: string; readonly name: string };
   // Only in decks.
   readonly "no-heading": object;
   readonly "repeated-block": { readonly block: string };
@@ -56,7 +67,7 @@ export interface Problems {
   readonly "command-in-step": { readonly text: string };
   readonly "second-code": object;
   readonly "too-many": {
-    readonly what: "slides" | "steps" | "answers" | "objects" | "days";
+    readonly what: "slides" | "steps" | "answers" | "objects" | "days" | "tasks";
     readonly most: number;
   };
   /** Lengths are in characters. */

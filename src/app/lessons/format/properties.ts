@@ -74,7 +74,13 @@ export const PROPERTIES = {
     /** The first pod that received the request, excluding ingress controllers. */
     pod: "text",
   },
-  users: { ok: "number", rate: "number" },
+  users: {
+    ok: "number",
+    rate: "number",
+    /** The requests that have failed since the step began. Unlike `ok`, this is not rounded. */
+    failed: "number",
+  },
+  cluster: { settled: "yes or no" },
   etcd: {
     members: "number",
     alive: "number",
@@ -153,7 +159,7 @@ export function subjectsOf(kind: string | undefined, name: string): readonly Sub
   if (kind !== undefined) return isSubject(kind) && hasName(kind) ? [kind] : [];
   if (name === "you") return [name, "workload"];
   // A workload with one of these names takes precedence.
-  if (name === "request" || name === "masters") return ["workload", name];
+  if (name === "request" || name === "masters" || name === "cluster") return ["workload", name];
   if (isSubject(name) && !hasName(name)) return [name];
   if (/^(?:master|worker)-\d+$/.test(name)) return ["machine"];
   return name.startsWith("{") ? ["pod", "machine", "workload"] : ["workload"];

@@ -30,8 +30,8 @@ export type LessonParseResult =
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
 /** Length limits, in characters. They keep a lesson readable in a few minutes, and bound the parsing time. */
-const MAX_FILE_LENGTH = 100_000;
-const MAX_TEXT_LENGTH = 8000;
+export const MAX_FILE_LENGTH = 100_000;
+export const MAX_TEXT_LENGTH = 8000;
 
 /** Parsers by block type. Each type may appear once per step. */
 const BLOCKS = {
@@ -179,7 +179,7 @@ function splitCheck(item: string): { readonly text: string; readonly condition: 
   return { text: text.slice(0, begin).trim(), condition: text.slice(begin + 1, end) };
 }
 
-function readChecks(text: string, first: number, findings: ProblemCollector): readonly Check[] {
+export function readChecks(text: string, first: number, findings: ProblemCollector): readonly Check[] {
   const { items } = readList(text, first);
   if (items.length === 0) findings.add(first, "no-condition", { text });
   return items.flatMap(({ text: item, line }): Check[] => {

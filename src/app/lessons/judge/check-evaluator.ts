@@ -51,7 +51,7 @@ export function valueOf(value: Value, context: CheckContext, left?: Value): Prop
     case "before":
       return left === undefined ? undefined : valueOf(left, { ...context, scene: context.begin });
     case "line":
-      return context.outputOf(withNames(value.line, context.names));
+      return context.outputOf(withNames(value.line, context.names))?.trim();
   }
 }
 

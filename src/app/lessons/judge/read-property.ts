@@ -21,6 +21,7 @@ import {
   successfulScalings,
   type LearnerCommand,
 } from "./learner-commands";
+import { isSettled } from "./settled";
 
 export type PropertyValue = string | number | boolean | undefined;
 
@@ -235,8 +236,13 @@ const USERS: Kind<"users", object> = {
     ok: (_, { scene }) =>
       scene.traffic.okShare < 0 ? undefined : Math.round(scene.traffic.okShare * 1000) / 10,
     rate: (_, { scene }) => scene.traffic.requestsPerSecond,
+    // `before` and moves read a single scene, and see the total.
+    failed: (_, { scene, begin }) =>
+      (scene.traffic.failures ?? 0) - (scene === begin ? 0 : (begin.traffic.failures ?? 0)),
   },
 };
+
+const CLUSTER: Kind<"cluster", object> = { find: one, read: { settled: (_, { scene }) => isSettled(scene) } };
 
 const SCHEDULER: Kind<"scheduler", object> = {
   find: one,
@@ -297,6 +303,7 @@ const KINDS: Readonly<Record<Subject, AnyKind>> = {
   claim: CLAIM,
   request: REQUEST,
   users: USERS,
+  cluster: CLUSTER,
   etcd: ETCD,
   masters: MASTERS,
   scheduler: SCHEDULER,

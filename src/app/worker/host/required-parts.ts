@@ -63,6 +63,8 @@ function partsOfRequest(request: Exclude<PageRequest, ManifestRequest | FolderCh
       return ["sessions", "scenarios", "checklist", ...SIMULATION_PARTS];
     case "test-controller":
       return ["controller-tests", ...SIMULATION_PARTS];
+    case "test-lab":
+      return ["sessions", "checklist", ...FOLDER_PARTS];
     case "request":
       return isEagerApiRequest(request.request) ? [] : SIMULATION_PARTS;
     case "command":

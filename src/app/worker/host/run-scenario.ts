@@ -4,7 +4,7 @@ import { reportFault } from "../report-fault";
 import type { FromWorker, ScenarioResult, PageRequest } from "../protocol/protocol";
 import { RequestError } from "./request-error";
 
-export type ScenarioRequest = Extract<PageRequest, { t: "future" }>;
+type ScenarioRequest = Extract<PageRequest, { t: "future" }>;
 
 /** Minimum wall time between progress messages. */
 const PROGRESS_MS = 100;

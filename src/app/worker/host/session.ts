@@ -12,8 +12,9 @@ import { HistoryPublisher } from "./history-publisher";
 import { ExternalClients } from "./clients";
 import { ClassSync } from "./class-sync";
 import type { FrameRecorder } from "./frame-recorder";
+import { runLabTest } from "./run-lab-test";
 import { runTestRequest } from "./run-controller-test";
-import { runScenarioRequest, type ScenarioRequest } from "./run-scenario";
+import { runScenarioRequest } from "./run-scenario";
 import { FastForward, SLICE_MS } from "./fast-forward";
 import type {
   WorkerApiResponse,
@@ -81,8 +82,8 @@ export class Session {
   readonly #navigator: HistoryNavigator;
   readonly background: BackgroundReplay;
   readonly #classSync: ClassSync;
-  readonly #runTest: (request: Parameters<typeof runTestRequest>[0]) => unknown;
-  readonly #runScenario: (request: ScenarioRequest) => unknown;
+  readonly #clock: () => number;
+  readonly #post: (news: SessionNotification) => void;
 
   constructor(clock: () => number, post: (news: SessionNotification) => void = () => {}) {
     this.#terminals = new TerminalManager({
@@ -101,8 +102,8 @@ export class Session {
     this.#fastForward = new FastForward(clock, this.pacer);
     const acted = (): void => this.acted();
     this.#classSync = new ClassSync(this.#navigator, { pacer: this.pacer, clock, post, acted });
-    this.#runTest = (request) => runTestRequest(request, clock, post);
-    this.#runScenario = (request) => runScenarioRequest(request, clock, post);
+    this.#clock = clock;
+    this.#post = post;
   }
 
   /** Virtual time of the cluster; undefined while there is none. */
@@ -307,8 +308,12 @@ export class Session {
     alone: () => undefined,
 
     // Sent only to scenario workers.
-    "test-controller": (request) => this.#runTest(request),
-    future: (request) => this.#runScenario(request),
+    "test-controller": (request) => runTestRequest(request, this.#clock, this.#post),
+    "test-lab": (request, reply) => {
+      runLabTest(request, this.#clock, this.#post, reply);
+      return DEFERRED;
+    },
+    future: (request) => runScenarioRequest(request, this.#clock, this.#post),
   };
 
   /** Runs one tick of `wallMs` wall time. @returns whether virtual time advanced */

@@ -17,6 +17,7 @@ import type { ObjectsQuery } from "../../../scene/objects/types";
 import type { SequenceQuery } from "../../../scene/sequence/types";
 import type { SandboxMessage } from "./sandbox";
 import type { ControllerTestRequest } from "./controller-test";
+import type { LabTestRequest } from "./lab-test";
 import type { FolderChangesRequest, WithFolders } from "./folders";
 import type { ManifestRequest } from "./manifests";
 import type { CompletionRequest, TerminalEvent } from "./terminal";
@@ -276,9 +277,7 @@ export type PageRequest =
       /** Overrides the session's seed. */
       readonly seed?: number;
     }
-  | ControllerTestRequest
-  | ManifestRequest
-  | FolderChangesRequest
+  | (ControllerTestRequest | LabTestRequest | ManifestRequest | FolderChangesRequest)
   /** History, its hash and the virtual time, for sharing and for tests of determinism. */
   | { readonly t: "history" };
 

@@ -1,12 +1,13 @@
 /** Runs commands in the lesson's own shell session, for scripted moves and for checks that call `kubectl`. */
 import { LESSON_SESSION } from "../../../../shared/contracts/shell-sessions";
 import { EVIDENCE_SESSION } from "../../../../shared/contracts/shell-sessions";
+import type { LineResult, MoveMode } from "../../../lessons/judge/run-moves";
 import { demonstrate } from "../session/demonstration";
 import { onSessionReset } from "../session/session-reset";
 import { send, type Origin } from "../session/session-transport";
 import { onTerminalEvent } from "../session/terminal-events";
 
-export { LESSON_SESSION };
+export { LESSON_SESSION, type LineResult, type MoveMode };
 const WIDTH = 160;
 const MAX_OUTPUT_CHARS = 4000;
 /** Virtual microseconds after which a check reruns its command. */
@@ -56,15 +57,6 @@ export const lastLearnerOutput = (): string => learnerOutput;
 
 /** Commands run one at a time. */
 let queue: Promise<unknown> = Promise.resolve();
-
-/** Exit code and output of a command. */
-export interface LineResult {
-  readonly code: number;
-  readonly printed: string;
-}
-
-/** `shown` echoes commands and their output in the page's terminal. `setup` keeps them out of the user's actions. */
-export type MoveMode = "hidden" | "shown" | "setup";
 
 export const originOf = (mode: MoveMode): Origin => (mode === "setup" ? "lesson" : "move");
 

@@ -1,30 +1,25 @@
-/** Executes scripted moves: on the stage for a lesson or a figure, and in the background for a slide. */
+/** Executes scripted moves on the stage, for a lesson or a figure. */
 import { moveMessages } from "../../../i18n/moves";
-import type { Condition } from "../../../lessons/format/condition";
-import { workloadToDeleteFrom, type Move } from "../../../lessons/format/move";
-import { moveCommand } from "../../../lessons/judge/move-command";
-import type { PropertyValue } from "../../../lessons/judge/read-property";
+import type { Move } from "../../../lessons/format/move";
+import type { Names } from "../../../lessons/judge/check-evaluator";
 import {
-  addName,
-  holds,
-  valueOf,
-  withNames,
-  type CheckContext,
-  type Names,
-} from "../../../lessons/judge/check-evaluator";
-import type { Command, HistoryEntry, Scene } from "../../../worker/protocol/protocol";
+  executeMoves,
+  isAction,
+  LESSON_WAIT_TIMEOUT,
+  SECOND,
+  type MoveFailure,
+  type MoveMode,
+  type MoveSession,
+  type MovesOutcome,
+} from "../../../lessons/judge/run-moves";
 import { currentScene, useCluster } from "../scene/cluster-store";
 import { fromSnapshot, type MutableScene } from "../scene/indexed-scene";
 import { knownHistory } from "../session/session-history";
 import { send, traceRequest } from "../session/session-transport";
 import { runToTime } from "../playback/controls";
-import { cachedOutputOf, originOf, typeLine, type LineResult, type MoveMode } from "./lesson-shell";
+import { cachedOutputOf, originOf, typeLine } from "./lesson-shell";
 
-export const SECOND = 1_000_000;
-/** Timeout for a lesson's waits, in virtual time. */
-export const LESSON_WAIT_TIMEOUT = 20 * 60 * SECOND;
-
-export const isAction = ({ kind }: Move): boolean => kind === "typed" || kind === "done";
+export { isAction, LESSON_WAIT_TIMEOUT, SECOND, type MoveFailure, type MoveSession, type MovesOutcome };
 
 /** A snapshot of the current scene that later frames do not change. */
 export function sceneNow(): MutableScene {
@@ -52,21 +47,6 @@ export async function passTime(
   return reached();
 }
 
-/** The cluster that moves act on. */
-export interface MoveSession {
-  readonly scene: () => Scene;
-  readonly history: () => readonly HistoryEntry[];
-  readonly typeLine: (line: string, mode: MoveMode) => Promise<LineResult>;
-  /** Rejects if the cluster refuses the command. A traced request runs until it ends. */
-  readonly apply: (command: Command, mode: MoveMode) => Promise<unknown>;
-  /** The latest output of a command that a condition reads; undefined until it has run. */
-  readonly outputOf: (line: string, time: number) => string | undefined;
-  readonly wait: (duration: number, shouldContinue: () => boolean) => Promise<unknown>;
-  readonly waitUntil: typeof passTime;
-  /** Called as a `wait until` ends, with the move's position. */
-  readonly onReached?: (condition: Condition, context: CheckContext, index: number) => void;
-}
-
 export const stageSession = (waitUntil = passTime): MoveSession => ({
   ...{ scene: sceneNow, history: knownHistory, outputOf: cachedOutputOf, typeLine, waitUntil },
   apply: (command, mode) =>
@@ -76,24 +56,7 @@ export const stageSession = (waitUntil = passTime): MoveSession => ({
   wait: (duration, shouldContinue) => waitUntil(duration, () => false, shouldContinue),
 });
 
-/** `index` is the move's position. */
-export type MoveFailure = { readonly index: number } &
-  /** `said` is the terminal output or the cluster's error message. */
-  (
-    | { readonly kind: "failed"; readonly move: string; readonly said: string }
-    /** Timed out waiting for a condition. */
-    | { readonly kind: "vain"; readonly condition: Condition; readonly now: PropertyValue }
-    /** A `let` found no value to bind. */
-    | { readonly kind: "nameless"; readonly name: string }
-  );
-
-/** The variable bindings after the moves, and any failures. */
-export interface MovesOutcome {
-  readonly names: Names;
-  readonly failures: readonly MoveFailure[];
-}
-
-/** Runs the moves in order, continuing after failures, until `shouldContinue` returns false. */
+/** Like `executeMoves`, on the stage by default, and with each failure in words. */
 export async function runMoves(
   moves: readonly Move[],
   known: Names,
@@ -101,64 +64,10 @@ export async function runMoves(
   mode: MoveMode = "hidden",
   session: MoveSession = stageSession(),
 ): Promise<MovesOutcome> {
-  let names = known;
-  const failures: MoveFailure[] = [];
-  const sight = () => {
-    const scene = session.scene();
-    return { begin: scene, scene, names, outputOf: (line: string) => session.outputOf(line, scene.time) };
-  };
-  for (const [index, move] of moves.entries()) {
-    if (!shouldContinue()) break;
-    switch (move.kind) {
-      case "typed": {
-        const line = withNames(move.line, names);
-        const { code, printed } = await session.typeLine(line, mode);
-        if (code !== 0) failures.push({ index, kind: "failed", move: line, said: printed });
-        break;
-      }
-      case "done": {
-        const text = withNames(move.text, names);
-        const refused = await tryAction(text, mode, session);
-        if (refused !== undefined) failures.push({ index, kind: "failed", move: text, said: refused });
-        break;
-      }
-      case "wait":
-        await session.wait(move.seconds * SECOND, shouldContinue);
-        break;
-      case "until": {
-        const { condition } = move;
-        const isReached = await session.waitUntil(
-          LESSON_WAIT_TIMEOUT,
-          () => holds(condition, sight()),
-          shouldContinue,
-        );
-        if (isReached) session.onReached?.(condition, sight(), index);
-        else if (shouldContinue())
-          failures.push({ index, kind: "vain", condition, now: valueOf(condition.left, sight()) });
-        break;
-      }
-      case "let": {
-        const { value: from } = move;
-        const value =
-          from.kind === "line"
-            ? (await session.typeLine(withNames(from.line, names), mode === "shown" ? "hidden" : mode))
-                .printed
-            : valueOf(from, sight());
-        if (value === undefined) failures.push({ index, kind: "nameless", name: move.name });
-        names = addName(names, move.name, value);
-      }
-    }
-  }
-  return { names, failures };
-}
-
-/** Runs a stage action and returns its error message, or undefined on success. */
-async function tryAction(text: string, mode: MoveMode, session: MoveSession): Promise<string | undefined> {
-  const command = moveCommand(text, session.scene(), session.history());
-  const workload = workloadToDeleteFrom(text);
-  if (!command) return workload && moveMessages().noPodToDelete(workload);
-  return session.apply(mode === "setup" ? { ...command, setup: true } : command, mode).then(
-    () => undefined,
-    (error: unknown) => (error instanceof Error ? error.message : String(error)),
-  );
+  const { names, failures } = await executeMoves(moves, known, session, mode, shouldContinue);
+  const inWords = (failure: MoveFailure): MoveFailure =>
+    failure.kind === "failed" && failure.workload !== undefined
+      ? { ...failure, said: moveMessages().noPodToDelete(failure.workload) }
+      : failure;
+  return { names, failures: failures.map(inWords) };
 }

@@ -2,7 +2,7 @@
 import { insideMessages } from "../../../../i18n/inside";
 import { exactSpanText } from "../../../../i18n/units";
 import type { PacketAddresses, RequestTrace, TraceHop } from "../../../../../shared/contracts/request-trace";
-import { hopText, type HopText, type NameOf } from "./hop-text";
+import { hopText, type HopText, type NameOf } from "../../../../i18n/hop-text";
 
 export interface RequestStop extends HopText {
   /** The stop's hop. Absent for the final stop, which shows the response. */

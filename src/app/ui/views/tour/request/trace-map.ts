@@ -7,7 +7,7 @@ import type { PodView, Scene } from "../../../../worker/protocol/protocol";
 import { entityMark, symbolMark } from "../../../core/navigation/entity-mark";
 import type { Explained, RequestPath } from "../../../core/settings/ui-store";
 import { endsCall } from "../../../../../shared/contracts/ends-call";
-import type { NameOf } from "./hop-text";
+import type { NameOf } from "../../../../i18n/hop-text";
 
 interface Place {
   /** The id to highlight. */

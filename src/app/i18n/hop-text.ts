@@ -1,9 +1,9 @@
 /** The name, title, caption and facts of each kind of hop. */
-import type { CaptionText } from "../../../../i18n/captions";
-import type { InsideMessages } from "../../../../i18n/en/inside/messages";
-import { insideMessages } from "../../../../i18n/inside";
-import { denialReason } from "../../../../i18n/policy-denial";
-import { spanText } from "../../../../i18n/units";
+import type { CaptionText } from "./captions";
+import type { InsideMessages } from "./en/inside/messages";
+import { insideMessages } from "./inside";
+import { denialReason } from "./policy-denial";
+import { spanText } from "./units";
 import type {
   DnsHop,
   IngressHop,
@@ -13,8 +13,8 @@ import type {
   RouteHop,
   ServiceHop,
   TraceHop,
-} from "../../../../../shared/contracts/request-trace";
-import { baseName } from "../../../../../shared/text/path";
+} from "../../shared/contracts/request-trace";
+import { baseName } from "../../shared/text/path";
 
 type Messages = InsideMessages["request"];
 

@@ -1,0 +1,144 @@
+/** Words the failure of a lab's test, for the page and the command. All texts are plain, unless they say otherwise. */
+import type { RequestTrace } from "../../shared/contracts/request-trace";
+import { shorten } from "../../shared/text/shorten";
+import type { Cause, Failure, RunResult, SubmissionProblem, TaskResult, TestRun } from "../labs/results";
+import type { Lab, LabTest } from "../lessons/format/lab";
+import { withNames } from "../lessons/judge/check-evaluator";
+import type { MoveFailure } from "../lessons/judge/run-moves";
+import { labResults as english, type LabResultMessages } from "./en/lab-results";
+import { clusterProblemText, faultText } from "./files";
+import { hopText } from "./hop-text";
+import { moveMessages } from "./moves";
+import { activeTranslations, exactSpanText } from "./text";
+
+const MAX_QUOTED_CHARS = 300;
+
+const messages = (): LabResultMessages => activeTranslations?.labResults ?? english;
+
+const quoted = (text: string): string => shorten(text.trim().replaceAll(/\s+/g, " "), MAX_QUOTED_CHARS);
+const sentence = (text: string): string => (text === "" || /[.?!]["“]?$/.test(text) ? text : `${text}.`);
+const joined = (sentences: readonly (string | false | undefined)[]): string =>
+  [...new Set(sentences.flatMap((text) => (text ? sentence(text) : [])))].join(" ");
+
+export interface FailureText {
+  /** The label of the expectation that failed, in the lab's Markdown; "" for any other failure. */
+  readonly expectation: string;
+  readonly observed: string;
+  /** "" if the cluster names none. */
+  readonly cause: string;
+}
+
+function submissionText(problem: SubmissionProblem): string {
+  const words = messages().submission;
+  switch (problem.type) {
+    case "too-large":
+      return words.tooLarge(Math.ceil(problem.bytes / 1024));
+    case "invalid":
+      return words.atLine(
+        problem.problem.file,
+        problem.problem.line,
+        faultText(problem.problem.fault, false),
+      );
+    case "rejected":
+      return quoted(problem.message);
+    case "too-much-work":
+      return words.tooMuchWork;
+    case "timeout":
+      return words.timeout(problem.seconds);
+    case "internal":
+      return words.internal(quoted(problem.message));
+  }
+}
+
+function moveText(failure: MoveFailure): string {
+  const words = moveMessages();
+  if (failure.kind === "vain") return words.timedOut(failure.condition.text);
+  if (failure.kind === "nameless") return words.noValue(failure.name);
+  const reason =
+    failure.workload === undefined ? quoted(failure.said) : words.noPodToDelete(failure.workload);
+  return sentence(words.failed(quoted(failure.move.split("\n", 1)[0] ?? ""), reason));
+}
+
+const withoutDefault = (name: string): string => name.replace(/^default\//, "");
+
+function requestText({ from, url, ok, status, hops }: RequestTrace): string {
+  const pod = hops.findLast((hop) => hop.kind === "pod")?.pod;
+  const outcome = { status, pod: pod && withoutDefault(pod), ok };
+  return messages().request({ from: from === "users" ? undefined : withoutDefault(from), url, ...outcome });
+}
+
+function traceCause({ hops, failedHop = -1, check }: RequestTrace): string {
+  const hop = hops[failedHop];
+  const caption = hop && hopText(hop, withoutDefault).caption;
+  return joined([caption?.sentence, caption?.more, check && messages().check(check)]);
+}
+
+function causeText({ trace, usersError, problems }: Cause): string {
+  const ofTrace = trace ? traceCause(trace) : "";
+  // A request that should have failed has no cause among the cluster's problems.
+  if (trace?.ok) return "";
+  return joined([
+    ofTrace || (usersError && messages().lastError(usersError)),
+    ...problems.filter(({ link }) => !ofTrace || !link).map((problem) => clusterProblemText(problem, false)),
+  ]);
+}
+
+function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: LabTest | undefined): string {
+  const { observed, expected, elapsed, cause } = failure;
+  const step = test?.steps[failure.step];
+  if (step?.kind !== "expectation") return "";
+  const { left, comparison, when } = step.condition;
+  const words = messages();
+  const property = left.kind === "read" ? `${withNames(left.name, failure.names)}.${left.property}` : "";
+  const describe = (): string => {
+    if (cause.missing) return words.missing(cause.missing.name, cause.missing.near);
+    if (property.startsWith("request.") && cause.trace) return requestText(cause.trace);
+    if (property === "users.failed") return words.failedRequests(Number(observed));
+    if (property === "users.ok") return words.served(typeof observed === "number" ? observed : undefined);
+    if (left.kind === "line") return words.printed(quoted(String(observed ?? "")));
+    return words.value(property, observed, comparison, expected);
+  };
+  const isTimed = when.kind !== "now" && elapsed !== undefined && elapsed > 0;
+  return isTimed ? words.after(exactSpanText(elapsed), describe()) : describe();
+}
+
+const testOf = ({ tasks }: Lab, run: TestRun): LabTest | undefined =>
+  tasks.find(({ id }) => id === run.task)?.tests[run.test];
+
+/** The name of a repetition, such as `worker-2 loses power`; "" for a test that does not repeat. */
+export const runTitle = (lab: Lab, run: TestRun): string =>
+  withNames(testOf(lab, run)?.repetition?.title ?? "", run.names);
+
+/** @returns undefined if the run has passed */
+export function failureText(lab: Lab, run: RunResult): FailureText | undefined {
+  const { failure } = run;
+  switch (failure?.kind) {
+    case undefined:
+      return undefined;
+    case "submission":
+      return { expectation: "", observed: submissionText(failure.problem), cause: "" };
+    case "setup":
+      return { expectation: "", observed: messages().setup(moveText(failure.failure)), cause: "" };
+    case "move":
+      return { expectation: "", observed: moveText(failure.failure), cause: causeText(failure.cause) };
+    case "expectation": {
+      const test = testOf(lab, run);
+      const step = test?.steps[failure.step];
+      return {
+        expectation: step?.kind === "expectation" ? withNames(step.text, run.names) : "",
+        observed: observedText(failure, test),
+        cause: causeText(failure.cause),
+      };
+    }
+  }
+}
+
+/** A task's first failure in one line, for the command and a table; "" if the task has passed. */
+export function taskMessage(lab: Lab, { runs }: TaskResult): string {
+  const run = runs.find(({ failure }) => failure);
+  const text = run && failureText(lab, run);
+  if (!text) return "";
+  const title = run.failure?.kind === "move" || run.failure?.kind === "expectation" ? runTitle(lab, run) : "";
+  const unmet = text.expectation && messages().unmet(text.expectation.replaceAll("`", ""));
+  return joined([title, unmet, text.observed, text.cause]);
+}

@@ -1,0 +1,120 @@
+/** Evaluates the expectations of one run, each with its timing, and keeps the first that fails. */
+import type { Scene } from "../../scene/model/scene";
+import type { Condition } from "../lessons/format/condition";
+import { holds, valueOf, type CheckContext, type Names } from "../lessons/judge/check-evaluator";
+import { SECOND } from "../lessons/judge/run-moves";
+import { causeOf, readsSubject } from "./cause";
+import type { Failure } from "./results";
+import type { Instant, TestCluster } from "./test-cluster";
+
+/** The pause before a `within` repeats its request. */
+const RETRY_INTERVAL = SECOND;
+const MAX_OBSERVED_CHARS = 300;
+
+interface Expectation {
+  readonly step: number;
+  readonly condition: Condition;
+  readonly names: Names;
+  readonly begin: Scene;
+}
+
+interface Violation extends Expectation {
+  readonly context: CheckContext;
+  readonly instant: Instant;
+  readonly elapsed: number | undefined;
+}
+
+export class Expectations {
+  readonly #session: TestCluster;
+  readonly #invariants: Expectation[] = [];
+  #begin: Scene;
+  #actedAt: number | undefined;
+  #violation: Violation | undefined;
+
+  constructor(session: TestCluster) {
+    this.#session = session;
+    this.#begin = { ...session.scene() };
+    session.onPoll = () => this.checkInvariants();
+  }
+
+  /** Counts and `before` refer to this moment, unless they are part of an `always` or a `for`. */
+  restart(): void {
+    this.#begin = { ...this.#session.scene() };
+    this.#actedAt = undefined;
+  }
+
+  /** Deadlines count from this moment. */
+  onAction(): void {
+    this.#actedAt = this.#session.now.time;
+  }
+
+  /** @returns false once any expectation has failed */
+  checkInvariants(): boolean {
+    return !this.#violation && this.#invariants.every((invariant) => this.#check(invariant));
+  }
+
+  /** Advances time as far as the expectation needs. */
+  expect(step: number, condition: Condition, names: Names): void {
+    const { when } = condition;
+    const isLasting = when.kind === "always" || when.kind === "for";
+    const expectation = {
+      step,
+      condition,
+      names,
+      begin: isLasting ? { ...this.#session.scene() } : this.#begin,
+    };
+    if (when.kind === "within") return this.#expectWithin(expectation, when.seconds * SECOND);
+    if (!this.#check(expectation) || !isLasting) return;
+    this.#invariants.push(expectation);
+    if (when.kind !== "for") return;
+    this.#session.advance(when.seconds * SECOND);
+    this.checkInvariants();
+    this.#invariants.pop();
+  }
+
+  #expectWithin(expectation: Expectation, duration: number): void {
+    const session = this.#session;
+    const deadline = (this.#actedAt ?? session.now.time) + duration;
+    const isMet = (): boolean => holds(expectation.condition, this.#contextOf(expectation));
+    const request = readsSubject(expectation.condition, "request") ? session.scene().lastTrace : undefined;
+    if (request === undefined) session.advanceUntil(deadline - session.now.time, isMet);
+    else
+      while (!isMet() && session.now.time < deadline && this.checkInvariants()) {
+        session.advance(Math.min(RETRY_INTERVAL, deadline - session.now.time));
+        // The client may be gone.
+        if (!session.cluster.apply({ type: "trace-request", from: request.from, url: request.url }).ok) break;
+        session.cluster.tracer.finishCommand();
+      }
+    this.#check(expectation);
+  }
+
+  #contextOf({ begin, names }: Expectation): CheckContext {
+    return { begin, names, scene: this.#session.scene(), outputOf: this.#session.outputOf };
+  }
+
+  #check(expectation: Expectation): boolean {
+    const outputs = new Map<string, string>();
+    const context = {
+      ...this.#contextOf(expectation),
+      // The message must quote the output that failed.
+      outputOf: (line: string) =>
+        outputs.set(line, outputs.get(line) ?? this.#session.outputOf(line)).get(line),
+    };
+    if (holds(expectation.condition, context)) return true;
+    const instant = this.#session.now;
+    const elapsed = this.#actedAt === undefined ? undefined : instant.time - this.#actedAt;
+    this.#violation ??= { ...expectation, context, instant, elapsed };
+    return false;
+  }
+
+  /** The first failure, and its instant. Finding its cause may advance the cluster. */
+  conclude(): { readonly failure: Failure; readonly instant: Instant } | undefined {
+    if (this.#violation === undefined) return undefined;
+    const { step, condition, names, context, instant, elapsed } = this.#violation;
+    const value = valueOf(condition.left, context);
+    const observed = typeof value === "string" ? value.slice(0, MAX_OBSERVED_CHARS) : value;
+    const expected = valueOf(condition.right, context, condition.left);
+    const cause = causeOf(condition, context, this.#session);
+    return { failure: { kind: "expectation", step, names, observed, expected, elapsed, cause }, instant };
+  }
+}

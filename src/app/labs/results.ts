@@ -1,0 +1,90 @@
+/** The requests and results of a lab's tests, as plain data in no language. `i18n/lab-results.ts` words them. */
+import type { Problem } from "../../scene/model/problems";
+import type { ManifestFile, ManifestProblem } from "../../shared/contracts/manifests";
+import type { RequestTrace } from "../../shared/contracts/request-trace";
+import type { Lab, TestStep } from "../lessons/format/lab";
+import type { Names } from "../lessons/judge/check-evaluator";
+import type { PropertyValue } from "../lessons/judge/read-property";
+import type { MoveFailure } from "../lessons/judge/run-moves";
+
+/** The limit of a lab's folder, in bytes of UTF-8. */
+export const MAX_SUBMISSION_BYTES = 256 * 1024;
+
+/** One `test` block of a task, or one repetition of it. Each runs on a fresh cluster. */
+export interface TestRun {
+  readonly task: string;
+  /** The index among the task's tests. */
+  readonly test: number;
+  /** The placeholders of its repetition. */
+  readonly names: Names;
+}
+
+export interface RunRequest extends Pick<Lab, "cluster" | "setup"> {
+  readonly steps: readonly TestStep[];
+  readonly names: Names;
+  readonly files: readonly ManifestFile[];
+}
+
+/** A reason that fails every task. */
+export type SubmissionProblem =
+  | { readonly type: "too-large"; readonly bytes: number }
+  | { readonly type: "invalid"; readonly problem: ManifestProblem }
+  | { readonly type: "rejected"; readonly message: string }
+  /** The simulation needed more events than a test may use. */
+  | { readonly type: "too-much-work" }
+  /** A run made no progress for this long, in real time. */
+  | { readonly type: "timeout"; readonly seconds: number }
+  | { readonly type: "internal"; readonly message: string };
+
+/** The cluster's own explanation of a failure. */
+export interface Cause {
+  /** The object that a condition names, if it does not exist. `near` is a similar name, or "". */
+  readonly missing?: { readonly name: string; readonly near: string } | undefined;
+  /** The request that a condition reads, or one like the users' failing ones. */
+  readonly trace?: RequestTrace | undefined;
+  /** The latest error of the users, if a condition reads their requests. */
+  readonly usersError?: string | undefined;
+  /** Worst first. */
+  readonly problems: readonly Problem[];
+}
+
+/** `step` is an index into the test's steps. */
+export type Failure =
+  | { readonly kind: "submission"; readonly problem: SubmissionProblem }
+  /** The lab is at fault, and not the student. */
+  | { readonly kind: "setup"; readonly failure: MoveFailure }
+  | { readonly kind: "move"; readonly step: number; readonly failure: MoveFailure; readonly cause: Cause }
+  | {
+      readonly kind: "expectation";
+      readonly step: number;
+      /** The placeholders at that time, for the expectation's label. */
+      readonly names: Names;
+      readonly observed: PropertyValue;
+      readonly expected: PropertyValue;
+      /** Virtual µs since the latest action began; undefined before the first. */
+      readonly elapsed: number | undefined;
+      readonly cause: Cause;
+    };
+
+export interface RunOutcome {
+  /** Undefined if the run has passed. */
+  readonly failure: Failure | undefined;
+  /** A session file that ends at the moment of the failure. Only for a failed move or expectation. */
+  readonly session?: string | undefined;
+}
+
+export interface RunResult extends TestRun, RunOutcome {}
+
+export interface TaskResult {
+  readonly id: string;
+  readonly passed: boolean;
+  /** In the lab's order. Skipped runs are absent. */
+  readonly runs: readonly RunResult[];
+}
+
+/** Runs one request in a worker or a thread. */
+export type RunExecutor = (request: RunRequest) => Promise<RunOutcome>;
+
+export const rejection = (problem: SubmissionProblem): RunOutcome => ({
+  failure: { kind: "submission", problem },
+});

@@ -1,0 +1,151 @@
+/** A cluster in this thread, on which moves run. It acts only through commands, so its history replays. */
+import type { Cluster } from "../../cluster/cluster";
+import type { Command, HistoryEntry } from "../../cluster/commands";
+import { sessionOf, writeSession } from "../../cluster/history/saved-session";
+import type { Scene } from "../../scene/model/scene";
+import { SceneBuilder } from "../../scene/scene-builder";
+import { LESSON_SESSION } from "../../shared/contracts/shell-sessions";
+import { SECOND, type LineResult, type MoveMode, type MoveSession } from "../lessons/judge/run-moves";
+
+/** Terminal columns. Wide, so that no program cuts or wraps its lines. */
+const WIDTH = 160;
+const LINE_TIMEOUT = 5 * 60 * SECOND;
+/** A condition's command must not use up a deadline. */
+const READ_TIMEOUT = 10 * SECOND;
+const INTERRUPT_TIMEOUT = 5 * SECOND;
+const MAX_OUTPUT_CHARS = 1_000_000;
+/** Conditions are evaluated at this interval of virtual time. */
+export const POLL_INTERVAL = SECOND / 2;
+/** A condition's command is repeated after this long. */
+const OUTPUT_TTL = 2 * SECOND;
+
+export type LineOptions = Pick<Extract<Command, { type: "shell" }>, "setup" | "hidden" | "folders">;
+
+/** An instant of the history. */
+export interface Instant {
+  readonly time: number;
+  readonly done: number;
+}
+
+export class TestCluster implements MoveSession {
+  readonly cluster: Cluster;
+  /** Called at each poll while time passes. Returning false ends the current wait or command. */
+  onPoll: (() => boolean) | undefined;
+  readonly #scenes: SceneBuilder;
+  #scene: (Instant & { readonly scene: Scene }) | undefined;
+  readonly #outputs = new Map<string, { readonly text: string; readonly at: number }>();
+  #nextPoll = 0;
+  /** A program that ignores an interrupt keeps its terminal. */
+  #terminal = LESSON_SESSION;
+
+  /** @param cluster a booted one */
+  constructor(cluster: Cluster) {
+    this.cluster = cluster;
+    this.#scenes = new SceneBuilder(cluster);
+  }
+
+  get now(): Instant {
+    return { time: this.cluster.kernel.now, done: this.history().length };
+  }
+
+  readonly history = (): readonly HistoryEntry[] => this.cluster.history.entries;
+
+  readonly scene = (): Scene => {
+    const { now } = this;
+    if (this.#scene?.time !== now.time || this.#scene.done !== now.done)
+      this.#scene = { ...now, scene: this.#scenes.snapshot() };
+    return this.#scene.scene;
+  };
+
+  /** Runs until `isDone`, which is called after each instant and so must be cheap. */
+  advance(duration: number, isDone?: () => boolean): void {
+    const { kernel } = this.cluster;
+    const end = kernel.now + Math.round(duration);
+    while (kernel.now < end && !isDone?.()) {
+      if (kernel.now >= this.#nextPoll) this.#nextPoll = kernel.now + POLL_INTERVAL;
+      const stop = Math.min(end, this.#nextPoll);
+      kernel.runUntil(isDone ? Math.min(kernel.nextTime() ?? stop, stop) : stop);
+      if (kernel.now < this.#nextPoll) continue;
+      this.#scenes.poll();
+      if (this.onPoll?.() === false) return;
+    }
+  }
+
+  /** @returns whether the condition was reached */
+  advanceUntil(timeout: number, reached: () => boolean): boolean {
+    const end = this.now.time + timeout;
+    while (!reached()) {
+      if (this.now.time >= end || this.onPoll?.() === false) return false;
+      this.advance(Math.min(POLL_INTERVAL, end - this.now.time));
+    }
+    return true;
+  }
+
+  /** Advances time until the command exits, and interrupts it after the timeout. */
+  runLine(line: string, options: LineOptions = {}, timeout = LINE_TIMEOUT): LineResult {
+    const { cluster } = this;
+    const id = `test-${this.history().length}`;
+    const result: { code?: number; printed: string } = { printed: "" };
+    cluster.machines.terminals.listen(id, {
+      output: (_, text) => void (result.printed += result.printed.length < MAX_OUTPUT_CHARS ? text : ""),
+      edit: () => undefined,
+      exit: (code) => void (result.code = code),
+    });
+    const hasExited = (): boolean => result.code !== undefined;
+    const begun = cluster.apply({
+      type: "shell",
+      id,
+      session: this.#terminal,
+      line,
+      width: WIDTH,
+      ...options,
+    });
+    if (!begun.ok) return { code: 1, printed: begun.error };
+    this.advance(timeout, hasExited);
+    if (result.code !== undefined) return { code: result.code, printed: result.printed };
+    cluster.apply({ type: "shell-input", id, input: { kind: "interrupt" } });
+    this.advance(INTERRUPT_TIMEOUT, hasExited);
+    if (!hasExited()) this.#terminal = id;
+    return { code: 130, printed: result.printed };
+  }
+
+  readonly typeLine = (line: string, mode: MoveMode): Promise<LineResult> => {
+    this.#outputs.clear();
+    return Promise.resolve(this.runLine(line, mode === "setup" ? { setup: true } : {}));
+  };
+
+  /** Not `async`, so that only a refusal rejects, and an error of the simulation ends the run. */
+  readonly apply = (command: Command): Promise<void> => {
+    this.#outputs.clear();
+    const applied = this.cluster.apply(command);
+    if (!applied.ok) return Promise.reject(new Error(applied.error));
+    if (command.type === "trace-request") this.cluster.tracer.finishCommand();
+    return Promise.resolve();
+  };
+
+  readonly outputOf = (line: string): string => {
+    const known = this.#outputs.get(line);
+    if (known && this.now.time < known.at + OUTPUT_TTL) return known.text;
+    // The listener may read a command itself.
+    const { onPoll } = this;
+    this.onPoll = undefined;
+    const text = this.runLine(line, { hidden: true }, READ_TIMEOUT).printed;
+    this.onPoll = onPoll;
+    this.#outputs.set(line, { text, at: this.now.time });
+    return text;
+  };
+
+  readonly wait = (duration: number): Promise<void> => Promise.resolve(this.advance(duration));
+
+  readonly waitUntil = (timeout: number, reached: () => boolean): Promise<boolean> =>
+    Promise.resolve(this.advanceUntil(timeout, reached));
+
+  /** A session file that ends at this instant. */
+  sessionUntil({ time, done }: Instant): string {
+    const { history } = this.cluster;
+    const checkpoints = history.checkpoints.filter(({ at }) => at < time);
+    return writeSession(
+      sessionOf({ ...history, entries: history.entries.slice(0, done), checkpoints }, time),
+    );
+  }
+}

@@ -1,0 +1,98 @@
+/** Plans a submission's runs, and joins their results. The page and the command differ only in their executor. */
+import type { ManifestFile } from "../../shared/contracts/manifests";
+import type { Lab, Repetition, Task } from "../lessons/format/lab";
+import type { Names } from "../lessons/judge/check-evaluator";
+import {
+  MAX_SUBMISSION_BYTES,
+  rejection,
+  type RunExecutor,
+  type RunOutcome,
+  type RunRequest,
+  type RunResult,
+  type TaskResult,
+  type TestRun,
+} from "./results";
+
+function bindingsOf(repetition: Repetition | undefined, workerCount: number): readonly Names[] {
+  if (repetition === undefined) return [{}];
+  const workers = Array.from({ length: workerCount }, (_, i) => `worker-${i + 1}`);
+  return repetition.over === "worker"
+    ? workers.map((worker) => ({ worker }))
+    : workers.flatMap((first, i) => workers.slice(i + 1).map((second) => ({ first, second })));
+}
+
+export const runsOf = ({ cluster }: Lab, { id, tests }: Task): readonly TestRun[] =>
+  tests.flatMap(({ repetition }, test) =>
+    bindingsOf(repetition, cluster.workers).map((names) => ({ task: id, test, names })),
+  );
+
+export function requestOf(
+  lab: Lab,
+  { task, test, names }: TestRun,
+  files: readonly ManifestFile[],
+): RunRequest {
+  const steps = lab.tasks.find(({ id }) => id === task)?.tests[test]?.steps ?? [];
+  return { cluster: lab.cluster, setup: lab.setup, steps, names, files };
+}
+
+export interface TestOptions {
+  readonly execute: RunExecutor;
+  /** The tasks to test, in the order in which they start. By default, all. */
+  readonly tasks?: readonly Task[];
+  /** The number of runs at a time. */
+  readonly concurrency?: number;
+  /** Skips a task's remaining runs after a failure, and keeps no session. For a table of many submissions. */
+  readonly isBrief?: boolean;
+  /** Called as each run ends. */
+  readonly onRun?: (result: RunResult) => void;
+  /** Called as each task's verdict is known, and again for each task if the files are rejected later. */
+  readonly onTask?: (result: TaskResult) => void;
+}
+
+function sizeRejection(files: readonly ManifestFile[]): RunOutcome | undefined {
+  const encoder = new TextEncoder();
+  const bytes = files.reduce((sum, { text }) => sum + encoder.encode(text).length, 0);
+  return bytes > MAX_SUBMISSION_BYTES ? rejection({ type: "too-large", bytes }) : undefined;
+}
+
+const failsEveryTask = ({ failure }: RunOutcome): boolean =>
+  failure?.kind === "submission" || failure?.kind === "setup";
+
+/** @returns a result for each task, in the given order. Rejects if the executor does, as when it is cancelled. */
+export async function testSubmission(
+  lab: Lab,
+  files: readonly ManifestFile[],
+  { execute, tasks = lab.tasks, concurrency = 1, isBrief = false, onRun, onTask }: TestOptions,
+): Promise<readonly TaskResult[]> {
+  const plans = tasks.map((task) => ({
+    id: task.id,
+    runs: runsOf(lab, task),
+    results: new Map<TestRun, RunResult | undefined>(),
+  }));
+  let fatal = sizeRejection(files);
+  const resultOf = ({ id, runs, results }: (typeof plans)[number]): TaskResult => {
+    const ended = fatal
+      ? [{ task: id, test: 0, names: {}, failure: fatal.failure }]
+      : runs.flatMap((run) => results.get(run) ?? []);
+    return { id, passed: ended.every(({ failure }) => !failure), runs: ended };
+  };
+  const queue = plans.flatMap((plan) => plan.runs.map((run) => ({ plan, run })));
+  const drainQueue = async (): Promise<void> => {
+    for (let job = queue.shift(); job !== undefined; job = queue.shift()) {
+      if (fatal) return;
+      const { plan, run } = job;
+      const isSkipped = isBrief && !resultOf(plan).passed;
+      const outcome = isSkipped ? undefined : await execute(requestOf(lab, run, files));
+      if (outcome && failsEveryTask(outcome)) fatal ??= outcome;
+      if (fatal) return;
+      const result = outcome && { ...run, ...outcome, ...(isBrief && { session: undefined }) };
+      plan.results.set(run, result);
+      if (result) onRun?.(result);
+      if (plan.results.size === plan.runs.length) onTask?.(resultOf(plan));
+    }
+  };
+  await Promise.all(Array.from({ length: concurrency }, drainQueue));
+  const results = plans.map(resultOf);
+  if (fatal) for (const result of results) onTask?.(result);
+  return results;
+}

@@ -1,0 +1,133 @@
+/** Parses a lab: front matter, an introduction with the setup, and tasks under `##` headings. */
+import type { ManifestFile } from "../../../shared/contracts/manifests";
+import { hex8, twoHashes } from "../../../shared/encoding/hash";
+import { readFields, readFrontMatter } from "./front-matter";
+import type { Lab, Task } from "./lab";
+import { readTest } from "./lab-test";
+import { hintsIn } from "./list";
+import { readMoves } from "./move";
+import { normalizeLessonFile, rowsOf } from "./normalize";
+import { readOutline, type Part, type Section } from "./outline";
+import { ProblemCollector, type Problem } from "./problem";
+import { MAX_FILE_LENGTH, MAX_TEXT_LENGTH } from "./read-lesson";
+
+export type LabParseResult =
+  | { readonly ok: true; readonly lab: Lab }
+  | { readonly ok: false; readonly problems: readonly Problem[] };
+
+const NAMED_BLOCKS = ["file", "solution"];
+const LAB_BLOCKS = ["setup", "download"];
+const TASK_BLOCKS = ["test", "hint", "solution"];
+const MAX_TASKS = 50;
+
+const ID_LINE = /^id:[ \t]*(.*)$/im;
+const ID = /^[a-z\d][a-z\d-]{0,39}$/;
+const FILE_NAME = /^\w[\w.-]{0,99}(?:\/\w[\w.-]{0,99}){0,4}$/;
+
+/** True if the file says `kind: lab`, whether or not it is valid. */
+export const isLabFile = (file: string): boolean =>
+  readFields(normalizeLessonFile(file.slice(0, MAX_TEXT_LENGTH)).head, [], new ProblemCollector())?.fields[
+    "kind"
+  ] === "lab";
+
+const partsOf = (parts: readonly Part[], kind: string): readonly Part[] =>
+  parts.filter(({ block }) => block === kind);
+
+function singlePart(parts: readonly Part[], block: string, findings: ProblemCollector): Part {
+  const [part = { block, text: "", line: 1 }, second] = partsOf(parts, block);
+  if (second) findings.add(second.line - 1, "block-twice", { block });
+  return part;
+}
+
+function proseOf(parts: readonly Part[], findings: ProblemCollector): string {
+  const prose = partsOf(parts, "");
+  for (const { text, line } of prose)
+    if (text.length > MAX_TEXT_LENGTH)
+      findings.add(line, "long-text", { length: text.length, most: MAX_TEXT_LENGTH });
+  return prose.map(({ text }) => text).join("\n\n");
+}
+
+/** @param rows the file's own rows, since a manifest must keep its quotes and dashes */
+function readFiles(
+  parts: readonly Part[],
+  rows: readonly string[],
+  findings: ProblemCollector,
+): ManifestFile[] {
+  const names = new Set<string>();
+  return parts.map(({ block, name = "", text, line }) => {
+    if (!FILE_NAME.test(name)) findings.add(line - 1, "file-name", { block, name });
+    else if (names.has(name)) findings.add(line - 1, "block-twice", { block: `${block} ${name}` });
+    names.add(name);
+    const own = rows.slice(line - 1, line - 1 + text.split("\n").length);
+    return { name, text: text === "" ? "" : `${own.join("\n")}\n` };
+  });
+}
+
+function readTask(
+  { title, line, parts }: Section,
+  takenIds: Set<string>,
+  rows: readonly string[],
+  findings: ProblemCollector,
+): Task {
+  const prose = proseOf(parts, findings);
+  const id = ID_LINE.exec(prose)?.[1]?.trim() ?? "";
+  if (!ID.test(id)) findings.add(line, "task-id", { id });
+  else if (takenIds.has(id)) findings.add(line, "task-id-twice", { id });
+  takenIds.add(id);
+  const tests = partsOf(parts, "test").map((part) => readTest(part, findings));
+  if (tests.length === 0) findings.add(line, "no-test", {});
+  return {
+    ...{ id, title, tests },
+    text: prose.replace(ID_LINE, "").trim(),
+    hints: hintsIn(singlePart(parts, "hint", findings).text),
+    solution: readFiles(partsOf(parts, "solution"), rows, findings),
+  };
+}
+
+function versionOf({ cluster, setup, tasks }: Omit<Lab, "version">): string {
+  const tested = tasks.map(({ id, tests }) => [
+    id,
+    tests.map(({ repetition, steps }) => [
+      repetition?.over,
+      steps.map((step) => (step.kind === "move" ? step.move : step.kind === "apply" || step.condition.text)),
+    ]),
+  ]);
+  return twoHashes(JSON.stringify([cluster, setup, tested]))
+    .map(hex8)
+    .join("");
+}
+
+export function readLab(file: string): LabParseResult {
+  const findings = new ProblemCollector();
+  if (file.length > MAX_FILE_LENGTH) {
+    findings.add(1, "long-file", { length: file.length, most: MAX_FILE_LENGTH });
+    return { ok: false, problems: findings.problems };
+  }
+  const { head, first, rows } = normalizeLessonFile(file);
+  const { title, subject = "", minutes, cluster } = readFrontMatter(head, findings, "lab");
+  const sections = readOutline(rows, first, [...LAB_BLOCKS, ...TASK_BLOCKS, "file"], findings, NAMED_BLOCKS);
+  for (const { isUntitled = false, parts } of sections)
+    for (const { block, line } of parts)
+      if ((isUntitled ? TASK_BLOCKS : LAB_BLOCKS).includes(block))
+        findings.add(line - 1, "misplaced-block", { block, belongsInTask: isUntitled });
+  const opening = sections.find(({ isUntitled }) => isUntitled)?.parts ?? [];
+  const titled = sections.filter(({ isUntitled }) => !isUntitled);
+  if (titled.length === 0) findings.add(first, "no-tasks", {});
+  const excess = titled[MAX_TASKS];
+  if (excess) findings.add(excess.line, "too-many", { what: "tasks", most: MAX_TASKS });
+  const [ownRows, ids] = [rowsOf(file), new Set<string>()];
+  const setup = singlePart(opening, "setup", findings);
+  const starters = sections.flatMap(({ parts }) => partsOf(parts, "file"));
+  const lab = {
+    ...{ title, subject, minutes, cluster },
+    introduction: proseOf(opening, findings),
+    downloadNote: singlePart(opening, "download", findings).text.trim(),
+    setup: readMoves(setup.text, setup.line, findings),
+    starterFiles: readFiles(starters, ownRows, findings),
+    tasks: titled.map((section) => readTask(section, ids, ownRows, findings)),
+  };
+  const problems = findings.problems.toSorted((a, b) => a.line - b.line);
+  return problems.length > 0
+    ? { ok: false, problems }
+    : { ok: true, lab: { ...lab, version: versionOf(lab) } };
+}

@@ -1,0 +1,130 @@
+/** Executes moves on any cluster: the stage, a slide's background cluster, or that of a test. */
+import type { Command, HistoryEntry, Scene } from "../../worker/protocol/protocol";
+import type { Condition } from "../format/condition";
+import { workloadToDeleteFrom, type Move } from "../format/move";
+import { addName, holds, valueOf, withNames, type CheckContext, type Names } from "./check-evaluator";
+import { moveCommand } from "./move-command";
+import type { PropertyValue } from "./read-property";
+
+export const SECOND = 1_000_000;
+/** Timeout for a lesson's waits, in virtual time. */
+export const LESSON_WAIT_TIMEOUT = 20 * 60 * SECOND;
+
+export const isAction = ({ kind }: Move): boolean => kind === "typed" || kind === "done";
+
+/** Exit code and output of a command. */
+export interface LineResult {
+  readonly code: number;
+  readonly printed: string;
+}
+
+/** `shown` echoes commands and their output in the page's terminal. `setup` keeps them out of the user's actions. */
+export type MoveMode = "hidden" | "shown" | "setup";
+
+/** The cluster that moves act on. */
+export interface MoveSession {
+  readonly scene: () => Scene;
+  readonly history: () => readonly HistoryEntry[];
+  readonly typeLine: (line: string, mode: MoveMode) => Promise<LineResult>;
+  /** Rejects if the cluster refuses the command. A traced request runs until it ends. */
+  readonly apply: (command: Command, mode: MoveMode) => Promise<unknown>;
+  /** The latest output of a command that a condition reads; undefined until it has run. */
+  readonly outputOf: (line: string, time: number) => string | undefined;
+  readonly wait: (duration: number, shouldContinue: () => boolean) => Promise<unknown>;
+  /** @returns whether the condition was reached before the timeout */
+  readonly waitUntil: (
+    timeout: number,
+    reached: () => boolean,
+    shouldContinue: () => boolean,
+  ) => Promise<boolean>;
+  /** Called as a `wait until` ends, with the move's position. */
+  readonly onReached?: (condition: Condition, context: CheckContext, index: number) => void;
+}
+
+/** `index` is the move's position. */
+export type MoveFailure = { readonly index: number } &
+  /** `said` is the terminal output or the cluster's error message. `workload` is set if it has no pod to delete. */
+  (
+    | { readonly kind: "failed"; readonly move: string; readonly said: string; readonly workload?: string }
+    /** Timed out waiting for a condition. */
+    | { readonly kind: "vain"; readonly condition: Condition; readonly now: PropertyValue }
+    /** A `let` found no value to bind. */
+    | { readonly kind: "nameless"; readonly name: string }
+  );
+
+/** The variable bindings after the moves, and any failures. */
+export interface MovesOutcome {
+  readonly names: Names;
+  readonly failures: readonly MoveFailure[];
+}
+
+/** Runs the moves in order, continuing after failures, until `shouldContinue` returns false. */
+export async function executeMoves(
+  moves: readonly Move[],
+  known: Names,
+  session: MoveSession,
+  mode: MoveMode = "hidden",
+  shouldContinue: () => boolean = () => true,
+): Promise<MovesOutcome> {
+  let names = known;
+  const failures: MoveFailure[] = [];
+  const context = (): CheckContext => {
+    const scene = session.scene();
+    return { begin: scene, scene, names, outputOf: (line) => session.outputOf(line, scene.time) };
+  };
+  for (const [index, move] of moves.entries()) {
+    if (!shouldContinue()) break;
+    switch (move.kind) {
+      case "typed": {
+        const line = withNames(move.line, names);
+        const { code, printed } = await session.typeLine(line, mode);
+        if (code !== 0) failures.push({ index, kind: "failed", move: line, said: printed });
+        break;
+      }
+      case "done": {
+        const text = withNames(move.text, names);
+        const refusal = await tryAction(text, mode, session);
+        if (refusal !== undefined) failures.push({ index, kind: "failed", move: text, ...refusal });
+        break;
+      }
+      case "wait":
+        await session.wait(move.seconds * SECOND, shouldContinue);
+        break;
+      case "until": {
+        const { condition } = move;
+        const reached = (): boolean => holds(condition, context());
+        if (await session.waitUntil(LESSON_WAIT_TIMEOUT, reached, shouldContinue))
+          session.onReached?.(condition, context(), index);
+        else if (shouldContinue())
+          failures.push({ index, kind: "vain", condition, now: valueOf(condition.left, context()) });
+        break;
+      }
+      case "let": {
+        const { value: from } = move;
+        const quiet = mode === "shown" ? "hidden" : mode;
+        const value =
+          from.kind === "line"
+            ? (await session.typeLine(withNames(from.line, names), quiet)).printed.trim()
+            : valueOf(from, context());
+        if (value === undefined) failures.push({ index, kind: "nameless", name: move.name });
+        names = addName(names, move.name, value);
+      }
+    }
+  }
+  return { names, failures };
+}
+
+/** Runs a stage action. Returns undefined on success. */
+async function tryAction(
+  text: string,
+  mode: MoveMode,
+  session: MoveSession,
+): Promise<Pick<Extract<MoveFailure, { kind: "failed" }>, "said" | "workload"> | undefined> {
+  const command = moveCommand(text, session.scene(), session.history());
+  const workload = workloadToDeleteFrom(text);
+  if (!command) return workload === undefined ? { said: "" } : { said: "", workload };
+  return session.apply(mode === "setup" ? { ...command, setup: true } : command, mode).then(
+    () => undefined,
+    (error: unknown) => ({ said: error instanceof Error ? error.message : String(error) }),
+  );
+}
