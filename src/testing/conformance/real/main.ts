@@ -2,6 +2,7 @@
 import { parseArgs } from "node:util";
 import { runMain } from "../../../cli/main";
 import { findBinaries } from "./binaries";
+import { checkLabs } from "./labs";
 import { checkHost } from "./node/guest-disk";
 import { writeNodeRecord } from "./node/record";
 import { simulatedDifferences } from "./node/simulate";
@@ -15,7 +16,7 @@ import { recordMembership } from "./membership/record";
 import { MEMBERSHIP_STORIES } from "./membership/stories";
 
 const ALL = [...STORY_NAMES, ...Object.keys(MEMBERSHIP_STORIES), "requests"];
-const USAGE = `usage: npm run real -- [--programs FOLDER] [--clusters N] [--from-takes] [node [--compare]] [NAME…]
+const USAGE = `usage: npm run real -- [--programs FOLDER] [--clusters N] [--from-takes] [labs | node [--compare]] [NAME…]
 names: ${ALL.join(" ")}
 names after "node": ${NODE_STORY_NAMES.join(" ")}`;
 const options = {
@@ -76,6 +77,7 @@ runMain(async () => {
   if (!/^[1-9]\d?$/.test(values.clusters ?? "1")) throw new Error(USAGE);
   if (positionals[0] === "node")
     await recordNode(chooseNames(positionals.slice(1), NODE_STORY_NAMES), values);
+  else if (positionals.join(" ") === "labs") await checkLabs(findBinaries(values.programs));
   else if (values.compare) throw new Error(USAGE);
   else await recordControlPlane(chooseNames(positionals, ALL), values);
 });
