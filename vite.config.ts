@@ -13,6 +13,7 @@ import { kubernetesSchemas } from "./.config/schemas.mjs";
 import { sites } from "./.config/sites.mjs";
 import { rawText } from "./.config/text.mjs";
 import { testsOutside } from "./.ci/tiers.mjs";
+import { resolveDependencies } from "./.config/module-preload.mjs";
 import { rejectEntryImports, WORKER_CHUNK_GROUP } from "./.config/worker-chunks.mjs";
 
 /** Packages whose code is in the bundles. */
@@ -93,6 +94,7 @@ export default defineConfig({
   },
   build: {
     target: "es2022",
+    modulePreload: { resolveDependencies },
     rolldownOptions: {
       input: { index: "index.html", "service-worker": "src/app/ui/pages/startup/service-worker.ts" },
       // Only used under Node. Vite's stub for these imports would split the bundler's runtime off the first load.
