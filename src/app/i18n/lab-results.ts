@@ -89,6 +89,7 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
   if (step?.kind !== "expectation") return "";
   const { left, comparison, when } = step.condition;
   const words = messages();
+  if (failure.isOverdue) return words.overdue(exactSpanText(elapsed ?? 0));
   const property = left.kind === "read" ? `${withNames(left.name, failure.names)}.${left.property}` : "";
   const describe = (): string => {
     if (cause.missing) return words.missing(cause.missing.name, cause.missing.near);

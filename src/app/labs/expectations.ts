@@ -9,6 +9,8 @@ import type { Instant, TestCluster } from "./test-cluster";
 
 /** The pause before a `within` repeats its request. */
 const RETRY_INTERVAL = SECOND;
+/** Requests and reads take a moment, and may follow one that met the same deadline. */
+const DEADLINE_TOLERANCE = 3 * SECOND;
 const MAX_OBSERVED_CHARS = 300;
 
 interface Expectation {
@@ -22,6 +24,8 @@ interface Violation extends Expectation {
   readonly context: CheckContext;
   readonly instant: Instant;
   readonly elapsed: number | undefined;
+  /** The condition holds, but only after its deadline. */
+  readonly isOverdue: boolean;
 }
 
 export class Expectations {
@@ -75,6 +79,8 @@ export class Expectations {
   #expectWithin(expectation: Expectation, duration: number): void {
     const session = this.#session;
     const deadline = (this.#actedAt ?? session.now.time) + duration;
+    // A command, such as a drain, may itself have outlasted the deadline.
+    const isOverdue = session.now.time > deadline + DEADLINE_TOLERANCE;
     const isMet = (): boolean => holds(expectation.condition, this.#contextOf(expectation));
     const request = readsSubject(expectation.condition, "request") ? session.scene().lastTrace : undefined;
     if (request === undefined) session.advanceUntil(deadline - session.now.time, isMet);
@@ -85,14 +91,14 @@ export class Expectations {
         if (!session.cluster.apply({ type: "trace-request", from: request.from, url: request.url }).ok) break;
         session.cluster.tracer.finishCommand();
       }
-    this.#check(expectation);
+    this.#check(expectation, isOverdue);
   }
 
   #contextOf({ begin, names }: Expectation): CheckContext {
     return { begin, names, scene: this.#session.scene(), outputOf: this.#session.outputOf };
   }
 
-  #check(expectation: Expectation): boolean {
+  #check(expectation: Expectation, isOverdue = false): boolean {
     const outputs = new Map<string, string>();
     const context = {
       ...this.#contextOf(expectation),
@@ -100,21 +106,25 @@ export class Expectations {
       outputOf: (line: string) =>
         outputs.set(line, outputs.get(line) ?? this.#session.outputOf(line)).get(line),
     };
-    if (holds(expectation.condition, context)) return true;
+    const isMet = holds(expectation.condition, context);
+    if (isMet && !isOverdue) return true;
     const instant = this.#session.now;
     const elapsed = this.#actedAt === undefined ? undefined : instant.time - this.#actedAt;
-    this.#violation ??= { ...expectation, context, instant, elapsed };
+    this.#violation ??= { ...expectation, context, instant, elapsed, isOverdue: isMet };
     return false;
   }
 
   /** The first failure, and its instant. Finding its cause may advance the cluster. */
   conclude(): { readonly failure: Failure; readonly instant: Instant } | undefined {
     if (this.#violation === undefined) return undefined;
-    const { step, condition, names, context, instant, elapsed } = this.#violation;
+    const { step, condition, names, context, instant, elapsed, isOverdue } = this.#violation;
     const value = valueOf(condition.left, context);
     const observed = typeof value === "string" ? value.slice(0, MAX_OBSERVED_CHARS) : value;
     const expected = valueOf(condition.right, context, condition.left);
     const cause = causeOf(condition, context, this.#session);
-    return { failure: { kind: "expectation", step, names, observed, expected, elapsed, cause }, instant };
+    return {
+      failure: { kind: "expectation", step, names, observed, expected, elapsed, isOverdue, cause },
+      instant,
+    };
   }
 }

@@ -63,6 +63,8 @@ export type Failure =
       readonly expected: PropertyValue;
       /** Virtual µs since the latest action began; undefined before the first. */
       readonly elapsed: number | undefined;
+      /** The condition holds, but only after its deadline. */
+      readonly isOverdue: boolean;
       readonly cause: Cause;
     };
 

@@ -23,6 +23,7 @@ const WANTED: Readonly<Partial<Record<Comparison, string>>> = {
 export const labResults: LabResultMessages = {
   unmet: (label) => `Nicht erfüllt: ${label}`,
   after: (span, observed) => `Nach ${span}: ${observed}`,
+  overdue: (span) => `Es dauerte ${span}.`,
   missing: (name, near) => `„${name}“ gibt es nicht.${near && ` Meinst du „${near}“?`}`,
   request({ from = "außen", url, ok, status, pod }) {
     const request = `Die Anfrage von ${from} an ${url}`;

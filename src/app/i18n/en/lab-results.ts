@@ -24,6 +24,7 @@ const WANTED: Readonly<Partial<Record<Comparison, string>>> = {
 export const labResults = {
   unmet: (label: string) => `Not met: ${label}`,
   after: (span: string, observed: string) => `After ${span}: ${observed}`,
+  overdue: (span: string) => `It took ${span}.`,
   missing: (name: string, near: string) => `There is no "${name}".${near && ` Did you mean "${near}"?`}`,
   request({ from = "outside", url, ok, status, pod }: RequestSummary): string {
     const request = `The request from ${from} to ${url}`;

@@ -1,0 +1,102 @@
+import { describe, expect, it } from "vitest";
+import { solutionOf, type Lab } from "./lab";
+import { isLabFile, readLab } from "./read-lab";
+import { readLesson } from "./read-lesson";
+
+const HEAD = "---\nformat: 1\nkind: lab\ntitle: A lab\nminutes: 5\n---\n";
+const block = (name: string, ...rows: string[]): string => ["```" + name, ...rows, "```", ""].join("\n");
+const EXPECTATION = "- It runs `web.ready is 1`";
+const TEST = block("test", EXPECTATION);
+const task = (id: string, ...blocks: string[]): string => `## Task\nid: ${id}\n${blocks.join("")}`;
+
+function labOf(body: string): Lab {
+  const read = readLab(HEAD + body);
+  if (!read.ok) throw new Error(JSON.stringify(read.problems));
+  return read.lab;
+}
+
+/** Lines count from the body's start. */
+function problemsOf(body: string): string[] {
+  const read = readLab(HEAD + body);
+  return read.ok ? [] : read.problems.map(({ line, key }) => `${line - 6} ${key}`);
+}
+
+describe("readLab", () => {
+  it("keeps moves and expectations in order, and applies the files first", () => {
+    const rows = ["power off worker-1", EXPECTATION, "$ cat <<END", "- a list item", "END", "wait 5 s"];
+    const steps = labOf(task("a", block("test", ...rows))).tasks[0]?.tests[0]?.steps;
+    expect(steps?.map((step) => (step.kind === "move" ? step.move.kind : step.kind))).toEqual([
+      "apply",
+      "done",
+      "expectation",
+      "typed",
+      "wait",
+    ]);
+  });
+
+  it("reads a repetition, and a later moment for the files", () => {
+    const rows = ["", "For each worker: {worker} fails", "let a be web.ready", "apply files", EXPECTATION];
+    expect(labOf(task("a", block("test", ...rows))).tasks[0]?.tests[0]).toMatchObject({
+      repetition: { over: "worker", title: "{worker} fails" },
+      steps: [{ kind: "move" }, { kind: "apply" }, { kind: "expectation" }],
+    });
+  });
+
+  it("keeps a file's name and text as they are written", () => {
+    const rows = ["data:", "  page: |", "    • `“a” – b`", "    – c\td"];
+    expect(labOf(block("file base/Web.yaml", ...rows) + task("a", TEST)).starterFiles).toEqual([
+      { name: "base/Web.yaml", text: `${rows.join("\n")}\n` },
+    ]);
+  });
+
+  it("lets each solution replace earlier files of its name", () => {
+    const lab = labOf(
+      block("file a.yaml", "0") +
+        task("one", TEST, block("solution a.yaml", "1"), block("solution b.yaml", "1")) +
+        task("two", TEST, block("solution b.yaml", "2")),
+    );
+    expect(solutionOf(lab, "one").map(({ text }) => text)).toEqual(["1\n", "1\n"]);
+    expect(solutionOf(lab).map(({ text }) => text)).toEqual(["1\n", "2\n"]);
+  });
+
+  it("changes the version with a condition or the setup, but not with the wording", () => {
+    const { version } = labOf(task("a", TEST));
+    expect(labOf(`Hallo\n\n${task("a", "Text\n", TEST.replace("It runs", "Es läuft"))}`).version).toBe(
+      version,
+    );
+    expect(labOf(task("a", TEST.replace("is 1", "is 2"))).version).not.toBe(version);
+    expect(labOf(block("setup", "users 5") + task("a", TEST)).version).not.toBe(version);
+  });
+
+  it.each([
+    ["1 no-tasks", "Only text."],
+    ["1 task-id", `## Task\n${TEST}`],
+    ["1 task-id", task("Two words", TEST)],
+    ["6 task-id-twice", task("a", TEST) + task("a", TEST)],
+    ["1 no-test", task("a")],
+    ["3 no-expectation", task("a", block("test", "wait 5 s"))],
+    ["3 no-expectation", task("a", block("test", EXPECTATION, "apply files"))],
+    ["5 second-apply", task("a", block("test", "apply files", "apply files", EXPECTATION))],
+    ["4 unknown-move", task("a", block("test", "poweroff worker-1", EXPECTATION))],
+    ["4 no-condition", task("a", block("test", "- It runs"))],
+    ["4 unknown-property", task("a", block("test", "- It runs `web.redy is 1`"))],
+    ["4 not-in-test", task("a", block("test", "- It runs `first web.ready is 1`"))],
+    ["4 not-in-test", task("a", block("test", "- You did it `you.typed has apply`"))],
+    ["4 wrong-field", task("a", block("test", "for each pod", EXPECTATION))],
+    ["1 misplaced-block", TEST + task("a", TEST)],
+    ["6 misplaced-block", task("a", TEST, block("setup", "users 5"))],
+    ["6 file-name", task("a", TEST, block("solution", "a: 1"))],
+    ["6 file-name", task("a", TEST, block("solution ../a.yaml", "a: 1"))],
+    ["9 block-twice", task("a", TEST, block("solution a.yaml", "1"), block("solution a.yaml", "2"))],
+    ["3 open-block", task("a", `\`\`\`test\n${EXPECTATION}\n`, block("solution a.yaml", "1"))],
+    ["6 unknown-block", task("a", TEST, block("check", EXPECTATION))],
+  ])("reports %s", (problem, body) => {
+    expect(problemsOf(body)).toEqual([problem]);
+  });
+
+  it("tells a lab from a lesson", () => {
+    const [lab, lesson] = [HEAD + task("a", TEST), `${HEAD.replace("kind: lab\n", "")}## Step\nText\n`];
+    expect([lab, lesson, "", `${HEAD}broken`].map(isLabFile)).toEqual([true, false, false, true]);
+    expect([readLab(lesson).ok, readLesson(lab).ok]).toEqual([false, false]);
+  });
+});

@@ -1,0 +1,142 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { rejection, type RunOutcome, type RunRequest, type TaskResult } from "../../app/labs/results";
+import { runTest } from "../../app/labs/run-test";
+import { testSubmission } from "../../app/labs/test-submission";
+import { solutionOf, type Lab } from "../../app/lessons/format/lab";
+import { labFrom, messageOf } from "./lab-suite";
+
+const [, MANUAL = ""] =
+  /^````markdown\n(.*?)^````$/ms.exec(readFileSync("docs/writing-labs.md", "utf8")) ?? [];
+const example = labFrom(MANUAL);
+const CACHE = solutionOf(example)[0]?.text ?? "";
+
+/** The example, with other tests for its task. */
+const withTests = (...tests: string[][]): Lab =>
+  labFrom(
+    MANUAL.replace(/```test\n.*?```\n/s, () =>
+      tests.map((rows) => `\`\`\`test\n${rows.join("\n")}\n\`\`\`\n`).join(""),
+    ),
+  );
+
+const messageFor = (...rows: string[]): Promise<string> => messageOf(withTests(rows), "run", CACHE);
+const CONNECT = "send a request from pod client to tcp://cache:6379";
+
+describe("the manual's example", () => {
+  it("passes its solution", async () => {
+    expect(await messageOf(example, "run", CACHE)).toBe("");
+  });
+
+  it("names the cause of a failed request", async () => {
+    expect(await messageOf(example, "run", CACHE.replace("port: 6379", "port: 80"))).toMatch(
+      /^Not met: A pod can connect\. .*Service cache has no port 6379/,
+    );
+  });
+
+  it("fails with a move that fails", async () => {
+    const renamed = CACHE.replace("{ name: cache }", "{ name: redis }");
+    expect(await messageOf(example, "run", renamed)).toContain('no workload "cache" has a pod to delete');
+  });
+});
+
+describe("the timing of expectations", () => {
+  it("counts a deadline from the last action, and not from a wait", async () => {
+    const rows = ["scale cache to 0", "wait 20 s", "- It returns `within 30 s cache.ready is 1`"];
+    expect(await messageFor(...rows)).toContain("After 30 s: ");
+  });
+
+  it("fails a deadline that has passed before the test looks", async () => {
+    const rows = ["scale cache to 2", "wait 60 s", "- It grows `within 1 s cache.ready is 2`"];
+    expect(await messageFor(...rows)).toContain("Not met: It grows");
+  });
+
+  it("retries a request until it succeeds", async () => {
+    const rows = ["scale cache to 0", "wait 40 s", "scale cache to 1", CONNECT];
+    expect(
+      await messageFor(...rows, "- Not yet `request.ok is no`", "- Soon `within 30 s request.ok is yes`"),
+    ).toBe("");
+  });
+
+  it("sees a violation of `always` that ends within a command", async () => {
+    const rows = [
+      "- It stays ready `always cache.ready is 1`",
+      "$ kubectl scale deploy cache --replicas=0; sleep 40; kubectl scale deploy cache --replicas=1; sleep 40",
+      "- It is ready `cache.ready is 1`",
+    ];
+    expect(await messageFor(...rows)).toContain("Not met: It stays ready");
+  });
+
+  it("ends a `for` after its duration", async () => {
+    expect(await messageFor("- It stays `for 5 s cache.wanted is 1`", "scale cache to 0", "wait 5 s")).toBe(
+      "",
+    );
+  });
+
+  it("compares a command's output, before and after the files", async () => {
+    const count = "kubectl get services -o name | wc -l";
+    const rows = [`let count be ${count}`, "apply files", `- No Service is added \`${count} is {count}\``];
+    expect(await messageFor(...rows)).toContain("The test got: 2");
+  });
+
+  it("blames the lab for a setup that fails", async () => {
+    const lab = labFrom(MANUAL.replace("$ kubectl run", "$ kubectl rnu"));
+    expect(await messageOf(lab, "run", CACHE)).toContain("The lab's setup failed");
+  });
+});
+
+describe("testSubmission", () => {
+  const READY = "- It runs `cache.ready is 1`";
+  const { tasks, ...rest } = withTests(["for each worker", READY], ["for each pair of workers", READY]);
+  const lab: Lab = {
+    ...rest,
+    cluster: { ...rest.cluster, workers: 3 },
+    tasks: tasks.flatMap((task) => [task, { ...task, id: "other" }]),
+  };
+  const FAILED: RunOutcome = {
+    failure: {
+      kind: "move",
+      step: 1,
+      failure: { index: 0, kind: "nameless", name: "a" },
+      cause: { problems: [] },
+    },
+    session: "{}",
+  };
+  const failOnSecondWorker = ({ names }: RunRequest): Promise<RunOutcome> =>
+    Promise.resolve(names["worker"] === "worker-2" ? FAILED : { failure: undefined });
+
+  it("repeats a test for each worker, and for each pair", async () => {
+    const [result] = await testSubmission(lab, [], { execute: failOnSecondWorker, concurrency: 3 });
+    expect(result?.passed).toBe(false);
+    expect(
+      result?.runs.map(({ names, failure }) => Object.values(names).join("+") + (failure ? "!" : "")),
+    ).toEqual([
+      ...["worker-1", "worker-2!", "worker-3"],
+      ...["worker-1+worker-2", "worker-1+worker-3", "worker-2+worker-3"],
+    ]);
+  });
+
+  it("keeps neither later runs nor sessions for a table", async () => {
+    const [result] = await testSubmission(lab, [], { execute: failOnSecondWorker, isBrief: true });
+    expect(result?.runs.map(({ session }) => session)).toEqual([undefined, undefined]);
+  });
+
+  it("fails every task, also one that has passed, if a later run rejects the files", async () => {
+    const reported: TaskResult[] = [];
+    let count = 0;
+    const execute = (): Promise<RunOutcome> =>
+      Promise.resolve(++count > 6 ? rejection({ type: "timeout", seconds: 1 }) : { failure: undefined });
+    await testSubmission(lab, [], { execute, onTask: (result) => reported.push(result) });
+    expect(reported.map(({ id, passed }) => `${id} ${passed}`)).toEqual([
+      "run true",
+      "run false",
+      "other false",
+    ]);
+    expect(count).toBe(7);
+  });
+
+  it("refuses a folder over 256 KiB of UTF-8 without a run", async () => {
+    const files = [{ name: "a.yaml", text: `# ${"ä".repeat(128 * 1024)}` }];
+    const [result] = await testSubmission(example, files, { execute: runTest });
+    expect(result?.runs[0]?.failure).toMatchObject({ problem: { type: "too-large" } });
+  });
+});
