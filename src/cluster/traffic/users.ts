@@ -76,6 +76,11 @@ export class Users {
     this.control.retargetedAt = now;
   }
 
+  /** The total number of requests. */
+  get requests(): number {
+    return this.#view?.total ?? 0;
+  }
+
   /** The total number of failed requests. */
   get failures(): number {
     const { total = 0, succeeded = 0 } = this.#view ?? {};

@@ -66,6 +66,7 @@ function catalogueOf(products: readonly ImagesModule[]): Catalogue {
   ];
   const unknown: Image = {
     ...UNKNOWN,
+    isUnknown: true,
     base: [debian],
     size: 50 * MIB,
     anything: added.findLast(({ anything }) => anything !== undefined)?.anything ?? UNKNOWN.anything,

@@ -15,6 +15,7 @@ import type { ResourceDefinition } from "../../api/resource";
 import type { ApiObject, Labels, WebhookConfiguration } from "../../api/types";
 import type { Task } from "../../../machine/kernel/task";
 import { SECOND } from "../../../machine/kernel/time";
+import { apiObservers } from "../observer";
 import { scaleOf } from "../registry/scale";
 import type { AdmissionAttributes, AdmissionEnvironment, Verdict } from "./plugin";
 import { resolveService } from "../aggregation/resolve-service";
@@ -34,33 +35,50 @@ export function* callWebhooks(
   attributes: AdmissionAttributes,
   environment: AdmissionEnvironment,
 ): Task<Verdict> {
-  const { caches } = environment;
+  const { caches, process } = environment;
+  const isMutating = configurations === mutatingWebhookConfigurations;
   for (const { metadata } of caches.of(configurations).all()) {
-    for (const webhook of caches.find(configurations, "", metadata.name ?? "")?.webhooks ?? []) {
-      const request = asRequested(attributes);
-      if (!concerns(webhook, request, environment)) continue;
-      const response = yield* callWebhook(webhook, request, environment);
-      if (typeof response === "string") {
-        const { name, failurePolicy } = webhook;
-        const why = `failed calling webhook ${JSON.stringify(name)}: failed to call webhook: ${response}`;
-        const how = failurePolicy === "Ignore" ? "open" : "closed";
-        klog(
-          environment.process,
-          "W",
-          "dispatcher.go:210",
-          `Failed calling webhook, failing ${how} ${name}: ${why}`,
-        );
-        if (how === "open") continue;
-        return internalError(why);
-      }
-      attributes.notes?.warnings.push(...textsIn(response?.["warnings"]));
-      if (response?.["allowed"] === false) return denial(webhook, response["status"]);
-      const failure =
-        configurations === mutatingWebhookConfigurations
-          ? mutate(attributes, response?.["patch"])
-          : undefined;
-      if (failure !== undefined) return failure;
+    const configuration = caches.find(configurations, "", metadata.name ?? "");
+    if (configuration === undefined) continue;
+    const before = attributes.object;
+    const verdict = yield* callEach(configuration.webhooks ?? [], isMutating, attributes, environment);
+    const observer = apiObservers.get(process.kernel);
+    if (verdict !== undefined) {
+      observer?.onDenied(configuration, attributes);
+      return verdict;
     }
+    if (isMutating) observer?.onMutated(configuration, attributes, before);
+  }
+  return undefined;
+}
+
+function* callEach(
+  webhooks: readonly Webhook[],
+  isMutating: boolean,
+  attributes: AdmissionAttributes,
+  environment: AdmissionEnvironment,
+): Task<Verdict> {
+  for (const webhook of webhooks) {
+    const request = asRequested(attributes);
+    if (!concerns(webhook, request, environment)) continue;
+    const response = yield* callWebhook(webhook, request, environment);
+    if (typeof response === "string") {
+      const { name, failurePolicy } = webhook;
+      const why = `failed calling webhook ${JSON.stringify(name)}: failed to call webhook: ${response}`;
+      const how = failurePolicy === "Ignore" ? "open" : "closed";
+      klog(
+        environment.process,
+        "W",
+        "dispatcher.go:210",
+        `Failed calling webhook, failing ${how} ${name}: ${why}`,
+      );
+      if (how === "open") continue;
+      return internalError(why);
+    }
+    attributes.notes?.warnings.push(...textsIn(response?.["warnings"]));
+    if (response?.["allowed"] === false) return denial(webhook, response["status"]);
+    const failure = isMutating ? mutate(attributes, response?.["patch"]) : undefined;
+    if (failure !== undefined) return failure;
   }
   return undefined;
 }

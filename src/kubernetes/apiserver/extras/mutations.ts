@@ -10,6 +10,7 @@ import { PatchError } from "../../api/patch/patch-error";
 import { shapeOf } from "../../api/schema/shapes";
 import type { ApiObject, MutatingAdmissionPolicy } from "../../api/types";
 import type { AdmissionAttributes, AdmissionEnvironment, Verdict } from "../admission/plugin";
+import { apiObservers } from "../observer";
 import { concerns, denied, namesOf, paramsOf } from "./policies";
 
 type Policy = MutatingAdmissionPolicy["spec"];
@@ -30,13 +31,17 @@ export function applyMutatingPolicies(
     if (!concerns(policy.spec.matchConstraints, attributes, environment)) continue;
     if (matchResources !== undefined && !concerns(matchResources, attributes, environment)) continue;
     const params = paramsOf(policy.spec.paramKind, paramRef, attributes, environment);
+    const before: ApiObject | undefined = attributes.object;
     const failure =
       params.length === 0 && paramRef?.parameterNotFoundAction !== "Allow"
         ? {
             text: "failed to configure binding: no params found for policy binding with `Deny` parameterNotFoundAction",
           }
         : params.map((param) => changed(policy.spec, param, attributes, environment)).find(Boolean);
+    const observer = apiObservers.get(environment.process.kernel);
+    observer?.onMutated(binding, attributes, before);
     if (failure === undefined || policy.spec.failurePolicy === "Ignore") continue;
+    observer?.onDenied(binding, attributes);
     const where = `policy '${policy.metadata.name}' with binding '${binding.metadata.name}'`;
     return denied(attributes, `${where} denied request: ${failure.text}`, "Invalid");
   }

@@ -19,6 +19,7 @@ import {
   type AdmissionEnvironment,
   type Verdict,
 } from "../admission/plugin";
+import { apiObservers } from "../observer";
 
 type Match = NonNullable<ValidatingAdmissionPolicy["spec"]["matchConstraints"]>;
 type Rule = NonNullable<Match["resourceRules"]>[number] & {
@@ -45,7 +46,8 @@ export function evaluateValidatingPolicies(
     .of(validatingAdmissionPolicyBindings)
     .all()
     .flatMap((one) => caches.find(validatingAdmissionPolicyBindings, "", one.metadata.name ?? "") ?? []);
-  for (const { metadata, spec } of bindings) {
+  for (const binding of bindings) {
+    const { metadata, spec } = binding;
     const policy = caches.find(validatingAdmissionPolicies, "", spec.policyName ?? "");
     if (policy === undefined || !concerns(policy.spec.matchConstraints, attributes, environment)) continue;
     if (spec.matchResources !== undefined && !concerns(spec.matchResources, attributes, environment))
@@ -55,7 +57,9 @@ export function evaluateValidatingPolicies(
       const actions = spec.validationActions ?? [];
       if (actions.includes("Warn"))
         attributes.notes?.warnings.push(`Validation failed for ${where}: ${text}`);
-      if (actions.includes("Deny")) return denied(attributes, `${where} denied request: ${text}`, reason);
+      if (!actions.includes("Deny")) continue;
+      apiObservers.get(environment.process.kernel)?.onDenied(binding, attributes);
+      return denied(attributes, `${where} denied request: ${text}`, reason);
     }
   }
   return undefined;

@@ -104,6 +104,7 @@ export function* dispatch(
     subresource: info.subresource,
     manager: info.query["fieldManager"] || managerOfAgent(request.headers["user-agent"]),
     userAgent: request.headers["user-agent"],
+    sender: exchange.connection.client.pid,
     query: info.query,
     dryRun: info.query["dryRun"] === "All",
     quiet: context.quiet,

@@ -26,6 +26,7 @@ import { dispatch } from "./dispatch";
 import type { Health } from "./health";
 import { lazyHandlers } from "./lazy-handlers";
 import { JSON_HEADERS, refusal, reply, TEXT_HEADERS } from "./reply";
+import { apiObservers } from "../observer";
 import { RequestRound, requestRound } from "../request-round";
 
 /** A request may be queued for its timeout divided by this value. */
@@ -60,7 +61,7 @@ export class HandlerChain {
     this.requestsTotal++;
     const request = exchange.request as ApiRequest;
     const { kernel, process, requests, audit, etcd } = this.#server;
-    const { identity, source } = exchange.connection;
+    const { identity, source, client } = exchange.connection;
     const receivedAt = process.wallTime;
     let response: ApiResponse | undefined;
     let round: RequestRound | undefined;
@@ -73,6 +74,7 @@ export class HandlerChain {
         if (round) round.user = user.value;
         response = yield* etcd.withDeadline(info, exchange, this.#serve(info, user.value, request, exchange));
         requests.count(info, response?.status ?? 200);
+        apiObservers.get(kernel)?.onServed(client.pid, info.isResource ? response?.body : undefined);
         audit?.(process, { info, user: user.value, request, response, source, receivedAt });
       } else response = refusal(user.error);
     } catch (error) {

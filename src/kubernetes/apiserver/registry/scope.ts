@@ -26,6 +26,8 @@ export interface Scope {
   /** The field manager: `fieldManager`, or the user agent prefix. */
   readonly manager: string;
   readonly userAgent: string | undefined;
+  /** The PID of the client, for observers only. */
+  readonly sender?: number;
   readonly query: Readonly<Record<string, string>>;
   readonly dryRun: boolean;
   readonly quiet: boolean;
@@ -97,6 +99,7 @@ export function newWrite(
     subject: quiet ? "" : `${subjectKind(scope.hub)}/${joinKey(scope.namespace, name)}`,
     user: scope.user.name,
     userAgent: scope.userAgent,
+    sender: scope.sender,
     host: process.host.name,
     process: process.name,
     quiet,

@@ -7,6 +7,7 @@ import type { KeyValue } from "../../etcd/records";
 import type { Kernel } from "../../../machine/kernel/kernel";
 import type { Task } from "../../../machine/kernel/task";
 import { noteUid } from "../identity";
+import { apiObservers } from "../observer";
 import { storageFailure } from "./errors";
 import type { EtcdPort } from "./etcd-port";
 import {
@@ -109,6 +110,7 @@ export class Storage {
     if (!done.ok) return err(storageFailure(done.error));
     if (!done.value.succeeded) return this.#lost(done.value.found[0], revision);
     recordWrite(this.#kernel, write);
+    apiObservers.get(this.#kernel)?.onStored(existing, write, true);
     const metadata = { ...existing.metadata, resourceVersion: String(done.value.revision) };
     return ok({ won: true, object: { ...existing, metadata } });
   }
@@ -135,6 +137,7 @@ export class Storage {
     if (!done.value.succeeded) return this.#lost(done.value.found[0], revision);
     const made = decode(stored, done.value.revision);
     recordWrite(this.#kernel, write);
+    apiObservers.get(this.#kernel)?.onStored(made, write, false);
     return ok({ won: true, object: made });
   }
 

@@ -32,6 +32,8 @@ export interface Write {
   readonly subject: string;
   readonly user: string;
   readonly userAgent?: string | undefined;
+  /** The PID of the client, which it cannot choose as it can its user. For observers only. */
+  readonly sender?: number | undefined;
   readonly host: string;
   readonly process: string;
   /** True for heartbeats, which are not traced. */

@@ -50,6 +50,8 @@ export interface Image {
   readonly programs?: Readonly<Record<string, Behaviour | Executable>>;
   /** Handles any unknown command, for images whose contents are not modeled. */
   readonly anything?: Executable;
+  /** Nothing is known of the image, except perhaps its ports. */
+  readonly isUnknown?: true;
   /** Additional tools that slim tags omit. */
   readonly unlessSlim?: readonly string[];
   /** The program calls the API even without a dedicated service account. */

@@ -1,4 +1,5 @@
 import type { Kernel } from "../../kernel/kernel";
+import type { Process } from "../../kernel/process";
 import { MS, type Micros } from "../../kernel/time";
 
 /** Terminates a program that exceeds a time or size limit, with this message. */
@@ -11,6 +12,9 @@ const SLICES_PER_DOUBLING = 100;
 const MAX_DOUBLINGS = 8;
 /** The idle time that resets the backoff, in addition to twice the slice length. */
 const REST = 10 * MS;
+
+/** Observers of the steps that the shells and tools inside a process take. They must not influence the run. */
+export const effortObservers = new WeakMap<Process, (steps: number) => void>();
 
 /**
  * Tracks the work done at one simulated instant, and splits long computations into time slices so that the clock
@@ -29,7 +33,8 @@ export class Effort {
   }
 
   /** Records steps of work. @returns the time to sleep, which is usually 0 */
-  note(steps: number): Micros {
+  note(steps: number, process?: Process): Micros {
+    if (process) effortObservers.get(process)?.(steps);
     const { now } = this.#kernel;
     if (now !== this.#at) {
       this.#at = now;

@@ -424,7 +424,7 @@ function makeIo(
     names: () => [...builtins.keys(), ...system.known()],
     labour,
     hold: system.hold,
-    work: (steps) => labour(place.group.effort.note(steps)),
+    work: (steps) => labour(place.group.effort.note(steps, process)),
     onInterrupt(handler) {
       if (child !== undefined) child.onSignal = (signal) => signal === "INT" && (handler(), true);
     },

@@ -95,7 +95,7 @@ export class Interpreter {
 
   /** Accounts for work done by the shell itself. */
   work(steps: number): Task {
-    return this.#labour(this.place.group.effort.note(steps));
+    return this.#labour(this.place.group.effort.note(steps, this.place.process));
   }
 
   get #labour(): Labour {
