@@ -1,14 +1,15 @@
 /** Words the failure of a lab's test, for the page and the command. All texts are plain, unless they say otherwise. */
 import type { RequestTrace } from "../../shared/contracts/request-trace";
 import { shorten } from "../../shared/text/shorten";
-import type { Cause, Failure, RunResult, SubmissionProblem, TaskResult, TestRun } from "../labs/results";
+import type { Cause, Failure, RunResult, TaskResult, TestRun } from "../labs/results";
 import type { Lab, LabTest } from "../lessons/format/lab";
 import { withNames } from "../lessons/judge/check-evaluator";
 import type { MoveFailure } from "../lessons/judge/run-moves";
 import { labResults as english, type LabResultMessages } from "./en/lab-results";
-import { clusterProblemText, faultText } from "./files";
+import { clusterProblemText } from "./files";
 import { hopText } from "./hop-text";
 import { moveMessages } from "./moves";
+import { submissionText } from "./submission-problems";
 import { activeTranslations, exactSpanText } from "./text";
 
 const MAX_QUOTED_CHARS = 300;
@@ -26,28 +27,6 @@ export interface FailureText {
   readonly observed: string;
   /** "" if the cluster names none. */
   readonly cause: string;
-}
-
-function submissionText(problem: SubmissionProblem): string {
-  const words = messages().submission;
-  switch (problem.type) {
-    case "too-large":
-      return words.tooLarge(Math.ceil(problem.bytes / 1024));
-    case "invalid":
-      return words.atLine(
-        problem.problem.file,
-        problem.problem.line,
-        faultText(problem.problem.fault, false),
-      );
-    case "rejected":
-      return quoted(problem.message);
-    case "too-much-work":
-      return words.tooMuchWork;
-    case "timeout":
-      return words.timeout(problem.seconds);
-    case "internal":
-      return words.internal(quoted(problem.message));
-  }
 }
 
 function moveText(failure: MoveFailure): string {

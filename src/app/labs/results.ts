@@ -1,6 +1,7 @@
 /** The requests and results of a lab's tests, as plain data in no language. `i18n/lab-results.ts` words them. */
 import type { Problem } from "../../scene/model/problems";
-import type { ManifestFile, ManifestProblem } from "../../shared/contracts/manifests";
+import type { RejectedObject } from "../../shared/contracts/apply";
+import type { ManifestFile, ManifestProblem, ToolInput } from "../../shared/contracts/manifests";
 import type { RequestTrace } from "../../shared/contracts/request-trace";
 import type { Lab, TestStep } from "../lessons/format/lab";
 import type { Names } from "../lessons/judge/check-evaluator";
@@ -25,16 +26,51 @@ export interface RunRequest extends Pick<Lab, "cluster" | "setup"> {
   readonly files: readonly ManifestFile[];
 }
 
-/** A reason that fails every task. */
-export type SubmissionProblem =
+export interface Place {
+  readonly file: string;
+  readonly line: number;
+}
+
+/** `namespace` is "" for a cluster-scoped object. */
+export type ObjectName = Readonly<{ kind: string; namespace: string; name: string }>;
+
+/** A reason that fails every task. `place` is the manifest that leads to it, if one is known. */
+export type SubmissionProblem = { readonly place?: Place | undefined } & (
   | { readonly type: "too-large"; readonly bytes: number }
+  /** No file has an object. `skipped` is a file that kubectl does not read. */
+  | { readonly type: "empty"; readonly skipped: string | undefined }
+  | ({ readonly type: "tool-input" } & ToolInput)
+  /** Aliases or deep paths make the files far larger than their text. */
+  | { readonly type: "expands"; readonly file: string }
   | { readonly type: "invalid"; readonly problem: ManifestProblem }
-  | { readonly type: "rejected"; readonly message: string }
-  /** The simulation needed more events than a test may use. */
+  /** `rejection` is undefined if the API server gave no answer. */
+  | { readonly type: "rejected"; readonly object: ObjectName; readonly rejection: RejectedObject | undefined }
+  /** `field` is "" for a deletion, or if it is not known. `by` is the pod, webhook or policy that did it. */
+  | {
+      readonly type: "provided";
+      readonly object: ObjectName;
+      readonly field: string;
+      readonly by?: ObjectName;
+    }
+  | { readonly type: "system-namespace"; readonly object: ObjectName; readonly by?: ObjectName }
+  /** A webhook or policy denies a write that the cluster itself needs. */
+  | { readonly type: "blocks-api"; readonly object: ObjectName; readonly by: ObjectName }
+  /** A stand-in would run. `isImageKnown` means that only the container's program has no model. */
+  | { readonly type: "no-model"; readonly image: string; readonly isImageKnown: boolean }
+  | { readonly type: "controller-code" }
+  | {
+      readonly type: "too-many";
+      readonly of: "files" | "objects" | "pods" | "containers";
+      readonly max: number;
+    }
+  /** `container` is the one that has worked the most. */
+  | { readonly type: "busy-script"; readonly container: string }
+  /** The simulation needed more events and writes than a test may use. */
   | { readonly type: "too-much-work" }
   /** A run made no progress for this long, in real time. */
   | { readonly type: "timeout"; readonly seconds: number }
-  | { readonly type: "internal"; readonly message: string };
+  | { readonly type: "internal"; readonly message: string }
+);
 
 /** The cluster's own explanation of a failure. */
 export interface Cause {

@@ -4,25 +4,25 @@ import { commandOf, type Move } from "../lessons/format/move";
 import type { Names } from "../lessons/judge/check-evaluator";
 import { executeMoves, isAction, SECOND } from "../lessons/judge/run-moves";
 import { isSettled } from "../lessons/judge/settled";
-import { applySubmission } from "./apply-submission";
 import { problemsOf } from "./cause";
 import { Expectations } from "./expectations";
 import { rejection, type RunOutcome, type RunRequest } from "./results";
+import { applySubmission } from "./submission/apply-submission";
+import { Guard } from "./submission/guard";
+import { selectManifests } from "./submission/select-manifests";
 import { TestCluster } from "./test-cluster";
 
 const SETTLE_TIMEOUT = 120 * SECOND;
 /** Controllers, kube-proxy, DNS and the load balancer each need a moment to follow a change. */
 const QUIET_TIME = 6 * SECOND;
-/** The kernel calls `pulse` once for 1,024 events, so this limit is the same on every machine. */
-const MAX_PULSES = 2000;
+/** The files change the cluster anyway, so the setup needs no longer pause. */
+const SETUP_QUIET_TIME = SECOND;
 
-class TooMuchWork extends Error {}
-
-function settle(session: TestCluster): void {
+function settle(session: TestCluster, quietTime: number): void {
   let unsettledAt = session.now.time;
   session.advanceUntil(SETTLE_TIMEOUT, () => {
     if (!isSettled(session.scene())) unsettledAt = session.now.time;
-    return session.now.time - unsettledAt >= QUIET_TIME;
+    return session.now.time - unsettledAt >= quietTime;
   });
 }
 
@@ -32,6 +32,7 @@ const startsDeadlines = (move: Move): boolean =>
 
 async function runSteps(
   session: TestCluster,
+  guard: Guard,
   { steps, files }: RunRequest,
   known: Names,
 ): Promise<RunOutcome> {
@@ -40,9 +41,9 @@ async function runSteps(
   for (const [index, step] of steps.entries()) {
     if (step.kind === "expectation") expectations.expect(index, step.condition, names);
     else if (step.kind === "apply") {
-      const problem = applySubmission(session, files);
+      const problem = applySubmission(session, guard, files);
       if (problem) return rejection(problem);
-      settle(session);
+      settle(session, QUIET_TIME);
       expectations.restart();
     } else {
       if (startsDeadlines(step.move)) expectations.onAction();
@@ -63,25 +64,29 @@ async function runSteps(
   return { failure: failed?.failure, session: failed && session.sessionUntil(failed.instant) };
 }
 
-/** Never rejects: an error of the simulation fails only this submission. */
+/**
+ * Never rejects: an error of the simulation fails only this submission. The options only observe, so every caller gets
+ * the same verdict. As in the page's own cluster, which replays a failure, a bug in a model ends only that program.
+ */
 export async function runTest(
   request: RunRequest,
-  { pulse, ...options }: Pick<ClusterOptions, "pulse" | "onFault"> = {},
+  { pulse = () => undefined, onFault = () => undefined }: Pick<ClusterOptions, "pulse" | "onFault"> = {},
 ): Promise<RunOutcome> {
-  let pulses = 0;
-  const countPulse = (now: number): void => {
-    if (++pulses > MAX_PULSES) throw new TooMuchWork();
-    pulse?.(now);
-  };
+  let guard: Guard | undefined;
   try {
-    const cluster = new Cluster(request.cluster, { ...options, pulse: countPulse });
+    const files = selectManifests(request.files);
+    if (!files.ok) return rejection(files.error);
+    const cluster = new Cluster(request.cluster, { pulse, onFault });
     cluster.boot();
+    guard = new Guard(cluster);
     const session = new TestCluster(cluster);
     const { names, failures } = await executeMoves(request.setup, request.names, session, "setup");
     if (failures[0]) return { failure: { kind: "setup", failure: failures[0] } };
-    return await runSteps(session, request, names);
+    if (request.setup.length > 0) settle(session, SETUP_QUIET_TIME);
+    const outcome = await runSteps(session, guard, { ...request, files: files.value }, names);
+    return guard.problem ? rejection(guard.problem) : outcome;
   } catch (error) {
-    if (error instanceof TooMuchWork) return rejection({ type: "too-much-work" });
-    return rejection({ type: "internal", message: error instanceof Error ? error.message : String(error) });
+    const message = error instanceof Error ? error.message : String(error);
+    return rejection(guard?.problem ?? { type: "internal", message });
   }
 }

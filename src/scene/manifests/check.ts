@@ -58,7 +58,7 @@ function checkFile(check: FolderCheck, file: string, source: Source): Omit<Manif
 }
 
 /** kubectl skips a folder's other files. A single file is named on the command line, and needs no extension. */
-const isManifest = (name: string, isOnlyFile: boolean): boolean =>
+export const isManifest = (name: string, isOnlyFile: boolean): boolean =>
   EXTENSIONS.some((extension) => name.endsWith(extension)) || (isOnlyFile && !baseName(name).includes("."));
 
 /**

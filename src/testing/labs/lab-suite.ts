@@ -1,6 +1,7 @@
 /** Tests a built-in lab's tests: right solutions pass, and near misses fail for the right reason. */
 import { describe, expect, it } from "vitest";
 import { taskMessage } from "../../app/i18n/lab-results";
+import type { RunExecutor } from "../../app/labs/results";
 import { runTest } from "../../app/labs/run-test";
 import { testSubmission } from "../../app/labs/test-submission";
 import { solutionOf, type Lab } from "../../app/lessons/format/lab";
@@ -28,6 +29,14 @@ export function labFrom(text: string): Lab {
 export const loadLab = async (id: string, language = "en"): Promise<Lab> =>
   labFrom(await assertDefined(findLab(id), `there is no lab ${id}`).loadFile(language));
 
+/** A bug in a model fails the run, so that no test misses it. */
+const runStrictly: RunExecutor = (request) =>
+  runTest(request, {
+    onFault(error) {
+      throw error;
+    },
+  });
+
 /** @returns the message of the task's first failure, or "" if it passes */
 export async function messageOf(
   lab: Lab,
@@ -38,7 +47,7 @@ export async function messageOf(
   const [result] = await testSubmission(
     { ...lab, cluster: { ...lab.cluster, seed } },
     typeof files === "string" ? [{ name: "mine.yaml", text: files }] : files,
-    { execute: runTest, tasks: lab.tasks.filter(({ id }) => id === taskId), isBrief: true },
+    { execute: runStrictly, tasks: lab.tasks.filter(({ id }) => id === taskId), isBrief: true },
   );
   return taskMessage(lab, assertDefined(result, `there is no task ${taskId}`));
 }

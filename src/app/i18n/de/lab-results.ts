@@ -1,6 +1,7 @@
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
 import type { LabResultMessages } from "../en/lab-results";
+import { submission } from "./submission-problems";
 
 const valueText = (value: PropertyValue): string =>
   typeof value === "boolean"
@@ -42,12 +43,5 @@ export const labResults: LabResultMessages = {
   check: ({ kind, name, field }) => `Prüfe ${field} in ${kind} ${name}.`,
   lastError: (error) => `Der letzte Fehler der Nutzer war: ${error}`,
   setup: (reason) => `Das Setup des Labs schlug fehl, unabhängig von den Dateien. ${reason}`,
-  submission: {
-    atLine: (file, line, message) => `${file}, Zeile ${line}: ${message}`,
-    tooLarge: (kibibytes) => `Die Dateien haben ${kibibytes} KiB, der Ordner eines Labs fasst 256 KiB.`,
-    tooMuchWork:
-      "Die Dateien machen dem Cluster mehr Arbeit, als ein Test erlaubt. Suche nach vielen Replicas oder einer Schleife.",
-    timeout: (seconds) => `Der Test kam ${seconds} s lang nicht voran. Suche nach einem endlosen Skript.`,
-    internal: (message) => `Der Test schlug innerhalb von Kubarium fehl: ${message}`,
-  },
+  submission,
 };

@@ -2,6 +2,7 @@
 import type { FieldToCheck } from "../../../shared/contracts/request-trace";
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
+import { submission } from "./submission-problems";
 
 /** `from` is undefined for the users. `pod` is the last one that received the request. */
 export interface RequestSummary {
@@ -44,14 +45,7 @@ export const labResults = {
   check: ({ kind, name, field }: FieldToCheck) => `Check ${field} of the ${kind} ${name}.`,
   lastError: (error: string) => `The users' last error was: ${error}`,
   setup: (reason: string) => `The lab's setup failed, whatever the files say. ${reason}`,
-  submission: {
-    atLine: (file: string, line: number, message: string) => `${file}, line ${line}: ${message}`,
-    tooLarge: (kibibytes: number) => `The files have ${kibibytes} KiB, but a lab's folder holds 256 KiB.`,
-    tooMuchWork:
-      "The files make the cluster do more work than a test allows. Look for many replicas, or a loop.",
-    timeout: (seconds: number) => `The test made no progress for ${seconds} s. Look for an endless script.`,
-    internal: (message: string) => `The test failed inside Kubarium: ${message}`,
-  },
+  submission,
 };
 
 export type LabResultMessages = typeof labResults;

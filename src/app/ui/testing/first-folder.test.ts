@@ -7,8 +7,9 @@ import { valuesIn } from "../../../kubernetes/api/text/manifest";
 import { workloadRequests } from "../../../cluster/bootstrap/addons";
 import { DEFAULT_CLUSTER } from "../../../cluster/default-cluster";
 import type { ManifestFile } from "../../../shared/contracts/manifests";
+import { compareFileNames } from "../../../shared/text/compare-file-names";
 import { FIRST_FOLDER } from "../core/files/first-folder";
-import { compareFileNames, folderNameFault } from "../core/files/names";
+import { folderNameFault } from "../core/files/names";
 
 const world = sharedCluster({ masters: 1, workers: 2 });
 

@@ -1,7 +1,8 @@
 /** The stored form of a folder. See `docs/file-formats.md`. */
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { newSessionId } from "../persistence/storage";
-import { collisionFault, compareFileNames, fileNameFault, folderNameFault } from "./names";
+import { compareFileNames } from "../../../../shared/text/compare-file-names";
+import { collisionFault, fileNameFault, folderNameFault } from "./names";
 
 export const FORMAT = 1;
 

@@ -1,6 +1,5 @@
 /** The names of folders and files. They need no quotes in a shell, and stay inside their folder as a path. */
 import { countCodePoints } from "../../../../shared/text/code-points";
-import { compareCodePoints } from "../../../../shared/text/compare";
 import { baseName } from "../../../../shared/text/path";
 import { folderMessages } from "../../../i18n/folders";
 
@@ -115,7 +114,3 @@ export function typedFileName(typed: string, others: readonly string[]): string 
   if (fault !== undefined) throw new Error(fault);
   return name;
 }
-
-/** The order in which kubectl walks a folder: by the bytes of each part. */
-export const compareFileNames = (a: string, b: string): number =>
-  compareCodePoints(a.replaceAll("/", "\0"), b.replaceAll("/", "\0"));

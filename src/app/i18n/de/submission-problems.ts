@@ -1,0 +1,52 @@
+import type { SubmissionMessages } from "../en/submission-problems";
+
+export const submission: SubmissionMessages = {
+  atLine: (file, line, message) => `${file}, Zeile ${line}: ${message}`,
+  tooLarge: (kibibytes) => `Die Dateien haben ${kibibytes} KiB, der Ordner eines Labs fasst 256 KiB.`,
+  empty: "Die Dateien enthalten noch kein Objekt.",
+  skipped: (file) =>
+    `Es wurde kein Objekt gefunden. kubectl überspringt ${file}, weil der Name nicht auf .yaml, .yml oder .json endet.`,
+  kustomize: (file) =>
+    `${file} ist eine Eingabe für Kustomize, ein Test wendet aber nur einfache Manifeste an. ` +
+    "Ersetze diese Dateien durch die Ausgabe von kubectl kustomize.",
+  helm: (file) =>
+    `${file} gehört zu einem Helm-Chart oder enthält {{ }}, ein Test wendet aber nur einfache Manifeste an. ` +
+    "Schreibe die Werte aus, oder ersetze das Chart durch die Ausgabe von helm template.",
+  expands: (file) => `${file} wird beim Lesen zu groß. Verwende weniger YAML-Aliase und weniger Ebenen.`,
+  notApplied: (object) =>
+    `kubectl konnte ${object} nicht anwenden. Wende die Datei selbst an, um den Grund zu sehen.`,
+  provided(object, field, by) {
+    const what = field === "" ? object : `${field} von ${object}`;
+    const rule = "Dieses Objekt ist vorgegeben und muss bleiben, wie es ist.";
+    return by === undefined
+      ? `Das ändert ${what}. ${rule} Entferne es, oder wähle einen anderen Namen.`
+      : `${by} ${field === "" ? "löscht" : "ändert"} ${what}. ${rule}`;
+  },
+  systemNamespace: (object, by) =>
+    `${by === undefined ? "Das" : by} schreibt ${object}, aber ein System-Namespace muss bleiben, wie er ist.`,
+  blocksApi: (object, by) =>
+    `${by} blockiert die API: Der Cluster kann ${object} nicht mehr schreiben. Beschränke es auf deine Objekte.`,
+  unknownImage: (image) =>
+    `Das Image ${image} ist in einem Test nicht verfügbar: Vielleicht gibt es das Image, aber Kubarium hat kein ` +
+    "Modell davon. Verwende die Images, die die Aufgaben nennen.",
+  unknownProgram: (image) =>
+    `Das Programm, das dieser Container in ${image} ausführt, ist in einem Test nicht verfügbar: Kubarium hat kein ` +
+    "Modell davon. Prüfe command und args.",
+  controllerCode:
+    "Ein Test führt keinen Controller-Code aus. Entferne die Pods mit dem Image kubarium/controller.",
+  tooMany: {
+    files: (max) => `Ein Test liest höchstens ${max} Dateien.`,
+    objects: (max) => `Die Dateien erzeugen mehr als ${max} Objekte. Das ist mehr, als ein Test erlaubt.`,
+    pods: (max) => `Die Dateien verlangen mehr als ${max} Pods zugleich. Das ist mehr, als ein Test erlaubt.`,
+    containers: (max) =>
+      `Die Dateien verlangen mehr als ${max} Container zugleich. Das ist mehr, als ein Test erlaubt.`,
+  },
+  busyScript: (container) =>
+    `Der Container ${container} arbeitet mehr, als ein Test erlaubt. ` +
+    "Suche in seinem Befehl, seinen Probes und Hooks nach einer Schleife ohne Pause.",
+  tooMuchWork:
+    "Die Dateien machen dem Cluster mehr Arbeit, als ein Test erlaubt. " +
+    "Suche nach vielen Replicas oder nach einer Schleife ohne Pause.",
+  timeout: (seconds) => `Der Test kam ${seconds} s lang nicht voran. Suche nach einem endlosen Skript.`,
+  internal: (message) => `Der Test schlug innerhalb von Kubarium fehl: ${message}`,
+};

@@ -1,0 +1,52 @@
+/** English messages for a submission that fails every task. An object is given by its kind and name. */
+
+export const submission = {
+  atLine: (file: string, line: number, message: string) => `${file}, line ${line}: ${message}`,
+  tooLarge: (kibibytes: number) => `The files have ${kibibytes} KiB, but a lab's folder holds 256 KiB.`,
+  empty: "The files contain no object yet.",
+  skipped: (file: string) =>
+    `No object was found. kubectl skips ${file}, because its name does not end in .yaml, .yml or .json.`,
+  kustomize: (file: string) =>
+    `${file} is input for Kustomize, but a test applies only plain manifests. ` +
+    "Replace these files with the output of kubectl kustomize.",
+  helm: (file: string) =>
+    `${file} is part of a Helm chart, or has a template's {{ }}, but a test applies only plain manifests. ` +
+    "Write the values out, or replace the chart with the output of helm template.",
+  expands: (file: string) =>
+    `${file} is too large once it is read. Use fewer YAML aliases, and less nesting.`,
+  notApplied: (object: string) => `kubectl could not apply ${object}. Apply the file yourself to see why.`,
+  provided(object: string, field: string, by: string | undefined): string {
+    const what = field === "" ? object : `${field} of ${object}`;
+    return by === undefined
+      ? `This changes ${what}, which is provided and must stay as it is. Remove it, or use another name.`
+      : `${by} ${field === "" ? "deletes" : "changes"} ${what}, which is provided and must stay as it is.`;
+  },
+  systemNamespace: (object: string, by: string | undefined) =>
+    `${by === undefined ? "This" : by} writes ${object}, but a system namespace must stay as it is.`,
+  blocksApi: (object: string, by: string) =>
+    `${by} blocks the API: the cluster can no longer write ${object}. Limit it to your own objects.`,
+  unknownImage: (image: string) =>
+    `The image ${image} is not available in a test: it may exist, but Kubarium has no model of it. ` +
+    "Use the images that the tasks name.",
+  unknownProgram: (image: string) =>
+    `The program that this container runs in ${image} is not available in a test: Kubarium has no model of it. ` +
+    "Check command and args.",
+  controllerCode: "A test runs no controller code. Remove the pods with the image kubarium/controller.",
+  tooMany: {
+    files: (max: number) => `A test reads at most ${max} files.`,
+    objects: (max: number) => `The files create more than ${max} objects, which is more than a test allows.`,
+    pods: (max: number) =>
+      `The files ask for more than ${max} pods at a time, which is more than a test allows.`,
+    containers: (max: number) =>
+      `The files ask for more than ${max} containers at a time, which is more than a test allows.`,
+  },
+  busyScript: (container: string) =>
+    `The container ${container} does more work than a test allows. ` +
+    "Look for a loop without a pause in its command, probes and hooks.",
+  tooMuchWork:
+    "The files make the cluster do more work than a test allows. Look for many replicas, or a loop without a pause.",
+  timeout: (seconds: number) => `The test made no progress for ${seconds} s. Look for an endless script.`,
+  internal: (message: string) => `The test failed inside Kubarium: ${message}`,
+};
+
+export type SubmissionMessages = typeof submission;

@@ -1,0 +1,67 @@
+/** Words the reason why a submission fails every task. */
+import { shorten } from "../../shared/text/shorten";
+import type { ObjectName, Place, SubmissionProblem } from "../labs/results";
+import { submission as english, type SubmissionMessages } from "./en/submission-problems";
+import { faultText, rejectionText } from "./files";
+import { activeTranslations } from "./text";
+
+const MAX_NAME_CHARS = 120;
+const MAX_REASON_CHARS = 500;
+
+const messages = (): SubmissionMessages => activeTranslations?.labResults.submission ?? english;
+
+/** A student's text must not break the line, or send commands to a terminal. */
+const plain = (text: string, max = MAX_NAME_CHARS): string =>
+  shorten(text.replaceAll(/[\s\p{Cc}\p{Cf}]+/gu, " ").trim(), max);
+
+const objectText = ({ kind, namespace, name }: ObjectName): string =>
+  plain(`${kind} ${namespace === "" || namespace === "default" ? "" : `${namespace}/`}${name}`);
+
+function reasonText(problem: SubmissionProblem): string {
+  const words = messages();
+  switch (problem.type) {
+    case "too-large":
+      return words.tooLarge(Math.ceil(problem.bytes / 1024));
+    case "empty":
+      return problem.skipped === undefined ? words.empty : words.skipped(plain(problem.skipped));
+    case "tool-input":
+      return words[problem.tool](plain(problem.file));
+    case "expands":
+      return words.expands(plain(problem.file));
+    case "invalid":
+      return plain(faultText(problem.problem.fault, false), MAX_REASON_CHARS);
+    case "rejected":
+      return problem.rejection
+        ? plain(rejectionText(problem.rejection, false), MAX_REASON_CHARS)
+        : words.notApplied(objectText(problem.object));
+    case "provided":
+      return words.provided(
+        objectText(problem.object),
+        plain(problem.field),
+        problem.by && objectText(problem.by),
+      );
+    case "system-namespace":
+      return words.systemNamespace(objectText(problem.object), problem.by && objectText(problem.by));
+    case "blocks-api":
+      return words.blocksApi(objectText(problem.object), objectText(problem.by));
+    case "no-model":
+      return words[problem.isImageKnown ? "unknownProgram" : "unknownImage"](plain(problem.image));
+    case "controller-code":
+      return words.controllerCode;
+    case "too-many":
+      return words.tooMany[problem.of](problem.max);
+    case "busy-script":
+      return words.busyScript(problem.container);
+    case "too-much-work":
+      return words.tooMuchWork;
+    case "timeout":
+      return words.timeout(problem.seconds);
+    case "internal":
+      return words.internal(plain(problem.message, MAX_REASON_CHARS));
+  }
+}
+
+export function submissionText(problem: SubmissionProblem): string {
+  const place: Place | undefined = problem.type === "invalid" ? problem.problem : problem.place;
+  return place ? messages().atLine(plain(place.file), place.line, reasonText(problem)) : reasonText(problem);
+}

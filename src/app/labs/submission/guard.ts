@@ -1,0 +1,221 @@
+/** Watches a run, and ends it when the student's files break a rule or a limit. It does not influence the run. */
+import type { Cluster } from "../../../cluster/cluster";
+import { controllerActivityOf } from "../../../cluster/custom-controller/activity";
+import type { ApiObject } from "../../../kubernetes/api/types";
+import type { AdmissionAttributes } from "../../../kubernetes/apiserver/admission/plugin";
+import { apiObservers, type ApiObserver } from "../../../kubernetes/apiserver/observer";
+import type { Write } from "../../../kubernetes/apiserver/storage/stored-value";
+import { imageOf } from "../../../kubernetes/node/runtime/image-catalog";
+import { startObservers, type StartAttempt } from "../../../kubernetes/node/runtime/start-observer";
+import type { Process } from "../../../machine/kernel/process";
+import { effortObservers } from "../../../machine/userland/process/effort";
+import { isStandInProcess } from "../../../scene/actual";
+import { builtInKind, storedAt } from "../../../scene/objects/stored";
+import { at, listIn, textIn } from "../../../shared/data/record";
+import type { ObjectName, Place, SubmissionProblem } from "../results";
+import { MAX_CONTAINERS, MAX_OBJECTS, MAX_PODS, stepsOfResponse, WorkMeter } from "./limits";
+import { nameOf, placeOf, type Manifest } from "./manifest";
+import { Origins, type Origin } from "./origins";
+import { changedField, isSystemNamespace } from "./provided";
+
+/** A running container of the student's. */
+interface Container extends Pick<StartAttempt, "sandbox" | "config"> {
+  readonly process: Process;
+  readonly origin: Origin;
+  steps: number;
+}
+
+const TEST: Origin = { side: "test" };
+const MAX_COUNTS = [
+  ["pods", MAX_PODS],
+  ["containers", MAX_CONTAINERS],
+  ["objects", MAX_OBJECTS],
+] as const;
+const CONTAINER_LISTS = ["spec", "spec.template.spec", "spec.jobTemplate.spec.template.spec"].flatMap(
+  (spec) => [`${spec}.containers`, `${spec}.initContainers`],
+);
+/** Kubernetes' own users, as opposed to the test and to other ServiceAccounts. */
+const COMPONENT_USER = /^system:(?!serviceaccount:(?!kube-system:))/;
+
+const placeIn = (origin: Origin | undefined, field?: string): Place | undefined =>
+  origin?.manifest && placeOf(origin.manifest, field);
+
+function containerPlace(origin: Origin, name: string, field: string): Place | undefined {
+  for (const list of CONTAINER_LISTS) {
+    const index = listIn(at(origin.manifest?.object, list)).findIndex((one) => textIn(one, "name") === name);
+    if (index >= 0) return placeIn(origin, `${list}[${index}].${field}`);
+  }
+  return placeIn(origin);
+}
+
+export class Guard implements ApiObserver {
+  readonly #cluster: Cluster;
+  #problem: SubmissionProblem | undefined;
+  #meter: WorkMeter;
+  /** Undefined until the files are applied. */
+  #origins: Origins | undefined;
+  /** By PID. Probes, hooks and `exec` run in their container's process. */
+  readonly #containers = new Map<number | undefined, Container>();
+
+  constructor(cluster: Cluster) {
+    const { kernel } = cluster;
+    const { instances } = controllerActivityOf(kernel);
+    this.#cluster = cluster;
+    this.#meter = new WorkMeter(cluster);
+    apiObservers.set(kernel, this);
+    startObservers.set(kernel, (attempt) => this.#onStart(attempt));
+    kernel.recorders.push({
+      factAdded: () => undefined,
+      processChanged: (process) => this.#onChanged(process),
+    });
+    // No program runs between two events, so none can catch the error. A controller's code would start in a later one.
+    kernel.afterEvent = () => {
+      const [controller] = instances;
+      if (controller)
+        this.#fail({ type: "controller-code", place: this.#placeOf(controller.process, "image") });
+      const budget = this.#meter.exhausted();
+      if (budget) this.#fail(this.#workProblem(budget));
+      if (this.#problem) throw new Error("the submission has ended the run");
+    };
+  }
+
+  /** The first one. From then on, the cluster throws after each event. */
+  get problem(): SubmissionProblem | undefined {
+    return this.#problem;
+  }
+
+  /** Everything that the cluster has now counts as provided. */
+  beginSubmission(manifests: readonly Manifest[]): void {
+    this.#origins = new Origins(storedAt(this.#cluster)?.values() ?? [], manifests);
+    this.#meter = new WorkMeter(this.#cluster);
+  }
+
+  isApplied(manifest: Manifest): boolean {
+    return this.#origins?.isApplied(manifest) === true;
+  }
+
+  onStored(object: ApiObject, { sender }: Write, isRemoved: boolean): void {
+    this.#meter.writes++;
+    const origins = this.#origins;
+    const container = this.#containers.get(sender);
+    if (origins === undefined || builtInKind(object) === "Event") return;
+    if (container) {
+      const by = { kind: "Pod", namespace: container.sandbox.namespace, name: container.sandbox.name };
+      const before = origins.latest(object.metadata.uid);
+      const isDeleted = isRemoved || object.metadata.deletionTimestamp !== undefined;
+      const field = isDeleted || before === undefined ? "" : changedField(before, object);
+      this.#checkChange(object, field, origins.of(object.metadata.uid), by, container.origin);
+    } else this.#checkAdoption(object, origins);
+    const origin = origins.record(object, container?.origin ?? this.#testOrigin(sender), isRemoved);
+    for (const [of, max] of MAX_COUNTS)
+      if (origins.counts[of] > max) this.#fail({ type: "too-many", of, max, place: placeIn(origin) });
+  }
+
+  onServed(sender: number, body: unknown): void {
+    const container = this.#containers.get(sender);
+    if (container) this.#charge(container, stepsOfResponse(body));
+  }
+
+  onDenied(rule: ApiObject, { object, old, namespace, user }: AdmissionAttributes): void {
+    const origin = this.#origins?.of(rule.metadata.uid);
+    const target = old ?? object;
+    if (origin?.side !== "student" || target === undefined || !COMPONENT_USER.test(user.name)) return;
+    if (isSystemNamespace(namespace) || this.#originOf(target)?.side === "provided")
+      this.#fail({ type: "blocks-api", object: nameOf(target), by: nameOf(rule), place: placeIn(origin) });
+  }
+
+  onMutated(rule: ApiObject, { object }: AdmissionAttributes, before: ApiObject | undefined): void {
+    const origin = this.#origins?.of(rule.metadata.uid);
+    if (origin?.side === "student" && before && object)
+      this.#checkChange(before, changedField(before, object), this.#originOf(before), nameOf(rule), origin);
+  }
+
+  #fail(problem: SubmissionProblem): void {
+    this.#problem ??= problem;
+  }
+
+  #charge(container: Container, steps: number): void {
+    container.steps += steps;
+    this.#meter.steps += steps;
+  }
+
+  /** Also for an object that is not stored yet. */
+  #originOf(object: ApiObject): Origin | undefined {
+    return this.#origins?.of(object.metadata.uid) ?? this.#origins?.ofOwner(object);
+  }
+
+  /** The test's commands run on the workstation, as whichever user. */
+  #testOrigin(sender: number | undefined): Origin | undefined {
+    const { processes } = this.#cluster.kernel.network.host("workstation");
+    for (const { pid } of processes.values()) if (pid === sender) return TEST;
+    return undefined;
+  }
+
+  /** @param field undefined if nothing has changed */
+  #checkChange(
+    target: ApiObject,
+    field: string | undefined,
+    targetOrigin: Origin | undefined,
+    by: ObjectName,
+    origin: Origin,
+  ): void {
+    if (field === undefined) return;
+    const change = { object: nameOf(target), by, place: placeIn(origin) };
+    if (isSystemNamespace(target.metadata.namespace)) this.#fail({ type: "system-namespace", ...change });
+    else if (targetOrigin?.side === "provided") this.#fail({ type: "provided", field, ...change });
+  }
+
+  /** A ReplicaSet that adopts a provided pod may delete it. */
+  #checkAdoption(object: ApiObject, origins: Origins): void {
+    const { uid, ownerReferences = [] } = object.metadata;
+    if (origins.of(uid)?.side !== "provided") return;
+    for (const reference of ownerReferences) {
+      const [owner, origin] = [origins.latest(reference.uid), origins.of(reference.uid)];
+      if (owner && origin?.side === "student")
+        this.#checkChange(object, "metadata.ownerReferences", origins.of(uid), nameOf(owner), origin);
+    }
+  }
+
+  #onStart({ sandbox, config, shim }: StartAttempt): void {
+    if (this.#origins === undefined || isSystemNamespace(sandbox.namespace)) return;
+    // A static pod has no stored object of the same UID.
+    const origin = this.#origins.of(sandbox.podUid) ?? { side: "student" };
+    if (origin.side !== "student") return;
+    if (imageOf(config)?.isUnknown) {
+      const place = containerPlace(origin, config.name, "image");
+      this.#fail({ type: "no-model", image: config.image, isImageKnown: false, place });
+    }
+    const process = shim?.process;
+    if (process === undefined) return;
+    for (const [pid, known] of this.#containers) if (this.#isGone(known)) this.#containers.delete(pid);
+    const container = { process, sandbox, config, origin, steps: 0 };
+    this.#containers.set(process.pid, container);
+    effortObservers.set(process, (steps) => this.#charge(container, steps));
+    this.#onChanged(process);
+  }
+
+  /** A container's last request may be stored after its end, so it is kept for as long as its pod. */
+  #isGone({ process, sandbox }: Container): boolean {
+    return !process.alive && this.#origins?.of(sandbox.podUid) === undefined;
+  }
+
+  #onChanged(process: Process): void {
+    const config = this.#containers.get(process.pid)?.config;
+    // An operator's model runs beside a stand-in, which only serves its probes.
+    if (config === undefined || !isStandInProcess(process) || imageOf(config)?.callsApi) return;
+    const place = this.#placeOf(process, "command");
+    this.#fail({ type: "no-model", image: config.image, isImageKnown: true, place });
+  }
+
+  #placeOf({ pid }: Process, field: string): Place | undefined {
+    const container = this.#containers.get(pid);
+    return container && containerPlace(container.origin, container.config.name, field);
+  }
+
+  #workProblem(budget: "script" | "cluster"): SubmissionProblem {
+    const [busiest] = [...this.#containers.values()].toSorted((a, b) => b.steps - a.steps);
+    return budget === "script" && busiest
+      ? { type: "busy-script", container: busiest.config.name, place: this.#placeOf(busiest.process, "name") }
+      : { type: "too-much-work" };
+  }
+}

@@ -1,0 +1,98 @@
+/** Validates a student's manifests against the cluster, without a request, and finds the objects to apply. */
+import type { Cluster } from "../../../cluster/cluster";
+import type { ApiObject } from "../../../kubernetes/api/types";
+import { checkManifests } from "../../../scene/manifests/check";
+import { Kinds } from "../../../scene/manifests/validation/kinds";
+import { cachedSource } from "../../../scene/manifests/validation/source-cache";
+import { storedAt } from "../../../scene/objects/stored";
+import { assertDefined } from "../../../shared/assert";
+import type { ManifestFile, ManifestProblem } from "../../../shared/contracts/manifests";
+import { deepEqual } from "../../../shared/data/deep-equal";
+import { at, isRecord } from "../../../shared/data/record";
+import { err, ok, type Result } from "../../../shared/result";
+import type { SubmissionProblem } from "../results";
+import { MAX_MANIFESTS, podLimitProblem } from "./limits";
+import { keyOf, nameOf, placeOf, type Manifest } from "./manifest";
+import { changeBy, isNamespace, isSystemNamespace, withoutLastApplied } from "./provided";
+
+type Read<T> = Result<T, SubmissionProblem>;
+
+/** The faults of `kubectl apply` onto a stored object. For a provided one, `changeBy` decides instead. */
+const OF_MERGE: ReadonlySet<string> = new Set([
+  "forbidden-change",
+  "invalid",
+  "required",
+  "selector-mismatch",
+]);
+
+function parse(
+  cluster: Cluster,
+  files: readonly ManifestFile[],
+): Read<{ readonly manifests: readonly Manifest[]; readonly errors: readonly ManifestProblem[] }> {
+  // Two files may have the same name, and a name such as `templates/web.yaml` must not decide how it is read.
+  const numbered = files.map(({ text }, index) => ({ name: `${index}.yaml`, text }));
+  const located = numbered.flatMap((file) => cachedSource(file).objects);
+  if (located.length > MAX_MANIFESTS) return err({ type: "too-many", of: "objects", max: MAX_MANIFESTS });
+  const { objects, problems, toolInputs } = checkManifests(cluster, numbered);
+  const named = <T extends { readonly file: string }>(item: T): T => ({
+    ...item,
+    file: files[Number.parseInt(item.file, 10)]?.name ?? "",
+  });
+  if (toolInputs[0]) return err({ type: "tool-input", ...named(toolInputs[0]) });
+  return ok({
+    manifests: objects.map((object, i) => ({ ...named(object), ...assertDefined(located[i]) })),
+    errors: problems.filter(({ severity }) => severity === "error").map(named),
+  });
+}
+
+/** The namespace with the manifest's labels added. Applying it removes nothing. */
+function labeled(manifest: Manifest, stored: ApiObject): readonly Manifest[] {
+  const written = at(manifest.object, "metadata.labels");
+  const { name, labels: before, annotations } = withoutLastApplied(stored).metadata;
+  const labels = { ...before, ...(isRecord(written) && written) };
+  const object = { apiVersion: "v1", kind: "Namespace", metadata: { name, labels, annotations } };
+  return deepEqual(labels, before) ? [] : [{ ...manifest, object }];
+}
+
+/** @returns the objects in the files' order, without those that repeat a provided one */
+export function readSubmission(cluster: Cluster, files: readonly ManifestFile[]): Read<readonly Manifest[]> {
+  const parsed = parse(cluster, files);
+  if (!parsed.ok) return parsed;
+  const { manifests, errors } = parsed.value;
+  const provided = new Map(
+    Array.from(storedAt(cluster)?.values() ?? [], (object) => [
+      keyOf(object.apiVersion, nameOf(object)),
+      object,
+    ]),
+  );
+  const repeats = manifests.filter((manifest) => provided.has(keyOf(manifest.apiVersion, manifest)));
+  const problem = errors.find(
+    ({ file, line, fault }) =>
+      !OF_MERGE.has(fault.type) ||
+      !repeats.some((one) => one.file === file && one.firstLine <= line && line <= one.lastLine),
+  );
+  if (problem) return err({ type: "invalid", problem });
+  if (manifests.length === 0) return err({ type: "empty", skipped: undefined });
+
+  const kinds = new Kinds(cluster, []);
+  const kept: Manifest[] = [];
+  // As with kubectl, the last definition of an object counts.
+  for (const [key, manifest] of new Map(manifests.map((one) => [keyOf(one.apiVersion, one), one]))) {
+    const { apiVersion, kind, namespace, name } = manifest;
+    const object = { kind, namespace, name };
+    const stored = provided.get(key);
+    if (stored === undefined) {
+      if (isSystemNamespace(namespace))
+        return err({ type: "system-namespace", object, place: placeOf(manifest, "metadata.namespace") });
+      const tooMany = podLimitProblem(manifest);
+      if (tooMany) return err(tooMany);
+      kept.push(manifest);
+      continue;
+    }
+    const definition = kinds.find(apiVersion, kind);
+    const field = definition ? changeBy(manifest, stored, definition) : "";
+    if (field !== undefined) return err({ type: "provided", object, field, place: placeOf(manifest, field) });
+    if (isNamespace(stored)) kept.push(...labeled(manifest, stored));
+  }
+  return ok(kept);
+}
