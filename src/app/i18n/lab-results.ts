@@ -91,7 +91,14 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
   if (failure.isOverdue) return words.overdue(exactSpanText(elapsed ?? 0));
   const property = left.kind === "read" ? `${withNames(left.name, failure.names)}.${left.property}` : "";
   const describe = (): string => {
+    if (cause.missing && cause.namesake)
+      return joined([words.missing(cause.missing.name, ""), words.namesake(cause.namesake)]);
     if (cause.missing) return words.missing(cause.missing.name, cause.missing.near);
+    if (property === "request.body" && cause.trace?.ok)
+      return joined([requestText(cause.trace), words.body(quoted(String(observed ?? "")))]);
+    if (property === "request.image" && observed) return words.serverImage(String(observed));
+    if (left.kind === "read" && left.property === "newReady" && observed === 0)
+      return words.noNewPod(withNames(left.name, failure.names));
     if (property.startsWith("request.") && cause.trace) return requestText(cause.trace);
     if (property === "users.failed") return words.failedRequests(Number(observed));
     if (property === "users.ok") return words.served(typeof observed === "number" ? observed : undefined);

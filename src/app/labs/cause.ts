@@ -4,6 +4,7 @@ import type { RequestTrace } from "../../shared/contracts/request-trace";
 import type { Condition } from "../lessons/format/condition";
 import { withNames, type CheckContext } from "../lessons/judge/check-evaluator";
 import { suggestMissingName } from "../lessons/judge/read-property";
+import { namesakeOf } from "./namesake";
 import type { Cause } from "./results";
 import type { TestCluster } from "./test-cluster";
 
@@ -42,5 +43,7 @@ export function causeOf(condition: Condition, context: CheckContext, session: Te
   if (left.kind !== "read") return { problems };
   const name = withNames(left.name, names);
   const near = suggestMissingName(left.subjects, name, context);
+  const namesake = near === undefined ? undefined : namesakeOf(left.subjects, name, scene);
+  if (namesake) return { missing: { name, near: "" }, namesake, problems: [] };
   return { missing: near === undefined ? undefined : { name, near }, problems };
 }

@@ -7,7 +7,7 @@ import { causeOf, readsSubject } from "./cause";
 import type { Failure } from "./results";
 import type { Instant, TestCluster } from "./test-cluster";
 
-/** The pause before a `within` repeats its request. */
+/** The pause before a `within` or a `for` repeats its request. */
 const RETRY_INTERVAL = SECOND;
 /** Requests and reads take a moment, and may follow one that met the same deadline. */
 const DEADLINE_TOLERANCE = 3 * SECOND;
@@ -61,14 +61,17 @@ export class Expectations {
   expect(step: number, condition: Condition, names: Names): void {
     const { when } = condition;
     const isLasting = when.kind === "always" || when.kind === "for";
-    const expectation = {
-      step,
-      condition,
-      names,
-      begin: isLasting ? { ...this.#session.scene() } : this.#begin,
-    };
+    // The latest request is the first that such an expectation reads.
+    const readsRequest = readsSubject(condition, "request");
+    const begin = isLasting && !readsRequest ? { ...this.#session.scene() } : this.#begin;
+    const expectation = { step, condition, names, begin };
     if (when.kind === "within") return this.#expectWithin(expectation, when.seconds * SECOND);
     if (!this.#check(expectation) || !isLasting) return;
+    if (when.kind === "for" && readsRequest)
+      return this.#repeatRequest(
+        this.#session.now.time + when.seconds * SECOND,
+        () => !this.#check(expectation),
+      );
     this.#invariants.push(expectation);
     if (when.kind !== "for") return;
     this.#session.advance(when.seconds * SECOND);
@@ -82,16 +85,22 @@ export class Expectations {
     // A command, such as a drain, may itself have outlasted the deadline.
     const isOverdue = session.now.time > deadline + DEADLINE_TOLERANCE;
     const isMet = (): boolean => holds(expectation.condition, this.#contextOf(expectation));
-    const request = readsSubject(expectation.condition, "request") ? session.scene().lastTrace : undefined;
-    if (request === undefined) session.advanceUntil(deadline - session.now.time, isMet);
-    else
-      while (!isMet() && session.now.time < deadline && this.checkInvariants()) {
-        session.advance(Math.min(RETRY_INTERVAL, deadline - session.now.time));
-        // The client may be gone.
-        if (!session.cluster.apply({ type: "trace-request", from: request.from, url: request.url }).ok) break;
-        session.cluster.tracer.finishCommand();
-      }
+    if (readsSubject(expectation.condition, "request")) this.#repeatRequest(deadline, isMet);
+    else session.advanceUntil(deadline - session.now.time, isMet);
     this.#check(expectation, isOverdue);
+  }
+
+  /** Sends the latest request again and again, until `isDone` or the time `end`. */
+  #repeatRequest(end: number, isDone: () => boolean): void {
+    const session = this.#session;
+    const request = session.scene().lastTrace;
+    if (request === undefined) return;
+    while (!isDone() && session.now.time < end && this.checkInvariants()) {
+      session.advance(Math.min(RETRY_INTERVAL, end - session.now.time));
+      // The client may be gone.
+      if (!session.cluster.apply({ type: "trace-request", from: request.from, url: request.url }).ok) break;
+      session.cluster.tracer.finishCommand();
+    }
   }
 
   #contextOf({ begin, names }: Expectation): CheckContext {

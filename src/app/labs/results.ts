@@ -40,6 +40,11 @@ export type SubmissionProblem =
 export interface Cause {
   /** The object that a condition names, if it does not exist. `near` is a similar name, or "". */
   readonly missing?: { readonly name: string; readonly near: string } | undefined;
+  /** Another object with the name of the missing one. */
+  readonly namesake?:
+    | { readonly type: "bare-pod" }
+    | { readonly type: "other-namespace"; readonly namespace: string }
+    | undefined;
   /** The request that a condition reads, or one like the users' failing ones. */
   readonly trace?: RequestTrace | undefined;
   /** The latest error of the users, if a condition reads their requests. */

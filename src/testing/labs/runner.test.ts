@@ -57,6 +57,12 @@ describe("the timing of expectations", () => {
     ).toBe("");
   });
 
+  it("repeats a request throughout a `for`", async () => {
+    const lasting = [CONNECT, "- It keeps connecting `for 20 s request.ok is yes`"];
+    expect(await messageFor(...lasting)).toBe("");
+    expect(await messageFor("scale cache to 0", ...lasting)).toContain("Not met: It keeps connecting");
+  });
+
   it("sees a violation of `always` that ends within a command", async () => {
     const rows = [
       "- It stays ready `always cache.ready is 1`",

@@ -25,11 +25,18 @@ export const labResults: LabResultMessages = {
   after: (span, observed) => `Nach ${span}: ${observed}`,
   overdue: (span) => `Es dauerte ${span}.`,
   missing: (name, near) => `„${name}“ gibt es nicht.${near && ` Meinst du „${near}“?`}`,
+  namesake: (other) =>
+    other.type === "bare-pod"
+      ? "Nur ein einzelner Pod hat diesen Namen. Prüfe sein Feld kind."
+      : `Diesen Namen gibt es im Namespace ${other.namespace}. Prüfe metadata.namespace.`,
   request({ from = "außen", url, ok, status, pod }) {
     const request = `Die Anfrage von ${from} an ${url}`;
     if (status !== undefined) return `${request} bekam den Status ${status}${pod ? ` vom Pod ${pod}` : ""}.`;
     return ok ? `${request} erreichte ${pod ? `den Pod ${pod}` : "ihr Ziel"}.` : `${request} schlug fehl.`;
   },
+  body: (start) => (start === "" ? "Die Antwort ist leer." : `Die Antwort beginnt mit „${start}“`),
+  serverImage: (image) => `Der Container, der geantwortet hat, führt ${image} aus.`,
+  noNewPod: (workload) => `Kein neuer Pod von ${workload} ist bereit.`,
   failedRequests: (count) => `${count} ${count === 1 ? "Anfrage schlug" : "Anfragen schlugen"} fehl.`,
   served(percent) {
     if (percent === undefined) return "Die Nutzer haben keine Adresse, die sie aufrufen können.";

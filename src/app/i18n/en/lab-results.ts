@@ -1,5 +1,6 @@
 /** English messages for the failures of a lab's tests. */
 import type { FieldToCheck } from "../../../shared/contracts/request-trace";
+import type { Cause } from "../../labs/results";
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
 
@@ -26,12 +27,19 @@ export const labResults = {
   after: (span: string, observed: string) => `After ${span}: ${observed}`,
   overdue: (span: string) => `It took ${span}.`,
   missing: (name: string, near: string) => `There is no "${name}".${near && ` Did you mean "${near}"?`}`,
+  namesake: (other: NonNullable<Cause["namesake"]>): string =>
+    other.type === "bare-pod"
+      ? "Only a single Pod has that name. Check its kind."
+      : `One of that name is in the namespace ${other.namespace}. Check metadata.namespace.`,
   request({ from = "outside", url, ok, status, pod }: RequestSummary): string {
     const request = `The request from ${from} to ${url}`;
     if (status !== undefined)
       return `${request} got the status ${status}${pod ? ` from the pod ${pod}` : ""}.`;
     return ok ? `${request} connected${pod ? ` to the pod ${pod}` : ""}.` : `${request} failed.`;
   },
+  body: (start: string) => (start === "" ? "The response is empty." : `The response begins with "${start}"`),
+  serverImage: (image: string) => `The container that responded runs ${image}.`,
+  noNewPod: (workload: string) => `No new pod of ${workload} is ready.`,
   failedRequests: (count: number) => `${count} ${count === 1 ? "request" : "requests"} failed.`,
   served(percent: number | undefined): string {
     if (percent === undefined) return "The users have no address to call.";

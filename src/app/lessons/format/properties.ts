@@ -86,6 +86,8 @@ export const PROPERTIES = {
     workload: "text",
     kind: "text",
     image: "text",
+    /** Whether that pod was not there when the step began. */
+    new: "yes or no",
   },
   users: {
     ok: "number",

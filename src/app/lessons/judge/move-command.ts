@@ -12,7 +12,7 @@ const pathOf = ({ namespace, name }: PodView): string => `/api/v1/namespaces/${n
 function membersOf({ of, name }: PodAction, scene: Scene): readonly PodView[] {
   const key = name.includes("/") ? name : `default/${name}`;
   if (of === "service") return (scene.services[key]?.pods ?? []).flatMap((uid) => scene.pods[uid] ?? []);
-  // A workload's ID is `KIND/NAMESPACE/NAME`. The scene does not list every kind of owner.
+  // A workload's ID is `KIND/NAMESPACE/NAME`. The scene lists no bare pod or custom resource as one.
   const suffix = findWorkload(scene, name)?.id ?? `/${key}`;
   return Object.values(scene.pods).filter(({ workload }) => workload.endsWith(suffix));
 }

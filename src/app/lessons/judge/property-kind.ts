@@ -43,11 +43,9 @@ export const isCalled = (
 ): boolean =>
   name === thing.name ? thing.namespace === "default" : name === `${thing.namespace}/${thing.name}`;
 
-/** Workloads of different kinds can share a name. A Deployment takes precedence, and a bare pod comes last. */
+/** Workloads of different kinds can share a name. A Deployment takes precedence. */
 export function findWorkload({ workloads }: Scene, name: string): WorkloadView | undefined {
   // A CronJob has no pods of its own, and must not hide a workload of the same name.
   const named = Object.values(workloads).filter((workload) => !workload.cron && isCalled(workload, name));
-  return (
-    named.find(({ kind }) => kind === "Deployment") ?? named.find(({ kind }) => kind !== "Pod") ?? named[0]
-  );
+  return named.find(({ kind }) => kind === "Deployment") ?? named[0];
 }

@@ -1,6 +1,6 @@
 /** Reads the properties of the newest traced request. */
 import type { PodHop, RequestTrace } from "../../../shared/contracts/request-trace";
-import type { PodView, Scene } from "../../worker/protocol/protocol";
+import type { PodView } from "../../worker/protocol/protocol";
 import { one, type Kind, type ReadContext } from "./property-kind";
 
 const requestCount = ({ scene, begin }: ReadContext): number =>
@@ -8,11 +8,11 @@ const requestCount = ({ scene, begin }: ReadContext): number =>
 
 /** Checks ignore requests of earlier steps. `before` and moves read a single scene, and see its newest request. */
 const ofTrace =
-  <T>(read: (trace: RequestTrace, scene: Scene) => T) =>
+  <T>(read: (trace: RequestTrace, context: ReadContext) => T) =>
   (_: object, context: ReadContext): T | undefined => {
     const { scene, begin } = context;
     return scene.lastTrace && (scene === begin || requestCount(context) > 0)
-      ? read(scene.lastTrace, scene)
+      ? read(scene.lastTrace, context)
       : undefined;
   };
 
@@ -21,11 +21,13 @@ const withoutDefaultNamespace = (id: string): string => id.replace(/^default\//,
 const lastPodHop = ({ hops }: RequestTrace): PodHop | undefined => hops.findLast((hop) => hop.kind === "pod");
 
 /** Reads the last pod that received the request. Undefined if there is none, or if it is gone. */
-const ofServer = <T>(read: (pod: PodView, hop: PodHop) => T) =>
-  ofTrace((trace, scene) => {
+const ofServer = <T>(read: (pod: PodView, hop: PodHop, context: ReadContext) => T) =>
+  ofTrace((trace, context) => {
     const hop = lastPodHop(trace);
-    const pod = Object.values(scene.pods).find(({ namespace, name }) => `${namespace}/${name}` === hop?.pod);
-    return hop && pod && read(pod, hop);
+    const pod = Object.values(context.scene.pods).find(
+      ({ namespace, name }) => `${namespace}/${name}` === hop?.pod,
+    );
+    return hop && pod && read(pod, hop, context);
   });
 
 export const REQUEST: Kind<"request", object> = {
@@ -55,6 +57,7 @@ export const REQUEST: Kind<"request", object> = {
     // A workload's ID is `KIND/NAMESPACE/NAME`.
     workload: ofServer(({ workload }) => withoutDefaultNamespace(workload.slice(workload.indexOf("/") + 1))),
     kind: ofServer(({ workload }) => workload.split("/", 1)[0]),
+    new: ofServer(({ uid }, _, { begin }) => begin.pods[uid] === undefined),
     image: ofServer(({ containers }, hop) => containers.find(({ name }) => name === hop.container)?.image),
   },
 };
