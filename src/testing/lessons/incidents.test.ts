@@ -54,15 +54,15 @@ describe.each(incidents)("$file", ({ file, lesson }) => {
   });
 
   for (const [at, { text, moves }] of step.wrongWays.entries())
-    it(`is not resolved by ${text}`, soakUnless(at === 0), () => {
-      expect(new Student(lesson).solve({ ...step, moves })).toBe(false);
+    it(`is not resolved by ${text}`, soakUnless(at === 0), async () => {
+      expect(await new Student(lesson).solve({ ...step, moves })).toBe(false);
     });
 
-  it("is not resolved by doing nothing for a long time, and then by the alternative fix", () => {
+  it("is not resolved by doing nothing for a long time, and then by the alternative fix", async () => {
     const student = new Student(lesson);
     const idle = { isMost: true, seconds: Math.max(MIN_IDLE_SECONDS, step.wait?.seconds ?? 0) };
-    expect(student.solve({ ...step, moves: [], wait: idle })).toBe(false);
+    expect(await student.solve({ ...step, moves: [], wait: idle })).toBe(false);
     const moves = readMoves(ALTERNATIVE_FIXES[file.slice(0, 2)]!, 1, new ProblemCollector());
-    expect(student.solve({ ...step, setup: [], moves })).toBe(true);
+    expect(await student.solve({ ...step, setup: [], moves })).toBe(true);
   });
 });

@@ -44,18 +44,18 @@ const sampled = (index: number): TestOptions => soakUnless(index % 3 === 0);
 const differingLessons = lessons.filter(({ file }) => differing.some((one) => one.file === file));
 
 for (const [index, { file, lesson }] of differingLessons.entries())
-  it(`${file} is solved by the commands that it prints`, sampled(index), () => {
+  it(`${file} is solved by the commands that it prints`, sampled(index), async () => {
     const student = new Student(lesson);
     const last = differing.findLast((one) => one.file === file)?.at ?? 0;
     for (const { id, step } of steps.filter((one) => one.file === file && one.at <= last)) {
       const wait = step.wait ?? { isMost: true, seconds: 10 * 60 };
-      expect(student.solve({ ...step, wait, moves: movesOf(id, step) }), id).toBe(true);
+      expect(await student.solve({ ...step, wait, moves: movesOf(id, step) }), id).toBe(true);
     }
   });
 
-function studentAt(lesson: Lesson, at: number): Student {
+async function studentAt(lesson: Lesson, at: number): Promise<Student> {
   const student = new Student(lesson);
-  for (const step of lesson.steps.slice(0, at)) student.solve(step);
+  for (const step of lesson.steps.slice(0, at)) await student.solve(step);
   return student;
 }
 
@@ -63,11 +63,12 @@ const hasPlaceholder = (step: Step): boolean =>
   printedCommands(step).some((command) => placeholdersIn(command, step).length > 0);
 
 for (const [index, { id, lesson, step, at }] of steps.filter((one) => hasPlaceholder(one.step)).entries())
-  it(`step ${id} is not solved by typing its placeholders`, sampled(index), () => {
+  it(`step ${id} is not solved by typing its placeholders`, sampled(index), async () => {
     const moves = movesOf(id, step, true)
       .filter(({ kind }) => kind !== "until")
       .map((move) => (move.kind === "typed" ? { ...move, line: `${move.line}\ntrue` } : move));
-    expect(studentAt(lesson, at).solve({ ...step, moves, wait: { isMost: true, seconds: 30 } })).toBe(false);
+    const student = await studentAt(lesson, at);
+    expect(await student.solve({ ...step, moves, wait: { isMost: true, seconds: 30 } })).toBe(false);
   });
 
 /** False for a goal that a failed command also meets, because it tests only the typed text or that nothing changed. */

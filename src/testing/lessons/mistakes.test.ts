@@ -20,7 +20,10 @@ function lessonIn(text: string): Lesson {
 const fileOf = (id: string): string => readFileSync(`src/app/lessons/${id}.md`, "utf8");
 
 /** Returns the mistake detected after typing these lines in the first step. */
-function mistakeAfter(text: string, lines: (scene: Scene) => readonly string[]): LearnerMistake | undefined {
+function mistakeAfter(
+  text: string,
+  lines: (scene: Scene) => readonly string[],
+): Promise<LearnerMistake | undefined> {
   const lesson = lessonIn(text);
   return new Student(lesson).makeMistake(lesson.steps[0]!, lines);
 }
@@ -69,8 +72,8 @@ const CASES: readonly (readonly [string, string, (scene: Scene) => readonly stri
     ["a correct command", ONE, (scene) => [`kubectl delete pod ${podOf("web", scene).name}`], undefined],
   ];
 
-it.each(CASES)("gives the expected feedback for %s", (_, id, lines, expected) => {
-  const detected = mistakeAfter(fileOf(id), lines);
+it.each(CASES)("gives the expected feedback for %s", async (_, id, lines, expected) => {
+  const detected = await mistakeAfter(fileOf(id), lines);
   if (expected === undefined) expect(detected).toBeUndefined();
   else expect(detected).toMatchObject(expected);
 });
@@ -80,33 +83,35 @@ it.each([
   "kubectl -n kube-system delete po/NAME",
   "kubectl delete pods --namespace=kube-system -l k8s-app=kube-dns",
   "echo NAME | xargs kubectl delete pod --wait=false -n kube-system",
-])("names the wrong pod after `%s`", (line) => {
-  const detected = mistakeAfter(fileOf(ONE), (scene) => [line.replace("NAME", podOf("coredns", scene).name)]);
+])("names the wrong pod after `%s`", async (line) => {
+  const detected = await mistakeAfter(fileOf(ONE), (scene) => [
+    line.replace("NAME", podOf("coredns", scene).name),
+  ]);
   expect(detected).toMatchObject({ key: "other", is: "coredns", wanted: "web" });
 });
 
-it("reads the solution's command in another spelling", () => {
+it("reads the solution's command in another spelling", async () => {
   const text = fileOf(ONE).replace("$ kubectl delete pod {pod}", "$ k -n default delete po/{pod}");
-  const detected = mistakeAfter(text, () => ["kubectl delete pods -n kube-system -l k8s-app=kube-dns"]);
+  const detected = await mistakeAfter(text, () => ["kubectl delete pods -n kube-system -l k8s-app=kube-dns"]);
   expect(detected).toMatchObject({ key: "other", wanted: "web" });
 });
 
-it("sees no mistake in a dry run", () => {
+it("sees no mistake in a dry run", async () => {
   const line = "kubectl delete pods -n kube-system -l k8s-app=kube-dns --dry-run=server";
-  expect(mistakeAfter(fileOf(ONE), () => [line])).toBeUndefined();
+  expect(await mistakeAfter(fileOf(ONE), () => [line])).toBeUndefined();
 });
 
 it.each([
   "k -n default scale --replicas 2 deploy/web",
   `kubectl patch deploy web -p '{"spec":{"replicas":2}}'`,
-])("finds the command to undo after `%s`", (line) => {
-  const detected = mistakeAfter(fileOf("42-masters-and-workers"), () => [line]);
+])("finds the command to undo after `%s`", async (line) => {
+  const detected = await mistakeAfter(fileOf("42-masters-and-workers"), () => [line]);
   expect(detected).toMatchObject({ key: "direction", is: 2, cause: { deed: { values: { line } } } });
 });
 
-it("reports a mistake declared by the author", () => {
+it("reports a mistake declared by the author", async () => {
   const block = "```mistake\n- Four are too many. `web.wanted more than 3`\n```\n\n```do";
   const text = fileOf(ONE).replace("```do", block);
-  const detected = mistakeAfter(text, () => ["kubectl scale deployment web --replicas=4"]);
+  const detected = await mistakeAfter(text, () => ["kubectl scale deployment web --replicas=4"]);
   expect(detected).toEqual({ key: "foreseen", text: "Four are too many." });
 });

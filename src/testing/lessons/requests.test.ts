@@ -10,7 +10,7 @@ function isSolved(
   setup: readonly string[],
   moves: readonly string[],
   conditions: readonly string[],
-): boolean {
+): Promise<boolean> {
   const result = readLesson(
     [
       "---\nformat: 1\ntitle: Test\nminutes: 1\ncluster: { masters: 1, workers: 1 }\n---",
@@ -29,7 +29,7 @@ function isSolved(
 
 const TO_WEB = "send a request from pod {client} to http://web/";
 
-it("reads the path and the response of a request", () => {
+it("reads the path and the response of a request", async () => {
   const conditions = [
     "status is 200",
     "cause is none",
@@ -40,7 +40,7 @@ it("reads the path and the response of a request", () => {
     "pod has web-",
   ];
   expect(
-    isSolved(
+    await isSolved(
       [],
       [TO_WEB],
       conditions.map((text) => `request.${text}`),
@@ -48,7 +48,7 @@ it("reads the path and the response of a request", () => {
   ).toBe(true);
 });
 
-it("sends from a workload's pod, and reads the response and the last pod behind a proxy", () => {
+it("sends from a workload's pod, and reads the response and the last pod behind a proxy", async () => {
   const setup = [
     "$ kubectl create deployment api -n kube-public --image=nginx:1.27",
     "$ kubectl expose deployment api -n kube-public --port=80",
@@ -63,10 +63,11 @@ it("sends from a workload's pod, and reads the response and the last pod behind 
     "workload is kube-public/api",
     "kind is Deployment",
     "image is nginx:1.27",
+    "new is no",
     "body has web-",
   ];
   expect(
-    isSolved(
+    await isSolved(
       setup,
       moves,
       conditions.map((text) => `request.${text}`),
@@ -74,9 +75,9 @@ it("sends from a workload's pod, and reads the response and the last pod behind 
   ).toBe(true);
 });
 
-it("calls a replacement at its own address", () => {
+it("calls a replacement at its own address", async () => {
   const moves = [
-    "$ kubectl delete pods -l app=web",
+    "delete all pods of web",
     "wait 10 s",
     "let address = web.address",
     "send a request from a pod of web to http://{address}:8080/",
@@ -85,22 +86,23 @@ it("calls a replacement at its own address", () => {
     "web.newReady is 3",
     "web.kind is Deployment",
     "request.workload is web",
+    "request.new is yes",
     "request.ok is yes",
   ];
-  expect(isSolved([], moves, conditions)).toBe(true);
+  expect(await isSolved([], moves, conditions)).toBe(true);
 });
 
-it("counts the step's requests, and reads the failure of the newest one", () => {
+it("counts the step's requests, and reads the failure of the newest one", async () => {
   const moves = [TO_WEB, "send a request from pod default/{client} to http://missing/"];
   const conditions = ["request.count is 2", "request.ok is no", "request.cause is name-not-found"];
-  expect(isSolved([TO_WEB], moves, conditions)).toBe(true);
+  expect(await isSolved([TO_WEB], moves, conditions)).toBe(true);
 });
 
-it("ignores a request from before the step", () => {
-  expect(isSolved([TO_WEB], ["wait 1 s"], ["request.ok is yes"])).toBe(false);
+it("ignores a request from before the step", async () => {
+  expect(await isSolved([TO_WEB], ["wait 1 s"], ["request.ok is yes"])).toBe(false);
 });
 
-it("still reads a workload named request", () => {
+it("still reads a workload named request", async () => {
   const setup = ["$ kubectl create deployment request --image=nginx", "wait until request.believed is 1"];
-  expect(isSolved(setup, [TO_WEB], ["request.pod has request-", "request.ok is yes"])).toBe(true);
+  expect(await isSolved(setup, [TO_WEB], ["request.pod has request-", "request.ok is yes"])).toBe(true);
 });

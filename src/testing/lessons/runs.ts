@@ -17,7 +17,7 @@ const FOLDER = "src/app/lessons";
 const SEEDS = [1, 2, 3];
 
 /** The run of the lesson's last cluster. */
-function lessonRun(file: string): RecordedRun {
+async function lessonRun(file: string): Promise<RecordedRun> {
   const reading = readLesson(readFileSync(`${FOLDER}/${file}`, "utf8"));
   if (!reading.ok) throw new Error(`${file}: ${JSON.stringify(reading.problems)}`);
   const { cluster, steps } = reading.lesson;
@@ -25,7 +25,7 @@ function lessonRun(file: string): RecordedRun {
   const student = new Student(reading.lesson, (now) => run.look(now));
   for (const step of steps) {
     if (step.cluster) run = new RecordedRun(file, step.cluster);
-    if (!student.solve(step)) throw new Error(`${file}: ${step.title}: not solved`);
+    if (!(await student.solve(step))) throw new Error(`${file}: ${step.title}: not solved`);
   }
   return run;
 }
@@ -36,7 +36,7 @@ const selected = process.argv.slice(2);
 const isSelected = (name: string): boolean => selected.length === 0 || selected.includes(name);
 
 for (const file of readdirSync(FOLDER).filter((name) => /^\d+-.*\.md$/.test(name) && isSelected(name)))
-  print(readCachedRun(file) ?? JSON.stringify(lessonRun(file)));
+  print(readCachedRun(file) ?? JSON.stringify(await lessonRun(file)));
 if (isSelected("others")) {
   for (const seed of SEEDS) print(JSON.stringify(randomRun(seed)));
   print(JSON.stringify(controllerRun()));

@@ -1,193 +1,147 @@
 /** A scripted student that follows a lesson without the UI. */
-import { SceneBuilder } from "../../scene/scene-builder";
 import type { Scene } from "../../scene/model/scene";
 import { Cluster } from "../../engine/lazy/whole";
-import { SECOND } from "../../machine/kernel/time";
-import { PageTerminal } from "../harness/page-terminal";
+import { TestCluster } from "../../app/labs/test-cluster";
 import type { Lesson, Step } from "../../app/lessons/format/lesson";
 import type { Move } from "../../app/lessons/format/move";
 import { learnerCommands } from "../../app/lessons/judge/learner-commands";
-import { moveCommands } from "../../app/lessons/judge/move-command";
 import {
   findLearnerMistake,
   type LearnerActivity,
   type LearnerMistake,
 } from "../../app/lessons/judge/mistakes";
 import {
-  addName,
   hasWaited,
-  holds,
   CheckEvaluator,
-  valueOf,
-  withNames,
   type Names,
   type CheckContext,
 } from "../../app/lessons/judge/check-evaluator";
+import {
+  executeMoves,
+  LESSON_WAIT_TIMEOUT,
+  SECOND,
+  type MoveMode,
+  type MoveSession,
+} from "../../app/lessons/judge/run-moves";
 
 /** Incidents are polled less often, since their checks hold for minutes. */
 const POLL_INTERVAL = { lesson: SECOND / 2, incident: 10 * SECOND };
 
-/** Maximum age of cached kubectl output, as in the page. */
-const OUTPUT_CACHE_TTL = 3 * SECOND;
-
-/** No wait in a lesson takes longer. */
-const DEFAULT_TIMEOUT = 20 * 60 * SECOND;
-
-interface Session {
-  readonly cluster: Cluster;
-  readonly builder: SceneBuilder;
-  readonly terminal: PageTerminal;
-}
-
-function startSession(config: Lesson["cluster"]): Session {
+function startSession(config: Lesson["cluster"]): TestCluster {
   const cluster = new Cluster(config);
   cluster.boot();
-  return { cluster, builder: new SceneBuilder(cluster), terminal: new PageTerminal(cluster, "lesson") };
+  return new TestCluster(cluster);
 }
 
 export class Student {
-  #session: Session;
+  #session: TestCluster;
   readonly #onPoll: (cluster: Cluster) => void;
   readonly #pollInterval: number;
   #names: Names = {};
   #begin: Scene;
   #entriesBefore = 0;
   #printed = "";
-  /** The latest output of each command. */
-  readonly #outputCache = new Map<string, { readonly text: string; readonly at: number }>();
 
   /** The callback receives the cluster after each move and poll. */
   constructor({ cluster, kind }: Lesson, onPoll: (cluster: Cluster) => void = () => undefined) {
     this.#onPoll = onPoll;
     this.#pollInterval = POLL_INTERVAL[kind ?? "lesson"];
     this.#session = startSession(cluster);
-    this.#begin = this.#session.builder.snapshot();
+    this.#begin = this.#session.scene();
     this.#waitForPods();
-  }
-
-  get #cluster(): Cluster {
-    return this.#session.cluster;
   }
 
   #waitForPods(): void {
     this.#until(({ scene: { health } }) => health.podsReady === health.podsWanted);
   }
 
-  #setUp({ cluster, setup }: Step): void {
+  async #setUp({ cluster, setup }: Step): Promise<void> {
     if (cluster !== undefined) {
       this.#session = startSession(cluster);
       this.#names = {};
-      this.#outputCache.clear();
       this.#waitForPods();
     }
-    for (const move of setup) this.#move(move);
-    this.#begin = this.#session.builder.snapshot();
+    for (const move of setup) await this.#move(move, "setup");
+    // A condition takes a scene that is its own beginning for the total of all steps.
+    this.#begin = { ...this.#session.scene() };
   }
 
   get #context(): CheckContext {
-    const scene = this.#session.builder.snapshot();
-    const { history, outcomes, kubectlEvents } = this.#cluster;
+    const { cluster, scene, outputOf } = this.#session;
+    const { history, outcomes, kubectlEvents } = cluster;
     const log = { history: history.entries, outcomes, kubectlEvents };
     return {
       begin: this.#begin,
-      scene,
+      scene: scene(),
       commands: learnerCommands(log, this.#entriesBefore, Infinity),
       names: this.#names,
       printed: this.#printed,
-      outputOf: (line) => this.#outputOf(line),
+      outputOf,
     };
   }
 
-  #outputOf(line: string): string {
-    const { now } = this.#cluster.kernel;
-    const known = this.#outputCache.get(line);
-    if (known !== undefined && now < known.at + OUTPUT_CACHE_TTL) return known.text;
-    const typed = this.#session.terminal.type(line);
-    typed.finish(60);
-    this.#outputCache.set(line, { text: typed.screen, at: now });
-    return typed.screen;
-  }
-
-  #until(reached: (context: CheckContext) => boolean, timeout = DEFAULT_TIMEOUT): boolean {
-    const { kernel } = this.#cluster;
-    const end = kernel.now + timeout;
+  #until(reached: (context: CheckContext) => boolean, timeout = LESSON_WAIT_TIMEOUT): boolean {
+    const session = this.#session;
+    const end = session.now.time + timeout;
     while (!reached(this.#context)) {
-      if (kernel.now >= end) return false;
-      kernel.runUntil(kernel.now + this.#pollInterval);
-      this.#onPoll(this.#cluster);
+      if (session.now.time >= end) return false;
+      session.advance(this.#pollInterval);
+      this.#onPoll(session.cluster);
     }
     return true;
   }
 
-  #move(move: Move): void {
-    this.#execute(move);
-    this.#onPoll(this.#cluster);
-  }
-
-  #execute(move: Move): void {
-    switch (move.kind) {
-      case "typed": {
-        const line = withNames(move.line, this.#names);
-        const typed = this.#session.terminal.type(line);
-        typed.finish(600);
-        this.#printed += typed.screen;
-        if (typed.code !== 0) throw new Error(`$ ${move.line}\n${typed.screen}`);
-        return;
-      }
-      case "done": {
-        const text = withNames(move.text, this.#names);
-        const [command] = moveCommands(text, this.#context.scene, this.#cluster.history.entries);
-        if (command === undefined) throw new Error(`${text}: no such target`);
-        const done = this.#cluster.apply(command);
-        if (!done.ok) throw new Error(done.error);
-        if (command.type === "trace-request") this.#cluster.tracer.finishCommand();
-        return;
-      }
-      case "wait":
-        this.#cluster.kernel.runUntil(this.#cluster.kernel.now + move.seconds * SECOND);
-        return;
-      case "until":
-        if (!this.#until((context) => holds(move.condition, context)))
-          throw new Error(`never: ${move.condition.text}`);
-        return;
-      case "let":
-        this.#names = addName(this.#names, move.name, valueOf(move.value, this.#context));
-    }
+  /** Rejects if the move fails. */
+  async #move(move: Move, mode: MoveMode): Promise<void> {
+    const { cluster, scene, history, apply, outputOf, wait, typeLine } = this.#session;
+    const session: MoveSession = {
+      ...{ scene, history, apply, outputOf, wait },
+      waitUntil: (timeout, reached) => Promise.resolve(this.#until(reached, timeout)),
+      typeLine: async (line, lineMode) => {
+        const result = await typeLine(line, lineMode);
+        if (lineMode === "shown") this.#printed += result.printed;
+        return result;
+      },
+    };
+    const { names, failures } = await executeMoves([move], this.#names, session, mode);
+    if (failures.length > 0) throw new Error(JSON.stringify(failures));
+    this.#names = names;
+    this.#onPoll(cluster);
   }
 
   /** Types these lines instead of the step's solution. @returns the mistake that the page would report */
-  makeMistake(step: Step, lines: (scene: Scene) => readonly string[]): LearnerMistake | undefined {
-    this.#setUp(step);
+  async makeMistake(
+    step: Step,
+    lines: (scene: Scene) => readonly string[],
+  ): Promise<LearnerMistake | undefined> {
+    await this.#setUp(step);
     const actions: LearnerActivity["actions"][number][] = [];
     let printed = "";
     for (const line of lines(this.#begin)) {
-      const done = this.#cluster.history.entries.length;
-      const typed = this.#session.terminal.type(line);
-      typed.finish(600);
-      actions.push({ at: this.#cluster.kernel.now, done, deed: { key: "typed", values: { line } } });
-      printed = typed.screen;
+      const { done } = this.#session.now;
+      ({ printed } = await this.#session.typeLine(line, "shown"));
+      actions.push({ at: this.#session.now.time, done, deed: { key: "typed", values: { line } } });
     }
     this.#until(() => false, 20 * SECOND);
     return actions.length > 0 ? findLearnerMistake(step, this.#context, { actions, printed }) : undefined;
   }
 
   /** Plays a step's moves. @returns whether its checks are met */
-  solve(step: Step): boolean {
-    this.#setUp(step);
-    this.#entriesBefore = this.#cluster.history.entries.length;
+  async solve(step: Step): Promise<boolean> {
+    await this.#setUp(step);
+    this.#entriesBefore = this.#session.now.done;
     this.#printed = "";
-    this.#outputCache.clear();
     const judge = new CheckEvaluator(step.checks.map(({ condition }) => condition));
-    const since = this.#cluster.kernel.now;
+    const since = this.#session.now.time;
     judge.evaluate(this.#context, since);
     for (const move of step.moves) {
-      this.#move(move);
+      await this.#move(move, "shown");
       // As in the page, a `first` condition sees a result that the next move replaces.
       if (step.checks.some(({ condition }) => condition.when.kind === "first"))
         judge.evaluate(this.#context, since);
     }
-    const timeout = step.wait?.isMost ? step.wait.seconds * SECOND : DEFAULT_TIMEOUT;
-    const lastPoll = this.#cluster.kernel.now + timeout + this.#pollInterval;
+    const timeout = step.wait?.isMost ? step.wait.seconds * SECOND : LESSON_WAIT_TIMEOUT;
+    const lastPoll = this.#session.now.time + timeout + this.#pollInterval;
     let isMet = false;
     this.#until((context) => {
       const { time } = context.scene;

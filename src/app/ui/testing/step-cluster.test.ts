@@ -171,9 +171,9 @@ it("reports why a move on a managed master fails, and starts dedicated masters f
   expect(sceneNow().hosts["master-1"]?.node?.word).toBe("Ready");
 });
 
-it("is solved by the scripted student", () => {
+it("is solved by the scripted student", async () => {
   const student = new Student(ENTRY.lesson);
-  expect(ENTRY.lesson.steps.map((step) => student.solve(step))).not.toContain(false);
+  for (const step of ENTRY.lesson.steps) expect(await student.solve(step), step.title).toBe(true);
 });
 
 it("sends a class the new cluster, followed by the step and the map's details", async () => {
