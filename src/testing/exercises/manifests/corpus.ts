@@ -1,4 +1,4 @@
-/** Collects the manifests that the exercises, lessons and lectures write or download, one document each. */
+/** Collects the manifests that the exercises, lessons, lectures and labs write or download, one document each. */
 import sites from "virtual:sites";
 import { splitDocuments } from "../../../kubernetes/api/text/yaml";
 import { compareText } from "../../../shared/text/compare";
@@ -18,8 +18,9 @@ const SOURCES = import.meta.glob<string>(
   },
 );
 
-/** A here-document, which may be indented as a whole, or a fenced block of YAML. */
-const BLOCK = /<<-?\s*["']?(\w+)[^\n]*\n([^]*?)\n( *)\1$|^( *)```ya?ml[^\n]*\n([^]*?)\n *```/gm;
+/** A here-document, which may be indented as a whole, a fenced block of YAML, or a lab's file or solution. */
+const BLOCK =
+  /<<-?\s*["']?(\w+)[^\n]*\n([^]*?)\n( *)\1$|^( *)```(?:ya?ml|file |solution )[^\n]*\n([^]*?)\n *```/gm;
 
 /** The argument of `echo` or `printf`. */
 const PRINTED = /\b(?:echo|printf) '([^']*apiVersion[^']*)'/g;
