@@ -1,4 +1,4 @@
-/** Builds the commands of a stage action, choosing pods from the scene where the move names their workload or Service. */
+/** Builds the commands of a stage action. Where it names a workload or a Service, the scene gives the pods. */
 import { PLACEHOLDER_COMMAND_ID } from "../../../engine/scenarios/experiment";
 import type { Command, HistoryEntry, PodView, Scene } from "../../worker/protocol/protocol";
 import { commandOf, podActionOf, type PodAction } from "../format/move";
