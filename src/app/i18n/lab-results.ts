@@ -54,8 +54,7 @@ function moveText(failure: MoveFailure): string {
   const words = moveMessages();
   if (failure.kind === "vain") return words.timedOut(failure.condition.text);
   if (failure.kind === "nameless") return words.noValue(failure.name);
-  const reason =
-    failure.workload === undefined ? quoted(failure.said) : words.noPodToDelete(failure.workload);
+  const reason = failure.noPod ? words.noPod(failure.noPod) : quoted(failure.said);
   return sentence(words.failed(quoted(failure.move.split("\n", 1)[0] ?? ""), reason));
 }
 

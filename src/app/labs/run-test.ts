@@ -1,6 +1,6 @@
 /** Runs one test of a lab on a fresh cluster. The caller has loaded all of the simulation's parts. */
 import { Cluster, type ClusterOptions } from "../../cluster/cluster";
-import { commandOf, type Move } from "../lessons/format/move";
+import { sendsRequest, type Move } from "../lessons/format/move";
 import type { Names } from "../lessons/judge/check-evaluator";
 import { executeMoves, isAction, SECOND } from "../lessons/judge/run-moves";
 import { isSettled } from "../lessons/judge/settled";
@@ -27,8 +27,7 @@ function settle(session: TestCluster): void {
 }
 
 /** A request only observes, so no deadline counts from it. */
-const startsDeadlines = (move: Move): boolean =>
-  isAction(move) && (move.kind !== "done" || commandOf(move.text)?.type !== "trace-request");
+const startsDeadlines = (move: Move): boolean => isAction(move) && !sendsRequest(move);
 
 async function runSteps(
   session: TestCluster,

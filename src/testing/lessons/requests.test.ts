@@ -48,6 +48,48 @@ it("reads the path and the response of a request", () => {
   ).toBe(true);
 });
 
+it("sends from a workload's pod, and reads the response and the last pod behind a proxy", () => {
+  const setup = [
+    "$ kubectl create deployment api -n kube-public --image=nginx:1.27",
+    "$ kubectl expose deployment api -n kube-public --port=80",
+    "$ kubectl set env deployment/web UPSTREAM=http://api.kube-public/",
+    "wait 40 s",
+  ];
+  const moves = ["send a request from a pod of kube-public/api to http://web.default/"];
+  const conditions = [
+    "from has kube-public/api-",
+    "pod has web-",
+    "server has kube-public/api-",
+    "workload is kube-public/api",
+    "kind is Deployment",
+    "image is nginx:1.27",
+    "body has web-",
+  ];
+  expect(
+    isSolved(
+      setup,
+      moves,
+      conditions.map((text) => `request.${text}`),
+    ),
+  ).toBe(true);
+});
+
+it("calls a replacement at its own address", () => {
+  const moves = [
+    "$ kubectl delete pods -l app=web",
+    "wait 10 s",
+    "let address = web.address",
+    "send a request from a pod of web to http://{address}:8080/",
+  ];
+  const conditions = [
+    "web.newReady is 3",
+    "web.kind is Deployment",
+    "request.workload is web",
+    "request.ok is yes",
+  ];
+  expect(isSolved([], moves, conditions)).toBe(true);
+});
+
 it("counts the step's requests, and reads the failure of the newest one", () => {
   const moves = [TO_WEB, "send a request from pod default/{client} to http://missing/"];
   const conditions = ["request.count is 2", "request.ok is no", "request.cause is name-not-found"];

@@ -7,7 +7,7 @@ import { PageTerminal } from "../harness/page-terminal";
 import type { Lesson, Step } from "../../app/lessons/format/lesson";
 import type { Move } from "../../app/lessons/format/move";
 import { learnerCommands } from "../../app/lessons/judge/learner-commands";
-import { moveCommand } from "../../app/lessons/judge/move-command";
+import { moveCommands } from "../../app/lessons/judge/move-command";
 import {
   findLearnerMistake,
   type LearnerActivity,
@@ -136,7 +136,7 @@ export class Student {
       }
       case "done": {
         const text = withNames(move.text, this.#names);
-        const command = moveCommand(text, this.#context.scene, this.#cluster.history.entries);
+        const [command] = moveCommands(text, this.#context.scene, this.#cluster.history.entries);
         if (command === undefined) throw new Error(`${text}: no such target`);
         const done = this.#cluster.apply(command);
         if (!done.ok) throw new Error(done.error);

@@ -1,7 +1,9 @@
 import type { MoveMessages } from "../en/moves";
 
 export const moves: MoveMessages = {
-  noPodToDelete: (workload) => `kein Workload „${workload}“ hat einen Pod, der gelöscht werden kann`,
+  noPod: ({ of, name, verb }) =>
+    `kein ${of === "service" ? "Service" : "Workload"} „${name}“ hat einen Pod, der ` +
+    `${verb === "send" ? "sie senden" : "gelöscht werden"} kann`,
   unfinished: "der Befehl endet nicht von selbst",
   failed: (move, reason) => `Die Aktion „${move}“ ist fehlgeschlagen${reason && `: ${reason}`}`,
   timedOut: (condition) => `„wait until ${condition}“ wurde nach 20 Minuten abgebrochen.`,

@@ -1,6 +1,9 @@
 /** Reasons why a move fails, or why a slide does not show what it describes. */
+import type { PodAction } from "../../lessons/format/move";
+
 export const moves = {
-  noPodToDelete: (workload: string) => `no workload "${workload}" has a pod to delete`,
+  noPod: ({ of, name, verb }: PodAction) =>
+    `no ${of === "service" ? "Service" : of} "${name}" has a pod to ${verb === "send" ? "send it from" : verb}`,
   unfinished: "the command does not end by itself",
   failed: (move: string, reason: string) => `The move "${move}" failed${reason && `: ${reason}`}`,
   timedOut: (condition: string) => `"wait until ${condition}" timed out after 20 minutes.`,

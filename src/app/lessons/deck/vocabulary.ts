@@ -38,6 +38,7 @@ export const MOVE_EXAMPLES: readonly string[] = [
   "let pod = web.pod",
   "scale web to 4",
   "delete a pod of web",
+  "delete all pods of web",
   "crash {pod}",
   "power off worker-1",
   "power on worker-1",

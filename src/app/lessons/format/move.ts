@@ -151,10 +151,22 @@ const STAGE_ACTIONS: readonly (readonly [string, CommandFactory])[] = [
 ];
 const PATTERNS = STAGE_ACTIONS.map(([pattern, make]) => ({ pattern: new RegExp(`^${pattern}$`), make }));
 
-const DELETE_POD = new RegExp(`^delete a pod of ${POD}$`);
+const DELETE_PODS = new RegExp(`^delete (a pod|all pods) of (service )?${POD}$`);
+const REQUEST_FROM_WORKLOAD = new RegExp(`^send a request from a pod of ${POD} to ${REQUEST_URL}$`);
 
-/** The workload that `delete a pod of web` names. That action's command depends on the scene: see `moveCommand`. */
-export const workloadToDeleteFrom = (text: string): string | undefined => DELETE_POD.exec(text)?.[1];
+/** An action that names its pods by their workload or Service. Its commands depend on the scene: see `moveCommands`. */
+export type PodAction = { readonly name: string } & (
+  | { readonly verb: "delete"; readonly of: "workload" | "service"; readonly isAll: boolean }
+  | { readonly verb: "send"; readonly of: "workload"; readonly url: string }
+);
+
+export function podActionOf(text: string): PodAction | undefined {
+  const [, source, url = ""] = REQUEST_FROM_WORKLOAD.exec(text) ?? [];
+  if (source !== undefined) return { verb: "send", of: "workload", name: source, url };
+  const [, count, service, name] = DELETE_PODS.exec(text) ?? [];
+  if (name === undefined) return undefined;
+  return { verb: "delete", of: service ? "service" : "workload", name, isAll: count === "all pods" };
+}
 
 /** The Deployment and the count of `scale web to 4`; undefined for any other action. */
 export function scalingOf(text: string): { readonly name: string; readonly replicas: number } | undefined {
@@ -173,7 +185,13 @@ export function commandOf(text: string): Command | undefined {
 
 /** True if the move reads the cluster's state. */
 export const readsCluster = (move: Move): boolean =>
-  move.kind === "let" || move.kind === "until" || (move.kind === "done" && DELETE_POD.test(move.text));
+  move.kind === "let" ||
+  move.kind === "until" ||
+  (move.kind === "done" && podActionOf(move.text) !== undefined);
+
+export const sendsRequest = (move: Move): boolean =>
+  move.kind === "done" &&
+  (commandOf(move.text)?.type === "trace-request" || podActionOf(move.text)?.verb === "send");
 
 /** Opens a here-document: lines up to its delimiter belong to the command. */
 const HERE_DOCUMENT = /<<-?\s*["']?(?<word>\w+)/;
@@ -229,7 +247,7 @@ function readMove(row: string, line: number, findings: ProblemCollector): Move |
     const value = readValue(said, line, findings);
     return value && { kind: "let", name, value };
   }
-  if (commandOf(text) !== undefined || DELETE_POD.test(text)) return { kind: "done", text };
+  if (commandOf(text) ?? podActionOf(text)) return { kind: "done", text };
   // Suggest the `$` prefix if it was probably forgotten.
   const near = /^(?:kubectl|ssh|etcdctl|curl) /.test(text)
     ? `$ ${text}`

@@ -12,6 +12,8 @@ export const PROPERTIES = {
     pods: "number",
     /** Pods that were not there when the step began. */
     new: "number",
+    /** Those of them that are ready. */
+    newReady: "number",
     /** Pods that were there when the step began, and are gone. */
     gone: "number",
     restarts: "number",
@@ -21,7 +23,10 @@ export const PROPERTIES = {
     nodes: "number",
     image: "text",
     rolling: "yes or no",
+    /** The name of one ready pod, and its IP address. */
     pod: "text",
+    address: "text",
+    kind: "text",
   },
   pod: {
     ready: "yes or no",
@@ -73,6 +78,14 @@ export const PROPERTIES = {
     via: "text",
     /** The first pod that received the request, excluding ingress controllers. */
     pod: "text",
+    /** The start of the response's body. */
+    body: "text",
+    /** The last pod that received the request. */
+    server: "text",
+    /** The name and the kind of that pod's workload, and the image of the container that listens. */
+    workload: "text",
+    kind: "text",
+    image: "text",
   },
   users: {
     ok: "number",

@@ -1,15 +1,24 @@
-/** Builds the command of a stage action, choosing a pod from the scene where the move names only its workload. */
+/** Builds the commands of a stage action, choosing pods from the scene where the move names their workload or Service. */
 import { PLACEHOLDER_COMMAND_ID } from "../../../engine/scenarios/experiment";
 import type { Command, HistoryEntry, PodView, Scene } from "../../worker/protocol/protocol";
-import { commandOf, workloadToDeleteFrom } from "../format/move";
+import { commandOf, podActionOf, type PodAction } from "../format/move";
+import { findWorkload } from "./property-kind";
 
 /** A deletion that was sent within this time (µs) may not have reached etcd yet. */
 const IN_FLIGHT = 1_000_000;
 
 const pathOf = ({ namespace, name }: PodView): string => `/api/v1/namespaces/${namespace}/pods/${name}`;
 
-/** The first by name of the pods that are not being deleted, preferring ready ones. */
-function podToDelete(workload: string, scene: Scene, history: readonly HistoryEntry[]): PodView | undefined {
+function membersOf({ of, name }: PodAction, scene: Scene): readonly PodView[] {
+  const key = name.includes("/") ? name : `default/${name}`;
+  if (of === "service") return (scene.services[key]?.pods ?? []).flatMap((uid) => scene.pods[uid] ?? []);
+  // A workload's ID is `KIND/NAMESPACE/NAME`. The scene does not list every kind of owner.
+  const suffix = findWorkload(scene, name)?.id ?? `/${key}`;
+  return Object.values(scene.pods).filter(({ workload }) => workload.endsWith(suffix));
+}
+
+/** The pods that are not being deleted, by name. Where one is needed, a ready one is preferred. */
+function choosePods(action: PodAction, scene: Scene, history: readonly HistoryEntry[]): readonly PodView[] {
   const requested = new Set(
     history.flatMap(({ at, command }) =>
       at > scene.time - IN_FLIGHT && command.type === "http" && command.request.method === "DELETE"
@@ -17,28 +26,28 @@ function podToDelete(workload: string, scene: Scene, history: readonly HistoryEn
         : [],
     ),
   );
-  // A workload's ID is `KIND/NAMESPACE/NAME`, and any kind matches.
-  const suffix = workload.includes("/") ? `/${workload}` : `/default/${workload}`;
-  const pods = Object.values(scene.pods)
-    .filter((pod) => pod.workload.endsWith(suffix))
+  const pods = [...new Set(membersOf(action, scene))]
     .filter((pod) => pod.recorded && pod.look !== "terminating" && !requested.has(pathOf(pod)))
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  return pods.find(({ look }) => look === "ready") ?? pods[0];
+  if (action.verb === "delete" && action.isAll) return pods;
+  const ready = pods.find(({ look }) => look === "ready");
+  return ready ? [ready] : pods.slice(0, 1);
 }
 
 /**
  * @param text a stage action whose placeholders are resolved
- * @returns undefined if the text is no action, or if its workload has no pod to delete
+ * @returns none if the text is no action, or if its workload or Service has no pod
  */
-export function moveCommand(
+export function moveCommands(
   text: string,
   scene: Scene,
   history: readonly HistoryEntry[],
-): Command | undefined {
-  const workload = workloadToDeleteFrom(text);
-  if (workload === undefined) return commandOf(text);
-  const pod = podToDelete(workload, scene, history);
-  return (
-    pod && { type: "http", id: PLACEHOLDER_COMMAND_ID, request: { method: "DELETE", path: pathOf(pod) } }
+): readonly Command[] {
+  const action = podActionOf(text);
+  if (action === undefined) return [commandOf(text) ?? []].flat();
+  return choosePods(action, scene, history).map((pod) =>
+    action.verb === "send"
+      ? { type: "trace-request", from: `${pod.namespace}/${pod.name}`, url: action.url }
+      : { type: "http", id: PLACEHOLDER_COMMAND_ID, request: { method: "DELETE", path: pathOf(pod) } },
   );
 }

@@ -1,6 +1,5 @@
 /** Reads the properties used by lesson conditions from a scene. */
 import { displayName, type NamespacedName } from "../../../shared/kubernetes/namespaced-name";
-import type { RequestTrace } from "../../../shared/contracts/request-trace";
 import { own } from "../../../shared/data/own";
 import type {
   HostView,
@@ -12,7 +11,7 @@ import type {
   WorkloadView,
 } from "../../worker/protocol/protocol";
 import { nearest } from "../format/nearest";
-import { hasName, EXISTS_PROPERTY, type PROPERTIES, type Subject } from "../format/properties";
+import { hasName, EXISTS_PROPERTY, type Subject } from "../format/properties";
 import {
   commandLines,
   hasSucceeded,
@@ -21,42 +20,17 @@ import {
   successfulScalings,
   type LearnerCommand,
 } from "./learner-commands";
+import { findWorkload, isCalled, one, type Kind, type ReadContext } from "./property-kind";
+import { REQUEST } from "./read-request";
 import { isSettled } from "./settled";
 
 export type PropertyValue = string | number | boolean | undefined;
 
-/** The current scene, and the one at the start of the step. */
-interface ReadContext {
-  readonly scene: Scene;
-  readonly begin: Scene;
-  readonly commands?: readonly LearnerCommand[];
-  readonly addsSpellings?: boolean;
-  readonly printed?: string;
-}
-
-/** Maps property types to TypeScript types. */
-interface Values {
-  readonly number: number;
-  readonly "yes or no": boolean;
-  readonly text: string;
-}
-
-type Properties<S extends Subject> = (typeof PROPERTIES)[S];
-type Readings<S extends Subject, T> = {
-  readonly [P in keyof Properties<S>]: (
-    thing: T,
-    context: ReadContext,
-  ) => Values[Properties<S>[P] & keyof Values] | undefined;
-};
-
-/** The lookup by name and the property readers of one subject. */
-interface Kind<S extends Subject, T> {
-  readonly find: (scene: Scene, name: string) => T | undefined;
-  readonly read: Readings<S, T>;
-}
-
 const podsOf = (workload: WorkloadView, { pods }: Scene): readonly PodView[] =>
   workload.pods.map((uid) => pods[uid]).filter((pod) => pod !== undefined);
+
+const readyPodsOf = (workload: WorkloadView, scene: Scene): readonly PodView[] =>
+  podsOf(workload, scene).filter(({ look }) => look === "ready");
 
 const leading = ({ hosts }: Scene, process: string): string | undefined =>
   Object.values(hosts).find(({ processes }) =>
@@ -69,13 +43,6 @@ const etcdLeaders = ({ hosts }: Scene): readonly HostView[] =>
 const takesPods = ({ kind, powered, node }: HostView): boolean =>
   kind === "worker" && powered && node?.word === "Ready" && node.taints.length === 0;
 
-/** The lookup for unnamed singletons. */
-const one = (): object => ({});
-
-/** Matches `web` in the default namespace, or a qualified name such as `shop/web`. */
-const isCalled = (thing: { readonly namespace: string; readonly name: string }, name: string): boolean =>
-  name === thing.name ? thing.namespace === "default" : name === `${thing.namespace}/${thing.name}`;
-
 const byName =
   <T extends { readonly namespace: string; readonly name: string }>(
     of: (scene: Scene) => Readonly<Record<string, T>>,
@@ -84,15 +51,15 @@ const byName =
     Object.values(of(scene)).find((thing) => isCalled(thing, name));
 
 const WORKLOAD: Kind<"workload", WorkloadView> = {
-  // A CronJob has none of these properties, and must not hide a workload of the same name.
-  find: ({ workloads }, name) =>
-    Object.values(workloads).find((workload) => !workload.cron && isCalled(workload, name)),
+  find: findWorkload,
   read: {
     wanted: ({ want }) => want,
     ready: ({ reallyReady }) => reallyReady,
     believed: ({ believedReady }) => believedReady,
     pods: ({ pods }) => pods.length,
     new: (workload, { begin }) => workload.pods.filter((uid) => begin.pods[uid] === undefined).length,
+    newReady: (workload, { scene, begin }) =>
+      readyPodsOf(workload, scene).filter(({ uid }) => begin.pods[uid] === undefined).length,
     gone: (workload, { scene, begin }) => {
       const before = Object.values(begin.pods).filter((pod) => pod.workload === workload.id);
       return before.filter(({ uid }) => scene.pods[uid] === undefined).length;
@@ -103,7 +70,9 @@ const WORKLOAD: Kind<"workload", WorkloadView> = {
     nodes: (workload, { scene }) => new Set(podsOf(workload, scene).map(({ node }) => node)).size,
     image: ({ images }) => images.join(", "),
     rolling: ({ rolling }) => rolling,
-    pod: (workload, { scene }) => podsOf(workload, scene).find(({ look }) => look === "ready")?.name,
+    pod: (workload, { scene }) => readyPodsOf(workload, scene)[0]?.name,
+    address: (workload, { scene }) => readyPodsOf(workload, scene)[0]?.ip,
+    kind: ({ kind }) => kind,
   },
 };
 
@@ -163,43 +132,6 @@ const SERVICE: Kind<"service", ServiceView> = {
 const CLAIM: Kind<"claim", VolumeView> = {
   find: byName(({ volumes }) => volumes),
   read: { state: ({ state }) => state, pod: ({ pod }, { scene }) => scene.pods[pod]?.name },
-};
-
-const requestCount = ({ scene, begin }: ReadContext): number =>
-  Math.max(0, (scene.lastTrace?.id ?? 0) - (begin.lastTrace?.id ?? 0));
-
-/** Checks ignore requests of earlier steps. `before` and moves read a single scene, and see its newest request. */
-const ofTrace =
-  <T>(read: (trace: RequestTrace) => T) =>
-  (_: object, context: ReadContext): T | undefined => {
-    const { scene, begin } = context;
-    return scene.lastTrace && (scene === begin || requestCount(context) > 0)
-      ? read(scene.lastTrace)
-      : undefined;
-  };
-
-const withoutDefaultNamespace = (id: string): string => id.replace(/^default\//, "");
-
-const REQUEST: Kind<"request", object> = {
-  find: one,
-  read: {
-    count: (_, context) => requestCount(context),
-    ok: ofTrace(({ ok }) => ok),
-    status: ofTrace(({ status }) => status),
-    cause: ofTrace(({ cause }) => cause ?? "none"),
-    from: ofTrace(({ from }) => withoutDefaultNamespace(from)),
-    url: ofTrace(({ url }) => url),
-    hops: ofTrace(({ hops }) => hops.map(({ kind }) => kind).join(", ")),
-    services: ofTrace(({ hops }) => {
-      const ids = hops.flatMap((hop) => ("service" in hop ? (hop.service ?? []) : []));
-      return [...new Set(ids)].map(withoutDefaultNamespace).join(", ");
-    }),
-    via: ofTrace(({ hops }) => hops.find((hop) => hop.kind === "service")?.via),
-    pod: ofTrace(({ hops }) => {
-      const pod = hops.find((hop) => hop.kind === "pod")?.pod;
-      return pod && withoutDefaultNamespace(pod);
-    }),
-  },
 };
 
 const ETCD: Kind<"etcd", object> = {

@@ -1,9 +1,9 @@
 /** Executes moves on any cluster: the stage, a slide's background cluster, or that of a test. */
 import type { Command, HistoryEntry, Scene } from "../../worker/protocol/protocol";
 import type { Condition } from "../format/condition";
-import { workloadToDeleteFrom, type Move } from "../format/move";
+import { podActionOf, type Move, type PodAction } from "../format/move";
 import { addName, holds, valueOf, withNames, type CheckContext, type Names } from "./check-evaluator";
-import { moveCommand } from "./move-command";
+import { moveCommands } from "./move-command";
 import type { PropertyValue } from "./read-property";
 
 export const SECOND = 1_000_000;
@@ -43,9 +43,9 @@ export interface MoveSession {
 
 /** `index` is the move's position. */
 export type MoveFailure = { readonly index: number } &
-  /** `said` is the terminal output or the cluster's error message. `workload` is set if it has no pod to delete. */
+  /** `said` is the terminal output or the cluster's error message. `noPod` is the action if it found no pod. */
   (
-    | { readonly kind: "failed"; readonly move: string; readonly said: string; readonly workload?: string }
+    | { readonly kind: "failed"; readonly move: string; readonly said: string; readonly noPod?: PodAction }
     /** Timed out waiting for a condition. */
     | { readonly kind: "vain"; readonly condition: Condition; readonly now: PropertyValue }
     /** A `let` found no value to bind. */
@@ -119,12 +119,18 @@ async function tryAction(
   text: string,
   mode: MoveMode,
   session: MoveSession,
-): Promise<Pick<Extract<MoveFailure, { kind: "failed" }>, "said" | "workload"> | undefined> {
-  const command = moveCommand(text, session.scene(), session.history());
-  const workload = workloadToDeleteFrom(text);
-  if (!command) return workload === undefined ? { said: "" } : { said: "", workload };
-  return session.apply(mode === "setup" ? { ...command, setup: true } : command, mode).then(
-    () => undefined,
-    (error: unknown) => ({ said: error instanceof Error ? error.message : String(error) }),
-  );
+): Promise<Pick<Extract<MoveFailure, { kind: "failed" }>, "said" | "noPod"> | undefined> {
+  const commands = moveCommands(text, session.scene(), session.history());
+  if (commands.length === 0) {
+    const noPod = podActionOf(text);
+    return { said: "", ...(noPod && { noPod }) };
+  }
+  for (const command of commands) {
+    const refusal = await session.apply(mode === "setup" ? { ...command, setup: true } : command, mode).then(
+      () => undefined,
+      (error: unknown) => ({ said: error instanceof Error ? error.message : String(error) }),
+    );
+    if (refusal) return refusal;
+  }
+  return undefined;
 }

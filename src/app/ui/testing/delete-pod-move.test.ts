@@ -47,9 +47,28 @@ it("finds a Job in another namespace", async () => {
   expect(deleted()).toEqual([first]);
 });
 
+it.each(["web", "service web", "service default/web"])("deletes all pods of %s", async (owner) => {
+  await run("$ kubectl run web --image=nginx", "wait until web.believed is 3", "wait 5 s");
+  const before = pathsOf("web-");
+  expect(await run(`delete all pods of ${owner}`, "wait 60 s")).toEqual([]);
+  expect(deleted()).toEqual(before);
+  expect(pathsOf("web-").filter((path) => before.includes(path))).toEqual([]);
+});
+
+it("says which workload or Service has no pod", async () => {
+  const failures = await run(
+    "delete all pods of service db",
+    "send a request from a pod of a/b to http://web/",
+  );
+  expect(failures).toMatchObject([
+    { said: 'no Service "db" has a pod to delete' },
+    { said: 'no workload "a/b" has a pod to send it from' },
+  ]);
+});
+
 it("fails if the workload is missing or has no pod left", async () => {
   const failures = await run("delete a pod of shop", "scale web to 0", "wait 2 s", "delete a pod of web");
-  expect(failures).toEqual([
+  expect(failures).toMatchObject([
     {
       index: 0,
       kind: "failed",

@@ -66,8 +66,8 @@ export async function runMoves(
 ): Promise<MovesOutcome> {
   const { names, failures } = await executeMoves(moves, known, session, mode, shouldContinue);
   const inWords = (failure: MoveFailure): MoveFailure =>
-    failure.kind === "failed" && failure.workload !== undefined
-      ? { ...failure, said: moveMessages().noPodToDelete(failure.workload) }
+    failure.kind === "failed" && failure.noPod
+      ? { ...failure, said: moveMessages().noPod(failure.noPod) }
       : failure;
   return { names, failures: failures.map(inWords) };
 }
