@@ -201,7 +201,7 @@ function mayExist(
 function isExternalName({ recorded }: Cluster, ownNamespace: string, name: string): boolean {
   const pods = [...recorded.pods.values()];
   const labels = name.replace(/\.$/, "").split(".");
-  // A pod behind a headless Service.
+  // A pod's name under a Service.
   if (labels[3] === "svc" || (labels.length > 1 && pods.some(({ metadata }) => metadata.name === labels[0])))
     labels.shift();
   const [service, namespace = ownNamespace, zone = "svc"] = labels;

@@ -22,7 +22,7 @@ const known: ServiceLookup = {
     return spec && ({ spec } as Service);
   },
   slices: (_namespace, service) =>
-    service === "db"
+    service === "db" || service === "web"
       ? [{ endpoints, ports: [{ name: "sql", protocol: "TCP", port: 5432 }] } as unknown as EndpointSlice]
       : [],
   hasNamespace: (name) => name === "default",
@@ -36,6 +36,9 @@ const known: ServiceLookup = {
 it.each([
   ["web.default.svc", ["10.96.0.7"]],
   ["x.web.default.svc", undefined],
+  ["db-0.web.default.svc", ["10.244.1.2"]],
+  ["db-1.web.default.svc", undefined],
+  ["10-244-1-4.web.default.svc", ["10.244.1.4"]],
   ["web.other.svc", undefined],
   ["db.default.svc", ["10.244.1.2", "10.244.1.4"]],
   ["db-0.db.default.svc", ["10.244.1.2"]],

@@ -63,7 +63,10 @@ export function lookUp(name: string, domain: string, known: ServiceLookup, type:
 const isNamed = (port: Port, name: string, protocol = ""): boolean =>
   `_${port.name}` === name && `_${port.protocol.toLowerCase()}` === protocol;
 
-/** Returns the cluster IP, or the endpoints of a headless Service; undefined if no endpoint has the hostname. */
+/**
+ * Returns the cluster IP, or the endpoints of a headless Service. A `host` selects among the endpoints of any Service,
+ * and gives undefined if none has that name.
+ */
 export function placesOf(
   { spec }: Service,
   name: string,
@@ -71,9 +74,9 @@ export function placesOf(
   host: string,
 ): readonly Place[] | undefined {
   const { clusterIP = "" } = spec;
-  if (clusterIP !== "" && clusterIP !== "None") {
+  if (host === "" && clusterIP !== "" && clusterIP !== "None") {
     const ports = (spec.ports ?? []).map((p) => ({ name: "", protocol: "TCP", ...p }));
-    return host === "" ? [{ name, address: clusterIP, ports }] : undefined;
+    return [{ name, address: clusterIP, ports }];
   }
   const places: Place[] = [];
   for (const { endpoints, ports: list } of slices) {
