@@ -137,6 +137,7 @@ function loadBalancerText(hop: LoadBalancerHop): HopText {
 function ingressCaption(hop: IngressHop, nameOf: NameOf): CaptionText {
   const { ingress, noEndpoints } = messages();
   const service = baseName(hop.service ?? "");
+  if (hop.ignoredService) return ingress.ignoredRule(baseName(hop.ignoredService));
   if (hop.cause === "no-ingress-rule") return ingress.noRule(hop.api, hop.requestHost + hop.requestPath);
   if (hop.cause === "no-endpoints")
     return hop.reason === "port-not-found"

@@ -67,7 +67,7 @@ function requestText({ from, url, ok, status, hops }: RequestTrace): string {
 }
 
 function traceCause({ hops, failedHop = -1, check }: RequestTrace): string {
-  const hop = hops[failedHop];
+  const hop = hops.find((one) => one.kind === "ingress" && one.ignoredService) ?? hops[failedHop];
   const caption = hop && hopText(hop, withoutDefault).caption;
   return joined([caption?.sentence, caption?.more, check && messages().check(check)]);
 }
@@ -75,7 +75,7 @@ function traceCause({ hops, failedHop = -1, check }: RequestTrace): string {
 function causeText({ trace, usersError, problems }: Cause): string {
   const ofTrace = trace ? traceCause(trace) : "";
   // A request that should have failed has no cause among the cluster's problems.
-  if (trace?.ok) return "";
+  if (trace?.ok) return ofTrace;
   return joined([
     ofTrace || (usersError && messages().lastError(usersError)),
     ...problems.filter(({ link }) => !ofTrace || !link).map((problem) => clusterProblemText(problem, false)),

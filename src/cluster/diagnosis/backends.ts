@@ -1,12 +1,14 @@
 /** Finds the backends of an Ingress or a Gateway API route that cannot receive requests. */
 import type { GrpcRoute, HttpRoute } from "../../kubernetes/api/gateway-api";
 import type { Ingress, Service } from "../../kubernetes/api/types";
+import { externalNameProblem, type ExternalNamePolicy } from "../../kubernetes/client/ingress-classes";
 
 export interface BackendProblem {
   /** The Ingress or route that refers to the backend. */
   readonly kind: string;
   readonly name: string;
-  readonly missing: "service" | "port" | "grant";
+  /** `option`: the controller accepts an ExternalName Service only with `allowExternalNameServices`. */
+  readonly missing: "service" | "port" | "grant" | "option";
   /** The backend Service's namespace and name, and the port's number or name. */
   readonly namespace: string;
   readonly service: string;
@@ -36,6 +38,7 @@ export const hasIngressPort = ({ spec }: Service, port: string): boolean =>
 export function ingressBackendProblems(
   { metadata, spec }: Ingress,
   serviceOf: ServiceLookup,
+  externalNames?: ExternalNamePolicy,
 ): BackendProblem[] {
   const { namespace, name } = metadata;
   const paths = (spec.rules ?? []).flatMap(({ http }) => http?.paths ?? []);
@@ -46,8 +49,9 @@ export function ingressBackendProblems(
     backends.flatMap((backend): BackendProblem[] => {
       const service = serviceOf(`${namespace}/${backend.name}`);
       const port = String(backend.port?.number || backend.port?.name);
-      if (service && hasIngressPort(service, port)) return [];
-      const missing = service ? "port" : "service";
+      const refusal = externalNameProblem(service, port, externalNames);
+      if (service && hasIngressPort(service, port) && !refusal) return [];
+      const missing = refusal ?? (service ? "port" : "service");
       return [{ kind: "Ingress", name, missing, namespace, service: backend.name, servicePort: port }];
     }),
   );

@@ -3,16 +3,20 @@ import type { Recorded } from "../recorded";
 import { autoscalerLinks } from "./autoscaler-links";
 import type { BrokenLink } from "./link";
 import { referenceLinks } from "./reference-links";
-import { routeLinks, type IsModeled } from "./route-links";
+import { routeLinks, type ExternalNamesOf, type IsModeled } from "./route-links";
 import { budgetLinks, serviceLinks } from "./selector-links";
 import { templatesOf } from "./templates";
 import { volumeLinks } from "./volume-links";
 
-export function brokenLinksOf(objects: Recorded, isModeled: IsModeled): BrokenLink[] {
+export function brokenLinksOf(
+  objects: Recorded,
+  isModeled: IsModeled,
+  externalNamesOf: ExternalNamesOf,
+): BrokenLink[] {
   const templates = templatesOf(objects);
   return [
     ...serviceLinks(objects, templates),
-    ...routeLinks(objects, isModeled),
+    ...routeLinks(objects, isModeled, externalNamesOf),
     ...referenceLinks(objects, templates),
     ...volumeLinks(objects),
     ...autoscalerLinks(objects),

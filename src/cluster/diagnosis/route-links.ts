@@ -3,6 +3,7 @@ import type { Gateway, ParentReference } from "../../kubernetes/api/gateway-api"
 import { INGRESS_CLASS_ANNOTATION } from "../../kubernetes/api/kinds/ingress";
 import { conditionHolds, joinKey } from "../../kubernetes/api/objects/meta";
 import type { Ingress, Service } from "../../kubernetes/api/types";
+import type { ExternalNamePolicy } from "../../kubernetes/client/ingress-classes";
 import type { Recorded } from "../recorded";
 import { ingressBackendProblems, routeBackendProblems, type BackendProblem, type Route } from "./backends";
 import { fieldIn } from "./fields";
@@ -16,7 +17,7 @@ export const ingressClassOf = ({ metadata, spec }: Ingress): string =>
 
 function similarBackend({ services }: Recorded, problem: BackendProblem): Suggestion {
   const { missing, namespace, service, servicePort } = problem;
-  if (missing === "grant") return {};
+  if (missing === "grant" || missing === "option") return {};
   if (missing === "service") return similarObject(services.values(), namespace, service);
   const ports = services.get(joinKey(namespace, service))?.spec.ports ?? [];
   const isName = Number.isNaN(Number(servicePort));
@@ -56,7 +57,7 @@ function routeField(route: Route, { missing, namespace, service, servicePort }: 
         (to.namespace ?? route.metadata.namespace) === namespace &&
         (missing !== "port" || `${to.port ?? ""}` === servicePort),
     );
-    const field = { service: "name", port: "port", grant: "namespace" }[missing];
+    const field = { service: "name", port: "port", grant: "namespace", option: "name" }[missing];
     if (index >= 0) return `spec.rules[${rule}].backendRefs[${index}].${field}`;
   }
   return "spec.rules";
@@ -151,10 +152,17 @@ function parentLink(
   return { ...controllerLink(route, "refused", parent.name, `Gateway/${key}`), check, message };
 }
 
-export function routeLinks(objects: Recorded, isModeled: IsModeled): BrokenLink[] {
+/** Gives the policy of the controller that serves an Ingress. */
+export type ExternalNamesOf = (ingress: Ingress) => ExternalNamePolicy | undefined;
+
+export function routeLinks(
+  objects: Recorded,
+  isModeled: IsModeled,
+  externalNamesOf: ExternalNamesOf,
+): BrokenLink[] {
   const serviceOf = (key: string): Service | undefined => objects.services.get(key);
   const links = [...objects.ingresses.values()].flatMap((ingress) =>
-    ingressBackendProblems(ingress, serviceOf).map((problem) =>
+    ingressBackendProblems(ingress, serviceOf, externalNamesOf(ingress)).map((problem) =>
       backendLink(objects, objectIdOf(ingress), problem, ingressField(ingress, problem)),
     ),
   );

@@ -98,7 +98,8 @@ function checkIngress(objects: Recorded, hop: IngressHop): Check {
       ingress?.spec.defaultBackend?.service?.name === splitKey(service).name && hop.rulePath === "/";
     return fieldOf(api, hop.object, isDefault ? "spec.defaultBackend" : "spec.rules");
   }
-  if (cause !== "no-ingress-rule") return undefined;
+  // The fault may lie in the controller's options, which are no field.
+  if (cause !== "no-ingress-rule" || hop.ignoredService) return undefined;
   const [host = ""] = hop.requestHost.split(":");
   const wrongClass = api === "Ingress" && checkIngressClass(objects, (other) => !other || other === host);
   if (wrongClass) return wrongClass;

@@ -8,7 +8,12 @@ import { objectIdOf } from "../../cluster/diagnosis/workload";
 import { INGRESS_CLASS_ANNOTATION } from "../../kubernetes/api/kinds/ingress";
 import { isPodReady } from "../../kubernetes/api/objects/meta";
 import type { Ingress, IngressClass, Pod } from "../../kubernetes/api/types";
-import { classProblem, startedControllers, type ClassOptions } from "../../kubernetes/client/ingress-classes";
+import {
+  classProblem,
+  startedControllers,
+  type ClassOptions,
+  type ExternalNamePolicy,
+} from "../../kubernetes/client/ingress-classes";
 import { traitOf } from "../../machine/world";
 
 const isForeign = ({ spec: { controller } }: IngressClass): boolean =>
@@ -20,24 +25,37 @@ export function runningControllers({ kernel }: Cluster, pods: Iterable<Pod>): Cl
   return [...pods].flatMap((pod) => (isPodReady(pod) && started.get(pod.metadata.uid)) || []);
 }
 
+type ClassLookup = (name: string) => IngressClass | undefined;
+
+const isTakenBy = (ingress: Ingress, classOf: ClassLookup, controller: ClassOptions): boolean =>
+  (controller.watchNamespace ?? ingress.metadata.namespace) === ingress.metadata.namespace &&
+  classProblem(ingress, classOf, controller) === undefined;
+
+/** The policy of the running controllers that accept the Ingress; undefined unless they agree. */
+export function externalNamePolicy(
+  ingress: Ingress,
+  classOf: ClassLookup,
+  running: readonly ClassOptions[],
+): ExternalNamePolicy | undefined {
+  const [first, ...others] = running.filter((one) => isTakenBy(ingress, classOf, one));
+  return others.every((one) => one.externalNames === first?.externalNames) ? first?.externalNames : undefined;
+}
+
 /** Undefined if a running controller accepts the Ingress. */
 export function whyUnaccepted(
   { kernel }: Cluster,
   ingress: Ingress,
-  classOf: (name: string) => IngressClass | undefined,
+  classOf: ClassLookup,
   running: readonly ClassOptions[],
 ): "no-class" | "unknown-class" | "not-running" | "unmodelled" | undefined {
-  const { metadata, status } = ingress;
-  const takes = (one: ClassOptions): boolean =>
-    (one.watchNamespace ?? metadata.namespace) === metadata.namespace &&
-    classProblem(ingress, classOf, one) === undefined;
+  const takes = (one: ClassOptions): boolean => isTakenBy(ingress, classOf, one);
   if (running.some(takes)) return undefined;
   if ([...startedControllers(kernel).values()].some(takes)) return "not-running";
   const name = ingressClassOf(ingress);
   const found = classOf(name);
   if (found === undefined && running.length > 0) return name === "" ? "no-class" : "unknown-class";
   // An address that no simulated controller assigned comes from a real cluster.
-  const hasAddress = status.loadBalancer?.ingress?.[0] !== undefined;
+  const hasAddress = ingress.status.loadBalancer?.ingress?.[0] !== undefined;
   return (found && isForeign(found)) || hasAddress ? "unmodelled" : "not-running";
 }
 

@@ -15,7 +15,7 @@ import { parseTime } from "../../shared/time/time";
 import type { Problem, ProblemSubject } from "../model/problems";
 import { closedPortLinks } from "./closed-ports";
 import { failedLookupLinks } from "./failed-lookups";
-import { ingressControllerLinks } from "./ingress-controllers";
+import { externalNamePolicy, ingressControllerLinks, runningControllers } from "./ingress-controllers";
 import { detailsOf, START_TIMEOUT, type ProblemCollector, type ProblemInput } from "./input";
 import { memoizeByVersion } from "./memoize";
 import { usersFailureTest } from "./users-path";
@@ -89,11 +89,18 @@ function validFrom(cluster: Cluster, found: BrokenLink): Micros | undefined {
 
 const storedLinks = memoizeByVersion(
   ({ version }) => version,
-  (cluster) =>
-    [
-      ...brokenLinksOf(cluster.recorded, (name) => traitOf("gatewayControllers", name) !== undefined),
+  (cluster) => {
+    const { ingresses, ingressClasses, pods } = cluster.recorded;
+    const running = ingresses.size === 0 ? [] : runningControllers(cluster, pods.values());
+    return [
+      ...brokenLinksOf(
+        cluster.recorded,
+        (name) => traitOf("gatewayControllers", name) !== undefined,
+        (ingress) => externalNamePolicy(ingress, (name) => ingressClasses.get(name), running),
+      ),
       ...ingressControllerLinks(cluster),
-    ].map((link) => ({ link, from: validFrom(cluster, link) ?? Infinity })),
+    ].map((link) => ({ link, from: validFrom(cluster, link) ?? Infinity }));
+  },
 );
 
 const WORKLOAD_KINDS: ReadonlySet<string> = new Set([

@@ -10,7 +10,7 @@ import {
   type Route,
 } from "../../cluster/diagnosis/backends";
 import { ingressClassOf } from "../../cluster/diagnosis/route-links";
-import { runningControllers, whyUnaccepted } from "../problems/ingress-controllers";
+import { externalNamePolicy, runningControllers, whyUnaccepted } from "../problems/ingress-controllers";
 import { storedAt } from "../objects/stored";
 import type { Source } from "../source";
 import { because, type Reason, type Why } from "./reasons";
@@ -63,10 +63,13 @@ function routeReasons(source: Source, namespace: string, gateway: string): Reaso
     .flatMap((problem) => [because("broken-backend", problem), ...namesakes(source, problem)]);
 }
 
+const classAt = (source: Source, name: string): IngressClass | undefined =>
+  // Only IngressClasses are recorded under this name.
+  source.get(`ingressclasses/${name}`) as IngressClass | undefined;
+
 /** Explains why no controller serves the Ingress. Undefined if one does. */
 function controllerProblem(source: Source, ingress: Ingress): Reason | undefined {
-  // Only IngressClasses are recorded under this name.
-  const classOf = (name: string) => source.get(`ingressclasses/${name}`) as IngressClass | undefined;
+  const classOf = (name: string): IngressClass | undefined => classAt(source, name);
   const why = whyUnaccepted(
     source.cluster,
     ingress,
@@ -80,10 +83,22 @@ function controllerProblem(source: Source, ingress: Ingress): Reason | undefined
   return why && because(why === "not-running" ? "no-controller" : why, { name });
 }
 
-/** Paths that return 503, with the controller's log message for each. */
-export function deadEnds(source: Source, { metadata, spec }: Ingress): Reason[] {
+/** The ExternalName Services whose rules the controller ignores. */
+function ignoredBackends(source: Source, ingress: Ingress): Reason[] {
+  const running = runningControllers(source.cluster, source.pods());
+  const policy = externalNamePolicy(ingress, (name) => classAt(source, name), running);
+  return ingressBackendProblems(ingress, (key) => serviceAt(source, key), policy)
+    .filter(
+      ({ namespace, service }) => serviceAt(source, `${namespace}/${service}`)?.spec.type === "ExternalName",
+    )
+    .map((problem) => because("broken-backend", problem));
+}
+
+/** Rules that the controller ignores, and paths that return 503, with its log message for each. */
+export function deadEnds(source: Source, ingress: Ingress): Reason[] {
+  const { metadata, spec } = ingress;
   const { namespace } = metadata;
-  const found: Reason[] = [];
+  const found = ignoredBackends(source, ingress);
   const places = (spec.rules ?? []).flatMap(({ host = "", http }) =>
     (http?.paths ?? []).map(({ path = "/", backend }) => ({ place: host + path, service: backend.service })),
   );

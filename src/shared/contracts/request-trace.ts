@@ -225,6 +225,8 @@ export interface IngressMatch {
   readonly service?: string | undefined;
   readonly servicePort?: number | string | undefined;
   readonly endpointCount?: number | undefined;
+  /** The ExternalName Service of a rule that would have matched, but that the controller ignores. */
+  readonly ignoredService?: string | undefined;
 }
 
 /** Takes the place of the `pod` hop of the controller's pod. */

@@ -37,6 +37,8 @@ const SYNC_INTERVAL = 3333 * MS;
 /** nginx's configuration: servers, and the endpoints of each Service port that they reference. */
 export interface Configuration {
   readonly servers: readonly Server[];
+  /** The servers as the Ingresses declare them, if the controller has ignored a rule. Only traces read them. */
+  readonly declared: readonly Server[] | undefined;
   /** Addresses by `upstreamName`. */
   readonly upstreams: ReadonlyMap<string, readonly string[]>;
   /** Keyed by host. Other hosts use the default certificate. */
@@ -68,7 +70,12 @@ export interface ControllerOptions extends ClassOptions {
   /** Called whenever the servers change. */
   readonly reloaded?: (servers: readonly Server[]) => void;
   /** Adapts the controller to another ingress product: transforms each Ingress, adds more, and disables logging. */
-  readonly other?: { readonly read: (ingress: Ingress) => Ingress; readonly more: () => readonly Ingress[] };
+  readonly other?: {
+    readonly read: (ingress: Ingress) => Ingress;
+    readonly more: () => readonly Ingress[];
+    /** Removes the rules that the product ignores. Returns the same object if there are none. */
+    readonly filter?: (ingress: Ingress, backends: Backends, isAdded: boolean) => Ingress;
+  };
 }
 
 /** Watches the relevant objects and keeps the configuration in sync. */
@@ -93,8 +100,14 @@ export class Controller {
     const { process } = client;
     this.#process = process;
     this.#options = options;
-    const { uid, controller, annotation, takesOthers, watchNamespace } = options;
-    startedControllers(process.kernel).set(uid, { controller, annotation, takesOthers, watchNamespace });
+    const { uid, controller, annotation, takesOthers, watchNamespace, externalNames } = options;
+    startedControllers(process.kernel).set(uid, {
+      controller,
+      annotation,
+      takesOthers,
+      watchNamespace,
+      externalNames,
+    });
     this.#changed = new Signal(process.kernel);
     this.#recorder = new EventRecorder(client, "nginx-ingress-controller");
     const scope = options.watchNamespace === undefined ? {} : { namespace: options.watchNamespace };
@@ -174,7 +187,9 @@ export class Controller {
     const { other } = this.#options;
     const own = this.mine();
     const all = other === undefined ? own : [...own, ...other.more()].map(other.read);
-    const servers = serversOf(all, this.#fallback());
+    const kept = all.map((one, i) => other?.filter?.(one, this.#backends, i >= own.length) ?? one);
+    const servers = serversOf(kept, this.#fallback());
+    const declared = kept.every((one, i) => one === all[i]) ? undefined : serversOf(all);
     const upstreams = new Map<string, readonly string[]>();
     const complaints = new Map<string, string>();
     for (const backend of servers.flatMap(backendsOf)) {
@@ -192,7 +207,7 @@ export class Controller {
       this.#options.reloaded?.(servers);
     }
     const [toPods, toClients] = [this.#headers("proxy-set-headers"), this.#headers("add-headers")];
-    this.configuration = { servers, upstreams, certificates, passwords, toPods, toClients };
+    this.configuration = { servers, declared, upstreams, certificates, passwords, toPods, toClients };
   }
 
   #fallback(): Backend | undefined {

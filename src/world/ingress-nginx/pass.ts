@@ -71,11 +71,16 @@ export class IngressProxy {
   #trace({ headers, path }: ProgramRequest, backend?: Backend, endpointCount?: number): void {
     const { span } = this.#call.process.kernel;
     if (span === undefined) return;
-    const server = serverFor(this.#controller.configuration?.servers ?? [], headers["host"] ?? "");
+    const { servers = [], declared = [] } = this.#controller.configuration ?? {};
+    const server = serverFor(servers, headers["host"] ?? "");
     const location = server && locationFor(server, path);
     const rule = location?.backend !== undefined && location.ingress !== "" ? location : undefined;
+    const declaredServer = serverFor(declared, headers["host"] ?? "");
+    const meant = declaredServer && locationFor(declaredServer, path)?.backend;
+    const isIgnored = meant && upstreamName(meant) !== (rule?.backend && upstreamName(rule.backend));
     span.emit("ingress", {
       api: "Ingress",
+      ...(isIgnored && { ignoredService: `${meant.namespace}/${meant.service}` }),
       ...(rule && {
         object: rule.ingress,
         ruleHost: server?.host === ANY_HOST ? "" : server?.host,

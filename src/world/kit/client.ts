@@ -2,7 +2,13 @@
 export { EventRecorder, objectRef } from "../../kubernetes/client/event-recorder";
 export { Informer } from "../../kubernetes/client/informer";
 export { InformerFactory } from "../../kubernetes/client/informer-factory";
-export { classProblem, startedControllers, type ClassOptions } from "../../kubernetes/client/ingress-classes";
+export {
+  classProblem,
+  externalNameProblem,
+  startedControllers,
+  type ClassOptions,
+  type ExternalNamePolicy,
+} from "../../kubernetes/client/ingress-classes";
 export { LeaderElector } from "../../kubernetes/client/leader-election";
 export { Provisioner, type ProvisionRequest, type VolumeBackend } from "../../kubernetes/client/provisioner";
 export { ExponentialLimiter } from "../../kubernetes/client/rate-limiter";

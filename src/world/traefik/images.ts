@@ -12,6 +12,7 @@ import { MS, SECOND, type Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
 import { behave, MIB, type Call, type Executable } from "../kit/runtime";
 import { isRecord, recordsIn } from "../kit/shared";
+import { externalNameRules } from "./external-names";
 import { CONTROLLER_NAME } from "./traits";
 
 const STATUS_INTERVAL = 10 * SECOND;
@@ -98,6 +99,7 @@ const traefik: Executable = function* (call) {
     const routes = new Informer<Route>(client, ROUTES);
     const touch = (): void => controller?.touch();
     routes.addHandler({ onAdd: touch, onUpdate: touch, onDelete: touch });
+    const { externalNames, filter } = externalNameRules(call);
     controller = new Controller(client, {
       namespace,
       pod,
@@ -106,7 +108,8 @@ const traefik: Executable = function* (call) {
       annotation: "traefik",
       takesOthers: true,
       watchNamespace: undefined,
-      other: { read, more: () => routes.list().map(ingressOf) },
+      externalNames,
+      other: { read, more: () => routes.list().map(ingressOf), filter },
     });
     proxy = new IngressProxy(call, controller, {
       certificate: selfSigned([["CN", "TRAEFIK DEFAULT CERT"]], [], uid),

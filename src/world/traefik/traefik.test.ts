@@ -1,5 +1,8 @@
 import { expect, it } from "vitest";
-import { smallTerminal } from "../../testing/harness/page-terminal";
+import { inspect } from "../../scene/inspection/inspect";
+import { SceneBuilder } from "../../scene/scene-builder";
+import { ClusterHarness } from "../../testing/harness/cluster-harness";
+import { PageTerminal, smallTerminal } from "../../testing/harness/page-terminal";
 
 const route = (match: string, name: string): string => `
   - match: ${match}
@@ -33,4 +36,90 @@ EOF`);
   expect(ask("kubectl get ingress one -o jsonpath='{.status.loadBalancer.ingress[0].ip}'")).toBe(
     ask("echo -n $IP"),
   );
+});
+
+const ALIASES = `kubectl apply -f - <<'EOF'
+apiVersion: v1
+kind: Service
+metadata: {name: alias}
+spec: {type: ExternalName, externalName: one.default.svc.cluster.local, ports: [{port: 80}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: portless}
+spec: {type: ExternalName, externalName: one.default.svc.cluster.local}
+---
+apiVersion: traefik.io/v1alpha1
+kind: IngressRoute
+metadata: {name: route}
+spec:
+  routes:${route("Host(`route.example`)", "portless")}
+EOF`;
+
+it("Traefik ignores a rule for an ExternalName Service, unless the rule's provider allows it", () => {
+  const { cluster } = new ClusterHarness({ masters: 1, workers: 1, workload: "none", traffic: 0 });
+  const terminal = new PageTerminal(cluster, "test");
+  const ask = (line: string): string => {
+    const typed = terminal.type(line);
+    typed.finish(400);
+    return typed.screen;
+  };
+  const install = (options: string): string =>
+    ask(`helm upgrade --install traefik traefik/traefik --wait ${options}; sleep 40`);
+  const get = (host: string, path = "/"): string => ask(`curl -s -m 3 -H 'Host: ${host}' http://$IP${path}`);
+  const answers = (): string[] => [
+    get("shop.example", "/a"),
+    get("shop.example", "/p"),
+    get("route.example"),
+  ];
+  const scenes = new SceneBuilder(cluster);
+  const broken = (): string[] =>
+    scenes
+      .snapshot()
+      .problems.flatMap(({ key, values }) =>
+        key === "broken-backend" ? `${values.service}: ${values.missing}` : [],
+      )
+      .toSorted((a, b) => a.localeCompare(b));
+  ask("helm repo add traefik https://traefik.github.io/charts");
+  for (const name of ["one", "two"])
+    ask(
+      `kubectl create deployment ${name} --image=hashicorp/http-echo --port=5678 -- /http-echo -text=${name}; ` +
+        `kubectl expose deployment ${name} --port=80 --target-port=5678`,
+    );
+  install("");
+  ask(ALIASES);
+  const rules = ["*=two:80", "a*=alias:80", "p*=portless:80"].map((rule) => `--rule='shop.example/${rule}'`);
+  ask(`kubectl create ingress shop ${rules.join(" ")}`);
+  ask("sleep 15; IP=$(kubectl get service traefik -o jsonpath='{.status.loadBalancer.ingress[0].ip}')");
+
+  expect(answers()).toEqual(["two\n", "two\n", "404 page not found\n"]);
+  expect(broken()).toEqual(["alias: option", "portless: option"]);
+  const { reasons } = inspect(cluster, { kind: "service", id: "Ingress/default/shop" }).why;
+  expect(reasons.map(({ key }) => key)).toEqual(["broken-backend", "broken-backend"]);
+  const ingressHop = (path: string): unknown => {
+    get("shop.example", path);
+    return scenes.snapshot().lastTrace?.hops.find(({ kind }) => kind === "ingress");
+  };
+  expect(ingressHop("/a")).toMatchObject({ service: "default/two", ignoredService: "default/alias" });
+  expect(ingressHop("/")).not.toHaveProperty("ignoredService");
+  const log = ask("kubectl logs deployment/traefik");
+  expect(log).toContain(
+    'ERR Cannot create service error="externalName services not allowed: default/alias" ingress=shop ' +
+      "namespace=default providerName=kubernetes serviceName=alias servicePort=&ServiceBackendPort{Name:,Number:80,}",
+  );
+  expect(log).toContain(
+    'ERR error="externalName services not allowed: default/portless" ingress=route namespace=default ' +
+      "providerName=kubernetescrd",
+  );
+
+  install("--set providers.kubernetesIngress.allowExternalNameServices=true");
+  expect(answers()).toEqual(["one\n", "two\n", "404 page not found\n"]);
+  expect(broken()).toEqual(["portless: port"]);
+  expect(ask("kubectl logs deployment/traefik")).toContain('error="service port not found"');
+
+  install("--set providers.kubernetesCRD.allowExternalNameServices=true");
+  expect(answers()).toEqual(["two\n", "two\n", "one\n"]);
+
+  install("--set 'additionalArguments={--providers.kubernetesIngress.allowexternalnameservices}'");
+  expect(answers()).toEqual(["one\n", "two\n", "404 page not found\n"]);
 });

@@ -47,6 +47,7 @@ export const links: LinkMessages = {
         service: missing("Service", service, similar),
         port: `Der Service ${service} hat keinen Port ${servicePort}${only(similar)}`,
         grant: `Kein ReferenceGrant in ${namespace} erlaubt das.`,
+        option: "Ein ExternalName-Service braucht allowExternalNameServices.",
       })[part],
     "wrong-namespace": ({ host, service, namespace }) =>
       `${host} ist nicht auflösbar: Rufe ${service}.${namespace} auf.`,
@@ -93,6 +94,7 @@ export const linkProblems: LinkProblems = {
       service: `Der Service ${service} fehlt im Namespace ${namespace}`,
       port: `Der Service ${service} hat keinen Port ${servicePort}`,
       grant: `Kein ReferenceGrant erlaubt den Service ${service} im Namespace ${namespace}`,
+      option: `Ohne allowExternalNameServices lehnt der Controller den ExternalName-Service ${service} ab`,
     }[missing],
   "wrong-namespace": ({ name, service, namespace }) =>
     `${name} ruft den Service ${service} auf, der im Namespace ${namespace} liegt`,

@@ -56,6 +56,7 @@ const reasons = {
       service: missing("Service", service, similar),
       port: `The Service ${service} has no port ${servicePort}${only(similar)}`,
       grant: `No ReferenceGrant in ${namespace} permits it.`,
+      option: "An ExternalName Service needs allowExternalNameServices.",
     })[part],
   "wrong-namespace": ({ host, service, namespace }) =>
     `The name ${host} does not resolve: call ${service}.${namespace}.`,
@@ -102,6 +103,7 @@ export const linkProblems: LinkProblems = {
       service: `the Service ${service} does not exist in the namespace ${namespace}`,
       port: `the Service ${service} has no port ${servicePort}`,
       grant: `no ReferenceGrant permits the Service ${service} in the namespace ${namespace}`,
+      option: `its controller refuses the ExternalName Service ${service} without allowExternalNameServices`,
     }[missing],
   "wrong-namespace": ({ name, service, namespace }) =>
     `${name} calls ${service}, which is in the namespace ${namespace}`,

@@ -23,7 +23,10 @@ export const LINK_SAMPLES: { readonly [Key in keyof LinkValues]: readonly LinkVa
     { kind: "HTTPRoute", name, cause: "no-gateway", target: "edge" },
     { kind: "HTTPRoute", name, cause: "refused", target: "edge" },
   ],
-  "broken-backend": (["service", "port", "grant"] as const).map((missing) => ({ ...BACKEND, missing })),
+  "broken-backend": (["service", "port", "grant", "option"] as const).map((missing) => ({
+    ...BACKEND,
+    missing,
+  })),
   "wrong-namespace": [{ name, host: "db", service: "db", namespace: "backend" }],
   "unknown-host": [
     { name, host: "db" },

@@ -125,6 +125,11 @@ export const request: InsideMessages["request"] = {
         `*Keine ${api}-Regel passt* zu ${site}.`,
         "Host und Pfad der Anfrage müssen beide zu einer Regel passen.",
       ),
+    ignoredRule: (service) =>
+      markedCaption(
+        `Der Proxy *ignoriert die Regel* für den ExternalName-Service ${service}.`,
+        "Der Service muss ihren Port nennen, und Traefik braucht allowExternalNameServices.",
+      ),
     noPort: (service, port) =>
       markedCaption(
         `Der Service ${service} hat *keinen Endpoint für Port ${port}*.`,

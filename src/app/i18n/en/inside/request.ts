@@ -121,6 +121,11 @@ export const request = {
         `*No ${api} rule matches* ${site}.`,
         "Both the host and the path of the request must match a rule.",
       ),
+    ignoredRule: (service: string) =>
+      markedCaption(
+        `The proxy *ignores the rule* for the ExternalName Service ${service}.`,
+        "The Service must list the rule's port, and Traefik needs allowExternalNameServices.",
+      ),
     noPort: (service: string, port: string) =>
       markedCaption(
         `Service ${service} has *no endpoint for port ${port}*.`,

@@ -9,6 +9,10 @@ entries:
         service: { type: LoadBalancer }
         ingressClass: { isDefaultClass: true }
         ports: { web: { exposedPort: 80 }, websecure: { exposedPort: 443 } }
+        providers:
+          kubernetesCRD: { allowExternalNameServices: false }
+          kubernetesIngress: { allowExternalNameServices: false }
+        additionalArguments: []
 ---
 # {{ range list "IngressRoute" "IngressRouteTCP" "IngressRouteUDP" "Middleware" "MiddlewareTCP" "ServersTransport" "ServersTransportTCP" "TLSOption" "TLSStore" "TraefikService" }}
 apiVersion: apiextensions.k8s.io/v1
@@ -140,7 +144,14 @@ spec:
             - --entryPoints.websecure.address=:8443/tcp
             - --ping=true
             - --providers.kubernetescrd
+            # {{ if .Values.providers.kubernetesCRD.allowExternalNameServices }}
+            - --providers.kubernetescrd.allowExternalNameServices=true
+            # {{ end }}
             - --providers.kubernetesingress
+            # {{ if .Values.providers.kubernetesIngress.allowExternalNameServices }}
+            - --providers.kubernetesingress.allowExternalNameServices=true
+            # {{ end }}{{ range .Values.additionalArguments }}{{ printf "\n            - %s" (quote .) }}
+            # {{ end }}
           ports:
             - { name: metrics, containerPort: 9100 }
             - { name: traefik, containerPort: 8080 }
