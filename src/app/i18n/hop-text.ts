@@ -69,7 +69,7 @@ function dnsCaption(hop: DnsHop, nameOf: NameOf): CaptionText {
   }
   if (cause) {
     if (resolver !== "cluster") return dns.notFound(name, dns.onlyInPods);
-    if (service && hop.headless) return dns.notFound(name, dns.noReadyPod);
+    if (service) return dns.notFound(name, hop.headless ? dns.noReadyPod : dns.unresolvedAlias);
     return dns.notFound(
       name,
       otherService ? dns.otherNamespace(otherService.split("/").toReversed().join(".")) : dns.checkName,

@@ -90,6 +90,8 @@ export const request: InsideMessages["request"] = {
     checkName: "Prüfe die Schreibweise, und ob es einen Service dieses Namens gibt.",
     onlyInPods:
       "Service-Namen gelten nur in Pods. Der Host eines Ingress oder Gateways braucht eine externe Adresse.",
+    unresolvedAlias:
+      "Der externalName des Service ist nicht auflösbar. Er muss vollständig sein und existieren.",
     noReadyPod: "Ein Headless Service hat nur für seine bereiten Pods DNS-Einträge.",
     otherNamespace: (name) => `Der Service liegt in einem anderen Namespace. Rufe ihn als ${name} auf.`,
     unreachable: (name, reason) =>
@@ -176,7 +178,7 @@ export const request: InsideMessages["request"] = {
     "no-service": (service) =>
       markedCaption(
         `Den Service ${service} *gibt es nicht*.`,
-        "Lege ihn an oder korrigiere den Namen in der Regel.",
+        "Lege ihn im Namespace der Regel an oder korrigiere den Namen in der Regel.",
       ),
     "no-selector": (service) =>
       markedCaption(

@@ -86,6 +86,7 @@ export const request = {
     checkName: "Check the spelling, and that a Service of this name exists.",
     onlyInPods:
       "Service names resolve only in pods. The host of an Ingress or Gateway needs an external address.",
+    unresolvedAlias: "The Service's externalName does not resolve. It must be a complete name that exists.",
     noReadyPod: "A headless Service has DNS records only for its ready pods.",
     otherNamespace: (name: string) => `The Service is in another namespace. Use the name ${name}.`,
     unreachable: (name: string, reason: string) =>
@@ -170,7 +171,10 @@ export const request = {
   },
   noEndpoints: {
     "no-service": (service: string) =>
-      markedCaption(`Service ${service} *does not exist*.`, "Create it, or correct the name in the rule."),
+      markedCaption(
+        `Service ${service} *does not exist*.`,
+        "Create it in the namespace of the rule, or correct the name in the rule.",
+      ),
     "no-selector": (service: string) =>
       markedCaption(
         `Service ${service} has *no selector*, and no endpoints.`,
