@@ -59,6 +59,8 @@ it("sends from a workload's pod, and reads the response and the last pod behind 
   const conditions = [
     "from has kube-public/api-",
     "pod has web-",
+    "pods has web-",
+    "pods has kube-public/api-",
     "server has kube-public/api-",
     "workload is kube-public/api",
     "kind is Deployment",
@@ -92,7 +94,12 @@ it("calls a replacement at its own address", () => {
 
 it("counts the step's requests, and reads the failure of the newest one", () => {
   const moves = [TO_WEB, "send a request from pod default/{client} to http://missing/"];
-  const conditions = ["request.count is 2", "request.ok is no", "request.cause is name-not-found"];
+  const conditions = [
+    "request.count is 2",
+    "request.ok is no",
+    "request.cause is name-not-found",
+    "request.pods does not print web",
+  ];
   expect(isSolved([TO_WEB], moves, conditions)).toBe(true);
 });
 

@@ -78,6 +78,8 @@ export const PROPERTIES = {
     via: "text",
     /** The first pod that received the request, excluding ingress controllers. */
     pod: "text",
+    /** All such pods in order; "" if there is none. */
+    pods: "text",
     /** The start of the response's body. */
     body: "text",
     /** The last pod that received the request. */

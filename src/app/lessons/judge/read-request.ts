@@ -47,6 +47,11 @@ export const REQUEST: Kind<"request", object> = {
       const pod = hops.find((hop) => hop.kind === "pod")?.pod;
       return pod && withoutDefaultNamespace(pod);
     }),
+    pods: ofTrace(({ hops }) =>
+      hops
+        .flatMap((hop) => (hop.kind === "pod" && hop.pod ? withoutDefaultNamespace(hop.pod) : []))
+        .join(", "),
+    ),
     body: ofTrace(({ body }) => body),
     server: ofTrace((trace) => {
       const pod = lastPodHop(trace)?.pod;

@@ -1,0 +1,329 @@
+import { stringify } from "yaml";
+import { describeLab, loadLab, type TaskCases } from "./lab-suite";
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const NETWORKING = "networking.k8s.io/v1";
+
+/** @param key `NAME` or `NAMESPACE/NAME` */
+function object(apiVersion: string, kind: string, key: string, fields: Fields, labels?: Fields): string {
+  const [name, namespace] = key.split("/").toReversed();
+  const metadata = { name, namespace, labels };
+  return `---\n${stringify({ apiVersion, kind, metadata, ...fields }, { aliasDuplicateObjects: false })}`;
+}
+
+const service = (key: string, app: string, port: number, targetPort?: number | string, more = {}): string =>
+  object("v1", "Service", key, { spec: { selector: { app }, ports: [{ port, targetPort }], ...more } });
+
+const alias = (key: string, externalName: string, ports?: readonly Fields[]): string =>
+  object("v1", "Service", key, { spec: { type: "ExternalName", externalName, ports } });
+
+const pod = (key: string, image: string, app: string): string =>
+  object("v1", "Pod", key, { spec: { containers: [{ name: "main", image }] } }, { app });
+
+const labeled = (name: string, labels: Fields): string => object("v1", "Namespace", name, {}, labels);
+
+const backend = (name: string, number = 80): Fields => ({ service: { name, port: { number } } });
+
+const path = (prefix: string, name: string, pathType = "Prefix", port = 80): Fields => ({
+  path: prefix,
+  pathType,
+  backend: backend(name, port),
+});
+
+const ingress = (key: string, host: string | undefined, paths: readonly Fields[], more = {}): string =>
+  object(NETWORKING, "Ingress", key, { spec: { rules: [{ host, http: { paths } }], ...more } });
+
+const pods = (app: string): Fields => ({ podSelector: { matchLabels: { app } } });
+
+const inNamespace = (name: string): Fields => ({
+  namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": name } },
+});
+
+const policy = (key: string, spec: Fields): string => object(NETWORKING, "NetworkPolicy", key, { spec });
+
+const intoDb = (...from: readonly Fields[]): string => policy("db", { ...pods("db"), ingress: [{ from }] });
+
+const outOfApi = (...egress: readonly Fields[]): string =>
+  policy("backend/api", { ...pods("api"), policyTypes: ["Egress"], egress });
+
+const denyAll = (namespace: string, type: string): string =>
+  policy(`${namespace}/deny-${type.toLowerCase()}`, { podSelector: {}, policyTypes: [type] });
+
+const WEB = service("web", "web", 80);
+const API = service("backend/api", "api", 80, 8080);
+const DB = service("db", "db", 6379);
+const API_NAME = "api.backend.svc.cluster.local";
+const ALIAS = alias("api", API_NAME, [{ port: 80 }]);
+const HELLO = "gcr.io/google-samples/hello-app:1.0";
+const SHOP = "shop.example";
+const PATHS = [path("/", "web"), path("/api", "api")];
+const ROUTED = WEB + API + ALIAS;
+const FROM_API = { ...inNamespace("backend"), ...pods("api") };
+const DB_PEER = { ...inNamespace("default"), ...pods("db") };
+const TO_DB = { to: [DB_PEER] };
+const DNS_PORTS = [
+  { port: 53, protocol: "UDP" },
+  { port: 53, protocol: "TCP" },
+];
+const TO_DNS = { ports: DNS_PORTS };
+
+const PROXY =
+  object("v1", "ConfigMap", "proxy", {
+    data: { "default.conf": `server { listen 80; location / { proxy_pass http://${API_NAME}; } }` },
+  }) +
+  object(
+    "v1",
+    "Pod",
+    "proxy",
+    {
+      spec: {
+        containers: [
+          {
+            name: "nginx",
+            image: "nginx:1.27",
+            volumeMounts: [{ name: "c", mountPath: "/etc/nginx/conf.d" }],
+          },
+        ],
+        volumes: [{ name: "c", configMap: { name: "proxy" } }],
+      },
+    },
+    { app: "proxy" },
+  );
+
+/** A Service with fixed addresses, which do not follow the pods. */
+const handWritten = (key: string, addresses: readonly string[]): string =>
+  object("v1", "Service", key, { spec: { ports: [{ port: 80 }] } }) +
+  object(
+    "discovery.k8s.io/v1",
+    "EndpointSlice",
+    key,
+    { addressType: "IPv4", ports: [{ port: 8080 }], endpoints: addresses.map((ip) => ({ addresses: [ip] })) },
+    { "kubernetes.io/service-name": "api" },
+  );
+
+const ports: TaskCases = {
+  right: {
+    "named target ports":
+      service("web", "web", 80, "http") +
+      service("backend/api", "api", 80, "http") +
+      service("db", "db", 6379, "redis"),
+    "a headless Service, a load balancer and an alias":
+      service("web", "web", 80, 80, { clusterIP: "None" }) +
+      service("backend/api", "api", 80, 8080, { type: "LoadBalancer" }) +
+      service("redis", "db", 6379) +
+      alias("db", "redis.default.svc.cluster.local"),
+  },
+  wrong: {
+    "no targetPort": [
+      WEB + service("backend/api", "api", 80) + DB,
+      /Nothing listens on port 80 .*targetPort/,
+    ],
+    "the pod's port as the Service's": [WEB + service("backend/api", "api", 8080) + DB, "has no port 80"],
+    "api's Service in default": [WEB + service("api", "api", 80, 8080) + DB, "backend has a Service api"],
+    "db's Service in backend": [WEB + API + service("backend/db", "db", 6379), "default has a Service db"],
+    "a selector with a typo": [service("web", "wbe", 80) + API + DB, "matches no pod"],
+    "a pod of its own named web": [
+      pod("web", "nginx:1.27", "mine") + service("web", "mine", 80) + API + DB,
+      "from the provided Deployment web",
+    ],
+    "a db that leads to web": [
+      WEB + API + service("db", "web", 6379, 80),
+      "reaches the provided Deployment db",
+    ],
+    "hand-written endpoints": [WEB + handWritten("backend/api", ["10.244.1.200"]) + DB, "has the address"],
+  },
+};
+
+const dns: TaskCases = {
+  right: {
+    "an alias of a Service with another name":
+      service("backend/orders", "api", 80, "http") + alias("api", "orders.backend.svc.cluster.local."),
+    "a reverse proxy": API + PROXY + service("api", "proxy", 80),
+  },
+  wrong: {
+    "a selector across namespaces": [API + service("api", "api", 80, 8080), "matches no pod"],
+    "an incomplete name": [API + alias("api", "api.backend"), "a complete name"],
+    "only the Service in backend": [API, "default has a Service api"],
+    "an alias of a missing Service": [alias("api", API_NAME), "spec.externalName"],
+    "an alias that should change the port": [
+      service("backend/api", "api", 8080) + alias("api", API_NAME, [{ port: 80, targetPort: 8080 }]),
+      "has no port 80",
+    ],
+    "a copy of api in default": [
+      pod("api", HELLO, "api") + service("api", "api", 80, 8080),
+      "from the Deployment api in backend",
+    ],
+    "hand-written endpoints": [handWritten("api", ["10.244.1.200"]), "has the address"],
+    "an alias of web": [WEB + alias("api", "web.default.svc.cluster.local"), "from the pod web-"],
+  },
+};
+
+const routing: TaskCases = {
+  right: {
+    "an Ingress in each namespace":
+      WEB + API + ingress("a", SHOP, [path("/", "web")]) + ingress("backend/b", SHOP, [path("/api", "api")]),
+    "one Ingress in backend, with other names and ports, and a page for other hosts":
+      service("front", "web", 81, "http") +
+      service("backend/orders", "api", 82, "http") +
+      alias("backend/front", "front.default.svc.cluster.local", [{ port: 81 }]) +
+      ingress("backend/shop", SHOP, [
+        path("/api", "orders", "Exact", 82),
+        path("/api/", "orders", "ImplementationSpecific", 82),
+        path("/", "front", "Prefix", 81),
+      ]) +
+      pod("sorry", "nginx:1.27", "sorry") +
+      service("sorry", "sorry", 80) +
+      object(NETWORKING, "Ingress", "rest", { spec: { defaultBackend: backend("sorry") } }),
+  },
+  wrong: {
+    "a Service of another namespace": [
+      WEB + API + ingress("shop", SHOP, PATHS),
+      "Service api does not exist",
+    ],
+    "an alias without ports": [
+      WEB + API + alias("api", API_NAME) + ingress("shop", SHOP, PATHS),
+      "must list the rule's port",
+    ],
+    "an exact /api": [
+      ROUTED + ingress("shop", SHOP, [path("/", "web"), path("/api", "api", "Exact")]),
+      "Paths below /api",
+    ],
+    "an exact /": [
+      ROUTED + ingress("shop", SHOP, [path("/", "web", "Exact"), path("/api", "api")]),
+      "No Ingress rule matches shop.example/cart",
+    ],
+    "no host": [ROUTED + ingress("shop", undefined, PATHS), "no address for shop.example"],
+    "no host for api": [
+      ROUTED + ingress("shop", SHOP, PATHS) + ingress("backend/any", undefined, [path("/api", "api")]),
+      "Without the host name, /api does not reach api",
+    ],
+    "web as the default backend": [
+      ROUTED +
+        ingress("shop", SHOP, PATHS) +
+        object(NETWORKING, "Ingress", "rest", { spec: { defaultBackend: backend("web") } }),
+      "without the host name does not reach web",
+    ],
+    "a wildcard host": [ROUTED + ingress("shop", "*.example", PATHS), /blog\.example|no address for/],
+    "the class nginx": [
+      ROUTED + ingress("shop", SHOP, PATHS, { ingressClassName: "nginx" }),
+      "ingressClassName",
+    ],
+    "the pod's port in the rule": [
+      WEB +
+        API +
+        ingress("a", SHOP, [path("/", "web")]) +
+        ingress("backend/b", SHOP, [path("/api", "api", "Prefix", 8081)]),
+      "no endpoint for port 8081",
+    ],
+  },
+};
+
+const isolate: TaskCases = {
+  right: {
+    "a label of its own on the namespace":
+      labeled("backend", { team: "orders" }) +
+      intoDb({ namespaceSelector: { matchLabels: { team: "orders" } }, ...pods("api") }),
+    "denying everything, with expressions and a named port":
+      denyAll("default", "Ingress") +
+      denyAll("default", "Egress") +
+      policy("allow", {
+        podSelector: { matchExpressions: [{ key: "app", operator: "In", values: ["db"] }] },
+        ingress: [{ from: [FROM_API], ports: [{ port: "redis" }] }],
+      }),
+  },
+  wrong: {
+    "two items instead of one": [intoDb(inNamespace("backend"), pods("api")), "other pods in backend"],
+    "only a podSelector": [intoDb(pods("api")), "A podSelector alone"],
+    "a label that the namespace lacks": [
+      intoDb({ namespaceSelector: { matchLabels: { name: "backend" } }, ...pods("api") }),
+      "name=backend",
+    ],
+    "any namespace": [
+      intoDb({ namespaceSelector: {}, ...pods("api") }),
+      "in default away from db, even with",
+    ],
+    "any namespace but default": [
+      intoDb({
+        namespaceSelector: {
+          matchExpressions: [{ key: "kubernetes.io/metadata.name", operator: "NotIn", values: ["default"] }],
+        },
+        ...pods("api"),
+      }),
+      "from a new namespace",
+    ],
+    "the policy in backend": [
+      policy("backend/db", { ...pods("db"), ingress: [{ from: [pods("api")] }] }),
+      "client",
+    ],
+    "denying everything": [denyAll("default", "Ingress"), "allows nothing"],
+    "restricting the callers instead": [
+      denyAll("default", "Egress") + denyAll("backend", "Egress") + outOfApi({}),
+      "from a new namespace",
+    ],
+    "every pod in backend but the client": [
+      intoDb({
+        ...inNamespace("backend"),
+        podSelector: { matchExpressions: [{ key: "app", operator: "NotIn", values: ["client"] }] },
+      }),
+      "with unknown labels",
+    ],
+    "Traefik as well": [intoDb(FROM_API, inNamespace("edge")), "Traefik"],
+    "addresses outside the cluster": [
+      intoDb(FROM_API, { ipBlock: { cidr: "0.0.0.0/0", except: ["10.244.0.0/16"] } }),
+      "from outside the cluster",
+    ],
+    "a quota that stops new pods": [
+      intoDb(FROM_API) + object("v1", "ResourceQuota", "backend/none", { spec: { hard: { pods: "0" } } }),
+      "quota",
+    ],
+  },
+};
+
+const egress: TaskCases = {
+  right: {
+    "DNS only at CoreDNS, over UDP, and a labeled namespace":
+      labeled("default", { tier: "data" }) +
+      outOfApi(
+        {
+          to: [{ namespaceSelector: { matchLabels: { tier: "data" } }, ...pods("db") }],
+          ports: [{ port: "redis" }],
+        },
+        { to: [inNamespace("kube-system")], ports: [{ port: 53, protocol: "UDP" }] },
+      ),
+    "both directions, in several policies":
+      policy("backend/api", { ...pods("api"), ingress: [{}], egress: [TO_DB] }) +
+      policy("backend/dns", { ...pods("api"), policyTypes: ["Egress"], egress: [TO_DNS] }) +
+      intoDb(FROM_API),
+  },
+  wrong: {
+    "no rule for DNS": [outOfApi(TO_DB), "port 53"],
+    "DNS only over TCP": [outOfApi(TO_DB, { ports: [{ port: 53 }] }), "UDP"],
+    "no policyTypes": [policy("backend/api", { ...pods("api"), egress: [TO_DB, TO_DNS] }), "no ingress rule"],
+    "only a podSelector": [outOfApi({ to: [pods("db")] }, TO_DNS), "A podSelector alone"],
+    "the policy in default": [
+      policy("api", { ...pods("api"), policyTypes: ["Egress"], egress: [TO_DB, TO_DNS] }),
+      "away from web",
+    ],
+    "Redis's port at any address": [
+      outOfApi({ ports: [{ port: 6379 }] }, TO_DNS),
+      "another Redis in default",
+    ],
+    "db's label in any namespace": [
+      outOfApi({ to: [{ namespaceSelector: {}, ...pods("db") }] }, TO_DNS),
+      "another Redis in backend",
+    ],
+    "every port in kube-system": [outOfApi(TO_DB, { to: [inNamespace("kube-system")] }), "only on port 53"],
+    "a rule for responses to Traefik": [
+      outOfApi(TO_DB, TO_DNS, { to: [inNamespace("edge")] }),
+      "calling Traefik",
+    ],
+    "the internet": [
+      outOfApi(TO_DB, TO_DNS, { to: [{ ipBlock: { cidr: "0.0.0.0/0", except: ["10.0.0.0/8"] } }] }),
+      "away from the internet",
+    ],
+    "protecting the targets instead": [denyAll("default", "Ingress") + intoDb(FROM_API), "the API server"],
+  },
+};
+
+describeLab(await loadLab("networking"), { ports, dns, ingress: routing, isolate, egress });
