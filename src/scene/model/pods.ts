@@ -32,6 +32,11 @@ export interface ContainerView {
   readonly alive: boolean;
 }
 
+/** A container's requests and memory limit, in Kubernetes' notation, such as `100m` and `64Mi`. */
+export type ContainerResources = Readonly<
+  Partial<Record<"cpuRequest" | "memoryRequest" | "memoryLimit", string>>
+>;
+
 export interface PodView {
   readonly uid: string;
   readonly namespace: string;
@@ -74,6 +79,8 @@ export interface PodView {
   /** Resource requests, in millicores and bytes. */
   readonly cpuMilli: number;
   readonly memoryBytes: number;
+  /** For each container, and then each sidecar. Absent if none has any, and in a system namespace. */
+  readonly resources?: readonly ContainerResources[];
   /** A container is frozen or hangs: its process exists, and does not respond. */
   readonly unresponsive?: boolean;
   /** Set if the pod works on a node that is reported as not ready, while the API shows it as unready or terminating. */

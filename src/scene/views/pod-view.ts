@@ -7,6 +7,7 @@ import { SCHEDULER_NAME } from "../../kubernetes/scheduler/config";
 import type { ActualContainer, ActualPodState } from "../actual";
 import { podProblem, type PodProblem } from "../../cluster/diagnosis/pod";
 import type { PodBlocker } from "../../cluster/diagnosis/blocker";
+import { resourcesOf } from "./container-resources";
 import { isDrawnAsProcess } from "./machine-part";
 import { shortPodName } from "../pod-name";
 import type { ActualPod, ContainerView, PodLook, PodRevision, PodView, PodWord } from "../model/pods";
@@ -86,7 +87,7 @@ export function podView(pod: Pod, actual: ActualPodState | undefined, place: Pod
     ...(stillRuns && { stillRuns }),
     ...(place.noPower && { noPower: true }),
     ...(scheduler !== SCHEDULER_NAME && { scheduler }),
-    ...(!isInSystemNamespace(pod.metadata) && schedulingOf(pod)),
+    ...(!isInSystemNamespace(pod.metadata) && { ...schedulingOf(pod), ...resourcesOf(pod.spec) }),
     system: isDrawnAsProcess(pod),
   };
 }

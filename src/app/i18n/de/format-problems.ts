@@ -35,6 +35,7 @@ export const formatProblems: FormatProblemMessages = {
         number: `schreib eine Zahl statt „${value}“, etwa 3`,
         "yes or no": `schreib yes oder no statt „${value}“`,
         text: `schreib ein Wort statt „${value}“`,
+        quantity: `schreib eine Menge wie 100m oder 64Mi statt „${value}“`,
         "no order": "das ist keine Zahl; vergleich es mit: is, is not, has",
       }[takes]
     }`,

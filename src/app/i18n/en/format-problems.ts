@@ -37,6 +37,7 @@ export const formatProblems: FormatProblemMessages = {
         number: `write a number instead of "${value}", such as 3`,
         "yes or no": `write yes or no instead of "${value}"`,
         text: `write a word instead of "${value}"`,
+        quantity: `write a quantity such as 100m or 64Mi instead of "${value}"`,
         "no order": "this is not a number; compare it with: is, is not, has",
       }[takes]
     }`,

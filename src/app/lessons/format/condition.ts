@@ -3,6 +3,7 @@
  * docs/writing-lessons.md has the whole grammar, for those who write lessons.
  */
 import { own } from "../../../shared/data/own";
+import { readQuantity } from "../../../shared/kubernetes/quantity";
 import { nearest } from "./nearest";
 import { normalizeTypography } from "./normalize";
 import type { ProblemCollector } from "./problem";
@@ -157,8 +158,10 @@ function typeMismatch(
 ): PropertyType | "no order" | undefined {
   if (left.kind !== "read" || SUBSTRING_COMPARISONS.has(comparison)) return undefined;
   const takes = left.subjects.map((subject) => propertyTypeOf(subject, left.property));
-  if (ORDERING_COMPARISONS.has(comparison) && !takes.includes("number")) return "no order";
+  const isQuantity = takes.includes("quantity");
+  if (ORDERING_COMPARISONS.has(comparison) && !takes.includes("number") && !isQuantity) return "no order";
   if (right.kind !== "plain" || hasPlaceholder(right.value)) return undefined;
+  if (isQuantity) return typeof readQuantity(String(right.value)) === "string" ? "quantity" : undefined;
   const literalType = LITERAL_TYPES[typeof right.value] ?? "text";
   return takes.includes("text") || takes.includes(literalType) ? undefined : takes[0];
 }

@@ -2,7 +2,7 @@
 import { own } from "../../../shared/data/own";
 import { nearest } from "./nearest";
 
-export type PropertyType = "number" | "yes or no" | "text";
+export type PropertyType = "number" | "yes or no" | "text" | "quantity";
 
 export const PROPERTIES = {
   workload: {
@@ -27,6 +27,22 @@ export const PROPERTIES = {
     pod: "text",
     address: "text",
     kind: "text",
+    /** Pods of an earlier template, including those that are terminating. */
+    outdated: "number",
+    /** A pod of the current template that has an address, whether or not it is ready. */
+    updatedPod: "text",
+    /** The pods of the current template that are reported as ready, while outdated ones remain. */
+    updatedReady: "number",
+    /** Pods on nodes that are marked as unschedulable. */
+    cordoned: "number",
+    onMasters: "number",
+    /** Whether a HorizontalPodAutoscaler sets its replicas. */
+    autoscaled: "yes or no",
+    /** The lowest among the containers and sidecars of its pods. */
+    cpuRequest: "quantity",
+    memoryRequest: "quantity",
+    /** The highest; no value if one of them has none. */
+    memoryLimit: "quantity",
   },
   pod: {
     ready: "yes or no",
@@ -55,7 +71,17 @@ export const PROPERTIES = {
   },
   /** One instance, such as `worker-1/kubelet`, or all instances, such as `kube-proxy`. */
   component: { running: "yes or no", role: "text" },
-  service: { endpoints: "number", address: "text", type: "text", clusterIP: "text", nodePort: "number" },
+  service: {
+    endpoints: "number",
+    address: "text",
+    type: "text",
+    clusterIP: "text",
+    nodePort: "number",
+    /** Its pods that are ready, really run, and are not terminating. */
+    serving: "number",
+    /** The workloads of its ready endpoints, each as `KIND/NAME`. */
+    workloads: "text",
+  },
   claim: {
     /** `waiting` (unbound), `attaching`, `used`, `free` (bound, but no pod uses it) or `lost`. */
     state: "text",
@@ -88,6 +114,8 @@ export const PROPERTIES = {
     workload: "text",
     kind: "text",
     image: "text",
+    /** That container's name. */
+    container: "text",
   },
   users: {
     ok: "number",

@@ -5,7 +5,9 @@
 import type { Scene } from "../../worker/protocol/protocol";
 import type { Comparison, Condition, Value } from "../format/condition";
 import type { Wait } from "../format/lesson";
+import { propertyTypeOf } from "../format/properties";
 import type { LearnerCommand } from "./learner-commands";
+import { amountOf } from "./quantities";
 import { readProperty, type PropertyValue } from "./read-property";
 
 /** Virtual time is in microseconds. */
@@ -58,19 +60,25 @@ export function valueOf(value: Value, context: CheckContext, left?: Value): Prop
 const COMPARE: Readonly<Record<Comparison, (a: PropertyValue, b: PropertyValue) => boolean>> = {
   is: (a, b) => String(a) === String(b),
   "is not": (a, b) => a !== undefined && String(a) !== String(b),
-  "at least": (a, b) => Number(a) >= Number(b),
-  "at most": (a, b) => Number(a) <= Number(b),
-  "more than": (a, b) => Number(a) > Number(b),
-  "less than": (a, b) => Number(a) < Number(b),
+  "at least": (a, b) => amountOf(a) >= amountOf(b),
+  "at most": (a, b) => amountOf(a) <= amountOf(b),
+  "more than": (a, b) => amountOf(a) > amountOf(b),
+  "less than": (a, b) => amountOf(a) < amountOf(b),
   has: (a, b) => a !== undefined && String(a).includes(String(b)),
   prints: (a, b) => a !== undefined && String(a).includes(String(b)),
   "does not print": (a, b) => a !== undefined && !String(a).includes(String(b)),
 };
 
+const isQuantity = (value: Value): boolean =>
+  value.kind === "read" && value.subjects.some((one) => propertyTypeOf(one, value.property) === "quantity");
+
 /** Evaluates a condition in this scene, ignoring its timing. */
 export function holds({ left, comparison, right }: Condition, context: CheckContext): boolean {
   const searched = comparison === "has" ? { ...context, addsSpellings: true } : context;
-  return COMPARE[comparison](valueOf(left, searched), valueOf(right, context, left));
+  const [a, b] = [valueOf(left, searched), valueOf(right, context, left)];
+  // `0.1` is `100m`.
+  const isByAmount = a !== undefined && (comparison === "is" || comparison === "is not") && isQuantity(left);
+  return isByAmount ? COMPARE[comparison](amountOf(a), amountOf(b)) : COMPARE[comparison](a, b);
 }
 
 /** Pending command output does not interrupt an `always` or `for` condition. */

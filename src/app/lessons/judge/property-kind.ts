@@ -17,6 +17,7 @@ interface Values {
   readonly number: number;
   readonly "yes or no": boolean;
   readonly text: string;
+  readonly quantity: string;
 }
 
 type Properties<S extends Subject> = (typeof PROPERTIES)[S];

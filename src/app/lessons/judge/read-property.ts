@@ -21,7 +21,9 @@ import {
   type LearnerCommand,
 } from "./learner-commands";
 import { findWorkload, isCalled, one, type Kind, type ReadContext } from "./property-kind";
+import { highestLimit, lowestRequest } from "./quantities";
 import { REQUEST } from "./read-request";
+import { servingPods, servingWorkloads } from "./service-pods";
 import { isSettled } from "./settled";
 
 export type PropertyValue = string | number | boolean | undefined;
@@ -31,6 +33,12 @@ const podsOf = (workload: WorkloadView, { pods }: Scene): readonly PodView[] =>
 
 const readyPodsOf = (workload: WorkloadView, scene: Scene): readonly PodView[] =>
   podsOf(workload, scene).filter(({ look }) => look === "ready");
+
+const hostsOf = (workload: WorkloadView, scene: Scene): readonly HostView[] =>
+  podsOf(workload, scene).flatMap(({ node }) => own(scene.hosts, node) ?? []);
+
+const isUpdated = ({ revision, ip, look }: PodView): boolean =>
+  revision !== "old" && ip !== "" && look !== "terminating";
 
 const leading = ({ hosts }: Scene, process: string): string | undefined =>
   Object.values(hosts).find(({ processes }) =>
@@ -73,6 +81,19 @@ const WORKLOAD: Kind<"workload", WorkloadView> = {
     pod: (workload, { scene }) => readyPodsOf(workload, scene)[0]?.name,
     address: (workload, { scene }) => readyPodsOf(workload, scene)[0]?.ip,
     kind: ({ kind }) => kind,
+    outdated: (workload, { scene }) =>
+      podsOf(workload, scene).filter(({ revision }) => revision === "old").length,
+    updatedPod: (workload, { scene }) => podsOf(workload, scene).find(isUpdated)?.name,
+    updatedReady: (workload, { scene }) =>
+      readyPodsOf(workload, scene).filter(({ revision }) => revision === "new").length,
+    cordoned: (workload, { scene }) =>
+      hostsOf(workload, scene).filter(({ node }) => node?.schedulable === false).length,
+    onMasters: (workload, { scene }) =>
+      hostsOf(workload, scene).filter(({ kind }) => kind === "master").length,
+    autoscaled: ({ autoscaler }) => autoscaler !== undefined,
+    cpuRequest: (workload, { scene }) => lowestRequest(podsOf(workload, scene), "cpuRequest"),
+    memoryRequest: (workload, { scene }) => lowestRequest(podsOf(workload, scene), "memoryRequest"),
+    memoryLimit: (workload, { scene }) => highestLimit(podsOf(workload, scene), "memoryLimit"),
   },
 };
 
@@ -126,6 +147,8 @@ const SERVICE: Kind<"service", ServiceView> = {
     clusterIP: ({ clusterIP }) => clusterIP,
     // `ports` has the format of kubectl's column: `80:30080/TCP`.
     nodePort: ({ ports }) => Number(/:(\d+)/.exec(ports)?.[1]) || undefined,
+    serving: (service, { scene }) => servingPods(service, scene),
+    workloads: (service, { scene }) => servingWorkloads(service, scene),
   },
 };
 

@@ -61,5 +61,6 @@ export const REQUEST: Kind<"request", object> = {
     workload: ofServer(({ workload }) => withoutDefaultNamespace(workload.slice(workload.indexOf("/") + 1))),
     kind: ofServer(({ workload }) => workload.split("/", 1)[0]),
     image: ofServer(({ containers }, hop) => containers.find(({ name }) => name === hop.container)?.image),
+    container: ofServer((_, { container }) => container),
   },
 };
