@@ -3,9 +3,9 @@ import type { Cluster } from "../../cluster/cluster";
 import type { Command, HistoryEntry } from "../../cluster/commands";
 import { sessionOf, writeSession } from "../../cluster/history/saved-session";
 import type { Scene } from "../../scene/model/scene";
-import { SceneBuilder } from "../../scene/scene-builder";
 import { LESSON_SESSION } from "../../shared/contracts/shell-sessions";
 import { SECOND, type LineResult, type MoveMode, type MoveSession } from "../lessons/judge/run-moves";
+import { SceneCache } from "./scene-cache";
 
 /** Terminal columns. Wide, so that no program cuts or wraps its lines. */
 const WIDTH = 160;
@@ -31,8 +31,7 @@ export class TestCluster implements MoveSession {
   readonly cluster: Cluster;
   /** Called at each poll while time passes. Returning false ends the current wait or command. */
   onPoll: (() => boolean) | undefined;
-  readonly #scenes: SceneBuilder;
-  #scene: (Instant & { readonly scene: Scene }) | undefined;
+  readonly #scenes: SceneCache;
   readonly #outputs = new Map<string, { readonly text: string; readonly at: number }>();
   #nextPoll = 0;
   /** A program that ignores an interrupt keeps its terminal. */
@@ -41,7 +40,7 @@ export class TestCluster implements MoveSession {
   /** @param cluster a booted one */
   constructor(cluster: Cluster) {
     this.cluster = cluster;
-    this.#scenes = new SceneBuilder(cluster);
+    this.#scenes = new SceneCache(cluster);
   }
 
   get now(): Instant {
@@ -50,12 +49,7 @@ export class TestCluster implements MoveSession {
 
   readonly history = (): readonly HistoryEntry[] => this.cluster.history.entries;
 
-  readonly scene = (): Scene => {
-    const { now } = this;
-    if (this.#scene?.time !== now.time || this.#scene.done !== now.done)
-      this.#scene = { ...now, scene: this.#scenes.snapshot() };
-    return this.#scene.scene;
-  };
+  readonly scene = (): Scene => this.#scenes.current();
 
   /** Runs until `isDone`, which is called after each instant and so must be cheap. */
   advance(duration: number, isDone?: () => boolean): void {
