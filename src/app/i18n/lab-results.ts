@@ -1,5 +1,6 @@
 /** Words the failure of a lab's test, for the page and the command. All texts are plain, unless they say otherwise. */
 import type { RequestTrace } from "../../shared/contracts/request-trace";
+import { own } from "../../shared/data/own";
 import { shorten } from "../../shared/text/shorten";
 import type { Cause, Failure, RunResult, SubmissionProblem, TaskResult, TestRun } from "../labs/results";
 import type { Lab, LabTest } from "../lessons/format/lab";
@@ -72,12 +73,14 @@ function traceCause({ hops, failedHop = -1, check }: RequestTrace): string {
   return joined([caption?.sentence, caption?.more, check && messages().check(check)]);
 }
 
-function causeText({ trace, usersError, problems }: Cause): string {
+function causeText({ trace, usersError, usersCause, autoscalerTargets, problems }: Cause): string {
   const ofTrace = trace ? traceCause(trace) : "";
   // A request that should have failed has no cause among the cluster's problems.
   if (trace?.ok) return ofTrace;
   return joined([
-    ofTrace || (usersError && messages().lastError(usersError)),
+    ofTrace ||
+      (usersCause ? messages().usersCause(usersCause) : usersError && messages().lastError(usersError)),
+    autoscalerTargets && messages().autoscaler(autoscalerTargets),
     ...problems.filter(({ link }) => !ofTrace || !link).map((problem) => clusterProblemText(problem, false)),
   ]);
 }
@@ -96,6 +99,8 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
     if (property === "users.failed") return words.failedRequests(Number(observed));
     if (property === "users.ok") return words.served(typeof observed === "number" ? observed : undefined);
     if (left.kind === "line") return words.printed(quoted(String(observed ?? "")));
+    const reading = left.kind === "read" && own(words.workloadReadings, left.property);
+    if (reading) return reading(withNames(left.name, failure.names), observed);
     return words.value(property, observed, comparison, expected);
   };
   const isTimed = when.kind !== "now" && elapsed !== undefined && elapsed > 0;

@@ -3,6 +3,7 @@ import type { Scene } from "../../scene/model/scene";
 import type { RequestTrace } from "../../shared/contracts/request-trace";
 import type { Condition } from "../lessons/format/condition";
 import { withNames, type CheckContext } from "../lessons/judge/check-evaluator";
+import { findWorkload } from "../lessons/judge/property-kind";
 import { suggestMissingName } from "../lessons/judge/read-property";
 import type { Cause } from "./results";
 import type { TestCluster } from "./test-cluster";
@@ -32,15 +33,25 @@ function failingUserRequest({ cluster }: TestCluster): RequestTrace | undefined 
   return undefined;
 }
 
+function causeOfFailedUsers({ traffic, services }: Scene, session: TestCluster): Omit<Cause, "problems"> {
+  const { lastError: usersError, cause: usersCause, service = "" } = traffic;
+  if (usersCause?.key !== "pod-stopping")
+    return { trace: failingUserRequest(session), usersError, usersCause };
+  // A later request would miss that pod. Without a ready one, a slower shutdown would not have helped.
+  const { name = "", readyEndpoints } = services[service] ?? {};
+  return { usersCause: readyEndpoints === 0 ? { key: "no-endpoints", name } : usersCause };
+}
+
 export function causeOf(condition: Condition, context: CheckContext, session: TestCluster): Cause {
   const { left } = condition;
   const { scene, names } = context;
   const problems = problemsOf(scene);
   if (readsSubject(condition, "request")) return { trace: scene.lastTrace, problems };
-  if (readsSubject(condition, "users"))
-    return { trace: failingUserRequest(session), usersError: scene.traffic.lastError, problems };
+  if (readsSubject(condition, "users")) return { ...causeOfFailedUsers(scene, session), problems };
   if (left.kind !== "read") return { problems };
   const name = withNames(left.name, names);
   const near = suggestMissingName(left.subjects, name, context);
-  return { missing: near === undefined ? undefined : { name, near }, problems };
+  const autoscalerTargets =
+    left.property === "wanted" ? findWorkload(scene, name)?.autoscaler?.targets : undefined;
+  return { missing: near === undefined ? undefined : { name, near }, autoscalerTargets, problems };
 }

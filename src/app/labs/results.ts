@@ -1,4 +1,5 @@
 /** The requests and results of a lab's tests, as plain data in no language. `i18n/lab-results.ts` words them. */
+import type { FailureCause } from "../../scene/model/health";
 import type { Problem } from "../../scene/model/problems";
 import type { ManifestFile, ManifestProblem } from "../../shared/contracts/manifests";
 import type { RequestTrace } from "../../shared/contracts/request-trace";
@@ -44,6 +45,10 @@ export interface Cause {
   readonly trace?: RequestTrace | undefined;
   /** The latest error of the users, if a condition reads their requests. */
   readonly usersError?: string | undefined;
+  /** The reason for that error, recorded when it occurred. */
+  readonly usersCause?: FailureCause | undefined;
+  /** The autoscaler's metrics, as `cpu: 85%/50%`, if a condition reads the replicas that it sets. */
+  readonly autoscalerTargets?: string | undefined;
   /** Worst first. */
   readonly problems: readonly Problem[];
 }

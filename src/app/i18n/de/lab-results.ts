@@ -1,6 +1,8 @@
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
 import type { LabResultMessages } from "../en/lab-results";
+import { failureText } from "./workload-captions";
+import { workloadReadings } from "./workload-readings";
 
 const valueText = (value: PropertyValue): string =>
   typeof value === "boolean"
@@ -41,6 +43,10 @@ export const labResults: LabResultMessages = {
     `${valueText(expected)}.`,
   check: ({ kind, name, field }) => `Prüfe ${field} in ${kind} ${name}.`,
   lastError: (error) => `Der letzte Fehler der Nutzer war: ${error}`,
+  usersCause: failureText,
+  autoscaler: (targets) =>
+    `Messwert und Ziel des Autoscalers sind ${targets}. Er bleibt zwischen minReplicas und maxReplicas.`,
+  workloadReadings,
   setup: (reason) => `Das Setup des Labs schlug fehl, unabhängig von den Dateien. ${reason}`,
   submission: {
     atLine: (file, line, message) => `${file}, Zeile ${line}: ${message}`,

@@ -2,6 +2,8 @@
 import type { FieldToCheck } from "../../../shared/contracts/request-trace";
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
+import { failureText } from "./workload-captions";
+import { workloadReadings } from "./workload-readings";
 
 /** `from` is undefined for the users. `pod` is the last one that received the request. */
 export interface RequestSummary {
@@ -43,6 +45,10 @@ export const labResults = {
     `${valueText(expected)}.`,
   check: ({ kind, name, field }: FieldToCheck) => `Check ${field} of the ${kind} ${name}.`,
   lastError: (error: string) => `The users' last error was: ${error}`,
+  usersCause: failureText,
+  autoscaler: (targets: string) =>
+    `The autoscaler's measurement and target are ${targets}. It stays between minReplicas and maxReplicas.`,
+  workloadReadings,
   setup: (reason: string) => `The lab's setup failed, whatever the files say. ${reason}`,
   submission: {
     atLine: (file: string, line: number, message: string) => `${file}, line ${line}: ${message}`,
