@@ -49,6 +49,11 @@ export const REQUEST: Kind<"request", object> = {
       const pod = hops.find((hop) => hop.kind === "pod")?.pod;
       return pod && withoutDefaultNamespace(pod);
     }),
+    pods: ofTrace(({ hops }) =>
+      hops
+        .flatMap((hop) => (hop.kind === "pod" && hop.pod ? withoutDefaultNamespace(hop.pod) : []))
+        .join(", "),
+    ),
     body: ofTrace(({ body }) => body),
     server: ofTrace((trace) => {
       const pod = lastPodHop(trace)?.pod;
@@ -59,5 +64,6 @@ export const REQUEST: Kind<"request", object> = {
     kind: ofServer(({ workload }) => workload.split("/", 1)[0]),
     new: ofServer(({ uid }, _, { begin }) => begin.pods[uid] === undefined),
     image: ofServer(({ containers }, hop) => containers.find(({ name }) => name === hop.container)?.image),
+    container: ofServer((_, { container }) => container),
   },
 };
