@@ -90,7 +90,7 @@ it("redis stores values and reads its configuration", () => {
   expect(cli("config", "get", "maxmemory")).toBe("maxmemory\n2097152");
   expect(cli("keys", "*")).toBe("a");
   expect(cli("frobnicate")).toBe("ERR unknown command 'frobnicate'");
-  expect(redis.exec("cat", "/data/dump.rdb").output).toContain("2");
+  expect(redis.exec("cat", "/data/appendonlydir/appendonly.aof.1.incr.aof").output).toContain("2");
   const other = machine.run("redis", {}, { hosts: [`${redis.ip}\tcache`] });
   expect(other.exec("redis-cli", "-h", "cache", "get", "a").output).toBe("2");
   expect(other.exec("redis-cli", "-h", "nobody", "ping").exitCode).toBe(1);
@@ -156,7 +156,7 @@ it("redis requires the configured password", () => {
   for (const line of ["get x", "set x 1", "dbsize"])
     expect(follower.exec("redis-cli", ...line.split(" ")).output).toBe("NOAUTH Authentication required.");
   leader.exec("redis-cli", "-a", "a", "set", "x", "1");
-  expect(follower.exec("redis-cli", "-a", "b", "get", "x").output).toBe("1");
+  expect(follower.exec("redis-cli", "--no-auth-warning", "-a", "b", "get", "x").output).toBe("1");
 });
 
 it("stress consumes the requested resources, up to its limits", () => {

@@ -1,6 +1,7 @@
 /** The Redis commands that lessons use. */
 import type { Micros } from "../kit/kernel";
 import { matchesWildcards, own, parseWildcards } from "../kit/shared";
+import { DEFAULTS, refusalOf, settingOf } from "./settings";
 
 export type Reply =
   | string
@@ -18,7 +19,7 @@ export interface Store {
   /** Subscribers and their pending messages, by address. */
   readonly listeners: Map<string, { readonly channel: string; readonly at: Micros; readonly news: string[] }>;
   readonly settings: Map<string, string>;
-  /** Whether there are unsaved changes. */
+  /** Set by a write, until `Persistence` has seen it. */
   changed: boolean;
   /** The replication offset: the total length of all write commands. */
   offset: number;
@@ -109,24 +110,41 @@ function bytes(text: string): string {
   return String(Array.from({ length: power }).reduce<number>((n) => n * base, Number(digits)));
 }
 
-const SETTINGS: Readonly<Record<string, string>> = {
-  maxmemory: "0",
-  "maxmemory-policy": "noeviction",
-  appendonly: "no",
-  save: "3600 1 300 100 60 10000",
-  port: "6379",
-  dir: "/data",
-  requirepass: "",
-};
+/** Only the user `default` exists. */
+function authenticate({ settings }: Store, args: readonly string[]): Reply {
+  const needed = settingOf(settings, "requirepass");
+  if (needed === "" && args.length === 1)
+    return {
+      error:
+        "ERR AUTH <password> called without any password configured for the default user. " +
+        "Are you sure your configuration is correct?",
+    };
+  const isKnown = args.length === 1 || args[0] === "default";
+  return isKnown && (needed === "" || args.at(-1) === needed)
+    ? OK
+    : { error: "WRONGPASS invalid username-password pair or user is disabled." };
+}
+
+function setSettings({ settings }: Store, words: readonly string[]): Reply {
+  if (words.length % 2 === 1) return { error: "ERR wrong number of arguments for 'config|set' command" };
+  const pairs = words.flatMap((word, i) =>
+    i % 2 === 0 ? [[word.toLowerCase(), words[i + 1] ?? ""] as const] : [],
+  );
+  for (const [name, value] of pairs) {
+    const refusal = refusalOf(name, value);
+    if (refusal !== undefined)
+      return { error: `ERR CONFIG SET failed (possibly related to argument '${name}') - ${refusal}` };
+  }
+  for (const [name, value] of pairs) settings.set(name, value);
+  return OK;
+}
 
 /** Each command's minimum argument count and handler. */
 const COMMANDS: Readonly<Record<string, readonly [least: number, command: Command]>> = {
   ping: [0, (_, [text]) => text ?? { status: "PONG" }],
   echo: [1, (_, [text = ""]) => text],
-  auth: [1, () => OK],
+  auth: [1, authenticate],
   select: [1, () => OK],
-  save: [0, () => OK],
-  bgsave: [0, () => ({ status: "Background saving started" })],
   set: [2, (store, [key = "", value = ""]) => (put(store, key, value), OK)],
   get: [
     1,
@@ -209,11 +227,11 @@ const COMMANDS: Readonly<Record<string, readonly [least: number, command: Comman
   flushall: [0, (store) => (store.values.clear(), (store.changed = true), OK)],
   config: [
     2,
-    ({ settings }, [verb = "", ...words]) => {
-      const keys = words.map((word) => word.toLowerCase());
-      if (verb.toLowerCase() === "set") return (settings.set(keys[0] ?? "", words[1] ?? ""), OK);
-      return keys.flatMap((key) => {
-        const known = settings.get(key) ?? own(SETTINGS, key);
+    (store, [verb = "", ...words]) => {
+      if (verb.toLowerCase() === "set") return setSettings(store, words);
+      return words.flatMap((word) => {
+        const key = word.toLowerCase();
+        const known = store.settings.get(key) ?? own(DEFAULTS, key);
         return known === undefined ? [] : [key, bytes(known)];
       });
     },

@@ -14,28 +14,15 @@ import {
   type Executable,
   type Serving,
 } from "../kit/runtime";
-import { isRecord } from "../kit/shared";
-import { fetchUrl, FileError } from "../kit/shell";
+import { textIn } from "../kit/shared";
+import { fetchUrl } from "../kit/shell";
 import { leaderOf, READS, run, WRITES, type Reply, type Store } from "./commands";
+import { isTexts, Persistence, valuesIn } from "./persistence";
+import { readSettings, settingOf, splitArguments } from "./settings";
 
 const PORT = 6379;
 /** The pseudo-method for commands, because Redis does not use HTTP. */
 const METHOD = "REDIS";
-
-/** Reads settings from a file (`maxmemory 2mb`) and from flags (`--maxmemory 2mb`). */
-function configured(text: string, words: readonly string[]): Map<string, string> {
-  const found = new Map<string, string>();
-  for (const line of text.split("\n")) {
-    const [name = "", ...values] = line.trim().split(/\s+/);
-    if (name !== "" && !name.startsWith("#"))
-      found.set(name.toLowerCase(), values.join(" ").replaceAll('"', ""));
-  }
-  for (const option of ` ${words.join(" ")}`.split(" --").slice(1)) {
-    const [name = "", ...values] = option.split(" ");
-    found.set(name.toLowerCase(), values.join(" "));
-  }
-  return found;
-}
 
 /** Builds the upstream request for a Redis command. */
 export const command = (host: string, words: readonly string[], password = "") => ({
@@ -65,37 +52,21 @@ const servingOf = (
 });
 
 function* server(call: Call): Task<number> {
-  const [, first = "", ...rest] = call.words;
-  const file = first.startsWith("-") || first === "" ? undefined : first;
-  const text = file === undefined ? "" : call.files.read(file);
-  if (text === undefined) {
-    call.err(`Fatal error, can't open config file '${file}': No such file or directory\n`);
+  const read = yield* readSettings(call);
+  if (!read.ok) {
+    call.err(read.error);
     return 1;
   }
-  const settings = configured(text, file === undefined ? [first, ...rest] : rest);
-  const dump = `${settings.get("dir") ?? call.cwd}/dump.rdb`;
-  const values = load(call, dump);
-  if (values === undefined) {
-    call.err("Wrong signature trying to load DB from file\n");
-    return 1;
-  }
-  const store: Store = { values, settings, changed: false, offset: 0, linked: false, ...nobody() };
-  const save = (): void => {
-    if (!store.changed) return;
-    store.changed = false;
-    try {
-      call.files.write(dump, JSON.stringify([...store.values]));
-    } catch (e) {
-      if (!(e instanceof FileError)) throw e;
-      call.err(`Error opening the RDB file dump.rdb for saving: ${e.message}\n`);
-    }
-  };
+  const settings = read.value;
+  const store: Store = { values: new Map(), settings, changed: false, offset: 0, linked: false, ...nobody() };
+  const persistence = new Persistence(call, store);
+  if (!persistence.load()) return 1;
   let isFollowing = false;
   const follow = (): void => {
     if (isFollowing || leaderOf(store) === undefined) return;
     isFollowing = true;
     const task = function* task(): Task {
-      yield* replicate(call, store);
+      yield* replicate(call, store, persistence);
       isFollowing = false;
     };
     call.process.spawn("replication", task());
@@ -106,27 +77,31 @@ function* server(call: Call): Task<number> {
     const words = method === METHOD ? wordsOf((request as { readonly body: unknown }).body) : undefined;
     if (words === undefined) return NO_HTTP;
     const said = (reply: Reply): ProgramResponse => plain(JSON.stringify(reply));
-    const needed = settings.get("requirepass") ?? "";
-    if (needed !== "" && asked.headers.authorization !== needed)
-      return said({ error: "NOAUTH Authentication required." });
+    const needed = settingOf(settings, "requirepass");
     const name = words[0]?.toLowerCase() ?? "";
+    if (needed !== "" && name !== "auth" && asked.headers.authorization !== needed)
+      return said({ error: "NOAUTH Authentication required." });
     const leader = leaderOf(store);
     if (leader !== undefined && WRITES.has(name))
       return said({ error: "READONLY You can't write against a read only replica." });
     if (leader !== undefined && store.linked && READS.has(name))
       return refreshed(store, leader, () => said(run(store, words)));
-    const reply = replyTo(call, store, asked, words);
+    const own = persistence.run(words);
+    const reply = own === undefined ? replyTo(call, store, asked, words) : own;
     follow();
     if (WRITES.has(name)) store.offset += words.join(" ").length;
-    if (settings.get("appendonly") === "yes") save();
+    persistence.sync();
     return said(reply);
   };
   const serving = servingOf(settings, call.process.ip, answer);
   follow();
   const onTerm = { kind: "exit", code: 0 } as const;
-  const spec = behaviorWith({ logFormat: REDIS, memoryBytes: 14 * MIB, startup: 100 * MS, serving, onTerm });
-  const code = yield* behave(spec, call);
-  save();
+  // The first line reports the signal.
+  const stop = (at: Micros): readonly string[] => REDIS.stop?.(at).slice(persistence.shutdown ? 1 : 0) ?? [];
+  const logFormat = { ...REDIS, stop };
+  const spec = behaviorWith({ logFormat, memoryBytes: 14 * MIB, startup: 100 * MS, serving, onTerm });
+  const code = yield* behave(spec, { ...call, context: { ...call.context, term: persistence.term } });
+  if (code === 0) persistence.close();
   return code;
 }
 
@@ -173,7 +148,7 @@ function forget({ followers, listeners }: Store, now: Micros): void {
 const psync = ({ settings }: Store): readonly string[] => ["PSYNC", settings.get("port") ?? String(PORT)];
 
 /** Polls the leader while replication is configured. */
-function* replicate(call: Call, store: Store): Task {
+function* replicate(call: Call, store: Store, persistence: Persistence): Task {
   for (;;) {
     const leader = leaderOf(store);
     if (leader === undefined) return;
@@ -181,6 +156,7 @@ function* replicate(call: Call, store: Store): Task {
     const password = store.settings.get("masterauth") ?? "";
     const [reply] = yield* send(call.process, call, { host, port: Number(port), password }, psync(store));
     applySnapshot(store, leader, reply);
+    persistence.sync();
     yield store.linked ? PERIOD : SECOND;
   }
 }
@@ -192,9 +168,9 @@ function applySnapshot(store: Store, leader: string, reply: unknown): void {
   const values = valuesIn(text);
   store.linked = values !== undefined;
   if (values === undefined) return;
+  store.changed ||= text !== JSON.stringify([...store.values]);
   store.values = values;
   store.offset = Number(offset);
-  store.changed = true;
 }
 
 /**
@@ -217,31 +193,10 @@ function refreshed(store: Store, leader: string, answer: () => ProgramResponse):
 }
 
 const isList = (reply: unknown): reply is readonly Reply[] => Array.isArray(reply);
-const isText = (value: unknown): value is string => typeof value === "string";
-const isTexts = (value: unknown): value is string[] => Array.isArray(value) && value.every(isText);
-const isHash = (value: unknown): value is Record<string, string> =>
-  isRecord(value) && isTexts(Object.values(value));
 
 function wordsOf(body: unknown): readonly string[] | undefined {
   const words = parsed(body);
   return isTexts(words) ? words : undefined;
-}
-
-/** Loads the last saved data. Returns undefined if the file is invalid. */
-function load({ files }: Call, path: string): Store["values"] | undefined {
-  return files.isFile(path) ? valuesIn(files.read(path)) : new Map();
-}
-
-function valuesIn(text: unknown): Store["values"] | undefined {
-  const entries = parsed(text);
-  if (!Array.isArray(entries)) return undefined;
-  const values: Store["values"] = new Map();
-  for (const entry of entries as readonly unknown[]) {
-    const [key, value] = Array.isArray(entry) ? (entry as readonly unknown[]) : [];
-    if (!isText(key) || !(isText(value) || isTexts(value) || isHash(value))) return undefined;
-    values.set(key, value);
-  }
-  return values;
 }
 
 /** Formats a reply like redis-cli, for a terminal or as raw output. */
@@ -261,23 +216,17 @@ function printed(reply: Reply, tty: boolean): string {
   return error === undefined ? (status ?? "") : `${tty ? "(error) " : ""}${error}`;
 }
 
+const VALUE_OPTIONS = new Set(["-h", "-p", "-a", "--pass", "--user", "-n"]);
+
 /** Splits the client's arguments into options and the command. */
-function optionsOf(words: readonly string[]): {
-  host: string;
-  port: number;
-  password: string;
-  rest: readonly string[];
-} {
-  let [host, port, password, at] = ["127.0.0.1", PORT, "", 0];
+function optionsOf(words: readonly string[]): { options: Map<string, string>; rest: readonly string[] } {
+  const options = new Map<string, string>();
+  let at = 0;
   for (; words[at]?.startsWith("-") === true; at++) {
-    const value = words[at + 1] ?? "";
-    if (words[at] === "-h") host = value;
-    else if (words[at] === "-p") port = Number(value);
-    else if (words[at] === "-a") password = value;
-    else if (words[at] !== "-n") continue;
-    at++;
+    const name = words[at] ?? "";
+    options.set(name, VALUE_OPTIONS.has(name) ? (words[++at] ?? "") : "");
   }
-  return { host, port, password, rest: words.slice(at) };
+  return { options, rest: words.slice(at) };
 }
 
 /** Sends a command from a pod's program. Returns undefined if the server is unreachable. */
@@ -291,22 +240,49 @@ export function* queryRedis(
   return problem === undefined ? reply : undefined;
 }
 
+const errorOf = (reply: Reply): string => textIn(reply, "error");
+
 export function* redisCli(call: Call): Task<number> {
-  const { host, port, password, rest } = optionsOf(call.words.slice(1));
-  const tty = call.isTerminal;
-  const ask = function* (words: readonly string[]): Task<number> {
-    const [reply, problem] = yield* send(call.process, call, { host, port, password }, words);
-    if (problem === undefined) call.out(`${printed(reply, tty)}\n`);
-    else call.err(`${problem}\n`);
-    return problem === undefined ? 0 : 1;
+  const { options, rest } = optionsOf(call.words.slice(1));
+  const login = {
+    host: options.get("-h") ?? "127.0.0.1",
+    port: Number(options.get("-p") ?? PORT),
+    password: "",
   };
+  const isFormatted = options.has("--no-raw") || (call.isTerminal && !options.has("--raw"));
+  const query = function* (words: readonly string[]): Task<Reply | undefined> {
+    const [reply, problem] = yield* send(call.process, call, login, words);
+    if (problem !== undefined) call.err(`${problem}\n`);
+    // Each command is a request of its own, so it carries the connection's password.
+    else if (words[0]?.toLowerCase() === "auth" && errorOf(reply) === "") login.password = words.at(-1) ?? "";
+    return problem === undefined ? reply : undefined;
+  };
+  const ask = function* (words: readonly string[]): Task<number> {
+    const reply = yield* query(words);
+    if (reply === undefined) return 1;
+    call.out(`${printed(reply, isFormatted)}\n`);
+    return Number(options.has("-e") && errorOf(reply) !== "");
+  };
+  const given = options.get("-a") ?? options.get("--pass");
+  if (given !== undefined && !options.has("--no-auth-warning"))
+    call.err(
+      "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
+    );
+  const password = given ?? call.variables.get("REDISCLI_AUTH");
+  if (password !== undefined) {
+    const user = options.get("--user");
+    const reply = yield* query(user === undefined ? ["AUTH", password] : ["AUTH", user, password]);
+    if (reply === undefined && rest.length > 0) return 1;
+    if (reply !== undefined && errorOf(reply) !== "") call.err(`AUTH failed: ${errorOf(reply)}\n`);
+  }
   if (rest.length > 0) return yield* ask(rest);
   for (;;) {
-    if (tty) call.out(`${host}:${port}> `);
+    if (call.isTerminal) call.out(`${login.host}:${login.port}> `);
     const line = yield* call.input.line();
     if (line === undefined || /^\s*(?:exit|quit)\s*$/i.test(line)) return 0;
-    const words = [...line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)].map(([, a, b, c]) => a ?? b ?? c ?? "");
-    if (words.length > 0) yield* ask(words);
+    const words = splitArguments(line);
+    if (words === undefined) call.out("Invalid argument(s)\n");
+    else if (words.length > 0) yield* ask(words);
   }
 }
 
