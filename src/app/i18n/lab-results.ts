@@ -5,6 +5,7 @@ import { shorten } from "../../shared/text/shorten";
 import type { Cause, Failure, RunResult, SubmissionProblem, TaskResult, TestRun } from "../labs/results";
 import type { Lab, LabTest } from "../lessons/format/lab";
 import { withNames } from "../lessons/judge/check-evaluator";
+import type { Grant } from "../lessons/judge/rights";
 import type { MoveFailure } from "../lessons/judge/run-moves";
 import { labResults as english, type LabResultMessages } from "./en/lab-results";
 import { clusterProblemText, faultText } from "./files";
@@ -81,8 +82,18 @@ function causeText({ trace, usersError, usersCause, autoscalerTargets, problems 
     ofTrace ||
       (usersCause ? messages().usersCause(usersCause) : usersError && messages().lastError(usersError)),
     autoscalerTargets && messages().autoscaler(autoscalerTargets),
-    ...problems.filter(({ link }) => !ofTrace || !link).map((problem) => clusterProblemText(problem, false)),
+    // A trace explains a broken link on its path, but not why a pod cannot start.
+    ...problems
+      .filter(({ link, key }) => !ofTrace || !link || key === "pods")
+      .map((problem) => clusterProblemText(problem, false)),
   ]);
+}
+
+function surplusText({ rule, namespace, binding }: Grant): string {
+  const { verbs, resources = [], apiGroups = [], resourceNames = [], nonResourceURLs = [] } = rule;
+  const resource = [...resources, ...apiGroups].filter(Boolean).join(".");
+  const right = quoted([...verbs, resource, ...resourceNames, ...nonResourceURLs].join(" "));
+  return messages().surplusRight(quoted(binding.replace("/", " ")), right, resource ? namespace : undefined);
 }
 
 function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: LabTest | undefined): string {
@@ -98,6 +109,9 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
     if (property.startsWith("request.") && cause.trace) return requestText(cause.trace);
     if (property === "users.failed") return words.failedRequests(Number(observed));
     if (property === "users.ok") return words.served(typeof observed === "number" ? observed : undefined);
+    if (cause.surplus) return surplusText(cause.surplus);
+    if (property.endsWith(".copiedTo") && observed) return words.copiedTo(quoted(String(observed)));
+    if (property.endsWith(".length") && observed !== undefined) return words.characters(Number(observed));
     if (left.kind === "line") return words.printed(quoted(String(observed ?? "")));
     const reading = left.kind === "read" && own(words.workloadReadings, left.property);
     if (reading) return reading(withNames(left.name, failure.names), observed);

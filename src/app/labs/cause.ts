@@ -2,9 +2,11 @@
 import type { Scene } from "../../scene/model/scene";
 import type { RequestTrace } from "../../shared/contracts/request-trace";
 import type { Condition } from "../lessons/format/condition";
-import { withNames, type CheckContext } from "../lessons/judge/check-evaluator";
+import { isStored } from "../lessons/format/properties";
+import { valueOf, withNames, type CheckContext } from "../lessons/judge/check-evaluator";
 import { findWorkload } from "../lessons/judge/property-kind";
 import { suggestMissingName } from "../lessons/judge/read-property";
+import { surplusRight } from "../lessons/judge/rights";
 import type { Cause } from "./results";
 import type { TestCluster } from "./test-cluster";
 
@@ -49,9 +51,15 @@ export function causeOf(condition: Condition, context: CheckContext, session: Te
   if (readsSubject(condition, "request")) return { trace: scene.lastTrace, problems };
   if (readsSubject(condition, "users")) return { ...causeOfFailedUsers(scene, session), problems };
   if (left.kind !== "read") return { problems };
+  if (condition.comparison === "allows only") {
+    const [rights = "", allowed] = [left, condition.right].map((value) => valueOf(value, context));
+    return { surplus: surplusRight(String(rights), String(allowed)), problems: [] };
+  }
   const name = withNames(left.name, names);
   const near = suggestMissingName(left.subjects, name, context);
   const autoscalerTargets =
     left.property === "wanted" ? findWorkload(scene, name)?.autoscaler?.targets : undefined;
-  return { missing: near === undefined ? undefined : { name, near }, autoscalerTargets, problems };
+  const missing = near === undefined ? undefined : { name, near };
+  // The state of pods does not explain the content of an object.
+  return { missing, autoscalerTargets, problems: left.subjects.some(isStored) ? [] : problems };
 }

@@ -6,6 +6,7 @@ import type { RequestTrace } from "../../shared/contracts/request-trace";
 import type { Lab, TestStep } from "../lessons/format/lab";
 import type { Names } from "../lessons/judge/check-evaluator";
 import type { PropertyValue } from "../lessons/judge/read-property";
+import type { Grant } from "../lessons/judge/rights";
 import type { MoveFailure } from "../lessons/judge/run-moves";
 
 /** The limit of a lab's folder, in bytes of UTF-8. */
@@ -49,6 +50,8 @@ export interface Cause {
   readonly usersCause?: FailureCause | undefined;
   /** The autoscaler's metrics, as `cpu: 85%/50%`, if a condition reads the replicas that it sets. */
   readonly autoscalerTargets?: string | undefined;
+  /** A right that `allows only` does not permit. */
+  readonly surplus?: Grant | undefined;
   /** Worst first. */
   readonly problems: readonly Problem[];
 }

@@ -41,6 +41,11 @@ export const labResults: LabResultMessages = {
   value: (property, observed, comparison, expected) =>
     `${property || "Der Wert"} ist ${valueText(observed)}, verlangt ist ${WANTED[comparison] ?? ""}` +
     `${valueText(expected)}.`,
+  surplusRight: (binding, right, namespace) =>
+    `Das ${binding} erlaubt auch „${right}“` +
+    (namespace === undefined ? "." : namespace ? ` im Namespace ${namespace}.` : " im ganzen Cluster."),
+  copiedTo: (place) => `Der Wert des Secrets steht auch in ${place}.`,
+  characters: (count) => `Der Wert hat ${count} Zeichen.`,
   check: ({ kind, name, field }) => `Prüfe ${field} in ${kind} ${name}.`,
   lastError: (error) => `Der letzte Fehler der Nutzer war: ${error}`,
   usersCause: failureText,

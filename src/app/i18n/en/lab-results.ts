@@ -43,6 +43,16 @@ export const labResults = {
   value: (property: string, observed: PropertyValue, comparison: Comparison, expected: PropertyValue) =>
     `${property || "The value"} is ${valueText(observed)}, but must ${WANTED[comparison] ?? `be ${comparison}`} ` +
     `${valueText(expected)}.`,
+  /** @param namespace "" for all namespaces, and undefined for a URL */
+  surplusRight: (binding: string, right: string, namespace: string | undefined) =>
+    `The ${binding} also allows "${right}"` +
+    (namespace === undefined
+      ? "."
+      : namespace
+        ? ` in the namespace ${namespace}.`
+        : " in the whole cluster."),
+  copiedTo: (place: string) => `The Secret's value is also in the ${place}.`,
+  characters: (count: number) => `The value has ${count} ${count === 1 ? "character" : "characters"}.`,
   check: ({ kind, name, field }: FieldToCheck) => `Check ${field} of the ${kind} ${name}.`,
   lastError: (error: string) => `The users' last error was: ${error}`,
   usersCause: failureText,

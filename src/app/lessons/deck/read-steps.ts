@@ -1,6 +1,6 @@
 /** Parses a slide's `steps` block. */
 import { DECK_LIMITS, type SlideText } from "../../../shared/contracts/slides";
-import { readCondition } from "../format/condition";
+import { runsCommands, readCondition } from "../format/condition";
 import { nearest } from "../format/nearest";
 import { normalizeCode } from "../format/normalize";
 import type { Part } from "../format/outline";
@@ -33,7 +33,7 @@ const AFTER = /^after (?<span>(?<count>\d{1,7}(?:\.\d{1,6})?) ?(?<unit>[a-z]+))(
 /** A step's conditions are checked on a recording, in which no command can run. */
 function checkCondition(text: string, line: number, findings: ProblemCollector): void {
   const condition = readCondition(text, line, findings);
-  if (condition?.left.kind === "line" || condition?.right.kind === "line")
+  if (condition && [condition.left, condition.right].some(runsCommands))
     findings.add(line, "command-in-step", { text });
 }
 

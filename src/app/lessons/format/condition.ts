@@ -8,6 +8,7 @@ import { nearest } from "./nearest";
 import { normalizeTypography } from "./normalize";
 import type { ProblemCollector } from "./problem";
 import {
+  isStored,
   nearestProperty,
   propertiesOf,
   SUBJECTS,
@@ -34,6 +35,9 @@ export type Value =
   /** The output of a shell command. */
   | { readonly kind: "line"; readonly line: string };
 
+export const runsCommands = (value: Value): boolean =>
+  value.kind === "line" || (value.kind === "read" && value.subjects.some(isStored));
+
 export type Comparison =
   | "is"
   | "is not"
@@ -42,6 +46,8 @@ export type Comparison =
   | "more than"
   | "less than"
   | "has"
+  /** For sets of rights. */
+  | "allows only"
   | "prints"
   | "does not print";
 
@@ -77,6 +83,7 @@ const COMPARISONS: readonly Comparison[] = [
   "more than",
   "less than",
   "has",
+  "allows only",
   "prints",
   "does not print",
 ];
@@ -120,6 +127,9 @@ export function readCondition(text: string, line: number, findings: ProblemColle
     : readValue(right, line, findings, input);
   if (a === undefined || b === undefined || !validateLeftSide(a, input, left, line, findings))
     return undefined;
+  // The output of a command at the start of the step is not kept.
+  if (b.kind === "before" && a.kind === "read" && runsCommands(a))
+    return findings.add(line, "wrong-condition", { text: input, at: right, near: "" });
   const takes = typeMismatch(a, comparison as Comparison, b);
   if (takes !== undefined) return findings.add(line, "wrong-value", { text: input, value: right, takes });
   return { text: input, when, left: a, comparison: comparison as Comparison, right: b };

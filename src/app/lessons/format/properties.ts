@@ -88,6 +88,16 @@ export const PROPERTIES = {
     /** The pod that uses or waits for it. */
     pod: "text",
   },
+  serviceaccount: {
+    /** All that RBAC allows it, also through its groups, whether or not it exists. See `judge/rights.ts`. */
+    rights: "text",
+  },
+  /** One key of a Secret, such as `db/password`. */
+  secret: {
+    length: "number",
+    /** The first ConfigMap, pod or pod template that contains the value, with its field; "" if there is none. */
+    copiedTo: "text",
+  },
   /** The newest traced request that has ended since the step began. */
   request: {
     count: "number",
@@ -173,7 +183,19 @@ const isSubject = (name: string): name is Subject => Object.hasOwn(PROPERTIES, n
 
 /** The existence check, available on every named subject. */
 export const EXISTS_PROPERTY = "there";
-const NAMED: ReadonlySet<Subject> = new Set(["workload", "pod", "machine", "component", "service", "claim"]);
+/** The scene lacks these, so commands read them. */
+const STORED: readonly Subject[] = ["serviceaccount", "secret"];
+const NAMED: ReadonlySet<Subject> = new Set([
+  "workload",
+  "pod",
+  "machine",
+  "component",
+  "service",
+  "claim",
+  ...STORED,
+]);
+
+export const isStored = (subject: Subject): boolean => STORED.includes(subject);
 
 export const hasName = (subject: Subject): boolean => NAMED.has(subject);
 

@@ -3,12 +3,13 @@
  * observations.
  */
 import type { Scene } from "../../worker/protocol/protocol";
-import type { Comparison, Condition, Value } from "../format/condition";
+import { runsCommands, type Comparison, type Condition, type Value } from "../format/condition";
 import type { Wait } from "../format/lesson";
 import { propertyTypeOf } from "../format/properties";
 import type { LearnerCommand } from "./learner-commands";
 import { amountOf } from "./quantities";
 import { readProperty, type PropertyValue } from "./read-property";
+import { surplusRight } from "./rights";
 
 /** Virtual time is in microseconds. */
 const SECOND = 1_000_000;
@@ -65,6 +66,7 @@ const COMPARE: Readonly<Record<Comparison, (a: PropertyValue, b: PropertyValue) 
   "more than": (a, b) => amountOf(a) > amountOf(b),
   "less than": (a, b) => amountOf(a) < amountOf(b),
   has: (a, b) => a !== undefined && String(a).includes(String(b)),
+  "allows only": (a, b) => a !== undefined && surplusRight(String(a), String(b)) === undefined,
   prints: (a, b) => a !== undefined && String(a).includes(String(b)),
   "does not print": (a, b) => a !== undefined && !String(a).includes(String(b)),
 };
@@ -84,7 +86,7 @@ export function holds({ left, comparison, right }: Condition, context: CheckCont
 /** Pending command output does not interrupt an `always` or `for` condition. */
 const isKnown = ({ when, left }: Condition, context: CheckContext): boolean =>
   (when.kind !== "always" && when.kind !== "for") ||
-  left.kind !== "line" ||
+  !runsCommands(left) ||
   valueOf(left, context) !== undefined;
 
 /** True if the step's minimum wait has passed since the learner's first action. */

@@ -7,6 +7,8 @@ import type { LearnerCommand } from "./learner-commands";
 export interface ReadContext {
   readonly scene: Scene;
   readonly begin: Scene;
+  /** The output of a shell command, or undefined while it is pending. */
+  readonly outputOf: (line: string) => string | undefined;
   readonly commands?: readonly LearnerCommand[];
   readonly addsSpellings?: boolean;
   readonly printed?: string;
@@ -31,6 +33,8 @@ type Readings<S extends Subject, T> = {
 /** The lookup by name and the property readers of one subject. */
 export interface Kind<S extends Subject, T> {
   readonly find: (scene: Scene, name: string) => T | undefined;
+  /** For a subject that `find` cannot look up in the scene. */
+  readonly exists?: (thing: T, context: ReadContext) => boolean | undefined;
   readonly read: Readings<S, T>;
 }
 

@@ -23,6 +23,7 @@ import {
 import { findWorkload, isCalled, one, type Kind, type ReadContext } from "./property-kind";
 import { highestLimit, lowestRequest } from "./quantities";
 import { REQUEST } from "./read-request";
+import { SECRET, SERVICE_ACCOUNT } from "./read-stored";
 import { servingPods, servingWorkloads } from "./service-pods";
 import { isSettled } from "./settled";
 
@@ -246,6 +247,7 @@ const YOU: Kind<"you", object> = {
 /** A type-erased `Kind`: `find` always returns the type that `read` expects. */
 interface AnyKind {
   readonly find: (scene: Scene, name: string) => object | undefined;
+  readonly exists?: (thing: never, context: ReadContext) => boolean | undefined;
   readonly read: Readonly<Record<string, (thing: never, context: ReadContext) => PropertyValue>>;
 }
 
@@ -256,6 +258,8 @@ const KINDS: Readonly<Record<Subject, AnyKind>> = {
   component: COMPONENT,
   service: SERVICE,
   claim: CLAIM,
+  serviceaccount: SERVICE_ACCOUNT,
+  secret: SECRET,
   request: REQUEST,
   users: USERS,
   cluster: CLUSTER,
@@ -274,10 +278,10 @@ export function readProperty(
   context: ReadContext,
 ): PropertyValue {
   for (const subject of subjects) {
-    const { find, read } = KINDS[subject];
+    const { find, exists = () => true, read } = KINDS[subject];
     const thing = find(context.scene, name);
     if (thing !== undefined)
-      return property === EXISTS_PROPERTY || own(read, property)?.(thing as never, context);
+      return (property === EXISTS_PROPERTY ? exists : own(read, property))?.(thing as never, context);
   }
   return property === EXISTS_PROPERTY ? false : undefined;
 }
@@ -298,7 +302,7 @@ export function suggestMissingName(
   name: string,
   context: ReadContext,
 ): string | undefined {
-  if (!subjects.some(hasName) || readProperty(subjects, name, EXISTS_PROPERTY, context) === true)
+  if (!subjects.some(hasName) || readProperty(subjects, name, EXISTS_PROPERTY, context) !== false)
     return undefined;
   const namesOf = (subject: Subject): readonly string[] => {
     if (subject === "machine") return Object.keys(context.scene.hosts);

@@ -1,6 +1,6 @@
 /** Executes moves on any cluster: the stage, a slide's background cluster, or that of a test. */
 import type { Command, HistoryEntry, Scene } from "../../worker/protocol/protocol";
-import type { Condition } from "../format/condition";
+import type { Condition, Value } from "../format/condition";
 import { podActionOf, type Move, type PodAction } from "../format/move";
 import { addName, holds, valueOf, withNames, type CheckContext, type Names } from "./check-evaluator";
 import { moveCommands } from "./move-command";
@@ -100,18 +100,28 @@ export async function executeMoves(
         break;
       }
       case "let": {
-        const { value: from } = move;
-        const quiet = mode === "shown" ? "hidden" : mode;
-        const value =
-          from.kind === "line"
-            ? (await session.typeLine(withNames(from.line, names), quiet)).printed.trim()
-            : valueOf(from, context());
+        const value = await freshValueOf(move.value, context, session, mode === "shown" ? "hidden" : mode);
         if (value === undefined) failures.push({ index, kind: "nameless", name: move.name });
         names = addName(names, move.name, value);
       }
     }
   }
   return { names, failures };
+}
+
+/** Runs the commands that the value reads, and waits for them. */
+async function freshValueOf(
+  value: Value,
+  context: () => CheckContext,
+  session: MoveSession,
+  mode: MoveMode,
+): Promise<PropertyValue> {
+  const outputs = new Map<string, string | undefined>();
+  const outputOf = (line: string): string | undefined => outputs.set(line, outputs.get(line)).get(line);
+  const known = valueOf(value, { ...context(), outputOf });
+  if (outputs.size === 0) return known;
+  for (const line of outputs.keys()) outputs.set(line, (await session.typeLine(line, mode)).printed);
+  return valueOf(value, { ...context(), outputOf });
 }
 
 /** Runs a stage action. Returns undefined on success. */

@@ -1,6 +1,6 @@
 /** Finds the permissions that a user tries to grant without holding them. */
 import { compareText } from "../../../shared/text/compare";
-import { uncovered } from "../../api/objects/policy-rules";
+import { uncovered } from "../../../shared/kubernetes/policy-rules";
 import { forbidden } from "../../api/requests/status";
 import type { PolicyRule, Status } from "../../api/types";
 import type { Authorizer } from "./authorizer";

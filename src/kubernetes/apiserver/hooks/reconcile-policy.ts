@@ -4,7 +4,7 @@
  */
 import { deepEqual } from "../../../shared/data/deep-equal";
 import { RBAC_AUTO_UPDATE } from "../../api/kinds/cluster-role";
-import { uncovered } from "../../api/objects/policy-rules";
+import { uncovered } from "../../../shared/kubernetes/policy-rules";
 import type { ResourceDefinition } from "../../api/resource";
 import type { ApiObject, ClusterRole, RoleBinding } from "../../api/types";
 import type { Task } from "../../../machine/kernel/task";

@@ -1,5 +1,5 @@
 /** Decides which goals to hide, so that they do not reveal the answer to a step's question. */
-import type { Condition } from "../../../lessons/format/condition";
+import { runsCommands, type Condition } from "../../../lessons/format/condition";
 import { holds, type CheckContext, type Verdict } from "../../../lessons/judge/check-evaluator";
 
 /** `you.refused` and `you.printed` are responses, and so are results. */
@@ -23,6 +23,6 @@ export function isGoalHidden(
   if (lost || describesLearnerAction(condition)) return false;
   if (!met || context === undefined) return true;
   // Command output cannot be evaluated for an earlier scene.
-  if (condition.left.kind === "line") return true;
+  if (runsCommands(condition.left)) return true;
   return holds(condition, { ...context, scene: context.begin, commands: [], printed: "" });
 }

@@ -1,5 +1,6 @@
 /** Evaluates a step's checks on every frame from the start of the step. */
 import type { CommandOutcome } from "../../../../shared/contracts/command-outcome";
+import { runsCommands } from "../../../lessons/format/condition";
 import type { Check, Step } from "../../../lessons/format/lesson";
 import {
   hasWaited,
@@ -52,7 +53,7 @@ const isAboutLearner = ({ condition: { left } }: Check): boolean =>
   left.kind === "read" && left.subjects.includes("you");
 
 const needsPolling = ({ condition: { left } }: Check): boolean =>
-  left.kind === "line" || (left.kind === "read" && left.subjects.includes("users"));
+  runsCommands(left) || (left.kind === "read" && left.subjects.includes("users"));
 
 export class StepWatch {
   readonly step: Step;

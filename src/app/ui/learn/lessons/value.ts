@@ -1,5 +1,5 @@
 /** Formats the current values shown beside a lesson's conditions. */
-import type { Condition, Value } from "../../../lessons/format/condition";
+import { runsCommands, type Condition, type Value } from "../../../lessons/format/condition";
 import type { PropertyValue } from "../../../lessons/judge/read-property";
 import { holds, valueOf, type CheckContext } from "../../../lessons/judge/check-evaluator";
 import { lessonMessages } from "./messages";
@@ -29,7 +29,7 @@ export function formatConditionValue(value: PropertyValue, of: Value): string {
 export function formatConditionProgress(condition: Condition, sight: CheckContext): string {
   const { left, right } = condition;
   // Command output is a table or a yes/no, neither of which shows progress.
-  if (left.kind === "line" || holds(condition, sight)) return "";
+  if (runsCommands(left) || holds(condition, sight)) return "";
   if (left.kind === "read" && TEXT_PROPERTIES.has(left.property)) return "";
   // The tour shows the result of a request.
   if (left.kind === "read" && left.subjects.includes("request")) return "";

@@ -3,7 +3,7 @@
  * files define.
  */
 import { isRecord, recordsIn, textIn, textsIn } from "../../../../shared/data/record";
-import { breakDown, uncovered } from "../../../../kubernetes/api/objects/policy-rules";
+import { breakDown, uncovered } from "../../../../shared/kubernetes/policy-rules";
 import type { PolicyRule } from "../../../../kubernetes/api/types";
 import type { Task } from "../../../../machine/kernel/task";
 import type { Command } from "../../cli/command";

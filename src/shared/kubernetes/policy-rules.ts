@@ -1,31 +1,38 @@
 /** Compares RBAC rules (component-helpers `auth/rbac/validation/policy_comparator.go`). */
-import type { PolicyRule } from "../types";
 
-/** Splits a rule into rules with one verb, group, resource and name each. */
-export function breakDown(rule: PolicyRule): PolicyRule[] {
+export interface PolicyRule {
+  verbs: string[];
+  apiGroups?: string[];
+  resources?: string[];
+  resourceNames?: string[];
+  nonResourceURLs?: string[];
+}
+
+/** Splits a rule into rules with one verb, group, resource and name each. A short rule can have very many. */
+export function* partsOf(rule: PolicyRule): Generator<PolicyRule> {
   const { apiGroups = [], resources = [], verbs, resourceNames = [], nonResourceURLs = [] } = rule;
-  const parts: PolicyRule[] = [];
   for (const group of apiGroups) {
     for (const resource of resources) {
       for (const verb of verbs) {
         const part = { verbs: [verb], apiGroups: [group], resources: [resource] };
-        if (resourceNames.length === 0) parts.push(part);
-        for (const name of resourceNames) parts.push({ ...part, resourceNames: [name] });
+        if (resourceNames.length === 0) yield part;
+        for (const name of resourceNames) yield { ...part, resourceNames: [name] };
       }
     }
   }
   for (const url of nonResourceURLs) {
-    for (const verb of verbs) parts.push({ verbs: [verb], nonResourceURLs: [url] });
+    for (const verb of verbs) yield { verbs: [verb], nonResourceURLs: [url] };
   }
-  return parts;
 }
+
+export const breakDown = (rule: PolicyRule): PolicyRule[] => [...partsOf(rule)];
 
 /** Returns the parts of `wanted` that `held` does not cover. */
 export const uncovered = (wanted: readonly PolicyRule[], held: readonly PolicyRule[]): PolicyRule[] =>
   wanted.flatMap(breakDown).filter((part) => !held.some((rule) => covers(rule, part)));
 
 /** Whether a held rule covers a single-permission rule. */
-function covers(held: PolicyRule, part: PolicyRule): boolean {
+export function covers(held: PolicyRule, part: PolicyRule): boolean {
   const has = (list: readonly string[] | undefined, item: string): boolean =>
     list !== undefined && (list.includes("*") || list.includes(item));
   if (!has(held.verbs, part.verbs[0] as string)) return false;
