@@ -1,0 +1,425 @@
+import { expect, it } from "vitest";
+import { soakUnless } from "../harness/soak";
+import { describeLab, loadLab, messageOf } from "./lab-suite";
+
+const lab = await loadLab("storage");
+
+type Fields = Readonly<Record<string, unknown>>;
+
+const RBAC = "rbac.authorization.k8s.io";
+const HTML = "/usr/share/nginx/html";
+const PASSWORD = "seven-red-tulips";
+const ODD_PASSWORD = `--it's a "$HOME" \\ $(id) {id} ä`;
+
+const file = (...objects: readonly Fields[]): string =>
+  objects.map((one) => JSON.stringify(one)).join("\n---\n");
+
+const object = (kind: string, name: string, fields: Fields = {}, apiVersion = "v1"): Fields => ({
+  ...{ apiVersion, kind, metadata: { name } },
+  ...fields,
+});
+
+const service = (name: string, port: number, spec: Fields = {}): Fields =>
+  object("Service", name, { spec: { selector: { run: name }, ports: [{ port }], ...spec } });
+
+function workload(kind: string, name: string, pod: Fields, spec: Fields = {}, run = name): Fields {
+  const labels = { run, part: name };
+  const template = { metadata: { labels }, spec: pod };
+  return object(kind, name, { spec: { selector: { matchLabels: labels }, template, ...spec } }, "apps/v1");
+}
+
+const mount = (mountPath: string, more: Fields = {}): Fields => ({
+  volumeMounts: [{ name: "files", mountPath, ...more }],
+});
+const volume = (source: Fields): Fields => ({ volumes: [{ name: "files", ...source }] });
+const shell = (script: string): Fields => ({ command: ["sh", "-c", script] });
+
+const PAGE = object("ConfigMap", "page", { data: { "index.html": `It's "$mine"\n{id}` } });
+const OF_PAGE = volume({ configMap: { name: "page" } });
+const nginx = (container: Fields, pod: Fields = OF_PAGE): Fields => ({
+  containers: [{ name: "server", image: "nginx:1.27", ...container }],
+  ...pod,
+});
+const site = (pod: Fields, page = PAGE, spec: Fields = {}): string =>
+  file(page, service("web", 80), workload("Deployment", "site", pod, spec, "web"));
+
+/** The second container writes the page into a shared directory. */
+function copying(script: string, field: "containers" | "initContainers"): Fields {
+  const volumeMounts = [
+    { name: "files", mountPath: "/in" },
+    { name: "html", mountPath: HTML },
+  ];
+  const copier = { name: "copier", image: "busybox:1.36", ...shell(script), volumeMounts };
+  const server = { name: "server", image: "nginx:1.27", volumeMounts };
+  return {
+    ...(field === "containers"
+      ? { containers: [copier, server] }
+      : { containers: [server], [field]: [copier] }),
+    volumes: [
+      { name: "files", configMap: { name: "page" } },
+      { name: "html", emptyDir: {} },
+    ],
+  };
+}
+
+const secret = (password: string, more: Fields = {}): Fields =>
+  object("Secret", "db", { stringData: { password, ...more } });
+const ENV = { env: [{ name: "PW", valueFrom: { secretKeyRef: { name: "db", key: "password" } } }] };
+const GUARDED = { ...ENV, args: ["--requirepass", "$(PW)"] };
+const OF_SECRET = volume({ secret: { secretName: "db" } });
+const redis = (container: Fields = {}, pod: Fields = {}): Fields => ({
+  containers: [{ name: "store", image: "redis:7", ...container }],
+  ...pod,
+});
+const db = (pod: Fields, ...others: readonly Fields[]): string =>
+  file(...others, service("db", 6379), workload("Deployment", "store", pod, {}, "db"));
+
+const CLAIM_SPEC = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } };
+const claim = (name = "disk", spec: Fields = {}): Fields =>
+  object("PersistentVolumeClaim", name, { spec: { ...CLAIM_SPEC, ...spec } });
+const ofClaim = (claimName = "disk"): Fields => volume({ persistentVolumeClaim: { claimName } });
+const TEMPLATES = { volumeClaimTemplates: [{ metadata: { name: "files" }, spec: CLAIM_SPEC }] };
+const ON_NODE = volume({ hostPath: { path: "/srv/redis", type: "DirectoryOrCreate" } });
+const DATA = mount("/data");
+
+const HEADLESS = service("cache", 6379, { clusterIP: "None" });
+const cache = (pod: Fields, spec: Fields = TEMPLATES): Fields =>
+  workload("StatefulSet", "cache", pod, { replicas: 2, serviceName: "cache", ...spec });
+const namedPod = (hostname: string): readonly Fields[] => [
+  claim(hostname),
+  workload(
+    "Deployment",
+    hostname,
+    redis(DATA, { hostname, subdomain: "cache", ...ofClaim(hostname) }),
+    {},
+    "cache",
+  ),
+];
+
+const ACCOUNT = object("ServiceAccount", "reader");
+const READER = { kind: "ServiceAccount", name: "reader", namespace: "default" };
+const LIST = { apiGroups: [""], resources: ["configmaps"], verbs: ["list"] };
+const role = (kind: string, name: string, ...rules: readonly Fields[]): Fields =>
+  object(kind, name, { rules }, `${RBAC}/v1`);
+const binding = (kind: string, roleKind: string, name: string, subject: Fields = READER): Fields =>
+  object(
+    kind,
+    name,
+    { subjects: [subject], roleRef: { apiGroup: RBAC, kind: roleKind, name } },
+    `${RBAC}/v1`,
+  );
+const reader = (rule: Fields, ...others: readonly Fields[]): string =>
+  file(ACCOUNT, role("Role", "mine", rule), binding("RoleBinding", "Role", "mine"), ...others);
+const group = (name: string): Fields => ({ kind: "Group", apiGroup: RBAC, name });
+const many = (prefix: string): readonly string[] => Array.from({ length: 1000 }, (_, i) => prefix + i);
+
+describeLab(lab, {
+  page: {
+    right: {
+      "three replicas and a projected volume": site(
+        nginx(mount(HTML), volume({ projected: { sources: [{ configMap: { name: "page" } }] } })),
+        PAGE,
+        { replicas: 3 },
+      ),
+      "a sidecar that copies the page": site(
+        copying(`while true; do cat /in/index.html > ${HTML}/index.html; sleep 5; done`, "containers"),
+      ),
+      "binary data": site(
+        nginx(mount(HTML)),
+        object("ConfigMap", "page", { binaryData: { "index.html": "SGVsbG8K" } }),
+      ),
+    },
+    wrong: {
+      "a subPath": [site(nginx(mount(`${HTML}/index.html`, { subPath: "index.html" }))), "a subPath mount"],
+      "the wrong directory": [site(nginx(mount("/var/www"))), /text of index.html.*Welcome to nginx/],
+      "another key": [
+        site(nginx(mount(HTML)), object("ConfigMap", "page", { data: { "index.htm": "Hello" } })),
+        /has the key index.html.*index.htm/,
+      ],
+      "a misspelled ConfigMap": [site(nginx(mount(HTML), volume({ configMap: { name: "pgae" } }))), "pgae"],
+      "a copy by an init container": [site(copying(`cp /in/index.html ${HTML}`, "initContainers")), "a copy"],
+      "another server": [
+        site(nginx({ image: "busybox:1.36", command: ["httpd", "-f", "-h", HTML], ...mount(HTML) })),
+        "comes from nginx:1.27",
+      ],
+      "a probe that restarts the container": [
+        site(
+          nginx({
+            ...mount("/in"),
+            ...shell(`cat /in/index.html > ${HTML}/index.html; exec nginx -g 'daemon off;'`),
+            livenessProbe: { exec: shell(`grep -qFf /in/index.html ${HTML}/index.html`), periodSeconds: 2 },
+          }),
+        ),
+        "No container restarts",
+      ],
+      "an immutable ConfigMap": [site(nginx(mount(HTML)), { ...PAGE, immutable: true }), "immutable"],
+    },
+  },
+  password: {
+    right: {
+      "spaces, quotes and dollar signs": db(redis(GUARDED), secret(ODD_PASSWORD)),
+      "a final line break": db(redis(GUARDED), secret(`${PASSWORD}\n`)),
+      "a shell that reads a file, and other keys": db(
+        redis(
+          { ...mount("/login"), ...shell('redis-server --requirepass "$(cat /login/password)"') },
+          OF_SECRET,
+        ),
+        secret(ODD_PASSWORD, { user: "default" }),
+      ),
+      "an init container that writes the configuration, in a StatefulSet": file(
+        secret(PASSWORD),
+        service("db", 6379, { clusterIP: "None" }),
+        workload(
+          "StatefulSet",
+          "db",
+          redis(
+            { args: ["/etc/redis/redis.conf"], ...mount("/etc/redis") },
+            {
+              initContainers: [
+                {
+                  ...{ name: "init", image: "busybox:1.36", ...ENV, ...mount("/out") },
+                  ...shell('echo "requirepass $PW" > /out/redis.conf'),
+                },
+              ],
+              ...volume({ emptyDir: {} }),
+            },
+          ),
+          { replicas: 2 },
+        ),
+      ),
+    },
+    wrong: {
+      "the password in the arguments": [
+        db(redis({ args: ["--requirepass", PASSWORD] }), secret(PASSWORD)),
+        "also in the Deployment store (spec.template.spec.containers[0].args[1])",
+      ],
+      "only a variable": [db(redis(ENV), secret(PASSWORD)), /without a password.*PONG/],
+      "a variable without parentheses": [
+        db(redis({ ...ENV, args: ["--requirepass", "$PW"] }), secret(PASSWORD)),
+        /exactly the Secret's password.*WRONGPASS/,
+      ],
+      "an equals sign": [db(redis({ ...ENV, args: ["--requirepass=$(PW)"] }), secret(PASSWORD)), /crash/i],
+      "a short password": [db(redis(GUARDED), secret("tulip")), "The value has 5 characters"],
+      "another key": [
+        db(redis(GUARDED), object("Secret", "db", { stringData: { PASSWORD } })),
+        'There is no "db/password"',
+      ],
+      "a reference to another key": [
+        db(
+          redis({
+            ...GUARDED,
+            env: [{ name: "PW", valueFrom: { secretKeyRef: { name: "db", key: "pw" } } }],
+          }),
+          secret(PASSWORD),
+        ),
+        /key.*pw/,
+      ],
+      "a copy in a ConfigMap": [
+        db(redis(GUARDED), secret(PASSWORD), object("ConfigMap", "notes", { data: { a: btoa(PASSWORD) } })),
+        "also in the ConfigMap notes (data.a)",
+      ],
+      "a configuration file that repeats the password": [
+        db(
+          redis({ args: ["/login/redis.conf"], ...mount("/login") }, OF_SECRET),
+          secret(PASSWORD, { "redis.conf": `requirepass ${PASSWORD}` }),
+        ),
+        /accept the new password.*WRONGPASS/,
+      ],
+      "a bare pod": [
+        file(secret(PASSWORD), service("db", 6379), {
+          ...object("Pod", "db", { spec: redis(GUARDED) }),
+          metadata: { name: "db", labels: { run: "db" } },
+        }),
+        "new pods accept the new password",
+      ],
+      "a policy that blocks the client": [
+        db(
+          redis(),
+          secret(PASSWORD),
+          object("NetworkPolicy", "closed", { spec: { podSelector: {} } }, "networking.k8s.io/v1"),
+        ),
+        "can connect to db:6379",
+      ],
+    },
+  },
+  data: {
+    right: {
+      "a StatefulSet without a password": file(
+        service("db", 6379),
+        workload("StatefulSet", "orders", redis(DATA), TEMPLATES, "db"),
+      ),
+      "an append-only file in a subPath, with an odd password": db(
+        redis(
+          {
+            ...{ ...ENV, ...mount("/store", { subPath: "redis" }) },
+            args: [...GUARDED.args, "--save", "", "--appendonly", "yes", "--dir", "/store"],
+          },
+          ofClaim(),
+        ),
+        claim(),
+        secret(ODD_PASSWORD),
+      ),
+      "a hook that saves, and a Secret that is not used": db(
+        redis(
+          {
+            ...DATA,
+            args: ["--save", ""],
+            lifecycle: { preStop: { exec: { command: ["redis-cli", "save"] } } },
+          },
+          ofClaim(),
+        ),
+        claim(),
+        secret(PASSWORD),
+      ),
+    },
+    wrong: {
+      "an emptyDir": [db(redis(DATA, volume({ emptyDir: {} }))), /on a persistent volume.*\(nil\)/],
+      "the wrong directory": [
+        db(redis(mount("/var/lib/redis"), ofClaim()), claim()),
+        /finds the key.*\(nil\)/,
+      ],
+      "no snapshots": [
+        db(redis({ ...DATA, args: ["--save", ""] }, ofClaim()), claim()),
+        /has saved it.*\(nil\)/,
+      ],
+      "a hostPath": [db(redis(DATA, ON_NODE)), /volume.*\(nil\)/],
+      "a hostPath on a fixed node": [
+        db(redis(DATA, { ...ON_NODE, nodeName: "worker-2" })),
+        "That pod is on another node",
+      ],
+      "a volume that cannot move": [
+        db(redis(DATA, ofClaim()), claim("disk", { storageClassName: "local-path" })),
+        "After db's node is drained",
+      ],
+      "a missing claim": [db(redis(DATA, ofClaim("dsik")), claim()), "dsik"],
+      "a missing directory": [
+        db(redis({ ...DATA, args: ["--dir", "/data/redis"] }, ofClaim()), claim()),
+        /crash/i,
+      ],
+      "two replicas": [
+        file(service("db", 6379), workload("StatefulSet", "db", redis(DATA), { ...TEMPLATES, replicas: 2 })),
+        "exactly one ready pod",
+      ],
+      "a budget that blocks the drain": [
+        db(
+          redis(DATA, ofClaim()),
+          claim(),
+          object(
+            "PodDisruptionBudget",
+            "db",
+            { spec: { minAvailable: 1, selector: { matchLabels: { run: "db" } } } },
+            "policy/v1",
+          ),
+        ),
+        "disruption budget",
+      ],
+    },
+  },
+  replicas: {
+    right: {
+      "parallel pods with append-only files": file(
+        HEADLESS,
+        cache(redis({ ...DATA, args: ["--appendonly", "yes"] }), {
+          ...TEMPLATES,
+          podManagementPolicy: "Parallel",
+        }),
+      ),
+      "two Deployments with host names": file(HEADLESS, ...namedPod("cache-0"), ...namedPod("cache-1")),
+    },
+    wrong: {
+      "no volume": [file(HEADLESS, cache(redis(), {})), /volume of its own.*\(nil\)/],
+      "a cluster IP": [file(service("cache", 6379), cache(redis(DATA))), "is headless"],
+      "no serviceName": [
+        file(HEADLESS, cache(redis(DATA), { ...TEMPLATES, serviceName: "" })),
+        "serviceName",
+      ],
+      "one replica": [file(HEADLESS, cache(redis(DATA), { ...TEMPLATES, replicas: 1 })), "Two of its pods"],
+      "a password": [file(HEADLESS, secret(PASSWORD), cache(redis({ ...DATA, ...GUARDED }))), "NOAUTH"],
+      "one claim for both": [
+        file(
+          HEADLESS,
+          claim(),
+          cache(redis(DATA, { ...ofClaim(), nodeSelector: { "kubernetes.io/hostname": "worker-1" } }), {}),
+        ),
+        "volume of its own",
+      ],
+      "the pods of db": [
+        file(HEADLESS, service("db", 6379, { selector: { run: "cache" } }), cache(redis(DATA))),
+        "db selects neither",
+      ],
+    },
+  },
+  permission: {
+    right: {
+      "a ClusterRole, bound to the user's name in the namespace": file(
+        ACCOUNT,
+        role("ClusterRole", "mine", LIST),
+        binding("RoleBinding", "ClusterRole", "mine", {
+          kind: "User",
+          name: "system:serviceaccount:default:reader",
+        }),
+      ),
+      "rights that it had, and those of another account": reader(
+        LIST,
+        role("ClusterRole", "version", { nonResourceURLs: ["/version"], verbs: ["get"] }),
+        binding("ClusterRoleBinding", "ClusterRole", "version"),
+        binding("RoleBinding", "ClusterRole", "view", { ...READER, name: "default" }),
+      ),
+    },
+    wrong: {
+      "a further verb": [
+        reader({ ...LIST, verbs: ["list", "get"] }),
+        'The RoleBinding mine also allows "get configmaps" in the namespace default.',
+      ],
+      "a ClusterRoleBinding": [
+        file(
+          ACCOUNT,
+          role("ClusterRole", "mine", LIST),
+          binding("ClusterRoleBinding", "ClusterRole", "mine"),
+        ),
+        '"list configmaps" in the whole cluster',
+      ],
+      "a singular resource": [reader({ ...LIST, resources: ["configmap"] }), '"list configmap"'],
+      "the version as a group": [reader({ ...LIST, apiGroups: ["v1"] }), '"list configmaps.v1"'],
+      "no binding": [file(ACCOUNT, role("Role", "mine", LIST)), "A binding gives reader"],
+      "one name": [reader({ ...LIST, resourceNames: ["page"] }), "A binding gives reader"],
+      "no account": [file(role("Role", "mine", LIST), binding("RoleBinding", "Role", "mine")), 'no "reader"'],
+      "a group": [
+        reader(LIST, binding("RoleBinding", "ClusterRole", "view", group("system:serviceaccounts:default"))),
+        "The RoleBinding view also allows",
+      ],
+      "another namespace": [
+        reader(LIST, object("Namespace", "shop"), role("ClusterRole", "other", LIST), {
+          ...binding("RoleBinding", "ClusterRole", "other"),
+          metadata: { name: "other", namespace: "shop" },
+        }),
+        '"list configmaps" in the namespace shop',
+      ],
+      "a URL": [
+        reader(
+          LIST,
+          role("ClusterRole", "metrics", { nonResourceURLs: ["/metrics"], verbs: ["get"] }),
+          binding("ClusterRoleBinding", "ClusterRole", "metrics", group("system:authenticated")),
+        ),
+        'The ClusterRoleBinding metrics also allows "get /metrics".',
+      ],
+      "a billion rights": [
+        reader({ apiGroups: many("g"), resources: many("r"), verbs: many("v") }),
+        '"v0 r0.g0"',
+      ],
+    },
+  },
+});
+
+it.each([
+  [
+    "a name",
+    db(redis(GUARDED), secret(PASSWORD), object("ConfigMap", PASSWORD, { data: { [PASSWORD]: PASSWORD } })),
+  ],
+  ["invalid base64", db(redis(GUARDED), object("Secret", "db", { data: { password: PASSWORD } }))],
+  ["the log of a crash", db(redis({ ...ENV, args: ["--requirepass=$(PW)"] }), secret(PASSWORD))],
+])("keeps the password out of a message about %s", soakUnless(false), async (_, manifests) => {
+  const message = await messageOf(lab, "password", manifests);
+  expect(message).not.toBe("");
+  expect(message).not.toContain(PASSWORD);
+});
