@@ -38,10 +38,14 @@ function referenceOf(path: readonly string[]): Reference {
 }
 
 function isBound(binding: StoredObject, { namespace, name }: Reference): boolean {
-  const groups = ["system:authenticated", "system:serviceaccounts", `system:serviceaccounts:${namespace}`];
+  const groups = new Set([
+    "system:authenticated",
+    "system:serviceaccounts",
+    `system:serviceaccounts:${namespace}`,
+  ]);
   return recordsIn(binding["subjects"]).some((subject) => {
     const named = textIn(subject, "name");
-    if (subject["kind"] === "Group") return groups.includes(named);
+    if (subject["kind"] === "Group") return groups.has(named);
     if (subject["kind"] === "User") return named === `system:serviceaccount:${namespace}:${name}`;
     return named === name && (textIn(subject, "namespace") || metadataOf(binding, "namespace")) === namespace;
   });
