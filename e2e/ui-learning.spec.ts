@@ -179,7 +179,7 @@ test("a returning learner continues, retries a wrong guess, and prints all progr
 
   await chooseFromMenu(page, "teach", "Set or check homework…");
   await page.locator("[data-assign]").first().waitFor();
-  await page.locator("[data-assign]").evaluateAll((boxes) => {
+  await page.locator("[data-assign]:not([data-assign^='lab:'])").evaluateAll((boxes) => {
     const steps = Array.from({ length: 8 }, () => ({ guess: { choice: 0, right: false } }));
     const record = { started: "2026-03-01T12:00:00Z", steps };
     const records = Object.fromEntries(boxes.map((box) => [box.dataset["assign"] ?? "", record]));

@@ -26,6 +26,7 @@ import { slideFiles } from "./en/slide-files";
 import { pod } from "./en/pod";
 import { manifestHelp } from "./en/manifest-help";
 import { labs } from "./en/labs";
+import { homeworkLabs } from "./en/homework-labs";
 import { labResults } from "./en/lab-results";
 import { rejected } from "./en/rejected";
 import { syntaxFaults } from "./en/syntax-faults";
@@ -82,6 +83,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     workstation,
     rejected,
     labs,
+    homeworkLabs,
     labResults,
     syntaxFaults,
     denialReason,

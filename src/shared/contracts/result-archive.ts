@@ -8,7 +8,7 @@ export interface ArchiveError {
   readonly key: "not-a-result" | "too-large" | "damaged-archive" | "unsupported-archive" | "large-archive";
 }
 
-interface ArchivedFile {
+export interface ArchivedFile {
   /** Begins with the archive's own path. */
   readonly path: string;
   readonly content: Uint8Array<ArrayBuffer> | ArchiveError;
@@ -59,29 +59,36 @@ function contentOf(entry: ZipEntry, budget: Budget): ArchivedFile["content"] {
   return bytes?.length === size && crc32(bytes) === crc ? new Uint8Array(bytes) : { key: "damaged-archive" };
 }
 
-function unpack(path: string, zip: Uint8Array, budget: Budget, isNested: boolean): ArchivedFile[] {
+/** Pauses before each entry, so that the page can handle input. */
+type Unpacking = Generator<undefined, readonly ArchivedFile[]>;
+
+/** An archive that exceeds the budget is refused as a whole, and leaves the budget as it was. */
+function* unpack(path: string, zip: Uint8Array, outer: Budget, isNested: boolean): Unpacking {
   const entries = entriesOf(zip);
   if (entries === undefined) return [{ path, content: { key: "damaged-archive" } }];
   if (entries.length === 0) return [{ path, content: { key: "not-a-result" } }];
-  budget.files -= entries.length;
   // Larger entries are no results, and stay packed.
-  budget.bytes -= entries.reduce((sum, entry) => sum + (isTooLarge(entry) ? 0 : entry.size), 0);
-  return entries.flatMap((entry) => {
-    if (budget.files < 0 || budget.bytes < 0) return [];
+  const bytes = entries.reduce((sum, entry) => sum + (isTooLarge(entry) ? 0 : entry.size), 0);
+  const budget = { files: outer.files - entries.length, bytes: outer.bytes - bytes };
+  const isExceeded = (): boolean => budget.files < 0 || budget.bytes < 0;
+  const files: ArchivedFile[] = [];
+  for (const entry of entries) {
+    if (isExceeded()) break;
+    yield;
     const inner = { path: `${path}/${entry.name}`, content: contentOf(entry, budget) };
     // A student may hand in a zip file. Office documents are zip files too, but have other names.
-    return !isNested && inner.content instanceof Uint8Array && /\.zip$/i.test(entry.name)
-      ? unpack(inner.path, inner.content, budget, true)
-      : [inner];
-  });
+    if (!isNested && inner.content instanceof Uint8Array && /\.zip$/i.test(entry.name))
+      files.push(...(yield* unpack(inner.path, inner.content, budget, true)));
+    else files.push(inner);
+  }
+  if (isExceeded()) return [{ path, content: { key: "large-archive" } }];
+  Object.assign(outer, budget);
+  return files;
 }
 
-/** A bad entry does not affect the others. An archive that exceeds a limit is refused as a whole. */
-export function readArchive(path: string, zip: Uint8Array): readonly ArchivedFile[] {
-  const budget = { files: MAX_RESULT_FILES, bytes: MAX_FILE_BYTES };
-  const files = unpack(path, zip, budget, false);
-  return budget.files < 0 || budget.bytes < 0 ? [{ path, content: { key: "large-archive" } }] : files;
-}
+/** A bad entry, or a student's own zip file, does not affect the others. */
+export const readArchive = (path: string, zip: Uint8Array): Unpacking =>
+  unpack(path, zip, { files: MAX_RESULT_FILES, bytes: MAX_FILE_BYTES }, false);
 
 /** Unpacks up to `count` files, to find out quickly what an archive contains. */
 export function sampleOf(entries: readonly ZipEntry[], count: number): readonly Uint8Array[] {

@@ -1,4 +1,5 @@
 /** A slide's sentences and question, and its displayed step. All text but a text slide's body is plain. */
+import { itemOfLab } from "./assignment";
 import type { Target } from "./targets";
 
 /** A deck's limits, in both file formats. Lengths are in characters. */
@@ -45,9 +46,13 @@ export interface StepBody extends SlideBody {
   readonly title?: string | undefined;
 }
 
-/** The ids of the lessons that a text slide links to. */
-export const linkedLessons = (body: SlideBody | undefined): readonly string[] => [
-  ...new Set(Array.from(body?.markdown.matchAll(/\]\(\.\/\?lesson=([\w-]+)/g) ?? [], ([, id = ""]) => id)),
+/** The lessons and labs that a text links to, named as in `?assign=`. */
+export const linkedHomework = (markdown = ""): readonly string[] => [
+  ...new Set(
+    Array.from(markdown.matchAll(/\]\(\.\/\?(lesson|lab)=([\w-]+)/g), ([, kind, id = ""]) =>
+      kind === "lab" ? itemOfLab(id) : id,
+    ),
+  ),
 ];
 
 /** Fields of an object, as in `yaml: deployment/web livenessProbe, resources`. */
@@ -102,7 +107,9 @@ export interface Slide {
   readonly body?: SlideBody | undefined;
   /** The ids of the body's images, by name. A class receives the images in entries of their own. */
   readonly images?: Readonly<Record<string, string>> | undefined;
-  /** The address of a hosted copy, to which the body's links lead. */
+  /** The id of the lab that the prose links to. The last step of a slide with a picture shows its address. */
+  readonly lab?: string | undefined;
+  /** The address of a hosted copy, to which the slide's links lead. */
   readonly hostedAt?: string | undefined;
   /** The address of the class server, on which those links work until it stops. */
   readonly classAt?: string | undefined;

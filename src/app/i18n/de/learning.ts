@@ -5,7 +5,13 @@ export const learning: LearningMessages = {
   countOf: (count, all) => `${count} von ${all}`,
   lessonsDone: (count, all) => `${count} von ${plural(all, "Lektion", "Lektionen")} erledigt`,
   stepsSolved: (count, all) => `${count} von ${plural(all, "Schritt", "Schritten")}`,
+  labsDone: (count, all) => `${count} von ${plural(all, "Lab", "Labs")} erledigt`,
+  tasksPassed: (count, all) => `${count} von ${plural(all, "Aufgabe", "Aufgaben")} bestanden`,
+  labTitle: (number, title) => `Lab${number === undefined ? "" : ` ${number}`}: ${title}`,
   columns: {
+    lab: "Lab",
+    passed: "Aufgaben bestanden",
+    open: "Noch nicht bestanden",
     topic: "Thema",
     lesson: "Lektion",
     finished: "Abgeschlossen",
@@ -38,15 +44,15 @@ export const learning: LearningMessages = {
     print: "Drucken",
     clear: "Meinen Fortschritt löschen",
     confirmClear:
-      "Alle erledigten Lektionen, Vermutungen und Hausaufgaben aus diesem Browser löschen? Das lässt sich nicht " +
-      "rückgängig machen.",
+      "Alle erledigten Lektionen, Vermutungen, Lab-Ergebnisse und Hausaufgaben aus diesem Browser löschen? " +
+      "Deine Dateien bleiben. Das lässt sich nicht rückgängig machen.",
     cancel: "Abbrechen",
   },
   assignment: {
     title: "Hausaufgabe",
-    intro: "Bearbeite diese Lektionen. Speichere dann dein Ergebnis und schicke die Datei deiner Lehrkraft.",
+    intro: "Bearbeite diese Liste. Speichere dann dein Ergebnis und schicke die Datei deiner Lehrkraft.",
     unknown: (ids) =>
-      `Diese Lektionen des Links gibt es nicht: ${ids}. Bitte deine Lehrkraft um einen neuen Link.`,
+      `Diese Lektionen oder Labs des Links gibt es nicht: ${ids}. Bitte deine Lehrkraft um einen neuen Link.`,
     none: "Hier gibt es keine Hausaufgabe. Öffne den Link, den deine Lehrkraft dir geschickt hat.",
     back: "Zurück zur Hausaufgabe",
     name: "Dein vollständiger Name",
@@ -62,18 +68,24 @@ export const learning: LearningMessages = {
       "Die Seite deiner Lehrkraft testet sie erneut.",
     contents:
       "Die Datei enthält deinen Namen und für diese Lektionen das Datum, deine ersten Vermutungen und wie oft du " +
-      "Vorführen genutzt hast. Ergebnisse sind Selbstauskünfte und lassen sich fälschen. Nichts verlässt dieses " +
+      "Vorführen genutzt hast. Das sind Selbstauskünfte, die sich fälschen lassen. Nichts verlässt dieses " +
       "Gerät von selbst.",
   },
   homework: {
     title: "Hausaufgaben",
-    assign: "Lektionen auswählen",
+    assign: "Hausaufgabe stellen",
     assignHint:
-      "Wähle die Lektionen der Reihe nach aus und schicke den Link an deine Klasse. Niemand braucht ein Konto.",
+      "Wähle Lektionen und Labs der Reihe nach aus und schicke den Link an deine Klasse. Niemand braucht ein Konto.",
     selectAll: "Alle auswählen",
     selectNone: "Auswahl aufheben",
-    chosen: (lessons, minutes) => `${plural(lessons, "Lektion", "Lektionen")}, etwa ${minutes} min`,
-    noneChosen: "Keine Lektion ist ausgewählt.",
+    chosen: (lessons, labs, minutes) => {
+      const parts = [
+        lessons > 0 && plural(lessons, "Lektion", "Lektionen"),
+        labs > 0 && plural(labs, "Lab", "Labs"),
+      ];
+      return `${parts.filter(Boolean).join(" und ")}, etwa ${minutes} min`;
+    },
+    noneChosen: "Nichts ist ausgewählt.",
     link: "Link für deine Klasse",
     clipboard: "Link kopieren",
     copied: "Link kopiert.",
@@ -83,8 +95,8 @@ export const learning: LearningMessages = {
     reading: "Die Dateien werden gelesen…",
     removeAll: "Alle Dateien entfernen",
     selfReported:
-      "Ergebnisse sind Selbstauskünfte und lassen sich fälschen; benote also nicht danach. Die Dateien bleiben auf " +
-      "diesem Gerät und werden verworfen, wenn du die Seite schließt.",
+      "Ergebnisse von Lektionen sind Selbstauskünfte und lassen sich fälschen; benote also nicht danach. Labs " +
+      "werden hier erneut getestet. Die Dateien bleiben auf diesem Gerät und werden verworfen, wenn du die Seite schließt.",
     tooMany: (max) =>
       `Höchstens ${max} Ergebnisdateien können geöffnet sein. Keine der neuen wurde hinzugefügt.`,
     which: "Hausaufgabe",
@@ -110,10 +122,13 @@ export const learning: LearningMessages = {
       "less-complete": (name, counted) =>
         `Nicht gezählt: ${counted} trägt auch den Namen ${name} und zeigt mindestens so viel Fortschritt. Sind es ` +
         "zwei Personen, brauchen sie verschiedene Namen.",
+      "several-files": (name, counted) =>
+        `${counted} trägt auch den Namen ${name}. Je Lab zählt die Datei, die hier die meisten Aufgaben besteht, ` +
+        "dann die neueste. Sind es zwei Personen, brauchen sie verschiedene Namen.",
       "other-work": (counted, lessons) =>
         `Nicht gezählt: ${counted} trägt denselben Namen. Diese Lektionen sind aber nur hier erledigt: ${lessons}.`,
       "missing-lessons": (lessons) =>
-        `Gezählt, aber diese Lektionen fehlen in der Datei, vielleicht weil der Link abgeschnitten war: ${lessons}.`,
+        `Gezählt, aber diese Teile fehlen in der Datei, vielleicht weil der Link abgeschnitten war: ${lessons}.`,
       "damaged-archive": () =>
         "Nicht gezählt: Die ZIP-Datei ist unvollständig oder beschädigt. Lade sie erneut herunter.",
       "unsupported-archive": () =>

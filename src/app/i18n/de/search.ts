@@ -12,6 +12,8 @@ export const search: SearchMessages = {
   confirm: "Diese Aktion ist destruktiv, und deine Suche nennt sie nicht eindeutig.",
   lesson: "Lektion",
   incident: "Störfall",
+  lab: "Lab",
+  labWords: "lab labs praktikum",
   step: (step) => `Schritt ${step}`,
   fromArticle: "Aus einem Artikel:",
   verbs: /(?<!\p{L})(?!lassen|diesen|einen|allen|den)\p{L}+(?:en|ern)(?!\p{L})|drain/gu,

@@ -27,5 +27,6 @@ export const slide: SlideMessages = {
     own: "Hol dir Kubarium von deiner Lehrkraft, starte es mit npm start und hänge dies an seine Adresse an:",
     needsHost: "Für einen QR-Code starte mit npm run class, oder bestätige eine Adresse mit Enter.",
   },
+  lab: { reachable: "Lab öffnen auf", own: "Für das Lab hänge dies an die Adresse deines Kubariums an:" },
   wrong: (letter, right) => `Du hast ${letter} gewählt. Richtig ist ${right}.`,
 };

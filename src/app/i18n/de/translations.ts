@@ -34,6 +34,7 @@ import { moves } from "./moves";
 import { objects } from "./objects";
 import { phrases } from "./phrases";
 import { labs } from "./labs";
+import { homeworkLabs } from "./homework-labs";
 import { labResults } from "./lab-results";
 import { rejected } from "./rejected";
 import { syntaxFaults } from "./syntax-faults";
@@ -65,6 +66,7 @@ export const german: Translations = {
   workstation,
   rejected,
   labs,
+  homeworkLabs,
   labResults,
   syntaxFaults,
   denialReason,

@@ -5,7 +5,14 @@ export const learning = {
   countOf: (count: number, all: number) => `${count} of ${all}`,
   lessonsDone: (count: number, all: number) => `${count} of ${plural(all, "lesson")} done`,
   stepsSolved: (count: number, all: number) => `${count} of ${plural(all, "step")}`,
+  labsDone: (count: number, all: number) => `${count} of ${plural(all, "lab")} done`,
+  tasksPassed: (count: number, all: number) => `${count} of ${plural(all, "task")} passed`,
+  labTitle: (number: number | undefined, title: string) =>
+    `Lab${number === undefined ? "" : ` ${number}`}: ${title}`,
   columns: {
+    lab: "Lab",
+    passed: "Tasks passed",
+    open: "Tasks not yet passed",
     topic: "Topic",
     lesson: "Lesson",
     finished: "Finished",
@@ -37,14 +44,14 @@ export const learning = {
     print: "Print",
     clear: "Delete my progress",
     confirmClear:
-      "Delete all finished lessons, guesses and homework from this browser? This cannot be undone.",
+      "Delete all finished lessons, guesses, lab results and homework from this browser? Your files stay. This cannot be undone.",
     cancel: "Cancel",
   },
   assignment: {
     title: "Homework",
-    intro: "Finish these lessons. Then save your result, and send the file to your teacher.",
+    intro: "Work through this list. Then save your result, and send the file to your teacher.",
     unknown: (ids: string) =>
-      `These lessons of the link do not exist: ${ids}. Ask your teacher for a new link.`,
+      `These lessons or labs of the link do not exist: ${ids}. Ask your teacher for a new link.`,
     none: "There is no homework here. Open the link that your teacher sent you.",
     back: "Back to the homework",
     name: "Your full name",
@@ -60,16 +67,18 @@ export const learning = {
       "Your teacher's page tests them again.",
     contents:
       "The file has your name and, for these lessons, your dates, first guesses and uses of Show me. " +
-      "Results are self-reported and can be forged. Nothing leaves this device by itself.",
+      "These are self-reported and can be forged. Nothing leaves this device by itself.",
   },
   homework: {
     title: "Homework",
-    assign: "Set lessons",
-    assignHint: "Tick the lessons in their order, and send the link to your students. They need no account.",
+    assign: "Set homework",
+    assignHint:
+      "Tick the lessons and labs in their order, and send the link to your students. They need no account.",
     selectAll: "Tick all",
     selectNone: "Untick all",
-    chosen: (lessons: number, minutes: number) => `${plural(lessons, "lesson")}, about ${minutes} min`,
-    noneChosen: "No lesson is ticked.",
+    chosen: (lessons: number, labs: number, minutes: number) =>
+      `${[lessons > 0 && plural(lessons, "lesson"), labs > 0 && plural(labs, "lab")].filter(Boolean).join(" and ")}, about ${minutes} min`,
+    noneChosen: "Nothing is ticked.",
     link: "Link for your students",
     clipboard: "Copy the link",
     copied: "Link copied.",
@@ -79,8 +88,8 @@ export const learning = {
     reading: "Reading the files…",
     removeAll: "Remove all files",
     selfReported:
-      "Results are self-reported and can be forged, so do not grade by them. The files stay on this device, " +
-      "and are forgotten when you close the page.",
+      "The results of lessons are self-reported and can be forged, so do not grade by them. Labs are tested again " +
+      "here. The files stay on this device, and are forgotten when you close the page.",
     tooMany: (max: number) => `At most ${max} result files can be open. None of the new ones was added.`,
     which: "Assignment",
     counted: (students: number, files: number) =>
@@ -107,10 +116,13 @@ export const learning = {
       "less-complete": (name: string, counted: string) =>
         `Not counted: ${counted} also has the name ${name}, and shows at least as much progress. If these are two ` +
         "students, they must use different names.",
+      "several-files": (name: string, counted: string) =>
+        `${counted} also has the name ${name}. For each lab, the file that passes the most tasks here counts, then the ` +
+        "newest. If these are two students, they must use different names.",
       "other-work": (counted: string, lessons: string) =>
         `Not counted: ${counted} has the same name. But these lessons are done only in this file: ${lessons}.`,
       "missing-lessons": (lessons: string) =>
-        `Counted, but the file lacks these lessons, perhaps because the student's link was cut off: ${lessons}.`,
+        `Counted, but the file lacks these parts, perhaps because the student's link was cut off: ${lessons}.`,
       "damaged-archive": () => "Not counted: the zip file is incomplete or damaged. Download it again.",
       "unsupported-archive": () =>
         "Not counted: the zip file is encrypted, or uses an unsupported compression method. Extract it first.",

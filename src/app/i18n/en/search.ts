@@ -13,6 +13,9 @@ export const search = {
   confirm: "This action is destructive, and your search did not spell it out.",
   lesson: "Lesson",
   incident: "Incident",
+  lab: "Lab",
+  /** Words that ask for a lab. */
+  labWords: "lab labs",
   step: (step: number) => `step ${step}`,
   fromArticle: "From an article:",
   /** Matches the verbs of a destructive action's label, which is in lowercase. */

@@ -26,6 +26,7 @@ export const slide = {
     own: "Get Kubarium from your teacher, run npm start in its folder, and add this to the page's address:",
     needsHost: "For a QR code, start with npm run class, or enter an address and press Enter.",
   },
+  lab: { reachable: "Open the lab at", own: "For the lab, add this to the address of your Kubarium:" },
   wrong: (letter: string, right: string) => `You chose ${letter}. The correct answer is ${right}.`,
 };
 export type SlideMessages = typeof slide;

@@ -53,6 +53,10 @@ export const hashOfFiles = (files: readonly ManifestFile[]): string =>
 export const passedCount = (verdicts: readonly Verdict[]): number =>
   verdicts.filter(({ passed }) => passed).length;
 
+/** A lab is done while the latest test of each task has passed. */
+export const isLabDone = (record: LabRecord | undefined): boolean =>
+  record !== undefined && passedCount(record.tasks) === record.taskCount;
+
 export interface LabWork {
   readonly id: string;
   readonly lab: Lab;

@@ -2,21 +2,25 @@
 import { groupBy } from "../../../shared/data/group-by";
 import { compareText } from "../../../shared/text/compare";
 import { isBreakQuestion, type Answer, type Lesson, type Question } from "../format/lesson";
+import type { Problem } from "../format/problem";
+import { itemOfLab, labIdOf } from "../../../shared/contracts/assignment";
 import { totalsOf, type Totals } from "./record";
 import type { Result, ResultError } from "./result-file";
-import { groupByStudent, type Submission } from "./students";
+import { groupByStudent, type HandedInLab, type Submission } from "./students";
+
+type FileError = ResultError | { readonly key: "invalid-lab"; readonly problem: Problem | undefined };
 
 export interface ResultFile {
   /** The file's name, with its folders. */
   readonly path: string;
-  readonly content: Result | ResultError;
+  readonly content: Result<HandedInLab> | FileError;
 }
 
 type Reason =
-  | ResultError
+  | FileError
   /** `counted` is the path of the file that counts instead. */
   | {
-      readonly key: "duplicate" | "replaced" | "less-complete";
+      readonly key: "duplicate" | "replaced" | "less-complete" | "several-files";
       readonly name: string;
       readonly counted: string;
     }
@@ -29,17 +33,23 @@ type Reason =
 export type FileProblem = Reason & { readonly path: string };
 
 export interface Report {
-  /** The results that count, in the order of their files. */
-  readonly results: readonly Result[];
+  /** The results that count for the lessons, in the order of their files. */
+  readonly results: readonly Result<unknown>[];
+  /** All files of each student. Any of them may count for a lab. */
+  readonly students: readonly (readonly Submission[])[];
   readonly problems: readonly FileProblem[];
 }
 
 type IsKnown = (id: string) => boolean;
 
-/** Two assignments are the same if they have the same lessons, in any order. */
+/** Two assignments are the same if they have the same lessons and labs, in any order. */
 export const assignmentKeyOf = (ids: readonly string[]): string => ids.toSorted(compareText).join(",");
 
-const idsOf = ({ lessons }: Result): string[] => lessons.map(({ id }) => id);
+const labsOf = ({ labs = [] }: Result<HandedInLab>): string[] => labs.map(({ id }) => itemOfLab(id));
+const idsOf = (result: Result<HandedInLab>): string[] => [
+  ...result.lessons.map(({ id }) => id),
+  ...labsOf(result),
+];
 
 /** The assignments that the files belong to, the most frequent first, and of those the longest. */
 export function assignmentsIn(
@@ -55,10 +65,11 @@ export function assignmentsIn(
 const doneIn = ({ lessons }: Submission): string[] => lessons.filter(({ done }) => done).map(({ id }) => id);
 const solvedIn = ({ lessons }: Submission): number => totalsOf(lessons.flatMap(({ steps }) => steps)).solved;
 
-/** Sorts by finished lessons, then by solved steps, then by the time of saving, each in descending order. */
+/** Sorts by finished lessons, solved steps and the time of saving, in descending order. A lab's claims do not count. */
 const byProgress = (a: Submission, b: Submission): number =>
   doneIn(b).length - doneIn(a).length ||
   solvedIn(b) - solvedIn(a) ||
+  Number(b.lessons.length > 0) - Number(a.lessons.length > 0) ||
   Date.parse(b.result.saved) - Date.parse(a.result.saved);
 
 /** The reason why a file gives way to the same student's `best` one. */
@@ -69,11 +80,12 @@ function reasonAgainst(other: Submission, best: Submission): Reason {
   if (lessons.length > 0) return { key: "other-work", counted, lessons };
   if (JSON.stringify(result) === JSON.stringify(best.result))
     return { key: "duplicate", name: result.name, counted };
+  if (result.labs) return { key: "several-files", name: result.name, counted };
   const isOlder = Date.parse(result.saved) < Date.parse(best.result.saved);
   return { key: isOlder ? "replaced" : "less-complete", name: result.name, counted };
 }
 
-/** A file counts if all its known lessons are assigned. Of a student's files, the one with the most progress counts. */
+/** A file counts if all its known lessons and labs are assigned. Of a student's files, the one with the most progress counts. */
 export function reportOf(
   files: readonly ResultFile[],
   assignment: readonly string[],
@@ -87,23 +99,26 @@ export function reportOf(
       continue;
     }
     const lessons = content.lessons.filter(({ id }) => isKnown(id));
-    if (lessons.length > 0 && lessons.every(({ id }) => assignment.includes(id)))
+    const known = idsOf(content).filter(isKnown);
+    if (known.length > 0 && known.every((id) => assignment.includes(id)))
       candidates.push({ path, result: content, lessons });
     else problems.push({ path, key: "other-assignment", name: content.name, lessons: idsOf(content) });
   }
-  const results: Result[] = [];
-  for (const same of groupByStudent(candidates)) {
+  const results: Result<unknown>[] = [];
+  const students = groupByStudent(candidates);
+  for (const same of students) {
     const [best, ...others] = same.toSorted(byProgress);
     if (best === undefined) continue;
     results.push(best.result);
     const ids = idsOf(best.result);
     const unknown = ids.filter((id) => !isKnown(id));
-    const missing = assignment.filter((id) => !ids.includes(id));
+    const labs = new Set(same.flatMap(({ result }) => labsOf(result)));
+    const missing = assignment.filter((id) => !(labIdOf(id) === undefined ? ids.includes(id) : labs.has(id)));
     if (unknown.length > 0) problems.push({ path: best.path, key: "unknown-lessons", lessons: unknown });
     if (missing.length > 0) problems.push({ path: best.path, key: "missing-lessons", lessons: missing });
     for (const other of others) problems.push({ path: other.path, ...reasonAgainst(other, best) });
   }
-  return { results, problems };
+  return { results, students, problems };
 }
 
 export interface QuestionTotals extends Totals {
@@ -116,7 +131,7 @@ export interface QuestionTotals extends Totals {
 
 /** One row for each question of a lesson that has a correct answer. */
 export function questionTotalsOf(
-  results: readonly Result[],
+  results: readonly Result<unknown>[],
   id: string,
   { steps }: Lesson,
 ): QuestionTotals[] {

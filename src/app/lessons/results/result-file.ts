@@ -17,14 +17,14 @@ export interface ResultLesson extends LessonRecord {
   readonly done: boolean;
 }
 
-export interface Result {
+export interface Result<Work = ResultLab> {
   readonly name: string;
   /** The time at which the student saved the file, in ISO 8601. */
   readonly saved: string;
   /** All lessons of the assignment, in its order. */
   readonly lessons: readonly ResultLesson[];
   /** Absent if there are none. */
-  readonly labs?: readonly ResultLab[];
+  readonly labs?: readonly Work[];
 }
 
 export type ResultError =

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { fc } from "../../../testing/harness/property";
 import { asText, toCsv } from "./csv";
-import { assignmentsIn, reportOf } from "./report";
+import { assignmentsIn, reportOf, type ResultFile } from "./report";
 import { readResult, resultLessonsOf, writeResult, type Result } from "./result-file";
 
 const FORMAT_1 = readFileSync(new URL("testdata/format-1.json", import.meta.url), "utf8");
@@ -47,7 +47,7 @@ describe("a result file", () => {
         const text = JSON.stringify(JSON.parse(FORMAT_1), (key, old: unknown) =>
           key === member ? value : old,
         );
-        const content = readResult(text);
+        const content = readResult(text) as ResultFile["content"];
         const { results, problems } = reportOf(
           [{ path: "a", content }],
           ["01-want-three-have-three"],
@@ -72,7 +72,7 @@ describe("a report", () => {
     file("bob old", "bob", ["a", "b"]),
     file("bob new", "Bob", ["b", "a"], 2),
     file("cy", "Cy", ["a", "gone", "b"]),
-    { path: "broken", content: readResult("") },
+    { path: "broken", content: { key: "damaged" } as const },
   ];
 
   it("takes the most frequent assignment first", () =>
@@ -84,7 +84,7 @@ describe("a report", () => {
   it("counts a file with some of the lessons, with a note", () => {
     const both = [file("part", "Al", ["a"]), file("all", "Bo", ["a", "b"])];
     expect(assignmentsIn(both, isKnown)[0]).toEqual(["a", "b"]);
-    expect(reportOf(both, ["a", "b"], isKnown)).toEqual({
+    expect(reportOf(both, ["a", "b"], isKnown)).toMatchObject({
       results: both.map(({ content }) => content),
       problems: [{ path: "part", key: "missing-lessons", lessons: ["b"] }],
     });
@@ -92,7 +92,7 @@ describe("a report", () => {
 
   it("does not prefer a file for its work on lessons that are not counted", () => {
     const all = [file("gone", "Tom", ["a", "gone"], 2, ["gone"]), file("a", "Tom", ["a"], 1, ["a"])];
-    expect(reportOf(all, ["a"], isKnown)).toEqual({
+    expect(reportOf(all, ["a"], isKnown)).toMatchObject({
       results: [all[1]?.content],
       problems: [{ path: "gone", key: "less-complete", name: "Tom", counted: "a" }],
     });
@@ -105,7 +105,7 @@ describe("a report", () => {
       file("empty", "Tom", ids, 2),
       file("c", "Tom", ids, 3, ["c"]),
     ];
-    expect(reportOf(all, ids, isKnown)).toEqual({
+    expect(reportOf(all, ids, isKnown)).toMatchObject({
       results: [all[0]?.content],
       problems: [
         { path: "c", key: "other-work", counted: "full", lessons: ["c"] },

@@ -1,10 +1,18 @@
 /** Groups result files by student. */
 import { groupBy } from "../../../shared/data/group-by";
+import type { ManifestFile } from "../../../shared/contracts/manifests";
+import type { ResultLab } from "./lab-record";
 import type { Result, ResultLesson } from "./result-file";
+
+/** Its files stay outside the page's memory until they are tested or shown. */
+export interface HandedInLab extends Omit<ResultLab, "files"> {
+  readonly filesHash: string;
+  readonly readFiles: () => Promise<readonly ManifestFile[]>;
+}
 
 export interface Submission {
   readonly path: string;
-  readonly result: Result;
+  readonly result: Result<HandedInLab>;
   /** The result's lessons that count, which are those that this version has. */
   readonly lessons: readonly ResultLesson[];
 }

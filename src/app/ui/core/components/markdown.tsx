@@ -38,9 +38,9 @@ const renderChildren = (
 ): ReactNode =>
   tokens.length > 0 ? renderTokens(tokens, renderText) : renderText(withUnbrokenUnits(decodeEntities(text)));
 
-/** Allows only HTTP and HTTPS links, and those to a lesson of this page. */
+/** Allows only HTTP and HTTPS links, and those to a lesson or a lab of this page. */
 const isSafe = (address: string): boolean =>
-  /^https?:\/\/|^\.\/\?lesson=[\w-]+(?:&lang=\w+)?$/i.test(address);
+  /^https?:\/\/|^\.\/\?(?:lesson|lab)=[\w-]+(?:&lang=\w+)?$/i.test(address);
 
 /** The page on which links open their lessons, if it is not this one. */
 export const LinkBase = createContext<string | undefined>(undefined);

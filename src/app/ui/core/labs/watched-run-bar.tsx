@@ -11,7 +11,7 @@ export function WatchedRunBar(): ReactNode {
   const words = labMessages();
   useRestoreFocus();
   if (!watched) return null;
-  const { lab, run, owner } = watched;
+  const { lab, run, owner, backLabel = words.toCluster } = watched;
   return (
     <section
       className="flex flex-none items-center justify-between gap-2 border-b border-line px-3 py-1.5 text-[15px]"
@@ -27,7 +27,7 @@ export function WatchedRunBar(): ReactNode {
         data-action="back-to-my-cluster"
         onClick={() => attempt(words.toCluster, returnToOwnCluster())}
       >
-        {words.toCluster}
+        {backLabel}
       </Button>
     </section>
   );

@@ -20,6 +20,8 @@ import { workerExecutor } from "./worker-executor";
 export interface WatchOptions {
   /** The student, if the files are not the user's own. */
   readonly owner?: string;
+  /** Names the button that leads back, if that leads further than to the user's cluster. */
+  readonly backLabel?: string;
   /** Called when the user's cluster is back. */
   readonly onReturn?: () => void;
 }

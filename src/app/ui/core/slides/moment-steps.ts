@@ -1,5 +1,11 @@
 /** Lists and shows the steps of the open moment, for the page and the export's frame. Import this lazily. */
-import type { SlideCode, SlideText, StepBody } from "../../../../shared/contracts/slides";
+import { labIdsIn } from "../../../../shared/contracts/assignment";
+import {
+  linkedHomework,
+  type SlideCode,
+  type SlideText,
+  type StepBody,
+} from "../../../../shared/contracts/slides";
 import { imageIdsIn } from "../../../../shared/text/image-references";
 import { formatCaption } from "../../../i18n/captions";
 import { moveMessages } from "../../../i18n/moves";
@@ -168,6 +174,7 @@ export function slideOf(
   const compared = steps.slice(0, step).findLast((one) => pictureOf(one) === pictureOf(shown)) ?? previous;
   const problems = [...(moment.problems ?? []), ...missingSteps(moment, steps).map(({ message }) => message)];
   const body = shown?.stepBody ?? moment.body;
+  const [lab] = !body && step === steps.length - 1 ? labIdsIn(linkedHomework(moment.prose)) : [];
   return {
     ...position,
     title: shown?.stepBody?.title ?? moment.title,
@@ -190,6 +197,7 @@ export function slideOf(
     hasSelection: shown?.view.selected ? true : undefined,
     isRecorded: moment.plays !== undefined,
     body,
+    ...(lab !== undefined && { lab }),
     ...(moment.images && { images: imageIdsIn(body?.markdown ?? "", moment.images) }),
     problems: problems.length > 0 ? problems : undefined,
     code: shown && codeOf(moment, shown, previous),

@@ -1,26 +1,36 @@
-/** A student's homework: the assigned lessons, and the form that saves the result file. */
+/** A student's homework: the assigned lessons and labs, and the form that saves the result file. */
 import type { ReactNode } from "react";
 import { learningMessages } from "../../../i18n/learning";
+import { labIdOf, labIdsIn, lessonIdsIn } from "../../../../shared/contracts/assignment";
+import { isLabDone } from "../../../lessons/results/lab-record";
 import { Button } from "../../core/components/button";
-import { ALL_LESSONS, HOMEWORK, lessonsOf } from "./catalog";
+import { labRecordOf, useLabProgress } from "../../core/labs/lab-progress";
+import { ALL_LESSONS, findLesson, HOMEWORK } from "./catalog";
 import { continuationOf } from "./continuation";
+import { LabEntry } from "./lab-entries";
 import { LessonEntry } from "./lesson-card";
 import { ContinueButton } from "./lesson-list";
-import { assignmentFromUrl } from "./lesson-url";
+import { assignmentFromUrl, isAssignable } from "./lesson-url";
 import { lessonMessages } from "./messages";
 import { selectCourse } from "./player-state";
 import { useProgress } from "./progress";
 import { ResultForm } from "./result-form";
 
 export function Assignment(): ReactNode {
-  const { assignment: words, lessonsDone } = learningMessages();
+  const { assignment: words, lessonsDone, labsDone } = learningMessages();
   const progress = useProgress();
   const { done, place } = progress;
   const link = assignmentFromUrl();
   // A link without lessons must not show an earlier assignment as its own.
-  const lessons = link?.ids.length === 0 ? [] : lessonsOf(HOMEWORK);
+  const ids = link?.ids.length === 0 ? [] : progress.assignment.filter(isAssignable);
   const unknown = link?.unknown ?? [];
-  const ids = lessons.map(({ id }) => id);
+  const [lessons, labs] = [lessonIdsIn(ids), labIdsIn(ids)];
+  const labProgress = useLabProgress();
+  const counts = [
+    lessons.length > 0 && lessonsDone(lessons.filter((id) => done.includes(id)).length, lessons.length),
+    labs.length > 0 &&
+      labsDone(labs.filter((id) => isLabDone(labRecordOf(id, labProgress))).length, labs.length),
+  ];
   const next = continuationOf({ ...progress, course: HOMEWORK });
   const isBegun = next?.course === HOMEWORK && next.id === place?.id;
   return (
@@ -34,11 +44,16 @@ export function Assignment(): ReactNode {
         <>
           <p>{words.intro}</p>
           {next && isBegun && <ContinueButton next={next} />}
-          <h3>{lessonsDone(ids.filter((id) => done.includes(id)).length, ids.length)}</h3>
+          <h3>{counts.filter(Boolean).join(" · ")}</h3>
           <ol className="grid gap-2" data-lessons>
-            {lessons.map((entry) => (
-              <LessonEntry key={entry.id} entry={entry} course={HOMEWORK} />
-            ))}
+            {ids.map((id) => {
+              const entry = findLesson(id);
+              return entry ? (
+                <LessonEntry key={id} entry={entry} course={HOMEWORK} />
+              ) : (
+                <LabEntry key={id} id={labIdOf(id) ?? id} />
+              );
+            })}
           </ol>
           <ResultForm items={ids} />
         </>

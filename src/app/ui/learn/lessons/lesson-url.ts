@@ -1,4 +1,6 @@
 /** Keeps the current lesson and step in the URL, so that a reload resumes there, including during a class. */
+import { findLab } from "../../../lessons/labs/labs";
+import { labIdOf } from "../../../../shared/contracts/assignment";
 import { LESSON_PARAMS, setAddress } from "../../core/navigation/address";
 import { usePlayer, type PlayerState } from "./player-state";
 import { allLessons, defaultCourseOf, findLesson, numberOf } from "./catalog";
@@ -19,12 +21,16 @@ function updateUrl({ playing, step, course }: PlayerState): void {
 const toId = (name: string): string =>
   allLessons().find((entry) => numberOf(entry) === Number(name))?.id ?? name;
 
-/** The lessons of a homework link (`?assign=ID,NUMBER`), and its ids that name no lesson. */
+/** True for a built-in lesson or lab. */
+export const isAssignable = (item: string): boolean =>
+  (findLab(labIdOf(item)) ?? findLesson(item)) !== undefined;
+
+/** The lessons and labs of a homework link (`?assign=ID,NUMBER,lab:ID`), and its names that mean neither. */
 export function assignmentFromUrl(): { readonly ids: string[]; readonly unknown: string[] } | undefined {
   const list = new URLSearchParams(globalThis.location?.search).get("assign");
   if (list === null) return undefined;
   const ids = [...new Set(list.split(/[\s,]+/).map(toId))].filter((id) => id !== "");
-  return { ids: ids.filter(findLesson), unknown: ids.filter((id) => !findLesson(id)) };
+  return { ids: ids.filter(isAssignable), unknown: ids.filter((id) => !isAssignable(id)) };
 }
 
 /** @returns a function that unsubscribes */

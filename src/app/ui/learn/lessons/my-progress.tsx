@@ -1,14 +1,18 @@
-/** The dialog "My progress": the learner's lessons, and the questions that they got wrong. */
+/** The dialog "My progress": the learner's lessons and labs, and the questions that they got wrong. */
 import { useState, type ReactNode } from "react";
 import { own } from "../../../../shared/data/own";
 import { dayOf, learningMessages } from "../../../i18n/learning";
+import { LABS } from "../../../lessons/labs/labs";
+import { isLabDone } from "../../../lessons/results/lab-record";
 import { totalsOf } from "../../../lessons/results/record";
 import { Button } from "../../core/components/button";
 import { ModalDialog } from "../../core/components/dialog";
 import { Table } from "../../core/components/table";
+import { labRecordOf, useLabProgress } from "../../core/labs/lab-progress";
 import { requestLesson } from "../../core/navigation/lesson-request";
 import { closeLayer } from "../../core/navigation/navigation";
 import { ALL_LESSONS, courseTitle, defaultCourseOf, findLesson, lessonsOf } from "./catalog";
+import { LabTable } from "./lab-entries";
 import { lessonMessages } from "./messages";
 import { plainTextOf } from "./plain-text";
 import { PrintButton, Printout } from "./print-button";
@@ -74,6 +78,7 @@ function LessonTable({ rows }: Pick<ReportProps, "rows">): ReactNode {
     columns.right,
     columns.shown,
   ];
+  if (rows.length === 0) return null;
   return <Table label={progress.title} head={head} rows={rows} className="[&_td]:whitespace-nowrap" />;
 }
 
@@ -90,6 +95,7 @@ function PrintedReport({ summary, rows, missed }: ReportProps): ReactNode {
       <p className="mb-2">{summary}</p>
       <div className="text-[8pt] [&_:is(th,td)]:py-[0.5pt]!">
         <LessonTable rows={rows} />
+        <LabTable />
       </div>
       {missed.length > 0 && <h2>{words.missed}</h2>}
       <ul className="columns-2 text-[8pt]">
@@ -155,13 +161,15 @@ function ClearButton(): ReactNode {
 
 export function MyProgress(): ReactNode {
   const progress = useProgress();
-  const { progress: words, lessonsDone } = learningMessages();
+  const { progress: words, lessonsDone, labsDone } = learningMessages();
   const rows = progressRows(progress);
   const missed = missedQuestions(progress);
   const { right, guesses, shown } = totalsOf(Object.values(progress.records).flatMap(({ steps }) => steps));
   const finished = lessonsDone(progress.done.filter(findLesson).length, lessonsOf(ALL_LESSONS).length);
-  const summary = `${finished} · ${words.totals(right, guesses, shown)}`;
-  const hasRows = rows.length > 0;
+  const labProgress = useLabProgress();
+  const labs = labsDone(LABS.filter(({ id }) => isLabDone(labRecordOf(id, labProgress))).length, LABS.length);
+  const summary = [finished, labs, words.totals(right, guesses, shown)].join(" · ");
+  const hasRows = rows.length + labProgress.records.length > 0;
   return (
     <ModalDialog
       title={words.title}
@@ -172,7 +180,8 @@ export function MyProgress(): ReactNode {
     >
       <StorageWarning />
       <p role="status">{hasRows ? summary : words.empty}</p>
-      {hasRows && <LessonTable rows={rows} />}
+      <LessonTable rows={rows} />
+      <LabTable />
       {missed.length > 0 && <MissedList missed={missed} />}
       <p className="text-mut">{words.stored}</p>
       {hasRows && <ClearButton />}

@@ -1,8 +1,8 @@
 /** Asks for the student's name, and saves the result file. */
 import { useEffect, useRef, useState, type FormEvent, type ReactNode } from "react";
 import { learningMessages } from "../../../i18n/learning";
-import { itemOfLab, labIdsIn, lessonIdsIn } from "../../../lessons/results/assignment";
-import type { LabWork } from "../../../lessons/results/lab-record";
+import { itemOfLab, labIdsIn, lessonIdsIn } from "../../../../shared/contracts/assignment";
+import { isLabDone, type LabWork } from "../../../lessons/results/lab-record";
 import { cleanName, MAX_NAME_LENGTH } from "../../../lessons/results/result-file";
 import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
@@ -27,7 +27,7 @@ export function ResultForm({ items, getWork }: ResultFormProps): ReactNode {
   const words = learningMessages().assignment;
   const [lessons, labs] = [lessonIdsIn(items), labIdsIn(items)];
   const areLessonsDone = useProgress(({ done }) => lessons.every((id) => done.includes(id)));
-  const areLabsDone = useLabProgress((state) => labs.every((id) => labRecordOf(id, state)?.finished));
+  const areLabsDone = useLabProgress((state) => labs.every((id) => isLabDone(labRecordOf(id, state))));
   const isComplete = areLessonsDone && areLabsDone;
   const [typed, setTyped] = useState("");
   const [status, setStatus] = useState<{ readonly file: string } | "no-name">();
@@ -96,7 +96,7 @@ export function SaveResultButton({ getWork }: OpenLabProps): ReactNode {
         <ModalDialog
           title={words.save}
           onClose={() => setItems(undefined)}
-          className="top-[6%] flex max-h-[88%] w-[460px] flex-col gap-3 p-6 phone:p-4"
+          className="top-[6%] flex max-h-[88%] w-[420px] flex-col gap-3 p-6 phone:p-4"
         >
           <ResultForm items={items} getWork={getWork} />
         </ModalDialog>

@@ -1,12 +1,23 @@
 /** Collects a student's work into a result file. */
 import { MAX_RESULT_BYTES, RESULT_ENDING } from "../../../../shared/contracts/result-kind";
 import { learningMessages } from "../../../i18n/learning";
-import { labIdsIn, lessonIdsIn } from "../../../lessons/results/assignment";
+import { labIdsIn, lessonIdsIn } from "../../../../shared/contracts/assignment";
 import { resultLabOf, type LabWork } from "../../../lessons/results/lab-record";
 import { resultLessonsOf, writeResult } from "../../../lessons/results/result-file";
 import { download, fileName } from "../../core/components/download";
 import { labRecordOf } from "../../core/labs/lab-progress";
 import { useProgress } from "./progress";
+
+/** A lab that the student has never opened has no files. */
+async function storedWork(id: string): Promise<LabWork> {
+  const [{ loadLab }, { readLabFiles }] = await Promise.all([
+    import("../../core/labs/lab-source"),
+    import("../../core/labs/lab-folder"),
+  ]);
+  const [loaded, files = []] = await Promise.all([loadLab(id), readLabFiles(id)]);
+  if (!loaded) throw new Error(learningMessages().assignment.unknown(id));
+  return { id, lab: loaded.lab, files };
+}
 
 /**
  * @param items the lessons and labs to hand in
@@ -15,7 +26,9 @@ import { useProgress } from "./progress";
  */
 export async function saveResult(name: string, items: readonly string[], open?: LabWork): Promise<string> {
   const { done, records } = useProgress.getState();
-  const works = await Promise.resolve(labIdsIn(items).flatMap((id) => (id === open?.id ? [open] : [])));
+  const works = await Promise.all(
+    labIdsIn(items).map(async (id) => (id === open?.id ? open : storedWork(id))),
+  );
   const text = writeResult({
     name,
     saved: new Date().toISOString(),

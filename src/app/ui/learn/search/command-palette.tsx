@@ -20,7 +20,7 @@ import { useContentIndex } from "./use-content-index";
 
 function choose(result: SearchResult, isByKey: boolean): void {
   closeLayer("palette");
-  if (result.kind === "lesson") openLessonResult(result);
+  if (result.kind === "lesson" || result.kind === "lab") openLessonResult(result);
   else if (result.kind === "term") openGlossaryTerm(result.entry.name);
   else if (result.kind === "object") inspect(result.entity);
   else if (isByKey && result.needsConfirmation)
@@ -29,7 +29,8 @@ function choose(result: SearchResult, isByKey: boolean): void {
 }
 
 function RowText({ result }: { readonly result: SearchResult }): ReactNode {
-  if (result.kind === "lesson" || result.kind === "term") return <ResultText result={result} />;
+  if (result.kind === "lesson" || result.kind === "lab" || result.kind === "term")
+    return <ResultText result={result} />;
   if (result.kind === "object")
     return (
       <>
@@ -50,12 +51,11 @@ function RowText({ result }: { readonly result: SearchResult }): ReactNode {
   );
 }
 
-const titleOf = (result: SearchResult): string =>
-  result.kind === "lesson"
-    ? result.entry.lesson.title
-    : result.kind === "term"
-      ? result.entry.name
-      : result.label;
+function titleOf(result: SearchResult): string {
+  if (result.kind === "lesson") return result.entry.lesson.title;
+  if (result.kind === "lab") return result.title;
+  return result.kind === "term" ? result.entry.name : result.label;
+}
 
 const valueOf = (result: SearchResult): string => `${titleOf(result)} ${result.id}`.trim();
 

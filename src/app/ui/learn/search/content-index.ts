@@ -1,4 +1,4 @@
-/** Searches the lessons, the articles' sections that link to them, and the glossary. */
+/** Searches the lessons, the articles' sections that link to them, the labs, and the glossary. */
 import { groupBy } from "../../../../shared/data/group-by";
 import type { Entry, Word } from "../../../i18n/en/glossary";
 import { lessonKeywords as germanKeywords } from "../../../i18n/de/lesson-keywords";
@@ -15,6 +15,7 @@ import {
   titleTextOf,
   type CatalogLesson,
 } from "../lessons/catalog";
+import { LabIndex, loadBuiltInLabs, type LabResult } from "./lab-index";
 import { excerptsOfSection, passagesOf, type Excerpt, type Passage } from "./passages";
 import { forEachInSlices } from "../../core/scheduling/slices";
 import { TextIndex } from "./text-index";
@@ -38,7 +39,7 @@ export interface LessonResult {
   readonly isExact: boolean;
 }
 
-export type ContentResult = TermResult | LessonResult;
+export type ContentResult = TermResult | LessonResult | LabResult;
 
 const MAX_LESSONS = 8;
 const MAX_TERMS = 5;
@@ -103,13 +104,18 @@ export class ContentIndex {
   readonly #vocabulary = new Vocabulary();
   readonly #terms = new TextIndex<readonly [Word, Entry]>(this.#vocabulary);
   readonly #lessons = new TextIndex<CatalogLesson>(this.#vocabulary);
+  readonly #labs = new LabIndex(this.#vocabulary);
   readonly #passages = new TextIndex<readonly [CatalogLesson, Excerpt]>(undefined, DEFINITION_BONUS);
 
   /** @param language the page's language */
   static async of(language: Language): Promise<ContentIndex> {
     const lessons = allLessons();
     const index = new ContentIndex();
-    const [glossary, articles] = await Promise.all([loadGlossary(language), loadLinkedArticles(language)]);
+    const [glossary, articles, labs] = await Promise.all([
+      loadGlossary(language),
+      loadLinkedArticles(language),
+      loadBuiltInLabs(),
+    ]);
     const terms = entriesOf(glossary);
     const sections: ArticleSection[] = [];
     const addLesson = (entry: CatalogLesson): void =>
@@ -125,6 +131,7 @@ export class ContentIndex {
       ...terms.map((term) => () => index.#terms.add(term, namesOf(term[1]).join(" "), term[1].text)),
       ...articles.map((parse) => () => sections.push(...parse())),
       ...lessons.map((entry) => () => addLesson(entry)),
+      ...labs.map((lab) => () => index.#labs.add(lab)),
     ];
     await forEachInSlices(jobs, (job) => job());
     return index;
@@ -154,13 +161,17 @@ export class ContentIndex {
     return this.#vocabulary.resolve(word, { completes: false, synonyms: true });
   }
 
-  /** True if no lesson or term has the word, nor a completion, correction or synonym of it. */
+  /** True if no lesson, lab or term has the word, nor a completion, correction or synonym of it. */
   lacks(word: string): boolean {
     const query = this.#resolve(word);
-    return query.length > 0 && this.#lessons.search(query).size + this.#terms.search(query).size === 0;
+    return (
+      query.length > 0 &&
+      this.#lessons.search(query).size + this.#terms.search(query).size === 0 &&
+      !this.#labs.has(query)
+    );
   }
 
-  /** Definitions of the typed name come first, then the best lessons, related terms and further lessons. */
+  /** Definitions of the typed name come first, then the best lessons, related terms, labs and further lessons. */
   search(words: readonly string[]): readonly ContentResult[] {
     const query = keywordsOf(words).flatMap((word) => this.#resolve(word));
     const key = nameKeyOf(query.map(({ word }) => word));
@@ -185,6 +196,7 @@ export class ContentIndex {
       ...exact.toSorted(byScore).map(([result]) => result),
       ...lessons.slice(0, LESSONS_BEFORE_TERMS),
       ...best(related, MAX_TERMS),
+      ...this.#labs.search(query, isTyped),
       ...lessons.slice(LESSONS_BEFORE_TERMS),
     ];
   }

@@ -1,19 +1,24 @@
-/** Renders the lessons and terms that a search has found. */
+/** Renders the lessons, labs and terms that a search has found. */
 import { useMemo, type ReactNode } from "react";
 import { searchMessages } from "../../../i18n/search";
 import { text } from "../../../i18n/text";
 import { Card } from "../../core/components/card";
+import { openLab } from "../../core/labs/open-lab";
 import { followsClass } from "../../core/session/classes";
 import { requestLesson } from "../../core/navigation/lesson-request";
 import type { ContentResult, LessonResult } from "./content-index";
+import type { LabResult } from "./lab-index";
 import { search, unmatchedNotice } from "./search";
 import { useContentIndex } from "./use-content-index";
 
-export const openLessonResult = ({ id, passage }: LessonResult): void =>
-  requestLesson({ id, step: passage?.step ?? 0 });
+export const openLessonResult = (result: LessonResult | LabResult): void =>
+  result.kind === "lab"
+    ? openLab(result.id, result.task?.id)
+    : requestLesson({ id: result.id, step: result.passage?.step ?? 0 });
 
-/** A student who follows a class cannot open lessons. */
-export const canOpen = ({ kind }: { readonly kind: string }): boolean => kind !== "lesson" || !followsClass();
+/** A student who follows a class cannot open lessons or labs. */
+export const canOpen = ({ kind }: { readonly kind: string }): boolean =>
+  (kind !== "lesson" && kind !== "lab") || !followsClass();
 
 /** A result's title, and below it the sentence that answers the query. */
 export function ResultText({ result }: { readonly result: ContentResult }): ReactNode {
@@ -26,6 +31,18 @@ export function ResultText({ result }: { readonly result: ContentResult }): Reac
           {text.help.words}: {result.entry.name}
         </span>
         <span className={quote}>{result.entry.text}</span>
+      </>
+    );
+  if (result.kind === "lab")
+    return (
+      <>
+        <span className="font-semibold">
+          {words.lab}: {result.title}
+        </span>
+        <span className={quote}>
+          {result.task && <b className="font-medium">{result.task.title}: </b>}
+          {result.quote}
+        </span>
       </>
     );
   const { passage, entry } = result;
@@ -58,7 +75,7 @@ export function useContentSearch(query: string, isNeeded: boolean): ContentSearc
   const results = useMemo(
     () =>
       search(query, index ?? undefined)
-        .filter((result) => result.kind === "lesson" || result.kind === "term")
+        .filter((result) => result.kind === "lesson" || result.kind === "lab" || result.kind === "term")
         .filter(canOpen),
     [query, index],
   );
@@ -72,14 +89,14 @@ export function useContentSearch(query: string, isNeeded: boolean): ContentSearc
   };
 }
 
-/** Lessons are buttons that open their step. */
+/** Lessons and labs are buttons that open their step or task. */
 export function ResultList({ results }: { readonly results: readonly ContentResult[] }): ReactNode {
   const row = "grid w-full grid-cols-[1fr_auto] items-baseline gap-x-2.5 gap-y-0.5 px-3 py-2.5 text-left";
   return (
     <ol className="grid gap-2" data-search-results>
       {results.map((result) => (
         <li key={`${result.kind} ${result.id}`} data-result={result.kind}>
-          {result.kind === "lesson" ? (
+          {result.kind !== "term" ? (
             <Card
               as="button"
               type="button"

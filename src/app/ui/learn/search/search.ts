@@ -1,4 +1,4 @@
-/** The one ranking of lessons, glossary terms, actions and objects. */
+/** The one ranking of lessons, labs, glossary terms, actions and objects. */
 import { searchMessages } from "../../../i18n/search";
 import type { Language } from "../../../i18n/text";
 import { useLanguage } from "../../core/actions/language";
@@ -73,6 +73,8 @@ export interface PublicResult {
   readonly id: string;
   /** For a lesson, the step to open. It counts from 1, as in an address. */
   readonly step?: number;
+  /** For a lab, the id of the task to open, if one matches best. */
+  readonly task?: string;
 }
 
 export async function publicSearch(text: unknown): Promise<readonly PublicResult[]> {
@@ -81,6 +83,7 @@ export async function publicSearch(text: unknown): Promise<readonly PublicResult
   const [content] = await Promise.all([loadContentIndex(), commands.addAllObjects()]);
   return search(text, content, commands).map((result) => {
     const { kind, id } = result;
+    if (kind === "lab") return { kind, id, ...(result.task && { task: result.task.id }) };
     return kind === "lesson" ? { kind, id, step: (result.passage?.step ?? 0) + 1 } : { kind, id: id.trim() };
   });
 }

@@ -94,6 +94,7 @@ export function publishSlide(): void {
   const [own, ...later] = drawn.steps.slice(step);
   // The slide has shown these values, so it goes on showing them.
   const secrets = prepared.point?.filter(({ kind }) => kind === "secret") ?? [];
+  const hasLinks = (prepared.body ?? prepared.lab) !== undefined;
   const slide = {
     ...prepared,
     ...(own &&
@@ -102,8 +103,8 @@ export function publishSlide(): void {
     isEnd: step === drawn.steps.length - 1 && !slideAt(1),
     // A text step gives way to the cluster that the teacher acts on.
     ...(isInterrupted && !shown.body && { body: undefined }),
-    ...(prepared.body && hostedPage() && { hostedAt: hostedPage() }),
-    ...(prepared.body && offer && { classAt: offer.address }),
+    ...(hasLinks && hostedPage() && { hostedAt: hostedPage() }),
+    ...(hasLinks && offer && { classAt: offer.address }),
     ...(isInterrupted && { isInterrupted, isRecorded: false, elapsed: 0 }),
     // YAML follows the cluster, but a command's output belongs to the step.
     ...(isInterrupted && prepared.code?.kind === "command" && { code: undefined }),

@@ -1,19 +1,17 @@
-/** Lets a teacher tick lessons, and shows the link that assigns them. */
+/** Lets a teacher tick lessons and labs, and shows the link that assigns them. */
 import { useState, type ReactNode } from "react";
+import { homeworkLabMessages } from "../../../i18n/homework-labs";
+import { labMessages } from "../../../i18n/labs";
 import { learningMessages } from "../../../i18n/learning";
-import { text } from "../../../i18n/text";
+import { LABS } from "../../../lessons/labs/labs";
+import { itemOfLab, labIdsIn } from "../../../../shared/contracts/assignment";
 import { HostedPageField } from "../../core/components/hosted-page-field";
-import {
-  hostedPage,
-  hostedPageEntered,
-  needsHostedPage,
-  thisPage,
-  useHostedAddress,
-} from "../../core/settings/hosted-page";
+import { hostedPage, hostedPageEntered, needsHostedPage } from "../../core/settings/hosted-page";
 import { useLanguage } from "../../core/actions/language";
 import { Button } from "../../core/components/button";
-import { copyText } from "../../core/components/copy-text";
-import { Checkbox, Field, Input } from "../../core/components/field";
+import { Checkbox, Field } from "../../core/components/field";
+import { labTitle } from "../../core/labs/lab-title";
+import { useLabs } from "../../core/labs/use-labs";
 import {
   ALL_LESSONS,
   courseTitle,
@@ -23,47 +21,54 @@ import {
   partTitle,
 } from "../../learn/lessons/catalog";
 import { CourseSelect } from "../../learn/lessons/course-select";
+import { isAssignable } from "../../learn/lessons/lesson-url";
 import { lessonMessages } from "../../learn/lessons/messages";
-import { isLoopbackUrl } from "../../core/navigation/address";
 import { tickLessons, useHomework } from "./homework-store";
+import { OwnLabLinks } from "./own-lab-links";
+import { StudentLink } from "./student-link";
 import { titlesOf } from "./tables";
 
-function AssignmentLink({ ids }: { readonly ids: readonly string[] }): ReactNode {
-  const words = learningMessages().homework;
-  const language = useLanguage((state) => state.language);
-  // The rest of the page's address may contain a session or a key.
-  const query = `?assign=${ids.join(",")}${language === "en" ? "" : `&lang=${language}`}`;
-  const hosted = useHostedAddress();
-  const link = ((needsHostedPage() && hosted) || thisPage()) + query;
-  const [outcome, setOutcome] = useState<readonly [link: string, message: string]>();
-  const toClipboard = (): void =>
-    void copyText(link).then(
-      () => setOutcome([link, words.copied]),
-      () => setOutcome([link, lessonMessages().clipboardDenied]),
-    );
+interface ItemProps {
+  readonly item: string;
+  readonly title: string;
+  readonly minutes: number | undefined;
+}
+
+function ItemBox({ item, title, minutes }: ItemProps): ReactNode {
+  const ticked = useHomework((state) => state.ticked);
   return (
-    <>
-      {needsHostedPage() && <HostedPageField initial={hostedPage()} onEnter={hostedPageEntered} />}
-      <div className="flex flex-wrap items-end gap-2">
-        <Field label={words.link} layout="stacked" className="flex-[1_1_16em]">
-          <Input readOnly value={link} onFocus={({ target }) => target.select()} data-assignment-link />
-        </Field>
-        <Button tone="primary" onClick={toClipboard}>
-          {words.clipboard}
-        </Button>
-      </div>
-      <p role="status" className="text-mut">
-        {outcome?.[0] === link && outcome[1]} {isLoopbackUrl(link) && text.keep.onlyHere}
-      </p>
-    </>
+    <Field
+      layout="checkbox"
+      label={minutes === undefined ? title : `${title} · ${lessonMessages().minutes(minutes)}`}
+    >
+      <Checkbox
+        data-assign={item}
+        checked={ticked.includes(item)}
+        onChange={({ target }) =>
+          tickLessons(target.checked ? [...ticked, item] : ticked.filter((one) => one !== item))
+        }
+      />
+    </Field>
   );
 }
 
+const GROUP = "grid gap-x-6 pb-2 sm:grid-cols-2";
+
 export function AssignForm(): ReactNode {
   const words = learningMessages().homework;
-  const ticked = useHomework((state) => state.ticked);
+  const language = useLanguage((state) => state.language);
+  // Choosing the assignment of some results can tick a lab that is not built in.
+  const ticked = useHomework((state) => state.ticked).filter(isAssignable);
+  const hasOwnLab = useHomework(({ copies }) => copies.size > 0);
   const [course, setCourse] = useState(ALL_LESSONS);
-  const minutes = ticked.reduce((sum, id) => sum + (findLesson(id)?.lesson.minutes ?? 0), 0);
+  const labs = useLabs(LABS.map(({ id }) => id));
+  const tickedLabs = labIdsIn(ticked);
+  const minutes = [
+    ...ticked.map((id) => findLesson(id)?.lesson.minutes ?? 0),
+    ...tickedLabs.map((id) => labs.get(id)?.lab.minutes ?? 0),
+  ].reduce((sum, one) => sum + one, 0);
+  const chosen = words.chosen(ticked.length - tickedLabs.length, tickedLabs.length, minutes);
+  const query = `?assign=${ticked.join(",")}${language === "en" ? "" : `&lang=${language}`}`;
   return (
     <>
       <p className="text-mut">{words.assignHint}</p>
@@ -75,32 +80,31 @@ export function AssignForm(): ReactNode {
         <Button onClick={() => tickLessons([])}>{words.selectNone}</Button>
       </div>
       <div className="min-h-28 flex-1! overflow-auto rounded-lg border border-line px-3 py-1">
+        <fieldset className={GROUP}>
+          <legend className="py-1 font-semibold">{labMessages().labs}</legend>
+          {LABS.map(({ id }) => (
+            <ItemBox key={id} item={itemOfLab(id)} title={labTitle(id)} minutes={labs.get(id)?.lab.minutes} />
+          ))}
+          <p className="col-span-full text-mut">{homeworkLabMessages().ownHint}</p>
+        </fieldset>
         {partsOf(course).map(({ name, of }) => (
-          <fieldset key={name} className="grid gap-x-6 pb-2 sm:grid-cols-2">
+          <fieldset key={name} className={GROUP}>
             <legend className="py-1 font-semibold">{partTitle(course, name) || courseTitle(course)}</legend>
             {of.map(({ id, lesson }) => (
-              <Field
-                key={id}
-                layout="checkbox"
-                label={`${lesson.title} · ${lessonMessages().minutes(lesson.minutes)}`}
-              >
-                <Checkbox
-                  data-assign={id}
-                  checked={ticked.includes(id)}
-                  onChange={({ target }) =>
-                    tickLessons(target.checked ? [...ticked, id] : ticked.filter((one) => one !== id))
-                  }
-                />
-              </Field>
+              <ItemBox key={id} item={id} title={lesson.title} minutes={lesson.minutes} />
             ))}
           </fieldset>
         ))}
       </div>
       <p role="status" className="line-clamp-2">
-        <b>{ticked.length === 0 ? words.noneChosen : `${words.chosen(ticked.length, minutes)}: `}</b>
+        <b>{ticked.length === 0 ? words.noneChosen : `${chosen}: `}</b>
         {titlesOf(ticked)}
       </p>
-      {ticked.length > 0 && <AssignmentLink ids={ticked} />}
+      {(ticked.length > 0 || hasOwnLab) && needsHostedPage() && (
+        <HostedPageField initial={hostedPage()} onEnter={hostedPageEntered} />
+      )}
+      {ticked.length > 0 && <StudentLink label={words.link} ending={query} />}
+      <OwnLabLinks />
     </>
   );
 }

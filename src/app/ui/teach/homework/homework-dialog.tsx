@@ -1,4 +1,4 @@
-/** The teacher's dialog for setting lessons as homework, and for reading the results. */
+/** The teacher's dialog for setting lessons and labs as homework, and for reading the results. */
 import { useEffect, type ReactNode } from "react";
 import { learningMessages } from "../../../i18n/learning";
 import { ModalDialog } from "../../core/components/dialog";

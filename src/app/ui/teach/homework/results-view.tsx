@@ -2,17 +2,20 @@
 import { useDeferredValue, useMemo, useRef, type ReactNode } from "react";
 import { MAX_RESULT_FILES } from "../../../../shared/contracts/result-kind";
 import { learningMessages } from "../../../i18n/learning";
-import { toCsv } from "../../../lessons/results/csv";
+import { labIdOf, labIdsIn } from "../../../../shared/contracts/assignment";
 import { assignmentKeyOf, assignmentsIn, reportOf, type FileProblem } from "../../../lessons/results/report";
 import { Button } from "../../core/components/button";
-import { download, fileName } from "../../core/components/download";
 import { Field, Select } from "../../core/components/field";
 import { Table } from "../../core/components/table";
 import { findLesson } from "../../learn/lessons/catalog";
+import { FailureDialog } from "./failure-dialog";
 import { addFiles, removeFiles, tickLessons, useHomework } from "./homework-store";
+import { LabResults } from "./lab-results";
+import { TableHeading } from "./table-heading";
 import { problemText, questionTable, studentTable, titlesOf, type ResultTable } from "./tables";
 
-const isKnown = (id: string): boolean => findLesson(id) !== undefined;
+/** Any lab is, since the teacher may yet open a copy of it. */
+const isKnown = (id: string): boolean => labIdOf(id) !== undefined || findLesson(id) !== undefined;
 
 interface SectionProps {
   readonly of: "students" | "questions";
@@ -23,11 +26,6 @@ function TableSection({ of, table: { screen, file } }: SectionProps): ReactNode 
   const words = learningMessages().homework;
   const title = of === "students" ? words.byStudent : words.byQuestion;
   const [head = [], ...rows] = screen;
-  const save = (): void =>
-    download(
-      fileName(words.csvNames[of], "csv"),
-      new Blob([toCsv(file, words.csvSeparator)], { type: "text/csv" }),
-    );
   if (rows.length === 0) return null;
   const cells =
     of === "students"
@@ -35,12 +33,7 @@ function TableSection({ of, table: { screen, file } }: SectionProps): ReactNode 
       : "[&_td:nth-child(3)]:min-w-56 [&_td:nth-child(5)]:whitespace-nowrap";
   return (
     <section data-results={of}>
-      <div className="flex items-center justify-between gap-2">
-        <h3 className="text-[16px] font-semibold">{title}</h3>
-        <Button aria-description={title} onClick={save}>
-          {words.csv}
-        </Button>
-      </div>
+      <TableHeading title={title} name={words.csvNames[of]} csvRows={() => Promise.resolve(file)} />
       <Table label={title} head={head} rows={rows} className={`max-h-[50vh] ${cells}`} />
     </section>
   );
@@ -68,17 +61,21 @@ function Report(): ReactNode {
     useHomework((state) => state.files),
     [],
   );
-  const { assignments, results, problems, lessons } = useMemo(() => {
+  const { assignments, results, students, problems, lessons, labs } = useMemo(() => {
     // Without ticked lessons, the assignment is that of most files.
     const all = [ticked, ...assignmentsIn(files, isKnown)].filter((ids) => ids.length > 0);
     const [chosen = []] = all;
     return {
       assignments: all.filter((ids, i) => i === 0 || assignmentKeyOf(ids) !== assignmentKeyOf(chosen)),
       lessons: chosen.flatMap((id) => findLesson(id) ?? []),
+      labs: labIdsIn(chosen),
       ...reportOf(files, chosen, isKnown),
     };
   }, [files, ticked]);
+  // An own lab is named by the teacher's copy of it.
+  useHomework((state) => state.copies);
   if (files.length === 0) return null;
+  const hasLessons = results.length > 0 && lessons.length > 0;
   return (
     <>
       {assignments.length > 0 && (
@@ -100,22 +97,30 @@ function Report(): ReactNode {
         {words.counted(results.length, files.length)}
       </p>
       {problems.length > 0 && <Problems problems={problems} />}
-      {results.length > 0 && <TableSection of="students" table={studentTable(results, lessons)} />}
-      {results.length > 0 && <TableSection of="questions" table={questionTable(results, lessons)} />}
+      <LabResults ids={labs} students={students} />
+      {hasLessons && <TableSection of="students" table={studentTable(results, lessons)} />}
+      {hasLessons && <TableSection of="questions" table={questionTable(results, lessons)} />}
     </>
   );
 }
 
+function OpenedFailure(): ReactNode {
+  const failure = useHomework((state) => state.failure);
+  return failure && <FailureDialog {...failure} />;
+}
+
 export function ResultsView(): ReactNode {
   const words = learningMessages().homework;
-  const { files, reading, hasRefused } = useHomework();
+  const hasFiles = useHomework(({ files }) => files.length > 0);
+  const reading = useHomework((state) => state.reading);
+  const hasRefused = useHomework((state) => state.hasRefused);
   const picker = useRef<HTMLInputElement>(null);
   return (
     <>
       <div className="flex flex-wrap items-center gap-2">
         <p className="flex-[1_1_16em]">{reading > 0 ? words.reading : words.drop}</p>
         <Button onClick={() => picker.current?.click()}>{words.pick}</Button>
-        <Button aria-disabled={files.length === 0} onClick={removeFiles}>
+        <Button aria-disabled={!hasFiles} onClick={removeFiles}>
           {words.removeAll}
         </Button>
         <input
@@ -137,6 +142,7 @@ export function ResultsView(): ReactNode {
         </p>
       )}
       <Report />
+      <OpenedFailure />
     </>
   );
 }

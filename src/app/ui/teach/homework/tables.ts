@@ -1,14 +1,21 @@
 /** Builds the tables of results. A file has a column for each number, since a spreadsheet reads "2/3" as a date. */
 import { MAX_FILE_BYTES } from "../../../../shared/contracts/file-limit";
 import { MAX_RESULT_FILES } from "../../../../shared/contracts/result-kind";
+import { shorten } from "../../../../shared/text/shorten";
+import { problemText as formatProblemText } from "../../../i18n/format-problems";
+import { homeworkLabMessages } from "../../../i18n/homework-labs";
+import { moveMessages } from "../../../i18n/moves";
 import { dayOf, learningMessages } from "../../../i18n/learning";
+import { labIdOf } from "../../../../shared/contracts/assignment";
 import { asText, type Cell } from "../../../lessons/results/csv";
 import { totalsOf, unsolvedSteps } from "../../../lessons/results/record";
 import { questionTotalsOf, type FileProblem } from "../../../lessons/results/report";
 import type { Result, ResultLesson } from "../../../lessons/results/result-file";
 import { useLanguage } from "../../core/actions/language";
+import { labTitle } from "../../core/labs/lab-title";
 import { findLesson, type CatalogLesson } from "../../learn/lessons/catalog";
 import { plainTextOf } from "../../learn/lessons/plain-text";
+import { useHomework } from "./homework-store";
 
 /** Each has its head in the first row. */
 export interface ResultTable {
@@ -16,15 +23,37 @@ export interface ResultTable {
   readonly file: readonly (readonly Cell[])[];
 }
 
-/** An unknown lesson is named by its id. */
-export const titlesOf = (ids: readonly string[]): string =>
-  ids.map((id) => findLesson(id)?.lesson.title ?? id).join("; ");
+const MAX_TITLE_LENGTH = 100;
+
+/** An unknown lesson is named by its id, and an unknown lab as in its result file. */
+function titleOf(item: string): string {
+  const key = labIdOf(item);
+  if (key === undefined) return findLesson(item)?.lesson.title ?? item;
+  const { copies, labTitles } = useHomework.getState();
+  return labTitle(key, shorten(copies.get(key)?.lab.title ?? labTitles.get(key) ?? key, MAX_TITLE_LENGTH));
+}
+
+export const titlesOf = (items: readonly string[]): string => items.map(titleOf).join("; ");
+
+type Named = Pick<Result, "name">;
+
+export function byName(): (a: Named, b: Named) => number {
+  const collator = new Intl.Collator(useLanguage.getState().language, { numeric: true });
+  return (a, b) => collator.compare(a.name, b.name);
+}
 
 export function problemText(problem: FileProblem): string {
   const { problems } = learningMessages().homework;
   switch (problem.key) {
     case "other-format":
       return problems["other-format"](problem.format);
+    case "invalid-lab": {
+      const first = problem.problem;
+      return homeworkLabMessages().invalidLab(
+        first ? moveMessages().atLine(first.line, formatProblemText(first)) : "",
+      );
+    }
+    case "several-files":
     case "duplicate":
     case "replaced":
     case "less-complete":
@@ -55,24 +84,24 @@ function stateText(record: ResultLesson | undefined, count: number): string {
   return solved < count ? `${dayOf(record.finished)} (${steps})` : dayOf(record.finished);
 }
 
-export function studentTable(results: readonly Result[], lessons: readonly CatalogLesson[]): ResultTable {
+export function studentTable(
+  results: readonly Result<unknown>[],
+  lessons: readonly CatalogLesson[],
+): ResultTable {
   const { countOf, columns: common, homework } = learningMessages();
   const { columns } = homework;
   const titles = lessons.map(({ lesson }) => lesson.title);
   const steps = lessons.reduce((sum, { lesson }) => sum + lesson.steps.length, 0);
-  const collator = new Intl.Collator(useLanguage.getState().language, { numeric: true });
-  const rows = results
-    .toSorted((a, b) => collator.compare(a.name, b.name))
-    .map(({ name, saved, lessons: handedIn }) => {
-      const records = lessons.map(({ id }) => handedIn.find((one) => one.id === id));
-      // Steps that a lesson does not have are ignored.
-      const attempts = lessons.flatMap(
-        ({ lesson }, i) => records[i]?.steps.slice(0, lesson.steps.length) ?? [],
-      );
-      const cells = lessons.map(({ lesson }, i) => stateText(records[i], lesson.steps.length));
-      const done = records.filter((record) => record?.done).length;
-      return { name, done, cells, saved: dayOf(saved), ...totalsOf(attempts) };
-    });
+  const rows = results.toSorted(byName()).map(({ name, saved, lessons: handedIn }) => {
+    const records = lessons.map(({ id }) => handedIn.find((one) => one.id === id));
+    // Steps that a lesson does not have are ignored.
+    const attempts = lessons.flatMap(
+      ({ lesson }, i) => records[i]?.steps.slice(0, lesson.steps.length) ?? [],
+    );
+    const cells = lessons.map(({ lesson }, i) => stateText(records[i], lesson.steps.length));
+    const done = records.filter((record) => record?.done).length;
+    return { name, done, cells, saved: dayOf(saved), ...totalsOf(attempts) };
+  });
   return {
     screen: [
       [columns.name, columns.done, common.solved, common.right, common.shown, columns.saved, ...titles],
@@ -96,7 +125,10 @@ export function studentTable(results: readonly Result[], lessons: readonly Catal
   };
 }
 
-export function questionTable(results: readonly Result[], lessons: readonly CatalogLesson[]): ResultTable {
+export function questionTable(
+  results: readonly Result<unknown>[],
+  lessons: readonly CatalogLesson[],
+): ResultTable {
   const { countOf, columns: common, homework } = learningMessages();
   const { columns } = homework;
   const rows = lessons.flatMap(({ id, lesson }) =>

@@ -1,10 +1,12 @@
-/** Shows students how to reach the lessons that a slide links to: a QR code, and an address to type. */
+/** Shows students how to reach the lessons and labs that a slide links to: a QR code, and an address to type. */
 import type { ReactNode } from "react";
+import { itemOfLab } from "../../../../shared/contracts/assignment";
+import type { Slide } from "../../../../shared/contracts/slides";
 import { slideMessages } from "../../../i18n/slide";
 import { HostedPageField } from "../../core/components/hosted-page-field";
 import { QrCode } from "../../core/components/qr-code";
-import { hostedPageEntered } from "../../core/settings/hosted-page";
-import type { HomeworkLink } from "./homework-link";
+import { hostedPageEntered, publicPage } from "../../core/settings/hosted-page";
+import { homeworkLink, type HomeworkLink } from "./homework-link";
 
 /** A phone cannot scan itself. */
 export function HomeworkCode({ href }: Pick<HomeworkLink, "href">): ReactNode {
@@ -23,6 +25,30 @@ export function HomeworkAddress({ page, href, typed }: HomeworkLink): ReactNode 
       <br />
       <a
         className="slide-homework-code mono font-semibold wrap-anywhere no-underline!"
+        href={href}
+        target="_blank"
+        rel="noreferrer"
+        translate="no"
+      >
+        {typed}
+      </a>
+    </p>
+  );
+}
+
+/** One line below a picture's caption, which leaves no room for a QR code. */
+export function LabAddress({ lab, hostedAt = publicPage(), classAt }: Slide): ReactNode {
+  if (lab === undefined) return null;
+  const { page, href, typed } = homeworkLink(
+    [itemOfLab(lab)],
+    { hostedAt, classAt },
+    document.documentElement.lang,
+  );
+  return (
+    <p className="mt-[0.2em] text-[max(var(--min-font),0.7em)] text-mut" data-slide-lab={lab}>
+      {slideMessages().lab[page === "own" ? "own" : "reachable"]}{" "}
+      <a
+        className="mono font-semibold text-ink underline"
         href={href}
         target="_blank"
         rel="noreferrer"

@@ -15,6 +15,13 @@ it.each([
   expect(homeworkLink(LESSONS, pages, "en")).toMatchObject({ page, typed });
 });
 
+it("assigns a lab with the lessons, and opens a single lab directly", () => {
+  expect(homeworkLink([...LESSONS, "lab:workloads"], {}, "en").href).toBe("?assign=5,70,lab:workloads");
+  expect(homeworkLink(["lab:architecture"], { hostedAt }, "de").href).toBe(
+    `${hostedAt}?lab=architecture&lang=de`,
+  );
+});
+
 it("keeps the language, and an id without a number", () => {
   expect(homeworkLink(["10-daemonsets", "mine"], { hostedAt }, "de").href).toBe(
     `${hostedAt}?assign=10,mine&lang=de`,

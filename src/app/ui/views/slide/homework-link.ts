@@ -1,4 +1,5 @@
-/** The link that assigns a slide's lessons, for students who scan or type it. */
+/** The link that assigns a slide's lessons and labs, for students who scan or type it. */
+import { labIdOf } from "../../../../shared/contracts/assignment";
 import type { Slide } from "../../../../shared/contracts/slides";
 import { isLoopbackUrl } from "../../core/navigation/address";
 
@@ -15,12 +16,14 @@ const isReachable = (address: string | undefined): address is string =>
 
 /** Numbers in place of ids keep the link short enough to type, and its QR code coarse enough for the back row. */
 export function homeworkLink(
-  lessons: readonly string[],
+  items: readonly string[],
   { hostedAt, classAt }: Pick<Slide, "hostedAt" | "classAt">,
   language: string,
 ): HomeworkLink {
-  const names = lessons.map((id) => id.replace(/^0*(\d+)-.*/, "$1"));
-  const query = `?assign=${names.join(",")}${language === "en" ? "" : `&lang=${language}`}`;
+  const names = items.map((id) => id.replace(/^0*(\d+)-.*/, "$1"));
+  // A single lab needs no list.
+  const lab = items.length === 1 ? labIdOf(items[0] ?? "") : undefined;
+  const query = `?${lab === undefined ? `assign=${names.join(",")}` : `lab=${lab}`}${language === "en" ? "" : `&lang=${language}`}`;
   const address = [hostedAt, classAt].find(isReachable);
   if (address === undefined) return { page: "own", href: query, typed: query };
   const { href } = new URL(query, address);

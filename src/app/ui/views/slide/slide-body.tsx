@@ -1,7 +1,7 @@
 /** A text slide's Markdown, or a title slide, in place of the picture. */
 import { clsx } from "clsx";
 import { useRef, type ReactNode } from "react";
-import { linkedLessons } from "../../../../shared/contracts/slides";
+import { linkedHomework } from "../../../../shared/contracts/slides";
 import { slideMessages } from "../../../i18n/slide";
 import { LinkBase, Markdown, MarkdownImages } from "../../core/components/markdown";
 import { useSlide } from "../../core/session/slide";
@@ -37,10 +37,9 @@ export function SlideBody({
   const { markdown = "", isTitle = false } = body ?? {};
   const hostedAt = useSlide(({ slide }) => slide?.hostedAt) ?? publicPage();
   const classAt = useSlide(({ slide }) => slide?.classAt);
-  const lessons = linkedLessons({ markdown, isTitle });
+  const items = linkedHomework(markdown);
   const images = useBodyImages(markdown);
-  const link =
-    lessons.length > 0 && homeworkLink(lessons, { hostedAt, classAt }, document.documentElement.lang);
+  const link = items.length > 0 && homeworkLink(items, { hostedAt, classAt }, document.documentElement.lang);
   const box = useFittedText(
     JSON.stringify([title, markdown, isTitle, hasTitle, link, images.key]),
     MIN_PERCENT,

@@ -16,6 +16,7 @@ import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { useNavigation } from "../../core/navigation/navigation";
 import type { Slide } from "../../core/session/slide";
 import { withCodeSpans } from "./code-spans";
+import { LabAddress } from "./homework-code";
 import { SlideAnswers, type Voting } from "./slide-answers";
 import { useFittedText } from "../shared/use-fitted-text";
 
@@ -88,7 +89,9 @@ export function SlideCaption({
   const track = useViewTrack();
   const caption = useCaption(slide, track, isLoading);
   const votes = useBoard(({ tally }) => voting.votes ?? tally);
-  const box = useFittedText(JSON.stringify([caption, question, votes, voting.chosen]));
+  const box = useFittedText(
+    JSON.stringify([caption, question, votes, voting.chosen, slide.lab, slide.hostedAt, slide.classAt]),
+  );
   return (
     <>
       <div className="slide-text" aria-live="polite" aria-atomic>
@@ -101,6 +104,7 @@ export function SlideCaption({
         <div ref={box} data-slide-caption data-question-state={question?.state}>
           <CaptionLines {...caption} format={withCodeSpans} />
           {question && <SlideAnswers {...voting} question={question} votes={votes} />}
+          <LabAddress {...slide} />
         </div>
       </div>
       {track && stepCount < 2 ? (

@@ -1,0 +1,95 @@
+/** Homework with a lab, from the teacher's link to the table that the teacher's page has tested. */
+// Covers: app/labs, app/lessons/results, app/ui/core/labs, app/ui/teach/homework
+import { readFileSync } from "node:fs";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { faults } from "./fixtures/faults";
+import { button } from "./fixtures/learner";
+import { chooseFromMenu } from "./fixtures/menu";
+import { test } from "./fixtures/tab";
+
+const LAB = readFileSync(new URL("../src/app/lessons/labs/1-architecture/en.md", import.meta.url), "utf8");
+const TASKS = LAB.split(/^## /m).slice(1);
+const IDS = TASKS.map((task) => /^id: (.*)/m.exec(task)?.[1]);
+
+/** The files that solve the first `count` tasks. */
+function solution(count: number): { name: string; text: string }[] {
+  const blocks = TASKS.slice(0, count)
+    .join("")
+    .matchAll(/^```solution (.*)\n([^]*?)^```/gm);
+  return [...new Map(Array.from(blocks, ([, name = "", text = ""]) => [name, { name, text }])).values()];
+}
+
+async function saved(page: Page, control: Locator): Promise<string> {
+  const [download] = await Promise.all([page.waitForEvent("download"), control.click()]);
+  return readFileSync(await download.path(), "utf8");
+}
+
+const drop = (page: Page, files: Readonly<Record<string, string>>): Promise<void> =>
+  page.evaluate((all) => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, content] of all) dataTransfer.items.add(new File([content], name));
+    window.dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
+  }, Object.entries(files));
+
+function edited(result: string, name: string, changes: object): string {
+  const file = JSON.parse(result) as { labs: object[] };
+  return JSON.stringify({ ...file, name, labs: file.labs.map((lab) => ({ ...lab, ...changes })) });
+}
+
+test("a teacher sets a lab, collects five results with a forged one, and gets the true table", async ({
+  page,
+}) => {
+  test.slow();
+  await page.goto("/");
+  await chooseFromMenu(page, "teach", "Set or check homework…");
+  const dialog = page.locator("[data-homework]");
+  await dialog.getByLabel(/^Lab 1/).check();
+  await page.goto(await dialog.getByLabel("Link for your students").inputValue());
+  await expect(page.locator("[data-assignment]")).toContainText("0 of 1 lab done");
+  await page.locator("[data-assigned-lab=architecture]").click();
+  await page.locator("[data-action=save-result]").click();
+  await page.getByLabel("Your full name").fill("Ada");
+  const result = await saved(page, button(page.locator("[data-result-form]"), "Save my result"));
+
+  const tasks = IDS.map((id) => ({ id, passed: true }));
+  const broken = [{ name: "web.yaml", text: "# <img src=x>\nkind: [" }];
+  await page.goto("/");
+  await drop(page, {
+    "bo.json": edited(result, "Bo", { tasks, files: solution(IDS.length) }),
+    "cy.json": edited(result, "Cy", { tasks, files: solution(1) }),
+    "di.json": edited(result, "=1+1", { version: "old", files: broken }),
+  });
+  await button(dialog, "Cancel").click();
+  await drop(page, { "ada.json": result, "ed.kubarium-result.json": result.slice(0, 150) });
+  await expect(dialog).toContainText("4 students, from 5 files");
+  await expect(dialog.locator("[data-reason]")).toHaveText(/^ed.*damaged/);
+  expect(await saved(page, button(dialog, "Save as CSV"))).toContain('"Ada","not tested"');
+  await button(dialog, "Continue").click();
+  await expect(dialog.locator("[data-lab-tests=done]")).toBeVisible({ timeout: 120_000 });
+
+  const rows = dialog.locator("[data-results=lab] tbody tr");
+  const count = IDS.length;
+  await expect(rows).toHaveText([
+    new RegExp(`^=1\\+10 of ${count}.*web.yaml.*another version`),
+    new RegExp(`^Ada0 of ${count}`),
+    new RegExp(`^Bo${count} of ${count}( passed)+$`),
+    new RegExp(`^Cy1 of ${count}.*own verdict differs`),
+  ]);
+  await expect(dialog.locator("[data-claim=passed]")).toHaveCount(count - 1);
+  await expect(dialog).toContainText("files can be copied");
+  const csv = await saved(page, button(dialog, "Save as CSV"));
+  expect(csv).toContain(`"'=1+1",0,${count},"failed"`);
+  expect(csv).toContain(`"Cy",1,${count},"passed","failed"`);
+  expect(await faults(page, "[data-homework]")).toEqual([]);
+
+  const before = await rows.allTextContents();
+  const cell = rows.last().getByRole("button").first();
+  await cell.click();
+  await expect(page.locator("[data-student-file]")).toContainText("Deployment");
+  expect(await faults(page, "[data-failure]")).toEqual([]);
+  await button(page, "Watch the failure").click();
+  await expect(page.locator("[data-watched-run]")).toContainText("Cy");
+  await button(page.locator("[data-watched-run]"), "Back to the results").click();
+  await expect(cell).toBeFocused();
+  expect(await rows.allTextContents()).toEqual(before);
+});

@@ -1,0 +1,58 @@
+import type { HomeworkLabMessages } from "../en/homework-labs";
+import { plural } from "./plural";
+
+export const homeworkLabs: HomeworkLabMessages = {
+  ownHint: "Für ein eigenes Lab ziehe seine Datei hierher. Es bekommt einen eigenen Link.",
+  ownLink: (title) => `Link zu deinem Lab „${title}“`,
+  tooLong: (title) =>
+    `„${title}“ ist zu lang für einen Link. Verschicke die Datei: Man zieht sie auf die Seite.`,
+  trust:
+    "Diese Seite hat die Dateien selbst getestet, daher lassen sich die Ergebnisse eines Labs nicht fälschen. " +
+    "Dateien lassen sich aber kopieren, und die Lösungen der eingebauten Labs sind öffentlich.",
+  progress: {
+    running: (done, all) => `Tests laufen: ${done} von ${plural(all, "Abgabe", "Abgaben")} fertig`,
+    stopped: (done, all) => `Angehalten: ${done} von ${plural(all, "Abgabe", "Abgaben")} getestet`,
+    done: (done, _all) => `${plural(done, "Abgabe", "Abgaben")} getestet`,
+  },
+  tested: "Getestete Abgaben",
+  cancel: "Abbrechen",
+  resume: "Fortsetzen",
+  notLoaded: "Dieses Lab konnte nicht geladen werden. Prüfe die Verbindung und lade die Seite neu.",
+  needsCopy:
+    "Dieses Lab ist nicht eingebaut. Um die Ergebnisse zu testen, ziehe deine eigene Datei des Labs einzeln hierher.",
+  pasteLink: "Oder füge deinen Link dazu ein",
+  badLink: "Dieser Link enthält kein gültiges Lab. Vielleicht wurde er abgeschnitten.",
+  useCopy: "Mit dieser Datei testen",
+  keptCopy: (file, title) => `${file} („${title}“), zuvor in diesem Browser geöffnet`,
+  droppedCopy: (file, title) =>
+    `${file} („${title}“), aus den geöffneten Dateien. Prüfe, ob sie von dir stammt und nicht aus einer Abgabe.`,
+  testedWith: (file) => `Getestet mit deiner Datei ${file}.`,
+  invalidLab: (problem) => `Nicht verwendet: Dieses Lab enthält einen Fehler. ${problem}`,
+  states: {
+    passed: "bestanden",
+    failed: "nicht bestanden",
+    running: "Test läuft…",
+    untested: "nicht getestet",
+  },
+  claim: { passed: "laut Datei bestanden", failed: "laut Datei nicht bestanden" },
+  columns: {
+    passed: "Aufgaben bestanden",
+    tasks: "Aufgaben insgesamt",
+    remarks: "Hinweise",
+    file: "Datei",
+    message: (task) => `Meldung: ${task}`,
+  },
+  remarks: {
+    missing: "Die Ergebnisdatei enthält dieses Lab nicht.",
+    error: (reason) => `Die Tests konnten nicht laufen: ${reason}`,
+    differs: (tasks) => `Die Angabe in der Datei weicht von diesem Test ab bei: ${tasks}.`,
+    otherVersion: "Für eine andere Version des Labs gespeichert und mit dieser getestet.",
+    counted: (path, count) => `Von ${count} Dateien zählt ${path}.`,
+  },
+  source: (path, day) => `${path}, gespeichert am ${day}`,
+  files: (count) => `Abgegebene Dateien (${count})`,
+  fileText: "Text der Datei",
+  noFiles: "Für dieses Lab wurden keine Dateien abgegeben.",
+  more: "Mehr anzeigen",
+  back: "Zurück zu den Ergebnissen",
+};

@@ -1,0 +1,54 @@
+/** English messages for the labs in the teacher's homework dialog. */
+import { plural } from "./plural";
+
+export const homeworkLabs = {
+  ownHint: "For a lab of your own, drop its file here. It gets a link of its own.",
+  ownLink: (title: string) => `Link to your lab “${title}”`,
+  tooLong: (title: string) =>
+    `“${title}” is too long for a link. Send its file, which students drop on the page.`,
+  trust:
+    "This page has tested the files itself, so a lab's verdicts cannot be forged. But files can be copied, " +
+    "and the solutions of the built-in labs are public.",
+  progress: {
+    running: (done: number, all: number) => `Testing: ${done} of ${plural(all, "submission")} done`,
+    stopped: (done: number, all: number) => `Stopped: ${done} of ${plural(all, "submission")} tested`,
+    done: (done: number, _all: number) => `${plural(done, "submission")} tested`,
+  },
+  tested: "Submissions tested",
+  cancel: "Cancel",
+  resume: "Continue",
+  notLoaded: "This lab could not be loaded. Check your connection, and reload the page.",
+  needsCopy:
+    "This lab is not built in. To test these results, drop your own copy of its file here, by itself.",
+  pasteLink: "Or paste your link to it",
+  badLink: "This link contains no valid lab. It may have been cut off.",
+  useCopy: "Test with this file",
+  keptCopy: (file: string, title: string) => `${file} (“${title}”), which was opened earlier in this browser`,
+  droppedCopy: (file: string, title: string) =>
+    `${file} (“${title}”), from the opened files. Make sure that it is yours, and not a student's.`,
+  testedWith: (file: string) => `Tested with your file ${file}.`,
+  invalidLab: (problem: string) => `Not used: this lab has an error. ${problem}`,
+  states: { passed: "passed", failed: "failed", running: "testing…", untested: "not tested" },
+  claim: { passed: "file says passed", failed: "file says failed" },
+  columns: {
+    passed: "Tasks passed",
+    tasks: "Tasks set",
+    remarks: "Remarks",
+    file: "File",
+    message: (task: string) => `Message: ${task}`,
+  },
+  remarks: {
+    missing: "The result file does not contain this lab.",
+    error: (reason: string) => `The tests could not run: ${reason}`,
+    differs: (tasks: string) => `The file's own verdict differs from this test for: ${tasks}.`,
+    otherVersion: "Saved for another version of the lab, and tested with this one.",
+    counted: (path: string, count: number) => `Of ${count} files, ${path} counts.`,
+  },
+  source: (path: string, day: string) => `${path}, saved on ${day}`,
+  files: (count: number) => `The student's files (${count})`,
+  fileText: "The file's text",
+  noFiles: "The student has handed in no files for this lab.",
+  more: "Show more",
+  back: "Back to the results",
+};
+export type HomeworkLabMessages = typeof homeworkLabs;

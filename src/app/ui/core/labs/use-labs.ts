@@ -1,0 +1,16 @@
+import { useEffect, useState } from "react";
+import type { LoadedLab } from "./lab-source";
+
+/** Loads labs, and their parser, on demand. A key is absent while its lab loads, and null if there is none. */
+export function useLabs(keys: readonly string[]): ReadonlyMap<string, LoadedLab | null> {
+  const [labs, setLabs] = useState<ReadonlyMap<string, LoadedLab | null>>(new Map());
+  const list = keys.join("\n");
+  useEffect(() => {
+    for (const key of list.split("\n").filter(Boolean))
+      void import("./lab-source")
+        .then(({ loadLab }) => loadLab(key))
+        .catch(() => undefined)
+        .then((loaded) => setLabs((before) => new Map(before).set(key, loaded ?? null)));
+  }, [list]);
+  return labs;
+}

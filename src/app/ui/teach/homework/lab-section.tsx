@@ -1,0 +1,112 @@
+/** One lab's table by student and task. Each cell follows the tests by itself, so a verdict redraws only one row. */
+import { Check, X } from "lucide-react";
+import { useEffect, useRef, type ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { homeworkLabMessages } from "../../../i18n/homework-labs";
+import { taskMessage } from "../../../i18n/lab-results";
+import { learningMessages } from "../../../i18n/learning";
+import type { Lab } from "../../../lessons/format/lab";
+import type { LabRow } from "../../../lessons/results/lab-rows";
+import { Table } from "../../core/components/table";
+import { forEachInSlices } from "../../core/scheduling/slices";
+import { openFailure, useHomework } from "./homework-store";
+import { csvHeadOf, csvRowOf, remarksOf, rowStateOf } from "./lab-table";
+import { useLabTests } from "./lab-tests";
+import { TableHeading } from "./table-heading";
+
+interface RowProps {
+  readonly lab: Lab;
+  readonly row: LabRow;
+}
+
+function Total({ lab, row }: RowProps): ReactNode {
+  const passed = useLabTests((tests) => rowStateOf(tests, lab, row).passed);
+  return (
+    <span className="whitespace-nowrap">
+      {passed === undefined ? "–" : learningMessages().countOf(passed, lab.tasks.length)}
+    </span>
+  );
+}
+
+function Remarks({ lab, row }: RowProps): ReactNode {
+  const remarks = useLabTests((tests) => remarksOf(lab, row, rowStateOf(tests, lab, row)));
+  return remarks && <p className="line-clamp-6 min-w-48 text-[13px] wrap-anywhere text-mut">{remarks}</p>;
+}
+
+function Verdict({ lab, row, index }: RowProps & { readonly index: number }): ReactNode {
+  const words = homeworkLabMessages();
+  const { attempt, state, result, claim } = useLabTests(
+    useShallow((tests) => {
+      const { attempt, cells } = rowStateOf(tests, lab, row);
+      return { attempt, ...cells[index] };
+    }),
+  );
+  const isOpened = useHomework(({ lastOpened }) => result !== undefined && lastOpened === result);
+  const isCovered = useHomework(({ failure }) => isOpened && failure !== null);
+  const button = useRef<HTMLButtonElement>(null);
+  // After a visit to the stage, the table is drawn anew, and returns to this cell.
+  useEffect(() => {
+    if (!isOpened || isCovered) return undefined;
+    const timer = setTimeout(() => button.current?.focus());
+    return () => clearTimeout(timer);
+  }, [isOpened, isCovered]);
+  if (!attempt || !state) return "–";
+  return (
+    <div className="whitespace-nowrap" data-verdict={state} data-claim={claim}>
+      {state === "failed" && result ? (
+        <button
+          ref={button}
+          type="button"
+          className="inline-flex cursor-pointer items-center gap-1 text-bad underline"
+          aria-haspopup="dialog"
+          aria-description={`${row.name}: ${lab.tasks[index]?.title}`}
+          title={taskMessage(lab, result)}
+          onClick={() => openFailure({ name: row.name, lab, attempt, result })}
+        >
+          <X size={13} aria-hidden /> {words.states.failed}
+        </button>
+      ) : (
+        <span className={state === "passed" ? "inline-flex items-center gap-1 text-good" : "text-mut"}>
+          {state === "passed" && <Check size={13} aria-hidden />} {words.states[state]}
+        </span>
+      )}
+      {claim && <small className="block font-semibold text-gold">{words.claim[claim]}</small>}
+    </div>
+  );
+}
+
+interface SectionProps {
+  readonly id: string;
+  readonly title: string;
+  readonly lab: Lab;
+  readonly rows: readonly LabRow[];
+  /** Shown above the table. */
+  readonly children: ReactNode;
+}
+
+export function LabSection({ id, title, lab, rows, children }: SectionProps): ReactNode {
+  const { columns } = homeworkLabMessages();
+  const head = [learningMessages().homework.columns.name, columns.passed];
+  const csvRows = async (): Promise<readonly ReturnType<typeof csvHeadOf>[]> => {
+    const [tests, all] = [useLabTests.getState(), [csvHeadOf(lab)]];
+    await forEachInSlices(rows, (row) => all.push(csvRowOf(tests, lab, row)));
+    return all;
+  };
+  return (
+    <section data-results="lab" data-results-lab={id}>
+      <TableHeading title={title} name={title} csvRows={csvRows} />
+      {children}
+      <Table
+        label={title}
+        head={[...head, ...lab.tasks.map((task) => task.title), columns.remarks]}
+        rows={rows.map((row) => [
+          row.name,
+          <Total key="total" lab={lab} row={row} />,
+          ...lab.tasks.map((task, index) => <Verdict key={task.id} lab={lab} row={row} index={index} />),
+          <Remarks key="remarks" lab={lab} row={row} />,
+        ])}
+        className="max-h-[50vh]"
+      />
+    </section>
+  );
+}

@@ -1,0 +1,91 @@
+/** Decides what a lab's table says about a student, on the screen and in the CSV file. */
+import { homeworkLabMessages } from "../../../i18n/homework-labs";
+import { taskMessage } from "../../../i18n/lab-results";
+import { dayOf, learningMessages } from "../../../i18n/learning";
+import type { TaskResult } from "../../../labs/results";
+import type { Lab } from "../../../lessons/format/lab";
+import { asText, type Cell } from "../../../lessons/results/csv";
+import { passedCount } from "../../../lessons/results/lab-record";
+import { countedAttempt, type LabAttempt, type LabRow } from "../../../lessons/results/lab-rows";
+import type { HandedInLab } from "../../../lessons/results/students";
+import { outcomeOf, type LabOutcome, type LabTests } from "./lab-tests";
+
+export interface TaskCell {
+  readonly state: "passed" | "failed" | "running" | "untested";
+  readonly result: TaskResult | undefined;
+  /** The student's own verdict, if the test contradicts it. */
+  readonly claim: "passed" | "failed" | undefined;
+}
+
+export interface RowState {
+  readonly attempt: LabAttempt | undefined;
+  /** Undefined until all of the student's attempts are tested. */
+  readonly passed: number | undefined;
+  /** In the order of the lab's tasks. */
+  readonly cells: readonly TaskCell[];
+  readonly error: string | undefined;
+}
+
+const verdictOf = ({ passed }: { readonly passed: boolean }): "passed" | "failed" =>
+  passed ? "passed" : "failed";
+
+export function rowStateOf(tests: LabTests, lab: Lab, row: LabRow): RowState {
+  const outcomeFor = (work: HandedInLab): LabOutcome | undefined => outcomeOf(tests, { work, lab });
+  const passedIn = (work: HandedInLab): number => passedCount(outcomeFor(work)?.tasks ?? []);
+  const attempt = countedAttempt(row, passedIn);
+  const outcome = attempt && outcomeFor(attempt.work);
+  // Another version has other tests, so its verdicts may rightly differ.
+  const claims = attempt?.work.version === lab.version ? attempt.work.tasks : [];
+  const cells = lab.tasks.map(({ id }): TaskCell => {
+    const result = outcome?.tasks.find((task) => task.id === id);
+    const claim = result && claims.find((task) => task.id === id && task.passed !== result.passed);
+    const pending = outcome?.state === "running" ? "running" : "untested";
+    return { state: result ? verdictOf(result) : pending, result, claim: claim && verdictOf(claim) };
+  });
+  const outcomes = row.attempts.map(({ work }) => outcomeFor(work));
+  const isDone = attempt !== undefined && outcomes.every((one) => one?.state === "done");
+  return {
+    ...{ attempt, cells },
+    passed: isDone ? passedIn(attempt.work) : undefined,
+    error: outcomes.find((one) => one?.error !== undefined)?.error,
+  };
+}
+
+export function remarksOf(lab: Lab, row: LabRow, { attempt, cells, error }: RowState): string {
+  const words = homeworkLabMessages().remarks;
+  if (attempt === undefined) return words.missing;
+  const differing = lab.tasks.filter((_, i) => cells[i]?.claim).map(({ title }) => title);
+  const rejected = cells[0]?.result?.runs[0]?.failure?.kind === "submission" && cells[0].result;
+  return [
+    rejected && taskMessage(lab, rejected),
+    error !== undefined && words.error(error),
+    differing.length > 0 && words.differs(differing.join("; ")),
+    attempt.work.version !== lab.version && words.otherVersion,
+    row.attempts.length > 1 && words.counted(attempt.path, row.attempts.length),
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
+export function csvHeadOf({ tasks }: Lab): readonly Cell[] {
+  const { columns } = homeworkLabMessages();
+  const common = learningMessages().homework.columns;
+  return [
+    ...[common.name, columns.passed, columns.tasks],
+    ...tasks.map(({ title }) => asText(title)),
+    ...[columns.remarks, common.saved, columns.file],
+    ...tasks.map(({ title }) => columns.message(title)),
+  ];
+}
+
+export function csvRowOf(tests: LabTests, lab: Lab, row: LabRow): readonly Cell[] {
+  const { states } = homeworkLabMessages();
+  const state = rowStateOf(tests, lab, row);
+  const { attempt, passed, cells } = state;
+  return [
+    ...[asText(row.name), passed ?? states.untested, lab.tasks.length],
+    ...cells.map(({ result }) => states[result ? verdictOf(result) : "untested"]),
+    ...[asText(remarksOf(lab, row, state)), attempt ? dayOf(attempt.saved) : "", asText(attempt?.path ?? "")],
+    ...cells.map(({ result }) => (result ? asText(taskMessage(lab, result)) : "")),
+  ];
+}

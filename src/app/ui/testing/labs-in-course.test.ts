@@ -1,0 +1,59 @@
+/** The ways to a lab: its lecture, a homework link, Search and Progress. */
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { linkedHomework } from "../../../shared/contracts/slides";
+import { LABS } from "../../lessons/labs/labs";
+import { LECTURES } from "../../lessons/lecture/lectures";
+import { loadLabProgress, recordVerdicts } from "../core/labs/lab-progress";
+import { loadLab } from "../core/labs/lab-source";
+import { assignmentFromUrl } from "../learn/lessons/lesson-url";
+import { clearProgress } from "../learn/lessons/progress";
+import { loadContentIndex, search } from "../learn/search/search";
+
+afterEach(() => void vi.unstubAllGlobals());
+
+it.each(LECTURES)("the last slide of the lecture $name links to its lab", async ({ name, loadFile }) => {
+  for (const language of ["en", "de"])
+    expect(linkedHomework((await loadFile(language)).split(/^## /m).at(-1))).toContain(`lab:${name}`);
+});
+
+it("a homework link names labs beside lessons", () => {
+  vi.stubGlobal("location", { search: "?assign=44,lab:architecture,architecture,lab:none" });
+  expect(assignmentFromUrl()).toEqual({
+    ids: ["44-etcd", "lab:architecture"],
+    unknown: ["architecture", "lab:none"],
+  });
+});
+
+describe("Search", () => {
+  it("lists the labs in their order", async () => {
+    const found = search("labs", await loadContentIndex()).filter(({ kind }) => kind === "lab");
+    expect(found.map(({ id }) => id)).toEqual(LABS.map(({ id }) => id));
+  });
+
+  it.each(LABS)("finds the lab $id by its number, and each task by its title", async ({ id, number }) => {
+    const [index, loaded] = [await loadContentIndex(), await loadLab(id)];
+    const labsFor = (query: string) => search(query, index).filter((result) => result.kind === "lab");
+    expect(labsFor(`lab ${number}`)[0]).toMatchObject({ id, isExact: true });
+    for (const task of loaded!.lab.tasks)
+      expect(labsFor(task.title).find((result) => result.id === id)?.task?.id).toBe(task.id);
+  });
+});
+
+it("verdicts are stored beside the lessons' progress, and are deleted with it", async () => {
+  const log = '{"format":2,"records":{},"course":"","assignment":["44-etcd"]}';
+  const stored = new Map([
+    ["kubarium.progress", log],
+    ["kubarium.labs", '{"format":1,"records":[{"id":5}]}'],
+  ]);
+  vi.stubGlobal("localStorage", {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: stored.set.bind(stored),
+  });
+  expect(loadLabProgress().records).toEqual([]);
+  const { key: id, lab } = (await loadLab("architecture"))!;
+  recordVerdicts({ id, lab, files: [] }, [{ id: lab.tasks[0]!.id, passed: true }]);
+  expect(loadLabProgress().records).toMatchObject([{ id, tasks: [{ passed: true }] }]);
+  expect(stored.get("kubarium.progress")).toBe(log);
+  clearProgress();
+  expect(loadLabProgress().records).toEqual([]);
+});
