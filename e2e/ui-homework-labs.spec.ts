@@ -70,7 +70,7 @@ test("a teacher sets a lab, collects five results with a forged one, and gets th
   const rows = dialog.locator("[data-results=lab] tbody tr");
   const count = IDS.length;
   await expect(rows).toHaveText([
-    new RegExp(`^=1\\+10 of ${count}.*web.yaml.*another version`),
+    new RegExp(`^=1\\+10 of ${count}.*another version.*web.yaml`),
     new RegExp(`^Ada0 of ${count}`),
     new RegExp(`^Bo${count} of ${count}( passed)+$`),
     new RegExp(`^Cy1 of ${count}.*own verdict differs`),

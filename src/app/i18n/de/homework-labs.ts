@@ -7,7 +7,7 @@ export const homeworkLabs: HomeworkLabMessages = {
   tooLong: (title) =>
     `„${title}“ ist zu lang für einen Link. Verschicke die Datei: Man zieht sie auf die Seite.`,
   trust:
-    "Diese Seite hat die Dateien selbst getestet, daher lassen sich die Ergebnisse eines Labs nicht fälschen. " +
+    "Diese Seite testet die Dateien selbst, daher lassen sich die Ergebnisse eines Labs nicht fälschen. " +
     "Dateien lassen sich aber kopieren, und die Lösungen der eingebauten Labs sind öffentlich.",
   progress: {
     running: (done, all) => `Tests laufen: ${done} von ${plural(all, "Abgabe", "Abgaben")} fertig`,

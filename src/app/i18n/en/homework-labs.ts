@@ -7,7 +7,7 @@ export const homeworkLabs = {
   tooLong: (title: string) =>
     `“${title}” is too long for a link. Send its file, which students drop on the page.`,
   trust:
-    "This page has tested the files itself, so a lab's verdicts cannot be forged. But files can be copied, " +
+    "This page tests the files itself, so a lab's verdicts cannot be forged. But files can be copied, " +
     "and the solutions of the built-in labs are public.",
   progress: {
     running: (done: number, all: number) => `Testing: ${done} of ${plural(all, "submission")} done`,

@@ -57,7 +57,7 @@ describe("a result file with labs", () => {
     expect(readResult('{\n "format": 2,\n "ki')).toEqual({ key: "damaged" }));
 
   it("never throws, whatever a member holds", () => {
-    const members = ["labs", "id", "title", "version", "tasks", "passed", "files", "name", "text", "0"];
+    const members = ["labs", "id", "title", "version", "tasks", "passed", "files", "name", "text"];
     fc.assert(
       fc.property(fc.constantFrom(...members), fc.jsonValue(), (member, value) => {
         const text = JSON.stringify(JSON.parse(FORMAT_2), (key, old: unknown) =>

@@ -30,7 +30,7 @@ function Total({ lab, row }: RowProps): ReactNode {
 
 function Remarks({ lab, row }: RowProps): ReactNode {
   const remarks = useLabTests((tests) => remarksOf(lab, row, rowStateOf(tests, lab, row)));
-  return remarks && <p className="line-clamp-6 min-w-48 text-[13px] wrap-anywhere text-mut">{remarks}</p>;
+  return remarks && <p className="min-w-48 text-[13px] wrap-anywhere text-mut">{remarks}</p>;
 }
 
 function Verdict({ lab, row, index }: RowProps & { readonly index: number }): ReactNode {
@@ -52,22 +52,22 @@ function Verdict({ lab, row, index }: RowProps & { readonly index: number }): Re
   }, [isOpened, isCovered]);
   if (!attempt || !state) return "–";
   return (
-    <div className="whitespace-nowrap" data-verdict={state} data-claim={claim}>
+    <div data-verdict={state} data-claim={claim}>
       {state === "failed" && result ? (
         <button
           ref={button}
           type="button"
-          className="inline-flex cursor-pointer items-center gap-1 text-bad underline"
+          className="inline-flex cursor-pointer items-center gap-1 text-left text-bad underline"
           aria-haspopup="dialog"
           aria-description={`${row.name}: ${lab.tasks[index]?.title}`}
           title={taskMessage(lab, result)}
           onClick={() => openFailure({ name: row.name, lab, attempt, result })}
         >
-          <X size={13} aria-hidden /> {words.states.failed}
+          <X size={13} className="flex-none" aria-hidden /> {words.states.failed}
         </button>
       ) : (
         <span className={state === "passed" ? "inline-flex items-center gap-1 text-good" : "text-mut"}>
-          {state === "passed" && <Check size={13} aria-hidden />} {words.states[state]}
+          {state === "passed" && <Check size={13} className="flex-none" aria-hidden />} {words.states[state]}
         </span>
       )}
       {claim && <small className="block font-semibold text-gold">{words.claim[claim]}</small>}

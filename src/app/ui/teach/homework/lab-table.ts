@@ -57,10 +57,10 @@ export function remarksOf(lab: Lab, row: LabRow, { attempt, cells, error }: RowS
   const differing = lab.tasks.filter((_, i) => cells[i]?.claim).map(({ title }) => title);
   const rejected = cells[0]?.result?.runs[0]?.failure?.kind === "submission" && cells[0].result;
   return [
+    attempt.work.version !== lab.version && words.otherVersion,
     rejected && taskMessage(lab, rejected),
     error !== undefined && words.error(error),
     differing.length > 0 && words.differs(differing.join("; ")),
-    attempt.work.version !== lab.version && words.otherVersion,
     row.attempts.length > 1 && words.counted(attempt.path, row.attempts.length),
   ]
     .filter(Boolean)
