@@ -1,12 +1,9 @@
 /** An assignment lists lessons by their ids, and labs as `lab:ID`, which no lesson's id can be. */
 
-const LAB_PREFIX = "lab:";
-
-export const itemOfLab = (id: string): string => LAB_PREFIX + id;
+export const itemOfLab = (id: string): string => `lab:${id}`;
 
 /** Undefined for a lesson. */
-export const labIdOf = (item: string): string | undefined =>
-  item.startsWith(LAB_PREFIX) ? item.slice(LAB_PREFIX.length) : undefined;
+export const labIdOf = (item: string): string | undefined => /^lab:(.*)/s.exec(item)?.[1];
 
 export const labIdsIn = (items: readonly string[]): readonly string[] =>
   items.flatMap((item) => labIdOf(item) ?? []);

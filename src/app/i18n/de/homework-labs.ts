@@ -18,13 +18,13 @@ export const homeworkLabs: HomeworkLabMessages = {
   cancel: "Abbrechen",
   resume: "Fortsetzen",
   notLoaded: "Dieses Lab konnte nicht geladen werden. Prüfe die Verbindung und lade die Seite neu.",
-  needsCopy:
+  needsFile:
     "Dieses Lab ist nicht eingebaut. Um die Ergebnisse zu testen, ziehe deine eigene Datei des Labs einzeln hierher.",
   pasteLink: "Oder füge deinen Link dazu ein",
   badLink: "Dieser Link enthält kein gültiges Lab. Vielleicht wurde er abgeschnitten.",
-  useCopy: "Mit dieser Datei testen",
-  keptCopy: (file, title) => `${file} („${title}“), zuvor in diesem Browser geöffnet`,
-  droppedCopy: (file, title) =>
+  useFile: "Mit dieser Datei testen",
+  keptFile: (file, title) => `${file} („${title}“), zuvor in diesem Browser geöffnet`,
+  droppedFile: (file, title) =>
     `${file} („${title}“), aus den geöffneten Dateien. Prüfe, ob sie von dir stammt und nicht aus einer Abgabe.`,
   testedWith: (file) => `Getestet mit deiner Datei ${file}.`,
   invalidLab: (problem) => `Nicht verwendet: Dieses Lab enthält einen Fehler. ${problem}`,

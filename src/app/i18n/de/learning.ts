@@ -64,8 +64,8 @@ export const learning: LearningMessages = {
     notSaved: "Das Ergebnis wurde nicht gespeichert",
     tooLarge: "Deine Dateien sind zu groß für eine Ergebnisdatei. Der Ordner eines Labs fasst 256 KiB.",
     labContents: (labs) =>
-      `Die Datei enthält deinen Namen und alle Dateien ${labs === 1 ? "des Labs" : `deiner ${labs} Labs`} im jetzigen Stand. ` +
-      "Die Seite deiner Lehrkraft testet sie erneut.",
+      `Die Datei enthält deinen Namen und alle Dateien ${labs === 1 ? "des Labs" : `deiner ${labs} Labs`} ` +
+      "im jetzigen Stand. Die Seite deiner Lehrkraft testet sie erneut.",
     contents:
       "Die Datei enthält deinen Namen und für diese Lektionen das Datum, deine ersten Vermutungen und wie oft du " +
       "Vorführen genutzt hast. Das sind Selbstauskünfte, die sich fälschen lassen. Nichts verlässt dieses " +
@@ -96,7 +96,8 @@ export const learning: LearningMessages = {
     removeAll: "Alle Dateien entfernen",
     selfReported:
       "Ergebnisse von Lektionen sind Selbstauskünfte und lassen sich fälschen; benote also nicht danach. Labs " +
-      "werden hier erneut getestet. Die Dateien bleiben auf diesem Gerät und werden verworfen, wenn du die Seite schließt.",
+      "werden hier erneut getestet. Die Dateien bleiben auf diesem Gerät und werden verworfen, " +
+      "wenn du die Seite schließt.",
     tooMany: (max) =>
       `Höchstens ${max} Ergebnisdateien können geöffnet sein. Keine der neuen wurde hinzugefügt.`,
     which: "Hausaufgabe",

@@ -18,13 +18,13 @@ export const homeworkLabs = {
   cancel: "Cancel",
   resume: "Continue",
   notLoaded: "This lab could not be loaded. Check your connection, and reload the page.",
-  needsCopy:
+  needsFile:
     "This lab is not built in. To test these results, drop your own copy of its file here, by itself.",
   pasteLink: "Or paste your link to it",
   badLink: "This link contains no valid lab. It may have been cut off.",
-  useCopy: "Test with this file",
-  keptCopy: (file: string, title: string) => `${file} (“${title}”), which was opened earlier in this browser`,
-  droppedCopy: (file: string, title: string) =>
+  useFile: "Test with this file",
+  keptFile: (file: string, title: string) => `${file} (“${title}”), which was opened earlier in this browser`,
+  droppedFile: (file: string, title: string) =>
     `${file} (“${title}”), from the opened files. Make sure that it is yours, and not a student's.`,
   testedWith: (file: string) => `Tested with your file ${file}.`,
   invalidLab: (problem: string) => `Not used: this lab has an error. ${problem}`,

@@ -44,7 +44,8 @@ export const learning = {
     print: "Print",
     clear: "Delete my progress",
     confirmClear:
-      "Delete all finished lessons, guesses, lab results and homework from this browser? Your files stay. This cannot be undone.",
+      "Delete all finished lessons, guesses, lab results and homework from this browser? " +
+      "Your files stay. This cannot be undone.",
     cancel: "Cancel",
   },
   assignment: {
@@ -63,8 +64,8 @@ export const learning = {
     notSaved: "The result was not saved",
     tooLarge: "Your files are too large for a result file. A lab's folder holds 256 KiB.",
     labContents: (labs: number) =>
-      `The file has your name, and all files of ${labs === 1 ? "the lab's folder" : `your ${labs} labs`} as they are now. ` +
-      "Your teacher's page tests them again.",
+      `The file has your name, and all files of ${labs === 1 ? "the lab's folder" : `your ${labs} labs`} ` +
+      "as they are now. Your teacher's page tests them again.",
     contents:
       "The file has your name and, for these lessons, your dates, first guesses and uses of Show me. " +
       "These are self-reported and can be forged. Nothing leaves this device by itself.",
@@ -76,8 +77,10 @@ export const learning = {
       "Tick the lessons and labs in their order, and send the link to your students. They need no account.",
     selectAll: "Tick all",
     selectNone: "Untick all",
-    chosen: (lessons: number, labs: number, minutes: number) =>
-      `${[lessons > 0 && plural(lessons, "lesson"), labs > 0 && plural(labs, "lab")].filter(Boolean).join(" and ")}, about ${minutes} min`,
+    chosen: (lessons: number, labs: number, minutes: number) => {
+      const parts = [lessons > 0 && plural(lessons, "lesson"), labs > 0 && plural(labs, "lab")];
+      return `${parts.filter(Boolean).join(" and ")}, about ${minutes} min`;
+    },
     noneChosen: "Nothing is ticked.",
     link: "Link for your students",
     clipboard: "Copy the link",
@@ -117,8 +120,8 @@ export const learning = {
         `Not counted: ${counted} also has the name ${name}, and shows at least as much progress. If these are two ` +
         "students, they must use different names.",
       "several-files": (name: string, counted: string) =>
-        `${counted} also has the name ${name}. For each lab, the file that passes the most tasks here counts, then the ` +
-        "newest. If these are two students, they must use different names.",
+        `${counted} also has the name ${name}. For each lab, the file that passes the most tasks here counts, ` +
+        "then the newest. If these are two students, they must use different names.",
       "other-work": (counted: string, lessons: string) =>
         `Not counted: ${counted} has the same name. But these lessons are done only in this file: ${lessons}.`,
       "missing-lessons": (lessons: string) =>

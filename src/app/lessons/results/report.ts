@@ -65,7 +65,7 @@ export function assignmentsIn(
 const doneIn = ({ lessons }: Submission): string[] => lessons.filter(({ done }) => done).map(({ id }) => id);
 const solvedIn = ({ lessons }: Submission): number => totalsOf(lessons.flatMap(({ steps }) => steps)).solved;
 
-/** Sorts by finished lessons, solved steps and the time of saving, in descending order. A lab's claims do not count. */
+/** Sorts by finished lessons, solved steps and the time of saving, in descending order. Labs do not count here. */
 const byProgress = (a: Submission, b: Submission): number =>
   doneIn(b).length - doneIn(a).length ||
   solvedIn(b) - solvedIn(a) ||
@@ -85,7 +85,7 @@ function reasonAgainst(other: Submission, best: Submission): Reason {
   return { key: isOlder ? "replaced" : "less-complete", name: result.name, counted };
 }
 
-/** A file counts if all its known lessons and labs are assigned. Of a student's files, the one with the most progress counts. */
+/** A file counts if all its known lessons and labs are assigned. Of a student's files, the furthest counts. */
 export function reportOf(
   files: readonly ResultFile[],
   assignment: readonly string[],

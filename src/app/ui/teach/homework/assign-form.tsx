@@ -59,7 +59,7 @@ export function AssignForm(): ReactNode {
   const language = useLanguage((state) => state.language);
   // Choosing the assignment of some results can tick a lab that is not built in.
   const ticked = useHomework((state) => state.ticked).filter(isAssignable);
-  const hasOwnLab = useHomework(({ copies }) => copies.size > 0);
+  const hasOwnLab = useHomework(({ chosenLabs }) => chosenLabs.size > 0);
   const [course, setCourse] = useState(ALL_LESSONS);
   const labs = useLabs(LABS.map(({ id }) => id));
   const tickedLabs = labIdsIn(ticked);

@@ -30,11 +30,13 @@ function FileText({ text: content }: Pick<ManifestFile, "text">): ReactNode {
       aria-label={homeworkLabMessages().fileText}
       tabIndex={0}
     >
-      <div className="mono flex gap-3 text-[13px]" translate="no">
-        <pre className="text-right text-mut select-none" aria-hidden>
+      <div className="mono flex gap-3 text-[13px]">
+        <pre className="text-right text-mut select-none" translate="no" aria-hidden>
           {lines.map((_, i) => i + 1).join("\n")}
         </pre>
-        <pre data-student-file>{shown}</pre>
+        <pre translate="no" data-student-file>
+          {shown}
+        </pre>
       </div>
       {shown.length < content.length && (
         <Button onClick={() => setPages(pages + 1)}>{homeworkLabMessages().more}</Button>

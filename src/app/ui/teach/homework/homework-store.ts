@@ -25,7 +25,7 @@ export interface OpenedFailure {
 interface HomeworkState {
   /** Null until a tab is chosen. */
   readonly tab: HomeworkTab | null;
-  /** The ticked lessons and labs, in the order of ticking. They are also the assignment that results are checked against. */
+  /** The ticked lessons and labs, in the order of ticking. Results are also checked against them. */
   readonly ticked: readonly string[];
   readonly files: readonly ResultFile[];
   /** The number of files that are being read. */
@@ -33,7 +33,7 @@ interface HomeworkState {
   /** The last files were refused, because they would exceed `MAX_RESULT_FILES`. */
   readonly hasRefused: boolean;
   /** The labs that the teacher has chosen to test with, by the key that results name. None is built in. */
-  readonly copies: ReadonlyMap<string, LoadedLab>;
+  readonly chosenLabs: ReadonlyMap<string, LoadedLab>;
   /** The labs among the opened files. Any of them may be a student's. */
   readonly droppedLabs: readonly LoadedLab[];
   /** By key, as the result files state them. */
@@ -54,15 +54,15 @@ export const useHomework = create<HomeworkState>()(() => ({
   tab: null,
   ticked: assignmentFromUrl()?.ids ?? [],
   reading: 0,
-  copies: new Map(),
+  chosenLabs: new Map(),
   labTitles: new Map(),
 }));
 
 export const showTab = (tab: HomeworkTab): void => useHomework.setState({ tab, lastOpened: null });
 export const tickLessons = (ids: readonly string[]): void =>
   useHomework.setState({ ticked: [...new Set(ids)] });
-export const chooseCopy = (key: string, copy: LoadedLab): void =>
-  useHomework.setState(({ copies }) => ({ copies: new Map(copies).set(key, copy) }));
+export const chooseLab = (key: string, copy: LoadedLab): void =>
+  useHomework.setState(({ chosenLabs }) => ({ chosenLabs: new Map(chosenLabs).set(key, copy) }));
 export const openFailure = (failure: OpenedFailure): void =>
   useHomework.setState({ failure, lastOpened: failure.result });
 export const closeFailure = (): void => useHomework.setState({ failure: null });
@@ -97,7 +97,7 @@ export async function addFiles(picked: readonly PickedFile[]): Promise<void> {
   const [results, labs] = [all.filter((one) => "content" in one), all.filter((one) => "lab" in one)];
   // Only a lab that arrives alone, and not in a folder, is the teacher's choice.
   const chosen = fresh.length === 1 && !fresh[0]?.path.includes("/") ? labs[0] : undefined;
-  if (chosen) chooseCopy(chosen.key, chosen);
+  if (chosen) chooseLab(chosen.key, chosen);
   const works = results.flatMap(({ content }) => ("key" in content ? [] : (content.labs ?? [])));
   useHomework.setState(({ files, reading, droppedLabs, labTitles }) => ({
     labTitles: new Map([...works.map(({ id, title }) => [id, title] as const), ...labTitles]),

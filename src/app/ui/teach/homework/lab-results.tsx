@@ -11,7 +11,7 @@ import { Field, Input } from "../../core/components/field";
 import type { LoadedLab } from "../../core/labs/lab-source";
 import { useLabs } from "../../core/labs/use-labs";
 import { labOfLink } from "../../learn/labs/lab-link";
-import { chooseCopy, useHomework } from "./homework-store";
+import { chooseLab, useHomework } from "./homework-store";
 import { LabSection } from "./lab-section";
 import { cancelTests, continueTests, outcomeOf, queueTests, useLabTests } from "./lab-tests";
 import { byName, titlesOf } from "./tables";
@@ -56,7 +56,7 @@ function LinkField({ id }: { readonly id: string }): ReactNode {
   const [isBad, setBad] = useState(false);
   const read = async (link: string): Promise<void> => {
     const copy = await labOfLink(link.trim()).catch(() => undefined);
-    if (copy && "lab" in copy) chooseCopy(id, copy);
+    if (copy && "lab" in copy) chooseLab(id, copy);
     else setBad(link !== "");
   };
   return (
@@ -67,21 +67,21 @@ function LinkField({ id }: { readonly id: string }): ReactNode {
 }
 
 /** @param kept the lab of this key that the browser has opened before, perhaps from a student's link */
-function MissingCopy({ id, kept }: { readonly id: string; readonly kept: LoadedLab | null }): ReactNode {
+function MissingLab({ id, kept }: { readonly id: string; readonly kept: LoadedLab | null }): ReactNode {
   const words = homeworkLabMessages();
   const dropped = useHomework(({ droppedLabs }) => droppedLabs);
   const choices = findLab(id) ? [] : [...(kept ? [kept] : []), ...dropped];
   return (
     <section className="grid gap-2 rounded-lg border border-line px-3 py-2 wrap-anywhere" data-missing-lab>
       <h3 className="text-[16px] font-semibold">{titlesOf([itemOfLab(id)])}</h3>
-      <p role="status">{findLab(id) ? words.notLoaded : words.needsCopy}</p>
+      <p role="status">{findLab(id) ? words.notLoaded : words.needsFile}</p>
       {!findLab(id) && <LinkField id={id} />}
       {choices.map((copy, i) => (
         <p key={i} className="flex flex-wrap items-center gap-2">
-          <Button aria-description={copy.file?.name} onClick={() => chooseCopy(id, copy)}>
-            {words.useCopy}
+          <Button aria-description={copy.file?.name} onClick={() => chooseLab(id, copy)}>
+            {words.useFile}
           </Button>
-          {(copy === kept ? words.keptCopy : words.droppedCopy)(copy.file?.name ?? "", copy.lab.title)}
+          {(copy === kept ? words.keptFile : words.droppedFile)(copy.file?.name ?? "", copy.lab.title)}
         </p>
       ))}
     </section>
@@ -93,14 +93,14 @@ export function LabResults({
   students,
 }: { readonly ids: readonly string[] } & Pick<Report, "students">): ReactNode {
   const loaded = useLabs(ids);
-  const copies = useHomework((state) => state.copies);
+  const chosenLabs = useHomework((state) => state.chosenLabs);
   const rows = useMemo(
     () => ids.map((id) => students.map((files) => labRowOf(files, id)).toSorted(byName())),
     [ids, students],
   );
   const labs = useMemo(
-    () => ids.map((id) => (findLab(id) ? loaded.get(id) : copies.get(id))),
-    [ids, loaded, copies],
+    () => ids.map((id) => (findLab(id) ? loaded.get(id) : chosenLabs.get(id))),
+    [ids, loaded, chosenLabs],
   );
   const isLoading = ids.some((id) => !loaded.has(id));
   useEffect(() => {
@@ -127,7 +127,7 @@ export function LabResults({
             )}
           </LabSection>
         ) : (
-          <MissingCopy key={id} id={id} kept={loaded.get(id) ?? null} />
+          <MissingLab key={id} id={id} kept={loaded.get(id) ?? null} />
         );
       })}
       <p className="text-mut">{homeworkLabMessages().trust}</p>

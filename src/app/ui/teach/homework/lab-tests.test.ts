@@ -68,7 +68,7 @@ const table = () =>
 
 beforeEach(() => {
   removeFiles();
-  useHomework.setState({ copies: new Map() });
+  useHomework.setState({ chosenLabs: new Map() });
   Object.assign(pool, { tested: [], isBroken: false });
 });
 
@@ -163,7 +163,7 @@ describe("a lab's table", () => {
 
 describe("a lab's file", async () => {
   const source = (await loadFile("en")).replace(/^title: .*/m, "title: Mine");
-  const chosen = () => [...useHomework.getState().copies.values()].map((copy) => copy.lab.title);
+  const chosen = () => [...useHomework.getState().chosenLabs.values()].map((copy) => copy.lab.title);
 
   it("is the teacher's copy only if it is dropped by itself", async () => {
     await drop({ "lab.md": source, "a.json": resultText("Ada", "right") });

@@ -22,6 +22,6 @@ function OwnLabLink({ lab, file }: LoadedLab): ReactNode {
 }
 
 export function OwnLabLinks(): ReactNode {
-  const copies = useHomework((state) => state.copies);
-  return [...new Set(copies.values())].map((copy) => <OwnLabLink {...copy} key={copy.key} />);
+  const chosenLabs = useHomework((state) => state.chosenLabs);
+  return [...new Set(chosenLabs.values())].map((copy) => <OwnLabLink {...copy} key={copy.key} />);
 }

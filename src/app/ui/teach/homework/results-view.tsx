@@ -73,7 +73,7 @@ function Report(): ReactNode {
     };
   }, [files, ticked]);
   // An own lab is named by the teacher's copy of it.
-  useHomework((state) => state.copies);
+  useHomework((state) => state.chosenLabs);
   if (files.length === 0) return null;
   const hasLessons = results.length > 0 && lessons.length > 0;
   return (

@@ -29,8 +29,11 @@ const MAX_TITLE_LENGTH = 100;
 function titleOf(item: string): string {
   const key = labIdOf(item);
   if (key === undefined) return findLesson(item)?.lesson.title ?? item;
-  const { copies, labTitles } = useHomework.getState();
-  return labTitle(key, shorten(copies.get(key)?.lab.title ?? labTitles.get(key) ?? key, MAX_TITLE_LENGTH));
+  const { chosenLabs, labTitles } = useHomework.getState();
+  return labTitle(
+    key,
+    shorten(chosenLabs.get(key)?.lab.title ?? labTitles.get(key) ?? key, MAX_TITLE_LENGTH),
+  );
 }
 
 export const titlesOf = (items: readonly string[]): string => items.map(titleOf).join("; ");

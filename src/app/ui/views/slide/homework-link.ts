@@ -23,7 +23,8 @@ export function homeworkLink(
   const names = items.map((id) => id.replace(/^0*(\d+)-.*/, "$1"));
   // A single lab needs no list.
   const lab = items.length === 1 ? labIdOf(items[0] ?? "") : undefined;
-  const query = `?${lab === undefined ? `assign=${names.join(",")}` : `lab=${lab}`}${language === "en" ? "" : `&lang=${language}`}`;
+  const target = lab === undefined ? `assign=${names.join(",")}` : `lab=${lab}`;
+  const query = `?${target}${language === "en" ? "" : `&lang=${language}`}`;
   const address = [hostedAt, classAt].find(isReachable);
   if (address === undefined) return { page: "own", href: query, typed: query };
   const { href } = new URL(query, address);

@@ -25,6 +25,9 @@ const MIN_ELAPSED = 10_000_000;
 /** A longer list shows the dots around the current one. */
 const MAX_DOTS = 16;
 
+/** A lab's address is a third line, which may reach into the row of the dots. */
+const WITH_LAB = { minHeight: "calc(100% - 10 * var(--u))" };
+
 const NO_CAPTION: CaptionText = { subject: "", sentence: "", more: "" };
 
 const captionOf = (track: Track | undefined): CaptionText | undefined =>
@@ -101,7 +104,12 @@ export function SlideCaption({
             {deckMessages().slide.later(spanText(elapsed))}
           </p>
         )}
-        <div ref={box} data-slide-caption data-question-state={question?.state}>
+        <div
+          ref={box}
+          style={slide.lab === undefined ? undefined : WITH_LAB}
+          data-slide-caption
+          data-question-state={question?.state}
+        >
           <CaptionLines {...caption} format={withCodeSpans} />
           {question && <SlideAnswers {...voting} question={question} votes={votes} />}
           <LabAddress {...slide} />
