@@ -52,6 +52,7 @@ import type { FigureMessages } from "./en/figure";
 import type { LoopsMessages } from "./en/loops";
 import type { PodMessages } from "./en/pod";
 import type { RejectedMessages } from "./en/rejected";
+import type { LabMessages } from "./en/labs";
 import type { LabResultMessages } from "./en/lab-results";
 import type { SyntaxFaultMessages } from "./en/syntax-faults";
 import type { denialReason } from "./en/policy-denial";
@@ -72,6 +73,7 @@ export interface Translations {
   readonly why: WhyMessages;
   readonly workstation: WorkstationMessages;
   readonly rejected: RejectedMessages;
+  readonly labs: LabMessages;
   readonly labResults: LabResultMessages;
   readonly syntaxFaults: SyntaxFaultMessages;
   readonly denialReason: typeof denialReason;

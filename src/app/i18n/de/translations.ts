@@ -33,6 +33,7 @@ import { manifestHelp } from "./manifest-help";
 import { moves } from "./moves";
 import { objects } from "./objects";
 import { phrases } from "./phrases";
+import { labs } from "./labs";
 import { labResults } from "./lab-results";
 import { rejected } from "./rejected";
 import { syntaxFaults } from "./syntax-faults";
@@ -63,6 +64,7 @@ export const german: Translations = {
   why,
   workstation,
   rejected,
+  labs,
   labResults,
   syntaxFaults,
   denialReason,

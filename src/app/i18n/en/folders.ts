@@ -15,6 +15,7 @@ export const folders = {
     fileAndFolder: (name: string) => `${name} cannot be both a file and a subfolder.`,
   },
   tooManyFiles: (count: number) => `A folder can hold at most ${count} files.`,
+  labTooLarge: (kibibytes: number) => `A lab's folder holds at most ${kibibytes} KiB.`,
   tooLarge: (megabytes: number) => `A folder can hold at most ${megabytes} MB.`,
   folderGone: "This folder no longer exists.",
   fileGone: (name: string) => `${name} no longer exists.`,

@@ -154,11 +154,10 @@ function commit(id: string, folder: FolderRecord | undefined, place?: Place): vo
 const plainFile = ({ name, text }: ManifestFile): FileRecord =>
   fileRecord({ name, text: normalizeNewlines(text.replace(/^\uFEFF/, "")) });
 
-/** Makes all names safe and unique, and opens the folder. */
-export function createFolder(name: string, files: readonly ManifestFile[] = []): Folder {
-  refuse(growthRefusal([], files));
-  const id = newFolderId();
-  const free = safeFolderName(name, namesOf(sync.folders.values()));
+/** Makes all names safe and unique, and opens the folder. It replaces a folder with the same `id`. */
+export function createFolder(name: string, files: readonly ManifestFile[] = [], id = newFolderId()): Folder {
+  refuse(growthRefusal([], files, id));
+  const free = sync.folders.get(id)?.name ?? safeFolderName(name, namesOf(sync.folders.values()));
   const folder = folderRecord(free, withSafeNames(files).map(plainFile));
   commit(id, folder, { openId: id, activeFile: undefined });
   return viewOf(id, folder);
@@ -201,14 +200,14 @@ export function writeFile(folderId: string, name: string, text: string): void {
   const others = folder.files.filter((file) => file !== known);
   if (!known) refuse(fileNameFault(name) ?? collisionFault(name, namesOf(others)));
   const files = [...others, fileRecord({ name, text })];
-  refuse(growthRefusal(folder.files, files));
+  refuse(growthRefusal(folder.files, files, folderId));
   commit(folderId, folderRecord(folder.name, files));
 }
 
 /** Adds files under safe and free names, except those that are there already. Shows the first of them. */
 export function addFiles(folderId: string, added: readonly ManifestFile[]): void {
   const folder = recordOf(folderId);
-  refuse(growthRefusal([], added));
+  refuse(growthRefusal([], added, folderId));
   const files = [...folder.files];
   const shown = withSafeNames(added.map(plainFile)).map(({ name, text }) => {
     const known = folder.files.find((file) => file.text === text && isNamedAfter(file.name, name));
@@ -217,7 +216,7 @@ export function addFiles(folderId: string, added: readonly ManifestFile[]): void
     files.push(fileRecord({ name: free, text }));
     return free;
   });
-  refuse(growthRefusal(folder.files, files));
+  refuse(growthRefusal(folder.files, files, folderId));
   const place = { openId: folderId, activeFile: shown[0] };
   if (files.length === folder.files.length) publish(place);
   else commit(folderId, folderRecord(folder.name, files), place);

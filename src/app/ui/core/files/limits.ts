@@ -1,6 +1,7 @@
 /** The limits of a folder's size. */
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { folderMessages } from "../../../i18n/folders";
+import { MAX_SUBMISSION_BYTES } from "../../../labs/results";
 
 export const MAX_FILES = 200;
 const MAX_BYTES = 4_000_000;
@@ -9,6 +10,11 @@ const MAX_BYTES_PER_UNIT = 3;
 
 /** Comparing this many characters at once is much faster than counting their bytes. */
 const BLOCK = 4096;
+
+const LAB_PREFIX = "lab:";
+
+/** Tabs that open the same lab share its folder. */
+export const labFolderId = (key: string): string => LAB_PREFIX + key;
 
 /** The last text that was measured under each name. */
 const measured = new Map<string, { readonly text: string; readonly bytes: number }>();
@@ -54,20 +60,24 @@ export function limitRefusal(count: number, bytes: number): string | undefined {
 export function growthRefusal(
   before: readonly ManifestFile[],
   after: readonly ManifestFile[],
+  folderId = "",
 ): string | undefined {
   const count = after.length > before.length ? after.length : 0;
   const length = lengthOf(after);
-  if (length * MAX_BYTES_PER_UNIT <= MAX_BYTES) return limitRefusal(count, 0);
+  const isLab = folderId.startsWith(LAB_PREFIX);
+  const maxBytes = isLab ? MAX_SUBMISSION_BYTES : MAX_BYTES;
+  if (length * MAX_BYTES_PER_UNIT <= maxBytes) return limitRefusal(count, 0);
   const oldBytes = totalBytes(before);
   // A huge paste is refused without measuring it.
-  const bytes = length > Math.max(MAX_BYTES, oldBytes) ? length : totalBytes(after);
+  const bytes = length > Math.max(maxBytes, oldBytes) ? length : totalBytes(after);
+  if (isLab && bytes > Math.max(maxBytes, oldBytes)) return folderMessages().labTooLarge(maxBytes / 1024);
   return limitRefusal(count, bytes > oldBytes ? bytes : 0);
 }
 
 /** Says why `writeFile` would refuse this text for its size. */
 export const writeRefusal = (
-  { files }: { readonly files: readonly ManifestFile[] },
+  { id, files }: { readonly id?: string; readonly files: readonly ManifestFile[] },
   name: string,
   text: string,
 ): string | undefined =>
-  growthRefusal(files, [...files.filter((file) => file.name !== name), { name, text }]);
+  growthRefusal(files, [...files.filter((file) => file.name !== name), { name, text }], id);

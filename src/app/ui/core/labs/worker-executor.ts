@@ -1,10 +1,14 @@
 /** Executes the runs of a lab in workers of the pool. */
 import { rejection, type RunExecutor, type RunOutcome } from "../../../labs/results";
-import { runInWorkers } from "../../../worker/client/scenario-pool";
+import { defaultWorkerCount, runInWorkers } from "../../../worker/client/scenario-pool";
 import type { LabTestRequest } from "../../../worker/protocol/lab-test";
 
 /** Real time without progress, after which a run's worker is terminated. */
 const TIMEOUT_SECONDS = 20;
+
+/** The user waits for the results while the page is nearly idle, so two cores run two tests. */
+export const labWorkerCount = (): number =>
+  Math.max(defaultWorkerCount(), Math.min(2, navigator.hardwareConcurrency));
 
 /** A run rejects with the signal's reason when that aborts, and with an error if its worker cannot load. */
 export const workerExecutor =

@@ -14,7 +14,17 @@ export const hasLesson = (hash: string): boolean => /[#&](?:lesson|done)=/.test(
 /** The current URL with this fragment, and without the lesson and view parameters. */
 export function addressWith(fragment: string): string {
   const address = new URL(location.href);
-  for (const part of [...LESSON_PARAMS, "assign", "inside", "view", "lecture", "slide", "files"])
+  for (const part of [
+    ...LESSON_PARAMS,
+    "assign",
+    "inside",
+    "view",
+    "lecture",
+    "slide",
+    "files",
+    "lab",
+    "task",
+  ])
     address.searchParams.delete(part);
   address.hash = fragment;
   return address.href;

@@ -92,6 +92,7 @@ type Overlay =
   | {
       readonly name:
         | "files"
+        | "test-run"
         | "cutting"
         | "legend"
         | "moment"
@@ -106,6 +107,8 @@ type Overlay =
         | "new-cluster"
         | "import";
     }
+  /** `key` is a built-in lab's id, or names a teacher's own. `task` is the id of the open task. */
+  | { readonly name: "lab"; readonly key: string; readonly task?: string | undefined }
   /** `demonstrating`: a lesson opened the terminal, which then takes neither focus nor clicker keys. */
   | { readonly name: "dock"; readonly tab: DockTab; readonly demonstrating?: boolean }
   /** Follows the request trace with the id `trace`, or else the last action, at `offset` steps after `stop`. */
@@ -197,6 +200,8 @@ export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
   controller: { level: "controller", closedBy: "back" },
   files: { level: "controller", closedBy: "back", excludes: ["controller", "deck"] },
   lesson: { level: "lesson", closedBy: "back" },
+  lab: { level: "lesson", closedBy: "back", excludes: ["lesson", "controller", "deck"] },
+  "test-run": { level: "dock", closedBy: "back", perSession: true },
   moment: { level: "lesson", closedBy: "nothing" },
   dock: { level: "dock" },
   list: { level: "list", isView: true, closedBy: "nothing" },

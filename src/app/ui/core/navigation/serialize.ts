@@ -7,9 +7,12 @@ import { EXERCISE_CHOICES, findLayer, type Layer, type NavigationState } from ".
 /** The query parameters that describe the state; null for an absent one. The lesson player writes its own. */
 export function queryOf(
   state: NavigationState,
-): Readonly<Record<"view" | "inside" | "controller" | "files", string | null>> {
+): Readonly<Record<"view" | "inside" | "controller" | "files" | "lab" | "task", string | null>> {
   const place = findLayer(state, "inside")?.place;
+  const lab = findLayer(state, "lab");
   return {
+    lab: lab?.key ?? null,
+    task: lab?.task ?? null,
     // A sequence's root is specific to one run, so only shared links include it.
     view: state.diagram.view === DEFAULT_VIEW.view ? null : pathOfView({ ...state.diagram, root: null }),
     controller: findLayer(state, "controller")?.exercise ?? null,
@@ -23,10 +26,12 @@ export function navigationOfAddress(search: string, hash: string): NavigationSta
   const params = new URLSearchParams(search);
   const place = placeOfPath(params.get("inside") ?? "");
   const exercise = EXERCISE_CHOICES.find((id) => id === params.get("controller")) ?? "site";
+  const key = params.get("lab");
   const layers: Layer[] = [];
   if (params.has("controller")) layers.push({ name: "controller", exercise });
   else if (params.has("files")) layers.push({ name: "files" });
   if (params.has("lesson") || params.has("assign") || hasLesson(hash)) layers.push({ name: "lesson" });
+  else if (key !== null) layers.push({ name: "lab", key, task: params.get("task") ?? undefined });
   if (place) layers.push({ name: "inside", place, station: null, showsDetails: false });
   return { diagram: viewOfPath(params.get("view") ?? "") ?? DEFAULT_VIEW, selected: null, layers };
 }

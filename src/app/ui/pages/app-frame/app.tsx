@@ -69,6 +69,9 @@ const TestRunBar = lazyComponent(() => loadEditor().then((m) => m.TestRunBar));
 const LessonPanel = lazyComponent(() =>
   import("../../learn/lessons/lesson-panel").then((m) => m.LessonPanel),
 );
+const WatchedRunBar = lazyComponent(() =>
+  import("../../core/labs/watched-run-bar").then((m) => m.WatchedRunBar),
+);
 const ChecklistPanel = lazyComponent(() =>
   import("../../learn/checklist/checklist-panel").then((m) => m.ChecklistPanel),
 );
@@ -236,6 +239,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const showsMoment = useIsOpen("moment");
   const editsDeck = useIsOpen("deck");
   const editsFiles = useIsOpen("files") && !embedded;
+  const watchesTest = useIsOpen("test-run");
   const browsing = useIsOpen("browser");
   const isPanelOpen = useNavigation(hasGridPanel);
   const present = useUi((state) => state.present);
@@ -292,6 +296,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
           {showsMoment && !present && part(<EditedSlideFrame />)}
           {hasCode && editsDeck && part(<SlideCode isStacked screen="editor" />)}
           {writing && part(<TestRunBar />)}
+          {watchesTest && part(<WatchedRunBar />)}
           <main
             className="stage-grid flex-1"
             data-browsing={(browsing && isTight) || undefined}

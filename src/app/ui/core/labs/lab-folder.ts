@@ -1,0 +1,29 @@
+/** The folder that holds a student's files for a lab. */
+import type { ManifestFile } from "../../../../shared/contracts/manifests";
+import { createFolder, loadFolders, openFolder, useFolders, type Folder } from "../files/folder-store";
+import { labFolderId } from "../files/limits";
+import type { LoadedLab } from "./lab-source";
+
+const MAX_NAME_LENGTH = 32;
+
+export const labFolderIn = (folders: readonly Folder[], key: string): Folder | undefined =>
+  folders.find(({ id }) => id === labFolderId(key));
+
+/** @returns undefined if the student has not opened the lab, or has deleted its folder */
+export async function readLabFiles(key: string): Promise<readonly ManifestFile[] | undefined> {
+  await loadFolders();
+  return labFolderIn(useFolders.getState().folders, key)?.files;
+}
+
+/** Makes it the open folder of Files. A lab that has none gets one with its starter files. */
+export async function openLabFolder({ key, lab, file }: LoadedLab): Promise<Folder> {
+  await loadFolders();
+  const name = `lab-${file ? lab.title.toLowerCase().slice(0, MAX_NAME_LENGTH).trim() : key}`;
+  const folder =
+    labFolderIn(useFolders.getState().folders, key) ?? createFolder(name, lab.starterFiles, labFolderId(key));
+  openFolder(folder.id);
+  return folder;
+}
+
+export const isSameFiles = (a: readonly ManifestFile[], b: readonly ManifestFile[]): boolean =>
+  a.length === b.length && a.every(({ name, text }, at) => name === b[at]?.name && text === b[at].text);

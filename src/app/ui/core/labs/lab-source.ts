@@ -1,0 +1,79 @@
+/** Loads a built-in lab, or a teacher's own that this browser has opened before. */
+import { isRecord } from "../../../../shared/data/record";
+import { hex8, twoHashes } from "../../../../shared/encoding/hash";
+import type { Lab } from "../../../lessons/format/lab";
+import type { Problem } from "../../../lessons/format/problem";
+import { readLab } from "../../../lessons/format/read-lab";
+import { findLab } from "../../../lessons/labs/labs";
+import { useLanguage } from "../actions/language";
+import { loadPreference, savePreference } from "../settings/preferences";
+
+export interface LabFile {
+  readonly name: string;
+  readonly source: string;
+}
+
+export interface LoadedLab {
+  /**
+   * Names the lab in an address, in progress and for its folder. A built-in lab has its id. A teacher's has
+   * `own-` and a hash of its title, so a corrected version keeps the students' files.
+   */
+  readonly key: string;
+  readonly lab: Lab;
+  /** Only a teacher's own lab has it. */
+  readonly file?: LabFile;
+}
+
+const STORAGE_KEY = "own-labs";
+const MAX_KEPT = 12;
+/** `localStorage` is small, and also holds the progress. */
+const MAX_KEPT_CHARS = 600_000;
+
+type KeptFile = LabFile & { readonly key: string };
+
+/** Also serves a page that can store nothing. */
+const opened = new Map<string, LoadedLab>();
+
+/** @returns the file's errors if it has any */
+export function readOwnLab(file: LabFile): LoadedLab | { readonly problems: readonly Problem[] } {
+  const read = readLab(file.source);
+  return read.ok ? { key: `own-${twoHashes(read.lab.title).map(hex8).join("")}`, lab: read.lab, file } : read;
+}
+
+const isKeptFile = (value: unknown): value is KeptFile =>
+  isRecord(value) && ["key", "name", "source"].every((member) => typeof value[member] === "string");
+
+/** The newest first. */
+function keptFiles(): readonly KeptFile[] {
+  try {
+    const stored: unknown = JSON.parse(loadPreference(STORAGE_KEY) ?? "[]");
+    return Array.isArray(stored) ? stored.filter(isKeptFile) : [];
+  } catch {
+    return [];
+  }
+}
+
+/** Afterwards, `loadLab` finds the lab by its key, also after a reload. */
+export function keepOwnLab(loaded: LoadedLab): void {
+  const { key, file } = loaded;
+  if (!file) return;
+  opened.set(key, loaded);
+  let length = 0;
+  const kept = [{ key, ...file }, ...keptFiles().filter((other) => other.key !== key)]
+    .slice(0, MAX_KEPT)
+    .filter(({ source }, index) => (length += source.length) <= MAX_KEPT_CHARS || index === 0);
+  savePreference(STORAGE_KEY, JSON.stringify(kept));
+}
+
+/** A built-in lab is in the page's language. @returns undefined for an unknown key */
+export async function loadLab(key: string): Promise<LoadedLab | undefined> {
+  const builtIn = findLab(key);
+  if (builtIn) {
+    const read = readLab(await builtIn.loadFile(useLanguage.getState().language));
+    return read.ok ? { key, lab: read.lab } : undefined;
+  }
+  if (opened.has(key)) return opened.get(key);
+  const kept = keptFiles().find((file) => file.key === key);
+  const read = kept && readOwnLab({ name: kept.name, source: kept.source });
+  return read && "lab" in read ? read : undefined;
+}

@@ -1,0 +1,34 @@
+import type { ReactNode } from "react";
+import { labMessages } from "../../../i18n/labs";
+import { attempt } from "../actions/requests";
+import { Button } from "../components/button";
+import { useRestoreFocus } from "../hooks/focus";
+import { returnToOwnCluster, useWatchedRun, watchedTitle } from "./watched-run";
+
+/** Says that the stage shows a test's run, and leads back. */
+export function WatchedRunBar(): ReactNode {
+  const watched = useWatchedRun();
+  const words = labMessages();
+  useRestoreFocus();
+  if (!watched) return null;
+  const { lab, run, owner } = watched;
+  return (
+    <section
+      className="flex flex-none items-center justify-between gap-2 border-b border-line px-3 py-1.5 text-[15px]"
+      aria-label={words.testRun}
+      data-watched-run={run.task}
+    >
+      <p role="status" className="min-w-0 font-semibold text-gold wrap-anywhere">
+        {words.watching(watchedTitle(lab, run), owner)}
+      </p>
+      <Button
+        tone="filled"
+        className="flex-none"
+        data-action="back-to-my-cluster"
+        onClick={() => attempt(words.toCluster, returnToOwnCluster())}
+      >
+        {words.toCluster}
+      </Button>
+    </section>
+  );
+}
