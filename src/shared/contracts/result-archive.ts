@@ -1,11 +1,11 @@
 /** Unpacks the zip file in which a learning platform delivers the submissions of a class. */
 import { MAX_FILE_BYTES } from "./file-limit";
-import { MAX_RESULT_BYTES, MAX_RESULT_FILES } from "./result-kind";
+import { hasResultName, MAX_RESULT_BYTES, MAX_RESULT_FILES } from "./result-kind";
 import { inflate } from "../encoding/gunzip";
 import { crc32, readZip, type ZipEntry } from "../encoding/zip";
 
 export interface ArchiveError {
-  readonly key: "not-a-result" | "damaged-archive" | "unsupported-archive" | "large-archive";
+  readonly key: "not-a-result" | "too-large" | "damaged-archive" | "unsupported-archive" | "large-archive";
 }
 
 interface ArchivedFile {
@@ -19,6 +19,17 @@ interface Budget {
   files: number;
   bytes: number;
 }
+
+/** A larger entry is unpacked only if its name suggests a result, so that scans and reports use up no budget. */
+const MAX_UNNAMED_BYTES = 512 * 1024;
+
+const isTooLarge = ({ name, size }: ZipEntry): boolean =>
+  size > (hasResultName(name) || /\.(?:json|zip)$/i.test(name) ? MAX_RESULT_BYTES : MAX_UNNAMED_BYTES);
+
+/** The reason against a file that exceeds `MAX_RESULT_BYTES`. */
+export const sizeError = (path: string): ArchiveError => ({
+  key: hasResultName(path) ? "too-large" : "not-a-result",
+});
 
 export const isZip = ([p, k, third]: Uint8Array): boolean =>
   p === 0x50 && k === 0x4b && (third === 3 || third === 5);
@@ -39,10 +50,10 @@ export function entriesOf(zip: Uint8Array): readonly ZipEntry[] | undefined {
 
 function contentOf(entry: ZipEntry, budget: Budget): ArchivedFile["content"] {
   const { packed, size, method, crc, isEncrypted } = entry;
-  if (size > MAX_RESULT_BYTES) return { key: "not-a-result" };
+  if (isTooLarge(entry)) return sizeError(entry.name);
   if (isEncrypted || method === undefined) return { key: "unsupported-archive" };
   if (packed === undefined) return { key: "damaged-archive" };
-  const bytes = method === "stored" ? packed : inflate(packed, MAX_RESULT_BYTES)?.bytes;
+  const bytes = method === "stored" ? packed : inflate(packed, Math.max(size, MAX_UNNAMED_BYTES))?.bytes;
   // An entry that hides its size is costly to detect, so it ends the reading.
   budget.bytes -= Math.max(0, packed.length - size, (bytes?.length ?? Infinity) - size);
   return bytes?.length === size && crc32(bytes) === crc ? new Uint8Array(bytes) : { key: "damaged-archive" };
@@ -54,7 +65,7 @@ function unpack(path: string, zip: Uint8Array, budget: Budget, isNested: boolean
   if (entries.length === 0) return [{ path, content: { key: "not-a-result" } }];
   budget.files -= entries.length;
   // Larger entries are no results, and stay packed.
-  budget.bytes -= entries.reduce((sum, { size }) => sum + (size > MAX_RESULT_BYTES ? 0 : size), 0);
+  budget.bytes -= entries.reduce((sum, entry) => sum + (isTooLarge(entry) ? 0 : entry.size), 0);
   return entries.flatMap((entry) => {
     if (budget.files < 0 || budget.bytes < 0) return [];
     const inner = { path: `${path}/${entry.name}`, content: contentOf(entry, budget) };
@@ -74,8 +85,9 @@ export function readArchive(path: string, zip: Uint8Array): readonly ArchivedFil
 
 /** Unpacks up to `count` files, to find out quickly what an archive contains. */
 export function sampleOf(entries: readonly ZipEntry[], count: number): readonly Uint8Array[] {
-  const budget = { files: count, bytes: count * MAX_RESULT_BYTES };
+  const budget = { files: count, bytes: count * MAX_UNNAMED_BYTES };
   return entries
+    .filter(({ size }) => size <= MAX_UNNAMED_BYTES)
     .slice(0, count)
     .map((entry) => budget.bytes >= 0 && contentOf(entry, budget))
     .filter((content) => content instanceof Uint8Array);

@@ -54,7 +54,12 @@ export const learning: LearningMessages = {
     save: "Mein Ergebnis speichern",
     saved: (file) => `Als ${file} gespeichert. Es wurde nichts gesendet: Gib diese Datei selbst ab.`,
     saveBeforeClosing: "Klicke vorher unter der Liste deiner Hausaufgabe auf „Mein Ergebnis speichern“.",
-    unfinished: "Du kannst dein Ergebnis auch speichern, bevor alle Lektionen erledigt sind.",
+    unfinished: "Du kannst dein Ergebnis auch speichern, bevor alles erledigt ist.",
+    notSaved: "Das Ergebnis wurde nicht gespeichert",
+    tooLarge: "Deine Dateien sind zu groß für eine Ergebnisdatei. Der Ordner eines Labs fasst 256 KiB.",
+    labContents: (labs) =>
+      `Die Datei enthält deinen Namen und alle Dateien ${labs === 1 ? "des Labs" : `deiner ${labs} Labs`} im jetzigen Stand. ` +
+      "Die Seite deiner Lehrkraft testet sie erneut.",
     contents:
       "Die Datei enthält deinen Namen und für diese Lektionen das Datum, deine ersten Vermutungen und wie oft du " +
       "Vorführen genutzt hast. Ergebnisse sind Selbstauskünfte und lassen sich fälschen. Nichts verlässt dieses " +
@@ -95,7 +100,9 @@ export const learning: LearningMessages = {
       "not-a-result": () => "Nicht gezählt: Das ist keine Ergebnisdatei.",
       damaged: () => "Nicht gezählt: Die Datei ist beschädigt. Lass sie noch einmal speichern.",
       "other-format": (format) =>
-        `Nicht gezählt: Sie hat Format ${format}, und dieses Kubarium liest Format 1.`,
+        `Nicht gezählt: Sie hat Format ${format}, und dieses Kubarium liest die Formate 1 und 2.`,
+      "too-large": () =>
+        "Nicht gezählt: Die Datei ist für ein Ergebnis zu groß. Lass sie noch einmal speichern.",
       duplicate: (name, counted) => `Nicht gezählt: Sie ist ein Duplikat von ${counted}, von ${name}.`,
       replaced: (name, counted) =>
         `Nicht gezählt: ${counted} trägt auch den Namen ${name} und ist neuer. Sind es zwei Personen, brauchen sie ` +

@@ -52,7 +52,12 @@ export const learning = {
     save: "Save my result",
     saved: (file: string) => `Saved as ${file}. Nothing was sent: hand in this file yourself.`,
     saveBeforeClosing: "Before that, press Save my result below the list of your homework.",
-    unfinished: "You can save your result before you have finished all lessons.",
+    unfinished: "You can save your result before you have finished everything.",
+    notSaved: "The result was not saved",
+    tooLarge: "Your files are too large for a result file. A lab's folder holds 256 KiB.",
+    labContents: (labs: number) =>
+      `The file has your name, and all files of ${labs === 1 ? "the lab's folder" : `your ${labs} labs`} as they are now. ` +
+      "Your teacher's page tests them again.",
     contents:
       "The file has your name and, for these lessons, your dates, first guesses and uses of Show me. " +
       "Results are self-reported and can be forged. Nothing leaves this device by itself.",
@@ -91,7 +96,9 @@ export const learning = {
       "not-a-result": () => "Not counted: it is not a result file.",
       damaged: () => "Not counted: it is damaged. Ask the student to save it again.",
       "other-format": (format: number) =>
-        `Not counted: it has format ${format}, and this Kubarium reads format 1.`,
+        `Not counted: it has format ${format}, and this Kubarium reads formats 1 and 2.`,
+      "too-large": () =>
+        "Not counted: it is larger than a result file can be. Ask the student to save it again.",
       duplicate: (name: string, counted: string) =>
         `Not counted: it is a duplicate of ${counted}, by ${name}.`,
       replaced: (name: string, counted: string) =>

@@ -4,11 +4,13 @@ import { readJson } from "../../../shared/data/read-json";
 import { isRecord } from "../../../shared/data/record";
 import { unwrapJson } from "../../../shared/data/unwrap-json";
 import type { ArchiveError } from "../../../shared/contracts/result-archive";
-import { looksLikeResult, RESULT_FORMAT, RESULT_KIND } from "../../../shared/contracts/result-kind";
+import { looksLikeResult, RESULT_FORMATS, RESULT_KIND } from "../../../shared/contracts/result-kind";
+import { isResultLab, type ResultLab } from "./lab-record";
 import { isLessonId, isLessonRecord, isTime, type LessonRecord, type LessonRecords } from "./record";
 
 export const MAX_NAME_LENGTH = 100;
 const MAX_LESSONS = 500;
+const MAX_LABS = 20;
 
 export interface ResultLesson extends LessonRecord {
   readonly id: string;
@@ -21,6 +23,8 @@ export interface Result {
   readonly saved: string;
   /** All lessons of the assignment, in its order. */
   readonly lessons: readonly ResultLesson[];
+  /** Absent if there are none. */
+  readonly labs?: readonly ResultLab[];
 }
 
 export type ResultError =
@@ -42,8 +46,13 @@ export const resultLessonsOf = (
 ): readonly ResultLesson[] =>
   assignment.map((id) => ({ id, done: done.includes(id), steps: [], ...own(records, id) }));
 
-export const writeResult = (result: Result): string =>
-  `${JSON.stringify({ format: RESULT_FORMAT, kind: RESULT_KIND, ...result }, null, 1)}\n`;
+export function writeResult({ labs = [], ...result }: Result): string {
+  const format = labs.length > 0 ? RESULT_FORMATS.labs : RESULT_FORMATS.lessons;
+  return `${JSON.stringify({ format, kind: RESULT_KIND, ...result, ...(labs.length > 0 && { labs }) }, null, 1)}\n`;
+}
+
+const hasDistinctIds = (all: readonly { readonly id: string }[]): boolean =>
+  new Set(all.map(({ id }) => id)).size === all.length;
 
 const isResultLesson = (value: unknown): value is ResultLesson =>
   isRecord(value) && isLessonId(value["id"]) && typeof value["done"] === "boolean" && isLessonRecord(value);
@@ -56,16 +65,21 @@ export function readResult(text: string): Result | ResultError {
   }
   const { kind, format, name, saved, lessons } = file;
   if (kind !== RESULT_KIND) return { key: "not-a-result" };
-  if (typeof format === "number" && format !== RESULT_FORMAT) return { key: "other-format", format };
+  if (typeof format !== "number") return { key: "damaged" };
+  if (!Object.values(RESULT_FORMATS).includes(format)) return { key: "other-format", format };
+  const labs = format === RESULT_FORMATS.labs ? file["labs"] : [];
   const student = typeof name === "string" && name.length <= MAX_NAME_LENGTH ? cleanName(name) : "";
   const isWhole =
-    format === RESULT_FORMAT &&
     student !== "" &&
     isTime(saved) &&
     Array.isArray(lessons) &&
-    lessons.length > 0 &&
+    Array.isArray(labs) &&
+    lessons.length + labs.length > 0 &&
+    labs.length <= MAX_LABS &&
     lessons.length <= MAX_LESSONS &&
     lessons.every(isResultLesson) &&
-    new Set(lessons.map(({ id }) => id)).size === lessons.length;
-  return isWhole ? { name: student, saved, lessons } : { key: "damaged" };
+    labs.every(isResultLab) &&
+    hasDistinctIds(lessons) &&
+    hasDistinctIds(labs);
+  return isWhole ? { name: student, saved, lessons, ...(labs.length > 0 && { labs }) } : { key: "damaged" };
 }

@@ -14,6 +14,7 @@ import {
   type LessonRecords,
   type StepRecord,
 } from "../../../lessons/results/record";
+import { clearLabProgress } from "../../core/labs/lab-progress";
 import { loadPreference, savePreference } from "../../core/settings/preferences";
 
 const DONE_KEY = "lessons";
@@ -36,7 +37,7 @@ interface Log {
   readonly records: LessonRecords;
   /** The course of the latest lesson; "" if it is unknown. */
   readonly course: string;
-  /** The lessons of the latest homework link. */
+  /** The lessons and labs of the latest homework link. */
   readonly assignment: readonly string[];
 }
 
@@ -204,4 +205,5 @@ export function clearProgress(): void {
   useProgress.setState({ done: [], place: null, ...EMPTY_LOG });
   for (const key of KEYS) savePreference(key, "null");
   useUnstoredKeys.setState({ keys: [] });
+  clearLabProgress();
 }

@@ -1,7 +1,7 @@
 /** Reads a result file, or a zip file of them. */
 import { MAX_FILE_BYTES } from "../../../../shared/contracts/file-limit";
 import { hasResultName, MAX_RESULT_BYTES } from "../../../../shared/contracts/result-kind";
-import { isZip, readArchive } from "../../../../shared/contracts/result-archive";
+import { isZip, readArchive, sizeError } from "../../../../shared/contracts/result-archive";
 import type { ResultFile } from "../../../lessons/results/report";
 import { readResult } from "../../../lessons/results/result-file";
 import { readTextFile } from "../../core/persistence/files";
@@ -13,7 +13,7 @@ const unreadable = (path: string): ResultFile => ({
 });
 
 async function readOne(path: string, file: File): Promise<ResultFile> {
-  if (file.size > MAX_RESULT_BYTES) return { path, content: { key: "not-a-result" } };
+  if (file.size > MAX_RESULT_BYTES) return { path, content: sizeError(path) };
   const text = await readTextFile(file).catch(() => undefined);
   const content = text && readResult(text.content);
   return !content || ("key" in content && content.key === "not-a-result")

@@ -1,0 +1,125 @@
+/** A student's work on a lab, as the browser stores it and as a result file contains it. */
+import type { ManifestFile } from "../../../shared/contracts/manifests";
+import { isRecord } from "../../../shared/data/record";
+import { hex8, twoHashes } from "../../../shared/encoding/hash";
+import { compareText } from "../../../shared/text/compare";
+import type { Lab } from "../format/lab";
+import { isLessonId, isTime } from "./record";
+
+/** More than a lab's file and a folder can have. */
+const MAX_TASKS = 200;
+const MAX_FILES = 1000;
+const MAX_TEXT_LENGTH = 1000;
+
+export interface Verdict {
+  /** The task's id. */
+  readonly id: string;
+  readonly passed: boolean;
+}
+
+interface LabIdentity {
+  /** A built-in lab's id, or the name by which the page knows a custom one. */
+  readonly id: string;
+  /** In the student's language. It names a lab that the reader does not have. */
+  readonly title: string;
+  /** The `Lab.version` that the student worked on. */
+  readonly version: string;
+}
+
+export interface LabRecord extends LabIdentity {
+  readonly taskCount: number;
+  /** The times of the first test, and of the first after which all tasks passed, in ISO 8601. */
+  readonly started: string;
+  readonly finished?: string;
+  /** The latest verdict of each tested task, with the `hashOfFiles` that it holds for. */
+  readonly tasks: readonly (Verdict & { readonly filesHash: string })[];
+}
+
+export interface ResultLab extends LabIdentity {
+  /** The student's own verdicts for exactly these files. They prove nothing. */
+  readonly tasks: readonly Verdict[];
+  readonly files: readonly ManifestFile[];
+}
+
+export const hashOfFiles = (files: readonly ManifestFile[]): string =>
+  twoHashes(
+    JSON.stringify(
+      files.toSorted((a, b) => compareText(a.name, b.name)).map(({ name, text }) => [name, text]),
+    ),
+  )
+    .map(hex8)
+    .join("");
+
+export const passedCount = (verdicts: readonly Verdict[]): number =>
+  verdicts.filter(({ passed }) => passed).length;
+
+export interface LabWork {
+  readonly id: string;
+  readonly lab: Lab;
+  readonly files: readonly ManifestFile[];
+}
+
+/** Verdicts for another version of the lab are dropped. */
+export function withVerdicts(
+  before: LabRecord | undefined,
+  { id, lab, files }: LabWork,
+  verdicts: readonly Verdict[],
+  now: string,
+): LabRecord {
+  const { title, version } = lab;
+  const filesHash = hashOfFiles(files);
+  const all = [
+    ...verdicts.map(({ id, passed }) => ({ id, passed, filesHash })),
+    ...(before?.version === version ? before.tasks : []),
+  ];
+  const tasks = lab.tasks.flatMap((task) => all.find((verdict) => verdict.id === task.id) ?? []);
+  const isFinished = passedCount(tasks.filter((task) => task.filesHash === filesHash)) === lab.tasks.length;
+  const dates = { started: now, ...(isFinished && { finished: now }), ...before };
+  return { ...dates, id, title, version, taskCount: lab.tasks.length, tasks };
+}
+
+/** Leaves out the verdicts that an edit has outdated, so that an honest file never contradicts the teacher's test. */
+export function resultLabOf({ id, lab, files }: LabWork, record: LabRecord | undefined): ResultLab {
+  const filesHash = hashOfFiles(files);
+  const tested = record?.version === lab.version ? record.tasks : [];
+  return {
+    ...{ id, title: lab.title, version: lab.version },
+    tasks: tested.filter((task) => task.filesHash === filesHash).map(({ id, passed }) => ({ id, passed })),
+    files: files.map(({ name, text }) => ({ name, text })),
+  };
+}
+
+const isShortText = (text: unknown): text is string =>
+  typeof text === "string" && text !== "" && text.length <= MAX_TEXT_LENGTH;
+
+const isListOf = <Item>(
+  list: unknown,
+  most: number,
+  isItem: (item: unknown) => item is Item,
+): list is Item[] => Array.isArray(list) && list.length <= most && list.every(isItem);
+
+const isVerdict = (value: unknown): value is Verdict =>
+  isRecord(value) && isLessonId(value["id"]) && typeof value["passed"] === "boolean";
+
+const hasIdentity = (value: unknown): value is Record<string, unknown> =>
+  isRecord(value) && ["id", "title", "version"].every((member) => isShortText(value[member]));
+
+/** A name must stay inside its folder. */
+const isFile = (value: unknown): value is ManifestFile =>
+  isRecord(value) &&
+  typeof value["text"] === "string" &&
+  isShortText(value["name"]) &&
+  value["name"].split("/").every((part) => !/^\.{0,2}$/.test(part));
+
+export const isLabRecord = (value: unknown): value is LabRecord =>
+  hasIdentity(value) &&
+  Number.isInteger(value["taskCount"]) &&
+  isTime(value["started"]) &&
+  (value["finished"] === undefined || isTime(value["finished"])) &&
+  isListOf(value["tasks"], MAX_TASKS, isVerdict);
+
+export const isResultLab = (value: unknown): value is ResultLab =>
+  hasIdentity(value) &&
+  isListOf(value["tasks"], MAX_TASKS, isVerdict) &&
+  isListOf(value["files"], MAX_FILES, isFile) &&
+  new Set(value["files"].map(({ name }) => name)).size === value["files"].length;
