@@ -16,7 +16,7 @@ export const folders: FolderMessages = {
     fileAndFolder: (name) => `${name} kann nicht zugleich Datei und Unterordner sein.`,
   },
   tooManyFiles: (count) => `Ein Ordner fasst höchstens ${count} Dateien.`,
-  labTooLarge: (kibibytes) => `Der Ordner eines Praktikums fasst höchstens ${kibibytes} KiB.`,
+  labTooLarge: (kibibytes) => `Der Ordner eines Labs fasst höchstens ${kibibytes} KiB.`,
   tooLarge: (megabytes) => `Ein Ordner fasst höchstens ${megabytes} MB.`,
   folderGone: "Diesen Ordner gibt es nicht mehr.",
   fileGone: (name) => `${name} gibt es nicht mehr.`,

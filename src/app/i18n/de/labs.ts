@@ -2,20 +2,20 @@
 import type { LabMessages } from "../en/labs";
 
 export const labs: LabMessages = {
-  labs: "Praktika",
-  lab: (number) => (number === undefined ? "Praktikum" : `Praktikum ${number}`),
-  close: "Praktikum schließen",
+  labs: "Labs",
+  lab: (number) => (number === undefined ? "Lab" : `Lab ${number}`),
+  labsHint: "Eine Anwendung selbst schreiben und testen lassen",
+  menu: "Weitere Aktionen für dieses Lab",
+  close: "Lab schließen",
   unknown:
-    "Dieser Browser hat dieses Praktikum nicht. Öffne den Link oder die Datei deiner Lehrkraft erneut, " +
+    "Dieser Browser hat dieses Lab nicht. Öffne den Link oder die Datei deiner Lehrkraft erneut, " +
     "oder wähle ein anderes.",
-  about: "Über dieses Praktikum",
+  about: "Über dieses Lab",
   howTo:
     "Schreibe deine Objekte in **Dateien**. Mit **Anwenden** und dem Terminal probierst du auf deinem Cluster aus. " +
     "**Dateien testen** verwendet nur die Dateien: Jeder Test wendet sie auf einen frischen Cluster an.",
   tasks: "Aufgaben",
-  showTasks: "Aufgaben",
   showWork: "Dateien und Cluster",
-  taskCount: (count) => `${count} ${count === 1 ? "Aufgabe" : "Aufgaben"}`,
   passing: (passed, count) => `${passed} von ${count} bestanden`,
   states: {
     untested: "nicht getestet",
@@ -27,9 +27,10 @@ export const labs: LabMessages = {
   test: "Dateien testen",
   testHint: "Wendet deine Dateien auf frische Cluster an und testet jede Aufgabe (Strg+Umschalt+Eingabe)",
   stop: "Abbrechen",
-  testing: (done, count) => `Test läuft: ${done} von ${count} fertig`,
+  testing: "Test läuft …",
+  doneOf: (done, count) => `${done} von ${count} fertig`,
   stopped: "Die Tests wurden abgebrochen.",
-  onlyFiles: "Tests verwenden nur deine Dateien, auf einem frischen Cluster.",
+  onlyFiles: "Getestet werden deine Dateien, nicht dein Cluster.",
   changed: "Deine Dateien haben sich seit dem letzten Test geändert.",
   cannotTest: (reason) => `Die Tests konnten nicht laufen: ${reason}`,
   rejected: "Keine Aufgabe ließ sich testen",
@@ -39,8 +40,6 @@ export const labs: LabMessages = {
   cause: "Ursache:",
   testNumber: (number) => `Test ${number}`,
   watch: "Fehler ansehen",
-  watchThis: (title) => `Fehler ansehen: ${title}`,
-  watchShort: "Ansehen",
   notWatchable: "Dieser Lauf hat keinen Moment des Fehlers, der sich zeigen ließe.",
   testRun: "Lauf eines Tests",
   watching: (title, owner) =>
@@ -59,25 +58,27 @@ export const labs: LabMessages = {
   tooDifferent: (file) => `Deine Datei ${file} ist für einen Vergleich zu verschieden.`,
   copy: "Kopieren",
   copied: "Kopiert",
-  preparing: "Der Cluster des Praktikums wird vorbereitet …",
+  preparing: "Der Cluster des Labs wird vorbereitet …",
   tryAgainSoon: "Versuche es gleich noch einmal.",
-  otherCluster: "Diesem Cluster fehlt die Vorbereitung des Praktikums.",
+  otherCluster: "Diesem Cluster fehlt das Setup des Labs.",
   resetCluster: "Cluster zurücksetzen",
-  resetHint: "Startet einen frischen Cluster mit der Vorbereitung des Praktikums. Deine Dateien bleiben.",
+  resetHint: "Startet einen frischen Cluster mit dem Setup des Labs. Deine Dateien bleiben.",
   otherFolder: (name) => `Die Tests verwenden den Ordner ${name}, aber ein anderer ist geöffnet.`,
-  showFolder: "Ordner des Praktikums zeigen",
-  noFolder: "Der Ordner des Praktikums wurde gelöscht.",
+  showFolder: "Ordner des Labs zeigen",
+  noFolder: "Der Ordner des Labs wurde gelöscht.",
   restoreFolder: "Mit den Startdateien beginnen",
+  copyLink: "Link zu diesem Lab kopieren",
+  linkTooLong: "Dieses Lab ist zu lang für einen Link. Sende seine Datei.",
   download: "Herunterladen",
-  downloadHint: "Speichert deine Dateien und die Manifeste des Praktikums, für kind oder minikube",
+  downloadHint: "Speichert deine Dateien und die Manifeste des Labs, für kind oder minikube",
   readme: {
-    source: (title) => `Vom Praktikum „${title}“ bereitgestellt.`,
-    untested: "Dieses Praktikum lief nur in der Simulation von Kubarium, nicht auf einem echten Cluster.",
+    source: (title) => `Vom Lab „${title}“ bereitgestellt.`,
+    untested: "Dieses Lab lief nur in der Simulation von Kubarium, nicht auf einem echten Cluster.",
     contents:
-      "`files` enthält deine Dateien. `setup` enthält, was das Praktikum bereitstellt, falls es etwas gibt.",
+      "`files` enthält deine Dateien. `setup` enthält, was das Lab bereitstellt, falls es etwas gibt.",
     needs: "Was kind oder minikube brauchen",
     steps: "Ausführen",
-    size: (workers) => `Der Cluster des Praktikums hat ${workers} Worker.`,
+    size: (workers) => `Der Cluster des Labs hat ${workers} Worker.`,
     tasks: "Aufgaben",
   },
 };

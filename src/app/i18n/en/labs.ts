@@ -2,6 +2,8 @@
 export const labs = {
   labs: "Labs",
   lab: (number: number | undefined) => (number === undefined ? "Lab" : `Lab ${number}`),
+  labsHint: "Write an application yourself, and have it tested",
+  menu: "More actions for this lab",
   close: "Close the lab",
   unknown:
     "This browser does not have this lab. Open your teacher's link or file again, or choose another lab.",
@@ -10,9 +12,7 @@ export const labs = {
     "Write your objects in **Files**. **Apply** and the terminal are for trying things on your cluster. " +
     "**Test my files** uses only the files: each test applies them to a fresh cluster.",
   tasks: "Tasks",
-  showTasks: "Tasks",
   showWork: "Files and cluster",
-  taskCount: (count: number) => `${count} ${count === 1 ? "task" : "tasks"}`,
   passing: (passed: number, count: number) =>
     `${passed} of ${count} ${count === 1 ? "task passes" : "tasks pass"}`,
   states: {
@@ -25,10 +25,11 @@ export const labs = {
   test: "Test my files",
   testHint: "Applies your files to fresh clusters, and tests each task (Ctrl+Shift+Enter)",
   stop: "Stop",
-  testing: (done: number, count: number) => `Testing: ${done} of ${count} done`,
+  testing: "Testing…",
+  doneOf: (done: number, count: number) => `${done} of ${count} done`,
   stopped: "The tests were stopped.",
-  onlyFiles: "Tests use only your files, on a fresh cluster.",
-  changed: "Your files have changed since the last test.",
+  onlyFiles: "Tests use your files, not your cluster.",
+  changed: "Your files have changed since the test.",
   cannotTest: (reason: string) => `The tests could not run: ${reason}`,
   rejected: "No task could be tested",
   toLine: "Go to the line",
@@ -37,8 +38,6 @@ export const labs = {
   cause: "Cause:",
   testNumber: (number: number) => `Test ${number}`,
   watch: "Watch the failure",
-  watchThis: (title: string) => `Watch the failure: ${title}`,
-  watchShort: "Watch",
   notWatchable: "This run has no moment of failure to show.",
   testRun: "A test's run",
   watching: (title: string, owner: string | undefined) =>
@@ -66,6 +65,8 @@ export const labs = {
   showFolder: "Show the lab's folder",
   noFolder: "The lab's folder was deleted.",
   restoreFolder: "Start with the starter files",
+  copyLink: "Copy a link to this lab",
+  linkTooLong: "This lab is too long for a link. Send its file.",
   download: "Download",
   downloadHint: "Saves your files and the lab's own manifests, for kind or minikube",
   readme: {

@@ -16,6 +16,10 @@ const LAB_PREFIX = "lab:";
 /** Tabs that open the same lab share its folder. */
 export const labFolderId = (key: string): string => LAB_PREFIX + key;
 
+/** Undefined for any other folder. */
+export const labKeyOf = (folderId: string): string | undefined =>
+  folderId.startsWith(LAB_PREFIX) ? folderId.slice(LAB_PREFIX.length) : undefined;
+
 /** The last text that was measured under each name. */
 const measured = new Map<string, { readonly text: string; readonly bytes: number }>();
 
@@ -64,7 +68,7 @@ export function growthRefusal(
 ): string | undefined {
   const count = after.length > before.length ? after.length : 0;
   const length = lengthOf(after);
-  const isLab = folderId.startsWith(LAB_PREFIX);
+  const isLab = labKeyOf(folderId) !== undefined;
   const maxBytes = isLab ? MAX_SUBMISSION_BYTES : MAX_BYTES;
   if (length * MAX_BYTES_PER_UNIT <= maxBytes) return limitRefusal(count, 0);
   const oldBytes = totalBytes(before);

@@ -3,9 +3,13 @@ import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { openLayer } from "../navigation/navigation";
 import { addFiles, createFolder, loadFolders, useFolders } from "./folder-store";
 
-export async function openNewFolder(name: string, files: readonly ManifestFile[]): Promise<void> {
+export async function openNewFolder(
+  name: string,
+  files: readonly ManifestFile[],
+  id?: string,
+): Promise<void> {
   await loadFolders();
-  createFolder(name, files);
+  createFolder(name, files, id);
   openLayer({ name: "files" });
 }
 

@@ -67,8 +67,12 @@ export interface SlideFolder {
   readonly files: readonly ManifestFile[];
 }
 
-export function slideFolder(title: string, { objects, prerequisites }: SlideObjects): SlideFolder {
-  const source = slideFileMessages().source(title);
+/** @param source the first comment of each file */
+export function slideFolder(
+  title: string,
+  { objects, prerequisites }: SlideObjects,
+  source = slideFileMessages().source(title),
+): SlideFolder {
   const hasPrerequisites = prerequisites.length > 0;
   const digits = String(objects.length).length;
   const files = objects.map((object, index) => ({

@@ -1,5 +1,6 @@
 /** The lesson catalog: built-in lessons, translated where possible, and parsing of custom lessons. */
 import { problemText } from "../../../i18n/format-problems";
+import type { Problem } from "../../../lessons/format/problem";
 import type { Lesson } from "../../../lessons/format/lesson";
 import { frontMatterOf, readLesson } from "../../../lessons/format/read-lesson";
 import type { loadArticles } from "../../../lessons/lecture/sections";
@@ -43,8 +44,12 @@ export interface LessonFileError {
 export function parseCustomLesson(name: string, source: string): CatalogLesson | readonly LessonFileError[] {
   const reading = readLesson(source);
   if (reading.ok) return { id: name.replace(/\.(?:md|markdown|txt)$/i, ""), lesson: reading.lesson, source };
+  return fileErrorsOf(source, reading.problems);
+}
+
+export function fileErrorsOf(source: string, problems: readonly Problem[]): readonly LessonFileError[] {
   const rows = source.slice(0, 100_000).split(/\r\n|[\n\r]/);
-  return reading.problems.map((problem) => ({
+  return problems.map((problem) => ({
     line: problem.line,
     message: problemText(problem),
     row: (rows[problem.line - 1] ?? "").trim().slice(0, 100),

@@ -1,4 +1,7 @@
 /** Opens lessons from the URL, from dropped files and from saved progress. */
+import { isLabFile } from "../../../lessons/format/read-lab";
+import { keepOwnLab, readOwnLab } from "../../core/labs/lab-source";
+import { openLab } from "../../core/labs/open-lab";
 import { attempt } from "../../core/actions/requests";
 import { hasLesson, setAddress, setQueryParam } from "../../core/navigation/address";
 import { lessonFromUrl, takeLessonRequest, useLessonRequest } from "../../core/navigation/lesson-request";
@@ -15,6 +18,7 @@ import {
   ALL_LESSONS,
   courseFor,
   defaultCourseOf,
+  fileErrorsOf,
   findLesson,
   HOMEWORK,
   lessonsOf,
@@ -32,8 +36,16 @@ onLayerClosed("lesson", () => setQueryParam("assign", null));
 const open = (entry: CatalogLesson, step?: number): void =>
   attempt(entry.lesson.title, openLesson(entry, step));
 
+function openLabFile(name: string, source: string): void {
+  const read = readOwnLab({ name, source });
+  if ("problems" in read) return rejectLessonFile(name, fileErrorsOf(source, read.problems));
+  keepOwnLab(read);
+  openLab(read.key);
+}
+
 /** Plays a lesson file or reports its errors. Reloading the current file keeps the position. */
 export function openLessonFile(name: string, source: string, step = 0): void {
+  if (isLabFile(source)) return openLabFile(name, source);
   const found = parseCustomLesson(name, source);
   if (!("lesson" in found)) {
     rejectLessonFile(name, found);

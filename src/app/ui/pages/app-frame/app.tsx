@@ -69,6 +69,7 @@ const TestRunBar = lazyComponent(() => loadEditor().then((m) => m.TestRunBar));
 const LessonPanel = lazyComponent(() =>
   import("../../learn/lessons/lesson-panel").then((m) => m.LessonPanel),
 );
+const LabPanel = lazyComponent(() => import("../../learn/labs/lab-panel").then((m) => m.LabPanel));
 const WatchedRunBar = lazyComponent(() =>
   import("../../core/labs/watched-run-bar").then((m) => m.WatchedRunBar),
 );
@@ -239,6 +240,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const showsMoment = useIsOpen("moment");
   const editsDeck = useIsOpen("deck");
   const editsFiles = useIsOpen("files") && !embedded;
+  const hasLab = useIsOpen("lab") && !embedded && top === undefined;
   const watchesTest = useIsOpen("test-run");
   const browsing = useIsOpen("browser");
   const isPanelOpen = useNavigation(hasGridPanel);
@@ -254,9 +256,10 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const hasCode = showsMoment && hasStage && !writing && !editsFiles;
   const startedEmpty = useCluster(({ config }) => config.empty === true);
   const hasLesson = sidePanel === "lesson" || Boolean(beside);
-  const building = startedEmpty && !hasLesson && !writing && !embedded && view !== "what-if" && !isInside;
+  const building =
+    startedEmpty && !hasLesson && !hasLab && !writing && !embedded && view !== "what-if" && !isInside;
   const taught = hasLesson || building;
-  const hasSidePanel = taught || writing || editsDeck || editsFiles;
+  const hasSidePanel = taught || hasLab || writing || editsDeck || editsFiles;
   // In narrow windows the browser panel covers the stage, and the terminal stays visible.
   const isTight = useMedia(`(width < ${hasSidePanel ? 1500 : 900}px)`);
   const isNarrow = useMedia(NARROW);
@@ -284,12 +287,14 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
       <div
         className={editsDeck || editsFiles ? "work max-[1000px]:flex-col" : "work"}
         data-taught={taught || undefined}
+        data-has-lab={hasLab || undefined}
         data-has-dock={hasDock || undefined}
         data-edits-deck={editsDeck || undefined}
       >
         {hasCode &&
           !editsDeck &&
           part(<SlideCode isStacked={small} screen={present ? "projector" : "editor"} />)}
+        {hasLab && overlay(<LabPanel />)}
         {writing && overlay(<ControllerPane />)}
         {editsFiles && overlay(<FilesPanel />)}
         <div className="relative flex min-w-0 flex-1 flex-col has-[~[data-covers]]:invisible">

@@ -32,6 +32,8 @@ const CourseItems = lazy(() =>
   import("../../learn/lessons/course-items").then((m) => ({ default: m.CourseItems })),
 );
 
+const LabsMenu = lazy(() => import("../../learn/labs/lab-list").then((m) => ({ default: m.LabsMenu })));
+
 interface Layout {
   /** The bar is too narrow for its commands, so the menus list them. */
   readonly compact: boolean;
@@ -90,6 +92,7 @@ function LearnItems(): ReactNode {
       {!learning && item("continue", { label, hint })}
       <LazyBoundary failed={onPartError} fallback={<MenuLoading />}>
         <CourseItems />
+        <LabsMenu />
       </LazyBoundary>
       {SEPARATOR}
       <LecturesMenu kind="article" />

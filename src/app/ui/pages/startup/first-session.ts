@@ -35,15 +35,14 @@ async function openLinkedSession(): Promise<void> {
   await openInitialUrl();
 }
 
-/** Keeps `?build` and `?controlPlane` in line with the cluster, unless a lesson or class provides it. */
+const bringsCluster = (): boolean => isLayerOpen("lesson") || isLayerOpen("lab");
+
+/** Keeps `?build` and `?controlPlane` in line with the cluster, unless a lesson, lab or class provides it. */
 function syncBuildAddress({ config }: ClusterState, before: ClusterState): void {
   if (config === before.config) return;
   const address = new URL(location.href);
   if (!hasAddress(config) && !buildConfigOf(address.search)) return;
-  address.search = withBuildParams(
-    address.search,
-    isLayerOpen("lesson") || followsClass() ? undefined : config,
-  );
+  address.search = withBuildParams(address.search, bringsCluster() || followsClass() ? undefined : config);
   setAddress(address);
 }
 
@@ -79,7 +78,7 @@ async function startLecture(languageLoaded: Promise<unknown>): Promise<void> {
 
 export function startFirstSession(languageLoaded: Promise<unknown>): void {
   const isLinked = hasSession(location.hash) || hasTwin();
-  const isDefault = !isLinked && !isLayerOpen("lesson");
+  const isDefault = !isLinked && !bringsCluster();
   useCluster.subscribe(syncBuildAddress);
   if (isDefault && new URLSearchParams(location.search).has("lecture"))
     return attempt(text.top.present, coverStageDuring(startLecture(languageLoaded)));

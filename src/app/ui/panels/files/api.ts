@@ -1,10 +1,12 @@
 /** `kubarium.files`. */
 import { isRecord } from "../../../../shared/data/record";
 import { loadFolders, type Folder } from "../../core/files/folder-store";
+import { labFolderId } from "../../core/files/limits";
 import { openNewFolder } from "../../core/files/open-in-files";
 import { useLastApply } from "../../core/files/workstation/apply-folder";
 import type { EditorProblem } from "../../core/manifest-editor/editor-problem";
 import { checkFiles } from "../../core/manifest-editor/use-report";
+import { getLayer } from "../../core/navigation/navigation";
 import { currentScene } from "../../core/scene/cluster-store";
 import { folderProblems, storedForRejections } from "./cluster-problems";
 import { applyOpenFolder, requireOpenFolder } from "./panel-store";
@@ -12,7 +14,7 @@ import { applyOpenFolder, requireOpenFolder } from "./panel-store";
 type Texts = Readonly<Record<string, string>>;
 
 export interface FilesApi {
-  /** Opens Files with a new folder of these files, by name. */
+  /** Opens Files with a new folder of these files, by name. In a lab, they replace those of its folder. */
   open(files: Texts): Promise<void>;
   /** The files of the open folder. */
   read(): Promise<Texts>;
@@ -28,10 +30,9 @@ export const filesApi: FilesApi = {
   async open(texts) {
     if (!isRecord(texts) || !Object.values(texts).every((text) => typeof text === "string"))
       throw new Error('files.open takes the texts by their names, such as { "web.yaml": text }');
-    await openNewFolder(
-      "app",
-      Object.entries(texts).map(([name, text]) => ({ name, text })),
-    );
+    const files = Object.entries(texts).map(([name, text]) => ({ name, text }));
+    const key = getLayer("lab")?.key;
+    await (key ? openNewFolder(`lab-${key}`, files, labFolderId(key)) : openNewFolder("app", files));
   },
   read: async () => Object.fromEntries((await currentFolder()).files.map(({ name, text }) => [name, text])),
   async problems() {

@@ -15,6 +15,7 @@ import {
   type Folder,
 } from "../../core/files/folder-store";
 import { downloadFolder } from "../../core/files/download-folder";
+import { labKeyOf } from "../../core/files/limits";
 import { typedFileName } from "../../core/files/names";
 import { toast } from "../../core/settings/ui-store";
 import { requireOpenFolder, revealLines } from "./panel-store";
@@ -67,4 +68,15 @@ function offerUndo(name: string, undo: () => void): void {
 
 export const removeFile = ({ id }: Folder, file: string): void => offerUndo(file, deleteFile(id, file));
 export const removeFolder = ({ id, name }: Folder): void => offerUndo(name, deleteFolder(id));
+/** A lab's folder comes with the lab's own manifests. */
+async function saveWithLab(folder: Folder): Promise<void> {
+  const key = labKeyOf(folder.id);
+  const loaded = key === undefined ? key : await (await import("../../core/labs/lab-source")).loadLab(key);
+  if (!loaded) return downloadFolder(folder);
+  await (await import("../../core/labs/download-lab")).downloadLab(loaded, folder);
+}
+
+export const downloadWithLab = (folder: Folder): void =>
+  attempt(fileMessages().download, saveWithLab(folder));
+
 export const download = (folder: Folder): void => attempt(fileMessages().download, downloadFolder(folder));

@@ -16,7 +16,7 @@ import {
   addFolder,
   promptFileName,
   promptFolderName,
-  download,
+  downloadWithLab,
   removeFile,
   removeFolder,
 } from "./folder-actions";
@@ -44,7 +44,7 @@ function MenuItems({ folder, file }: Props): ReactNode {
       {SEPARATOR}
       <MenuItem onSelect={addFolder}>{words.newFolder}</MenuItem>
       <MenuItem onSelect={() => promptFolderName(folder)}>{words.renameFolder}</MenuItem>
-      <MenuItem onSelect={() => download(folder)}>{words.download}</MenuItem>
+      <MenuItem onSelect={() => downloadWithLab(folder)}>{words.download}</MenuItem>
       <MenuItem onSelect={() => removeFolder(folder)}>{words.deleteFolder}</MenuItem>
       {SEPARATOR}
       <MenuTitle>{words.folders}</MenuTitle>

@@ -5,7 +5,7 @@ import { openFolderOf, showFile, useFolders, type Folder } from "../../core/file
 import { applyFolder, type ApplyResult } from "../../core/files/workstation/apply-folder";
 import type { CursorRequest } from "../../core/manifest-editor/manifest-editor";
 import { findLayer, hasLayer, LAYER_RULES } from "../../core/navigation/layers";
-import { onLayerClosed, useNavigation } from "../../core/navigation/navigation";
+import { isLayerOpen, onLayerClosed, useNavigation } from "../../core/navigation/navigation";
 
 interface PanelState {
   /** On a narrow screen, the cluster is shown in place of the editor. */
@@ -72,6 +72,8 @@ export function requireOpenFolder(): Folder {
 export async function applyOpenFolder(): Promise<ApplyResult> {
   set(({ runningApplies }) => ({ runningApplies: runningApplies + 1, showsChanges: false, failure: "" }));
   try {
+    // A test's run is discarded on the way back, so the files go to the user's own cluster.
+    if (isLayerOpen("test-run")) await (await import("../../core/labs/watched-run")).returnToOwnCluster();
     return await applyFolder(requireOpenFolder());
   } finally {
     set(({ runningApplies }) => ({ runningApplies: runningApplies - 1 }));

@@ -160,7 +160,7 @@ async function show(deck: Deck, place: Place, onOpened?: () => void, changed?: D
     // Before the first moment, there is no bar to show the progress.
     const opened = await (get().shown ? open(deck, slide, changed) : coverStageDuring(open(deck, slide)));
     onOpened?.();
-    closeLayer("lesson", "controller", "files", "replay");
+    closeLayer("lesson", "lab", "controller", "files", "replay");
     // Those components unmount in a microtask, and may change the view as they do.
     await Promise.resolve();
     // Experiments during a talk must not evict the user's own sessions from the browser's storage.

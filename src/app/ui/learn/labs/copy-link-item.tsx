@@ -1,0 +1,29 @@
+import type { ReactNode } from "react";
+import { text } from "../../../i18n/text";
+import { prompt } from "../../core/actions/prompt";
+import { attempt } from "../../core/actions/requests";
+import { copyText } from "../../core/components/copy-text";
+import { MenuItem } from "../../core/components/menu";
+import type { LabFile } from "../../core/labs/lab-source";
+import { isLoopbackUrl } from "../../core/navigation/address";
+import { toast } from "../../core/settings/ui-store";
+import { lessonLink } from "../lessons/links";
+import { lessonMessages } from "../lessons/messages";
+import { labMessages } from "../../../i18n/labs";
+
+async function copyLink({ name, source }: LabFile): Promise<void> {
+  const words = labMessages();
+  const link = await lessonLink(name, source);
+  if (link === undefined) return void toast("bad", words.copyLink, words.linkTooLong);
+  await copyText(link).then(
+    () => toast("info", words.copied, isLoopbackUrl(link) ? text.keep.onlyHere : ""),
+    () => prompt({ title: lessonMessages().clipboardDenied, value: link, type: "text" }),
+  );
+}
+
+/** The link holds a teacher's whole lab, and none of the files. */
+export const CopyLinkItem = ({ file }: { readonly file: LabFile }): ReactNode => (
+  <MenuItem data-action="copy-lab-link" onSelect={() => attempt(labMessages().copyLink, copyLink(file))}>
+    {labMessages().copyLink}
+  </MenuItem>
+);

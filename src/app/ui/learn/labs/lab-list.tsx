@@ -1,0 +1,71 @@
+/** The built-in labs to choose from. */
+import type { ReactNode } from "react";
+import { labMessages } from "../../../i18n/labs";
+import { learningMessages } from "../../../i18n/learning";
+import { LABS } from "../../../lessons/labs/labs";
+import { passedCount } from "../../../lessons/results/lab-record";
+import { useLanguage } from "../../core/actions/language";
+import { CloseButton } from "../../core/components/button";
+import { Card } from "../../core/components/card";
+import { MenuItem, Submenu } from "../../core/components/menu";
+import { labRecordOf, useLabProgress } from "../../core/labs/lab-progress";
+import { openLab } from "../../core/labs/open-lab";
+import { closeLayer, useLayer } from "../../core/navigation/navigation";
+
+/** For the Learn menu. */
+export function LabsMenu(): ReactNode {
+  const words = labMessages();
+  const language = useLanguage((state) => state.language);
+  const progress = useLabProgress();
+  return (
+    <Submenu label={words.labs} note={<small className="none">{words.labsHint}</small>} data-menu="labs">
+      {LABS.map(({ id, number, title }) => {
+        const record = labRecordOf(id, progress);
+        const passed = passedCount(record?.tasks ?? []);
+        return (
+          <MenuItem key={id} data-action={`lab-${id}`} onSelect={() => openLab(id)}>
+            <span>{`${number}. ${title(language)}`}</span>
+            {record && (
+              <span
+                className={passed === record.taskCount ? "text-good" : "text-dim"}
+                title={words.passing(passed, record.taskCount)}
+              >
+                {learningMessages().countOf(passed, record.taskCount)}
+              </span>
+            )}
+          </MenuItem>
+        );
+      })}
+    </Submenu>
+  );
+}
+
+/** In place of a lab that the address does not name, or that this browser lacks. */
+export function LabChoice(): ReactNode {
+  const words = labMessages();
+  const language = useLanguage((state) => state.language);
+  const key = useLayer("lab")?.key;
+  return (
+    <div className="lesson">
+      <header>
+        <h2 className="text-ink">{words.labs}</h2>
+        <CloseButton label={words.close} data-action="close-lab" onClick={() => closeLayer("lab")} />
+      </header>
+      {key ? <p role="alert">{words.unknown}</p> : <p>{words.labsHint}</p>}
+      <ol className="grid gap-2">
+        {LABS.map(({ id, number, title }) => (
+          <li key={id}>
+            <Card
+              as="button"
+              type="button"
+              className="w-full px-3 py-1.5 text-left font-semibold hover:border-line2"
+              onClick={() => openLab(id)}
+            >
+              {number}. {title(language)}
+            </Card>
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}

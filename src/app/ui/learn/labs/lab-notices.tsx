@@ -1,0 +1,97 @@
+/** The messages above the tasks: on the cluster, on the folder, and on files that fail every task. */
+import type { ReactNode } from "react";
+import type { ManifestFile } from "../../../../shared/contracts/manifests";
+import { failureText } from "../../../i18n/lab-results";
+import { labMessages } from "../../../i18n/labs";
+import type { RunResult } from "../../../labs/results";
+import type { Lab } from "../../../lessons/format/lab";
+import { attempt } from "../../core/actions/requests";
+import { Button } from "../../core/components/button";
+import { styled } from "../../core/components/styled";
+import { useFolders, type Folder } from "../../core/files/folder-store";
+import { intoView } from "../../core/hooks/into-view";
+import type { LoadedLab } from "../../core/labs/lab-source";
+import { useWatchedRun } from "../../core/labs/watched-run";
+import { useCluster } from "../../core/scene/cluster-store";
+import { revealLines } from "../../panels/files/panel-store";
+import { lacksSetup, prepareCluster, useLabCluster } from "./lab-cluster";
+import { showLabFiles, showTasks, useLab } from "./lab-store";
+import { rejectionOf, useLabTests } from "./lab-tests";
+
+const Notice = styled(
+  "div",
+  "grid justify-items-start gap-2 rounded-lg border px-3 py-2 text-[0.94em] leading-[1.35] wrap-anywhere",
+);
+
+export function ClusterNotice({ loaded }: { readonly loaded: LoadedLab }): ReactNode {
+  const words = labMessages();
+  const cluster = useLabCluster();
+  const isOther = useCluster((state) => lacksSetup(state, cluster));
+  const isWatching = useWatchedRun((run) => run !== null);
+  const { failure } = cluster;
+  if (isWatching || (!isOther && !failure)) return null;
+  const run = { task: "", test: 0, names: {}, failure: failure && ({ kind: "setup", failure } as const) };
+  return (
+    <Notice className={isOther ? "border-gold" : "border-bad"} data-lab-notice="cluster">
+      <p role="alert">{isOther ? words.otherCluster : failureText(loaded.lab, run)?.observed}</p>
+      <Button onClick={() => attempt(words.resetCluster, prepareCluster(loaded))}>
+        {words.resetCluster}
+      </Button>
+    </Notice>
+  );
+}
+
+export function FolderNotice(props: {
+  readonly loaded: LoadedLab;
+  readonly folder: Folder | undefined;
+}): ReactNode {
+  const { loaded, folder } = props;
+  const words = labMessages();
+  const isOpen = useFolders(({ openId }) => openId === folder?.id);
+  if (folder && isOpen) return null;
+  const label = folder ? words.showFolder : words.restoreFolder;
+  return (
+    <Notice className="border-gold" data-lab-notice="folder">
+      <p role="alert">{folder ? words.otherFolder(folder.name) : words.noFolder}</p>
+      <Button onClick={() => attempt(label, showLabFiles(loaded))}>{label}</Button>
+    </Notice>
+  );
+}
+
+interface Place {
+  readonly file: string;
+  readonly line: number;
+}
+
+function placeOf({ failure }: RunResult): Place | undefined {
+  if (failure?.kind !== "submission") return undefined;
+  return failure.problem.type === "invalid" ? failure.problem.problem : undefined;
+}
+
+async function goTo({ file, line }: Place): Promise<void> {
+  const { loaded } = useLab.getState();
+  if (loaded) await showLabFiles(loaded);
+  showTasks(false);
+  revealLines(file, { line, takesFocus: true });
+}
+
+export function Rejection(props: { readonly lab: Lab; readonly files: readonly ManifestFile[] }): ReactNode {
+  const words = labMessages();
+  const run = useLabTests((tests) => rejectionOf(tests, props.files));
+  // The cluster's notice says the same.
+  const isKnown = useLabCluster(({ failure }) => failure !== undefined) && run?.failure?.kind === "setup";
+  if (!run || isKnown) return null;
+  const place = placeOf(run);
+  return (
+    <Notice ref={intoView} className="border-bad" data-lab-notice="rejection">
+      <p role="alert">
+        <strong className="block text-bad">{words.rejected}</strong> {failureText(props.lab, run)?.observed}
+      </p>
+      {place && (
+        <Button data-action="go-to-line" onClick={() => attempt(words.toLine, goTo(place))}>
+          {words.toLine}
+        </Button>
+      )}
+    </Notice>
+  );
+}

@@ -1,0 +1,146 @@
+/** The open lab. It follows the navigation's layer, so an address, a menu and Back all take the same path. */
+import { create } from "zustand";
+import { labMessages } from "../../../i18n/labs";
+import { useLanguage } from "../../core/actions/language";
+import { attempt } from "../../core/actions/requests";
+import { openLabFolder, readLabFiles } from "../../core/labs/lab-folder";
+import { labRecordOf } from "../../core/labs/lab-progress";
+import { loadLab, type LoadedLab } from "../../core/labs/lab-source";
+import { returnToOwnCluster } from "../../core/labs/watched-run";
+import { findLayer } from "../../core/navigation/layers";
+import {
+  closeLayer,
+  getLayer,
+  openLayer,
+  showDiagram,
+  useNavigation,
+} from "../../core/navigation/navigation";
+import { claimClock } from "../../core/playback/clock";
+import { prepareCluster, releaseCluster } from "./lab-cluster";
+import { runTests, selectTestedLab, stopTests, useLabTests } from "./lab-tests";
+
+interface LabState {
+  readonly loaded: LoadedLab | undefined;
+  /** The address names no lab that could be loaded. */
+  readonly isMissing: boolean;
+  /** The task that is open unless the address names one. */
+  readonly defaultTask: string | undefined;
+  readonly showsIntroduction: boolean;
+  /** A phone shows either the tasks, or the files and the cluster. */
+  readonly showsTasks: boolean;
+  /** By the task's id: the number of shown hints, and one more while its solution is shown. */
+  readonly help: ReadonlyMap<string, number>;
+}
+
+const INITIAL: LabState = {
+  loaded: undefined,
+  isMissing: false,
+  defaultTask: undefined,
+  showsIntroduction: true,
+  showsTasks: true,
+  help: new Map(),
+};
+
+export const useLab = create<LabState>()(() => INITIAL);
+const { getState: get, setState: set } = useLab;
+
+export const showTasks = (showsTasks: boolean): void => set({ showsTasks });
+export const showIntroduction = (showsIntroduction: boolean): void => set({ showsIntroduction });
+export const showHelp = (task: string, count: number): void =>
+  set({ help: new Map(get().help).set(task, count) });
+
+export const openTaskOf = (
+  { loaded, defaultTask }: LabState,
+  named: string | undefined,
+): string | undefined => (loaded?.lab.tasks.some(({ id }) => id === named) ? named : defaultTask);
+
+/** Undefined closes all tasks. */
+export function openTask(task: string | undefined): void {
+  const layer = getLayer("lab");
+  set({ defaultTask: undefined });
+  if (layer) openLayer({ ...layer, task });
+}
+
+/** Shows the lab's folder, which gets the starter files if it was deleted. */
+export async function showLabFiles(loaded: LoadedLab): Promise<void> {
+  await openLabFolder(loaded);
+  openLayer({ name: "files" });
+}
+
+export async function testMyFiles(): Promise<void> {
+  const { loaded } = get();
+  if (!loaded) return;
+  const { files } = await openLabFolder(loaded);
+  if (get().loaded?.key !== loaded.key) return;
+  set({ showsTasks: true, showsIntroduction: false });
+  await runTests(loaded, files, openTaskOf(get(), getLayer("lab")?.task));
+}
+
+/** Incremented when a lab is left, so that its loading can tell. */
+let generation = 0;
+let releasePace: (() => void) | undefined;
+
+async function enterLab(key: string, keepsView: boolean): Promise<void> {
+  const own = generation;
+  const loaded = await loadLab(key).catch((error: unknown) => {
+    if (own === generation) set({ isMissing: true });
+    throw error;
+  });
+  if (own !== generation) return;
+  if (!loaded) return set({ isMissing: true });
+  await openLabFolder(loaded);
+  if (own !== generation) return;
+  const record = labRecordOf(key);
+  const isPassed = (id: string): boolean =>
+    record?.tasks.some((task) => task.id === id && task.passed) ?? false;
+  const defaultTask = loaded.lab.tasks.find(({ id }) => !isPassed(id))?.id;
+  selectTestedLab(loaded);
+  set({ loaded, defaultTask, showsIntroduction: record === undefined });
+  openLayer({ name: "files" });
+  if (!keepsView) showDiagram("traffic");
+  // The automatic pace would stop at each caption of each Apply, and hold up the terminal meanwhile.
+  releasePace = claimClock({ pace: { mode: "speed", speed: 1 } });
+  await prepareCluster(loaded);
+  // Only verdicts are stored. The tests are deterministic, so running them again restores their messages.
+  const files = await readLabFiles(key);
+  const { results, pending } = useLabTests.getState();
+  if (own === generation && record && files && results.size + pending.size === 0)
+    await runTests(loaded, files, openTaskOf(get(), getLayer("lab")?.task));
+}
+
+function leaveLab(): void {
+  generation++;
+  stopTests();
+  releaseCluster();
+  releasePace?.();
+  set(INITIAL);
+}
+
+useNavigation.subscribe((state, before) => {
+  const [key, previous] = [findLayer(state, "lab")?.key, findLayer(before, "lab")?.key];
+  if (key === previous) return;
+  leaveLab();
+  if (key !== undefined) return attempt(labMessages().labs, enterLab(key, false));
+  attempt(labMessages().toCluster, returnToOwnCluster());
+  // Other listeners have yet to see this change.
+  queueMicrotask(() => getLayer("lab") ?? closeLayer("files"));
+});
+
+// A translation has the same version, so the cluster and the results stay.
+useLanguage.subscribe(({ language }, before) => {
+  const key = get().loaded?.key;
+  if (key === undefined || language === before.language) return;
+  const translate = async (): Promise<void> => {
+    const loaded = await loadLab(key);
+    if (loaded && get().loaded?.key === key && useLanguage.getState().language === language) set({ loaded });
+  };
+  attempt(labMessages().labs, translate());
+});
+
+// This module loads after the first lab's layer has opened. Its address may also name a view.
+const first = getLayer("lab");
+if (first) {
+  const initial = useNavigation.getInitialState();
+  const keepsView = findLayer(initial, "lab") === first && initial.diagram.view !== "machines";
+  attempt(labMessages().labs, enterLab(first.key, keepsView));
+}

@@ -1,0 +1,153 @@
+/** A task's hints, one at a time, and its solution last. Nothing here writes to the student's files. */
+import { diffLines } from "diff";
+import { useDeferredValue, useMemo, useState, type ReactNode } from "react";
+import type { ManifestFile } from "../../../../shared/contracts/manifests";
+import { labMessages } from "../../../i18n/labs";
+import type { Task } from "../../../lessons/format/lab";
+import { attempt } from "../../core/actions/requests";
+import { Button, ignoreDoubleClick } from "../../core/components/button";
+import { copyText } from "../../core/components/copy-text";
+import { useFolders } from "../../core/files/folder-store";
+import { intoView } from "../../core/hooks/into-view";
+import { showHelp, useLab } from "./lab-store";
+import { LabText } from "./lab-text";
+
+/** Keeps a comparison within a frame, since it is repeated during typing. */
+const DIFF_TIMEOUT_MS = 12;
+const MAX_COMPARED_CHARS = 30_000;
+
+interface Props {
+  readonly task: Task;
+}
+
+const useHelpCount = ({ id }: Task): number => useLab(({ help }) => help.get(id) ?? 0);
+
+export function Hints({ task }: Props): ReactNode {
+  const hints = task.hints.slice(0, useHelpCount(task));
+  return (
+    <div className="grid grid-cols-1 gap-2 empty:absolute" role="log">
+      {hints.map((hint, index) => (
+        <div key={index} className="border-l-3 border-gold pl-2.5" data-hint={index + 1}>
+          <small>{labMessages().hintNumber(index + 1, task.hints.length)}</small>
+          <LabText text={hint} />
+        </div>
+      ))}
+    </div>
+  );
+}
+
+export function HelpButton({ task }: Props): ReactNode {
+  const words = labMessages();
+  const count = useHelpCount(task);
+  const { id, hints, solution } = task;
+  const [isHint, showsSolution] = [count < hints.length, count > hints.length];
+  const isExhausted = !isHint && solution.length === 0;
+  if (isExhausted && count === 0) return null;
+  const hintLabel = count === 0 ? words.hint : words.nextHint;
+  const solutionLabel = showsSolution ? words.hideSolution : words.showSolution;
+  return (
+    <Button
+      data-action={isHint || isExhausted ? "lab-hint" : "lab-solution"}
+      aria-disabled={isExhausted}
+      onClick={(event) => {
+        const button = event.currentTarget;
+        if (!isExhausted) ignoreDoubleClick(() => showHelp(id, count + (showsSolution ? -1 : 1)))(event);
+        if (isHint) requestAnimationFrame(() => intoView(button));
+      }}
+    >
+      {isHint || isExhausted ? hintLabel : solutionLabel}
+    </Button>
+  );
+}
+
+const Code = ({ label, children }: { readonly label: string; readonly children: ReactNode }): ReactNode => (
+  <pre translate="no" role="group" aria-label={label} tabIndex={0} className="overflow-auto">
+    {children}
+  </pre>
+);
+
+function Comparison({ file, own }: { readonly file: ManifestFile; readonly own: ManifestFile }): ReactNode {
+  const words = labMessages();
+  const text = useDeferredValue(own.text);
+  const changes = useMemo(
+    () =>
+      text.length > MAX_COMPARED_CHARS
+        ? undefined
+        : diffLines(`${text.trimEnd()}\n`, `${file.text.trimEnd()}\n`, { timeout: DIFF_TIMEOUT_MS }),
+    [text, file],
+  );
+  if (!changes) return <small>{words.tooDifferent(own.name)}</small>;
+  if (changes.every(({ added, removed }) => !added && !removed))
+    return <small>{words.identical(own.name)}</small>;
+  return (
+    <>
+      <small>{words.comparedWith(own.name)}</small>
+      <Code label={file.name}>
+        {changes.map(({ value, added, removed }, index) => (
+          <div key={index} className={added ? "text-good" : removed ? "text-bad" : undefined}>
+            {value.slice(0, -1).replaceAll(/^/gm, added ? "+ " : removed ? "- " : "  ")}
+          </div>
+        ))}
+      </Code>
+    </>
+  );
+}
+
+function SolutionFile(props: {
+  readonly file: ManifestFile;
+  readonly files: readonly ManifestFile[];
+}): ReactNode {
+  const { file, files } = props;
+  const words = labMessages();
+  const activeFile = useFolders((state) => state.activeFile);
+  // The student may have chosen other names.
+  const own = files.find(({ name }) => name === file.name) ?? files.find(({ name }) => name === activeFile);
+  const [compares, setCompares] = useState(false);
+  const [isCopied, setCopied] = useState(false);
+  const copy = (): void =>
+    attempt(
+      words.copy,
+      copyText(file.text).then(() => setCopied(true)),
+    );
+  return (
+    <div className="grid grid-cols-1 gap-1" data-solution-file={file.name}>
+      <div className="flex flex-wrap items-center gap-1">
+        <code translate="no" className="mr-auto">
+          {file.name}
+        </code>
+        {own && (
+          <Button
+            aria-pressed={compares}
+            data-action="compare-solution"
+            onClick={() => setCompares(!compares)}
+          >
+            {words.compare}
+          </Button>
+        )}
+        <Button
+          aria-live="polite"
+          onClick={copy}
+          onPointerLeave={() => setCopied(false)}
+          onBlur={() => setCopied(false)}
+        >
+          {isCopied ? words.copied : words.copy}
+        </Button>
+      </div>
+      {compares && own ? <Comparison file={file} own={own} /> : <Code label={file.name}>{file.text}</Code>}
+    </div>
+  );
+}
+
+export function Solution({ task, files }: Props & { readonly files: readonly ManifestFile[] }): ReactNode {
+  const words = labMessages();
+  return (
+    useHelpCount(task) > task.hints.length && (
+      <section ref={intoView} className="grid grid-cols-1 gap-2" aria-label={words.solution} data-solution>
+        <small>{words.solutionNote}</small>
+        {task.solution.map((file) => (
+          <SolutionFile key={file.name} file={file} files={files} />
+        ))}
+      </section>
+    )
+  );
+}

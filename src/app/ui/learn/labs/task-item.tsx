@@ -1,0 +1,105 @@
+/** One task: its state, and while it is open, its text, results and help. */
+import { clsx } from "clsx";
+import { Circle, CircleCheck, CircleEllipsis, CircleX } from "lucide-react";
+import { useEffect, useRef, useState, type ReactNode } from "react";
+import type { ManifestFile } from "../../../../shared/contracts/manifests";
+import { labMessages } from "../../../i18n/labs";
+import type { RunResult } from "../../../labs/results";
+import type { Lab, Task } from "../../../lessons/format/lab";
+import { attempt } from "../../core/actions/requests";
+import { Button, ignoreDoubleClick } from "../../core/components/button";
+import { intoView } from "../../core/hooks/into-view";
+import { isWatchable, watchRun } from "../../core/labs/watched-run";
+import { useLabCluster } from "./lab-cluster";
+import { openTask, showTasks } from "./lab-store";
+import { isRejection, taskStateOf, useLabTests, type TaskState } from "./lab-tests";
+import { LabText } from "./lab-text";
+import { RunList } from "./run-list";
+import { HelpButton, Hints, Solution } from "./task-help";
+
+interface Props {
+  readonly lab: Lab;
+  readonly task: Task;
+  readonly files: readonly ManifestFile[];
+}
+
+const COLOURS: Readonly<Record<TaskState, string>> = {
+  untested: "text-dim",
+  running: "text-gold",
+  passed: "text-good",
+  failed: "text-bad",
+  outdated: "text-dim",
+};
+
+function TaskDetails({ lab, task, files, state }: Props & { readonly state: TaskState }): ReactNode {
+  const words = labMessages();
+  const result = useLabTests(({ results }) => results.get(task.id));
+  const pending = useLabTests((tests) => tests.pending.get(task.id));
+  // The way back needs a cluster whose setup has ended.
+  const isReady = useLabCluster(({ prepared }) => prepared !== undefined);
+  const [chosen, choose] = useState<RunResult>();
+  const runs = (pending ?? result?.runs ?? []).filter((run) => !isRejection(run));
+  const failed = runs.find((run) => run === chosen) ?? runs.find(isWatchable);
+  const watch = (): void => {
+    if (!failed || !isReady) return;
+    showTasks(false);
+    attempt(words.watch, watchRun(lab, result?.files ?? files, failed));
+  };
+  return (
+    <div className="grid grid-cols-1 gap-2 px-3 pb-3 text-[0.94em] leading-[1.35]">
+      <LabText text={task.text} />
+      <RunList lab={lab} runs={runs} shown={failed} isOutdated={state === "outdated"} onChoose={choose} />
+      <Hints task={task} />
+      <div className="lesson-actions empty:hidden!">
+        {failed && (
+          <Button data-action="watch-failure" aria-disabled={!isReady} onClick={ignoreDoubleClick(watch)}>
+            {words.watch}
+          </Button>
+        )}
+        <HelpButton task={task} />
+      </div>
+      <Solution task={task} files={files} />
+    </div>
+  );
+}
+
+export function TaskItem({ isOpen, ...props }: Props & { readonly isOpen: boolean }): ReactNode {
+  const { task, files } = props;
+  const words = labMessages();
+  const state = useLabTests((tests) => taskStateOf(tests, task.id, files));
+  const passed = useLabTests(({ results }) => results.get(task.id)?.passed);
+  const Icon =
+    state === "running" ? CircleEllipsis : passed === undefined ? Circle : passed ? CircleCheck : CircleX;
+  const item = useRef<HTMLLIElement>(null);
+  const wasOpen = useRef(isOpen);
+  const isRunning = state === "running";
+  useEffect(() => {
+    // At first the introduction is to be read, and later a task that opens or gets its result.
+    if (isOpen && !wasOpen.current) intoView(item.current);
+    wasOpen.current = isOpen && !isRunning;
+  }, [isOpen, isRunning]);
+  return (
+    <li
+      ref={item}
+      className={clsx("-mx-2 rounded-lg", isOpen && "bg-card2")}
+      data-task={task.id}
+      data-task-result={state === "untested" ? undefined : state}
+    >
+      <h3 className="m-0!">
+        <button
+          type="button"
+          className="flex w-full items-start gap-2 rounded-lg px-3 py-2 text-left -outline-offset-2 hover:bg-card2"
+          aria-expanded={isOpen}
+          onClick={() => openTask(isOpen ? undefined : task.id)}
+        >
+          <Icon size="1.25em" className={clsx("mt-0.5 flex-none", COLOURS[state])} aria-hidden />
+          <span className="min-w-0 flex-1 wrap-anywhere">{task.title}</span>{" "}
+          <small className={state === "outdated" ? "mt-0.5 font-normal" : "sr-only"}>
+            {words.states[state]}
+          </small>
+        </button>
+      </h3>
+      {isOpen && <TaskDetails {...props} state={state} />}
+    </li>
+  );
+}
