@@ -14,6 +14,7 @@ const OPENED_BY_ADDRESS = [
   "entry",
   "files-panel",
   "lesson-panel",
+  "lab-panel",
   "deck-panel",
   "slide-frame",
   "slide-body",

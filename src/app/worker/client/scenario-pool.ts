@@ -14,11 +14,11 @@ export interface ScenarioBatch {
 
 const MAX_WORKERS = 3;
 
-/** Leaves one core to the page. Phones lack the memory for more than one worker. */
-export const defaultWorkerCount = (): number =>
+/** By default, leaves one core to the page. Phones lack the memory for more than one worker. */
+export const defaultWorkerCount = (spareCores = 1): number =>
   matchMedia("(width < 640px), (height < 480px)").matches
     ? 1
-    : Math.max(1, Math.min(MAX_WORKERS, navigator.hardwareConcurrency - 1));
+    : Math.max(1, Math.min(MAX_WORKERS, navigator.hardwareConcurrency - spareCores));
 
 interface PoolOptions<Request, Result> {
   readonly maxWorkers: number;

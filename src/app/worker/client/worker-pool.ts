@@ -93,8 +93,13 @@ class PooledWorker {
     this.#worker.postMessage({ reset: true } satisfies Reset);
     clearTimeout(this.#resetTimer);
     this.#resetTimer = setTimeout(() => this.#replace(), RESET_TIMEOUT_MS);
-    this.#idleTimer = setTimeout(() => this.#terminate(), IDLE_TIMEOUT_MS);
+    this.renew();
     idle.add(this);
+  }
+
+  renew(): void {
+    clearTimeout(this.#idleTimer);
+    this.#idleTimer = setTimeout(() => this.#terminate(), IDLE_TIMEOUT_MS);
   }
 
   #terminate(): void {
@@ -120,6 +125,11 @@ class PooledWorker {
 function acquireOwnWorker(): WorkerLease {
   const candidates = [...idle];
   return (candidates.findLast(({ isReset }) => isReset) ?? candidates.at(-1) ?? new PooledWorker()).lease();
+}
+
+/** Restarts the time after which each idle worker ends. */
+export function renewIdleWorkers(): void {
+  for (const worker of idle) worker.renew();
 }
 
 let source = acquireOwnWorker;

@@ -34,6 +34,9 @@ interface WatchedRun extends WatchOptions {
 export const useWatchedRun = create<WatchedRun | null>()(() => null);
 onSessionReset(() => useWatchedRun.setState(null, true));
 
+/** True from the press until the run is on the stage, whose cluster may be either one meanwhile. */
+export const useIsRunOpening = create<boolean>()(() => false);
+
 /** Serializes session switches. Otherwise a second click could keep a test's run as the user's cluster. */
 const inTurn = createTaskQueue();
 
@@ -65,6 +68,7 @@ export const watchRun = (
   options: WatchOptions = {},
 ): Promise<void> =>
   inTurn(async () => {
+    useIsRunOpening.setState(true, true);
     const execute = workerExecutor(new AbortController().signal);
     const session = run.session ?? (await execute(requestOf(lab, run, files))).session;
     if (session === undefined) throw new Error(labMessages().notWatchable);
@@ -75,7 +79,7 @@ export const watchRun = (
     useWatchedRun.setState({ ...options, lab, run, restore }, true);
     openLayer({ name: "test-run" });
     showFailure(run);
-  });
+  }).finally(() => useIsRunOpening.setState(false, true));
 
 /** Does nothing unless a test's run is on the stage, or is about to be. */
 export const returnToOwnCluster = (): Promise<void> =>

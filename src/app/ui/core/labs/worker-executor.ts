@@ -1,14 +1,17 @@
 /** Executes the runs of a lab in workers of the pool. */
 import { rejection, type RunExecutor, type RunOutcome } from "../../../labs/results";
+import type { Lab } from "../../../lessons/format/lab";
 import { defaultWorkerCount, runInWorkers } from "../../../worker/client/scenario-pool";
+import { renewIdleWorkers } from "../../../worker/client/worker-pool";
 import type { LabTestRequest } from "../../../worker/protocol/lab-test";
 
 /** Real time without progress, after which a run's worker is terminated. */
 const TIMEOUT_SECONDS = 20;
+/** Shorter than the time for which the pool keeps an idle worker. */
+const RENEW_INTERVAL_MS = 30_000;
 
 /** The user waits for the results while the page is nearly idle, so two cores run two tests. */
-export const labWorkerCount = (): number =>
-  Math.max(defaultWorkerCount(), Math.min(2, navigator.hardwareConcurrency));
+export const labWorkerCount = (): number => defaultWorkerCount(0);
 
 /** A run rejects with the signal's reason when that aborts, and with an error if its worker cannot load. */
 export const workerExecutor =
@@ -26,3 +29,15 @@ export const workerExecutor =
     signal.throwIfAborted();
     return outcome;
   };
+
+/** Loads the simulation in the tests' workers, which takes longer than a test. Never rejects. */
+export async function warmUpWorkers({ cluster, setup }: Lab, signal: AbortSignal): Promise<void> {
+  const request = { cluster, setup, steps: [], names: {}, files: [] };
+  await Promise.allSettled(Array.from({ length: labWorkerCount() }, () => workerExecutor(signal)(request)));
+}
+
+/** Keeps them loaded, since a student writes for minutes between two tests. */
+export function keepWorkersUntil(signal: AbortSignal): void {
+  const timer = setInterval(renewIdleWorkers, RENEW_INTERVAL_MS);
+  signal.addEventListener("abort", () => clearInterval(timer));
+}

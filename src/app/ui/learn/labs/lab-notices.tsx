@@ -1,4 +1,4 @@
-/** The messages above the tasks: on the cluster, on the folder, and on files that fail every task. */
+/** The messages below the tasks: on the cluster, on the folder, and on files that fail every task. */
 import type { ReactNode } from "react";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { failureText } from "../../../i18n/lab-results";
@@ -9,9 +9,8 @@ import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
 import { styled } from "../../core/components/styled";
 import { useFolders, type Folder } from "../../core/files/folder-store";
-import { intoView } from "../../core/hooks/into-view";
 import type { LoadedLab } from "../../core/labs/lab-source";
-import { useWatchedRun } from "../../core/labs/watched-run";
+import { useIsRunOpening, useWatchedRun } from "../../core/labs/watched-run";
 import { useCluster } from "../../core/scene/cluster-store";
 import { revealLines } from "../../panels/files/panel-store";
 import { lacksSetup, prepareCluster, useLabCluster } from "./lab-cluster";
@@ -20,14 +19,15 @@ import { rejectionOf, useLabTests } from "./lab-tests";
 
 const Notice = styled(
   "div",
-  "grid justify-items-start gap-2 rounded-lg border px-3 py-2 text-[0.94em] leading-[1.35] wrap-anywhere",
+  "grid justify-items-start gap-2 rounded-lg border px-3 py-2 leading-[1.35] wrap-anywhere",
 );
 
 export function ClusterNotice({ loaded }: { readonly loaded: LoadedLab }): ReactNode {
   const words = labMessages();
   const cluster = useLabCluster();
   const isOther = useCluster((state) => lacksSetup(state, cluster));
-  const isWatching = useWatchedRun((run) => run !== null);
+  const isOpening = useIsRunOpening();
+  const isWatching = useWatchedRun((run) => run !== null) || isOpening;
   const { failure } = cluster;
   if (isWatching || (!isOther && !failure)) return null;
   const run = { task: "", test: 0, names: {}, failure: failure && ({ kind: "setup", failure } as const) };
@@ -83,7 +83,7 @@ export function Rejection(props: { readonly lab: Lab; readonly files: readonly M
   if (!run || isKnown) return null;
   const place = placeOf(run);
   return (
-    <Notice ref={intoView} className="border-bad" data-lab-notice="rejection">
+    <Notice className="border-bad" data-lab-notice="rejection">
       <p role="alert">
         <strong className="block text-bad">{words.rejected}</strong> {failureText(props.lab, run)?.observed}
       </p>

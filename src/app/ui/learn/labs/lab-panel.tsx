@@ -104,14 +104,16 @@ function OpenLab({ loaded }: { readonly loaded: LoadedLab }): ReactNode {
           </h2>
         </div>
         <Introduction text={lab.introduction} />
-        <ClusterNotice loaded={loaded} />
-        <FolderNotice loaded={loaded} folder={folder} />
-        <Rejection lab={lab} files={files} />
         <ol className="grid grid-cols-1" aria-label={words.tasks}>
           {lab.tasks.map((task) => (
             <TaskItem key={task.id} lab={lab} task={task} files={files} isOpen={task.id === openId} />
           ))}
         </ol>
+      </div>
+      <div className="grid max-h-[36%] flex-none gap-2 overflow-auto p-2 empty:hidden" data-lab-notices>
+        <ClusterNotice loaded={loaded} />
+        <FolderNotice loaded={loaded} folder={folder} />
+        <Rejection lab={lab} files={files} />
       </div>
       <LabFooter loaded={loaded} files={files} />
     </>

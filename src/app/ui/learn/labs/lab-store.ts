@@ -17,7 +17,7 @@ import {
 } from "../../core/navigation/navigation";
 import { claimClock } from "../../core/playback/clock";
 import { prepareCluster, releaseCluster } from "./lab-cluster";
-import { runTests, selectTestedLab, stopTests, useLabTests } from "./lab-tests";
+import { prepareTests, runTests, selectTestedLab, stopTests, useLabTests } from "./lab-tests";
 
 interface LabState {
   readonly loaded: LoadedLab | undefined;
@@ -76,20 +76,19 @@ export async function testMyFiles(): Promise<void> {
   await runTests(loaded, files, openTaskOf(get(), getLayer("lab")?.task));
 }
 
-/** Incremented when a lab is left, so that its loading can tell. */
-let generation = 0;
-let releasePace: (() => void) | undefined;
+/** Aborted when the lab is left. */
+let visit: AbortController | undefined;
 
 async function enterLab(key: string, keepsView: boolean): Promise<void> {
-  const own = generation;
+  const { signal } = (visit = new AbortController());
   const loaded = await loadLab(key).catch((error: unknown) => {
-    if (own === generation) set({ isMissing: true });
+    if (!signal.aborted) set({ isMissing: true });
     throw error;
   });
-  if (own !== generation) return;
+  if (signal.aborted) return;
   if (!loaded) return set({ isMissing: true });
   await openLabFolder(loaded);
-  if (own !== generation) return;
+  if (signal.aborted) return;
   const record = labRecordOf(key);
   const isPassed = (id: string): boolean =>
     record?.tasks.some((task) => task.id === id && task.passed) ?? false;
@@ -99,20 +98,21 @@ async function enterLab(key: string, keepsView: boolean): Promise<void> {
   openLayer({ name: "files" });
   if (!keepsView) showDiagram("traffic");
   // The automatic pace would stop at each caption of each Apply, and hold up the terminal meanwhile.
-  releasePace = claimClock({ pace: { mode: "speed", speed: 1 } });
+  signal.addEventListener("abort", claimClock({ pace: { mode: "speed", speed: 1 } }));
   await prepareCluster(loaded);
+  if (signal.aborted) return;
+  prepareTests(loaded, signal);
   // Only verdicts are stored. The tests are deterministic, so running them again restores their messages.
   const files = await readLabFiles(key);
   const { results, pending } = useLabTests.getState();
-  if (own === generation && record && files && results.size + pending.size === 0)
+  if (!signal.aborted && record && files && results.size + pending.size === 0)
     await runTests(loaded, files, openTaskOf(get(), getLayer("lab")?.task));
 }
 
 function leaveLab(): void {
-  generation++;
+  visit?.abort();
   stopTests();
   releaseCluster();
-  releasePace?.();
   set(INITIAL);
 }
 

@@ -6,7 +6,12 @@ import { testSubmission } from "../../../labs/test-submission";
 import { isSameFiles } from "../../core/labs/lab-folder";
 import { recordVerdicts } from "../../core/labs/lab-progress";
 import type { LoadedLab } from "../../core/labs/lab-source";
-import { labWorkerCount, workerExecutor } from "../../core/labs/worker-executor";
+import {
+  keepWorkersUntil,
+  labWorkerCount,
+  warmUpWorkers,
+  workerExecutor,
+} from "../../core/labs/worker-executor";
 
 type Files = readonly ManifestFile[];
 
@@ -43,6 +48,13 @@ export const useLabTests = create<LabTests>()(() => INITIAL);
 const { getState: get, setState: set } = useLabTests;
 
 let running: AbortController | undefined;
+/** A test waits for these workers, and does not start further ones beside them. */
+let warmUp: Promise<void> | undefined;
+
+export function prepareTests({ lab }: LoadedLab, signal: AbortSignal): void {
+  if (get().pending.size === 0) warmUp = warmUpWorkers(lab, signal);
+  keepWorkersUntil(signal);
+}
 
 export function stopTests(): void {
   running?.abort();
@@ -98,6 +110,7 @@ export async function runTests({ key, lab }: LoadedLab, files: Files, first?: st
   const tasks = lab.tasks.toSorted((a, b) => Number(b.id === first) - Number(a.id === first));
   set({ pending: new Map(tasks.map(({ id }) => [id, []])), arrived: [], interruption: undefined });
   try {
+    await warmUp;
     await testSubmission(lab, files, {
       tasks,
       execute: workerExecutor(own.signal),

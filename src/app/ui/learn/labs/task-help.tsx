@@ -1,5 +1,5 @@
 /** A task's hints, one at a time, and its solution last. Nothing here writes to the student's files. */
-import { diffLines } from "diff";
+import { diffLines, type Change } from "diff";
 import { useDeferredValue, useMemo, useState, type ReactNode } from "react";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { labMessages } from "../../../i18n/labs";
@@ -7,13 +7,13 @@ import type { Task } from "../../../lessons/format/lab";
 import { attempt } from "../../core/actions/requests";
 import { Button, ignoreDoubleClick } from "../../core/components/button";
 import { copyText } from "../../core/components/copy-text";
-import { useFolders } from "../../core/files/folder-store";
 import { intoView } from "../../core/hooks/into-view";
+import { counterpartOf } from "./counterpart";
 import { showHelp, useLab } from "./lab-store";
 import { LabText } from "./lab-text";
 
-/** Keeps a comparison within a frame, since it is repeated during typing. */
-const DIFF_TIMEOUT_MS = 12;
+/** A comparison is repeated during typing. */
+const DIFF_TIMEOUT_MS = 30;
 const MAX_COMPARED_CHARS = 30_000;
 
 interface Props {
@@ -66,22 +66,28 @@ const Code = ({ label, children }: { readonly label: string; readonly children: 
   </pre>
 );
 
-function Comparison({ file, own }: { readonly file: ManifestFile; readonly own: ManifestFile }): ReactNode {
+interface FileProps {
+  readonly file: ManifestFile;
+  readonly files: readonly ManifestFile[];
+}
+
+const withFinalNewline = (text: string): string => text.trimEnd() && `${text.trimEnd()}\n`;
+
+function changesOf({ file, files }: FileProps): readonly Change[] | undefined {
+  const own = counterpartOf(file, files);
+  if (own.length > MAX_COMPARED_CHARS) return undefined;
+  return diffLines(withFinalNewline(own), withFinalNewline(file.text), { timeout: DIFF_TIMEOUT_MS });
+}
+
+function Comparison({ file, files: latest }: FileProps): ReactNode {
   const words = labMessages();
-  const text = useDeferredValue(own.text);
-  const changes = useMemo(
-    () =>
-      text.length > MAX_COMPARED_CHARS
-        ? undefined
-        : diffLines(`${text.trimEnd()}\n`, `${file.text.trimEnd()}\n`, { timeout: DIFF_TIMEOUT_MS }),
-    [text, file],
-  );
-  if (!changes) return <small>{words.tooDifferent(own.name)}</small>;
-  if (changes.every(({ added, removed }) => !added && !removed))
-    return <small>{words.identical(own.name)}</small>;
+  const files = useDeferredValue(latest);
+  const changes = useMemo(() => changesOf({ file, files }), [file, files]);
+  if (!changes) return <small>{words.tooDifferent}</small>;
+  if (changes.every(({ added, removed }) => !added && !removed)) return <small>{words.identical}</small>;
   return (
     <>
-      <small>{words.comparedWith(own.name)}</small>
+      <small>{words.comparison}</small>
       <Code label={file.name}>
         {changes.map(({ value, added, removed }, index) => (
           <div key={index} className={added ? "text-good" : removed ? "text-bad" : undefined}>
@@ -93,15 +99,8 @@ function Comparison({ file, own }: { readonly file: ManifestFile; readonly own: 
   );
 }
 
-function SolutionFile(props: {
-  readonly file: ManifestFile;
-  readonly files: readonly ManifestFile[];
-}): ReactNode {
-  const { file, files } = props;
+function SolutionFile({ file, files }: FileProps): ReactNode {
   const words = labMessages();
-  const activeFile = useFolders((state) => state.activeFile);
-  // The student may have chosen other names.
-  const own = files.find(({ name }) => name === file.name) ?? files.find(({ name }) => name === activeFile);
   const [compares, setCompares] = useState(false);
   const [isCopied, setCopied] = useState(false);
   const copy = (): void =>
@@ -115,15 +114,9 @@ function SolutionFile(props: {
         <code translate="no" className="mr-auto">
           {file.name}
         </code>
-        {own && (
-          <Button
-            aria-pressed={compares}
-            data-action="compare-solution"
-            onClick={() => setCompares(!compares)}
-          >
-            {words.compare}
-          </Button>
-        )}
+        <Button aria-pressed={compares} data-action="compare-solution" onClick={() => setCompares(!compares)}>
+          {words.compare}
+        </Button>
         <Button
           aria-live="polite"
           onClick={copy}
@@ -133,7 +126,7 @@ function SolutionFile(props: {
           {isCopied ? words.copied : words.copy}
         </Button>
       </div>
-      {compares && own ? <Comparison file={file} own={own} /> : <Code label={file.name}>{file.text}</Code>}
+      {compares ? <Comparison file={file} files={files} /> : <Code label={file.name}>{file.text}</Code>}
     </div>
   );
 }

@@ -1,0 +1,66 @@
+/** A student's way through a lab: write, test, watch a failure, correct it, and reload. */
+// Covers: app/ui/learn/labs, app/ui/core/labs, app/labs
+import AxeBuilder from "@axe-core/playwright";
+import { expect, test, type Page } from "@playwright/test";
+
+const WEB = `apiVersion: apps/v1
+kind: Deployment
+metadata: { name: web }
+spec:
+  selector: { matchLabels: { app: web } }
+  template:
+    metadata: { labels: { app: web } }
+    spec: { containers: [{ name: nginx, image: "nginx:1.27" }] }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: web }
+spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80 }] }
+`;
+
+const expectResult = (page: Page, task: string, result: string): Promise<void> =>
+  expect(page.locator(`[data-task=${task}]`)).toHaveAttribute("data-task-result", result);
+
+const setFile = (page: Page, text: string): Promise<void> =>
+  page.evaluate((content) => window.kubarium.files.open({ "web.yaml": content }), text);
+
+test("a student tests files, watches a failure, and finds them again after a reload", async ({ page }) => {
+  await page.goto("/");
+  await page.locator("[data-menu=learn]").click();
+  await page.locator("[data-menu=labs]").click();
+  await page.locator("[data-action=lab-architecture]").click();
+  await expect(page.locator("[data-lab=architecture]")).toHaveAttribute("data-ready", "true");
+
+  await setFile(page, WEB.replace("ports", "port"));
+  await page.locator("[data-action=test-lab]").click();
+  await page.locator("[data-action=go-to-line]").click();
+  await expect(page.locator(".cm-activeLine")).toContainText("LoadBalancer");
+
+  await setFile(page, WEB);
+  await page.locator("[data-task=survive] h3 button").click();
+  await page.keyboard.press("Control+Shift+Enter");
+  await expectResult(page, "survive", "failed");
+  await expectResult(page, "expose", "passed");
+  await expect(page.locator("[data-failure]")).toContainText(/Expected:.*Observed:.*Cause:/);
+  await expect(page.locator("[data-lab-status] [role=log]")).toContainText("3 of 4 tasks pass");
+
+  await page.locator("[data-action=watch-failure]").click();
+  await expect(page.locator("[data-watched-run=survive]")).toContainText("A test: worker-");
+  await expect(page.locator("[data-menu=problems]")).toContainText("is down");
+  const { violations } = await new AxeBuilder({ page }).include("[data-lab], [data-watched-run]").analyze();
+  expect(violations).toEqual([]);
+  await page.locator("[data-files-panel] .cm-content").click();
+  await page.keyboard.press("Control+End");
+  await page.keyboard.type("#");
+  await expectResult(page, "expose", "outdated");
+  await page.keyboard.press("Backspace");
+  await expectResult(page, "expose", "passed");
+  await page.locator("[data-action=back-to-my-cluster]").click();
+  await expect(page.locator("[data-watched-run], [data-menu=problems], [data-lab-notice]")).toHaveCount(0);
+
+  await page.reload();
+  await expectResult(page, "survive", "failed");
+  expect(await page.evaluate(() => window.kubarium.files.read())).toEqual({ "web.yaml": WEB });
+  await page.locator("[data-action=close-lab]").click();
+  await expect(page).not.toHaveURL(/lab=|task=|files/);
+});
