@@ -1,7 +1,7 @@
 /** A student's way through a lab: write, test, watch a failure, correct it, and reload. */
 // Covers: app/ui/learn/labs, app/ui/core/labs, app/labs
-import AxeBuilder from "@axe-core/playwright";
 import { expect, test, type Page } from "@playwright/test";
+import { faults } from "./fixtures/faults";
 
 const WEB = `apiVersion: apps/v1
 kind: Deployment
@@ -47,8 +47,7 @@ test("a student tests files, watches a failure, and finds them again after a rel
   await page.locator("[data-action=watch-failure]").click();
   await expect(page.locator("[data-watched-run=survive]")).toContainText("A test: worker-");
   await expect(page.locator("[data-menu=problems]")).toContainText("is down");
-  const { violations } = await new AxeBuilder({ page }).include("[data-lab], [data-watched-run]").analyze();
-  expect(violations).toEqual([]);
+  expect(await faults(page, "[data-lab]", "[data-watched-run]")).toEqual([]);
   await page.locator("[data-files-panel] .cm-content").click();
   await page.keyboard.press("Control+End");
   await page.keyboard.type("#");

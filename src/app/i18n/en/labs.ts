@@ -12,7 +12,7 @@ export const labs = {
     "Write your objects in **Files**. **Apply** and the terminal are for trying things on your cluster. " +
     "**Test my files** uses only the files: each test applies them to a fresh cluster.",
   tasks: "Tasks",
-  showWork: "Files and cluster",
+  showWork: "Editor",
   passing: (passed: number, count: number) =>
     `${passed} of ${count} ${count === 1 ? "task passes" : "tasks pass"}`,
   states: {

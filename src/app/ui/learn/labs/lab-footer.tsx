@@ -11,7 +11,7 @@ import type { LoadedLab } from "../../core/labs/lab-source";
 import { lessonMessages } from "../lessons/messages";
 import { SaveResultButton } from "../lessons/result-form";
 import { useLabCluster } from "./lab-cluster";
-import { showTasks, testMyFiles, useLab } from "./lab-store";
+import { showLabFiles, showTasks, testMyFiles, useLab } from "./lab-store";
 import { isRejection, stopTests, taskStateOf, useLabTests, type LabTests } from "./lab-tests";
 
 interface Props {
@@ -129,7 +129,12 @@ export function LabFooter({ loaded, files }: Props): ReactNode {
         {words.test}
       </Button>
       <SaveResultButton getWork={() => ({ id: loaded.key, lab: loaded.lab, files })} />
-      <Button tone="filled" className="sm:hidden" data-lab-toggle onClick={() => showTasks(!showsTasks)}>
+      <Button
+        tone="filled"
+        className="sm:hidden"
+        data-lab-toggle
+        onClick={() => (showsTasks ? attempt(words.showWork, showLabFiles(loaded)) : showTasks(true))}
+      >
         {showsTasks ? words.showWork : words.tasks}
       </Button>
     </footer>

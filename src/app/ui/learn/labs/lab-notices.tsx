@@ -14,7 +14,7 @@ import { useIsRunOpening, useWatchedRun } from "../../core/labs/watched-run";
 import { useCluster } from "../../core/scene/cluster-store";
 import { revealLines } from "../../panels/files/panel-store";
 import { lacksSetup, prepareCluster, useLabCluster } from "./lab-cluster";
-import { showLabFiles, showTasks, useLab } from "./lab-store";
+import { showLabFiles, useLab } from "./lab-store";
 import { rejectionOf, useLabTests } from "./lab-tests";
 
 const Notice = styled(
@@ -71,7 +71,6 @@ function placeOf({ failure }: RunResult): Place | undefined {
 async function goTo({ file, line }: Place): Promise<void> {
   const { loaded } = useLab.getState();
   if (loaded) await showLabFiles(loaded);
-  showTasks(false);
   revealLines(file, { line, takesFocus: true });
 }
 

@@ -64,6 +64,7 @@ export function openTask(task: string | undefined): void {
 /** Shows the lab's folder, which gets the starter files if it was deleted. */
 export async function showLabFiles(loaded: LoadedLab): Promise<void> {
   await openLabFolder(loaded);
+  set({ showsTasks: false });
   openLayer({ name: "files" });
 }
 

@@ -75,7 +75,10 @@ export function TaskItem({ isOpen, ...props }: Props & { readonly isOpen: boolea
   const isRunning = state === "running";
   useEffect(() => {
     // At first the introduction is to be read, and later a task that opens or gets its result.
-    if (isOpen && !wasOpen.current) intoView(item.current);
+    if (isOpen && !wasOpen.current) {
+      intoView(item.current);
+      intoView(item.current?.querySelector("[data-failure]"));
+    }
     wasOpen.current = isOpen && !isRunning;
   }, [isOpen, isRunning]);
   return (
@@ -85,7 +88,7 @@ export function TaskItem({ isOpen, ...props }: Props & { readonly isOpen: boolea
       data-task={task.id}
       data-task-result={state === "untested" ? undefined : state}
     >
-      <h3 className="m-0!">
+      <h3 className={clsx("m-0!", isOpen && "sticky -top-2.5 z-1 rounded-lg bg-card2")}>
         <button
           type="button"
           className="flex w-full items-start gap-2 rounded-lg px-3 py-2 text-left -outline-offset-2 hover:bg-card2"
