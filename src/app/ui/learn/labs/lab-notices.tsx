@@ -65,7 +65,8 @@ interface Place {
 
 function placeOf({ failure }: RunResult): Place | undefined {
   if (failure?.kind !== "submission") return undefined;
-  return failure.problem.type === "invalid" ? failure.problem.problem : undefined;
+  const { place }: { readonly type: string; readonly place?: Place | undefined } = failure.problem;
+  return failure.problem.type === "invalid" ? failure.problem.problem : place;
 }
 
 async function goTo({ file, line }: Place): Promise<void> {

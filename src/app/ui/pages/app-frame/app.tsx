@@ -221,6 +221,12 @@ function LessonColumn(props: {
   );
 }
 
+/** Says that the stage shows the run of a lab's test, or of a controller's. */
+const RunBar = ({ isWriting }: { readonly isWriting: boolean }): ReactNode =>
+  useIsOpen("test-run") ? part(<WatchedRunBar />) : isWriting && part(<TestRunBar />);
+
+const startedEmpty = ({ config }: ClusterState): boolean => config.empty === true;
+
 interface AppProps {
   /** Slots for the student page: above the stage, beside it, and beside the clock. */
   readonly top?: ReactNode;
@@ -241,12 +247,10 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const editsDeck = useIsOpen("deck");
   const editsFiles = useIsOpen("files") && !embedded;
   const hasLab = useIsOpen("lab") && !embedded && top === undefined;
-  const watchesTest = useIsOpen("test-run");
   const browsing = useIsOpen("browser");
   const isPanelOpen = useNavigation(hasGridPanel);
   const present = useUi((state) => state.present);
-  const isSlide = present && showsMoment;
-  const isInside = view === "inside";
+  const [isSlide, isInside] = [present && showsMoment, view === "inside"];
   const writing = sidePanel === "controller";
   const showsResults = Boolean(results) && view !== "what-if";
   const isListForced = enlarged && (isDiagram(view) || view === "compare");
@@ -254,10 +258,9 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const hasBody = useSlide(({ slide }) => slide?.body !== undefined) && (isDiagram(view) || isInside);
   const hasStage = hasPanels && view !== "list" && !isListForced && !hasBody;
   const hasCode = showsMoment && hasStage && !writing && !editsFiles;
-  const startedEmpty = useCluster(({ config }) => config.empty === true);
   const hasLesson = sidePanel === "lesson" || Boolean(beside);
-  const building =
-    startedEmpty && !hasLesson && !hasLab && !writing && !embedded && view !== "what-if" && !isInside;
+  const canBuild = !hasLesson && !hasLab && !writing && !embedded && view !== "what-if" && !isInside;
+  const building = useCluster(startedEmpty) && canBuild;
   const taught = hasLesson || building;
   const hasSidePanel = taught || hasLab || writing || editsDeck || editsFiles;
   // In narrow windows the browser panel covers the stage, and the terminal stays visible.
@@ -300,8 +303,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
         <div className="relative flex min-w-0 flex-1 flex-col has-[~[data-covers]]:invisible">
           {showsMoment && !present && part(<EditedSlideFrame />)}
           {hasCode && editsDeck && part(<SlideCode isStacked screen="editor" />)}
-          {writing && part(<TestRunBar />)}
-          {watchesTest && part(<WatchedRunBar />)}
+          <RunBar isWriting={writing} />
           <main
             className="stage-grid flex-1"
             data-browsing={(browsing && isTight) || undefined}
