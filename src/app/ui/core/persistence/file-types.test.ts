@@ -19,5 +19,6 @@ it.each(['{"apiVersion": "v1", "kind": "Pod"}', '// settings\n{"format": 1}', `N
 
 it("detects a lesson with capitalized fields, but not a manifest", () => {
   expect(isLesson("---\nFormat: 1\nTitle: My lesson\n---\nLook.")).toBe(true);
+  expect(isLesson("---\nformat: 1\nkind: lab\n---\n```file a.yaml\napiVersion: v1\nkind: Pod")).toBe(true);
   expect(isLesson("---\napiVersion: v1\nkind: ConfigMap\ndata:\n  Title: a")).toBe(false);
 });

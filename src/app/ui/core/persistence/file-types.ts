@@ -9,10 +9,12 @@ export function sessionIn(content: string): string | undefined {
   return /^\{\s*"format"\s*:\s*"kubarium session"/.test(json) ? json : undefined;
 }
 
-/** Detects a lesson by its front matter, accepting the dashes and capitals of word processors. */
+/** Detects a lesson or a lab by its front matter, accepting the dashes and capitals of word processors. */
 export function isLesson(content: string): boolean {
   const begin = content.slice(0, 2000);
-  return (
-    /^\s*[-–—]{1,4}\s*[\r\n]/.test(begin) && /^\s*(?:format|title)\s*:/im.test(begin) && !isManifest(begin)
-  );
+  const [before, head] = begin.split(/^[^\S\r\n]*[-–—]{1,4}[^\S\r\n]*[\r\n]/m);
+  if (head === undefined || before?.trim() !== "") return false;
+  const isTitled = (text: string): boolean => /^\s*(?:format|title)\s*:/im.test(text) && !isManifest(text);
+  // A setup or a lab's solution can follow the front matter at once.
+  return isTitled(begin) || (/^format\s*:/im.test(head) && isTitled(head));
 }
