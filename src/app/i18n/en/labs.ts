@@ -12,7 +12,7 @@ export const labs = {
     "Write your objects in **Files**. **Apply** and the terminal are for trying things on your cluster. " +
     "**Test my files** uses only the files: each test applies them to a fresh cluster.",
   tasks: "Tasks",
-  showWork: "Files and cluster",
+  showWork: "Editor",
   passing: (passed: number, count: number) =>
     `${passed} of ${count} ${count === 1 ? "task passes" : "tasks pass"}`,
   states: {
@@ -49,11 +49,11 @@ export const labs = {
   showSolution: "Show a solution",
   hideSolution: "Hide the solution",
   solution: "One solution",
-  solutionNote: "It builds on the solutions of the earlier tasks. Your files stay as they are.",
+  solutionNote: "This solution builds on the earlier ones. Your files stay as they are.",
   compare: "Compare",
-  comparedWith: (file: string) => `Compared with your ${file}: + is only in the solution, - only in yours.`,
-  identical: (file: string) => `Your ${file} has the same text.`,
-  tooDifferent: (file: string) => `Your ${file} is too different to compare.`,
+  comparison: "Lines with + are only in the solution, and those with - only in your files.",
+  identical: "Your files have the same text.",
+  tooDifferent: "Your files are too different to compare.",
   copy: "Copy",
   copied: "Copied",
   preparing: "Preparing the lab's cluster…",
