@@ -1,90 +1,36 @@
-/** A student's homework: the assigned lessons, and the form that saves the result file. */
-import { useEffect, useRef, useState, type FormEvent, type ReactNode } from "react";
-import { RESULT_ENDING } from "../../../../shared/contracts/result-kind";
+/** A student's homework: the assigned lessons and labs, and the form that saves the result file. */
+import type { ReactNode } from "react";
 import { learningMessages } from "../../../i18n/learning";
-import {
-  cleanName,
-  MAX_NAME_LENGTH,
-  resultLessonsOf,
-  writeResult,
-} from "../../../lessons/results/result-file";
+import { labIdOf, labIdsIn, lessonIdsIn } from "../../../../shared/contracts/assignment";
+import { isLabDone } from "../../../lessons/results/lab-record";
 import { Button } from "../../core/components/button";
-import { download, fileName } from "../../core/components/download";
-import { Field, Input } from "../../core/components/field";
-import { intoView } from "../../core/hooks/into-view";
-import { ALL_LESSONS, HOMEWORK, lessonsOf } from "./catalog";
+import { labRecordOf, useLabProgress } from "../../core/labs/lab-progress";
+import { ALL_LESSONS, findLesson, HOMEWORK } from "./catalog";
 import { continuationOf } from "./continuation";
+import { LabEntry } from "./lab-entries";
 import { LessonEntry } from "./lesson-card";
 import { ContinueButton } from "./lesson-list";
-import { assignmentFromUrl } from "./lesson-url";
+import { assignmentFromUrl, isAssignable } from "./lesson-url";
 import { lessonMessages } from "./messages";
 import { selectCourse } from "./player-state";
 import { useProgress } from "./progress";
-
-function ResultForm({ ids }: { readonly ids: readonly string[] }): ReactNode {
-  const words = learningMessages().assignment;
-  const { done, records } = useProgress();
-  const [typed, setTyped] = useState("");
-  const [status, setStatus] = useState<{ readonly file: string } | "no-name">();
-  const message = useRef<HTMLParagraphElement>(null);
-  useEffect(() => status && intoView(message.current), [status]);
-  const isComplete = ids.every((id) => done.includes(id));
-  const save = (event: FormEvent): void => {
-    event.preventDefault();
-    const name = cleanName(typed);
-    if (name === "") return setStatus("no-name");
-    const file = fileName(name, RESULT_ENDING);
-    const text = writeResult({
-      name,
-      saved: new Date().toISOString(),
-      lessons: resultLessonsOf(ids, done, records),
-    });
-    download(file, new Blob([text], { type: "application/json" }));
-    setStatus({ file });
-  };
-  return (
-    <form className="grid gap-2.5" onSubmit={save}>
-      <Field label={words.name} layout="stacked" error={status === "no-name" ? words.noName : undefined}>
-        <Input
-          className="h-9! font-sans text-[16px]!"
-          autoComplete="name"
-          maxLength={MAX_NAME_LENGTH}
-          value={typed}
-          onChange={({ target }) => {
-            setTyped(target.value);
-            setStatus(undefined);
-          }}
-        />
-      </Field>
-      <div className="lesson-actions">
-        <Button
-          type="submit"
-          tone={isComplete ? "primary" : "normal"}
-          onClick={(event) => event.detail > 1 && event.preventDefault()}
-        >
-          {words.save}
-        </Button>
-      </div>
-      <p role="status" className="scroll-mb-2 wrap-anywhere" ref={message}>
-        {typeof status === "object"
-          ? words.saved(status.file)
-          : !isComplete && <small>{words.unfinished}</small>}
-      </p>
-      <small>{learningMessages().progress.stored}</small>
-      <small>{words.contents}</small>
-    </form>
-  );
-}
+import { ResultForm } from "./result-form";
 
 export function Assignment(): ReactNode {
-  const { assignment: words, lessonsDone } = learningMessages();
+  const { assignment: words, lessonsDone, labsDone } = learningMessages();
   const progress = useProgress();
   const { done, place } = progress;
   const link = assignmentFromUrl();
   // A link without lessons must not show an earlier assignment as its own.
-  const lessons = link?.ids.length === 0 ? [] : lessonsOf(HOMEWORK);
+  const ids = link?.ids.length === 0 ? [] : progress.assignment.filter(isAssignable);
   const unknown = link?.unknown ?? [];
-  const ids = lessons.map(({ id }) => id);
+  const [lessons, labs] = [lessonIdsIn(ids), labIdsIn(ids)];
+  const labProgress = useLabProgress();
+  const counts = [
+    lessons.length > 0 && lessonsDone(lessons.filter((id) => done.includes(id)).length, lessons.length),
+    labs.length > 0 &&
+      labsDone(labs.filter((id) => isLabDone(labRecordOf(id, labProgress))).length, labs.length),
+  ];
   const next = continuationOf({ ...progress, course: HOMEWORK });
   const isBegun = next?.course === HOMEWORK && next.id === place?.id;
   return (
@@ -98,13 +44,18 @@ export function Assignment(): ReactNode {
         <>
           <p>{words.intro}</p>
           {next && isBegun && <ContinueButton next={next} />}
-          <h3>{lessonsDone(ids.filter((id) => done.includes(id)).length, ids.length)}</h3>
+          <h3>{counts.filter(Boolean).join(" · ")}</h3>
           <ol className="grid gap-2" data-lessons>
-            {lessons.map((entry) => (
-              <LessonEntry key={entry.id} entry={entry} course={HOMEWORK} />
-            ))}
+            {ids.map((id) => {
+              const entry = findLesson(id);
+              return entry ? (
+                <LessonEntry key={id} entry={entry} course={HOMEWORK} />
+              ) : (
+                <LabEntry key={id} id={labIdOf(id) ?? id} />
+              );
+            })}
           </ol>
-          <ResultForm ids={ids} />
+          <ResultForm items={ids} />
         </>
       )}
       <div className="lesson-actions">

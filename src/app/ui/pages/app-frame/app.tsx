@@ -69,6 +69,10 @@ const TestRunBar = lazyComponent(() => loadEditor().then((m) => m.TestRunBar));
 const LessonPanel = lazyComponent(() =>
   import("../../learn/lessons/lesson-panel").then((m) => m.LessonPanel),
 );
+const LabPanel = lazyComponent(() => import("../../learn/labs/lab-panel").then((m) => m.LabPanel));
+const WatchedRunBar = lazyComponent(() =>
+  import("../../core/labs/watched-run-bar").then((m) => m.WatchedRunBar),
+);
 const ChecklistPanel = lazyComponent(() =>
   import("../../learn/checklist/checklist-panel").then((m) => m.ChecklistPanel),
 );
@@ -217,6 +221,12 @@ function LessonColumn(props: {
   );
 }
 
+/** Says that the stage shows the run of a lab's test, or of a controller's. */
+const RunBar = ({ isWriting }: { readonly isWriting: boolean }): ReactNode =>
+  useIsOpen("test-run") ? part(<WatchedRunBar />) : isWriting && part(<TestRunBar />);
+
+const startedEmpty = ({ config }: ClusterState): boolean => config.empty === true;
+
 interface AppProps {
   /** Slots for the student page: above the stage, beside it, and beside the clock. */
   readonly top?: ReactNode;
@@ -236,11 +246,11 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const showsMoment = useIsOpen("moment");
   const editsDeck = useIsOpen("deck");
   const editsFiles = useIsOpen("files") && !embedded;
+  const hasLab = useIsOpen("lab") && !embedded && top === undefined;
   const browsing = useIsOpen("browser");
   const isPanelOpen = useNavigation(hasGridPanel);
   const present = useUi((state) => state.present);
-  const isSlide = present && showsMoment;
-  const isInside = view === "inside";
+  const [isSlide, isInside] = [present && showsMoment, view === "inside"];
   const writing = sidePanel === "controller";
   const showsResults = Boolean(results) && view !== "what-if";
   const isListForced = enlarged && (isDiagram(view) || view === "compare");
@@ -248,11 +258,11 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const hasBody = useSlide(({ slide }) => slide?.body !== undefined) && (isDiagram(view) || isInside);
   const hasStage = hasPanels && view !== "list" && !isListForced && !hasBody;
   const hasCode = showsMoment && hasStage && !writing && !editsFiles;
-  const startedEmpty = useCluster(({ config }) => config.empty === true);
   const hasLesson = sidePanel === "lesson" || Boolean(beside);
-  const building = startedEmpty && !hasLesson && !writing && !embedded && view !== "what-if" && !isInside;
+  const canBuild = !hasLesson && !hasLab && !writing && !embedded && view !== "what-if" && !isInside;
+  const building = useCluster(startedEmpty) && canBuild;
   const taught = hasLesson || building;
-  const hasSidePanel = taught || writing || editsDeck || editsFiles;
+  const hasSidePanel = taught || hasLab || writing || editsDeck || editsFiles;
   // In narrow windows the browser panel covers the stage, and the terminal stays visible.
   const isTight = useMedia(`(width < ${hasSidePanel ? 1500 : 900}px)`);
   const isNarrow = useMedia(NARROW);
@@ -280,18 +290,20 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
       <div
         className={editsDeck || editsFiles ? "work max-[1000px]:flex-col" : "work"}
         data-taught={taught || undefined}
+        data-has-lab={hasLab || undefined}
         data-has-dock={hasDock || undefined}
         data-edits-deck={editsDeck || undefined}
       >
         {hasCode &&
           !editsDeck &&
           part(<SlideCode isStacked={small} screen={present ? "projector" : "editor"} />)}
+        {hasLab && overlay(<LabPanel />)}
         {writing && overlay(<ControllerPane />)}
         {editsFiles && overlay(<FilesPanel />)}
         <div className="relative flex min-w-0 flex-1 flex-col has-[~[data-covers]]:invisible">
           {showsMoment && !present && part(<EditedSlideFrame />)}
           {hasCode && editsDeck && part(<SlideCode isStacked screen="editor" />)}
-          {writing && part(<TestRunBar />)}
+          <RunBar isWriting={writing} />
           <main
             className="stage-grid flex-1"
             data-browsing={(browsing && isTight) || undefined}
