@@ -99,8 +99,9 @@ async function open(chosen: readonly PickedFile[]): Promise<void> {
   const candidates = withoutNotes(texts);
   const lesson = candidates.find(({ content }) => isLesson(content));
   if (lesson !== undefined) {
-    setPendingLesson(lesson);
+    // In this order, since an open panel reads the file at once, and a lab then takes its place.
     openLayer({ name: "lesson" });
+    setPendingLesson(lesson);
     return;
   }
   const session = candidates.map(({ content }) => sessionIn(content)).find(Boolean);
