@@ -97,6 +97,9 @@ export interface TaskResult {
   readonly runs: readonly RunResult[];
 }
 
+/** Real time without progress, after which an executor terminates the run's worker or thread. */
+export const TIMEOUT_SECONDS = 20;
+
 /** Runs one request in a worker or a thread. */
 export type RunExecutor = (request: RunRequest) => Promise<RunOutcome>;
 

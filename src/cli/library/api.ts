@@ -16,6 +16,12 @@ export declare function testController(
   options: ControllerTestOptions,
 ): Promise<ControllerReport>;
 
+/**
+ * Runs `kubarium test-lab` in worker threads. Each path is a manifest file, a folder or a result file. Without a path,
+ * it tests the lab itself. Failed tasks and unreadable submissions are results; an invalid lab or task rejects.
+ */
+export declare function testLab(paths: readonly string[], options: LabTestOptions): Promise<LabReport>;
+
 type ByName<Value> = Readonly<Record<string, Value>>;
 
 /** `managed` masters are not Nodes, and `shared` ones also run pods. The default is `dedicated`. */
@@ -323,5 +329,35 @@ export interface ControllerTest {
     | "recreated"
     | "two-copies";
   readonly passed: boolean;
+  readonly message: string;
+}
+
+export interface LabTestOptions {
+  /** The id of a built-in lab, or the path of a lab's file. */
+  readonly lab: string;
+  /** The id of the only task to test. */
+  readonly task?: string;
+}
+
+/** The output of `kubarium test-lab --json`, in the order of the paths. */
+export interface LabReport {
+  readonly results: readonly LabSubmission[];
+}
+
+export interface LabSubmission {
+  /** The path as it was given, or the `lab` option if the lab itself was tested. */
+  readonly file: string;
+  /** The name in a result file. */
+  readonly student?: string;
+  /** Remarks that change no verdict, as for a result of another version of the lab. Absent if there are none. */
+  readonly notes?: readonly string[];
+  /** In the lab's order. */
+  readonly tasks: readonly LabTask[];
+}
+
+export interface LabTask {
+  readonly id: string;
+  readonly passed: boolean;
+  /** The first failure and its cause; "" if the task has passed. */
   readonly message: string;
 }

@@ -32,7 +32,12 @@ test("the public types declare every export and every command", () => {
   expectTypeOf<api.Command["type"]>().toEqualTypeOf<
     Exclude<Command["type"], `http${string}` | `shell${string}`>
   >();
-  expect(Object.keys(library).toSorted()).toEqual(["checkManifests", "createCluster", "testController"]);
+  expect(Object.keys(library).toSorted()).toEqual([
+    "checkManifests",
+    "createCluster",
+    "testController",
+    "testLab",
+  ]);
 });
 
 test("shell returns the exit code and both streams, with standard input closed", async () => {

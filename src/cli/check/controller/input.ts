@@ -1,16 +1,12 @@
 /** Reads the controllers and the sample manifests of `kubarium test-controller`. */
-import { createReadStream, statSync } from "node:fs";
-import { buffer } from "node:stream/consumers";
+import { statSync } from "node:fs";
 import { MAX_SOURCE_BYTES } from "../../../shared/contracts/controller";
 import { isRecord } from "../../../shared/data/record";
-import { err, ok, type Result } from "../../../shared/result";
+import { err, type Result } from "../../../shared/result";
 import { UserError } from "../../../shared/user-error";
 import { valuesIn } from "../../../kubernetes/api/text/manifest";
-import { textOf } from "../../../engine/twin/reading/text";
+import { MAX_ENCODING_FACTOR, readText } from "../grading/read-text";
 import { objectsIn, readManifests } from "../input/manifests";
-
-/** UTF-16 and CRLF can each double a source's size. */
-const MAX_FILE_BYTES = 4 * MAX_SOURCE_BYTES;
 
 /**
  * @returns the source, or the reason why this file fails all tests
@@ -21,11 +17,9 @@ export async function readSource(file: string): Promise<Result<string, string>> 
   if (stats === undefined) throw new UserError(`file not found: ${file}`);
   if (stats.isDirectory()) throw new UserError(`${file} is a folder: specify the JavaScript files in it`);
   const tooLarge = err(`The code is larger than the limit of ${MAX_SOURCE_BYTES / 1024} KB.`);
-  const bytes = await buffer(createReadStream(file, { end: MAX_FILE_BYTES }));
-  if (bytes.length > MAX_FILE_BYTES) return tooLarge;
-  const source = textOf(bytes)?.replaceAll(/\r\n?/g, "\n");
-  if (source === undefined) return err("The file is not text.");
-  return Buffer.byteLength(source) > MAX_SOURCE_BYTES ? tooLarge : ok(source);
+  const source = await readText(file, MAX_ENCODING_FACTOR * MAX_SOURCE_BYTES);
+  if (!source.ok) return source.error === "too-large" ? tooLarge : err("The file is not text.");
+  return Buffer.byteLength(source.value) > MAX_SOURCE_BYTES ? tooLarge : source;
 }
 
 /** @throws a user error unless every document is an object or empty */

@@ -6,9 +6,9 @@ import process from "node:process";
 import { afterAll, beforeEach, expect, it, vi } from "vitest";
 import { TEST_IDS, type TestOutcome, type TestRequest } from "../../../engine/controller-tests/results";
 import { err, ok } from "../../../shared/result";
+import { TestThread } from "../grading/test-thread";
 import { readSource } from "./input";
 import { testControllerProgram } from "./program";
-import { TestThread } from "./test-thread";
 
 const folder = mkdtempSync(path.join(tmpdir(), "test-controller-"));
 afterAll(() => rmSync(folder, { recursive: true }));

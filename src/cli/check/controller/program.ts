@@ -1,18 +1,15 @@
 /** `kubarium test-controller`: runs fault-injection tests against controller source files. */
-import { availableParallelism } from "node:os";
 import process from "node:process";
 import { parseArgs } from "node:util";
 import { printableJson } from "../../support/printable";
 import { EXERCISE_IDS } from "../../../engine/controller-tests/exercises";
 import { TEST_IDS } from "../../../engine/controller-tests/results";
 import { UserError } from "../../../shared/user-error";
+import { threadCount } from "../grading/test-thread";
 import { reportError } from "../program";
 import { progressLine } from "../reporters/progress";
 import { passesAll, publicReport, textReport } from "./report";
 import { DEFAULT_TIMEOUT_SECONDS, testFiles } from "./test-files";
-
-/** Each thread holds a whole simulation in memory. */
-const MAX_THREADS = 4;
 
 const FLAGS = {
   exercise: { type: "string" },
@@ -71,7 +68,7 @@ async function runCommand(args: readonly string[], command: string): Promise<voi
     { ...values, timeout: Number(values.timeout) },
     {
       command,
-      threads: Math.min(MAX_THREADS, availableParallelism()),
+      threads: threadCount(),
       onTest: (index, test) => show(`File ${index + 1} of ${files.length}: ${test}…`),
     },
   ).finally(() => show(""));

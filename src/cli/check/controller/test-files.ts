@@ -1,13 +1,20 @@
 /** Tests controller files, each on its own, so that a broken one fails only itself. */
 import { EXERCISE_IDS } from "../../../engine/controller-tests/exercises";
 import { codeProblemOf, failsAtStartup } from "../../../engine/controller-tests/problems";
-import { TEST_IDS, type TestId, type TestSubject } from "../../../engine/controller-tests/results";
+import {
+  TEST_IDS,
+  type TestId,
+  type TestOutcome,
+  type TestRequest,
+  type TestSubject,
+} from "../../../engine/controller-tests/results";
 import { inputErrorText, testMessage, testSummary } from "../../../app/i18n/controller-tests";
 import type { ControllerProblem } from "../../../shared/contracts/controller";
 import type { Result } from "../../../shared/result";
 import { UserError } from "../../../shared/user-error";
+import { TestThread } from "../grading/test-thread";
 import { readSamples, readSource } from "./input";
-import { TestThread } from "./test-thread";
+import { CONTROLLER_TESTS } from "./thread-program";
 
 export const DEFAULT_TIMEOUT_SECONDS = 60;
 const MAX_TIMEOUT_SECONDS = 86_400;
@@ -46,7 +53,7 @@ const failRemaining = (tests: readonly TestReport[], message: string): TestRepor
 
 async function testSubject(
   subject: TestSubject,
-  thread: TestThread,
+  thread: TestThread<TestRequest, TestOutcome>,
   seconds: number,
   onTest: (test: TestId) => void,
 ): Promise<TestReport[]> {
@@ -82,7 +89,7 @@ const IDLE_CONTROLLER = 'export const watch = { for: "Node" }; export function r
 
 /** A test submits its samples only once the controller runs, so broken files would hide invalid manifests. */
 async function validateSamples(manifests: readonly unknown[], seconds: number): Promise<void> {
-  const thread = new TestThread();
+  const thread = new TestThread(CONTROLLER_TESTS);
   const outcome = await thread.run({ source: IDLE_CONTROLLER, manifests, test: "no-faults" }, seconds);
   await thread.close();
   if (outcome !== "timeout" && !outcome.ok) throw new UserError(inputErrorText(outcome.error));
@@ -108,7 +115,7 @@ export async function testFiles(
 
   const reports: FileReport[] = [];
   const drainQueue = async (): Promise<void> => {
-    const thread = new TestThread();
+    const thread = new TestThread(CONTROLLER_TESTS);
     try {
       for (let job = queue.shift(); job !== undefined; job = queue.shift()) {
         const { index, file, source } = job;

@@ -1,0 +1,53 @@
+/** Lists the manifests in a student's folder. It follows no link, and its work is bounded. */
+import { lstat, opendir } from "node:fs/promises";
+import path from "node:path";
+import { err, ok, type Result } from "../../../shared/result";
+import { compareText } from "../../../shared/text/compare";
+
+const MAX_ENTRIES = 2000;
+
+/** kubectl reads only these in a folder, and only in lowercase. */
+export const MANIFEST_ENDING = /\.(?:ya?ml|json)$/i;
+/** Tools and systems keep YAML and JSON here, as in `.github/`, `.vscode/` and `._web.yaml`. */
+const IGNORED_NAME = /^(?:\.|(?:node_modules|__MACOSX)$)/;
+
+export const LINK_REASON = "is a symbolic link, and links are not followed.";
+export const SPECIAL_REASON = "is neither a regular file nor a folder.";
+
+export interface ListedFile {
+  /** The path within the folder, with forward slashes. */
+  readonly name: string;
+  readonly bytes: number;
+}
+
+export interface FolderListing {
+  readonly files: readonly ListedFile[];
+  /** The links that do not have a manifest's name. They may lead to folders. */
+  readonly links: readonly string[];
+}
+
+/**
+ * @returns the listing, or the reason why the folder fails every task
+ * @throws if a folder cannot be read
+ */
+export async function listFolder(root: string): Promise<Result<FolderListing, string>> {
+  const files: ListedFile[] = [];
+  const links: string[] = [];
+  const folders = [""];
+  let count = 0;
+  for (const folder of folders)
+    for await (const { name: own } of await opendir(path.join(root, folder))) {
+      if (++count > MAX_ENTRIES) return err(`The folder has more than ${MAX_ENTRIES} files and subfolders.`);
+      if (IGNORED_NAME.test(own)) continue;
+      const name = folder + own;
+      const stats = await lstat(path.join(root, name));
+      if (stats.isDirectory()) folders.push(`${name}/`);
+      else if (!MANIFEST_ENDING.test(own)) links.push(...(stats.isSymbolicLink() ? [name] : []));
+      else if (stats.isFile()) files.push({ name, bytes: stats.size });
+      else return err(`${name} ${stats.isSymbolicLink() ? LINK_REASON : SPECIAL_REASON}`);
+    }
+  return ok({
+    files: files.toSorted((a, b) => compareText(a.name, b.name)),
+    links: links.toSorted(compareText),
+  });
+}

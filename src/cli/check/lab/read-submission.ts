@@ -1,0 +1,104 @@
+/** Reads one argument of `kubarium test-lab`: a manifest file, a folder, or a result file. */
+import { lstat } from "node:fs/promises";
+import path from "node:path";
+import { getSystemErrorMap } from "node:util";
+import { labResults } from "../../../app/i18n/en/lab-results";
+import type { ManifestFile } from "../../../shared/contracts/manifests";
+import { hasResultName, looksLikeResult, MAX_RESULT_BYTES } from "../../../shared/contracts/result-kind";
+import { err, ok, type Result } from "../../../shared/result";
+import { readText, type TextError } from "../grading/read-text";
+import type { LabChoice } from "./choose-tasks";
+import { LINK_REASON, listFolder, MANIFEST_ENDING, SPECIAL_REASON } from "./list-folder";
+import { submissionInResult, type Submission } from "./result-submission";
+
+/** A result file is the largest submission. The runner applies the lower limit of a lab's folder to the decoded text. */
+const MAX_BYTES = MAX_RESULT_BYTES;
+const MAX_LINKS_NAMED = 3;
+
+const TEXT_ERRORS: Readonly<Record<TextError, string>> = {
+  "too-large": "is too large.",
+  archive: "is an archive. Unpack it, and test the folder.",
+  binary: "is not a text file.",
+};
+
+const failure = (reason: string): Submission => ({ files: err(reason) });
+const tooLarge = (bytes: number): Submission =>
+  failure(labResults.submission.tooLarge(Math.ceil(bytes / 1024)));
+
+/** A student may have renamed the file, or cut off its start. */
+const isResult = ({ name, text }: ManifestFile): boolean => hasResultName(name) || looksLikeResult(text);
+
+async function readFile(file: string, name: string): Promise<Result<ManifestFile, string>> {
+  const text = await readText(file, MAX_BYTES);
+  return text.ok ? ok({ name, text: text.value }) : err(`${name} ${TEXT_ERRORS[text.error]}`);
+}
+
+/** The runner applies a folder, in which kubectl skips files with other endings. */
+function withManifestEnding(file: ManifestFile): ManifestFile {
+  const [ending] = MANIFEST_ENDING.exec(file.name) ?? [];
+  return ending !== undefined && ending === ending.toLowerCase()
+    ? file
+    : { ...file, name: `${file.name}.yaml` };
+}
+
+async function readSingleFile(file: string, choice: LabChoice): Promise<Submission> {
+  const read = await readFile(file, path.basename(file));
+  if (!read.ok) return failure(read.error);
+  if (read.value.text.trim() === "") return failure("The file is empty.");
+  if (isResult(read.value)) return submissionInResult(read.value.text, choice);
+  return { files: ok([withManifestEnding(read.value)]) };
+}
+
+function linkNotes(links: readonly string[]): string[] {
+  const names = [...links.slice(0, MAX_LINKS_NAMED), ...(links.length > MAX_LINKS_NAMED ? ["…"] : [])];
+  return links.length === 0 ? [] : [`Symbolic links are not followed: ${names.join(", ")}`];
+}
+
+/** Learning platforms deliver each student's upload in a folder, so a folder may hold a result file instead. */
+function submissionIn(files: readonly ManifestFile[], choice: LabChoice): Submission {
+  const [result, ...moreResults] = files.filter(isResult);
+  const manifests = files.filter((file) => !isResult(file)).map(withManifestEnding);
+  if (result && moreResults.length > 0)
+    return failure(
+      `The folder has ${moreResults.length + 1} result files. Give each as an argument of its own.`,
+    );
+  if (manifests.length > 0)
+    return {
+      files: ok(manifests),
+      notes: result ? [`The manifests were tested, and not ${result.name}.`] : [],
+    };
+  return result ? submissionInResult(result.text, choice) : failure("The folder has no YAML or JSON file.");
+}
+
+async function readFolder(folder: string, choice: LabChoice): Promise<Submission> {
+  const listing = await listFolder(folder);
+  if (!listing.ok) return failure(listing.error);
+  const bytes = listing.value.files.reduce((sum, file) => sum + file.bytes, 0);
+  if (bytes > MAX_BYTES) return tooLarge(bytes);
+  const files: ManifestFile[] = [];
+  for (const { name } of listing.value.files) {
+    const read = await readFile(path.join(folder, name), name);
+    if (!read.ok) return failure(read.error);
+    files.push(read.value);
+  }
+  const submission = submissionIn(files, choice);
+  return { ...submission, notes: [...(submission.notes ?? []), ...linkNotes(listing.value.links)] };
+}
+
+async function readPath(place: string, choice: LabChoice): Promise<Submission> {
+  // The argument itself may come from a student's archive.
+  const stats = await lstat(place);
+  if (stats.isSymbolicLink()) return failure(`The path ${LINK_REASON}`);
+  if (stats.isDirectory()) return readFolder(place, choice);
+  if (!stats.isFile()) return failure(`The path ${SPECIAL_REASON}`);
+  return stats.size > MAX_BYTES ? tooLarge(stats.size) : readSingleFile(place, choice);
+}
+
+/** Never rejects. */
+export function readSubmission(argument: string, choice: LabChoice): Promise<Submission> {
+  // With a trailing slash, even lstat follows a link.
+  const place = path.format(path.parse(argument));
+  return readPath(place, choice).catch(({ errno = 0, path: file = place, message }: NodeJS.ErrnoException) =>
+    failure(`Cannot read ${file}: ${getSystemErrorMap().get(errno)?.[1] ?? message}.`),
+  );
+}

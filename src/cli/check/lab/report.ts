@@ -1,0 +1,61 @@
+/** Formats the results of `kubarium test-lab`. */
+import { printable } from "../../support/printable";
+import {
+  alignColumns,
+  classTable,
+  failureLines,
+  joinSections,
+  passCount,
+  verdictText,
+  type Verdict,
+} from "../grading/tables";
+import type { LabChoice } from "./choose-tasks";
+
+/** An item of `results`, in `--json` and in the library. */
+export interface SubmissionReport {
+  readonly file: string;
+  readonly student?: string;
+  readonly notes?: readonly string[];
+  readonly tasks: readonly Verdict[];
+}
+
+export const passesAll = ({ tasks }: SubmissionReport): boolean => tasks.every(({ passed }) => passed);
+
+const nameOf = ({ file, student }: SubmissionReport): string =>
+  student === undefined ? file : `${file} (${student})`;
+
+const scoreLine = (report: SubmissionReport): string =>
+  printable(`${nameOf(report)}: ${passCount(report.tasks)} of ${report.tasks.length} tasks passed.`);
+
+const detailLines = ({ notes = [], tasks }: SubmissionReport): string[] => [
+  ...notes.map((note) => printable(`  Note: ${note}`)),
+  ...failureLines(tasks, "all tasks"),
+];
+
+const taskLines = ({ tasks }: SubmissionReport, choice: LabChoice): string[] =>
+  alignColumns(tasks.map((task, i) => [verdictText(task), task.id, choice.tasks[i]?.title ?? ""]));
+
+/** The whole output for a single submission. */
+export const singleText = (report: SubmissionReport, choice: LabChoice): string =>
+  joinSections([taskLines(report, choice), detailLines(report), [scoreLine(report)]]);
+
+/** The whole output for the test of a lab itself. */
+export function ownFilesText(report: SubmissionReport, choice: LabChoice): string {
+  const count = `${passCount(report.tasks)} of ${report.tasks.length} tasks`;
+  const summary = `${report.file}: in ${count}, the solution passes and the starter files fail.`;
+  return joinSections([taskLines(report, choice), detailLines(report), [printable(summary)]]);
+}
+
+/** The output for one of several submissions, as it arrives. */
+export const submissionText = (report: SubmissionReport): string =>
+  [scoreLine(report), ...detailLines(report)].join("\n");
+
+/** The table comes last, where a terminal still shows it. */
+export const classText = (reports: readonly SubmissionReport[]): string =>
+  joinSections([
+    classTable(
+      "submission",
+      reports.map((report) => [nameOf(report), report.tasks]),
+    ),
+    [`Submissions that pass all tasks: ${reports.filter(passesAll).length} of ${reports.length}.`],
+  ]);
