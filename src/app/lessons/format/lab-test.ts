@@ -5,7 +5,7 @@ import type { Part } from "./outline";
 import type { ProblemCollector } from "./problem";
 import { readChecks } from "./read-lesson";
 
-const REPETITION = /^for each (?<over>worker|pair of workers)(?::\s*(?<title>.*))?$/i;
+const REPETITION = /^for each (?<over>worker|pair of workers)(?: ?: ?(?<title>.*))?$/i;
 const EXPECTATION = /^[-*+] /;
 const APPLY = "apply files";
 
@@ -33,9 +33,11 @@ export function readTest({ text, line: first }: Part, findings: ProblemCollector
   let repetition: Repetition | undefined;
   const firstRow = first + text.split("\n").findIndex((row) => row.trim() !== "");
   const moves = readMovesByLine(text, first, findings, (row, line) => {
+    const words = row.replaceAll(/\s+/g, " ");
     if (EXPECTATION.test(row)) steps.push(...readExpectation(row, line, findings));
-    else if (row.toLowerCase() === APPLY) steps.push({ kind: "apply", line });
-    else if (line === firstRow && /^for each /i.test(row)) repetition = readRepetition(row, line, findings);
+    else if (words.toLowerCase() === APPLY) steps.push({ kind: "apply", line });
+    else if (line === firstRow && /^for each /i.test(words))
+      repetition = readRepetition(words, line, findings);
     else return false;
     return true;
   });

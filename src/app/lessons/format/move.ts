@@ -222,7 +222,9 @@ export function readMovesByLine(
     if (row.startsWith("$ ")) {
       const word = HERE_DOCUMENT.exec(row)?.groups?.["word"];
       const from = i;
-      if (word !== undefined) while (i + 1 < rows.length && rows[i] !== word) i++;
+      if (word !== undefined) while (i + 1 < rows.length && rows[i]?.trimEnd() !== word) i++;
+      // An invisible space after the word would make the rest of the block part of the document.
+      if (word !== undefined && rows[i]?.trimEnd() === word) rows[i] = word;
       const line = [row.slice(2), ...rows.slice(from + 1, i + 1)].join("\n");
       moves.set(first + from, { kind: "typed", line: normalizeCode(line) });
       continue;

@@ -18,7 +18,7 @@ export const normalizeCode = (text: string): string =>
 
 const DASHES = /^[ \t\u00A0]*[-–—]{1,4}[ \t\u00A0]*$/;
 const FENCE =
-  /^[ \t\u00A0]*["“”„«»]?(?<ticks>`{3,}|~{3,}|[´‘’']{3})["“”„«»]?[ \t\u00A0]*(?<word>[\w-]*)["“”„«»]?[ \t\u00A0]*$/;
+  /^[ \t\u00A0]*["“”„«»]?(?<ticks>`{3,}|~{3,}|[´‘’']{3})["“”„«»]?[ \t\u00A0]*(?<word>(?:file|solution) [\w./-]+|[\w-]*)["“”„«»]?[ \t\u00A0]*$/;
 /** A heading or list marker, with any surrounding whitespace. */
 const SIGN = /^[ \t\u00A0]*(?<sign>#{1,6}|[-*+]|\d{1,3}[.)])[ \t\u00A0]+/;
 const BULLET = /^[ \t\u00A0]*[•·▪◦‣●○][ \t\u00A0]*/;
