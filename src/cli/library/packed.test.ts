@@ -110,3 +110,22 @@ test("kubarium try ends a hanging controller with exit code 2, and names its pod
   });
   expect([status, stderr]).toEqual([2, expect.stringMatching(/^the controller in pod default\/.*10 s.*\n$/)]);
 });
+
+test("kubarium test-lab tests a built-in lab's solution and starter files in threads", () => {
+  const program = path.join(project, "node_modules/kubarium/bin/kubarium.mjs");
+  const output = run(process.execPath, program, "test-lab", "--lab=architecture", "--task=deploy", "--json");
+  const tasks = [{ id: "deploy", passed: true, message: "" }];
+  expect(JSON.parse(output)).toEqual({ results: [{ file: "architecture", tasks }] });
+});
+
+test("testLab rejects invalid arguments, and fails a missing submission", () => {
+  const script = `
+    import assert from "node:assert/strict";
+    import { testLab } from "kubarium";
+    await assert.rejects(testLab("shop.yaml", { lab: "architecture" }), /paths must be an array/);
+    await assert.rejects(testLab(["shop.yaml"], {}), /lab must be/);
+    await assert.rejects(testLab(["shop.yaml"], { lab: "shop" }), /unknown lab/);
+    const { results } = await testLab(["missing.yaml"], { lab: "architecture" });
+    console.log(results[0].tasks[0].message);`;
+  expect(run(process.execPath, "--input-type=module", "--eval", script)).toMatch(/no such file/);
+});

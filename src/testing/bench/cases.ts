@@ -1,4 +1,5 @@
 import { followerCase } from "./follower";
+import { LABS } from "../../app/lessons/labs/labs";
 import { EXERCISE_IDS } from "../../engine/controller-tests/exercises";
 import { Cluster } from "../../engine/lazy/whole";
 import { SECOND } from "../../machine/kernel/time";
@@ -18,6 +19,7 @@ import { measureCost, heapMb, type Measurement } from "./measure";
 import { podCase } from "./pod";
 import { exportCase } from "./export";
 import { homeworkCase, searchCase } from "./learning";
+import { labCommandCase, labPageCase } from "./labs";
 import { lectureCase, slideJumpCase } from "./lecture";
 import { loopsViewCase } from "./loops-view";
 import { deckCase } from "./deck";
@@ -167,6 +169,10 @@ export const CASES: readonly Case[] = [
   { name: "loops-view", run: loopsViewCase },
   { name: "search", run: searchCase },
   { name: "homework", run: homeworkCase },
+  ...LABS.flatMap((lab) => [
+    { name: `labs.${lab.id}.page`, run: () => labPageCase(lab) },
+    { name: `labs.${lab.id}.command`, run: () => labCommandCase(lab) },
+  ]),
   { name: "deck", run: deckCase },
   { name: "files", run: filesCase },
   { name: "written-deck", run: writtenDeckCase },

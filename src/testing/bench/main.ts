@@ -83,7 +83,7 @@ function runCase(name: string): Measurement[] | undefined {
 function show({ name, value, unit }: Measurement, json: boolean): void {
   const rounded = Number(value.toPrecision(4));
   if (json) console.log(JSON.stringify({ name, value: rounded, unit }));
-  else console.log(`${name.padEnd(36)} ${rounded.toLocaleString("en").padStart(14)} ${unit}`);
+  else console.log(`${name.padEnd(40)} ${rounded.toLocaleString("en").padStart(14)} ${unit}`);
 }
 
 async function main(): Promise<void> {
