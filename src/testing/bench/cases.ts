@@ -19,7 +19,7 @@ import { measureCost, heapMb, type Measurement } from "./measure";
 import { podCase } from "./pod";
 import { exportCase } from "./export";
 import { homeworkCase, searchCase } from "./learning";
-import { labCommandCase, labPageCase } from "./labs";
+import { labCommandCase, labHomeworkCase, labPageCase } from "./labs";
 import { lectureCase, slideJumpCase } from "./lecture";
 import { loopsViewCase } from "./loops-view";
 import { deckCase } from "./deck";
@@ -38,6 +38,8 @@ import { standbyEstimateCase, standbyOverheadCase } from "./standby";
 export interface Case {
   readonly name: string;
   readonly run: () => Measurement[] | Promise<Measurement[]>;
+  /** Too slow for a run of all cases, so only `--only` selects it. */
+  readonly isOptional?: boolean;
 }
 
 /** Adds the heap size, keeping the measured object reachable until then. */
@@ -172,6 +174,7 @@ export const CASES: readonly Case[] = [
   ...LABS.flatMap((lab) => [
     { name: `labs.${lab.id}.page`, run: () => labPageCase(lab) },
     { name: `labs.${lab.id}.command`, run: () => labCommandCase(lab) },
+    { name: `lab-homework.${lab.id}`, run: () => labHomeworkCase(lab), isOptional: true },
   ]),
   { name: "deck", run: deckCase },
   { name: "files", run: filesCase },

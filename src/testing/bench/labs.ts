@@ -11,6 +11,8 @@ import type { BuiltInLab } from "../../app/lessons/labs/labs";
 import { writeResult } from "../../app/lessons/results/result-file";
 import { assertDefined } from "../../shared/assert";
 import { RESULT_ENDING } from "../../shared/contracts/result-kind";
+import { dropMs, openPage } from "./learning";
+import { peakResidentMb } from "./lecture";
 import type { Measurement } from "./measure";
 import { inBrowser, longestTaskMs, percentile, VIEWPORT, wait } from "./page";
 
@@ -24,6 +26,7 @@ const SUBMISSIONS = 30;
 /** Enough to warm up the threads. More submissions must not need more memory. */
 const FEW_SUBMISSIONS = 6;
 const TEST_TIMEOUT_MS = 120_000;
+const CLASS_TIMEOUT_MS = 30 * 60_000;
 /** Time for the lab's own cluster to start, as while a student reads the first task. */
 const READING_MS = 10_000;
 
@@ -82,6 +85,26 @@ export const labPageCase = (builtIn: BuiltInLab): Promise<Measurement[]> =>
       { name: `${name}.first_result_ms`, value: percentile(visits.map((ms) => Math.min(...ms))), unit: "ms" },
       { name: `${name}.all_results_ms`, value: percentile(visits.map((ms) => Math.max(...ms))), unit: "ms" },
       { name: `${name}.longest_task_ms`, value: longest, unit: "ms" },
+    ];
+  });
+
+/** Drops the results of a class on the teacher's page, and waits until all are tested again. */
+export const labHomeworkCase = (builtIn: BuiltInLab): Promise<Measurement[]> =>
+  inBrowser(async (page, url) => {
+    const lab = await labOf(builtIn);
+    await openPage(page, url);
+    const began = performance.now();
+    const testing = dropMs(page, resultsOf(builtIn.id, lab), "lab").then(async () => {
+      await page.locator("[data-lab-tests=done]").waitFor({ timeout: CLASS_TIMEOUT_MS });
+      return (performance.now() - began) / 1000;
+    });
+    const browser = assertDefined(page.context().browser(), "no browser");
+    const [seconds, peak] = await Promise.all([testing, peakResidentMb(browser, testing)]);
+    if ((await page.locator("[data-verdict=passed]").count()) !== SUBMISSIONS * lab.tasks.length)
+      throw new Error("the solution does not pass");
+    return [
+      { name: `labs.${builtIn.id}.homework_${SUBMISSIONS}_s`, value: seconds, unit: "s" },
+      { name: `labs.${builtIn.id}.homework_${SUBMISSIONS}_peak_mb`, value: peak, unit: "MB" },
     ];
   });
 

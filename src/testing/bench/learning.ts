@@ -19,7 +19,7 @@ const QUERIES = [
     "{node-role.kubernetes.io/control-plane: }, 3 Insufficient memory.",
 ];
 
-async function openPage(page: Page, url: string): Promise<void> {
+export async function openPage(page: Page, url: string): Promise<void> {
   await page.goto(url);
   await page.evaluate("kubarium.ready.then(() => kubarium.pause())");
   await page.waitForTimeout(3000);
@@ -112,24 +112,25 @@ function resultOf(student: number): string {
   return JSON.stringify({ format: 1, kind: RESULT_KIND, name: `Student ${student}`, saved: time, lessons });
 }
 
-/** Time from the drop until both tables are drawn, including the download of the dialog's code. */
-const dropMs = (page: Page, contents: readonly string[]): Promise<number> =>
+/** Time from the drop until the table is drawn, including the download of the dialog's code. */
+export const dropMs = (page: Page, contents: readonly string[], table: "students" | "lab"): Promise<number> =>
   page.evaluate(
-    async ([all, ending]) => {
+    async ([all, ending, rows]) => {
       const dataTransfer = new DataTransfer();
       for (const [i, content] of all.entries()) dataTransfer.items.add(new File([content], `${i}.${ending}`));
       await new Promise((resolve) => setTimeout(resolve));
       const began = performance.now();
       window.dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
-      while (document.querySelectorAll("[data-results=students] tbody tr").length < all.length)
-        await new Promise(requestAnimationFrame);
+      while (document.querySelectorAll(rows).length < all.length) await new Promise(requestAnimationFrame);
       await new Promise(requestAnimationFrame);
       return performance.now() - began;
     },
-    [contents, RESULT_ENDING] as const,
+    [contents, RESULT_ENDING, `[data-results=${table}] tbody tr`] as const,
   );
 
 export function homeworkCase(): Promise<Measurement[]> {
   const contents = Array.from({ length: STUDENTS }, (_, i) => resultOf(i));
-  return inBrowser((page, url) => measureVisits("homework.open", page, url, () => dropMs(page, contents)));
+  return inBrowser((page, url) =>
+    measureVisits("homework.open", page, url, () => dropMs(page, contents, "students")),
+  );
 }

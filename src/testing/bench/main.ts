@@ -58,7 +58,7 @@ function parseOptions(): Options {
 }
 
 function selectCases(only: readonly string[]): string[] {
-  const names = CASES.map((c) => c.name);
+  const names = CASES.filter((c) => only.length > 0 || !c.isOptional).map((c) => c.name);
   for (const wanted of only) {
     if (!names.some((name) => matches(name, wanted))) throw new Error(`there is no case ${wanted}`);
   }
