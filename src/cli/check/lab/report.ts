@@ -24,8 +24,11 @@ export const passesAll = ({ tasks }: SubmissionReport): boolean => tasks.every((
 const nameOf = ({ file, student }: SubmissionReport): string =>
   student === undefined ? file : `${file} (${student})`;
 
+const scoreOf = ({ tasks }: SubmissionReport): string =>
+  `${passCount(tasks)} of ${tasks.length} ${tasks.length === 1 ? "task" : "tasks"}`;
+
 const scoreLine = (report: SubmissionReport): string =>
-  printable(`${nameOf(report)}: ${passCount(report.tasks)} of ${report.tasks.length} tasks passed.`);
+  printable(`${nameOf(report)}: ${scoreOf(report)} passed.`);
 
 const detailLines = ({ notes = [], tasks }: SubmissionReport): string[] => [
   ...notes.map((note) => printable(`  Note: ${note}`)),
@@ -41,8 +44,7 @@ export const singleText = (report: SubmissionReport, choice: LabChoice): string 
 
 /** The whole output for the test of a lab itself. */
 export function ownFilesText(report: SubmissionReport, choice: LabChoice): string {
-  const count = `${passCount(report.tasks)} of ${report.tasks.length} tasks`;
-  const summary = `${report.file}: in ${count}, the solution passes and the starter files fail.`;
+  const summary = `${report.file}: in ${scoreOf(report)}, the solution passes and the starter files fail.`;
   return joinSections([taskLines(report, choice), detailLines(report), [printable(summary)]]);
 }
 
