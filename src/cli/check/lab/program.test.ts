@@ -180,9 +180,13 @@ it("reads a folder's manifests with its subfolders, without those of tools", asy
   const files = { "k8s/db/b.json": "good", "a.yml": "good", "C.YAML": "good", "r.json": result("forged") };
   const file = folder("project", { ...files, ...Object.fromEntries(others.map((name) => [name, "ab\0c"])) });
   expect(await resultsOf(file, LAB)).toEqual([
-    { file, notes: ["The manifests were tested, and not r.json."], tasks: ALL_PASSED },
+    {
+      file,
+      notes: ["The manifests were tested, and not r.json.", expect.stringContaining("skips C.YAML")],
+      tasks: ALL_PASSED,
+    },
   ]);
-  expect(testedFiles()?.map(({ name }) => name)).toEqual(["C.YAML.yaml", "a.yml", "k8s/db/b.json"]);
+  expect(testedFiles()?.map(({ name }) => name)).toEqual(["C.YAML", "a.yml", "k8s/db/b.json"]);
 });
 
 it.each(["utf8", "utf16le"] as const)("reads %s with a BOM and CRLF", async (encoding) => {
@@ -255,6 +259,15 @@ it("tests the lab itself without a submission", async () => {
   expect(code).toBe(1);
   expect(stdout).toContain("namespace: The starter files pass this task");
   expect(stdout).toContain(`service: The solution fails at line ${line}. Not met: It has`);
+});
+
+it("finds a test that passes without any work, also if the starter files have no object", async () => {
+  useSimulation();
+  const text = labText.replace(/^```file[^]*?^```$/m, "").replace("namespace/shop", "namespace/default");
+  const file = write("vacuous.md", text);
+  expect(await resultsOf("--lab", file, "--task=namespace")).toEqual([
+    { file, tasks: [failed("namespace", "The starter files pass")] },
+  ]);
 });
 
 it.each([

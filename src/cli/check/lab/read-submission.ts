@@ -34,19 +34,19 @@ async function readFile(file: string, name: string): Promise<Result<ManifestFile
 }
 
 /** The runner applies a folder, in which kubectl skips files with other endings. */
-function withManifestEnding(file: ManifestFile): ManifestFile {
-  const [ending] = MANIFEST_ENDING.exec(file.name) ?? [];
-  return ending !== undefined && ending === ending.toLowerCase()
-    ? file
-    : { ...file, name: `${file.name}.yaml` };
+function hasKubectlEnding({ name }: ManifestFile): boolean {
+  const [ending] = MANIFEST_ENDING.exec(name) ?? [];
+  return ending !== undefined && ending === ending.toLowerCase();
 }
 
 async function readSingleFile(file: string, choice: LabChoice): Promise<Submission> {
   const read = await readFile(file, path.basename(file));
   if (!read.ok) return failure(read.error);
-  if (read.value.text.trim() === "") return failure("The file is empty.");
-  if (isResult(read.value)) return submissionInResult(read.value.text, choice);
-  return { files: ok([withManifestEnding(read.value)]) };
+  const { name, text } = read.value;
+  if (text.trim() === "") return failure("The file is empty.");
+  if (isResult(read.value)) return submissionInResult(text, choice);
+  // kubectl reads a file that is named on its command line, whatever its ending.
+  return { files: ok([{ name: hasKubectlEnding(read.value) ? name : `${name}.yaml`, text }]) };
 }
 
 function linkNotes(links: readonly string[]): string[] {
@@ -57,15 +57,19 @@ function linkNotes(links: readonly string[]): string[] {
 /** Learning platforms deliver each student's upload in a folder, so a folder may hold a result file instead. */
 function submissionIn(files: readonly ManifestFile[], choice: LabChoice): Submission {
   const [result, ...moreResults] = files.filter(isResult);
-  const manifests = files.filter((file) => !isResult(file)).map(withManifestEnding);
+  const manifests = files.filter((file) => !isResult(file));
   if (result && moreResults.length > 0)
     return failure(
       `The folder has ${moreResults.length + 1} result files. Give each as an argument of its own.`,
     );
+  const skipped = manifests.find((file) => !hasKubectlEnding(file));
   if (manifests.length > 0)
     return {
       files: ok(manifests),
-      notes: result ? [`The manifests were tested, and not ${result.name}.`] : [],
+      notes: [
+        ...(result ? [`The manifests were tested, and not ${result.name}.`] : []),
+        ...(skipped ? [`kubectl skips ${skipped.name}, because its ending is not in lowercase.`] : []),
+      ],
     };
   return result ? submissionInResult(result.text, choice) : failure("The folder has no YAML or JSON file.");
 }

@@ -8,6 +8,12 @@ import type { SubmissionReport } from "./report";
 
 const STARTER_PASSES = "The starter files pass this task, so its tests ask for nothing new.";
 
+/** Files without an object fail before any test, which would hide a test that passes whatever a student writes. */
+const PLACEHOLDER: ManifestFile = {
+  name: "kubarium-placeholder.yaml",
+  text: "apiVersion: coordination.k8s.io/v1\nkind: Lease\nmetadata:\n  name: kubarium-placeholder\n",
+};
+
 function solutionMessage(lab: Lab, result: TaskResult): string {
   if (lab.tasks.every(({ solution }) => solution.length === 0)) return "The lab has no solution block.";
   const { test = 0, failure } = result.runs.find((run) => run.failure) ?? {};
@@ -20,7 +26,10 @@ export async function testOwnFiles(
   { name, lab }: LabChoice,
   test: (files: readonly ManifestFile[]) => Promise<readonly TaskResult[]>,
 ): Promise<SubmissionReport> {
-  const [solved, started] = await Promise.all([test(solutionOf(lab)), test(lab.starterFiles)]);
+  const [solved, started] = await Promise.all([
+    test(solutionOf(lab)),
+    test([...lab.starterFiles, PLACEHOLDER]),
+  ]);
   const tasks = solved.map((result, i) => {
     const faults = [
       ...(result.passed ? [] : [solutionMessage(lab, result)]),
