@@ -13,13 +13,13 @@ import { load } from "./run-ts.mjs";
 
 const NO_BUILD = "--no-build";
 const BUILD = ["node_modules/vite/bin/vite.js", "build", "--logLevel", "error"];
-const CHECKS = ["try", "test-controller", "test-lab"];
+const CHECKS = new Set(["try", "test-controller", "test-lab"]);
 const root = fileURLToPath(new URL("..", import.meta.url));
 const folder = path.join(root, "dist");
 const args = process.argv.slice(2);
 const { INIT_CWD: userCwd = process.cwd(), npm_lifecycle_event: script } = process.env;
 // npm runs scripts in the package root, but these take paths relative to the user's directory.
-if (script === "twin" || CHECKS.includes(script ?? "")) process.chdir(userCwd);
+if (script === "twin" || CHECKS.has(script ?? "")) process.chdir(userCwd);
 const subcommand = npmScripts(root, userCwd);
 
 function buildPage() {
@@ -29,7 +29,7 @@ function buildPage() {
 }
 
 // When the checks run in a script, their stderr is reserved for errors.
-const isQuiet = CHECKS.includes(args[0] ?? "") && !process.stderr.isTTY;
+const isQuiet = CHECKS.has(args[0] ?? "") && !process.stderr.isTTY;
 // Reading the sources takes a while on a slow disk, or with a virus scanner.
 if (!isQuiet) console.error("Checking whether the sources have changed.");
 /** @type {typeof import("../src/cli/kubarium")} */

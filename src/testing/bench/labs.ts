@@ -73,7 +73,9 @@ export const labPageCase = (builtIn: BuiltInLab): Promise<Measurement[]> =>
       await page.locator("[data-action=test-lab]").waitFor();
       await page.evaluate((files) => kubarium.ready.then(() => kubarium.files.open(files)), texts);
       await wait(READING_MS);
-      return work(page).finally(() => page.close());
+      const result = await work(page);
+      await page.close();
+      return result;
     };
     const test = (page: Page): Promise<number[]> =>
       page.evaluate(verdictTimes, { count: lab.tasks.length, timeout: TEST_TIMEOUT_MS });

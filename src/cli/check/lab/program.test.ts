@@ -81,7 +81,7 @@ beforeEach(() => void runInThread.mockClear().mockImplementation(async (request)
 afterAll(() => runInThread.mockRestore());
 const useSimulation = (): void =>
   void runInThread.mockImplementation(async (request) => LAB_TESTS.run(request, () => undefined));
-const testedFiles = () => runInThread.mock.lastCall?.[0].files;
+const testedFiles = (): RunRequest["files"] | undefined => runInThread.mock.lastCall?.[0].files;
 
 async function run(...args: string[]) {
   const spies = [vi.spyOn(console, "log").mockReturnValue(), vi.spyOn(console, "error").mockReturnValue()];
