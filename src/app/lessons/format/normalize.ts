@@ -17,8 +17,10 @@ export const normalizeCode = (text: string): string =>
     .replaceAll(/[‐‑–]/g, "-");
 
 const DASHES = /^[ \t\u00A0]*[-–—]{1,4}[ \t\u00A0]*$/;
-const FENCE =
-  /^[ \t\u00A0]*["“”„«»]?(?<ticks>`{3,}|~{3,}|[´‘’']{3})["“”„«»]?[ \t\u00A0]*(?<word>(?:file|solution) [\w./-]+|[\w-]*)["“”„«»]?[ \t\u00A0]*$/;
+const FENCE = new RegExp(
+  String.raw`^[ \t\u00A0]*["“”„«»]?(?<ticks>\x60{3,}|~{3,}|[´‘’']{3})["“”„«»]?[ \t\u00A0]*` +
+    String.raw`(?<word>(?:file|solution) [\w./-]+|[\w-]*)["“”„«»]?[ \t\u00A0]*$`,
+);
 /** A heading or list marker, with any surrounding whitespace. */
 const SIGN = /^[ \t\u00A0]*(?<sign>#{1,6}|[-*+]|\d{1,3}[.)])[ \t\u00A0]+/;
 const BULLET = /^[ \t\u00A0]*[•·▪◦‣●○][ \t\u00A0]*/;

@@ -3,14 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { printable } from "../../support/printable";
 import { TEST_IDS } from "../../../engine/controller-tests/results";
 import { testResultMessages } from "../../../app/i18n/test-results";
-import {
-  alignColumns,
-  classTable,
-  failureLines,
-  joinSections,
-  passCount,
-  verdictText,
-} from "../grading/tables";
+import { alignColumns, classTable, failureLines, joinSections, verdictText } from "../grading/tables";
 import type { FileReport, TestReport } from "./test-files";
 
 /** The result of `--json` and of the library. */
@@ -28,11 +21,14 @@ export const passesAll = ({ tests }: FileReport): boolean => tests.every(({ pass
 const isSameFailure = (a: TestReport, b: TestReport): boolean =>
   a.message === b.message || (a.problem !== undefined && isDeepStrictEqual(a.problem, b.problem));
 
-const fileSections = ({ file, tests }: FileReport): string[][] => [
-  alignColumns(tests.map((test) => [verdictText(test), test.id, test.summary ?? ""])),
-  failureLines(tests, "all tests", isSameFailure),
-  [printable(`${file}: ${testResultMessages().score(passCount(tests), TEST_IDS.length)}.`)],
-];
+function fileSections({ file, tests }: FileReport): string[][] {
+  const passed = tests.filter((test) => test.passed);
+  return [
+    alignColumns(tests.map((test) => [verdictText(test), test.id, test.summary ?? ""])),
+    failureLines(tests, "all tests", isSameFailure),
+    [printable(`${file}: ${testResultMessages().score(passed.length, TEST_IDS.length)}.`)],
+  ];
+}
 
 /** The table comes last, where a terminal still shows it. */
 const classSections = (reports: readonly FileReport[]): string[][] => [

@@ -8,9 +8,6 @@ export interface Verdict {
   readonly message: string;
 }
 
-export const passCount = (verdicts: readonly Verdict[]): number =>
-  verdicts.filter(({ passed }) => passed).length;
-
 export const verdictText = ({ passed }: Verdict): string => (passed ? "ok" : "FAIL");
 
 export function alignColumns(rows: readonly (readonly string[])[]): string[] {
@@ -52,7 +49,7 @@ export const classTable = (
     ...rows.map(([name, verdicts]) => [
       name,
       ...verdicts.map(verdictText),
-      `${passCount(verdicts)}/${verdicts.length}`,
+      `${verdicts.filter(({ passed }) => passed).length}/${verdicts.length}`,
     ]),
   ]);
 

@@ -11,7 +11,7 @@ import type { LabChoice } from "./choose-tasks";
 import { LINK_REASON, listFolder, MANIFEST_ENDING, SPECIAL_REASON } from "./list-folder";
 import { submissionInResult, type Submission } from "./result-submission";
 
-/** A result file is the largest submission. The runner applies the lower limit of a lab's folder to the decoded text. */
+/** A result file is the largest submission. The runner applies the lower limit of a lab's folder to the text. */
 const MAX_BYTES = MAX_RESULT_BYTES;
 const MAX_LINKS_NAMED = 3;
 

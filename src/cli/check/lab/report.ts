@@ -1,11 +1,11 @@
 /** Formats the results of `kubarium test-lab`. */
+import { passedCount } from "../../../app/lessons/results/lab-record";
 import { printable } from "../../support/printable";
 import {
   alignColumns,
   classTable,
   failureLines,
   joinSections,
-  passCount,
   verdictText,
   type Verdict,
 } from "../grading/tables";
@@ -25,7 +25,7 @@ const nameOf = ({ file, student }: SubmissionReport): string =>
   student === undefined ? file : `${file} (${student})`;
 
 const scoreOf = ({ tasks }: SubmissionReport): string =>
-  `${passCount(tasks)} of ${tasks.length} ${tasks.length === 1 ? "task" : "tasks"}`;
+  `${passedCount(tasks)} of ${tasks.length} ${tasks.length === 1 ? "task" : "tasks"}`;
 
 const scoreLine = (report: SubmissionReport): string =>
   printable(`${nameOf(report)}: ${scoreOf(report)} passed.`);
