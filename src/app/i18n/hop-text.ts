@@ -69,7 +69,7 @@ function dnsCaption(hop: DnsHop, nameOf: NameOf): CaptionText {
   }
   if (cause) {
     if (resolver !== "cluster") return dns.notFound(name, dns.onlyInPods);
-    if (service && hop.headless) return dns.notFound(name, dns.noReadyPod);
+    if (service) return dns.notFound(name, hop.headless ? dns.noReadyPod : dns.unresolvedAlias);
     return dns.notFound(
       name,
       otherService ? dns.otherNamespace(otherService.split("/").toReversed().join(".")) : dns.checkName,
@@ -137,6 +137,7 @@ function loadBalancerText(hop: LoadBalancerHop): HopText {
 function ingressCaption(hop: IngressHop, nameOf: NameOf): CaptionText {
   const { ingress, noEndpoints } = messages();
   const service = baseName(hop.service ?? "");
+  if (hop.ignoredService) return ingress.ignoredRule(baseName(hop.ignoredService));
   if (hop.cause === "no-ingress-rule") return ingress.noRule(hop.api, hop.requestHost + hop.requestPath);
   if (hop.cause === "no-endpoints")
     return hop.reason === "port-not-found"

@@ -1,9 +1,11 @@
 /** Words the failure of a lab's test, for the page and the command. All texts are plain, unless they say otherwise. */
 import type { RequestTrace } from "../../shared/contracts/request-trace";
+import { own } from "../../shared/data/own";
 import { shorten } from "../../shared/text/shorten";
 import type { Cause, Failure, RunResult, TaskResult, TestRun } from "../labs/results";
 import type { Lab, LabTest } from "../lessons/format/lab";
 import { withNames } from "../lessons/judge/check-evaluator";
+import type { Grant } from "../lessons/judge/rights";
 import type { MoveFailure } from "../lessons/judge/run-moves";
 import { labResults as english, type LabResultMessages } from "./en/lab-results";
 import { clusterProblemText } from "./files";
@@ -33,8 +35,7 @@ function moveText(failure: MoveFailure): string {
   const words = moveMessages();
   if (failure.kind === "vain") return words.timedOut(failure.condition.text);
   if (failure.kind === "nameless") return words.noValue(failure.name);
-  const reason =
-    failure.workload === undefined ? quoted(failure.said) : words.noPodToDelete(failure.workload);
+  const reason = failure.noPod ? words.noPod(failure.noPod) : quoted(failure.said);
   return sentence(words.failed(quoted(failure.move.split("\n", 1)[0] ?? ""), reason));
 }
 
@@ -47,19 +48,31 @@ function requestText({ from, url, ok, status, hops }: RequestTrace): string {
 }
 
 function traceCause({ hops, failedHop = -1, check }: RequestTrace): string {
-  const hop = hops[failedHop];
+  const hop = hops.find((one) => one.kind === "ingress" && one.ignoredService) ?? hops[failedHop];
   const caption = hop && hopText(hop, withoutDefault).caption;
   return joined([caption?.sentence, caption?.more, check && messages().check(check)]);
 }
 
-function causeText({ trace, usersError, problems }: Cause): string {
+function causeText({ trace, usersError, usersCause, autoscalerTargets, problems }: Cause): string {
   const ofTrace = trace ? traceCause(trace) : "";
   // A request that should have failed has no cause among the cluster's problems.
-  if (trace?.ok) return "";
+  if (trace?.ok) return ofTrace;
   return joined([
-    ofTrace || (usersError && messages().lastError(usersError)),
-    ...problems.filter(({ link }) => !ofTrace || !link).map((problem) => clusterProblemText(problem, false)),
+    ofTrace ||
+      (usersCause ? messages().usersCause(usersCause) : usersError && messages().lastError(usersError)),
+    autoscalerTargets && messages().autoscaler(autoscalerTargets),
+    // A trace explains a broken link on its path, but not why a pod cannot start.
+    ...problems
+      .filter(({ link, key }) => !ofTrace || !link || key === "pods")
+      .map((problem) => clusterProblemText(problem, false)),
   ]);
+}
+
+function surplusText({ rule, namespace, binding }: Grant): string {
+  const { verbs, resources = [], apiGroups = [], resourceNames = [], nonResourceURLs = [] } = rule;
+  const resource = [...resources, ...apiGroups].filter(Boolean).join(".");
+  const right = quoted([...verbs, resource, ...resourceNames, ...nonResourceURLs].join(" "));
+  return messages().surplusRight(quoted(binding.replace("/", " ")), right, resource ? namespace : undefined);
 }
 
 function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: LabTest | undefined): string {
@@ -71,11 +84,23 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
   if (failure.isOverdue) return words.overdue(exactSpanText(elapsed ?? 0));
   const property = left.kind === "read" ? `${withNames(left.name, failure.names)}.${left.property}` : "";
   const describe = (): string => {
+    if (cause.missing && cause.namesake)
+      return joined([words.missing(cause.missing.name, ""), words.namesake(cause.namesake)]);
     if (cause.missing) return words.missing(cause.missing.name, cause.missing.near);
+    if (property === "request.body" && cause.trace?.ok)
+      return joined([requestText(cause.trace), words.body(quoted(String(observed ?? "")))]);
+    if (property === "request.image" && observed) return words.serverImage(String(observed));
+    if (left.kind === "read" && left.property === "newReady" && observed === 0)
+      return words.noNewPod(withNames(left.name, failure.names));
     if (property.startsWith("request.") && cause.trace) return requestText(cause.trace);
     if (property === "users.failed") return words.failedRequests(Number(observed));
     if (property === "users.ok") return words.served(typeof observed === "number" ? observed : undefined);
+    if (cause.surplus) return surplusText(cause.surplus);
+    if (property.endsWith(".copiedTo") && observed) return words.copiedTo(quoted(String(observed)));
+    if (property.endsWith(".length") && observed !== undefined) return words.characters(Number(observed));
     if (left.kind === "line") return words.printed(quoted(String(observed ?? "")));
+    const reading = left.kind === "read" && own(words.workloadReadings, left.property);
+    if (reading) return reading(withNames(left.name, failure.names), observed);
     return words.value(property, observed, comparison, expected);
   };
   const isTimed = when.kind !== "now" && elapsed !== undefined && elapsed > 0;

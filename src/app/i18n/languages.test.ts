@@ -25,6 +25,8 @@ import { folders } from "./en/folders";
 import { slideFiles } from "./en/slide-files";
 import { pod } from "./en/pod";
 import { manifestHelp } from "./en/manifest-help";
+import { labs } from "./en/labs";
+import { homeworkLabs } from "./en/homework-labs";
 import { labResults } from "./en/lab-results";
 import { rejected } from "./en/rejected";
 import { syntaxFaults } from "./en/syntax-faults";
@@ -80,6 +82,8 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     why,
     workstation,
     rejected,
+    labs,
+    homeworkLabs,
     labResults,
     syntaxFaults,
     denialReason,

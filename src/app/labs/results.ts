@@ -1,4 +1,5 @@
 /** The requests and results of a lab's tests, as plain data in no language. `i18n/lab-results.ts` words them. */
+import type { FailureCause } from "../../scene/model/health";
 import type { Problem } from "../../scene/model/problems";
 import type { RejectedObject } from "../../shared/contracts/apply";
 import type { ManifestFile, ManifestProblem, ToolInput } from "../../shared/contracts/manifests";
@@ -6,6 +7,7 @@ import type { RequestTrace } from "../../shared/contracts/request-trace";
 import type { Lab, TestStep } from "../lessons/format/lab";
 import type { Names } from "../lessons/judge/check-evaluator";
 import type { PropertyValue } from "../lessons/judge/read-property";
+import type { Grant } from "../lessons/judge/rights";
 import type { MoveFailure } from "../lessons/judge/run-moves";
 
 /** The limit of a lab's folder, in bytes of UTF-8. */
@@ -76,10 +78,21 @@ export type SubmissionProblem = { readonly place?: Place | undefined } & (
 export interface Cause {
   /** The object that a condition names, if it does not exist. `near` is a similar name, or "". */
   readonly missing?: { readonly name: string; readonly near: string } | undefined;
+  /** Another object with the name of the missing one. */
+  readonly namesake?:
+    | { readonly type: "bare-pod" }
+    | { readonly type: "other-namespace"; readonly namespace: string }
+    | undefined;
   /** The request that a condition reads, or one like the users' failing ones. */
   readonly trace?: RequestTrace | undefined;
   /** The latest error of the users, if a condition reads their requests. */
   readonly usersError?: string | undefined;
+  /** The reason for that error, recorded when it occurred. */
+  readonly usersCause?: FailureCause | undefined;
+  /** The autoscaler's metrics, as `cpu: 85%/50%`, if a condition reads the replicas that it sets. */
+  readonly autoscalerTargets?: string | undefined;
+  /** A right that `allows only` does not permit. */
+  readonly surplus?: Grant | undefined;
   /** Worst first. */
   readonly problems: readonly Problem[];
 }
@@ -119,6 +132,9 @@ export interface TaskResult {
   /** In the lab's order. Skipped runs are absent. */
   readonly runs: readonly RunResult[];
 }
+
+/** Real time without progress, after which an executor terminates the run's worker or thread. */
+export const TIMEOUT_SECONDS = 20;
 
 /** Runs one request in a worker or a thread. */
 export type RunExecutor = (request: RunRequest) => Promise<RunOutcome>;

@@ -58,7 +58,7 @@ function parseOptions(): Options {
 }
 
 function selectCases(only: readonly string[]): string[] {
-  const names = CASES.map((c) => c.name);
+  const names = CASES.filter((c) => only.length > 0 || !c.isOptional).map((c) => c.name);
   for (const wanted of only) {
     if (!names.some((name) => matches(name, wanted))) throw new Error(`there is no case ${wanted}`);
   }
@@ -83,7 +83,7 @@ function runCase(name: string): Measurement[] | undefined {
 function show({ name, value, unit }: Measurement, json: boolean): void {
   const rounded = Number(value.toPrecision(4));
   if (json) console.log(JSON.stringify({ name, value: rounded, unit }));
-  else console.log(`${name.padEnd(36)} ${rounded.toLocaleString("en").padStart(14)} ${unit}`);
+  else console.log(`${name.padEnd(40)} ${rounded.toLocaleString("en").padStart(14)} ${unit}`);
 }
 
 async function main(): Promise<void> {

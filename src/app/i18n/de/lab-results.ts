@@ -2,6 +2,8 @@ import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
 import type { LabResultMessages } from "../en/lab-results";
 import { submission } from "./submission-problems";
+import { failureText } from "./workload-captions";
+import { workloadReadings } from "./workload-readings";
 
 const valueText = (value: PropertyValue): string =>
   typeof value === "boolean"
@@ -26,11 +28,18 @@ export const labResults: LabResultMessages = {
   after: (span, observed) => `Nach ${span}: ${observed}`,
   overdue: (span) => `Es dauerte ${span}.`,
   missing: (name, near) => `„${name}“ gibt es nicht.${near && ` Meinst du „${near}“?`}`,
+  namesake: (other) =>
+    other.type === "bare-pod"
+      ? "Nur ein einzelner Pod hat diesen Namen. Prüfe sein Feld kind."
+      : `Diesen Namen gibt es im Namespace ${other.namespace}. Prüfe metadata.namespace.`,
   request({ from = "außen", url, ok, status, pod }) {
     const request = `Die Anfrage von ${from} an ${url}`;
     if (status !== undefined) return `${request} bekam den Status ${status}${pod ? ` vom Pod ${pod}` : ""}.`;
     return ok ? `${request} erreichte ${pod ? `den Pod ${pod}` : "ihr Ziel"}.` : `${request} schlug fehl.`;
   },
+  body: (start) => (start === "" ? "Die Antwort ist leer." : `Die Antwort beginnt mit „${start}“`),
+  serverImage: (image) => `Der Container, der geantwortet hat, führt ${image} aus.`,
+  noNewPod: (workload) => `Kein neuer Pod von ${workload} ist bereit.`,
   failedRequests: (count) => `${count} ${count === 1 ? "Anfrage schlug" : "Anfragen schlugen"} fehl.`,
   served(percent) {
     if (percent === undefined) return "Die Nutzer haben keine Adresse, die sie aufrufen können.";
@@ -40,8 +49,17 @@ export const labResults: LabResultMessages = {
   value: (property, observed, comparison, expected) =>
     `${property || "Der Wert"} ist ${valueText(observed)}, verlangt ist ${WANTED[comparison] ?? ""}` +
     `${valueText(expected)}.`,
+  surplusRight: (binding, right, namespace) =>
+    `Das ${binding} erlaubt auch „${right}“` +
+    (namespace === undefined ? "." : namespace ? ` im Namespace ${namespace}.` : " im ganzen Cluster."),
+  copiedTo: (place) => `Der Wert des Secrets steht auch in ${place}.`,
+  characters: (count) => `Der Wert hat ${count} Zeichen.`,
   check: ({ kind, name, field }) => `Prüfe ${field} in ${kind} ${name}.`,
   lastError: (error) => `Der letzte Fehler der Nutzer war: ${error}`,
+  usersCause: failureText,
+  autoscaler: (targets) =>
+    `Messwert und Ziel des Autoscalers sind ${targets}. Er bleibt zwischen minReplicas und maxReplicas.`,
+  workloadReadings,
   setup: (reason) => `Das Setup des Labs schlug fehl, unabhängig von den Dateien. ${reason}`,
   submission,
 };

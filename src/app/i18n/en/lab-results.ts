@@ -1,8 +1,11 @@
 /** English messages for the failures of a lab's tests. */
 import type { FieldToCheck } from "../../../shared/contracts/request-trace";
+import type { Cause } from "../../labs/results";
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
 import { submission } from "./submission-problems";
+import { failureText } from "./workload-captions";
+import { workloadReadings } from "./workload-readings";
 
 /** `from` is undefined for the users. `pod` is the last one that received the request. */
 export interface RequestSummary {
@@ -27,12 +30,19 @@ export const labResults = {
   after: (span: string, observed: string) => `After ${span}: ${observed}`,
   overdue: (span: string) => `It took ${span}.`,
   missing: (name: string, near: string) => `There is no "${name}".${near && ` Did you mean "${near}"?`}`,
+  namesake: (other: NonNullable<Cause["namesake"]>): string =>
+    other.type === "bare-pod"
+      ? "Only a single Pod has that name. Check its kind."
+      : `One of that name is in the namespace ${other.namespace}. Check metadata.namespace.`,
   request({ from = "outside", url, ok, status, pod }: RequestSummary): string {
     const request = `The request from ${from} to ${url}`;
     if (status !== undefined)
       return `${request} got the status ${status}${pod ? ` from the pod ${pod}` : ""}.`;
     return ok ? `${request} connected${pod ? ` to the pod ${pod}` : ""}.` : `${request} failed.`;
   },
+  body: (start: string) => (start === "" ? "The response is empty." : `The response begins with "${start}"`),
+  serverImage: (image: string) => `The container that responded runs ${image}.`,
+  noNewPod: (workload: string) => `No new pod of ${workload} is ready.`,
   failedRequests: (count: number) => `${count} ${count === 1 ? "request" : "requests"} failed.`,
   served(percent: number | undefined): string {
     if (percent === undefined) return "The users have no address to call.";
@@ -42,8 +52,22 @@ export const labResults = {
   value: (property: string, observed: PropertyValue, comparison: Comparison, expected: PropertyValue) =>
     `${property || "The value"} is ${valueText(observed)}, but must ${WANTED[comparison] ?? `be ${comparison}`} ` +
     `${valueText(expected)}.`,
+  /** @param namespace "" for all namespaces, and undefined for a URL */
+  surplusRight: (binding: string, right: string, namespace: string | undefined) =>
+    `The ${binding} also allows "${right}"` +
+    (namespace === undefined
+      ? "."
+      : namespace
+        ? ` in the namespace ${namespace}.`
+        : " in the whole cluster."),
+  copiedTo: (place: string) => `The Secret's value is also in the ${place}.`,
+  characters: (count: number) => `The value has ${count} ${count === 1 ? "character" : "characters"}.`,
   check: ({ kind, name, field }: FieldToCheck) => `Check ${field} of the ${kind} ${name}.`,
   lastError: (error: string) => `The users' last error was: ${error}`,
+  usersCause: failureText,
+  autoscaler: (targets: string) =>
+    `The autoscaler's measurement and target are ${targets}. It stays between minReplicas and maxReplicas.`,
+  workloadReadings,
   setup: (reason: string) => `The lab's setup failed, whatever the files say. ${reason}`,
   submission,
 };

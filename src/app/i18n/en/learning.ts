@@ -5,7 +5,14 @@ export const learning = {
   countOf: (count: number, all: number) => `${count} of ${all}`,
   lessonsDone: (count: number, all: number) => `${count} of ${plural(all, "lesson")} done`,
   stepsSolved: (count: number, all: number) => `${count} of ${plural(all, "step")}`,
+  labsDone: (count: number, all: number) => `${count} of ${plural(all, "lab")} done`,
+  tasksPassed: (count: number, all: number) => `${count} of ${plural(all, "task")} passed`,
+  labTitle: (number: number | undefined, title: string) =>
+    `Lab${number === undefined ? "" : ` ${number}`}: ${title}`,
   columns: {
+    lab: "Lab",
+    passed: "Tasks passed",
+    open: "Tasks not yet passed",
     topic: "Topic",
     lesson: "Lesson",
     finished: "Finished",
@@ -37,14 +44,15 @@ export const learning = {
     print: "Print",
     clear: "Delete my progress",
     confirmClear:
-      "Delete all finished lessons, guesses and homework from this browser? This cannot be undone.",
+      "Delete all finished lessons, guesses, lab results and homework from this browser? " +
+      "Your files stay. This cannot be undone.",
     cancel: "Cancel",
   },
   assignment: {
     title: "Homework",
-    intro: "Finish these lessons. Then save your result, and send the file to your teacher.",
+    intro: "Work through this list. Then save your result, and send the file to your teacher.",
     unknown: (ids: string) =>
-      `These lessons of the link do not exist: ${ids}. Ask your teacher for a new link.`,
+      `These lessons or labs of the link do not exist: ${ids}. Ask your teacher for a new link.`,
     none: "There is no homework here. Open the link that your teacher sent you.",
     back: "Back to the homework",
     name: "Your full name",
@@ -52,19 +60,28 @@ export const learning = {
     save: "Save my result",
     saved: (file: string) => `Saved as ${file}. Nothing was sent: hand in this file yourself.`,
     saveBeforeClosing: "Before that, press Save my result below the list of your homework.",
-    unfinished: "You can save your result before you have finished all lessons.",
+    unfinished: "You can save your result before you have finished everything.",
+    notSaved: "The result was not saved",
+    tooLarge: "Your files are too large for a result file. A lab's folder holds 256 KiB.",
+    labContents: (labs: number) =>
+      `The file has your name, and all files of ${labs === 1 ? "the lab's folder" : `your ${labs} labs`} ` +
+      "as they are now. Your teacher's page tests them again.",
     contents:
       "The file has your name and, for these lessons, your dates, first guesses and uses of Show me. " +
-      "Results are self-reported and can be forged. Nothing leaves this device by itself.",
+      "These are self-reported and can be forged. Nothing leaves this device by itself.",
   },
   homework: {
     title: "Homework",
-    assign: "Set lessons",
-    assignHint: "Tick the lessons in their order, and send the link to your students. They need no account.",
+    assign: "Set homework",
+    assignHint:
+      "Tick the lessons and labs in their order, and send the link to your students. They need no account.",
     selectAll: "Tick all",
     selectNone: "Untick all",
-    chosen: (lessons: number, minutes: number) => `${plural(lessons, "lesson")}, about ${minutes} min`,
-    noneChosen: "No lesson is ticked.",
+    chosen: (lessons: number, labs: number, minutes: number) => {
+      const parts = [lessons > 0 && plural(lessons, "lesson"), labs > 0 && plural(labs, "lab")];
+      return `${parts.filter(Boolean).join(" and ")}, about ${minutes} min`;
+    },
+    noneChosen: "Nothing is ticked.",
     link: "Link for your students",
     clipboard: "Copy the link",
     copied: "Link copied.",
@@ -74,8 +91,8 @@ export const learning = {
     reading: "Reading the files…",
     removeAll: "Remove all files",
     selfReported:
-      "Results are self-reported and can be forged, so do not grade by them. The files stay on this device, " +
-      "and are forgotten when you close the page.",
+      "The results of lessons are self-reported and can be forged, so do not grade by them. Labs are tested again " +
+      "here. The files stay on this device, and are forgotten when you close the page.",
     tooMany: (max: number) => `At most ${max} result files can be open. None of the new ones was added.`,
     which: "Assignment",
     counted: (students: number, files: number) =>
@@ -91,7 +108,9 @@ export const learning = {
       "not-a-result": () => "Not counted: it is not a result file.",
       damaged: () => "Not counted: it is damaged. Ask the student to save it again.",
       "other-format": (format: number) =>
-        `Not counted: it has format ${format}, and this Kubarium reads format 1.`,
+        `Not counted: it has format ${format}, and this Kubarium reads formats 1 and 2.`,
+      "too-large": () =>
+        "Not counted: it is larger than a result file can be. Ask the student to save it again.",
       duplicate: (name: string, counted: string) =>
         `Not counted: it is a duplicate of ${counted}, by ${name}.`,
       replaced: (name: string, counted: string) =>
@@ -100,10 +119,13 @@ export const learning = {
       "less-complete": (name: string, counted: string) =>
         `Not counted: ${counted} also has the name ${name}, and shows at least as much progress. If these are two ` +
         "students, they must use different names.",
+      "several-files": (name: string, counted: string) =>
+        `${counted} also has the name ${name}. For each lab, the file that passes the most tasks here counts, ` +
+        "then the newest. If these are two students, they must use different names.",
       "other-work": (counted: string, lessons: string) =>
         `Not counted: ${counted} has the same name. But these lessons are done only in this file: ${lessons}.`,
       "missing-lessons": (lessons: string) =>
-        `Counted, but the file lacks these lessons, perhaps because the student's link was cut off: ${lessons}.`,
+        `Counted, but the file lacks these parts, perhaps because the student's link was cut off: ${lessons}.`,
       "damaged-archive": () => "Not counted: the zip file is incomplete or damaged. Download it again.",
       "unsupported-archive": () =>
         "Not counted: the zip file is encrypted, or uses an unsupported compression method. Extract it first.",

@@ -3,10 +3,12 @@
  * docs/writing-lessons.md has the whole grammar, for those who write lessons.
  */
 import { own } from "../../../shared/data/own";
+import { readQuantity } from "../../../shared/kubernetes/quantity";
 import { nearest } from "./nearest";
 import { normalizeTypography } from "./normalize";
 import type { ProblemCollector } from "./problem";
 import {
+  isStored,
   nearestProperty,
   propertiesOf,
   SUBJECTS,
@@ -33,6 +35,9 @@ export type Value =
   /** The output of a shell command. */
   | { readonly kind: "line"; readonly line: string };
 
+export const runsCommands = (value: Value): boolean =>
+  value.kind === "line" || (value.kind === "read" && value.subjects.some(isStored));
+
 export type Comparison =
   | "is"
   | "is not"
@@ -41,6 +46,8 @@ export type Comparison =
   | "more than"
   | "less than"
   | "has"
+  /** For sets of rights. */
+  | "allows only"
   | "prints"
   | "does not print";
 
@@ -76,6 +83,7 @@ const COMPARISONS: readonly Comparison[] = [
   "more than",
   "less than",
   "has",
+  "allows only",
   "prints",
   "does not print",
 ];
@@ -119,6 +127,9 @@ export function readCondition(text: string, line: number, findings: ProblemColle
     : readValue(right, line, findings, input);
   if (a === undefined || b === undefined || !validateLeftSide(a, input, left, line, findings))
     return undefined;
+  // The output of a command at the start of the step is not kept.
+  if (b.kind === "before" && a.kind === "read" && runsCommands(a))
+    return findings.add(line, "wrong-condition", { text: input, at: right, near: "" });
   const takes = typeMismatch(a, comparison as Comparison, b);
   if (takes !== undefined) return findings.add(line, "wrong-value", { text: input, value: right, takes });
   return { text: input, when, left: a, comparison: comparison as Comparison, right: b };
@@ -157,8 +168,10 @@ function typeMismatch(
 ): PropertyType | "no order" | undefined {
   if (left.kind !== "read" || SUBSTRING_COMPARISONS.has(comparison)) return undefined;
   const takes = left.subjects.map((subject) => propertyTypeOf(subject, left.property));
-  if (ORDERING_COMPARISONS.has(comparison) && !takes.includes("number")) return "no order";
+  const isQuantity = takes.includes("quantity");
+  if (ORDERING_COMPARISONS.has(comparison) && !takes.includes("number") && !isQuantity) return "no order";
   if (right.kind !== "plain" || hasPlaceholder(right.value)) return undefined;
+  if (isQuantity) return typeof readQuantity(String(right.value)) === "string" ? "quantity" : undefined;
   const literalType = LITERAL_TYPES[typeof right.value] ?? "text";
   return takes.includes("text") || takes.includes(literalType) ? undefined : takes[0];
 }

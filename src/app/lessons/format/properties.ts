@@ -2,7 +2,7 @@
 import { own } from "../../../shared/data/own";
 import { nearest } from "./nearest";
 
-export type PropertyType = "number" | "yes or no" | "text";
+export type PropertyType = "number" | "yes or no" | "text" | "quantity";
 
 export const PROPERTIES = {
   workload: {
@@ -12,6 +12,8 @@ export const PROPERTIES = {
     pods: "number",
     /** Pods that were not there when the step began. */
     new: "number",
+    /** Those of them that are ready. */
+    newReady: "number",
     /** Pods that were there when the step began, and are gone. */
     gone: "number",
     restarts: "number",
@@ -21,7 +23,26 @@ export const PROPERTIES = {
     nodes: "number",
     image: "text",
     rolling: "yes or no",
+    /** The name of one ready pod, and its IP address. */
     pod: "text",
+    address: "text",
+    kind: "text",
+    /** Pods of an earlier template, including those that are terminating. */
+    outdated: "number",
+    /** A pod of the current template that has an address, whether or not it is ready. */
+    updatedPod: "text",
+    /** The pods of the current template that are reported as ready, while outdated ones remain. */
+    updatedReady: "number",
+    /** Pods on nodes that are marked as unschedulable. */
+    cordoned: "number",
+    onMasters: "number",
+    /** Whether a HorizontalPodAutoscaler sets its replicas. */
+    autoscaled: "yes or no",
+    /** The lowest among the containers and sidecars of its pods. */
+    cpuRequest: "quantity",
+    memoryRequest: "quantity",
+    /** The highest; no value if one of them has none. */
+    memoryLimit: "quantity",
   },
   pod: {
     ready: "yes or no",
@@ -50,12 +71,32 @@ export const PROPERTIES = {
   },
   /** One instance, such as `worker-1/kubelet`, or all instances, such as `kube-proxy`. */
   component: { running: "yes or no", role: "text" },
-  service: { endpoints: "number", address: "text", type: "text", clusterIP: "text", nodePort: "number" },
+  service: {
+    endpoints: "number",
+    address: "text",
+    type: "text",
+    clusterIP: "text",
+    nodePort: "number",
+    /** Its pods that are ready, really run, and are not terminating. */
+    serving: "number",
+    /** The workloads of its ready endpoints, each as `KIND/NAME`. */
+    workloads: "text",
+  },
   claim: {
     /** `waiting` (unbound), `attaching`, `used`, `free` (bound, but no pod uses it) or `lost`. */
     state: "text",
     /** The pod that uses or waits for it. */
     pod: "text",
+  },
+  serviceaccount: {
+    /** All that RBAC allows it, also through its groups, whether or not it exists. See `judge/rights.ts`. */
+    rights: "text",
+  },
+  /** One key of a Secret, such as `db/password`. */
+  secret: {
+    length: "number",
+    /** The first ConfigMap, pod or pod template that contains the value, with its field; "" if there is none. */
+    copiedTo: "text",
   },
   /** The newest traced request that has ended since the step began. */
   request: {
@@ -73,6 +114,20 @@ export const PROPERTIES = {
     via: "text",
     /** The first pod that received the request, excluding ingress controllers. */
     pod: "text",
+    /** All such pods in order; "" if there is none. */
+    pods: "text",
+    /** The start of the response's body. */
+    body: "text",
+    /** The last pod that received the request. */
+    server: "text",
+    /** The name and the kind of that pod's workload, and the image of the container that listens. */
+    workload: "text",
+    kind: "text",
+    image: "text",
+    /** Whether that pod was not there when the step began. */
+    new: "yes or no",
+    /** That container's name. */
+    container: "text",
   },
   users: {
     ok: "number",
@@ -130,7 +185,19 @@ const isSubject = (name: string): name is Subject => Object.hasOwn(PROPERTIES, n
 
 /** The existence check, available on every named subject. */
 export const EXISTS_PROPERTY = "there";
-const NAMED: ReadonlySet<Subject> = new Set(["workload", "pod", "machine", "component", "service", "claim"]);
+/** The scene lacks these, so commands read them. */
+const STORED: readonly Subject[] = ["serviceaccount", "secret"];
+const NAMED: ReadonlySet<Subject> = new Set([
+  "workload",
+  "pod",
+  "machine",
+  "component",
+  "service",
+  "claim",
+  ...STORED,
+]);
+
+export const isStored = (subject: Subject): boolean => STORED.includes(subject);
 
 export const hasName = (subject: Subject): boolean => NAMED.has(subject);
 

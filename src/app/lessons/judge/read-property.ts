@@ -1,6 +1,5 @@
 /** Reads the properties used by lesson conditions from a scene. */
 import { displayName, type NamespacedName } from "../../../shared/kubernetes/namespaced-name";
-import type { RequestTrace } from "../../../shared/contracts/request-trace";
 import { own } from "../../../shared/data/own";
 import type {
   HostView,
@@ -12,7 +11,7 @@ import type {
   WorkloadView,
 } from "../../worker/protocol/protocol";
 import { nearest } from "../format/nearest";
-import { hasName, EXISTS_PROPERTY, type PROPERTIES, type Subject } from "../format/properties";
+import { hasName, EXISTS_PROPERTY, type Subject } from "../format/properties";
 import {
   commandLines,
   hasSucceeded,
@@ -21,42 +20,26 @@ import {
   successfulScalings,
   type LearnerCommand,
 } from "./learner-commands";
+import { findWorkload, isCalled, one, type Kind, type ReadContext } from "./property-kind";
+import { highestLimit, lowestRequest } from "./quantities";
+import { REQUEST } from "./read-request";
+import { SECRET, SERVICE_ACCOUNT } from "./read-stored";
+import { servingPods, servingWorkloads } from "./service-pods";
 import { isSettled } from "./settled";
 
 export type PropertyValue = string | number | boolean | undefined;
 
-/** The current scene, and the one at the start of the step. */
-interface ReadContext {
-  readonly scene: Scene;
-  readonly begin: Scene;
-  readonly commands?: readonly LearnerCommand[];
-  readonly addsSpellings?: boolean;
-  readonly printed?: string;
-}
-
-/** Maps property types to TypeScript types. */
-interface Values {
-  readonly number: number;
-  readonly "yes or no": boolean;
-  readonly text: string;
-}
-
-type Properties<S extends Subject> = (typeof PROPERTIES)[S];
-type Readings<S extends Subject, T> = {
-  readonly [P in keyof Properties<S>]: (
-    thing: T,
-    context: ReadContext,
-  ) => Values[Properties<S>[P] & keyof Values] | undefined;
-};
-
-/** The lookup by name and the property readers of one subject. */
-interface Kind<S extends Subject, T> {
-  readonly find: (scene: Scene, name: string) => T | undefined;
-  readonly read: Readings<S, T>;
-}
-
 const podsOf = (workload: WorkloadView, { pods }: Scene): readonly PodView[] =>
   workload.pods.map((uid) => pods[uid]).filter((pod) => pod !== undefined);
+
+const readyPodsOf = (workload: WorkloadView, scene: Scene): readonly PodView[] =>
+  podsOf(workload, scene).filter(({ look }) => look === "ready");
+
+const hostsOf = (workload: WorkloadView, scene: Scene): readonly HostView[] =>
+  podsOf(workload, scene).flatMap(({ node }) => own(scene.hosts, node) ?? []);
+
+const isUpdated = ({ revision, ip, look }: PodView): boolean =>
+  revision !== "old" && ip !== "" && look !== "terminating";
 
 const leading = ({ hosts }: Scene, process: string): string | undefined =>
   Object.values(hosts).find(({ processes }) =>
@@ -69,13 +52,6 @@ const etcdLeaders = ({ hosts }: Scene): readonly HostView[] =>
 const takesPods = ({ kind, powered, node }: HostView): boolean =>
   kind === "worker" && powered && node?.word === "Ready" && node.taints.length === 0;
 
-/** The lookup for unnamed singletons. */
-const one = (): object => ({});
-
-/** Matches `web` in the default namespace, or a qualified name such as `shop/web`. */
-const isCalled = (thing: { readonly namespace: string; readonly name: string }, name: string): boolean =>
-  name === thing.name ? thing.namespace === "default" : name === `${thing.namespace}/${thing.name}`;
-
 const byName =
   <T extends { readonly namespace: string; readonly name: string }>(
     of: (scene: Scene) => Readonly<Record<string, T>>,
@@ -84,15 +60,15 @@ const byName =
     Object.values(of(scene)).find((thing) => isCalled(thing, name));
 
 const WORKLOAD: Kind<"workload", WorkloadView> = {
-  // A CronJob has none of these properties, and must not hide a workload of the same name.
-  find: ({ workloads }, name) =>
-    Object.values(workloads).find((workload) => !workload.cron && isCalled(workload, name)),
+  find: findWorkload,
   read: {
     wanted: ({ want }) => want,
     ready: ({ reallyReady }) => reallyReady,
     believed: ({ believedReady }) => believedReady,
     pods: ({ pods }) => pods.length,
     new: (workload, { begin }) => workload.pods.filter((uid) => begin.pods[uid] === undefined).length,
+    newReady: (workload, { scene, begin }) =>
+      readyPodsOf(workload, scene).filter(({ uid }) => begin.pods[uid] === undefined).length,
     gone: (workload, { scene, begin }) => {
       const before = Object.values(begin.pods).filter((pod) => pod.workload === workload.id);
       return before.filter(({ uid }) => scene.pods[uid] === undefined).length;
@@ -103,7 +79,22 @@ const WORKLOAD: Kind<"workload", WorkloadView> = {
     nodes: (workload, { scene }) => new Set(podsOf(workload, scene).map(({ node }) => node)).size,
     image: ({ images }) => images.join(", "),
     rolling: ({ rolling }) => rolling,
-    pod: (workload, { scene }) => podsOf(workload, scene).find(({ look }) => look === "ready")?.name,
+    pod: (workload, { scene }) => readyPodsOf(workload, scene)[0]?.name,
+    address: (workload, { scene }) => readyPodsOf(workload, scene)[0]?.ip,
+    kind: ({ kind }) => kind,
+    outdated: (workload, { scene }) =>
+      podsOf(workload, scene).filter(({ revision }) => revision === "old").length,
+    updatedPod: (workload, { scene }) => podsOf(workload, scene).find(isUpdated)?.name,
+    updatedReady: (workload, { scene }) =>
+      readyPodsOf(workload, scene).filter(({ revision }) => revision === "new").length,
+    cordoned: (workload, { scene }) =>
+      hostsOf(workload, scene).filter(({ node }) => node?.schedulable === false).length,
+    onMasters: (workload, { scene }) =>
+      hostsOf(workload, scene).filter(({ kind }) => kind === "master").length,
+    autoscaled: ({ autoscaler }) => autoscaler !== undefined,
+    cpuRequest: (workload, { scene }) => lowestRequest(podsOf(workload, scene), "cpuRequest"),
+    memoryRequest: (workload, { scene }) => lowestRequest(podsOf(workload, scene), "memoryRequest"),
+    memoryLimit: (workload, { scene }) => highestLimit(podsOf(workload, scene), "memoryLimit"),
   },
 };
 
@@ -157,49 +148,14 @@ const SERVICE: Kind<"service", ServiceView> = {
     clusterIP: ({ clusterIP }) => clusterIP,
     // `ports` has the format of kubectl's column: `80:30080/TCP`.
     nodePort: ({ ports }) => Number(/:(\d+)/.exec(ports)?.[1]) || undefined,
+    serving: (service, { scene }) => servingPods(service, scene),
+    workloads: (service, { scene }) => servingWorkloads(service, scene),
   },
 };
 
 const CLAIM: Kind<"claim", VolumeView> = {
   find: byName(({ volumes }) => volumes),
   read: { state: ({ state }) => state, pod: ({ pod }, { scene }) => scene.pods[pod]?.name },
-};
-
-const requestCount = ({ scene, begin }: ReadContext): number =>
-  Math.max(0, (scene.lastTrace?.id ?? 0) - (begin.lastTrace?.id ?? 0));
-
-/** Checks ignore requests of earlier steps. `before` and moves read a single scene, and see its newest request. */
-const ofTrace =
-  <T>(read: (trace: RequestTrace) => T) =>
-  (_: object, context: ReadContext): T | undefined => {
-    const { scene, begin } = context;
-    return scene.lastTrace && (scene === begin || requestCount(context) > 0)
-      ? read(scene.lastTrace)
-      : undefined;
-  };
-
-const withoutDefaultNamespace = (id: string): string => id.replace(/^default\//, "");
-
-const REQUEST: Kind<"request", object> = {
-  find: one,
-  read: {
-    count: (_, context) => requestCount(context),
-    ok: ofTrace(({ ok }) => ok),
-    status: ofTrace(({ status }) => status),
-    cause: ofTrace(({ cause }) => cause ?? "none"),
-    from: ofTrace(({ from }) => withoutDefaultNamespace(from)),
-    url: ofTrace(({ url }) => url),
-    hops: ofTrace(({ hops }) => hops.map(({ kind }) => kind).join(", ")),
-    services: ofTrace(({ hops }) => {
-      const ids = hops.flatMap((hop) => ("service" in hop ? (hop.service ?? []) : []));
-      return [...new Set(ids)].map(withoutDefaultNamespace).join(", ");
-    }),
-    via: ofTrace(({ hops }) => hops.find((hop) => hop.kind === "service")?.via),
-    pod: ofTrace(({ hops }) => {
-      const pod = hops.find((hop) => hop.kind === "pod")?.pod;
-      return pod && withoutDefaultNamespace(pod);
-    }),
-  },
 };
 
 const ETCD: Kind<"etcd", object> = {
@@ -291,6 +247,7 @@ const YOU: Kind<"you", object> = {
 /** A type-erased `Kind`: `find` always returns the type that `read` expects. */
 interface AnyKind {
   readonly find: (scene: Scene, name: string) => object | undefined;
+  readonly exists?: (thing: never, context: ReadContext) => boolean | undefined;
   readonly read: Readonly<Record<string, (thing: never, context: ReadContext) => PropertyValue>>;
 }
 
@@ -301,6 +258,8 @@ const KINDS: Readonly<Record<Subject, AnyKind>> = {
   component: COMPONENT,
   service: SERVICE,
   claim: CLAIM,
+  serviceaccount: SERVICE_ACCOUNT,
+  secret: SECRET,
   request: REQUEST,
   users: USERS,
   cluster: CLUSTER,
@@ -319,10 +278,10 @@ export function readProperty(
   context: ReadContext,
 ): PropertyValue {
   for (const subject of subjects) {
-    const { find, read } = KINDS[subject];
+    const { find, exists = () => true, read } = KINDS[subject];
     const thing = find(context.scene, name);
     if (thing !== undefined)
-      return property === EXISTS_PROPERTY || own(read, property)?.(thing as never, context);
+      return (property === EXISTS_PROPERTY ? exists : own(read, property))?.(thing as never, context);
   }
   return property === EXISTS_PROPERTY ? false : undefined;
 }
@@ -343,7 +302,7 @@ export function suggestMissingName(
   name: string,
   context: ReadContext,
 ): string | undefined {
-  if (!subjects.some(hasName) || readProperty(subjects, name, EXISTS_PROPERTY, context) === true)
+  if (!subjects.some(hasName) || readProperty(subjects, name, EXISTS_PROPERTY, context) !== false)
     return undefined;
   const namesOf = (subject: Subject): readonly string[] => {
     if (subject === "machine") return Object.keys(context.scene.hosts);

@@ -16,6 +16,7 @@ import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { useNavigation } from "../../core/navigation/navigation";
 import type { Slide } from "../../core/session/slide";
 import { withCodeSpans } from "./code-spans";
+import { LabAddress } from "./homework-code";
 import { SlideAnswers, type Voting } from "./slide-answers";
 import { useFittedText } from "../shared/use-fitted-text";
 
@@ -23,6 +24,9 @@ import { useFittedText } from "../shared/use-fitted-text";
 const MIN_ELAPSED = 10_000_000;
 /** A longer list shows the dots around the current one. */
 const MAX_DOTS = 16;
+
+/** A lab's address is a third line, which may reach into the row of the dots. */
+const WITH_LAB = { minHeight: "calc(100% - 10 * var(--u))" };
 
 const NO_CAPTION: CaptionText = { subject: "", sentence: "", more: "" };
 
@@ -88,7 +92,9 @@ export function SlideCaption({
   const track = useViewTrack();
   const caption = useCaption(slide, track, isLoading);
   const votes = useBoard(({ tally }) => voting.votes ?? tally);
-  const box = useFittedText(JSON.stringify([caption, question, votes, voting.chosen]));
+  const box = useFittedText(
+    JSON.stringify([caption, question, votes, voting.chosen, slide.lab, slide.hostedAt, slide.classAt]),
+  );
   return (
     <>
       <div className="slide-text" aria-live="polite" aria-atomic>
@@ -98,9 +104,15 @@ export function SlideCaption({
             {deckMessages().slide.later(spanText(elapsed))}
           </p>
         )}
-        <div ref={box} data-slide-caption data-question-state={question?.state}>
+        <div
+          ref={box}
+          style={slide.lab === undefined ? undefined : WITH_LAB}
+          data-slide-caption
+          data-question-state={question?.state}
+        >
           <CaptionLines {...caption} format={withCodeSpans} />
           {question && <SlideAnswers {...voting} question={question} votes={votes} />}
+          <LabAddress {...slide} />
         </div>
       </div>
       {track && stepCount < 2 ? (
