@@ -48,7 +48,6 @@ export function ResultForm({ items, getWork }: ResultFormProps): ReactNode {
         <Input
           className="h-9! font-sans text-[16px]!"
           autoComplete="name"
-          autoFocus={getWork !== undefined}
           maxLength={MAX_NAME_LENGTH}
           value={typed}
           onChange={({ target }) => {
@@ -78,6 +77,11 @@ export function ResultForm({ items, getWork }: ResultFormProps): ReactNode {
   );
 }
 
+function focusName(event: Event): void {
+  event.preventDefault();
+  if (event.target instanceof Element) event.target.querySelector("input")?.focus();
+}
+
 /** For a lab's page. An assigned lab is saved with the whole homework, and any other lab alone. */
 export function SaveResultButton({ getWork }: OpenLabProps): ReactNode {
   const words = learningMessages().assignment;
@@ -96,6 +100,7 @@ export function SaveResultButton({ getWork }: OpenLabProps): ReactNode {
         <ModalDialog
           title={words.save}
           onClose={() => setItems(undefined)}
+          onOpenAutoFocus={focusName}
           className="top-[6%] flex max-h-[88%] w-[420px] flex-col gap-3 p-6 phone:p-4"
         >
           <ResultForm items={items} getWork={getWork} />

@@ -67,8 +67,8 @@ export class LabIndex {
 
   /** A lab explains nothing, so it needs all of the query's words. It appears once, with its best task. */
   search(query: readonly QueryWord[], isTyped: (name: string) => boolean): readonly LabResult[] {
-    const labStems = searchMessages().labWords.split(" ").map(stemOf);
-    const asksForLab = query.some(({ word }) => labStems.includes(stemOf(word)));
+    const labStems = new Set(searchMessages().labWords.split(" ").map(stemOf));
+    const asksForLab = query.some(({ word }) => labStems.has(stemOf(word)));
     const best = new Map<string, LabResult>();
     const hits = [...this.#items.search(query)]
       .filter(([, { words }]) => words === query.length)

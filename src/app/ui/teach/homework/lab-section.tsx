@@ -59,7 +59,7 @@ function Verdict({ lab, row, index }: RowProps & { readonly index: number }): Re
           type="button"
           className="inline-flex cursor-pointer items-center gap-1 text-left text-bad underline"
           aria-haspopup="dialog"
-          aria-description={`${row.name}: ${lab.tasks[index]?.title}`}
+          aria-label={`${words.states.failed}: ${row.name}, ${lab.tasks[index]?.title}`}
           title={taskMessage(lab, result)}
           onClick={() => openFailure({ name: row.name, lab, attempt, result })}
         >
