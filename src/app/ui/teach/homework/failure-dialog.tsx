@@ -30,7 +30,7 @@ function FileText({ text: content }: Pick<ManifestFile, "text">): ReactNode {
       aria-label={homeworkLabMessages().fileText}
       tabIndex={0}
     >
-      <div className="mono flex gap-3 text-[13px]">
+      <div className="mono flex gap-3 text-[13px]" translate="no">
         <pre className="text-right text-mut select-none" translate="no" aria-hidden>
           {lines.map((_, i) => i + 1).join("\n")}
         </pre>
