@@ -1,4 +1,5 @@
 /** The limits of a folder's size. */
+import { itemOfLab, labIdOf } from "../../../../shared/contracts/assignment";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { folderMessages } from "../../../i18n/folders";
 import { MAX_SUBMISSION_BYTES } from "../../../labs/results";
@@ -11,14 +12,8 @@ const MAX_BYTES_PER_UNIT = 3;
 /** Comparing this many characters at once is much faster than counting their bytes. */
 const BLOCK = 4096;
 
-const LAB_PREFIX = "lab:";
-
 /** Tabs that open the same lab share its folder. */
-export const labFolderId = (key: string): string => LAB_PREFIX + key;
-
-/** Undefined for any other folder. */
-export const labKeyOf = (folderId: string): string | undefined =>
-  folderId.startsWith(LAB_PREFIX) ? folderId.slice(LAB_PREFIX.length) : undefined;
+export const labFolderId = (key: string): string => itemOfLab(key);
 
 /** The last text that was measured under each name. */
 const measured = new Map<string, { readonly text: string; readonly bytes: number }>();
@@ -68,7 +63,7 @@ export function growthRefusal(
 ): string | undefined {
   const count = after.length > before.length ? after.length : 0;
   const length = lengthOf(after);
-  const isLab = labKeyOf(folderId) !== undefined;
+  const isLab = labIdOf(folderId) !== undefined;
   const maxBytes = isLab ? MAX_SUBMISSION_BYTES : MAX_BYTES;
   if (length * MAX_BYTES_PER_UNIT <= maxBytes) return limitRefusal(count, 0);
   const oldBytes = totalBytes(before);

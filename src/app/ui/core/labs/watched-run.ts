@@ -19,11 +19,11 @@ import { workerExecutor } from "./worker-executor";
 
 export interface WatchOptions {
   /** The student, if the files are not the user's own. */
-  readonly owner?: string;
+  readonly owner?: string | undefined;
   /** Names the button that leads back, if that leads further than to the user's cluster. */
   readonly backLabel?: string;
   /** Called when the user's cluster is back. */
-  readonly onReturn?: () => void;
+  readonly onReturn?: (() => void) | undefined;
 }
 
 interface WatchedRun extends WatchOptions {
@@ -67,7 +67,7 @@ export const watchRun = (
   lab: Lab,
   files: readonly ManifestFile[],
   run: RunResult,
-  options: WatchOptions = {},
+  { owner, onReturn }: WatchOptions = {},
 ): Promise<void> =>
   inTurn(async () => {
     useIsRunOpening.setState(true, true);
@@ -78,7 +78,7 @@ export const watchRun = (
     // The test ran no controller's code, and the files may be another person's.
     await openSession(session, "external");
     excludeFromAutosave();
-    useWatchedRun.setState({ ...options, lab, run, restore }, true);
+    useWatchedRun.setState({ owner, onReturn, lab, run, restore }, true);
     openLayer({ name: "test-run" });
     showFailure(run);
   }).finally(() => useIsRunOpening.setState(false, true));

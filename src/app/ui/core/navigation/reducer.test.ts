@@ -30,6 +30,8 @@ const LAYERS: Layer[] = [
   inside({ component: "kube-controller-manager", host: "master-2", loop: "job-controller", round: 7 }),
   { name: "create" },
   { name: "files" },
+  { name: "lab", key: "storage" },
+  { name: "test-run" },
   { name: "overview" },
   { name: "replay" },
   { name: "progress" },

@@ -13,7 +13,7 @@ import { labFolderIn, openLabFolder } from "../../core/labs/lab-folder";
 import type { LoadedLab } from "../../core/labs/lab-source";
 import { closeLayer, useLayer } from "../../core/navigation/navigation";
 import { useCluster } from "../../core/scene/cluster-store";
-import { CopyLinkItem } from "./copy-link-item";
+import { LinkItem } from "./link-item";
 import { prepareCluster, useLabCluster } from "./lab-cluster";
 import { LabFooter, Summary } from "./lab-footer";
 import { LabChoice } from "./lab-list";
@@ -54,7 +54,7 @@ function LabMenu({ loaded }: { readonly loaded: LoadedLab }): ReactNode {
       >
         {words.resetCluster}
       </MenuItem>
-      {loaded.file && <CopyLinkItem file={loaded.file} />}
+      {loaded.file && <LinkItem file={loaded.file} />}
     </MenuButton>
   );
 }

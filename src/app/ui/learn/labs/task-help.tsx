@@ -105,7 +105,7 @@ function SolutionFile({ file, files }: FileProps): ReactNode {
   const [isCopied, setCopied] = useState(false);
   const copy = (): void =>
     attempt(
-      words.copy,
+      words.toClipboard,
       copyText(file.text).then(() => setCopied(true)),
     );
   return (
@@ -123,7 +123,7 @@ function SolutionFile({ file, files }: FileProps): ReactNode {
           onPointerLeave={() => setCopied(false)}
           onBlur={() => setCopied(false)}
         >
-          {isCopied ? words.copied : words.copy}
+          {isCopied ? words.copied : words.toClipboard}
         </Button>
       </div>
       {compares ? <Comparison file={file} files={files} /> : <Code label={file.name}>{file.text}</Code>}

@@ -14,7 +14,7 @@ import { labMessages } from "../../../i18n/labs";
 async function copyLink({ name, source }: LabFile): Promise<void> {
   const words = labMessages();
   const link = await lessonLink(name, source);
-  if (link === undefined) return void toast("bad", words.copyLink, words.linkTooLong);
+  if (link === undefined) return void toast("bad", words.shareLink, words.linkTooLong);
   await copyText(link).then(
     () => toast("info", words.copied, isLoopbackUrl(link) ? text.keep.onlyHere : ""),
     () => prompt({ title: lessonMessages().clipboardDenied, value: link, type: "text" }),
@@ -22,8 +22,8 @@ async function copyLink({ name, source }: LabFile): Promise<void> {
 }
 
 /** The link holds a teacher's whole lab, and none of the files. */
-export const CopyLinkItem = ({ file }: { readonly file: LabFile }): ReactNode => (
-  <MenuItem data-action="copy-lab-link" onSelect={() => attempt(labMessages().copyLink, copyLink(file))}>
-    {labMessages().copyLink}
+export const LinkItem = ({ file }: { readonly file: LabFile }): ReactNode => (
+  <MenuItem data-action="copy-lab-link" onSelect={() => attempt(labMessages().shareLink, copyLink(file))}>
+    {labMessages().shareLink}
   </MenuItem>
 );
