@@ -2,6 +2,7 @@
 import type { FailureCause } from "../../scene/model/health";
 import type { Problem } from "../../scene/model/problems";
 import type { RejectedObject } from "../../shared/contracts/apply";
+import type { Namesake } from "../../shared/contracts/namesake";
 import type { ManifestFile, ManifestProblem, ToolInput } from "../../shared/contracts/manifests";
 import type { RequestTrace } from "../../shared/contracts/request-trace";
 import type { Lab, TestStep } from "../lessons/format/lab";
@@ -79,10 +80,7 @@ export interface Cause {
   /** The object that a condition names, if it does not exist. `near` is a similar name, or "". */
   readonly missing?: { readonly name: string; readonly near: string } | undefined;
   /** Another object with the name of the missing one. */
-  readonly namesake?:
-    | { readonly type: "bare-pod" }
-    | { readonly type: "other-namespace"; readonly namespace: string }
-    | undefined;
+  readonly namesake?: Namesake | undefined;
   /** The request that a condition reads, or one like the users' failing ones. */
   readonly trace?: RequestTrace | undefined;
   /** The latest error of the users, if a condition reads their requests. */

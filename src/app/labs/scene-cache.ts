@@ -1,4 +1,4 @@
-/** The scenes of a test. Most of its polls find a cluster at rest, and a snapshot costs more than simulating that time. */
+/** The scenes of a test. Most polls find a cluster at rest, and a snapshot costs more than simulating that time. */
 import type { Cluster } from "../../cluster/cluster";
 import type { Scene } from "../../scene/model/scene";
 import { SceneBuilder } from "../../scene/scene-builder";

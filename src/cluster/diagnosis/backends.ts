@@ -1,7 +1,7 @@
 /** Finds the backends of an Ingress or a Gateway API route that cannot receive requests. */
 import type { GrpcRoute, HttpRoute } from "../../kubernetes/api/gateway-api";
 import type { Ingress, Service } from "../../kubernetes/api/types";
-import { externalNameProblem, type ExternalNamePolicy } from "../../kubernetes/client/ingress-classes";
+import { externalNameProblem, type ExternalNamePolicy } from "../../kubernetes/api/objects/external-name";
 
 export interface BackendProblem {
   /** The Ingress or route that refers to the backend. */

@@ -3,7 +3,7 @@ import type { Gateway, ParentReference } from "../../kubernetes/api/gateway-api"
 import { INGRESS_CLASS_ANNOTATION } from "../../kubernetes/api/kinds/ingress";
 import { conditionHolds, joinKey } from "../../kubernetes/api/objects/meta";
 import type { Ingress, Service } from "../../kubernetes/api/types";
-import type { ExternalNamePolicy } from "../../kubernetes/client/ingress-classes";
+import type { ExternalNamePolicy } from "../../kubernetes/api/objects/external-name";
 import type { Recorded } from "../recorded";
 import { ingressBackendProblems, routeBackendProblems, type BackendProblem, type Route } from "./backends";
 import { fieldIn } from "./fields";

@@ -1,6 +1,7 @@
 /** Decides which Ingresses belong to an Ingress controller. */
 import { INGRESS_CLASS_ANNOTATION } from "../api/kinds/ingress";
-import type { Ingress, IngressClass, Service } from "../api/types";
+import type { ExternalNamePolicy } from "../api/objects/external-name";
+import type { Ingress, IngressClass } from "../api/types";
 import type { Kernel } from "../../machine/kernel/kernel";
 
 /** An Ingress controller's class configuration. */
@@ -15,19 +16,6 @@ export interface ClassOptions {
   readonly watchNamespace?: string | undefined;
   /** By default, an ExternalName Service is a valid backend, with any port. */
   readonly externalNames?: ExternalNamePolicy | undefined;
-}
-
-export type ExternalNamePolicy = "refused" | "listed-ports" | "any-port";
-
-/** Says why a controller ignores a rule that leads to this ExternalName Service; undefined for any other rule. */
-export function externalNameProblem(
-  service: Service | undefined,
-  port: string,
-  policy: ExternalNamePolicy = "any-port",
-): "option" | "port" | undefined {
-  if (service?.spec.type !== "ExternalName" || policy === "any-port") return undefined;
-  if (policy === "refused") return "option";
-  return service.spec.ports?.some((one) => `${one.port}` === port || one.name === port) ? undefined : "port";
 }
 
 const started = new WeakMap<Kernel, Map<string, ClassOptions>>();

@@ -8,12 +8,8 @@ import { objectIdOf } from "../../cluster/diagnosis/workload";
 import { INGRESS_CLASS_ANNOTATION } from "../../kubernetes/api/kinds/ingress";
 import { isPodReady } from "../../kubernetes/api/objects/meta";
 import type { Ingress, IngressClass, Pod } from "../../kubernetes/api/types";
-import {
-  classProblem,
-  startedControllers,
-  type ClassOptions,
-  type ExternalNamePolicy,
-} from "../../kubernetes/client/ingress-classes";
+import { type ExternalNamePolicy } from "../../kubernetes/api/objects/external-name";
+import { classProblem, startedControllers, type ClassOptions } from "../../kubernetes/client/ingress-classes";
 import { traitOf } from "../../machine/world";
 
 const isForeign = ({ spec: { controller } }: IngressClass): boolean =>

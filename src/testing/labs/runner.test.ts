@@ -84,6 +84,10 @@ describe("the timing of expectations", () => {
     expect(await messageFor(...rows)).toContain("The test got: 2");
   });
 
+  it("compares the output yes as text", async () => {
+    expect(await messageFor("- It may `kubectl auth can-i get pods is yes`")).toBe("");
+  });
+
   it("blames the lab for a setup that fails", async () => {
     const lab = labFrom(MANUAL.replace("$ kubectl run", "$ kubectl rnu"));
     expect(await messageOf(lab, "run", CACHE)).toContain("The lab's setup failed");

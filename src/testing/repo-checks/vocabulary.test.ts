@@ -110,7 +110,7 @@ const ALLOWED_NAMES: readonly (readonly [names: string, ...prefixes: string[]])[
   // Stored in sessionStorage to resume a lesson.
   ["asked road", "app/ui/learn/lessons/resume-state.ts"],
   ["mishaps", "app/ui/learn/lessons/lesson-navigator.ts"],
-  ["said", "app/ui/core/moves/moves.ts", "app/lessons/judge/run-moves.ts", "app/i18n/lab-results.ts"],
+  ["said", "app/ui/core/moves/moves.ts"],
   // Members of messages in the class protocol.
   ["deed", "app/ui/teach/classroom/class-channel.ts", "app/ui/pages/speaker-window/console-store.ts"],
   ["desk", "app/ui/teach/classroom/class-channel.ts"],

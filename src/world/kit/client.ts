@@ -2,13 +2,8 @@
 export { EventRecorder, objectRef } from "../../kubernetes/client/event-recorder";
 export { Informer } from "../../kubernetes/client/informer";
 export { InformerFactory } from "../../kubernetes/client/informer-factory";
-export {
-  classProblem,
-  externalNameProblem,
-  startedControllers,
-  type ClassOptions,
-  type ExternalNamePolicy,
-} from "../../kubernetes/client/ingress-classes";
+export { externalNameProblem, type ExternalNamePolicy } from "../../kubernetes/api/objects/external-name";
+export { classProblem, startedControllers, type ClassOptions } from "../../kubernetes/client/ingress-classes";
 export { LeaderElector } from "../../kubernetes/client/leader-election";
 export { Provisioner, type ProvisionRequest, type VolumeBackend } from "../../kubernetes/client/provisioner";
 export { ExponentialLimiter } from "../../kubernetes/client/rate-limiter";

@@ -14,14 +14,14 @@ const valueText = (value: PropertyValue): string =>
       ? "leer"
       : String(value ?? "nicht gesetzt");
 
-const WANTED: Readonly<Partial<Record<Comparison, string>>> = {
-  "is not": "ein anderer Wert als ",
-  "at least": "mindestens ",
-  "at most": "höchstens ",
-  "more than": "mehr als ",
-  "less than": "weniger als ",
-  has: "ein Wert mit ",
-};
+const WANTED: ReadonlyMap<Comparison, string> = new Map([
+  ["is not", "ein anderer Wert als "],
+  ["at least", "mindestens "],
+  ["at most", "höchstens "],
+  ["more than", "mehr als "],
+  ["less than", "weniger als "],
+  ["has", "ein Wert mit "],
+]);
 
 export const labResults: LabResultMessages = {
   unmet: (label) => `Nicht erfüllt: ${label}`,
@@ -47,7 +47,7 @@ export const labResults: LabResultMessages = {
   },
   printed: (output) => (output === "" ? "Der Test bekam keine Ausgabe." : `Der Test bekam: ${output}`),
   value: (property, observed, comparison, expected) =>
-    `${property || "Der Wert"} ist ${valueText(observed)}, verlangt ist ${WANTED[comparison] ?? ""}` +
+    `${property || "Der Wert"} ist ${valueText(observed)}, verlangt ist ${WANTED.get(comparison) ?? ""}` +
     `${valueText(expected)}.`,
   surplusRight: (binding, right, namespace) =>
     `Das ${binding} erlaubt auch „${right}“` +

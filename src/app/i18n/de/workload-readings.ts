@@ -25,7 +25,8 @@ export const workloadReadings: WorkloadReadings = {
   memoryLimit: (_, amount) =>
     amount ? `Ein Container hat das Speicherlimit ${amount}.` : "Ein Container hat kein Speicherlimit.",
   serving: (name, count) =>
-    `Der Service ${name} hat ${pods(count)}, ${count === 1 ? "der bereit ist und nicht beendet wird" : "die bereit sind und nicht beendet werden"}.`,
+    `Der Service ${name} hat ${pods(count)}, ` +
+    (count === 1 ? "der bereit ist und nicht beendet wird." : "die bereit sind und nicht beendet werden."),
   workloads: (name, ids) =>
     ids ? `Der Service ${name} schickt Anfragen an ${ids}.` : `Der Service ${name} hat keine bereiten Pods.`,
 };

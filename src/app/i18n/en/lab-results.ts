@@ -1,6 +1,6 @@
 /** English messages for the failures of a lab's tests. */
+import type { Namesake } from "../../../shared/contracts/namesake";
 import type { FieldToCheck } from "../../../shared/contracts/request-trace";
-import type { Cause } from "../../labs/results";
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
 import { submission } from "./submission-problems";
@@ -30,7 +30,7 @@ export const labResults = {
   after: (span: string, observed: string) => `After ${span}: ${observed}`,
   overdue: (span: string) => `It took ${span}.`,
   missing: (name: string, near: string) => `There is no "${name}".${near && ` Did you mean "${near}"?`}`,
-  namesake: (other: NonNullable<Cause["namesake"]>): string =>
+  namesake: (other: Namesake): string =>
     other.type === "bare-pod"
       ? "Only a single Pod has that name. Check its kind."
       : `One of that name is in the namespace ${other.namespace}. Check metadata.namespace.`,

@@ -122,9 +122,11 @@ export function readCondition(text: string, line: number, findings: ProblemColle
     return findings.add(line, "wrong-condition", { text: input, at: rest, near: nearComparison(rest) });
   const a = readValue(left, line, findings, input);
   // Output is always compared as text.
-  const b: Value | undefined = SUBSTRING_COMPARISONS.has(comparison)
-    ? { kind: "plain", value: right.replace(/^"(.*)"$/, "$1") }
-    : readValue(right, line, findings, input);
+  const isWord = a?.kind === "line" && Object.hasOwn(BOOLEAN_WORDS, right.trim());
+  const b: Value | undefined =
+    isWord || SUBSTRING_COMPARISONS.has(comparison)
+      ? { kind: "plain", value: right.replace(/^"(.*)"$/, "$1") }
+      : readValue(right, line, findings, input);
   if (a === undefined || b === undefined || !validateLeftSide(a, input, left, line, findings))
     return undefined;
   // The output of a command at the start of the step is not kept.

@@ -16,7 +16,8 @@ import { recordMembership } from "./membership/record";
 import { MEMBERSHIP_STORIES } from "./membership/stories";
 
 const ALL = [...STORY_NAMES, ...Object.keys(MEMBERSHIP_STORIES), "requests"];
-const USAGE = `usage: npm run real -- [--programs FOLDER] [--clusters N] [--from-takes] [labs | node [--compare]] [NAME…]
+const USAGE = `usage: npm run real -- [--programs FOLDER] [--clusters N] [--from-takes] [node [--compare]] [NAME…]
+       npm run real -- [--programs FOLDER] labs
 names: ${ALL.join(" ")}
 names after "node": ${NODE_STORY_NAMES.join(" ")}`;
 const options = {

@@ -1,12 +1,10 @@
 /** Executes the runs of a lab in workers of the pool. */
-import { rejection, type RunExecutor, type RunOutcome } from "../../../labs/results";
+import { rejection, TIMEOUT_SECONDS, type RunExecutor, type RunOutcome } from "../../../labs/results";
 import type { Lab } from "../../../lessons/format/lab";
 import { defaultWorkerCount, runInWorkers } from "../../../worker/client/scenario-pool";
 import { renewIdleWorkers } from "../../../worker/client/worker-pool";
 import type { LabTestRequest } from "../../../worker/protocol/lab-test";
 
-/** Real time without progress, after which a run's worker is terminated. */
-const TIMEOUT_SECONDS = 20;
 /** Shorter than the time for which the pool keeps an idle worker. */
 const RENEW_INTERVAL_MS = 30_000;
 

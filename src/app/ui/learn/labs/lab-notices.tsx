@@ -65,8 +65,7 @@ interface Place {
 
 function placeOf({ failure }: RunResult): Place | undefined {
   if (failure?.kind !== "submission") return undefined;
-  const { place }: { readonly type: string; readonly place?: Place | undefined } = failure.problem;
-  return failure.problem.type === "invalid" ? failure.problem.problem : place;
+  return failure.problem.type === "invalid" ? failure.problem.problem : failure.problem.place;
 }
 
 async function goTo({ file, line }: Place): Promise<void> {

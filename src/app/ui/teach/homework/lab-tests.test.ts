@@ -26,7 +26,7 @@ vi.mock("../../core/labs/worker-executor", () => ({
       await new Promise((resolve) => setTimeout(resolve));
       signal.throwIfAborted();
       if (text === "crash" && pool.isBroken) throw new Error("no worker");
-      const problem = { type: "rejected", message: text } as const;
+      const problem = { type: "internal", message: text } as const;
       return { failure: /^right|^crash/.test(text) ? undefined : { kind: "submission", problem } };
     },
 }));
