@@ -132,8 +132,9 @@ describe("a lab's page", { shuffle: false }, () => {
     const { files } = folder();
     await Promise.all([
       watchRun(loaded.lab, files, failed),
-      watchRun(loaded.lab, files, { ...failed, session: undefined }),
+      watchRun(loaded.lab, files, { ...failed, session: undefined }, { backLabel: "Back" }),
     ]);
+    expect(useWatchedRun.getState()?.backLabel).toBe("Back");
     expect(getLayer("tour")?.trace).toBe(currentScene()?.lastTrace?.id);
     await run({ type: "power-off", host: "master-1" });
     await autosaveNow();

@@ -67,7 +67,7 @@ export const watchRun = (
   lab: Lab,
   files: readonly ManifestFile[],
   run: RunResult,
-  { owner, onReturn }: WatchOptions = {},
+  options: WatchOptions = {},
 ): Promise<void> =>
   inTurn(async () => {
     useIsRunOpening.setState(true, true);
@@ -78,7 +78,7 @@ export const watchRun = (
     // The test ran no controller's code, and the files may be another person's.
     await openSession(session, "external");
     excludeFromAutosave();
-    useWatchedRun.setState({ owner, onReturn, lab, run, restore }, true);
+    useWatchedRun.setState({ ...options, lab, run, restore }, true);
     openLayer({ name: "test-run" });
     showFailure(run);
   }).finally(() => useIsRunOpening.setState(false, true));
