@@ -1,6 +1,6 @@
 /** Words the reason why a submission fails every task. */
 import { shorten } from "../../shared/text/shorten";
-import type { ObjectName, Place, SubmissionProblem } from "../labs/results";
+import { placeOfProblem, type ObjectName, type SubmissionProblem } from "../labs/results";
 import { submission as english, type SubmissionMessages } from "./en/submission-problems";
 import { faultText, rejectionText } from "./files";
 import { activeTranslations } from "./text";
@@ -62,6 +62,6 @@ function reasonText(problem: SubmissionProblem): string {
 }
 
 export function submissionText(problem: SubmissionProblem): string {
-  const place: Place | undefined = problem.type === "invalid" ? problem.problem : problem.place;
+  const place = placeOfProblem(problem);
   return place ? messages().atLine(plain(place.file), place.line, reasonText(problem)) : reasonText(problem);
 }

@@ -75,6 +75,9 @@ export type SubmissionProblem = { readonly place?: Place | undefined } & (
   | { readonly type: "internal"; readonly message: string }
 );
 
+export const placeOfProblem = (problem: SubmissionProblem): Place | undefined =>
+  problem.type === "invalid" ? problem.problem : problem.place;
+
 /** The cluster's own explanation of a failure. */
 export interface Cause {
   /** The object that a condition names, if it does not exist. `near` is a similar name, or "". */
@@ -140,3 +143,6 @@ export type RunExecutor = (request: RunRequest) => Promise<RunOutcome>;
 export const rejection = (problem: SubmissionProblem): RunOutcome => ({
   failure: { kind: "submission", problem },
 });
+
+export const failsEveryTask = ({ failure }: RunOutcome): boolean =>
+  failure?.kind === "submission" || failure?.kind === "setup";

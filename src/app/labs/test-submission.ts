@@ -3,6 +3,7 @@ import type { ManifestFile } from "../../shared/contracts/manifests";
 import type { Lab, Repetition, Task } from "../lessons/format/lab";
 import type { Names } from "../lessons/judge/check-evaluator";
 import {
+  failsEveryTask,
   MAX_SUBMISSION_BYTES,
   rejection,
   type RunExecutor,
@@ -54,9 +55,6 @@ function sizeRejection(files: readonly ManifestFile[]): RunOutcome | undefined {
   const bytes = files.reduce((sum, { text }) => sum + encoder.encode(text).length, 0);
   return bytes > MAX_SUBMISSION_BYTES ? rejection({ type: "too-large", bytes }) : undefined;
 }
-
-const failsEveryTask = ({ failure }: RunOutcome): boolean =>
-  failure?.kind === "submission" || failure?.kind === "setup";
 
 /** @returns a result for each task, in the given order. Rejects if the executor does, as when it is cancelled. */
 export async function testSubmission(

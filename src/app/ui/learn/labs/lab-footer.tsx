@@ -3,6 +3,7 @@ import { useEffect, type ReactNode } from "react";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { taskMessage } from "../../../i18n/lab-results";
 import { labMessages } from "../../../i18n/labs";
+import { failsEveryTask } from "../../../labs/results";
 import type { Lab } from "../../../lessons/format/lab";
 import { findLab } from "../../../lessons/labs/labs";
 import { attempt } from "../../core/actions/requests";
@@ -12,7 +13,7 @@ import { lessonMessages } from "../lessons/messages";
 import { SaveResultButton } from "../lessons/result-form";
 import { useLabCluster } from "./lab-cluster";
 import { showLabFiles, showTasks, testMyFiles, useLab } from "./lab-store";
-import { isRejection, stopTests, taskStateOf, useLabTests, type LabTests } from "./lab-tests";
+import { stopTests, taskStateOf, useLabTests, type LabTests } from "./lab-tests";
 
 interface Props {
   readonly loaded: LoadedLab;
@@ -56,7 +57,7 @@ function announcementsOf(lab: Lab, { arrived, results, pending }: LabTests): rea
   const words = labMessages();
   const tested = arrived.flatMap((id) => results.get(id) ?? []);
   // The rejection has its own alert.
-  if (tested.some(({ runs }) => runs.some(isRejection))) return [];
+  if (tested.some(({ runs }) => runs.some(failsEveryTask))) return [];
   const verdicts = tested.map((result, index) => {
     const title = lab.tasks.find(({ id }) => id === result.id)?.title;
     const verdict = `${title}: ${words.states[result.passed ? "passed" : "failed"]}.`;

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { failureText } from "../../../i18n/lab-results";
 import { labMessages } from "../../../i18n/labs";
-import type { RunResult } from "../../../labs/results";
+import { placeOfProblem, type Place } from "../../../labs/results";
 import type { Lab } from "../../../lessons/format/lab";
 import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
@@ -58,16 +58,6 @@ export function FolderNotice(props: {
   );
 }
 
-interface Place {
-  readonly file: string;
-  readonly line: number;
-}
-
-function placeOf({ failure }: RunResult): Place | undefined {
-  if (failure?.kind !== "submission") return undefined;
-  return failure.problem.type === "invalid" ? failure.problem.problem : failure.problem.place;
-}
-
 async function goTo({ file, line }: Place): Promise<void> {
   const { loaded } = useLab.getState();
   if (loaded) await showLabFiles(loaded);
@@ -80,7 +70,7 @@ export function Rejection(props: { readonly lab: Lab; readonly files: readonly M
   // The cluster's notice says the same.
   const isKnown = useLabCluster(({ failure }) => failure !== undefined) && run?.failure?.kind === "setup";
   if (!run || isKnown) return null;
-  const place = placeOf(run);
+  const place = run.failure?.kind === "submission" && placeOfProblem(run.failure.problem);
   return (
     <Notice className="border-bad" data-lab-notice="rejection">
       <p role="alert">

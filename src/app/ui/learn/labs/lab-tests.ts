@@ -1,7 +1,7 @@
 /** **Test my files**: runs a lab's tests in the pool of workers, and holds their results. */
 import { create } from "zustand";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
-import type { RunResult, TaskResult } from "../../../labs/results";
+import { failsEveryTask, type RunResult, type TaskResult } from "../../../labs/results";
 import { testSubmission } from "../../../labs/test-submission";
 import { isSameFiles } from "../../core/labs/lab-folder";
 import { recordVerdicts } from "../../core/labs/lab-progress";
@@ -77,17 +77,13 @@ export function taskStateOf({ results, pending }: LabTests, id: string, files: F
   return result.passed ? "passed" : "failed";
 }
 
-/** True for a failure of all tasks, which is shown once and not in each. */
-export const isRejection = ({ failure }: RunResult): boolean =>
-  failure?.kind === "submission" || failure?.kind === "setup";
-
 /** The reason why these files fail every task, if the latest test found one. */
 export function rejectionOf({ results, pending }: LabTests, files: Files): RunResult | undefined {
   if (pending.size > 0) return undefined;
   return [...results.values()]
     .filter((result) => isSameFiles(result.files, files))
     .flatMap(({ runs }) => runs)
-    .find(isRejection);
+    .find(failsEveryTask);
 }
 
 function addRun(run: RunResult): void {

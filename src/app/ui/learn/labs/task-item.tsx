@@ -4,7 +4,7 @@ import { Circle, CircleCheck, CircleEllipsis, CircleX } from "lucide-react";
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { labMessages } from "../../../i18n/labs";
-import type { RunResult } from "../../../labs/results";
+import { failsEveryTask, type RunResult } from "../../../labs/results";
 import type { Lab, Task } from "../../../lessons/format/lab";
 import { attempt } from "../../core/actions/requests";
 import { Button, ignoreDoubleClick } from "../../core/components/button";
@@ -12,7 +12,7 @@ import { intoView } from "../../core/hooks/into-view";
 import { isWatchable, watchRun } from "../../core/labs/watched-run";
 import { useLabCluster } from "./lab-cluster";
 import { openTask, showTasks } from "./lab-store";
-import { isRejection, taskStateOf, useLabTests, type TaskState } from "./lab-tests";
+import { taskStateOf, useLabTests, type TaskState } from "./lab-tests";
 import { LabText } from "./lab-text";
 import { RunList } from "./run-list";
 import { HelpButton, Hints, Solution } from "./task-help";
@@ -38,7 +38,7 @@ function TaskDetails({ lab, task, files, state }: Props & { readonly state: Task
   // The way back needs a cluster whose setup has ended.
   const isReady = useLabCluster(({ prepared }) => prepared !== undefined);
   const [chosen, choose] = useState<RunResult>();
-  const runs = (pending ?? result?.runs ?? []).filter((run) => !isRejection(run));
+  const runs = (pending ?? result?.runs ?? []).filter((run) => !failsEveryTask(run));
   const failed = runs.find((run) => run === chosen) ?? runs.find(isWatchable);
   const watch = (): void => {
     if (!failed || !isReady) return;

@@ -7,6 +7,7 @@ import { taskMessage } from "../../../i18n/lab-results";
 import { labMessages } from "../../../i18n/labs";
 import { dayOf } from "../../../i18n/learning";
 import { text } from "../../../i18n/text";
+import { placeOfProblem } from "../../../labs/results";
 import { attempt as attemptTo } from "../../core/actions/requests";
 import { Button, ButtonRow } from "../../core/components/button";
 import { ModalDialog } from "../../core/components/dialog";
@@ -78,7 +79,7 @@ export function FailureDialog({ name, lab, attempt, result }: OpenedFailure): Re
   const [isOpening, setOpening] = useState(false);
   useEffect(() => attemptTo(attempt.path, attempt.work.readFiles().then(setFiles)), [attempt]);
   const run = result.runs.find(({ failure }) => failure);
-  const problem = run?.failure?.kind === "submission" ? run.failure.problem : undefined;
+  const place = run?.failure?.kind === "submission" ? placeOfProblem(run.failure.problem) : undefined;
   const watch = async (): Promise<void> => {
     if (!run || !files || isOpening) return;
     setOpening(true);
@@ -96,9 +97,7 @@ export function FailureDialog({ name, lab, attempt, result }: OpenedFailure): Re
     >
       <p className="text-mut">{words.source(attempt.path, dayOf(attempt.saved))}</p>
       <p className="rounded-lg border border-bad px-3 py-2">{taskMessage(lab, result)}</p>
-      {files && (
-        <StudentFiles files={files} first={problem?.type === "invalid" ? problem.problem.file : ""} />
-      )}
+      {files && <StudentFiles files={files} first={place?.file ?? ""} />}
       <ButtonRow>
         <Button onClick={closeFailure}>{words.back}</Button>
         {run && isWatchable(run) && (
