@@ -50,6 +50,16 @@ export interface TestOptions {
   readonly onTask?: (result: TaskResult) => void;
 }
 
+/** The runs of one task. */
+interface Plan {
+  readonly id: string;
+  readonly runs: readonly TestRun[];
+  /** In the order of `runs`. Each settles when its result is known. */
+  readonly started: Promise<void>[];
+  /** Undefined for a skipped run. */
+  readonly results: Map<TestRun, RunResult | undefined>;
+}
+
 function sizeRejection(files: readonly ManifestFile[]): RunOutcome | undefined {
   const encoder = new TextEncoder();
   const bytes = files.reduce((sum, { text }) => sum + encoder.encode(text).length, 0);
@@ -62,31 +72,43 @@ export async function testSubmission(
   files: readonly ManifestFile[],
   { execute, tasks = lab.tasks, concurrency = 1, isBrief = false, onRun, onTask }: TestOptions,
 ): Promise<readonly TaskResult[]> {
-  const plans = tasks.map((task) => ({
+  const plans = tasks.map((task): Plan => ({
     id: task.id,
     runs: runsOf(lab, task),
-    results: new Map<TestRun, RunResult | undefined>(),
+    started: [],
+    results: new Map(),
   }));
   let fatal = sizeRejection(files);
-  const resultOf = ({ id, runs, results }: (typeof plans)[number]): TaskResult => {
+  const resultOf = ({ id, runs, results }: Plan): TaskResult => {
     const ended = fatal
       ? [{ task: id, test: 0, names: {}, failure: fatal.failure }]
       : runs.flatMap((run) => results.get(run) ?? []);
     return { id, passed: ended.every(({ failure }) => !failure), runs: ended };
+  };
+  const testRun = async (plan: Plan, run: TestRun, earlier: readonly Promise<void>[]): Promise<void> => {
+    const isSkipped = isBrief && !resultOf(plan).passed;
+    let outcome = isSkipped ? undefined : await execute(requestOf(lab, run, files));
+    if (outcome && failsEveryTask(outcome)) {
+      // Only a task's first failure counts, since a brief test may never reach a later one.
+      await Promise.all(earlier);
+      if (plan.runs.slice(0, earlier.length).some((one) => plan.results.get(one)?.failure))
+        outcome = undefined;
+      else fatal ??= outcome;
+    }
+    if (fatal) return;
+    const result = outcome && { ...run, ...outcome, ...(isBrief && { session: undefined }) };
+    plan.results.set(run, result);
+    if (result) onRun?.(result);
+    if (plan.results.size === plan.runs.length) onTask?.(resultOf(plan));
   };
   const queue = plans.flatMap((plan) => plan.runs.map((run) => ({ plan, run })));
   const drainQueue = async (): Promise<void> => {
     for (let job = queue.shift(); job !== undefined; job = queue.shift()) {
       if (fatal) return;
       const { plan, run } = job;
-      const isSkipped = isBrief && !resultOf(plan).passed;
-      const outcome = isSkipped ? undefined : await execute(requestOf(lab, run, files));
-      if (outcome && failsEveryTask(outcome)) fatal ??= outcome;
-      if (fatal) return;
-      const result = outcome && { ...run, ...outcome, ...(isBrief && { session: undefined }) };
-      plan.results.set(run, result);
-      if (result) onRun?.(result);
-      if (plan.results.size === plan.runs.length) onTask?.(resultOf(plan));
+      const ended = testRun(plan, run, [...plan.started]);
+      plan.started.push(ended);
+      await ended;
     }
   };
   await Promise.all(Array.from({ length: concurrency }, drainQueue));

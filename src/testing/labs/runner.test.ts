@@ -144,6 +144,28 @@ describe("testSubmission", () => {
     expect(count).toBe(7);
   });
 
+  it.each([
+    [true, 1],
+    [true, 4],
+    [false, 1],
+    [false, 4],
+  ])(
+    "ignores a rejection after a task's first failure (brief: %s, at a time: %i)",
+    async (isBrief, concurrency) => {
+      const outcomes = new Map([
+        ["worker-1", FAILED],
+        ["worker-2", rejection({ type: "too-much-work" })],
+      ]);
+      const execute = async ({ names }: RunRequest): Promise<RunOutcome> => {
+        if (names["worker"] === "worker-1") await new Promise((resolve) => setTimeout(resolve));
+        return outcomes.get(String(names["worker"])) ?? { failure: undefined };
+      };
+      const two = { ...lab, tasks: lab.tasks.map((task, i) => ({ ...task, tests: task.tests.slice(i) })) };
+      const results = await testSubmission(two, [], { execute, isBrief, concurrency });
+      expect(results.map(({ passed }) => passed)).toEqual([false, true]);
+    },
+  );
+
   it("refuses a folder over 256 KiB of UTF-8 without a run", async () => {
     const files = [{ name: "a.yaml", text: `# ${"ä".repeat(128 * 1024)}` }];
     const [result] = await testSubmission(example, files, { execute: runTest });
