@@ -34,8 +34,6 @@ export class TestCluster implements MoveSession {
   readonly #scenes: SceneCache;
   readonly #outputs = new Map<string, { readonly text: string; readonly at: number }>();
   #nextPoll = 0;
-  /** A program that ignores an interrupt keeps its terminal. */
-  #terminal = LESSON_SESSION;
 
   /** @param cluster a booted one */
   constructor(cluster: Cluster) {
@@ -75,6 +73,14 @@ export class TestCluster implements MoveSession {
     return true;
   }
 
+  /** An `always` runs its command while a move's is running, and a program may ignore an interrupt. */
+  #freeTerminal(): string {
+    for (let number = 1; ; number++) {
+      const name = number === 1 ? LESSON_SESSION : `${LESSON_SESSION}-${number}`;
+      if (this.cluster.machines.terminals.session(name).busy === undefined) return name;
+    }
+  }
+
   /** Advances time until the command exits, and interrupts it after the timeout. */
   runLine(line: string, options: LineOptions = {}, timeout = LINE_TIMEOUT): LineResult {
     const { cluster } = this;
@@ -89,7 +95,7 @@ export class TestCluster implements MoveSession {
     const begun = cluster.apply({
       type: "shell",
       id,
-      session: this.#terminal,
+      session: this.#freeTerminal(),
       line,
       width: WIDTH,
       ...options,
@@ -99,7 +105,6 @@ export class TestCluster implements MoveSession {
     if (result.code !== undefined) return { code: result.code, printed: result.printed };
     cluster.apply({ type: "shell-input", id, input: { kind: "interrupt" } });
     this.advance(INTERRUPT_TIMEOUT, hasExited);
-    if (!hasExited()) this.#terminal = id;
     return { code: 130, printed: result.printed };
   }
 

@@ -72,6 +72,12 @@ describe("the timing of expectations", () => {
     expect(await messageFor(...rows)).toContain("Not met: It stays ready");
   });
 
+  it("runs the command of an `always` during another command", async () => {
+    const stays = "- It stays `always kubectl get service cache -o name is service/cache`";
+    expect(await messageFor(stays, "$ sleep 5")).toBe("");
+    expect(await messageFor(stays, "$ kubectl delete service cache; sleep 5")).toContain("NotFound");
+  });
+
   it("ends a `for` after its duration", async () => {
     expect(await messageFor("- It stays `for 5 s cache.wanted is 1`", "scale cache to 0", "wait 5 s")).toBe(
       "",
