@@ -59,6 +59,9 @@ export const formatProblems: FormatProblemMessages = {
   "no-expectation": () =>
     "der Test erwartet nichts von den Dateien; ergänze eine Zeile wie: - Es läuft `web.ready is 1`",
   "second-apply": () => "ein Test kann nur ein „apply files“ haben",
+  "few-workers": ({ least }) => `dieser Test liefe nie; setze workers im Cluster auf mindestens ${least}`,
+  "earlier-output": ({ text }) =>
+    `„${text}“: ein Befehl hat kein „before“; halte die Ausgabe mit „let“ fest und vergleich damit`,
   "not-in-test": ({ text, word }) => `„${text}“: ein Test kann „${word}“ nicht verwenden`,
   "block-twice": ({ block }) => `es gibt schon einen Block „${block}“`,
   "misplaced-block": ({ block, belongsInTask }) =>

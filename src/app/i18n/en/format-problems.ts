@@ -59,6 +59,9 @@ export const formatProblems: FormatProblemMessages = {
   "no-expectation": () =>
     "the test expects nothing of the files; add a line such as: - It runs `web.ready is 1`",
   "second-apply": () => 'a test can have only one "apply files"',
+  "few-workers": ({ least }) => `this test would never run; set the cluster's workers to at least ${least}`,
+  "earlier-output": ({ text }) =>
+    `"${text}": a command has no "before"; keep its output with "let", and compare with that name`,
   "not-in-test": ({ text, word }) => `"${text}": a test cannot use "${word}"`,
   "block-twice": ({ block }) => `there already is a "${block}" block`,
   "misplaced-block": ({ block, belongsInTask }) =>

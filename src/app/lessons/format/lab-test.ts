@@ -9,26 +9,37 @@ const REPETITION = /^for each (?<over>worker|pair of workers)(?: ?: ?(?<title>.*
 const EXPECTATION = /^[-*+] /;
 const APPLY = "apply files";
 
-function readRepetition(row: string, line: number, findings: ProblemCollector): Repetition | undefined {
+function readRepetition(
+  row: string,
+  line: number,
+  workers: number,
+  findings: ProblemCollector,
+): Repetition | undefined {
   const { over, title } = REPETITION.exec(row)?.groups ?? {};
   if (over === undefined)
     return findings.add(line, "wrong-field", { field: "for each", takes: "worker, pair of workers" });
-  return over.toLowerCase() === "worker"
+  const least = over.toLowerCase() === "worker" ? 1 : 2;
+  // A test without a run would pass any files.
+  if (workers < least) return findings.add(line, "few-workers", { least });
+  return least === 1
     ? { over: "worker", title: title || "{worker}" }
     : { over: "pair", title: title || "{first}, {second}" };
 }
 
 function readExpectation(row: string, line: number, findings: ProblemCollector): readonly TestStep[] {
   return readChecks(row, line, findings).map((check) => {
-    const { when, left, text } = check.condition;
+    const { when, left, right, text } = check.condition;
     const readsLearner = left.kind === "read" && left.subjects[0] === "you";
     if (when.kind === "first" || when.kind === "then" || readsLearner)
       findings.add(line, "not-in-test", { text, word: readsLearner ? "you" : when.kind });
+    // The earlier output is not kept, so a command would be compared with itself.
+    else if (left.kind === "line" && right.kind === "before") findings.add(line, "earlier-output", { text });
     return { kind: "expectation", line, ...check };
   });
 }
 
-export function readTest({ text, line: first }: Part, findings: ProblemCollector): LabTest {
+/** @param workers the number of workers in the lab's cluster */
+export function readTest({ text, line: first }: Part, workers: number, findings: ProblemCollector): LabTest {
   const steps: TestStep[] = [];
   let repetition: Repetition | undefined;
   const firstRow = first + text.split("\n").findIndex((row) => row.trim() !== "");
@@ -37,7 +48,7 @@ export function readTest({ text, line: first }: Part, findings: ProblemCollector
     if (EXPECTATION.test(row)) steps.push(...readExpectation(row, line, findings));
     else if (words.toLowerCase() === APPLY) steps.push({ kind: "apply", line });
     else if (line === firstRow && /^for each /i.test(words))
-      repetition = readRepetition(words, line, findings);
+      repetition = readRepetition(words, line, workers, findings);
     else return false;
     return true;
   });

@@ -49,6 +49,8 @@ export interface Problems {
   readonly "no-test": object;
   readonly "no-expectation": object;
   readonly "second-apply": object;
+  readonly "few-workers": { readonly least: number };
+  readonly "earlier-output": { readonly text: string };
   readonly "not-in-test": { readonly text: string; readonly word: string };
   readonly "block-twice": { readonly block: string };
   readonly "misplaced-block": { readonly block: string; readonly belongsInTask: boolean };

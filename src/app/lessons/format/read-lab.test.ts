@@ -82,6 +82,7 @@ describe("readLab", () => {
     ["4 unknown-property", task("a", block("test", "- It runs `web.redy is 1`"))],
     ["4 not-in-test", task("a", block("test", "- It runs `first web.ready is 1`"))],
     ["4 not-in-test", task("a", block("test", "- You did it `you.typed has apply`"))],
+    ["4 earlier-output", task("a", block("test", "- It stays `kubectl get pods -o name is before`"))],
     ["4 wrong-field", task("a", block("test", "for each pod", EXPECTATION))],
     ["1 misplaced-block", TEST + task("a", TEST)],
     ["6 misplaced-block", task("a", TEST, block("setup", "users 5"))],
@@ -92,6 +93,13 @@ describe("readLab", () => {
     ["6 unknown-block", task("a", TEST, block("check", EXPECTATION))],
   ])("reports %s", (problem, body) => {
     expect(problemsOf(body)).toEqual([problem]);
+  });
+
+  it("refuses a repetition that has no run", () => {
+    const head = HEAD.replace("minutes: 5", "minutes: 5\ncluster: { workers: 1 }");
+    expect(readLab(head + task("a", block("test", "for each pair of workers", EXPECTATION)))).toMatchObject({
+      problems: [{ key: "few-workers", line: 11 }],
+    });
   });
 
   it("tells a lab from a lesson", () => {

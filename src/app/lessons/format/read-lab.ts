@@ -65,6 +65,7 @@ function readFiles(
 
 function readTask(
   { title, line, parts }: Section,
+  workers: number,
   takenIds: Set<string>,
   rows: readonly string[],
   findings: ProblemCollector,
@@ -74,7 +75,7 @@ function readTask(
   if (!ID.test(id)) findings.add(line, "task-id", { id });
   else if (takenIds.has(id)) findings.add(line, "task-id-twice", { id });
   takenIds.add(id);
-  const tests = partsOf(parts, "test").map((part) => readTest(part, findings));
+  const tests = partsOf(parts, "test").map((part) => readTest(part, workers, findings));
   if (tests.length === 0) findings.add(line, "no-test", {});
   return {
     ...{ id, title, tests },
@@ -124,7 +125,7 @@ export function readLab(file: string): LabParseResult {
     downloadNote: singlePart(opening, "download", findings).text.trim(),
     setup: readMoves(setup.text, setup.line, findings),
     starterFiles: readFiles(starters, ownRows, findings),
-    tasks: titled.map((section) => readTask(section, ids, ownRows, findings)),
+    tasks: titled.map((section) => readTask(section, cluster.workers, ids, ownRows, findings)),
   };
   const problems = findings.problems.toSorted((a, b) => a.line - b.line);
   return problems.length > 0
