@@ -157,6 +157,16 @@ it("keeps what was written between a deletion and its undo", async () => {
   expect(tab.names()).toEqual(["web", "web-2"]);
 });
 
+it("restores a lab's folder that has started again, and keeps the newer files beside it", async () => {
+  const tab = await openTab();
+  const undo = tab.deleteFolder(tab.createFolder("lab", filesNamed("mine.yaml"), "lab:a").id);
+  tab.createFolder("lab", filesNamed("starter.yaml"), "lab:a");
+  undo();
+  undo();
+  expect([tab.folder().id, Object.keys(tab.texts())]).toEqual(["lab:a", ["mine.yaml"]]);
+  expect(tab.names()).toEqual(["lab", "lab-2", "web"]);
+});
+
 it("adds a file under a free name, unless it is there", async () => {
   const tab = await openTab();
   const { id } = tab.createFolder("shop", filesNamed("a.yaml"));

@@ -1,5 +1,6 @@
 /** The user's folders of manifests. An action that refuses throws an error for the user, and changes nothing. */
 import { create } from "zustand";
+import { labIdOf } from "../../../../shared/contracts/assignment";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { compareText } from "../../../../shared/text/compare";
 import { normalizeNewlines } from "../../../../shared/text/newlines";
@@ -183,8 +184,17 @@ export function deleteFolder(id: string): () => void {
   const wasLast = sync.folders.size === 1;
   commit(id, undefined);
   const [replacement] = wasLast ? sync.folders : [];
+  let isRestored = false;
   return () => {
-    if (sync.folders.has(id)) return openFolder(id);
+    const now = sync.folders.get(id);
+    // A lab starts again with its starter files, under the same id.
+    if (now && (isRestored || labIdOf(id) === undefined)) return openFolder(id);
+    isRestored = true;
+    if (now) {
+      const freeName = safeFolderName(now.name, namesOf(sync.folders.values()));
+      sync.write(newFolderId(), folderRecord(freeName, now.files));
+      sync.write(id, undefined);
+    }
     if (replacement && sync.folders.get(replacement[0]) === replacement[1])
       sync.write(replacement[0], undefined);
     const folder = folderRecord(safeFolderName(name, namesOf(sync.folders.values())), files.map(fileRecord));
