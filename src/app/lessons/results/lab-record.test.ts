@@ -53,6 +53,10 @@ describe("a result file with labs", () => {
     expect(readResult(FORMAT_2.replace("web.yaml", name))).toEqual({ key: "damaged" }),
   );
 
+  it.each(["a,b", "a\\nb"])("is damaged with the lab %j, which would split a list of ids", (id) =>
+    expect(readResult(FORMAT_2.replace('"architecture"', `"${id}"`))).toEqual({ key: "damaged" }),
+  );
+
   it("is damaged if it is cut off in its header", () =>
     expect(readResult('{\n "format": 2,\n "ki')).toEqual({ key: "damaged" }));
 

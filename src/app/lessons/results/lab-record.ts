@@ -106,7 +106,7 @@ const isVerdict = (value: unknown): value is Verdict =>
   isRecord(value) && isLessonId(value["id"]) && typeof value["passed"] === "boolean";
 
 const hasIdentity = (value: unknown): value is Record<string, unknown> =>
-  isRecord(value) && ["id", "title", "version"].every((member) => isShortText(value[member]));
+  isRecord(value) && isLessonId(value["id"]) && isShortText(value["title"]) && isShortText(value["version"]);
 
 /** A name must stay inside its folder. */
 const isFile = (value: unknown): value is ManifestFile =>
