@@ -129,8 +129,12 @@ export function failureText(lab: Lab, run: RunResult): FailureText | undefined {
     case "expectation": {
       const test = testOf(lab, run);
       const step = test?.steps[failure.step];
+      // A value may be the whole output of a student's program.
+      const names = Object.entries(failure.names).map(
+        ([name, value]) => [name, quoted(String(value))] as const,
+      );
       return {
-        expectation: step?.kind === "expectation" ? withNames(step.text, run.names) : "",
+        expectation: step?.kind === "expectation" ? withNames(step.text, Object.fromEntries(names)) : "",
         observed: observedText(failure, test),
         cause: causeText(failure.cause),
       };

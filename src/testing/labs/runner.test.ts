@@ -90,6 +90,11 @@ describe("the timing of expectations", () => {
     expect(await messageFor(...rows)).toContain("The test got: 2");
   });
 
+  it("puts the value of a `let` into a label", async () => {
+    const rows = ["let count be cache.ready", "- More than {count} run `cache.ready more than {count}`"];
+    expect(await messageFor(...rows)).toContain("Not met: More than 1 run");
+  });
+
   it("compares the output yes as text", async () => {
     expect(await messageFor("- It may `kubectl auth can-i get pods is yes`")).toBe("");
   });
