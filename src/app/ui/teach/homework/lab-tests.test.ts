@@ -26,7 +26,7 @@ vi.mock("../../core/labs/worker-executor", () => ({
       await new Promise((resolve) => setTimeout(resolve));
       signal.throwIfAborted();
       if (text === "crash" && pool.isBroken) throw new Error("no worker");
-      const problem = { type: "internal", message: text } as const;
+      const problem = { type: "controller-code", place: { file: text, line: 1 } } as const;
       return { failure: /^right|^crash/.test(text) ? undefined : { kind: "submission", problem } };
     },
 }));
@@ -84,7 +84,8 @@ describe("a lab's table", () => {
     expect(table()).toMatchObject([
       { Name: "Ada", "Tasks passed": ALL, Remarks: "" },
       {
-        ...{ Name: "'=1+1", "Tasks passed": 0, [`Message: ${lab.tasks[0]?.title}`]: "'=cmd()." },
+        ...{ Name: "'=1+1", "Tasks passed": 0 },
+        [`Message: ${lab.tasks[0]?.title}`]: expect.stringMatching(/^'=cmd\(\)/),
         Remarks: expect.stringContaining("own verdict differs"),
       },
       {
