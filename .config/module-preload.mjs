@@ -6,7 +6,7 @@
 import path from "node:path";
 
 /** Chunks by name. */
-const OPENED_BY_ADDRESS = [
+const OPENED_BY_ADDRESS = new Set([
   "translations",
   "stage",
   "input-layers",
@@ -22,12 +22,12 @@ const OPENED_BY_ADDRESS = [
   "student-entry",
   "student-page",
   "application",
-];
+]);
 
 /** @type {import("vite").ResolveModulePreloadDependenciesFn} */
 export function resolveDependencies(file, dependencies, { hostId, hostType }) {
   /** @param {string} chunk @returns {string} */
   const nameOf = (chunk) => path.basename(chunk, ".js").replace(/-[\w-]{8}$/, "");
   const isInFirstLoad = hostType === "js" && nameOf(hostId) === "index";
-  return !isInFirstLoad || OPENED_BY_ADDRESS.includes(nameOf(file)) ? dependencies : [];
+  return !isInFirstLoad || OPENED_BY_ADDRESS.has(nameOf(file)) ? dependencies : [];
 }

@@ -3,7 +3,7 @@ import type { Scene } from "../../scene/model/scene";
 import type { Condition } from "../lessons/format/condition";
 import { holds, valueOf, type CheckContext, type Names } from "../lessons/judge/check-evaluator";
 import { SECOND } from "../lessons/judge/run-moves";
-import { causeOf, readsSubject } from "./cause";
+import { causeOf, problemsOf, readsSubject } from "./cause";
 import type { Failure } from "./results";
 import type { Instant, TestCluster } from "./test-cluster";
 
@@ -28,12 +28,19 @@ interface Violation extends Expectation {
   readonly isOverdue: boolean;
 }
 
+interface Conclusion {
+  readonly failure: Failure;
+  readonly instant: Instant;
+}
+
 export class Expectations {
   readonly #session: TestCluster;
   readonly #invariants: Expectation[] = [];
   #begin: Scene;
   #actedAt: number | undefined;
   #violation: Violation | undefined;
+  /** A request that could not be repeated. */
+  #unsent: Conclusion | undefined;
 
   constructor(session: TestCluster) {
     this.#session = session;
@@ -54,7 +61,7 @@ export class Expectations {
 
   /** @returns false once any expectation has failed */
   checkInvariants(): boolean {
-    return !this.#violation && this.#invariants.every((invariant) => this.#check(invariant));
+    return !this.#violation && !this.#unsent && this.#invariants.every((invariant) => this.#check(invariant));
   }
 
   /** Advances time as far as the expectation needs. */
@@ -69,6 +76,7 @@ export class Expectations {
     if (!this.#check(expectation) || !isLasting) return;
     if (when.kind === "for" && readsRequest)
       return this.#repeatRequest(
+        step,
         this.#session.now.time + when.seconds * SECOND,
         () => !this.#check(expectation),
       );
@@ -85,21 +93,29 @@ export class Expectations {
     // A command, such as a drain, may itself have outlasted the deadline.
     const isOverdue = session.now.time > deadline + DEADLINE_TOLERANCE;
     const isMet = (): boolean => holds(expectation.condition, this.#contextOf(expectation));
-    if (readsSubject(expectation.condition, "request")) this.#repeatRequest(deadline, isMet);
+    if (readsSubject(expectation.condition, "request"))
+      this.#repeatRequest(expectation.step, deadline, isMet);
     else session.advanceUntil(deadline - session.now.time, isMet);
     this.#check(expectation, isOverdue);
   }
 
   /** Sends the latest request again and again, until `isDone` or the time `end`. */
-  #repeatRequest(end: number, isDone: () => boolean): void {
+  #repeatRequest(step: number, end: number, isDone: () => boolean): void {
     const session = this.#session;
     const request = session.scene().lastTrace;
     if (request === undefined) return;
     while (!isDone() && session.now.time < end && this.checkInvariants()) {
       session.advance(Math.min(RETRY_INTERVAL, end - session.now.time));
-      // The client may be gone.
-      if (!session.cluster.apply({ type: "trace-request", from: request.from, url: request.url }).ok) break;
-      session.cluster.tracer.finishCommand();
+      const { from, url } = request;
+      const sent = session.cluster.apply({ type: "trace-request", from, url });
+      if (sent.ok) session.cluster.tracer.finishCommand();
+      else {
+        // The client is gone. Its last response must not stand for the rest of the time.
+        const move = `send a request from ${from} to ${url}`;
+        const failure = { index: 0, kind: "failed", move, said: sent.error } as const;
+        const cause = { problems: problemsOf(session.scene()) };
+        this.#unsent = { failure: { kind: "move", step, failure, cause }, instant: session.now };
+      }
     }
   }
 
@@ -124,8 +140,8 @@ export class Expectations {
   }
 
   /** The first failure, and its instant. Finding its cause may advance the cluster. */
-  conclude(): { readonly failure: Failure; readonly instant: Instant } | undefined {
-    if (this.#violation === undefined) return undefined;
+  conclude(): Conclusion | undefined {
+    if (this.#violation === undefined) return this.#unsent;
     const { step, condition, names, context, instant, elapsed, isOverdue } = this.#violation;
     const value = valueOf(condition.left, context);
     const observed = typeof value === "string" ? value.slice(0, MAX_OBSERVED_CHARS) : value;

@@ -95,6 +95,13 @@ describe("the timing of expectations", () => {
     expect(await messageFor(...rows)).toContain("Not met: More than 1 run");
   });
 
+  it("fails a `for` whose client disappears", async () => {
+    const rows = ["$ (sleep 5; kubectl delete pod client --force) &", CONNECT];
+    expect(await messageFor(...rows, "- It stays `for 30 s request.ok is yes`")).toContain(
+      "from default/client",
+    );
+  });
+
   it("compares the output yes as text", async () => {
     expect(await messageFor("- It may `kubectl auth can-i get pods is yes`")).toBe("");
   });

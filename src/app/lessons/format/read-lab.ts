@@ -5,7 +5,7 @@ import { readFields, readFrontMatter } from "./front-matter";
 import type { Lab, Task } from "./lab";
 import { readTest } from "./lab-test";
 import { hintsIn } from "./list";
-import { readMoves } from "./move";
+import { readMoves, type Move } from "./move";
 import { normalizeLessonFile, rowsOf } from "./normalize";
 import { readOutline, type Part, type Section } from "./outline";
 import { ProblemCollector, type Problem } from "./problem";
@@ -85,15 +85,28 @@ function readTask(
   };
 }
 
+/** As it is written, so that a version does not depend on the shape of the parser's types. */
+function moveText(move: Move): string {
+  if (move.kind === "typed") return `$ ${move.line}`;
+  if (move.kind === "wait") return `wait ${move.seconds} s`;
+  if (move.kind === "until") return `wait until ${move.condition.text}`;
+  if (move.kind === "done") return move.text;
+  const { name, value } = move;
+  const source = value.kind === "read" ? `${value.name}.${value.property}` : Object.values(value).join(" ");
+  return `let ${name} = ${source}`;
+}
+
 function versionOf({ cluster, setup, tasks }: Omit<Lab, "version">): string {
   const tested = tasks.map(({ id, tests }) => [
     id,
     tests.map(({ repetition, steps }) => [
       repetition?.over,
-      steps.map((step) => (step.kind === "move" ? step.move : step.kind === "apply" || step.condition.text)),
+      steps.map((step) =>
+        step.kind === "move" ? moveText(step.move) : step.kind === "apply" || step.condition.text,
+      ),
     ]),
   ]);
-  return twoHashes(JSON.stringify([cluster, setup, tested]))
+  return twoHashes(JSON.stringify([cluster, setup.map(moveText), tested]))
     .map(hex8)
     .join("");
 }

@@ -8,6 +8,7 @@
 import { CORE_PARTS, SIMULATION_PARTS, type LazyPart } from "../../../engine/lazy/load";
 import { SAMPLE_REQUESTS } from "../../../shared/kubernetes/sample-requests";
 import type { FolderChangesRequest } from "../protocol/folders";
+import type { LabTestRequest } from "../protocol/lab-test";
 import { isManifestRequest, type ManifestRequest } from "../protocol/manifests";
 import type {
   ClusterConfig,
@@ -25,6 +26,7 @@ const FOLDER_PARTS: Parts = ["manifests", ...SIMULATION_PARTS];
 export function requiredParts(request: PageRequest): Parts {
   try {
     if (request.t === "folder-changes") return FOLDER_PARTS;
+    if (request.t === "test-lab") return ["sessions", "checklist", ...FOLDER_PARTS];
     return isManifestRequest(request)
       ? ["manifests", ...CORE_PARTS, "descriptions"]
       : partsOfRequest(request);
@@ -35,7 +37,9 @@ export function requiredParts(request: PageRequest): Parts {
 }
 
 /** The switch is exhaustive, so a new request type does not compile until it is classified. */
-function partsOfRequest(request: Exclude<PageRequest, ManifestRequest | FolderChangesRequest>): Parts {
+function partsOfRequest(
+  request: Exclude<PageRequest, ManifestRequest | FolderChangesRequest | LabTestRequest>,
+): Parts {
   if (request.t === "inspect") return ["inspector"];
   if (request.t === "shell") return request.folders ? FOLDER_PARTS : partsOfLine(request.line);
   switch (request.t) {
@@ -63,8 +67,6 @@ function partsOfRequest(request: Exclude<PageRequest, ManifestRequest | FolderCh
       return ["sessions", "scenarios", "checklist", ...SIMULATION_PARTS];
     case "test-controller":
       return ["controller-tests", ...SIMULATION_PARTS];
-    case "test-lab":
-      return ["sessions", "checklist", ...FOLDER_PARTS];
     case "request":
       return isEagerApiRequest(request.request) ? [] : SIMULATION_PARTS;
     case "command":

@@ -76,7 +76,10 @@ export const watchRun = (
     if (session === undefined) throw new Error(labMessages().notWatchable);
     const restore = useWatchedRun.getState()?.restore ?? (await suspendOwnCluster());
     // The test ran no controller's code, and the files may be another person's.
-    await openSession(session, "external");
+    await openSession(session, "external").catch(async (error: unknown) => {
+      await restore();
+      throw error;
+    });
     excludeFromAutosave();
     useWatchedRun.setState({ ...options, lab, run, restore }, true);
     openLayer({ name: "test-run" });
