@@ -37,6 +37,8 @@ const SYNC_INTERVAL = 3333 * MS;
 /** nginx's configuration: servers, and the endpoints of each Service port that they reference. */
 export interface Configuration {
   readonly servers: readonly Server[];
+  /** Replaces `servers` on the ports that serve only some of the Ingresses. */
+  readonly serversByPort: ReadonlyMap<number, readonly Server[]>;
   /** The servers as the Ingresses declare them, if the controller has ignored a rule. Only traces read them. */
   readonly declared: readonly Server[] | undefined;
   /** Addresses by `upstreamName`. */
@@ -75,6 +77,8 @@ export interface ControllerOptions extends ClassOptions {
     readonly more: () => readonly Ingress[];
     /** Removes the rules that the product ignores. Returns the same object if there are none. */
     readonly filter?: (ingress: Ingress, backends: Backends, isAdded: boolean) => Ingress;
+    /** Selects the Ingresses of each port. By default, a port serves all. */
+    readonly ports?: ReadonlyMap<number, (ingress: Ingress) => boolean>;
   };
 }
 
@@ -190,9 +194,10 @@ export class Controller {
     const kept = all.map((one, i) => other?.filter?.(one, this.#backends, i >= own.length) ?? one);
     const servers = serversOf(kept, this.#fallback());
     const declared = kept.every((one, i) => one === all[i]) ? undefined : serversOf(all);
+    const serversByPort = this.#serversByPort(kept);
     const upstreams = new Map<string, readonly string[]>();
     const complaints = new Map<string, string>();
-    for (const backend of servers.flatMap(backendsOf)) {
+    for (const backend of [servers, ...serversByPort.values()].flat().flatMap(backendsOf)) {
       const name = upstreamName(backend);
       if (!upstreams.has(name)) upstreams.set(name, this.#addresses(backend, complaints));
     }
@@ -207,7 +212,23 @@ export class Controller {
       this.#options.reloaded?.(servers);
     }
     const [toPods, toClients] = [this.#headers("proxy-set-headers"), this.#headers("add-headers")];
-    this.configuration = { servers, declared, upstreams, certificates, passwords, toPods, toClients };
+    this.configuration = {
+      servers,
+      serversByPort,
+      declared,
+      upstreams,
+      certificates,
+      passwords,
+      toPods,
+      toClients,
+    };
+  }
+
+  #serversByPort(ingresses: readonly Ingress[]): Configuration["serversByPort"] {
+    const found = new Map<number, readonly Server[]>();
+    for (const [port, serves] of this.#options.other?.ports ?? [])
+      if (!ingresses.every(serves)) found.set(port, serversOf(ingresses.filter(serves), this.#fallback()));
+    return found;
   }
 
   #fallback(): Backend | undefined {

@@ -6,7 +6,7 @@ import { longHash } from "../kit/shared";
 import { choose, locationFor, serverFor, type RoutingDecision } from "./routing";
 import { upstreamName, type Configuration, type Controller } from "./controller";
 import { AccessControl } from "./access-control";
-import { ANY_HOST, type Backend } from "./servers";
+import { ANY_HOST, type Backend, type Server } from "./servers";
 
 /** `proxy_next_upstream_tries`, `proxy_connect_timeout`. */
 const TRIES = 3;
@@ -53,7 +53,12 @@ export class IngressProxy {
     this.#trace(asked);
     if (configuration === undefined) return this.#look.error(404);
     const scheme = this.#look.secure.includes(asked.port) ? "https" : "http";
-    const choice = choose(configuration.servers, asked, scheme, this.#call.process.kernel.rng("canaries"));
+    const choice = choose(
+      this.#serversOn(asked.port),
+      asked,
+      scheme,
+      this.#call.process.kernel.rng("canaries"),
+    );
     this.choices.set(asked, choice);
     switch (choice.kind) {
       case "nobody":
@@ -67,12 +72,17 @@ export class IngressProxy {
     }
   }
 
+  #serversOn(port: number): readonly Server[] {
+    const { serversByPort, servers = [] } = this.#controller.configuration ?? {};
+    return serversByPort?.get(port) ?? servers;
+  }
+
   /** Reports the matching rule of a traced request, and its backend once that is chosen. */
-  #trace({ headers, path }: ProgramRequest, backend?: Backend, endpointCount?: number): void {
+  #trace({ headers, path, port }: ProgramRequest, backend?: Backend, endpointCount?: number): void {
     const { span } = this.#call.process.kernel;
     if (span === undefined) return;
-    const { servers = [], declared = [] } = this.#controller.configuration ?? {};
-    const server = serverFor(servers, headers["host"] ?? "");
+    const { declared = [] } = this.#controller.configuration ?? {};
+    const server = serverFor(this.#serversOn(port), headers["host"] ?? "");
     const location = server && locationFor(server, path);
     const rule = location?.backend !== undefined && location.ingress !== "" ? location : undefined;
     const declaredServer = serverFor(declared, headers["host"] ?? "");

@@ -56,9 +56,8 @@ export function externalNameRules({ process, words }: Call): ExternalNameRules {
       const paths = rule.http?.paths.filter(({ backend }) => !refused.has(backend)) ?? [];
       return paths.length === 0 ? [] : [{ ...rule, http: { paths } }];
     });
-    // A default backend must not start to serve every host because its Ingress has lost all rules.
-    const keepsDefault = defaultBackend && !refused.has(defaultBackend) && kept.length > 0;
-    return { ...ingress, spec: { ...rest, rules: kept, ...(keepsDefault && { defaultBackend }) } };
+    // Only an Ingress without rules has a default backend here, so that was the refused one.
+    return { ...ingress, spec: { ...rest, rules: kept } };
   };
   return { externalNames: ofIngresses, filter };
 }

@@ -74,6 +74,27 @@ export const read = (ingress: Ingress): Ingress => ({
   metadata: { ...ingress.metadata, annotations: { "nginx.ingress.kubernetes.io/ssl-redirect": "false" } },
 });
 
+const ROUTER = "traefik.ingress.kubernetes.io/router.";
+
+/** Keeps the router's annotations. Traefik uses a default backend only if its Ingress has no rules. */
+function readWithRouter(ingress: Ingress): Ingress {
+  const { metadata, spec } = read(ingress);
+  const own = Object.entries(ingress.metadata.annotations ?? {}).filter(([key]) => key.startsWith(ROUTER));
+  const { defaultBackend: _, ...withoutDefault } = spec;
+  return {
+    ...ingress,
+    metadata: { ...metadata, annotations: { ...metadata.annotations, ...Object.fromEntries(own) } },
+    spec: spec.rules?.length ? withoutDefault : spec,
+  };
+}
+
+/** An Ingress may name its entry points. With `router.tls`, it matches no plain request. */
+function isServedAt(entryPoint: string, { metadata: { annotations } }: Ingress): boolean {
+  const names = annotations?.[`${ROUTER}entrypoints`]?.toLowerCase().split(",");
+  if (annotations?.[`${ROUTER}tls`] === "true" && entryPoint !== "websecure") return false;
+  return names?.some((name) => name.trim() === entryPoint) ?? true;
+}
+
 /** Publishes a Service's address in the status of the Ingresses that Traefik serves. */
 export function* publish(
   client: RestClient,
@@ -100,6 +121,7 @@ const traefik: Executable = function* (call) {
     const touch = (): void => controller?.touch();
     routes.addHandler({ onAdd: touch, onUpdate: touch, onDelete: touch });
     const { externalNames, filter } = externalNameRules(call);
+    const ports = new Map([...points].map(([name, port]) => [port, (one: Ingress) => isServedAt(name, one)]));
     controller = new Controller(client, {
       namespace,
       pod,
@@ -109,7 +131,7 @@ const traefik: Executable = function* (call) {
       takesOthers: true,
       watchNamespace: undefined,
       externalNames,
-      other: { read, more: () => routes.list().map(ingressOf), filter },
+      other: { read: readWithRouter, more: () => routes.list().map(ingressOf), filter, ports },
     });
     proxy = new IngressProxy(call, controller, {
       certificate: selfSigned([["CN", "TRAEFIK DEFAULT CERT"]], [], uid),

@@ -36,6 +36,17 @@ EOF`);
   expect(ask("kubectl get ingress one -o jsonpath='{.status.loadBalancer.ingress[0].ip}'")).toBe(
     ask("echo -n $IP"),
   );
+
+  const router = "--annotation traefik.ingress.kubernetes.io/router";
+  ask(`kubectl create ingress a --rule='both.example.com/*=one:80' ${router}.entrypoints=websecure`);
+  ask(`kubectl create ingress b --rule='both.example.com/*=two:80' ${router}.entrypoints=web`);
+  ask(`kubectl create ingress c --rule='tls.example.com/*=one:80' ${router}.tls=true`);
+  ask("kubectl create ingress d --rule='rest.example.com/api*=one:80' --default-backend=two:80; sleep 10");
+  const getSecurely = (host: string): string =>
+    ask(`curl -sk -m 3 -H 'Host: ${host}.example.com' https://$IP/`);
+  expect([get("both"), getSecurely("both")]).toEqual(["two\n", "one\n"]);
+  expect([get("tls"), getSecurely("tls")]).toEqual(["404 page not found\n", "one\n"]);
+  expect([get("rest", "/api"), get("rest")]).toEqual(["one\n", "404 page not found\n"]);
 });
 
 const ALIASES = `kubectl apply -f - <<'EOF'
