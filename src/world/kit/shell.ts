@@ -10,7 +10,7 @@ export { dateText, unixTime } from "../../machine/userland/text/dates";
 export { CONNECT_TIMEOUT, dialTcp, ECHO_PORT } from "../../machine/userland/network/dial";
 export { diskFiles } from "../../machine/userland/filesystem/disk-files";
 export { download } from "../../machine/userland/network/download";
-export { FileError, nameOf, type Files, type Folders } from "../../machine/userland/filesystem/files";
+export { FileError, mayDo, nameOf, type Files, type Folders } from "../../machine/userland/filesystem/files";
 export { credentials, fetchUrl, parseUrl, type HttpFailure } from "../../machine/userland/network/http";
 export type { ProgramIo } from "../../machine/userland/io";
 export { filled } from "../../machine/userland/shell/pipe";

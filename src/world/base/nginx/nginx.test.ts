@@ -26,6 +26,8 @@ it("serves the welcome page and only files under the document root", () => {
   expect(web.get("/empty/")).toMatch(/^403/);
   expect(web.get("/empty")).toMatch(/^301/);
   expect(web.log).toContain('"GET /a.txt HTTP/1.1" 200 6');
+  web.exec("chmod", "600", "/usr/share/nginx/html/a.txt");
+  expect(web.get("/a.txt")).toMatch(/^403/);
   web.stop();
   expect(web.exitCode).toBe(0);
 });

@@ -16,12 +16,12 @@ import {
   certificateFile,
   portsOf,
   refusesOldTls,
+  WORKERS,
   type Site,
 } from "./routes";
 
 const CONFIGURATION = "/etc/nginx/nginx.conf";
 const PID_FILE = "/run/nginx.pid";
-const WORKERS = 101;
 /** errno values by message. */
 const ERRORS: Readonly<Record<string, number>> = {
   "Operation not permitted": 1,
@@ -66,7 +66,9 @@ function* load(call: Call, path: string): Task<Site> {
   const stays = top.some(({ name, args }) => name === "daemon" && args[0] === "off");
   const hasQuic = servers.some(({ block = [] }) => block.some(({ args }) => args.includes("quic")));
   const onlyTcp = !hasQuic && !top.some(({ name }) => name === "stream");
-  const site = { servers, http, upstreams, version, errorLog, pidFile, stays, onlyTcp, turn: 0 };
+  const [user = "nginx"] = top.find(({ name }) => name === "user")?.args ?? [];
+  const dropsRoot = call.context.user.uid === 0 && user === "nginx";
+  const site = { servers, http, upstreams, version, errorLog, pidFile, stays, onlyTcp, dropsRoot, turn: 0 };
   for (const port of servers.flatMap(portsOf)) {
     const file = certificateFile(site, port);
     if (file !== undefined && !call.files.isFile(resolvePath("/etc/nginx", file)))

@@ -3,10 +3,15 @@ import { boundIps, LOCALHOST } from "../../kit/kernel";
 import { HTML, reasonOf, withServerHeaders } from "../../kit/responses";
 import type { ProgramResponse, ProgramRequest, Call } from "../../kit/runtime";
 import { baseName, compileExpression, ExpressionError } from "../../kit/shared";
+import { mayDo } from "../../kit/shell";
 import { findPage, SCRIPT_HEADER } from "../../kit/site";
 import { slotOf } from "./cache";
 import type { Directive } from "./conf";
 import { ACCESS_LOG } from "./logs";
+
+/** The ID of the user and the group `nginx`. */
+export const WORKERS = 101;
+const READ = 4;
 
 /** A loaded configuration. */
 export interface Site {
@@ -21,6 +26,8 @@ export interface Site {
   readonly stays: boolean;
   /** True if neither `stream` nor QUIC is configured. Both can use UDP. */
   readonly onlyTcp: boolean;
+  /** True if root has started nginx, and its workers run as the user `nginx`. */
+  readonly dropsRoot: boolean;
   /** Round-robin counter for proxied requests. */
   turn: number;
 }
@@ -184,6 +191,11 @@ function locationOf(block: readonly Directive[], path: string): Directive | unde
   return (found?.block && locationOf(found.block, path)) ?? found;
 }
 
+function mayWorkersRead({ dropsRoot }: Site, { files }: Call, path: string): boolean {
+  const stat = dropsRoot ? files.stat(path) : undefined;
+  return stat === undefined || mayDo({ uid: WORKERS, gid: WORKERS, groups: [] }, stat, READ);
+}
+
 function within(
   site: Site,
   request: Request,
@@ -210,6 +222,7 @@ function within(
       case "page": {
         const program = scripted(site, request, path.endsWith("/") ? path + baseName(found.path) : path);
         if (program !== undefined) return program;
+        if (!mayWorkersRead(site, call, found.path)) return errorPage(403, site.version);
         const type = found.type ?? argsOf(chain, "default_type")?.[0] ?? "text/plain";
         // Bodies are never compressed, and a real browser would trust the header, so only HEAD responses claim gzip.
         const isPacked =
