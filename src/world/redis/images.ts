@@ -14,7 +14,7 @@ import {
   type Executable,
   type Serving,
 } from "../kit/runtime";
-import { textIn } from "../kit/shared";
+import { percentDecode, textIn } from "../kit/shared";
 import { fetchUrl } from "../kit/shell";
 import { leaderOf, READS, run, WRITES, type Reply, type Store } from "./commands";
 import { isTexts, Persistence, valuesIn } from "./persistence";
@@ -23,6 +23,9 @@ import { readSettings, settingOf, splitArguments } from "./settings";
 const PORT = 6379;
 /** The pseudo-method for commands, because Redis does not use HTTP. */
 const METHOD = "REDIS";
+const DENIED =
+  "DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the " +
+  "default user. In this mode connections are only accepted from the loopback interface.";
 
 /** Builds the upstream request for a Redis command. */
 export const command = (host: string, words: readonly string[], password = "") => ({
@@ -77,7 +80,10 @@ function* server(call: Call): Task<number> {
     const words = method === METHOD ? wordsOf((request as { readonly body: unknown }).body) : undefined;
     if (words === undefined) return NO_HTTP;
     const said = (reply: Reply): ProgramResponse => plain(JSON.stringify(reply));
+    // The official image turns protected mode off by default.
+    const isProtected = settings.get("protected-mode")?.toLowerCase() === "yes";
     const needed = settingOf(settings, "requirepass");
+    if (needed === "" && isProtected && !asked.ip.startsWith("127.")) return said({ error: DENIED });
     const name = words[0]?.toLowerCase() ?? "";
     if (needed !== "" && name !== "auth" && asked.headers.authorization !== needed)
       return said({ error: "NOAUTH Authentication required." });
@@ -216,7 +222,16 @@ function printed(reply: Reply, tty: boolean): string {
   return error === undefined ? (status ?? "") : `${tty ? "(error) " : ""}${error}`;
 }
 
-const VALUE_OPTIONS = new Set(["-h", "-p", "-a", "--pass", "--user", "-n"]);
+const VALUE_OPTIONS = new Set(["-h", "-p", "-a", "--pass", "--user", "-n", "-t", "-u"]);
+const URI = /^redis:\/\/(?:(?:([^:@]*):)?([^@]*)@)?([^:/]+)?(?::(\d+))?/;
+
+/** The options that `-u redis://USER:PASSWORD@HOST:PORT` stands for. */
+function optionsOfUri(uri: string): readonly (readonly [string, string])[] {
+  const parts = URI.exec(uri)?.slice(1) ?? [];
+  return ["--user", "-a", "-h", "-p"].flatMap((name, i) =>
+    parts[i] ? [[name, percentDecode(parts[i])] as const] : [],
+  );
+}
 
 /** Splits the client's arguments into options and the command. */
 function optionsOf(words: readonly string[]): { options: Map<string, string>; rest: readonly string[] } {
@@ -225,6 +240,7 @@ function optionsOf(words: readonly string[]): { options: Map<string, string>; re
   for (; words[at]?.startsWith("-") === true; at++) {
     const name = words[at] ?? "";
     options.set(name, VALUE_OPTIONS.has(name) ? (words[++at] ?? "") : "");
+    if (name === "-u") for (const [part, value] of optionsOfUri(words[at] ?? "")) options.set(part, value);
   }
   return { options, rest: words.slice(at) };
 }

@@ -19,6 +19,16 @@ function keyAfter(line: string, commands = "", seconds = 0): string {
   return cli(machine.run("redis:7", config), "get", "a");
 }
 
+it("accepts only local clients in protected mode, until it has a password", () => {
+  const redis = start("exec redis-server --protected-mode yes");
+  const remotely = (login: string): string =>
+    redis.exec("sh", "-c", `redis-cli --no-auth-warning -t 1 -u redis://${login}$(hostname -i):6379 ping`)
+      .output;
+  expect(remotely("")).toMatch(/^DENIED/);
+  expect(cli(redis, "config", "set", "requirepass", "a@b")).toBe("OK");
+  expect(remotely("default:a%40b@")).toBe("PONG");
+});
+
 describe("persistence", () => {
   it.each([
     ["", "", "kept"],
