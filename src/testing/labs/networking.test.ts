@@ -204,6 +204,22 @@ const routing: TaskCases = {
         object(NETWORKING, "Ingress", "rest", { spec: { defaultBackend: backend("web") } }),
       "without the host name does not reach web",
     ],
+    "a default backend beside the rule for api": [
+      ROUTED + ingress("shop", SHOP, [path("/api", "api")], { defaultBackend: backend("web") }),
+      "No Ingress rule matches shop.example/",
+    ],
+    "only the entry point for HTTPS": [
+      ROUTED +
+        ingress("shop", SHOP, PATHS).replace(
+          "metadata:",
+          "metadata:\n  annotations: { traefik.ingress.kubernetes.io/router.entrypoints: websecure }",
+        ),
+      "status 404",
+    ],
+    "www as well": [
+      ROUTED + ingress("shop", SHOP, PATHS) + ingress("www", `www.${SHOP}`, PATHS),
+      "www.shop.example does not reach web",
+    ],
     "a wildcard host": [ROUTED + ingress("shop", "*.example", PATHS), /blog\.example|no address for/],
     "the class nginx": [
       ROUTED + ingress("shop", SHOP, PATHS, { ingressClassName: "nginx" }),
@@ -269,6 +285,7 @@ const isolate: TaskCases = {
       "with unknown labels",
     ],
     "Traefik as well": [intoDb(FROM_API, inNamespace("edge")), "Traefik"],
+    "kube-system as well": [intoDb(FROM_API, inNamespace("kube-system")), "pods in kube-system"],
     "addresses outside the cluster": [
       intoDb(FROM_API, { ipBlock: { cidr: "0.0.0.0/0", except: ["10.244.0.0/16"] } }),
       "from outside the cluster",
