@@ -124,6 +124,10 @@ describeLab(lab, {
       "a sidecar that copies the page": site(
         copying(`while true; do cat /in/index.html > ${HTML}/index.html; sleep 5; done`, "containers"),
       ),
+      "a bare pod": file(PAGE, service("web", 80), {
+        ...object("Pod", "site", { spec: nginx(mount(HTML)) }),
+        metadata: { name: "site", labels: { run: "web" } },
+      }),
       "binary data": site(
         nginx(mount(HTML)),
         object("ConfigMap", "page", { binaryData: { "index.html": "SGVsbG8K" } }),
@@ -137,7 +141,10 @@ describeLab(lab, {
         /has the key index.html.*index.htm/,
       ],
       "a misspelled ConfigMap": [site(nginx(mount(HTML), volume({ configMap: { name: "pgae" } }))), "pgae"],
-      "a copy by an init container": [site(copying(`cp /in/index.html ${HTML}`, "initContainers")), "a copy"],
+      "a copy by an init container": [
+        site(copying(`cp /in/index.html ${HTML}`, "initContainers")),
+        /a copy.*It's "\$mine" \{id\}/,
+      ],
       "another server": [
         site(nginx({ image: "busybox:1.36", command: ["httpd", "-f", "-h", HTML], ...mount(HTML) })),
         "comes from nginx:1.27",
@@ -152,12 +159,25 @@ describeLab(lab, {
         ),
         "No container restarts",
       ],
+      "a file that only root may read": [
+        site(nginx(mount(HTML), volume({ configMap: { name: "page", defaultMode: 0o400 } }))),
+        "403",
+      ],
       "an immutable ConfigMap": [site(nginx(mount(HTML)), { ...PAGE, immutable: true }), "immutable"],
     },
   },
   password: {
     right: {
       "spaces, quotes and dollar signs": db(redis(GUARDED), secret(ODD_PASSWORD)),
+      "a probe with a URI and a timeout": db(
+        redis({
+          ...GUARDED,
+          readinessProbe: {
+            exec: shell("redis-cli -t 1 -u redis://default:$PW@localhost:6379 ping | grep PONG"),
+          },
+        }),
+        secret(PASSWORD),
+      ),
       "a final line break": db(redis(GUARDED), secret(`${PASSWORD}\n`)),
       "a shell that reads a file, and other keys": db(
         redis(
@@ -335,6 +355,19 @@ describeLab(lab, {
       ],
       "one replica": [file(HEADLESS, cache(redis(DATA), { ...TEMPLATES, replicas: 1 })), "Two of its pods"],
       "a password": [file(HEADLESS, secret(PASSWORD), cache(redis({ ...DATA, ...GUARDED }))), "NOAUTH"],
+      "protected mode, which a local probe does not notice": [
+        file(
+          HEADLESS,
+          cache(
+            redis({
+              ...DATA,
+              args: ["--protected-mode", "yes"],
+              readinessProbe: { exec: shell("redis-cli ping | grep PONG") },
+            }),
+          ),
+        ),
+        "DENIED Redis is running in protected mode",
+      ],
       "one claim for both": [
         file(
           HEADLESS,
