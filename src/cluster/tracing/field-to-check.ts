@@ -4,10 +4,18 @@ import type {
   FieldToCheck,
   IngressHop,
   PodHop,
+  RouteHop,
   ServiceHop,
   TraceHop,
 } from "../../shared/contracts/request-trace";
-import { controllerOf, isPodActive, joinKey, objectKey, splitKey } from "../../kubernetes/api/objects/meta";
+import {
+  controllerOf,
+  isPodActive,
+  isPodReady,
+  joinKey,
+  objectKey,
+  splitKey,
+} from "../../kubernetes/api/objects/meta";
 import type { Container, EndpointSlice, Ingress, Pod, Service } from "../../kubernetes/api/types";
 import { LOCALHOST } from "../../machine/kernel/bind-address";
 import { bindAddressField, containerField, podField } from "../diagnosis/fields";
@@ -43,6 +51,7 @@ export function fieldToCheck(objects: Recorded, hop: TraceHop, earlier: readonly
     case "pod":
       return checkPod(objects, hop, earlier);
     case "route":
+      return checkRoute(objects, hop, earlier);
     case "tunnel":
       return undefined;
   }
@@ -86,6 +95,17 @@ function checkService(objects: Recorded, { cause, service, stale, via, port }: S
   if (cause === "no-rule") return fieldOf("Service", service, "spec.ports");
   if (cause === "unreachable") return fieldOf("Service", service, "spec.loadBalancerSourceRanges");
   return fieldOf("Service", service, `spec.${via === "clusterIP" ? "internal" : "external"}TrafficPolicy`);
+}
+
+/** Such a Service keeps a failed node's pods as endpoints even after Kubernetes has marked them as not ready. */
+function checkRoute(objects: Recorded, { to, depth }: RouteHop, earlier: readonly TraceHop[]): Check {
+  const sender = earlier.findLast((hop): hop is ServiceHop => hop.kind === "service" && hop.depth === depth);
+  const service = objects.services.get(sender?.service ?? "");
+  if (to === undefined || !service?.spec.publishNotReadyAddresses) return undefined;
+  const isKept = (pod: Pod): boolean => pod.spec.nodeName === to && !isPodReady(pod);
+  return selectedPods(service, objects.pods.values()).some(isKept)
+    ? fieldOf("Service", objectKey(service), "spec.publishNotReadyAddresses")
+    : undefined;
 }
 
 function checkIngress(objects: Recorded, hop: IngressHop): Check {
