@@ -141,6 +141,16 @@ describeLab(await loadLab("architecture"), {
         file(workload({ pod: { initContainers: [busybox("wait", "sleep 70")] } })),
         "No new pod of web is ready",
       ],
+      "a liveness probe on a path that nginx lacks": [
+        file(
+          workload({
+            container: {
+              livenessProbe: { httpGet: { path: "/healthz", port: 80 }, initialDelaySeconds: 30 },
+            },
+          }),
+        ),
+        "A pod stays ready",
+      ],
       "a policy that admits nobody": [file(workload(), DENY_INGRESS), "NetworkPolicy"],
     },
   },
@@ -254,7 +264,7 @@ describeLab(await loadLab("architecture"), {
       ],
       "a Service that keeps unready pods": [
         file(workload({ spec: { replicas: 3 } }), balancer({ publishNotReadyAddresses: true })),
-        "worker-1 loses power",
+        /worker-1 loses power.*spec.publishNotReadyAddresses/,
       ],
       "spare pods that the Service does not select": [
         file(
