@@ -21,6 +21,8 @@ import type {
 type Parts = readonly LazyPart[];
 type Branches = readonly { readonly entries: readonly HistoryEntry[] }[];
 
+type RequestWithFiles = ManifestRequest | FolderChangesRequest | LabTestRequest;
+
 const FOLDER_PARTS: Parts = ["manifests", ...SIMULATION_PARTS];
 
 export function requiredParts(request: PageRequest): Parts {
@@ -37,9 +39,7 @@ export function requiredParts(request: PageRequest): Parts {
 }
 
 /** The switch is exhaustive, so a new request type does not compile until it is classified. */
-function partsOfRequest(
-  request: Exclude<PageRequest, ManifestRequest | FolderChangesRequest | LabTestRequest>,
-): Parts {
+function partsOfRequest(request: Exclude<PageRequest, RequestWithFiles>): Parts {
   if (request.t === "inspect") return ["inspector"];
   if (request.t === "shell") return request.folders ? FOLDER_PARTS : partsOfLine(request.line);
   switch (request.t) {
