@@ -34,6 +34,8 @@ export const labs: LabMessages = {
   changed: "Deine Dateien haben sich geändert.",
   cannotTest: (reason) => `Die Tests konnten nicht laufen: ${reason}`,
   rejected: "Keine Aufgabe ließ sich testen",
+  finished: "Alle Aufgaben sind bestanden. „Anwenden“ startet deine Dateien in deinem eigenen Cluster.",
+  toNextLab: (number) => `Weiter zu Lab ${number}`,
   toLine: "Zur Zeile",
   expected: "Erwartet:",
   observed: "Beobachtet:",

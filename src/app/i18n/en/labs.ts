@@ -32,6 +32,8 @@ export const labs = {
   changed: "Your files have changed since the test.",
   cannotTest: (reason: string) => `The tests could not run: ${reason}`,
   rejected: "No task could be tested",
+  finished: "Every task passes. Apply runs your files on your own cluster.",
+  toNextLab: (number: number) => `Go on to lab ${number}`,
   toLine: "Go to the line",
   expected: "Expected:",
   observed: "Observed:",

@@ -17,7 +17,7 @@ import { LinkItem } from "./link-item";
 import { prepareCluster, useLabCluster } from "./lab-cluster";
 import { LabFooter, Summary } from "./lab-footer";
 import { LabChoice } from "./lab-list";
-import { ClusterNotice, FolderNotice, Rejection } from "./lab-notices";
+import { ClusterNotice, Finished, FolderNotice, Rejection } from "./lab-notices";
 import { openTaskOf, showIntroduction, useLab } from "./lab-store";
 import { LabText } from "./lab-text";
 import { TaskItem } from "./task-item";
@@ -114,6 +114,7 @@ function OpenLab({ loaded }: { readonly loaded: LoadedLab }): ReactNode {
         <ClusterNotice loaded={loaded} />
         <FolderNotice loaded={loaded} folder={folder} />
         <Rejection lab={lab} files={files} />
+        <Finished loaded={loaded} files={files} />
       </div>
       <LabFooter loaded={loaded} files={files} />
     </>
