@@ -87,7 +87,17 @@ describe("in any reachable state", () => {
 
   it("closes only the top layer on each Esc, then the selection, then the dock", () =>
     forAllStates((start) => {
-      const staying = new Set(["controller", "files", "lesson", "moment", "list", "terminal", "dock"]);
+      const staying = new Set([
+        "controller",
+        "files",
+        "lesson",
+        "lab",
+        "test-run",
+        "moment",
+        "list",
+        "terminal",
+        "dock",
+      ]);
       let state = start;
       for (const top of names(start)
         .filter((name) => !staying.has(name))
