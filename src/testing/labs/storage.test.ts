@@ -296,7 +296,7 @@ describeLab(lab, {
       "an emptyDir": [db(redis(DATA, volume({ emptyDir: {} }))), /on a persistent volume.*\(nil\)/],
       "the wrong directory": [
         db(redis(mount("/var/lib/redis"), ofClaim()), claim()),
-        /finds the key.*\(nil\)/,
+        /finds the record.*\(nil\)/,
       ],
       "no snapshots": [
         db(redis({ ...DATA, args: ["--save", ""] }, ofClaim()), claim()),
@@ -412,8 +412,8 @@ describeLab(lab, {
         ),
         '"list configmaps" in the whole cluster',
       ],
-      "a singular resource": [reader({ ...LIST, resources: ["configmap"] }), '"list configmap"'],
-      "the version as a group": [reader({ ...LIST, apiGroups: ["v1"] }), '"list configmaps.v1"'],
+      "a singular resource": [reader({ ...LIST, resources: ["configmap"] }), "the resource configmaps"],
+      "the version as a group": [reader({ ...LIST, apiGroups: ["v1"] }), 'the API group ""'],
       "no binding": [file(ACCOUNT, role("Role", "mine", LIST)), "A binding gives reader"],
       "one name": [reader({ ...LIST, resourceNames: ["page"] }), "A binding gives reader"],
       "no account": [file(role("Role", "mine", LIST), binding("RoleBinding", "Role", "mine")), 'no "reader"'],
@@ -437,7 +437,11 @@ describeLab(lab, {
         'The ClusterRoleBinding metrics also allows "get /metrics".',
       ],
       "a billion rights": [
-        reader({ apiGroups: many("g"), resources: many("r"), verbs: many("v") }),
+        reader({
+          apiGroups: [...many("g"), ""],
+          resources: [...many("r"), "configmaps"],
+          verbs: [...many("v"), "list"],
+        }),
         '"v0 r0.g0"',
       ],
     },

@@ -89,7 +89,7 @@ describeLab(await loadLab("workloads"), {
       "no resources": [api({}), "A container requests no CPU"],
       "64M for 64Mi": [
         api({ resources: { requests: { ...REQUESTS, memory: "64M" }, limits: LIMITS } }),
-        "A container requests 64M of memory",
+        "A container requests 64M of memory. 64M is less than 64Mi.",
       ],
       "100 CPUs": [api({ resources: { requests: { ...REQUESTS, cpu: 100 }, limits: LIMITS } }), /cpu/i],
       "a high limit": [

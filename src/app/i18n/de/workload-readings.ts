@@ -21,12 +21,16 @@ export const workloadReadings: WorkloadReadings = {
     `${isScaled ? "Ein" : "Kein"} HorizontalPodAutoscaler hat ${name} als scaleTargetRef.`,
   cpuRequest: (_, amount) => `Ein Container fordert ${Number(amount) === 0 ? "keine" : amount} CPU an.`,
   memoryRequest: (_, amount) =>
-    `Ein Container fordert ${Number(amount) === 0 ? "keinen" : amount} Speicher an.`,
+    `Ein Container fordert ${Number(amount) === 0 ? "keinen" : amount} Speicher an.` +
+    (/\d[MG]$/.test(String(amount)) ? ` ${amount} ist weniger als ${amount}i.` : ""),
   memoryLimit: (_, amount) =>
     amount ? `Ein Container hat das Speicherlimit ${amount}.` : "Ein Container hat kein Speicherlimit.",
   serving: (name, count) =>
     `Der Service ${name} hat ${pods(count)}, ` +
-    (count === 1 ? "der bereit ist und nicht beendet wird." : "die bereit sind und nicht beendet werden."),
+    (count === 1 ? "der Anfragen bedienen kann." : "die Anfragen bedienen können."),
+  endpoints: (name, count) =>
+    `Der Service ${name} hat ${pods(count)}, ${count === 1 ? "der bereit ist" : "die bereit sind"}.`,
+  type: (name, type) => `Im Service ${name} ist spec.type ${type}.`,
   workloads: (name, ids) =>
     ids ? `Der Service ${name} schickt Anfragen an ${ids}.` : `Der Service ${name} hat keine bereiten Pods.`,
 };

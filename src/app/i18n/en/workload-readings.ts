@@ -21,11 +21,15 @@ export const workloadReadings = {
   cpuRequest: (_: string, amount: PropertyValue) =>
     `A container requests ${Number(amount) === 0 ? "no" : amount} CPU.`,
   memoryRequest: (_: string, amount: PropertyValue) =>
-    `A container requests ${Number(amount) === 0 ? "no" : `${amount} of`} memory.`,
+    `A container requests ${Number(amount) === 0 ? "no" : `${amount} of`} memory.` +
+    (/\d[MG]$/.test(String(amount)) ? ` ${amount} is less than ${amount}i.` : ""),
   memoryLimit: (_: string, amount: PropertyValue) =>
     amount ? `A container's memory limit is ${amount}.` : "A container has no memory limit.",
   serving: (name: string, count: PropertyValue) =>
-    `The Service ${name} has ${pods(count)} that ${count === 1 ? "is" : "are"} ready and not terminating.`,
+    `The Service ${name} has ${pods(count)} that ${count === 1 ? "is" : "are"} ready to serve.`,
+  endpoints: (name: string, count: PropertyValue) =>
+    `The Service ${name} has ${count || "no"} ready ${count === 1 ? "pod" : "pods"}.`,
+  type: (name: string, type: PropertyValue) => `In the Service ${name}, spec.type is ${type}.`,
   workloads: (name: string, ids: PropertyValue) =>
     ids ? `The Service ${name} sends requests to ${ids}.` : `The Service ${name} has no ready pods.`,
 };

@@ -9,6 +9,7 @@ export interface Item {
 
 const ITEM = /^ {0,3}(?:[-*+]|\d{1,3}[.)])[ \t]+(?<rest>.*)$/;
 const BOX = /^(?:\[[ \t]*(?<tick>[xX✓]?)[ \t]*\]|(?<sign>[☐☑☒✅]))[ \t]*(?<rest>.*)$/;
+const FENCE = /^(?<indent> *)(?<ticks>`{3,}(?!`)(?=[^`]*$)|~{3,})/;
 
 function itemOf(rest: string, line: number): Item & { rows: string[] } {
   const box = BOX.exec(rest)?.groups;
@@ -26,11 +27,22 @@ export function hintsIn(text: string): readonly string[] {
 export function readList(text: string, first: number): { before: string; items: readonly Item[] } {
   const before: string[] = [];
   const items: ReturnType<typeof itemOf>[] = [];
+  let fence: { readonly indent: number; readonly ticks: string } | undefined;
   for (const [i, row] of text.split("\n").entries()) {
+    const rows = items.at(-1)?.rows ?? before;
     const rest = ITEM.exec(row)?.groups?.["rest"];
-    if (rest !== undefined) items.push(itemOf(rest, first + i));
-    // Continuation lines may be indented.
-    else (items.at(-1)?.rows ?? before).push(row.replace(/^ {1,4}/, ""));
+    const { indent = "", ticks } = FENCE.exec(row)?.groups ?? {};
+    if (fence) {
+      // Code loses only its fence's indentation, and its dashes start no item.
+      rows.push(row.slice(Math.min(fence.indent, row.length - row.trimStart().length)));
+      if (ticks?.startsWith(fence.ticks) && row.trim() === ticks) fence = undefined;
+    } else if (ticks !== undefined) {
+      fence = { indent: indent.length, ticks };
+      rows.push(row.trimStart());
+    } else if (rest === undefined) {
+      // Continuation lines may be indented.
+      rows.push(row.replace(/^ {1,4}/, ""));
+    } else items.push(itemOf(rest, first + i));
   }
   return {
     before: before.join("\n").trim(),

@@ -42,6 +42,15 @@ describe("readLab", () => {
     });
   });
 
+  it.each(["", "  ", "    "])("keeps the dashes and indentation of code in a hint, at '%s'", (indent) => {
+    const code = ["```yaml", "- ports:", "  - port: 53", "    protocol: UDP", "```"];
+    const rows = ["````hint", "- First:", ...code.map((row) => indent + row), "- Second", "````", ""];
+    expect(labOf(task("a", TEST, rows.join("\n"))).tasks[0]?.hints).toEqual([
+      ["First:", ...code].join("\n"),
+      "Second",
+    ]);
+  });
+
   it("keeps a file's name and text as they are written", () => {
     const rows = ["data:", "  page: |", "    • `“a” – b`", "    – c\td"];
     expect(labOf(block("file base/Web.yaml", ...rows) + task("a", TEST)).starterFiles).toEqual([
