@@ -48,6 +48,7 @@ test("a teacher sets a lab, collects five results with a forged one, and gets th
   await expect(page.locator("[data-assignment]")).toContainText("0 of 1 lab done");
   await page.locator("[data-assigned-lab=architecture]").click();
   await page.locator("[data-action=save-result]").click();
+  await expect(page.locator("[data-result-summary]")).toContainText("You have not tested your files.");
   await page.getByLabel("Your full name").fill("Ada");
   const result = await saved(page, button(page.locator("[data-result-form]"), "Save my result"));
 
@@ -82,8 +83,19 @@ test("a teacher sets a lab, collects five results with a forged one, and gets th
   expect(csv).toContain(`"Cy",1,${count},"passed","failed"`);
   expect(await faults(page, "[data-homework]")).toEqual([]);
 
+  await expect(dialog).not.toContainText("self-reported");
+  await rows
+    .last()
+    .getByRole("button", { name: /^passed/ })
+    .click();
+  await expect(page.locator("[data-student-file]")).toContainText("Deployment");
+  await button(page, "Back to the results").click();
+
   const before = await rows.allTextContents();
-  const cell = rows.last().getByRole("button").first();
+  const cell = rows
+    .last()
+    .getByRole("button", { name: /^failed/ })
+    .first();
   await cell.click();
   await expect(page.locator("[data-student-file]")).toContainText("Deployment");
   expect(await faults(page, "[data-failure]")).toEqual([]);

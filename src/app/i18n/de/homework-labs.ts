@@ -4,8 +4,12 @@ import { plural } from "./plural";
 export const homeworkLabs: HomeworkLabMessages = {
   ownHint: "Für ein eigenes Lab ziehe seine Datei hierher. Es bekommt einen eigenen Link.",
   ownLink: (title) => `Link zu deinem Lab „${title}“`,
+  includeSolutions: (title) => `Die Lösungen von „${title}“ in den Link aufnehmen`,
+  withSolutions: "Wer den Link hat, kann die Lösungen lesen.",
+  withoutSolutions: "Der Link enthält die Aufgaben, Hinweise und Tests, aber keine Lösungen.",
   tooLong: (title) =>
-    `„${title}“ ist zu lang für einen Link. Verschicke die Datei: Man zieht sie auf die Seite.`,
+    `„${title}“ ist zu lang für einen Link. Verschicke die Datei: Man zieht sie auf die Seite. ` +
+    "Entferne vorher die Lösungen, wenn niemand sie lesen soll.",
   trust:
     "Diese Seite testet die Dateien selbst, daher lassen sich die Ergebnisse eines Labs nicht fälschen. " +
     "Dateien lassen sich aber kopieren, und die Lösungen der eingebauten Labs sind öffentlich.",
@@ -50,6 +54,9 @@ export const homeworkLabs: HomeworkLabMessages = {
     counted: (path, count) => `Von ${count} Dateien zählt ${path}.`,
   },
   source: (path, day) => `${path}, gespeichert am ${day}`,
+  hasPassed: "Diese Dateien bestehen die Aufgabe.",
+  readFiles: "Abgegebene Dateien lesen",
+  repeating: "Test wird wiederholt…",
   files: (count) => `Abgegebene Dateien (${count})`,
   fileText: "Text der Datei",
   noFiles: "Für dieses Lab wurden keine Dateien abgegeben.",

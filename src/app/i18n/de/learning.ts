@@ -61,6 +61,11 @@ export const learning: LearningMessages = {
     saved: (file) => `Als ${file} gespeichert. Es wurde nichts gesendet: Gib diese Datei selbst ab.`,
     saveBeforeClosing: "Klicke vorher unter der Liste deiner Hausaufgabe auf „Mein Ergebnis speichern“.",
     unfinished: "Du kannst dein Ergebnis auch speichern, bevor alles erledigt ist.",
+    handedIn: "Du gibst ab",
+    noFiles: "Du hast keine Dateien für dieses Lab.",
+    untested: "Du hast deine Dateien nicht getestet.",
+    outdated: "Dein letzter Test ist veraltet. Teste deine Dateien erneut, um deinen Stand zu sehen.",
+    partlyTested: (count) => `${count} nicht mit diesen Dateien getestet`,
     notSaved: "Das Ergebnis wurde nicht gespeichert",
     tooLarge: "Deine Dateien sind zu groß für eine Ergebnisdatei. Der Ordner eines Labs fasst 256 KiB.",
     labContents: (labs) =>
@@ -95,9 +100,8 @@ export const learning: LearningMessages = {
     reading: "Die Dateien werden gelesen…",
     removeAll: "Alle Dateien entfernen",
     selfReported:
-      "Ergebnisse von Lektionen sind Selbstauskünfte und lassen sich fälschen; benote also nicht danach. Labs " +
-      "werden hier erneut getestet. Die Dateien bleiben auf diesem Gerät und werden verworfen, " +
-      "wenn du die Seite schließt.",
+      "Ergebnisse von Lektionen sind Selbstauskünfte und lassen sich fälschen; benote also nicht danach.",
+    staysHere: "Die Dateien bleiben auf diesem Gerät und werden verworfen, wenn du die Seite schließt.",
     tooMany: (max) =>
       `Höchstens ${max} Ergebnisdateien können geöffnet sein. Keine der neuen wurde hinzugefügt.`,
     which: "Hausaufgabe",

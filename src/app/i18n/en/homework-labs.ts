@@ -4,8 +4,12 @@ import { plural } from "./plural";
 export const homeworkLabs = {
   ownHint: "For a lab of your own, drop its file here. It gets a link of its own.",
   ownLink: (title: string) => `Link to your lab “${title}”`,
+  includeSolutions: (title: string) => `Include the solutions of “${title}” in its link`,
+  withSolutions: "Anyone with the link can read the solutions.",
+  withoutSolutions: "The link contains the tasks, hints and tests, but no solutions.",
   tooLong: (title: string) =>
-    `“${title}” is too long for a link. Send its file, which students drop on the page.`,
+    `“${title}” is too long for a link. Send its file, which students drop on the page. ` +
+    "Remove its solutions first, unless they may read them.",
   trust:
     "This page tests the files itself, so a lab's verdicts cannot be forged. But files can be copied, " +
     "and the solutions of the built-in labs are public.",
@@ -45,6 +49,9 @@ export const homeworkLabs = {
     counted: (path: string, count: number) => `Of ${count} files, ${path} counts.`,
   },
   source: (path: string, day: string) => `${path}, saved on ${day}`,
+  hasPassed: "These files pass this task.",
+  readFiles: "Read the student's files",
+  repeating: "Repeating the test…",
   files: (count: number) => `The student's files (${count})`,
   fileText: "The file's text",
   noFiles: "The student has handed in no files for this lab.",

@@ -61,6 +61,11 @@ export const learning = {
     saved: (file: string) => `Saved as ${file}. Nothing was sent: hand in this file yourself.`,
     saveBeforeClosing: "Before that, press Save my result below the list of your homework.",
     unfinished: "You can save your result before you have finished everything.",
+    handedIn: "You hand in",
+    noFiles: "You have no files for this lab.",
+    untested: "You have not tested your files.",
+    outdated: "Your last test is outdated. Test your files again to see your score.",
+    partlyTested: (count: number) => `${count} not tested with these files`,
     notSaved: "The result was not saved",
     tooLarge: "Your files are too large for a result file. A lab's folder holds 256 KiB.",
     labContents: (labs: number) =>
@@ -90,9 +95,8 @@ export const learning = {
     pick: "Choose files…",
     reading: "Reading the files…",
     removeAll: "Remove all files",
-    selfReported:
-      "The results of lessons are self-reported and can be forged, so do not grade by them. Labs are tested again " +
-      "here. The files stay on this device, and are forgotten when you close the page.",
+    selfReported: "The results of lessons are self-reported and can be forged, so do not grade by them.",
+    staysHere: "The files stay on this device, and are forgotten when you close the page.",
     tooMany: (max: number) => `At most ${max} result files can be open. None of the new ones was added.`,
     which: "Assignment",
     counted: (students: number, files: number) =>

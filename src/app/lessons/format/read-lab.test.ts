@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { solutionOf, type Lab } from "./lab";
-import { isLabFile, readLab } from "./read-lab";
+import { isLabFile, readLab, withoutSolutions } from "./read-lab";
 import { readLesson } from "./read-lesson";
 
 const HEAD = "---\nformat: 1\nkind: lab\ntitle: A lab\nminutes: 5\n---\n";
@@ -20,6 +20,23 @@ function problemsOf(body: string): string[] {
   const read = readLab(HEAD + body);
   return read.ok ? [] : read.problems.map(({ line, key }) => `${line - 6} ${key}`);
 }
+
+it.each(["\n", "\r\n"])("withoutSolutions removes the solutions and nothing else (%j)", (ending) => {
+  const solutions = [
+    block("solution a.yaml", "secret: 1", "", "## secret"),
+    block("solution empty.yaml"),
+    block("solution blank.yaml", ""),
+    "~~~~Solution b.yaml\nsecret: |\n  ```\n~~~~\n",
+  ];
+  const body = solutions
+    .map((one, i) => task(`t${i}`, "Before\n", one, "After\n", TEST, block(`file ${i}.yaml`, "# Start")))
+    .join("");
+  const lab = labOf(body);
+  const file = withoutSolutions((HEAD + body).replaceAll("\n", ending));
+  expect(file).not.toMatch(/secret|solution/i);
+  const tasks = lab.tasks.map(({ id, text }) => ({ id, text, solution: [] }));
+  expect(readLab(file)).toMatchObject({ lab: { ...lab, tasks } });
+});
 
 describe("readLab", () => {
   it("keeps moves and expectations in order, and applies the files first", () => {

@@ -111,6 +111,22 @@ function versionOf({ cluster, setup, tasks }: Omit<Lab, "version">): string {
     .join("");
 }
 
+const outlineOf = (rows: readonly string[], first: number, findings: ProblemCollector): readonly Section[] =>
+  readOutline(rows, first, [...LAB_BLOCKS, ...TASK_BLOCKS, "file"], findings, NAMED_BLOCKS);
+
+/** A valid lab's file with a blank line in place of each `solution` block. Its title and version stay the same. */
+export function withoutSolutions(file: string): string {
+  const { first, rows } = normalizeLessonFile(file);
+  const parts = outlineOf(rows, first, new ProblemCollector()).flatMap((section) => section.parts);
+  const kept: (string | undefined)[] = [...rowsOf(file)];
+  for (const { text, line } of partsOf(parts, "solution")) {
+    const hasNoRows = text === "" && kept[line - 1] !== "";
+    kept.fill(undefined, line - 1, line + (hasNoRows ? 0 : text.split("\n").length));
+    kept[line - 2] = "";
+  }
+  return kept.filter((row) => row !== undefined).join("\n");
+}
+
 export function readLab(file: string): LabParseResult {
   const findings = new ProblemCollector();
   if (file.length > MAX_FILE_LENGTH) {
@@ -119,7 +135,7 @@ export function readLab(file: string): LabParseResult {
   }
   const { head, first, rows } = normalizeLessonFile(file);
   const { title, subject = "", minutes, cluster } = readFrontMatter(head, findings, "lab");
-  const sections = readOutline(rows, first, [...LAB_BLOCKS, ...TASK_BLOCKS, "file"], findings, NAMED_BLOCKS);
+  const sections = outlineOf(rows, first, findings);
   for (const { isUntitled = false, parts } of sections)
     for (const { block, line } of parts)
       if ((isUntitled ? TASK_BLOCKS : LAB_BLOCKS).includes(block))

@@ -12,8 +12,12 @@ import { loadContentIndex, search } from "../learn/search/search";
 afterEach(() => void vi.unstubAllGlobals());
 
 it.each(LECTURES)("the last slide of the lecture $name links to its lab", async ({ name, loadFile }) => {
-  for (const language of ["en", "de"])
-    expect(linkedHomework((await loadFile(language)).split(/^## /m).at(-1))).toContain(`lab:${name}`);
+  const lab = LABS.find(({ id }) => id === name);
+  for (const language of ["en", "de"]) {
+    const slide = (await loadFile(language)).split(/^## /m).at(-1);
+    expect(linkedHomework(slide)).toContain(`lab:${name}`);
+    expect(slide).toContain(`[Lab ${lab?.number}: ${lab?.title(language)}]`);
+  }
 });
 
 it("a homework link names labs beside lessons", () => {

@@ -62,7 +62,19 @@ function showFailure({ failure }: RunResult): void {
   if (trace && trace.startedAt === last?.startedAt) openRequestTour(last.id, trace.failedHop ?? 0);
 }
 
-/** Opens a run at the moment of its failure. A run that has kept no session is repeated first. */
+/** Repeats a run that has kept no session, and leaves the stage alone. Rejects when the signal aborts. */
+export async function sessionOfRun(
+  lab: Lab,
+  files: readonly ManifestFile[],
+  run: RunResult,
+  signal: AbortSignal = new AbortController().signal,
+): Promise<string> {
+  const session = run.session ?? (await workerExecutor(signal)(requestOf(lab, run, files))).session;
+  if (session === undefined) throw new Error(labMessages().notWatchable);
+  return session;
+}
+
+/** Opens a run at the moment of its failure. */
 export const watchRun = (
   lab: Lab,
   files: readonly ManifestFile[],
@@ -71,9 +83,7 @@ export const watchRun = (
 ): Promise<void> =>
   inTurn(async () => {
     useIsRunOpening.setState(true, true);
-    const execute = workerExecutor(new AbortController().signal);
-    const session = run.session ?? (await execute(requestOf(lab, run, files))).session;
-    if (session === undefined) throw new Error(labMessages().notWatchable);
+    const session = await sessionOfRun(lab, files, run);
     const restore = useWatchedRun.getState()?.restore ?? (await suspendOwnCluster());
     // The test ran no controller's code, and the files may be another person's.
     await openSession(session, "external").catch(async (error: unknown) => {

@@ -1,5 +1,7 @@
 import type { ReactNode } from "react";
+import { homeworkLabMessages } from "../../../i18n/homework-labs";
 import { text } from "../../../i18n/text";
+import { withoutSolutions } from "../../../lessons/format/read-lab";
 import { prompt } from "../../core/actions/prompt";
 import { attempt } from "../../core/actions/requests";
 import { copyText } from "../../core/components/copy-text";
@@ -13,15 +15,16 @@ import { labMessages } from "../../../i18n/labs";
 
 async function copyLink({ name, source }: LabFile): Promise<void> {
   const words = labMessages();
-  const link = await lessonLink(name, source);
+  const link = await lessonLink(name, withoutSolutions(source));
   if (link === undefined) return void toast("bad", words.shareLink, words.linkTooLong);
+  const notes = [homeworkLabMessages().withoutSolutions, isLoopbackUrl(link) ? text.keep.onlyHere : ""];
   await copyText(link).then(
-    () => toast("info", words.copied, isLoopbackUrl(link) ? text.keep.onlyHere : ""),
+    () => toast("info", words.copied, notes.join(" ").trim()),
     () => prompt({ title: lessonMessages().clipboardDenied, value: link, type: "text" }),
   );
 }
 
-/** The link holds a teacher's whole lab, and none of the files. */
+/** The link holds a teacher's lab without its solutions, and none of the files. */
 export const LinkItem = ({ file }: { readonly file: LabFile }): ReactNode => (
   <MenuItem data-action="copy-lab-link" onSelect={() => attempt(labMessages().shareLink, copyLink(file))}>
     {labMessages().shareLink}

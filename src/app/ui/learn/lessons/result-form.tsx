@@ -11,6 +11,7 @@ import { Field, Input } from "../../core/components/field";
 import { intoView } from "../../core/hooks/into-view";
 import { labRecordOf, useLabProgress } from "../../core/labs/lab-progress";
 import { useProgress } from "./progress";
+import { ResultSummary } from "./result-summary";
 import { saveResult } from "./save-result";
 
 interface OpenLabProps {
@@ -85,25 +86,27 @@ function focusName(event: Event): void {
 /** For a lab's page. An assigned lab is saved with the whole homework, and any other lab alone. */
 export function SaveResultButton({ getWork }: OpenLabProps): ReactNode {
   const words = learningMessages().assignment;
-  const [items, setItems] = useState<readonly string[]>();
+  const [shown, setShown] = useState<{ readonly items: readonly string[]; readonly work: LabWork }>();
   const open = (): void => {
-    const item = itemOfLab(getWork().id);
+    const work = getWork();
+    const item = itemOfLab(work.id);
     const { assignment } = useProgress.getState();
-    setItems(assignment.includes(item) ? assignment : [item]);
+    setShown({ items: assignment.includes(item) ? assignment : [item], work });
   };
   return (
     <>
       <Button aria-haspopup="dialog" onClick={open} data-action="save-result">
         {words.save}
       </Button>
-      {items && (
+      {shown && (
         <ModalDialog
           title={words.save}
-          onClose={() => setItems(undefined)}
+          onClose={() => setShown(undefined)}
           onOpenAutoFocus={focusName}
-          className="top-[6%] flex max-h-[88%] w-[420px] flex-col gap-3 p-6 phone:p-4"
+          className="top-[6%] flex max-h-[88%] w-[420px] flex-col gap-3 overflow-auto p-6 phone:p-4 [&_small]:text-[14px]"
         >
-          <ResultForm items={items} getWork={getWork} />
+          <ResultSummary items={shown.items} open={shown.work} />
+          <ResultForm items={shown.items} getWork={getWork} />
         </ModalDialog>
       )}
     </>

@@ -2,11 +2,15 @@
 import { MAX_RESULT_BYTES, RESULT_ENDING } from "../../../../shared/contracts/result-kind";
 import { learningMessages } from "../../../i18n/learning";
 import { labIdsIn, lessonIdsIn } from "../../../../shared/contracts/assignment";
+import { shorten } from "../../../../shared/text/shorten";
+import { findLab } from "../../../lessons/labs/labs";
 import { resultLabOf, type LabWork } from "../../../lessons/results/lab-record";
 import { resultLessonsOf, writeResult } from "../../../lessons/results/result-file";
 import { download, fileName } from "../../core/components/download";
 import { labRecordOf } from "../../core/labs/lab-progress";
 import { useProgress } from "./progress";
+
+const MAX_LABS_IN_NAME_CHARS = 50;
 
 /** A lab that the student has never opened has no files. */
 async function storedWork(id: string): Promise<LabWork> {
@@ -19,6 +23,10 @@ async function storedWork(id: string): Promise<LabWork> {
   return { id, lab: loaded.lab, files };
 }
 
+/** The labs among the items, with their current files. */
+export const worksOf = (items: readonly string[], open?: LabWork): Promise<readonly LabWork[]> =>
+  Promise.all(labIdsIn(items).map(async (id) => (id === open?.id ? open : storedWork(id))));
+
 /**
  * @param items the lessons and labs to hand in
  * @param open the lab on the page, if there is one
@@ -26,9 +34,7 @@ async function storedWork(id: string): Promise<LabWork> {
  */
 export async function saveResult(name: string, items: readonly string[], open?: LabWork): Promise<string> {
   const { done, records } = useProgress.getState();
-  const works = await Promise.all(
-    labIdsIn(items).map(async (id) => (id === open?.id ? open : storedWork(id))),
-  );
+  const works = await worksOf(items, open);
   const text = writeResult({
     name,
     saved: new Date().toISOString(),
@@ -37,7 +43,8 @@ export async function saveResult(name: string, items: readonly string[], open?: 
   });
   const content = new Blob([text], { type: "application/json" });
   if (content.size > MAX_RESULT_BYTES) throw new Error(learningMessages().assignment.tooLarge);
-  const file = fileName(name, RESULT_ENDING);
+  const labs = works.map(({ id, lab }) => (findLab(id) ? id : lab.title)).join(" ");
+  const file = fileName(`${name} ${shorten(labs, MAX_LABS_IN_NAME_CHARS)}`, RESULT_ENDING);
   download(file, content);
   return file;
 }

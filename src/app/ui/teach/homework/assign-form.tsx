@@ -72,21 +72,24 @@ export function AssignForm(): ReactNode {
   return (
     <>
       <p className="text-mut">{words.assignHint}</p>
-      <div className="flex flex-wrap items-center gap-2">
-        <CourseSelect course={course} onChange={setCourse} />
-        <Button onClick={() => tickLessons([...ticked, ...lessonsOf(course).map(({ id }) => id)])}>
-          {words.selectAll}
-        </Button>
-        <Button onClick={() => tickLessons([])}>{words.selectNone}</Button>
-      </div>
       <div className="min-h-28 flex-1! overflow-auto rounded-lg border border-line px-3 py-1">
         <fieldset className={GROUP}>
           <legend className="py-1 font-semibold">{labMessages().labs}</legend>
           {LABS.map(({ id }) => (
-            <ItemBox key={id} item={itemOfLab(id)} title={labTitle(id)} minutes={labs.get(id)?.lab.minutes} />
+            <div key={id}>
+              <ItemBox item={itemOfLab(id)} title={labTitle(id)} minutes={labs.get(id)?.lab.minutes} />
+              <p className="pb-2 pl-7 text-[13px] text-mut">{labs.get(id)?.lab.subject}</p>
+            </div>
           ))}
           <p className="col-span-full text-mut">{homeworkLabMessages().ownHint}</p>
         </fieldset>
+        <div className="flex flex-wrap items-center gap-2 border-t border-line py-1.5">
+          <CourseSelect course={course} onChange={setCourse} />
+          <Button onClick={() => tickLessons([...ticked, ...lessonsOf(course).map(({ id }) => id)])}>
+            {words.selectAll}
+          </Button>
+          <Button onClick={() => tickLessons([])}>{words.selectNone}</Button>
+        </div>
         {partsOf(course).map(({ name, of }) => (
           <fieldset key={name} className={GROUP}>
             <legend className="py-1 font-semibold">{partTitle(course, name) || courseTitle(course)}</legend>
@@ -97,7 +100,7 @@ export function AssignForm(): ReactNode {
         ))}
       </div>
       <p role="status" className="line-clamp-2">
-        <b>{ticked.length === 0 ? words.noneChosen : `${chosen}: `}</b>
+        <b>{ticked.length > 0 ? `${chosen}: ` : !hasOwnLab && words.noneChosen}</b>
         {titlesOf(ticked)}
       </p>
       {(ticked.length > 0 || hasOwnLab) && needsHostedPage() && (

@@ -1,20 +1,19 @@
-/** One student's failed task: its message and the files, and the way to its run on the stage. */
-import { useEffect, useState, type ReactNode } from "react";
+/** One student's tested task: the files and, if it has failed, its message and the way to its run on the stage. */
+import { useEffect, useRef, useState, type ReactNode } from "react";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { shorten } from "../../../../shared/text/shorten";
 import { homeworkLabMessages } from "../../../i18n/homework-labs";
 import { taskMessage } from "../../../i18n/lab-results";
 import { labMessages } from "../../../i18n/labs";
-import { dayOf } from "../../../i18n/learning";
-import { text } from "../../../i18n/text";
 import { placeOfProblem } from "../../../labs/results";
 import { attempt as attemptTo } from "../../core/actions/requests";
 import { Button, ButtonRow } from "../../core/components/button";
 import { ModalDialog } from "../../core/components/dialog";
 import { Field, Select } from "../../core/components/field";
-import { isWatchable, watchRun } from "../../core/labs/watched-run";
+import { isWatchable, sessionOfRun, watchRun } from "../../core/labs/watched-run";
 import { closeLayer, openLayer } from "../../core/navigation/navigation";
 import { closeFailure, type OpenedFailure } from "./homework-store";
+import { savedText } from "./lab-table";
 
 /** Laying out more at once would block the page. */
 const PAGE_LINES = 400;
@@ -78,15 +77,29 @@ export function FailureDialog({ name, lab, attempt, result }: OpenedFailure): Re
   const [files, setFiles] = useState<readonly ManifestFile[]>();
   const [isOpening, setOpening] = useState(false);
   useEffect(() => attemptTo(attempt.path, attempt.work.readFiles().then(setFiles)), [attempt]);
+  const repetition = useRef<AbortController>(undefined);
+  useEffect(() => () => repetition.current?.abort(), []);
   const run = result.runs.find(({ failure }) => failure);
   const place = run?.failure?.kind === "submission" ? placeOfProblem(run.failure.problem) : undefined;
   const watch = async (): Promise<void> => {
     if (!run || !files || isOpening) return;
     setOpening(true);
-    const options = { owner: name, backLabel: words.back, onReturn: () => openLayer({ name: "homework" }) };
-    await watchRun(lab, files, run, options).finally(() => setOpening(false));
+    const { signal } = (repetition.current = new AbortController());
+    const session = await sessionOfRun(lab, files, run, signal)
+      .catch((error: unknown) => {
+        if (!signal.aborted) throw error;
+      })
+      .finally(() => setOpening(false));
+    if (session === undefined) return;
+    // The stage shows its own progress from here on, which the dialogs would cover.
     closeFailure();
     closeLayer("homework");
+    const onReturn = (): void => openLayer({ name: "homework" });
+    const options = { owner: name, backLabel: words.back, onReturn };
+    await watchRun(lab, files, { ...run, session }, options).catch((error: unknown) => {
+      onReturn();
+      throw error;
+    });
   };
   return (
     <ModalDialog
@@ -95,8 +108,12 @@ export function FailureDialog({ name, lab, attempt, result }: OpenedFailure): Re
       className="top-[6%] flex h-[88%] w-[900px] flex-col gap-3 p-6 wrap-anywhere *:flex-none phone:p-4"
       data-failure={result.id}
     >
-      <p className="text-mut">{words.source(attempt.path, dayOf(attempt.saved))}</p>
-      <p className="rounded-lg border border-bad px-3 py-2">{taskMessage(lab, result)}</p>
+      <p className="text-mut">{words.source(attempt.path, savedText(attempt))}</p>
+      {result.passed ? (
+        <p className="text-good">{words.hasPassed}</p>
+      ) : (
+        <p className="rounded-lg border border-bad px-3 py-2">{taskMessage(lab, result)}</p>
+      )}
       {files && <StudentFiles files={files} first={place?.file ?? ""} />}
       <ButtonRow>
         <Button onClick={closeFailure}>{words.back}</Button>
@@ -106,7 +123,7 @@ export function FailureDialog({ name, lab, attempt, result }: OpenedFailure): Re
             aria-disabled={isOpening}
             onClick={() => attemptTo(labMessages().watch, watch())}
           >
-            {isOpening ? text.loading : labMessages().watch}
+            {isOpening ? words.repeating : labMessages().watch}
           </Button>
         )}
       </ButtonRow>

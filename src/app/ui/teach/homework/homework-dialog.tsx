@@ -1,19 +1,22 @@
 /** The teacher's dialog for setting lessons and labs as homework, and for reading the results. */
-import { useEffect, type ReactNode } from "react";
+import { useEffect, useState, type ReactNode } from "react";
 import { learningMessages } from "../../../i18n/learning";
 import { ModalDialog } from "../../core/components/dialog";
 import { Tab, TabList, TabPanel, Tabs } from "../../core/components/tabs";
 import { closeLayer } from "../../core/navigation/navigation";
 import type { LayerOf } from "../../core/navigation/layers";
 import { AssignForm } from "./assign-form";
-import { addFiles, showTab, useHomework } from "./homework-store";
+import { addFiles, showTab, useHomework, type HomeworkTab } from "./homework-store";
 import { ResultsView } from "./results-view";
+import { problemText } from "./tables";
 
 const PANEL = "flex min-h-0 flex-1 flex-col gap-3 overflow-auto pt-3 *:flex-none empty:hidden";
 
 export function HomeworkDialog({ files }: LayerOf<"homework">): ReactNode {
   const words = learningMessages().homework;
-  const tab = useHomework((state) => state.tab) ?? (files ? "results" : "assign");
+  const [firstTab] = useState<HomeworkTab>(files ? "results" : "assign");
+  const tab = useHomework((state) => state.tab) ?? firstTab;
+  const labProblem = useHomework((state) => state.labProblem);
   useEffect(() => {
     if (files) void addFiles(files);
   }, [files]);
@@ -29,6 +32,15 @@ export function HomeworkDialog({ files }: LayerOf<"homework">): ReactNode {
           <Tab value="assign">{words.assign}</Tab>
           <Tab value="results">{words.results}</Tab>
         </TabList>
+        {labProblem && (
+          <p
+            role="alert"
+            className="mt-3 rounded-lg border border-bad px-3 py-2 wrap-anywhere"
+            data-lab-problem
+          >
+            <b className="font-medium">{labProblem.path}:</b> {problemText(labProblem)}
+          </p>
+        )}
         <TabPanel value="assign" className={PANEL}>
           <AssignForm />
         </TabPanel>

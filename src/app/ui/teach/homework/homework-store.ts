@@ -5,7 +5,7 @@ import { isHidden } from "../../../../shared/contracts/result-archive";
 import type { TaskResult } from "../../../labs/results";
 import type { Lab } from "../../../lessons/format/lab";
 import type { LabAttempt } from "../../../lessons/results/lab-rows";
-import type { ResultFile } from "../../../lessons/results/report";
+import type { FileProblem, ResultFile } from "../../../lessons/results/report";
 import { assignmentFromUrl } from "../../learn/lessons/lesson-url";
 import type { LoadedLab } from "../../core/labs/lab-source";
 import type { PickedFile } from "../../core/navigation/layers";
@@ -36,6 +36,8 @@ interface HomeworkState {
   readonly chosenLabs: ReadonlyMap<string, LoadedLab>;
   /** The labs among the opened files. Any of them may be a student's. */
   readonly droppedLabs: readonly LoadedLab[];
+  /** The error of the lab that was last dropped by itself. */
+  readonly labProblem: FileProblem | null;
   /** By key, as the result files state them. */
   readonly labTitles: ReadonlyMap<string, string>;
   readonly failure: OpenedFailure | null;
@@ -47,7 +49,14 @@ interface HomeworkState {
 const BATCH_SIZE = 10;
 const MAX_DROPPED_LABS = 20;
 
-const NO_FILES = { files: [], hasRefused: false, droppedLabs: [], failure: null, lastOpened: null };
+const NO_FILES = {
+  files: [],
+  hasRefused: false,
+  droppedLabs: [],
+  labProblem: null,
+  failure: null,
+  lastOpened: null,
+};
 
 export const useHomework = create<HomeworkState>()(() => ({
   ...NO_FILES,
@@ -80,12 +89,27 @@ const readAny = async (picked: PickedFile): Promise<readonly (ResultFile | Loade
   return lab ? [lab] : readResults(picked);
 };
 
+/** Only a lab that arrives alone, and not in a folder, is the teacher's choice. @returns false for any other file */
+async function addOwnLab(picked: PickedFile): Promise<boolean> {
+  const read = picked.path.includes("/") ? undefined : await readLabFile(picked);
+  if (!read) return false;
+  if ("lab" in read) chooseLab(read.key, read);
+  useHomework.setState(({ tab, files, droppedLabs }) => ({
+    // Without results to test, the lab is there for its link.
+    tab: files.length === 0 ? "assign" : tab,
+    labProblem: "content" in read && "key" in read.content ? { path: read.path, ...read.content } : null,
+    droppedLabs: "lab" in read ? [read, ...droppedLabs].slice(0, MAX_DROPPED_LABS) : droppedLabs,
+  }));
+  return true;
+}
+
 export async function addFiles(picked: readonly PickedFile[]): Promise<void> {
   const fresh = picked.filter((one) => !added.has(one) && !isHidden(one.path));
-  if (fresh.length === 0) return;
+  const [first] = fresh;
+  if (!first) return;
   for (const one of fresh) added.add(one);
+  if (fresh.length === 1 && (await addOwnLab(first))) return;
   const fits = (count: number): boolean => useHomework.getState().files.length + count <= MAX_RESULT_FILES;
-  const { tab } = useHomework.getState();
   useHomework.setState({ tab: "results", hasRefused: !fits(fresh.length) });
   if (!fits(fresh.length)) return;
   useHomework.setState(({ reading }) => ({ reading: reading + fresh.length }));
@@ -95,9 +119,6 @@ export async function addFiles(picked: readonly PickedFile[]): Promise<void> {
     all.push(...(await Promise.all(fresh.slice(at, at + BATCH_SIZE).map(readAny))).flat());
   const hasRefused = !fits(all.length);
   const [results, labs] = [all.filter((one) => "content" in one), all.filter((one) => "lab" in one)];
-  // Only a lab that arrives alone, and not in a folder, is the teacher's choice.
-  const chosen = fresh.length === 1 && !fresh[0]?.path.includes("/") ? labs[0] : undefined;
-  if (chosen) chooseLab(chosen.key, chosen);
   const works = results.flatMap(({ content }) => ("key" in content ? [] : (content.labs ?? [])));
   useHomework.setState(({ files, reading, droppedLabs, labTitles }) => ({
     labTitles: new Map([...works.map(({ id, title }) => [id, title] as const), ...labTitles]),
@@ -105,6 +126,5 @@ export async function addFiles(picked: readonly PickedFile[]): Promise<void> {
     droppedLabs: [...labs, ...droppedLabs].slice(0, MAX_DROPPED_LABS),
     reading: reading - fresh.length,
     hasRefused,
-    ...(chosen && files.length === 0 && tab !== "results" && { tab: "assign" }),
   }));
 }

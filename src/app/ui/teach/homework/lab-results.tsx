@@ -41,7 +41,13 @@ function TestProgress(): ReactNode {
       <p role="status">{words.progress[state](done, count)}</p>
       {state !== "done" && (
         <>
-          <progress className="min-w-0 flex-1" aria-label={words.tested} value={done} max={count} />
+          {/* At this width, a filled track would look like a full bar. */}
+          <progress
+            className="h-2.5 min-w-0 flex-1 border border-line2 bg-transparent [&::-webkit-progress-bar]:bg-transparent"
+            aria-label={words.tested}
+            value={done}
+            max={count}
+          />
           <Button onClick={ignoreDoubleClick(state === "running" ? cancelTests : continueTests)}>
             {state === "running" ? words.cancel : words.resume}
           </Button>

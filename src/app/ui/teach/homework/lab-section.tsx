@@ -1,4 +1,5 @@
 /** One lab's table by student and task. Each cell follows the tests by itself, so a verdict redraws only one row. */
+import { clsx } from "clsx";
 import { Check, X } from "lucide-react";
 import { useEffect, useRef, type ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
@@ -51,24 +52,26 @@ function Verdict({ lab, row, index }: RowProps & { readonly index: number }): Re
     return () => clearTimeout(timer);
   }, [isOpened, isCovered]);
   if (!attempt || !state) return "–";
+  const Icon = result?.passed ? Check : X;
   return (
     <div data-verdict={state} data-claim={claim}>
-      {state === "failed" && result ? (
+      {result ? (
         <button
           ref={button}
           type="button"
-          className="inline-flex cursor-pointer items-center gap-1 text-left text-bad underline"
+          className={clsx(
+            "inline-flex cursor-pointer items-center gap-1 text-left underline",
+            result.passed ? "text-good" : "text-bad",
+          )}
           aria-haspopup="dialog"
-          aria-label={`${words.states.failed}: ${row.name}, ${lab.tasks[index]?.title}`}
-          title={taskMessage(lab, result)}
+          aria-label={`${words.states[state]}: ${row.name}, ${lab.tasks[index]?.title}`}
+          title={result.passed ? words.readFiles : taskMessage(lab, result)}
           onClick={() => openFailure({ name: row.name, lab, attempt, result })}
         >
-          <X size={13} className="flex-none" aria-hidden /> {words.states.failed}
+          <Icon size={13} className="flex-none" aria-hidden /> {words.states[state]}
         </button>
       ) : (
-        <span className={state === "passed" ? "inline-flex items-center gap-1 text-good" : "text-mut"}>
-          {state === "passed" && <Check size={13} className="flex-none" aria-hidden />} {words.states[state]}
-        </span>
+        <span className="text-mut">{words.states[state]}</span>
       )}
       {claim && <small className="block font-semibold text-gold">{words.claim[claim]}</small>}
     </div>

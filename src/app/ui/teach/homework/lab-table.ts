@@ -67,6 +67,10 @@ export function remarksOf(lab: Lab, row: LabRow, { attempt, cells, error }: RowS
     .join(" ");
 }
 
+/** The local day and time, as in 2026-03-01 14:05, since a deadline has both. */
+export const savedText = ({ saved }: LabAttempt): string =>
+  `${dayOf(saved)} ${new Date(saved).toTimeString().slice(0, 5)}`;
+
 export function csvHeadOf({ tasks }: Lab): readonly Cell[] {
   const { columns } = homeworkLabMessages();
   const common = learningMessages().homework.columns;
@@ -85,7 +89,7 @@ export function csvRowOf(tests: LabTests, lab: Lab, row: LabRow): readonly Cell[
   return [
     ...[asText(row.name), passed ?? states.untested, lab.tasks.length],
     ...cells.map(({ result }) => states[result ? verdictOf(result) : "untested"]),
-    ...[asText(remarksOf(lab, row, state)), attempt ? dayOf(attempt.saved) : "", asText(attempt?.path ?? "")],
+    ...[asText(remarksOf(lab, row, state)), attempt ? savedText(attempt) : "", asText(attempt?.path ?? "")],
     ...cells.map(({ result }) => (result ? asText(taskMessage(lab, result)) : "")),
   ];
 }

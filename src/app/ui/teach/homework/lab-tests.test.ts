@@ -82,7 +82,12 @@ describe("a lab's table", () => {
     start();
     await ended();
     expect(table()).toMatchObject([
-      { Name: "Ada", "Tasks passed": ALL, Remarks: "" },
+      {
+        Name: "Ada",
+        "Tasks passed": ALL,
+        Remarks: "",
+        Saved: expect.stringMatching(/^2026-03-0. \d\d:\d\d$/),
+      },
       {
         ...{ Name: "'=1+1", "Tasks passed": 0 },
         [`Message: ${lab.tasks[0]?.title}`]: expect.stringMatching(/^'=cmd\(\)/),
@@ -175,8 +180,14 @@ describe("a lab's file", async () => {
     expect(chosen()).toEqual(["Mine"]);
   });
 
-  it("names the line of its error", async () => {
-    await drop({ "lab.md": source.replace(/^minutes: .*/m, "minutes: many") });
-    expect(report().problems).toMatchObject([{ key: "invalid-lab", problem: { line: expect.any(Number) } }]);
+  it("names the line of its error, is no result, and gives way to the corrected file", async () => {
+    const problem = { key: "invalid-lab", problem: { line: expect.any(Number) } };
+    await drop({ "typo.md": source.replace(/^minutes: .*/m, "minutes: many") });
+    expect(useHomework.getState()).toMatchObject({ tab: "assign", files: [], labProblem: problem });
+    await drop({ "lab.md": source });
+    expect(useHomework.getState()).toMatchObject({ tab: "assign", labProblem: null });
+    await drop({ "a.json": resultText("Ada", "right") });
+    await drop({ "lab.md": source });
+    expect(useHomework.getState().tab).toBe("results");
   });
 });

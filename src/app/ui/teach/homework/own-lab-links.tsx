@@ -1,7 +1,9 @@
-/** The link of each lab that the teacher has dropped. It contains the lab, as the link of a lesson file does. */
-import { useEffect, useState, type ReactNode } from "react";
+/** The link of each lab that the teacher has dropped. It contains the lab, and its solutions only on request. */
+import { useEffect, useMemo, useState, type ReactNode } from "react";
 import { homeworkLabMessages } from "../../../i18n/homework-labs";
+import { withoutSolutions } from "../../../lessons/format/read-lab";
 import { attempt } from "../../core/actions/requests";
+import { Checkbox, Field } from "../../core/components/field";
 import type { LoadedLab } from "../../core/labs/lab-source";
 import { lessonLink } from "../../learn/lessons/links";
 import { useHomework } from "./homework-store";
@@ -9,16 +11,41 @@ import { StudentLink } from "./student-link";
 
 function OwnLabLink({ lab, file }: LoadedLab): ReactNode {
   const words = homeworkLabMessages();
-  const [link, setLink] = useState<string | null>();
+  const [hasSolutions, setHasSolutions] = useState(false);
+  const source = useMemo(
+    () => file && (hasSolutions ? file.source : withoutSolutions(file.source)),
+    [file, hasSolutions],
+  );
+  const [made, setMade] = useState<{ readonly source: string; readonly link: string | undefined }>();
   useEffect(() => {
-    if (file)
+    let isCurrent = true;
+    if (file && source)
       attempt(
         lab.title,
-        lessonLink(file.name, file.source).then((made) => setLink(made ?? null)),
+        lessonLink(file.name, source).then((link) => isCurrent && setMade({ source, link })),
       );
-  }, [lab, file]);
-  if (link === null) return <p role="status">{words.tooLong(lab.title)}</p>;
-  return link && <StudentLink label={words.ownLink(lab.title)} ending={new URL(link).hash} />;
+    return () => void (isCurrent = false);
+  }, [lab, file, source]);
+  // The link of an earlier choice must not be copied.
+  const isMade = made !== undefined && made.source === source;
+  return (
+    <>
+      {lab.tasks.some(({ solution }) => solution.length > 0) && (
+        <div>
+          <Field layout="checkbox" label={words.includeSolutions(lab.title)}>
+            <Checkbox checked={hasSolutions} onChange={({ target }) => setHasSolutions(target.checked)} />
+          </Field>
+          <p className="text-mut">{hasSolutions ? words.withSolutions : words.withoutSolutions}</p>
+        </div>
+      )}
+      {isMade &&
+        (made.link === undefined ? (
+          <p role="status">{words.tooLong(lab.title)}</p>
+        ) : (
+          <StudentLink label={words.ownLink(lab.title)} ending={new URL(made.link).hash} />
+        ))}
+    </>
+  );
 }
 
 export function OwnLabLinks(): ReactNode {

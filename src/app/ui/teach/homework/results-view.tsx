@@ -98,6 +98,7 @@ function Report(): ReactNode {
       </p>
       {problems.length > 0 && <Problems problems={problems} />}
       <LabResults ids={labs} students={students} />
+      {hasLessons && <p className="text-mut">{words.selfReported}</p>}
       {hasLessons && <TableSection of="students" table={studentTable(results, lessons)} />}
       {hasLessons && <TableSection of="questions" table={questionTable(results, lessons)} />}
     </>
@@ -135,7 +136,7 @@ export function ResultsView(): ReactNode {
           }}
         />
       </div>
-      <p className="text-mut">{words.selfReported}</p>
+      <p className="text-mut">{words.staysHere}</p>
       {hasRefused && (
         <p role="alert" className="text-bad">
           {words.tooMany(MAX_RESULT_FILES)}
