@@ -16,7 +16,8 @@ it.each(LECTURES)("the last slide of the lecture $name links to its lab", async 
   for (const language of ["en", "de"]) {
     const slide = (await loadFile(language)).split(/^## /m).at(-1);
     expect(linkedHomework(slide)).toContain(`lab:${name}`);
-    expect(slide).toContain(`[Lab ${lab?.number}: ${lab?.title(language)}]`);
+    // A title ends in the name of its lecture.
+    expect(slide).toContain(`[Lab ${lab?.number}: ${lab?.title(language).replace(/ \(.*/, "")}]`);
   }
 });
 

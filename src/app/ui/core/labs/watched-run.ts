@@ -21,7 +21,7 @@ export interface WatchOptions {
   /** The student, if the files are not the user's own. */
   readonly owner?: string | undefined;
   /** Names the button that leads back, if that leads further than to the user's cluster. */
-  readonly backLabel?: string;
+  readonly backLabel?: string | undefined;
   /** Called when the user's cluster is back. */
   readonly onReturn?: (() => void) | undefined;
 }
@@ -91,7 +91,8 @@ export const watchRun = (
       throw error;
     });
     excludeFromAutosave();
-    useWatchedRun.setState({ ...options, lab, run, restore }, true);
+    const { owner, backLabel, onReturn } = options;
+    useWatchedRun.setState({ owner, backLabel, onReturn, lab, run, restore }, true);
     openLayer({ name: "test-run" });
     showFailure(run);
   }).finally(() => useIsRunOpening.setState(false, true));
