@@ -14,7 +14,7 @@ import type {
   ServiceHop,
   TraceHop,
 } from "../../shared/contracts/request-trace";
-import { baseName } from "../../shared/text/path";
+import { baseName, firstPart } from "../../shared/text/path";
 
 type Messages = InsideMessages["request"];
 
@@ -68,7 +68,8 @@ function dnsCaption(hop: DnsHop, nameOf: NameOf): CaptionText {
     return dns.unreachable(name, `${reason} ${advice}`);
   }
   if (cause) {
-    if (resolver !== "cluster") return dns.notFound(name, dns.onlyInPods);
+    if (resolver !== "cluster")
+      return dns.notFound(name, hop.isUnknownHost ? dns.unknownHost : dns.onlyInPods);
     if (service) return dns.notFound(name, hop.headless ? dns.noReadyPod : dns.unresolvedAlias);
     return dns.notFound(
       name,
@@ -134,15 +135,27 @@ function loadBalancerText(hop: LoadBalancerHop): HopText {
   };
 }
 
+function noEndpointsCaption({ service = "", reason, podNamespace }: IngressHop | ServiceHop): CaptionText {
+  const words = messages();
+  const caption = words.noEndpoints[reason ?? "no-ready-pod"](baseName(service));
+  return podNamespace
+    ? { ...caption, more: words.service.podsElsewhere(firstPart(service), podNamespace) }
+    : caption;
+}
+
 function ingressCaption(hop: IngressHop, nameOf: NameOf): CaptionText {
-  const { ingress, noEndpoints } = messages();
+  const { ingress } = messages();
   const service = baseName(hop.service ?? "");
-  if (hop.ignoredService) return ingress.ignoredRule(baseName(hop.ignoredService));
+  if (hop.ignoredService)
+    return ingress.ignoredRule(
+      baseName(hop.ignoredService),
+      hop.ignoredFor === "port" ? ingress.needsPort(String(hop.ignoredPort)) : ingress.needsOption,
+    );
   if (hop.cause === "no-ingress-rule") return ingress.noRule(hop.api, hop.requestHost + hop.requestPath);
   if (hop.cause === "no-endpoints")
     return hop.reason === "port-not-found"
       ? ingress.noPort(service, String(hop.servicePort ?? ""))
-      : noEndpoints[hop.reason ?? "no-ready-pod"](service);
+      : noEndpointsCaption(hop);
   if (hop.cause) return podCaption({ ...hop, kind: "pod", reason: undefined }, nameOf(hop.pod));
   return service ? ingress.matches(hop.api, service) : ingress.respondsItself;
 }
@@ -163,7 +176,7 @@ function ingressText(hop: IngressHop, nameOf: NameOf): HopText {
 }
 
 function serviceCaption(hop: ServiceHop, chosen: string): CaptionText {
-  const { service: words, noEndpoints } = messages();
+  const { service: words } = messages();
   const { host, cause, servicePorts = [] } = hop;
   const service = baseName(hop.service ?? "");
   const port = portOf(hop.before.destination);
@@ -176,7 +189,7 @@ function serviceCaption(hop: ServiceHop, chosen: string): CaptionText {
       : words.noRule(host, hop.before.destination, staleNote);
   }
   if (cause === "no-endpoints") {
-    const caption = noEndpoints[hop.reason ?? "no-ready-pod"](service);
+    const caption = noEndpointsCaption(hop);
     return hop.reason === "stale" ? { ...caption, more: staleNote } : caption;
   }
   if (cause === "no-local-endpoints") return words.noLocalEndpoints(service, host);

@@ -8,8 +8,7 @@ import { withNames } from "../lessons/judge/check-evaluator";
 import type { Grant } from "../lessons/judge/rights";
 import type { MoveFailure } from "../lessons/judge/run-moves";
 import { labResults as english, type LabResultMessages } from "./en/lab-results";
-import { clusterProblemText } from "./files";
-import { hopText } from "./hop-text";
+import { causeTexts, withoutDefault } from "./lab-cause";
 import { moveMessages } from "./moves";
 import { submissionText } from "./submission-problems";
 import { activeTranslations, exactSpanText } from "./text";
@@ -19,6 +18,9 @@ const MAX_QUOTED_CHARS = 300;
 const messages = (): LabResultMessages => activeTranslations?.labResults ?? english;
 
 const quoted = (text: string): string => shorten(text.trim().replaceAll(/\s+/g, " "), MAX_QUOTED_CHARS);
+/** `kubectl exec` adds a line of its own after the output of a program that fails. */
+const quotedOutput = (text: string): string =>
+  quoted(text.trim().replace(/\ncommand terminated with exit code \d+$/, ""));
 const sentence = (text: string): string => (text === "" || /[.?!]["“]?$/.test(text) ? text : `${text}.`);
 const joined = (sentences: readonly (string | false | undefined)[]): string =>
   [...new Set(sentences.flatMap((text) => (text ? sentence(text) : [])))].join(" ");
@@ -35,11 +37,9 @@ function moveText(failure: MoveFailure): string {
   const words = moveMessages();
   if (failure.kind === "vain") return words.timedOut(failure.condition.text);
   if (failure.kind === "nameless") return words.noValue(failure.name);
-  const reason = failure.noPod ? words.noPod(failure.noPod) : quoted(failure.said);
+  const reason = failure.noPod ? words.noPod(failure.noPod) : quotedOutput(failure.said);
   return sentence(words.failed(quoted(failure.move.split("\n", 1)[0] ?? ""), reason));
 }
-
-const withoutDefault = (name: string): string => name.replace(/^default\//, "");
 
 function requestText({ from, url, ok, status, hops }: RequestTrace): string {
   const pod = hops.findLast((hop) => hop.kind === "pod")?.pod;
@@ -47,32 +47,26 @@ function requestText({ from, url, ok, status, hops }: RequestTrace): string {
   return messages().request({ from: from === "users" ? undefined : withoutDefault(from), url, ...outcome });
 }
 
-function traceCause({ hops, failedHop = -1, check }: RequestTrace): string {
-  const hop = hops.find((one) => one.kind === "ingress" && one.ignoredService) ?? hops[failedHop];
-  const caption = hop && hopText(hop, withoutDefault).caption;
-  return joined([caption?.sentence, caption?.more, check && messages().check(check)]);
-}
+const causeText = (cause: Cause): string => joined(causeTexts(cause, messages()));
 
-function causeText({ trace, usersError, usersCause, autoscalerTargets, problems }: Cause): string {
-  const ofTrace = trace ? traceCause(trace) : "";
-  // A request that should have failed has no cause among the cluster's problems.
-  if (trace?.ok) return ofTrace;
-  return joined([
-    ofTrace ||
-      (usersCause ? messages().usersCause(usersCause) : usersError && messages().lastError(usersError)),
-    autoscalerTargets && messages().autoscaler(autoscalerTargets),
-    // A trace explains a broken link on its path, but not why a pod cannot start.
-    ...problems
-      .filter(({ link, key }) => !ofTrace || !link || key === "pods")
-      .map((problem) => clusterProblemText(problem, false)),
-  ]);
-}
-
-function surplusText({ rule, namespace, binding }: Grant): string {
+function rightText({ rule }: Grant): string {
   const { verbs, resources = [], apiGroups = [], resourceNames = [], nonResourceURLs = [] } = rule;
   const resource = [...resources, ...apiGroups].filter(Boolean).join(".");
-  const right = quoted([...verbs, resource, ...resourceNames, ...nonResourceURLs].join(" "));
-  return messages().surplusRight(quoted(binding.replace("/", " ")), right, resource ? namespace : undefined);
+  return quoted([...verbs, resource, ...resourceNames, ...nonResourceURLs].join(" "));
+}
+
+function surplusText(surplus: Grant, meant: Grant | undefined): string {
+  const { rule, namespace, binding, role = "" } = surplus;
+  const nameOf = (id: string): string => quoted(id.replace("/", " "));
+  const differing = (["apiGroups", "resources", "verbs"] as const).filter(
+    (field) => meant && meant.rule[field]?.[0] !== rule[field]?.[0],
+  );
+  const fieldsOf = (grant: Grant): string =>
+    quoted(differing.map((field) => `${field}: ${JSON.stringify(grant.rule[field] ?? [])}`).join(", "));
+  if (meant && differing.length > 0)
+    return messages().missingRight(rightText(meant), fieldsOf(meant), nameOf(role), fieldsOf(surplus));
+  const scope = rule.resources?.length ? namespace : undefined;
+  return messages().surplusRight(nameOf(role), nameOf(binding), rightText(surplus), scope);
 }
 
 function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: LabTest | undefined): string {
@@ -95,10 +89,10 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
     if (property.startsWith("request.") && cause.trace) return requestText(cause.trace);
     if (property === "users.failed") return words.failedRequests(Number(observed));
     if (property === "users.ok") return words.served(typeof observed === "number" ? observed : undefined);
-    if (cause.surplus) return surplusText(cause.surplus);
+    if (cause.surplus) return surplusText(cause.surplus, cause.meant);
     if (property.endsWith(".copiedTo") && observed) return words.copiedTo(quoted(String(observed)));
     if (property.endsWith(".length") && observed !== undefined) return words.characters(Number(observed));
-    if (left.kind === "line") return words.printed(quoted(String(observed ?? "")));
+    if (left.kind === "line") return words.printed(quotedOutput(String(observed ?? "")));
     const reading = left.kind === "read" && own(words.workloadReadings, left.property);
     if (reading) return reading(withNames(left.name, failure.names), observed);
     return words.value(property, observed, comparison, expected);
@@ -148,6 +142,12 @@ export function taskMessage(lab: Lab, { runs }: TaskResult): string {
   const text = run && failureText(lab, run);
   if (!text) return "";
   const title = run.failure?.kind === "move" || run.failure?.kind === "expectation" ? runTitle(lab, run) : "";
-  const unmet = text.expectation && messages().unmet(text.expectation.replaceAll("`", ""));
-  return joined([title, unmet, text.observed, text.cause]);
+  const { expectation, observed, cause } = text;
+  const words = messages();
+  return joined([
+    title,
+    expectation && words.expected(expectation.replaceAll("`", "")),
+    expectation ? words.observed(observed) : observed,
+    cause && words.cause(cause),
+  ]);
 }

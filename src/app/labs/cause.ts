@@ -6,22 +6,17 @@ import { isStored } from "../lessons/format/properties";
 import { valueOf, withNames, type CheckContext } from "../lessons/judge/check-evaluator";
 import { findWorkload } from "../lessons/judge/property-kind";
 import { suggestMissingName } from "../lessons/judge/read-property";
+import { withField } from "./cause-field";
 import { namesakeOf } from "./namesake";
 import { surplusRight } from "../lessons/judge/rights";
 import type { Cause } from "./results";
 import type { TestCluster } from "./test-cluster";
 
-const MAX_PROBLEMS = 2;
 /** Only some of the users' requests may fail, as when one pod of three is broken. */
 const USER_PROBES = 4;
 
 export const readsSubject = ({ left }: Condition, subject: "request" | "users"): boolean =>
   left.kind === "read" && left.name === subject && left.subjects.includes(subject);
-
-export const problemsOf = ({ problems }: Scene): Cause["problems"] =>
-  problems
-    .filter(({ key, system, severity }) => key !== "requests" && !system && severity !== "progress")
-    .slice(0, MAX_PROBLEMS);
 
 /** Sends requests as the users do, until one fails. They come after the failure, so no replay shows them. */
 function failingUserRequest({ cluster }: TestCluster): RequestTrace | undefined {
@@ -45,16 +40,51 @@ function causeOfFailedUsers({ traffic, services }: Scene, session: TestCluster):
   return { usersCause: readyEndpoints === 0 ? { key: "no-endpoints", name } : usersCause };
 }
 
-export function causeOf(condition: Condition, context: CheckContext, session: TestCluster): Cause {
+function isUnblocked({ left, comparison, right }: Condition, trace: RequestTrace | undefined): boolean {
+  if (left.kind !== "read" || right.kind !== "plain" || !["is", "has"].includes(comparison)) return false;
+  const expectsBlock =
+    left.property === "ok"
+      ? right.value === false
+      : left.property === "cause" && String(right.value).startsWith("policy");
+  return (
+    expectsBlock && trace !== undefined && (trace.ok || trace.hops[trace.failedHop ?? -1]?.kind === "pod")
+  );
+}
+
+function causeOfSurplus(rights: string, allowed: string): Cause {
+  const [surplus, lacking] = [surplusRight(rights, allowed), surplusRight(allowed, rights)];
+  const isMeant = (["verbs", "resources"] as const).some((field) => {
+    const [word] = lacking?.rule[field] ?? [];
+    return word !== undefined && word === surplus?.rule[field]?.[0];
+  });
+  return { surplus, meant: isMeant ? lacking : undefined, problems: [] };
+}
+
+export const causeOfMove = (session: TestCluster, problems: Cause["problems"]): Cause =>
+  withField(session.cluster.recorded, { problems });
+
+export const causeOf = (
+  condition: Condition,
+  context: CheckContext,
+  session: TestCluster,
+  problems: Cause["problems"],
+): Cause => withField(session.cluster.recorded, causeOfCondition(condition, context, session, problems));
+
+function causeOfCondition(
+  condition: Condition,
+  context: CheckContext,
+  session: TestCluster,
+  problems: Cause["problems"],
+): Cause {
   const { left } = condition;
   const { scene, names } = context;
-  const problems = problemsOf(scene);
-  if (readsSubject(condition, "request")) return { trace: scene.lastTrace, problems };
+  if (readsSubject(condition, "request"))
+    return { trace: scene.lastTrace, isUnblocked: isUnblocked(condition, scene.lastTrace), problems };
   if (readsSubject(condition, "users")) return { ...causeOfFailedUsers(scene, session), problems };
   if (left.kind !== "read") return { problems };
   if (condition.comparison === "allows only") {
     const [rights = "", allowed] = [left, condition.right].map((value) => valueOf(value, context));
-    return { surplus: surplusRight(String(rights), String(allowed)), problems: [] };
+    return causeOfSurplus(String(rights), String(allowed));
   }
   const name = withNames(left.name, names);
   const near = suggestMissingName(left.subjects, name, context);

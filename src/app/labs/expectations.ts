@@ -3,9 +3,10 @@ import type { Scene } from "../../scene/model/scene";
 import type { Condition } from "../lessons/format/condition";
 import { holds, valueOf, type CheckContext, type Names } from "../lessons/judge/check-evaluator";
 import { SECOND } from "../lessons/judge/run-moves";
-import { causeOf, problemsOf, readsSubject } from "./cause";
+import { causeOf, causeOfMove, readsSubject } from "./cause";
 import type { Failure } from "./results";
 import type { Instant, TestCluster } from "./test-cluster";
+import type { TestScope } from "./test-scope";
 
 /** The pause before a `within` or a `for` repeats its request. */
 const RETRY_INTERVAL = SECOND;
@@ -35,6 +36,7 @@ interface Conclusion {
 
 export class Expectations {
   readonly #session: TestCluster;
+  readonly #scope: TestScope;
   readonly #invariants: Expectation[] = [];
   #begin: Scene;
   #actedAt: number | undefined;
@@ -42,7 +44,8 @@ export class Expectations {
   /** A request that could not be repeated. */
   #unsent: Conclusion | undefined;
 
-  constructor(session: TestCluster) {
+  constructor(session: TestCluster, scope: TestScope) {
+    this.#scope = scope;
     this.#session = session;
     this.#begin = { ...session.scene() };
     session.onPoll = () => this.checkInvariants();
@@ -113,7 +116,7 @@ export class Expectations {
         // The client is gone. Its last response must not stand for the rest of the time.
         const move = `send a request from ${from} to ${url}`;
         const failure = { index: 0, kind: "failed", move, said: sent.error } as const;
-        const cause = { problems: problemsOf(session.scene()) };
+        const cause = causeOfMove(session, this.#scope.problemsOf(session.scene()));
         this.#unsent = { failure: { kind: "move", step, failure, cause }, instant: session.now };
       }
     }
@@ -146,7 +149,7 @@ export class Expectations {
     const value = valueOf(condition.left, context);
     const observed = typeof value === "string" ? value.slice(0, MAX_OBSERVED_CHARS) : value;
     const expected = valueOf(condition.right, context, condition.left);
-    const cause = causeOf(condition, context, this.#session);
+    const cause = causeOf(condition, context, this.#session, this.#scope.problemsOf(context.scene));
     return {
       failure: { kind: "expectation", step, names, observed, expected, elapsed, isOverdue, cause },
       instant,

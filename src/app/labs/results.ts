@@ -4,7 +4,7 @@ import type { Problem } from "../../scene/model/problems";
 import type { RejectedObject } from "../../shared/contracts/apply";
 import type { Namesake } from "../../shared/contracts/namesake";
 import type { ManifestFile, ManifestProblem, ToolInput } from "../../shared/contracts/manifests";
-import type { RequestTrace } from "../../shared/contracts/request-trace";
+import type { FieldToCheck, RequestTrace } from "../../shared/contracts/request-trace";
 import type { Lab, TestStep } from "../lessons/format/lab";
 import type { Names } from "../lessons/judge/check-evaluator";
 import type { PropertyValue } from "../lessons/judge/read-property";
@@ -86,6 +86,10 @@ export interface Cause {
   readonly namesake?: Namesake | undefined;
   /** The request that a condition reads, or one like the users' failing ones. */
   readonly trace?: RequestTrace | undefined;
+  /** The request has reached its target, although it should have been blocked. */
+  readonly isUnblocked?: boolean | undefined;
+  /** Its `namespace` is "" if the name alone identifies the object. */
+  readonly check?: FieldToCheck | undefined;
   /** The latest error of the users, if a condition reads their requests. */
   readonly usersError?: string | undefined;
   /** The reason for that error, recorded when it occurred. */
@@ -94,7 +98,9 @@ export interface Cause {
   readonly autoscalerTargets?: string | undefined;
   /** A right that `allows only` does not permit. */
   readonly surplus?: Grant | undefined;
-  /** Worst first. */
+  /** A permitted right that is missing, and that `surplus` was probably meant to be. */
+  readonly meant?: Grant | undefined;
+  /** Those that concern the test, worst first. */
   readonly problems: readonly Problem[];
 }
 

@@ -4,13 +4,14 @@ import { sendsRequest, type Move } from "../lessons/format/move";
 import type { Names } from "../lessons/judge/check-evaluator";
 import { executeMoves, isAction, SECOND } from "../lessons/judge/run-moves";
 import { isSettled } from "../lessons/judge/settled";
-import { problemsOf } from "./cause";
+import { causeOfMove } from "./cause";
 import { Expectations } from "./expectations";
 import { rejection, type RunOutcome, type RunRequest } from "./results";
 import { applySubmission } from "./submission/apply-submission";
 import { Guard } from "./submission/guard";
 import { selectManifests } from "./submission/select-manifests";
 import { TestCluster } from "./test-cluster";
+import { TestScope } from "./test-scope";
 
 const SETTLE_TIMEOUT = 120 * SECOND;
 /** Controllers, kube-proxy, DNS and the load balancer each need a moment to follow a change. */
@@ -35,9 +36,11 @@ async function runSteps(
   { steps, files }: RunRequest,
   known: Names,
 ): Promise<RunOutcome> {
-  const expectations = new Expectations(session);
+  const scope = new TestScope(session.cluster);
+  const expectations = new Expectations(session, scope);
   let names = known;
   for (const [index, step] of steps.entries()) {
+    scope.add(step, names);
     if (step.kind === "expectation") expectations.expect(index, step.condition, names);
     else if (step.kind === "apply") {
       const problem = applySubmission(session, guard, files);
@@ -50,7 +53,7 @@ async function runSteps(
       const [failure] = outcome.failures;
       names = outcome.names;
       if (failure && expectations.checkInvariants()) {
-        const cause = { problems: problemsOf(session.scene()) };
+        const cause = causeOfMove(session, scope.problemsOf(session.scene()));
         return {
           failure: { kind: "move", step: index, failure, cause },
           session: session.sessionUntil(session.now),

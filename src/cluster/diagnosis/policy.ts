@@ -75,15 +75,12 @@ export function denialOf(
   if (policy === undefined) return undefined;
   const { way, port, protocol } = contact;
   const direction = way === "Ingress" ? "ingress" : "egress";
+  const common = { direction, policy: objectKey(policy), port, protocol } as const;
+  const other = way === "Ingress" ? "egress" : "ingress";
+  if (nearest === undefined && blocking.every(({ spec }) => spec[other]?.length))
+    return { ...common, cause: "no-rules", hasOtherRules: true, field: "spec.policyTypes" };
   const { field, ...mismatch } = mismatchOf(nearest, contact, labelsOf);
-  return {
-    ...mismatch,
-    direction,
-    policy: objectKey(policy),
-    field: `spec.${direction}${field}`,
-    port,
-    protocol,
-  };
+  return { ...mismatch, ...common, field: `spec.${direction}${field}` };
 }
 
 function mismatchOf(nearest: NearestRule | undefined, contact: Contact, labelsOf: LabelsOf): Finding {

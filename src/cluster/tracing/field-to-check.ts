@@ -46,7 +46,11 @@ export function fieldToCheck(objects: Recorded, hop: TraceHop, earlier: readonly
       return (
         hop.denial &&
         objects.networkPolicies.get(hop.denial.policy) &&
-        fieldOf("NetworkPolicy", hop.denial.policy, `spec.${hop.direction}`)
+        fieldOf(
+          "NetworkPolicy",
+          hop.denial.policy,
+          "hasOtherRules" in hop.denial ? hop.denial.field : `spec.${hop.direction}`,
+        )
       );
     case "pod":
       return checkPod(objects, hop, earlier);

@@ -5,6 +5,7 @@ import type { ActiveTrace, ClientResult } from "../../machine/kernel/tracing";
 import type { Cluster } from "../cluster";
 import type { Recorded } from "../recorded";
 import { fieldToCheck } from "./field-to-check";
+import { withReasons } from "./hop-reasons";
 import { SpanRecord, type CallPath } from "./span-record";
 
 const MAX_TRACES = 50;
@@ -69,6 +70,7 @@ export class TraceRecord implements ActiveTrace {
       ? { ...path, failure: undefined }
       : withFailure(isReset ? withProtocolError(path) : path, result);
     const hops = limitHops(all, failure);
+    const { objects } = this;
     const trace = {
       id: (traces.at(-1)?.id ?? 0) + 1,
       ...this.#header,
@@ -81,8 +83,8 @@ export class TraceRecord implements ActiveTrace {
       error,
       cause: failure?.cause,
       failedHop: failure && hops.indexOf(failure),
-      check: failure && fieldToCheck(this.objects, failure, all.slice(0, all.indexOf(failure))),
-      hops,
+      check: failure && fieldToCheck(objects, failure, all.slice(0, all.indexOf(failure))),
+      hops: hops.map((hop) => withReasons(objects, hop)),
       omittedHops: all.length - hops.length || undefined,
     } satisfies { [Key in keyof RequestTrace]: RequestTrace[Key] | undefined };
     // The copy has no undefined members, and shares nothing with the simulation.

@@ -2,8 +2,8 @@
 
 /** Why the rule that comes nearest to allowing a connection does not match it. Selectors are in kubectl's notation. */
 export type RuleMismatch =
-  /** No policy of the pod has a rule for this direction. */
-  | Readonly<{ cause: "no-rules" }>
+  /** No policy of the pod has a rule for this direction. With `hasOtherRules`, each has rules for the other one. */
+  | Readonly<{ cause: "no-rules"; hasOtherRules?: true }>
   /** No rule comes near: the nearest matches neither the peer nor the port. */
   | Readonly<{ cause: "no-match" }>
   /** A DNS query is dropped, and no egress rule names its port. */

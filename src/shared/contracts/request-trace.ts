@@ -102,6 +102,8 @@ export interface DnsHop extends HopBase {
   readonly headless: boolean;
   /** For `name-not-found`: a Service of the same name in another namespace. */
   readonly otherService?: string | undefined;
+  /** For `name-not-found` outside the cluster: no Ingress or HTTPRoute has this host, and it names no Service. */
+  readonly isUnknownHost?: boolean | undefined;
   /** For `dns-unreachable`: the hop at which the last query failed. */
   readonly failure?: TraceHop | undefined;
 }
@@ -173,6 +175,8 @@ export interface ServiceHop extends HopBase {
   readonly proxyRunning: boolean;
   /** Set for the cause `no-endpoints`. The cause `unreachable` means a drop by `loadBalancerSourceRanges`. */
   readonly reason?: NoEndpointsReason | undefined;
+  /** For `no-matching-pod`: another namespace in which a pod has the selected labels. */
+  readonly podNamespace?: string | undefined;
 }
 
 /** From `host` to the machine `to`. Recorded for a pod on another machine, and wherever a packet is lost. */
@@ -227,6 +231,8 @@ export interface IngressMatch {
   readonly endpointCount?: number | undefined;
   /** The ExternalName Service of a rule that would have matched, but that the controller ignores. */
   readonly ignoredService?: string | undefined;
+  /** The port that the ignored rule names. */
+  readonly ignoredPort?: number | string | undefined;
 }
 
 /** Takes the place of the `pod` hop of the controller's pod. */
@@ -235,9 +241,13 @@ export interface IngressHop extends HopBase, IngressMatch {
   readonly pod: string;
   readonly requestHost: string;
   readonly requestPath: string;
+  /** With `ignoredService`: the Service lacks the rule's port, or else the controller lacks its option. */
+  readonly ignoredFor?: "port" | "option" | undefined;
   readonly status?: number | undefined;
   /** For `no-endpoints`. `port-not-found` may also mean that the Service lacks the backend's port. */
   readonly reason?: NoEndpointsReason | undefined;
+  /** For `no-matching-pod`: another namespace in which a pod has the selected labels. */
+  readonly podNamespace?: string | undefined;
 }
 
 /** One component on the path of `kubectl port-forward`. */

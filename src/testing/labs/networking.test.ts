@@ -142,8 +142,14 @@ const dns: TaskCases = {
     "a reverse proxy": API + PROXY + service("api", "proxy", 80),
   },
   wrong: {
-    "a selector across namespaces": [API + service("api", "api", 80, 8080), "matches no pod"],
-    "an incomplete name": [API + alias("api", "api.backend"), "a complete name"],
+    "a selector across namespaces": [
+      API + service("api", "api", 80, 8080),
+      /only in its own namespace, default.* are in backend.*Service api in the namespace default/,
+    ],
+    "an incomplete name": [
+      API + alias("api", "api.backend"),
+      /a complete name.*such as \S+\.svc\.cluster\.local/,
+    ],
     "only the Service in backend": [API, "default has a Service api"],
     "an alias of a missing Service": [alias("api", API_NAME), "spec.externalName"],
     "an alias that should change the port": [
@@ -183,7 +189,7 @@ const routing: TaskCases = {
     ],
     "an alias without ports": [
       WEB + API + alias("api", API_NAME) + ingress("shop", SHOP, PATHS),
-      "must list the rule's port",
+      /must list the rule's port, 80, in spec\.ports\.$/,
     ],
     "an exact /api": [
       ROUTED + ingress("shop", SHOP, [path("/", "web"), path("/api", "api", "Exact")]),
@@ -193,6 +199,7 @@ const routing: TaskCases = {
       ROUTED + ingress("shop", SHOP, [path("/", "web", "Exact"), path("/api", "api")]),
       "No Ingress rule matches shop.example/cart",
     ],
+    "no Ingress": [ROUTED, "No Ingress or HTTPRoute has this host"],
     "no host": [ROUTED + ingress("shop", undefined, PATHS), "no address for shop.example"],
     "no host for api": [
       ROUTED + ingress("shop", SHOP, PATHS) + ingress("backend/any", undefined, [path("/api", "api")]),
@@ -249,7 +256,10 @@ const isolate: TaskCases = {
       }),
   },
   wrong: {
-    "two items instead of one": [intoDb(inNamespace("backend"), pods("api")), "other pods in backend"],
+    "two items instead of one": [
+      intoDb(inNamespace("backend"), pods("api")),
+      /other pods in backend.*The rule spec.ingress\[0\] of the NetworkPolicy db allows it/,
+    ],
     "only a podSelector": [intoDb(pods("api")), "A podSelector alone"],
     "a label that the namespace lacks": [
       intoDb({ namespaceSelector: { matchLabels: { name: "backend" } }, ...pods("api") }),
@@ -270,7 +280,7 @@ const isolate: TaskCases = {
     ],
     "the policy in backend": [
       policy("backend/db", { ...pods("db"), ingress: [{ from: [pods("api")] }] }),
-      "client",
+      /client.*No NetworkPolicy in the namespace default selects the pod db-\S+ for ingress/,
     ],
     "denying everything": [denyAll("default", "Ingress"), "allows nothing"],
     "restricting the callers instead": [
@@ -316,11 +326,14 @@ const egress: TaskCases = {
   wrong: {
     "no rule for DNS": [outOfApi(TO_DB), "port 53"],
     "DNS only over TCP": [outOfApi(TO_DB, { ports: [{ port: 53 }] }), "UDP"],
-    "no policyTypes": [policy("backend/api", { ...pods("api"), egress: [TO_DB, TO_DNS] }), "no ingress rule"],
+    "no policyTypes": [
+      policy("backend/api", { ...pods("api"), egress: [TO_DB, TO_DNS] }),
+      /only egress rules.*spec.policyTypes of the NetworkPolicy api in the namespace backend/,
+    ],
     "only a podSelector": [outOfApi({ to: [pods("db")] }, TO_DNS), "A podSelector alone"],
     "the policy in default": [
       policy("api", { ...pods("api"), policyTypes: ["Egress"], egress: [TO_DB, TO_DNS] }),
-      "away from web",
+      /away from web.*in the namespace backend selects the pod api-\S+ for egress/,
     ],
     "Redis's port at any address": [
       outOfApi({ ports: [{ port: 6379 }] }, TO_DNS),

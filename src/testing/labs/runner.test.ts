@@ -29,8 +29,24 @@ describe("the manual's example", () => {
 
   it("names the cause of a failed request", async () => {
     expect(await messageOf(example, "run", CACHE.replace("port: 6379", "port: 80"))).toMatch(
-      /^Not met: A pod can connect\. .*Service cache has no port 6379/,
+      /^Expected: A pod can connect\. Observed: The request .* Cause: Service cache has no port 6379/,
     );
+  });
+
+  it("quotes a program's output without kubectl's last line", async () => {
+    const row = "- It works `kubectl exec client -- sh -c 'echo broken; exit 1' is fine`";
+    expect(await messageFor(row)).toBe("Expected: It works. Observed: The test got: broken.");
+  });
+
+  it("names a pod's problem, with a capital, only if the test concerns that pod", async () => {
+    const start = ["$ kubectl run other --image=ngnix:1.27", "wait 30 s"];
+    expect(await messageFor(...start, "- Two run `cache.ready is 2`")).toContain(
+      "Cause: Pod other cannot pull",
+    );
+    const other =
+      "{ apiVersion: v1, kind: Pod, metadata: { name: other }, spec: { containers: [{ name: a, image: ngnix }] } }";
+    const lab = withTests(["- Two run `cache.ready is 2`"]);
+    expect(await messageOf(lab, "run", `${CACHE}\n---\n${other}`)).not.toContain("Cause");
   });
 
   it("fails with a move that fails", async () => {
@@ -47,7 +63,7 @@ describe("the timing of expectations", () => {
 
   it("fails a deadline that has passed before the test looks", async () => {
     const rows = ["scale cache to 2", "wait 60 s", "- It grows `within 1 s cache.ready is 2`"];
-    expect(await messageFor(...rows)).toContain("Not met: It grows");
+    expect(await messageFor(...rows)).toContain("Expected: It grows");
   });
 
   it("retries a request until it succeeds", async () => {
@@ -60,7 +76,7 @@ describe("the timing of expectations", () => {
   it("repeats a request throughout a `for`", async () => {
     const lasting = [CONNECT, "- It keeps connecting `for 20 s request.ok is yes`"];
     expect(await messageFor(...lasting)).toBe("");
-    expect(await messageFor("scale cache to 0", ...lasting)).toContain("Not met: It keeps connecting");
+    expect(await messageFor("scale cache to 0", ...lasting)).toContain("Expected: It keeps connecting");
   });
 
   it("sees a violation of `always` that ends within a command", async () => {
@@ -69,7 +85,7 @@ describe("the timing of expectations", () => {
       "$ kubectl scale deploy cache --replicas=0; sleep 40; kubectl scale deploy cache --replicas=1; sleep 40",
       "- It is ready `cache.ready is 1`",
     ];
-    expect(await messageFor(...rows)).toContain("Not met: It stays ready");
+    expect(await messageFor(...rows)).toContain("Expected: It stays ready");
   });
 
   it("runs the command of an `always` during another command", async () => {
@@ -92,7 +108,7 @@ describe("the timing of expectations", () => {
 
   it("puts the value of a `let` into a label", async () => {
     const rows = ["let count be cache.ready", "- More than {count} run `cache.ready more than {count}`"];
-    expect(await messageFor(...rows)).toContain("Not met: More than 1 run");
+    expect(await messageFor(...rows)).toContain("Expected: More than 1 run");
   });
 
   it("fails a `for` whose client disappears", async () => {

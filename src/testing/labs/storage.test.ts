@@ -135,6 +135,10 @@ describeLab(lab, {
     },
     wrong: {
       "a subPath": [site(nginx(mount(`${HTML}/index.html`, { subPath: "index.html" }))), "a subPath mount"],
+      "a file as the mountPath": [
+        site(nginx(mount(`${HTML}/index.html`))),
+        /is ready\. site: .{0,170}not a directory.*volumeMounts\[0\]\.mountPath of the Deployment site\.$/,
+      ],
       "the wrong directory": [site(nginx(mount("/var/www"))), /text of index.html.*Welcome to nginx/],
       "another key": [
         site(nginx(mount(HTML)), object("ConfigMap", "page", { data: { "index.htm": "Hello" } })),
@@ -212,6 +216,10 @@ describeLab(lab, {
       "the password in the arguments": [
         db(redis({ args: ["--requirepass", PASSWORD] }), secret(PASSWORD)),
         "also in the Deployment store (spec.template.spec.containers[0].args[1])",
+      ],
+      "only a variable, beside a web that cannot start": [
+        `${db(redis(ENV), secret(PASSWORD))}\n---\n${site(nginx(mount(`${HTML}/index.html`)))}`,
+        /The test got: PONG\.$/,
       ],
       "only a variable": [db(redis(ENV), secret(PASSWORD)), /without a password.*PONG/],
       "a variable without parentheses": [
@@ -402,7 +410,7 @@ describeLab(lab, {
     wrong: {
       "a further verb": [
         reader({ ...LIST, verbs: ["list", "get"] }),
-        'The RoleBinding mine also allows "get configmaps" in the namespace default.',
+        'Through the RoleBinding mine, the Role mine also allows "get configmaps" in the namespace default.',
       ],
       "a ClusterRoleBinding": [
         file(
@@ -412,14 +420,20 @@ describeLab(lab, {
         ),
         '"list configmaps" in the whole cluster',
       ],
-      "a singular resource": [reader({ ...LIST, resources: ["configmap"] }), '"list configmap"'],
-      "the version as a group": [reader({ ...LIST, apiGroups: ["v1"] }), '"list configmaps.v1"'],
+      "a singular resource": [
+        reader({ ...LIST, resources: ["configmap"] }),
+        'the Role mine has resources: ["configmap"]',
+      ],
+      "the version as a group": [
+        reader({ ...LIST, apiGroups: ["v1"] }),
+        '"list configmaps" is missing. It needs apiGroups: [""], but the Role mine has apiGroups: ["v1"]',
+      ],
       "no binding": [file(ACCOUNT, role("Role", "mine", LIST)), "A binding gives reader"],
       "one name": [reader({ ...LIST, resourceNames: ["page"] }), "A binding gives reader"],
       "no account": [file(role("Role", "mine", LIST), binding("RoleBinding", "Role", "mine")), 'no "reader"'],
       "a group": [
         reader(LIST, binding("RoleBinding", "ClusterRole", "view", group("system:serviceaccounts:default"))),
-        "The RoleBinding view also allows",
+        "the ClusterRole view also allows",
       ],
       "another namespace": [
         reader(LIST, object("Namespace", "shop"), role("ClusterRole", "other", LIST), {
@@ -434,7 +448,7 @@ describeLab(lab, {
           role("ClusterRole", "metrics", { nonResourceURLs: ["/metrics"], verbs: ["get"] }),
           binding("ClusterRoleBinding", "ClusterRole", "metrics", group("system:authenticated")),
         ),
-        'The ClusterRoleBinding metrics also allows "get /metrics".',
+        'the ClusterRole metrics also allows "get /metrics".',
       ],
       "a billion rights": [
         reader({ apiGroups: many("g"), resources: many("r"), verbs: many("v") }),

@@ -305,7 +305,7 @@ describe("programs", () => {
       image("caddy:2"),
       /^mine\.yaml, line 17: The image caddy:2 is not available/,
     ],
-    "a misspelled image": [image("ngnix:1.27"), /^Not met: Mine runs/, "- Mine runs `mine.ready is 1`"],
+    "a misspelled image": [image("ngnix:1.27"), /^Expected: Mine runs/, "- Mine runs `mine.ready is 1`"],
     "a shell in an image without a model": [
       yaml(pod("a", { ...script("sleep 999"), image: "ghcr.io/acme/shop:1" })),
       "The image ghcr.io/acme/shop:1 is not available",

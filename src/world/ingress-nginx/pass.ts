@@ -90,7 +90,10 @@ export class IngressProxy {
     const isIgnored = meant && upstreamName(meant) !== (rule?.backend && upstreamName(rule.backend));
     span.emit("ingress", {
       api: "Ingress",
-      ...(isIgnored && { ignoredService: `${meant.namespace}/${meant.service}` }),
+      ...(isIgnored && {
+        ignoredService: `${meant.namespace}/${meant.service}`,
+        ignoredPort: Number(meant.port) || meant.port,
+      }),
       ...(rule && {
         object: rule.ingress,
         ruleHost: server?.host === ANY_HOST ? "" : server?.host,

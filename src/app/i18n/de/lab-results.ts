@@ -1,6 +1,8 @@
+import { capitalize } from "../../../shared/text/capitalize";
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
 import type { LabResultMessages } from "../en/lab-results";
+import { firstWords } from "./problems";
 import { submission } from "./submission-problems";
 import { failureText } from "./workload-captions";
 import { workloadReadings } from "./workload-readings";
@@ -24,7 +26,9 @@ const WANTED: ReadonlyMap<Comparison, string> = new Map([
 ]);
 
 export const labResults: LabResultMessages = {
-  unmet: (label) => `Nicht erfüllt: ${label}`,
+  expected: (label) => `Erwartet: ${label}`,
+  observed: (text) => `Beobachtet: ${text}`,
+  cause: (text) => `Ursache: ${text}`,
   after: (span, observed) => `Nach ${span}: ${observed}`,
   overdue: (span) => `Es dauerte ${span}.`,
   missing: (name, near) => `„${name}“ gibt es nicht.${near && ` Meinst du „${near}“?`}`,
@@ -49,16 +53,23 @@ export const labResults: LabResultMessages = {
   value: (property, observed, comparison, expected) =>
     `${property || "Der Wert"} ist ${valueText(observed)}, verlangt ist ${WANTED.get(comparison) ?? ""}` +
     `${valueText(expected)}.`,
-  surplusRight: (binding, right, namespace) =>
-    `Das ${binding} erlaubt auch „${right}“` +
+  surplusRight: (role, binding, right, namespace) =>
+    `Über das ${binding} erlaubt die ${role} auch „${right}“` +
     (namespace === undefined ? "." : namespace ? ` im Namespace ${namespace}.` : " im ganzen Cluster."),
+  missingRight: (right, needed, role, written) =>
+    `Das Recht „${right}“ fehlt. Es braucht ${needed}, aber die ${role} hat ${written}.`,
+  allowedBy: (policy, rule) => `Die Regel ${rule} der NetworkPolicy ${policy} erlaubt sie.`,
+  unselected: (namespace, pod, direction) =>
+    `Keine NetworkPolicy im Namespace ${namespace} wählt den Pod ${pod} für ${capitalize(direction)} aus.`,
   copiedTo: (place) => `Der Wert des Secrets steht auch in ${place}.`,
   characters: (count) => `Der Wert hat ${count} Zeichen.`,
-  check: ({ kind, name, field }) => `Prüfe ${field} in ${kind} ${name}.`,
+  check: ({ kind, namespace, name, field }) =>
+    `Prüfe ${field} in ${kind} ${name}${namespace && ` im Namespace ${namespace}`}.`,
   lastError: (error) => `Der letzte Fehler der Nutzer war: ${error}`,
   usersCause: failureText,
   autoscaler: (targets) =>
     `Messwert und Ziel des Autoscalers sind ${targets}. Er bleibt zwischen minReplicas und maxReplicas.`,
+  firstWords,
   workloadReadings,
   setup: (reason) => `Das Setup des Labs schlug fehl, unabhängig von den Dateien. ${reason}`,
   submission,

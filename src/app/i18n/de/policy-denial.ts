@@ -7,7 +7,10 @@ export function denialReason(denial: PolicyDenial): string {
   const rule = isIngress ? "Ingress-Regel" : "Egress-Regel";
   switch (denial.cause) {
     case "no-rules":
-      return `Die Policy hat keine ${rule} und erlaubt daher nichts.`;
+      if (!denial.hasOtherRules) return `Die Policy hat keine ${rule} und erlaubt daher nichts.`;
+      return isIngress
+        ? "Die Policy hat nur Egress-Regeln, aber policyTypes enthält Ingress, den Standard."
+        : "Die Policy hat nur Ingress-Regeln, aber policyTypes enthält Egress.";
     case "no-match":
       return `Keine ${rule} erlaubt ${isIngress ? "diesen Aufrufer" : "dieses Ziel"} auf Port ${port}.`;
     case "dns":

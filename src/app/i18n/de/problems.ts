@@ -69,6 +69,9 @@ function predicatesOf({ cause, probe, blocker, exitsCleanly }: ProblemValues["po
   return exitsCleanly ? CLEAN_EXIT : CAUSES[cause];
 }
 
+/** The ordinary words that can begin a problem's message. */
+export const firstWords = /^(?:der|die|das) /;
+
 export const problems: ProblemMessages = {
   "no-quorum": ({ up, total }) => `etcd hat kein Quorum: ${up} von ${total} aktiv`,
   "no-api": () => "die API ist nicht verfügbar",

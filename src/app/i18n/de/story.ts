@@ -10,7 +10,7 @@ import { schedulerReasons } from "../refusal";
 import { faultCaptions, leakCaption } from "./faults";
 import { plural, by } from "./plural";
 import { links } from "./links";
-import { problems } from "./problems";
+import { firstWords, problems } from "./problems";
 import { refusedSentence, unsentSentences } from "./refusals";
 import { trafficCaptions } from "./traffic-captions";
 import { startStopCaptions, TAINTS } from "./start-stop";
@@ -87,7 +87,7 @@ const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "bega
 const closing: ClosingMessages = {
   problems,
   links,
-  firstWords: /^(?:der|die|das) /,
+  firstWords,
   down: (hosts) => `${listed(hosts, "Nodes")} sind ausgefallen.`,
   unreplaced: (pod) => `Das StatefulSet ersetzt ${pod} nicht, solange der alte Pod noch laufen könnte.`,
   failure: failureText,

@@ -3,6 +3,7 @@ import type { Namesake } from "../../../shared/contracts/namesake";
 import type { FieldToCheck } from "../../../shared/contracts/request-trace";
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
+import { firstWords } from "./problems";
 import { submission } from "./submission-problems";
 import { failureText } from "./workload-captions";
 import { workloadReadings } from "./workload-readings";
@@ -26,7 +27,9 @@ const WANTED: Readonly<Partial<Record<Comparison, string>>> = {
 };
 
 export const labResults = {
-  unmet: (label: string) => `Not met: ${label}`,
+  expected: (label: string) => `Expected: ${label}`,
+  observed: (text: string) => `Observed: ${text}`,
+  cause: (text: string) => `Cause: ${text}`,
   after: (span: string, observed: string) => `After ${span}: ${observed}`,
   overdue: (span: string) => `It took ${span}.`,
   missing: (name: string, near: string) => `There is no "${name}".${near && ` Did you mean "${near}"?`}`,
@@ -53,20 +56,27 @@ export const labResults = {
     `${property || "The value"} is ${valueText(observed)}, but must ${WANTED[comparison] ?? `be ${comparison}`} ` +
     `${valueText(expected)}.`,
   /** @param namespace "" for all namespaces, and undefined for a URL */
-  surplusRight: (binding: string, right: string, namespace: string | undefined) =>
-    `The ${binding} also allows "${right}"` +
+  surplusRight: (role: string, binding: string, right: string, namespace: string | undefined) =>
+    `Through the ${binding}, the ${role} also allows "${right}"` +
     (namespace === undefined
       ? "."
       : namespace
         ? ` in the namespace ${namespace}.`
         : " in the whole cluster."),
+  missingRight: (right: string, needed: string, role: string, written: string) =>
+    `The right "${right}" is missing. It needs ${needed}, but the ${role} has ${written}.`,
+  allowedBy: (policy: string, rule: string) => `The rule ${rule} of the NetworkPolicy ${policy} allows it.`,
+  unselected: (namespace: string, pod: string, direction: string) =>
+    `No NetworkPolicy in the namespace ${namespace} selects the pod ${pod} for ${direction}.`,
   copiedTo: (place: string) => `The Secret's value is also in the ${place}.`,
   characters: (count: number) => `The value has ${count} ${count === 1 ? "character" : "characters"}.`,
-  check: ({ kind, name, field }: FieldToCheck) => `Check ${field} of the ${kind} ${name}.`,
+  check: ({ kind, namespace, name, field }: FieldToCheck) =>
+    `Check ${field} of the ${kind} ${name}${namespace && ` in the namespace ${namespace}`}.`,
   lastError: (error: string) => `The users' last error was: ${error}`,
   usersCause: failureText,
   autoscaler: (targets: string) =>
     `The autoscaler's measurement and target are ${targets}. It stays between minReplicas and maxReplicas.`,
+  firstWords,
   workloadReadings,
   setup: (reason: string) => `The lab's setup failed, whatever the files say. ${reason}`,
   submission,

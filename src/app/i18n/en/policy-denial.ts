@@ -6,7 +6,10 @@ export function denialReason(denial: PolicyDenial): string {
   const peer = direction === "ingress" ? "caller" : "target";
   switch (denial.cause) {
     case "no-rules":
-      return `The policy has no ${direction} rule, so it allows nothing.`;
+      if (!denial.hasOtherRules) return `The policy has no ${direction} rule, so it allows nothing.`;
+      return direction === "ingress"
+        ? "The policy has only egress rules, but policyTypes includes Ingress, the default."
+        : "The policy has only ingress rules, but policyTypes includes Egress.";
     case "no-match":
       return `No ${direction} rule allows this ${peer} on port ${port}.`;
     case "dns":

@@ -70,6 +70,9 @@ function predicatesOf({ cause, probe, blocker, exitsCleanly }: ProblemValues["po
   return exitsCleanly ? CLEAN_EXIT : CAUSES[cause];
 }
 
+/** The ordinary words that can begin a problem's message. */
+export const firstWords = /^(?:the|a|no|users|pod|rollout|claim) /;
+
 export const problems: ProblemMessages = {
   "no-quorum": ({ up, total }) => `etcd has no quorum: ${up} of ${plural(total, "member")} up`,
   "no-api": () => "the API is unavailable",

@@ -10,7 +10,7 @@ import { schedulerReasons } from "../refusal";
 import { faultCaptions, leakCaption } from "./fault-captions";
 import { plural } from "./plural";
 import { links } from "./links";
-import { problems } from "./problems";
+import { firstWords, problems } from "./problems";
 import { refusedSentence, unsentSentences } from "./refusals";
 import { storageCaptions } from "./storage-captions";
 import { trafficCaptions } from "./traffic-captions";
@@ -105,7 +105,7 @@ const ofFault = ({ fault, target }: CaptionMessages["fault-began"], phase: "bega
 const closing: ClosingMessages = {
   problems,
   links,
-  firstWords: /^(?:the|a|no|users|pod|rollout|claim) /,
+  firstWords,
   down: (hosts) => `${listed(hosts, "nodes")} are down.`,
   unreplaced: (pod) => `The StatefulSet does not replace ${pod} while the old pod might still be running.`,
   failure: failureText,

@@ -76,7 +76,13 @@ function grantsOf(objects: readonly StoredObject[], account: Reference): readonl
     if (!isBound(object, account) || seen.has(`${namespace}/${role}`)) return [];
     seen.add(`${namespace}/${role}`);
     const binding = `${textIn(object, "kind")}/${metadataOf(object, "name")}`;
-    return recordsIn(rules.get(role)).map((rule) => ({ rule: ruleOf(rule), namespace, binding }));
+    const roleName = `${textIn(object["roleRef"], "kind")}/${textIn(object["roleRef"], "name")}`;
+    return recordsIn(rules.get(role)).map((rule) => ({
+      rule: ruleOf(rule),
+      namespace,
+      binding,
+      role: roleName,
+    }));
   });
 }
 

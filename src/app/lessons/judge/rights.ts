@@ -11,6 +11,8 @@ export interface Grant {
   readonly namespace: string;
   /** The binding's kind and name, such as `RoleBinding/reader`; "" if unknown. */
   readonly binding: string;
+  /** The role's kind and name, such as `Role/reader`. */
+  readonly role?: string;
 }
 
 const escaped = (word: string): string => word.replaceAll(/[\s,;=%]/g, (sign) => encodeURIComponent(sign));
@@ -18,7 +20,7 @@ const listText = (words: readonly string[]): string => words.map(escaped).join("
 const option = (name: string, words: readonly string[] = []): string =>
   words.length === 0 ? "" : `${name}=${listText(words)}`;
 
-function grantTexts({ rule, namespace, binding }: Grant): readonly string[] {
+function grantTexts({ rule, namespace, binding, role }: Grant): readonly string[] {
   const [verbs = [], resources = []] = [rule.verbs, rule.resources].map((words) => words?.filter(Boolean));
   const groups = rule.apiGroups?.every((group) => group === "") ? [] : rule.apiGroups;
   const scope = [option("name", rule.resourceNames), namespace && option("namespace", [namespace])];
@@ -29,7 +31,11 @@ function grantTexts({ rule, namespace, binding }: Grant): readonly string[] {
   ];
   return targets
     .filter((words) => words.length > 0 && verbs.length > 0)
-    .map((words) => [listText(verbs), ...words, option("binding", [binding])].filter(Boolean).join(" "));
+    .map((words) =>
+      [listText(verbs), ...words, option("binding", [binding]), role && option("role", [role])]
+        .filter(Boolean)
+        .join(" "),
+    );
 }
 
 export const rightsText = (grants: readonly Grant[]): string => grants.flatMap(grantTexts).join("; ");
@@ -50,6 +56,7 @@ function readGrant(text: string): Grant {
     },
     namespace: valueOf("namespace") ?? "",
     binding: percentDecode(valueOf("binding") ?? ""),
+    role: percentDecode(valueOf("role") ?? ""),
   };
 }
 

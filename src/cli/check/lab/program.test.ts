@@ -258,7 +258,7 @@ it("tests the lab itself without a submission", async () => {
   const line = text.split("\n").findIndex((row) => row.startsWith("- It has")) + 1;
   expect(code).toBe(1);
   expect(stdout).toContain("namespace: The starter files pass this task");
-  expect(stdout).toContain(`service: The solution fails at line ${line}. Not met: It has`);
+  expect(stdout).toContain(`service: The solution fails at line ${line}. Expected: It has`);
 });
 
 it("finds a test that passes without any work, also if the starter files have no object", async () => {

@@ -90,8 +90,9 @@ export const request: InsideMessages["request"] = {
     checkName: "Prüfe die Schreibweise, und ob es einen Service dieses Namens gibt.",
     onlyInPods:
       "Service-Namen gelten nur in Pods. Der Host eines Ingress oder Gateways braucht eine externe Adresse.",
+    unknownHost: "Kein Ingress und keine HTTPRoute hat diesen Host.",
     unresolvedAlias:
-      "Der externalName des Service ist nicht auflösbar. Er muss vollständig sein und existieren.",
+      "Der externalName muss vollständig sein und existieren, etwa web.default.svc.cluster.local.",
     noReadyPod: "Ein Headless Service hat nur für seine bereiten Pods DNS-Einträge.",
     otherNamespace: (name) => `Der Service liegt in einem anderen Namespace. Rufe ihn als ${name} auf.`,
     unreachable: (name, reason) =>
@@ -127,11 +128,10 @@ export const request: InsideMessages["request"] = {
         `*Keine ${api}-Regel passt* zu ${site}.`,
         "Host und Pfad der Anfrage müssen beide zu einer Regel passen.",
       ),
-    ignoredRule: (service) =>
-      markedCaption(
-        `Der Proxy *ignoriert die Regel* für den ExternalName-Service ${service}.`,
-        "Der Service muss ihren Port nennen, und Traefik braucht allowExternalNameServices.",
-      ),
+    ignoredRule: (service, reason) =>
+      markedCaption(`Der Proxy *ignoriert die Regel* für den ExternalName-Service ${service}.`, reason),
+    needsPort: (port) => `Der Service muss ihren Port ${port} in spec.ports nennen.`,
+    needsOption: "Traefik braucht die Option allowExternalNameServices.",
     noPort: (service, port) =>
       markedCaption(
         `Der Service ${service} hat *keinen Endpoint für Port ${port}*.`,
@@ -157,6 +157,8 @@ export const request: InsideMessages["request"] = {
     writtenAgo: (span) => `vor ${span} geschrieben`,
     sourceRewritten: "für den Rückweg",
     noRule: (node, address, reason) => markedCaption(`${node} hat *keine Regel für ${address}*.`, reason),
+    podsElsewhere: (own, other) =>
+      `Ein Selector gilt nur im eigenen Namespace, ${own}. Die Pods mit diesen Labels liegen in ${other}.`,
     noService: "Kein Service hat diese Adresse mit diesem Port.",
     wrongPort: (service, port, ports) =>
       markedCaption(

@@ -86,7 +86,9 @@ export const request = {
     checkName: "Check the spelling, and that a Service of this name exists.",
     onlyInPods:
       "Service names resolve only in pods. The host of an Ingress or Gateway needs an external address.",
-    unresolvedAlias: "The Service's externalName does not resolve. It must be a complete name that exists.",
+    unknownHost: "No Ingress or HTTPRoute has this host.",
+    unresolvedAlias:
+      "The Service's externalName must be a complete name that exists, such as web.default.svc.cluster.local.",
     noReadyPod: "A headless Service has DNS records only for its ready pods.",
     otherNamespace: (name: string) => `The Service is in another namespace. Use the name ${name}.`,
     unreachable: (name: string, reason: string) =>
@@ -122,11 +124,10 @@ export const request = {
         `*No ${api} rule matches* ${site}.`,
         "Both the host and the path of the request must match a rule.",
       ),
-    ignoredRule: (service: string) =>
-      markedCaption(
-        `The proxy *ignores the rule* for the ExternalName Service ${service}.`,
-        "The Service must list the rule's port, and Traefik needs allowExternalNameServices.",
-      ),
+    ignoredRule: (service: string, reason: string) =>
+      markedCaption(`The proxy *ignores the rule* for the ExternalName Service ${service}.`, reason),
+    needsPort: (port: string) => `The Service must list the rule's port, ${port}, in spec.ports.`,
+    needsOption: "Traefik needs the option allowExternalNameServices.",
     noPort: (service: string, port: string) =>
       markedCaption(
         `Service ${service} has *no endpoint for port ${port}*.`,
@@ -152,6 +153,8 @@ export const request = {
     sourceRewritten: "so the response returns here",
     noRule: (node: string, address: string, reason: string) =>
       markedCaption(`${node} has *no rule for ${address}*.`, reason),
+    podsElsewhere: (own: string, other: string) =>
+      `A selector matches only in its own namespace, ${own}. The pods with these labels are in ${other}.`,
     noService: "No Service has this address and port.",
     wrongPort: (service: string, port: string, ports: string) =>
       markedCaption(
