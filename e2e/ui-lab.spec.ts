@@ -34,6 +34,9 @@ test("a student tests files, watches a failure, and finds them again after a rel
   await setFile(page, WEB.replace("ports", "port"));
   await page.locator("[data-action=test-lab]").click();
   await page.locator("[data-action=go-to-line]").click();
+  await expectResult(page, "expose", "failed");
+  await expect(page.locator("[data-task=expose] h3")).toContainText("not tested");
+  await expect(page.locator("[data-lab-introduction] > button")).toHaveAttribute("aria-expanded", "true");
   await expect(page.locator(".cm-activeLine")).toContainText("LoadBalancer");
 
   await setFile(page, WEB);
@@ -62,4 +65,20 @@ test("a student tests files, watches a failure, and finds them again after a rel
   expect(await page.evaluate(() => window.kubarium.files.read())).toEqual({ "web.yaml": WEB });
   await page.locator("[data-action=close-lab]").click();
   await expect(page).not.toHaveURL(/lab=|task=|files/);
+});
+
+test("a lab opens with all its tasks, the student's namespaces, and no cut line", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto("/?lab=networking");
+  await expect(page.locator("[data-lab]")).toHaveAttribute("data-ready", "true");
+  await expect(page.locator("[data-task]").last()).toBeInViewport();
+  await expect(page.locator(".objects-tools select").nth(0)).toHaveValue("default");
+  await expect(page.locator(".objects-tools select").nth(1)).toHaveValue("backend");
+  await expect(page.locator("[data-caption]")).toHaveAttribute("data-caption", "");
+  const overflowOf = (selector: string, side: "Width" | "Height"): Promise<number> =>
+    page.locator(selector).evaluate((box, name) => box[`scroll${name}`] - box[`client${name}`], side);
+  expect(await overflowOf(".cm-scroller", "Width")).toBe(0);
+
+  await page.locator(".objects-tools select").first().selectOption("edge");
+  expect(await overflowOf("[data-card='Service/edge/traefik']", "Height")).toBeLessThanOrEqual(2);
 });

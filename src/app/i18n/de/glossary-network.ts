@@ -43,7 +43,6 @@ export const networkTerms = {
   },
   ingressController: {
     name: "Ingress-Controller",
-    as: "",
     also: "ingress controller|IngressClass",
     text: "Ein Proxy im oder vor dem Cluster, der HTTP-Anfragen so weiterleitet, wie die Ingress-Objekte es vorgeben.",
   },

@@ -41,7 +41,6 @@ export const networkTerms = {
   },
   ingressController: {
     name: "ingress controller",
-    as: "",
     also: "IngressClass",
     text: "A proxy that runs in or in front of the cluster, and routes HTTP requests as the Ingress objects specify.",
   },

@@ -16,6 +16,8 @@ export interface TextRenderer {
   readonly commands?: (code: string) => ReactNode;
   /** Renders a code block of any language, or returns false for the default. */
   readonly code?: (code: string) => ReactNode;
+  /** Renders the content of inline code. */
+  readonly inlineCode?: (code: string) => ReactNode;
 }
 
 /** Code wraps only between words, so that readers can retype it. */
@@ -117,7 +119,7 @@ function renderToken(token: Token, renderText: TextRenderer): ReactNode {
     case "hr":
       return <hr />;
     case "codespan":
-      return <code>{(token as Tokens.Codespan).text}</code>;
+      return <code>{(renderText.inlineCode ?? plainText)((token as Tokens.Codespan).text)}</code>;
     case "code": {
       const { text, lang = "" } = token as Tokens.Code;
       const commands = SHELL_LANGUAGE.test(lang) && renderText.commands?.(text);

@@ -29,6 +29,8 @@ it.each([
     "Die Pods des Nodes. Der ReplicaSet-Controller",
     "Die [Pods] des [Nodes]. Der [ReplicaSet]-Controller",
   ],
+  ["en", "An Ingress controller reads an Ingress.", "An [Ingress controller] reads an [Ingress]."],
+  ["de", "Der Ingress-Controller", "Der [Ingress-Controller]"],
   ["de", "5 statische Pods, ein statischer Pod", "5 [statische Pods], ein statischer Pod"],
   ["de", "Ein Podest, die Leasingrate, der API-Server", "Ein Podest, die Leasingrate, der [API-Server]"],
 ] as const)("marks the glossary terms in %s text: %s", (language, text, wanted) =>

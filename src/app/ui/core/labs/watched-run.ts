@@ -8,13 +8,21 @@ import { requestOf } from "../../../labs/test-submission";
 import type { Lab } from "../../../lessons/format/lab";
 import { openRequestTour } from "../actions/request-actions";
 import { attempt } from "../actions/requests";
-import { closeLayer, onLayerClosed, openLayer, showDiagram, useNavigation } from "../navigation/navigation";
+import {
+  closeLayer,
+  onLayerClosed,
+  openLayer,
+  showDiagram,
+  updateDiagram,
+  useNavigation,
+} from "../navigation/navigation";
 import { excludeFromAutosave } from "../persistence/autosave";
 import { beginDetour } from "../playback/detour";
 import { currentScene } from "../scene/cluster-store";
 import { createTaskQueue } from "../scheduling/task-queue";
 import { onSessionReset } from "../session/session-reset";
 import { openSession } from "../session/session-startup";
+import { showLabNamespaces } from "./lab-namespaces";
 import { workerExecutor } from "./worker-executor";
 
 export interface WatchOptions {
@@ -50,8 +58,11 @@ export const watchedTitle = (lab: Lab, run: RunResult): string =>
   runTitle(lab, run) || (lab.tasks.find(({ id }) => id === run.task)?.title ?? "");
 
 function suspendOwnCluster(): Promise<WatchedRun["restore"]> {
-  const { view } = useNavigation.getState().diagram;
-  return beginDetour(() => showDiagram(view));
+  const { view, namespace } = useNavigation.getState().diagram;
+  return beginDetour(() => {
+    showDiagram(view);
+    updateDiagram({ namespace });
+  });
 }
 
 /** Shows the path of the request that the failed expectation reads, or else the application. */
@@ -83,6 +94,7 @@ export const watchRun = (
     excludeFromAutosave();
     useWatchedRun.setState({ ...options, lab, run, restore }, true);
     openLayer({ name: "test-run" });
+    showLabNamespaces(lab);
     showFailure(run);
   }).finally(() => useIsRunOpening.setState(false, true));
 

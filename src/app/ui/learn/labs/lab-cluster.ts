@@ -3,6 +3,7 @@ import { create } from "zustand";
 import { labMessages } from "../../../i18n/labs";
 import { isSettled } from "../../../lessons/judge/settled";
 import { attempt } from "../../core/actions/requests";
+import { showLabNamespaces } from "../../core/labs/lab-namespaces";
 import type { LoadedLab } from "../../core/labs/lab-source";
 import { returnToOwnCluster, useWatchedRun } from "../../core/labs/watched-run";
 import { passTime, runMoves, sceneNow, SECOND, type MoveFailure } from "../../core/moves/moves";
@@ -61,6 +62,7 @@ async function setUp(loaded: LoadedLab, signal: AbortSignal): Promise<void> {
   const [failure] = (await runMoves(lab.setup, {}, shouldContinue, "setup")).failures;
   if (!failure) await passTime(SETTLE_TIMEOUT, () => isSettled(sceneNow()), shouldContinue);
   if (signal.aborted) return;
+  showLabNamespaces(lab);
   demonstrate({ t: "clear" });
   await play();
   if (shouldContinue())

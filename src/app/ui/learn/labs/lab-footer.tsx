@@ -13,7 +13,7 @@ import { lessonMessages } from "../lessons/messages";
 import { SaveResultButton } from "../lessons/result-form";
 import { useLabCluster } from "./lab-cluster";
 import { showLabFiles, showTasks, testMyFiles, useLab } from "./lab-store";
-import { stopTests, taskStateOf, useLabTests, type LabTests } from "./lab-tests";
+import { stopTests, taskStateOf, useLabTests, wasTested, type LabTests } from "./lab-tests";
 
 interface Props {
   readonly loaded: LoadedLab;
@@ -41,7 +41,8 @@ export function Summary({ loaded: { key, lab }, files }: Props): ReactNode {
   const tests = useLabTests();
   const states = lab.tasks.map(({ id }) => taskStateOf(tests, id, files));
   const passed = states.filter((state) => state === "passed").length;
-  const hasVerdict = passed > 0 || states.includes("failed");
+  const hasVerdict =
+    passed > 0 || lab.tasks.some(({ id }, at) => states[at] === "failed" && wasTested(tests.results.get(id)));
   return (
     <p className="mr-auto! text-[0.94em]" data-lab-summary>
       {words.lab(findLab(key)?.number)} ·{" "}

@@ -74,7 +74,11 @@ function Introduction({ text }: { readonly text: string }): ReactNode {
         <Chevron size="1em" aria-hidden />
         {words.about}
       </button>
-      {isShown && <LabText text={`${text}\n\n${words.howTo}`} />}
+      {isShown && (
+        <div className="max-h-[42vh] overflow-auto" role="group" aria-label={words.about} tabIndex={0}>
+          <LabText text={text} />
+        </div>
+      )}
     </section>
   );
 }
@@ -103,12 +107,15 @@ function OpenLab({ loaded }: { readonly loaded: LoadedLab }): ReactNode {
             {lab.title}
           </h2>
         </div>
-        <Introduction text={lab.introduction} />
+        {lab.introduction && <Introduction text={lab.introduction} />}
         <ol className="grid grid-cols-1" aria-label={words.tasks}>
           {lab.tasks.map((task) => (
             <TaskItem key={task.id} lab={lab} task={task} files={files} isOpen={task.id === openId} />
           ))}
         </ol>
+        <div className="text-[0.94em] leading-[1.35] text-mut">
+          <LabText text={words.howTo} />
+        </div>
       </div>
       <div className="grid max-h-[36%] flex-none gap-2 overflow-auto p-2 empty:hidden" data-lab-notices>
         <ClusterNotice loaded={loaded} />

@@ -73,7 +73,9 @@ export async function testMyFiles(): Promise<void> {
   if (!loaded) return;
   const { files } = await openLabFolder(loaded);
   if (get().loaded?.key !== loaded.key) return;
-  set({ showsTasks: true, showsIntroduction: false });
+  set({ showsTasks: true });
+  // The first results come with a message, also if no task was opened yet.
+  if (!labRecordOf(loaded.key)) set({ defaultTask: loaded.lab.tasks[0]?.id });
   await runTests(loaded, files, openTaskOf(get(), getLayer("lab")?.task));
 }
 
@@ -93,9 +95,10 @@ async function enterLab(key: string, keepsView: boolean): Promise<void> {
   const record = labRecordOf(key);
   const isPassed = (id: string): boolean =>
     record?.tasks.some((task) => task.id === id && task.passed) ?? false;
-  const defaultTask = loaded.lab.tasks.find(({ id }) => !isPassed(id))?.id;
+  // A first visit shows the introduction and the whole list, which an open task would push out of view.
+  const defaultTask = record && loaded.lab.tasks.find(({ id }) => !isPassed(id))?.id;
   selectTestedLab(loaded);
-  set({ loaded, defaultTask, showsIntroduction: record === undefined });
+  set({ loaded, defaultTask });
   openLayer({ name: "files" });
   if (!keepsView) showDiagram("traffic");
   // The automatic pace would stop at each caption of each Apply, and hold up the terminal meanwhile.

@@ -77,6 +77,10 @@ export function taskStateOf({ results, pending }: LabTests, id: string, files: F
   return result.passed ? "passed" : "failed";
 }
 
+/** False if the files were rejected, which fails a task without testing it. */
+export const wasTested = (result: TaskResult | undefined): result is TaskResult =>
+  result !== undefined && !result.runs.some(failsEveryTask);
+
 /** The reason why these files fail every task, if the latest test found one. */
 export function rejectionOf({ results, pending }: LabTests, files: Files): RunResult | undefined {
   if (pending.size > 0) return undefined;

@@ -1,10 +1,16 @@
-import type { ReactNode } from "react";
-import { Markdown } from "../../core/components/markdown";
+import { useCallback, type ReactNode } from "react";
+import { Markdown, type TextRenderer } from "../../core/components/markdown";
+import { unbrokenWords } from "../../core/components/unbroken-words";
 import { useGlossaryRenderers } from "../../core/glossary/glossary-text";
 
 /** A lab's Markdown, with its glossary terms linked. */
 export function LabText({ text }: { readonly text: string }): ReactNode {
-  const pens = useGlossaryRenderers();
+  const withTerms = useGlossaryRenderers();
+  const pens = useCallback(
+    (): TextRenderer =>
+      Object.assign(withTerms?.() ?? ((words: string) => words), { inlineCode: unbrokenWords }),
+    [withTerms],
+  );
   return (
     <div className="wrap-anywhere">
       <Markdown text={text} pens={pens} />

@@ -7,6 +7,7 @@ import type { Task } from "../../../lessons/format/lab";
 import { attempt } from "../../core/actions/requests";
 import { Button, ignoreDoubleClick } from "../../core/components/button";
 import { copyText } from "../../core/components/copy-text";
+import { hangingIndent, indentationOf } from "../../core/components/hanging-indent";
 import { intoView } from "../../core/hooks/into-view";
 import { counterpartOf } from "./counterpart";
 import { showHelp, useLab } from "./lab-store";
@@ -61,10 +62,25 @@ export function HelpButton({ task }: Props): ReactNode {
 }
 
 const Code = ({ label, children }: { readonly label: string; readonly children: ReactNode }): ReactNode => (
-  <pre translate="no" role="group" aria-label={label} tabIndex={0} className="overflow-auto">
+  <pre translate="no" role="group" aria-label={label} tabIndex={0} className="overflow-auto wrap-anywhere">
     {children}
   </pre>
 );
+
+/** Long lines wrap as in the editor. @param sign starts each line */
+function Lines({ text, sign = "" }: { readonly text: string; readonly sign?: string }): ReactNode {
+  return text.split(/(?<=\n)/).map((line, at) => {
+    const indentation = indentationOf(line);
+    const indent = hangingIndent(sign.length + indentation);
+    const start = indentation + Number(/[!-~]/.test(line.charAt(indentation)));
+    return (
+      <div key={at} style={{ paddingLeft: indent, textIndent: `-${indent}` }}>
+        <span className="whitespace-pre">{sign + line.slice(0, start)}</span>
+        {line.slice(start)}
+      </div>
+    );
+  });
+}
 
 interface FileProps {
   readonly file: ManifestFile;
@@ -91,7 +107,7 @@ function Comparison({ file, files: latest }: FileProps): ReactNode {
       <Code label={file.name}>
         {changes.map(({ value, added, removed }, index) => (
           <div key={index} className={added ? "text-good" : removed ? "text-bad" : undefined}>
-            {value.slice(0, -1).replaceAll(/^/gm, added ? "+ " : removed ? "- " : "  ")}
+            <Lines text={value} sign={added ? "+ " : removed ? "- " : "  "} />
           </div>
         ))}
       </Code>
@@ -126,7 +142,13 @@ function SolutionFile({ file, files }: FileProps): ReactNode {
           {isCopied ? words.copied : words.toClipboard}
         </Button>
       </div>
-      {compares ? <Comparison file={file} files={files} /> : <Code label={file.name}>{file.text}</Code>}
+      {compares ? (
+        <Comparison file={file} files={files} />
+      ) : (
+        <Code label={file.name}>
+          <Lines text={file.text} />
+        </Code>
+      )}
     </div>
   );
 }

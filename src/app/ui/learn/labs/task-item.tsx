@@ -12,7 +12,7 @@ import { intoView } from "../../core/hooks/into-view";
 import { isWatchable, watchRun } from "../../core/labs/watched-run";
 import { useLabCluster } from "./lab-cluster";
 import { openTask, showTasks } from "./lab-store";
-import { taskStateOf, useLabTests, type TaskState } from "./lab-tests";
+import { taskStateOf, useLabTests, wasTested, type TaskState } from "./lab-tests";
 import { LabText } from "./lab-text";
 import { RunList } from "./run-list";
 import { HelpButton, Hints, Solution } from "./task-help";
@@ -67,14 +67,16 @@ export function TaskItem({ isOpen, ...props }: Props & { readonly isOpen: boolea
   const { task, files } = props;
   const words = labMessages();
   const state = useLabTests((tests) => taskStateOf(tests, task.id, files));
-  const passed = useLabTests(({ results }) => results.get(task.id)?.passed);
+  const result = useLabTests(({ results }) => results.get(task.id));
+  const passed = wasTested(result) ? result.passed : undefined;
+  const shown = passed === undefined && state !== "running" ? "untested" : state;
   const Icon =
     state === "running" ? CircleEllipsis : passed === undefined ? Circle : passed ? CircleCheck : CircleX;
   const item = useRef<HTMLLIElement>(null);
-  const wasOpen = useRef(isOpen);
+  const wasOpen = useRef(false);
   const isRunning = state === "running";
   useEffect(() => {
-    // At first the introduction is to be read, and later a task that opens or gets its result.
+    // A task comes into view when it opens, and when it gets its result.
     if (isOpen && !wasOpen.current) {
       intoView(item.current);
       intoView(item.current?.querySelector("[data-failure]"));
@@ -95,10 +97,10 @@ export function TaskItem({ isOpen, ...props }: Props & { readonly isOpen: boolea
           aria-expanded={isOpen}
           onClick={() => openTask(isOpen ? undefined : task.id)}
         >
-          <Icon size="1.25em" className={clsx("mt-0.5 flex-none", COLOURS[state])} aria-hidden />
+          <Icon size="1.25em" className={clsx("mt-0.5 flex-none", COLOURS[shown])} aria-hidden />
           <span className="min-w-0 flex-1 wrap-anywhere">{task.title}</span>{" "}
-          <small className={state === "outdated" ? "mt-0.5 font-normal" : "sr-only"}>
-            {words.states[state]}
+          <small className={shown === "outdated" ? "mt-0.5 font-normal" : "sr-only"}>
+            {words.states[shown]}
           </small>
         </button>
       </h3>

@@ -11,6 +11,7 @@ import { writeRefusal } from "../../core/files/limits";
 import { mayBeManifest } from "../../core/manifest-editor/any-file";
 import type { EditorProblem } from "../../core/manifest-editor/editor-problem";
 import { ManifestEditor } from "../../core/manifest-editor/manifest-editor";
+import { wrappedLines } from "../../core/manifest-editor/wrapped-lines";
 import { toast } from "../../core/settings/ui-store";
 import { dropRequest, moveCursor, pressApply, requireOpenFolder, usePanel } from "./panel-store";
 
@@ -30,6 +31,7 @@ const KEYS = {
 
 const extensionsOf = (name: string): Extension => [
   tabHandling,
+  wrappedLines,
   EditorView.contentAttributes.of({ tabindex: "0", "aria-describedby": "files-keys" }),
   EditorView.updateListener.of(({ view, state, selectionSet }) => {
     if (view.hasFocus || selectionSet) moveCursor(name, state.doc.lineAt(state.selection.main.head).number);

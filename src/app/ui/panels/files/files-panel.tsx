@@ -7,6 +7,7 @@ import { fileMessages } from "../../../i18n/files";
 import { text } from "../../../i18n/text";
 import { Button } from "../../core/components/button";
 import { Loading } from "../../core/components/loading";
+import { unbrokenWords } from "../../core/components/unbroken-words";
 import { loadFolders, openFolderOf, showFile, useFolders, type Folder } from "../../core/files/folder-store";
 import { applyLine, useLastApply } from "../../core/files/workstation/apply-folder";
 import { useRestoreFocus } from "../../core/hooks/focus";
@@ -91,7 +92,7 @@ function Footer({ folder }: { readonly folder: Folder }): ReactNode {
           "min-[1000px]:in-data-slide:basis-0 min-[1000px]:in-data-slide:truncate",
         )}
       >
-        {line}
+        {unbrokenWords(line)}
       </code>
       <Button
         data-action="show-changes"

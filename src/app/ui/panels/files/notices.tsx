@@ -127,8 +127,8 @@ export function ApplyOutput({ folder }: Props): ReactNode {
           aria-label={words.output}
           tabIndex={0}
           className={clsx(
-            "mono max-h-[calc(4lh+0.6em)] overflow-auto px-[0.93em] py-[0.3em] text-[0.86em] -outline-offset-2",
-            "whitespace-pre-wrap wrap-anywhere",
+            "mono max-h-[calc(12lh+0.6em)] overflow-auto px-[0.93em] py-[0.3em] text-[0.86em] -outline-offset-2",
+            "whitespace-pre-wrap wrap-anywhere in-data-slide:max-h-[calc(4lh+0.6em)]",
             result.code === 0 ? "text-mut" : "border-l-3 border-bad",
           )}
         >

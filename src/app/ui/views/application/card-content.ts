@@ -72,8 +72,12 @@ function serviceLines(sources: Sources, node: ApplicationNode): string[] {
     .map(({ port, targetPort }) => (type === "headless" ? `${targetPort}` : `${port} → ${targetPort}`));
   const isPlain = type === "ClusterIP" || (balancer !== undefined && sources.entry === node.id);
   const ready = sources.scene.services[`${node.namespace}/${node.name}`]?.readyEndpoints ?? 0;
+  const more = ports.length > MAX_PORTS ? ", …" : "";
+  const hasNames = ports.some(({ targetPort }) => typeof targetPort === "string");
+  // Named ports are too long to share a line.
+  const rows = hasNames ? [...new Set(shown)] : [shown.join(", ")];
   return [
-    [...shown, ...(ports.length > MAX_PORTS ? ["…"] : [])].join(", "),
+    ...rows.map((row, at) => (at === rows.length - 1 ? row + more : row)),
     isPlain ? "" : type === "NodePort" ? `${type} ${ports[0]?.nodePort}` : type,
     node.selects?.length ? words.endpoints(ready) : words.addresses(ready),
   ].filter(Boolean);

@@ -1,4 +1,5 @@
 /** A card with its heading, lines, rules and notes. */
+import { clsx } from "clsx";
 import {
   Cloud,
   FileCog,
@@ -27,7 +28,7 @@ import type { Card, Drawing, Note } from "./drawing";
 import { kindOf, titleOf } from "./labels";
 import type { Layout } from "./layout";
 import { Rules } from "./rules";
-import { PADDING } from "./sizes";
+import { PADDING, rowsOf } from "./sizes";
 import { FailedCount, UsersBody } from "./users-card";
 
 /** By kind, or else by role. */
@@ -139,7 +140,8 @@ export function PlacedCard({
         {call && <FailedCount />}
       </header>
       {card.lines.map((line) => (
-        <p key={line} className="application-line">
+        // A line that is wider than its estimate takes the padding, since the card has no further row.
+        <p key={line} className={clsx("application-line", rowsOf(line, box.w) === 1 && "whitespace-nowrap")}>
           <Value isChanged={card.changedLines?.includes(line) === true}>{line}</Value>
         </p>
       ))}

@@ -2,7 +2,14 @@
 import { groupBy } from "../../../../shared/data/group-by";
 import type { Card, Drawing, Link, Tier } from "./drawing";
 import { clamp, naturalWidth, PADDING, titleWidth } from "./sizes";
-import { gridOf, minFrameWidth, USED_GAP, type GridOptions, type PodGrid } from "./workload-layout";
+import {
+  gridOf,
+  headerWidth,
+  minFrameWidth,
+  USED_GAP,
+  type GridOptions,
+  type PodGrid,
+} from "./workload-layout";
 
 export interface Shape extends GridOptions {
   /** Each card is below the one that calls it, instead of beside it. */
@@ -140,8 +147,8 @@ export function columnsOf(drawing: Drawing, structure: Structure, shape: Shape, 
   const frontWidth = shape.isStacked ? Math.min(free, Math.max(front[1], 12)) : grow(front);
   const usedWidth = grow(used);
   const entryWidth = shape.isStacked ? Math.min(free, entry[1]) : grow(entry);
-  // Frames are equally wide where they can be, and leave room for their long count and their notes.
-  const widest = Math.max(0, ...tiers.map(({ grid }) => grid.w));
+  // Frames are equally wide where they can be, and leave room for their name, their long count and their notes.
+  const widest = Math.max(0, ...tiers.map(({ tier, grid }) => Math.max(grid.w, headerWidth(tier, 20))));
   const best = Math.max(widest, tiers.some(({ tier }) => tier.workload?.notes[0]) ? 22 : 16);
   const fullRow = Math.max(0, ...tiers.map(({ tier }) => best - spaceOf(tier, 0, usedWidth)));
   spare += needed(used[0]) + usedWidth - used[0] - needed(usedWidth);

@@ -16,6 +16,10 @@ const ICON = 1.35;
 const SPLIT_ROOM = 8;
 /** Bold text is this much wider than the kit's estimate. */
 const BOLD = 1.04;
+/** In a line of ports, an arrow, an m and a w are this much wider than the kit's estimate. */
+const WIDE = 0.4;
+/** A line must fit a card of its natural width. */
+const ROUNDING = 1e-6;
 
 export const STYLE_SIZES = {
   "--padding": `calc(${PADDING.y}em - 2px) calc(${PADDING.x}em - 2px)`,
@@ -29,15 +33,23 @@ function lineCount(words: readonly number[], width: number): number {
   let [count, used] = [1, -Infinity];
   for (const word of words) {
     const start = used < 0 ? 0 : used + widthOf(" ");
-    if (start + word > width && start > 0) [count, used] = [count + 1, word];
+    if (start + word > width + ROUNDING && start > 0) [count, used] = [count + 1, word];
     else used = start + word;
     // A word that is wider than the card breaks anywhere.
-    for (; used > width; used -= width) count++;
+    for (; used > width + ROUNDING; used -= width) count++;
   }
   return count;
 }
 
-const wordsOf = (text: string, scale = 1): number[] => text.split(" ").map((word) => scale * widthOf(word));
+const extraOf = (part: string, line: string): number =>
+  line.includes("→") ? WIDE * (part.match(/[→mw]/g)?.length ?? 0) : 0;
+const textWidth = (text: string): number => widthOf(text) + extraOf(text, text);
+const wordsOf = (text: string, scale = 1): number[] =>
+  text.split(" ").map((word) => scale * widthOf(word) + extraOf(word, text));
+
+/** The number of rows that a card of this width reserves for one of its lines. */
+export const rowsOf = (line: string, width: number): number =>
+  lineCount(wordsOf(line), width - 2 * PADDING.x);
 
 /** The last word of a note is its button. */
 export const notesHeight = (notes: readonly Note[] = [], width: number): number =>
@@ -68,7 +80,7 @@ export const naturalWidth = (card: Card): number =>
   2 * PADDING.x +
   Math.max(
     titleWidth(card),
-    ...card.lines.map(widthOf),
+    ...card.lines.map(textWidth),
     ...(card.rules ?? []).map(ruleWidth),
     card.notes[0] ? 13 : 0,
   );
@@ -84,7 +96,7 @@ export function responseGrid(
 
 /** The distance from a card's top to the end of its title and lines. */
 export const textHeight = ({ lines }: Card, width: number): number =>
-  PADDING.y + LINE * (1 + sum(lines.map((line) => lineCount(wordsOf(line), width - 2 * PADDING.x))));
+  PADDING.y + LINE * (1 + sum(lines.map((line) => rowsOf(line, width))));
 
 export const cardHeight = (card: Card, width: number): number =>
   textHeight(card, width) +

@@ -40,12 +40,13 @@ export interface GridOptions {
 const hasClaims = (tier: Tier, links: readonly Link[]): boolean =>
   links.some(({ from, pod }) => from === tier.key && pod !== undefined);
 
-function headerWidth({ workload }: Tier): number {
+/** @param limit a longer name is shortened */
+export function headerWidth({ workload }: Tier, limit = 16): number {
   if (workload === undefined) return 0;
   const count = widthOf(workload.lines.at(-1) ?? "");
   return Math.max(
     workload.notes[0] ? 15 : 0,
-    Math.min(16, titleWidth(workload) + count + 2 * PADDING.x + 0.4),
+    Math.min(limit, titleWidth(workload) + count + 2 * PADDING.x + 0.4),
   );
 }
 

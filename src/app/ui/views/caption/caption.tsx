@@ -225,7 +225,7 @@ function StoryDots(): ReactNode {
       show={(index) => storyTrack().show(index)}
       onEnd={(by) => storyTrack().onEnd(by)}
       className={clsx(
-        "absolute bottom-0 left-0 h-[0.34em] before:absolute before:inset-x-0 before:-top-1.5",
+        "absolute bottom-0.75 left-0 h-[0.34em] before:absolute before:inset-x-0 before:-top-1.5",
         "before:bottom-0 low:hidden in-[.dock-caption]:hidden",
       )}
     />
@@ -233,7 +233,12 @@ function StoryDots(): ReactNode {
 }
 
 export function Caption(): ReactNode {
-  const now = useCluster((state) => sceneOf(state)?.beat ?? null);
+  const isInLab = useIsOpen("lab");
+  const now = useCluster((state) => {
+    const beat = sceneOf(state)?.beat ?? null;
+    // A lab's setup is not the student's story.
+    return isInLab && beat && state.clock.marks.findLast(({ at }) => at <= beat.at)?.setup ? null : beat;
+  });
   const turned = useCluster((state) => state.turned + state.epoch);
   // Pins the beat while a term is explained, unless the user navigates.
   const [pinned, setPinned] = useState<{ readonly beat: CaptionView; readonly turned: number } | null>(null);

@@ -1,0 +1,34 @@
+/** Wraps long lines, and keeps their indentation. */
+import { RangeSetBuilder, type Extension } from "@codemirror/state";
+import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate } from "@codemirror/view";
+import { hangingIndent, indentationOf } from "../components/hanging-indent";
+
+/** A break right after the indentation would leave an empty row. */
+const UNBROKEN = Decoration.mark({ attributes: { style: "white-space: pre" } });
+
+function indentsOf({ state, viewportLineBlocks }: EditorView): DecorationSet {
+  const builder = new RangeSetBuilder<Decoration>();
+  for (const block of viewportLineBlocks) {
+    const { from, text } = state.doc.lineAt(block.from);
+    const indentation = indentationOf(text);
+    const indent = hangingIndent(indentation);
+    // CodeMirror's own padding is 6 px.
+    const style = `padding-left: calc(6px + ${indent}); text-indent: -${indent}`;
+    builder.add(from, from, Decoration.line({ attributes: { style } }));
+    if (indentation > 0 && /[!-~]/.test(text.charAt(indentation)))
+      builder.add(from, from + indentation + 1, UNBROKEN);
+  }
+  return builder.finish();
+}
+
+const indents = ViewPlugin.define(
+  (view) => ({
+    decorations: indentsOf(view),
+    update({ docChanged, viewportChanged }: ViewUpdate): void {
+      if (docChanged || viewportChanged) this.decorations = indentsOf(view);
+    },
+  }),
+  { decorations: ({ decorations }) => decorations },
+);
+
+export const wrappedLines: Extension = [EditorView.lineWrapping, indents];
