@@ -1,5 +1,4 @@
 /** One lab's table by student and task. Each cell follows the tests by itself, so a verdict redraws only one row. */
-import { clsx } from "clsx";
 import { Check, X } from "lucide-react";
 import { useEffect, useRef, type ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
@@ -59,10 +58,10 @@ function Verdict({ lab, row, index }: RowProps & { readonly index: number }): Re
         <button
           ref={button}
           type="button"
-          className={clsx(
+          className={[
             "inline-flex cursor-pointer items-center gap-1 text-left underline",
             result.passed ? "text-good" : "text-bad",
-          )}
+          ].join(" ")}
           aria-haspopup="dialog"
           aria-label={`${words.states[state]}: ${row.name}, ${lab.tasks[index]?.title}`}
           title={result.passed ? words.readFiles : taskMessage(lab, result)}
