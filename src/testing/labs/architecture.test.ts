@@ -121,7 +121,13 @@ describeLab(await loadLab("architecture"), {
       "a misspelled image": [file(workload({ container: { image: "ngnix:1.27" } })), "ngnix:1.27"],
       "no tag": [file(workload({ container: { image: "nginx" } })), "must contain nginx:1.27"],
       "another name": [file(workload({ name: "nginx" })), 'There is no "web"'],
-      "another namespace": [file(workload({ namespace: "kube-public" })), "in the namespace kube-public"],
+      "another namespace": [
+        file(
+          { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } },
+          workload({ namespace: "shop" }),
+        ),
+        "in the namespace shop",
+      ],
       "a selector that misses the template": [
         file(workload({ spec: { selector: { matchLabels: { app: "nginx" } } } })),
         /line \d+: .*selector/,

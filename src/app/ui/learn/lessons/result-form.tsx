@@ -103,7 +103,10 @@ export function SaveResultButton({ getWork }: OpenLabProps): ReactNode {
           title={words.save}
           onClose={() => setShown(undefined)}
           onOpenAutoFocus={focusName}
-          className="top-[6%] flex max-h-[88%] w-[420px] flex-col gap-3 overflow-auto p-6 phone:p-4 [&_small]:text-[14px]"
+          className={
+            "top-[6%] flex max-h-[88%] w-[420px] flex-col gap-3 overflow-auto p-6 phone:p-4 " +
+            "[&_small]:text-[14px]"
+          }
         >
           <ResultSummary items={shown.items} open={shown.work} />
           <ResultForm items={shown.items} getWork={getWork} />
