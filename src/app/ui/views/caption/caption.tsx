@@ -225,7 +225,7 @@ function StoryDots(): ReactNode {
       show={(index) => storyTrack().show(index)}
       onEnd={(by) => storyTrack().onEnd(by)}
       className={clsx(
-        "absolute bottom-0.75 left-0 h-[0.34em] before:absolute before:inset-x-0 before:-top-1.5",
+        "absolute bottom-0 left-0 h-[0.34em] before:absolute before:inset-x-0 before:-top-1.5",
         "before:bottom-0 low:hidden in-[.dock-caption]:hidden",
       )}
     />
