@@ -20,7 +20,7 @@ export interface PlayerState {
   readonly faulty: { readonly name: string; readonly faults: readonly LessonFileError[] } | null;
   readonly step: number;
   readonly phase: Phase;
-  /** The cluster has been set up for the step. Until then the learner can read and answer the question. */
+  /** The cluster has been set up for the step. Until then the learner can read, and mostly also answer. */
   readonly ready: boolean;
   /** Question id, unique for each time that the question is asked. */
   readonly questionId: string;

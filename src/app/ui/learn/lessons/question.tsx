@@ -19,6 +19,8 @@ export function QuestionForm({ question }: { readonly question: Question }): Rea
   const isReady = chosen !== null || (breaks && devices > 0);
   return (
     <form
+      // The answers wait for whatever would move them: the step's YAML, and on a phone the stage.
+      className="peer-aria-busy:hidden max-sm:in-data-[ready=false]:hidden"
       onSubmit={(event) => {
         event.preventDefault();
         if (isReady) predict(chosen);

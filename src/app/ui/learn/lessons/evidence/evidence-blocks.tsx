@@ -47,6 +47,9 @@ function fitting(lines: readonly string[]): CSSProperties {
   return { fontSize: `clamp(0.72em, ${100 / (columns * CHAR_WIDTH)}cqw, 0.82em)` };
 }
 
+/** Hides the question that follows, whose answers the excerpt would push away from under the pointer. */
+const PENDING_EXCERPT = <div className="peer" aria-busy hidden />;
+
 interface ExcerptProps {
   readonly excerpt: Excerpt;
   readonly names: Names;
@@ -59,7 +62,7 @@ function LiveExcerpt({ excerpt, names, initial }: ExcerptProps): ReactNode {
     useCallback(async (at) => ({ object: await fetchObject(excerpt, names, at) }), [excerpt, names]),
   );
   const object = result === undefined || result instanceof Error ? initial : result.object;
-  if (object === undefined) return null;
+  if (object === undefined) return result === undefined && PENDING_EXCERPT;
   const { excerpt: mark, notFound, notSet } = lessonMessages().evidence;
   const title = `${excerpt.kind}/${withNames(excerpt.name, names)}`;
   const lines = yamlLines(object, excerpt.fields);
@@ -80,8 +83,9 @@ function LiveExcerpt({ excerpt, names, initial }: ExcerptProps): ReactNode {
 
 /** The step's `yaml:` lines. Once it is solved, `EvidenceBlocks` shows them beside the explanation. */
 export const StepExcerpts = ({ step, state }: Props): ReactNode =>
-  state.ready &&
-  step.excerpts.map((excerpt, i) => <LiveExcerpt key={i} excerpt={excerpt} names={state.names} />);
+  state.ready
+    ? step.excerpts.map((excerpt, i) => <LiveExcerpt key={i} excerpt={excerpt} names={state.names} />)
+    : step.excerpts.length > 0 && PENDING_EXCERPT;
 
 function Output({ line, printed }: CommandOutput): ReactNode {
   const text = narrowTable(printed);
