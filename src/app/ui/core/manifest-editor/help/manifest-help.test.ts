@@ -159,7 +159,7 @@ describe("templates", () => {
     editor.dispatch(editor.state.replaceSelection("shop"));
     expect(editor.state.doc.toString().match(/shop/g)).toHaveLength(4);
     nextSnippetField(editor);
-    expect(editor.marked()).toContain("replicas: 2‸");
+    expect(editor.marked()).toContain("replicas: 1‸");
   });
 
   it("take the selector, port and backend from the folder", () => {

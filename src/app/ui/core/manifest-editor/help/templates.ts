@@ -99,9 +99,11 @@ function targetsFor(kind: string, written: readonly WrittenObject[]): readonly W
   return [...new Set([...free, ...nearest])].slice(0, MAX_TARGETS);
 }
 
-/** People write a Secret's values as text. */
-function withStringData(manifest: object): object {
-  const { data, ...rest }: { data?: unknown } = manifest;
+/** People write a Secret's values as text, and choose to have more replicas than the API's default. */
+function asWritten(kind: string, manifest: object): object {
+  const { data, ...rest }: { data?: unknown; spec?: object } = manifest;
+  if (at(rest, "spec.replicas") !== undefined) return { ...rest, spec: { ...rest.spec, replicas: 1 } };
+  if (kind !== "Secret") return manifest;
   const entries = Object.entries(labelsIn(data)).map(([key, value]) => [key, decodeBase64(value)]);
   return { ...rest, stringData: Object.fromEntries(entries) };
 }
@@ -116,6 +118,5 @@ export const templatesFor = (written: readonly WrittenObject[]): readonly Templa
         snippet: snippetOf(manifestFor(targetOf(target))),
       }));
     const manifest = manifestFor(kind in WORKLOAD_KINDS ? DEFAULT_MANIFESTS.Deployment() : undefined);
-    const snippet = snippetOf(kind === "Secret" ? withStringData(manifest) : manifest);
-    return [{ kind, target: undefined, snippet }];
+    return [{ kind, target: undefined, snippet: snippetOf(asWritten(kind, manifest)) }];
   });
