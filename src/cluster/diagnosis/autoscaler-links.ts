@@ -1,5 +1,6 @@
 /** The links from a HorizontalPodAutoscaler to its workload. */
 import { isPodActive, joinKey } from "../../kubernetes/api/objects/meta";
+import { hasPodLevelRequests, specRequests } from "../../kubernetes/api/objects/pod-requests";
 import type { HorizontalPodAutoscaler, Pod } from "../../kubernetes/api/types";
 import { groupBy } from "../../shared/data/group-by";
 import { own } from "../../shared/data/own";
@@ -33,6 +34,10 @@ const utilizationsOf = ({ spec }: HorizontalPodAutoscaler): Utilization[] =>
 
 /** The first container or sidecar without the request, and its path in the pod's spec. */
 function containerWithout({ spec }: Pod, { resource, container }: Utilization): [string, string] | undefined {
+  if (container === undefined && hasPodLevelRequests(spec)) {
+    const { cpuMilli, memoryBytes } = specRequests(spec);
+    if ((resource === "cpu" ? cpuMilli : memoryBytes) > 0) return undefined;
+  }
   for (const list of ["containers", "initContainers"] as const)
     for (const [index, { name, resources, restartPolicy }] of (spec[list] ?? []).entries()) {
       const counts = (list === "containers" || restartPolicy === "Always") && (container ?? name) === name;

@@ -40,6 +40,10 @@ export function specRequests(spec: PodSpec): Resources {
   return computed;
 }
 
+/** True if the pod requests CPU or memory as a whole (`IsPodLevelRequestsSet`). */
+export const hasPodLevelRequests = ({ resources }: PodSpec): boolean =>
+  resources?.requests?.["cpu"] !== undefined || resources?.requests?.["memory"] !== undefined;
+
 function sumRequests(spec: PodSpec): Resources {
   const total = emptySum();
   for (const container of spec.containers) add(total, requestsOf(container));

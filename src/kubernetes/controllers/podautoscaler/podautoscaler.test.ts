@@ -125,6 +125,18 @@ describe("replicas by utilization", () => {
     expect(calculate(input)).toEqual({ ok: false, error });
   });
 
+  it("prefers pod-level requests, unless the metric names a container", () => {
+    const input = makeInput(many(2, { use: 100 }));
+    const resources = { requests: { cpu: "400m" } };
+    const pods = input.pods.map((one) => ({ ...one, spec: { ...one.spec, resources } }));
+    expect(calculate({ ...input, pods })).toMatchObject({ value: { utilization: 25 } });
+    expect(calculate({ ...input, pods, container: "c" })).toMatchObject({ value: { utilization: 100 } });
+    expect(calculate({ ...input, pods, resource: "memory" })).toEqual({
+      ok: false,
+      error: "missing pod-level request for memory in Pod p0",
+    });
+  });
+
   it("supports average value targets and custom tolerances", () => {
     const input = makeInput(many(2, { use: 150 }), { goal: { averageMilli: 100 } });
     expect(calculate(input)).toMatchObject({

@@ -5,6 +5,7 @@
  */
 import { err, ok, type Result } from "../../../shared/result";
 import { podCondition } from "../../api/objects/meta";
+import { hasPodLevelRequests, specRequests } from "../../api/objects/pod-requests";
 import { milliValue } from "../../api/notation/quantity";
 import { parseTime } from "../../../shared/time/time";
 import type { Container, Pod } from "../../api/types";
@@ -127,6 +128,13 @@ function utilizationOf(
 function requestsOf({ pods, resource, container }: CalculatorInput): Result<Map<string, number>, string> {
   const requests = new Map<string, number>();
   for (const pod of pods) {
+    if (container === "" && hasPodLevelRequests(pod.spec)) {
+      const { cpuMilli, memoryBytes } = specRequests(pod.spec);
+      const request = resource === "cpu" ? cpuMilli : resource === "memory" ? memoryBytes * 1000 : 0;
+      if (request === 0) return err(`missing pod-level request for ${resource} in Pod ${pod.metadata.name}`);
+      requests.set(pod.metadata.name, request);
+      continue;
+    }
     let total = 0;
     for (const c of countedContainers(pod)) {
       if (container !== "" && c.name !== container) continue;
