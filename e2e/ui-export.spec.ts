@@ -178,6 +178,8 @@ wait 5 s
 ~~~steps
 - start
   The Deployment asks for three replicas.
+- same show=text
+  Count the pods.
 - pods-created
 - end
   Three pods run again.
@@ -197,6 +199,7 @@ test("prints a deck's handout with and without answers, and names a slide that f
   await dialog.getByRole("radio", { name: "Deck" }).check();
   await expect(dialog.locator("output")).toHaveText("Selected slides: 2 of 2.");
   await expect(dialog.locator("[data-export-failure]")).toContainText("Slide 2, “Damaged”, is left out.");
+  await expect(dialog).not.toContainText("too late");
 
   const paper = await page.context().newPage();
   await page.bringToFront();

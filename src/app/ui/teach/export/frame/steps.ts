@@ -4,7 +4,7 @@ import { whenAllMounted } from "../../../core/components/staggered";
 import { instantShown, useCluster } from "../../../core/scene/cluster-store";
 import { onRecordedFrames, showPresent } from "../../../core/scene/displayed-scene";
 import { fromSnapshot } from "../../../core/scene/indexed-scene";
-import { showMomentView } from "../../../core/session/moment";
+import { showMomentView, type Moment } from "../../../core/session/moment";
 import { showMomentStep, slideOf, stepsOfMoment, type SlideStep } from "../../../core/slides/moment-steps";
 import { slideShown, useSlide, type Slide } from "../../../core/session/slide";
 import { displayClock, requestPaint } from "../../../core/scene/ticker";
@@ -122,11 +122,13 @@ const needsView = ({ text, beat, view }: SlideStep): boolean =>
   !text && (!beat || view.inside !== null || view.tour !== null || view.diagram.view === "sequence");
 
 /** A handout has the code as text, so its picture gets the whole width. */
-async function removeCode(): Promise<void> {
+async function finishSlide(moment: Moment): Promise<void> {
   const { slide } = useSlide.getState();
-  if (!slide?.code) return;
-  slideShown({ ...slide, code: undefined });
-  await settle();
+  if (!slide) return;
+  // The text steps that a handout skips are not missing.
+  const { problems } = slideOf(moment, stepsOfMoment(moment), 0, NO_POSITION);
+  slideShown({ ...slide, code: undefined, problems });
+  if (slide.code) await settle();
 }
 
 /** Collects every step's caption and code, but renders only the steps that need it. */
@@ -173,7 +175,7 @@ async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
     const code = source && readCodeLines();
     if (isAsked) {
       questionCode = code;
-      await removeCode();
+      await finishSlide(moment);
       yield rendered(all.slice(0, all.indexOf(step) + 1));
     } else if (step.text || !body)
       add(step.question ? outcome : captions, needsView(step) ? readCaption() : step.caption, elapsed, code);
@@ -186,7 +188,7 @@ async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
     if (rest.length > 0) viewTrack()?.show(first + rest.length - 1);
     await settle();
   }
-  await removeCode();
+  await finishSlide(moment);
   yield rendered();
 }
 
