@@ -51,7 +51,7 @@ function allowedTexts({ from, hops }: RequestTrace, words: LabResultMessages): r
 
 /** @returns sentences, of which some may be empty or lack their full stop */
 export function causeTexts(cause: Cause, words: LabResultMessages): readonly (string | undefined)[] {
-  const { trace, usersError, usersCause, autoscalerTargets, check, isUnblocked } = cause;
+  const { trace, usersError, usersCause, autoscaler, probe, check, isUnblocked } = cause;
   if (trace && isUnblocked) return allowedTexts(trace, words);
   const hop =
     trace?.hops.find((one) => one.kind === "ingress" && one.ignoredService) ??
@@ -67,7 +67,9 @@ export function causeTexts(cause: Cause, words: LabResultMessages): readonly (st
   const ofUsers = usersCause ? words.usersCause(usersCause) : usersError && words.lastError(usersError);
   return [
     ...(caption ? [caption.sentence, isExplainedByPods ? "" : caption.more] : [ofUsers]),
-    autoscalerTargets && words.autoscaler(autoscalerTargets),
+    autoscaler && words.autoscalerRange(autoscaler.min, autoscaler.max),
+    autoscaler?.targets && words.autoscaler(autoscaler.targets),
+    probe?.kind === "timing" ? words.probeTiming(probe) : probe?.message,
     ...(texts.join(" ").length > MAX_PROBLEMS_CHARS ? texts.slice(0, 1) : texts),
     check && words.check(check),
   ];

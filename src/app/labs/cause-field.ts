@@ -46,6 +46,7 @@ export function withField(recorded: Recorded, cause: Cause): Cause {
   const { trace, problems } = cause;
   const check =
     trace?.check ??
+    cause.check ??
     (trace?.ok ? undefined : problems.map((one) => failedMountPath(recorded, one)).find(Boolean));
   if (check === undefined) return cause;
   const isPlain = check.namespace === "default" && !hasNamesake(recorded, check);

@@ -8,6 +8,7 @@ import { findWorkload } from "../lessons/judge/property-kind";
 import { suggestMissingName } from "../lessons/judge/read-property";
 import { withField } from "./cause-field";
 import { namesakeOf } from "./namesake";
+import { missingReadinessProbe, probeCause } from "./probe-cause";
 import { surplusRight } from "../lessons/judge/rights";
 import type { Cause } from "./results";
 import type { TestCluster } from "./test-cluster";
@@ -33,8 +34,11 @@ function failingUserRequest({ cluster }: TestCluster): RequestTrace | undefined 
 
 function causeOfFailedUsers({ traffic, services }: Scene, session: TestCluster): Omit<Cause, "problems"> {
   const { lastError: usersError, cause: usersCause, service = "" } = traffic;
-  if (usersCause?.key !== "pod-stopping")
-    return { trace: failingUserRequest(session), usersError, usersCause };
+  if (usersCause?.key !== "pod-stopping") {
+    const isPodSilent = usersError && (usersCause === undefined || usersCause.key === "pod-down");
+    const unprobed = isPodSilent ? missingReadinessProbe(session.cluster, service) : {};
+    return { ...unprobed, trace: failingUserRequest(session), usersError, usersCause };
+  }
   // A later request would miss that pod. Without a ready one, a slower shutdown would not have helped.
   const { name = "", readyEndpoints } = services[service] ?? {};
   return { usersCause: readyEndpoints === 0 ? { key: "no-endpoints", name } : usersCause };
@@ -58,6 +62,13 @@ function causeOfSurplus(rights: string, allowed: string): Cause {
     return word !== undefined && word === surplus?.rule[field]?.[0];
   });
   return { surplus, meant: isMeant ? lacking : undefined, problems: [] };
+}
+
+function autoscalerOf(scene: Scene, name: string): Cause["autoscaler"] {
+  const { autoscaler } = findWorkload(scene, name) ?? {};
+  if (autoscaler === undefined) return undefined;
+  const { min, max, targets, cpu } = autoscaler;
+  return { min, max, targets: cpu && cpu.usage === undefined ? "" : targets };
 }
 
 export const causeOfMove = (session: TestCluster, problems: Cause["problems"]): Cause =>
@@ -90,9 +101,9 @@ function causeOfCondition(
   const near = suggestMissingName(left.subjects, name, context);
   const namesake = near === undefined ? undefined : namesakeOf(left.subjects, name, scene);
   if (namesake) return { missing: { name, near: "" }, namesake, problems: [] };
-  const autoscalerTargets =
-    left.property === "wanted" ? findWorkload(scene, name)?.autoscaler?.targets : undefined;
+  const autoscaler = left.property === "wanted" ? autoscalerOf(scene, name) : undefined;
   const missing = near === undefined ? undefined : { name, near };
   // The state of pods does not explain the content of an object.
-  return { missing, autoscalerTargets, problems: left.subjects.some(isStored) ? [] : problems };
+  if (left.subjects.some(isStored)) return { missing, autoscaler, problems: [] };
+  return { missing, autoscaler, problems, ...probeCause(session.cluster, scene, condition, name, problems) };
 }

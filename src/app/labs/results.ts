@@ -79,6 +79,14 @@ export const placeOfProblem = (problem: SubmissionProblem): Place | undefined =>
   problem.type === "invalid" ? problem.problem : problem.place;
 
 /** The cluster's own explanation of a failure. */
+export interface ProbeTiming {
+  readonly kind: "timing";
+  readonly container: string;
+  readonly failureThreshold: number;
+  readonly periodSeconds: number;
+  readonly graceSeconds: number;
+}
+
 export interface Cause {
   /** The object that a condition names, if it does not exist. `near` is a similar name, or "". */
   readonly missing?: { readonly name: string; readonly near: string } | undefined;
@@ -94,8 +102,10 @@ export interface Cause {
   readonly usersError?: string | undefined;
   /** The reason for that error, recorded when it occurred. */
   readonly usersCause?: FailureCause | undefined;
-  /** The autoscaler's metrics, as `cpu: 85%/50%`, if a condition reads the replicas that it sets. */
-  readonly autoscalerTargets?: string | undefined;
+  /** Set if a condition reads the replicas that an autoscaler sets. `targets` is as `cpu: 85%/50%`, once measured. */
+  readonly autoscaler?: { readonly min: number; readonly max: number; readonly targets: string } | undefined;
+  /** The probe that has restarted a container, or the settings of one that has not done so in time. */
+  readonly probe?: { readonly kind: "fatal"; readonly message: string } | ProbeTiming | undefined;
   /** A right that `allows only` does not permit. */
   readonly surplus?: Grant | undefined;
   /** A permitted right that is missing, and that `surplus` was probably meant to be. */

@@ -38,6 +38,8 @@ export interface WorkloadSettings {
 interface AutoscalerView {
   /** Its metrics as in kubectl's TARGETS column, such as `cpu: 85%/50%`. */
   readonly targets: string;
+  readonly min: number;
+  readonly max: number;
   /** Set if its only metric is CPU utilization: percent of the pods' requests. `usage` is absent until measured. */
   readonly cpu?: { readonly usage?: number; readonly target: number };
   /** Set while its target has 0 replicas, which disables it. */

@@ -146,8 +146,8 @@ export function actualOf(actual: ActualPodState | undefined, pod?: Pod): ActualP
 }
 
 /**
- * True if the container listens on a declared port. Declarations are only informative, so another port counts too, or
- * none if none is declared, unless a probe expects a closed one.
+ * True if the container listens on a declared or probed port. Declarations are only informative, so another port
+ * counts too, or none if none is declared, unless a probe expects a closed one.
  * @param podPorts the open ports of all containers, any of which a probe can reach
  */
 function isListening(
@@ -162,6 +162,7 @@ function isListening(
       ? []
       : ((probe?.httpGet ?? probe?.tcpSocket ?? probe?.grpc)?.port ?? []),
   );
+  if (probed.some((port) => typeof port === "number" && open.includes(port))) return true;
   // A name that no declaration resolves says nothing about the container.
   if (ports.length === 0) return probed.every((port) => typeof port !== "number" || podPorts.includes(port));
   return open.length > 0 && probed.every((port) => typeof port === "number" && podPorts.includes(port));

@@ -67,8 +67,11 @@ export function attachedViews(
   const metrics = active?.status === "False" ? undefined : autoscaler?.status.currentMetrics;
   const usage = metrics?.[0]?.resource?.current.averageUtilization;
   const cpu = target !== undefined && { cpu: { target, ...(usage !== undefined && { usage }) } };
+  const { minReplicas: min = 1, maxReplicas: max = min } = autoscaler?.spec ?? {};
   return {
-    ...(autoscaler && { autoscaler: { targets: autoscalerTargets(autoscaler), ...cpu, ...disabled } }),
+    ...(autoscaler && {
+      autoscaler: { targets: autoscalerTargets(autoscaler), min, max, ...cpu, ...disabled },
+    }),
     ...(budget && { budget: { name: budget.metadata.name, desiredHealthy: budget.status.desiredHealthy } }),
   };
 }

@@ -128,6 +128,10 @@ describeLab(await loadLab("workloads"), {
     wrong: {
       "no preStop hook": [api(READINESS, replicas(2)), "shut down while requests were still sent"],
       "no preStop hook, with one replica": [api(READINESS), "shut down while requests were still sent"],
+      "a slow start without a readiness probe": [
+        api({ ...shell("sleep 1; exec /server"), ...PRE_STOP }, replicas(4, rolling(1, 0))),
+        "readinessProbe",
+      ],
       "a probe on the Service's port": [
         api({ readinessProbe: { httpGet: { port: 80 } } }),
         /Readiness probe failed.*:80\//,
@@ -163,7 +167,14 @@ describeLab(await loadLab("workloads"), {
         api({ readinessProbe: { exec: { command: ["true"] } } }, replicas(2)),
         "never becomes ready",
       ],
-      "all pods unavailable": [api(SAFE, replicas(2, rolling(1, "100%"))), "leaves an old pod"],
+      "all pods unavailable": [
+        api(SAFE, replicas(2, rolling(1, "100%"))),
+        /leaves an old pod.*maxUnavailable/,
+      ],
+      "a liveness probe on the Service's port": [
+        api({ ...SAFE, livenessProbe: { httpGet: { port: 80 }, periodSeconds: 15 } }, replicas(2)),
+        "Liveness probe failed",
+      ],
       "a command that ignores PORT": [
         api({ ...shell("PORT=8080 exec /server"), ...PRE_STOP, ...READINESS }),
         "listens on 9999 instead of 8080",
@@ -201,11 +212,17 @@ describeLab(await loadLab("workloads"), {
         api({ livenessProbe: { tcpSocket: { port: 8080 } } }),
         "The hung container is restarted",
       ],
-      "the Service's port": [api({ livenessProbe: { httpGet: { port: 80 } } }), "passes its probes"],
-      "a slow probe": [api({ livenessProbe: { ...HTTP, periodSeconds: 60 } }), "within 90 seconds"],
+      "the Service's port": [
+        api({ livenessProbe: { httpGet: { port: 80 } } }),
+        /Liveness probe failed.*:80\/.*livenessProbe/,
+      ],
+      "a slow probe": [
+        api({ livenessProbe: { ...HTTP, periodSeconds: 60 }, ...READINESS }),
+        /Cause: The liveness probe .* 3 × 60 s/,
+      ],
       "a long grace period": [
         api({ livenessProbe: HTTP }, { pod: { terminationGracePeriodSeconds: 120 } }),
-        "within 90 seconds",
+        "has 120 s to stop",
       ],
       "the probe on a sidecar": [
         api({}, { others: [{ ...SIDECAR, livenessProbe: HTTP }] }),
@@ -251,6 +268,7 @@ describeLab(await loadLab("workloads"), {
           maxReplicas: 10,
           targetCPUUtilizationPercentage: 22,
         }),
+      "the pod's own requests": api({}, { pod: RESOURCES }) + autoscaler({}),
       "an absolute target without requests, and a slow scale-down":
         api(READINESS, replicas(3)) +
         autoscaler({
@@ -266,7 +284,10 @@ describeLab(await loadLab("workloads"), {
         "web",
       ],
       "no CPU request": [api({}) + autoscaler({}), /request/],
-      "a minimum of 4": [api(RESOURCES) + autoscaler({ minReplicas: 4 }), "at most 3 pods"],
+      "a minimum of 4": [
+        api(RESOURCES) + autoscaler({ minReplicas: 4 }),
+        /at most 3 pods.*minReplicas: 4 [^<]*$/,
+      ],
       "a maximum of 3": [api(RESOURCES) + autoscaler({ maxReplicas: 3 }), "at least 4 pods"],
       "a low target": [api(RESOURCES) + autoscaler({ ...percent(20), maxReplicas: 20 }), "more than 6"],
       "a memory target": [api(RESOURCES) + autoscaler(percent(50, "memory")), "memory"],

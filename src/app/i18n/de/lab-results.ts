@@ -67,8 +67,11 @@ export const labResults: LabResultMessages = {
     `Prüfe ${field} in ${kind} ${name}${namespace && ` im Namespace ${namespace}`}.`,
   lastError: (error) => `Der letzte Fehler der Nutzer war: ${error}`,
   usersCause: failureText,
-  autoscaler: (targets) =>
-    `Messwert und Ziel des Autoscalers sind ${targets}. Er bleibt zwischen minReplicas und maxReplicas.`,
+  autoscalerRange: (min, max) => `Der Autoscaler hat minReplicas: ${min} und maxReplicas: ${max}.`,
+  autoscaler: (targets) => `Sein Messwert und sein Ziel sind ${targets}.`,
+  probeTiming: ({ container, failureThreshold, periodSeconds, graceSeconds }) =>
+    `Die Liveness-Probe des Containers ${container} muss ${failureThreshold} × ${periodSeconds} s lang fehlschlagen ` +
+    `(failureThreshold × periodSeconds). Danach hat er ${graceSeconds} s zum Beenden (terminationGracePeriodSeconds).`,
   firstWords,
   workloadReadings,
   setup: (reason) => `Das Setup des Labs schlug fehl, unabhängig von den Dateien. ${reason}`,

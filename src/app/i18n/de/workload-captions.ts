@@ -43,7 +43,7 @@ const accusative = (kind = "Deployment"): string => article(kind, "den", "das");
 const FAILURES: Readonly<Record<FailureCause["key"], (name: string) => string>> = {
   "machine-down": (host) => `Anfragen gehen weiter an ${host}, obwohl die Maschine ausgefallen ist.`,
   "machine-unreachable": (host) => `Anfragen gehen weiter an ${host}, obwohl die Maschine nicht antwortet.`,
-  "pod-down": (pod) => `Anfragen gehen weiter an ${pod}, obwohl der Pod nicht antwortet.`,
+  "pod-down": (pod) => `Anfragen gehen an ${pod}, obwohl der Pod nicht antwortet.`,
   "pod-stopping": (pod) => `${pod} hat sich beendet, während noch Anfragen an ihn gingen.`,
   "pod-gone": (pod) => `Ein Node leitet Anfragen noch an den gelöschten Pod ${pod} weiter.`,
   "no-endpoints": (service) => `Der Service ${service} hat keine bereiten Pods.`,

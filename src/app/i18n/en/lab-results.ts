@@ -1,6 +1,7 @@
 /** English messages for the failures of a lab's tests. */
 import type { Namesake } from "../../../shared/contracts/namesake";
 import type { FieldToCheck } from "../../../shared/contracts/request-trace";
+import type { ProbeTiming } from "../../labs/results";
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
 import { firstWords } from "./problems";
@@ -74,8 +75,12 @@ export const labResults = {
     `Check ${field} of the ${kind} ${name}${namespace && ` in the namespace ${namespace}`}.`,
   lastError: (error: string) => `The users' last error was: ${error}`,
   usersCause: failureText,
-  autoscaler: (targets: string) =>
-    `The autoscaler's measurement and target are ${targets}. It stays between minReplicas and maxReplicas.`,
+  autoscalerRange: (min: number, max: number) =>
+    `The autoscaler has minReplicas: ${min} and maxReplicas: ${max}.`,
+  autoscaler: (targets: string) => `Its measurement and target are ${targets}.`,
+  probeTiming: ({ container, failureThreshold, periodSeconds, graceSeconds }: ProbeTiming) =>
+    `The liveness probe of the container ${container} must fail for ${failureThreshold} × ${periodSeconds} s ` +
+    `(failureThreshold × periodSeconds). Then the container has ${graceSeconds} s to stop (terminationGracePeriodSeconds).`,
   firstWords,
   workloadReadings,
   setup: (reason: string) => `The lab's setup failed, whatever the files say. ${reason}`,

@@ -39,7 +39,7 @@ export function actor(by: string | undefined): string {
 const FAILURES: Readonly<Record<FailureCause["key"], (name: string) => string>> = {
   "machine-down": (host) => `Requests are still sent to ${host}, which is down.`,
   "machine-unreachable": (host) => `Requests are still sent to ${host}, which does not respond.`,
-  "pod-down": (pod) => `Requests are still sent to ${pod}, which does not respond.`,
+  "pod-down": (pod) => `Requests are sent to ${pod}, which does not respond.`,
   "pod-stopping": (pod) => `${pod} shut down while requests were still sent to it.`,
   "pod-gone": (pod) => `A node still forwards requests to the deleted pod ${pod}.`,
   "no-endpoints": (service) => `The Service ${service} has no ready pods.`,

@@ -1,0 +1,78 @@
+/** Explains a failure by the probes of the pods that it concerns. */
+import { containerField } from "../../cluster/diagnosis/fields";
+import { selectedPods } from "../../cluster/diagnosis/service";
+import type { Cluster } from "../../cluster/cluster";
+import type { Container, Pod } from "../../kubernetes/api/types";
+import type { Scene } from "../../scene/model/scene";
+import { eventsAbout } from "../../scene/views/event-index";
+import { fatalProbeOf, probeEventMessage } from "../../scene/views/probe-failures";
+import type { Condition } from "../lessons/format/condition";
+import { findWorkload } from "../lessons/judge/property-kind";
+import type { Cause } from "./results";
+
+type ProbeCause = Partial<Pick<Cause, "probe" | "check" | "problems">>;
+
+/** The pods of the workload, pod or Service with this name. */
+function podsCalled({ recorded }: Cluster, scene: Scene, name: string): readonly Pod[] {
+  const key = name.includes("/") ? name : `default/${name}`;
+  const [workload, pod, service] = [
+    findWorkload(scene, name),
+    recorded.pods.get(key),
+    recorded.services.get(key),
+  ];
+  if (workload) return workload.pods.flatMap((uid) => recorded.podByUid(uid) ?? []);
+  return pod ? [pod] : service ? selectedPods(service, recorded.pods.values()) : [];
+}
+
+/** The failed probe for which the kubelet has killed a container. */
+function fatalProbeCause(cluster: Cluster, pods: readonly Pod[]): ProbeCause {
+  const { recorded, kernel } = cluster;
+  for (const pod of pods) {
+    const events = eventsAbout(recorded, pod.metadata.uid);
+    for (const container of pod.spec.containers) {
+      const type = fatalProbeOf({ cluster, time: kernel.now }, pod, container.name, events);
+      if (type === undefined) continue;
+      return {
+        probe: { kind: "fatal", message: probeEventMessage(events, container.name, type) },
+        check: containerField(recorded, pod, (one) => one === container, `${type}Probe`),
+      };
+    }
+  }
+  return {};
+}
+
+/** The times that add up to a restart by a liveness probe. A TCP probe does not notice a hang at all. */
+function livenessTiming([pod]: readonly Pod[]): ProbeCause {
+  const { name = "", livenessProbe: probe } =
+    pod?.spec.containers.find(({ livenessProbe }) => livenessProbe && !livenessProbe.tcpSocket) ?? {};
+  if (pod === undefined || probe === undefined) return {};
+  const { failureThreshold = 0, periodSeconds = 0 } = probe;
+  const graceSeconds = probe.terminationGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 0;
+  return { probe: { kind: "timing", container: name, failureThreshold, periodSeconds, graceSeconds } };
+}
+
+/** @param name of the object that the condition reads */
+export function probeCause(
+  cluster: Cluster,
+  scene: Scene,
+  { left, comparison }: Condition,
+  name: string,
+  problems: Cause["problems"],
+): ProbeCause {
+  const pods = podsCalled(cluster, scene, name);
+  // A pod that is not ready is only the effect of the missing restart.
+  if (left.kind === "read" && left.property === "restarts" && ["more than", "at least"].includes(comparison))
+    return { ...livenessTiming(pods), problems: problems.filter(({ key }) => key !== "pods") };
+  const isNamed = problems.some(({ key, values }) => key === "pods" && values.probe);
+  return isNamed ? {} : fatalProbeCause(cluster, pods);
+}
+
+/** The field that would keep a Service's requests away from a pod until it listens. */
+export function missingReadinessProbe({ recorded }: Cluster, serviceId: string): ProbeCause {
+  const service = recorded.services.get(serviceId);
+  const [pod] = service ? selectedPods(service, recorded.pods.values()) : [];
+  if (pod?.spec.containers.length !== 1) return {};
+  const isUnprobed = ({ readinessProbe, startupProbe }: Container): boolean =>
+    !readinessProbe && !startupProbe;
+  return { check: containerField(recorded, pod, isUnprobed, "readinessProbe") };
+}
