@@ -133,6 +133,8 @@ test("a new file starts from a template, and completes fields", async ({ page })
   await page.getByRole("textbox", { name: "Name of the file" }).fill("shop");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("textbox", { name: "Editor: shop.yaml" })).toBeFocused();
+  await panel(page).locator(".cm-content").click();
+  await expect(page.getByRole("option", { name: /^Deployment/ })).toBeInViewport();
   await page.keyboard.type("Serv");
   await page
     .getByRole("option", { name: /^Service\b/ })

@@ -10,6 +10,8 @@ function indentsOf({ state, viewportLineBlocks }: EditorView): DecorationSet {
   const builder = new RangeSetBuilder<Decoration>();
   for (const block of viewportLineBlocks) {
     const { from, text } = state.doc.lineAt(block.from);
+    // The placeholder would inherit the negative indent, and CodeMirror hides a popup whose position is clipped.
+    if (text === "") continue;
     const indentation = indentationOf(text);
     const indent = hangingIndent(indentation);
     // CodeMirror's own padding is 6 px.
