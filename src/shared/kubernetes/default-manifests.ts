@@ -61,8 +61,7 @@ function ingress(target: unknown): object {
   const [port] = listIn(at(target, "spec.ports"));
   const backend = { service: { name: nameOf(target) || "web", port: { number: at(port, "port") ?? 80 } } };
   const rules = [{ host: "shop.example", http: { paths: [{ path: "/", pathType: "Prefix", backend }] } }];
-  const spec = { ingressClassName: "nginx", rules };
-  return manifest("networking.k8s.io/v1", "Ingress", "shop", { spec }, target);
+  return manifest("networking.k8s.io/v1", "Ingress", "shop", { spec: { rules } }, target);
 }
 
 const autoscaler = (target: unknown): object =>

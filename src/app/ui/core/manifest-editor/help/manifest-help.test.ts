@@ -150,7 +150,7 @@ describe("templates", () => {
       snippet(template.snippet)(editor, null, 0, 0);
       return editor.state.doc.toString();
     });
-    expect(texts).toHaveLength(15);
+    expect(texts).toHaveLength(18);
     await succeed(`kubectl create --dry-run=server -f - <<'EOF'\n${texts.join("---\n")}EOF`);
   });
 
@@ -167,6 +167,23 @@ describe("templates", () => {
     expect(accepted("ing‸").marked()).toMatch(/name: till\n.*number: 81/s);
     const own = accepted("dep‸").state.doc.toString();
     expect(accepted(`${own}---\nser‸`).marked()).toMatch(/kind: Service.*app: api\n.*targetPort: 8080/s);
+  });
+
+  it("name an IngressClass only if there is exactly one", () => {
+    const ingressAfter = (...names: string[]): string =>
+      accepted(
+        `${names.map((name) => `kind: IngressClass\nmetadata: {name: ${name}}\n---\n`).join("")}ing‸`,
+      ).marked();
+    expect(ingressAfter("traefik")).toContain("ingressClassName: traefik");
+    expect(ingressAfter() + ingressAfter("traefik", "nginx")).not.toContain("ingressClassName");
+  });
+
+  it("bind the written Role to the written ServiceAccount", () => {
+    const above =
+      "kind: ServiceAccount\nmetadata: {name: bot}\n---\nkind: Role\nmetadata: {name: clean}\n---\n";
+    expect(accepted(`${above}roleb‸`).marked()).toMatch(
+      /name: bot\n +namespace: default\nroleRef:.*name: clean/s,
+    );
   });
 });
 

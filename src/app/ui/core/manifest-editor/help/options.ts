@@ -9,7 +9,6 @@ import {
 import type { ChangeSpec, EditorState } from "@codemirror/state";
 import type { FieldSchema, KindName } from "../../../../../shared/contracts/manifest-help";
 import { isRecord, textIn } from "../../../../../shared/data/record";
-import { DEFAULT_MANIFESTS } from "../../../../../shared/kubernetes/default-manifests";
 import { manifestHelpMessages } from "../../../../i18n/manifest-help";
 import { builtInSchemas } from "./cluster-cache";
 import { descriptionText, typeText } from "./field-text";
@@ -17,7 +16,7 @@ import { writtenObjects } from "./folder";
 import type { Place } from "./place";
 import { referencesAt } from "./references";
 import { customKinds, kindSchemaOf, stepInto, type Step } from "./schema-path";
-import { templatesFor } from "./templates";
+import { TEMPLATE_KINDS, templatesFor } from "./templates";
 import { readLine, yamlText } from "./yaml-line";
 
 export interface Option extends Completion {
@@ -118,7 +117,7 @@ function allKinds(state: EditorState): readonly (KindName & { readonly descripti
     ...one,
     description: one.struct.description,
   }));
-  const common = Object.keys(DEFAULT_MANIFESTS).flatMap((kind) => builtIn.filter((one) => one.kind === kind));
+  const common = TEMPLATE_KINDS.flatMap((kind) => builtIn.filter((one) => one.kind === kind));
   return [...common, ...customKinds(state), ...builtIn];
 }
 

@@ -1,9 +1,11 @@
-/** Whole objects as snippets, from the defaults of **Add…**. */
+/** Whole objects as snippets, from the defaults of **Add…** and the kinds of RBAC. */
+import type { ObjectSummary } from "../../../../../shared/contracts/manifest-help";
 import { own } from "../../../../../shared/data/own";
 import { at, isRecord, recordsIn, textIn } from "../../../../../shared/data/record";
 import { decodeBase64 } from "../../../../../shared/encoding/base64";
 import { DEFAULT_MANIFESTS, WORKLOAD_KINDS } from "../../../../../shared/kubernetes/default-manifests";
 import { hasLabels, labelsIn, podOf } from "../../../../../shared/kubernetes/object-summary";
+import { clusterObjects } from "./cluster-cache";
 import type { WrittenObject } from "./documents";
 import { yamlText } from "./yaml-line";
 
@@ -18,7 +20,7 @@ export interface Template {
 /** The values at which Tab stops, after the name. */
 const STOPS = new Set(
   `replicas image containerPort port targetPort host number schedule storage minReplicas maxReplicas minAvailable
-  app COLOUR PASSWORD`.split(/\s+/),
+  app COLOUR PASSWORD resources verbs service.name subjects.name roleRef.name`.split(/\s+/),
 );
 /** A kind is offered for at most this many of the folder's objects. */
 const MAX_TARGETS = 3;
@@ -34,7 +36,7 @@ function snippetOf(manifest: object): string {
     const text = typeof value === "string" ? yamlText(value) : JSON.stringify(value);
     if (/[{}]/.test(text)) return escaped(text);
     if (path.join(".") === "metadata.name" || (repeatsName && value === name)) return `\${1:${text}}`;
-    if (!STOPS.has(path.at(-1) ?? "") && path.slice(-2).join(".") !== "service.name") return text;
+    if (!STOPS.has(path.at(-1) ?? "") && !STOPS.has(path.slice(-2).join("."))) return text;
     return text.startsWith('"') ? `"\${${++stops}:${text.slice(1, -1)}}"` : `\${${++stops}:${text}}`;
   };
   const linesOf = (value: unknown, path: readonly string[]): readonly string[] => {
@@ -108,15 +110,61 @@ function asWritten(kind: string, manifest: object): object {
   return { ...rest, stringData: Object.fromEntries(entries) };
 }
 
+/** Names the only IngressClass, which need not be the default. Without a name, the API server sets the default. */
+function withIngressClass(manifest: { readonly spec?: object }, written: readonly WrittenObject[]): object {
+  const all = [...written.map(({ summary }) => summary), ...clusterObjects()];
+  const classes = all.filter(({ kind, name }) => kind === "IngressClass" && name !== "");
+  const [ingressClassName, ...others] = new Set(classes.map(({ name }) => name));
+  if (ingressClassName === undefined || others.length > 0) return manifest;
+  return { ...manifest, spec: { ingressClassName, ...manifest.spec } };
+}
+
+const RBAC_GROUP = "rbac.authorization.k8s.io";
+const ACCOUNT = { name: "app", namespace: "default" };
+const ROLE = { name: "read-pods", namespace: "default" };
+
+/** Binds the nearest written Role to the nearest written ServiceAccount. */
+function roleBinding(written: readonly WrittenObject[]): object {
+  const nearest = (kind: string): ObjectSummary | undefined =>
+    written.find(({ summary }) => summary.kind === kind && summary.name !== "")?.summary;
+  const [account, role] = [nearest("ServiceAccount") ?? ACCOUNT, nearest("Role") ?? ROLE];
+  return {
+    apiVersion: `${RBAC_GROUP}/v1`,
+    kind: "RoleBinding",
+    metadata: { name: account.name, namespace: role.namespace || "default" },
+    subjects: [{ kind: "ServiceAccount", name: account.name, namespace: account.namespace || "default" }],
+    roleRef: { apiGroup: RBAC_GROUP, kind: "Role", name: role.name },
+  };
+}
+
+/** **Add…** has no form for the kinds of RBAC, so they are defined here, outside the first load. */
+const MANIFESTS: Readonly<Record<string, (target: unknown, written: readonly WrittenObject[]) => object>> = {
+  ...DEFAULT_MANIFESTS,
+  Ingress: (target, written) => withIngressClass(DEFAULT_MANIFESTS.Ingress(target), written),
+  ServiceAccount: () => ({ apiVersion: "v1", kind: "ServiceAccount", metadata: ACCOUNT }),
+  Role: () => ({
+    apiVersion: `${RBAC_GROUP}/v1`,
+    kind: "Role",
+    metadata: ROLE,
+    rules: [{ apiGroups: [""], resources: ["pods"], verbs: ["get"] }],
+  }),
+  RoleBinding: (_target, written) => roleBinding(written),
+};
+
+export const TEMPLATE_KINDS = Object.keys(MANIFESTS);
+
 export const templatesFor = (written: readonly WrittenObject[]): readonly Template[] =>
-  Object.entries(DEFAULT_MANIFESTS).flatMap(([kind, manifestFor]): readonly Template[] => {
+  Object.entries(MANIFESTS).flatMap(([kind, manifestFor]): readonly Template[] => {
     const targets = targetsFor(kind, written);
     if (targets.length > 0)
       return targets.map((target) => ({
         kind,
         target: target.summary.name,
-        snippet: snippetOf(manifestFor(targetOf(target))),
+        snippet: snippetOf(manifestFor(targetOf(target), written)),
       }));
-    const manifest = manifestFor(kind in WORKLOAD_KINDS ? DEFAULT_MANIFESTS.Deployment() : undefined);
+    const manifest = manifestFor(
+      kind in WORKLOAD_KINDS ? DEFAULT_MANIFESTS.Deployment() : undefined,
+      written,
+    );
     return [{ kind, target: undefined, snippet: snippetOf(asWritten(kind, manifest)) }];
   });
