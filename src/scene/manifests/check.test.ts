@@ -96,6 +96,24 @@ spec:
           properties:
             spec: { type: object, required: [size], properties: { size: { type: integer, maximum: 40 } } }
 `;
+const POLICY = `apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop
+spec:
+  podSelector: {}
+  egress:
+    - to:
+        - podSelector:
+            matchLabels: { app: db }
+`;
+const MOUNTING = `${DEPLOYMENT}          volumeMounts: [{ name: data, mountPath: /data }]
+      volumes:
+        - name: data
+          persistentVolumeClaim:
+            claimName: data
+`;
+const SECRET = "apiVersion: v1\nkind: Secret\nmetadata: { name: db }\ndata:\n  password: c2VjcmV0\n";
 const PIZZA = "apiVersion: example.com/v1\nkind: Pizza\nmetadata:\n  name: one\nspec:\n  size: 30\n";
 
 const MISTAKES: readonly (readonly [text: string, old: string | RegExp, by: string])[] = [
@@ -166,6 +184,19 @@ const MISTAKES: readonly (readonly [text: string, old: string | RegExp, by: stri
   [SERVICE, "metadata:\n  name: shop", "metadata: shop"],
   [SERVICE, /Service[^]*/g, "List\nitems: {}\n"],
   [SERVICE, /Service[^]*/g, "List\nitems:\n  - { apiVersion: v1, kind: ConfigMap }\n"],
+  [DEPLOYMENT, /(replicas: 2)([^]*) {10}image.*\n/g, "image: nginx$2"],
+  [POLICY, /$/g, "          namespace: backend\n"],
+  [POLICY, /$/g, "          namespaceSelector: {}\n          namespace: backend\n"],
+  [POLICY, /$/g, "  namespace: backend\n"],
+  [POLICY, /$/g, "            namespaceSelector: {}\n"],
+  [POLICY, "- to", "- from"],
+  [POLICY, /- to([^]*)/g, "- from$1  ingress: [{ from: [] }]\n"],
+  [MOUNTING, "claimName", "name"],
+  [MOUNTING, "claimName: data", "readOnly: true"],
+  [MOUNTING, / {6}volumes:[^]*/g, "          volumes: [{ name: data }]\n"],
+  [SERVICE, /type: NodePort([^]*) {6}nodePort.*/g, "clusterIP: none$1"],
+  [SECRET, "c2VjcmV0", "mysecretpassword"],
+  [INGRESS, "- http", "- host: shop.example\n    - http"],
 ];
 
 describe("checkManifests", () => {
@@ -209,6 +240,10 @@ describe("checkManifests", () => {
     expect(said(`${generated}---\n${DEPLOYMENT.replace("replicas: 2", "replicas:")}status: {}\n`)).toEqual(
       [],
     );
+  });
+
+  it("does not warn of encoded text or a binary key in a Secret", () => {
+    expect(said(`${SECRET}  key: 3q2+796tvu/erb7v3q2+7w==\n`)).toEqual([]);
   });
 
   it("lists the objects, and warns of one that is defined twice", () => {

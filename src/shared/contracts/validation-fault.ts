@@ -46,6 +46,8 @@ export interface ValidationFaults {
     path: string;
     /** A line with the right indentation, if that map is written. */
     line: number | undefined;
+    /** The key in that line, if it begins a list item. */
+    itemKey: string | undefined;
     /** The field stands next to that map, so only its indentation is wrong. */
     isAdjacent: boolean;
   };
@@ -68,6 +70,12 @@ export interface ValidationFaults {
   "forbidden-change": { field: string; kind: string; message: string };
   "defined-twice": { kind: string; file: string; line: number };
   "wrong-unit": { field: string; mistake: UnitMistake; written: string; suggestion: string };
+  /** The value differs from a keyword only in its case. */
+  "wrong-case": { field: string; suggestion: string };
+  /** A value of a Secret's `data` is valid base64, but looks like plain text. */
+  "unencoded-secret": object;
+  /** An Ingress's rule has only paths, and the one above it only a host. */
+  "split-rule": object;
   "server-warning": { message: string };
 }
 

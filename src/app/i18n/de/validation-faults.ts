@@ -54,9 +54,14 @@ export const validation: ValidationMessages = {
   "unknown-field": ({ field, parent, suggestion }) =>
     `${parent || "Dieses Objekt"} hat kein ${field ? `Feld ${field}` : "solches Feld"}.` +
     (suggestion ? ` Meinst du ${suggestion}?` : ""),
-  "misplaced-field": ({ field, owner, path, line, isAdjacent }) => {
+  "misplaced-field": ({ field, owner, path, line, itemKey, isAdjacent }) => {
     const place = owner ? OWNERS[owner] : path === "" ? "auf die oberste Ebene" : `unter ${path}`;
     const start = `${named(field)} gehört ${place}`;
+    if (itemKey !== undefined)
+      return (
+        `${start}: ${isAdjacent ? "Richte" : "Verschiebe es dorthin und richte"} es ` +
+        `an ${itemKey || "dem Schlüssel"} in Zeile ${line} aus, ohne eigenen Strich.`
+      );
     if (line !== undefined)
       return `${start}: ${isAdjacent ? `Rücke es wie Zeile ${line} ein` : `Verschiebe es zu Zeile ${line}`}.`;
     return owner ? `${start}, unter ${path}.` : `${start}${isAdjacent ? ": Rücke es weiter ein" : ""}.`;
@@ -90,5 +95,12 @@ export const validation: ValidationMessages = {
     `Dieses Objekt (${kind}) steht schon in ${file}, Zeile ${line}. Es gilt das spätere.`,
   "wrong-unit": ({ mistake, written, suggestion }) =>
     `${UNIT_MISTAKES[mistake](written)} Meinst du ${suggestion}?`,
+  "wrong-case": ({ field, suggestion }) =>
+    `Beim Wert von ${field} zählt die Groß- und Kleinschreibung. Meinst du ${suggestion}?`,
+  "unencoded-secret": () =>
+    "data wird als Base64 gelesen, und dieser Wert ergibt dekodiert keinen Text. Klartext gehört in stringData.",
+  "split-rule": () =>
+    "Das ist eine eigene Regel, deshalb gilt sie für jeden Host. " +
+    "Soll sie für den Host darüber gelten, ersetze den Strich vor http durch ein Leerzeichen.",
   "server-warning": ({ message }) => `Der API-Server warnt: ${message}`,
 };

@@ -61,9 +61,14 @@ export const validation: ValidationMessages = {
   "unknown-field": ({ field, parent, suggestion }) =>
     `${parent || "This object"} has no ${field ? `field ${field}` : "such field"}.` +
     (suggestion ? ` Did you mean ${suggestion}?` : ""),
-  "misplaced-field": ({ field, owner, path, line, isAdjacent }) => {
+  "misplaced-field": ({ field, owner, path, line, itemKey, isAdjacent }) => {
     const place = owner ? OWNERS[owner] : path === "" ? "at the top level" : `under ${path}`;
     const start = `${named(field)} belongs ${place}`;
+    if (itemKey !== undefined)
+      return (
+        `${start}: ${isAdjacent ? "align it" : "move it there, and align it"} with ${itemKey || "the key"} ` +
+        `in line ${line}, without a dash of its own.`
+      );
     if (line !== undefined)
       return `${start}: ${isAdjacent ? "indent it like" : "move it next to"} line ${line}.`;
     return owner ? `${start}, under ${path}.` : `${start}${isAdjacent ? ": indent it further" : ""}.`;
@@ -95,5 +100,12 @@ export const validation: ValidationMessages = {
     `This ${kind} is already defined in ${file}, line ${line}. The later one wins.`,
   "wrong-unit": ({ mistake, written, suggestion }) =>
     `${UNIT_MISTAKES[mistake](written)} Did you mean ${suggestion}?`,
+  "wrong-case": ({ field, suggestion }) =>
+    `The value of ${field} is case-sensitive. Did you mean ${suggestion}?`,
+  "unencoded-secret": () =>
+    "data is read as base64, and this value does not decode to text. Plain text belongs in stringData.",
+  "split-rule": () =>
+    "This is a rule of its own, so it applies to every host. " +
+    "If it is meant for the host above, replace the dash before http with a space.",
   "server-warning": ({ message }) => `The API server warns: ${message}`,
 };

@@ -11,11 +11,19 @@ import { at, listIn, textIn } from "../../../shared/data/record";
 import { withLastApplied } from "../../../tools/kubectl/resource/last-applied";
 import type { LocatedObject } from "../source/read-source";
 import type { PortRange } from "./cluster-state";
-import { errorFinding, missingField, shortMessage, warningFinding, writtenPath } from "./field-errors";
+import {
+  errorFinding,
+  missingField,
+  shortMessage,
+  valueAt,
+  warningFinding,
+  writtenPath,
+} from "./field-errors";
 import { readFields, type ReadFields } from "./fields";
 import { isWithin } from "../../../shared/kubernetes/field-path";
 import { FINDINGS_MAX, lastKey, parentPath, shownName, type Finding } from "./finding";
 import { changedPath } from "./forbidden-change";
+import { likelyMistakes } from "./likely-mistakes";
 import { afterApply, inVersionOf, judgeCreate, judgeStored, judgeUpdate, type Verdict } from "./verdict";
 
 /** Everything besides the text that the result depends on. */
@@ -109,14 +117,23 @@ function warningFindings(prepared: ApiObject, located: LocatedObject, { def }: C
   return all.slice(0, FINDINGS_MAX).map((text) => warningFinding(text, located));
 }
 
+/** The API server also misses a volume that is written, if it is invalid or in the wrong place. */
+function isVolumeWritten(mountName: string, { object, isExplained }: ReadFields): boolean {
+  const volumes = mountName.replace(/\w+\[\d+]\.\w+\[\d+]\.name$/, "volumes");
+  const name = valueAt(object, mountName);
+  return isExplained(volumes) || listIn(valueAt(object, volumes)).some((one) => at(one, "name") === name);
+}
+
 /** An error that is only the consequence of another one. */
 function isConsequence(
   { path, reason }: Finding,
   all: readonly Finding[],
   { fields }: LocatedObject,
-  { object, isExplained }: ReadFields,
+  read: ReadFields,
 ): boolean {
+  const { object, isExplained } = read;
   if (isExplained(path)) return true;
+  if (reason.type === "missing-volume") return isVolumeWritten(path, read);
   // A default that was copied from a faulty field, as `targetPort` from `port`.
   if (reason.type === "invalid") return !fields.has(path) && isExplained(parentPath(path));
   if (reason.type !== "selector-mismatch") return false;
@@ -144,7 +161,7 @@ function allFindings(located: LocatedObject, circumstances: Circumstances): Find
   const others = errors.filter(
     (one) => !isConsequence(one, errors, located, read) && !ports.some(({ path }) => path === one.path),
   );
-  const result = [...findings, ...ports, ...others];
+  const result = [...findings, ...ports, ...others, ...likelyMistakes(def, object)];
   if (judged.prepared === undefined || errors.length > 0) return result;
   const warnings = warningFindings(judged.prepared, located, circumstances);
   return [...result, ...warnings.filter(({ path }) => !result.some((one) => one.path === path))];

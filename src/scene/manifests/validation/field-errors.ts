@@ -23,7 +23,7 @@ export function writtenPath(field: string, { fields }: LocatedObject): string {
   return others.find((one) => one !== path && fields.has(one)) ?? path;
 }
 
-const valueAt = (object: unknown, path: string): unknown =>
+export const valueAt = (object: unknown, path: string): unknown =>
   path.split(/[.[\]]+/).reduce<unknown>((from, key) => {
     if (key === "") return from;
     return Array.isArray(from) ? from[Number(key)] : at(from, key);
@@ -85,6 +85,9 @@ function inSecret({ type, field, message }: FieldError, path: string): Finding {
   return { path, part: "key", reason: { type: "invalid", field: shownName(lastKey(path)), message: text } };
 }
 
+const isMiscased = (value: unknown, keyword: string): boolean =>
+  typeof value === "string" && value !== keyword && value.toLowerCase() === keyword.toLowerCase();
+
 export function errorFinding(error: FieldError, located: LocatedObject, isSecret: boolean): Finding {
   const { type, message } = error;
   const path = writtenPath(error.field, located);
@@ -95,6 +98,8 @@ export function errorFinding(error: FieldError, located: LocatedObject, isSecret
   if (isSecret) return inSecret(error, path);
   if (type === "FieldValueNotFound" && /\.volume(?:Mounts|Devices)\[\d+]\.name$/.test(path))
     return { path, part: "value", reason: { type: "missing-volume" } };
+  if (isWithin(error.field, "spec.clusterIPs") && isMiscased(valueAt(located.object, path), "None"))
+    return { path, part: "value", reason: { type: "wrong-case", field: lastKey(path), suggestion: "None" } };
   if (message.endsWith(NO_MATCH)) return selectorMismatch(path, located);
   const reason: ValidationReason = {
     type: "invalid",

@@ -1,9 +1,9 @@
 /** Guesses what an unknown field is: a misspelling, or a field of another map. */
-import type { Shape, StructShape } from "../../../kubernetes/api/schema/shape";
+import { goType, type Shape, type StructShape } from "../../../kubernetes/api/schema/shape";
 import type { ValidationFaults, ValidationReason } from "../../../shared/contracts/validation-fault";
 import { own } from "../../../shared/data/own";
 import { isWithin } from "../../../shared/kubernetes/field-path";
-import { childPath, lastKey, shownName } from "./finding";
+import { childPath, lastKey, parentPath, shownName } from "./finding";
 import { nearestName, overlappingName } from "./nearest-name";
 import { hasType, isRequired } from "./wrong-type";
 
@@ -25,6 +25,10 @@ interface Explanation {
 }
 
 type Lines = ReadonlyMap<string, number>;
+
+/** A map that takes the field, and how to get the field there. */
+type Place = Omit<WrittenStruct, "value"> & Partial<Position>;
+type Position = Pick<ValidationFaults["misplaced-field"], "line" | "itemKey" | "isAdjacent">;
 
 const OWNERS: Readonly<Record<string, ValidationFaults["misplaced-field"]["owner"]>> = {
   Container: "container",
@@ -54,9 +58,10 @@ function structIn(shape: Shape | undefined, path: string): Omit<WrittenStruct, "
   return "list" in shape ? structIn(shape.list, `${path}[0]`) : { path, shape };
 }
 
-function misplaced(key: string, path: string, struct = "", line?: number, isAdjacent = false): Explanation {
-  const owner = own(OWNERS, struct);
-  const reason = { type: "misplaced-field", field: shownName(key), owner, path, line, isAdjacent } as const;
+function misplaced(key: string, place: Partial<Place> & Pick<Place, "path">): Explanation {
+  const { path, shape, line, itemKey, isAdjacent = false } = place;
+  const [field, owner] = [shownName(key), own(OWNERS, shape?.struct ?? "")];
+  const reason = { type: "misplaced-field", field, owner, path, line, itemKey, isAdjacent } as const;
   return { reason, resolvedPath: childPath(path, key) };
 }
 
@@ -68,7 +73,7 @@ function emptyKeyAbove({ parent, key }: UnknownField): Explanation | undefined {
   const [shape, path] = [parent.shape.fields[above], childPath(parent.path, above)];
   const fits =
     typeof shape === "object" && ("map" in shape || structIn(shape, path)?.shape.fields[key] !== undefined);
-  return fits ? misplaced(key, path, "", undefined, true) : undefined;
+  return fits ? misplaced(key, { path, isAdjacent: true }) : undefined;
 }
 
 /** The nearest written map that takes the field and lacks it. */
@@ -76,7 +81,7 @@ function writtenPlace(
   { parent, key }: UnknownField,
   structs: readonly WrittenStruct[],
   lines: Lines,
-): Explanation | undefined {
+): Place | undefined {
   const ownPath = childPath(parent.path, key);
   const ownLine = lines.get(ownPath) ?? 0;
   let above = { path: "", line: 0 };
@@ -98,11 +103,13 @@ function writtenPlace(
   const below = [...lines].find(([path, one]) => one > ownLine && !isWithin(path, ownPath))?.[0] ?? "";
   const isLast = struct.path === "" || isWithin(ownPath, struct.path);
   const isAdjacent = distance === 0 || (isLast && (parent.path === "" || !isWithin(below, parent.path)));
-  return misplaced(key, struct.path, struct.shape.struct, line, isAdjacent);
+  const [first = ""] = Object.keys(struct.value);
+  const beginsItem = struct.path.endsWith("]") && lines.get(struct.path) === line;
+  return { ...struct, line, itemKey: beginsItem ? shownName(first) : undefined, isAdjacent };
 }
 
 /** The least deep map below `start` that takes the field. */
-function unwrittenPlace({ parent, key }: UnknownField, start: WrittenStruct): Explanation | undefined {
+function unwrittenPlace({ parent, key }: UnknownField, start: WrittenStruct): Place | undefined {
   const seen = new Set<StructShape>();
   let level: readonly Omit<WrittenStruct, "value">[] = [start];
   for (let depth = 0; depth < DEPTH_MAX; depth++) {
@@ -115,7 +122,7 @@ function unwrittenPlace({ parent, key }: UnknownField, start: WrittenStruct): Ex
       }),
     );
     const found = level.find(({ shape }) => takes(shape, key, parent.value[key]));
-    if (found !== undefined) return misplaced(key, found.path, found.shape.struct);
+    if (found !== undefined) return found;
   }
   return undefined;
 }
@@ -127,6 +134,40 @@ function nestedName({ fields }: StructShape, key: string): string | undefined {
   return structIn(fields[outer], "")?.shape.fields[inner] === undefined ? undefined : `${outer}.${inner}`;
 }
 
+/** A bare value may stand for a map with a longer name, as `namespace: shop` for `namespaceSelector`. */
+const longerName = ({ fields }: StructShape, key: string, free: readonly string[]): string | undefined =>
+  free.find(
+    (name) =>
+      name.startsWith(key) &&
+      /^[A-Z][a-z]+$/.test(name.slice(key.length)) &&
+      structIn(fields[name], "") !== undefined,
+  );
+
+/** The only free field that holds the same struct as the field does elsewhere, as `to` and `from` in a policy. */
+function counterpart(
+  { parent, key }: UnknownField,
+  place: Place,
+  free: readonly string[],
+): string | undefined {
+  const shape = place.shape.fields[key];
+  if (shape === undefined || structIn(shape, "") === undefined) return undefined;
+  const names = free.filter((name) => goType(parent.shape.fields[name] ?? "any") === goType(shape));
+  return names.length === 1 ? names[0] : undefined;
+}
+
+/** These move to `metadata` only from nearby: deep in an object, they refer to another one. */
+const isIdentity = ({ key }: UnknownField, { shape }: Place): boolean =>
+  shape.struct === "ObjectMeta" && (key === "name" || key === "namespace");
+
+/** Whether the field may have reached its map by a wrong indentation. */
+function isNear(field: UnknownField, place: Place): boolean {
+  const [from, to] = [field.parent.path, place.path];
+  if (place.isAdjacent === true) return true;
+  if (isIdentity(field, place)) return to === "metadata" && parentPath(from) === "";
+  return from === "" || to === "" || isWithin(from, to) || isWithin(to, from);
+}
+
+/** In order: a misspelling, a written map nearby, a similar field of the same map, and any other map. */
 export function explainUnknown(
   field: UnknownField,
   structs: readonly WrittenStruct[],
@@ -144,17 +185,24 @@ export function explainUnknown(
   if (misspelled !== undefined) return unknown(misspelled);
   if (shape.struct === "EnvVar" && !Object.hasOwn(value, "name"))
     return { reason: { type: "env-entry" }, resolvedPath: childPath(path, "name") };
+  const unindented = emptyKeyAbove(field);
+  if (unindented !== undefined) return unindented;
   const usual = typeof value[key] === "object" ? undefined : own(DEFAULT_MAPS, shape.struct);
-  const placed =
-    emptyKeyAbove(field) ??
-    (usual === undefined ? writtenPlace(field, structs, lines) : misplaced(key, childPath(path, usual)));
-  if (placed !== undefined) return placed;
+  if (usual !== undefined) return misplaced(key, { path: childPath(path, usual) });
+  const written = writtenPlace(field, structs, lines);
+  if (written !== undefined && isNear(field, written)) return misplaced(key, written);
   const required = fitting.filter((name) => isRequired(shape, name));
+  const place = written ?? unwrittenPlace(field, parent) ?? unwrittenPlace(field, structs[0] ?? parent);
   const similar =
     overlappingName(key, required) ??
     overlappingName(key, fitting) ??
     nestedName(shape, key) ??
-    nearestName(key, free);
-  if (similar !== undefined) return unknown(similar);
-  return unwrittenPlace(field, parent) ?? unwrittenPlace(field, structs[0] ?? parent) ?? unknown(undefined);
+    nearestName(key, free) ??
+    longerName(shape, key, free) ??
+    (place && counterpart(field, place, free));
+  if (similar !== undefined || place === undefined) return unknown(similar);
+  const isTaken = structs.some((one) => one.path === place.path && Object.hasOwn(one.value, key));
+  return isTaken || (isIdentity(field, place) && !isNear(field, place))
+    ? unknown(undefined)
+    : misplaced(key, place);
 }
