@@ -140,7 +140,15 @@ describe("files", () => {
 
 describe("rejections", () => {
   const restricted = { name: "safe", labels: { "pod-security.kubernetes.io/enforce": "restricted" } };
-  itGives(2, {
+  itGives(4, {
+    "a missing separator, before the errors that follow from it": [
+      `${MINE}${yaml(pod("a"))}`,
+      /^mine\.yaml, line 7: A second object begins here/,
+    ],
+    "an unknown field, before a broken rule above it": [
+      MINE.replace("mine", "Mine").replace("\ndata", "\ndate"),
+      /^mine\.yaml, line 5: .*Did you mean data/,
+    ],
     "a misspelled field": [
       files({ "a.yaml": MINE, "b.yaml": MINE.replace("\ndata", "\ndate") }),
       /^b\.yaml, line 5: /,

@@ -25,6 +25,16 @@ const OF_MERGE: ReadonlySet<string> = new Set([
   "selector-mismatch",
 ]);
 
+/** A missing `---` is only a warning: kubectl applies the file, but without one of its objects. */
+const isFatal = ({ severity, fault }: ManifestProblem): boolean =>
+  severity === "error" || fault.type === "missing-separator";
+
+/** Only one problem is shown. One of syntax may cause any other, and a field in the wrong place may break a rule. */
+function rankOf({ fault }: ManifestProblem): number {
+  if (fault.stage === "syntax") return 0;
+  return fault.type === "unknown-field" || fault.type === "misplaced-field" ? 1 : 2;
+}
+
 function parse(
   cluster: Cluster,
   files: readonly ManifestFile[],
@@ -41,7 +51,10 @@ function parse(
   if (toolInputs[0]) return err({ type: "tool-input", ...named(toolInputs[0]) });
   return ok({
     manifests: objects.map((object, i) => ({ ...named(object), ...assertDefined(located[i]) })),
-    errors: problems.filter(({ severity }) => severity === "error").map(named),
+    errors: problems
+      .filter(isFatal)
+      .toSorted((a, b) => rankOf(a) - rankOf(b))
+      .map(named),
   });
 }
 
