@@ -61,7 +61,8 @@ function ingress(target: unknown): object {
   const [port] = listIn(at(target, "spec.ports"));
   const backend = { service: { name: nameOf(target) || "web", port: { number: at(port, "port") ?? 80 } } };
   const rules = [{ host: "shop.example", http: { paths: [{ path: "/", pathType: "Prefix", backend }] } }];
-  return manifest("networking.k8s.io/v1", "Ingress", "shop", { spec: { rules } }, target);
+  const spec = { ingressClassName: "nginx", rules };
+  return manifest("networking.k8s.io/v1", "Ingress", "shop", { spec }, target);
 }
 
 const autoscaler = (target: unknown): object =>

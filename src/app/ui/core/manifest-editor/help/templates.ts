@@ -20,7 +20,9 @@ export interface Template {
 /** The values at which Tab stops, after the name. */
 const STOPS = new Set(
   `replicas image containerPort port targetPort host number schedule storage minReplicas maxReplicas minAvailable
-  app COLOUR PASSWORD resources verbs service.name subjects.name roleRef.name`.split(/\s+/),
+  averageUtilization app COLOUR PASSWORD resources verbs service.name subjects.name roleRef.name`.split(
+    /\s+/,
+  ),
 );
 /** A kind is offered for at most this many of the folder's objects. */
 const MAX_TARGETS = 3;
@@ -111,12 +113,21 @@ function asWritten(kind: string, manifest: object): object {
 }
 
 /** Names the only IngressClass, which need not be the default. Without a name, the API server sets the default. */
-function withIngressClass(manifest: { readonly spec?: object }, written: readonly WrittenObject[]): object {
+function withIngressClass(manifest: object, written: readonly WrittenObject[]): object {
   const all = [...written.map(({ summary }) => summary), ...clusterObjects()];
   const classes = all.filter(({ kind, name }) => kind === "IngressClass" && name !== "");
   const [ingressClassName, ...others] = new Set(classes.map(({ name }) => name));
-  if (ingressClassName === undefined || others.length > 0) return manifest;
-  return { ...manifest, spec: { ingressClassName, ...manifest.spec } };
+  const isOnlyClass = ingressClassName !== undefined && others.length === 0;
+  return {
+    ...manifest,
+    spec: { ...(isOnlyClass && { ingressClassName }), rules: at(manifest, "spec.rules") },
+  };
+}
+
+/** The target is the API's default, since the right one depends on the pods' requests. */
+function withDefaultTarget(manifest: { readonly spec?: object }): object {
+  const resource = { name: "cpu", target: { type: "Utilization", averageUtilization: 80 } };
+  return { ...manifest, spec: { ...manifest.spec, metrics: [{ type: "Resource", resource }] } };
 }
 
 const RBAC_GROUP = "rbac.authorization.k8s.io";
@@ -141,6 +152,7 @@ function roleBinding(written: readonly WrittenObject[]): object {
 const MANIFESTS: Readonly<Record<string, (target: unknown, written: readonly WrittenObject[]) => object>> = {
   ...DEFAULT_MANIFESTS,
   Ingress: (target, written) => withIngressClass(DEFAULT_MANIFESTS.Ingress(target), written),
+  HorizontalPodAutoscaler: (target) => withDefaultTarget(DEFAULT_MANIFESTS.HorizontalPodAutoscaler(target)),
   ServiceAccount: () => ({ apiVersion: "v1", kind: "ServiceAccount", metadata: ACCOUNT }),
   Role: () => ({
     apiVersion: `${RBAC_GROUP}/v1`,
