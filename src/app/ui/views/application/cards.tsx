@@ -28,8 +28,11 @@ import type { Card, Drawing, Note } from "./drawing";
 import { kindOf, titleOf } from "./labels";
 import type { Layout } from "./layout";
 import { Rules } from "./rules";
-import { PADDING, rowsOf } from "./sizes";
+import { PADDING, rowsOf, titleWidth } from "./sizes";
 import { FailedCount, UsersBody } from "./users-card";
+
+/** A kind without room is hidden, so that the name stays whole. */
+const HIDDEN_KIND = "in-data-[form=narrow]:sr-only in-data-[role=workload]:sr-only";
 
 /** By kind, or else by role. */
 const ICONS: Readonly<Record<string, LucideIcon>> = {
@@ -66,16 +69,19 @@ export interface Surroundings {
 /** It receives the clicks on its whole card. */
 export function Heading({
   card,
+  width,
   description,
 }: {
   readonly card: Card;
+  /** The available width, in em. */
+  readonly width: number;
   readonly description?: string | undefined;
 }): ReactNode {
   const icon = own(ICONS, card.kind) ?? own(ICONS, card.role);
   const content = (
     <>
       {icon && createElement(icon, { "aria-hidden": true, size: "1em" })}
-      {card.kind && <small>{kindOf(card)} </small>}
+      {card.kind && <small className={clsx(titleWidth(card) > width && HIDDEN_KIND)}>{kindOf(card)} </small>}
       <Name name={card.name} />
     </>
   );
@@ -136,7 +142,7 @@ export function PlacedCard({
       change={change}
     >
       <header>
-        <Heading card={card} description={descriptions.get(card.key)} />
+        <Heading card={card} width={box.w - 2 * PADDING.x + 0.01} description={descriptions.get(card.key)} />
         {call && <FailedCount />}
       </header>
       {card.lines.map((line) => (

@@ -1,7 +1,7 @@
 /** The forms of the picture, for the kit's frame. */
 import type { Fit, Form } from "../shared/kit/forms";
 import { minWidthOf, structureOf, type Shape } from "./columns";
-import type { Drawing } from "./drawing";
+import type { Card, Drawing } from "./drawing";
 import { layOut, type Layout } from "./layout";
 import { linesOf, type Line } from "./routing";
 import { MANY_TIERS } from "./tiers";
@@ -11,6 +11,7 @@ const SHAPES = {
   column: { isStacked: false, isColumn: true, isCompact: false },
   rows: { isStacked: false, isColumn: false, isCompact: false },
   compact: { isStacked: false, isColumn: false, isCompact: true },
+  narrow: { isStacked: false, isColumn: false, isCompact: true },
   stacked: { isStacked: true, isColumn: false, isCompact: false },
   "stacked-compact": { isStacked: true, isColumn: false, isCompact: true },
 } as const satisfies Record<string, Shape>;
@@ -22,6 +23,20 @@ export interface Plan {
   readonly arrange: (fit: Fit<FormName>) => { readonly layout: Layout; readonly lines: readonly Line[] };
 }
 
+const withoutKind = (card: Card): Card => ({ ...card, kind: "" });
+
+/** The form `narrow` reserves no room for the kinds in the headings, so that the picture need not scroll sideways. */
+const withoutKinds = (drawing: Drawing): Drawing => ({
+  ...drawing,
+  entries: drawing.entries.map(withoutKind),
+  tiers: drawing.tiers.map((tier) => ({
+    ...tier,
+    fronts: tier.fronts.map(withoutKind),
+    used: tier.used.map(withoutKind),
+    workload: tier.workload && withoutKind(tier.workload),
+  })),
+});
+
 export function planOf(drawing: Drawing): Plan {
   const structure = structureOf(drawing);
   const { tiers } = drawing;
@@ -32,20 +47,22 @@ export function planOf(drawing: Drawing): Plan {
     tiers.flatMap(({ pods }) => pods).length <= MAX_NAMED_PODS;
   const names: readonly FormName[] = isLarge
     ? ["compact", "stacked-compact"]
-    : [...(isSingle ? (["column"] as const) : []), "rows", "compact", "stacked", "stacked-compact"];
-  const widthOf = (name: FormName): number => minWidthOf(drawing, structure, SHAPES[name]);
+    : [...(isSingle ? (["column"] as const) : []), "rows", "compact", "stacked", "stacked-compact", "narrow"];
+  const narrow = withoutKinds(drawing);
+  const drawingIn = (name: FormName): Drawing => (name === "narrow" ? narrow : drawing);
+  const widthOf = (name: FormName): number => minWidthOf(drawingIn(name), structure, SHAPES[name]);
   const forms = names.map((name): Form<FormName> => {
     const { isStacked } = SHAPES[name];
     // An upright frame tries the narrowest form first, which must be the detailed one.
     const w =
       isStacked && !isLarge ? Math.max(widthOf("stacked"), widthOf("stacked-compact")) : widthOf(name);
-    const h: Form["h"] = (size) => layOut(drawing, structure, SHAPES[name], { w: size.w }).h;
-    return { name, w, h, ...(isLarge && { maxScale: 0 }) };
+    const h: Form["h"] = (size) => layOut(drawingIn(name), structure, SHAPES[name], { w: size.w }).h;
+    return { name, w, h, ...((isLarge || name === "narrow") && { maxScale: 0 }) };
   });
   return {
     forms,
     arrange: ({ form, font, w, h }) => {
-      const layout = layOut(drawing, structure, SHAPES[form], { w: w / font, h: h / font });
+      const layout = layOut(drawingIn(form), structure, SHAPES[form], { w: w / font, h: h / font });
       return { layout, lines: linesOf(drawing, structure, layout) };
     },
   };

@@ -7,7 +7,7 @@ import { Card as Box, Value } from "../shared/kit/card";
 import type { Rect } from "../shared/kit/geometry";
 import { Pod, Version } from "../shared/kit/pod";
 import { shapeOf } from "../shared/kit/responses";
-import { fitting } from "../shared/kit/text";
+import { fitting, widthOf } from "../shared/kit/text";
 import { Heading, Notes, placeAt, PlacedCard, useIsSelected, type Surroundings } from "./cards";
 import type { Card, Link, Tier } from "./drawing";
 import { follow } from "./follow";
@@ -37,7 +37,11 @@ function Workload({ tier, card, layout, descriptions }: TierProps & { readonly c
         change={card.change}
       >
         <header>
-          <Heading card={card} description={descriptions.get(card.key)} />
+          <Heading
+            card={card}
+            width={frame.w - 2 * PADDING.x - widthOf(count)}
+            description={descriptions.get(card.key)}
+          />
           <small>
             <Value isChanged={card.changedLines?.includes(count) === true}>{count}</Value>
           </small>
