@@ -112,10 +112,14 @@ function EarlyTyping(): ReactNode {
   );
 }
 
-/** Shows the caption in the dock's header, to leave more height for the stage. */
+/** Shows the caption in the dock's header, to leave more height for the stage. A narrow dock gives it a row. */
 function DockCaption(): ReactNode {
   const running = useCluster((state) => state.status === "running");
-  return <div className="dock-caption min-w-0 flex-1 px-2.5 @max-[480px]:px-0">{running && <Caption />}</div>;
+  return (
+    <div className="dock-caption min-w-0 flex-1 px-2.5 @max-[760px]:-order-1 @max-[760px]:basis-full">
+      {running && <Caption />}
+    </div>
+  );
 }
 
 /** Header and margins, in pixels. */
@@ -179,10 +183,12 @@ export function Dock({ captioned, children }: PropsWithChildren<{ readonly capti
           className={clsx(
             "dock-head @container flex flex-none items-center gap-1 border-b border-line pr-2.5 pl-[11px]",
             "max-[480px]:gap-0 max-[480px]:px-0.5",
+            captioned && "flex-wrap gap-y-0",
           )}
         >
           <DockTabs dock={dock ?? "kubectl"} />
-          {captioned && dock !== null ? <DockCaption /> : <span className="ml-auto" />}
+          {captioned && dock !== null && <DockCaption />}
+          <span className="ml-auto" />
           {dock === "kubectl" && (
             <Button
               tone="plain"

@@ -14,13 +14,13 @@ const FRAME = clsx(
 );
 
 const CAPTION = clsx(
-  "z-6 col-span-full row-[caption] flex h-(--caption-height) items-center gap-[0.4em] bg-bg px-4",
+  "z-6 col-span-full row-[caption] flex min-h-(--caption-height) items-center gap-[0.4em] bg-bg px-4",
   "*:first:@container *:first:flex-1 [&_p]:line-clamp-2 [&_p]:leading-[1.2] [&_p]:wrap-anywhere",
   "[&_.message]:text-[clamp(0.9em,100cqw/var(--letters)/0.53,1.4em)]",
   "[&_.message]:font-[640] [&_.more]:text-[0.8em] [&_.more]:text-mut",
   "[&_em]:text-gold [&_em]:not-italic in-[[data-tour=failed]:not([data-outdated])]:[&_em]:text-bad",
   "buttons:w-[1.8em] *:last:enabled:bg-ink! *:last:enabled:text-bg!",
-  "stacked:h-auto stacked:min-h-[min(7.5em,14vh)] stacked:px-2.5 stacked:py-1",
+  "stacked:min-h-[min(7.5em,14vh)] stacked:px-2.5 stacked:py-1",
   "stacked:[&_.message]:text-[1.15em] stacked:[&_p]:line-clamp-4",
   "phone:relative phone:pb-6 phone:[&>span]:absolute phone:[&>span]:bottom-0 phone:[&>span]:text-[22px]",
 );

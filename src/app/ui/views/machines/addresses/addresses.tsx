@@ -18,7 +18,7 @@ import { packetAt, type Packet } from "./packet";
 import { RequestLines } from "./request-lines";
 import { RouterBox } from "./router-box";
 import { FoldedNodes, NetworkRow, TopRow } from "./rows";
-import { useAddresses } from "./use-addresses";
+import { useAddresses, useIsServiceChosen } from "./use-addresses";
 import "./addresses.css";
 import "./entrance.css";
 
@@ -58,7 +58,10 @@ function Picture({ stage, view, before, path, packet }: PictureProps): ReactNode
   const folded = nodes.filter((node) => !node.isExpanded);
   const hidden = useNavigation(({ diagram }) => diagram.hiddenKinds);
   const rulesOnPath = path?.stop?.trace.hops.some(({ kind }) => kind === "service") === true;
-  const hasService = !hidden?.includes("service");
+  const isChosen = useIsServiceChosen();
+  // The default Service has no part in a request that passes none. A slide decides by `hide`.
+  const isUnrelated = packet !== undefined && !packet.service && !isChosen && slide === undefined;
+  const hasService = !hidden?.includes("service") && !isUnrelated;
   const hasRules = hidden?.includes("rules") ? packet?.kind === "service" : hasService || rulesOnPath;
   const hasControlPlane = !hidden?.includes("control-plane");
   const truth = useTruth();
@@ -79,7 +82,7 @@ function Picture({ stage, view, before, path, packet }: PictureProps): ReactNode
     <Frame
       className="addresses"
       forms={formsOf(view, hasRules, hasEntrance)}
-      subject={slide === undefined ? `${service} ${hasEntrance}` : `${slide} ${hasRules}`}
+      subject={slide === undefined ? `${service} ${hasEntrance} ${hasRules}` : `${slide} ${hasRules}`}
       data-packet-at={packet?.kind}
       data-entrance={hasEntrance ? (hasControlPlane ? "full" : "brief") : undefined}
     >

@@ -38,6 +38,11 @@ function useService(packet: Packet | undefined): string {
   return packet?.service ?? selected ?? (named || fallback);
 }
 
+export function useIsServiceChosen(): boolean {
+  const isNamed = useMapDetails(({ addresses }) => typeof addresses === "string" && addresses !== "");
+  return useNavigation(({ selected }) => selected?.kind === "service") || isNamed;
+}
+
 function hostOf(entity: Entity | null, scene: Scene | null): string | undefined {
   if (entity?.kind === "pod") return scene?.pods[entity.id]?.node;
   if (entity?.kind === "symbol") return entity.id.split("/")[1];

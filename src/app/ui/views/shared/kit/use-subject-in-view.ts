@@ -4,12 +4,20 @@ import { useEffect, type RefObject } from "react";
 /** The most specific first. */
 const SUBJECTS = [
   "[aria-current=step]",
+  "[data-tour-actor]",
   "[data-pointed]",
   "[data-change], [data-changed-value]",
   ".pod[data-lit]",
   "[data-lit], [data-acting]",
   "[data-link-reason]",
 ];
+
+/** Centers a box along each axis on which it is not wholly visible. */
+function offsetTo(box: DOMRect, view: DOMRect): [x: number, y: number] {
+  const along = (start: number, spare: number): number =>
+    start >= 0 && start <= spare ? 0 : start - Math.max(0, spare / 2);
+  return [along(box.x - view.x, view.width - box.width), along(box.y - view.y, view.height - box.height)];
+}
 
 function scrollToSubject(frame: HTMLElement): void {
   if (!frame.hasAttribute("data-scrolls")) return;
@@ -20,9 +28,9 @@ function scrollToSubject(frame: HTMLElement): void {
     ),
   ).find(({ length }) => length > 0);
   const [box] = boxes ?? [];
-  if (!box || boxes?.some(({ top, bottom }) => top >= view.top && bottom <= view.bottom)) return;
+  if (!box || boxes?.some((one) => offsetTo(one, view).every((offset) => offset === 0))) return;
   // `scrollIntoView` would also scroll the page around a figure.
-  frame.scrollBy(0, box.top - view.top - Math.max(0, (view.height - box.height) / 2));
+  frame.scrollBy(...offsetTo(box, view));
 }
 
 export function useSubjectInView(ref: RefObject<HTMLElement | null>): void {
@@ -33,20 +41,25 @@ export function useSubjectInView(ref: RefObject<HTMLElement | null>): void {
     const follow = (): void => {
       if (!frame.hasAttribute("data-scrolls")) return;
       // The user's own scrolling stays until the subjects or the frame change.
-      const subjects = Array.from(
-        frame.querySelectorAll(SUBJECTS.join()),
-        (one) => one.getAttribute("data-entity") ?? one.getAttribute("data-station"),
+      const subjects = SUBJECTS.map((selector) =>
+        Array.from(
+          frame.querySelectorAll(selector),
+          (one) => one.getAttribute("data-entity") ?? one.getAttribute("data-station"),
+        ),
       );
       const now = [frame.clientWidth, frame.clientHeight, ...subjects].join();
       if (now !== last) scrollToSubject(frame);
       last = now;
     };
-    const observer = new MutationObserver(() => {
+    const schedule = (): void => {
       cancelAnimationFrame(request);
       request = requestAnimationFrame(follow);
-    });
+    };
+    const [observer, sizeObserver] = [new MutationObserver(schedule), new ResizeObserver(schedule)];
+    sizeObserver.observe(frame);
     const attributeFilter = [
       "aria-current",
+      "data-tour-actor",
       "data-pointed",
       "data-change",
       "data-lit",
@@ -58,6 +71,7 @@ export function useSubjectInView(ref: RefObject<HTMLElement | null>): void {
     follow();
     return () => {
       observer.disconnect();
+      sizeObserver.disconnect();
       cancelAnimationFrame(request);
     };
   }, [ref]);
