@@ -49,8 +49,11 @@ test("a student tests files, watches a failure, and finds them again after a rel
 
   await page.locator("[data-action=watch-failure]").click();
   await expect(page.locator("[data-watched-run=survive]")).toContainText("A test: worker-");
+  await expect(page.locator("[data-watched-run] p")).toBeFocused();
   await expect(page.locator("[data-menu=problems]")).toContainText("is down");
   expect(await faults(page, "[data-lab]", "[data-watched-run]")).toEqual([]);
+  await expect(page.locator("[data-files-panel]")).toHaveCount(0);
+  await page.getByRole("button", { name: "Files", exact: true }).click();
   await page.locator("[data-files-panel] .cm-content").click();
   await page.keyboard.press("Control+End");
   await page.keyboard.type("#");

@@ -2,6 +2,7 @@
 import { describe, expect, it, vi } from "vitest";
 import type { RunExecutor } from "../../labs/results";
 import { runTest } from "../../labs/run-test";
+import { findLab } from "../../lessons/labs/labs";
 import { deleteFolder, openFolderOf, useFolders, writeFile, type Folder } from "../core/files/folder-store";
 import { labArchive } from "../core/labs/download-lab";
 import { readLabFiles } from "../core/labs/lab-folder";
@@ -20,8 +21,9 @@ import { startSession } from "../core/session/session-startup";
 import { run } from "../core/session/session-transport";
 import { counterpartOf } from "../learn/labs/counterpart";
 import { lacksSetup, useLabCluster } from "../learn/labs/lab-cluster";
-import { showLabFiles, testMyFiles, useLab } from "../learn/labs/lab-store";
+import { chooseLab, showLabFiles, testMyFiles, useLab, watchFailure } from "../learn/labs/lab-store";
 import { rejectionOf, stopTests, taskStateOf, useLabTests } from "../learn/labs/lab-tests";
+import { applyOpenFolder } from "../panels/files/panel-store";
 
 const stored = vi.hoisted(() => vi.fn<() => Promise<undefined>>(() => Promise.resolve(undefined)));
 
@@ -146,6 +148,23 @@ describe("a lab's page", { shuffle: false }, () => {
     expect(lacksSetup(useCluster.getState())).toBe(false);
   });
 
+  it("closes Files while failures are watched, and opens it on return", async () => {
+    const failed = useLabTests.getState().results.get("name")!.runs[0]!;
+    await watchFailure(loaded.lab, folder().files, failed);
+    await watchFailure(loaded.lab, folder().files, failed);
+    expect(isLayerOpen("files")).toBe(false);
+    await returnToOwnCluster();
+    expect(isLayerOpen("files")).toBe(true);
+  });
+
+  it("applies to the student's cluster while a failure is still opening", async () => {
+    const failed = useLabTests.getState().results.get("name")!.runs[0]!;
+    const own = knownHistory().length;
+    await Promise.all([watchFailure(loaded.lab, folder().files, failed), applyOpenFolder()]);
+    expect([useWatchedRun.getState(), isLayerOpen("files")]).toEqual([null, true]);
+    expect(knownHistory().length).toBeGreaterThan(own);
+  });
+
   it("runs the setup again after Reset, and notices another cluster", async () => {
     const before = useLabCluster.getState().prepared;
     await goBack("restart");
@@ -180,6 +199,16 @@ describe("a lab's page", { shuffle: false }, () => {
     expect(navigationOfAddress("?lab=nonsense", "").layers).toMatchObject([{ name: "lab", key: "nonsense" }]);
     openLab("nonsense");
     await until(() => useLab.getState().isMissing);
+  });
+
+  it("loads a lab again that failed to load", async () => {
+    vi.spyOn(findLab("architecture")!, "loadFile").mockRejectedValueOnce(new Error("offline"));
+    openLab("architecture");
+    await until(() => useLab.getState().isMissing);
+    chooseLab("architecture");
+    await prepared("architecture");
+    expect(useLab.getState()).toMatchObject({ isMissing: false, loaded: { key: "architecture" } });
+    closeLayer("lab");
   });
 });
 

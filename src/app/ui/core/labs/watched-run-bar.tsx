@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { useEffect, useRef, type ReactNode } from "react";
 import { labMessages } from "../../../i18n/labs";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
@@ -9,7 +9,11 @@ import { returnToOwnCluster, useWatchedRun, watchedTitle } from "./watched-run";
 export function WatchedRunBar(): ReactNode {
   const watched = useWatchedRun();
   const words = labMessages();
+  const title = useRef<HTMLParagraphElement>(null);
   useRestoreFocus();
+  useEffect(() => {
+    if (watched) title.current?.focus({ preventScroll: true });
+  }, [watched]);
   if (!watched) return null;
   const { lab, run, owner, backLabel = words.toCluster } = watched;
   return (
@@ -18,7 +22,7 @@ export function WatchedRunBar(): ReactNode {
       aria-label={words.testRun}
       data-watched-run={run.task}
     >
-      <p role="status" className="min-w-0 font-semibold text-gold wrap-anywhere">
+      <p ref={title} tabIndex={-1} className="min-w-0 font-semibold text-gold outline-none wrap-anywhere">
         {words.watching(watchedTitle(lab, run), owner)}
       </p>
       <Button

@@ -108,8 +108,8 @@ function Status({ loaded: { lab }, files }: Props): ReactNode {
   );
 }
 
-/** Stop disappears with the last result. */
-const keepFocus = (button: HTMLElement | null) => (): void => {
+/** A ref for a button that disappears. It passes its focus to **Test my files**. */
+export const keepFocus = (button: HTMLElement | null) => (): void => {
   if (document.activeElement === button)
     document.querySelector<HTMLElement>("[data-action=test-lab]")?.focus();
 };

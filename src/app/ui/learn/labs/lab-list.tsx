@@ -1,8 +1,9 @@
 /** The built-in labs to choose from. */
 import type { ReactNode } from "react";
+import { homeworkLabMessages } from "../../../i18n/homework-labs";
 import { labMessages } from "../../../i18n/labs";
 import { learningMessages } from "../../../i18n/learning";
-import { LABS } from "../../../lessons/labs/labs";
+import { findLab, LABS } from "../../../lessons/labs/labs";
 import { passedCount } from "../../../lessons/results/lab-record";
 import { useLanguage } from "../../core/actions/language";
 import { CloseButton } from "../../core/components/button";
@@ -40,18 +41,19 @@ export function LabsMenu(): ReactNode {
   );
 }
 
-/** In place of a lab that the address does not name, or that this browser lacks. */
-export function LabChoice(): ReactNode {
+/** In place of a lab that the address does not name, that this browser lacks, or that failed to load. */
+export function LabChoice({ onChoose }: { readonly onChoose: (key: string) => void }): ReactNode {
   const words = labMessages();
   const language = useLanguage((state) => state.language);
   const key = useLayer("lab")?.key;
+  const reason = findLab(key) ? homeworkLabMessages().notLoaded : words.unknown;
   return (
     <div className="lesson">
       <header>
         <h2 className="text-ink">{words.labs}</h2>
         <CloseButton label={words.close} data-action="close-lab" onClick={() => closeLayer("lab")} />
       </header>
-      {key ? <p role="alert">{words.unknown}</p> : <p>{words.labsHint}</p>}
+      {key ? <p role="alert">{reason}</p> : <p>{words.labsHint}</p>}
       <ol className="grid gap-2">
         {LABS.map(({ id, number, title }) => (
           <li key={id}>
@@ -59,7 +61,7 @@ export function LabChoice(): ReactNode {
               as="button"
               type="button"
               className="w-full px-3 py-1.5 text-left font-semibold hover:border-line2"
-              onClick={() => openLab(id)}
+              onClick={() => onChoose(id)}
             >
               {number}. {title(language)}
             </Card>

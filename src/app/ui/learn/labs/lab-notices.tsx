@@ -16,6 +16,7 @@ import { useIsRunOpening, useWatchedRun } from "../../core/labs/watched-run";
 import { useCluster } from "../../core/scene/cluster-store";
 import { revealLines } from "../../panels/files/panel-store";
 import { lacksSetup, prepareCluster, useLabCluster } from "./lab-cluster";
+import { keepFocus } from "./lab-footer";
 import { showLabFiles, useLab } from "./lab-store";
 import { rejectionOf, taskStateOf, useLabTests } from "./lab-tests";
 
@@ -36,7 +37,7 @@ export function ClusterNotice({ loaded }: { readonly loaded: LoadedLab }): React
   return (
     <Notice className={isOther ? "border-gold" : "border-bad"} data-lab-notice="cluster">
       <p role="alert">{isOther ? words.otherCluster : failureText(loaded.lab, run)?.observed}</p>
-      <Button onClick={() => attempt(words.resetCluster, prepareCluster(loaded))}>
+      <Button ref={keepFocus} onClick={() => attempt(words.resetCluster, prepareCluster(loaded))}>
         {words.resetCluster}
       </Button>
     </Notice>
@@ -55,7 +56,9 @@ export function FolderNotice(props: {
   return (
     <Notice className="border-gold" data-lab-notice="folder">
       <p role="alert">{folder ? words.otherFolder(folder.name) : words.noFolder}</p>
-      <Button onClick={() => attempt(label, showLabFiles(loaded))}>{label}</Button>
+      <Button ref={keepFocus} onClick={() => attempt(label, showLabFiles(loaded))}>
+        {label}
+      </Button>
     </Notice>
   );
 }
@@ -79,7 +82,7 @@ export function Rejection(props: { readonly lab: Lab; readonly files: readonly M
         <strong className="block text-bad">{words.rejected}</strong> {failureText(props.lab, run)?.observed}
       </p>
       {place && (
-        <Button data-action="go-to-line" onClick={() => attempt(words.toLine, goTo(place))}>
+        <Button ref={keepFocus} data-action="go-to-line" onClick={() => attempt(words.toLine, goTo(place))}>
           {words.toLine}
         </Button>
       )}

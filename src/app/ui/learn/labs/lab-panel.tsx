@@ -18,7 +18,7 @@ import { prepareCluster, useLabCluster } from "./lab-cluster";
 import { LabFooter, Summary } from "./lab-footer";
 import { LabChoice } from "./lab-list";
 import { ClusterNotice, Finished, FolderNotice, Rejection } from "./lab-notices";
-import { openTaskOf, showIntroduction, useLab } from "./lab-store";
+import { chooseLab, openTaskOf, showIntroduction, useLab } from "./lab-store";
 import { LabText } from "./lab-text";
 import { TaskItem } from "./task-item";
 import "../lessons/styles/lesson.css";
@@ -150,7 +150,13 @@ export function LabPanel(): ReactNode {
       data-ready={isReady}
       data-shows-tasks={showsTasks && !hasFailed}
     >
-      {loaded ? <OpenLab key={loaded.key} loaded={loaded} /> : isMissing ? <LabChoice /> : <Loading />}
+      {loaded ? (
+        <OpenLab key={loaded.key} loaded={loaded} />
+      ) : isMissing ? (
+        <LabChoice onChoose={chooseLab} />
+      ) : (
+        <Loading />
+      )}
     </aside>
   );
 }

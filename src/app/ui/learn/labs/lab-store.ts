@@ -1,21 +1,27 @@
 /** The open lab. It follows the navigation's layer, so an address, a menu and Back all take the same path. */
 import { create } from "zustand";
+import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { labMessages } from "../../../i18n/labs";
+import type { RunResult } from "../../../labs/results";
+import type { Lab } from "../../../lessons/format/lab";
 import { useLanguage } from "../../core/actions/language";
 import { attempt } from "../../core/actions/requests";
 import { openLabFolder, readLabFiles } from "../../core/labs/lab-folder";
 import { labRecordOf } from "../../core/labs/lab-progress";
 import { loadLab, type LoadedLab } from "../../core/labs/lab-source";
-import { returnToOwnCluster } from "../../core/labs/watched-run";
+import { returnToOwnCluster, useWatchedRun, watchRun } from "../../core/labs/watched-run";
+import { openLab } from "../../core/labs/open-lab";
 import { findLayer } from "../../core/navigation/layers";
 import {
   closeLayer,
   getLayer,
+  isLayerOpen,
   openLayer,
   showDiagram,
   useNavigation,
 } from "../../core/navigation/navigation";
 import { claimClock } from "../../core/playback/clock";
+import { collapsePanel } from "../../panels/files/panel-store";
 import { prepareCluster, releaseCluster } from "./lab-cluster";
 import { prepareTests, runTests, selectTestedLab, stopTests, useLabTests } from "./lab-tests";
 
@@ -79,6 +85,21 @@ export async function testMyFiles(): Promise<void> {
   await runTests(loaded, files, openTaskOf(get(), getLayer("lab")?.task));
 }
 
+function reopenFiles(): void {
+  if (!isLayerOpen("lab") || isLayerOpen("files")) return;
+  openLayer({ name: "files" });
+  // A phone shows either the files or the cluster.
+  collapsePanel(true);
+}
+
+/** The run needs the width of Files, which is closed until the student returns or opens it. */
+export async function watchFailure(lab: Lab, files: readonly ManifestFile[], run: RunResult): Promise<void> {
+  set({ showsTasks: false });
+  const onReturn = isLayerOpen("files") ? reopenFiles : useWatchedRun.getState()?.onReturn;
+  await watchRun(lab, files, run, { onReturn });
+  closeLayer("files");
+}
+
 /** Aborted when the lab is left. */
 let visit: AbortController | undefined;
 
@@ -118,6 +139,13 @@ function leaveLab(): void {
   stopTests();
   releaseCluster();
   set(INITIAL);
+}
+
+/** Choosing the lab that could not be loaded tries again, although the address stays the same. */
+export function chooseLab(key: string): void {
+  if (key !== getLayer("lab")?.key) return openLab(key);
+  leaveLab();
+  attempt(labMessages().labs, enterLab(key, false));
 }
 
 useNavigation.subscribe((state, before) => {

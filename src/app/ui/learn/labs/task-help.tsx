@@ -26,7 +26,7 @@ const useHelpCount = ({ id }: Task): number => useLab(({ help }) => help.get(id)
 export function Hints({ task }: Props): ReactNode {
   const hints = task.hints.slice(0, useHelpCount(task));
   return (
-    <div className="grid grid-cols-1 gap-2 empty:absolute" role="log">
+    <div className="grid w-full grid-cols-1 gap-2 empty:absolute empty:w-0" role="log">
       {hints.map((hint, index) => (
         <div key={index} className="border-l-3 border-gold pl-2.5" data-hint={index + 1}>
           <small>{labMessages().hintNumber(index + 1, task.hints.length)}</small>

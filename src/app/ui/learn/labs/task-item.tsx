@@ -9,9 +9,9 @@ import type { Lab, Task } from "../../../lessons/format/lab";
 import { attempt } from "../../core/actions/requests";
 import { Button, ignoreDoubleClick } from "../../core/components/button";
 import { intoView } from "../../core/hooks/into-view";
-import { isWatchable, watchRun } from "../../core/labs/watched-run";
+import { isWatchable } from "../../core/labs/watched-run";
 import { useLabCluster } from "./lab-cluster";
-import { openTask, showTasks } from "./lab-store";
+import { openTask, watchFailure } from "./lab-store";
 import { taskStateOf, useLabTests, wasTested, type TaskState } from "./lab-tests";
 import { LabText } from "./lab-text";
 import { RunList } from "./run-list";
@@ -41,21 +41,19 @@ function TaskDetails({ lab, task, files, state }: Props & { readonly state: Task
   const runs = (pending ?? result?.runs ?? []).filter((run) => !failsEveryTask(run));
   const failed = runs.find((run) => run === chosen) ?? runs.find(isWatchable);
   const watch = (): void => {
-    if (!failed || !isReady) return;
-    showTasks(false);
-    attempt(words.watch, watchRun(lab, result?.files ?? files, failed));
+    if (failed && isReady) attempt(words.watch, watchFailure(lab, result?.files ?? files, failed));
   };
   return (
     <div className="grid grid-cols-1 gap-2 px-3 pb-3 text-[0.94em] leading-[1.35]">
       <LabText text={task.text} />
       <RunList lab={lab} runs={runs} shown={failed} isOutdated={state === "outdated"} onChoose={choose} />
-      <Hints task={task} />
-      <div className="lesson-actions empty:hidden!">
+      <div className="lesson-actions not-has-[button]:absolute">
         {failed && (
           <Button data-action="watch-failure" aria-disabled={!isReady} onClick={ignoreDoubleClick(watch)}>
             {words.watch}
           </Button>
         )}
+        <Hints task={task} />
         <HelpButton task={task} />
       </div>
       <Solution task={task} files={files} />
@@ -79,7 +77,9 @@ export function TaskItem({ isOpen, ...props }: Props & { readonly isOpen: boolea
     // A task comes into view when it opens, and when it gets its result.
     if (isOpen && !wasOpen.current) {
       intoView(item.current);
-      intoView(item.current?.querySelector("[data-failure]"));
+      // The message comes last, in case the column is too low for both.
+      for (const part of ["[data-action=watch-failure]", "[data-failure]"])
+        intoView(item.current?.querySelector(part));
     }
     wasOpen.current = isOpen && !isRunning;
   }, [isOpen, isRunning]);

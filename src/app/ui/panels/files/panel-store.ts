@@ -73,7 +73,9 @@ export async function applyOpenFolder(): Promise<ApplyResult> {
   set(({ runningApplies }) => ({ runningApplies: runningApplies + 1, showsChanges: false, failure: "" }));
   try {
     // A test's run is discarded on the way back, so the files go to the user's own cluster.
-    if (isLayerOpen("test-run")) await (await import("../../core/labs/watched-run")).returnToOwnCluster();
+    // In a lab, a run may still be opening, and has no layer yet.
+    if (isLayerOpen("test-run") || isLayerOpen("lab"))
+      await (await import("../../core/labs/watched-run")).returnToOwnCluster();
     return await applyFolder(requireOpenFolder());
   } finally {
     set(({ runningApplies }) => ({ runningApplies: runningApplies - 1 }));
