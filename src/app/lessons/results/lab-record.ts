@@ -4,7 +4,7 @@ import { isRecord } from "../../../shared/data/record";
 import { hex8, twoHashes } from "../../../shared/encoding/hash";
 import { compareText } from "../../../shared/text/compare";
 import type { Lab } from "../format/lab";
-import { isLessonId, isTime } from "./record";
+import { isId, isTime } from "./record";
 
 /** More than a lab's file and a folder can have. */
 const MAX_TASKS = 200;
@@ -87,7 +87,9 @@ export function resultLabOf({ id, lab, files }: LabWork, record: LabRecord | und
   const filesHash = hashOfFiles(files);
   const tested = record?.version === lab.version ? record.tasks : [];
   return {
-    ...{ id, title: lab.title, version: lab.version },
+    id,
+    title: lab.title,
+    version: lab.version,
     tasks: tested.filter((task) => task.filesHash === filesHash).map(({ id, passed }) => ({ id, passed })),
     files: files.map(({ name, text }) => ({ name, text })),
   };
@@ -98,15 +100,15 @@ const isShortText = (text: unknown): text is string =>
 
 const isListOf = <Item>(
   list: unknown,
-  most: number,
+  max: number,
   isItem: (item: unknown) => item is Item,
-): list is Item[] => Array.isArray(list) && list.length <= most && list.every(isItem);
+): list is Item[] => Array.isArray(list) && list.length <= max && list.every(isItem);
 
 const isVerdict = (value: unknown): value is Verdict =>
-  isRecord(value) && isLessonId(value["id"]) && typeof value["passed"] === "boolean";
+  isRecord(value) && isId(value["id"]) && typeof value["passed"] === "boolean";
 
 const hasIdentity = (value: unknown): value is Record<string, unknown> =>
-  isRecord(value) && isLessonId(value["id"]) && isShortText(value["title"]) && isShortText(value["version"]);
+  isRecord(value) && isId(value["id"]) && isShortText(value["title"]) && isShortText(value["version"]);
 
 /** A name must stay inside its folder. */
 const isFile = (value: unknown): value is ManifestFile =>

@@ -26,7 +26,8 @@ export type LessonRecords = Readonly<Record<string, LessonRecord>>;
 export const MAX_STEPS = 200;
 const MAX_COUNT = 1_000_000;
 
-export const isLessonId = (id: unknown): id is string => typeof id === "string" && /^[\w-]{1,100}$/.test(id);
+/** Of a lesson, a lab or a task. */
+export const isId = (id: unknown): id is string => typeof id === "string" && /^[\w-]{1,100}$/.test(id);
 
 export const isTime = (time: unknown): time is string =>
   typeof time === "string" && /^\d{4}-\d\d-\d\dT/.test(time) && !Number.isNaN(Date.parse(time));

@@ -6,7 +6,7 @@ import { unwrapJson } from "../../../shared/data/unwrap-json";
 import type { ArchiveError } from "../../../shared/contracts/result-archive";
 import { looksLikeResult, RESULT_FORMATS, RESULT_KIND } from "../../../shared/contracts/result-kind";
 import { isResultLab, type ResultLab } from "./lab-record";
-import { isLessonId, isLessonRecord, isTime, type LessonRecord, type LessonRecords } from "./record";
+import { isId, isLessonRecord, isTime, type LessonRecord, type LessonRecords } from "./record";
 
 export const MAX_NAME_LENGTH = 100;
 const MAX_LESSONS = 500;
@@ -55,7 +55,7 @@ const hasDistinctIds = (all: readonly { readonly id: string }[]): boolean =>
   new Set(all.map(({ id }) => id)).size === all.length;
 
 const isResultLesson = (value: unknown): value is ResultLesson =>
-  isRecord(value) && isLessonId(value["id"]) && typeof value["done"] === "boolean" && isLessonRecord(value);
+  isRecord(value) && isId(value["id"]) && typeof value["done"] === "boolean" && isLessonRecord(value);
 
 export function readResult(text: string): Result | ResultError {
   const file = readJson(unwrapJson(text));

@@ -30,10 +30,16 @@ function readmeOf(lab: Lab, setup: readonly ManifestFile[]): string {
     "kubectl apply --recursive -f files",
   ];
   const parts = [
-    ...[`# ${lab.title}`, words.untested, words.contents],
-    ...[`## ${words.needs}`, words.size(lab.cluster.workers), lab.downloadNote],
-    ...[`## ${words.steps}`, ["```sh", ...commands, "```"].join("\n")],
-    ...[`## ${words.tasks}`, lab.introduction],
+    `# ${lab.title}`,
+    words.untested,
+    words.contents,
+    `## ${words.needs}`,
+    words.size(lab.cluster.workers),
+    lab.downloadNote,
+    `## ${words.steps}`,
+    ["```sh", ...commands, "```"].join("\n"),
+    `## ${words.tasks}`,
+    lab.introduction,
     ...lab.tasks.flatMap(({ title, text }) => [`### ${title}`, text]),
   ];
   return `${parts.filter(Boolean).join("\n\n")}\n`;

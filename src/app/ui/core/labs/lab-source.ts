@@ -1,4 +1,5 @@
 /** Loads a built-in lab, or a teacher's own that this browser has opened before. */
+import { readJson } from "../../../../shared/data/read-json";
 import { isRecord } from "../../../../shared/data/record";
 import { hex8, twoHashes } from "../../../../shared/encoding/hash";
 import type { Lab } from "../../../lessons/format/lab";
@@ -45,12 +46,8 @@ const isKeptFile = (value: unknown): value is KeptFile =>
 
 /** The newest first. */
 function keptFiles(): readonly KeptFile[] {
-  try {
-    const stored: unknown = JSON.parse(loadPreference(STORAGE_KEY) ?? "[]");
-    return Array.isArray(stored) ? stored.filter(isKeptFile) : [];
-  } catch {
-    return [];
-  }
+  const stored = readJson(loadPreference(STORAGE_KEY) ?? "[]");
+  return Array.isArray(stored) ? stored.filter(isKeptFile) : [];
 }
 
 /** Afterwards, `loadLab` finds the lab by its key, also after a reload. */

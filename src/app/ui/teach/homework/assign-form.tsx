@@ -23,7 +23,7 @@ import {
 import { CourseSelect } from "../../learn/lessons/course-select";
 import { isAssignable } from "../../learn/lessons/lesson-url";
 import { lessonMessages } from "../../learn/lessons/messages";
-import { tickLessons, useHomework } from "./homework-store";
+import { tickItems, useHomework } from "./homework-store";
 import { OwnLabLinks } from "./own-lab-links";
 import { StudentLink } from "./student-link";
 import { titlesOf } from "./tables";
@@ -45,7 +45,7 @@ function ItemBox({ item, title, minutes }: ItemProps): ReactNode {
         data-assign={item}
         checked={ticked.includes(item)}
         onChange={({ target }) =>
-          tickLessons(target.checked ? [...ticked, item] : ticked.filter((one) => one !== item))
+          tickItems(target.checked ? [...ticked, item] : ticked.filter((one) => one !== item))
         }
       />
     </Field>
@@ -85,10 +85,10 @@ export function AssignForm(): ReactNode {
         </fieldset>
         <div className="flex flex-wrap items-center gap-2 border-t border-line py-1.5">
           <CourseSelect course={course} onChange={setCourse} />
-          <Button onClick={() => tickLessons([...ticked, ...lessonsOf(course).map(({ id }) => id)])}>
+          <Button onClick={() => tickItems([...ticked, ...lessonsOf(course).map(({ id }) => id)])}>
             {words.selectAll}
           </Button>
-          <Button onClick={() => tickLessons([])}>{words.selectNone}</Button>
+          <Button onClick={() => tickItems([])}>{words.selectNone}</Button>
         </div>
         {partsOf(course).map(({ name, of }) => (
           <fieldset key={name} className={GROUP}>

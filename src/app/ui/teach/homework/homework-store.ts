@@ -9,12 +9,12 @@ import type { FileProblem, ResultFile } from "../../../lessons/results/report";
 import { assignmentFromUrl } from "../../learn/lessons/lesson-url";
 import type { LoadedLab } from "../../core/labs/lab-source";
 import type { PickedFile } from "../../core/navigation/layers";
-import { forgetTests } from "./lab-tests";
+import { forgetTests } from "./test-queue";
 import { readLabFile, readResults } from "./read-files";
 
 export type HomeworkTab = "assign" | "results";
 
-export interface OpenedFailure {
+export interface OpenedVerdict {
   /** The student. */
   readonly name: string;
   readonly lab: Lab;
@@ -40,8 +40,8 @@ interface HomeworkState {
   readonly labProblem: FileProblem | null;
   /** By key, as the result files state them. */
   readonly labTitles: ReadonlyMap<string, string>;
-  readonly failure: OpenedFailure | null;
-  /** The failure whose cell gets the focus back. */
+  readonly verdict: OpenedVerdict | null;
+  /** The verdict whose cell gets the focus back. */
   readonly lastOpened: TaskResult | null;
 }
 
@@ -54,7 +54,7 @@ const NO_FILES = {
   hasRefused: false,
   droppedLabs: [],
   labProblem: null,
-  failure: null,
+  verdict: null,
   lastOpened: null,
 };
 
@@ -68,13 +68,13 @@ export const useHomework = create<HomeworkState>()(() => ({
 }));
 
 export const showTab = (tab: HomeworkTab): void => useHomework.setState({ tab, lastOpened: null });
-export const tickLessons = (ids: readonly string[]): void =>
+export const tickItems = (ids: readonly string[]): void =>
   useHomework.setState({ ticked: [...new Set(ids)] });
 export const chooseLab = (key: string, copy: LoadedLab): void =>
   useHomework.setState(({ chosenLabs }) => ({ chosenLabs: new Map(chosenLabs).set(key, copy) }));
-export const openFailure = (failure: OpenedFailure): void =>
-  useHomework.setState({ failure, lastOpened: failure.result });
-export const closeFailure = (): void => useHomework.setState({ failure: null });
+export const openVerdict = (verdict: OpenedVerdict): void =>
+  useHomework.setState({ verdict, lastOpened: verdict.result });
+export const closeVerdict = (): void => useHomework.setState({ verdict: null });
 
 export function removeFiles(): void {
   useHomework.setState(NO_FILES);

@@ -13,12 +13,12 @@ import { useLabs } from "../../core/labs/use-labs";
 import { labOfLink } from "../../learn/labs/lab-link";
 import { chooseLab, useHomework } from "./homework-store";
 import { LabSection } from "./lab-section";
-import { cancelTests, continueTests, outcomeOf, queueTests, useLabTests } from "./lab-tests";
+import { cancelTests, continueTests, outcomeOf, queueTests, useTestQueue } from "./test-queue";
 import { byName, titlesOf } from "./tables";
 
 function TestProgress(): ReactNode {
   const words = homeworkLabMessages();
-  const { done, waiting, count, isCancelled } = useLabTests(
+  const { done, waiting, count, isCancelled } = useTestQueue(
     useShallow((tests) => {
       const states = tests.jobs.map((job) => outcomeOf(tests, job)?.state);
       const [done, failed] = [

@@ -9,9 +9,9 @@ import type { Lab } from "../../../lessons/format/lab";
 import type { LabRow } from "../../../lessons/results/lab-rows";
 import { Table } from "../../core/components/table";
 import { forEachInSlices } from "../../core/scheduling/slices";
-import { openFailure, useHomework } from "./homework-store";
+import { openVerdict, useHomework } from "./homework-store";
 import { csvHeadOf, csvRowOf, remarksOf, rowStateOf } from "./lab-table";
-import { useLabTests } from "./lab-tests";
+import { useTestQueue } from "./test-queue";
 import { TableHeading } from "./table-heading";
 
 interface RowProps {
@@ -20,7 +20,7 @@ interface RowProps {
 }
 
 function Total({ lab, row }: RowProps): ReactNode {
-  const passed = useLabTests((tests) => rowStateOf(tests, lab, row).passed);
+  const passed = useTestQueue((tests) => rowStateOf(tests, lab, row).passed);
   return (
     <span className="whitespace-nowrap">
       {passed === undefined ? "–" : learningMessages().countOf(passed, lab.tasks.length)}
@@ -29,20 +29,20 @@ function Total({ lab, row }: RowProps): ReactNode {
 }
 
 function Remarks({ lab, row }: RowProps): ReactNode {
-  const remarks = useLabTests((tests) => remarksOf(lab, row, rowStateOf(tests, lab, row)));
+  const remarks = useTestQueue((tests) => remarksOf(lab, row, rowStateOf(tests, lab, row)));
   return remarks && <p className="min-w-48 text-[13px] wrap-anywhere text-mut">{remarks}</p>;
 }
 
 function Verdict({ lab, row, index }: RowProps & { readonly index: number }): ReactNode {
   const words = homeworkLabMessages();
-  const { attempt, state, result, claim } = useLabTests(
+  const { attempt, state, result, claim } = useTestQueue(
     useShallow((tests) => {
       const { attempt, cells } = rowStateOf(tests, lab, row);
       return { attempt, ...cells[index] };
     }),
   );
   const isOpened = useHomework(({ lastOpened }) => result !== undefined && lastOpened === result);
-  const isCovered = useHomework(({ failure }) => isOpened && failure !== null);
+  const isCovered = useHomework(({ verdict }) => isOpened && verdict !== null);
   const button = useRef<HTMLButtonElement>(null);
   // After a visit to the stage, the table is drawn anew, and returns to this cell.
   useEffect(() => {
@@ -65,7 +65,7 @@ function Verdict({ lab, row, index }: RowProps & { readonly index: number }): Re
           aria-haspopup="dialog"
           aria-label={`${words.states[state]}: ${row.name}, ${lab.tasks[index]?.title}`}
           title={result.passed ? words.readFiles : taskMessage(lab, result)}
-          onClick={() => openFailure({ name: row.name, lab, attempt, result })}
+          onClick={() => openVerdict({ name: row.name, lab, attempt, result })}
         >
           <Icon size={13} className="flex-none" aria-hidden /> {words.states[state]}
         </button>
@@ -90,7 +90,7 @@ export function LabSection({ id, title, lab, rows, children }: SectionProps): Re
   const { columns } = homeworkLabMessages();
   const head = [learningMessages().homework.columns.name, columns.passed];
   const csvRows = async (): Promise<readonly ReturnType<typeof csvHeadOf>[]> => {
-    const [tests, all] = [useLabTests.getState(), [csvHeadOf(lab)]];
+    const [tests, all] = [useTestQueue.getState(), [csvHeadOf(lab)]];
     await forEachInSlices(rows, (row) => all.push(csvRowOf(tests, lab, row)));
     return all;
   };

@@ -8,7 +8,7 @@ import { asText, type Cell } from "../../../lessons/results/csv";
 import { passedCount } from "../../../lessons/results/lab-record";
 import { countedAttempt, type LabAttempt, type LabRow } from "../../../lessons/results/lab-rows";
 import type { HandedInLab } from "../../../lessons/results/students";
-import { outcomeOf, type LabOutcome, type LabTests } from "./lab-tests";
+import { outcomeOf, type LabOutcome, type TestQueue } from "./test-queue";
 
 export interface TaskCell {
   readonly state: "passed" | "failed" | "running" | "untested";
@@ -29,7 +29,7 @@ export interface RowState {
 const verdictOf = ({ passed }: { readonly passed: boolean }): "passed" | "failed" =>
   passed ? "passed" : "failed";
 
-export function rowStateOf(tests: LabTests, lab: Lab, row: LabRow): RowState {
+export function rowStateOf(tests: TestQueue, lab: Lab, row: LabRow): RowState {
   const outcomeFor = (work: HandedInLab): LabOutcome | undefined => outcomeOf(tests, { work, lab });
   const passedIn = (work: HandedInLab): number => passedCount(outcomeFor(work)?.tasks ?? []);
   const attempt = countedAttempt(row, passedIn);
@@ -45,7 +45,8 @@ export function rowStateOf(tests: LabTests, lab: Lab, row: LabRow): RowState {
   const outcomes = row.attempts.map(({ work }) => outcomeFor(work));
   const isDone = attempt !== undefined && outcomes.every((one) => one?.state === "done");
   return {
-    ...{ attempt, cells },
+    attempt,
+    cells,
     passed: isDone ? passedIn(attempt.work) : undefined,
     error: outcomes.find((one) => one?.error !== undefined)?.error,
   };
@@ -75,21 +76,29 @@ export function csvHeadOf({ tasks }: Lab): readonly Cell[] {
   const { columns } = homeworkLabMessages();
   const common = learningMessages().homework.columns;
   return [
-    ...[common.name, columns.passed, columns.tasks],
+    common.name,
+    columns.passed,
+    columns.tasks,
     ...tasks.map(({ title }) => asText(title)),
-    ...[columns.remarks, common.saved, columns.file],
+    columns.remarks,
+    common.saved,
+    columns.file,
     ...tasks.map(({ title }) => columns.message(title)),
   ];
 }
 
-export function csvRowOf(tests: LabTests, lab: Lab, row: LabRow): readonly Cell[] {
+export function csvRowOf(tests: TestQueue, lab: Lab, row: LabRow): readonly Cell[] {
   const { states } = homeworkLabMessages();
   const state = rowStateOf(tests, lab, row);
   const { attempt, passed, cells } = state;
   return [
-    ...[asText(row.name), passed ?? states.untested, lab.tasks.length],
+    asText(row.name),
+    passed ?? states.untested,
+    lab.tasks.length,
     ...cells.map(({ result }) => states[result ? verdictOf(result) : "untested"]),
-    ...[asText(remarksOf(lab, row, state)), attempt ? savedText(attempt) : "", asText(attempt?.path ?? "")],
+    asText(remarksOf(lab, row, state)),
+    attempt ? savedText(attempt) : "",
+    asText(attempt?.path ?? ""),
     ...cells.map(({ result }) => (result ? asText(taskMessage(lab, result)) : "")),
   ];
 }

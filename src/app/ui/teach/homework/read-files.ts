@@ -35,7 +35,10 @@ const readerOf =
 function handedIn(lab: ResultLab): HandedInLab {
   const { id, title, version, tasks, files } = lab;
   return {
-    ...{ id, version, title: cleanName(title), filesHash: hashOfFiles(files) },
+    id,
+    version,
+    title: cleanName(title),
+    filesHash: hashOfFiles(files),
     tasks: tasks.map((task) => ({ id: task.id, passed: task.passed })),
     readFiles: readerOf(new Blob([JSON.stringify(lab)])),
   };

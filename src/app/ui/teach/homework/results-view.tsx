@@ -8,8 +8,8 @@ import { Button } from "../../core/components/button";
 import { Field, Select } from "../../core/components/field";
 import { Table } from "../../core/components/table";
 import { findLesson } from "../../learn/lessons/catalog";
-import { FailureDialog } from "./failure-dialog";
-import { addFiles, removeFiles, tickLessons, useHomework } from "./homework-store";
+import { VerdictDialog } from "./verdict-dialog";
+import { addFiles, removeFiles, tickItems, useHomework } from "./homework-store";
 import { LabResults } from "./lab-results";
 import { TableHeading } from "./table-heading";
 import { problemText, questionTable, studentTable, titlesOf, type ResultTable } from "./tables";
@@ -83,7 +83,7 @@ function Report(): ReactNode {
           <Select
             className="w-full font-sans"
             value={assignments[0]?.join(",")}
-            onChange={({ target }) => tickLessons(target.value.split(","))}
+            onChange={({ target }) => tickItems(target.value.split(","))}
           >
             {assignments.map((ids) => (
               <option key={ids.join(",")} value={ids.join(",")}>
@@ -105,9 +105,9 @@ function Report(): ReactNode {
   );
 }
 
-function OpenedFailure(): ReactNode {
-  const failure = useHomework((state) => state.failure);
-  return failure && <FailureDialog {...failure} />;
+function OpenedVerdictDialog(): ReactNode {
+  const verdict = useHomework((state) => state.verdict);
+  return verdict && <VerdictDialog {...verdict} />;
 }
 
 export function ResultsView(): ReactNode {
@@ -143,7 +143,7 @@ export function ResultsView(): ReactNode {
         </p>
       )}
       <Report />
-      <OpenedFailure />
+      <OpenedVerdictDialog />
     </>
   );
 }

@@ -21,15 +21,19 @@ export interface LabOutcome {
   readonly tasks: readonly TaskResult[];
 }
 
-export interface LabTests {
+export interface TestQueue {
   readonly jobs: readonly LabJob[];
   readonly outcomes: ReadonlyMap<HandedInLab, LabOutcome>;
   readonly isCancelled: boolean;
 }
 
-export const useLabTests = create<LabTests>()(() => ({ jobs: [], outcomes: new Map(), isCancelled: false }));
+export const useTestQueue = create<TestQueue>()(() => ({
+  jobs: [],
+  outcomes: new Map(),
+  isCancelled: false,
+}));
 
-export function outcomeOf({ outcomes }: LabTests, { work, lab }: LabJob): LabOutcome | undefined {
+export function outcomeOf({ outcomes }: TestQueue, { work, lab }: LabJob): LabOutcome | undefined {
   const outcome = outcomes.get(work);
   return outcome?.version === lab.version ? outcome : undefined;
 }
@@ -42,7 +46,7 @@ function update(
   job: LabJob,
   change: (tasks: LabOutcome["tasks"]) => Pick<LabOutcome, "state"> & Partial<LabOutcome>,
 ): void {
-  useLabTests.setState((state) => {
+  useTestQueue.setState((state) => {
     const tasks = outcomeOf(state, job)?.tasks ?? [];
     const outcome = { version: job.lab.version, tasks, ...change(tasks) };
     return { outcomes: new Map(state.outcomes).set(job.work, outcome) };
@@ -77,7 +81,7 @@ async function run(job: LabJob, { signal }: AbortController): Promise<void> {
 /** Each submission uses one worker, so a slow one delays no other. */
 function startJobs(): void {
   while (running.size < labWorkerCount()) {
-    const state = useLabTests.getState();
+    const state = useTestQueue.getState();
     const job = state.jobs.find((one) => (outcomeOf(state, one)?.state ?? "cancelled") === "cancelled");
     if (state.isCancelled || job === undefined) return;
     const controller = new AbortController();
@@ -98,18 +102,18 @@ function stopJobs(isToStop: (job: LabJob) => boolean): void {
 /** Replaces the queue. Verdicts that are known stay. */
 export function queueTests(jobs: readonly LabJob[]): void {
   stopJobs((job) => !jobs.some((other) => isSameJob(job, other)));
-  useLabTests.setState({ jobs });
+  useTestQueue.setState({ jobs });
   startJobs();
 }
 
 export function cancelTests(): void {
-  useLabTests.setState({ isCancelled: true });
+  useTestQueue.setState({ isCancelled: true });
   stopJobs(() => true);
 }
 
 /** Also repeats the tests that could not run. */
 export function continueTests(): void {
-  useLabTests.setState(({ outcomes }) => ({
+  useTestQueue.setState(({ outcomes }) => ({
     isCancelled: false,
     outcomes: new Map([...outcomes].filter(([, { state }]) => state !== "error")),
   }));
@@ -118,5 +122,5 @@ export function continueTests(): void {
 
 export function forgetTests(): void {
   stopJobs(() => true);
-  useLabTests.setState(useLabTests.getInitialState());
+  useTestQueue.setState(useTestQueue.getInitialState());
 }

@@ -12,7 +12,7 @@ import { ModalDialog } from "../../core/components/dialog";
 import { Field, Select } from "../../core/components/field";
 import { isWatchable, sessionOfRun, watchRun } from "../../core/labs/watched-run";
 import { closeLayer, openLayer } from "../../core/navigation/navigation";
-import { closeFailure, type OpenedFailure } from "./homework-store";
+import { closeVerdict, type OpenedVerdict } from "./homework-store";
 import { savedText } from "./lab-table";
 
 /** Laying out more at once would block the page. */
@@ -72,7 +72,7 @@ function StudentFiles({
   );
 }
 
-export function FailureDialog({ name, lab, attempt, result }: OpenedFailure): ReactNode {
+export function VerdictDialog({ name, lab, attempt, result }: OpenedVerdict): ReactNode {
   const words = homeworkLabMessages();
   const [files, setFiles] = useState<readonly ManifestFile[]>();
   const [isOpening, setOpening] = useState(false);
@@ -92,7 +92,7 @@ export function FailureDialog({ name, lab, attempt, result }: OpenedFailure): Re
       .finally(() => setOpening(false));
     if (session === undefined) return;
     // The stage shows its own progress from here on, which the dialogs would cover.
-    closeFailure();
+    closeVerdict();
     closeLayer("homework");
     const onReturn = (): void => openLayer({ name: "homework" });
     const options = { owner: name, backLabel: words.back, onReturn };
@@ -104,7 +104,7 @@ export function FailureDialog({ name, lab, attempt, result }: OpenedFailure): Re
   return (
     <ModalDialog
       title={`${name}: ${lab.tasks.find(({ id }) => id === result.id)?.title}`}
-      onClose={closeFailure}
+      onClose={closeVerdict}
       className="top-[6%] flex h-[88%] w-[900px] flex-col gap-3 p-6 wrap-anywhere *:flex-none phone:p-4"
       data-failure={result.id}
     >
@@ -116,7 +116,7 @@ export function FailureDialog({ name, lab, attempt, result }: OpenedFailure): Re
       )}
       {files && <StudentFiles files={files} first={place?.file ?? ""} />}
       <ButtonRow>
-        <Button onClick={closeFailure}>{words.back}</Button>
+        <Button onClick={closeVerdict}>{words.back}</Button>
         {run && isWatchable(run) && (
           <Button
             tone="primary"

@@ -12,7 +12,7 @@ import { writeResult } from "../../../lessons/results/result-file";
 import { loadLab } from "../../core/labs/lab-source";
 import { addFiles, removeFiles, useHomework } from "./homework-store";
 import { csvHeadOf, csvRowOf } from "./lab-table";
-import { cancelTests, continueTests, outcomeOf, queueTests, useLabTests } from "./lab-tests";
+import { cancelTests, continueTests, outcomeOf, queueTests, useTestQueue } from "./test-queue";
 
 const pool = vi.hoisted(() => ({ tested: [] as string[], isBroken: false }));
 
@@ -53,7 +53,8 @@ const drop = (files: Record<string, string | Uint8Array<ArrayBuffer>>) =>
 const report = () => reportOf(useHomework.getState().files, [`lab:${id}`], () => true);
 const rows = () => report().students.map((files) => labRowOf(files, id));
 const start = () => queueTests(rows().flatMap(({ attempts }) => attempts.map(({ work }) => ({ work, lab }))));
-const states = () => useLabTests.getState().jobs.map((job) => outcomeOf(useLabTests.getState(), job)?.state);
+const states = () =>
+  useTestQueue.getState().jobs.map((job) => outcomeOf(useTestQueue.getState(), job)?.state);
 const ended = () =>
   vi.waitUntil(() => states().every((state) => state === "done" || state === "error"), {
     interval: 5,
@@ -62,7 +63,7 @@ const ended = () =>
 const table = () =>
   rows().map((row) =>
     Object.fromEntries(
-      csvRowOf(useLabTests.getState(), lab, row).map((cell, i) => [csvHeadOf(lab)[i], cell]),
+      csvRowOf(useTestQueue.getState(), lab, row).map((cell, i) => [csvHeadOf(lab)[i], cell]),
     ),
   );
 
@@ -89,7 +90,8 @@ describe("a lab's table", () => {
         Saved: expect.stringMatching(/^2026-03-0. \d\d:\d\d$/),
       },
       {
-        ...{ Name: "'=1+1", "Tasks passed": 0 },
+        Name: "'=1+1",
+        "Tasks passed": 0,
         [`Message: ${lab.tasks[0]?.title}`]: expect.stringMatching(/^'=cmd\(\)/),
         Remarks: expect.stringContaining("own verdict differs"),
       },
