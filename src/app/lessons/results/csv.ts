@@ -2,8 +2,9 @@
 
 export type Cell = string | number;
 
-/** A spreadsheet would evaluate such text as a formula. Some also accept the full-width signs. */
-const FORMULA = /^\s*[=+\-@＝＋－＠]/;
+/** A spreadsheet evaluates a cell that starts with one of these. Some also accept the full-width signs. */
+const SIGN = "[-=+@＝＋－＠]";
+const FORMULA = new RegExp(`^\\s*${SIGN}`);
 /** A spreadsheet would convert such text to a number, date or truth value, and lose its spelling. */
 const VALUE = /^(?:[\d\s.,:/%$€()e+-]*\d[\s.%€)]*|true|false|wahr|falsch)$/i;
 /** Months in English and German, and halves of the day. With a number, as in "Jan 5", they make a date or a time. */
@@ -18,11 +19,21 @@ const isValue = (text: string): boolean => VALUE.test(text.replaceAll(DATE_WORD,
 /** Marks users' text as text, with the apostrophe that spreadsheets use for that. */
 export const asText = (text: string): string => (FORMULA.test(text) || isValue(text) ? `'${text}` : text);
 
-function quoted(cell: Cell): string {
+/**
+ * A spreadsheet that splits on another separator ignores the quotes, so a cell also starts after that separator, and
+ * after a line break. Matches the position before a formula's sign there.
+ */
+const innerFormula = (separator: string): RegExp =>
+  new RegExp(`(?=${SIGN})(?<=[${",;\t\r\n".replace(separator, "")}][\\s"]*)`, "g");
+
+function quoted(cell: Cell, formula: RegExp): string {
   if (typeof cell === "number") return String(cell);
-  return `"${(FORMULA.test(cell) ? asText(cell) : cell).replaceAll('"', '""')}"`;
+  const text = cell.replaceAll(formula, "'");
+  return `"${(FORMULA.test(text) ? asText(text) : text).replaceAll('"', '""')}"`;
 }
 
 /** The byte order mark makes Excel read UTF-8. */
-export const toCsv = (rows: readonly (readonly Cell[])[], separator: string): string =>
-  `\uFEFF${rows.map((row) => `${row.map(quoted).join(separator)}\r\n`).join("")}`;
+export function toCsv(rows: readonly (readonly Cell[])[], separator: string): string {
+  const formula = innerFormula(separator);
+  return `\uFEFF${rows.map((row) => `${row.map((cell) => quoted(cell, formula)).join(separator)}\r\n`).join("")}`;
+}

@@ -155,11 +155,21 @@ describe("CSV", () => {
   it("has a byte order mark, quotes text, and leaves numbers bare", () =>
     expect(toCsv([['Zoë "Z"; M', 2], ["a\nb"]], ";")).toBe('\uFEFF"Zoë ""Z""; M";2\r\n"a\nb"\r\n'));
 
-  it.each(["=1+1", "+1", "-1+1", "@SUM(A1)", "\t=1", "＝1"])(
+  it.each(["=1+1", "+1", "-1+1", "@SUM(A1)", " =1", "＝1"])(
     "never starts a cell with the formula %j",
     (text) => {
       expect(toCsv([[text, asText(text)]], ",")).toBe(`\uFEFF"'${text}","'${text}"\r\n`);
     },
+  );
+
+  it.each([
+    [",", "x;=1+1;y", "x;'=1+1;y"],
+    [";", "x,@A1,+1", "x,'@A1,'+1"],
+    [",", 'x;"=1', `x;""'=1`],
+    [",", "x\t-1\n =2", "x\t'-1\n '=2"],
+    [",", "a; b=1, --all", "a; b=1, --all"],
+  ])("with %j starts no formula after another separator in %j", (separator, text, written) =>
+    expect(toCsv([[text]], separator)).toBe(`\uFEFF"${written}"\r\n`),
   );
 
   it.each(["007", "1/2", "1e5", "3.5 %", "TRUE", "Jun 1", "May 2", "5 PM", "1. März", "Jan-05"])(
