@@ -49,6 +49,7 @@ export const formatProblems: FormatProblemMessages = {
   "wrong-wait": ({ text }) => `„${text}“ ist keine Zeit; schreib 10 min oder up to 10 min`,
   "incident-shape": () => "ein Störfall hat genau einen Schritt, und darin einen Block „check“",
   "no-steps": () => "nach dem zweiten --- steht kein Text",
+  "lab-title": ({ max }) => `ein Lab braucht einen Titel mit 1 bis ${max} Zeichen`,
   "no-tasks": () => "das Lab hat keine Aufgabe; beginne eine mit einer Zeile wie: ## Titel",
   "task-id": ({ id }) =>
     id === ""

@@ -49,6 +49,7 @@ export const formatProblems: FormatProblemMessages = {
   "wrong-wait": ({ text }) => `"${text}" is not a duration; write 10 min, or up to 10 min`,
   "incident-shape": () => 'an incident must have exactly one step, with a "check" block',
   "no-steps": () => "there is no text after the second ---",
+  "lab-title": ({ max }) => `a lab needs a title of 1 to ${max} characters`,
   "no-tasks": () => "the lab has no task; start one with a line such as: ## Title",
   "task-id": ({ id }) =>
     id === ""

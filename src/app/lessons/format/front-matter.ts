@@ -16,6 +16,9 @@ export type FrontMatter = Omit<Lesson, "steps">;
 /** A learner cannot keep track of more workers than this. */
 const MAX_WORKERS = 20;
 
+/** A lab's title is part of each result file, which limits its length. */
+const MAX_LAB_TITLE_LENGTH = 1000;
+
 const FIELDS = ["format", "title", "minutes", "course", "cures", "cluster", "subject", "kind"];
 
 /** Maximum length of the front matter, in characters. The rest is ignored. */
@@ -106,9 +109,16 @@ export function readFrontMatter(
     findings.add(lineOf("minutes"), "wrong-field", { field: "minutes", takes: "a number" });
   if (requiredKind && fields["kind"] !== requiredKind)
     findings.add(lineOf("kind"), "wrong-field", { field: "kind", takes: requiredKind });
+  const titleText = textOf(title);
+  if (
+    requiredKind &&
+    title !== undefined &&
+    (titleText.trim() === "" || titleText.length > MAX_LAB_TITLE_LENGTH)
+  )
+    findings.add(lineOf("title"), "lab-title", { max: MAX_LAB_TITLE_LENGTH });
   return {
     ...(!requiredKind && readKind(fields["kind"], lineOf("kind"), findings)),
-    title: textOf(title),
+    title: titleText,
     ...(subject !== undefined && { subject: textOf(subject) }),
     minutes: Number.isFinite(minutes) ? (minutes as number) : 0,
     cures: textOf(cures),

@@ -43,6 +43,7 @@ export interface Problems {
   readonly "incident-shape": object;
   readonly "no-steps": object;
   // Only in labs.
+  readonly "lab-title": { readonly max: number };
   readonly "no-tasks": object;
   readonly "task-id": { readonly id: string };
   readonly "task-id-twice": { readonly id: string };

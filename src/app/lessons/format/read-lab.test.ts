@@ -121,6 +121,16 @@ describe("readLab", () => {
     expect(problemsOf(body)).toEqual([problem]);
   });
 
+  it.each([
+    ["an empty", ""],
+    ["a blank", '" "'],
+    ["an overlong", "x".repeat(1001)],
+  ])("reports %s title, which a lesson may have", (_, title) => {
+    const head = HEAD.replace("A lab", title);
+    expect(readLab(head + task("a", TEST))).toMatchObject({ problems: [{ key: "lab-title", line: 4 }] });
+    expect(readLesson(`${head.replace("kind: lab\n", "")}## Step\nText\n`).ok).toBe(true);
+  });
+
   it("refuses a repetition that has no run", () => {
     const head = HEAD.replace("minutes: 5", "minutes: 5\ncluster: { workers: 1 }");
     expect(readLab(head + task("a", block("test", "for each pair of workers", EXPECTATION)))).toMatchObject({

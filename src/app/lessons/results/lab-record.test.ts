@@ -49,6 +49,11 @@ describe("a result file with labs", () => {
     );
   });
 
+  it("is whole with the longest name that a folder allows", () => {
+    const name = Array.from({ length: 16 }, () => "𠀀".repeat(60)).join("/");
+    expect(readResult(FORMAT_2.replace("web.yaml", name))).toMatchObject({ labs: [{ files: [{ name }] }] });
+  });
+
   it.each(["../a.yaml", "/etc/a.yaml", "a//b.yaml", ""])("is damaged with a file named %j", (name) =>
     expect(readResult(FORMAT_2.replace("web.yaml", name))).toEqual({ key: "damaged" }),
   );

@@ -9,7 +9,7 @@ import { isId, isTime } from "./record";
 /** More than a lab's file and a folder can have. */
 const MAX_TASKS = 200;
 const MAX_FILES = 1000;
-const MAX_TEXT_LENGTH = 1000;
+const MAX_TEXT_LENGTH = 2000;
 
 export interface Verdict {
   /** The task's id. */
