@@ -50,16 +50,21 @@ function keptFiles(): readonly KeptFile[] {
   return Array.isArray(stored) ? stored.filter(isKeptFile) : [];
 }
 
+/** Stores it as the newest, and drops the oldest files beyond the limits. */
+function storeFile(file: KeptFile): void {
+  let length = 0;
+  const kept = [file, ...keptFiles().filter(({ key }) => key !== file.key)]
+    .slice(0, MAX_KEPT)
+    .filter(({ source }, index) => (length += source.length) <= MAX_KEPT_CHARS || index === 0);
+  savePreference(STORAGE_KEY, JSON.stringify(kept));
+}
+
 /** Afterwards, `loadLab` finds the lab by its key, also after a reload. */
 export function keepOwnLab(loaded: LoadedLab): void {
   const { key, file } = loaded;
   if (!file) return;
   opened.set(key, loaded);
-  let length = 0;
-  const kept = [{ key, ...file }, ...keptFiles().filter((other) => other.key !== key)]
-    .slice(0, MAX_KEPT)
-    .filter(({ source }, index) => (length += source.length) <= MAX_KEPT_CHARS || index === 0);
-  savePreference(STORAGE_KEY, JSON.stringify(kept));
+  storeFile({ key, ...file });
 }
 
 /** A built-in lab is in the page's language. @returns undefined for an unknown key */
@@ -69,8 +74,9 @@ export async function loadLab(key: string): Promise<LoadedLab | undefined> {
     const read = readLab(await builtIn.loadFile(useLanguage.getState().language));
     return read.ok ? { key, lab: read.lab } : undefined;
   }
-  if (opened.has(key)) return opened.get(key);
   const kept = keptFiles().find((file) => file.key === key);
+  if (kept) storeFile(kept);
+  if (opened.has(key)) return opened.get(key);
   const read = kept && readOwnLab({ name: kept.name, source: kept.source });
   return read && "lab" in read ? read : undefined;
 }
