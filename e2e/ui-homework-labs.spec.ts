@@ -104,4 +104,9 @@ test("a teacher sets a lab, collects five results with a forged one, and gets th
   await button(page.locator("[data-watched-run]"), "Back to the results").click();
   await expect(cell).toBeFocused();
   expect(await rows.allTextContents()).toEqual(before);
+
+  await page.keyboard.press("Escape");
+  await chooseFromMenu(page, "teach", "Set or check homework…");
+  await expect(cell).toBeVisible();
+  await expect(cell).not.toBeFocused();
 });

@@ -5,7 +5,16 @@ import { inflate } from "../encoding/gunzip";
 import { crc32, readZip, type ZipEntry } from "../encoding/zip";
 
 export interface ArchiveError {
-  readonly key: "not-a-result" | "too-large" | "damaged-archive" | "unsupported-archive" | "large-archive";
+  readonly key:
+    | "not-a-result"
+    | "too-large"
+    | "damaged-archive"
+    | "unsupported-archive"
+    | "large-archive"
+    /** Only the files with `hasCandidateName` were read. */
+    | "many-files"
+    /** The file was not read, because all files together are too large. */
+    | "over-budget";
 }
 
 export interface ArchivedFile {
@@ -14,11 +23,25 @@ export interface ArchivedFile {
   readonly content: Uint8Array<ArrayBuffer> | ArchiveError;
 }
 
-/** The number of files and unpacked bytes that may still be read. */
+/** The number of files and unpacked bytes that are read from one zip file. */
+interface Limits {
+  readonly files: number;
+  readonly bytes: number;
+}
+
+const CLASS_LIMITS: Limits = { files: MAX_RESULT_FILES, bytes: MAX_FILE_BYTES };
+const STUDENT_LIMITS: Limits = { files: 200, bytes: 2 * MAX_RESULT_BYTES };
+
+/** A zip file inside a folder or another zip file is one student's. */
+export const limitsOf = (path: string): Limits => (path.includes("/") ? STUDENT_LIMITS : CLASS_LIMITS);
+
+/** The bytes that entries may still have beyond their stated sizes. */
 interface Budget {
-  files: number;
   bytes: number;
 }
+
+/** Each entry counts as this large, so that a limit of bytes also bounds the number of entries. */
+const MIN_ENTRY_BYTES = 4096;
 
 /** A larger entry is unpacked only if its name suggests a result, so that scans and reports use up no budget. */
 const MAX_UNNAMED_BYTES = 512 * 1024;
@@ -34,8 +57,14 @@ export const sizeError = (path: string): ArchiveError => ({
 export const isZip = ([p, k, third]: Uint8Array): boolean =>
   p === 0x50 && k === 0x4b && (third === 3 || third === 5);
 
-/** Operating systems add hidden files to folders and archives. */
-export const isHidden = (path: string): boolean => /(?:^|\/)\.[^/]*$/.test(path);
+/** Hidden files and folders, as from operating systems and Git, and a project's packages. */
+export const isIgnored = (path: string): boolean => /(?:^|\/)(?:\.(?!\.?\/)|node_modules\/)/.test(path);
+
+/** Office documents are zip files too, but have other names. */
+const hasZipName = (path: string): boolean => /\.zip$/i.test(path);
+
+/** Selects the files to read from a folder or zip file that has too many. */
+export const hasCandidateName = (path: string): boolean => hasResultName(path) || hasZipName(path);
 
 /** Undefined if the directory is truncated. */
 export function entriesOf(zip: Uint8Array): readonly ZipEntry[] | undefined {
@@ -43,7 +72,7 @@ export function entriesOf(zip: Uint8Array): readonly ZipEntry[] | undefined {
   const isWhole = readZip(zip, (entry) => {
     // Some Windows programs write backslashes.
     const name = entry.name.replaceAll("\\", "/");
-    if (!name.endsWith("/") && !isHidden(name)) entries.push({ ...entry, name });
+    if (!name.endsWith("/") && !isIgnored(name)) entries.push({ ...entry, name });
   });
   return isWhole ? entries : undefined;
 }
@@ -62,37 +91,78 @@ function contentOf(entry: ZipEntry, budget: Budget): ArchivedFile["content"] {
 /** Pauses before each entry, so that the page can handle input. */
 type Unpacking = Generator<undefined, readonly ArchivedFile[]>;
 
-/** An archive that exceeds the budget is refused as a whole, and leaves the budget as it was. */
-function* unpack(path: string, zip: Uint8Array, outer: Budget, isNested: boolean): Unpacking {
+/** Larger entries are no results, and stay packed. */
+const costOf = (entry: ZipEntry): number => Math.max(MIN_ENTRY_BYTES, isTooLarge(entry) ? 0 : entry.size);
+
+/** The cheapest items whose costs add up to no more than `max`. */
+function cheapestOf<Item>(costs: ReadonlyMap<Item, number>, max: number): ReadonlySet<Item> {
+  let sum = 0;
+  const sorted = [...costs].toSorted(([, a], [, b]) => a - b);
+  return new Set(sorted.filter(([, cost]) => (sum += cost) <= max).map(([item]) => item));
+}
+
+interface Selection {
+  readonly entries: readonly ZipEntry[];
+  /** Concerns the zip file as a whole. */
+  readonly error?: ArchiveError;
+}
+
+function selectEntries(zip: Uint8Array, { files }: Limits): Selection {
   const entries = entriesOf(zip);
-  if (entries === undefined) return [{ path, content: { key: "damaged-archive" } }];
-  if (entries.length === 0) return [{ path, content: { key: "not-a-result" } }];
-  // Larger entries are no results, and stay packed.
-  const bytes = entries.reduce((sum, entry) => sum + (isTooLarge(entry) ? 0 : entry.size), 0);
-  const budget = { files: outer.files - entries.length, bytes: outer.bytes - bytes };
-  const isExceeded = (): boolean => budget.files < 0 || budget.bytes < 0;
-  const files: ArchivedFile[] = [];
+  if (entries === undefined) return { entries: [], error: { key: "damaged-archive" } };
+  if (entries.length === 0) return { entries, error: { key: "not-a-result" } };
+  if (entries.length <= files) return { entries };
+  const named = entries.filter(({ name }) => hasCandidateName(name));
+  return named.length > 0 && named.length <= files
+    ? { entries: named, error: { key: "many-files" } }
+    : { entries: [], error: { key: "large-archive" } };
+}
+
+/** Leaves inner zip files packed. */
+function* unpack(path: string, { entries, error }: Selection): Unpacking {
+  const { bytes } = limitsOf(path);
+  const fitting = cheapestOf(new Map(entries.map((entry) => [entry, costOf(entry)])), bytes);
+  const budget = { bytes };
+  const files: ArchivedFile[] = error ? [{ path, content: error }] : [];
   for (const entry of entries) {
-    if (isExceeded()) break;
     yield;
-    const inner = { path: `${path}/${entry.name}`, content: contentOf(entry, budget) };
-    // A student may hand in a zip file. Office documents are zip files too, but have other names.
-    if (!isNested && inner.content instanceof Uint8Array && /\.zip$/i.test(entry.name))
-      files.push(...(yield* unpack(inner.path, inner.content, budget, true)));
-    else files.push(inner);
+    files.push({
+      path: `${path}/${entry.name}`,
+      content: fitting.has(entry) ? contentOf(entry, budget) : { key: "over-budget" },
+    });
+    if (budget.bytes < 0) return [{ path, content: { key: "damaged-archive" } }];
   }
-  if (isExceeded()) return [{ path, content: { key: "large-archive" } }];
-  Object.assign(outer, budget);
   return files;
 }
 
-/** A bad entry, or a student's own zip file, does not affect the others. */
-export const readArchive = (path: string, zip: Uint8Array): Unpacking =>
-  unpack(path, zip, { files: MAX_RESULT_FILES, bytes: MAX_FILE_BYTES }, false);
+/** Also unpacks the students' own zip files. If all of them together are too large, the largest stay packed. */
+export function* readArchive(path: string, zip: Uint8Array): Unpacking {
+  const limits = limitsOf(path);
+  const outer = yield* unpack(path, selectEntries(zip, limits));
+  const selections = new Map<ArchivedFile, Selection>();
+  const costs = new Map<ArchivedFile, number>();
+  for (const file of outer) {
+    if (!(file.content instanceof Uint8Array && hasZipName(file.path))) continue;
+    yield;
+    const selection = selectEntries(file.content, STUDENT_LIMITS);
+    const cost = selection.entries.reduce((sum, entry) => sum + costOf(entry), 0);
+    selections.set(file, selection);
+    costs.set(file, Math.min(cost, STUDENT_LIMITS.bytes));
+  }
+  const fitting = cheapestOf(costs, limits.bytes);
+  const files: ArchivedFile[] = [];
+  for (const file of outer) {
+    const selection = selections.get(file);
+    if (!selection) files.push(file);
+    else if (fitting.has(file)) files.push(...(yield* unpack(file.path, selection)));
+    else files.push({ path: file.path, content: { key: "over-budget" } });
+  }
+  return files;
+}
 
 /** Unpacks up to `count` files, to find out quickly what an archive contains. */
 export function sampleOf(entries: readonly ZipEntry[], count: number): readonly Uint8Array[] {
-  const budget = { files: count, bytes: count * MAX_UNNAMED_BYTES };
+  const budget = { bytes: count * MAX_UNNAMED_BYTES };
   return entries
     .filter(({ size }) => size <= MAX_UNNAMED_BYTES)
     .slice(0, count)

@@ -12,7 +12,7 @@ export const RESULT_ENDING = "kubarium-result.json";
 /** Enough for all lessons (40 KB) and four full folders of labs, whose line breaks and quotes double in JSON. */
 export const MAX_RESULT_BYTES = 2.5 * 1024 * 1024;
 
-/** The number of result files that can be open, and of files in an archive of them. */
+/** The number of result files that can be open, and of files that are read from a folder or archive. */
 export const MAX_RESULT_FILES = 1000;
 
 /** Also true if a browser or platform has extended the name, as in `Tom.kubarium-result (1).json`. */

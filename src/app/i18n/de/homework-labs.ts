@@ -6,7 +6,7 @@ export const homeworkLabs: HomeworkLabMessages = {
   ownLink: (title) => `Link zu deinem Lab „${title}“`,
   includeSolutions: (title) => `Die Lösungen von „${title}“ in den Link aufnehmen`,
   withSolutions: "Wer den Link hat, kann die Lösungen lesen.",
-  withoutSolutions: "Der Link enthält die Aufgaben, Hinweise und Tests, aber keine Lösungen.",
+  withoutSolutions: "Der Link enthält die Aufgaben, Tipps und Tests, aber keine Lösungen.",
   tooLong: (title) =>
     `„${title}“ ist zu lang für einen Link. Verschicke die Datei: Man zieht sie auf die Seite. ` +
     "Entferne vorher die Lösungen, wenn niemand sie lesen soll.",
@@ -23,9 +23,12 @@ export const homeworkLabs: HomeworkLabMessages = {
   resume: "Fortsetzen",
   notLoaded: "Dieses Lab konnte nicht geladen werden. Prüfe die Verbindung und lade die Seite neu.",
   needsFile:
-    "Dieses Lab ist nicht eingebaut. Um die Ergebnisse zu testen, ziehe deine eigene Datei des Labs einzeln hierher.",
+    "Dieses Lab ist nicht eingebaut. Um die Ergebnisse zu testen, ziehe deine eigene Datei des Labs einzeln " +
+    "hierher. Sie muss denselben Titel haben.",
   pasteLink: "Oder füge deinen Link dazu ein",
   badLink: "Dieser Link enthält kein gültiges Lab. Vielleicht wurde er abgeschnitten.",
+  otherLab: (title) => `Dieser Link enthält ein Lab mit einem anderen Titel: „${title}“.`,
+  changeFile: "Andere Datei verwenden",
   useFile: "Mit dieser Datei testen",
   keptFile: (file, title) => `${file} („${title}“), zuvor in diesem Browser geöffnet`,
   droppedFile: (file, title) =>
@@ -35,14 +38,14 @@ export const homeworkLabs: HomeworkLabMessages = {
   states: {
     passed: "bestanden",
     failed: "nicht bestanden",
-    running: "Test läuft…",
+    running: "Test läuft …",
     untested: "nicht getestet",
   },
   claim: { passed: "laut Datei bestanden", failed: "laut Datei nicht bestanden" },
   columns: {
     passed: "Aufgaben bestanden",
     tasks: "Aufgaben insgesamt",
-    remarks: "Hinweise",
+    remarks: "Anmerkungen",
     file: "Datei",
     message: (task) => `Meldung: ${task}`,
   },
@@ -56,7 +59,7 @@ export const homeworkLabs: HomeworkLabMessages = {
   source: (path, day) => `${path}, gespeichert am ${day}`,
   hasPassed: "Diese Dateien bestehen die Aufgabe.",
   readFiles: "Abgegebene Dateien lesen",
-  repeating: "Test wird wiederholt…",
+  repeating: "Test wird wiederholt …",
   files: (count) => `Abgegebene Dateien (${count})`,
   fileText: "Text der Datei",
   noFiles: "Für dieses Lab wurden keine Dateien abgegeben.",

@@ -142,6 +142,10 @@ export const learning: LearningMessages = {
       "large-archive": (files, megabytes) =>
         `Nicht gezählt: Die ZIP-Datei enthält mehr als ${files} Dateien oder ${megabytes} MB. Entpacke sie und ` +
         "öffne die Ergebnisse.",
+      "many-files": (files) =>
+        `Enthält mehr als ${files} Dateien. Nur die mit Namen *.kubarium-result.json oder *.zip wurden gelesen.`,
+      "over-budget": () =>
+        "Nicht gezählt: Die Dateien sind zusammen zu groß, daher wurde diese nicht gelesen. Öffne sie einzeln.",
       "other-assignment": (name, lessons) =>
         `Nicht gezählt: ${name} hat eine andere Hausaufgabe bearbeitet (${lessons}).`,
       "unknown-lessons": (lessons) => `Gezählt ohne diese Lektionen, die es nicht gibt: ${lessons}.`,

@@ -23,9 +23,12 @@ export const homeworkLabs = {
   resume: "Continue",
   notLoaded: "This lab could not be loaded. Check your connection, and reload the page.",
   needsFile:
-    "This lab is not built in. To test these results, drop your own copy of its file here, by itself.",
+    "This lab is not built in. To test these results, drop your own copy of its file here, by itself. " +
+    "It must have the same title.",
   pasteLink: "Or paste your link to it",
   badLink: "This link contains no valid lab. It may have been cut off.",
+  otherLab: (title: string) => `This link contains a lab with another title: “${title}”.`,
+  changeFile: "Use another file",
   useFile: "Test with this file",
   keptFile: (file: string, title: string) => `${file} (“${title}”), which was opened earlier in this browser`,
   droppedFile: (file: string, title: string) =>

@@ -135,6 +135,10 @@ export const learning = {
         "Not counted: the zip file is encrypted, or uses an unsupported compression method. Extract it first.",
       "large-archive": (files: number, megabytes: number) =>
         `Not counted: the zip file has more than ${files} files or ${megabytes} MB. Extract it, and open the results.`,
+      "many-files": (files: number) =>
+        `It has more than ${files} files, so only those named *.kubarium-result.json or *.zip were read.`,
+      "over-budget": () =>
+        "Not counted: the files together are too large, so this one was not read. Open it by itself.",
       "other-assignment": (name: string, lessons: string) =>
         `Not counted: ${name} did another assignment (${lessons}).`,
       "unknown-lessons": (lessons: string) =>

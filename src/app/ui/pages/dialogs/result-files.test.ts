@@ -5,7 +5,7 @@ import { fc } from "../../../../testing/harness/property";
 import { bytesOfText } from "../../../../shared/encoding/bytes-text";
 import { resultLessonsOf, writeResult } from "../../../lessons/results/result-file";
 import { hasResult } from "../../core/persistence/detect-results";
-import { addFiles, useHomework } from "../../teach/homework/homework-store";
+import { addFiles, removeFiles, useHomework } from "../../teach/homework/homework-store";
 import { readResults } from "../../teach/homework/read-files";
 
 const RESULT = { name: "Zoë", saved: "2026-03-02T12:00:00Z", lessons: resultLessonsOf(["a"], ["a"], {}) };
@@ -20,7 +20,7 @@ const zipOf = (files: Zippable) => zipSync(files, { mtime: "2026-03-02" });
 const copies = (count: number, bytes: Uint8Array) =>
   zipOf(Object.fromEntries(Array.from({ length: count }, (_, i) => [`${i}.json`, bytes])));
 const contentsOf = async (zip: Uint8Array) =>
-  (await readResults(picked("class.zip", zip))).map(({ content }) => content);
+  (await readResults(picked("class.zip", zip))).flatMap((one) => ("content" in one ? [one.content] : []));
 
 /** Changes a byte in each entry of a zip file's directory. */
 function withDirectoryByte(zip: Uint8Array, offset: number, value: number): Uint8Array {
@@ -77,8 +77,7 @@ describe("a zip file", () => {
     ["is encrypted", () => withDirectoryByte(copies(1, BYTES), 8, 1), "unsupported-archive"],
     ["is empty", () => zipOf({}), "not-a-result"],
     ["has too many files", () => copies(1001, new Uint8Array()), "large-archive"],
-    ["unpacks to too many bytes", () => withDirectoryByte(copies(120, BYTES), 26, 7), "large-archive"],
-    ["hides a size", () => withDirectoryByte(copies(1, new Uint8Array(1 << 20)), 26, 0), "large-archive"],
+    ["hides a size", () => withDirectoryByte(copies(1, new Uint8Array(1 << 20)), 26, 0), "damaged-archive"],
   ])("is refused if it %s", async (_, zip, key) => expect(await contentsOf(zip())).toEqual([{ key }]));
 
   it("counts towards the limit of open files", async () => {
@@ -102,5 +101,71 @@ describe("a zip file", () => {
       }),
       { numRuns: 300 },
     );
+  });
+});
+
+describe("one student's files", () => {
+  const NAME = "a.kubarium-result.json";
+  const many = (folder: string, count: number) =>
+    Object.fromEntries(Array.from({ length: count }, (_, i) => [`${folder}/${i}`, new Uint8Array(1)]));
+  const honest = { "Bo/mine.zip": zipOf({ [`./${NAME}`]: BYTES }), [`Cy/${NAME}`]: BYTES };
+  const large = (count: number) => copies(count, new Uint8Array(1));
+  /** Each entry claims 2.4 MB. */
+  const claiming = (count: number) => withDirectoryByte(large(count), 26, 37);
+
+  async function summaryOf(files: Record<string, Uint8Array>) {
+    removeFiles();
+    await addFiles(Object.entries(files).map(([path, content]) => picked(path, content)));
+    const all = useHomework.getState().files;
+    return {
+      results: all.filter(({ content }) => "name" in content).length,
+      problems: all.flatMap(({ path, content }) => ("key" in content ? [`${path} ${content.key}`] : [])),
+    };
+  }
+
+  describe.each([
+    ["zip file", (files: Record<string, Uint8Array>) => ({ all: zipOf(files) })],
+    [
+      "folder",
+      (files: Record<string, Uint8Array>) =>
+        Object.fromEntries(Object.entries(files).map(([path, content]) => [`all/${path}`, content])),
+    ],
+  ])("leave the others in a %s readable", (_, packed) => {
+    it.each([
+      ["a zip file of a project", { "Al/a.zip": zipOf(many("src", 999)) }, 2, ["all/Al/a.zip large-archive"]],
+      [
+        "a result in such a zip file",
+        { "Al/a.zip": zipOf({ ...many("src", 999), [NAME]: BYTES }) },
+        3,
+        ["all/Al/a.zip many-files"],
+      ],
+      ["an unpacked project", many("Al/src", 1000), 2, ["all many-files"]],
+      ["hidden folders and packages", { ...many("Al/.git/a", 600), ...many("Al/node_modules", 600) }, 2, []],
+      [
+        "hidden sizes",
+        { "Al/a.zip": withDirectoryByte(copies(1, new Uint8Array(1 << 20)), 26, 0) },
+        2,
+        ["all/Al/a.zip damaged-archive"],
+      ],
+    ])("with %s", async (_name, files, results, problems) =>
+      expect(await summaryOf(packed({ ...files, ...honest }))).toEqual({ results, problems }),
+    );
+  });
+
+  it("do not count towards the limit of open files unless they are results", async () => {
+    const summary = await summaryOf({ "a.zip": large(20), "b.zip": copies(990, BYTES) });
+    expect(summary.results).toBe(990);
+  });
+
+  it("are refused first if they are the largest of too many bytes", async () => {
+    const zips = Object.fromEntries(Array.from({ length: 12 }, (_, i) => [`Al/${i}.zip`, claiming(2)]));
+    const { results, problems } = await summaryOf({ all: zipOf({ ...zips, ...honest }) });
+    expect(results).toBe(2);
+    expect(problems.filter((one) => one.endsWith("over-budget"))).toEqual([
+      "all/Al/10.zip over-budget",
+      "all/Al/11.zip over-budget",
+    ]);
+    const keys = (await contentsOf(claiming(22))).map((content) => "key" in content && content.key);
+    expect(keys.filter((key) => key === "over-budget")).toHaveLength(1);
   });
 });

@@ -1,7 +1,9 @@
 /** The teacher's ticked lessons and labs, and the opened files. Nothing here is stored. */
 import { create } from "zustand";
 import { MAX_RESULT_FILES } from "../../../../shared/contracts/result-kind";
-import { isHidden } from "../../../../shared/contracts/result-archive";
+import { hasCandidateName, isIgnored } from "../../../../shared/contracts/result-archive";
+import { groupBy } from "../../../../shared/data/group-by";
+import { firstPart } from "../../../../shared/text/path";
 import type { TaskResult } from "../../../labs/results";
 import type { Lab } from "../../../lessons/format/lab";
 import type { LabAttempt } from "../../../lessons/results/lab-rows";
@@ -10,7 +12,7 @@ import { assignmentFromUrl } from "../../learn/lessons/lesson-url";
 import type { LoadedLab } from "../../core/labs/lab-source";
 import type { PickedFile } from "../../core/navigation/layers";
 import { forgetTests } from "./test-queue";
-import { readLabFile, readResults } from "./read-files";
+import { readLabFile, readResults, type OpenedFile } from "./read-files";
 
 export type HomeworkTab = "assign" | "results";
 
@@ -32,7 +34,7 @@ interface HomeworkState {
   readonly reading: number;
   /** The last files were refused, because they would exceed `MAX_RESULT_FILES`. */
   readonly hasRefused: boolean;
-  /** The labs that the teacher has chosen to test with, by the key that results name. None is built in. */
+  /** The labs that the teacher has chosen to test with, by their key. None is built in. */
   readonly chosenLabs: ReadonlyMap<string, LoadedLab>;
   /** The labs among the opened files. Any of them may be a student's. */
   readonly droppedLabs: readonly LoadedLab[];
@@ -41,13 +43,15 @@ interface HomeworkState {
   /** By key, as the result files state them. */
   readonly labTitles: ReadonlyMap<string, string>;
   readonly verdict: OpenedVerdict | null;
-  /** The verdict whose cell gets the focus back. */
-  readonly lastOpened: TaskResult | null;
+  /** Set until this cell has taken the focus. */
+  readonly cellToFocus: string | null;
 }
 
 /** Files are read in parallel, but each may be a large archive. */
 const BATCH_SIZE = 10;
 const MAX_DROPPED_LABS = 20;
+/** A drop is read no further once it has yielded this many files of any kind. */
+const MAX_READ_FILES = 20 * MAX_RESULT_FILES;
 
 const NO_FILES = {
   files: [],
@@ -55,7 +59,9 @@ const NO_FILES = {
   droppedLabs: [],
   labProblem: null,
   verdict: null,
-  lastOpened: null,
+  cellToFocus: null,
+  chosenLabs: new Map<string, LoadedLab>(),
+  labTitles: new Map<string, string>(),
 };
 
 export const useHomework = create<HomeworkState>()(() => ({
@@ -63,18 +69,24 @@ export const useHomework = create<HomeworkState>()(() => ({
   tab: null,
   ticked: assignmentFromUrl()?.ids ?? [],
   reading: 0,
-  chosenLabs: new Map(),
-  labTitles: new Map(),
 }));
 
-export const showTab = (tab: HomeworkTab): void => useHomework.setState({ tab, lastOpened: null });
+export const showTab = (tab: HomeworkTab): void => useHomework.setState({ tab, cellToFocus: null });
 export const tickItems = (ids: readonly string[]): void =>
   useHomework.setState({ ticked: [...new Set(ids)] });
-export const chooseLab = (key: string, copy: LoadedLab): void =>
-  useHomework.setState(({ chosenLabs }) => ({ chosenLabs: new Map(chosenLabs).set(key, copy) }));
-export const openVerdict = (verdict: OpenedVerdict): void =>
-  useHomework.setState({ verdict, lastOpened: verdict.result });
+export const chooseLab = (loaded: LoadedLab): void =>
+  useHomework.setState(({ chosenLabs }) => ({ chosenLabs: new Map(chosenLabs).set(loaded.key, loaded) }));
+export const removeLab = (key: string): void =>
+  useHomework.setState(({ chosenLabs }) => ({
+    chosenLabs: new Map([...chosenLabs].filter(([other]) => other !== key)),
+  }));
+export const openVerdict = (verdict: OpenedVerdict): void => useHomework.setState({ verdict });
 export const closeVerdict = (): void => useHomework.setState({ verdict: null });
+
+/** Stays the same while the row is tested, and in another language. */
+export const cellIdOf = ({ version }: Lab, student: string, task: string): string =>
+  JSON.stringify([version, student, task]);
+export const focusCell = (cellToFocus: string | null): void => useHomework.setState({ cellToFocus });
 
 export function removeFiles(): void {
   useHomework.setState(NO_FILES);
@@ -84,40 +96,51 @@ export function removeFiles(): void {
 /** The dialog passes its files again when more are dropped, and when it mounts again after a change of language. */
 const added = new WeakSet<PickedFile>();
 
-const readAny = async (picked: PickedFile): Promise<readonly (ResultFile | LoadedLab)[]> => {
-  const lab = await readLabFile(picked);
-  return lab ? [lab] : readResults(picked);
-};
-
 /** Only a lab that arrives alone, and not in a folder, is the teacher's choice. @returns false for any other file */
 async function addOwnLab(picked: PickedFile): Promise<boolean> {
   const read = picked.path.includes("/") ? undefined : await readLabFile(picked);
   if (!read) return false;
-  if ("lab" in read) chooseLab(read.key, read);
-  useHomework.setState(({ tab, files, droppedLabs }) => ({
+  if ("lab" in read) chooseLab(read);
+  useHomework.setState(({ tab, files }) => ({
     // Without results to test, the lab is there for its link.
     tab: files.length === 0 ? "assign" : tab,
     labProblem: "content" in read && "key" in read.content ? { path: read.path, ...read.content } : null,
-    droppedLabs: "lab" in read ? [read, ...droppedLabs].slice(0, MAX_DROPPED_LABS) : droppedLabs,
   }));
   return true;
 }
 
+const resultCount = (files: readonly OpenedFile[]): number =>
+  files.filter((one) => "content" in one && !("key" in one.content)).length;
+
+const hasRoomFor = (files: readonly OpenedFile[]): boolean =>
+  resultCount(useHomework.getState().files) + resultCount(files) <= MAX_RESULT_FILES;
+
+/** Stops early once the results exceed their limit. */
+async function readAll(picked: readonly PickedFile[]): Promise<readonly OpenedFile[]> {
+  const all: OpenedFile[] = [];
+  const selected = [...groupBy(picked, ({ path }) => firstPart(path))].flatMap(([folder, files]) => {
+    if (files.length <= MAX_RESULT_FILES) return files;
+    all.push({ path: folder, content: { key: "many-files" } });
+    return files.filter(({ path }) => hasCandidateName(path));
+  });
+  let at = 0;
+  for (; at < selected.length && all.length < MAX_READ_FILES && hasRoomFor(all); at += BATCH_SIZE)
+    for (const files of await Promise.all(selected.slice(at, at + BATCH_SIZE).map(readResults)))
+      all.push(...files);
+  for (const { path } of selected.slice(at)) all.push({ path, content: { key: "over-budget" } });
+  return all;
+}
+
 export async function addFiles(picked: readonly PickedFile[]): Promise<void> {
-  const fresh = picked.filter((one) => !added.has(one) && !isHidden(one.path));
+  const fresh = picked.filter((one) => !added.has(one) && !isIgnored(one.path));
   const [first] = fresh;
   if (!first) return;
   for (const one of fresh) added.add(one);
   if (fresh.length === 1 && (await addOwnLab(first))) return;
-  const fits = (count: number): boolean => useHomework.getState().files.length + count <= MAX_RESULT_FILES;
-  useHomework.setState({ tab: "results", hasRefused: !fits(fresh.length) });
-  if (!fits(fresh.length)) return;
-  useHomework.setState(({ reading }) => ({ reading: reading + fresh.length }));
-  const all: (ResultFile | LoadedLab)[] = [];
-  // Archives add files, so the limit is checked again after each batch.
-  for (let at = 0; at < fresh.length && fits(all.length); at += BATCH_SIZE)
-    all.push(...(await Promise.all(fresh.slice(at, at + BATCH_SIZE).map(readAny))).flat());
-  const hasRefused = !fits(all.length);
+  showTab("results");
+  useHomework.setState(({ reading }) => ({ hasRefused: false, reading: reading + fresh.length }));
+  const all = await readAll(fresh);
+  const hasRefused = !hasRoomFor(all);
   const [results, labs] = [all.filter((one) => "content" in one), all.filter((one) => "lab" in one)];
   const works = results.flatMap(({ content }) => ("key" in content ? [] : (content.labs ?? [])));
   useHomework.setState(({ files, reading, droppedLabs, labTitles }) => ({

@@ -11,7 +11,7 @@ import { Field, Input } from "../../core/components/field";
 import type { LoadedLab } from "../../core/labs/lab-source";
 import { useLabs } from "../../core/labs/use-labs";
 import { labOfLink } from "../../learn/labs/lab-link";
-import { chooseLab, useHomework } from "./homework-store";
+import { chooseLab, removeLab, useHomework } from "./homework-store";
 import { LabSection } from "./lab-section";
 import { cancelTests, continueTests, outcomeOf, queueTests, useTestQueue } from "./test-queue";
 import { byName, titlesOf } from "./tables";
@@ -59,38 +59,72 @@ function TestProgress(): ReactNode {
 
 function LinkField({ id }: { readonly id: string }): ReactNode {
   const words = homeworkLabMessages();
-  const [isBad, setBad] = useState(false);
+  const [error, setError] = useState<string>();
   const read = async (link: string): Promise<void> => {
-    const copy = await labOfLink(link.trim()).catch(() => undefined);
-    if (copy && "lab" in copy) chooseLab(id, copy);
-    else setBad(link !== "");
+    const linked = await labOfLink(link.trim()).catch(() => undefined);
+    if (!linked || !("lab" in linked)) setError(link === "" ? undefined : words.badLink);
+    else if (linked.key === id) chooseLab(linked);
+    else setError(words.otherLab(linked.lab.title));
   };
   return (
-    <Field label={words.pasteLink} layout="stacked" error={isBad ? words.badLink : undefined}>
+    <Field label={words.pasteLink} layout="stacked" error={error}>
       <Input onChange={({ target }) => void read(target.value)} />
     </Field>
   );
 }
 
+function LabOffer({
+  loaded,
+  isKept = false,
+}: {
+  readonly loaded: LoadedLab;
+  readonly isKept?: boolean;
+}): ReactNode {
+  const words = homeworkLabMessages();
+  const name = loaded.file?.name ?? "";
+  return (
+    <p className="flex flex-wrap items-center gap-2 wrap-anywhere">
+      <Button aria-description={name} onClick={() => chooseLab(loaded)}>
+        {words.useFile}
+      </Button>
+      {(isKept ? words.keptFile : words.droppedFile)(name, loaded.lab.title)}
+    </p>
+  );
+}
+
+/** Offers the opened files of this lab, unless they have the same tests as the chosen one. */
+function DroppedLabs({ id }: { readonly id: string }): ReactNode {
+  const dropped = useHomework(({ droppedLabs }) => droppedLabs);
+  const version = useHomework(({ chosenLabs }) => chosenLabs.get(id)?.lab.version);
+  return dropped
+    .filter(({ key, lab }) => key === id && lab.version !== version)
+    .map((loaded, i) => <LabOffer key={i} loaded={loaded} />);
+}
+
 /** @param kept the lab of this key that the browser has opened before, perhaps from a student's link */
 function MissingLab({ id, kept }: { readonly id: string; readonly kept: LoadedLab | null }): ReactNode {
   const words = homeworkLabMessages();
-  const dropped = useHomework(({ droppedLabs }) => droppedLabs);
-  const choices = findLab(id) ? [] : [...(kept ? [kept] : []), ...dropped];
   return (
     <section className="grid gap-2 rounded-lg border border-line px-3 py-2 wrap-anywhere" data-missing-lab>
       <h3 className="text-[16px] font-semibold">{titlesOf([itemOfLab(id)])}</h3>
       <p role="status">{findLab(id) ? words.notLoaded : words.needsFile}</p>
       {!findLab(id) && <LinkField id={id} />}
-      {choices.map((copy, i) => (
-        <p key={i} className="flex flex-wrap items-center gap-2">
-          <Button aria-description={copy.file?.name} onClick={() => chooseLab(id, copy)}>
-            {words.useFile}
-          </Button>
-          {(copy === kept ? words.keptFile : words.droppedFile)(copy.file?.name ?? "", copy.lab.title)}
-        </p>
-      ))}
+      {kept && <LabOffer loaded={kept} isKept />}
+      <DroppedLabs id={id} />
     </section>
+  );
+}
+
+function ChosenLab({ id, fileName }: Readonly<Record<"id" | "fileName", string>>): ReactNode {
+  const words = homeworkLabMessages();
+  return (
+    <div className="grid gap-2 pb-2">
+      <p className="flex flex-wrap items-center gap-2 wrap-anywhere text-mut">
+        {words.testedWith(fileName)}
+        <Button onClick={() => removeLab(id)}>{words.changeFile}</Button>
+      </p>
+      <DroppedLabs id={id} />
+    </div>
   );
 }
 
@@ -128,9 +162,7 @@ export function LabResults({
         const copy = labs[i];
         return copy ? (
           <LabSection key={id} id={id} title={titlesOf([itemOfLab(id)])} lab={copy.lab} rows={rows[i] ?? []}>
-            {copy.file && (
-              <p className="wrap-anywhere text-mut">{homeworkLabMessages().testedWith(copy.file.name)}</p>
-            )}
+            {copy.file && <ChosenLab id={id} fileName={copy.file.name} />}
           </LabSection>
         ) : (
           <MissingLab key={id} id={id} kept={loaded.get(id) ?? null} />

@@ -9,7 +9,7 @@ import type { Lab } from "../../../lessons/format/lab";
 import type { LabRow } from "../../../lessons/results/lab-rows";
 import { Table } from "../../core/components/table";
 import { forEachInSlices } from "../../core/scheduling/slices";
-import { openVerdict, useHomework } from "./homework-store";
+import { cellIdOf, focusCell, openVerdict, useHomework } from "./homework-store";
 import { csvHeadOf, csvRowOf, remarksOf, rowStateOf } from "./lab-table";
 import { useTestQueue } from "./test-queue";
 import { TableHeading } from "./table-heading";
@@ -30,7 +30,10 @@ function Total({ lab, row }: RowProps): ReactNode {
 
 function Remarks({ lab, row }: RowProps): ReactNode {
   const remarks = useTestQueue((tests) => remarksOf(lab, row, rowStateOf(tests, lab, row)));
-  return remarks && <p className="min-w-48 text-[13px] wrap-anywhere text-mut">{remarks}</p>;
+  const color = useTestQueue((tests) =>
+    rowStateOf(tests, lab, row).error === undefined ? "text-mut" : "text-bad",
+  );
+  return remarks && <p className={`min-w-48 text-[13px] wrap-anywhere ${color}`}>{remarks}</p>;
 }
 
 function Verdict({ lab, row, index }: RowProps & { readonly index: number }): ReactNode {
@@ -41,15 +44,18 @@ function Verdict({ lab, row, index }: RowProps & { readonly index: number }): Re
       return { attempt, ...cells[index] };
     }),
   );
-  const isOpened = useHomework(({ lastOpened }) => result !== undefined && lastOpened === result);
-  const isCovered = useHomework(({ verdict }) => isOpened && verdict !== null);
+  const id = cellIdOf(lab, row.name, lab.tasks[index]?.id ?? "");
+  const needsFocus = useHomework(({ cellToFocus }) => cellToFocus === id);
   const button = useRef<HTMLButtonElement>(null);
   // After a visit to the stage, the table is drawn anew, and returns to this cell.
   useEffect(() => {
-    if (!isOpened || isCovered) return undefined;
-    const timer = setTimeout(() => button.current?.focus());
+    if (!needsFocus) return undefined;
+    const timer = setTimeout(() => {
+      button.current?.focus();
+      focusCell(null);
+    });
     return () => clearTimeout(timer);
-  }, [isOpened, isCovered]);
+  }, [needsFocus]);
   if (!attempt || !state) return "–";
   const Icon = result?.passed ? Check : X;
   return (

@@ -23,7 +23,7 @@ export interface RowState {
   readonly passed: number | undefined;
   /** In the order of the lab's tasks. */
   readonly cells: readonly TaskCell[];
-  readonly error: string | undefined;
+  readonly error: LabOutcome["error"];
 }
 
 const verdictOf = ({ passed }: { readonly passed: boolean }): "passed" | "failed" =>
@@ -60,7 +60,7 @@ export function remarksOf(lab: Lab, row: LabRow, { attempt, cells, error }: RowS
   return [
     attempt.work.version !== lab.version && words.otherVersion,
     rejected && taskMessage(lab, rejected),
-    error !== undefined && words.error(error),
+    typeof error === "string" ? words.error(error) : error && taskMessage(lab, error),
     differing.length > 0 && words.differs(differing.join("; ")),
     row.attempts.length > 1 && words.counted(attempt.path, row.attempts.length),
   ]

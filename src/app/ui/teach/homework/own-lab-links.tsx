@@ -50,5 +50,5 @@ function OwnLabLink({ lab, file }: LoadedLab): ReactNode {
 
 export function OwnLabLinks(): ReactNode {
   const chosenLabs = useHomework((state) => state.chosenLabs);
-  return [...new Set(chosenLabs.values())].map((copy) => <OwnLabLink {...copy} key={copy.key} />);
+  return [...chosenLabs.values()].map((loaded) => <OwnLabLink {...loaded} key={loaded.key} />);
 }

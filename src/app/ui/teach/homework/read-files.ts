@@ -18,6 +18,8 @@ import { readTextFile } from "../../core/persistence/files";
 import type { PickedFile } from "../../core/navigation/layers";
 import { forEachInSlices } from "../../core/scheduling/slices";
 
+export type OpenedFile = ResultFile | LoadedLab;
+
 const unreadable = (path: string): ResultFile => ({
   path,
   content: { key: hasResultName(path) ? "damaged" : "not-a-result" },
@@ -44,7 +46,9 @@ function handedIn(lab: ResultLab): HandedInLab {
   };
 }
 
-async function readOne(path: string, file: File): Promise<ResultFile> {
+async function readOne(path: string, file: File): Promise<OpenedFile> {
+  const labFile = await readLabFile({ path, file });
+  if (labFile) return labFile;
   if (file.size > MAX_RESULT_BYTES) return { path, content: sizeError(path) };
   const content = readResult((await readTextFile(file)).content);
   if ("key" in content) return content.key === "not-a-result" ? unreadable(path) : { path, content };
@@ -55,14 +59,14 @@ async function readOne(path: string, file: File): Promise<ResultFile> {
   return { path, content: { ...result, labs: stored } };
 }
 
-async function readZipFile(path: string, file: File): Promise<readonly ResultFile[]> {
+async function readZipFile(path: string, file: File): Promise<readonly OpenedFile[]> {
   const zip = new Uint8Array(await file.arrayBuffer());
   let entries: readonly ArchivedFile[] = [];
   function* steps(): Generator<undefined> {
     entries = yield* readArchive(path, zip);
   }
   await forEachInSlices(steps(), () => undefined);
-  const results: ResultFile[] = [];
+  const results: OpenedFile[] = [];
   for (const { path, content } of entries)
     results.push(
       content instanceof Uint8Array
@@ -73,7 +77,7 @@ async function readZipFile(path: string, file: File): Promise<readonly ResultFil
 }
 
 /** Never rejects. */
-export async function readResults({ path, file }: PickedFile): Promise<readonly ResultFile[]> {
+export async function readResults({ path, file }: PickedFile): Promise<readonly OpenedFile[]> {
   try {
     // Office documents are zip files too.
     const isArchive =
@@ -88,7 +92,7 @@ export async function readResults({ path, file }: PickedFile): Promise<readonly 
 }
 
 /** Undefined for a file that is no lab. Never rejects. */
-export async function readLabFile({ path, file }: PickedFile): Promise<LoadedLab | ResultFile | undefined> {
+export async function readLabFile({ path, file }: PickedFile): Promise<OpenedFile | undefined> {
   if (!/\.(?:md|markdown|txt)$/i.test(path) || file.size > MAX_RESULT_BYTES) return undefined;
   const source = (await readTextFile(file).catch(() => undefined))?.content;
   if (source === undefined || !isLabFile(source)) return undefined;

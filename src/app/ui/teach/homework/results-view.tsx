@@ -112,7 +112,7 @@ function OpenedVerdictDialog(): ReactNode {
 
 export function ResultsView(): ReactNode {
   const words = learningMessages().homework;
-  const hasFiles = useHomework(({ files }) => files.length > 0);
+  const hasFiles = useHomework(({ files, chosenLabs }) => files.length + chosenLabs.size > 0);
   const reading = useHomework((state) => state.reading);
   const hasRefused = useHomework((state) => state.hasRefused);
   const picker = useRef<HTMLInputElement>(null);

@@ -1,6 +1,5 @@
 /** Builds the tables of results. A file has a column for each number, since a spreadsheet reads "2/3" as a date. */
-import { MAX_FILE_BYTES } from "../../../../shared/contracts/file-limit";
-import { MAX_RESULT_FILES } from "../../../../shared/contracts/result-kind";
+import { limitsOf } from "../../../../shared/contracts/result-archive";
 import { shorten } from "../../../../shared/text/shorten";
 import { problemText as formatProblemText } from "../../../i18n/format-problems";
 import { homeworkLabMessages } from "../../../i18n/homework-labs";
@@ -68,8 +67,12 @@ export function problemText(problem: FileProblem): string {
     case "unknown-lessons":
     case "missing-lessons":
       return problems[problem.key](titlesOf(problem.lessons));
-    case "large-archive":
-      return problems["large-archive"](MAX_RESULT_FILES, MAX_FILE_BYTES / 1024 / 1024);
+    case "many-files":
+      return problems["many-files"](limitsOf(problem.path).files);
+    case "large-archive": {
+      const { files, bytes } = limitsOf(problem.path);
+      return problems["large-archive"](files, bytes / 1024 / 1024);
+    }
     default:
       return problems[problem.key]();
   }

@@ -10,7 +10,7 @@ import { labRowOf } from "../../../lessons/results/lab-rows";
 import { reportOf } from "../../../lessons/results/report";
 import { writeResult } from "../../../lessons/results/result-file";
 import { loadLab } from "../../core/labs/lab-source";
-import { addFiles, removeFiles, useHomework } from "./homework-store";
+import { addFiles, chooseLab, removeFiles, useHomework } from "./homework-store";
 import { csvHeadOf, csvRowOf } from "./lab-table";
 import { cancelTests, continueTests, outcomeOf, queueTests, useTestQueue } from "./test-queue";
 
@@ -26,6 +26,8 @@ vi.mock("../../core/labs/worker-executor", () => ({
       await new Promise((resolve) => setTimeout(resolve));
       signal.throwIfAborted();
       if (text === "crash" && pool.isBroken) throw new Error("no worker");
+      if (text === "setup")
+        return { failure: { kind: "setup", failure: { index: 0, kind: "nameless", name: "a" } } };
       const problem = { type: "controller-code", place: { file: text, line: 1 } } as const;
       return { failure: /^right|^crash/.test(text) ? undefined : { kind: "submission", problem } };
     },
@@ -69,7 +71,6 @@ const table = () =>
 
 beforeEach(() => {
   removeFiles();
-  useHomework.setState({ chosenLabs: new Map() });
   Object.assign(pool, { tested: [], isBroken: false });
 });
 
@@ -149,6 +150,18 @@ describe("a lab's table", () => {
     expect(table()[0]).toMatchObject({ "Tasks passed": ALL, Remarks: "" });
   });
 
+  it("gives no verdict if the lab's setup fails", async () => {
+    await drop({ "a.json": resultText("Ada", "setup", 1, { tasks: claims(true) }) });
+    start();
+    await ended();
+    expect(states()).toEqual(["error"]);
+    expect(table()[0]).toMatchObject({
+      "Tasks passed": "not tested",
+      [lab.tasks[0]!.title]: "not tested",
+      Remarks: expect.stringMatching(/^The lab's setup failed(?!.*verdict)/),
+    });
+  });
+
   it("names each bad submission of a zip file, and tests the others", async () => {
     const many = Object.fromEntries(Array.from({ length: 1001 }, (_, i) => [`${i}`, new Uint8Array()]));
     const zip = zipSync({
@@ -178,8 +191,22 @@ describe("a lab's file", async () => {
     await drop({ "Ada/lab.md": source });
     await drop({ "Ada.zip": zipSync({ "lab.md": bytesOfText(source) }) });
     expect(chosen()).toEqual([]);
+    expect(useHomework.getState().droppedLabs.map(({ file }) => file?.name)).toEqual([
+      "Ada.zip/lab.md",
+      "Ada/lab.md",
+      "lab.md",
+    ]);
     await drop({ "lab.md": source });
     expect(chosen()).toEqual(["Mine"]);
+  });
+
+  it("replaces the offered one that was chosen, and is removed with all files", async () => {
+    await drop({ "Ada/lab.md": source });
+    chooseLab(useHomework.getState().droppedLabs[0]!);
+    await drop({ "new.md": source });
+    expect([...useHomework.getState().chosenLabs.values()]).toMatchObject([{ file: { name: "new.md" } }]);
+    removeFiles();
+    expect(chosen()).toEqual([]);
   });
 
   it("names the line of its error, is no result, and gives way to the corrected file", async () => {

@@ -17,7 +17,8 @@ export interface LabOutcome {
   readonly version: string;
   /** `error` means that the tests could not run, which says nothing about the files. */
   readonly state: "running" | "cancelled" | "done" | "error";
-  readonly error?: string;
+  /** An exception's message, or a task for which the lab's setup has failed. */
+  readonly error?: string | TaskResult;
   readonly tasks: readonly TaskResult[];
 }
 
@@ -69,7 +70,8 @@ async function run(job: LabJob, { signal }: AbortController): Promise<void> {
           tasks: [...before.filter(({ id }) => id !== result.id), result],
         })),
     });
-    record(job, () => ({ state: "done", tasks }));
+    const error = tasks.find(({ runs }) => runs.some(({ failure }) => failure?.kind === "setup"));
+    record(job, () => (error ? { state: "error", error, tasks: [] } : { state: "done", tasks }));
   } catch (error) {
     record(job, () => ({ state: "error", error: error instanceof Error ? error.message : String(error) }));
   }

@@ -12,7 +12,7 @@ import { ModalDialog } from "../../core/components/dialog";
 import { Field, Select } from "../../core/components/field";
 import { isWatchable, sessionOfRun, watchRun } from "../../core/labs/watched-run";
 import { closeLayer, openLayer } from "../../core/navigation/navigation";
-import { closeVerdict, type OpenedVerdict } from "./homework-store";
+import { cellIdOf, closeVerdict, focusCell, type OpenedVerdict } from "./homework-store";
 import { savedText } from "./lab-table";
 
 /** Laying out more at once would block the page. */
@@ -81,6 +81,11 @@ export function VerdictDialog({ name, lab, attempt, result }: OpenedVerdict): Re
   useEffect(() => () => repetition.current?.abort(), []);
   const run = result.runs.find(({ failure }) => failure);
   const place = run?.failure?.kind === "submission" ? placeOfProblem(run.failure.problem) : undefined;
+  const cell = cellIdOf(lab, name, result.id);
+  const close = (): void => {
+    closeVerdict();
+    focusCell(cell);
+  };
   const watch = async (): Promise<void> => {
     if (!run || !files || isOpening) return;
     setOpening(true);
@@ -94,7 +99,10 @@ export function VerdictDialog({ name, lab, attempt, result }: OpenedVerdict): Re
     // The stage shows its own progress from here on, which the dialogs would cover.
     closeVerdict();
     closeLayer("homework");
-    const onReturn = (): void => openLayer({ name: "homework" });
+    const onReturn = (): void => {
+      focusCell(cell);
+      openLayer({ name: "homework" });
+    };
     const options = { owner: name, backLabel: words.back, onReturn };
     await watchRun(lab, files, { ...run, session }, options).catch((error: unknown) => {
       onReturn();
@@ -104,7 +112,7 @@ export function VerdictDialog({ name, lab, attempt, result }: OpenedVerdict): Re
   return (
     <ModalDialog
       title={`${name}: ${lab.tasks.find(({ id }) => id === result.id)?.title}`}
-      onClose={closeVerdict}
+      onClose={close}
       className="top-[6%] flex h-[88%] w-[900px] flex-col gap-3 p-6 wrap-anywhere *:flex-none phone:p-4"
       data-failure={result.id}
     >
@@ -116,7 +124,7 @@ export function VerdictDialog({ name, lab, attempt, result }: OpenedVerdict): Re
       )}
       {files && <StudentFiles files={files} first={place?.file ?? ""} />}
       <ButtonRow>
-        <Button onClick={closeVerdict}>{words.back}</Button>
+        <Button onClick={close}>{words.back}</Button>
         {run && isWatchable(run) && (
           <Button
             tone="primary"
