@@ -96,8 +96,8 @@ export const learning: LearningMessages = {
     copied: "Link kopiert.",
     results: "Ergebnisse",
     drop: "Ziehe die Ergebnisdateien deiner Klasse, ihren Ordner oder ihre ZIP-Datei auf diese Seite.",
-    pick: "Dateien auswählen…",
-    reading: "Die Dateien werden gelesen…",
+    pick: "Dateien auswählen …",
+    reading: "Die Dateien werden gelesen …",
     removeAll: "Alle Dateien entfernen",
     selfReported:
       "Ergebnisse von Lektionen sind Selbstauskünfte und lassen sich fälschen; benote also nicht danach.",
