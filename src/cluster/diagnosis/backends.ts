@@ -1,7 +1,7 @@
 /** Finds the backends of an Ingress or a Gateway API route that cannot receive requests. */
 import type { GrpcRoute, HttpRoute } from "../../kubernetes/api/gateway-api";
 import type { Ingress, Service } from "../../kubernetes/api/types";
-import { externalNameProblem, type ExternalNamePolicy } from "../../kubernetes/api/objects/external-name";
+import { backendRefusal, type ExternalNamePolicy } from "../../kubernetes/api/objects/external-name";
 
 export interface BackendProblem {
   /** The Ingress or route that refers to the backend. */
@@ -49,7 +49,7 @@ export function ingressBackendProblems(
     backends.flatMap((backend): BackendProblem[] => {
       const service = serviceOf(`${namespace}/${backend.name}`);
       const port = String(backend.port?.number || backend.port?.name);
-      const refusal = externalNameProblem(service, port, externalNames);
+      const refusal = backendRefusal(service, port, externalNames);
       if (service && hasIngressPort(service, port) && !refusal) return [];
       const missing = refusal ?? (service ? "port" : "service");
       return [{ kind: "Ingress", name, missing, namespace, service: backend.name, servicePort: port }];

@@ -1,5 +1,6 @@
 /** Diagnoses an Ingress or Gateway: its address, or why it routes nowhere. */
 import type { ApiObject, Ingress, IngressClass, Service } from "../../kubernetes/api/types";
+import { backendRefusal } from "../../kubernetes/api/objects/external-name";
 import { GROUP, type Gateway } from "../../kubernetes/api/gateway-api";
 import {
   hasIngressPort,
@@ -83,22 +84,14 @@ function controllerProblem(source: Source, ingress: Ingress): Reason | undefined
   return why && because(why === "not-running" ? "no-controller" : why, { name });
 }
 
-/** The ExternalName Services whose rules the controller ignores. */
-function ignoredBackends(source: Source, ingress: Ingress): Reason[] {
-  const running = runningControllers(source.cluster, source.pods());
-  const policy = externalNamePolicy(ingress, (name) => classAt(source, name), running);
-  return ingressBackendProblems(ingress, (key) => serviceAt(source, key), policy)
-    .filter(
-      ({ namespace, service }) => serviceAt(source, `${namespace}/${service}`)?.spec.type === "ExternalName",
-    )
-    .map((problem) => because("broken-backend", problem));
-}
-
 /** Rules that the controller ignores, and paths that return 503, with its log message for each. */
 export function deadEnds(source: Source, ingress: Ingress): Reason[] {
   const { metadata, spec } = ingress;
   const { namespace } = metadata;
-  const found = ignoredBackends(source, ingress);
+  const running = runningControllers(source.cluster, source.pods());
+  const policy = externalNamePolicy(ingress, (name) => classAt(source, name), running);
+  const ignored = policy ? ingressBackendProblems(ingress, (key) => serviceAt(source, key), policy) : [];
+  const found: Reason[] = ignored.map((problem) => because("broken-backend", problem));
   const places = (spec.rules ?? []).flatMap(({ host = "", http }) =>
     (http?.paths ?? []).map(({ path = "/", backend }) => ({ place: host + path, service: backend.service })),
   );
@@ -108,6 +101,7 @@ export function deadEnds(source: Source, ingress: Ingress): Reason[] {
     const key = `${namespace}/${to.name}`;
     const service = serviceAt(source, key);
     const port = String(to.port?.number || to.port?.name);
+    if (backendRefusal(service, port, policy)) continue;
     const message =
       service === undefined
         ? `no object matching key "${key}" in local store`

@@ -39,7 +39,7 @@ export interface Configuration {
   readonly servers: readonly Server[];
   /** Replaces `servers` on the ports that serve only some of the Ingresses. */
   readonly serversByPort: ReadonlyMap<number, readonly Server[]>;
-  /** The servers as the Ingresses declare them, if the controller has ignored a rule. Only traces read them. */
+  /** The servers as the Ingresses declare them, if the controller has ignored a rule. They keep their TLS. */
   readonly declared: readonly Server[] | undefined;
   /** Addresses by `upstreamName`. */
   readonly upstreams: ReadonlyMap<string, readonly string[]>;
@@ -73,7 +73,7 @@ export interface ControllerOptions extends ClassOptions {
   readonly reloaded?: (servers: readonly Server[]) => void;
   /** Adapts the controller to another ingress product: transforms each Ingress, adds more, and disables logging. */
   readonly other?: {
-    readonly read: (ingress: Ingress) => Ingress;
+    readonly read: (ingress: Ingress, isAdded: boolean) => Ingress;
     readonly more: () => readonly Ingress[];
     /** Removes the rules that the product ignores. Returns the same object if there are none. */
     readonly filter?: (ingress: Ingress, backends: Backends, isAdded: boolean) => Ingress;
@@ -190,7 +190,8 @@ export class Controller {
   #sync(): void {
     const { other } = this.#options;
     const own = this.mine();
-    const all = other === undefined ? own : [...own, ...other.more()].map(other.read);
+    const all =
+      other === undefined ? own : [...own, ...other.more()].map((one, i) => other.read(one, i >= own.length));
     const kept = all.map((one, i) => other?.filter?.(one, this.#backends, i >= own.length) ?? one);
     const servers = serversOf(kept, this.#fallback());
     const declared = kept.every((one, i) => one === all[i]) ? undefined : serversOf(all);
@@ -201,7 +202,7 @@ export class Controller {
       const name = upstreamName(backend);
       if (!upstreams.has(name)) upstreams.set(name, this.#addresses(backend, complaints));
     }
-    const certificates = this.#certificates(servers, complaints);
+    const certificates = this.#certificates(declared ?? servers, complaints);
     const passwords = this.#passwords(servers, complaints);
     for (const [text, where] of complaints)
       if (!this.#warnings.has(text) && other === undefined) klog(this.#process, "W", where, text);
@@ -299,7 +300,8 @@ export class Controller {
       complaints.set(`Error obtaining Endpoints for Service "${key}": ${why}`, "controller.go:1108");
       return [];
     }
-    const found = endpointsOf(service, port, this.#backends.slices(key)) ?? [];
+    const acceptsTargetPort = this.#options.externalNames === undefined;
+    const found = endpointsOf(service, port, this.#backends.slices(key), acceptsTargetPort) ?? [];
     if (found.length === 0)
       complaints.set(`Service "${key}" does not have any active Endpoint.`, "controller.go:1216");
     return found;

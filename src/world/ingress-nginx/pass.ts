@@ -42,8 +42,8 @@ export class IngressProxy {
     this.#controller = controller;
     const own = look.certificate;
     const named = (name: string): ServerCertificate => {
-      const { servers = [], certificates } = controller.configuration ?? {};
-      return certificates?.get(serverFor(servers, name)?.host ?? "") ?? own;
+      const { servers = [], declared = servers, certificates } = controller.configuration ?? {};
+      return certificates?.get(serverFor(declared, name)?.host ?? "") ?? own;
     };
     this.certificate = { ...own, named };
   }

@@ -2,7 +2,7 @@
 export { EventRecorder, objectRef } from "../../kubernetes/client/event-recorder";
 export { Informer } from "../../kubernetes/client/informer";
 export { InformerFactory } from "../../kubernetes/client/informer-factory";
-export { externalNameProblem, type ExternalNamePolicy } from "../../kubernetes/api/objects/external-name";
+export { backendRefusal, type ExternalNamePolicy } from "../../kubernetes/api/objects/external-name";
 export { classProblem, startedControllers, type ClassOptions } from "../../kubernetes/client/ingress-classes";
 export { LeaderElector } from "../../kubernetes/client/leader-election";
 export { Provisioner, type ProvisionRequest, type VolumeBackend } from "../../kubernetes/client/provisioner";

@@ -38,10 +38,12 @@ export function endpointsOf(
   service: Service,
   port: string,
   slices: readonly Slice[],
+  acceptsTargetPort = true,
 ): readonly string[] | undefined {
   const { ports = [], type, externalName = "" } = service.spec;
   const found = ports.find(
-    (p: ServicePort) => String(p.port) === port || p.name === port || String(p.targetPort) === port,
+    (p: ServicePort) =>
+      String(p.port) === port || p.name === port || (acceptsTargetPort && String(p.targetPort) === port),
   );
   if (type === "ExternalName") return [`${externalName}:${found?.port ?? port}`];
   if (found === undefined) return undefined;

@@ -12,7 +12,7 @@ import { MS, SECOND, type Task } from "../kit/kernel";
 import { podClient } from "../kit/pod-client";
 import { behave, MIB, type Call, type Executable } from "../kit/runtime";
 import { isRecord, recordsIn } from "../kit/shared";
-import { externalNameRules } from "./external-names";
+import { isEnabled, ruleFilter } from "./refused-rules";
 import { CONTROLLER_NAME } from "./traits";
 
 const STATUS_INTERVAL = 10 * SECOND;
@@ -50,6 +50,7 @@ function ingressOf({ metadata, spec }: Route): Ingress {
   const routes = recordsIn(isRecord(spec) ? spec["routes"] : undefined);
   const rules = routes.flatMap(({ match, services }) => {
     const [service] = recordsIn(services);
+    if (service?.["kind"] === "TraefikService") return [];
     const text = String(match);
     const [, kind = "", path = "/"] = /\bPath(Prefix)?\(`([^`]*)`\)/.exec(text) ?? ["", "Prefix"];
     const hosts = [...text.matchAll(/\bHost\(`([^`]*)`\)/g)].map(([, host = ""]) => host);
@@ -88,6 +89,16 @@ function readWithRouter(ingress: Ingress): Ingress {
   };
 }
 
+/** Traefik compares a prefix by character, so `/api` matches `/apiary`. With `strictPrefixMatching`, by segment. */
+function withPrefixes(ingress: Ingress, isStrict: boolean): Ingress {
+  const pathType = isStrict ? "Prefix" : "ImplementationSpecific";
+  const rules = (ingress.spec.rules ?? []).map((rule) => {
+    const paths = rule.http?.paths.map((path) => (path.pathType === "Exact" ? path : { ...path, pathType }));
+    return paths ? { ...rule, http: { paths } } : rule;
+  });
+  return { ...ingress, spec: { ...ingress.spec, rules } };
+}
+
 /** An Ingress may name its entry points. With `router.tls`, it matches no plain request. */
 function isServedAt(entryPoint: string, { metadata: { annotations } }: Ingress): boolean {
   const names = annotations?.[`${ROUTER}entrypoints`]?.toLowerCase().split(",");
@@ -120,7 +131,8 @@ const traefik: Executable = function* (call) {
     const routes = new Informer<Route>(client, ROUTES);
     const touch = (): void => controller?.touch();
     routes.addHandler({ onAdd: touch, onUpdate: touch, onDelete: touch });
-    const { externalNames, filter } = externalNameRules(call);
+    const { externalNames, filter } = ruleFilter(call);
+    const isStrict = isEnabled(words, "kubernetesingress.strictprefixmatching");
     const ports = new Map([...points].map(([name, port]) => [port, (one: Ingress) => isServedAt(name, one)]));
     controller = new Controller(client, {
       namespace,
@@ -131,7 +143,12 @@ const traefik: Executable = function* (call) {
       takesOthers: true,
       watchNamespace: undefined,
       externalNames,
-      other: { read: readWithRouter, more: () => routes.list().map(ingressOf), filter, ports },
+      other: {
+        read: (one, isIngressRoute) => readWithRouter(withPrefixes(one, isStrict && !isIngressRoute)),
+        more: () => routes.list().map(ingressOf),
+        filter,
+        ports,
+      },
     });
     proxy = new IngressProxy(call, controller, {
       certificate: selfSigned([["CN", "TRAEFIK DEFAULT CERT"]], [], uid),

@@ -32,7 +32,8 @@ EOF`);
   expect(get("one")).toBe("one\n");
   expect(get("two", "/api/x")).toBe("two\n");
   expect(get("two")).toBe("404 page not found\n");
-  expect(get("no")).toBe("no available server\n");
+  expect(get("two", "/apiary")).toBe("two\n");
+  expect(get("no")).toBe("404 page not found\n");
   expect(ask("kubectl get ingress one -o jsonpath='{.status.loadBalancer.ingress[0].ip}'")).toBe(
     ask("echo -n $IP"),
   );
@@ -47,6 +48,20 @@ EOF`);
   expect([get("both"), getSecurely("both")]).toEqual(["two\n", "one\n"]);
   expect([get("tls"), getSecurely("tls")]).toEqual(["404 page not found\n", "one\n"]);
   expect([get("rest", "/api"), get("rest")]).toEqual(["one\n", "404 page not found\n"]);
+  expect(get("rest", "/apiary")).toBe("one\n");
+
+  const rules = ["*=one:80", "gone*=gone:80", "target*=two:5678", "empty*=empty:80"];
+  ask(`kubectl create ingress e ${rules.map((rule) => `--rule='e.example.com/${rule}'`).join(" ")}`);
+  ask("kubectl create service clusterip empty --tcp=80; sleep 10");
+  expect(["/gone", "/target", "/empty"].map((path) => get("e", path))).toEqual([
+    "one\n",
+    "one\n",
+    "no available server\n",
+  ]);
+  const log = ask("kubectl logs deployment/traefik");
+  expect(log).toContain('error="service not found" ingress=e');
+  expect(log).toContain('error="service port not found" ingress=e');
+  expect(log).toContain('error="kubernetes service not found: default/gone" ingress=two');
 });
 
 const ALIASES = `kubectl apply -f - <<'EOF'
@@ -133,4 +148,12 @@ it("Traefik ignores a rule for an ExternalName Service, unless the rule's provid
 
   install("--set 'additionalArguments={--providers.kubernetesIngress.allowexternalnameservices}'");
   expect(answers()).toEqual(["one\n", "two\n", "404 page not found\n"]);
+
+  ask("kubectl create ingress more --rule='more.example/a*=one:80' --rule='more.example/t=one:5678'");
+  install("--set providers.kubernetesIngress.strictPrefixMatching=true");
+  expect([get("more.example", "/a/b"), get("more.example", "/ab")]).toEqual([
+    "one\n",
+    "404 page not found\n",
+  ]);
+  expect(broken()).toContain("one: port");
 });

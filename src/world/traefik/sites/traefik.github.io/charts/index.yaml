@@ -11,7 +11,7 @@ entries:
         ports: { web: { exposedPort: 80 }, websecure: { exposedPort: 443 } }
         providers:
           kubernetesCRD: { allowExternalNameServices: false }
-          kubernetesIngress: { allowExternalNameServices: false }
+          kubernetesIngress: { allowExternalNameServices: false, strictPrefixMatching: false }
         additionalArguments: []
 ---
 # {{ range list "IngressRoute" "IngressRouteTCP" "IngressRouteUDP" "Middleware" "MiddlewareTCP" "ServersTransport" "ServersTransportTCP" "TLSOption" "TLSStore" "TraefikService" }}
@@ -150,6 +150,8 @@ spec:
             - --providers.kubernetesingress
             # {{ if .Values.providers.kubernetesIngress.allowExternalNameServices }}
             - --providers.kubernetesingress.allowExternalNameServices=true
+            # {{ end }}{{ if .Values.providers.kubernetesIngress.strictPrefixMatching }}
+            - --providers.kubernetesingress.strictPrefixMatching=true
             # {{ end }}{{ range .Values.additionalArguments }}{{ printf "\n            - %s" (quote .) }}
             # {{ end }}
           ports:
