@@ -13,6 +13,7 @@ import type {
   RouteHop,
   ServiceHop,
   TraceHop,
+  UnknownClass,
 } from "../../shared/contracts/request-trace";
 import { baseName, firstPart } from "../../shared/text/path";
 
@@ -48,6 +49,9 @@ const choiceOf = (items: readonly string[], chosen: string | undefined, total?: 
   listOf(chosen ? [messages().chosen(chosen), ...items.filter((item) => item !== chosen)] : items, total) ||
   messages().none;
 
+const unknownClassText = ({ name, existing }: UnknownClass): string =>
+  messages().ingress.unknownClass(name, listOf(existing));
+
 function dnsCaption(hop: DnsHop, nameOf: NameOf): CaptionText {
   const { dns } = messages();
   const {
@@ -68,6 +72,7 @@ function dnsCaption(hop: DnsHop, nameOf: NameOf): CaptionText {
     return dns.unreachable(name, `${reason} ${advice}`);
   }
   if (cause) {
+    if (hop.unknownClass) return dns.notFound(name, unknownClassText(hop.unknownClass));
     if (resolver !== "cluster")
       return dns.notFound(name, hop.isUnknownHost ? dns.unknownHost : dns.onlyInPods);
     if (service) return dns.notFound(name, hop.headless ? dns.noReadyPod : dns.unresolvedAlias);
@@ -143,21 +148,48 @@ function noEndpointsCaption({ service = "", reason, podNamespace }: IngressHop |
     : caption;
 }
 
+function ignoredReason(hop: IngressHop): string {
+  const { ingress } = messages();
+  const { ignoredFor, ignoredService = "", ignoredPort, servicePorts = [], serviceNamespace } = hop;
+  const [own, port] = [firstPart(ignoredService), String(ignoredPort)];
+  if (ignoredFor === "service")
+    return serviceNamespace ? ingress.serviceElsewhere(own, serviceNamespace) : ingress.noService(own);
+  if (ignoredFor !== "port") return ingress.needsOption;
+  return servicePorts.length > 0 ? ingress.otherPorts(port, listOf(servicePorts)) : ingress.needsPort(port);
+}
+
+/** Says why the request has missed the rule that was probably meant for it. */
+function missedRuleText({ unknownClass, pathlessHost, wildcardPath }: IngressHop): string | undefined {
+  const { ingress } = messages();
+  if (unknownClass) return unknownClassText(unknownClass);
+  return pathlessHost ? ingress.pathless(pathlessHost) : wildcardPath && ingress.noWildcard(wildcardPath);
+}
+
+/** Names the rule that has matched, and the mistake in another one, for a text without the hop's facts. */
+export function matchedRuleTexts(hop: IngressHop): readonly [rule: string, mistake: string | undefined] {
+  const { api, object = "", ruleHost = "", rulePath = "/" } = hop;
+  return [messages().ingress.matched(api, baseName(object), ruleHost, rulePath), missedRuleText(hop)];
+}
+
+const withMore = (caption: CaptionText, more: string | undefined): CaptionText =>
+  more ? { ...caption, more } : caption;
+
 function ingressCaption(hop: IngressHop, nameOf: NameOf): CaptionText {
   const { ingress } = messages();
   const service = baseName(hop.service ?? "");
-  if (hop.ignoredService)
-    return ingress.ignoredRule(
-      baseName(hop.ignoredService),
-      hop.ignoredFor === "port" ? ingress.needsPort(String(hop.ignoredPort)) : ingress.needsOption,
-    );
-  if (hop.cause === "no-ingress-rule") return ingress.noRule(hop.api, hop.requestHost + hop.requestPath);
+  if (hop.ignoredService) return ingress.ignoredRule(baseName(hop.ignoredService), ignoredReason(hop));
+  if (hop.cause === "no-ingress-rule")
+    return withMore(ingress.noRule(hop.api, hop.requestHost + hop.requestPath), missedRuleText(hop));
   if (hop.cause === "no-endpoints")
     return hop.reason === "port-not-found"
       ? ingress.noPort(service, String(hop.servicePort ?? ""))
-      : noEndpointsCaption(hop);
+      : withMore(
+          noEndpointsCaption(hop),
+          hop.serviceNamespace &&
+            ingress.serviceElsewhere(firstPart(hop.service ?? ""), hop.serviceNamespace),
+        );
   if (hop.cause) return podCaption({ ...hop, kind: "pod", reason: undefined }, nameOf(hop.pod));
-  return service ? ingress.matches(hop.api, service) : ingress.respondsItself;
+  return service ? withMore(ingress.matches(hop.api, service), missedRuleText(hop)) : ingress.respondsItself;
 }
 
 function ingressText(hop: IngressHop, nameOf: NameOf): HopText {
@@ -233,6 +265,19 @@ function routeText({ host, to, podCidr, reason, cause, destination }: RouteHop, 
   };
 }
 
+/** Says which part of the rule has allowed the connection, unless that is plain. */
+export function policyMatchText({ direction, match }: PolicyHop, isPortClosed: boolean): string | undefined {
+  const { policy } = messages();
+  const field = direction === "ingress" ? "from" : "to";
+  if (match === undefined) return undefined;
+  if (match.peerCount === 0) return policy.anyPeer(field);
+  if (isPortClosed && !match.hasPorts) return policy.anyPort;
+  return match.peerCount > 1 ? policy.onePeer(`${field}[${match.peer}]`) : undefined;
+}
+
+export const misplacedPolicyText = (policy: string): string =>
+  messages().policy.misplaced(baseName(policy), firstPart(policy));
+
 function policyText(hop: PolicyHop, nameOf: NameOf): HopText {
   const { direction, pod, policies, allowed, allowedBy, denial } = hop;
   const { policy } = messages();
@@ -251,8 +296,14 @@ function policyText(hop: PolicyHop, nameOf: NameOf): HopText {
 
 function podCaption(hop: PodHop, name: string): CaptionText {
   const { pod } = messages();
-  const { cause, openPorts = [] } = hop;
+  const { cause, openPorts = [], unselected } = hop;
   const port = portOf(hop.destination);
+  if (unselected)
+    return pod.notListening(
+      name,
+      port,
+      pod.unselected(baseName(unselected.service), unselected.kind, unselected.name),
+    );
   if (cause === "not-listening")
     return pod.notListening(
       name,

@@ -1,12 +1,12 @@
 /** Words the cause of a failure in a lab's test, in a few sentences. */
 import type { Problem } from "../../scene/model/problems";
-import type { PolicyHop, RequestTrace } from "../../shared/contracts/request-trace";
+import type { IngressHop, PolicyHop, RequestTrace } from "../../shared/contracts/request-trace";
 import { capitalize } from "../../shared/text/capitalize";
 import { baseName, firstPart } from "../../shared/text/path";
 import type { Cause } from "../labs/results";
 import type { LabResultMessages } from "./en/lab-results";
 import { clusterProblemText } from "./files";
-import { hopText } from "./hop-text";
+import { hopText, matchedRuleTexts, misplacedPolicyText, policyMatchText } from "./hop-text";
 
 const MAX_RUNTIME_CHARS = 120;
 /** A second problem is named only if both fit. */
@@ -25,8 +25,11 @@ function problemText(problem: Problem, { firstWords }: LabResultMessages): strin
   return clusterProblemText(shown, false).replace(firstWords, capitalize);
 }
 
-/** Says for each end of a connection which rule has allowed it, or that no policy selects it. */
-function allowedTexts({ from, hops }: RequestTrace, words: LabResultMessages): readonly string[] {
+/** Says which rules have allowed a connection, or else that no policy selects its ends. */
+function allowedTexts(
+  { from, hops, cause, misplacedPolicy }: RequestTrace,
+  words: LabResultMessages,
+): readonly (string | undefined)[] {
   const own = hops.filter(({ depth }) => depth === 0);
   const policies = own.filter((hop): hop is PolicyHop => hop.kind === "policy");
   const target = own.findLast((hop) => hop.kind === "pod" || hop.kind === "ingress");
@@ -35,18 +38,24 @@ function allowedTexts({ from, hops }: RequestTrace, words: LabResultMessages): r
     ["ingress", target?.host === from ? undefined : target?.pod],
     ["egress", from.includes("/") ? from : undefined],
   ] as const;
-  return [
-    ...policies.flatMap(({ allowedBy, direction }) =>
-      allowedBy
-        ? words.allowedBy(withoutDefault(allowedBy.policy), `spec.${direction}[${allowedBy.rule}]`)
-        : [],
-    ),
-    ...ends.flatMap(([direction, pod]) =>
-      pod && !policies.some((hop) => hop.direction === direction)
-        ? words.unselected(firstPart(pod), baseName(pod), direction)
-        : [],
-    ),
-  ];
+  const rules = policies.flatMap((hop) =>
+    hop.allowedBy
+      ? [
+          words.allowedBy(
+            withoutDefault(hop.allowedBy.policy),
+            `spec.${hop.direction}[${hop.allowedBy.rule}]`,
+          ),
+          policyMatchText(hop, cause === "not-listening"),
+        ]
+      : [],
+  );
+  const unselected = ends.flatMap(([direction, pod]) => {
+    if (!pod || policies.some((hop) => hop.direction === direction)) return [];
+    const text = words.unselected(firstPart(pod), baseName(pod), direction);
+    if (misplacedPolicy?.direction === direction) return [text, misplacedPolicyText(misplacedPolicy.policy)];
+    return misplacedPolicy || rules.length > 0 ? [] : [text];
+  });
+  return [...unselected, ...rules];
 }
 
 /** @returns sentences, of which some may be empty or lack their full stop */
@@ -57,8 +66,14 @@ export function causeTexts(cause: Cause, words: LabResultMessages): readonly (st
     trace?.hops.find((one) => one.kind === "ingress" && one.ignoredService) ??
     trace?.hops[trace.failedHop ?? -1];
   const caption = hop && hopText(hop, withoutDefault).caption;
+  const routed = trace?.hops.find(
+    (one): one is IngressHop => one.kind === "ingress" && one !== hop && !!one.object,
+  );
+  const [rule, mistake] =
+    routed && (trace?.ok || hop?.cause === "http-error") ? matchedRuleTexts(routed) : [];
+  if (mistake) return [rule, mistake];
   // A request that should have failed has no cause among the cluster's problems.
-  if (trace?.ok) return [caption?.sentence, caption?.more];
+  if (trace?.ok) return [rule, caption?.sentence, caption?.more];
   // A trace explains a broken link on its path, but not why a pod cannot start.
   const problems = cause.problems.filter(({ link, key }) => !caption || !link || key === "pods");
   const texts = problems.map((problem) => problemText(problem, words));
@@ -66,6 +81,7 @@ export function causeTexts(cause: Cause, words: LabResultMessages): readonly (st
     hop && "reason" in hop && hop.reason === "no-ready-pod" && problems[0]?.key === "pods";
   const ofUsers = usersCause ? words.usersCause(usersCause) : usersError && words.lastError(usersError);
   return [
+    rule,
     ...(caption ? [caption.sentence, isExplainedByPods ? "" : caption.more] : [ofUsers]),
     autoscalerTargets && words.autoscaler(autoscalerTargets),
     ...(texts.join(" ").length > MAX_PROBLEMS_CHARS ? texts.slice(0, 1) : texts),

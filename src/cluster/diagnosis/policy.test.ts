@@ -87,5 +87,14 @@ it("judges the caller's egress first, and tells a missing rule for DNS from a wr
   expect(dns()).toMatchObject({ direction: "egress", policy: "shop/p1", cause: "dns" });
   expect(dns({ to: [app("db")] })).toMatchObject({ cause: "dns", field: "spec.egress" });
   expect(dns(on(53))).toMatchObject({ cause: "protocol", field: "spec.egress[0].ports[0].protocol" });
-  expect(dns({ to: [team("dns")], ...on(53, "UDP") })).toMatchObject({ cause: "namespace-labels" });
+  expect(dns({ to: [team("dns")], ...on(53, "UDP") })).toMatchObject({
+    cause: "namespace-labels",
+    labels: "team=shop",
+  });
+  const ports = [{ port: 6379 }, { port: 53, protocol: "UDP" }];
+  expect(dns({ to: [app("db")], ports })).toMatchObject({
+    cause: "dns-in-other-rule",
+    field: "spec.egress[0]",
+  });
+  expect(dns({ to: [{ ...team("shop"), ...app("dns") }], ports })).toMatchObject({ cause: "both-selectors" });
 });

@@ -20,6 +20,7 @@ import type {
   Pod,
 } from "../../kubernetes/api/types";
 import { isNarrow, namesLabels, namesPort, nearestRule, type NearestRule } from "./nearest-rule";
+import { nearLabels } from "./similar";
 
 /** `cluster.recorded` fits. */
 export interface PolicyObjects {
@@ -96,6 +97,11 @@ function mismatchOf(nearest: NearestRule | undefined, contact: Contact, labelsOf
   });
   if (peers.length === 0 || peers.some((peer) => fitsPeer(policy, peer, contact, labelsOf)))
     return within("ports", portMismatch(ports, contact));
+  const namesServer = (entry: NetworkPolicyPeer): boolean =>
+    namesLabels(entry, contact) ||
+    (isNarrow(entry.namespaceSelector) && nearness(entry, contact, labelsOf) > 1);
+  if (isDns && ports.some((port) => !namesPort(port, contact)) && !peers.some(namesServer))
+    return { cause: "dns-in-other-rule", field: `[${index}]` };
   const isPortNear =
     ports.length === 0 || ports.some((port) => namesPort(port, contact) || fitsPort(port, contact));
   const [entry] = peers.toSorted((a, b) => nearness(b, contact, labelsOf) - nearness(a, contact, labelsOf));
@@ -147,10 +153,9 @@ function peerMismatch(
     return isNarrow(namespaceSelector)
       ? { cause: "both-selectors", unmatched: "pod", ...ofPod }
       : { cause: "pod-labels", ...ofPod };
-  const ofNamespace = {
-    selector: compileLabelSelector(namespaceSelector).toString(),
-    field: ".namespaceSelector",
-  };
+  const selector = compileLabelSelector(namespaceSelector).toString();
+  const labels = nearLabels(selector, [labelsOf(namespace)]) || `kubernetes.io/metadata.name=${namespace}`;
+  const ofNamespace = { selector, labels, field: ".namespaceSelector" };
   return namesLabels(entry, contact)
     ? { cause: "both-selectors", unmatched: "namespace", ...ofNamespace }
     : { cause: "namespace-labels", namespace, ...ofNamespace };

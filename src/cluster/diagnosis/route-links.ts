@@ -64,11 +64,12 @@ function routeField(route: Route, { missing, namespace, service, servicePort }: 
 }
 
 /** A stray dash in YAML makes two rules of one. A host without paths may otherwise be meant, as for a certificate. */
+export const splitRuleIndex = ({ spec: { rules = [] } }: Ingress): number =>
+  rules.findIndex(({ host, http }, at) => host && !http && rules[at + 1]?.http && !rules[at + 1]?.host);
+
 function emptyRuleLinks(ingress: Ingress): BrokenLink[] {
   const { rules = [], defaultBackend } = ingress.spec;
-  const index = rules.findIndex(
-    ({ host, http }, at) => host && !http && rules[at + 1]?.http && !rules[at + 1]?.host,
-  );
+  const index = splitRuleIndex(ingress);
   const [from, host] = [objectIdOf(ingress), rules[index]?.host];
   if (host === undefined || defaultBackend) return [];
   const values = { name: ingress.metadata.name, host };

@@ -11,7 +11,7 @@ const MIN_LENGTH = 5;
 export const isNearName = (a: string, b: string): boolean =>
   Math.min(a.length, b.length) >= MIN_LENGTH && editDistance(a, b) <= MAX_DISTANCE;
 
-const hasWord = (name: string, word: string): boolean => `-${name}-`.includes(`-${word}-`);
+export const hasWord = (name: string, word: string): boolean => `-${name}-`.includes(`-${word}-`);
 
 /** A suggestion may also be a short name with one slip, or one with a further word, such as `api-service`. */
 function isWorthSuggesting(a: string, b: string): boolean {

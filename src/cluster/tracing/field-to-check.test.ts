@@ -96,6 +96,19 @@ it("agrees with Why about a targetPort that no container has", () => {
   expect(whyService("named")).toEqual(["port-not-found"]);
 });
 
+it("names the selector if the Service leads to another workload than the one with its name or port", () => {
+  apply("v1", "Pod", "db", { spec: { containers: [{ name: "c", image: "kubarium/web:1.0" }] } });
+  world.run(30 * SECOND);
+  const fieldFor = (name: string, app: string, port: number): string | undefined => {
+    apply("v1", "Service", name, { spec: { selector: { app }, ports: [{ port }] } });
+    return trace(`tcp://${name}:${port}`).check?.field;
+  };
+  expect(fieldFor("db", "stock", 7000)).toBe("spec.selector");
+  expect(fieldFor("cache", "stock", 8080)).toBe("spec.selector");
+  expect(fieldFor("stock-svc", "stock", 8080)).toBe("spec.ports[0].targetPort");
+  expect(fieldFor("data", "db", 80)).toBe("spec.ports[0].targetPort");
+});
+
 it("shows the one DNS lookup that wget makes", () => {
   shell("kubectl run probe --image=busybox --restart=Never -i --rm -- wget -qO- stock");
   const { hops = [] } = world.cluster.traces.at(-1) ?? {};

@@ -18,11 +18,12 @@ import {
 } from "../../kubernetes/api/objects/meta";
 import type { Container, EndpointSlice, Ingress, Pod, Service } from "../../kubernetes/api/types";
 import { LOCALHOST } from "../../machine/kernel/bind-address";
+import { ingressBackendProblems } from "../diagnosis/backends";
 import { bindAddressField, containerField, podField } from "../diagnosis/fields";
 import { containerProblems } from "../diagnosis/pod";
-import { ingressClassOf } from "../diagnosis/route-links";
 import { hasSelector, selectedPods, selectedWorkload, slicesOf } from "../diagnosis/service";
 import type { Recorded } from "../recorded";
+import { classlessIngress, senderOf } from "./hop-reasons";
 import { portIndex, portProblem } from "./service-hop";
 
 type Check = FieldToCheck | undefined;
@@ -83,13 +84,8 @@ function checkCallerEnv(objects: Recorded, { caller, depth }: TraceHop, address:
   return depth === 0 ? undefined : containerField(objects, objects.pods.get(caller), hasAddress, "env");
 }
 
-/** Finds an Ingress for the host that no controller has accepted because its class is missing or unknown. */
 function checkIngressClass(objects: Recorded, matches: (host: string | undefined) => boolean): Check {
-  const isIgnored = (ingress: Ingress): boolean =>
-    !ingress.status.loadBalancer?.ingress?.length && !objects.ingressClasses.get(ingressClassOf(ingress));
-  const ignored = [...objects.ingresses.values()].find(
-    (ingress) => isIgnored(ingress) && ingress.spec.rules?.some(({ host }) => matches(host)),
-  );
+  const ignored = classlessIngress(objects, matches);
   return fieldOf("Ingress", ignored && objectKey(ignored), "spec.ingressClassName");
 }
 
@@ -112,6 +108,20 @@ function checkRoute(objects: Recorded, { to, depth }: RouteHop, earlier: readonl
     : undefined;
 }
 
+function checkIgnoredRule({ ingresses, services }: Recorded, key: string): Check {
+  const hasRule = (ingress: Ingress): boolean =>
+    ingressBackendProblems(ingress, (other) => services.get(other), "any-port").some(
+      ({ namespace, service }) => joinKey(namespace, service) === key,
+    );
+  // An ExternalName Service is never such a problem: its fault may lie in the controller's options, which are no field.
+  const ingress = [...ingresses.values()].find(hasRule);
+  return fieldOf(
+    "Ingress",
+    ingress && objectKey(ingress),
+    ingress?.spec.rules?.length ? "spec.rules" : "spec.defaultBackend",
+  );
+}
+
 function checkIngress(objects: Recorded, hop: IngressHop): Check {
   const { api, cause, service = "", servicePort } = hop;
   if (cause === "no-endpoints") {
@@ -122,8 +132,8 @@ function checkIngress(objects: Recorded, hop: IngressHop): Check {
       ingress?.spec.defaultBackend?.service?.name === splitKey(service).name && hop.rulePath === "/";
     return fieldOf(api, hop.object, isDefault ? "spec.defaultBackend" : "spec.rules");
   }
-  // The fault may lie in the controller's options, which are no field.
-  if (cause !== "no-ingress-rule" || hop.ignoredService) return undefined;
+  if (cause !== "no-ingress-rule") return undefined;
+  if (hop.ignoredService) return checkIgnoredRule(objects, hop.ignoredService);
   const [host = ""] = hop.requestHost.split(":");
   const wrongClass = api === "Ingress" && checkIngressClass(objects, (other) => !other || other === host);
   if (wrongClass) return wrongClass;
@@ -190,12 +200,8 @@ function checkPod(objects: Recorded, hop: PodHop, earlier: readonly TraceHop[]):
   if (hop.cause === "loopback-only") return bindAddressField(objects, pod, hop.container ?? "");
   if (hop.reason === "hung") return containerField(objects, pod, isServer, "livenessProbe");
   if (hop.cause !== "not-listening") return undefined;
-  // An ingress controller may have tried other pods first.
-  const sender = earlier.findLast(
-    (other) =>
-      (other.kind === "service" && other.source === hop.source) ||
-      (other.kind === "ingress" && other.pod === hop.caller),
-  );
+  if (hop.unselected) return fieldOf("Service", hop.unselected.service, "spec.selector");
+  const sender = senderOf(hop, earlier);
   if (sender === undefined) {
     const first = earlier.find(({ source }) => source === hop.source) ?? hop;
     const address = first.before.destination;
@@ -205,7 +211,7 @@ function checkPod(objects: Recorded, hop: PodHop, earlier: readonly TraceHop[]):
       checkCallerEnv(objects, hop, address.replace(LOCALHOST, "localhost"))
     );
   }
-  if (sender.kind !== "ingress" && (sender.kind !== "service" || sender.stale)) return undefined;
+  if (sender.kind === "service" && sender.stale) return undefined;
   // A readiness probe would keep traffic away from a pod that is not listening yet.
   if (hop.openPorts?.length === 0)
     return containerField(objects, pod, ({ readinessProbe }) => !readinessProbe, "readinessProbe");

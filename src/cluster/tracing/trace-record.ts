@@ -4,8 +4,9 @@ import type { Micros } from "../../machine/kernel/time";
 import type { ActiveTrace, ClientResult } from "../../machine/kernel/tracing";
 import type { Cluster } from "../cluster";
 import type { Recorded } from "../recorded";
+import { portState } from "../sockets";
 import { fieldToCheck } from "./field-to-check";
-import { withReasons } from "./hop-reasons";
+import { misplacedPolicy, withReasons, type IsListening } from "./hop-reasons";
 import { SpanRecord, type CallPath } from "./span-record";
 
 const MAX_TRACES = 50;
@@ -71,6 +72,9 @@ export class TraceRecord implements ActiveTrace {
       : withFailure(isReset ? withProtocolError(path) : path, result);
     const hops = limitHops(all, failure);
     const { objects } = this;
+    const isListening: IsListening = (ip, port) =>
+      portState(kernel.network.hostOf(ip, this.#client.host), ip, port) === "open";
+    const explain = (hop: TraceHop): TraceHop => withReasons(objects, hop, all, isListening);
     const trace = {
       id: (traces.at(-1)?.id ?? 0) + 1,
       ...this.#header,
@@ -83,8 +87,9 @@ export class TraceRecord implements ActiveTrace {
       error,
       cause: failure?.cause,
       failedHop: failure && hops.indexOf(failure),
-      check: failure && fieldToCheck(objects, failure, all.slice(0, all.indexOf(failure))),
-      hops: hops.map((hop) => withReasons(objects, hop)),
+      check: failure && fieldToCheck(objects, explain(failure), all.slice(0, all.indexOf(failure))),
+      misplacedPolicy: misplacedPolicy(objects, this.#header.from, all),
+      hops: hops.map(explain),
       omittedHops: all.length - hops.length || undefined,
     } satisfies { [Key in keyof RequestTrace]: RequestTrace[Key] | undefined };
     // The copy has no undefined members, and shares nothing with the simulation.

@@ -8,15 +8,19 @@ export type RuleMismatch =
   | Readonly<{ cause: "no-match" }>
   /** A DNS query is dropped, and no egress rule names its port. */
   | Readonly<{ cause: "dns" }>
+  /** A DNS query is dropped, and its port is in a rule for other ports and other targets. */
+  | Readonly<{ cause: "dns-in-other-rule" }>
   /** `allowed` has the rule's numbers, ranges and names. */
   | Readonly<{ cause: "port"; allowed: readonly string[] }>
   | Readonly<{ cause: "protocol"; allowed: string }>
   | Readonly<{ cause: "pod-labels"; selector: string }>
-  | Readonly<{ cause: "namespace-labels"; selector: string; namespace: string }>
+  /** `labels` are the namespace's under the selector's keys, or else the one with its name. */
+  | Readonly<{ cause: "namespace-labels"; selector: string; namespace: string; labels: string }>
   /** A `podSelector` without a `namespaceSelector` matches only in `namespace`, the policy's own. */
   | Readonly<{ cause: "own-namespace"; namespace: string }>
   /** One entry has a `podSelector` and a `namespaceSelector`, and only one of them matches. */
-  | Readonly<{ cause: "both-selectors"; unmatched: "pod" | "namespace"; selector: string }>
+  | Readonly<{ cause: "both-selectors"; unmatched: "pod"; selector: string }>
+  | Readonly<{ cause: "both-selectors"; unmatched: "namespace"; selector: string; labels: string }>
   /** With `isExcepted`, the address is in the block, but also in one of its exceptions. */
   | Readonly<{ cause: "ip-block"; ip: string; cidr: string; isExcepted: boolean }>
   /** The rule has selectors, but the peer's address belongs to no pod. */

@@ -48,9 +48,22 @@ export interface RequestTrace extends TraceRequest {
   readonly failedHop?: number;
   /** Absent if no object is at fault, as for a machine without power. */
   readonly check?: FieldToCheck;
+  /** A NetworkPolicy that selects no pod, but would select one end of the connection if it were in that namespace. */
+  readonly misplacedPolicy?: MisplacedPolicy;
   readonly hops: readonly TraceHop[];
   /** The number of hops that were left out before the last one, to stay within the limit. */
   readonly omittedHops?: number;
+}
+
+export interface MisplacedPolicy {
+  readonly policy: string;
+  readonly direction: "ingress" | "egress";
+}
+
+/** The `ingressClassName` of an Ingress for the request's host, and the IngressClasses that exist instead. */
+export interface UnknownClass {
+  readonly name: string;
+  readonly existing: readonly string[];
 }
 
 export type ClientError = "unresolved" | "refused" | "timeout" | "reset" | "tls" | "cancelled";
@@ -104,6 +117,8 @@ export interface DnsHop extends HopBase {
   readonly otherService?: string | undefined;
   /** For `name-not-found` outside the cluster: no Ingress or HTTPRoute has this host, and it names no Service. */
   readonly isUnknownHost?: boolean | undefined;
+  /** For `name-not-found` outside the cluster. */
+  readonly unknownClass?: UnknownClass | undefined;
   /** For `dns-unreachable`: the hop at which the last query failed. */
   readonly failure?: TraceHop | undefined;
 }
@@ -211,6 +226,8 @@ export interface PolicyHop extends HopBase {
   readonly allowed: boolean;
   /** `rule` counts from 0. Absent if denied, or if a network plugin's own policy decided. */
   readonly allowedBy?: { readonly policy: string; readonly rule: number } | undefined;
+  /** Set together with `allowedBy`. `peer` is the matching item of `from` or `to`, and -1 if the rule has none. */
+  readonly match?: Readonly<{ peer: number; peerCount: number; hasPorts: boolean }> | undefined;
   /** If NetworkPolicies deny the connection: the one that comes closest to allowing it. */
   readonly closest?: string | undefined;
   /** Set together with `closest`: why its nearest rule does not match. */
@@ -229,7 +246,7 @@ export interface IngressMatch {
   readonly service?: string | undefined;
   readonly servicePort?: number | string | undefined;
   readonly endpointCount?: number | undefined;
-  /** The ExternalName Service of a rule that would have matched, but that the controller ignores. */
+  /** The Service of a rule that would have matched, but that the controller ignores. */
   readonly ignoredService?: string | undefined;
   /** The port that the ignored rule names. */
   readonly ignoredPort?: number | string | undefined;
@@ -241,8 +258,18 @@ export interface IngressHop extends HopBase, IngressMatch {
   readonly pod: string;
   readonly requestHost: string;
   readonly requestPath: string;
-  /** With `ignoredService`: the Service lacks the rule's port, or else the controller lacks its option. */
-  readonly ignoredFor?: "port" | "option" | undefined;
+  /** With `ignoredService`: the Service is missing, lacks the rule's port, or needs an option of the controller. */
+  readonly ignoredFor?: "service" | "port" | "option" | undefined;
+  /** If `ignoredFor` is `port`: the ports that the Service does have. */
+  readonly servicePorts?: readonly number[] | undefined;
+  /** If the rule's Service is missing: another namespace that has one of that name. */
+  readonly serviceNamespace?: string | undefined;
+  /** For `no-ingress-rule`. */
+  readonly unknownClass?: UnknownClass | undefined;
+  /** The host of a rule without paths: the request's, or the one before the matched rule, if that has no host. */
+  readonly pathlessHost?: string | undefined;
+  /** A rule's path that would have matched if its `*` were a wildcard. */
+  readonly wildcardPath?: string | undefined;
   readonly status?: number | undefined;
   /** For `no-endpoints`. `port-not-found` may also mean that the Service lacks the backend's port. */
   readonly reason?: NoEndpointsReason | undefined;
@@ -267,6 +294,8 @@ export interface PodHop extends HopBase {
   readonly listening?: string | undefined;
   /** The ports that are open, set for `not-listening`. Empty if no container listens. */
   readonly openPorts?: readonly number[] | undefined;
+  /** For `not-listening`: the Service that led here, and a workload that it does not select, but probably should. */
+  readonly unselected?: Readonly<{ service: string; kind: string; name: string }> | undefined;
   readonly status?: number | undefined;
   /** The reason for `no-response`. `protocol` means that the listener is not an HTTP server. */
   readonly reason?: "hung" | "frozen" | "exited" | "slow" | "protocol" | undefined;

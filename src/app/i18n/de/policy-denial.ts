@@ -15,6 +15,8 @@ export function denialReason(denial: PolicyDenial): string {
       return `Keine ${rule} erlaubt ${isIngress ? "diesen Aufrufer" : "dieses Ziel"} auf Port ${port}.`;
     case "dns":
       return `Keine Egress-Regel erlaubt DNS auf Port ${port}: Kein Name wird aufgelöst.`;
+    case "dns-in-other-rule":
+      return `Die Regel erlaubt Port ${port} nur bei ihren Zielen; DNS braucht eine eigene Regel.`;
     case "port":
       return `Die Regel erlaubt Port ${denial.allowed.join(", ")}, aber der Aufruf kommt auf ${port} an.`;
     case "protocol":
@@ -22,13 +24,13 @@ export function denialReason(denial: PolicyDenial): string {
     case "pod-labels":
       return `Die Labels des ${isIngress ? "Aufrufers" : "Ziels"} passen nicht zu ${denial.selector}.`;
     case "namespace-labels":
-      return `Die Labels des Namespace ${denial.namespace} passen nicht zu ${denial.selector}.`;
+      return `Der Namespace ${denial.namespace} hat ${denial.labels} und passt nicht zu ${denial.selector}.`;
     case "own-namespace":
-      return `Ein podSelector allein gilt nur für Pods im Namespace ${denial.namespace}.`;
-    case "both-selectors": {
-      const unmatched = denial.unmatched === "pod" ? "Pod" : "Namespace";
-      return `Beide Selektoren müssen passen; der ${unmatched} passt nicht zu ${denial.selector}.`;
-    }
+      return `Ohne namespaceSelector gilt ein podSelector nur für Pods im Namespace ${denial.namespace}.`;
+    case "both-selectors":
+      return denial.unmatched === "pod"
+        ? `Beide Selektoren müssen passen; der Pod passt nicht zu ${denial.selector}.`
+        : `Der Pod passt, aber sein Namespace hat ${denial.labels} und passt nicht zu ${denial.selector}.`;
     case "ip-block":
       return denial.isExcepted
         ? `Die Adresse ${denial.ip} ist vom ipBlock ${denial.cidr} ausgenommen.`

@@ -14,6 +14,8 @@ export function denialReason(denial: PolicyDenial): string {
       return `No ${direction} rule allows this ${peer} on port ${port}.`;
     case "dns":
       return `No egress rule allows DNS, on port ${port}, so no name resolves.`;
+    case "dns-in-other-rule":
+      return `The rule allows port ${port} only at its own targets, so DNS needs a separate rule.`;
     case "port":
       return `The rule allows port ${denial.allowed.join(", ")}, but the call arrives on ${port}.`;
     case "protocol":
@@ -21,11 +23,13 @@ export function denialReason(denial: PolicyDenial): string {
     case "pod-labels":
       return `The ${peer}’s labels do not match ${denial.selector}.`;
     case "namespace-labels":
-      return `The labels of namespace ${denial.namespace} do not match ${denial.selector}.`;
+      return `Namespace ${denial.namespace} has ${denial.labels}, which does not match ${denial.selector}.`;
     case "own-namespace":
-      return `A podSelector alone matches only pods in namespace ${denial.namespace}.`;
+      return `Without a namespaceSelector, a podSelector matches only pods in namespace ${denial.namespace}.`;
     case "both-selectors":
-      return `Both selectors must match, but the ${denial.unmatched} does not match ${denial.selector}.`;
+      return denial.unmatched === "pod"
+        ? `Both selectors must match, but the pod does not match ${denial.selector}.`
+        : `The pod matches, but its namespace has ${denial.labels}, which does not match ${denial.selector}.`;
     case "ip-block":
       return denial.isExcepted
         ? `The address ${denial.ip} is excepted from the ipBlock ${denial.cidr}.`

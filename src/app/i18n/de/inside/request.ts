@@ -129,9 +129,22 @@ export const request: InsideMessages["request"] = {
         "Host und Pfad der Anfrage müssen beide zu einer Regel passen.",
       ),
     ignoredRule: (service, reason) =>
-      markedCaption(`Der Proxy *ignoriert die Regel* für den ExternalName-Service ${service}.`, reason),
+      markedCaption(`Der Proxy *ignoriert die Regel* für den Service ${service}.`, reason),
     needsPort: (port) => `Der Service muss ihren Port ${port} in spec.ports nennen.`,
-    needsOption: "Traefik braucht die Option allowExternalNameServices.",
+    otherPorts: (port, ports) =>
+      `Der Service hat keinen Port ${port}, nur ${ports}. Eine Regel nennt seinen port, nicht den targetPort.`,
+    needsOption: "Für einen ExternalName-Service braucht Traefik die Option allowExternalNameServices.",
+    noService: (own) => `Im Namespace ${own} gibt es keinen Service dieses Namens.`,
+    serviceElsewhere: (own, other) =>
+      `Die Regel sucht ihn im Namespace ${own}, aber ein Service dieses Namens liegt in ${other}.`,
+    unknownClass: (name, existing) =>
+      `Der Ingress nennt die IngressClass ${name}, die es nicht gibt. Der Cluster hat ${existing || "keine"}.`,
+    pathless: (host) =>
+      `Die Regel für ${host} hat keine Pfade. Ein Strich vor http beginnt eine neue Regel, für jeden Host.`,
+    noWildcard: (path) =>
+      `Das * in ${path} ist kein Platzhalter. Der pathType Prefix umfasst die Pfade darunter.`,
+    matched: (api, name, host, path) =>
+      `Die Anfrage passt zum Pfad ${path} für ${host || "jeden Host"} in ${api} ${name}.`,
     noPort: (service, port) =>
       markedCaption(
         `Der Service ${service} hat *keinen Endpoint für Port ${port}*.`,
@@ -266,6 +279,12 @@ export const request: InsideMessages["request"] = {
   },
   policy: {
     noRule: "keine Regel",
+    anyPeer: (field) => `Diese Regel hat kein „${field}“ und gilt daher für jede Adresse.`,
+    anyPort: "Diese Regel hat kein „ports“ und gilt daher für jeden Port.",
+    onePeer: (item) =>
+      `Ihr Eintrag ${item} passt, und einer genügt. Jeder Strich beginnt einen neuen Eintrag.`,
+    misplaced: (name, namespace) =>
+      `Die NetworkPolicy ${name} würde es tun, liegt aber im Namespace ${namespace} und wählt nur dort Pods aus.`,
     plugin: "das Netzwerk-Plugin",
     ingress: {
       title: (pod) => `NetworkPolicy: Ingress zu ${pod}`,
@@ -334,6 +353,8 @@ export const request: InsideMessages["request"] = {
     ),
     notListening: (name, port, hint) => markedCaption(`In ${name} *lauscht nichts auf Port ${port}*.`, hint),
     listensOn: (ports) => `Offen ist: ${ports}. Die Anfrage muss an einem offenen Port ankommen.`,
+    unselected: (service, kind, name) =>
+      `Der Service ${service} wählt diesen Pod aus, nicht ${kind} ${name}.`,
     noOpenPort: "Kein Port ist offen. Das Programm startet noch, ist abgestürzt oder ist kein Server.",
     loopbackOnly: (name) =>
       markedCaption(

@@ -125,9 +125,22 @@ export const request = {
         "Both the host and the path of the request must match a rule.",
       ),
     ignoredRule: (service: string, reason: string) =>
-      markedCaption(`The proxy *ignores the rule* for the ExternalName Service ${service}.`, reason),
+      markedCaption(`The proxy *ignores the rule* for Service ${service}.`, reason),
     needsPort: (port: string) => `The Service must list the rule's port, ${port}, in spec.ports.`,
-    needsOption: "Traefik needs the option allowExternalNameServices.",
+    otherPorts: (port: string, ports: string) =>
+      `The Service has no port ${port}, only ${ports}. A rule names its port, not its targetPort.`,
+    needsOption: "For an ExternalName Service, Traefik needs the option allowExternalNameServices.",
+    noService: (own: string) => `The namespace ${own} has no Service of that name.`,
+    serviceElsewhere: (own: string, other: string) =>
+      `The rule looks for it in the namespace ${own}, but a Service of that name is in ${other}.`,
+    unknownClass: (name: string, existing: string) =>
+      `The Ingress names the IngressClass ${name}, which does not exist. The cluster has ${existing || "none"}.`,
+    pathless: (host: string) =>
+      `The rule for ${host} has no paths. A dash before http starts a new rule, for every host.`,
+    noWildcard: (path: string) =>
+      `The * in ${path} is not a wildcard. The pathType Prefix includes the paths below.`,
+    matched: (api: string, name: string, host: string, path: string) =>
+      `The request matches the path ${path} for ${host || "every host"} in the ${api} ${name}.`,
     noPort: (service: string, port: string) =>
       markedCaption(
         `Service ${service} has *no endpoint for port ${port}*.`,
@@ -260,6 +273,12 @@ export const request = {
   policy: {
     noRule: "no rule",
     plugin: "the network plugin",
+    anyPeer: (field: string) => `That rule has no "${field}", so it matches every address.`,
+    anyPort: 'That rule has no "ports", so it matches every port.',
+    onePeer: (item: string) =>
+      `Its item ${item} matches, and one item is enough. Each dash starts a new item.`,
+    misplaced: (name: string, namespace: string) =>
+      `The NetworkPolicy ${name} would, but it is in the namespace ${namespace}, and selects pods only there.`,
     ingress: {
       title: (pod: string) => `NetworkPolicy: ingress to ${pod}`,
       allows: (pod: string) =>
@@ -328,6 +347,8 @@ export const request = {
     notListening: (name: string, port: string, hint: string) =>
       markedCaption(`*Nothing listens on port ${port}* in ${name}.`, hint),
     listensOn: (ports: string) => `It listens on ${ports}. The request must arrive at an open port.`,
+    unselected: (service: string, kind: string, name: string) =>
+      `Service ${service} selects this pod, and not the ${kind} ${name}.`,
     noOpenPort: "No port is open. The program is still starting, has crashed, or is not a server.",
     loopbackOnly: (name: string) =>
       markedCaption(
