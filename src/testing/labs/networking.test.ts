@@ -42,7 +42,11 @@ const inNamespace = (name: string): Fields => ({
 
 const policy = (key: string, spec: Fields): string => object(NETWORKING, "NetworkPolicy", key, { spec });
 
-const intoDb = (...from: readonly Fields[]): string => policy("db", { ...pods("db"), ingress: [{ from }] });
+const REDIS = { ports: [{ port: 6379 }] };
+
+const dbRules = (...rules: readonly Fields[]): string => policy("db", { ...pods("db"), ingress: rules });
+
+const intoDb = (...from: readonly Fields[]): string => dbRules({ from, ...REDIS });
 
 const outOfApi = (...egress: readonly Fields[]): string =>
   policy("backend/api", { ...pods("api"), policyTypes: ["Egress"], egress });
@@ -61,7 +65,7 @@ const PATHS = [path("/", "web"), path("/api", "api")];
 const ROUTED = WEB + API + ALIAS;
 const FROM_API = { ...inNamespace("backend"), ...pods("api") };
 const DB_PEER = { ...inNamespace("default"), ...pods("db") };
-const TO_DB = { to: [DB_PEER] };
+const TO_DB = { to: [DB_PEER], ...REDIS };
 const DNS_PORTS = [
   { port: 53, protocol: "UDP" },
   { port: 53, protocol: "TCP" },
@@ -127,6 +131,10 @@ const ports: TaskCases = {
       pod("web", "nginx:1.27", "mine") + service("web", "mine", 80) + API + DB,
       "from the provided Deployment web",
     ],
+    "web's selector in db's Service": [
+      WEB + API + service("db", "web", 6379),
+      /not the Deployment db\. Check spec\.selector of the Service db/,
+    ],
     "a db that leads to web": [
       WEB + API + service("db", "web", 6379, 80),
       "reaches the provided Deployment db",
@@ -185,7 +193,7 @@ const routing: TaskCases = {
   wrong: {
     "a Service of another namespace": [
       WEB + API + ingress("shop", SHOP, PATHS),
-      "Service api does not exist",
+      "looks for it in the namespace default, but a Service of that name is in backend",
     ],
     "an alias without ports": [
       WEB + API + alias("api", API_NAME) + ingress("shop", SHOP, PATHS),
@@ -230,14 +238,33 @@ const routing: TaskCases = {
     "a wildcard host": [ROUTED + ingress("shop", "*.example", PATHS), /blog\.example|no address for/],
     "the class nginx": [
       ROUTED + ingress("shop", SHOP, PATHS, { ingressClassName: "nginx" }),
-      "ingressClassName",
+      /IngressClass nginx, which does not exist\. The cluster has traefik\..*ingressClassName/,
     ],
     "the pod's port in the rule": [
       WEB +
         API +
         ingress("a", SHOP, [path("/", "web")]) +
-        ingress("backend/b", SHOP, [path("/api", "api", "Prefix", 8081)]),
-      "no endpoint for port 8081",
+        ingress("backend/b", SHOP, [path("/api", "api", "Prefix", 8080)]),
+      "has no port 8080, only 80",
+    ],
+    "one Ingress in backend": [
+      ROUTED + ingress("backend/shop", SHOP, PATHS),
+      /Service web\..* is in default\. Check spec\.rules of the Ingress shop in the namespace backend/,
+    ],
+    "a wildcard in the path": [
+      ROUTED + ingress("shop", SHOP, [path("/", "web"), path("/api/*", "api")]),
+      /matches the path \/ for shop\.example in the Ingress shop\. The \* in \/api\/\* is not a wildcard/,
+    ],
+    "a dash before http": [
+      ROUTED +
+        object(NETWORKING, "Ingress", "shop", {
+          spec: { rules: [{ host: SHOP }, { http: { paths: PATHS } }] },
+        }),
+      /for every host in the Ingress shop\. The rule for shop\.example has no paths/,
+    ],
+    "a host without paths": [
+      ROUTED + object(NETWORKING, "Ingress", "shop", { spec: { rules: [{ host: SHOP }] } }),
+      "The rule for shop.example has no paths",
     ],
   },
 };
@@ -258,12 +285,14 @@ const isolate: TaskCases = {
   wrong: {
     "two items instead of one": [
       intoDb(inNamespace("backend"), pods("api")),
-      /other pods in backend.*The rule spec.ingress\[0\] of the NetworkPolicy db allows it/,
+      /other pods in backend.*The rule spec.ingress\[0\] of the NetworkPolicy db allows it\. Its item from\[0\] [^N]*$/,
     ],
-    "only a podSelector": [intoDb(pods("api")), "A podSelector alone"],
+    "a dash before ports": [dbRules({ from: [FROM_API] }, REDIS), /ingress\[1\].* has no "from"/],
+    "no ports": [dbRules({ from: [FROM_API] }), /only on port 6379.* has no "ports"/],
+    "only a podSelector": [intoDb(pods("api")), "Without a namespaceSelector"],
     "a label that the namespace lacks": [
       intoDb({ namespaceSelector: { matchLabels: { name: "backend" } }, ...pods("api") }),
-      "name=backend",
+      "has kubernetes.io/metadata.name=backend, which does not match name=backend",
     ],
     "any namespace": [
       intoDb({ namespaceSelector: {}, ...pods("api") }),
@@ -280,7 +309,7 @@ const isolate: TaskCases = {
     ],
     "the policy in backend": [
       policy("backend/db", { ...pods("db"), ingress: [{ from: [pods("api")] }] }),
-      /client.*No NetworkPolicy in the namespace default selects the pod db-\S+ for ingress/,
+      /default selects the pod db-\S+ for ingress\. .* is in the namespace backend, and selects pods only there\.$/,
     ],
     "denying everything": [denyAll("default", "Ingress"), "allows nothing"],
     "restricting the callers instead": [
@@ -324,16 +353,22 @@ const egress: TaskCases = {
       intoDb(FROM_API),
   },
   wrong: {
-    "no rule for DNS": [outOfApi(TO_DB), "port 53"],
+    "no rule for DNS": [outOfApi(TO_DB), /to tcp:\/\/db\.default:6379.*port 53/],
+    "port 53 in db's rule": [
+      outOfApi({ to: [DB_PEER], ports: [...REDIS.ports, ...DNS_PORTS] }),
+      "DNS needs a separate rule",
+    ],
+    "a dash before ports": [outOfApi({ to: [DB_PEER] }, REDIS, TO_DNS), /egress\[1\].* has no "to"/],
+    "every port of db": [outOfApi({ to: [DB_PEER] }, TO_DNS), /only on port 6379.* has no "ports"/],
     "DNS only over TCP": [outOfApi(TO_DB, { ports: [{ port: 53 }] }), "UDP"],
     "no policyTypes": [
       policy("backend/api", { ...pods("api"), egress: [TO_DB, TO_DNS] }),
       /only egress rules.*spec.policyTypes of the NetworkPolicy api in the namespace backend/,
     ],
-    "only a podSelector": [outOfApi({ to: [pods("db")] }, TO_DNS), "A podSelector alone"],
+    "only a podSelector": [outOfApi({ to: [pods("db")] }, TO_DNS), "Without a namespaceSelector"],
     "the policy in default": [
       policy("api", { ...pods("api"), policyTypes: ["Egress"], egress: [TO_DB, TO_DNS] }),
-      /away from web.*in the namespace backend selects the pod api-\S+ for egress/,
+      /away from web.*in the namespace backend selects the pod api-\S+ for egress.* only there/,
     ],
     "Redis's port at any address": [
       outOfApi({ ports: [{ port: 6379 }] }, TO_DNS),
