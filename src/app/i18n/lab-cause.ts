@@ -51,7 +51,7 @@ function allowedTexts({ from, hops }: RequestTrace, words: LabResultMessages): r
 
 /** @returns sentences, of which some may be empty or lack their full stop */
 export function causeTexts(cause: Cause, words: LabResultMessages): readonly (string | undefined)[] {
-  const { trace, usersError, usersCause, autoscalerTargets, check, isUnblocked } = cause;
+  const { trace, usersError, usersCause, autoscalerTargets, check, isUnblocked, finding } = cause;
   if (trace && isUnblocked) return allowedTexts(trace, words);
   const hop =
     trace?.hops.find((one) => one.kind === "ingress" && one.ignoredService) ??
@@ -69,6 +69,7 @@ export function causeTexts(cause: Cause, words: LabResultMessages): readonly (st
     ...(caption ? [caption.sentence, isExplainedByPods ? "" : caption.more] : [ofUsers]),
     autoscalerTargets && words.autoscaler(autoscalerTargets),
     ...(texts.join(" ").length > MAX_PROBLEMS_CHARS ? texts.slice(0, 1) : texts),
+    finding && words.finding(finding),
     check && words.check(check),
   ];
 }

@@ -1,9 +1,11 @@
 /** Words the failure of a lab's test, for the page and the command. All texts are plain, unless they say otherwise. */
 import type { RequestTrace } from "../../shared/contracts/request-trace";
 import { own } from "../../shared/data/own";
+import { baseName } from "../../shared/text/path";
 import { shorten } from "../../shared/text/shorten";
 import type { Cause, Failure, RunResult, TaskResult, TestRun } from "../labs/results";
 import type { Lab, LabTest } from "../lessons/format/lab";
+import type { Subject } from "../lessons/format/properties";
 import { withNames } from "../lessons/judge/check-evaluator";
 import type { Grant } from "../lessons/judge/rights";
 import type { MoveFailure } from "../lessons/judge/run-moves";
@@ -14,6 +16,8 @@ import { submissionText } from "./submission-problems";
 import { activeTranslations, exactSpanText } from "./text";
 
 const MAX_QUOTED_CHARS = 300;
+const MAX_OUTPUT_CHARS = 240;
+const MAX_OUTPUT_LINES = 4;
 
 const messages = (): LabResultMessages => activeTranslations?.labResults ?? english;
 
@@ -21,7 +25,14 @@ const quoted = (text: string): string => shorten(text.trim().replaceAll(/\s+/g, 
 /** `kubectl exec` adds a line of its own after the output of a program that fails. */
 const quotedOutput = (text: string): string =>
   quoted(text.trim().replace(/\ncommand terminated with exit code \d+$/, ""));
-const sentence = (text: string): string => (text === "" || /[.?!]["“]?$/.test(text) ? text : `${text}.`);
+/** A long output is cut to its first lines, and after a whole word. */
+function startOfOutput(text: string): string {
+  const whole = quotedOutput(text);
+  if (whole.length <= MAX_OUTPUT_CHARS) return whole;
+  const start = quoted(text.trim().split("\n", MAX_OUTPUT_LINES).join(" "));
+  return `${`${start} `.slice(0, MAX_OUTPUT_CHARS).replace(/ \S*$/, "")} …`;
+}
+const sentence = (text: string): string => (text === "" || /[.?!…]["“]?$/.test(text) ? text : `${text}.`);
 const joined = (sentences: readonly (string | false | undefined)[]): string =>
   [...new Set(sentences.flatMap((text) => (text ? sentence(text) : [])))].join(" ");
 
@@ -69,6 +80,16 @@ function surplusText(surplus: Grant, meant: Grant | undefined): string {
   return messages().surplusRight(nameOf(role), nameOf(binding), rightText(surplus), scope);
 }
 
+function missingText(subjects: readonly Subject[], { name, near }: NonNullable<Cause["missing"]>): string {
+  const words = messages();
+  if (subjects.includes("secret")) return words.missingKey(name.replace(/\/[^/]*$/, ""), baseName(name));
+  return words.missing(
+    subjects.flatMap((subject) => own(words.kinds, subject) ?? []),
+    name,
+    near,
+  );
+}
+
 function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: LabTest | undefined): string {
   const { observed, expected, elapsed, cause } = failure;
   const step = test?.steps[failure.step];
@@ -78,9 +99,11 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
   if (failure.isOverdue) return words.overdue(exactSpanText(elapsed ?? 0));
   const property = left.kind === "read" ? `${withNames(left.name, failure.names)}.${left.property}` : "";
   const describe = (): string => {
-    if (cause.missing && cause.namesake)
-      return joined([words.missing(cause.missing.name, ""), words.namesake(cause.namesake)]);
-    if (cause.missing) return words.missing(cause.missing.name, cause.missing.near);
+    if (cause.missing && left.kind === "read")
+      return joined([
+        missingText(left.subjects, cause.missing),
+        cause.namesake && words.namesake(cause.namesake),
+      ]);
     if (property === "request.body" && cause.trace?.ok)
       return joined([requestText(cause.trace), words.body(quoted(String(observed ?? "")))]);
     if (property === "request.image" && observed) return words.serverImage(String(observed));
@@ -90,9 +113,11 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
     if (property === "users.failed") return words.failedRequests(Number(observed));
     if (property === "users.ok") return words.served(typeof observed === "number" ? observed : undefined);
     if (cause.surplus) return surplusText(cause.surplus, cause.meant);
+    if (cause.lacking) return words.lackingRight(rightText(cause.lacking));
     if (property.endsWith(".copiedTo") && observed) return words.copiedTo(quoted(String(observed)));
-    if (property.endsWith(".length") && observed !== undefined) return words.characters(Number(observed));
-    if (left.kind === "line") return words.printed(quotedOutput(String(observed ?? "")));
+    if (property.endsWith(".length"))
+      return observed === undefined ? words.notText : words.characters(Number(observed));
+    if (left.kind === "line") return words.printed(startOfOutput(String(observed ?? "")));
     const reading = left.kind === "read" && own(words.workloadReadings, left.property);
     if (reading) return reading(withNames(left.name, failure.names), observed);
     return words.value(property, observed, comparison, expected);

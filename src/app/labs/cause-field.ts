@@ -43,8 +43,9 @@ function hasNamesake(recorded: Recorded, { kind, namespace, name }: FieldToCheck
 }
 
 export function withField(recorded: Recorded, cause: Cause): Cause {
-  const { trace, problems } = cause;
+  const { trace, problems, finding } = cause;
   const check =
+    (finding?.type === "command" ? finding.check : undefined) ??
     trace?.check ??
     (trace?.ok ? undefined : problems.map((one) => failedMountPath(recorded, one)).find(Boolean));
   if (check === undefined) return cause;

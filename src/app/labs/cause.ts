@@ -6,10 +6,13 @@ import { isStored } from "../lessons/format/properties";
 import { valueOf, withNames, type CheckContext } from "../lessons/judge/check-evaluator";
 import { findWorkload } from "../lessons/judge/property-kind";
 import { suggestMissingName } from "../lessons/judge/read-property";
+import { misdirectedBinding } from "../lessons/judge/read-stored";
 import { withField } from "./cause-field";
 import { namesakeOf } from "./namesake";
+import { findingOfFailingPod } from "./pod-findings";
 import { surplusRight } from "../lessons/judge/rights";
 import type { Cause } from "./results";
+import { findingOfServers } from "./server-findings";
 import type { TestCluster } from "./test-cluster";
 
 /** Only some of the users' requests may fail, as when one pod of three is broken. */
@@ -60,15 +63,31 @@ function causeOfSurplus(rights: string, allowed: string): Cause {
   return { surplus, meant: isMeant ? lacking : undefined, problems: [] };
 }
 
-export const causeOfMove = (session: TestCluster, problems: Cause["problems"]): Cause =>
-  withField(session.cluster.recorded, { problems });
+/** Adds the finding about the first pod that has a problem, and the field to check. */
+function withDetails({ cluster: { recorded } }: TestCluster, cause: Cause): Cause {
+  const { subject } = cause.problems.find(({ key }) => key === "pods") ?? {};
+  const pod = subject && !cause.trace?.ok ? recorded.podByUid(subject.id) : undefined;
+  return withField(recorded, {
+    ...cause,
+    finding: cause.finding ?? (pod && findingOfFailingPod(recorded, pod)),
+  });
+}
 
-export const causeOf = (
+export const causeOfMove = (session: TestCluster, problems: Cause["problems"]): Cause =>
+  withDetails(session, { problems });
+
+/** @param isNamed whether the test has named the object with this key */
+export function causeOf(
   condition: Condition,
   context: CheckContext,
   session: TestCluster,
   problems: Cause["problems"],
-): Cause => withField(session.cluster.recorded, causeOfCondition(condition, context, session, problems));
+  isNamed: (key: string) => boolean,
+): Cause {
+  if (condition.left.kind === "line" && problems.length === 0)
+    return { problems, finding: findingOfServers(session, context, isNamed) };
+  return withDetails(session, causeOfCondition(condition, context, session, problems));
+}
 
 function causeOfCondition(
   condition: Condition,
@@ -82,11 +101,15 @@ function causeOfCondition(
     return { trace: scene.lastTrace, isUnblocked: isUnblocked(condition, scene.lastTrace), problems };
   if (readsSubject(condition, "users")) return { ...causeOfFailedUsers(scene, session), problems };
   if (left.kind !== "read") return { problems };
-  if (condition.comparison === "allows only") {
-    const [rights = "", allowed] = [left, condition.right].map((value) => valueOf(value, context));
-    return causeOfSurplus(String(rights), String(allowed));
-  }
   const name = withNames(left.name, names);
+  if (condition.comparison === "allows only" || condition.comparison === "allows") {
+    const [rights = "", listed = ""] = [left, condition.right].map((one) =>
+      String(valueOf(one, context) ?? ""),
+    );
+    if (condition.comparison === "allows only") return causeOfSurplus(rights, listed);
+    const lacking = surplusRight(listed, rights);
+    return { lacking, finding: lacking && misdirectedBinding(name, lacking, context), problems: [] };
+  }
   const near = suggestMissingName(left.subjects, name, context);
   const namesake = near === undefined ? undefined : namesakeOf(left.subjects, name, scene);
   if (namesake) return { missing: { name, near: "" }, namesake, problems: [] };

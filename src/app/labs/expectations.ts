@@ -149,7 +149,8 @@ export class Expectations {
     const value = valueOf(condition.left, context);
     const observed = typeof value === "string" ? value.slice(0, MAX_OBSERVED_CHARS) : value;
     const expected = valueOf(condition.right, context, condition.left);
-    const cause = causeOf(condition, context, this.#session, this.#scope.problemsOf(context.scene));
+    const scope = this.#scope;
+    const cause = causeOf(condition, context, this.#session, scope.problemsOf(context.scene), scope.isNamed);
     return {
       failure: { kind: "expectation", step, names, observed, expected, elapsed, isOverdue, cause },
       instant,

@@ -59,7 +59,7 @@ export class TestScope {
     return (causes.length > 0 ? causes : problems).slice(0, MAX_PROBLEMS);
   }
 
-  readonly #isNamed = (id: string): boolean => baseName(id) !== "" && this.#words.has(baseName(id));
+  readonly isNamed = (id: string): boolean => baseName(id) !== "" && this.#words.has(baseName(id));
 
   /** @returns ids as `Kind/namespace/name`, and `Volume/namespace/name` for a claim */
   #reached({ pods, traffic }: Scene): ReadonlySet<string> {
@@ -67,7 +67,7 @@ export class TestScope {
     recorded.refresh();
     const hops = traces.flatMap((trace) => trace.hops);
     const services = new Set([
-      ...[...recorded.services.values()].map(objectKey).filter(this.#isNamed),
+      ...[...recorded.services.values()].map(objectKey).filter(this.isNamed),
       ...hops.flatMap((hop) => ("service" in hop && hop.service) || []),
       (this.#readsUsers && traffic.service) || "",
     ]);
@@ -85,7 +85,7 @@ export class TestScope {
     }
     for (const { namespace, name, workload } of Object.values(pods)) {
       const id = `Pod/${namespace}/${name}`;
-      if (![id, workload].some((one) => ids.has(one) || this.#isNamed(one))) continue;
+      if (![id, workload].some((one) => ids.has(one) || this.isNamed(one))) continue;
       ids.add(id).add(workload || id);
       for (const { persistentVolumeClaim: claim } of recorded.pods.get(afterFirst(id))?.spec.volumes ?? [])
         if (claim) ids.add(`Volume/${namespace}/${claim.claimName}`);
@@ -94,7 +94,7 @@ export class TestScope {
   }
 
   #concerns({ subject: { kind, id } }: Problem, scene: Scene, reached: ReadonlySet<string>): boolean {
-    const isInScope = (one: string): boolean => reached.has(one) || this.#isNamed(one);
+    const isInScope = (one: string): boolean => reached.has(one) || this.isNamed(one);
     if (kind === "host" || kind === "process") return true;
     if (kind === "workload" || kind === "volume") return isInScope(id);
     if (kind === "pod") {
@@ -106,7 +106,7 @@ export class TestScope {
     if (topics) return topics.some((topic) => this.#words.has(topic));
     // Ingresses, Gateways and routes remain. A request for a host may have been meant for any of them.
     return (
-      this.#isNamed(id) ||
+      this.isNamed(id) ||
       this.#cluster.traces.some(({ hops }) =>
         hops.some((hop) => hop.kind === "ingress" || (hop.kind === "dns" && hop.resolver === "external")),
       )

@@ -120,7 +120,7 @@ describeLab(await loadLab("architecture"), {
       "a bare pod": [file(barePod("web")), "Only a single Pod has that name"],
       "a misspelled image": [file(workload({ container: { image: "ngnix:1.27" } })), "ngnix:1.27"],
       "no tag": [file(workload({ container: { image: "nginx" } })), "must contain nginx:1.27"],
-      "another name": [file(workload({ name: "nginx" })), 'There is no "web"'],
+      "another name": [file(workload({ name: "nginx" })), 'There is no workload "web"'],
       "another namespace": [
         file(
           { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } },
@@ -183,7 +183,7 @@ describeLab(await loadLab("architecture"), {
         "selector",
       ],
       "no Service": [file(workload()), "There is a Service named web"],
-      "another name": [file(workload(), service({}, "web-service")), 'There is no "web"'],
+      "another name": [file(workload(), service({}, "web-service")), 'There is no Service "web"'],
       "another port": [file(workload(), service({ ports: [{ port: 8080, targetPort: 80 }] })), /8080/],
       "another target port": [
         file(

@@ -2,6 +2,7 @@ import { capitalize } from "../../../shared/text/capitalize";
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
 import type { LabResultMessages } from "../en/lab-results";
+import { findingText } from "./lab-findings";
 import { firstWords } from "./problems";
 import { submission } from "./submission-problems";
 import { failureText } from "./workload-captions";
@@ -31,7 +32,18 @@ export const labResults: LabResultMessages = {
   cause: (text) => `Ursache: ${text}`,
   after: (span, observed) => `Nach ${span}: ${observed}`,
   overdue: (span) => `Es dauerte ${span}.`,
-  missing: (name, near) => `„${name}“ gibt es nicht.${near && ` Meinst du „${near}“?`}`,
+  kinds: {
+    workload: "keinen Workload",
+    pod: "keinen Pod",
+    machine: "keine Maschine",
+    component: "keine Komponente",
+    service: "keinen Service",
+    claim: "keinen PersistentVolumeClaim",
+    serviceaccount: "keinen ServiceAccount",
+  },
+  missing: (kinds, name, near) =>
+    `Es gibt ${kinds.join(" und ")} „${name}“.${near && ` Meinst du „${near}“?`}`,
+  missingKey: (secret, key) => `Es gibt kein Secret „${secret}“ mit dem Schlüssel „${key}“.`,
   namesake: (other) =>
     other.type === "bare-pod"
       ? "Nur ein einzelner Pod hat diesen Namen. Prüfe sein Feld kind."
@@ -58,10 +70,14 @@ export const labResults: LabResultMessages = {
     (namespace === undefined ? "." : namespace ? ` im Namespace ${namespace}.` : " im ganzen Cluster."),
   missingRight: (right, needed, role, written) =>
     `Das Recht „${right}“ fehlt. Es braucht ${needed}, aber die ${role} hat ${written}.`,
+  lackingRight: (right) => `Das Recht „${right}“ fehlt.`,
+  finding: findingText,
   allowedBy: (policy, rule) => `Die Regel ${rule} der NetworkPolicy ${policy} erlaubt sie.`,
   unselected: (namespace, pod, direction) =>
     `Keine NetworkPolicy im Namespace ${namespace} wählt den Pod ${pod} für ${capitalize(direction)} aus.`,
   copiedTo: (place) => `Der Wert des Secrets steht auch in ${place}.`,
+  notText:
+    "Werte unter data werden als base64 gelesen, und dieser ergibt keinen Text. Schreibe Klartext unter stringData.",
   characters: (count) => `Der Wert hat ${count} Zeichen.`,
   check: ({ kind, namespace, name, field }) =>
     `Prüfe ${field} in ${kind} ${name}${namespace && ` im Namespace ${namespace}`}.`,

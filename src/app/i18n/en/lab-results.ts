@@ -3,6 +3,7 @@ import type { Namesake } from "../../../shared/contracts/namesake";
 import type { FieldToCheck } from "../../../shared/contracts/request-trace";
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
+import { findingText } from "./lab-findings";
 import { firstWords } from "./problems";
 import { submission } from "./submission-problems";
 import { failureText } from "./workload-captions";
@@ -32,7 +33,19 @@ export const labResults = {
   cause: (text: string) => `Cause: ${text}`,
   after: (span: string, observed: string) => `After ${span}: ${observed}`,
   overdue: (span: string) => `It took ${span}.`,
-  missing: (name: string, near: string) => `There is no "${name}".${near && ` Did you mean "${near}"?`}`,
+  /** By a condition's subject, in the form that `missing` needs. */
+  kinds: {
+    workload: "workload",
+    pod: "pod",
+    machine: "machine",
+    component: "component",
+    service: "Service",
+    claim: "PersistentVolumeClaim",
+    serviceaccount: "ServiceAccount",
+  },
+  missing: (kinds: readonly string[], name: string, near: string) =>
+    `There is no ${kinds.join(" or ")} "${name}".${near && ` Did you mean "${near}"?`}`,
+  missingKey: (secret: string, key: string) => `There is no Secret "${secret}" with the key "${key}".`,
   namesake: (other: Namesake): string =>
     other.type === "bare-pod"
       ? "Only a single Pod has that name. Check its kind."
@@ -65,10 +78,14 @@ export const labResults = {
         : " in the whole cluster."),
   missingRight: (right: string, needed: string, role: string, written: string) =>
     `The right "${right}" is missing. It needs ${needed}, but the ${role} has ${written}.`,
+  lackingRight: (right: string) => `The right "${right}" is missing.`,
+  finding: findingText,
   allowedBy: (policy: string, rule: string) => `The rule ${rule} of the NetworkPolicy ${policy} allows it.`,
   unselected: (namespace: string, pod: string, direction: string) =>
     `No NetworkPolicy in the namespace ${namespace} selects the pod ${pod} for ${direction}.`,
   copiedTo: (place: string) => `The Secret's value is also in the ${place}.`,
+  notText:
+    "A Secret's data is read as base64, and this value does not decode to text. Write plain text in stringData.",
   characters: (count: number) => `The value has ${count} ${count === 1 ? "character" : "characters"}.`,
   check: ({ kind, namespace, name, field }: FieldToCheck) =>
     `Check ${field} of the ${kind} ${name}${namespace && ` in the namespace ${namespace}`}.`,

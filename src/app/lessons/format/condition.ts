@@ -48,6 +48,7 @@ export type Comparison =
   | "has"
   /** For sets of rights. */
   | "allows only"
+  | "allows"
   | "prints"
   | "does not print";
 
@@ -84,6 +85,7 @@ const COMPARISONS: readonly Comparison[] = [
   "less than",
   "has",
   "allows only",
+  "allows",
   "prints",
   "does not print",
 ];

@@ -67,6 +67,7 @@ const COMPARE: Readonly<Record<Comparison, (a: PropertyValue, b: PropertyValue) 
   "less than": (a, b) => amountOf(a) < amountOf(b),
   has: (a, b) => a !== undefined && String(a).includes(String(b)),
   "allows only": (a, b) => a !== undefined && surplusRight(String(a), String(b)) === undefined,
+  allows: (a, b) => a !== undefined && surplusRight(String(b), String(a)) === undefined,
   prints: (a, b) => a !== undefined && String(a).includes(String(b)),
   "does not print": (a, b) => a !== undefined && !String(a).includes(String(b)),
 };

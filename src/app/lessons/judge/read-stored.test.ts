@@ -58,6 +58,8 @@ describe("rights", () => {
       { kind: "RoleBinding", metadata, subjects: [subject], roleRef: { kind: "Role", name: "a" } },
     ];
     expect(isMet('serviceaccount shop/api.rights allows only ""', { roles: { items } })).toBe(!isBound);
+    const allows = 'serviceaccount shop/api.rights allows "get pods namespace=shop"';
+    expect(isMet(allows, { roles: { items } })).toBe(isBound);
   });
 });
 

@@ -2,7 +2,7 @@
 import { readJson } from "../../../shared/data/read-json";
 import { at, isRecord, listIn, recordsIn, textIn, textsIn } from "../../../shared/data/record";
 import { decodeBase64, encodeBase64 } from "../../../shared/encoding/base64";
-import type { PolicyRule } from "../../../shared/kubernetes/policy-rules";
+import { covers, type PolicyRule } from "../../../shared/kubernetes/policy-rules";
 import { shellLine } from "../../../shared/text/shell-word";
 import type { Kind, ReadContext } from "./property-kind";
 import { rightsText, type Grant } from "./rights";
@@ -59,19 +59,26 @@ const ruleOf = (rule: StoredObject): PolicyRule => ({
   nonResourceURLs: [...textsIn(rule["nonResourceURLs"])],
 });
 
-function grantsOf(objects: readonly StoredObject[], account: Reference): readonly Grant[] {
-  const idOf = (object: unknown, namespace: string, name: string): string =>
-    `${textIn(object, "kind")}/${textIn(object, "kind") === "Role" ? namespace : ""}/${name}`;
-  const rules = new Map(
+const idOf = (object: unknown, namespace: string, name: string): string =>
+  `${textIn(object, "kind")}/${textIn(object, "kind") === "Role" ? namespace : ""}/${name}`;
+
+const roleIdOf = (binding: StoredObject): string =>
+  idOf(binding["roleRef"], metadataOf(binding, "namespace"), textIn(binding["roleRef"], "name"));
+
+const rulesById = (objects: readonly StoredObject[]): ReadonlyMap<string, unknown> =>
+  new Map(
     objects.map((role) => [
       idOf(role, metadataOf(role, "namespace"), metadataOf(role, "name")),
       role["rules"],
     ]),
   );
+
+function grantsOf(objects: readonly StoredObject[], account: Reference): readonly Grant[] {
+  const rules = rulesById(objects);
   const seen = new Set<string>();
   return objects.flatMap((object) => {
     const namespace = metadataOf(object, "namespace");
-    const role = idOf(object["roleRef"], namespace, textIn(object["roleRef"], "name"));
+    const role = roleIdOf(object);
     // A second binding of a role grants nothing new.
     if (!isBound(object, account) || seen.has(`${namespace}/${role}`)) return [];
     seen.add(`${namespace}/${role}`);
@@ -84,6 +91,40 @@ function grantsOf(objects: readonly StoredObject[], account: Reference): readonl
       role: roleName,
     }));
   });
+}
+
+/** `binding`, `subject` and `role` are each a kind and a name, such as `RoleBinding reader`. */
+export type MisdirectedBinding =
+  | Readonly<{ type: "other-subject"; binding: string; subject: string; account: string }>
+  | Readonly<{ type: "missing-role"; binding: string; role: string }>;
+
+/** A binding that was probably meant to give the ServiceAccount `name` a right that it lacks. */
+export function misdirectedBinding(
+  name: string,
+  right: Grant,
+  context: ReadContext,
+): MisdirectedBinding | undefined {
+  const account = referenceOf(name.split("/"));
+  const objects = itemsOf(RBAC_LINE, context) ?? [];
+  const rules = rulesById(objects);
+  for (const object of objects) {
+    const namespace = metadataOf(object, "namespace");
+    if (namespace !== "" && namespace !== right.namespace) continue;
+    const binding = `${textIn(object, "kind")} ${metadataOf(object, "name")}`;
+    const role = `${textIn(object["roleRef"], "kind")} ${textIn(object["roleRef"], "name")}`;
+    if (isBound(object, account) && !rules.has(roleIdOf(object)))
+      return { type: "missing-role", binding, role };
+    if (!recordsIn(rules.get(roleIdOf(object))).some((rule) => covers(ruleOf(rule), right.rule))) continue;
+    // The cluster's own ClusterRoleBindings grant nearly every right to someone.
+    const other = recordsIn(object["subjects"]).find(
+      (one) => namespace !== "" || one["name"] === account.name || one["namespace"] === account.namespace,
+    );
+    if (other === undefined) continue;
+    const prefix = other["kind"] === "ServiceAccount" ? `${textIn(other, "namespace") || namespace}/` : "";
+    const subject = `${textIn(other, "kind")} ${prefix}${textIn(other, "name")}`;
+    return { type: "other-subject", binding, subject, account: `${account.namespace}/${account.name}` };
+  }
+  return undefined;
 }
 
 export const SERVICE_ACCOUNT: Kind<"serviceaccount", Reference> = {
