@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { literalArgument } from "../../app/labs/pod-findings";
 import { soakUnless } from "../harness/soak";
 import { describeLab, loadLab, messageOf } from "./lab-suite";
 
@@ -110,6 +111,8 @@ const binding = (kind: string, roleKind: string, name: string, subject: Fields =
   );
 const reader = (rule: Fields, ...others: readonly Fields[]): string =>
   file(ACCOUNT, role("Role", "mine", rule), binding("RoleBinding", "Role", "mine"), ...others);
+const boundTo = (subject: Fields): string =>
+  file(ACCOUNT, role("Role", "mine", LIST), binding("RoleBinding", "Role", "mine", subject));
 const group = (name: string): Fields => ({ kind: "Group", apiGroup: RBAC, name });
 const many = (prefix: string): readonly string[] => Array.from({ length: 1000 }, (_, i) => prefix + i);
 
@@ -139,7 +142,11 @@ describeLab(lab, {
         site(nginx(mount(`${HTML}/index.html`))),
         /is ready\. site: .{0,170}not a directory.*volumeMounts\[0\]\.mountPath of the Deployment site\.$/,
       ],
-      "the wrong directory": [site(nginx(mount("/var/www"))), /text of index.html.*Welcome to nginx/],
+      "the wrong directory": [
+        site(nginx(mount("/var/www"))),
+        /text of index.html.*nginx!<.title> … Cause: The container server mounts the ConfigMap page at .var.www\.$/,
+      ],
+      "no mount": [site(nginx({})), "has the ConfigMap page in its volumeMounts"],
       "another key": [
         site(nginx(mount(HTML)), object("ConfigMap", "page", { data: { "index.htm": "Hello" } })),
         /has the key index.html.*index.htm/,
@@ -224,13 +231,25 @@ describeLab(lab, {
       "only a variable": [db(redis(ENV), secret(PASSWORD)), /without a password.*PONG/],
       "a variable without parentheses": [
         db(redis({ ...ENV, args: ["--requirepass", "$PW"] }), secret(PASSWORD)),
-        /exactly the Secret's password.*WRONGPASS/,
+        /exactly the Secret's password.*WRONGPASS.*literal text \$PW .* only the form \$\(PW\)\.$/,
+      ],
+      "an undefined variable": [
+        db(redis({ ...ENV, args: ["--requirepass", "$(TOKEN)"] }), secret(PASSWORD)),
+        "literal text $(TOKEN) as an argument, because its env defines no variable TOKEN",
+      ],
+      "a command in place of arguments": [
+        db(redis({ ...ENV, command: GUARDED.args }), secret(PASSWORD)),
+        /command replaces the image's program.*containers\[0\]\.command of the Deployment store/,
+      ],
+      "plain text that is valid base64": [
+        db(redis(GUARDED), object("Secret", "db", { data: { password: "mysecretpassword" } })),
+        /read as base64.*does not decode to text.*stringData/,
       ],
       "an equals sign": [db(redis({ ...ENV, args: ["--requirepass=$(PW)"] }), secret(PASSWORD)), /crash/i],
       "a short password": [db(redis(GUARDED), secret("tulip")), "The value has 5 characters"],
       "another key": [
         db(redis(GUARDED), object("Secret", "db", { stringData: { PASSWORD } })),
-        'There is no "db/password"',
+        'There is no Secret "db" with the key "password"',
       ],
       "a reference to another key": [
         db(
@@ -304,7 +323,16 @@ describeLab(lab, {
       "an emptyDir": [db(redis(DATA, volume({ emptyDir: {} }))), /on a persistent volume.*\(nil\)/],
       "the wrong directory": [
         db(redis(mount("/var/lib/redis"), ofClaim()), claim()),
-        /finds the record.*\(nil\)/,
+        /got: \(nil\).*PersistentVolumeClaim disk at .var.lib.redis, and nothing is saved there/,
+      ],
+      "no mount": [
+        db(redis({}, ofClaim()), claim()),
+        "has the PersistentVolumeClaim disk in its volumeMounts",
+      ],
+      "an unused claim": [db(redis(), claim()), "has the PersistentVolumeClaim disk in its volumeMounts"],
+      "a class named default": [
+        db(redis(DATA, ofClaim()), claim("disk", { storageClassName: "default" })),
+        /StorageClass "default", which does not exist\. The cluster has .*standard/,
       ],
       "no snapshots": [
         db(redis({ ...DATA, args: ["--save", ""] }, ofClaim()), claim()),
@@ -356,6 +384,15 @@ describeLab(lab, {
     },
     wrong: {
       "no volume": [file(HEADLESS, cache(redis(), {})), /volume of its own.*\(nil\)/],
+      "no mount": [
+        file(HEADLESS, cache(redis())),
+        "cache-0 has the PersistentVolumeClaim files-cache-0 in its volumeMounts",
+      ],
+      "a claim that another node has": [
+        file(HEADLESS, claim(), cache(redis(DATA, ofClaim()), {})),
+        /cache-1 waits for the claim disk, whose volume is attached to worker-\d for the pod cache-0/,
+      ],
+      "no Service": [file(cache(redis(DATA))), 'There is no Service "cache"'],
       "a cluster IP": [file(service("cache", 6379), cache(redis(DATA))), "is headless"],
       "no serviceName": [
         file(HEADLESS, cache(redis(DATA), { ...TEMPLATES, serviceName: "" })),
@@ -428,9 +465,25 @@ describeLab(lab, {
         reader({ ...LIST, apiGroups: ["v1"] }),
         '"list configmaps" is missing. It needs apiGroups: [""], but the Role mine has apiGroups: ["v1"]',
       ],
-      "no binding": [file(ACCOUNT, role("Role", "mine", LIST)), "A binding gives reader"],
+      "no binding": [
+        file(ACCOUNT, role("Role", "mine", LIST)),
+        /A binding gives reader.*"list configmaps" is missing\.$/,
+      ],
+      "another subject": [boundTo({ ...READER, name: "api" }), "names the ServiceAccount default/api, not"],
+      "a subject in another namespace": [
+        boundTo({ ...READER, namespace: "office" }),
+        "The RoleBinding mine names the ServiceAccount office/reader, not the ServiceAccount default/reader.",
+      ],
+      "a user as the subject": [boundTo({ kind: "User", name: "reader" }), "names the User reader, not"],
+      "a missing role": [
+        file(ACCOUNT, role("Role", "mine", LIST), binding("RoleBinding", "ClusterRole", "mine")),
+        "names the ClusterRole mine, which does not exist",
+      ],
       "one name": [reader({ ...LIST, resourceNames: ["page"] }), "A binding gives reader"],
-      "no account": [file(role("Role", "mine", LIST), binding("RoleBinding", "Role", "mine")), 'no "reader"'],
+      "no account": [
+        file(role("Role", "mine", LIST), binding("RoleBinding", "Role", "mine")),
+        'no ServiceAccount "reader"',
+      ],
       "a group": [
         reader(LIST, binding("RoleBinding", "ClusterRole", "view", group("system:serviceaccounts:default"))),
         "the ClusterRole view also allows",
@@ -460,6 +513,17 @@ describeLab(lab, {
       ],
     },
   },
+});
+
+it.each([
+  [["--requirepass", "$PW"], "no-parentheses"],
+  [["--requirepass=${PW}"], "no-parentheses"],
+  [["$(TOKEN)"], "undefined-variable"],
+  [["$(PW)", "$$(TOKEN)", "$(DB_SERVICE_HOST)", "$ecret"], undefined],
+  [["sh", "-ec", "$PW"], undefined],
+])("classifies the arguments %j as %s", (args, type) => {
+  const containers = [{ name: "store", image: "redis:7", args, ...ENV }];
+  expect(literalArgument({ spec: { containers } })?.type).toBe(type);
 });
 
 it.each([
