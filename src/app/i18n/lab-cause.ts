@@ -60,7 +60,7 @@ function allowedTexts(
 
 /** @returns sentences, of which some may be empty or lack their full stop */
 export function causeTexts(cause: Cause, words: LabResultMessages): readonly (string | undefined)[] {
-  const { trace, usersError, usersCause, autoscaler, probe, check, isUnblocked } = cause;
+  const { trace, usersError, usersCause, autoscaler, probe, check, isUnblocked, finding } = cause;
   if (trace && isUnblocked) return allowedTexts(trace, words);
   const hop =
     trace?.hops.find((one) => one.kind === "ingress" && one.ignoredService) ??
@@ -87,6 +87,7 @@ export function causeTexts(cause: Cause, words: LabResultMessages): readonly (st
     autoscaler?.targets && words.autoscaler(autoscaler.targets),
     probe?.kind === "timing" ? words.probeTiming(probe) : probe?.message,
     ...(texts.join(" ").length > MAX_PROBLEMS_CHARS ? texts.slice(0, 1) : texts),
+    finding && words.finding(finding),
     check && words.check(check),
   ];
 }
