@@ -63,6 +63,14 @@ export const formatProblems: FormatProblemMessages = {
   "earlier-output": ({ text }) =>
     `„${text}“: ein Befehl hat kein „before“; halte die Ausgabe mit „let“ fest und vergleich damit`,
   "not-in-test": ({ text, word }) => `„${text}“: ein Test kann „${word}“ nicht verwenden`,
+  "timed-wait": ({ word }) =>
+    `„wait until“ kann „${word}“ nicht verwenden; entferne es oder schreibe stattdessen eine Erwartung`,
+  "unknown-placeholder": ({ name, near }) =>
+    `{${name}} ist hier nicht definiert; ${suggestion(near && `{${near}}`) || "definiere es darüber mit „let“"}`,
+  "open-here-document": ({ word }) =>
+    `das Here-Dokument endet nicht; ergänze eine Zeile, in der nur ${word} steht, ohne Einrückung`,
+  "long-test": ({ minutes }) =>
+    `ein Test und sein Setup können zusammen ${minutes} Minuten angeben; kürze ein „wait“, „within“ oder „for“`,
   "block-twice": ({ block }) => `es gibt schon einen Block „${block}“`,
   "misplaced-block": ({ block, belongsInTask }) =>
     `ein Block „${block}“ gehört ${belongsInTask ? "zu einer Aufgabe, unter ihr ##" : "vor die erste Aufgabe"}`,

@@ -63,6 +63,13 @@ export const formatProblems: FormatProblemMessages = {
   "earlier-output": ({ text }) =>
     `"${text}": a command has no "before"; keep its output with "let", and compare with that name`,
   "not-in-test": ({ text, word }) => `"${text}": a test cannot use "${word}"`,
+  "timed-wait": ({ word }) => `"wait until" cannot use "${word}"; remove it, or write an expectation instead`,
+  "unknown-placeholder": ({ name, near }) =>
+    `{${name}} is not defined here; ${suggestion(near && `{${near}}`) || 'define it above with "let"'}`,
+  "open-here-document": ({ word }) =>
+    `the here-document does not end; add a line that has only ${word}, without indentation`,
+  "long-test": ({ minutes }) =>
+    `a test and its setup can state ${minutes} minutes in all; shorten a "wait", "within" or "for"`,
   "block-twice": ({ block }) => `there already is a "${block}" block`,
   "misplaced-block": ({ block, belongsInTask }) =>
     `a "${block}" block belongs ${belongsInTask ? "to a task, below its ## heading" : "before the first task"}`,

@@ -113,8 +113,8 @@ export function readCondition(text: string, line: number, findings: ProblemColle
     : OPERATOR_ALIASES.reduce((all, [sign, words]) => all.replace(sign, words), input);
   const { word, timed, span = "" } = WHEN.exec(rest)?.groups ?? {};
   const seconds = readSpan(span);
-  if (timed === "for" && seconds === undefined)
-    return findings.add(line, "wrong-condition", { text: input, at: span, near: "for 2 min" });
+  if (timed !== undefined && seconds === undefined && (timed === "for" || findings.isStrict))
+    return findings.add(line, "wrong-condition", { text: input, at: span, near: `${timed} 2 min` });
   const when = whenOf(word, timed, seconds);
   rest = rest.replace(WHEN, "");
   const { left = "", comparison = "", right = "" } = COMPARED.exec(rest)?.groups ?? {};

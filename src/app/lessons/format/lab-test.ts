@@ -1,13 +1,21 @@
 /** Parses a lab's `test` block, in which moves and expectations alternate. */
 import type { LabTest, Repetition, TestStep } from "./lab";
-import { readMovesByLine } from "./move";
+import { readMovesByLine, type Move } from "./move";
 import type { Part } from "./outline";
 import type { ProblemCollector } from "./problem";
 import { readChecks } from "./read-lesson";
+import { validateSteps, type Progress } from "./validate-steps";
 
 const REPETITION = /^for each (?<over>worker|pair of workers)(?: ?: ?(?<title>.*))?$/i;
 const EXPECTATION = /^[-*+] /;
 const APPLY = "apply files";
+const REPETITION_NAMES = { worker: ["worker"], pair: ["first", "second"] };
+
+/** The parts of a lab on which its tests depend. */
+export interface TestContext {
+  readonly workers: number;
+  readonly afterSetup: Progress;
+}
 
 function readRepetition(
   row: string,
@@ -26,20 +34,17 @@ function readRepetition(
     : { over: "pair", title: title || "{first}, {second}" };
 }
 
-function readExpectation(row: string, line: number, findings: ProblemCollector): readonly TestStep[] {
-  return readChecks(row, line, findings).map((check) => {
-    const { when, left, right, text } = check.condition;
-    const readsLearner = left.kind === "read" && left.subjects[0] === "you";
-    if (when.kind === "first" || when.kind === "then" || readsLearner)
-      findings.add(line, "not-in-test", { text, word: readsLearner ? "you" : when.kind });
-    // The earlier output is not kept, so a command would be compared with itself.
-    else if (left.kind === "line" && right.kind === "before") findings.add(line, "earlier-output", { text });
-    return { kind: "expectation", line, ...check };
-  });
-}
+const readExpectation = (row: string, line: number, findings: ProblemCollector): readonly TestStep[] =>
+  readChecks(row, line, findings).map((check) => ({ kind: "expectation", line, ...check }));
 
-/** @param workers the number of workers in the lab's cluster */
-export function readTest({ text, line: first }: Part, workers: number, findings: ProblemCollector): LabTest {
+export const moveSteps = (moves: ReadonlyMap<number, Move>): readonly TestStep[] =>
+  Array.from(moves, ([line, move]) => ({ kind: "move", line, move }));
+
+export function readTest(
+  { text, line: first }: Part,
+  { workers, afterSetup }: TestContext,
+  findings: ProblemCollector,
+): LabTest {
   const steps: TestStep[] = [];
   let repetition: Repetition | undefined;
   const firstRow = first + text.split("\n").findIndex((row) => row.trim() !== "");
@@ -52,12 +57,15 @@ export function readTest({ text, line: first }: Part, workers: number, findings:
     else return false;
     return true;
   });
-  for (const [line, move] of moves) steps.push({ kind: "move", line, move });
+  steps.push(...moveSteps(moves));
   const [apply, second] = steps.filter(({ kind }) => kind === "apply");
   if (second) findings.add(second.line, "second-apply", {});
   if (!apply) steps.push({ kind: "apply", line: first - 1 });
   const isTested = steps.some(({ kind, line }) => kind === "expectation" && line > (apply?.line ?? 0));
   if (!isTested && findings.problems.every(({ line }) => line < first))
     findings.add(first - 1, "no-expectation", {});
-  return { repetition, steps: steps.toSorted((a, b) => a.line - b.line) };
+  steps.sort((a, b) => a.line - b.line);
+  const names = [...afterSetup.names, ...(repetition ? REPETITION_NAMES[repetition.over] : [])];
+  validateSteps(steps, { ...afterSetup, names }, findings);
+  return { repetition, steps };
 }

@@ -48,6 +48,8 @@ export interface Lab {
   /** Markdown for the download: what another cluster needs in addition. */
   readonly downloadNote: string;
   readonly setup: readonly Move[];
+  /** The line of each of those moves in the lab's file. */
+  readonly setupLines: readonly number[];
   readonly starterFiles: readonly ManifestFile[];
   readonly tasks: readonly Task[];
 }

@@ -22,8 +22,8 @@ export type Move =
   | { readonly kind: "done"; readonly text: string }
   | { readonly kind: "wait"; readonly seconds: number }
   | { readonly kind: "until"; readonly condition: Condition }
-  /** Binds `{name}` to the current value. */
-  | { readonly kind: "let"; readonly name: string; readonly value: Value };
+  /** Binds `{name}` to the current value. `text` is the value's source. */
+  | { readonly kind: "let"; readonly name: string; readonly value: Value; readonly text: string };
 
 type CommandFactory = (first: string, second: string) => Command;
 
@@ -193,8 +193,8 @@ export const sendsRequest = (move: Move): boolean =>
   move.kind === "done" &&
   (commandOf(move.text)?.type === "trace-request" || podActionOf(move.text)?.verb === "send");
 
-/** Opens a here-document: lines up to its delimiter belong to the command. */
-const HERE_DOCUMENT = /<<-?\s*["']?(?<word>\w+)/;
+/** Opens a here-document: lines up to its delimiter belong to the command. `<<<` is a here-string. */
+const HERE_DOCUMENT = /(?<!<)<<-?\s*["']?(?<word>\w+)/;
 /** The valid first words of a move. */
 const VERBS = [
   "wait",
@@ -225,6 +225,8 @@ export function readMovesByLine(
       if (word !== undefined) while (i + 1 < rows.length && rows[i]?.trimEnd() !== word) i++;
       // An invisible space after the word would make the rest of the block part of the document.
       if (word !== undefined && rows[i]?.trimEnd() === word) rows[i] = word;
+      else if (word !== undefined && findings.isStrict)
+        findings.add(first + from, "open-here-document", { word });
       const line = [row.slice(2), ...rows.slice(from + 1, i + 1)].join("\n");
       moves.set(first + from, { kind: "typed", line: normalizeCode(line) });
       continue;
@@ -247,7 +249,7 @@ function readMove(row: string, line: number, findings: ProblemCollector): Move |
   const { name, said = "" } = /^let (?<name>\w+) (?:=|be) (?<said>.+)$/.exec(text)?.groups ?? {};
   if (name !== undefined) {
     const value = readValue(said, line, findings);
-    return value && { kind: "let", name, value };
+    return value && { kind: "let", name, value, text: said };
   }
   if (commandOf(text) ?? podActionOf(text)) return { kind: "done", text };
   // Suggest the `$` prefix if it was probably forgotten.

@@ -52,6 +52,10 @@ export interface Problems {
   readonly "few-workers": { readonly least: number };
   readonly "earlier-output": { readonly text: string };
   readonly "not-in-test": { readonly text: string; readonly word: string };
+  readonly "timed-wait": { readonly word: string };
+  readonly "unknown-placeholder": { readonly name: string; readonly near: string };
+  readonly "open-here-document": { readonly word: string };
+  readonly "long-test": { readonly minutes: number };
   readonly "block-twice": { readonly block: string };
   readonly "misplaced-block": { readonly block: string; readonly belongsInTask: boolean };
   readonly "file-name": { readonly block: string; readonly name: string };
@@ -84,6 +88,12 @@ export type Problem = {
 /** Collects problems, so that one pass reports them all. */
 export class ProblemCollector {
   readonly problems: Problem[] = [];
+  /** True for a lab. Lessons and decks tolerate some mistakes, so that existing files keep working. */
+  readonly isStrict: boolean;
+
+  constructor({ isStrict = false } = {}) {
+    this.isStrict = isStrict;
+  }
 
   add<K extends keyof Problems>(line: number, key: K, values: Problems[K]): undefined {
     this.problems.push({ line, key, values } as Problem);

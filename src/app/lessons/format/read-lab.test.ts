@@ -94,7 +94,47 @@ describe("readLab", () => {
     expect(labOf(block("setup", "users 5") + task("a", TEST)).version).not.toBe(version);
   });
 
+  it("changes the version with the kind that a `let` reads", () => {
+    const versionWith = (row: string): string => labOf(task("a", block("test", row, EXPECTATION))).version;
+    expect(versionWith("let a be pod web.address")).not.toBe(versionWith("let a be service web.address"));
+  });
+
+  it("accepts the placeholders of the setup and of a repetition, and any braces in a command", () => {
+    const rows = [
+      "for each worker",
+      "power off {worker}",
+      "$ echo ${HOME}",
+      "- A `kubectl get {x} prints {a}`",
+    ];
+    expect(problemsOf(block("setup", "let a be web.pod") + task("a", block("test", ...rows)))).toEqual([]);
+  });
+
+  it("reads a here-string as one line", () => {
+    const steps = labOf(task("a", block("test", "$ grep a <<< abc", EXPECTATION))).tasks[0]?.tests[0]?.steps;
+    expect(steps?.map(({ kind }) => kind)).toEqual(["apply", "move", "expectation"]);
+  });
+
   it.each([
+    ["wrong-condition", "wait until within 60 sec web.ready is 1"],
+    ["timed-wait", "wait until for 10 min web.ready is 1"],
+    ["open-here-document", "$ cat <<END"],
+    ["unknown-placeholder", "crash {pod}"],
+    ["unknown-placeholder", "let pod be pod {pod}.node"],
+    ["unknown-placeholder", "wait until web.pod is not {pod}"],
+    ["not-in-test", "wait until you.typed has apply"],
+    ["earlier-output", "wait until kubectl get pods is before"],
+    ["long-test", "wait 999999 h"],
+  ])("reports %s in a test and in the setup, but not in a lesson: %s", (key, row) => {
+    expect(problemsOf(task("a", block("test", EXPECTATION, row)))).toEqual([`5 ${key}`]);
+    expect(problemsOf(block("setup", row) + task("a", TEST))).toEqual([`2 ${key}`]);
+    expect(readLesson(`${HEAD.replace("kind: lab\n", "")}## Step\n${block("do", row)}`).ok).toBe(true);
+  });
+
+  it.each([
+    ["4 wrong-condition", task("a", block("test", "- It runs `within 60 sec web.ready is 1`"))],
+    ["5 unknown-placeholder", task("a", block("test", "let pod be web.pod", "- A `web.pod is not {pdo}`"))],
+    ["4 unknown-placeholder", task("a", block("test", "- A `pod {pod}.there is no`", "let pod be web.pod"))],
+    ["5 long-test", task("a", block("test", "- A `for 1 h web.ready is 1`", "wait 1 s", "wait 1 s"))],
     ["1 no-tasks", "Only text."],
     ["1 task-id", `## Task\n${TEST}`],
     ["1 task-id", task("Two words", TEST)],

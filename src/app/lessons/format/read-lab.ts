@@ -2,14 +2,15 @@
 import type { ManifestFile } from "../../../shared/contracts/manifests";
 import { hex8, twoHashes } from "../../../shared/encoding/hash";
 import { readFields, readFrontMatter } from "./front-matter";
-import type { Lab, Task } from "./lab";
-import { readTest } from "./lab-test";
+import type { Lab, Task, TestStep } from "./lab";
+import { moveSteps, readTest, type TestContext } from "./lab-test";
 import { hintsIn } from "./list";
-import { readMoves, type Move } from "./move";
+import { readMovesByLine, type Move } from "./move";
 import { normalizeLessonFile, rowsOf } from "./normalize";
 import { readOutline, type Part, type Section } from "./outline";
 import { ProblemCollector, type Problem } from "./problem";
 import { MAX_FILE_LENGTH, MAX_TEXT_LENGTH } from "./read-lesson";
+import { validateSteps } from "./validate-steps";
 
 export type LabParseResult =
   | { readonly ok: true; readonly lab: Lab }
@@ -65,7 +66,7 @@ function readFiles(
 
 function readTask(
   { title, line, parts }: Section,
-  workers: number,
+  context: TestContext,
   takenIds: Set<string>,
   rows: readonly string[],
   findings: ProblemCollector,
@@ -75,10 +76,12 @@ function readTask(
   if (!ID.test(id)) findings.add(line, "task-id", { id });
   else if (takenIds.has(id)) findings.add(line, "task-id-twice", { id });
   takenIds.add(id);
-  const tests = partsOf(parts, "test").map((part) => readTest(part, workers, findings));
+  const tests = partsOf(parts, "test").map((part) => readTest(part, context, findings));
   if (tests.length === 0) findings.add(line, "no-test", {});
   return {
-    ...{ id, title, tests },
+    id,
+    title,
+    tests,
     text: prose.replace(ID_LINE, "").trim(),
     hints: hintsIn(singlePart(parts, "hint", findings).text),
     solution: readFiles(partsOf(parts, "solution"), rows, findings),
@@ -90,21 +93,18 @@ function moveText(move: Move): string {
   if (move.kind === "typed") return `$ ${move.line}`;
   if (move.kind === "wait") return `wait ${move.seconds} s`;
   if (move.kind === "until") return `wait until ${move.condition.text}`;
-  if (move.kind === "done") return move.text;
-  const { name, value } = move;
-  const source = value.kind === "read" ? `${value.name}.${value.property}` : Object.values(value).join(" ");
-  return `let ${name} = ${source}`;
+  return move.kind === "done" ? move.text : `let ${move.name} = ${move.text}`;
+}
+
+function stepText(step: TestStep): string {
+  if (step.kind === "apply") return "apply files";
+  return step.kind === "move" ? moveText(step.move) : step.condition.text;
 }
 
 function versionOf({ cluster, setup, tasks }: Omit<Lab, "version">): string {
   const tested = tasks.map(({ id, tests }) => [
     id,
-    tests.map(({ repetition, steps }) => [
-      repetition?.over,
-      steps.map((step) =>
-        step.kind === "move" ? moveText(step.move) : step.kind === "apply" || step.condition.text,
-      ),
-    ]),
+    tests.map(({ repetition, steps }) => [repetition?.over, steps.map(stepText)]),
   ]);
   return twoHashes(JSON.stringify([cluster, setup.map(moveText), tested]))
     .map(hex8)
@@ -128,7 +128,7 @@ export function withoutSolutions(file: string): string {
 }
 
 export function readLab(file: string): LabParseResult {
-  const findings = new ProblemCollector();
+  const findings = new ProblemCollector({ isStrict: true });
   if (file.length > MAX_FILE_LENGTH) {
     findings.add(1, "long-file", { length: file.length, most: MAX_FILE_LENGTH });
     return { ok: false, problems: findings.problems };
@@ -146,15 +146,22 @@ export function readLab(file: string): LabParseResult {
   const excess = titled[MAX_TASKS];
   if (excess) findings.add(excess.line, "too-many", { what: "tasks", most: MAX_TASKS });
   const [ownRows, ids] = [rowsOf(file), new Set<string>()];
-  const setup = singlePart(opening, "setup", findings);
+  const setupPart = singlePart(opening, "setup", findings);
+  const setup = readMovesByLine(setupPart.text, setupPart.line, findings);
+  const afterSetup = validateSteps(moveSteps(setup), { names: [], seconds: 0 }, findings);
+  const context = { workers: cluster.workers, afterSetup };
   const starters = sections.flatMap(({ parts }) => partsOf(parts, "file"));
   const lab = {
-    ...{ title, subject, minutes, cluster },
+    title,
+    subject,
+    minutes,
+    cluster,
     introduction: proseOf(opening, findings),
     downloadNote: singlePart(opening, "download", findings).text.trim(),
-    setup: readMoves(setup.text, setup.line, findings),
+    setup: [...setup.values()],
+    setupLines: [...setup.keys()],
     starterFiles: readFiles(starters, ownRows, findings),
-    tasks: titled.map((section) => readTask(section, cluster.workers, ids, ownRows, findings)),
+    tasks: titled.map((section) => readTask(section, context, ids, ownRows, findings)),
   };
   const problems = findings.problems.toSorted((a, b) => a.line - b.line);
   return problems.length > 0

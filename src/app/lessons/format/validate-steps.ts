@@ -1,0 +1,73 @@
+/** Finds the lines of a lab's setup or test that parse, but that a run could not carry out as they are written. */
+import type { Condition, Value } from "./condition";
+import type { TestStep } from "./lab";
+import { nearest } from "./nearest";
+import type { ProblemCollector } from "./problem";
+
+/** The limit of the virtual time that a test and its setup state. */
+const MAX_MINUTES = 60;
+
+/** The placeholders that earlier steps have bound, and the sum of their durations. */
+export interface Progress {
+  readonly names: readonly string[];
+  readonly seconds: number;
+}
+
+function conditionOf(step: TestStep): Condition | undefined {
+  if (step.kind === "expectation") return step.condition;
+  return step.kind === "move" && step.move.kind === "until" ? step.move.condition : undefined;
+}
+
+function secondsOf(step: TestStep): number {
+  if (step.kind === "move") return step.move.kind === "wait" ? step.move.seconds : 0;
+  return step.kind === "expectation" && "seconds" in step.condition.when ? step.condition.when.seconds : 0;
+}
+
+function textOfValue(value: Value): string {
+  if (value.kind === "plain") return String(value.value);
+  return value.kind === "read" ? value.name : "";
+}
+
+/** Leaves out commands, in which braces have other uses. */
+function textWithPlaceholders(step: TestStep): string {
+  const condition = conditionOf(step);
+  if (condition) return `${textOfValue(condition.left)} ${textOfValue(condition.right)}`;
+  if (step.kind !== "move") return "";
+  if (step.move.kind === "let") return textOfValue(step.move.value);
+  return step.move.kind === "done" ? step.move.text : "";
+}
+
+function validateCondition(step: TestStep, findings: ProblemCollector): void {
+  const condition = conditionOf(step);
+  if (condition === undefined) return;
+  const { when, left, right, text } = condition;
+  const readsLearner = left.kind === "read" && left.subjects[0] === "you";
+  if (step.kind === "move" && when.kind !== "now") findings.add(step.line, "timed-wait", { word: when.kind });
+  else if (when.kind === "first" || when.kind === "then" || readsLearner)
+    findings.add(step.line, "not-in-test", { text, word: readsLearner ? "you" : when.kind });
+  // The earlier output is not kept, so a command would be compared with itself.
+  else if (left.kind === "line" && right.kind === "before")
+    findings.add(step.line, "earlier-output", { text });
+}
+
+export function validateSteps(
+  steps: readonly TestStep[],
+  start: Progress,
+  findings: ProblemCollector,
+): Progress {
+  const names = new Set(start.names);
+  let { seconds } = start;
+  for (const step of steps) {
+    validateCondition(step, findings);
+    const used = Array.from(textWithPlaceholders(step).matchAll(/\{(\w+)\}/g), ([, name = ""]) => name);
+    const name = used.find((one) => !names.has(one));
+    if (name !== undefined)
+      findings.add(step.line, "unknown-placeholder", { name, near: nearest(name, names) });
+    if (step.kind === "move" && step.move.kind === "let") names.add(step.move.name);
+    const wasWithinLimit = seconds <= MAX_MINUTES * 60;
+    seconds += secondsOf(step);
+    if (wasWithinLimit && seconds > MAX_MINUTES * 60)
+      findings.add(step.line, "long-test", { minutes: MAX_MINUTES });
+  }
+  return { names: [...names], seconds };
+}
