@@ -2,9 +2,8 @@
 import type { ScenarioStep, Scenario } from "../../../engine/scenarios/experiment";
 import { scenarioShellCommand } from "../../../engine/scenarios/questions";
 import { commandOf, type Move } from "../format/move";
-import { withNames, type Names } from "./check-evaluator";
+import { SECOND, withNames, type Names } from "./check-evaluator";
 
-const SECOND = 1_000_000;
 /** Shows the healthy state before the fault. */
 const LEAD_IN = 30 * SECOND;
 

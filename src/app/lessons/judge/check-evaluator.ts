@@ -12,7 +12,7 @@ import { readProperty, type PropertyValue } from "./read-property";
 import { surplusRight } from "./rights";
 
 /** Virtual time is in microseconds. */
-const SECOND = 1_000_000;
+export const SECOND = 1_000_000;
 
 /** Values of the `{name}` placeholders. */
 export type Names = Readonly<Record<string, PropertyValue>>;
@@ -59,7 +59,7 @@ export function valueOf(value: Value, context: CheckContext, left?: Value): Prop
 }
 
 const COMPARE: Readonly<Record<Comparison, (a: PropertyValue, b: PropertyValue) => boolean>> = {
-  is: (a, b) => String(a) === String(b),
+  is: (a, b) => b !== undefined && String(a) === String(b),
   "is not": (a, b) => a !== undefined && String(a) !== String(b),
   "at least": (a, b) => amountOf(a) >= amountOf(b),
   "at most": (a, b) => amountOf(a) <= amountOf(b),

@@ -2,11 +2,12 @@
 import type { Command, HistoryEntry, Scene } from "../../worker/protocol/protocol";
 import type { Condition, Value } from "../format/condition";
 import { podActionOf, type Move, type PodAction } from "../format/move";
-import { addName, holds, valueOf, withNames, type CheckContext, type Names } from "./check-evaluator";
+import { addName, holds, SECOND, valueOf, withNames, type CheckContext, type Names } from "./check-evaluator";
 import { moveCommands } from "./move-command";
 import type { PropertyValue } from "./read-property";
 
-export const SECOND = 1_000_000;
+export { SECOND };
+
 /** Timeout for a lesson's waits, in virtual time. */
 export const LESSON_WAIT_TIMEOUT = 20 * 60 * SECOND;
 
@@ -24,6 +25,8 @@ export type MoveMode = "hidden" | "shown" | "setup";
 /** The cluster that moves act on. */
 export interface MoveSession {
   readonly scene: () => Scene;
+  /** The scene to which counts such as `web.new` and `before` refer. By default, the current one. */
+  readonly begin?: Scene | undefined;
   readonly history: () => readonly HistoryEntry[];
   readonly typeLine: (line: string, mode: MoveMode) => Promise<LineResult>;
   /** Rejects if the cluster refuses the command. A traced request runs until it ends. */
@@ -70,7 +73,8 @@ export async function executeMoves(
   const failures: MoveFailure[] = [];
   const context = (): CheckContext => {
     const scene = session.scene();
-    return { begin: scene, scene, names, outputOf: (line) => session.outputOf(line, scene.time) };
+    const { begin = scene } = session;
+    return { begin, scene, names, outputOf: (line) => session.outputOf(line, scene.time) };
   };
   for (const [index, move] of moves.entries()) {
     if (!shouldContinue()) break;
