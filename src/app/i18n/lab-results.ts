@@ -2,7 +2,7 @@
 import type { RequestTrace } from "../../shared/contracts/request-trace";
 import { own } from "../../shared/data/own";
 import { shorten } from "../../shared/text/shorten";
-import type { Cause, Failure, RunResult, TaskResult, TestRun } from "../labs/results";
+import type { Cause, Failure, RunResult, SetupViolation, TaskResult, TestRun } from "../labs/results";
 import type { Lab, LabTest } from "../lessons/format/lab";
 import { withNames } from "../lessons/judge/check-evaluator";
 import type { Grant } from "../lessons/judge/rights";
@@ -39,6 +39,11 @@ function moveText(failure: MoveFailure): string {
   if (failure.kind === "nameless") return words.noValue(failure.name);
   const reason = failure.noPod ? words.noPod(failure.noPod) : quotedOutput(failure.said);
   return sentence(words.failed(quoted(failure.move.split("\n", 1)[0] ?? ""), reason));
+}
+
+function setupText({ setupLines }: Lab, failure: MoveFailure | SetupViolation): string {
+  if (!("index" in failure)) return messages().setupViolation[failure.kind];
+  return moveMessages().atLine(setupLines[failure.index] ?? 0, moveText(failure));
 }
 
 function requestText({ from, url, ok, status, hops }: RequestTrace): string {
@@ -95,6 +100,7 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
     if (left.kind === "line") return words.printed(quotedOutput(String(observed ?? "")));
     const reading = left.kind === "read" && own(words.workloadReadings, left.property);
     if (reading) return reading(withNames(left.name, failure.names), observed);
+    if (property && observed === undefined && expected === undefined) return words.noValue(property);
     return words.value(property, observed, comparison, expected);
   };
   const isTimed = when.kind !== "now" && elapsed !== undefined && elapsed > 0;
@@ -117,7 +123,7 @@ export function failureText(lab: Lab, run: RunResult): FailureText | undefined {
     case "submission":
       return { expectation: "", observed: submissionText(failure.problem), cause: "" };
     case "setup":
-      return { expectation: "", observed: messages().setup(moveText(failure.failure)), cause: "" };
+      return { expectation: "", observed: messages().setup(setupText(lab, failure.failure)), cause: "" };
     case "move":
       return { expectation: "", observed: moveText(failure.failure), cause: causeText(failure.cause) };
     case "expectation": {

@@ -56,6 +56,8 @@ function reasonText(problem: SubmissionProblem): string {
       return words.tooMuchWork;
     case "timeout":
       return words.timeout(problem.seconds);
+    case "overdue":
+      return words.overdue(problem.seconds);
     case "internal":
       return words.internal(plain(problem.message, MAX_REASON_CHARS));
   }

@@ -38,7 +38,6 @@ export class Expectations {
   readonly #session: TestCluster;
   readonly #scope: TestScope;
   readonly #invariants: Expectation[] = [];
-  #begin: Scene;
   #actedAt: number | undefined;
   #violation: Violation | undefined;
   /** A request that could not be repeated. */
@@ -47,13 +46,13 @@ export class Expectations {
   constructor(session: TestCluster, scope: TestScope) {
     this.#scope = scope;
     this.#session = session;
-    this.#begin = { ...session.scene() };
+    this.restart();
     session.onPoll = () => this.checkInvariants();
   }
 
   /** Counts and `before` refer to this moment, unless they are part of an `always` or a `for`. */
   restart(): void {
-    this.#begin = { ...this.#session.scene() };
+    this.#session.begin = { ...this.#session.scene() };
     this.#actedAt = undefined;
   }
 
@@ -73,7 +72,8 @@ export class Expectations {
     const isLasting = when.kind === "always" || when.kind === "for";
     // The latest request is the first that such an expectation reads.
     const readsRequest = readsSubject(condition, "request");
-    const begin = isLasting && !readsRequest ? { ...this.#session.scene() } : this.#begin;
+    const earlier = isLasting && !readsRequest ? undefined : this.#session.begin;
+    const begin = earlier ?? { ...this.#session.scene() };
     const expectation = { step, condition, names, begin };
     if (when.kind === "within") return this.#expectWithin(expectation, when.seconds * SECOND);
     if (!this.#check(expectation) || !isLasting) return;
@@ -105,17 +105,14 @@ export class Expectations {
   /** Sends the latest request again and again, until `isDone` or the time `end`. */
   #repeatRequest(step: number, end: number, isDone: () => boolean): void {
     const session = this.#session;
-    const request = session.scene().lastTrace;
+    const request = session.cluster.traces.at(-1);
     if (request === undefined) return;
     while (!isDone() && session.now.time < end && this.checkInvariants()) {
       session.advance(Math.min(RETRY_INTERVAL, end - session.now.time));
-      const { from, url } = request;
-      const sent = session.cluster.apply({ type: "trace-request", from, url });
-      if (sent.ok) session.cluster.tracer.finishCommand();
-      else {
+      const unsent = session.repeatRequest(request);
+      if (unsent) {
         // The client is gone. Its last response must not stand for the rest of the time.
-        const move = `send a request from ${from} to ${url}`;
-        const failure = { index: 0, kind: "failed", move, said: sent.error } as const;
+        const failure = { index: 0, kind: "failed", ...unsent } as const;
         const cause = causeOfMove(session, this.#scope.problemsOf(session.scene()));
         this.#unsent = { failure: { kind: "move", step, failure, cause }, instant: session.now };
       }

@@ -63,7 +63,8 @@ export type SubmissionProblem = { readonly place?: Place | undefined } & (
   | { readonly type: "controller-code" }
   | {
       readonly type: "too-many";
-      readonly of: "files" | "objects" | "pods" | "containers";
+      /** `objects` are those in the files, and `storedObjects` include those that controllers and pods create. */
+      readonly of: "files" | "objects" | "storedObjects" | "pods" | "containers";
       readonly max: number;
     }
   /** `container` is the one that has worked the most. */
@@ -72,6 +73,8 @@ export type SubmissionProblem = { readonly place?: Place | undefined } & (
   | { readonly type: "too-much-work" }
   /** A run made no progress for this long, in real time. */
   | { readonly type: "timeout"; readonly seconds: number }
+  /** The command has stopped a run that made progress, after this much real time. */
+  | { readonly type: "overdue"; readonly seconds: number }
   | { readonly type: "internal"; readonly message: string }
 );
 
@@ -104,11 +107,16 @@ export interface Cause {
   readonly problems: readonly Problem[];
 }
 
+/** The lab's own moves have broken a rule of every run, before the files were applied. */
+export interface SetupViolation {
+  readonly kind: "controller-code" | "too-much-work";
+}
+
 /** `step` is an index into the test's steps. */
 export type Failure =
   | { readonly kind: "submission"; readonly problem: SubmissionProblem }
   /** The lab is at fault, and not the student. */
-  | { readonly kind: "setup"; readonly failure: MoveFailure }
+  | { readonly kind: "setup"; readonly failure: MoveFailure | SetupViolation }
   | { readonly kind: "move"; readonly step: number; readonly failure: MoveFailure; readonly cause: Cause }
   | {
       readonly kind: "expectation";

@@ -43,7 +43,8 @@ async function runSteps(
     scope.add(step, names);
     if (step.kind === "expectation") expectations.expect(index, step.condition, names);
     else if (step.kind === "apply") {
-      const problem = applySubmission(session, guard, files);
+      // An interrupted kubectl would look like a rejection of the files.
+      const problem = session.withoutInterruption(() => applySubmission(session, guard, files));
       if (problem) return rejection(problem);
       settle(session, QUIET_TIME);
       expectations.restart();
@@ -66,6 +67,13 @@ async function runSteps(
   return { failure: failed?.failure, session: failed && session.sessionUntil(failed.instant) };
 }
 
+function outcomeOf(guard: Guard | undefined): RunOutcome | undefined {
+  if (guard?.problem === undefined) return undefined;
+  if (guard.hasSubmission) return rejection(guard.problem);
+  const kind = guard.problem.type === "controller-code" ? "controller-code" : "too-much-work";
+  return { failure: { kind: "setup", failure: { kind } } };
+}
+
 /**
  * Never rejects: an error of the simulation fails only this submission. The options only observe, so every caller gets
  * the same verdict. As in the page's own cluster, which replays a failure, a bug in a model ends only that program.
@@ -81,14 +89,14 @@ export async function runTest(
     const cluster = new Cluster(request.cluster, { pulse, onFault });
     cluster.boot();
     guard = new Guard(cluster);
-    const session = new TestCluster(cluster);
+    const session = new TestCluster(cluster, guard.onSnapshot);
     const { names, failures } = await executeMoves(request.setup, request.names, session, "setup");
     if (failures[0]) return { failure: { kind: "setup", failure: failures[0] } };
     if (request.setup.length > 0) settle(session, SETUP_QUIET_TIME);
     const outcome = await runSteps(session, guard, { ...request, files: files.value }, names);
-    return guard.problem ? rejection(guard.problem) : outcome;
+    return outcomeOf(guard) ?? outcome;
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
-    return rejection(guard?.problem ?? { type: "internal", message });
+    return outcomeOf(guard) ?? rejection({ type: "internal", message });
   }
 }

@@ -14,9 +14,11 @@ const isAtRest = (scene: Scene): boolean => scene.problems.length === 0 && isSet
 export class SceneCache {
   readonly #cluster: Cluster;
   readonly #builder: SceneBuilder;
+  readonly #onSnapshot: (() => void) | undefined;
   #latest: { readonly scene: Scene; readonly version: string; readonly expiresAt: number } | undefined;
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: Cluster, onSnapshot?: () => void) {
+    this.#onSnapshot = onSnapshot;
     this.#cluster = cluster;
     this.#builder = new SceneBuilder(cluster);
   }
@@ -31,6 +33,7 @@ export class SceneCache {
     const [latest, version] = [this.#latest, this.#version()];
     if (latest?.version !== version || now > latest.expiresAt) {
       const scene = this.#builder.snapshot();
+      this.#onSnapshot?.();
       this.#latest = { scene, version, expiresAt: isAtRest(scene) ? now + MAX_AGE : now };
       return scene;
     }

@@ -3,6 +3,7 @@ import type { Cluster } from "../../cluster/cluster";
 import type { Command, HistoryEntry } from "../../cluster/commands";
 import { sessionOf, writeSession } from "../../cluster/history/saved-session";
 import type { Scene } from "../../scene/model/scene";
+import type { RequestTrace } from "../../shared/contracts/request-trace";
 import { LESSON_SESSION } from "../../shared/contracts/shell-sessions";
 import { SECOND, type LineResult, type MoveMode, type MoveSession } from "../lessons/judge/run-moves";
 import { SceneCache } from "./scene-cache";
@@ -31,14 +32,17 @@ export class TestCluster implements MoveSession {
   readonly cluster: Cluster;
   /** Called at each poll while time passes. Returning false ends the current wait or command. */
   onPoll: (() => boolean) | undefined;
+  begin: Scene | undefined;
   readonly #scenes: SceneCache;
+  /** The command during which each traced request has ended, if it was the command's last. */
+  readonly #senders = new WeakMap<RequestTrace, Readonly<{ line: string; options: LineOptions }>>();
   readonly #outputs = new Map<string, { readonly text: string; readonly at: number }>();
   #nextPoll = 0;
 
   /** @param cluster a booted one */
-  constructor(cluster: Cluster) {
+  constructor(cluster: Cluster, onSnapshot?: () => void) {
     this.cluster = cluster;
-    this.#scenes = new SceneCache(cluster);
+    this.#scenes = new SceneCache(cluster, onSnapshot);
   }
 
   get now(): Instant {
@@ -73,6 +77,18 @@ export class TestCluster implements MoveSession {
     return true;
   }
 
+  /** `onPoll` is still called during the action, but ends none of its waits and commands. */
+  withoutInterruption<T>(action: () => T): T {
+    const { onPoll } = this;
+    this.onPoll = () => {
+      onPoll?.();
+      return true;
+    };
+    const result = action();
+    this.onPoll = onPoll;
+    return result;
+  }
+
   /** An `always` runs its command while a move's is running, and a program may ignore an interrupt. */
   #freeTerminal(): string {
     for (let number = 1; ; number++) {
@@ -83,6 +99,34 @@ export class TestCluster implements MoveSession {
 
   /** Advances time until the command exits, and interrupts it after the timeout. */
   runLine(line: string, options: LineOptions = {}, timeout = LINE_TIMEOUT): LineResult {
+    const { traces } = this.cluster;
+    const earlier = traces.at(-1);
+    const result = this.#runLine(line, options, timeout);
+    const trace = traces.at(-1);
+    if (trace && trace !== earlier && !this.#senders.has(trace)) this.#senders.set(trace, { line, options });
+    return result;
+  }
+
+  /**
+   * Sends a request again in the same way, since a command's options may set its headers, method and body.
+   * @returns the failure, if nothing was sent
+   */
+  repeatRequest(trace: RequestTrace): Readonly<{ move: string; said: string }> | undefined {
+    const { cluster } = this;
+    const { from, url, origin } = trace;
+    const sender = origin === "command" ? undefined : this.#senders.get(trace);
+    if (sender) {
+      const earlier = cluster.traces.at(-1);
+      const { printed } = this.runLine(sender.line, sender.options);
+      return cluster.traces.at(-1) === earlier ? { move: sender.line, said: printed } : undefined;
+    }
+    const sent = cluster.apply({ type: "trace-request", from, url });
+    if (!sent.ok) return { move: `send a request from ${from} to ${url}`, said: sent.error };
+    cluster.tracer.finishCommand();
+    return undefined;
+  }
+
+  #runLine(line: string, options: LineOptions, timeout: number): LineResult {
     const { cluster } = this;
     const id = `test-${this.history().length}`;
     const result: { code?: number; printed: string } = { printed: "" };

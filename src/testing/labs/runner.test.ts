@@ -5,6 +5,7 @@ import { runTest } from "../../app/labs/run-test";
 import { testSubmission } from "../../app/labs/test-submission";
 import { solutionOf, type Lab } from "../../app/lessons/format/lab";
 import { labFrom, messageOf } from "./lab-suite";
+import { object, yaml } from "./submission-fixtures";
 
 const [, MANUAL = ""] =
   /^````markdown\n(.*?)^````$/ms.exec(readFileSync("docs/writing-labs.md", "utf8")) ?? [];
@@ -122,9 +123,40 @@ describe("the timing of expectations", () => {
     expect(await messageFor("- It may `kubectl auth can-i get pods is yes`")).toBe("");
   });
 
-  it("blames the lab for a setup that fails", async () => {
-    const lab = labFrom(MANUAL.replace("$ kubectl run", "$ kubectl rnu"));
-    expect(await messageOf(lab, "run", CACHE)).toContain("The lab's setup failed");
+  it("repeats the request of a command with its options", async () => {
+    const start = "$ kubectl run web --image=traefik/whoami --port=80 --expose";
+    const rows = [start, "wait 20 s", "$ kubectl exec client -- wget -qO- --header='Host: shop' http://web/"];
+    expect(await messageFor(...rows, "- It has the host `for 3 s request.body has Host: shop`")).toBe("");
+  });
+
+  it("counts from the files in a `wait until`", async () => {
+    const rows = [
+      "delete all pods of cache",
+      "wait until cache.newReady is 1",
+      "- One is new `cache.new is 1`",
+    ];
+    expect(await messageFor(...rows)).toBe("");
+  });
+
+  it("fails only its own task if an `always` fails while the files are applied", async () => {
+    const lab = withTests([
+      "- No s0 `always service s0.there is no`",
+      "apply files",
+      "- A `cache.ready is 1`",
+    ]);
+    const services = Array.from({ length: 60 }, (_, i) =>
+      object("v1", "Service", `s${i}`, { spec: { ports: [{ port: 80 }] } }),
+    );
+    expect(await messageOf(lab, "run", yaml(...services))).toContain("Expected: No s0");
+  });
+
+  it("says that a value is missing, rather than that it differs from another missing one", async () => {
+    expect(await messageFor("- It stays `cache.memoryLimit is before`")).not.toContain("must be not set");
+  });
+
+  it("blames the lab for a setup that fails, and names its line", async () => {
+    const lab = labFrom(MANUAL.replace("$ kubectl run", "wait 1 s\n\n$ kubectl rnu"));
+    expect(await messageOf(lab, "run", CACHE)).toMatch(/^The lab's setup failed.* Line 12: /);
   });
 });
 

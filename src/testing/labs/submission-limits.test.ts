@@ -1,6 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { runTest } from "../../app/labs/run-test";
 import { requestOf } from "../../app/labs/test-submission";
+import { SOURCE_FOLDER } from "../../shared/contracts/controller";
 import { soakUnless } from "../harness/soak";
 import { messageOf } from "./lab-suite";
 import {
@@ -102,6 +103,45 @@ for (const [index, [name, [manifests, message]]] of Object.entries(CASES).entrie
   it(`decides on ${name}`, { timeout: 60_000, ...soakUnless(index < SAMPLE_SIZE) }, async () => {
     expect(await messageOf(LAB, "task", manifests)).toMatch(message);
   });
+
+it("charges for observing many pods that never become ready", soakUnless(false), async () => {
+  const unready = { ...IDLE, readinessProbe: { tcpSocket: { port: 81 } } };
+  const lab = labWith("- web runs `for 10 min web.ready is 1`");
+  expect(await messageOf(lab, "task", yaml(workload("Deployment", "mine", 95, unready)))).toContain(
+    "more work",
+  );
+  expect(await messageOf(lab, "task", yaml(workload("Deployment", "mine", 20, unready)))).toBe("");
+});
+
+it("allows for the work that a large cluster does by itself", soakUnless(false), async () => {
+  const lab = labWith("- web runs `for 15 min web.ready is 1`");
+  const large = { ...lab, cluster: { ...lab.cluster, masters: 7, workers: 20 } };
+  expect(await messageOf(large, "task", yaml(configMap("a")))).toBe("");
+});
+
+it("blames the lab for controller code that runs before the files", async () => {
+  const code = configMap("code");
+  const source = 'export const watch = { for: "Pod" }; export function reconcile() {}';
+  const controller = pod(
+    "a",
+    {
+      name: "main",
+      image: "kubarium/controller",
+      volumeMounts: [{ name: "code", mountPath: SOURCE_FOLDER }],
+    },
+    { volumes: [{ name: "code", configMap: { name: "code" } }] },
+  );
+  const manifests = yaml({ ...code, data: { "controller.js": source } }, controller);
+  const rows = [
+    `$ kubectl apply -f - <<EOF\n${manifests}EOF`,
+    "wait 30 s",
+    "apply files",
+    "- A `web.ready is 1`",
+  ];
+  expect(await messageOf(labWith(rows.join("\n")), "task", yaml(configMap("a")))).toMatch(
+    /^The lab's setup failed.* controller code/,
+  );
+});
 
 it("refuses many files without a cluster", async () => {
   const files = Array.from({ length: 501 }, (_, i) => ({ name: `${i}.yaml`, text: "" }));

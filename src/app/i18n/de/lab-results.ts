@@ -72,5 +72,10 @@ export const labResults: LabResultMessages = {
   firstWords,
   workloadReadings,
   setup: (reason) => `Das Setup des Labs schlug fehl, unabhängig von den Dateien. ${reason}`,
+  setupViolation: {
+    "controller-code": "Es startet Controller-Code, den ein Test nicht ausführt.",
+    "too-much-work": "Es macht dem Cluster mehr Arbeit, als ein Test erlaubt.",
+  },
+  noValue: (property) => `${property} hat keinen Wert.`,
   submission,
 };

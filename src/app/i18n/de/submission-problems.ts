@@ -37,6 +37,9 @@ export const submission: SubmissionMessages = {
   tooMany: {
     files: (max) => `Ein Test liest höchstens ${max} Dateien.`,
     objects: (max) => `Die Dateien erzeugen mehr als ${max} Objekte. Das ist mehr, als ein Test erlaubt.`,
+    storedObjects: (max) =>
+      `Die Dateien führen zu mehr als ${max} Objekten zugleich, mit denen, die Controller und Pods erzeugen. ` +
+      "Das ist mehr, als ein Test erlaubt.",
     pods: (max) => `Die Dateien verlangen mehr als ${max} Pods zugleich. Das ist mehr, als ein Test erlaubt.`,
     containers: (max) =>
       `Die Dateien verlangen mehr als ${max} Container zugleich. Das ist mehr, als ein Test erlaubt.`,
@@ -48,5 +51,8 @@ export const submission: SubmissionMessages = {
     "Die Dateien machen dem Cluster mehr Arbeit, als ein Test erlaubt. " +
     "Suche nach vielen Replicas oder nach einer Schleife ohne Pause.",
   timeout: (seconds) => `Der Test kam ${seconds} s lang nicht voran. Suche nach einem endlosen Skript.`,
+  overdue: (seconds) =>
+    `Der Test wurde nach ${seconds} s echter Zeit abgebrochen. ` +
+    "Versuche es auf einem schnelleren oder weniger ausgelasteten Computer.",
   internal: (message) => `Der Test schlug innerhalb von Kubarium fehl: ${message}`,
 };

@@ -79,6 +79,11 @@ export const labResults = {
   firstWords,
   workloadReadings,
   setup: (reason: string) => `The lab's setup failed, whatever the files say. ${reason}`,
+  setupViolation: {
+    "controller-code": "It starts controller code, which a test does not run.",
+    "too-much-work": "It makes the cluster do more work than a test allows.",
+  },
+  noValue: (property: string) => `${property} has no value.`,
   submission,
 };
 

@@ -35,6 +35,9 @@ export const submission = {
   tooMany: {
     files: (max: number) => `A test reads at most ${max} files.`,
     objects: (max: number) => `The files create more than ${max} objects, which is more than a test allows.`,
+    storedObjects: (max: number) =>
+      `The files lead to more than ${max} objects at a time, including those that controllers and pods create. ` +
+      "That is more than a test allows.",
     pods: (max: number) =>
       `The files ask for more than ${max} pods at a time, which is more than a test allows.`,
     containers: (max: number) =>
@@ -46,6 +49,8 @@ export const submission = {
   tooMuchWork:
     "The files make the cluster do more work than a test allows. Look for many replicas, or a loop without a pause.",
   timeout: (seconds: number) => `The test made no progress for ${seconds} s. Look for an endless script.`,
+  overdue: (seconds: number) =>
+    `The test was stopped after ${seconds} s of real time. Try again on a faster or less busy computer.`,
   internal: (message: string) => `The test failed inside Kubarium: ${message}`,
 };
 

@@ -27,9 +27,9 @@ interface Container extends Pick<StartAttempt, "sandbox" | "config"> {
 
 const TEST: Origin = { side: "test" };
 const MAX_COUNTS = [
-  ["pods", MAX_PODS],
-  ["containers", MAX_CONTAINERS],
-  ["objects", MAX_OBJECTS],
+  ["pods", "pods", MAX_PODS],
+  ["containers", "containers", MAX_CONTAINERS],
+  ["objects", "storedObjects", MAX_OBJECTS],
 ] as const;
 const CONTAINER_LISTS = ["spec", "spec.template.spec", "spec.jobTemplate.spec.template.spec"].flatMap(
   (spec) => [`${spec}.containers`, `${spec}.initContainers`],
@@ -84,6 +84,17 @@ export class Guard implements ApiObserver {
     return this.#problem;
   }
 
+  /** False until the files are applied, so that a problem is the lab's own. */
+  get hasSubmission(): boolean {
+    return this.#origins !== undefined;
+  }
+
+  /** A snapshot of the scene lists the student's objects, and an active pod takes twice as long. */
+  readonly onSnapshot = (): void => {
+    const { objects = 0, pods = 0 } = this.#origins?.counts ?? {};
+    this.#meter.listedObjects += objects + pods;
+  };
+
   /** Everything that the cluster has now counts as provided. */
   beginSubmission(manifests: readonly Manifest[]): void {
     this.#origins = new Origins(storedAt(this.#cluster)?.values() ?? [], manifests);
@@ -107,8 +118,8 @@ export class Guard implements ApiObserver {
       this.#checkChange(object, field, origins.of(object.metadata.uid), by, container.origin);
     } else this.#checkAdoption(object, origins);
     const origin = origins.record(object, container?.origin ?? this.#testOrigin(sender), isRemoved);
-    for (const [of, max] of MAX_COUNTS)
-      if (origins.counts[of] > max) this.#fail({ type: "too-many", of, max, place: placeIn(origin) });
+    for (const [counted, of, max] of MAX_COUNTS)
+      if (origins.counts[counted] > max) this.#fail({ type: "too-many", of, max, place: placeIn(origin) });
   }
 
   onServed(sender: number, body: unknown): void {

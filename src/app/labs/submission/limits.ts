@@ -41,12 +41,15 @@ export function podLimitProblem(manifest: Manifest): SubmissionProblem | undefin
 type Budget = Readonly<{ initial: number; perSecond: number }>;
 
 /**
- * In the kernel's events, of which 20,000 take about a second. Four rollouts of 20 replicas need 100,000, and an idle
- * cluster 100 a second.
+ * In the kernel's events, of which 20,000 take about a second. With one master, four rollouts of 20 replicas need
+ * 120,000. An idle cluster needs about 80 a second for each master, and up to 8 for each worker.
  */
-const CLUSTER_BUDGET: Budget = { initial: 130_000, perSecond: 350 };
+const clusterBudget = ({ masters, workers }: Cluster["config"]): Budget => ({
+  initial: 110_000 + 20_000 * masters,
+  perSecond: 150 + 90 * masters + 8 * workers,
+});
 const EVENTS_PER_WRITE = 20;
-/** The events between two checks of that budget. */
+/** The events between two checks of both budgets together. */
 const CHECK_INTERVAL = 64;
 /** The lab chooses the users' rate, so their requests are free. One takes seven events, and more through a proxy. */
 const EVENTS_PER_USER_REQUEST = 10;
@@ -65,6 +68,8 @@ export class WorkMeter {
   readonly #cluster: Cluster;
   readonly #start: Readonly<{ time: number; events: number }>;
   writes = 0;
+  /** In all snapshots of the scene. Each takes about as long as an event. */
+  listedObjects = 0;
   /** Of the student's containers. */
   steps = 0;
 
@@ -73,12 +78,16 @@ export class WorkMeter {
     this.#start = { time: cluster.kernel.now, events: this.#chargedEvents() };
   }
 
-  /** The budget that is used up, if any. */
+  /** Once the used shares of both budgets add up to a whole, returns the budget with the larger share. */
   exhausted(): "script" | "cluster" | undefined {
-    if (this.steps > this.#available(SCRIPT_BUDGET)) return "script";
+    const scriptShare = this.steps / this.#available(SCRIPT_BUDGET);
+    if (scriptShare > 1) return "script";
     if (this.#cluster.kernel.executed % CHECK_INTERVAL !== 0) return undefined;
-    const work = this.#chargedEvents() - this.#start.events + this.writes * EVENTS_PER_WRITE;
-    return work > this.#available(CLUSTER_BUDGET) ? "cluster" : undefined;
+    const events = this.#chargedEvents() - this.#start.events;
+    const work = events + this.writes * EVENTS_PER_WRITE + this.listedObjects;
+    const clusterShare = work / this.#available(clusterBudget(this.#cluster.config));
+    if (scriptShare + clusterShare <= 1) return undefined;
+    return scriptShare > clusterShare ? "script" : "cluster";
   }
 
   #available({ initial, perSecond }: Budget): number {
