@@ -65,7 +65,7 @@ async function testSubject(
       .catch((error: unknown) => String(error));
     if (typeof outcome === "string") {
       const reason =
-        outcome === "timeout"
+        outcome === "timeout" || outcome === "overdue"
           ? `took more than ${seconds} s of real time. Look for a loop around slow work, or raise the timeout.`
           : `failed inside Kubarium: ${outcome}`;
       return failRemaining(tests, `Testing stopped, because ${id} ${reason}`);
@@ -92,7 +92,7 @@ async function validateSamples(manifests: readonly unknown[], seconds: number): 
   const thread = new TestThread(CONTROLLER_TESTS);
   const outcome = await thread.run({ source: IDLE_CONTROLLER, manifests, test: "no-faults" }, seconds);
   await thread.close();
-  if (outcome !== "timeout" && !outcome.ok) throw new UserError(inputErrorText(outcome.error));
+  if (typeof outcome !== "string" && !outcome.ok) throw new UserError(inputErrorText(outcome.error));
 }
 
 /** @throws a user error for invalid options, unreadable files and invalid manifests */

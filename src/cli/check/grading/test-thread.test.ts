@@ -46,7 +46,7 @@ it("fails only the request that hangs, never ends, crashes or runs out of memory
   ]);
   expect(outcomes).toMatchObject([
     { value: "timeout" },
-    { value: "timeout" },
+    { value: "overdue" },
     { reason: { message: "crashed" } },
     { reason: { code: "ERR_WORKER_OUT_OF_MEMORY" } },
     { value: expect.any(Number) },

@@ -7,9 +7,12 @@ import { parentPort, Worker, workerData, type ResourceLimits } from "node:worker
 /** Each thread holds a whole simulation in memory. */
 const MAX_THREADS = 4;
 /** A test that makes progress may take this many timeouts in all, so that a busy machine fails no right solution. */
-const MAX_TIMEOUTS_PER_TEST = 10;
+export const MAX_TIMEOUTS_PER_TEST = 10;
 /** A timeout is counted in ticks, so that the time in which the process is suspended does not count. */
 const TICKS_PER_TIMEOUT = 20;
+
+/** `timeout`: a test made no progress for the timeout. `overdue`: it made progress, but used up all its timeouts. */
+export type Timeout = "timeout" | "overdue";
 
 export const threadCount = (): number => Math.min(MAX_THREADS, availableParallelism());
 
@@ -32,14 +35,14 @@ export class TestThread<Request, Outcome> {
   }
 
   /** Times out after `seconds` without progress. Rejects if the thread crashes. */
-  async run(request: Request, seconds: number): Promise<Outcome | "timeout"> {
+  async run(request: Request, seconds: number): Promise<Outcome | Timeout> {
     const stalled = new AbortController();
     let timer: NodeJS.Timeout | undefined;
     let [ticks, progressTick] = [0, 0];
+    const isOverdue = (): boolean => ticks > MAX_TIMEOUTS_PER_TEST * TICKS_PER_TIMEOUT;
     const tick = (): void => {
       ticks++;
-      const isOverdue = ticks > MAX_TIMEOUTS_PER_TEST * TICKS_PER_TIMEOUT;
-      if (isOverdue || ticks - progressTick > TICKS_PER_TIMEOUT) stalled.abort();
+      if (isOverdue() || ticks - progressTick > TICKS_PER_TIMEOUT) stalled.abort();
     };
     try {
       const worker = this.#worker ?? (await this.#start());
@@ -54,7 +57,7 @@ export class TestThread<Request, Outcome> {
     } catch (error) {
       clearInterval(timer);
       await this.close();
-      if (stalled.signal.aborted) return "timeout";
+      if (stalled.signal.aborted) return isOverdue() ? "overdue" : "timeout";
       throw error;
     } finally {
       clearInterval(timer);

@@ -1,4 +1,4 @@
-import { TestThread, type ThreadProgram } from "./test-thread";
+import { TestThread, type ThreadProgram, type Timeout } from "./test-thread";
 
 /** Gives each request the next free thread, in the order of the calls. A thread starts only if it is needed. */
 export class ThreadPool<Request, Outcome> {
@@ -12,7 +12,7 @@ export class ThreadPool<Request, Outcome> {
   }
 
   /** Like `TestThread.run`. The wait for a thread does not count toward the timeout. */
-  async run(request: Request, seconds: number): Promise<Outcome | "timeout"> {
+  async run(request: Request, seconds: number): Promise<Outcome | Timeout> {
     const thread =
       this.#idle.pop() ??
       (await new Promise<TestThread<Request, Outcome>>((resolve) => this.#waiting.push(resolve)));

@@ -32,6 +32,7 @@ export interface FolderListing {
  */
 export async function listFolder(root: string): Promise<Result<FolderListing, string>> {
   const files: ListedFile[] = [];
+  const others: ListedFile[] = [];
   const links: string[] = [];
   const folders = [""];
   let count = 0;
@@ -42,10 +43,13 @@ export async function listFolder(root: string): Promise<Result<FolderListing, st
       const name = folder + own;
       const stats = await lstat(path.join(root, name));
       if (stats.isDirectory()) folders.push(`${name}/`);
+      else if (stats.isFile()) (MANIFEST_ENDING.test(own) ? files : others).push({ name, bytes: stats.size });
       else if (!MANIFEST_ENDING.test(own)) links.push(...(stats.isSymbolicLink() ? [name] : []));
-      else if (stats.isFile()) files.push({ name, bytes: stats.size });
       else return err(`${name} ${stats.isSymbolicLink() ? LINK_REASON : SPECIAL_REASON}`);
     }
+  // As in the page, a folder's only file needs no extension.
+  if (files.length === 0 && others.length === 1)
+    files.push(...others.filter(({ name }) => path.extname(name) === ""));
   return ok({
     files: files.toSorted((a, b) => compareText(a.name, b.name)),
     links: links.toSorted(compareText),

@@ -15,7 +15,7 @@ import process from "node:process";
 import { afterAll, beforeEach, expect, it, vi } from "vitest";
 import { rejection, type RunOutcome, type RunRequest } from "../../../app/labs/results";
 import { writeResult } from "../../../app/lessons/results/result-file";
-import { TestThread, threadCount } from "../grading/test-thread";
+import { TestThread, threadCount, type Timeout } from "../grading/test-thread";
 import { chooseTasks } from "./choose-tasks";
 import { testLabProgram } from "./program";
 import { LAB_TESTS } from "./thread-program";
@@ -68,9 +68,10 @@ function result(text: string, changes: object = {}, name = "Zoë"): string {
 }
 
 /** Returns a fake outcome, chosen by the first file's text. */
-function outcomeOf({ files }: RunRequest): RunOutcome | "timeout" {
+function outcomeOf({ files }: RunRequest): RunOutcome | Timeout {
   const text = files[0]?.text ?? "";
   if (text === "hangs") return "timeout";
+  if (text === "lasts") return "overdue";
   if (text === "crashes") throw new Error("the thread crashed");
   if (text === "grows") throw Object.assign(new Error("heap"), { code: "ERR_WORKER_OUT_OF_MEMORY" });
   return text.startsWith("good") ? { failure: undefined } : rejection({ type: "internal", message: text });
@@ -131,6 +132,8 @@ it.each([
   ["no such file", ""],
   ["is empty", write("empty.yaml", "\uFEFF \r\n")],
   ["no YAML or JSON", folder("no-manifests", { "README.md": "good" })],
+  ["no YAML or JSON", folder("two-notes", { a: "good", b: "good" })],
+  ["stopped after 200 s", write("lasts.yaml", "lasts")],
   ["not a text file", write("binary.yaml", "ab\0c")],
   ["k8s/a.yaml is not a text file", folder("binary", { "k8s/a.yaml": "ab\0c" })],
   ["is an archive", write("files.zip", "PK\u0003\u0004\0a")],
@@ -187,6 +190,22 @@ it("reads a folder's manifests with its subfolders, without those of tools", asy
     },
   ]);
   expect(testedFiles()?.map(({ name }) => name)).toEqual(["C.YAML", "a.yml", "k8s/db/b.json"]);
+});
+
+it("reads a folder's only file, if it has no extension", async () => {
+  const file = folder("bare", { pod: "good", ".DS_Store": "ab\0c" });
+  expect(await resultsOf(file, LAB)).toEqual([{ file, tasks: ALL_PASSED }]);
+});
+
+it.each([0, 3])("exits with 2 and no verdict if the setup fails, for %i submissions", async (length) => {
+  useSimulation();
+  const file = write("setup.md", labText.replace("```file", "```setup\n$ false\n```\n\n```file"));
+  const manifests = Array.from({ length }, () => write("namespace.yaml", lab.starterFiles[0]?.text));
+  expect(await run(...manifests, "--lab", file)).toEqual({
+    code: 2,
+    stdout: "",
+    stderr: expect.stringMatching(/setup\.md: The lab's setup failed.* Line 10: /),
+  });
 });
 
 it.each(["utf8", "utf16le"] as const)("reads %s with a BOM and CRLF", async (encoding) => {

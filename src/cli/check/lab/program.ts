@@ -41,7 +41,7 @@ Options:
 Exit codes:
   0  all tasks passed
   1  a task failed, also because a submission is missing or cannot be read
-  2  an option or the lab is invalid
+  2  an option or the lab is invalid, or the lab's setup fails
 
 Examples:
   ${command} submissions/* --lab networking

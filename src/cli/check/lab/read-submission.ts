@@ -62,7 +62,7 @@ function submissionIn(files: readonly ManifestFile[], choice: LabChoice): Submis
     return failure(
       `The folder has ${moreResults.length + 1} result files. Give each as an argument of its own.`,
     );
-  const skipped = manifests.find((file) => !hasKubectlEnding(file));
+  const skipped = manifests.find((file) => MANIFEST_ENDING.test(file.name) && !hasKubectlEnding(file));
   if (manifests.length > 0)
     return {
       files: ok(manifests),

@@ -3,6 +3,8 @@ import { taskMessage } from "../../../app/i18n/lab-results";
 import type { TaskResult } from "../../../app/labs/results";
 import { testSubmission } from "../../../app/labs/test-submission";
 import type { ManifestFile } from "../../../shared/contracts/manifests";
+import { UserError } from "../../../shared/user-error";
+import { printable } from "../../support/printable";
 import { threadCount } from "../grading/test-thread";
 import { ThreadPool } from "../grading/thread-pool";
 import type { LabChoice } from "./choose-tasks";
@@ -34,7 +36,10 @@ async function testPath(
   return { file, ...(student !== undefined && { student }), ...(notes.length > 0 && { notes }), tasks };
 }
 
-/** Reads each submission only when its turn comes. Without paths, tests the lab itself. */
+/**
+ * Reads each submission only when its turn comes. Without paths, tests the lab itself.
+ * @throws a user error if the lab's setup fails
+ */
 export async function testPaths(
   paths: readonly string[],
   choice: LabChoice,
@@ -44,18 +49,24 @@ export async function testPaths(
   const pool = new ThreadPool(LAB_TESTS, threads);
   const reports: SubmissionReport[] = [];
   let [finished, runs, reported] = [0, 0, 0];
+  // Not thrown at once, since the runs of other submissions must end before the pool closes.
+  let failedSetup: TaskResult | undefined;
   const test = (files: readonly ManifestFile[], concurrency: number): Promise<readonly TaskResult[]> =>
     testSubmission(choice.lab, files, {
       execute: threadExecutor(pool),
       tasks: choice.tasks,
       concurrency,
       isBrief: true,
+      onTask: (result) => {
+        if (result.runs[0]?.failure?.kind === "setup") failedSetup ??= result;
+      },
       onRun: () => {
         runs++;
         onProgress?.(finished, runs);
       },
     });
   const finish = (index: number, report: SubmissionReport): void => {
+    if (failedSetup) return;
     reports[index] = report;
     for (let next = reports[reported]; next !== undefined; next = reports[++reported]) onReport?.(next);
     finished++;
@@ -64,6 +75,7 @@ export async function testPaths(
   const queue = paths.entries();
   const drainQueue = async (): Promise<void> => {
     for (const [index, file] of queue) {
+      if (failedSetup) return;
       // One run at a time wastes none after a failure. The last submissions share the threads, so that none is idle.
       const concurrency = index < paths.length - threads ? 1 : threads;
       finish(index, await testPath(file, choice, (files) => test(files, concurrency)));
@@ -73,6 +85,8 @@ export async function testPaths(
     onProgress?.(0, 0);
     if (paths.length === 0) finish(0, await testOwnFiles(choice, (files) => test(files, threads)));
     await Promise.all(Array.from({ length: threads }, drainQueue));
+    if (failedSetup)
+      throw new UserError(printable(`${choice.name}: ${taskMessage(choice.lab, failedSetup)}`));
     return reports;
   } finally {
     await pool.close();

@@ -11,7 +11,7 @@ import { runTest } from "../../../app/labs/run-test";
 import { createHeartbeat } from "../../../app/worker/host/heartbeat";
 import { reportFault } from "../../../app/worker/report-fault";
 import { printable, printableLines } from "../../support/printable";
-import { serveInThread, type ThreadProgram } from "../grading/test-thread";
+import { MAX_TIMEOUTS_PER_TEST, serveInThread, type ThreadProgram } from "../grading/test-thread";
 import type { ThreadPool } from "../grading/thread-pool";
 
 /** Far more than a test needs. Node's default would let a few hostile submissions exhaust the machine. */
@@ -48,7 +48,9 @@ export const threadExecutor =
   async (request) => {
     try {
       const outcome = await pool.run(request, TIMEOUT_SECONDS);
-      return outcome === "timeout" ? rejection({ type: "timeout", seconds: TIMEOUT_SECONDS }) : outcome;
+      if (typeof outcome !== "string") return outcome;
+      const timeouts = outcome === "overdue" ? MAX_TIMEOUTS_PER_TEST : 1;
+      return rejection({ type: outcome, seconds: timeouts * TIMEOUT_SECONDS });
     } catch (error) {
       if (isOutOfMemory(error)) return rejection({ type: "too-much-work" });
       return rejection({ type: "internal", message: error instanceof Error ? error.message : String(error) });
