@@ -3,7 +3,7 @@ import type { RequestTrace } from "../../shared/contracts/request-trace";
 import { own } from "../../shared/data/own";
 import { baseName } from "../../shared/text/path";
 import { shorten } from "../../shared/text/shorten";
-import type { Cause, Failure, RunResult, TaskResult, TestRun } from "../labs/results";
+import type { Cause, Failure, RunResult, SetupViolation, TaskResult, TestRun } from "../labs/results";
 import type { Lab, LabTest } from "../lessons/format/lab";
 import type { Subject } from "../lessons/format/properties";
 import { withNames } from "../lessons/judge/check-evaluator";
@@ -50,6 +50,11 @@ function moveText(failure: MoveFailure): string {
   if (failure.kind === "nameless") return words.noValue(failure.name);
   const reason = failure.noPod ? words.noPod(failure.noPod) : quotedOutput(failure.said);
   return sentence(words.failed(quoted(failure.move.split("\n", 1)[0] ?? ""), reason));
+}
+
+function setupText({ setupLines }: Lab, failure: MoveFailure | SetupViolation): string {
+  if (!("index" in failure)) return messages().setupViolation[failure.kind];
+  return moveMessages().atLine(setupLines[failure.index] ?? 0, moveText(failure));
 }
 
 function requestText({ from, url, ok, status, hops }: RequestTrace): string {
@@ -120,6 +125,7 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
     if (left.kind === "line") return words.printed(startOfOutput(String(observed ?? "")));
     const reading = left.kind === "read" && own(words.workloadReadings, left.property);
     if (reading) return reading(withNames(left.name, failure.names), observed);
+    if (property && observed === undefined && expected === undefined) return words.noValue(property);
     return words.value(property, observed, comparison, expected);
   };
   const isTimed = when.kind !== "now" && elapsed !== undefined && elapsed > 0;
@@ -142,7 +148,7 @@ export function failureText(lab: Lab, run: RunResult): FailureText | undefined {
     case "submission":
       return { expectation: "", observed: submissionText(failure.problem), cause: "" };
     case "setup":
-      return { expectation: "", observed: messages().setup(moveText(failure.failure)), cause: "" };
+      return { expectation: "", observed: messages().setup(setupText(lab, failure.failure)), cause: "" };
     case "move":
       return { expectation: "", observed: moveText(failure.failure), cause: causeText(failure.cause) };
     case "expectation": {
