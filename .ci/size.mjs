@@ -23,7 +23,7 @@ const WORKER_KIB = 401;
 /** QuickJS, which the worker fetches when a controller starts. */
 const WASM_KIB = 300;
 /** All chunks that the worker fetches after the stage opens. */
-const LAZY_KIB = 1518;
+const LAZY_KIB = 1524;
 /** Each file in this folder must become one of those chunks. */
 const PARTS_FOLDER = "src/engine/lazy/parts";
 

@@ -2,24 +2,25 @@
 // Covers: app/ui/learn/lessons
 import { expect, test, type Page } from "@playwright/test";
 
-/** Runs in the page. Logs each position at which the first answer is drawn. */
-function logAnswerPositions(): void {
+/** Runs in the page. Records each position at which the first answer is drawn, until its step is set up. */
+function recordAnswerPositions(): void {
   const answer = document.querySelector(".lesson-question label");
   if (answer?.checkVisibility()) {
-    const when = answer.closest("[data-ready=true]") ? "after" : "during";
-    console.info(`answer ${when} the setup at ${Math.round(answer.getBoundingClientRect().top)}`);
+    const isSetUp = answer.closest("[data-ready=true]") !== null;
+    const position = `${isSetUp ? "after" : "during"}:${Math.round(answer.getBoundingClientRect().top)}`;
+    document.documentElement.classList.add(`answer-${position}`);
+    if (isSetUp) return;
   }
-  requestAnimationFrame(logAnswerPositions);
+  requestAnimationFrame(recordAnswerPositions);
 }
 
 /** Opens a step, and returns the positions of its first answer until the step is set up. */
 async function answerPositions(page: Page, step: number): Promise<string[]> {
-  const positions = new Set<string>();
-  page.on("console", (message) => message.text().startsWith("answer ") && positions.add(message.text()));
-  await page.addInitScript(logAnswerPositions);
+  await page.addInitScript(recordAnswerPositions);
   await page.goto(`/?lesson=46-the-scheduler&step=${step}`);
-  await expect.poll(() => [...positions].join()).toContain("after");
-  return [...positions];
+  const root = page.locator("html");
+  await expect(root).toHaveClass(/answer-after/);
+  return (await root.getAttribute("class"))?.match(/answer-\S+/g) ?? [];
 }
 
 test("answers appear together with the YAML above them", async ({ page }) => {

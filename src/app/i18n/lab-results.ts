@@ -1,4 +1,4 @@
-/** Words the failure of a lab's test, for the page and the command. All texts are plain, unless they say otherwise. */
+/** Words the failure of a lab's test, for the page and the command. All texts are plain. */
 import type { RequestTrace } from "../../shared/contracts/request-trace";
 import { own } from "../../shared/data/own";
 import { baseName } from "../../shared/text/path";
@@ -37,7 +37,7 @@ const joined = (sentences: readonly (string | false | undefined)[]): string =>
   [...new Set(sentences.flatMap((text) => (text ? sentence(text) : [])))].join(" ");
 
 export interface FailureText {
-  /** The label of the expectation that failed, in the lab's Markdown; "" for any other failure. */
+  /** The label of the expectation that failed; "" for any other failure. */
   readonly expectation: string;
   readonly observed: string;
   /** "" if the cluster names none. */
@@ -158,8 +158,9 @@ export function failureText(lab: Lab, run: RunResult): FailureText | undefined {
       const names = Object.entries(failure.names).map(
         ([name, value]) => [name, quoted(String(value))] as const,
       );
+      const label = step?.kind === "expectation" ? step.text.replaceAll("`", "") : "";
       return {
-        expectation: step?.kind === "expectation" ? withNames(step.text, Object.fromEntries(names)) : "",
+        expectation: withNames(label, Object.fromEntries(names)),
         observed: observedText(failure, test),
         cause: causeText(failure.cause),
       };
@@ -177,7 +178,7 @@ export function taskMessage(lab: Lab, { runs }: TaskResult): string {
   const words = messages();
   return joined([
     title,
-    expectation && words.expected(expectation.replaceAll("`", "")),
+    expectation && words.expected(expectation),
     expectation ? words.observed(observed) : observed,
     cause && words.cause(cause),
   ]);

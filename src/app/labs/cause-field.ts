@@ -5,7 +5,7 @@ import type { Problem } from "../../scene/model/problems";
 import type { FieldToCheck } from "../../shared/contracts/request-trace";
 import { own } from "../../shared/data/own";
 import type { NamespacedName } from "../../shared/kubernetes/namespaced-name";
-import type { Cause } from "./results";
+import type { Cause, ObjectName } from "./results";
 
 type Table = { values(): Iterable<{ readonly metadata: Partial<NamespacedName> }> };
 
@@ -52,4 +52,25 @@ export function withField(recorded: Recorded, cause: Cause): Cause {
   if (check === undefined) return cause;
   const isPlain = check.namespace === "default" && !hasNamesake(recorded, check);
   return { ...cause, check: isPlain ? { ...check, namespace: "" } : check };
+}
+
+/** A student must not change a provided object, so none of its fields is the one to check. */
+export function withoutProvidedField(
+  recorded: Recorded,
+  cause: Cause,
+  isProvided: (object: ObjectName) => boolean,
+): Cause {
+  const { check, finding } = cause;
+  const namespace = check?.namespace || "default";
+  if (check === undefined || !isProvided({ ...check, namespace })) return cause;
+  const isSelector = check.kind === "Service" && check.field === "spec.selector";
+  const selector = isSelector && recorded.services.get(`${namespace}/${check.name}`)?.spec.selector;
+  const labels = Object.entries(selector || {})
+    .map((label) => label.join("="))
+    .join();
+  return {
+    ...cause,
+    check: undefined,
+    finding: labels ? { type: "provided-selector", service: check.name, labels } : finding,
+  };
 }

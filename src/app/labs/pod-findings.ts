@@ -8,7 +8,7 @@ import { claimKeysOf } from "../../kubernetes/api/objects/pod-claims";
 import { ownContainers } from "../../kubernetes/api/objects/restarts";
 import type { Container, PersistentVolumeClaim, Pod } from "../../kubernetes/api/types";
 import { compareText } from "../../shared/text/compare";
-import type { Finding } from "./results";
+import type { Finding } from "../../shared/contracts/lab-findings";
 
 /** A whole argument, or an option's whole value. A longer text may be a script, which its shell expands. */
 const REFERENCE = /^(?:-[\w-]+=)?(?<text>\$(?:\((?<name>\w+)\)|\{?(?<bare>[A-Z_][A-Z\d_]*)\}?))$/;

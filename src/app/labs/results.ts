@@ -2,13 +2,13 @@
 import type { FailureCause } from "../../scene/model/health";
 import type { Problem } from "../../scene/model/problems";
 import type { RejectedObject } from "../../shared/contracts/apply";
+import type { Finding, ProbeTiming } from "../../shared/contracts/lab-findings";
 import type { Namesake } from "../../shared/contracts/namesake";
 import type { ManifestFile, ManifestProblem, ToolInput } from "../../shared/contracts/manifests";
 import type { FieldToCheck, RequestTrace } from "../../shared/contracts/request-trace";
 import type { Lab, TestStep } from "../lessons/format/lab";
 import type { Names } from "../lessons/judge/check-evaluator";
 import type { PropertyValue } from "../lessons/judge/read-property";
-import type { MisdirectedBinding } from "../lessons/judge/read-stored";
 import type { Grant } from "../lessons/judge/rights";
 import type { MoveFailure } from "../lessons/judge/run-moves";
 
@@ -82,35 +82,7 @@ export type SubmissionProblem = { readonly place?: Place | undefined } & (
 export const placeOfProblem = (problem: SubmissionProblem): Place | undefined =>
   problem.type === "invalid" ? problem.problem : problem.place;
 
-/** A mistake in the student's objects that no status or event names, or a fact that leads to one. */
-export type Finding =
-  /** The argument `text` is not replaced by the variable's value. */
-  | Readonly<{
-      type: "no-parentheses" | "undefined-variable";
-      container: string;
-      text: string;
-      variable: string;
-    }>
-  /** The first word of a container's `command` cannot be executed. */
-  | Readonly<{ type: "command"; program: string; check: FieldToCheck }>
-  /** The claim's StorageClass `name` is not among the cluster's `classes`. */
-  | Readonly<{ type: "unknown-class"; claim: string; name: string; classes: readonly string[] }>
-  /** The pod `waiting` needs a volume that `pod` uses on another node. */
-  | Readonly<{ type: "attached"; claim: string; waiting: string; pod: string; node: string }>
-  | Readonly<{ type: "mounted"; kind: "ConfigMap"; name: string; container: string; path: string }>
-  | Readonly<{ type: "unmounted"; kind: "ConfigMap" | "PersistentVolumeClaim"; name: string; pod: string }>
-  | Readonly<{ type: "empty-claim"; name: string; container: string; path: string }>
-  | MisdirectedBinding;
-
 /** The cluster's own explanation of a failure. */
-export interface ProbeTiming {
-  readonly kind: "timing";
-  readonly container: string;
-  readonly failureThreshold: number;
-  readonly periodSeconds: number;
-  readonly graceSeconds: number;
-}
-
 export interface Cause {
   /** The object that a condition names, if it does not exist. `near` is a similar name, or "". */
   readonly missing?: { readonly name: string; readonly near: string } | undefined;

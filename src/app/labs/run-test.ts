@@ -5,6 +5,7 @@ import type { Names } from "../lessons/judge/check-evaluator";
 import { executeMoves, isAction, SECOND } from "../lessons/judge/run-moves";
 import { isSettled } from "../lessons/judge/settled";
 import { causeOfMove } from "./cause";
+import { withoutProvidedField } from "./cause-field";
 import { Expectations } from "./expectations";
 import { rejection, type RunOutcome, type RunRequest } from "./results";
 import { applySubmission } from "./submission/apply-submission";
@@ -94,7 +95,10 @@ export async function runTest(
     if (failures[0]) return { failure: { kind: "setup", failure: failures[0] } };
     if (request.setup.length > 0) settle(session, SETUP_QUIET_TIME);
     const outcome = await runSteps(session, guard, { ...request, files: files.value }, names);
-    return outcomeOf(guard) ?? outcome;
+    const { failure } = outcome;
+    if (guard.problem || !failure || !("cause" in failure)) return outcomeOf(guard) ?? outcome;
+    const cause = withoutProvidedField(cluster.recorded, failure.cause, guard.isProvided);
+    return { ...outcome, failure: { ...failure, cause } };
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     return outcomeOf(guard) ?? rejection({ type: "internal", message });

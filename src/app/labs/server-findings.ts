@@ -8,7 +8,7 @@ import type { Pod } from "../../kubernetes/api/types";
 import { shellLine } from "../../shared/text/shell-word";
 import type { CheckContext } from "../lessons/judge/check-evaluator";
 import { literalArgument } from "./pod-findings";
-import type { Finding } from "./results";
+import type { Finding } from "../../shared/contracts/lab-findings";
 import type { TestCluster } from "./test-cluster";
 
 type Mount = Readonly<{ container: string; path: string }>;

@@ -34,6 +34,14 @@ describe("the manual's example", () => {
     );
   });
 
+  it("keeps a student's text in a label as it is", async () => {
+    const rows = [
+      "let text be kubectl exec client -- echo '**a** [b](c)'",
+      "- It has `{text}` `cache.ready is 9`",
+    ];
+    expect(await messageFor(...rows)).toContain("Expected: It has **a** [b](c).");
+  });
+
   it("quotes a program's output without kubectl's last line", async () => {
     const row = "- It works `kubectl exec client -- sh -c 'echo broken; exit 1' is fine`";
     expect(await messageFor(row)).toBe("Expected: It works. Observed: The test got: broken.");

@@ -96,7 +96,10 @@ describeLab(await loadLab("workloads"), {
         api({ resources: { requests: REQUESTS, limits: { memory: "257Mi" } } }),
         "memory limit is 257Mi",
       ],
-      "other labels": [api(RESOURCES, { labels: { app: "hello" } }), /selector|label/],
+      "other labels": [
+        api(RESOURCES, { labels: { app: "hello" } }),
+        /selects app=api\. Check the labels in your pod template\.$/,
+      ],
       "a sidecar without resources": [
         api(RESOURCES, { pod: { initContainers: [{ ...SIDECAR, restartPolicy: "Always" }] } }),
         "A container requests no CPU",

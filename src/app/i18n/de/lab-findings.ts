@@ -1,4 +1,4 @@
-import type { Finding } from "../../labs/results";
+import type { Finding } from "../../../shared/contracts/lab-findings";
 
 export function findingText(finding: Finding): string {
   switch (finding.type) {
@@ -11,6 +11,11 @@ export function findingText(finding: Finding): string {
       return (
         `Der Container ${finding.container} erhält als Argument wörtlich ${finding.text}, ` +
         `weil sein env keine Variable ${finding.variable} definiert.`
+      );
+    case "provided-selector":
+      return (
+        `Der vorgegebene Service ${finding.service} wählt ${finding.labels}. ` +
+        "Prüfe die Labels in deinem Pod-Template."
       );
     case "command":
       return (

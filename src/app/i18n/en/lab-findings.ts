@@ -1,5 +1,5 @@
 /** English messages for the mistakes that a lab's test finds in the student's objects. */
-import type { Finding } from "../../labs/results";
+import type { Finding } from "../../../shared/contracts/lab-findings";
 
 export function findingText(finding: Finding): string {
   switch (finding.type) {
@@ -12,6 +12,11 @@ export function findingText(finding: Finding): string {
       return (
         `The container ${finding.container} gets the literal text ${finding.text} as an argument, ` +
         `because its env defines no variable ${finding.variable}.`
+      );
+    case "provided-selector":
+      return (
+        `The provided Service ${finding.service} selects ${finding.labels}. ` +
+        "Check the labels in your pod template."
       );
     case "command":
       return (

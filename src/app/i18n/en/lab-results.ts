@@ -1,7 +1,7 @@
 /** English messages for the failures of a lab's tests. */
 import type { Namesake } from "../../../shared/contracts/namesake";
 import type { FieldToCheck } from "../../../shared/contracts/request-trace";
-import type { ProbeTiming } from "../../labs/results";
+import type { ProbeTiming } from "../../../shared/contracts/lab-findings";
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
 import { findingText } from "./lab-findings";
@@ -97,7 +97,8 @@ export const labResults = {
   autoscaler: (targets: string) => `Its measurement and target are ${targets}.`,
   probeTiming: ({ container, failureThreshold, periodSeconds, graceSeconds }: ProbeTiming) =>
     `The liveness probe of the container ${container} must fail for ${failureThreshold} × ${periodSeconds} s ` +
-    `(failureThreshold × periodSeconds). Then the container has ${graceSeconds} s to stop (terminationGracePeriodSeconds).`,
+    `(failureThreshold × periodSeconds). Then the container has ${graceSeconds} s to stop ` +
+    "(terminationGracePeriodSeconds).",
   firstWords,
   workloadReadings,
   setup: (reason: string) => `The lab's setup failed, whatever the files say. ${reason}`,

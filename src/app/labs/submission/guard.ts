@@ -101,6 +101,8 @@ export class Guard implements ApiObserver {
     this.#meter = new WorkMeter(this.#cluster);
   }
 
+  readonly isProvided = (object: ObjectName): boolean => this.#origins?.isProvided(object) === true;
+
   isApplied(manifest: Manifest): boolean {
     return this.#origins?.isApplied(manifest) === true;
   }

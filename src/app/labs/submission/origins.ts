@@ -1,6 +1,7 @@
 /** Tracks who is behind each stored object: the lab, its test, or the student's files. */
 import type { ApiObject, Pod } from "../../../kubernetes/api/types";
 import { isKind } from "../../../scene/objects/stored";
+import type { ObjectName } from "../results";
 import { keyOf, nameOf, type Manifest } from "./manifest";
 
 /** `manifest` is the one that led to the object, if any did. */
@@ -35,6 +36,16 @@ export class Origins {
   /** The origin that a controller's object inherits. */
   ofOwner({ metadata }: ApiObject): Origin | undefined {
     return this.of(metadata.ownerReferences?.[0]?.uid);
+  }
+
+  isProvided({ kind, namespace, name }: ObjectName): boolean {
+    return [...this.#known.values()].some(
+      ({ object, origin }) =>
+        origin === PROVIDED &&
+        object.kind === kind &&
+        object.metadata.name === name &&
+        object.metadata.namespace === namespace,
+    );
   }
 
   isApplied(manifest: Manifest): boolean {

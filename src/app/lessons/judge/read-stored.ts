@@ -1,4 +1,5 @@
 /** Reads the properties of ServiceAccounts and Secrets. The scene lacks them, so kubectl fetches the objects. */
+import type { MisdirectedBinding } from "../../../shared/contracts/lab-findings";
 import { readJson } from "../../../shared/data/read-json";
 import { at, isRecord, listIn, recordsIn, textIn, textsIn } from "../../../shared/data/record";
 import { decodeBase64, encodeBase64 } from "../../../shared/encoding/base64";
@@ -92,11 +93,6 @@ function grantsOf(objects: readonly StoredObject[], account: Reference): readonl
     }));
   });
 }
-
-/** `binding`, `subject` and `role` are each a kind and a name, such as `RoleBinding reader`. */
-export type MisdirectedBinding =
-  | Readonly<{ type: "other-subject"; binding: string; subject: string; account: string }>
-  | Readonly<{ type: "missing-role"; binding: string; role: string }>;
 
 /** A binding that was probably meant to give the ServiceAccount `name` a right that it lacks. */
 export function misdirectedBinding(

@@ -6,8 +6,6 @@ import { failureText, runTitle, type FailureText } from "../../../i18n/lab-resul
 import { labMessages } from "../../../i18n/labs";
 import type { RunResult } from "../../../labs/results";
 import type { Lab } from "../../../lessons/format/lab";
-import { Markdown } from "../../core/components/markdown";
-import { markdownToText } from "../../core/components/markdown-to-text";
 
 interface Props {
   readonly lab: Lab;
@@ -20,14 +18,14 @@ interface Props {
 
 function Explanation({ expectation, observed, cause }: FailureText): ReactNode {
   const words = labMessages();
-  const row = (label: string, content: ReactNode): ReactNode => (
-    <div className="[&_p]:inline">
+  const row = (label: string, content: string): ReactNode => (
+    <div>
       <span className="font-semibold">{label}</span> {content}
     </div>
   );
   return (
     <div className="grid gap-1" data-failure>
-      {expectation && row(words.expected, <Markdown text={expectation} />)}
+      {expectation && row(words.expected, expectation)}
       {row(words.observed, observed)}
       {cause && row(words.cause, cause)}
     </div>
@@ -41,8 +39,7 @@ export function RunList({ lab, runs, shown, isOutdated, onChoose }: Props): Reac
     const [title, text] = [runTitle(lab, run), failureText(lab, run)];
     if (!title && !text) return [];
     const Icon = text ? X : Check;
-    const label =
-      title || (hasChoice && text ? markdownToText(text.expectation) || words.testNumber(run.test + 1) : "");
+    const label = title || (hasChoice && text ? text.expectation || words.testNumber(run.test + 1) : "");
     // The label of an explained run without a title is its expectation, which need not appear twice.
     const explained = run === shown && text && { ...text, ...(label && !title && { expectation: "" }) };
     return (
