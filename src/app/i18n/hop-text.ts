@@ -155,7 +155,9 @@ function ignoredReason(hop: IngressHop): string {
   if (ignoredFor === "service")
     return serviceNamespace ? ingress.serviceElsewhere(own, serviceNamespace) : ingress.noService(own);
   if (ignoredFor !== "port") return ingress.needsOption;
-  return servicePorts.length > 0 ? ingress.otherPorts(port, listOf(servicePorts)) : ingress.needsPort(port);
+  return servicePorts.length > 0
+    ? ingress.otherPorts(own, port, listOf(servicePorts))
+    : ingress.needsPort(port);
 }
 
 /** Says why the request has missed the rule that was probably meant for it. */

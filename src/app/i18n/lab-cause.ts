@@ -60,7 +60,7 @@ function allowedTexts(
 
 /** @returns sentences, of which some may be empty or lack their full stop */
 export function causeTexts(cause: Cause, words: LabResultMessages): readonly (string | undefined)[] {
-  const { trace, usersError, usersCause, autoscaler, probe, check, isUnblocked, finding } = cause;
+  const { trace, usersError, usersCause, autoscaler, selected, probe, check, isUnblocked, finding } = cause;
   if (trace && isUnblocked) return allowedTexts(trace, words);
   const hop =
     trace?.hops.find((one) => one.kind === "ingress" && one.ignoredService) ??
@@ -83,6 +83,7 @@ export function causeTexts(cause: Cause, words: LabResultMessages): readonly (st
   return [
     rule,
     ...(caption ? [caption.sentence, isExplainedByPods ? "" : caption.more] : [ofUsers]),
+    selected && words.workloadReadings.workloads(selected.service, selected.workloads),
     autoscaler && words.autoscalerRange(autoscaler.min, autoscaler.max),
     autoscaler?.targets && words.autoscaler(autoscaler.targets),
     probe?.kind === "timing" ? words.probeTiming(probe) : probe?.message,

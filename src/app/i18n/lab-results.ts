@@ -57,9 +57,10 @@ function setupText({ setupLines }: Lab, failure: MoveFailure | SetupViolation): 
   return moveMessages().atLine(setupLines[failure.index] ?? 0, moveText(failure));
 }
 
-function requestText({ from, url, ok, status, hops }: RequestTrace): string {
+/** @param isUnblocked the request has reached its target, even if nothing listens there */
+function requestText({ from, url, ok, status, hops }: RequestTrace, isUnblocked = false): string {
   const pod = hops.findLast((hop) => hop.kind === "pod")?.pod;
-  const outcome = { status, pod: pod && withoutDefault(pod), ok };
+  const outcome = { status, pod: pod && withoutDefault(pod), ok: ok || isUnblocked };
   return messages().request({ from: from === "users" ? undefined : withoutDefault(from), url, ...outcome });
 }
 
@@ -114,7 +115,7 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
     if (property === "request.image" && observed) return words.serverImage(String(observed));
     if (left.kind === "read" && left.property === "newReady" && observed === 0)
       return words.noNewPod(withNames(left.name, failure.names));
-    if (property.startsWith("request.") && cause.trace) return requestText(cause.trace);
+    if (property.startsWith("request.") && cause.trace) return requestText(cause.trace, cause.isUnblocked);
     if (property === "users.failed") return words.failedRequests(Number(observed));
     if (property === "users.ok") return words.served(typeof observed === "number" ? observed : undefined);
     if (cause.surplus) return surplusText(cause.surplus, cause.meant);

@@ -46,6 +46,7 @@ export function withField(recorded: Recorded, cause: Cause): Cause {
   const { trace, problems, finding } = cause;
   const check =
     (finding?.type === "command" ? finding.check : undefined) ??
+    (cause.probe && cause.check) ??
     trace?.check ??
     cause.check ??
     (trace?.ok ? undefined : problems.map((one) => failedMountPath(recorded, one)).find(Boolean));

@@ -9,7 +9,7 @@ import { suggestMissingName } from "../lessons/judge/read-property";
 import { misdirectedBinding } from "../lessons/judge/read-stored";
 import { withField } from "./cause-field";
 import { namesakeOf } from "./namesake";
-import { missingReadinessProbe, probeCause } from "./probe-cause";
+import { missingReadinessProbe, preStopField, probeCause } from "./probe-cause";
 import { findingOfFailingPod } from "./pod-findings";
 import { surplusRight } from "../lessons/judge/rights";
 import type { Cause } from "./results";
@@ -44,7 +44,8 @@ function causeOfFailedUsers({ traffic, services }: Scene, session: TestCluster):
   }
   // A later request would miss that pod. Without a ready one, a slower shutdown would not have helped.
   const { name = "", readyEndpoints } = services[service] ?? {};
-  return { usersCause: readyEndpoints === 0 ? { key: "no-endpoints", name } : usersCause };
+  if (readyEndpoints === 0) return { usersCause: { key: "no-endpoints", name } };
+  return { usersCause, check: preStopField(session.cluster, service) };
 }
 
 function isUnblocked({ left, comparison, right }: Condition, trace: RequestTrace | undefined): boolean {
@@ -75,12 +76,13 @@ function autoscalerOf(scene: Scene, name: string): Cause["autoscaler"] {
 }
 
 /** Adds the finding about the first pod that has a problem, and the field to check. */
-function withDetails({ cluster: { recorded } }: TestCluster, cause: Cause): Cause {
-  const { subject } = cause.problems.find(({ key }) => key === "pods") ?? {};
+function withDetails(session: TestCluster, cause: Cause): Cause {
+  const { recorded } = session.cluster;
+  const { subject } = cause.problems.find(({ key, values }) => key === "pods" && !values.probe) ?? {};
   const pod = subject && !cause.trace?.ok ? recorded.podByUid(subject.id) : undefined;
   return withField(recorded, {
     ...cause,
-    finding: cause.finding ?? (pod && findingOfFailingPod(recorded, pod)),
+    finding: cause.finding ?? (pod && findingOfFailingPod(session, pod)),
   });
 }
 
@@ -108,8 +110,13 @@ function causeOfCondition(
 ): Cause {
   const { left } = condition;
   const { scene, names } = context;
-  if (readsSubject(condition, "request"))
-    return { trace: scene.lastTrace, isUnblocked: isUnblocked(condition, scene.lastTrace), problems };
+  if (readsSubject(condition, "request")) {
+    const { lastTrace: trace } = scene;
+    const cause = { trace, isUnblocked: isUnblocked(condition, trace), problems };
+    const { service } = trace?.hops.findLast((hop) => hop.kind === "service") ?? {};
+    if (service === undefined || trace?.ok) return cause;
+    return { ...cause, ...probeCause(session.cluster, scene, condition, service, problems) };
+  }
   if (readsSubject(condition, "users")) return { ...causeOfFailedUsers(scene, session), problems };
   if (left.kind !== "read") return { problems };
   const name = withNames(left.name, names);
@@ -128,5 +135,13 @@ function causeOfCondition(
   const missing = near === undefined ? undefined : { name, near };
   // The state of pods does not explain the content of an object.
   if (left.subjects.some(isStored)) return { missing, autoscaler, problems: [] };
-  return { missing, autoscaler, problems, ...probeCause(session.cluster, scene, condition, name, problems) };
+  const workloads = left.property === "endpoints" && valueOf({ ...left, property: "workloads" }, context);
+  const selected = workloads ? { service: name, workloads: String(workloads) } : undefined;
+  return {
+    missing,
+    autoscaler,
+    selected,
+    problems,
+    ...probeCause(session.cluster, scene, condition, name, problems),
+  };
 }

@@ -9,6 +9,11 @@ import { ownContainers } from "../../kubernetes/api/objects/restarts";
 import type { Container, PersistentVolumeClaim, Pod } from "../../kubernetes/api/types";
 import { compareText } from "../../shared/text/compare";
 import type { Finding } from "../../shared/contracts/lab-findings";
+import { shellLine } from "../../shared/text/shell-word";
+import { shorten } from "../../shared/text/shorten";
+import type { TestCluster } from "./test-cluster";
+
+const MAX_LOG_CHARS = 200;
 
 /** A whole argument, or an option's whole value. A longer text may be a script, which its shell expands. */
 const REFERENCE = /^(?:-[\w-]+=)?(?<text>\$(?:\((?<name>\w+)\)|\{?(?<bare>[A-Z_][A-Z\d_]*)\}?))$/;
@@ -78,13 +83,25 @@ function claimOnOtherNode(recorded: Recorded, pod: Pod, claim: PersistentVolumeC
   return { type: "attached", ...names, node: holder.spec.nodeName ?? "" };
 }
 
+function lastLogLine({ outputOf }: TestCluster, pod: Pod): Finding | undefined {
+  const { namespace = "", name } = pod.metadata;
+  const { container } = containerProblems(pod).find(({ cause }) => cause === "crash") ?? {};
+  if (container === undefined) return undefined;
+  const line = shellLine(["kubectl", "logs", name, "-n", namespace, "-c", container, "--tail=1"]);
+  const text = shorten(outputOf(`${line} 2>/dev/null`).trim(), MAX_LOG_CHARS);
+  return text === "" ? undefined : { type: "last-log-line", container, text };
+}
+
 /** The reason for which a pod does not start or keeps failing. */
-export function findingOfFailingPod(recorded: Recorded, pod: Pod): Finding | undefined {
+export function findingOfFailingPod(session: TestCluster, pod: Pod): Finding | undefined {
+  const { recorded } = session.cluster;
   const ofClaims = claimKeysOf(pod)
     .flatMap((key) => recorded.persistentVolumeClaims.get(key) ?? [])
     .map((claim) => unknownClass(recorded, claim) ?? claimOnOtherNode(recorded, pod, claim));
   const crashes = containerProblems(pod).some(({ cause }) => cause === "crash");
   return (
-    ofClaims.find(Boolean) ?? replacedProgram(recorded, pod) ?? (crashes ? literalArgument(pod) : undefined)
+    ofClaims.find(Boolean) ??
+    replacedProgram(recorded, pod) ??
+    (crashes ? (literalArgument(pod) ?? lastLogLine(session, pod)) : undefined)
   );
 }

@@ -1,4 +1,4 @@
-/** Explains a failure by the probes of the pods that it concerns. */
+/** Explains a failure by the probes and hooks of the pods that it concerns. */
 import { containerField } from "../../cluster/diagnosis/fields";
 import { selectedPods } from "../../cluster/diagnosis/service";
 import type { Cluster } from "../../cluster/cluster";
@@ -67,12 +67,23 @@ export function probeCause(
   return isNamed ? {} : fatalProbeCause(cluster, pods);
 }
 
-/** The field that would keep a Service's requests away from a pod until it listens. */
-export function missingReadinessProbe({ recorded }: Cluster, serviceId: string): ProbeCause {
+/** A field of the only container of a Service's pods. */
+function serverField(
+  { recorded }: Cluster,
+  serviceId: string,
+  field: string,
+  matches: (container: Container) => boolean,
+): Cause["check"] {
   const service = recorded.services.get(serviceId);
   const [pod] = service ? selectedPods(service, recorded.pods.values()) : [];
-  if (pod?.spec.containers.length !== 1) return {};
-  const isUnprobed = ({ readinessProbe, startupProbe }: Container): boolean =>
-    !readinessProbe && !startupProbe;
-  return { check: containerField(recorded, pod, isUnprobed, "readinessProbe") };
+  return pod?.spec.containers.length === 1 ? containerField(recorded, pod, matches, field) : undefined;
 }
+
+/** The field that would keep a Service's requests away from a pod until it listens. */
+export const missingReadinessProbe = (cluster: Cluster, serviceId: string): ProbeCause => ({
+  check: serverField(cluster, serviceId, "readinessProbe", (one) => !one.readinessProbe && !one.startupProbe),
+});
+
+/** The field that keeps a Service's pod serving until the nodes have stopped sending it requests. */
+export const preStopField = (cluster: Cluster, serviceId: string): Cause["check"] =>
+  serverField(cluster, serviceId, "lifecycle.preStop", () => true);

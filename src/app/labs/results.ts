@@ -98,6 +98,8 @@ export interface Cause {
   readonly usersError?: string | undefined;
   /** The reason for that error, recorded when it occurred. */
   readonly usersCause?: FailureCause | undefined;
+  /** The workloads behind a Service, if a condition counts its endpoints. */
+  readonly selected?: { readonly service: string; readonly workloads: string } | undefined;
   /** Set if a condition reads the replicas that an autoscaler sets. `targets` is as `cpu: 85%/50%`, once measured. */
   readonly autoscaler?: { readonly min: number; readonly max: number; readonly targets: string } | undefined;
   /** The probe that has restarted a container, or the settings of one that has not done so in time. */

@@ -49,12 +49,16 @@ function claimFinding({ cluster: { recorded }, outputOf }: TestCluster, pod: Pod
   });
   for (const volume of pod.spec.volumes ?? []) {
     const name = claimNameOf(pod, volume);
-    if (name === undefined) continue;
+    const claim = recorded.persistentVolumeClaims.get(`${namespace}/${name}`);
+    const { hostPath } = recorded.persistentVolumes.get(claim?.spec.volumeName ?? "")?.spec ?? volume;
+    if (name === undefined && hostPath === undefined) continue;
     const [mount] = mountsOf(pod, volume.name);
-    if (mount === undefined) return unmounted(name);
+    if (mount === undefined) return name === undefined ? undefined : unmounted(name);
     const exec = ["kubectl", "exec", podName, "-n", namespace, "-c", mount.container];
-    if (isEmptyListing(outputOf(shellLine([...exec, "--", "ls", "-A", mount.path]))))
-      return { type: "empty-claim", name, ...mount };
+    if (!isEmptyListing(outputOf(shellLine([...exec, "--", "ls", "-A", mount.path])))) continue;
+    return hostPath || name === undefined
+      ? { type: "host-path", volume: volume.name, node: pod.spec.nodeName ?? "" }
+      : { type: "empty-claim", name, ...mount };
   }
   const unused = claimKeysOf(pod).length === 0 ? unusedClaimIn(recorded, namespace) : undefined;
   return unused === undefined ? undefined : unmounted(unused);

@@ -26,6 +26,10 @@ export type Finding =
   | Readonly<{ type: "mounted"; kind: "ConfigMap"; name: string; container: string; path: string }>
   | Readonly<{ type: "unmounted"; kind: "ConfigMap" | "PersistentVolumeClaim"; name: string; pod: string }>
   | Readonly<{ type: "empty-claim"; name: string; container: string; path: string }>
+  /** The new pod's `volume` is a hostPath, directly or through its claim. */
+  | Readonly<{ type: "host-path"; volume: string; node: string }>
+  /** The last line of a crashed container's log. */
+  | Readonly<{ type: "last-log-line"; container: string; text: string }>
   | MisdirectedBinding;
 
 /** The settings that decide how long a liveness probe takes to restart a container. */

@@ -138,6 +138,10 @@ describeLab(await loadLab("architecture"), {
         file(workload({ container: { command: ["sleep", "infinity"] } })),
         /port 80/,
       ],
+      "a read-only root file system": [
+        file(workload({ container: { securityContext: { readOnlyRootFilesystem: true } } })),
+        /ends with: nginx: .*Read-only file system/,
+      ],
       "a command that exits": [file(workload({ container: { command: ["false"] } })), /crash|exit/i],
       "another container that imitates the page": [
         file(workload({ pod: { containers: [{ ...NGINX, command: ["sleep", "infinity"] }, IMITATION] } })),

@@ -338,7 +338,7 @@ describeLab(lab, {
         db(redis({ ...DATA, args: ["--save", ""] }, ofClaim()), claim()),
         /has saved it.*\(nil\)/,
       ],
-      "a hostPath": [db(redis(DATA, ON_NODE)), /volume.*\(nil\)/],
+      "a hostPath": [db(redis(DATA, ON_NODE)), /\(nil\).*is a hostPath/],
       "a hostPath on a fixed node": [
         db(redis(DATA, { ...ON_NODE, nodeName: "worker-2" })),
         "That pod is on another node",
@@ -398,7 +398,10 @@ describeLab(lab, {
         file(HEADLESS, cache(redis(DATA), { ...TEMPLATES, serviceName: "" })),
         "serviceName",
       ],
-      "one replica": [file(HEADLESS, cache(redis(DATA), { ...TEMPLATES, replicas: 1 })), "Two of its pods"],
+      "one replica": [
+        file(HEADLESS, cache(redis(DATA), { ...TEMPLATES, replicas: 1 })),
+        /selects two ready pods.*sends requests to StatefulSet\/cache/,
+      ],
       "a password": [file(HEADLESS, secret(PASSWORD), cache(redis({ ...DATA, ...GUARDED }))), "NOAUTH"],
       "protected mode, which a local probe does not notice": [
         file(

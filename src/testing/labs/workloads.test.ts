@@ -129,7 +129,7 @@ describeLab(await loadLab("workloads"), {
       "a sidecar that uses its grace period": api(SAFE, { others: [SIDECAR], ...replicas(2) }),
     },
     wrong: {
-      "no preStop hook": [api(READINESS, replicas(2)), "shut down while requests were still sent"],
+      "no preStop hook": [api(READINESS, replicas(2)), /shut down while .*lifecycle\.preStop/],
       "no preStop hook, with one replica": [api(READINESS), "shut down while requests were still sent"],
       "a slow start without a readiness probe": [
         api({ ...shell("sleep 1; exec /server"), ...PRE_STOP }, replicas(4, rolling(1, 0))),

@@ -41,6 +41,13 @@ export function findingText(finding: Finding): string {
         `Der Container ${finding.container} hängt den PersistentVolumeClaim ${finding.name} ` +
         `unter ${finding.path} ein, und dort ist nichts gespeichert.`
       );
+    case "host-path":
+      return (
+        `Das Volume ${finding.volume} ist ein hostPath: ein Verzeichnis des aktuellen Nodes, ${finding.node}. ` +
+        "Sein Inhalt wandert nicht zwischen Nodes."
+      );
+    case "last-log-line":
+      return `Das Log des Containers ${finding.container} endet mit: ${finding.text}`;
     case "other-subject":
       return `Das ${finding.binding} nennt ${finding.subject}, nicht den ServiceAccount ${finding.account}.`;
     case "missing-role":

@@ -42,6 +42,13 @@ export function findingText(finding: Finding): string {
         `The container ${finding.container} mounts the PersistentVolumeClaim ${finding.name} ` +
         `at ${finding.path}, and nothing is saved there.`
       );
+    case "host-path":
+      return (
+        `The volume ${finding.volume} is a hostPath: a directory of the pod's current node, ${finding.node}. ` +
+        "Its content does not move between nodes."
+      );
+    case "last-log-line":
+      return `The log of the container ${finding.container} ends with: ${finding.text}`;
     case "other-subject":
       return `The ${finding.binding} names the ${finding.subject}, not the ServiceAccount ${finding.account}.`;
     case "missing-role":

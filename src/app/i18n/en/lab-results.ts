@@ -55,7 +55,7 @@ export const labResults = {
     const request = `The request from ${from} to ${url}`;
     if (status !== undefined)
       return `${request} got the status ${status}${pod ? ` from the pod ${pod}` : ""}.`;
-    return ok ? `${request} connected${pod ? ` to the pod ${pod}` : ""}.` : `${request} failed.`;
+    return ok ? `${request} reached ${pod ? `the pod ${pod}` : "its target"}.` : `${request} failed.`;
   },
   body: (start: string) => (start === "" ? "The response is empty." : `The response begins with "${start}"`),
   serverImage: (image: string) => `The container that responded runs ${image}.`,

@@ -131,8 +131,9 @@ export const request: InsideMessages["request"] = {
     ignoredRule: (service, reason) =>
       markedCaption(`Der Proxy *ignoriert die Regel* für den Service ${service}.`, reason),
     needsPort: (port) => `Der Service muss ihren Port ${port} in spec.ports nennen.`,
-    otherPorts: (port, ports) =>
-      `Der Service hat keinen Port ${port}, nur ${ports}. Eine Regel nennt seinen port, nicht den targetPort.`,
+    otherPorts: (namespace, port, ports) =>
+      `Der Service in ${namespace} hat keinen Port ${port}, nur ${ports}. ` +
+      "Eine Regel nennt seinen port, nicht den targetPort.",
     needsOption: "Für einen ExternalName-Service braucht Traefik die Option allowExternalNameServices.",
     noService: (own) => `Im Namespace ${own} gibt es keinen Service dieses Namens.`,
     serviceElsewhere: (own, other) =>

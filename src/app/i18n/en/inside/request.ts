@@ -127,8 +127,8 @@ export const request = {
     ignoredRule: (service: string, reason: string) =>
       markedCaption(`The proxy *ignores the rule* for Service ${service}.`, reason),
     needsPort: (port: string) => `The Service must list the rule's port, ${port}, in spec.ports.`,
-    otherPorts: (port: string, ports: string) =>
-      `The Service has no port ${port}, only ${ports}. A rule names its port, not its targetPort.`,
+    otherPorts: (namespace: string, port: string, ports: string) =>
+      `The Service in ${namespace} has no port ${port}, only ${ports}. A rule names its port, not its targetPort.`,
     needsOption: "For an ExternalName Service, Traefik needs the option allowExternalNameServices.",
     noService: (own: string) => `The namespace ${own} has no Service of that name.`,
     serviceElsewhere: (own: string, other: string) =>
