@@ -84,7 +84,7 @@ function claimOnOtherNode(recorded: Recorded, pod: Pod, claim: PersistentVolumeC
 }
 
 function lastLogLine({ outputOf }: TestCluster, pod: Pod): Finding | undefined {
-  const { namespace = "", name } = pod.metadata;
+  const { namespace, name } = pod.metadata;
   const { container } = containerProblems(pod).find(({ cause }) => cause === "crash") ?? {};
   if (container === undefined) return undefined;
   const line = shellLine(["kubectl", "logs", name, "-n", namespace, "-c", container, "--tail=1"]);
