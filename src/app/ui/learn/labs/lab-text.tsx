@@ -2,14 +2,14 @@ import { useCallback, type ReactNode } from "react";
 import { Markdown, type TextRenderer } from "../../core/components/markdown";
 import { unbrokenWords } from "../../core/components/unbroken-words";
 import { useGlossaryRenderers } from "../../core/glossary/glossary-text";
-import { CodeLines } from "./code-lines";
 
-/** A wrapped line of YAML must keep its indentation. */
-const code = (text: string): ReactNode => (
-  <pre translate="no" tabIndex={0}>
-    <CodeLines text={text} />
-  </pre>
-);
+/** Indented code scrolls, because the rest of a wrapped line of YAML would look like another field. */
+const code = (text: string): ReactNode =>
+  /^ /m.test(text) && (
+    <pre translate="no" tabIndex={0} className="w-0 min-w-full overflow-x-auto whitespace-pre!">
+      {text}
+    </pre>
+  );
 
 /** A lab's Markdown, with its glossary terms linked. */
 export function LabText({ text }: { readonly text: string }): ReactNode {

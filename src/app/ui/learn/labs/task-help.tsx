@@ -7,8 +7,8 @@ import type { Task } from "../../../lessons/format/lab";
 import { attempt } from "../../core/actions/requests";
 import { Button, ignoreDoubleClick } from "../../core/components/button";
 import { copyText } from "../../core/components/copy-text";
+import { hangingIndent, indentationOf } from "../../core/components/hanging-indent";
 import { intoView } from "../../core/hooks/into-view";
-import { CodeLines } from "./code-lines";
 import { counterpartOf } from "./counterpart";
 import { showHelp, useLab } from "./lab-store";
 import { LabText } from "./lab-text";
@@ -67,6 +67,21 @@ const Code = ({ label, children }: { readonly label: string; readonly children: 
   </pre>
 );
 
+/** Long lines wrap as in the editor. @param sign starts each line */
+function Lines({ text, sign = "" }: { readonly text: string; readonly sign?: string }): ReactNode {
+  return text.split(/(?<=\n)/).map((line, at) => {
+    const indentation = indentationOf(line);
+    const indent = hangingIndent(sign.length + indentation);
+    const start = indentation + Number(/[!-~]/.test(line.charAt(indentation)));
+    return (
+      <div key={at} style={{ paddingLeft: indent, textIndent: `-${indent}` }}>
+        <span className="whitespace-pre">{sign + line.slice(0, start)}</span>
+        {line.slice(start)}
+      </div>
+    );
+  });
+}
+
 interface FileProps {
   readonly file: ManifestFile;
   readonly files: readonly ManifestFile[];
@@ -92,7 +107,7 @@ function Comparison({ file, files: latest }: FileProps): ReactNode {
       <Code label={file.name}>
         {changes.map(({ value, added, removed }, index) => (
           <div key={index} className={added ? "text-good" : removed ? "text-bad" : undefined}>
-            <CodeLines text={value} sign={added ? "+ " : removed ? "- " : "  "} />
+            <Lines text={value} sign={added ? "+ " : removed ? "- " : "  "} />
           </div>
         ))}
       </Code>
@@ -131,7 +146,7 @@ function SolutionFile({ file, files }: FileProps): ReactNode {
         <Comparison file={file} files={files} />
       ) : (
         <Code label={file.name}>
-          <CodeLines text={file.text} />
+          <Lines text={file.text} />
         </Code>
       )}
     </div>
