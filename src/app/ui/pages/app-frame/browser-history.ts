@@ -63,6 +63,8 @@ export function installAddressSync(): () => void {
 /** @returns a cleanup function */
 export function installBackNavigation(): () => void {
   if (isFramed()) return () => undefined;
+  // Chromium loses its place if a reload overtakes a step back. Another one would restore an old URL, or load it.
+  if (window.navigation?.currentEntry?.index === -1) history.replaceState(null, "");
   // After a reload, the entries below this one have older URLs, which must not replace the loaded one.
   setAddress(location.href);
   const unsubscribe = useNavigation.subscribe(syncHistory);
