@@ -61,6 +61,23 @@ async function verdictTimes({ count, timeout }: { count: number; timeout: number
   return times;
 }
 
+/** Runs in the page. Measures from the click until the open task has passed. */
+async function openTaskMs(id: string): Promise<number> {
+  const click = (selector: string): void => document.querySelector<HTMLElement>(selector)?.click();
+  const until = async (selector: string): Promise<void> => {
+    while (!document.querySelector(selector)) await new Promise((resolve) => setTimeout(resolve, 20));
+  };
+  click(`[data-task=${id}] h3 [aria-expanded=false]`);
+  const began = performance.now();
+  click("[data-action=test-lab]");
+  await until(`[data-task=${id}][data-task-result=running]`);
+  await until(`[data-task=${id}]:not([data-task-result=running])`);
+  const elapsed = performance.now() - began;
+  if (!document.querySelector(`[data-task=${id}][data-task-result=passed]`))
+    throw new Error("the solution does not pass");
+  return elapsed;
+}
+
 export const labPageCase = (builtIn: BuiltInLab): Promise<Measurement[]> =>
   inBrowser(async (first, url) => {
     const lab = await labOf(builtIn);
@@ -83,31 +100,52 @@ export const labPageCase = (builtIn: BuiltInLab): Promise<Measurement[]> =>
     for (let i = 0; i < VISITS; i++) visits.push(await visit(test));
     const longest = await visit((page) => longestTaskMs(page, () => test(page)));
     const name = `labs.${builtIn.id}`;
+    const tasks: Measurement[] = [];
+    for (const { id } of lab.tasks) {
+      const value = await visit((page) => page.evaluate(openTaskMs, id));
+      tasks.push({ name: `${name}.${id}.result_ms`, value, unit: "ms" });
+    }
     return [
+      ...tasks,
       { name: `${name}.first_result_ms`, value: percentile(visits.map((ms) => Math.min(...ms))), unit: "ms" },
       { name: `${name}.all_results_ms`, value: percentile(visits.map((ms) => Math.max(...ms))), unit: "ms" },
       { name: `${name}.longest_task_ms`, value: longest, unit: "ms" },
     ];
   });
 
-/** Drops the results of a class on the teacher's page, and waits until all are tested again. */
+/** Drops the results on the teacher's page, and waits until all are tested again. @returns seconds */
+async function testResults(page: Page, results: readonly string[], { tasks }: Lab): Promise<number> {
+  const began = performance.now();
+  await dropMs(page, results, "lab");
+  await page.locator("[data-lab-tests=done]").waitFor({ timeout: CLASS_TIMEOUT_MS });
+  const seconds = (performance.now() - began) / 1000;
+  if ((await page.locator("[data-verdict=passed]").count()) !== results.length * tasks.length)
+    throw new Error("the solution does not pass");
+  return seconds;
+}
+
 export const labHomeworkCase = (builtIn: BuiltInLab): Promise<Measurement[]> =>
-  inBrowser(async (page, url) => {
+  inBrowser(async (first, url) => {
     const lab = await labOf(builtIn);
-    await openPage(page, url);
-    const began = performance.now();
-    const testing = dropMs(page, resultsOf(builtIn.id, lab), "lab").then(async () => {
-      await page.locator("[data-lab-tests=done]").waitFor({ timeout: CLASS_TIMEOUT_MS });
-      return (performance.now() - began) / 1000;
-    });
-    const browser = assertDefined(page.context().browser(), "no browser");
-    const [seconds, peak] = await Promise.all([testing, peakResidentMb(browser, testing)]);
-    if ((await page.locator("[data-verdict=passed]").count()) !== SUBMISSIONS * lab.tasks.length)
-      throw new Error("the solution does not pass");
-    return [
-      { name: `labs.${builtIn.id}.homework_${SUBMISSIONS}_s`, value: seconds, unit: "s" },
-      { name: `labs.${builtIn.id}.homework_${SUBMISSIONS}_peak_mb`, value: peak, unit: "MB" },
-    ];
+    const browser = assertDefined(first.context().browser(), "no browser");
+    const results = resultsOf(builtIn.id, lab);
+    const name = `labs.${builtIn.id}.homework`;
+    const measurements: Measurement[] = [];
+    for (const count of [FEW_SUBMISSIONS, SUBMISSIONS]) {
+      const page = await browser.newPage({ viewport: VIEWPORT });
+      await openPage(page, url);
+      const testing = testResults(page, results.slice(0, count), lab);
+      const [seconds, peak] = await Promise.all([testing, peakResidentMb(browser, testing)]);
+      await page.close();
+      measurements.push(
+        { name: `${name}_${count}_s`, value: seconds, unit: "s" },
+        { name: `${name}_${count}_peak_mb`, value: peak, unit: "MB" },
+      );
+    }
+    // Tracing takes time and memory, so it has a visit of its own.
+    await openPage(first, url);
+    const longest = await longestTaskMs(first, () => testResults(first, results, lab));
+    return [...measurements, { name: `${name}_longest_task_ms`, value: longest, unit: "ms" }];
   });
 
 const PRINT_PEAK =
