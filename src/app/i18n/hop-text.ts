@@ -161,10 +161,16 @@ function ignoredReason(hop: IngressHop): string {
 }
 
 /** Says why the request has missed the rule that was probably meant for it. */
-function missedRuleText({ unknownClass, pathlessHost, wildcardPath }: IngressHop): string | undefined {
+function missedRuleText({
+  unknownClass,
+  pathlessHost,
+  wildcardPath,
+  exactPath,
+}: IngressHop): string | undefined {
   const { ingress } = messages();
   if (unknownClass) return unknownClassText(unknownClass);
-  return pathlessHost ? ingress.pathless(pathlessHost) : wildcardPath && ingress.noWildcard(wildcardPath);
+  if (pathlessHost) return ingress.pathless(pathlessHost);
+  return wildcardPath ? ingress.noWildcard(wildcardPath) : exactPath && ingress.exact(exactPath);
 }
 
 /** Names the rule that has matched, and the mistake in another one, for a text without the hop's facts. */
@@ -298,7 +304,7 @@ function policyText(hop: PolicyHop, nameOf: NameOf): HopText {
 
 function podCaption(hop: PodHop, name: string): CaptionText {
   const { pod } = messages();
-  const { cause, openPorts = [], unselected } = hop;
+  const { cause, openPorts = [], unselected, headlessService } = hop;
   const port = portOf(hop.destination);
   if (unselected)
     return pod.notListening(
@@ -306,6 +312,8 @@ function podCaption(hop: PodHop, name: string): CaptionText {
       port,
       pod.unselected(baseName(unselected.service), unselected.kind, unselected.name),
     );
+  if (headlessService)
+    return pod.notListening(name, port, pod.headless(baseName(headlessService), listOf(openPorts)));
   if (cause === "not-listening")
     return pod.notListening(
       name,

@@ -353,6 +353,18 @@ describe("a failed trace", () => {
     await expectFailure("http://kubernetes:443/", "http-error", { status: 400 });
   });
 
+  it("names a headless Service whose targetPort does not apply", async () => {
+    await service("peers", { clusterIP: "None" });
+    await expectFailure(
+      "http://peers/",
+      "not-listening",
+      { headlessService: "default/peers" },
+      "spec.clusterIP",
+    );
+    const other = await expectFailure("http://peers:81/", "not-listening", {});
+    expect(other.hops.at(-1)).not.toHaveProperty("headlessService");
+  });
+
   it("follows stale Service rules while kube-proxy is stopped", async () => {
     await cluster.run({ type: "stop-component", host: "worker-1", component: "kube-proxy" });
     await sh("sleep 10; kubectl delete pod api");
@@ -399,7 +411,11 @@ describe("a trace through a proxy", () => {
     await sh("kubectl create ingress prefix --class=nginx --rule='prefix.example/api*=api:80'", 70);
     const below = await cluster.trace({ from: "users", url: "http://prefix.example/api/orders" });
     expect(below.hops).toContainEqual(expect.objectContaining({ rulePath: "/api" }));
-    await expectFailure("http://shop.example/", "no-ingress-rule", { status: 404 }, "spec.rules", "users");
+    const miss = (path: string, hop: object) =>
+      expectFailure(`http://shop.example${path}`, "no-ingress-rule", hop, "spec.rules", "users");
+    await miss("/", { status: 404 });
+    await miss("/api/orders", { exactPath: "/api" });
+    expect((await miss("/apiary", {})).hops.at(-1)).not.toHaveProperty("exactPath");
     await expectFailure(
       "http://shop.example/missing",
       "no-endpoints",

@@ -201,6 +201,7 @@ function checkPod(objects: Recorded, hop: PodHop, earlier: readonly TraceHop[]):
   if (hop.reason === "hung") return containerField(objects, pod, isServer, "livenessProbe");
   if (hop.cause !== "not-listening") return undefined;
   if (hop.unselected) return fieldOf("Service", hop.unselected.service, "spec.selector");
+  if (hop.headlessService) return fieldOf("Service", hop.headlessService, "spec.clusterIP");
   const sender = senderOf(hop, earlier);
   if (sender === undefined) {
     const first = earlier.find(({ source }) => source === hop.source) ?? hop;

@@ -13,7 +13,7 @@ import { isPodActive, joinKey, objectKey, splitKey } from "../../kubernetes/api/
 import { isolates } from "../../kubernetes/api/objects/policy-evaluation";
 import { selectsPod } from "../../kubernetes/api/objects/policy-selection";
 import { compileLabelMap } from "../../kubernetes/api/requests/selector";
-import type { Ingress, NetworkPolicy, Pod } from "../../kubernetes/api/types";
+import type { Ingress, NetworkPolicy, Pod, ServicePort } from "../../kubernetes/api/types";
 import { isNarrow } from "../diagnosis/nearest-rule";
 import { ingressClassOf, splitRuleIndex } from "../diagnosis/route-links";
 import { hasSelector, selectedPods } from "../diagnosis/service";
@@ -92,17 +92,25 @@ function missedRuleReasons(objects: Recorded, hop: IngressHop): Partial<IngressH
   const rules = [...objects.ingresses.values()]
     .flatMap(({ spec }) => spec.rules ?? [])
     .filter((rule) => rule.host === host);
-  const paths = rules.flatMap(({ http }) => http?.paths ?? []).map(({ path = "" }) => path);
-  const wildcardPath = paths.find((path) => {
-    const stem = path.replace(/\/?\*+$/, "");
-    return stem !== path && requestPath.startsWith(stem) && stem.length > (rulePath?.length ?? -1);
-  });
+  const paths = rules.flatMap(({ http }) => http?.paths ?? []);
+  const wouldMatch = (prefix: string): boolean =>
+    requestPath.startsWith(prefix) && prefix.length > (rulePath?.length ?? -1);
+  const wildcardPath = paths.find(
+    ({ path = "" }) => path.endsWith("*") && wouldMatch(path.replace(/\/?\*+$/, "")),
+  )?.path;
+  const exactPath = paths.find(
+    ({ path = "", pathType }) =>
+      pathType === "Exact" &&
+      path !== requestPath &&
+      wouldMatch(path) &&
+      (path.endsWith("/") || requestPath[path.length] === "/"),
+  )?.path;
   if (cause === "no-ingress-rule") {
     const pathlessHost = rules.length > 0 && paths.length === 0 ? host : undefined;
-    return { wildcardPath, pathlessHost, unknownClass: unknownClassOf(objects, host) };
+    return { wildcardPath, exactPath, pathlessHost, unknownClass: unknownClassOf(objects, host) };
   }
   const hostless = ruleHost === "" ? objects.ingresses.get(object ?? "") : undefined;
-  return { wildcardPath, pathlessHost: hostless?.spec.rules?.[splitRuleIndex(hostless)]?.host };
+  return { wildcardPath, exactPath, pathlessHost: hostless?.spec.rules?.[splitRuleIndex(hostless)]?.host };
 }
 
 const withIngressReasons = (objects: Recorded, hop: IngressHop): IngressHop => ({
@@ -149,6 +157,22 @@ function unselectedWorkload(
   return owner && { service: objectKey(service), kind: owner.kind, name: owner.name };
 }
 
+/** Without a cluster IP, no rule translates a Service's `port` to its `targetPort`. */
+function headlessServiceOf(
+  { services }: Recorded,
+  hop: PodHop,
+  earlier: readonly TraceHop[],
+): string | undefined {
+  const lookup = earlier.findLast(
+    (other): other is DnsHop => other.kind === "dns" && other.caller === hop.caller,
+  );
+  const isMapped = ({ port, targetPort = port }: ServicePort): boolean =>
+    targetPort !== port && lookup?.addresses.some((ip) => hop.destination === `${ip}:${port}`) === true;
+  return lookup?.headless && services.get(lookup.service ?? "")?.spec.ports?.some(isMapped)
+    ? lookup.service
+    : undefined;
+}
+
 /** @param hops all hops of the trace */
 export function withReasons(
   objects: Recorded,
@@ -163,12 +187,13 @@ export function withReasons(
   if (hop.kind === "ingress") return withIngressReasons(objects, hop);
   if (hop.kind === "service" && hop.reason === "no-matching-pod")
     return { ...hop, podNamespace: podNamespaceOf(objects, hop.service) };
-  if (hop.kind === "pod" && hop.cause === "not-listening")
-    return {
-      ...hop,
-      unselected: unselectedWorkload(objects, hop, hops.slice(0, hops.indexOf(hop)), isListening),
-    };
-  return hop;
+  if (hop.kind !== "pod" || hop.cause !== "not-listening") return hop;
+  const earlier = hops.slice(0, hops.indexOf(hop));
+  return {
+    ...hop,
+    unselected: unselectedWorkload(objects, hop, earlier, isListening),
+    headlessService: hop.openPorts?.length ? headlessServiceOf(objects, hop, earlier) : undefined,
+  };
 }
 
 /** Examines only the ends of the client's own connection that no policy selects. */

@@ -270,6 +270,8 @@ export interface IngressHop extends HopBase, IngressMatch {
   readonly pathlessHost?: string | undefined;
   /** A rule's path that would have matched if its `*` were a wildcard. */
   readonly wildcardPath?: string | undefined;
+  /** A rule's path that would have matched with the `pathType` `Prefix`. */
+  readonly exactPath?: string | undefined;
   readonly status?: number | undefined;
   /** For `no-endpoints`. `port-not-found` may also mean that the Service lacks the backend's port. */
   readonly reason?: NoEndpointsReason | undefined;
@@ -296,6 +298,8 @@ export interface PodHop extends HopBase {
   readonly openPorts?: readonly number[] | undefined;
   /** For `not-listening`: the Service that led here, and a workload that it does not select, but probably should. */
   readonly unselected?: Readonly<{ service: string; kind: string; name: string }> | undefined;
+  /** For `not-listening`: the headless Service whose name led here, and whose `targetPort` is another port. */
+  readonly headlessService?: string | undefined;
   readonly status?: number | undefined;
   /** The reason for `no-response`. `protocol` means that the listener is not an HTTP server. */
   readonly reason?: "hung" | "frozen" | "exited" | "slow" | "protocol" | undefined;

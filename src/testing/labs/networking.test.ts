@@ -124,6 +124,10 @@ const ports: TaskCases = {
       /Nothing listens on port 80 .*targetPort/,
     ],
     "the pod's port as the Service's": [WEB + service("backend/api", "api", 8080) + DB, "has no port 80"],
+    "a headless Service that should change the port": [
+      WEB + service("backend/api", "api", 80, 8080, { clusterIP: "None" }) + DB,
+      /Nothing listens on port 80 .*api is headless.*Check spec\.clusterIP of the Service api/,
+    ],
     "api's Service in default": [WEB + service("api", "api", 80, 8080) + DB, "backend has a Service api"],
     "db's Service in backend": [WEB + API + service("backend/db", "db", 6379), "default has a Service db"],
     "a selector with a typo": [service("web", "wbe", 80) + API + DB, "matches no pod"],
@@ -201,11 +205,11 @@ const routing: TaskCases = {
     ],
     "an exact /api": [
       ROUTED + ingress("shop", SHOP, [path("/", "web"), path("/api", "api", "Exact")]),
-      "Paths below /api",
+      /Paths below \/api.*The path \/api has the pathType Exact/s,
     ],
     "an exact /": [
       ROUTED + ingress("shop", SHOP, [path("/", "web", "Exact"), path("/api", "api")]),
-      "No Ingress rule matches shop.example/cart",
+      /No Ingress rule matches shop\.example\/cart\/api\. The path \/ has the pathType Exact/,
     ],
     "no Ingress": [ROUTED, "No Ingress or HTTPRoute has this host"],
     "no host": [ROUTED + ingress("shop", undefined, PATHS), "no address for shop.example"],

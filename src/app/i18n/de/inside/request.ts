@@ -144,6 +144,7 @@ export const request: InsideMessages["request"] = {
       `Die Regel für ${host} hat keine Pfade. Ein Strich vor http beginnt eine neue Regel, für jeden Host.`,
     noWildcard: (path) =>
       `Das * in ${path} ist kein Platzhalter. Der pathType Prefix umfasst die Pfade darunter.`,
+    exact: (path) => `Der Pfad ${path} hat den pathType Exact. Nur Prefix umfasst die Pfade darunter.`,
     matched: (api, name, host, path) =>
       `Die Anfrage passt zum Pfad ${path} für ${host || "jeden Host"} in ${api} ${name}.`,
     noPort: (service, port) =>
@@ -356,6 +357,8 @@ export const request: InsideMessages["request"] = {
     listensOn: (ports) => `Offen ist: ${ports}. Die Anfrage muss an einem offenen Port ankommen.`,
     unselected: (service, kind, name) =>
       `Der Service ${service} wählt diesen Pod aus, nicht ${kind} ${name}.`,
+    headless: (service, ports) =>
+      `Offen ist: ${ports}. Der Service ${service} ist headless, daher gilt sein targetPort nicht.`,
     noOpenPort: "Kein Port ist offen. Das Programm startet noch, ist abgestürzt oder ist kein Server.",
     loopbackOnly: (name) =>
       markedCaption(

@@ -139,6 +139,7 @@ export const request = {
       `The rule for ${host} has no paths. A dash before http starts a new rule, for every host.`,
     noWildcard: (path: string) =>
       `The * in ${path} is not a wildcard. The pathType Prefix includes the paths below.`,
+    exact: (path: string) => `The path ${path} has the pathType Exact. Only Prefix includes the paths below.`,
     matched: (api: string, name: string, host: string, path: string) =>
       `The request matches the path ${path} for ${host || "every host"} in the ${api} ${name}.`,
     noPort: (service: string, port: string) =>
@@ -349,6 +350,8 @@ export const request = {
     listensOn: (ports: string) => `It listens on ${ports}. The request must arrive at an open port.`,
     unselected: (service: string, kind: string, name: string) =>
       `Service ${service} selects this pod, and not the ${kind} ${name}.`,
+    headless: (service: string, ports: string) =>
+      `It listens on ${ports}. Service ${service} is headless, so its targetPort does not apply.`,
     noOpenPort: "No port is open. The program is still starting, has crashed, or is not a server.",
     loopbackOnly: (name: string) =>
       markedCaption(
