@@ -8,8 +8,11 @@ import type { LabTestRequest } from "../../../worker/protocol/lab-test";
 /** Shorter than the time for which the pool keeps an idle worker. */
 const RENEW_INTERVAL_MS = 30_000;
 
-/** The user waits for the results while the page is nearly idle, so two cores run two tests. */
-export const labWorkerCount = (): number => defaultWorkerCount(0);
+/** On two cores, a second worker delays the open task's result, and a lab is too short to make up for that. */
+export const labWorkerCount = (): number => defaultWorkerCount();
+
+/** For a class, only the total time matters. */
+export const homeworkWorkerCount = (): number => defaultWorkerCount(0);
 
 /** A run rejects with the signal's reason when that aborts, and with an error if its worker cannot load. */
 export const workerExecutor =

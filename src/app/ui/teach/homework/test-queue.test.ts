@@ -17,7 +17,7 @@ import { cancelTests, continueTests, outcomeOf, queueTests, useTestQueue } from 
 const pool = vi.hoisted(() => ({ tested: [] as string[], isBroken: false }));
 
 vi.mock("../../core/labs/worker-executor", () => ({
-  labWorkerCount: () => 2,
+  homeworkWorkerCount: () => 2,
   workerExecutor:
     (signal: AbortSignal): RunExecutor =>
     async ({ files }) => {

@@ -4,7 +4,7 @@ import type { TaskResult } from "../../../labs/results";
 import { testSubmission } from "../../../labs/test-submission";
 import type { Lab } from "../../../lessons/format/lab";
 import type { HandedInLab } from "../../../lessons/results/students";
-import { labWorkerCount, workerExecutor } from "../../core/labs/worker-executor";
+import { homeworkWorkerCount, workerExecutor } from "../../core/labs/worker-executor";
 
 export interface LabJob {
   readonly work: HandedInLab;
@@ -82,7 +82,7 @@ async function run(job: LabJob, { signal }: AbortController): Promise<void> {
 
 /** Each submission uses one worker, so a slow one delays no other. */
 function startJobs(): void {
-  while (running.size < labWorkerCount()) {
+  while (running.size < homeworkWorkerCount()) {
     const state = useTestQueue.getState();
     const job = state.jobs.find((one) => (outcomeOf(state, one)?.state ?? "cancelled") === "cancelled");
     if (state.isCancelled || job === undefined) return;
