@@ -365,6 +365,18 @@ describe("a failed trace", () => {
     expect(other.hops.at(-1)).not.toHaveProperty("headlessService");
   });
 
+  it("blames no headless Service whose targetPort is closed too", async () => {
+    await service("closed", { clusterIP: "None", ports: [{ port: 80, targetPort: 9090 }] });
+    const { hops } = await expectFailure("http://closed/", "not-listening", {});
+    expect(hops.at(-1)).not.toHaveProperty("headlessService");
+  });
+
+  it("suggests no cluster IP for a pod's own name", async () => {
+    await pod("member", "worker-2", {}, { hostname: "member", subdomain: "members" });
+    await service("members", { clusterIP: "None", selector: { run: "member" } });
+    await expectFailure("http://member.members/", "not-listening", { headlessService: "default/members" });
+  });
+
   it("follows stale Service rules while kube-proxy is stopped", async () => {
     await cluster.run({ type: "stop-component", host: "worker-1", component: "kube-proxy" });
     await sh("sleep 10; kubectl delete pod api");
@@ -430,6 +442,22 @@ describe("a trace through a proxy", () => {
       "spec.ports[0].targetPort",
       "users",
     );
+  });
+
+  it("blames no Exact path for a backend's failure, or in an ignored Ingress", async () => {
+    const rules = "--rule=exact.example/api=api:80 --rule='exact.example/*=wrong:80'";
+    await sh(`kubectl create ingress exact --class=nginx ${rules}`, 70);
+    await sh("kubectl create ingress ignored --rule=ignored.example/api=api:80", 5);
+    const ip = await get("ingress exact", ".status.loadBalancer.ingress[0].ip");
+    for (const [host, status] of [
+      ["exact.example", 502],
+      ["ignored.example", 404],
+    ]) {
+      await sh(`curl -s -H 'Host: ${host}' http://${ip}/api/orders`);
+      const hop = lastTrace().hops.find(({ kind }: any) => kind === "ingress");
+      expect([hop.status, hop.exactPath]).toEqual([status, undefined]);
+    }
+    await sh("kubectl delete ingress ignored", 5);
   });
 
   it("names an Ingress's unknown class, and its default backend", async () => {

@@ -194,6 +194,13 @@ function sliceField(slice: EndpointSlice | undefined, service: string, field: st
     : fieldOf("EndpointSlice", objectKey(slice), field);
 }
 
+/** A cluster IP does not help a client that uses a pod's own name. */
+function checkHeadless(key: string, earlier: readonly TraceHop[]): Check {
+  const lookup = earlier.findLast((hop): hop is DnsHop => hop.kind === "dns" && hop.service === key);
+  const isServiceName = lookup?.name.split(".")[0] === splitKey(key).name;
+  return isServiceName ? fieldOf("Service", key, "spec.clusterIP") : undefined;
+}
+
 function checkPod(objects: Recorded, hop: PodHop, earlier: readonly TraceHop[]): Check {
   const pod = objects.pods.get(hop.pod ?? "");
   const isServer = ({ name }: Container): boolean => name === hop.container;
@@ -201,7 +208,7 @@ function checkPod(objects: Recorded, hop: PodHop, earlier: readonly TraceHop[]):
   if (hop.reason === "hung") return containerField(objects, pod, isServer, "livenessProbe");
   if (hop.cause !== "not-listening") return undefined;
   if (hop.unselected) return fieldOf("Service", hop.unselected.service, "spec.selector");
-  if (hop.headlessService) return fieldOf("Service", hop.headlessService, "spec.clusterIP");
+  if (hop.headlessService) return checkHeadless(hop.headlessService, earlier);
   const sender = senderOf(hop, earlier);
   if (sender === undefined) {
     const first = earlier.find(({ source }) => source === hop.source) ?? hop;

@@ -14,6 +14,7 @@ import { isolates } from "../../kubernetes/api/objects/policy-evaluation";
 import { selectsPod } from "../../kubernetes/api/objects/policy-selection";
 import { compileLabelMap } from "../../kubernetes/api/requests/selector";
 import type { Ingress, NetworkPolicy, Pod, ServicePort } from "../../kubernetes/api/types";
+import { findPort } from "../../kubernetes/controllers/endpoints/service-ports";
 import { isNarrow } from "../diagnosis/nearest-rule";
 import { ingressClassOf, splitRuleIndex } from "../diagnosis/route-links";
 import { hasSelector, selectedPods } from "../diagnosis/service";
@@ -98,13 +99,14 @@ function missedRuleReasons(objects: Recorded, hop: IngressHop): Partial<IngressH
   const wildcardPath = paths.find(
     ({ path = "" }) => path.endsWith("*") && wouldMatch(path.replace(/\/?\*+$/, "")),
   )?.path;
-  const exactPath = paths.find(
-    ({ path = "", pathType }) =>
-      pathType === "Exact" &&
-      path !== requestPath &&
-      wouldMatch(path) &&
-      (path.endsWith("/") || requestPath[path.length] === "/"),
-  )?.path;
+  const isExactParent = ({ path = "", pathType }: (typeof paths)[number]): boolean =>
+    pathType === "Exact" &&
+    path !== requestPath &&
+    wouldMatch(path) &&
+    (path.endsWith("/") || requestPath[path.length] === "/");
+  // An Exact path may be deliberate, so any other cause comes first.
+  const hasOtherCause = (hop.status ?? 500) >= 500 || classlessIngress(objects, (other) => other === host);
+  const exactPath = hasOtherCause ? undefined : paths.find(isExactParent)?.path;
   if (cause === "no-ingress-rule") {
     const pathlessHost = rules.length > 0 && paths.length === 0 ? host : undefined;
     return { wildcardPath, exactPath, pathlessHost, unknownClass: unknownClassOf(objects, host) };
@@ -159,18 +161,19 @@ function unselectedWorkload(
 
 /** Without a cluster IP, no rule translates a Service's `port` to its `targetPort`. */
 function headlessServiceOf(
-  { services }: Recorded,
+  { services, pods }: Recorded,
   hop: PodHop,
   earlier: readonly TraceHop[],
 ): string | undefined {
   const lookup = earlier.findLast(
     (other): other is DnsHop => other.kind === "dns" && other.caller === hop.caller,
   );
-  const isMapped = ({ port, targetPort = port }: ServicePort): boolean =>
-    targetPort !== port && lookup?.addresses.some((ip) => hop.destination === `${ip}:${port}`) === true;
-  return lookup?.headless && services.get(lookup.service ?? "")?.spec.ports?.some(isMapped)
-    ? lookup.service
-    : undefined;
+  const pod = pods.get(hop.pod ?? "");
+  if (!pod || !lookup?.headless) return undefined;
+  const wouldWork = (port: ServicePort): boolean =>
+    lookup.addresses.some((ip) => hop.destination === `${ip}:${port.port}`) &&
+    hop.openPorts?.includes(findPort(pod, port) ?? 0) === true;
+  return services.get(lookup.service ?? "")?.spec.ports?.some(wouldWork) ? lookup.service : undefined;
 }
 
 /** @param hops all hops of the trace */
@@ -192,7 +195,7 @@ export function withReasons(
   return {
     ...hop,
     unselected: unselectedWorkload(objects, hop, earlier, isListening),
-    headlessService: hop.openPorts?.length ? headlessServiceOf(objects, hop, earlier) : undefined,
+    headlessService: headlessServiceOf(objects, hop, earlier),
   };
 }
 

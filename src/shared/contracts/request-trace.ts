@@ -298,7 +298,7 @@ export interface PodHop extends HopBase {
   readonly openPorts?: readonly number[] | undefined;
   /** For `not-listening`: the Service that led here, and a workload that it does not select, but probably should. */
   readonly unselected?: Readonly<{ service: string; kind: string; name: string }> | undefined;
-  /** For `not-listening`: the headless Service whose name led here, and whose `targetPort` is another port. */
+  /** For `not-listening`: the headless Service whose name led here, and whose `targetPort` is open. */
   readonly headlessService?: string | undefined;
   readonly status?: number | undefined;
   /** The reason for `no-response`. `protocol` means that the listener is not an HTTP server. */

@@ -144,7 +144,7 @@ export const request: InsideMessages["request"] = {
       `Die Regel für ${host} hat keine Pfade. Ein Strich vor http beginnt eine neue Regel, für jeden Host.`,
     noWildcard: (path) =>
       `Das * in ${path} ist kein Platzhalter. Der pathType Prefix umfasst die Pfade darunter.`,
-    exact: (path) => `Der Pfad ${path} hat den pathType Exact. Nur Prefix umfasst die Pfade darunter.`,
+    exact: (path) => `Der Pfad ${path} hat den pathType Exact. Prefix umfasst die Pfade darunter.`,
     matched: (api, name, host, path) =>
       `Die Anfrage passt zum Pfad ${path} für ${host || "jeden Host"} in ${api} ${name}.`,
     noPort: (service, port) =>

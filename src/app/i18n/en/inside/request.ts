@@ -139,7 +139,7 @@ export const request = {
       `The rule for ${host} has no paths. A dash before http starts a new rule, for every host.`,
     noWildcard: (path: string) =>
       `The * in ${path} is not a wildcard. The pathType Prefix includes the paths below.`,
-    exact: (path: string) => `The path ${path} has the pathType Exact. Only Prefix includes the paths below.`,
+    exact: (path: string) => `The path ${path} has the pathType Exact. Prefix includes the paths below.`,
     matched: (api: string, name: string, host: string, path: string) =>
       `The request matches the path ${path} for ${host || "every host"} in the ${api} ${name}.`,
     noPort: (service: string, port: string) =>
