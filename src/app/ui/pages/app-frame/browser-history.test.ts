@@ -148,3 +148,15 @@ it("keeps the URL when a reloaded page leaves the entry of a layer that is no lo
   end = installBackNavigation();
   expect([browser.at, browser.now.href]).toEqual([0, "http://here/?lesson=1&step=4"]);
 });
+
+it("never steps back from an entry whose place the browser has lost", () => {
+  end();
+  browser.entries.push({ state: { kubariumOpen: 1 }, href: "http://here/" });
+  browser.at = 1;
+  Object.assign(window, { navigation: { currentEntry: { index: -1 } } });
+  end = installBackNavigation();
+  openLayer({ name: "help" });
+  expect(browser.at).toBe(2);
+  closeLayer("help");
+  expect(browser.at).toBe(1);
+});
