@@ -62,13 +62,16 @@ async function verdictTimes({ count, timeout }: { count: number; timeout: number
 }
 
 /** Runs in the page. Measures from the click until the open task has passed. */
-async function openTaskMs(id: string): Promise<number> {
+async function openTaskMs({ id, timeout }: { id: string; timeout: number }): Promise<number> {
   const click = (selector: string): void => document.querySelector<HTMLElement>(selector)?.click();
-  const until = async (selector: string): Promise<void> => {
-    while (!document.querySelector(selector)) await new Promise((resolve) => setTimeout(resolve, 20));
-  };
   click(`[data-task=${id}] h3 [aria-expanded=false]`);
   const began = performance.now();
+  const until = async (selector: string): Promise<void> => {
+    while (!document.querySelector(selector)) {
+      if (performance.now() - began > timeout) throw new Error(`no result for ${id}`);
+      await new Promise((resolve) => setTimeout(resolve, 20));
+    }
+  };
   click("[data-action=test-lab]");
   await until(`[data-task=${id}][data-task-result=running]`);
   await until(`[data-task=${id}]:not([data-task-result=running])`);
@@ -102,7 +105,7 @@ export const labPageCase = (builtIn: BuiltInLab): Promise<Measurement[]> =>
     const name = `labs.${builtIn.id}`;
     const tasks: Measurement[] = [];
     for (const { id } of lab.tasks) {
-      const value = await visit((page) => page.evaluate(openTaskMs, id));
+      const value = await visit((page) => page.evaluate(openTaskMs, { id, timeout: TEST_TIMEOUT_MS }));
       tasks.push({ name: `${name}.${id}.result_ms`, value, unit: "ms" });
     }
     return [
