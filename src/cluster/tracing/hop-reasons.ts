@@ -13,11 +13,10 @@ import { isPodActive, joinKey, objectKey, splitKey } from "../../kubernetes/api/
 import { isolates } from "../../kubernetes/api/objects/policy-evaluation";
 import { selectsPod } from "../../kubernetes/api/objects/policy-selection";
 import { compileLabelMap } from "../../kubernetes/api/requests/selector";
-import type { Ingress, NetworkPolicy, Pod, ServicePort } from "../../kubernetes/api/types";
-import { findPort } from "../../kubernetes/controllers/endpoints/service-ports";
+import type { Ingress, NetworkPolicy, Pod } from "../../kubernetes/api/types";
 import { isNarrow } from "../diagnosis/nearest-rule";
 import { ingressClassOf, splitRuleIndex } from "../diagnosis/route-links";
-import { hasSelector, selectedPods } from "../diagnosis/service";
+import { hasSelector, selectedPods, slicesOf } from "../diagnosis/service";
 import { hasWord, namesakesOf } from "../diagnosis/similar";
 import { templateOwnerOf } from "../diagnosis/workload";
 import type { Recorded } from "../recorded";
@@ -160,20 +159,19 @@ function unselectedWorkload(
 }
 
 /** Without a cluster IP, no rule translates a Service's `port` to its `targetPort`. */
-function headlessServiceOf(
-  { services, pods }: Recorded,
-  hop: PodHop,
-  earlier: readonly TraceHop[],
-): string | undefined {
+function headlessServiceOf(objects: Recorded, hop: PodHop, earlier: readonly TraceHop[]): string | undefined {
   const lookup = earlier.findLast(
     (other): other is DnsHop => other.kind === "dns" && other.caller === hop.caller,
   );
-  const pod = pods.get(hop.pod ?? "");
-  if (!pod || !lookup?.headless) return undefined;
-  const wouldWork = (port: ServicePort): boolean =>
-    lookup.addresses.some((ip) => hop.destination === `${ip}:${port.port}`) &&
-    hop.openPorts?.includes(findPort(pod, port) ?? 0) === true;
-  return services.get(lookup.service ?? "")?.spec.ports?.some(wouldWork) ? lookup.service : undefined;
+  if (!lookup?.headless || lookup.service === undefined) return undefined;
+  const requested = objects.services
+    .get(lookup.service)
+    ?.spec.ports?.find(({ port }) => lookup.addresses.some((ip) => hop.destination === `${ip}:${port}`));
+  // The EndpointSlices have the number of a named `targetPort`.
+  const isOpen = slicesOf(objects, lookup.service)
+    .flatMap(({ ports }) => ports ?? [])
+    .some(({ name = "", port }) => name === (requested?.name ?? "") && hop.openPorts?.includes(port ?? 0));
+  return requested && isOpen ? lookup.service : undefined;
 }
 
 /** @param hops all hops of the trace */
