@@ -13,3 +13,48 @@ it("does not exceed the limit on lines of hand-written CSS", () => {
   expect(sheets).toContain("src/app/ui/pages/main.css");
   expect(lines, "style new markup with Tailwind classes").toBeLessThanOrEqual(MAX_CSS_LINES);
 });
+
+/** Removes the arguments of pseudo-classes and attribute selectors, but keeps each `:has` and `.work` that tests the element itself. */
+function withoutArguments(selector: string): string {
+  const shorter = selector
+    .replace(/\[[^\]]*\]/g, "")
+    .replace(/(:[\w-]+)\(([^()]*)\)/, (_, name: string, list: string) =>
+      name === ":has" ? name : name + subjectsOf(list).join(""),
+    );
+  return shorter === selector ? selector : withoutArguments(shorter);
+}
+
+const compoundsOf = (selector: string): string[] => selector.trim().split(/[\s>+~,]+/);
+const subjectsOf = (list: string): string[] => list.split(",").flatMap((one) => compoundsOf(one).slice(-1));
+
+/** Lists the selectors that test the work area with `:has()`, also through nesting. */
+function hasRulesOnWork(css: string): string[] {
+  const parents: string[] = [];
+  const found: string[] = [];
+  for (const [, text = "", end] of css.replace(/\/\*.*?\*\//gs, "").matchAll(/([^{};]*)([{};])/g)) {
+    if (end === "}") parents.pop();
+    if (end !== "{") continue;
+    const own = text.trim().startsWith("@") ? "&" : text;
+    const selector = withoutArguments(own).replaceAll("&", parents.at(-1) ?? "");
+    parents.push(subjectsOf(selector).join(""));
+    if (compoundsOf(selector).some((part) => /\.work(?![\w-])/.test(part) && part.includes(":has")))
+      found.push(text.trim());
+  }
+  return found;
+}
+
+it.each([
+  [".work:has(> .a) .b {}", 1],
+  [".work:where([data-a], .b):not(\n:has(.c .d)\n) {}", 1],
+  [".a .work { color: red; @media (width < 1px) { &:has(.b) {} } }", 1],
+  [".work > .a:has(.b), .workers:has(.b) {} .work { & .a { &:has(.b) {} } }", 0],
+])("counts the :has() rules on the work area in %j", (css, count) => {
+  expect(hasRulesOnWork(css)).toHaveLength(count);
+});
+
+it("has no :has() on the work area, where each change would restyle the whole page", () => {
+  const rules = FILES.filter((file) => file.endsWith(".css")).flatMap((file) =>
+    hasRulesOnWork(textOf(file)).map((rule) => `${file}: ${rule}`),
+  );
+  expect(rules, "use an attribute: see useWorkFlags").toEqual([]);
+});

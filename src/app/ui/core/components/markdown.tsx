@@ -6,6 +6,7 @@ import { lexer, type Token, type Tokens } from "marked";
 import { createContext, Fragment, memo, use, type ReactNode } from "react";
 import type { SlideImage } from "../../../../shared/contracts/images";
 import { withUnbrokenUnits } from "../../../i18n/units";
+import { useWorkFlags } from "../hooks/use-work-flags";
 import { afterComments, decodeEntities } from "./markdown-source";
 import { markdownToText } from "./markdown-to-text";
 
@@ -33,6 +34,15 @@ const plainText: TextRenderer = (text) => text;
 
 /** Texts refer to the scale buttons by their symbols. A button that is mentioned must be available. */
 const SCALE_BUTTON = /^[+−]$/;
+
+function ScaleButtonName({ children }: { readonly children: ReactNode }): ReactNode {
+  const flags = useWorkFlags(["mentions-scaling"], ".taught .lesson");
+  return (
+    <strong ref={flags} data-sign>
+      {children}
+    </strong>
+  );
+}
 
 const renderChildren = (
   { tokens = [], text = "" }: { tokens?: Token[]; text?: string },
@@ -104,11 +114,8 @@ function renderToken(token: Token, renderText: TextRenderer): ReactNode {
       return <h4>{renderChildren(token as Tokens.Heading, renderText)}</h4>;
     case "strong": {
       const strong = token as Tokens.Strong;
-      return (
-        <strong data-sign={SCALE_BUTTON.test(strong.text) || undefined}>
-          {renderChildren(strong, renderText)}
-        </strong>
-      );
+      const Strong = SCALE_BUTTON.test(strong.text) ? ScaleButtonName : "strong";
+      return <Strong>{renderChildren(strong, renderText)}</Strong>;
     }
     case "em":
       return <em>{renderChildren(token as Tokens.Em, renderText)}</em>;

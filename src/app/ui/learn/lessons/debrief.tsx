@@ -18,6 +18,7 @@ import { useGapFrom } from "./use-incident-view";
 import { lessonMessages } from "./messages";
 import type { CaptionView, MarkView } from "../../../worker/protocol/protocol";
 import { knownHistory } from "../../core/session/session-history";
+import { useWorkFlags } from "../../core/hooks/use-work-flags";
 
 /** Deduplicates by sentence, because a persistent fault repeats its captions. */
 function mainCaptions(story: readonly CaptionView[], from: number): readonly CaptionView[] {
@@ -97,13 +98,14 @@ function Timeline({ from }: { readonly from: number }): ReactNode {
 export function Debrief({ step, state }: { readonly step: Step; readonly state: PlayerState }): ReactNode {
   const [from] = useState(() => faultTime(setupMarks(), useCluster.getState().story));
   useGapFrom(from);
+  const flags = useWorkFlags(["shows-explanation"]);
   const cause = useRef<HTMLDivElement>(null);
   useEffect(() => scrollColumnToTop(cause.current), []);
   const { over, wrongWays, story } = lessonMessages().incident;
   return (
     <>
       <div className="lesson-why" role="status" ref={cause}>
-        <h3>{over}</h3>
+        <h3 ref={flags}>{over}</h3>
         <EvidenceBlocks step={step} state={state} />
         <LessonText text={step.why} />
         <FollowUpQuestion step={step} />

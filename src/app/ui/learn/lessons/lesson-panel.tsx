@@ -9,6 +9,7 @@ import { scrollColumnToTop } from "../../core/hooks/into-view";
 import { useCluster } from "../../core/scene/cluster-store";
 import { closeLayer, useIsOpen } from "../../core/navigation/navigation";
 import { useUi } from "../../core/settings/ui-store";
+import { useWorkFlags } from "../../core/hooks/use-work-flags";
 import { watchLessonSources } from "./lesson-sources";
 import { Assignment } from "./assignment";
 import { AuthorTools, LessonErrors } from "./author";
@@ -77,6 +78,7 @@ export function LessonPanel(): ReactNode {
   const { close, minutes, untranslated } = lessonMessages();
   const back = isHomework ? learningMessages().assignment.back : lessonMessages().back;
   const title = isHomework ? courseTitle(HOMEWORK) : lessonMessages().title;
+  const flags = useWorkFlags(["has-lesson-panel", `in-${state.phase}-phase`]);
   return (
     <aside
       className="lesson"
@@ -85,7 +87,7 @@ export function LessonPanel(): ReactNode {
       data-phase={state.phase}
       data-ready={state.ready}
     >
-      <header>
+      <header ref={flags}>
         {(playing || recap !== null) && (
           <Button icon tone="plain" label={back} onClick={showLessonList}>
             <ArrowLeft size={15} />

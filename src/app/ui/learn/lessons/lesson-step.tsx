@@ -7,6 +7,7 @@ import { attempt } from "../../core/actions/requests";
 import { writeController } from "../../core/actions/write-controller";
 import { Button } from "../../core/components/button";
 import { useUi } from "../../core/settings/ui-store";
+import { useWorkFlags } from "../../core/hooks/use-work-flags";
 import { EvidenceBlocks, StepExcerpts, useIsExplained } from "./evidence/evidence-blocks";
 import { useEvidence } from "./evidence/show-evidence";
 import { FollowUpCue, FollowUpQuestion } from "./follow-up";
@@ -158,6 +159,7 @@ export function LessonStep({ state }: Props): ReactNode {
   const isExplained = useIsExplained(state);
   const present = useUi((ui) => ui.present);
   const end = useRef<HTMLDivElement>(null);
+  const flags = useWorkFlags(["shows-explanation"]);
   const verdict = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!isExplained) return undefined;
@@ -192,7 +194,7 @@ export function LessonStep({ state }: Props): ReactNode {
       {isExplained && <div ref={verdict}>{guess}</div>}
       {isExplained && <EvidenceBlocks step={step} state={state} />}
       {isExplained && (
-        <div className="lesson-why" role="status">
+        <div ref={flags} className="lesson-why" role="status">
           <h3>{why}</h3>
           <LessonText text={step.why} />
           <FollowUpQuestion step={step} />

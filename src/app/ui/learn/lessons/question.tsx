@@ -5,6 +5,7 @@ import { Button } from "../../core/components/button";
 import { Votes } from "../../core/components/votes";
 import { useBoard } from "../../core/session/board";
 import { useUi } from "../../core/settings/ui-store";
+import { useWorkFlags } from "../../core/hooks/use-work-flags";
 import { predict } from "./player";
 import type { PlayerState } from "./player-state";
 import { LessonText } from "./lesson-text";
@@ -17,6 +18,7 @@ export function QuestionForm({ question }: { readonly question: Question }): Rea
   const breaks = isBreakQuestion(question);
   // With a class voting, the teacher need not pick an answer.
   const isReady = chosen !== null || (breaks && devices > 0);
+  const flags = useWorkFlags(["shows-question"]);
   return (
     <form
       // The answers wait for whatever would move them: the step's YAML, and on a phone the stage.
@@ -26,7 +28,7 @@ export function QuestionForm({ question }: { readonly question: Question }): Rea
         if (isReady) predict(chosen);
       }}
     >
-      <fieldset className="lesson-question">
+      <fieldset ref={flags} className="lesson-question">
         <legend>
           <LessonText text={question.text} />
         </legend>

@@ -292,6 +292,8 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
         data-taught={taught || undefined}
         data-has-lab={hasLab || undefined}
         data-has-dock={hasDock || undefined}
+        data-shows-inside={(isInside && hasStage) || undefined}
+        data-edits-controller={writing || undefined}
         data-edits-deck={editsDeck || undefined}
       >
         {hasCode &&

@@ -67,7 +67,7 @@ export function Page(): ReactNode {
     return (
       <div className="flex h-full flex-col">
         <ClassWarning />
-        <div className="work">
+        <div className="work" data-taught={Boolean(board?.question) || undefined}>
           <CatchingUp />
           {/* Students can answer while still catching up. */}
           {board?.question && (

@@ -11,6 +11,7 @@ import { Legend } from "./legend";
 import { Status } from "./status";
 import { GrowingStrip, Strip } from "./strip";
 import { closeLayer } from "../../core/navigation/navigation";
+import { useWorkFlags } from "../../core/hooks/use-work-flags";
 import "./scenarios.css";
 import "./vote-results.css";
 
@@ -65,8 +66,14 @@ export function VoteResults(): ReactNode {
     .filter((one) => chosen.includes(one) || results.some(({ id }) => id === one.id))
     .toSorted((a, b) => countOf(b) - countOf(a));
   const rest = variations.length - rows.length;
+  const flags = useWorkFlags(["shows-scenarios", "shows-vote-results"]);
   return (
-    <section className="scenarios survived" aria-label={words.title} data-busy={busy || undefined}>
+    <section
+      ref={flags}
+      className="scenarios survived"
+      aria-label={words.title}
+      data-busy={busy || undefined}
+    >
       <header>
         <h2>{isClass ? words.survived : words.survives}</h2>
         <p className="progress">

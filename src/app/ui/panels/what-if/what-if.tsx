@@ -40,6 +40,7 @@ import { useReorderAnimation } from "./use-reorder-animation";
 import { closeLayer } from "../../core/navigation/navigation";
 import "./scenarios.css";
 import { needsOwnMasters } from "../../../../engine/scenarios/questions";
+import { useWorkFlags } from "../../core/hooks/use-work-flags";
 
 /** Progress, with buttons to stop or to run more scenarios. */
 function Progress(): ReactNode {
@@ -132,6 +133,7 @@ export function WhatIf(): ReactNode {
     useScenarios();
   const [shown, setShown] = useState<"strips" | "table" | "ci">("strips");
   const section = useRef<HTMLElement>(null);
+  const workFlags = useWorkFlags(["shows-scenarios"]);
   useRestoreFocus();
   // The panel replaces the stage, so take focus instead of letting it reset to the top of the page.
   useEffect(() => section.current?.focus({ preventScroll: true }), []);
@@ -154,7 +156,7 @@ export function WhatIf(): ReactNode {
       aria-label={words.title}
       data-busy={busy || undefined}
     >
-      <header>
+      <header ref={workFlags}>
         <QuestionPicker />
         {!awaitsGuess && <Progress />}
         <span className="ways">

@@ -9,6 +9,7 @@ import { markdownToText } from "../../core/components/markdown-to-text";
 import { Votes } from "../../core/components/votes";
 import { revealAndKeepInView, keepInView } from "../../core/hooks/into-view";
 import { isSameCluster, useCluster } from "../../core/scene/cluster-store";
+import { useWorkFlags } from "../../core/hooks/use-work-flags";
 import { chooseAnswer, useStudent } from "./student";
 import { classroomMessages } from "./messages";
 import "../../learn/lessons/styles/lesson.css";
@@ -142,9 +143,17 @@ export function ClassBoard({ board, goals, alone = false }: BoardProps): ReactNo
   // On small screens the board collapses during the work phase, to show the stage.
   const hidden = override.moment === moment ? override.hidden : board.phase === "work" && !alone;
   const { lesson, hide, unhide } = classroomMessages();
+  const hasContent = board.phase !== "prepare";
+  // On the header, so that the layout is final when the content below it scrolls into view.
+  const flags = useWorkFlags([
+    `in-${board.phase}-phase`,
+    hidden && "board-collapsed",
+    hasContent && Boolean(board.question) && "shows-question",
+    hasContent && board.why !== "" && "shows-explanation",
+  ]);
   return (
     <aside className="lesson class-board" aria-label={lesson} data-phase={board.phase} data-hidden={hidden}>
-      <header>
+      <header ref={flags}>
         <h2>{board.lesson}</h2>
         <Button
           icon
