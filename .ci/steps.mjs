@@ -5,6 +5,7 @@ import {
   countPlaywright,
   countVitest,
   playwrightFailures,
+  playwrightFlaky,
   playwrightTimes,
   vitestFailures,
   vitestTimes,
@@ -28,6 +29,7 @@ export const PREREQUISITES = {
  * @property {string} file
  * @property {(report: any, soakCases: import("./summary.mjs").SoakCases) => import("./summary.mjs").Count} count
  * @property {(report: any) => string[]} failures
+ * @property {(report: any) => string[]} [flaky] the cases that passed only on a retry
  * @property {(report: any) => import("./summary.mjs").Timed[]} times
  *
  * @typedef {object} Check
@@ -173,13 +175,14 @@ export const CHECKS = [
     // Replays the runs recorded by the `lessons` step.
     after: ["build", "lessons", "clients"],
     needs: ["browser", "clients", "nats"],
-    args: [PLAYWRIGHT, "test", "--config", "e2e/playwright.config.ts", "--reporter=list,json"],
+    args: [PLAYWRIGHT, "test", "--config", "e2e/playwright.config.ts", "--reporter=list,json", "--retries=1"],
     filters: { excluded: ["--grep-invert=@soak"], only: ["--grep=@soak", "--pass-with-no-tests"] },
     env: { CI: "1", PLAYWRIGHT_JSON_OUTPUT_NAME: path.resolve(E2E_REPORT) },
     report: {
       file: E2E_REPORT,
       count: countPlaywright,
       failures: playwrightFailures,
+      flaky: playwrightFlaky,
       times: playwrightTimes,
     },
   },

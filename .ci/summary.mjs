@@ -32,7 +32,7 @@ export function countVitest(report, soakCases) {
 /** @param {any} report Playwright's JSON report @returns {Count} */
 export function countPlaywright(report) {
   const { expected, flaky, unexpected, skipped } = report.stats;
-  return { passed: expected, failed: unexpected + flaky, skipped };
+  return { passed: expected + flaky, failed: unexpected, skipped };
 }
 
 /**
@@ -53,13 +53,22 @@ export function vitestFailures(report) {
 /** @param {any} suite of Playwright's JSON report @returns {any[]} all tests in it */
 const specsIn = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specsIn)];
 
+/** @param {any} spec of Playwright's JSON report @returns {string} */
+const firstFailureOf = (spec) =>
+  failure(`${spec.file}:${spec.line} › ${spec.title}`, spec.tests[0]?.results[0]?.error?.message);
+
+/** @param {any} report Playwright's JSON report @returns {string[]} each case that passed only on a retry */
+export const playwrightFlaky = (report) =>
+  report.suites
+    .flatMap(specsIn)
+    .filter((/** @type {any} */ spec) => spec.tests[0]?.status === "flaky")
+    .map(firstFailureOf);
+
 /** @param {any} report Playwright's JSON report @returns {string[]} each failure, with its first error */
 export function playwrightFailures(report) {
   const failed = report.suites.flatMap(specsIn).filter((/** @type {any} */ spec) => !spec.ok);
   return [
-    ...failed.map((/** @type {any} */ spec) =>
-      failure(`${spec.file}:${spec.line} › ${spec.title}`, spec.tests[0]?.results[0]?.error?.message),
-    ),
+    ...failed.map(firstFailureOf),
     ...report.errors.map((/** @type {any} */ e) => failure("", e.message)),
   ];
 }

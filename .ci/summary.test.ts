@@ -30,7 +30,7 @@ it("adds up checks and reports", () => {
     { name: "unit", ok: false, count: countVitest(vitest, "included") },
     { name: "e2e", ok: false, count: countPlaywright(playwright) },
   ];
-  expect(summaryLine(total(steps))).toBe("15 passed, 5 failed, 6 skipped");
+  expect(summaryLine(total(steps))).toBe("16 passed, 4 failed, 6 skipped");
 });
 
 it.each([

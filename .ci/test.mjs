@@ -106,6 +106,7 @@ async function run(check, alone) {
     cpuSeconds,
     count,
     failed: problem === undefined ? failures : [`${name} ${problem}`, ...failures],
+    flaky: parsed ? (report?.flaky?.(parsed) ?? []) : [],
     files: parsed ? (report?.times(parsed) ?? []) : [],
   };
 }
@@ -142,6 +143,7 @@ const notRun = (name) => ({
   cpuSeconds: 0,
   count: undefined,
   failed: [],
+  flaky: [],
   files: [],
 });
 
@@ -219,6 +221,8 @@ async function test(checks, selection, notes = []) {
   const verdict = sum.passed > 0 ? "all steps ok" : "the selection has no tests";
   console.log(broken.length > 0 ? `\nfailed: ${broken.join(", ")}` : `\n${verdict}`);
   for (const failed of steps.flatMap((step) => step.failed)) console.log(`  ${failed}`);
+  const flaky = steps.flatMap((step) => step.flaky);
+  if (flaky.length > 0) console.log(["passed only on a retry:", ...flaky].join("\n  "));
   console.log(summaryLine(sum));
   return sum.failed > 0 || sum.passed === 0 ? 1 : 0;
 }

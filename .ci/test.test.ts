@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { CHECKS, testsIn } from "./steps.mjs";
+import { CHECKS, PREREQUISITES, testsIn } from "./steps.mjs";
 import { foldersOf } from "./test-folders.mjs";
 
 let folder = "";
@@ -100,6 +100,29 @@ it.each([
 ])("requires a report of a soak step, but no case: %s", (report, verdict) => {
   installVitest(report);
   expect(run("--soak", "unit").stdout).toContain(`== unit: ${verdict} `);
+});
+
+it("retries a failed browser case once, and lists it if it passes then", () => {
+  symlinkSync(path.resolve("node_modules"), path.join(folder, "node_modules"), "junction");
+  for (const script of ["bootstrap.mjs", ...Object.values(PREREQUISITES)])
+    writeFileSync(path.join(folder, ".ci", script), "");
+  mkdirSync(path.join(folder, "e2e"));
+  writeFileSync(path.join(folder, "e2e/playwright.config.ts"), "export default {};");
+  const spec = `import { test } from "@playwright/test";
+    for (const failures of [0, 1, 2]) test("fails " + failures, () => {
+      if (test.info().retry < failures) throw new Error("too early");
+    });`;
+  writeFileSync(path.join(folder, "e2e/a.spec.ts"), spec);
+  const { stdout } = run("--ci", "e2e");
+  expect(stdout.trimEnd().split("\n").slice(-7)).toEqual([
+    "failed: e2e",
+    "  a.spec.ts:2 › fails 2",
+    "    Error: too early",
+    "passed only on a retry:",
+    "  a.spec.ts:2 › fails 1",
+    "    Error: too early",
+    "2 passed, 1 failed, 0 skipped",
+  ]);
 });
 
 it("names an existing script in each step", () => {
