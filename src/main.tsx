@@ -18,6 +18,7 @@ import { claimClients, joinBridge } from "./app/ui/core/session/bridge";
 import { awaitConsole, followsClass } from "./app/ui/core/session/classes";
 import { hasProgress } from "./app/ui/core/navigation/lesson-request";
 import { deferWorkerUntil } from "./app/ui/core/session/worker-connection";
+import { trackWork } from "./app/ui/core/scheduling/pending-work";
 import "./app/ui/pages/main.css";
 
 window.kubarium = automation;
@@ -60,7 +61,7 @@ function beginStage(firstPictureLoaded: Promise<unknown>): void {
   window.addEventListener("hashchange", () => void joinBridge());
   window.addEventListener("storage", () => void joinBridge());
   awaitConsole();
-  const persistence = stageReady.then(() => import("./app/ui/core/persistence/startup"));
+  const persistence = stageReady.then(() => trackWork(import("./app/ui/core/persistence/startup")));
   void persistence.then(({ initPersistence }) => initPersistence());
   listenForDrops((drop) => void persistence.then(({ openDropAfterLink }) => openDropAfterLink(drop)));
   if (hasProgress())
@@ -104,4 +105,4 @@ async function startFramed(): Promise<void> {
 }
 
 // With DevTools attached, each request records a stack trace. From top-level code, V8 reparses the bundle for it.
-queueMicrotask(() => void (isFigure ? startFramed() : start()));
+queueMicrotask(() => void trackWork(isFigure ? startFramed() : start()));

@@ -5,6 +5,7 @@ import type { Language } from "../../../i18n/text";
 import { setAddress } from "../navigation/address";
 import { loadPreference, savePreference } from "../settings/preferences";
 import { attempt } from "./requests";
+import { trackWork } from "../scheduling/pending-work";
 
 /** Native language names. */
 export const LANGUAGES: Readonly<Record<Language, string>> = { en: "English", de: "Deutsch" };
@@ -38,5 +39,5 @@ export function chooseLanguage(language: Language): void {
     setAddress(address);
     savePreference("language", language);
   });
-  attempt(text.help.language, chosen);
+  attempt(text.help.language, trackWork(chosen));
 }

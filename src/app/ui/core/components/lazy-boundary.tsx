@@ -2,9 +2,10 @@
  * Suspense and error boundary for a lazy component, so that a failed load does not break the page. Other errors pass
  * on to the crash screen.
  */
-import { Component, Suspense } from "react";
+import { Component } from "react";
 import type { ReactNode } from "react";
 import { isLoadError } from "./load-errors";
+import { TrackedSuspense } from "./pending-parts";
 
 interface Props {
   readonly children: ReactNode;
@@ -32,6 +33,6 @@ export class LazyBoundary extends Component<Props, State> {
     const { children, fallback } = this.props;
     const { failure } = this.state;
     if (failure && !isLoadError(failure.error)) throw failure.error;
-    return failure ? null : <Suspense fallback={fallback}>{children}</Suspense>;
+    return failure ? null : <TrackedSuspense fallback={fallback}>{children}</TrackedSuspense>;
   }
 }

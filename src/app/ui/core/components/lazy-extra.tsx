@@ -1,4 +1,5 @@
-import { lazy, Suspense, type ReactNode } from "react";
+import { lazy, type ReactNode } from "react";
+import { TrackedSuspense } from "./pending-parts";
 
 /** An optional component, loaded on first render. Renders nothing while loading or if loading fails. */
 export function lazyExtra<Props extends object>(
@@ -7,8 +8,8 @@ export function lazyExtra<Props extends object>(
   const nothing: (props: Props) => ReactNode = () => null;
   const Extra = lazy(async () => ({ default: await load().catch(() => nothing) }));
   return (props) => (
-    <Suspense>
+    <TrackedSuspense>
       <Extra {...props} />
-    </Suspense>
+    </TrackedSuspense>
   );
 }

@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { text } from "../../../i18n/text";
 import { FloatingCard } from "./card";
 import { styled } from "./styled";
+import { usePendingPart } from "./pending-parts";
 
 const AreaLoading = styled("div", "loading");
 
@@ -13,6 +14,7 @@ export const FloatingLoading = styled(
 
 /** Fills an area whose content is loading. `floating` is for content without an area of its own, such as a dialog. */
 export function Loading({ floating = false }: { readonly floating?: boolean }): ReactNode {
+  usePendingPart(true);
   const Note = floating ? FloatingLoading : AreaLoading;
   return (
     <Note role="progressbar" aria-label={text.loading}>

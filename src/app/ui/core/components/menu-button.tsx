@@ -1,6 +1,7 @@
 import { Slot } from "radix-ui";
 import { useEffect, useId, useRef, useState, type ReactNode } from "react";
 import type * as menu from "./menu";
+import { usePendingPart } from "./pending-parts";
 
 /** The components of `menu.tsx`, which is not part of the first load. */
 export type MenuParts = typeof menu;
@@ -50,6 +51,7 @@ export function MenuButton({ trigger, children, ...placement }: MenuButtonProps)
   const buttonId = useId();
   const parts = useMenuParts();
   useCancel(isOpen && !parts, buttonId, setOpen);
+  usePendingPart(isOpen && !parts);
   const isShown = isOpen && parts !== undefined;
   return (
     <>

@@ -1,7 +1,8 @@
 /** Renders a page, and shows the crash screen if rendering fails. The session is in the stores, and outlives both. */
-import { startTransition, type ReactNode } from "react";
+import { createElement, startTransition, useEffect, type ReactNode } from "react";
 import { text } from "../../../i18n/text";
 import { FLOATING_CARD } from "./card";
+import { addPendingPart } from "./pending-parts";
 
 /** A page that fails this soon after it was restored is taken to fail on what it shows. */
 const REPEATED_CRASH_MS = 5000;
@@ -45,6 +46,11 @@ function showCrashScreen(container: Element, error: unknown, restore: () => void
 
 /** @param closeViews called before a page is restored that has failed twice in a row */
 export async function mountPage(container: Element, page: ReactNode, closeViews?: () => void): Promise<void> {
+  const onRendered = addPendingPart();
+  function Page(): ReactNode {
+    useEffect(onRendered, []);
+    return page;
+  }
   const { createRoot } = await import("react-dom/client");
   function mount(restoredAt: number): void {
     let hasCrashed = false;
@@ -69,7 +75,7 @@ export async function mountPage(container: Element, page: ReactNode, closeViews?
       },
     });
     // Render in a transition, so that the large first render does not block slow phones.
-    startTransition(() => root.render(page));
+    startTransition(() => root.render(createElement(Page)));
   }
   mount(-Infinity);
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState, type ComponentType, type ReactNode } from "react";
 import { Loading } from "./loading";
+import { usePendingPart } from "./pending-parts";
 
 export type Preloadable<Props> = ComponentType<Props> & { readonly preload?: () => Promise<unknown> };
 
@@ -12,6 +13,7 @@ export function preloadable<Props extends object>(
   const preload = async (): Promise<ComponentType<Props>> => (loaded = await load());
   function Component(props: Props): ReactNode {
     const [Loaded, setLoaded] = useState(() => loaded);
+    usePendingPart(!Loaded);
     useEffect(() => {
       preload().then(
         (component) => setLoaded(() => component),

@@ -11,6 +11,7 @@ import { getLayer } from "../navigation/navigation";
 import { useUi } from "../settings/ui-store";
 import type { Inspection, InspectTarget } from "../../../worker/protocol/protocol";
 import type { LogRequest } from "../../../../scene/inspection/inspect-types";
+import { startPolling } from "../scheduling/polling";
 
 /** Minimum interval between refreshes. */
 const REFRESH_MS = 500;
@@ -79,13 +80,11 @@ export function useInspection(
     if (!target) return;
     let isCancelled = false;
     let polledAt = "";
-    let isPolling = false;
     const poll = async (): Promise<void> => {
       const { frame, looking } = useCluster.getState();
       const time = queriedTime();
       const now = `${frame} ${time}`;
-      if (isPolling || now === polledAt || isFollowed(looking?.time)) return;
-      isPolling = true;
+      if (now === polledAt || isFollowed(looking?.time)) return;
       polledAt = now;
       try {
         const at = time === undefined ? {} : { at: time };
@@ -94,13 +93,11 @@ export function useInspection(
       } catch {
         if (!isCancelled) setLast({ found: null, isBrief });
       }
-      isPolling = false;
     };
-    void poll();
-    const timer = setInterval(() => void poll(), REFRESH_MS);
+    const stop = startPolling(poll, REFRESH_MS);
     return () => {
       isCancelled = true;
-      clearInterval(timer);
+      stop();
     };
   }, [kind, id, isBrief, container, previous]);
   const isPartial = (last?.isBrief && !isBrief) || (last?.found?.log && !log);

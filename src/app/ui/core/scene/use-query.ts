@@ -1,6 +1,7 @@
 /** Queries the worker for the displayed instant, and again whenever that changes. */
 import { useEffect, useState } from "react";
 import { useCluster } from "./cluster-store";
+import { startPolling } from "../scheduling/polling";
 
 const REFRESH_MS = 200;
 
@@ -23,26 +24,23 @@ export function useQuery<Result>(
   const [result, setResult] = useState<Result | Error>();
   useEffect(() => {
     let isCancelled = false;
-    let isPolling = false;
     let polledAt = "";
     const poll = async (): Promise<void> => {
       const { clock, epoch, looking, rewinding } = useCluster.getState();
       const now = `${epoch} ${clock.done} ${clock.time} ${looking?.time}`;
-      if (isPolling || now === polledAt || rewinding > 0) return;
-      [isPolling, polledAt] = [true, now];
+      if (now === polledAt || rewinding > 0) return;
+      polledAt = now;
       try {
         const next = await query(queriedTime());
         if (next !== null && !isCancelled) setResult(next);
       } catch (error) {
         if (error instanceof Error && !isCancelled) setResult((before) => before ?? error);
       }
-      isPolling = false;
     };
-    void poll();
-    const timer = setInterval(() => void poll(), REFRESH_MS);
+    const stop = startPolling(poll, REFRESH_MS);
     return () => {
       isCancelled = true;
-      clearInterval(timer);
+      stop();
     };
   }, [query]);
   return result;

@@ -26,6 +26,7 @@ import {
   type CatalogLesson,
 } from "./catalog";
 import { lessonMessages } from "./messages";
+import { trackWork } from "../../core/scheduling/pending-work";
 
 usePlayer.subscribe(({ playing }, before) => {
   if (playing?.source !== before.playing?.source) setLessonFromFile(playing?.source !== undefined);
@@ -114,7 +115,7 @@ async function consumeHash(): Promise<void> {
 /** @returns a function that unsubscribes */
 export function watchLessonSources(): () => void {
   const onHash = (): void => {
-    if (hasLesson(location.hash)) attempt(lessonMessages().badLink, consumeHash());
+    if (hasLesson(location.hash)) attempt(lessonMessages().badLink, trackWork(consumeHash()));
   };
   const file = (): void => {
     const { lesson } = useUi.getState();

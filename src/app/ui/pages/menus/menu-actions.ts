@@ -12,6 +12,7 @@ import { isLayerOpen, openLayer, showDiagram, useNavigation } from "../../core/n
 import { showAddresses, useMapDetails } from "../../core/settings/map-details";
 import { embedded } from "../../core/settings/ui-store";
 import { continueLearning } from "../../views/caption/course-offer";
+import { trackWork } from "../../core/scheduling/pending-work";
 
 const isOwnPage = (): boolean => !followsClass() && !embedded;
 
@@ -21,7 +22,7 @@ function register(id: string, label: () => string, run: () => unknown, enabled =
     group: "view",
     label,
     enabled,
-    perform: () => attempt(label(), Promise.resolve(run())),
+    perform: () => attempt(label(), trackWork(Promise.resolve(run()))),
   });
 }
 

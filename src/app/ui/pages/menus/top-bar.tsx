@@ -19,13 +19,17 @@ import { ConnectMark } from "./connect-mark";
 import { HealthInBar } from "../../views/status/health";
 import { onPartError } from "../../core/lazy-parts/part-error";
 import type { Menus } from "./top-menus";
+import { trackWork } from "../../core/scheduling/pending-work";
 
 const TwinMark = lazy(() => import("../../views/status/twin-mark").then((m) => ({ default: m.TwinMark })));
 
 /** Loads the menus' contents after the first render, so that they neither delay it nor the first click. */
 function useMenus(): Menus | undefined {
   const [menus, setMenus] = useState<Menus>();
-  useEffect(() => void import("./top-menus").then(({ MENUS }) => setMenus(MENUS), onPartError), []);
+  useEffect(
+    () => void trackWork(import("./top-menus")).then(({ MENUS }) => setMenus(MENUS), onPartError),
+    [],
+  );
   return menus;
 }
 

@@ -26,6 +26,7 @@ import type { RequestTrace, TraceRequest } from "../../../../shared/contracts/re
 import { choosePace, pause, play, runToNext, runToTime } from "../../core/playback/controls";
 import { topTrack } from "../../core/playback/tracks";
 import { shortCaption } from "../../core/playback/story";
+import { isFullyRendered } from "../../core/components/pending-parts";
 
 export interface RunUntilOptions {
   /** Timeout in virtual microseconds; default one hour. */
@@ -35,6 +36,11 @@ export interface RunUntilOptions {
 export interface Kubarium {
   /** Resolves once the worker runs the cluster on the stage: the linked session's, if the URL has one. */
   readonly ready: Promise<void>;
+  /**
+   * Resolves once what is displayed is drawn and takes input. With a `timeout` in real milliseconds, rejects after it
+   * and names what is missing.
+   */
+  settled(options?: { readonly timeout?: number }): Promise<void>;
   /** The scene as the page shows it now; a copy whose views must not be changed. */
   scene(): PublicScene;
   /** Applies a command to the cluster, as the menus do, but without waiting for an earlier Stop or Start. */
@@ -186,6 +192,8 @@ const loadFiles = (): Promise<FilesApi> =>
 
 export const automation: Kubarium = {
   ready,
+  settled: (options) =>
+    import("../../core/session/settled").then((m) => m.whenSettled(isFullyRendered, options?.timeout)),
   scene,
   run: (command) => send({ t: "command", command }, "script"),
   runUntil,

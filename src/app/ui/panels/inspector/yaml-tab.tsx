@@ -1,5 +1,5 @@
 /** The inspector's YAML tab: the live object, or the editor while there is a draft. */
-import { Suspense, useEffect, useEffectEvent, type ReactNode } from "react";
+import { useEffect, useEffectEvent, type ReactNode } from "react";
 import { formMessages } from "../../../i18n/forms";
 import { text } from "../../../i18n/text";
 import { titleText } from "../../../i18n/views";
@@ -17,6 +17,7 @@ import { restoreYamlDraft } from "./forms/stored-yaml";
 import { editablePart } from "./forms/yaml-draft";
 import { whatIfHandlersOf } from "./what-if-handlers";
 import { YamlView } from "./yaml-view";
+import { TrackedSuspense } from "../../core/components/pending-parts";
 
 const YamlEditor = lazyComponent(() => import("./forms/yaml-editor").then((m) => m.YamlEditor));
 
@@ -42,9 +43,9 @@ export function YamlTab({ entity, found }: EditorProps): ReactNode {
   }, [field]);
   if (draft?.values.yaml !== undefined)
     return (
-      <Suspense fallback={<Loading />}>
+      <TrackedSuspense fallback={<Loading />}>
         <YamlEditor draftKey={draftKey} draft={draft} live={found?.object} field={field} />
-      </Suspense>
+      </TrackedSuspense>
     );
   if (!found?.object)
     return <p className="text-mut">{found ? text.inspector.noYaml : text.inspector.gone}</p>;

@@ -1,5 +1,5 @@
 /** The terminal in the dock. */
-import { Suspense, lazy, useEffect, useLayoutEffect, useRef, useSyncExternalStore } from "react";
+import { lazy, useEffect, useLayoutEffect, useRef, useSyncExternalStore } from "react";
 import type { ReactNode } from "react";
 import "@xterm/xterm/css/xterm.css";
 import "./terminal.css";
@@ -19,6 +19,7 @@ import { KeyRow } from "./key-row";
 import { TOUCH_SCREEN } from "./screen-keyboard";
 import { useFontScale, useRowsBelow } from "./slide-output";
 import { terminalScreen } from "./terminal-screen";
+import { TrackedSuspense } from "../../core/components/pending-parts";
 
 const EditorPanel = lazy(() => import("./editor-panel").then((m) => ({ default: m.EditorPanel })));
 
@@ -126,9 +127,9 @@ export function TerminalPanel({
       <MoreRows />
       <PausedNote />
       {editing && (
-        <Suspense fallback={<DelayedNote>{text.editor.loading}</DelayedNote>}>
+        <TrackedSuspense fallback={<DelayedNote>{text.editor.loading}</DelayedNote>}>
           <EditorPanel editing={editing} shown={shown} />
-        </Suspense>
+        </TrackedSuspense>
       )}
     </div>
   );

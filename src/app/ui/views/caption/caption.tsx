@@ -1,6 +1,6 @@
 /** Shows the current caption as the largest text on the screen, and announces it to screen readers. */
 import { clsx } from "clsx";
-import { Fragment, lazy, Suspense, useEffect, useState } from "react";
+import { Fragment, lazy, useEffect, useState } from "react";
 import type { CSSProperties, ReactNode } from "react";
 import { useStore } from "zustand";
 import { useShallow } from "zustand/shallow";
@@ -30,6 +30,7 @@ import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
 import { awaitedBeat, captionTextOf, storyOf, storyTrack } from "../../core/playback/story";
 import { StepDots } from "../../core/components/step-dots";
 import { captionParts } from "../../core/components/caption-parts";
+import { TrackedSuspense } from "../../core/components/pending-parts";
 
 /** Holds a beat as long as possible while one of its terms is explained. */
 const EXPLANATION_HOLD_MS = 60_000;
@@ -178,11 +179,11 @@ function Beat({ beat, isDefinitionOpen, onDefinitionToggle }: BeatProps): ReactN
     if (held) holdBeat(beat.id, isDefinitionOpen ? EXPLANATION_HOLD_MS : ms);
   }, [held, beat.id, ms, isDefinitionOpen]);
   const format = (words: string, above = ""): ReactNode => (
-    <Suspense fallback={<AriaHidden>{words}</AriaHidden>}>
+    <TrackedSuspense fallback={<AriaHidden>{words}</AriaHidden>}>
       <Explained plain={AriaHidden} above={above} onDefinitionToggle={onDefinitionToggle}>
         {words}
       </Explained>
-    </Suspense>
+    </TrackedSuspense>
   );
   return (
     <>

@@ -1,12 +1,5 @@
 /** The displayed step without the app around it: for the speaker, a following device, a figure and the export. */
-import {
-  Suspense,
-  useLayoutEffect,
-  useMemo,
-  type ComponentType,
-  type ReactNode,
-  type SyntheticEvent,
-} from "react";
+import { useLayoutEffect, useMemo, type ComponentType, type ReactNode, type SyntheticEvent } from "react";
 import { useShallow } from "zustand/shallow";
 import { slideMessages } from "../../../i18n/slide";
 import { Loading } from "../../core/components/loading";
@@ -27,6 +20,7 @@ import { SlideCode } from "../slide/slide-code";
 import { SlideFrame, type SlideFrameProps } from "../slide/slide-frame";
 import type { ViewProps } from "./machines-view";
 import { SlideBody } from "./slide-parts";
+import { TrackedSuspense } from "../../core/components/pending-parts";
 import "../slide/screen.css";
 
 const Tour = preloadable<object>(() => import("../tour/tour").then((m) => m.Tour), <Loading floating />);
@@ -90,10 +84,10 @@ function Picture({ View, isStacked, isPreview, isLoading, isInert, progress }: P
         ) : (
           <div className="stage-grid" style={isStacked ? undefined : style} inert={isInert} {...READ_ONLY}>
             <WindowSizeOverride value={isStacked ? null : windowSize}>
-              <Suspense key={session} fallback={<Loading />}>
+              <TrackedSuspense key={session} fallback={<Loading />}>
                 {showsPlacement ? <Placement /> : <View view={view} small={isStacked} hasSidePanel={false} />}
                 {isTouring && <Tour />}
-              </Suspense>
+              </TrackedSuspense>
             </WindowSizeOverride>
           </div>
         )}

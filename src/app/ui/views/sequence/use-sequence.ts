@@ -6,6 +6,7 @@ import { useQuery } from "../../core/scene/use-query";
 import { useNavigation } from "../../core/navigation/navigation";
 import { sendToWorker } from "../../core/session/worker-connection";
 import { useShowsSystemPods } from "../../core/settings/system-pods";
+import { usePendingPart } from "../../core/components/pending-parts";
 
 interface SequenceResult {
   readonly view: SequenceView | undefined;
@@ -45,6 +46,7 @@ export function useSequence(open: number | null): SequenceResult {
       [depth, root, open, systemPods, slice],
     ),
   );
+  usePendingPart(slice > 0);
   if (view instanceof Error) throw view;
   return { view, replay: () => setSlice(1) };
 }

@@ -1,5 +1,5 @@
 /** The menu items that list the cluster's problems. Each selects its subject. */
-import { Fragment, Suspense, type ReactNode } from "react";
+import { Fragment, type ReactNode } from "react";
 import { groupText, problemText, TONES } from "../../../i18n/problems";
 import { text } from "../../../i18n/text";
 import type { Problem } from "../../../../scene/model/problems";
@@ -8,6 +8,7 @@ import { linkReason } from "../../core/scene/broken-links";
 import { useConcealsLinks } from "../../core/scene/concealed-links";
 import { lazyComponent } from "../../core/components/lazy-component";
 import { inspect } from "../../core/navigation/navigation";
+import { TrackedSuspense } from "../../core/components/pending-parts";
 
 const ProblemCause = lazyComponent(() => import("./problem-cause").then((m) => m.ProblemCause));
 
@@ -50,9 +51,9 @@ export function ProblemItems({ problems, parts: { MenuItem, MenuTitle } }: Probl
           data-problem={key}
           hint={
             isExplained ? (
-              <Suspense fallback={message}>
+              <TrackedSuspense fallback={message}>
                 <ProblemCause problem={problem} />
-              </Suspense>
+              </TrackedSuspense>
             ) : (
               message
             )

@@ -1,6 +1,5 @@
 /** Shows the steps of a job one after another. A generator yields after rendering each step that needs a picture. */
 import type { CaptionText } from "../../../../i18n/captions";
-import { whenAllMounted } from "../../../core/components/staggered";
 import { instantShown, useCluster } from "../../../core/scene/cluster-store";
 import { onRecordedFrames, showPresent } from "../../../core/scene/displayed-scene";
 import { fromSnapshot } from "../../../core/scene/indexed-scene";
@@ -8,15 +7,16 @@ import { showMomentView, type Moment } from "../../../core/session/moment";
 import { showMomentStep, slideOf, stepsOfMoment, type SlideStep } from "../../../core/slides/moment-steps";
 import { slideShown, useSlide, type Slide } from "../../../core/session/slide";
 import { displayClock, requestPaint } from "../../../core/scene/ticker";
-import { sendToWorker } from "../../../core/session/worker-connection";
 import type { CaptureJob, HandoutText, RecordedBeat, StepCaption } from "../types";
 import { readCodeLines } from "./code-blocks";
 import { readCaption } from "./slide-text";
 import { setBreakpoint } from "../../../core/playback/controls";
 import { captionTextOf, shortCaption } from "../../../core/playback/story";
 import { trackAt, type Track } from "../../../core/playback/tracks";
+import { isFullyRendered } from "../../../core/components/pending-parts";
+import { whenSettled } from "../../../core/session/settled";
 
-/** Longer than the intervals at which views query the worker and a tour's card finds its place. */
+/** Longer than the interval at which a tour's card finds its place. */
 const QUIET_MS = 220;
 /** A view that keeps changing, such as that of a running tour stop, is captured after this many intervals. */
 const MAX_CHANGES = 12;
@@ -33,21 +33,14 @@ interface RenderedStep {
 }
 
 const wait = (ms: number): Promise<unknown> => new Promise((resolve) => void setTimeout(resolve, ms));
-const nextFrame = (): Promise<unknown> => new Promise((resolve) => void requestAnimationFrame(resolve));
 
 /** Resolves once nothing is loading and the view has stopped changing. */
 async function settle(): Promise<void> {
   let before = "";
-  for (let changes = 0; changes < MAX_CHANGES;) {
-    // The worker responds in order, so the views' queries have been answered by then.
-    await sendToWorker({ t: "traces" });
-    await Promise.all([whenAllMounted(), document.fonts.ready]);
-    await nextFrame();
-    await nextFrame();
+  for (let changes = 0; changes < MAX_CHANGES; changes++) {
+    await whenSettled(isFullyRendered);
     const now = document.querySelector(".capture")?.innerHTML ?? "";
-    const isLoading = document.querySelector(".capture :is(.loading, progress)") !== null;
-    if (now === before && !isLoading) return;
-    if (!isLoading) changes++;
+    if (now === before) return;
     before = now;
     await wait(QUIET_MS);
   }

@@ -6,6 +6,7 @@ import { currentRecording } from "../../../core/scene/displayed-scene";
 import type { Instant } from "../../../core/scene/recording";
 import { useSlide } from "../../../core/session/slide";
 import { podStatusLabel } from "./pod-state";
+import { trackWork } from "../../../core/scheduling/pending-work";
 
 /** The value of `data-change`. */
 export type Change = "new" | "changed" | "gone";
@@ -39,7 +40,7 @@ export function useResultBefore<T>(query: (at: number) => Promise<T>): T | undef
     let isNeeded = true;
     // The picture is true without its marks, so a failure is not reported.
     if (time !== undefined)
-      query(time).then(
+      trackWork(query(time)).then(
         (result) => isNeeded && setLast({ key, result }),
         () => undefined,
       );
