@@ -2,17 +2,10 @@
 // Covers: app/ui/views/machines
 import { expect, test, type Page } from "@playwright/test";
 import { onHost, open, runFor } from "./fixtures/page";
+import { hold } from "./fixtures/requests";
 
 const WORKER = /\/assets\/worker-/;
 const LAST_MACHINE = "section[data-host=worker-3]";
-
-/** Holds back matching requests. @returns a function that lets them continue or fail */
-async function hold(page: Page, files: RegExp): Promise<(how: "continue" | "abort") => void> {
-  let release = (_how: "continue" | "abort"): void => {};
-  const released = new Promise<"continue" | "abort">((resolve) => (release = resolve));
-  await page.route(files, async (route) => route[await released]());
-  return release;
-}
 
 const ready = (page: Page): Promise<unknown> => page.evaluate(() => window.kubarium.ready);
 

@@ -1,10 +1,11 @@
 /** Long code on a slide, and the panels that take its place. */
 // Covers: app/ui/panels/terminal, app/ui/teach/export, app/ui/views/slide
-import { expect, type Page } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
 import { enterLine, openTerminal, terminalRow } from "./combinations/controls";
 import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
+import { presentDeck } from "./fixtures/page";
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -50,18 +51,8 @@ ${keys(80)}
 ~~~
 `;
 
-async function present(page: Page): Promise<void> {
-  await page.goto("/?present=1");
-  await page.waitForFunction(() => "kubarium" in window);
-  await page.evaluate(async (text) => {
-    await window.kubarium.ready;
-    await window.kubarium.deck.open(text);
-  }, DECK);
-  await page.getByRole("button", { name: "Present the deck" }).click();
-}
-
 test("long code takes the slide, and the terminal takes its place until the next press", async ({ page }) => {
-  await present(page);
+  await presentDeck(page, DECK);
   const code = page.locator("[data-slide-code]");
   await expect(code.getByText("key34:")).toBeInViewport({ ratio: 1 });
   await expect(page.locator("#stage")).toBeHidden();
@@ -91,7 +82,7 @@ test("long code takes the slide, and the terminal takes its place until the next
 });
 
 test("PowerPoint has all of the code as text", SOAK, async ({ page }) => {
-  await present(page);
+  await presentDeck(page, DECK);
   const bytes = await page.evaluate(async () => {
     const file = await window.kubarium.export({ source: "deck", format: "pptx" });
     return [...new Uint8Array(await file.arrayBuffer())];

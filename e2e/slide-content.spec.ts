@@ -6,6 +6,7 @@ import { strFromU8, unzipSync } from "fflate";
 import { startClassServer } from "./fixtures/class-server";
 import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
+import { presentDeck } from "./fixtures/page";
 
 const DECK = `---
 format: 1
@@ -45,16 +46,6 @@ wait 20 s
 ~~~
 `;
 
-async function present(page: Page, address = "/"): Promise<void> {
-  await page.goto(address.replace(/\/(#|$)/, "/?present=1$1"));
-  await page.waitForFunction(() => "kubarium" in window);
-  await page.evaluate(async (text) => {
-    await window.kubarium.ready;
-    await window.kubarium.deck.open(text);
-    await window.kubarium.deck.show(0);
-  }, DECK);
-}
-
 /** Steps through the deck on the projector, and checks each step on all the screens. */
 async function expectDeck(projector: Page, screens: readonly Page[]): Promise<void> {
   const steps = [
@@ -81,7 +72,7 @@ async function expectDeck(projector: Page, screens: readonly Page[]): Promise<vo
 }
 
 test("the projector shows text slides, and YAML or a command beside the picture", async ({ page }) => {
-  await present(page);
+  await presentDeck(page, DECK);
   await expectDeck(page, [page]);
   await page.keyboard.press("PageUp");
   await expect(page.locator("[data-slide-code]")).toContainText("replicas: 4");
@@ -93,7 +84,7 @@ test("the speaker's window and a phone show the same", SOAK, async ({ browser, c
   const server = await startClassServer();
   const phone = await browser.newPage({ viewport: { width: 390, height: 760 } });
   try {
-    await present(page, server.teacher);
+    await presentDeck(page, DECK, server.teacher);
     const speaker = await context.newPage();
     await speaker.goto(new URL("/?console", page.url()).href);
     await phone.goto(server.address);
@@ -105,7 +96,7 @@ test("the speaker's window and a phone show the same", SOAK, async ({ browser, c
 });
 
 test("PowerPoint has a text slide and the code panel as text", SOAK, async ({ page }) => {
-  await present(page);
+  await presentDeck(page, DECK);
   const bytes = await page.evaluate(async () => {
     const file = await window.kubarium.export({ source: "deck", format: "pptx" });
     return [...new Uint8Array(await file.arrayBuffer())];

@@ -4,6 +4,7 @@
 import { expect, type Page } from "@playwright/test";
 import { startClassServer } from "./fixtures/class-server";
 import { test } from "./fixtures/tab";
+import { presentDeck } from "./fixtures/page";
 
 const DECK = [
   ...["---", "format: 1", "kind: deck", "---", "## Four replicas", "yaml: deployment/web spec.replicas"],
@@ -13,16 +14,6 @@ const DECK = [
 
 const FILES = ["1-web-deployment.yaml", "2-web-service.yaml", "3-settings-configmap.yaml"];
 
-async function present(page: Page, address = "/"): Promise<void> {
-  await page.goto(address.replace(/\/(#|$)/, "/?present=1$1"));
-  await page.waitForFunction(() => "kubarium" in window);
-  await page.evaluate(async (text) => {
-    await window.kubarium.ready;
-    await window.kubarium.deck.open(text);
-    await window.kubarium.deck.show(0);
-  }, DECK);
-}
-
 async function openFiles(page: Page): Promise<void> {
   await expect(page.locator("[data-slide-code]")).toContainText("# Excerpt");
   await page.locator("[data-action=open-slide-files]").press("Enter");
@@ -31,7 +22,7 @@ async function openFiles(page: Page): Promise<void> {
 }
 
 test("the files are complete after an interruption, and the clicker resumes", async ({ page }) => {
-  await present(page);
+  await presentDeck(page, DECK);
   await page.keyboard.press("+");
   await expect(page.locator("[data-slide-code]")).toContainText("replicas: 4");
   await openFiles(page);
@@ -50,7 +41,7 @@ test("a following phone gets the files, and can rejoin", async ({ browser, page 
   const server = await startClassServer();
   const phone = await browser.newPage({ viewport: { width: 390, height: 760 } });
   try {
-    await present(page, server.teacher);
+    await presentDeck(page, DECK, server.teacher);
     await phone.goto(server.address);
     await openFiles(phone);
     await phone.getByRole("button", { name: "Back to the class" }).click();

@@ -3,11 +3,12 @@
 import { expect } from "@playwright/test";
 import { enterLine, openTerminal, terminalRow } from "./combinations/controls";
 import { test } from "./fixtures/tab";
+import { loadPage } from "./fixtures/page";
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
 test("shows the step's YAML, rules and addresses, and not the setup", async ({ page }) => {
-  await page.goto("/?lecture&slide=10");
+  await loadPage(page, "/?lecture&slide=10");
   await page.locator('#stage [data-entity="workload:Deployment/default/web"]').first().click();
   await page.keyboard.press("i");
   await page.getByRole("tab", { name: "YAML" }).click();
@@ -30,7 +31,7 @@ test("shows the step's YAML, rules and addresses, and not the setup", async ({ p
 });
 
 test("a selection adds no objects, and long YAML gets two columns", async ({ page }) => {
-  await page.goto("/?lecture=workloads&slide=6&step=2");
+  await loadPage(page, "/?lecture=workloads&slide=6&step=2");
   await page.getByRole("button", { name: /^ReplicaSet, web/ }).click();
   await page.getByRole("button", { name: "Inspect", exact: true }).click();
   await page.getByRole("tab", { name: "YAML" }).click();
@@ -41,7 +42,7 @@ test("a selection adds no objects, and long YAML gets two columns", async ({ pag
 });
 
 test("a read in a pod or on a node keeps the stop of a request's tour", async ({ page }) => {
-  await page.goto("/?lecture=networking&slide=6&step=2");
+  await loadPage(page, "/?lecture=networking&slide=6&step=2");
   const caption = page.locator("[data-slide-caption]");
   await expect(caption).toContainText("web calls the cluster IP");
   await openTerminal(page);

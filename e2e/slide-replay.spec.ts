@@ -5,19 +5,9 @@ import { expect, type Page } from "@playwright/test";
 import { startClassServer } from "./fixtures/class-server";
 import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
+import { presentDeck } from "./fixtures/page";
 
 const DECK = readFileSync(new URL("../src/app/ui/teach/replay/testdata/probes.txt", import.meta.url), "utf8");
-
-async function present(page: Page, address = "/"): Promise<void> {
-  await page.goto(address.replace(/\/(#|$)/, "/?present=1$1"));
-  await page.waitForFunction(() => "kubarium" in window);
-  await page.evaluate(async (text) => {
-    await window.kubarium.ready;
-    await window.kubarium.deck.open(text);
-  }, DECK);
-  await page.getByRole("button", { name: /^(?:Start pres|Present)/ }).click();
-  await expect(page.locator("[data-change-slide]")).toBeAttached();
-}
 
 async function openEditor(page: Page): Promise<void> {
   await page.keyboard.press("Shift+R");
@@ -25,7 +15,7 @@ async function openEditor(page: Page): Promise<void> {
 }
 
 test("a changed value plays the slide again, until Reset", async ({ page }) => {
-  await present(page);
+  await presentDeck(page, DECK);
   const [caption, changes] = [page.locator("[data-slide-caption]"), page.locator("[data-slide-changes]")];
   await openEditor(page);
   await page.keyboard.press("PageDown");
@@ -59,7 +49,7 @@ test("the speaker's window and a phone follow a changed slide", SOAK, async ({ b
   const server = await startClassServer();
   const phone = await browser.newPage({ viewport: { width: 390, height: 760 } });
   try {
-    await present(page, server.teacher);
+    await presentDeck(page, DECK, server.teacher);
     const speaker = await context.newPage();
     await speaker.goto(new URL("/?console", page.url()).href);
     await phone.goto(server.address);

@@ -1,9 +1,10 @@
 /** Revealed parts, text steps and skipped slides, on the projector and in exports. */
 // Covers: app/ui/teach/deck, app/ui/teach/export, app/ui/views/slide
-import { expect, type Page } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
 import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
+import { presentDeck } from "./fixtures/page";
 
 const DECK = `---
 format: 1
@@ -48,20 +49,10 @@ How many?
 ~~~
 `;
 
-async function present(page: Page): Promise<void> {
-  await page.goto("/?present=1");
-  await page.waitForFunction(() => "kubarium" in window);
-  await page.evaluate(async (text) => {
-    await window.kubarium.ready;
-    await window.kubarium.deck.open(text);
-    await window.kubarium.deck.show(0);
-  }, DECK);
-}
-
 test("a clicker reveals a column, passes a skipped slide, and goes from text to a picture", async ({
   page,
 }) => {
-  await present(page);
+  await presentDeck(page, DECK);
   const cells = page.locator("[data-slide-body] td:visible");
   await expect(cells).toHaveText(["Pod", "Service"]);
   await page.keyboard.press("PageDown");
@@ -79,7 +70,7 @@ test("a clicker reveals a column, passes a skipped slide, and goes from text to 
 });
 
 test("exports have each step, and neither a skipped slide nor a hidden answer", SOAK, async ({ page }) => {
-  await present(page);
+  await presentDeck(page, DECK);
   const exported = async (format: "pptx" | "handout"): Promise<Uint8Array> =>
     new Uint8Array(
       await page.evaluate(async (chosen) => {

@@ -25,8 +25,6 @@ test("marks the stale rules of a node whose kube-proxy is frozen, but not at an 
     return time;
   });
   await runFor(page, 10);
-  // The picture may still show the instant at which no kube-proxy has followed the change.
-  await expect(page.locator("[data-rules-outdated]")).toHaveCount(1);
   await expect(page.locator("[data-rules-outdated]")).toHaveAttribute("data-rules", "worker-2");
   await expect(page.locator("[data-service-rule][data-state=stale]")).toContainText("stale");
   await expect(page.locator("[data-service-rule]")).toHaveCount(7);

@@ -5,7 +5,7 @@ import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { layoutProblems } from "./fixtures/layout-problems";
 import { chooseFromMenu, menuItem } from "./fixtures/menu";
-import { idle, open, runFor } from "./fixtures/page";
+import { idle, loadPage, open, runFor } from "./fixtures/page";
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { showTooltip } from "./fixtures/tooltip";
@@ -25,8 +25,7 @@ for (const [lang, healthy] of Object.entries({ en: "Healthy", de: "Gesund" })) {
     `the first screen has at most 25 controls, with words, and the bars fit every screen: ${lang}`,
     soakUnless(lang === "de"),
     async ({ page }) => {
-      await page.goto(`/?lang=${lang}`);
-      await page.evaluate(() => window.kubarium.ready);
+      await loadPage(page, `/?lang=${lang}`);
       await expect(page.locator(".welcome button:visible")).toHaveCount(3);
       await expect(page.locator(".health-fact")).toHaveText([healthy]);
       const controls = page.locator(CONTROLS);

@@ -5,6 +5,7 @@ import { chooseFromMenu } from "./fixtures/menu";
 import type { Locator, Page } from "@playwright/test";
 import { test } from "./fixtures/tab";
 import { places, unseen } from "./fixtures/visibility";
+import { open, loadPage } from "./fixtures/page";
 
 const captionFor = (page: Page, key: string): Locator => page.locator(`[data-caption="${key}"]`);
 
@@ -80,8 +81,7 @@ test("a phone narrates a worker failure without needing a keyboard", async ({ pa
 test("a preset situation shows its failure and the responsible component, and opens its controllers", async ({
   page,
 }) => {
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page);
   await chooseFromMenu(page, "failures", "A Service that selects no pods");
   await expect(captionFor(page, "service-empty")).toContainText("The Service web has no ready endpoints");
   await expect(page.locator(".compared")).toContainText(/desired 0 \w+.* actual 3 \w+/);
@@ -96,8 +96,7 @@ test("a preset situation shows its failure and the responsible component, and op
 test("a paused story takes one press per step, and its dots and scripts return to any of them", async ({
   page,
 }) => {
-  await page.goto("/?present=1");
-  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+  await open(page, "/?present=1");
   expect(await page.evaluate(() => window.kubarium.steps())).toEqual({ index: -1, steps: [] });
   const dots = page.getByRole("slider", { name: "Steps" });
   for (let step = 0; step < 8; step++) {

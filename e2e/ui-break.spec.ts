@@ -1,10 +1,10 @@
 // Covers: app/ui/views/machines
 import { expect } from "@playwright/test";
 import { test } from "./fixtures/tab";
+import { loadPage } from "./fixtures/page";
 
 test("a fault chosen under Break… shows its icon and can be cleared", async ({ page }) => {
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page);
   const worker = page.locator("section[data-host=worker-2]");
   await worker.locator(".name").click();
   await page.getByRole("button", { name: "Break…" }).click();

@@ -4,16 +4,14 @@ import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
-import { runFor } from "./fixtures/page";
+import { open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
 const browserOf = (page: Page): Locator => page.getByRole("region", { name: "Browser of the workstation" });
 
 /** Opens the page and its terminal. The cluster is paused, and advances only as far as each command needs. */
-async function open(page: Page): Promise<void> {
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
-  await page.evaluate(() => window.kubarium.pause());
+async function openTerminal(page: Page): Promise<void> {
+  await open(page);
   await page.keyboard.press("`");
   await expect(page.locator(".xterm-rows")).toContainText("~ $");
 }
@@ -35,7 +33,7 @@ const HOSTILE = [
 test("renders a pod's page without running scripts, and keeps its links inside the simulation", async ({
   page,
 }) => {
-  await open(page);
+  await openTerminal(page);
   const fetched: string[] = [];
   page.on("request", (request) => void fetched.push(request.url()));
   const pages = `cd /usr/share/nginx/html; echo '${HOSTILE}' > index.html; echo Second > next.html`;
@@ -81,7 +79,7 @@ test("renders a pod's page without running scripts, and keeps its links inside t
 });
 
 test("the dashboard warns of its certificate, takes a token, and scales a Deployment", async ({ page }) => {
-  await open(page);
+  await openTerminal(page);
   const within = "-n kubernetes-dashboard";
   await run(
     page,

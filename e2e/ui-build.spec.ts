@@ -1,7 +1,7 @@
 /** Building a cluster from empty machines: slots, the checklist and "Start the rest". */
 // Covers: app/ui/learn/checklist, app/ui/views/machines
 import { expect, type Locator, type Page } from "@playwright/test";
-import { runFor } from "./fixtures/page";
+import { loadPage, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
 test.use({ fastClocks: "worker" });
@@ -15,10 +15,8 @@ const machineBoxes = (page: Page): Promise<string[]> =>
     .evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
 
 async function openEmpty(page: Page, query = ""): Promise<void> {
-  await page.goto(`/?build${query}`);
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page, `/?build${query}`);
   await expect(page.locator("[data-goal][data-met=false]")).toHaveCount(8);
-  await slot(page, "worker-2/kubelet").waitFor();
 }
 
 async function startAndRun(page: Page, ...ids: string[]): Promise<void> {

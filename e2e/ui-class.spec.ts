@@ -6,6 +6,7 @@ import { natsServerPath } from "../.ci/nats.mjs";
 import { freePorts } from "../.ci/free-port.mjs";
 import { startClassServer, withNats, type ClassServer } from "./fixtures/class-server";
 import { faults } from "./fixtures/faults";
+import { open, runFor } from "./fixtures/page";
 
 type Device = (address: string) => Promise<Page>;
 
@@ -201,11 +202,10 @@ test("a class votes on a slide's question, and the last step shows the counts", 
 
 test("a class follows the teacher's tour", async ({ device, page }) => {
   await withClass([], async (server) => {
-    await page.goto(server.teacher);
-    await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+    await open(page, server.teacher);
     const student = await device(server.address);
     await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
-    await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 70e6));
+    await runFor(page, 70);
     await areTogether(page, student);
     await page.getByRole("button", { name: "Follow it" }).click();
     await page.getByRole("button", { name: "2 Node" }).click();
@@ -231,8 +231,7 @@ test("a class sees the teacher's test results, and the name of the test that is 
 }) => {
   test.slow();
   await withClass([], async (server) => {
-    await page.goto(server.teacher.replace("/#", "/?controller=site#"));
-    await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+    await open(page, server.teacher.replace("/#", "/?controller=site#"));
     await page.locator(".cm-content").fill(`export const watch = { for: "Site" }; // does nothing
 export function reconcile() {}`);
     const student = await device(server.address);

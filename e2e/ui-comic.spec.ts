@@ -8,6 +8,7 @@ import { BEAT, CLOCK, makeScene } from "./fixtures/scene";
 import { soakUnless, TIERS } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { places, unseen } from "./fixtures/visibility";
+import { loadPage } from "./fixtures/page";
 
 const told = (page: Page, key: string): Locator => page.locator(`[data-caption="${key}"]`);
 
@@ -68,8 +69,7 @@ async function nextAfter(page: Page, { said: before }: ShownCaption): Promise<Sh
 
 for (const [name, { begin, beats, end }] of Object.entries(STORIES)) {
   test(`captions are legible when presenting: ${name}`, soakUnless(end !== undefined), async ({ page }) => {
-    await page.goto("/?present=1&theme=light");
-    await page.evaluate(() => window.kubarium.ready);
+    await loadPage(page, "/?present=1&theme=light");
     expect(await unseen(page)).toEqual([]);
     await begin(page);
     const wanted = new Set(beats);
@@ -139,8 +139,7 @@ for (const address of ["present=1&lesson=01-want-three-have-three", "lang=de"])
           // The sample has each caption and each screen at least once.
           for (const screen of SCREENS.filter((_, at) => (at % 3 === index) === tier.isSample)) {
             await page.setViewportSize(screen);
-            await page.goto(`/?${address}`);
-            await page.evaluate(() => Promise.all([window.kubarium.ready, document.fonts.ready]));
+            await loadPage(page, `/?${address}`);
             const said = page.locator("#stage .caption .message");
             await expect(said).toBeInViewport({ ratio: 1 });
             await expect(worker).toBeVisible();

@@ -4,10 +4,10 @@ import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
+import { loadPage } from "./fixtures/page";
 
 test("the console previews upcoming captions and controls the stage", async ({ page: stage, context }) => {
-  await stage.goto("/");
-  await stage.evaluate(() => window.kubarium.ready);
+  await loadPage(stage);
   const opening = context.waitForEvent("page");
   await chooseFromMenu(stage, "teach", "Teacher's console");
   const desk = await opening;
@@ -60,8 +60,7 @@ test("the console previews upcoming captions and controls the stage", async ({ p
 test("a console controls the stage that opened it", async ({ context, page }) => {
   const other = await context.newPage();
   for (const stage of [page, other]) {
-    await stage.goto("/");
-    await stage.evaluate(() => window.kubarium.ready);
+    await loadPage(stage);
   }
   const opened = other.waitForEvent("popup");
   await other.keyboard.press("n");

@@ -5,6 +5,7 @@ import { expect, type Page } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
 import { startClassServer } from "./fixtures/class-server";
 import { test } from "./fixtures/tab";
+import { loadPage } from "./fixtures/page";
 
 const DECK = `---
 kind: deck
@@ -48,8 +49,7 @@ function deliver(page: Page, type: "drop" | "paste", files: Readonly<Record<stri
 }
 
 async function dropDeck(page: Page, address: string): Promise<void> {
-  await page.goto(address);
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page, address);
   await deliver(page, "drop", { "talk.md": DECK, "my diagram.svg": SVG, "photo.jpg": "photo" });
   await expect(page.locator("[data-deck-problems]")).toHaveText(/^Line 13: The image “none.png” is missing/);
 }

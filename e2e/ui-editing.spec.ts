@@ -3,15 +3,14 @@
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
-import { runFor } from "./fixtures/page";
+import { open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
 const MAX_CLICKS = 8;
 
 /** A lecturer at a paused cluster, whose clicks are counted. */
 async function lecturer(page: Page, query = "present=1") {
-  await page.goto(`/?${query}`);
-  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+  await open(page, `/?${query}`);
   let clicks = 0;
   const count = (times: number) => expect((clicks += times)).toBeLessThanOrEqual(MAX_CLICKS);
   const click = async (target: string | Locator, button: "left" | "right" = "left") => {

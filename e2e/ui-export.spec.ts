@@ -6,6 +6,7 @@ import { strFromU8, unzipSync } from "fflate";
 import { decode, decodeFrames } from "modern-gif";
 import { chooseFromMenu } from "./fixtures/menu";
 import { test } from "./fixtures/tab";
+import { loadPage } from "./fixtures/page";
 
 async function exported(page: Page, format: string): Promise<Uint8Array<ArrayBuffer>> {
   const saved = page.waitForEvent("download");
@@ -43,8 +44,7 @@ const sessionState = (page: Page): Promise<unknown> =>
 
 test("exports a scale in Loops in all three formats, and leaves the session as it was", async ({ page }) => {
   test.slow();
-  await page.goto("/?view=loops&theme=dark&present=1");
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page, "/?view=loops&theme=dark&present=1");
   await page.locator(".loops-user .scaler button").last().click();
   for (const caption of [
     "You scaled",

@@ -4,6 +4,7 @@ import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
+import { open, runFor } from "./fixtures/page";
 
 const COMPONENTS = [
   "kube-apiserver",
@@ -13,14 +14,6 @@ const COMPONENTS = [
   "kubelet",
   "kube-proxy",
 ];
-
-async function open(page: Page, query: string): Promise<void> {
-  await page.goto(`/${query}`);
-  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
-}
-
-const pass = (page: Page, seconds: number): Promise<unknown> =>
-  page.evaluate((span) => window.kubarium.runUntil(window.kubarium.scene().time + span), seconds * 1e6);
 
 const makePod = (page: Page, name: string, cpu: string): Promise<unknown> =>
   page.evaluate(
@@ -121,7 +114,7 @@ for (const [width, height, query] of [
       await expect
         .poll(() => page.evaluate(() => window.kubarium.history()))
         .toHaveProperty("history.entries.0");
-      await pass(page, 10);
+      await runFor(page, 10);
       const stations = await follow(page, async (where) =>
         expect.soft(await unreadable(page), where).toEqual([]),
       );
@@ -136,7 +129,7 @@ test("shows where a pod is rejected, and how the node controller detects a faile
   page,
 }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
-  await open(page, "?present=1");
+  await open(page, "/?present=1");
   const seen = new Set<string>();
   const look = async (where: string): Promise<void> => {
     expect.soft(await unreadable(page), where).toEqual([]);
@@ -148,7 +141,7 @@ test("shows where a pod is rejected, and how the node controller detects a faile
   expect((await follow(page, look)).at(-1)).toBe("kube-apiserver validation");
   await page.keyboard.press("Escape");
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
-  await pass(page, 400);
+  await runFor(page, 400);
   const components = componentsOf(await follow(page, look));
   expect(components[0]).toBe("kube-controller-manager");
   expect(new Set(components)).toEqual(new Set(COMPONENTS.slice(2)));
@@ -157,7 +150,7 @@ test("shows where a pod is rejected, and how the node controller detects a faile
 test("an inside view opens by button, Enter, How? and URL, and closes with Esc and Back", async ({
   page,
 }) => {
-  await open(page, "?inside=worker-2/kubelet");
+  await open(page, "/?inside=worker-2/kubelet");
   const view = page.locator(".opened");
   await expect(view).toHaveAttribute("data-component", "worker-2/kubelet");
   await page.keyboard.press("Escape");
@@ -173,9 +166,9 @@ test("an inside view opens by button, Enter, How? and URL, and closes with Esc a
   await view.getByRole("button", { name: "Machines" }).click();
 
   await makePod(page, "huge", "9");
-  await pass(page, 1);
+  await runFor(page, 1);
   await page.locator(".waiting [data-pod]").dragTo(page.locator("section[data-host=worker-2]"));
-  await pass(page, 2);
+  await runFor(page, 2);
   await page.getByRole("button", { name: "Timeline" }).click();
   await page.locator("li", { hasText: "rejects huge" }).getByRole("button", { name: "How?" }).click();
   await expect(view).toHaveAttribute("data-component", "worker-2/kubelet");
@@ -183,7 +176,7 @@ test("an inside view opens by button, Enter, How? and URL, and closes with Esc a
 });
 
 test("the first page offers the first course", async ({ page }) => {
-  await open(page, "");
+  await open(page);
   await page.getByRole("button", { name: "Start the course" }).click();
   await expect(page.locator(".taught")).toContainText("1 of 10");
 });

@@ -8,11 +8,7 @@ import { faults } from "./fixtures/faults";
 import { soakUnless } from "./fixtures/soak";
 import { whilePainted } from "./fixtures/painting";
 import { test } from "./fixtures/tab";
-
-async function open(page: Page, address = "/"): Promise<void> {
-  await page.goto(address);
-  await page.evaluate(() => window.kubarium.ready);
-}
+import { loadPage, runFor } from "./fixtures/page";
 
 const hash = (page: Page): Promise<string> =>
   page.evaluate(() => window.kubarium.history().then((h) => h.hash));
@@ -24,7 +20,7 @@ const offer = (page: Page) => page.locator("[data-kept-offer]");
 
 async function kill(page: Page, host: string, seconds: number): Promise<void> {
   await page.evaluate((one) => window.kubarium.run({ type: "power-off", host: one }), host);
-  await page.evaluate((s) => window.kubarium.runUntil(window.kubarium.scene().time + s * 1e6), seconds);
+  await runFor(page, seconds);
 }
 
 /** Waits until the session is saved in the browser. */
@@ -36,7 +32,7 @@ async function kept(page: Page): Promise<void> {
 }
 
 test("projector mode offers to resume after a reload", async ({ page }) => {
-  await open(page, "/?present=1");
+  await loadPage(page, "/?present=1");
   await kill(page, "worker-2", 1);
   await page.reload();
   await offer(page).getByRole("button", { name: "Resume" }).click();
@@ -48,7 +44,7 @@ test("a reload during a failure offers to resume, and a second tab opens a copy"
   context,
 }) => {
   test.slow();
-  await open(page);
+  await loadPage(page);
   await kill(page, "worker-2", 60);
   const before = await hash(page);
   await kept(page);
@@ -58,7 +54,7 @@ test("a reload during a failure offers to resume, and a second tab opens a copy"
   await expect.poll(() => hash(page)).toBe(before);
 
   const other = await context.newPage();
-  await open(other);
+  await loadPage(other);
   // A session that is open in another tab is not offered for resuming, but can be opened as a copy.
   await chooseFromMenu(other, "share", "Save and share");
   await other.locator("[data-kept]").getByRole("button", { name: "Open" }).click();
@@ -74,7 +70,7 @@ test("a link restores pod placement in another browser, and a corrupt link shows
   browser,
 }) => {
   test.slow();
-  await open(page);
+  await loadPage(page);
   await kill(page, "worker-2", 400);
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
   const link = await page.evaluate(() => window.kubarium.link());
@@ -83,8 +79,8 @@ test("a link restores pod placement in another browser, and a corrupt link shows
 
   const context = await browser.newContext();
   const other = await context.newPage();
-  await open(other, link);
-  // No polling is needed: `kubarium.ready` waits for the link's session.
+  await loadPage(other, link);
+  // No polling is needed: `kubarium.settled` waits for the link's session.
   expect(await hash(other)).toBe(then);
   expect(await placed(other)).toEqual(there);
   await expect(offer(other)).toBeHidden();
@@ -105,7 +101,7 @@ test("a link restores pod placement in another browser, and a corrupt link shows
 test("opens a session file that an editor has re-saved, and rejects other files with a message", async ({
   page,
 }) => {
-  await open(page);
+  await loadPage(page);
   await kill(page, "worker-2", 5);
   await chooseFromMenu(page, "share", "Save and share");
   await expect(page.getByText("It opens on this computer only.")).toBeVisible();
@@ -152,7 +148,7 @@ test("a chosen or dropped course folder is copied to the workstation with its st
     await page.keyboard.type(`kubectl apply -R -f ~/${name}\n`);
     await expect(rows.filter({ hasText: `configmap/${name} created` })).toHaveCount(1);
   };
-  await open(page);
+  await loadPage(page);
   await chooseFromMenu(page, "share", "Save and share");
   const chooser = page.waitForEvent("filechooser");
   await page.getByRole("button", { name: "Open a folder…" }).click();
@@ -168,7 +164,7 @@ test("a chosen or dropped course folder is copied to the workstation with its st
 test("opened manifests are copied to the workstation, shown and applied; binary files are rejected", async ({
   page,
 }) => {
-  await open(page);
+  await loadPage(page);
   const choose = async (files: { name: string; buffer: Buffer }[]): Promise<void> => {
     await chooseFromMenu(page, "share", "Save and share");
     const chosen = files.map((file) => ({ ...file, mimeType: "" }));
@@ -193,7 +189,7 @@ test("opened manifests are copied to the workstation, shown and applied; binary 
 });
 
 test("an action survives an immediate reload", async ({ page }) => {
-  await open(page);
+  await loadPage(page);
   await kill(page, "worker-2", 1);
   await kept(page);
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
@@ -244,7 +240,7 @@ for (const [address, width, height] of [
         deviceScaleFactor: 2,
         reducedMotion: "no-preference",
       });
-      await open(page, address);
+      await loadPage(page, address);
       await page.getByRole("button", { name: "Scale web up" }).click();
       await expect(page.locator('[data-pod^="default/web-"]')).toHaveCount(4);
       await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 3e5));
@@ -268,7 +264,7 @@ for (const [address, width, height] of [
   );
 
 test("an untouched cluster offers a screenshot, and pauses while the dialog is open", async ({ page }) => {
-  await open(page);
+  await loadPage(page);
   const pause = page.getByRole("button", { name: /^Pause/, includeHidden: true });
   await expect(pause).toHaveCount(1);
   await chooseFromMenu(page, "share", "Save and share");

@@ -7,7 +7,7 @@
 import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import { layoutProblems } from "./fixtures/layout-problems";
-import { open, runFor } from "./fixtures/page";
+import { loadPage, open, runFor } from "./fixtures/page";
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 
@@ -114,11 +114,6 @@ const ALL_PANELS = [
   ".selection-card, .tour-card, .tour-strip, .band, [data-slide-caption] > *",
 ].join();
 
-async function load(page: Page, query: string): Promise<void> {
-  await page.goto(`/?${query}`);
-  await page.evaluate(() => Promise.all([window.kubarium.ready, document.fonts.ready]));
-}
-
 /** Leaves a second branch, a worker that is off, and a caption with its buttons. */
 async function causeFailure(page: Page): Promise<void> {
   await page.evaluate(async () => {
@@ -198,18 +193,18 @@ for (const { width, height, query, lang, name, isSelected } of RUNS)
     async ({ page }) => {
       test.slow();
       await page.setViewportSize({ width, height });
-      await load(page, `lang=${lang}&${query}`);
+      await loadPage(page, `/?lang=${lang}&${query}`);
       await expectClean(page, "first screen");
       await causeFailure(page);
       for (const [at, view] of Object.entries(VIEWS).entries())
         await checkView(page, view, (index) => isSelected(at + index));
 
-      await load(page, `lang=${lang}`);
+      await loadPage(page, `/?lang=${lang}`);
       await page.locator(RESTORE_PROMPT).waitFor();
       await expectClean(page, "restore prompt");
 
       for (const [column, address] of Object.entries(COLUMNS)) {
-        await load(page, `lang=${lang}&${query}&${address}`);
+        await loadPage(page, `/?lang=${lang}&${query}&${address}`);
         await page.locator(column).getByRole("radio").first().check();
         await expectClean(page, column);
         await page.locator(`${column} .primary`).first().click();
@@ -232,7 +227,7 @@ for (const { width, height, query } of SCREENS)
     soakUnless(query === "present=1"),
     async ({ page }) => {
       await page.setViewportSize({ width, height });
-      await load(page, query);
+      await loadPage(page, `/?${query}`);
       await page.evaluate(() => window.kubarium.pause());
       await shell(page, "kubectl scale deployment web --replicas=4");
       await runFor(page, 10);
@@ -262,7 +257,7 @@ for (const [slide, shows] of Object.entries(SLIDES))
     `slide ${slide} fits each projector, and its controls move nothing`,
     soakUnless(slide === "15"),
     async ({ page }) => {
-      await load(page, `lang=de&lecture&slide=${slide}`);
+      await loadPage(page, `/?lang=de&lecture&slide=${slide}`);
       await page.locator(`[data-slide] ${shows}`).first().waitFor();
       await expect(page.locator(".transport")).toHaveCSS("opacity", "0");
       const picture = await page.locator("main").boundingBox();
@@ -282,7 +277,7 @@ for (const [slide, shows] of Object.entries(SLIDES))
 
 test("Loops shows a readable status and each master on an upright tablet", async ({ page }) => {
   await page.setViewportSize({ width: 820, height: 1180 });
-  await load(page, "lang=de&view=loops");
+  await loadPage(page, "/?lang=de&view=loops");
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
   await runFor(page, 5);
   await expect(page.locator(".loops-masters [data-host=master-3]")).toBeInViewport({ ratio: 1 });

@@ -7,6 +7,7 @@ import { faults } from "./fixtures/faults";
 import { button } from "./fixtures/learner";
 import { chooseFromMenu, menuItem } from "./fixtures/menu";
 import { test } from "./fixtures/tab";
+import { loadPage } from "./fixtures/page";
 
 const LESSONS = ["01-want-three-have-three", "02-a-crash-is-not-a-delete"] as const;
 
@@ -195,8 +196,7 @@ test("a returning learner continues, retries a wrong guess, and prints all progr
 test("the palette preselects a definition, confirms a destructive action, and opens the answering step", async ({
   page,
 }) => {
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page);
   await page.keyboard.press("Control+k");
   const input = page.getByRole("combobox");
   await input.fill("etcd");

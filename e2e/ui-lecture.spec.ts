@@ -4,6 +4,7 @@ import { expect, type Page, type Route } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
+import { loadPage } from "./fixtures/page";
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -59,7 +60,7 @@ test("opens the nearest slide in German, and keeps a press made while it loads",
 test("continues with the focus on the timeline, changes its language, and can be copied", async ({
   page,
 }) => {
-  await page.goto("/?lecture&slide=7&lang=de");
+  await loadPage(page, "/?lecture&slide=7&lang=de");
   await expect(page.locator("[data-slide-title]")).toContainText("Skalieren");
   await page.locator(".transport [role=slider]").first().focus();
   expect(await press(page, "PageDown")).toBe("6/1");
@@ -79,7 +80,7 @@ test("continues with the focus on the timeline, changes its language, and can be
 
 test("a clicker blanks a question, steps from any panel, and resumes after Esc", async ({ page }) => {
   const isFullScreen = (): Promise<boolean> => page.evaluate(() => document.fullscreenElement !== null);
-  await page.goto("/?lecture&slide=6");
+  await loadPage(page, "/?lecture&slide=6");
   expect(await press(page, "PageDown")).toBe("5/1");
   const question = await page.locator("[data-slide-caption]").textContent();
   await page.keyboard.press(".");
@@ -109,7 +110,7 @@ test("a clicker blanks a question, steps from any panel, and resumes after Esc",
 });
 
 test("opens a step by its address, and offers actions while it follows a request", async ({ page }) => {
-  await page.goto("/?lecture&slide=10&step=3");
+  await loadPage(page, "/?lecture&slide=10&step=3");
   await page.locator("[data-rules]:visible").first().click();
   await expect(page.locator(".selection-card")).toContainText("rules");
   expect(await press(page, "PageUp")).toBe("9/1");
@@ -120,14 +121,14 @@ test("opens a step by its address, and offers actions while it follows a request
 });
 
 test("shows the versions and the users during the rolling update", async ({ page }) => {
-  await page.goto("/?lecture&slide=11&step=3");
+  await loadPage(page, "/?lecture&slide=11&step=3");
   await page.locator(".loops-board").waitFor();
   await expect(page.locator('[data-record^="Pod/"] [data-image-version]')).toHaveText(["1.0", "1.0", "2.0"]);
   await expect(page.locator(".loops-board [data-served]")).toContainText("100");
 });
 
 test("outlines the machines that a step points at on the map", async ({ page }) => {
-  await page.goto("/?lecture&slide=13");
+  await loadPage(page, "/?lecture&slide=13");
   const master = page.locator("[data-host=master-1][data-pointed=step]");
   await expect(master).not.toHaveCSS("outline-color", "rgba(0, 0, 0, 0)");
 });

@@ -4,6 +4,7 @@ import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
+import { loadPage } from "./fixtures/page";
 
 const LECTURES = ["workloads", "networking", "storage"];
 
@@ -68,7 +69,7 @@ for (const lecture of LECTURES)
   });
 
 test("a traced request moves no pod, and is one line on a slide that hides the rules", async ({ page }) => {
-  await page.goto("/?lecture=networking&slide=17");
+  await loadPage(page, "/?lecture=networking&slide=17");
   const places = async (): Promise<unknown> =>
     page
       .locator(".addressed-pods .pod")
@@ -85,7 +86,7 @@ test("a traced request moves no pod, and is one line on a slide that hides the r
 });
 
 test("a step marks the rule that it adds, and strikes out the one that it removes", async ({ page }) => {
-  await page.goto("/?lecture=networking&slide=11");
+  await loadPage(page, "/?lecture=networking&slide=11");
   await pressUntil(page, '[data-slide-step="1"]');
   await expect(page.locator("[data-hop-box=pod]")).toBeVisible();
   await expect(page.locator("[data-service-rule]:visible")).toHaveCount(2);

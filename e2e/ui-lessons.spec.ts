@@ -8,6 +8,7 @@ import { awaitExplanation, awaitTask } from "./fixtures/clicker";
 import { faults } from "./fixtures/faults";
 import { soakUnless, TIERS } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
+import { loadPage } from "./fixtures/page";
 
 const panel = (page: Page) => page.locator(".lesson");
 
@@ -300,8 +301,7 @@ test("a lesson opens at its title, but does not take the focus while the user ty
 });
 
 test("a custom lesson file is validated, played, and shared as a link", async ({ page }) => {
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page);
   const drop = (text: string) =>
     page.evaluate((content) => {
       const dataTransfer = new DataTransfer();

@@ -4,7 +4,7 @@ import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { layoutProblems } from "./fixtures/layout-problems";
-import { runFor } from "./fixtures/page";
+import { open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
 test.use({ viewport: { width: 1366, height: 768 } });
@@ -12,8 +12,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 const loop = (page: Page, id: string): Locator => page.locator(`[data-reconciler="${id}"]`);
 
 async function openLoops(page: Page): Promise<void> {
-  await page.goto("/?view=loops");
-  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+  await open(page, "/?view=loops");
   await expect(loop(page, "replicaset")).toHaveAccessibleName(
     "The ReplicaSet controller is settled: 3 desired, 3 exist.",
   );

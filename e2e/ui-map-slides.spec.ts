@@ -2,7 +2,7 @@
 // Covers: app/ui/views/machines, app/ui/views/slide
 import { expect } from "@playwright/test";
 import { findCoveredText } from "./fixtures/covered-text";
-import { open } from "./fixtures/page";
+import { loadPage, presentDeck } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
 /** Runs in the page. */
@@ -14,7 +14,7 @@ const smallTexts = (elements: Element[]): string[] =>
 test("a slide tells dead etcd members from the living one, and fits a phone and a zoomed window", async ({
   page,
 }) => {
-  await page.goto("/?lecture&slide=15&step=2");
+  await loadPage(page, "/?lecture&slide=15&step=2");
   const dead = page.locator('[data-process$="/etcd"][data-lit][data-actual=off]');
   await expect(dead).toHaveCount(2, { timeout: 30_000 });
   await expect(dead.first()).toHaveCSS("border-top-style", "dashed");
@@ -44,10 +44,7 @@ const DECK = [
 ].join("\n\n");
 
 test("a phone numbers the watch and the writes of a step, and they cross no text", async ({ page }) => {
-  await open(page);
-  await page.evaluate((deck) => window.kubarium.deck.open(deck), DECK);
-  await page.getByRole("button", { name: /^(?:Start pres|Present)/ }).click();
-  await page.locator('[data-slide-position="1.1"]').waitFor({ state: "attached" });
+  await presentDeck(page, DECK);
   await page.keyboard.press("PageDown");
   for (const size of [
     { width: 390, height: 760 },

@@ -3,9 +3,7 @@
 import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
-
-const pass = (page: Page, seconds: number): Promise<unknown> =>
-  page.evaluate((span) => window.kubarium.runUntil(window.kubarium.scene().time + span), seconds * 1e6);
+import { loadPage, runFor } from "./fixtures/page";
 
 /** Lists text that is too small, truncated or out of view. */
 const unreadable = (page: Page): Promise<(string | null)[]> =>
@@ -25,8 +23,7 @@ test("a rolling update can be read beside a lesson, and the keyboard reaches eve
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto("/?present=1&lesson=01-want-three-have-three&view=objects");
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page, "/?present=1&lesson=01-want-three-have-three&view=objects");
   await page.getByRole("radio", { name: "Two pods" }).check();
   await page.getByRole("button", { name: "Submit guess" }).click();
   await expect(page.locator("[data-check]").first()).toBeVisible();
@@ -40,7 +37,7 @@ test("a rolling update can be read beside a lesson, and the keyboard reaches eve
     });
     await window.kubarium.pause();
   });
-  await pass(page, 1);
+  await runFor(page, 1);
   const old = page.getByRole("button", { name: /^ReplicaSet · old/ });
   await expect(page.getByRole("button", { name: /^ReplicaSet · new/ })).toContainText("web:2.0");
   await expect(old).toHaveAccessibleDescription(/^owns Pod web-/);
@@ -56,7 +53,7 @@ test("a rolling update can be read beside a lesson, and the keyboard reaches eve
 
   await deployment.press("Enter");
   await page.locator("[data-action=orphan-object]").press("Enter");
-  await pass(page, 3);
+  await runFor(page, 3);
   await expect(deployment).toHaveCount(0);
   await expect(page.locator('[data-object^="ReplicaSet/"]')).toHaveCount(2);
 });

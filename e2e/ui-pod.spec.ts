@@ -1,7 +1,7 @@
 /** The inside view of a pod. */
 // Covers: app/ui/views/inside, app/ui/views/tour
 import { expect, type Page } from "@playwright/test";
-import { open, runFor } from "./fixtures/page";
+import { loadPage, open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
 const HEADLINE = "[data-inside-caption]";
@@ -147,7 +147,7 @@ test("lists a container's settings, and marks a variable that its ConfigMap has 
 });
 
 test("a slide marks a restart, and strikes out the file that it has cost", async ({ page }) => {
-  await page.goto("/?lecture=storage&slide=6&step=4");
+  await loadPage(page, "/?lecture=storage&slide=6&step=4");
   const card = page.locator("[data-container=db]");
   await expect(card.locator("[data-change=gone]")).toHaveText("/tmp/log", { timeout: 30_000 });
   await expect(card.locator("[data-changed-value]")).toHaveText(["1 restart"]);

@@ -1,7 +1,7 @@
 /** Slow rewinds. A phone has no standby clusters, so each rewind there replays from the start. */
 // Covers: app/ui/panels/timeline
 import { expect, type Page } from "@playwright/test";
-import { runFor } from "./fixtures/page";
+import { loadPage, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
 test.use({ viewport: { width: 390, height: 844 } });
@@ -10,8 +10,7 @@ const saved = (page: Page): Promise<string> => page.evaluate(() => window.kubari
 
 test("a slow rewind shows its progress, and cancelling it changes nothing", async ({ page }) => {
   test.slow();
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page);
   await runFor(page, 2400);
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
   await runFor(page, 5);

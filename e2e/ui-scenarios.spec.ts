@@ -2,12 +2,12 @@
 // Covers: app/ui/panels/what-if
 import { expect } from "@playwright/test";
 import { test } from "./fixtures/tab";
+import { loadPage } from "./fixtures/page";
 
 test("a numeric What if takes a guess, shows each value's result, and opens one scenario", async ({
   page,
 }) => {
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page);
   await page.keyboard.press("q");
   await page.getByRole("button", { name: "one worker at a time loses power?" }).click();
   await page.getByRole("menuitemradio", { name: "web had a different number of replicas" }).click();
@@ -40,8 +40,7 @@ test("on a phone the answers to a lesson's question are in view", async ({ page 
 });
 
 test("a numeric field in the inspector opens What if for that field", async ({ page }) => {
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page);
   await page.getByRole("button", { name: "web", exact: true }).first().click();
   await page.keyboard.press("i");
   const inspector = page.locator("[data-inspector]");

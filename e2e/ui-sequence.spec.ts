@@ -3,15 +3,15 @@
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
+import { open, runFor } from "./fixtures/page";
 
 test("steps through a scale-up row by row, and shows an arrow's request", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await page.goto("/?view=sequence&present=1");
-  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+  await open(page, "/?view=sequence&present=1");
   await page.keyboard.press("+");
   const arrows = page.locator("[data-row]:has([data-arrow])");
   await expect(arrows.first()).toContainText("scale web to 4");
-  await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 8e6));
+  await runFor(page, 8);
   await expect(arrows).toHaveCount(10);
   await expect(arrows.last()).toBeInViewport({ ratio: 0.9 });
 

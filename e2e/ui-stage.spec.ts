@@ -10,6 +10,7 @@ import { CLASSROOM, CLOCK, EVERY_LOOK, MESSAGES, makeScene } from "./fixtures/sc
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { showTooltip } from "./fixtures/tooltip";
+import { loadPage } from "./fixtures/page";
 
 const open = async (
   page: Page,
@@ -18,10 +19,7 @@ const open = async (
   const { shape = CLASSROOM } = options;
   const scene = makeScene(shape, EVERY_LOOK);
   await fakeWorker(page, { scene, clock: CLOCK, messages: MESSAGES });
-  await page.goto(`/?theme=${options.theme ?? "dark"}`);
-  await page.locator("section[data-host=master-1]").waitFor();
-  // The last worker is rendered last.
-  await page.locator(`[data-host=worker-${shape.workers}]`).waitFor({ state: "attached" });
+  await loadPage(page, `/?theme=${options.theme ?? "dark"}`);
 };
 
 const sent = (page: Page): Promise<readonly { readonly t: string }[]> =>
@@ -420,8 +418,7 @@ test("offers recovery after the simulation crashes", async ({ page }) => {
 
 test("reports a chunk that fails to load, and keeps the rest of the page working", async ({ page }) => {
   await page.route(/help-overlay/, (route) => route.abort());
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page);
   await page.keyboard.press("?");
   await expect(page.getByText("Part of the page could not be loaded")).toBeVisible();
   await page.keyboard.press("Control+k");

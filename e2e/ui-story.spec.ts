@@ -3,7 +3,7 @@
 import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import type { Locator, Page } from "@playwright/test";
-import { onHost, open, runFor } from "./fixtures/page";
+import { loadPage, onHost, open, runFor } from "./fixtures/page";
 import type { WorkerApiResponse, HistoryResponse } from "../src/app/worker/protocol/protocol";
 import { test } from "./fixtures/tab";
 
@@ -37,8 +37,7 @@ interface Deployment {
 }
 
 test("the cluster starts, and its clock runs", async ({ page }) => {
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page);
   await expect(card(page, "worker-3")).toHaveAttribute("data-believed", "Ready");
   await expect(health(page)).toContainText("etcd 3 of 3");
   await expect(readyWeb(page)).toHaveCount(3);

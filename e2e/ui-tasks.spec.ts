@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { expect, type Page } from "@playwright/test";
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
+import { loadPage } from "./fixtures/page";
 
 const LESSONS = join(import.meta.dirname, "../src/app/lessons");
 
@@ -52,8 +53,7 @@ for (const lang of ["en", "de"]) {
     `every task is fully visible when presenting: ${lang}`,
     soakUnless(lang === "de"),
     async ({ page }) => {
-      await page.goto(`/?present=1&lang=${lang}`);
-      await page.evaluate(() => window.kubarium.ready);
+      await loadPage(page, `/?present=1&lang=${lang}`);
       await drop(page, alone("Begin", "One\n\nLook.\n"));
       await expect(page.locator(".lesson[data-ready=true] h2")).toHaveText("Begin");
       const cut: string[] = [];

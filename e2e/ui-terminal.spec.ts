@@ -5,6 +5,7 @@ import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
+import { open, loadPage, runFor } from "./fixtures/page";
 
 const screenOf = (page: Page): Locator => page.locator(".xterm-rows");
 const row = (page: Page, text: string | RegExp): Locator =>
@@ -13,11 +14,8 @@ const row = (page: Page, text: string | RegExp): Locator =>
 const prompt = (page: Page): Locator => row(page, /^~ \$\s*$/);
 
 /** Opens the page, pauses the cluster and opens the terminal by its key. */
-async function open(page: Page): Promise<void> {
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
-  await page.locator("section[data-host=master-1]").waitFor();
-  await page.evaluate(() => window.kubarium.pause());
+async function openTerminal(page: Page): Promise<void> {
+  await open(page);
   await page.keyboard.press("`");
   await expect(page.getByRole("tab", { name: "kubectl" })).toHaveAttribute("aria-selected", "true");
   await expect(prompt(page)).toHaveCount(1);
@@ -29,7 +27,7 @@ async function run(page: Page, line: string): Promise<void> {
 }
 
 test("runs kubectl and pipes, and Escape leaves the terminal", async ({ page }) => {
-  await open(page);
+  await openTerminal(page);
   await run(page, "kubectl get nodes");
   await expect(row(page, /^worker-2\s+Ready/)).toHaveCount(1);
   await run(page, "k get pods -A | grep coredns | wc -l");
@@ -53,7 +51,7 @@ test("runs kubectl and pipes, and Escape leaves the terminal", async ({ page }) 
 });
 
 test("using a pod's short name prints a hint with its full name", async ({ page }) => {
-  await open(page);
+  await openTerminal(page);
   const pods = page.locator('[data-pod^="default/web-"]');
   const whole = (await pods.first().getAttribute("data-pod"))?.split("/")[1] ?? "";
   await run(page, `kubectl delete pod ${whole.replace(/-[^-]+(-[^-]+)$/, "$1")}`);
@@ -66,7 +64,7 @@ test("using a pod's short name prints a hint with its full name", async ({ page 
 });
 
 test("keys typed outside the open terminal go to the terminal and trigger no shortcut", async ({ page }) => {
-  await open(page);
+  await openTerminal(page);
   const card = page.locator("section[data-host=worker-2]");
   await card.locator(".name").click();
   await run(page, "Kubectl get nodes -o wide | wc -l");
@@ -88,7 +86,7 @@ test("keys typed outside the open terminal go to the terminal and trigger no sho
 });
 
 test("a destructive shortcut needs confirmation, which stray typing cannot give", async ({ page }) => {
-  await open(page);
+  await openTerminal(page);
   await page.keyboard.press("Escape");
   await expect(screenOf(page)).toBeHidden();
   const card = page.locator("section[data-host=worker-2]");
@@ -118,7 +116,7 @@ test("a destructive shortcut needs confirmation, which stray typing cannot give"
 test("Tab completes programs, kinds, names and files; the history can be walked and searched", async ({
   page,
 }) => {
-  await open(page);
+  await openTerminal(page);
   await page.keyboard.type("kube");
   await page.keyboard.press("Tab");
   await page.keyboard.type("get deploym");
@@ -140,7 +138,7 @@ test("Tab completes programs, kinds, names and files; the history can be walked 
 });
 
 test("a command updates the stage, and Undo reverts it together with later input", async ({ page }) => {
-  await open(page);
+  await openTerminal(page);
   const ready = page.locator('[data-pod^="default/web-"][data-fill=full]');
   await expect(ready).toHaveCount(3);
   await run(page, "kubectl delete pods -l app=web --wait=false");
@@ -159,7 +157,7 @@ test("a command updates the stage, and Undo reverts it together with later input
 });
 
 test("the terminal distinguishes an opened session from a rewind", async ({ page }) => {
-  await open(page);
+  await openTerminal(page);
   await run(page, "kubectl scale deployment web --replicas=4");
   await expect(row(page, /scaled/)).toHaveCount(1);
   await page.evaluate(async () => window.kubarium.open(await window.kubarium.save()));
@@ -169,12 +167,12 @@ test("the terminal distinguishes an opened session from a rewind", async ({ page
 });
 
 test("a watch runs until Ctrl+C, and a workload's button shows its kubectl equivalent", async ({ page }) => {
-  await open(page);
+  await openTerminal(page);
   await run(page, "kubectl get pods -w");
   await expect(row(page, /^web-\S+\s+1\/1/)).toHaveCount(3);
   await expect(page.getByText("Time is paused.")).toBeVisible();
   await page.getByRole("button", { name: "Scale web up" }).click();
-  await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 5e6));
+  await runFor(page, 5);
   await expect(row(page, /^web-\S+\s+0\/1\s+Pending/).first()).toBeVisible();
   await expect(row(page, "kubectl scale deployment/web --replicas=4")).toHaveCount(1);
   await page.getByRole("group", { name: /Terminal/ }).click();
@@ -185,7 +183,7 @@ test("a watch runs until Ctrl+C, and a workload's button shows its kubectl equiv
 });
 
 test("an output line highlights its pod on the stage, and a click selects the pod", async ({ page }) => {
-  await open(page);
+  await openTerminal(page);
   await run(page, "kubectl get pods");
   const line = row(page, /^web-\S+\s+1\/1/).first();
   await expect(line).toBeVisible();
@@ -207,7 +205,7 @@ test("an output line highlights its pod on the stage, and a click selects the po
 test("vi opens the editor; saved text is in the file, unsaved changes can be brought back", async ({
   page,
 }) => {
-  await open(page);
+  await openTerminal(page);
   await run(page, "vi pod.yaml");
   const editor = page.getByRole("region", { name: "Editor: pod.yaml" });
   await expect(editor.getByRole("textbox")).toBeFocused();
@@ -231,7 +229,7 @@ test("the drafts of vi, kubectl edit and Edit YAML survive a reload", async ({ p
     await page.getByRole("menuitem", { name: /^Edit/ }).click();
     await page.getByRole("tab", { name: "YAML" }).click();
   };
-  await open(page);
+  await openTerminal(page);
   await run(page, "kubectl scale deploy/web --replicas=2 && kubectl edit deploy/web");
   await editor.getByText(/^\s*revisionHistoryLimit: 10$/).click();
   await page.keyboard.press("End");
@@ -247,7 +245,7 @@ test("the drafts of vi, kubectl edit and Edit YAML survive a reload", async ({ p
   await expect(editor.getByRole("textbox")).toBeFocused();
   await page.keyboard.type("kind: Pod");
 
-  await open(page);
+  await openTerminal(page);
   await run(page, "vi app1.yaml");
   await editor.getByRole("button", { name: "Restore my changes" }).click();
   await expect(editor.getByRole("textbox")).toHaveText("kind: Pod");
@@ -262,7 +260,7 @@ test("the drafts of vi, kubectl edit and Edit YAML survive a reload", async ({ p
 
 for (const where of ["on the workstation", "in a pod"]) {
   test(`${where} the editor shows its shortcuts, and the same command reopens it`, async ({ page }) => {
-    await open(page);
+    await openTerminal(page);
     await page.evaluate(() => window.kubarium.resume());
     if (where === "in a pod") {
       await run(page, "kubectl exec -it deploy/web -- sh");
@@ -284,7 +282,7 @@ for (const where of ["on the workstation", "in a pod"]) {
 }
 
 test("lines typed while another still runs are run after it", async ({ page }) => {
-  await open(page);
+  await openTerminal(page);
   await page.evaluate(() => window.kubarium.resume());
   await run(page, "sleep 20");
   await run(page, "echo typed ahead | tr a-z A-Z");
@@ -296,7 +294,7 @@ test("lines typed while another still runs are run after it", async ({ page }) =
 test("the clock shows the time that a still-running command has used in a paused cluster", async ({
   page,
 }) => {
-  await open(page);
+  await openTerminal(page);
   const now = (): Promise<number> => page.evaluate(() => window.kubarium.scene().time);
   const from = await now();
   await run(page, "sleep 1000");
@@ -307,9 +305,7 @@ test("the clock shows the time that a still-running command has used in a paused
 });
 
 test("keeps input that is typed while the terminal is loading", async ({ page }) => {
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
-  await page.locator("section[data-host=master-1]").waitFor();
+  await loadPage(page);
   await page.keyboard.press("`");
   await run(page, "echo abcdefghijklmnopqrstuvwxyz | tr a-z A-Z");
   await expect(row(page, /^ABCDEFGHIJKLMNOPQRSTUVWXYZ/)).toHaveCount(1);
@@ -318,7 +314,7 @@ test("keeps input that is typed while the terminal is loading", async ({ page })
 test("the dock can be made taller by keys and by dragging, and the editor leaves the stage in view", async ({
   page,
 }) => {
-  await open(page);
+  await openTerminal(page);
   const zoom = async (): Promise<number> => {
     const box = await page.locator("section[data-host=master-1]").boundingBox();
     return (box?.width ?? 0) / 302;
@@ -350,7 +346,7 @@ test("the dock can be made taller by keys and by dragging, and the editor leaves
 });
 
 test("runs programs that change no cluster", async ({ page }) => {
-  await open(page);
+  await openTerminal(page);
   await test.step("etcdctl lists the members when given etcd's certificate", async () => {
     await run(page, "source etcd.env; etcdctl member list");
     await expect(row(page, /^3, started, master-3/)).toHaveCount(1);
@@ -389,9 +385,7 @@ for (const theme of ["dark", "light"]) {
     `the dock has no accessibility violations in the ${theme} theme`,
     soakUnless(theme === "light"),
     async ({ page }) => {
-      await page.goto(`/?theme=${theme}`);
-      await page.evaluate(() => window.kubarium.ready);
-      await page.evaluate(() => window.kubarium.pause());
+      await open(page, `/?theme=${theme}`);
       await page.keyboard.press("`");
       await expect(prompt(page)).toHaveCount(1);
       await run(page, "kubectl get pods");
@@ -407,7 +401,7 @@ for (const theme of ["dark", "light"]) {
 }
 
 test("follows new output after it was scrolled up and then enlarged", async ({ page }) => {
-  await open(page);
+  await openTerminal(page);
   const rows = await screenOf(page).locator("> div").count();
   await run(page, `seq ${rows}`);
   await expect(row(page, new RegExp(`^${rows}\\s*$`))).toHaveCount(1);
@@ -422,7 +416,7 @@ test("follows new output after it was scrolled up and then enlarged", async ({ p
 });
 
 test("shows its prompt after it was resized and written to while hidden", async ({ page }) => {
-  await open(page);
+  await openTerminal(page);
   await run(page, "seq 40");
   await expect(row(page, /^40\s*$/)).toHaveCount(1);
   await page.getByRole("tab", { name: "Timeline" }).click();

@@ -3,12 +3,12 @@
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
+import { loadPage } from "./fixtures/page";
 
 test("the tour of a scale-up takes one key press per step, and resumes after Look inside", async ({
   page,
 }) => {
-  await page.goto("/?present=1");
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page, "/?present=1");
   await page.keyboard.press("+");
   await page.getByRole("button", { name: "Follow it" }).click();
   const current = page.locator(".tour [aria-current=step]");

@@ -5,6 +5,7 @@ import type { Page } from "@playwright/test";
 import type { WorkerApiResponse, Command } from "../src/app/worker/protocol/protocol";
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
+import { open } from "./fixtures/page";
 
 /** A small seeded random generator, so that failures are reproducible. */
 function randomFrom(seed: number): (below: number) => number {
@@ -127,9 +128,7 @@ for (const seed of [1, 2, 3]) {
     soakUnless(seed === 1),
     async ({ page }) => {
       const random = randomFrom(seed);
-      await page.goto("/");
-      await page.evaluate(() => window.kubarium.ready);
-      await page.evaluate(() => window.kubarium.pause());
+      await open(page);
       for (let instant = 0; instant < 6; instant++) {
         // A rejected command, such as powering on a running machine, still leaves a valid state to check.
         await page.evaluate(

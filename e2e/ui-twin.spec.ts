@@ -6,6 +6,7 @@ import { chooseFromMenu } from "./fixtures/menu";
 import { faults } from "./fixtures/faults";
 import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
+import { loadPage } from "./fixtures/page";
 
 const WORKERS = ["ip-10-0-1-17.eu-west-1.compute.internal", "ip-10-0-2-8.eu-west-1.compute.internal"];
 
@@ -70,8 +71,7 @@ const items = [
 ];
 
 async function openDump(page: Page, items: readonly object[]): Promise<void> {
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
+  await loadPage(page);
   await chooseFromMenu(page, "share", "Save and share");
   await page.locator("input[type=file]").setInputFiles({
     name: "prod.json",

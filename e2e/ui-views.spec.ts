@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { test } from "./fixtures/tab";
+import { open } from "./fixtures/page";
 
 async function exported(page: Page, format: string): Promise<Buffer> {
   await chooseFromMenu(page, "share", "Export…");
@@ -17,8 +18,7 @@ async function exported(page: Page, format: string): Promise<Buffer> {
 }
 
 test("the address names the view, and a handout opens the run in it", async ({ page }) => {
-  await page.goto("/?view=objects");
-  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+  await open(page, "/?view=objects");
   const stage = page.locator("#stage");
   await expect(stage).toContainText("ReplicaSet");
   expect(String(await exported(page, "Mermaid text"))).toMatch(/^flowchart[^]*ReplicaSet/);

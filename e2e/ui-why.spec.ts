@@ -3,15 +3,13 @@
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
+import { open } from "./fixtures/page";
 
 const SECOND = 1e6;
 
 test("Why traces a pod that gets no traffic back to the power-off", async ({ page }) => {
-  await page.goto("/");
-  await page.evaluate(() => window.kubarium.ready);
-  await page.locator("section[data-host=master-1]").waitFor();
+  await open(page);
   await page.evaluate(async (span) => {
-    await window.kubarium.pause();
     await window.kubarium.run({ type: "power-off", host: "worker-2" });
     await window.kubarium.runUntil(window.kubarium.scene().time + span);
   }, 60 * SECOND);

@@ -7,6 +7,7 @@ import { startClassServer } from "../fixtures/class-server";
 import { skipPainting } from "../fixtures/painting";
 import { SOAK } from "../fixtures/soak";
 import { checkSlide, type Finding } from "./screens";
+import { loadPage, presentDeck } from "../fixtures/page";
 
 /** `.ci/slides.mjs` passes a list of these. */
 interface Run {
@@ -33,19 +34,9 @@ const DECKS = ["e2e/slides/inside-views.md", "e2e/slides/application.md"];
 async function present(projector: Page, teacher: string, { deck, language, slides }: Run): Promise<void> {
   const isLecture = LECTURES.includes(deck);
   const query = isLecture ? `lecture=${deck}&slide=${slides?.[0] ?? 1}` : "present=1";
-  await projector.goto(teacher.replace("/#", `/?${query}&lang=${language}#`));
-  if (!isLecture) {
-    await projector.waitForFunction(() => "kubarium" in window);
-    await projector.evaluate(
-      async (text) => {
-        await window.kubarium.ready;
-        await window.kubarium.deck.open(text);
-      },
-      readFileSync(deck, "utf8"),
-    );
-    await projector.getByRole("button", { name: /^(?:Start pres|Present|Präsentation starten)/ }).click();
-  }
-  await projector.locator("[data-slide-position]").waitFor({ state: "attached" });
+  const address = teacher.replace("/#", `/?${query}&lang=${language}#`);
+  if (isLecture) await loadPage(projector, address);
+  else await presentDeck(projector, readFileSync(deck, "utf8"), address);
 }
 
 /** One line for each problem of a slide, with the steps and screens that have it. */
