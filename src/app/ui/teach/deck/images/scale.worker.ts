@@ -1,10 +1,10 @@
 /** Decodes, scales and encodes one image, which takes up to seconds for a photo. */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
-import { assertDefined } from "../../../../../shared/assert";
 import { IMAGE_LIMITS, type ImageFault, type SlideImage } from "../../../../../shared/contracts/images";
 import { backdropOf } from "./backdrop";
-import { fitted, type Size } from "./size";
+import { draw, encode } from "./encode";
+import { fitted } from "./size";
 
 export interface ScaleRequest {
   readonly file: Blob;
@@ -12,17 +12,8 @@ export interface ScaleRequest {
   readonly drawing?: ImageBitmap;
 }
 
-const QUALITY = 0.9;
 /** The longer side of the copy that `backdropOf` examines. */
 const SAMPLE_SIDE = 480;
-
-function draw(source: CanvasImageSource, { width, height }: Size): OffscreenCanvasRenderingContext2D {
-  const canvas = new OffscreenCanvas(width, height);
-  const context = assertDefined(canvas.getContext("2d", { willReadFrequently: true }), "no 2D canvas");
-  context.imageSmoothingQuality = "high";
-  context.drawImage(source, 0, 0, width, height);
-  return context;
-}
 
 async function addressOf(file: Blob): Promise<string> {
   const bytes = new Uint8Array(await file.arrayBuffer());
@@ -46,15 +37,14 @@ async function scale({ file, drawing }: ScaleRequest): Promise<SlideImage | Imag
   const bitmap = drawing ?? (await createImageBitmap(file));
   const isLarge = Math.max(bitmap.width, bitmap.height) > IMAGE_LIMITS.side;
   const { canvas } = draw(bitmap, isLarge ? fitted(bitmap, IMAGE_LIMITS.side) : bitmap);
-  const encode = (type: string): Promise<Blob> => canvas.convertToBlob({ type, quality: QUALITY });
   if (drawing) {
-    const png = await encode("image/png");
-    const picture = png.size > IMAGE_LIMITS.bytes ? await encode("image/webp") : png;
+    const png = await encode(canvas, "image/png");
+    const picture = png.size > IMAGE_LIMITS.bytes ? await encode(canvas, "image/webp") : png;
     return picture.size > IMAGE_LIMITS.bytes
       ? { kind: "large", bytes: picture.size }
       : describe(file, picture, canvas);
   }
-  const scaled = isLarge ? await encode(file.type) : file;
+  const scaled = isLarge ? await encode(canvas, file.type) : file;
   // A browser compresses less well than most programs, so a file can grow as it is scaled down.
   const kept = [scaled, file].find(({ size }) => size <= IMAGE_LIMITS.bytes);
   return kept ? describe(kept, kept, canvas) : { kind: "large", bytes: scaled.size };
