@@ -23,3 +23,13 @@ test("resolves a link to a lesson against the hosted copy, if that is a web addr
   );
   expect(htmlOf("[a](./?lesson=x)", "file:///k/")).toBe("<p>a</p>");
 });
+
+test("aligns the cells of a table as its delimiter row says", () => {
+  expect(htmlOf("| a | b | c |\n| - | :-: | -: |\n| 1 | 2 | 3 |").match(/<t[hd]\b[^>]*>/g)).toEqual(
+    ["th", "td"].flatMap((tag) => [
+      `<${tag}>`,
+      `<${tag} style="text-align:center">`,
+      `<${tag} style="text-align:right">`,
+    ]),
+  );
+});

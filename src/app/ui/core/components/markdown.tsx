@@ -3,7 +3,7 @@
  * it.
  */
 import { lexer, type Token, type Tokens } from "marked";
-import { createContext, Fragment, memo, use, type ReactNode } from "react";
+import { createContext, Fragment, memo, use, type CSSProperties, type ReactNode } from "react";
 import type { SlideImage } from "../../../../shared/contracts/images";
 import { withUnbrokenUnits } from "../../../i18n/units";
 import { useWorkFlags } from "../hooks/use-work-flags";
@@ -176,13 +176,19 @@ function paragraph(token: Tokens.Paragraph, renderText: TextRenderer): ReactNode
   );
 }
 
+/** An inline style overrides the default of every style sheet, including the handout's. */
+const cellStyle = ({ align }: Tokens.TableCell): CSSProperties | undefined =>
+  align === null ? undefined : { textAlign: align };
+
 function table({ header, rows }: Tokens.Table, renderText: TextRenderer): ReactNode {
   return (
     <table>
       <thead>
         <tr>
           {header.map((cell, i) => (
-            <th key={i}>{renderChildren(cell, renderText)}</th>
+            <th key={i} style={cellStyle(cell)}>
+              {renderChildren(cell, renderText)}
+            </th>
           ))}
         </tr>
       </thead>
@@ -190,7 +196,9 @@ function table({ header, rows }: Tokens.Table, renderText: TextRenderer): ReactN
         {rows.map((row, i) => (
           <tr key={i}>
             {row.map((cell, j) => (
-              <td key={j}>{renderChildren(cell, renderText)}</td>
+              <td key={j} style={cellStyle(cell)}>
+                {renderChildren(cell, renderText)}
+              </td>
             ))}
           </tr>
         ))}

@@ -41,7 +41,12 @@ const BODY: readonly Block[] = [
       paragraphOf(`Level ${level}`, { level, isNumbered: level > 0, indent: 40 }),
     ),
   },
-  { kind: "table", box: BOX, rule: "cccccc", rows: [[textBoxOf(["Kind"]), textBoxOf([])]] },
+  {
+    kind: "table",
+    box: BOX,
+    rule: "cccccc",
+    rows: [[{ ...textBoxOf(["Kind"]), align: "right" }, textBoxOf([])]],
+  },
   CODE,
 ];
 
@@ -135,7 +140,7 @@ it("writes a text slide as lists in its placeholder, a table and code, without a
     ["spec:", " ", "  a: &lt;b&gt;"],
   ]);
   expect(captures(shapesOf(4)[1], /<a:(buChar|buAutoNum|buNone)/g)).toEqual(["buChar", "buAutoNum"]);
-  expect(xml).toMatch(/<a:tbl>.*<a:t>Kind<\/a:t>/s);
+  expect(xml).toMatch(/<a:tbl>.*<a:pPr[^>]* algn="r".*<a:t>Kind<\/a:t>/s);
   expect(xml).not.toContain("<p:pic>");
 });
 

@@ -3,7 +3,7 @@ import type PptxGenJS from "pptxgenjs";
 import { NOT_XML } from "../../core/persistence/screenshot";
 import { publicPage } from "../../core/settings/hosted-page";
 import type { Placement } from "./pptx-package";
-import type { Block, Box, Paragraph, TableBlock, TextBlock, TextBox, TextRun } from "./types";
+import type { Block, Box, Paragraph, TableBlock, TableCell, TextBlock, TextBox, TextRun } from "./types";
 
 /** Exists everywhere, and is as wide as the page's monospace typeface. */
 const CODE_FONT = "Courier New";
@@ -87,11 +87,12 @@ export const textOfBlock = ({ paragraphs }: TextBlock): PptxGenJS.TextProps[] =>
 
 function addTable(slide: PptxGenJS.Slide, { box, rows, rule }: TableBlock): void {
   const none = { type: "none" } as const;
-  const cellOf = (cell: TextBox): PptxGenJS.TableCell => ({
+  const cellOf = (cell: TableCell): PptxGenJS.TableCell => ({
     text: textOf(cell),
     options: {
       border: [none, none, { type: "solid", pt: 0.75, ...(rule && { color: rule }) }, none],
       valign: "middle",
+      ...(cell.align && { align: cell.align }),
       ...(cell.fill && { fill: { color: cell.fill } }),
     },
   });

@@ -94,10 +94,14 @@ export interface TextBlock {
   readonly panel?: { readonly fill: Color; readonly padding: Readonly<Record<"x" | "y", number>> };
 }
 
+export interface TableCell extends TextBox {
+  readonly align?: "center" | "right" | undefined;
+}
+
 export interface TableBlock {
   readonly kind: "table";
   readonly box: Box;
-  readonly rows: readonly (readonly TextBox[])[];
+  readonly rows: readonly (readonly TableCell[])[];
   /** The colour of the lines between the rows. */
   readonly rule: Color;
 }

@@ -1,5 +1,5 @@
 /** Reads a text slide's body as paragraphs, lists, tables and code. */
-import type { Block, Box, Paragraph, TableBlock, TextBlock, TextRun } from "../types";
+import type { Block, Box, Paragraph, TableBlock, TableCell, TextBlock, TextRun } from "../types";
 import { readCodePages } from "./code-blocks";
 import { boxOf, hexOf, runsOf, styleOf, textBoxOf } from "./text-runs";
 
@@ -68,8 +68,16 @@ function codeBlock(panel: Element, paragraphs: readonly Paragraph[]): TextBlock 
   return { kind: "text", box: boxOf(panel), paragraphs, panel: { fill, padding } };
 }
 
+function tableCell(cell: HTMLTableCellElement): TableCell {
+  const { textAlign } = cell.style;
+  return {
+    ...textBoxOf(cell),
+    align: textAlign === "center" || textAlign === "right" ? textAlign : undefined,
+  };
+}
+
 function tableBlock(table: HTMLTableElement): TableBlock {
-  const rows = [...table.rows].map(({ cells }) => [...cells].map((cell) => textBoxOf(cell)));
+  const rows = [...table.rows].map(({ cells }) => [...cells].map((cell) => tableCell(cell)));
   const rule = hexOf(getComputedStyle(table.querySelector("th") ?? table).borderBottomColor);
   return { kind: "table", box: boxOf(table), rows, rule };
 }
