@@ -35,7 +35,10 @@ vi.mock("../core/session/bridge", () => ({
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 vi.stubGlobal("navigator", {});
-vi.stubGlobal("history", { state: null, replaceState: () => undefined });
+vi.stubGlobal("history", {
+  state: null,
+  replaceState: (_: null, __: string, to: URL) => (location.href = to.href),
+});
 
 const NO_VIEW = { at: undefined, selected: null, camera: null };
 const names = (): string[] => useAutosave.getState().all.map(({ name }) => name);
@@ -43,10 +46,11 @@ const names = (): string[] => useAutosave.getState().all.map(({ name }) => name)
 it("opens a link with the views that its query requests", async () => {
   await startSession({ ...DEFAULT_CONFIG, masters: 1, workers: 1, workload: "none" });
   address.hash = await fragmentOf(await send({ t: "save" }), NO_VIEW);
+  const { hash } = address;
   expect(await openInitialUrl()).toBe(true);
   expect(getLayer("inside")?.place).toMatchObject({ host: "worker-1" });
   expect(useNavigation.getState().diagram).toEqual(useNavigation.getInitialState().diagram);
-  const { view } = await readLink(`${address.hash}?inside=pod/default/web`);
+  const { view } = await readLink(`${hash}?inside=pod/default/web`);
   expect(view.inside?.pod).toEqual({ namespace: "default", name: "web" });
 });
 

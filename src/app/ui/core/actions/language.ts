@@ -2,7 +2,7 @@
 import { create } from "zustand";
 import { activateLanguage, text } from "../../../i18n/text";
 import type { Language } from "../../../i18n/text";
-import { setAddress } from "../navigation/address";
+import { currentAddress, setAddress } from "../navigation/address";
 import { loadPreference, savePreference } from "../settings/preferences";
 import { attempt } from "./requests";
 import { trackWork } from "../scheduling/pending-work";
@@ -34,7 +34,7 @@ export async function initLanguage(): Promise<void> {
 export function chooseLanguage(language: Language): void {
   const chosen = show(language).then((shown) => {
     if (!shown) return;
-    const address = new URL(location.href);
+    const address = currentAddress();
     address.searchParams.delete("lang");
     setAddress(address);
     savePreference("language", language);

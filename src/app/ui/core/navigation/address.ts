@@ -13,7 +13,7 @@ export const hasLesson = (hash: string): boolean => /[#&](?:lesson|done)=/.test(
 
 /** The current URL with this fragment, and without the lesson and view parameters. */
 export function addressWith(fragment: string): string {
-  const address = new URL(location.href);
+  const address = currentAddress();
   for (const part of [
     ...LESSON_PARAMS,
     "assign",
@@ -34,22 +34,47 @@ export function addressWith(fragment: string): string {
 export const isLoopbackUrl = (link: string): boolean =>
   /^(?:(?:.+\.)?localhost|127\.[\d.]+|\[::1\])$/.test(new URL(link).hostname);
 
-let newest: string | undefined;
+const RETRY_MS = 1000;
 
-/** Replaces the URL without adding a browser history entry. */
+/** The latest URL. It has a `retry` until the browser has accepted it. */
+let newest: { readonly href: string; readonly retry?: ReturnType<typeof setTimeout> } | undefined;
+
+/** The page's URL, including changes that the browser has not accepted yet. */
+export const currentAddress = (): URL => new URL(newest?.retry === undefined ? location.href : newest.href);
+
+/** Browsers limit the rate of changes to the history: Safari throws after 100, and Chromium ignores the excess. */
+export function tryHistoryChange(change: () => void): void {
+  try {
+    change();
+  } catch (error) {
+    if (!(error instanceof DOMException && error.name === "SecurityError")) throw error;
+  }
+}
+
+/** Sets an absolute URL without adding a browser history entry. Retries until the browser accepts it. */
 export function setAddress(address: string | URL): void {
-  history.replaceState(history.state, "", address);
-  newest = location.href;
+  const href = String(address);
+  clearTimeout(newest?.retry);
+  tryHistoryChange(() => history.replaceState(history.state, "", address));
+  newest =
+    href === location.href ? { href } : { href, retry: setTimeout(() => setAddress(address), RETRY_MS) };
 }
 
 /** Reapplies the latest URL, since all browser history entries share one page state. */
 export function restoreAddress(): void {
-  if (newest !== undefined && newest !== location.href) setAddress(newest);
+  if (newest !== undefined && newest.href !== location.href) setAddress(newest.href);
+}
+
+/** An empty fragment removes it. */
+export function setFragment(fragment: string): void {
+  const address = currentAddress();
+  address.hash = fragment;
+  setAddress(address);
 }
 
 /** Sets a query parameter without escaping slashes; null removes it. */
 export function setQueryParam(name: string, path: string | null): void {
-  const address = new URL(location.href);
+  const address = currentAddress();
   if (path === address.searchParams.get(name)) return;
   if (path === null) address.searchParams.delete(name);
   else address.searchParams.set(name, path);

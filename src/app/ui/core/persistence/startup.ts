@@ -1,7 +1,7 @@
 /** Opens the page's link and starts autosave. */
 import { persistenceMessages } from "../../../i18n/persistence";
 import { toastError } from "../actions/requests";
-import { hasLesson, hasSession, setAddress } from "../navigation/address";
+import { hasLesson, hasSession, setFragment } from "../navigation/address";
 import { lookInside } from "../navigation/inside";
 import { openLayer, updateDiagram, useNavigation } from "../navigation/navigation";
 import { findLayer, type NavigationState } from "../navigation/layers";
@@ -47,7 +47,7 @@ async function openFromUrl(requested: NavigationState): Promise<boolean> {
     return false;
   } finally {
     // A later reload must not revert to the link's version of the session.
-    setAddress(location.pathname + location.search);
+    setFragment("");
   }
 }
 

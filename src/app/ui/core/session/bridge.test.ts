@@ -6,6 +6,21 @@ vi.mock("./worker-connection", () => ({ sendToWorker: vi.fn() }));
 
 afterEach(() => vi.unstubAllGlobals());
 
+/** @returns the paths that later replace this one */
+function visit(path: string): readonly string[] {
+  const location = new URL(path, "http://127.0.0.1:1");
+  const replaced: string[] = [];
+  vi.stubGlobal("location", location);
+  vi.stubGlobal("history", {
+    state: null,
+    replaceState(_state: unknown, _title: string, to: URL) {
+      location.href = to.href;
+      replaced.push(to.pathname + to.search + to.hash);
+    },
+  });
+  return replaced;
+}
+
 it.each([
   ["", undefined, undefined],
   ["#s=1.abc&at=5", undefined, undefined],
@@ -13,9 +28,7 @@ it.each([
   ["#key=K&s=1.abc&on=pod:a%2Fb", "K", "/x/?lang=de#s=1.abc&on=pod:a%2Fb"],
   ["#s=1.abc&key=K", "K", "/x/?lang=de#s=1.abc"],
 ])("removes the key from %j and keeps the rest", (hash, key, left) => {
-  const replaced: unknown[] = [];
-  vi.stubGlobal("location", { hash, pathname: "/x/", search: "?lang=de" });
-  vi.stubGlobal("history", { state: null, replaceState: (...args: unknown[]) => replaced.push(args[2]) });
+  const replaced = visit(`/x/?lang=de${hash}`);
   expect(takeKey()).toBe(key);
   expect(replaced).toEqual(left === undefined ? [] : [left]);
 });
@@ -24,8 +37,7 @@ it("uses the offer for a new key when it cannot be stored", async () => {
   const sent: unknown[] = [];
   const offer = { token: "new", proof: "p", commands: { sh: "", powershell: "" } };
   vi.mocked(sendToWorker).mockImplementation((request) => (sent.push(request), Promise.resolve() as never));
-  vi.stubGlobal("location", { hash: "#key=K", pathname: "/", search: "", origin: "http://127.0.0.1:1" });
-  vi.stubGlobal("history", { state: null, replaceState() {} });
+  visit("/#key=K");
   vi.stubGlobal("document", { querySelector: () => ({}) });
   vi.stubGlobal("fetch", () => Promise.resolve(Response.json(offer)));
   vi.stubGlobal("localStorage", {
@@ -53,12 +65,7 @@ it("redeems a URL secret only once, and reuses the result", async () => {
   });
   const twins: unknown[] = [];
   for (let i = 0; i < 2; i++) {
-    const location = { hash: "#key=K&twin=T", pathname: "/", search: "", origin: "http://127.0.0.1:1" };
-    vi.stubGlobal("location", location);
-    vi.stubGlobal("history", {
-      state: null,
-      replaceState: (_state: unknown, _title: string, to: string) => (location.hash = to.slice(1)),
-    });
+    visit("/#key=K&twin=T");
     await joinBridge();
     twins.push(await takeTwin());
   }

@@ -11,7 +11,7 @@ import {
   TWIN_PATH,
   type BridgeOffer,
 } from "../../../worker/protocol/bridge";
-import { isFigure, setAddress } from "../navigation/address";
+import { isFigure, setFragment } from "../navigation/address";
 import { classOffered } from "./classes";
 import { bridgeChanged } from "../scene/cluster-store";
 import { sendToWorker } from "./worker-connection";
@@ -40,8 +40,7 @@ function take(name: string): string | undefined {
   const rest = partsOfAddress()
     .filter((part) => part !== found)
     .join("&");
-  const fragment = rest === "" ? "" : `#${rest}`;
-  setAddress(location.pathname + location.search + fragment);
+  setFragment(rest);
   return found.slice(name.length + 1);
 }
 

@@ -3,7 +3,7 @@ import { isLabFile } from "../../../lessons/format/read-lab";
 import { keepOwnLab, readOwnLab } from "../../core/labs/lab-source";
 import { openLab } from "../../core/labs/open-lab";
 import { attempt } from "../../core/actions/requests";
-import { hasLesson, setAddress, setQueryParam } from "../../core/navigation/address";
+import { hasLesson, setFragment, setQueryParam } from "../../core/navigation/address";
 import { lessonFromUrl, takeLessonRequest, useLessonRequest } from "../../core/navigation/lesson-request";
 import { onLayerClosed } from "../../core/navigation/navigation";
 import { setPendingLesson, toast, useUi } from "../../core/settings/ui-store";
@@ -101,7 +101,7 @@ function openAssignment(): void {
 /** Imports the lesson or progress in the URL fragment, and clears the fragment. */
 async function consumeHash(): Promise<void> {
   const { hash } = location;
-  setAddress(location.pathname + location.search);
+  setFragment("");
   const { lesson, done, at } = await parseLessonLink(hash);
   if (done.length > 0) {
     markLessonsDone(...done);

@@ -1,12 +1,12 @@
 /** Keeps the current lesson and step in the URL, so that a reload resumes there, including during a class. */
 import { findLab } from "../../../lessons/labs/labs";
 import { labIdOf } from "../../../../shared/contracts/assignment";
-import { LESSON_PARAMS, setAddress } from "../../core/navigation/address";
+import { currentAddress, LESSON_PARAMS, setAddress } from "../../core/navigation/address";
 import { usePlayer, type PlayerState } from "./player-state";
 import { allLessons, defaultCourseOf, findLesson, numberOf } from "./catalog";
 
 function updateUrl({ playing, step, course }: PlayerState): void {
-  const address = new URL(location.href);
+  const address = currentAddress();
   for (const name of LESSON_PARAMS) address.searchParams.delete(name);
   // Custom lessons exist only in this browser's storage, so a URL cannot name them.
   if (playing !== null && playing.source === undefined) {
@@ -14,7 +14,7 @@ function updateUrl({ playing, step, course }: PlayerState): void {
     if (step > 0) address.searchParams.set("step", String(step + 1));
     if (course !== defaultCourseOf(playing)) address.searchParams.set("course", course);
   }
-  if (address.href !== location.href) setAddress(address);
+  if (address.href !== currentAddress().href) setAddress(address);
 }
 
 /** Replaces a lesson's number with its id. */

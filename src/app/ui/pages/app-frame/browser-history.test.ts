@@ -1,5 +1,5 @@
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { setAddress } from "../../core/navigation/address";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { setAddress, setQueryParam } from "../../core/navigation/address";
 import {
   closeLayer,
   getDockTab,
@@ -47,8 +47,8 @@ class Browser {
         this.entries = [...this.entries.slice(0, this.at + 1), { state, href: this.now.href }];
         this.at += 1;
       },
-      replaceState: (state: unknown, _: string, href: string) =>
-        void (this.entries[this.at] = { state, href }),
+      replaceState: (state: unknown, _: string, href: string | URL = this.now.href) =>
+        void (this.entries[this.at] = { state, href: String(href) }),
       go: (by: number) => this.go(by),
     };
     const window = {
@@ -159,4 +159,29 @@ it("never steps back from an entry whose place the browser has lost", () => {
   expect(browser.at).toBe(2);
   closeLayer("help");
   expect(browser.at).toBe(1);
+});
+
+function refuse(): never {
+  throw new DOMException("Attempt to use history more than 100 times per 10 seconds", "SecurityError");
+}
+
+it.each([
+  ["refuses", refuse],
+  ["ignores", () => undefined],
+])("catches up after the browser %s changes to its history for a while", (_, limited) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  setAddress("http://here/?slide=1&step=2");
+  const spies = [vi.spyOn(history, "replaceState"), vi.spyOn(history, "pushState")];
+  for (const spy of spies) spy.mockImplementation(limited);
+  setQueryParam("slide", "7");
+  setQueryParam("step", null);
+  setQueryParam("step", "2");
+  openLayer({ name: "help" });
+  vi.advanceTimersByTime(30_000);
+  for (const spy of spies) spy.mockRestore();
+  vi.runAllTimers();
+  expect(browser.now.href).toBe("http://here/?slide=7&step=2");
+  browser.touch();
+  expect(open()).toEqual({ help: true, dock: null, at: 1 });
 });

@@ -2,7 +2,13 @@
  * Writes the navigation state to the address, and makes Back close open layers before it leaves the page. Each open
  * layer has one history entry, which is removed if the layer closes another way.
  */
-import { restoreAddress, setAddress, setQueryParam } from "../../core/navigation/address";
+import {
+  currentAddress,
+  restoreAddress,
+  setAddress,
+  setQueryParam,
+  tryHistoryChange,
+} from "../../core/navigation/address";
 import { navigate, useNavigation } from "../../core/navigation/navigation";
 import { layersClosedBy } from "../../core/navigation/layers";
 import { queryOf } from "../../core/navigation/serialize";
@@ -31,7 +37,10 @@ function syncHistory(): void {
   }
   // Browsers skip entries added before user activation, and the URL hash must be consumed only once.
   if (!(navigator.userActivation?.hasBeenActive ?? true) || location.hash !== "") return;
-  for (let at = depth() + 1; at <= count; at++) history.pushState({ [DEPTH_KEY]: at }, "");
+  // If the browser refuses, the next click or key tries again.
+  tryHistoryChange(() => {
+    for (let at = depth() + 1; at <= count; at++) history.pushState({ [DEPTH_KEY]: at }, "");
+  });
 }
 
 /** Handles navigation by the user or by this module. */
@@ -64,9 +73,9 @@ export function installAddressSync(): () => void {
 export function installBackNavigation(): () => void {
   if (isFramed()) return () => undefined;
   // Chromium loses its place if a reload overtakes a step back. Another one would restore an old URL, or load it.
-  if (window.navigation?.currentEntry?.index === -1) history.replaceState(null, "");
+  if (window.navigation?.currentEntry?.index === -1) tryHistoryChange(() => history.replaceState(null, ""));
   // After a reload, the entries below this one have older URLs, which must not replace the loaded one.
-  setAddress(location.href);
+  setAddress(currentAddress());
   const unsubscribe = useNavigation.subscribe(syncHistory);
   const touched = ["click", "keyup"] as const;
   for (const event of touched) window.addEventListener(event, syncHistory);

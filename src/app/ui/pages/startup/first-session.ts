@@ -1,6 +1,6 @@
 /** Starts the page's first cluster, and chooses the picture that is shown until it runs. */
 import type { Snapshot } from "../../../worker/client/client";
-import { hasSession, setAddress } from "../../core/navigation/address";
+import { currentAddress, hasSession, setAddress } from "../../core/navigation/address";
 import { isLayerOpen } from "../../core/navigation/navigation";
 import { hasTwin } from "../../core/session/bridge";
 import {
@@ -40,7 +40,7 @@ const bringsCluster = (): boolean => isLayerOpen("lesson") || isLayerOpen("lab")
 /** Keeps `?build` and `?controlPlane` in line with the cluster, unless a lesson, lab or class provides it. */
 function syncBuildAddress({ config }: ClusterState, before: ClusterState): void {
   if (config === before.config) return;
-  const address = new URL(location.href);
+  const address = currentAddress();
   if (!hasAddress(config) && !buildConfigOf(address.search)) return;
   address.search = withBuildParams(address.search, bringsCluster() || followsClass() ? undefined : config);
   setAddress(address);

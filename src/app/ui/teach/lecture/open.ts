@@ -10,7 +10,7 @@ import {
 } from "../../../lessons/lecture/lectures";
 import { useLanguage } from "../../core/actions/language";
 import { attempt } from "../../core/actions/requests";
-import { setQueryParam } from "../../core/navigation/address";
+import { currentAddress, setQueryParam } from "../../core/navigation/address";
 import { openLayer } from "../../core/navigation/navigation";
 import { toast } from "../../core/settings/ui-store";
 import { listDeck, useCatalog } from "../deck/catalog";
@@ -57,7 +57,7 @@ usePresentation.subscribe((state, before) => {
   setQueryParam("lecture", lecture ? lectureParam(lecture) : null);
   setQueryParam("slide", lecture ? String(indexOf(state) + 1) : null);
   // A lesson that follows the lecture has its own step.
-  if (!new URLSearchParams(location.search).has("lesson"))
+  if (!currentAddress().searchParams.has("lesson"))
     setQueryParam("step", lecture && state.step ? String(state.step + 1) : null);
 });
 
