@@ -115,3 +115,10 @@ describe("the checks themselves", () => {
     expect(inspectText("a.ts", "// TODO later")).toHaveLength(1);
   });
 });
+
+it("prints the page's YAML only with `toYaml`, which quotes as kubectl needs", () => {
+  const printers = FILES.filter((file) => /^src\/app\/.*(?<!\.test)\.tsx?$/.test(file)).filter((file) =>
+    /import \{[^}]*(?<!type )\b(?:stringify|Document)\b[^}]*\} from "yaml"/.test(textOf(file)),
+  );
+  expect(printers).toEqual(["src/app/ui/core/components/to-yaml.ts"]);
+});

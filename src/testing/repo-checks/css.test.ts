@@ -14,7 +14,7 @@ it("does not exceed the limit on lines of hand-written CSS", () => {
   expect(lines, "style new markup with Tailwind classes").toBeLessThanOrEqual(MAX_CSS_LINES);
 });
 
-/** Removes the arguments of pseudo-classes and attribute selectors, but keeps each `:has` and `.work` that tests the element itself. */
+/** Flattens the arguments of pseudo-classes, and keeps only the parts that test the element itself. */
 function withoutArguments(selector: string): string {
   const shorter = selector
     .replace(/\[[^\]]*\]/g, "")

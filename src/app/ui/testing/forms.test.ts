@@ -8,7 +8,7 @@ import { editFieldsOf } from "../panels/inspector/forms/edit-fields";
 import { objectToEdit } from "../panels/inspector/forms/edit-form";
 import { applyValues, rowsOf, type Values } from "../panels/inspector/forms/fields";
 import { errorsByField } from "../panels/inspector/forms/field-errors";
-import { resourceArg, toYaml } from "../panels/inspector/forms/kubectl-line";
+import { resourceArg } from "../panels/inspector/forms/kubectl-line";
 import { getAt, setAt, textAt } from "../panels/inspector/forms/object-path";
 import { editablePart, parseDraft } from "../panels/inspector/forms/yaml-draft";
 import { withScheme } from "../views/tour/request/with-scheme";
@@ -18,6 +18,7 @@ import type { CreatableKind } from "../core/navigation/layers";
 import { runLine } from "../core/session/run-line";
 import { startSession } from "../core/session/session-startup";
 import { run, send, traceRequest } from "../core/session/session-transport";
+import { toYaml } from "../core/components/to-yaml";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));
 vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));

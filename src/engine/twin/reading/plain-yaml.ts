@@ -3,7 +3,7 @@
  * tags, flow style and trailing comments throw `UnsupportedYaml`, and are left to the full parser.
  */
 import { MAX_DEPTH } from "../../../shared/data/max-depth";
-import { resolvePlain } from "../../../kubernetes/api/text/yaml-scalar";
+import { resolvePlain } from "../../../shared/text/yaml-scalar";
 
 /** The input needs the full parser. */
 export class UnsupportedYaml extends Error {}

@@ -16,7 +16,7 @@ import { assertDefined } from "../../../shared/assert";
 import { MAX_DEPTH, MaxDepthError, shallowYamlTokens } from "../../../shared/data/max-depth";
 import { numberProblem } from "./json";
 import { yamlProblem } from "./yaml-problem";
-import { resolvePlain } from "./yaml-scalar";
+import { resolvePlain } from "../../../shared/text/yaml-scalar";
 
 export type Read =
   | {

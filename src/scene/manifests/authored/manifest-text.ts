@@ -1,7 +1,7 @@
 /** Writes an object as YAML in the style of a hand-written manifest. */
 import { Document, visit } from "yaml";
 import type { Shape } from "../../../kubernetes/api/schema/shape";
-import { resolvesToString } from "../../../kubernetes/api/text/yaml-scalar";
+import { needsDoubleQuotes } from "../../../shared/text/yaml-scalar";
 import { isRecord } from "../../../shared/data/record";
 import { shapeAt } from "./filter-fields";
 
@@ -27,17 +27,11 @@ function ordered(value: unknown, shape: Shape | undefined): unknown {
   return new Map(entries.map(([key, member]) => [key, ordered(member, shapeAt(shape, key))]));
 }
 
-/** A block scalar cannot hold these characters, or consist of white space. */
-const NEEDS_ESCAPES = /[\u0085\u2028\u2029\ufeff]|^\s+$/;
-
 export function manifestText(object: unknown, shape: Shape | undefined): string {
   const document = new Document(ordered(object, shape), { aliasDuplicateObjects: false });
   visit(document, {
     Scalar(_key, node) {
-      const { value } = node;
-      if (typeof value !== "string") return;
-      // kubectl's parser reads `yes` and `0644` as other types, and `<<` as a merge.
-      if (!resolvesToString(value) || value === "<<" || NEEDS_ESCAPES.test(value)) node.type = "QUOTE_DOUBLE";
+      if (needsDoubleQuotes(node.value)) node.type = "QUOTE_DOUBLE";
     },
   });
   return document.toString({ lineWidth: 0, blockQuote: "literal", doubleQuotedAsJSON: true });

@@ -1,6 +1,6 @@
 /** Encodes KYAML, which is flow-style YAML with quoted strings (`sigs.k8s.io/yaml/kyaml`). */
 import { compareCodePoints } from "../../../shared/text/compare";
-import { resolvesToString } from "../../../kubernetes/api/text/yaml-scalar";
+import { resolvesToString } from "../../../shared/text/yaml-scalar";
 import { goNumber } from "../../../kubernetes/api/notation/go-text";
 
 export function toKyaml(value: unknown): string {

@@ -4,7 +4,7 @@
  */
 import { countCodePoints } from "../../../shared/text/code-points";
 import { isRecord } from "../../../shared/data/record";
-import { resolvesToString } from "../../../kubernetes/api/text/yaml-scalar";
+import { resolvesToString } from "../../../shared/text/yaml-scalar";
 import { naturalOrder } from "./natural-order";
 
 /** Strings are folded at the first space after this column. */

@@ -1,6 +1,6 @@
 /** Selects fields of an API object, and prints them as YAML with their parents. */
-import { stringify } from "yaml";
 import { isRecord } from "../../../../shared/data/record";
+import { toYaml } from "./to-yaml";
 
 export interface YamlLine {
   readonly text: string;
@@ -30,16 +30,7 @@ export function pathsOf(object: unknown, field: string): readonly string[] {
 
 /** Prints like kubectl: sorted keys, lists without indentation, YAML 1.1. */
 const print = (key: string, value: unknown, isSelected: boolean): readonly YamlLine[] =>
-  stringify(
-    { [key]: value },
-    {
-      lineWidth: 0,
-      indentSeq: false,
-      sortMapEntries: true,
-      aliasDuplicateObjects: false,
-      compat: "yaml-1.1",
-    },
-  )
+  toYaml({ [key]: value }, { indentSeq: false, sortMapEntries: true })
     .trimEnd()
     .split("\n")
     .map((text) => ({ text, isSelected }));

@@ -1,7 +1,6 @@
 /** The exercise or the shown test in brief, and the panel with the full task, hints and API reference. */
 import { X } from "lucide-react";
 import { useEffect, useRef, type ReactNode } from "react";
-import { stringify } from "yaml";
 import { EXERCISES } from "../../../../engine/controller-tests/exercises";
 import { editorMessages } from "../../../i18n/controller-editor";
 import { testMessage, testTitle } from "../../../i18n/controller-tests";
@@ -11,6 +10,7 @@ import { Markdown } from "../../core/components/markdown";
 import { useRestoreFocus } from "../../core/hooks/focus";
 import { useIsOpen } from "../../core/navigation/navigation";
 import type { ExerciseChoice } from "../../core/navigation/layers";
+import { toYaml } from "../../core/components/to-yaml";
 import { METHODS, WATCH_FIELDS } from "./api-reference";
 import { openFile, revealHint, showHelp, solutionOf, usePane, type HelpTopic } from "./pane-store";
 import { useShownResult } from "./tests/show-run";
@@ -23,7 +23,7 @@ const fenced = (code: string | undefined): string => (code ? `\n\n~~~\n${code.tr
 function sectionsOf(topic: HelpTopic, exercise: ExerciseChoice, hintCount: number): readonly string[] {
   const { exercises, api, howTo, sample, topics } = editorMessages();
   const { brief, task, hints } = exercises[exercise];
-  const samples = exercise === "own" ? [] : [sample + fenced(stringify(EXERCISES[exercise].samples[0]))];
+  const samples = exercise === "own" ? [] : [sample + fenced(toYaml(EXERCISES[exercise].samples[0]))];
   if (topic === "task") return [brief, task, howTo, ...samples];
   if (topic === "hint")
     return hints.slice(0, hintCount).map((hint, i) => `**${topics.hint} ${i + 1}/${hints.length}.** ${hint}`);

@@ -2,10 +2,10 @@
 import { clsx } from "clsx";
 import { memo, useMemo } from "react";
 import type { ReactNode } from "react";
-import { stringify } from "yaml";
 import { own } from "../../../../shared/data/own";
 import { text } from "../../../i18n/text";
 import { useSlide } from "../../core/session/slide";
+import { toYaml } from "../../core/components/to-yaml";
 import type { WhatIfHandlers } from "./what-if-handlers";
 
 const LINE = /^(\s*(?:- )?)([A-Za-z0-9_./"-]+:)?(.*)$/s;
@@ -87,10 +87,7 @@ interface YamlViewProps {
 }
 
 export function YamlView({ object, label, whatIfHandlers }: YamlViewProps): ReactNode {
-  const yaml = useMemo(
-    () => stringify(withoutManagedFields(object), { lineWidth: 0, aliasDuplicateObjects: false }),
-    [object],
-  );
+  const yaml = useMemo(() => toYaml(withoutManagedFields(object)), [object]);
   const lines = yaml.trimEnd().split("\n");
   const isOnSlide = useSlide(({ slide }) => slide !== null);
   const opening = isOnSlide ? lines.indexOf("spec:") : -1;

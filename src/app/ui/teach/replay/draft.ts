@@ -1,5 +1,4 @@
 /** The text that the teacher edits: a small deck with only a slide's cluster and moves. */
-import { stringify } from "yaml";
 import { DEFAULT_CLUSTER } from "../../../../cluster/default-cluster";
 import { replayMessages } from "../../../i18n/replay";
 import type { SlideScript, WrittenSlide } from "../../../lessons/deck/deck";
@@ -9,6 +8,7 @@ import { ProblemCollector } from "../../../lessons/format/problem";
 import type { ClusterConfig } from "../../../worker/protocol/protocol";
 import { parseDeck, problemText, type Deck } from "../deck/catalog";
 import { blocksOf, rowsOf } from "../deck/edits";
+import { toYaml } from "../../core/components/to-yaml";
 
 export interface DraftError {
   /** From 1. */
@@ -60,9 +60,9 @@ function clusterRows({ seed, cloud, machines, ...rest }: ClusterConfig): readonl
     ...(seed !== DEFAULT_CLUSTER.seed && { seed }),
     ...(cloud !== DEFAULT_CLUSTER.cloud && { cloud }),
   };
-  const flow = (value: object): string => stringify(value, { collectionStyle: "flow", lineWidth: 0 }).trim();
+  const flow = (value: object): string => toYaml(value, { collectionStyle: "flow" }).trim();
   if (!machines) return [flow(config)];
-  return [stringify(config).trim(), "machines:", ...machines.map((machine) => `  - ${flow(machine)}`)];
+  return [toYaml(config).trim(), "machines:", ...machines.map((machine) => `  - ${flow(machine)}`)];
 }
 
 /** The fence is longer than any in the rows, which a here-document may have. */

@@ -4,8 +4,8 @@ import { useEffect, useMemo, useRef, type FormEvent, type ReactNode } from "reac
 import { formMessages } from "../../../../i18n/forms";
 import { attempt } from "../../../core/actions/requests";
 import { Button } from "../../../core/components/button";
+import { toYaml } from "../../../core/components/to-yaml";
 import { applyDraft, cancelApply, discardDraft, type Draft } from "./drafts";
-import { toYaml } from "./kubectl-line";
 
 /** Beyond this many changed lines, the whole new text is shown instead of a diff. */
 const MAX_DIFF_LINES = 1000;

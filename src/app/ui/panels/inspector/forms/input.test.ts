@@ -3,11 +3,11 @@ import { deepEqual } from "../../../../../shared/data/deep-equal";
 import { applyMergePatch } from "../../../../../shared/data/merge-patch";
 import { createMergePatch } from "../../../../../shared/data/create-merge-patch";
 import { fc } from "../../../../../testing/harness/property";
+import { toYaml } from "../../../core/components/to-yaml";
 import { CREATE_FORMS } from "./create-forms";
 import { editFieldsOf } from "./edit-fields";
 import { inputErrors } from "./field-errors";
 import { applyValues, type Values } from "./fields";
-import { toYaml } from "./kubectl-line";
 import { suggestQuantity } from "./quantity";
 import { parseDraft } from "./yaml-draft";
 

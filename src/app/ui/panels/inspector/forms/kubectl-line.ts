@@ -1,11 +1,7 @@
 /** Building blocks of the kubectl lines that forms run. */
-import { stringify } from "yaml";
 import { shellLine } from "../../../../../shared/text/shell-word";
+import { toYaml } from "../../../core/components/to-yaml";
 import { textAt } from "./object-path";
-
-/** kubectl reads YAML 1.1, in which `yes` needs quotes. */
-export const toYaml = (object: unknown): string =>
-  stringify(object, { lineWidth: 0, aliasDuplicateObjects: false, compat: "yaml-1.1" });
 
 /** No line of the YAML can be the delimiter, since all values are indented or follow a key. */
 export const manifestLine = (verb: "create" | "replace", manifest: unknown): string =>

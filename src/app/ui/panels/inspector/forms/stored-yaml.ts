@@ -8,8 +8,9 @@ import {
   useEditorDrafts,
   writeDraft,
 } from "../../../core/editor-drafts/draft-store";
+import { toYaml } from "../../../core/components/to-yaml";
 import { enterValue, useDrafts, type Draft } from "./drafts";
-import { resourceArg, toYaml } from "./kubectl-line";
+import { resourceArg } from "./kubectl-line";
 import { textAt } from "./object-path";
 
 /** Namespace, type and name. Unlike a pod's entity, these stay the same when the object is created again. */

@@ -71,3 +71,10 @@ function isTime(text: string): boolean {
 export function resolvesToString(text: string): boolean {
   return typeof resolvePlain(text) === "string" && !isTime(text) && !BASE_60.test(text);
 }
+
+/** A block scalar cannot hold these characters, or consist of white space. */
+const NEEDS_ESCAPES = /[\u0085\u2028\u2029\ufeff]|^\s+$/;
+
+/** kubectl's parser reads `yes` and `0644` as other types, and `<<` as a merge. */
+export const needsDoubleQuotes = (value: unknown): boolean =>
+  typeof value === "string" && (!resolvesToString(value) || value === "<<" || NEEDS_ESCAPES.test(value));
