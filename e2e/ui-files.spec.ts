@@ -156,6 +156,23 @@ test("a new file starts from a template, and completes fields", async ({ page })
   await expect(panel(page).locator(".cm-activeLine")).toHaveText(/^ +protocol: $/);
 });
 
+test("a second object starts from a template, and a half-typed line shows no problem", async ({ page }) => {
+  await load(page, "files");
+  const text = API.replace("spec:\n", "spec:\n  replica: 1\n");
+  await page.evaluate((api) => window.kubarium.files.open({ "api.yaml": api }), text);
+  await expect(problems(page)).toHaveCount(1);
+  await panel(page).locator(".cm-content").press("Control+End");
+  await page.keyboard.type("serv");
+  await expect(page.getByRole("option", { selected: true })).toContainText("template for api");
+  // The syntax error takes the other problem's place, which shows that the text has been checked.
+  await expect(problems(page)).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  await expect(problems(page)).toContainText(["colon"]);
+  await page.keyboard.press("Control+Space");
+  await page.getByRole("option", { selected: true }).click();
+  await expect(panel(page).locator(".cm-content")).toContainText("1.27---apiVersion: v1kind: Service");
+});
+
 test("a phone alternates between the files and the view", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await load(page, "");

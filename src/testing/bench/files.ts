@@ -12,6 +12,8 @@ const SAMPLES = 7;
 /** Lets the editor's code and schemas finish loading. */
 const SETTLE_MS = 8000;
 const LINES_PER_OBJECT = 20;
+/** A line's problems are held back until the cursor leaves it. The open completions would take ArrowUp. */
+const LEAVE_LINE = ["Home", "Home", "ArrowLeft"];
 
 const deployment = (name: string): string => `---
 apiVersion: apps/v1
@@ -59,8 +61,8 @@ async function checkMs(page: Page, lines: number): Promise<number> {
   return percentile(times);
 }
 
-/** From a key until a frame has been painted with the element. */
-async function msAfterKey(page: Page, key: string, selector: string): Promise<number> {
+/** From the first key until a frame has been painted with the element. */
+async function msAfterKey(page: Page, keys: readonly string[], selector: string): Promise<number> {
   await page.locator(selector).waitFor({ state: "detached" });
   const shown = page.evaluate(async (wanted) => {
     const began = await new Promise<number>((resolve) =>
@@ -71,15 +73,16 @@ async function msAfterKey(page: Page, key: string, selector: string): Promise<nu
     return performance.now() - began;
   }, selector);
   await wait(300);
-  await page.keyboard.press(key);
+  for (const key of keys) await page.keyboard.press(key);
   return shown;
 }
 
 /** Types and removes the first letter of a field, which opens the completions and is an error. */
-async function typingMs(page: Page, selector: string): Promise<number> {
+async function typingMs(page: Page, selector: string, after: readonly string[] = []): Promise<number> {
   const times: number[] = [];
   for (let round = 0; round < SAMPLES; round++) {
-    times.push(await msAfterKey(page, "p", selector));
+    times.push(await msAfterKey(page, ["p", ...after], selector));
+    await page.keyboard.press("Control+End");
     await page.keyboard.press("Backspace");
     if (await page.getByRole("listbox").isVisible()) await page.keyboard.press("Escape");
     await wait(700);
@@ -94,8 +97,8 @@ export const filesCase = (): Promise<Measurement[]> =>
     await wait(SETTLE_MS);
     await page.locator(".cm-content").press("Control+End");
     const completion = await typingMs(page, ".cm-tooltip-autocomplete");
-    const problems = await typingMs(page, "[data-file-problem]");
-    const longest = await longestTaskMs(page, () => typingMs(page, "[data-file-problem]"));
+    const problems = await typingMs(page, "[data-file-problem]", LEAVE_LINE);
+    const longest = await longestTaskMs(page, () => typingMs(page, "[data-file-problem]", LEAVE_LINE));
     return [
       { name: "files.completion_ms", value: completion, unit: "ms" },
       { name: "files.problems_ms", value: problems, unit: "ms" },

@@ -4,6 +4,7 @@ import type { ManifestHelpMessages } from "../en/manifest-help";
 export const manifestHelp: ManifestHelpMessages = {
   placeholder: "Klicke hier für eine Vorlage,\noder tippe ein Wort wie Deployment.",
   completions: "Vorschläge",
+  addTemplate: "Vorlage einfügen",
   template: "Vorlage",
   templateFor: (name) => `Vorlage für ${name}`,
   inFolder: "in deinen Dateien",

@@ -3,6 +3,7 @@
 export const manifestHelp = {
   placeholder: "Click here for a template,\nor type a word like Deployment.",
   completions: "Suggestions",
+  addTemplate: "Add template",
   template: "template",
   templateFor: (name: string) => `template for ${name}`,
   inFolder: "in your files",

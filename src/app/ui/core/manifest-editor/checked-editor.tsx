@@ -6,7 +6,7 @@ import type { EditorOptions } from "./editor-view";
 import { ManifestEditor, type CursorRequest } from "./manifest-editor";
 import { ProblemList, ToolNote } from "./problem-list";
 import { toolCommand } from "./tool-command";
-import { useReport } from "./use-report";
+import { useShownReport } from "./use-shown-report";
 
 interface Props extends EditorOptions {
   readonly name: string;
@@ -23,7 +23,7 @@ export function CheckedEditor({ name, purpose, firstLine, ...options }: Props): 
   const { text } = options;
   const isUpdate = purpose === "update";
   const files = useMemo(() => [{ name, text }], [name, text]);
-  const checked = useReport(files, isUpdate);
+  const { checked, onTyping } = useShownReport(files, name, isUpdate);
   const problems = useMemo(
     () => (checked ? reportedProblems(isUpdate ? checked.report : forAnyFile(checked)) : []),
     [checked, isUpdate],
@@ -37,6 +37,7 @@ export function CheckedEditor({ name, purpose, firstLine, ...options }: Props): 
         hasHelp={isUpdate || mayBeManifest(name, text)}
         problems={checked?.files === files ? problems : undefined}
         request={request}
+        onTyping={onTyping}
       />
       <div className={MESSAGES}>
         {input && <ToolNote tool={input.tool} command={toolCommand(input, [], ".")} />}

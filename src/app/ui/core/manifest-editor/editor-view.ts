@@ -6,6 +6,7 @@ import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { editorSetup } from "../components/editor-setup";
 import { yamlSupport } from "../components/editor-yaml";
 import { manifestHelp } from "./help/manifest-help";
+import { watchTypedLines, type TypedLines } from "./typed-lines";
 
 export interface EditorOptions {
   readonly text: string;
@@ -13,6 +14,7 @@ export interface EditorOptions {
   /** Handlers by CodeMirror key name. */
   readonly keys: Readonly<Record<string, (view: EditorView) => void>>;
   readonly onChange: (text: string) => void;
+  readonly onTyping?: (lines: TypedLines | undefined) => void;
   /** False for a file that is no manifest, such as a script. */
   readonly hasHelp?: boolean;
   readonly otherFiles?: readonly ManifestFile[];
@@ -38,6 +40,7 @@ export function createView(parent: HTMLElement, options: () => EditorOptions): E
     hasHelp ? manifestHelp({ otherFiles: () => options().otherFiles ?? [] }) : [],
     editorSetup({ label, keys: Object.fromEntries(handlers) }),
     yamlSupport(),
+    watchTypedLines((lines) => options().onTyping?.(lines)),
     EditorView.updateListener.of(({ transactions, state }) => {
       if (transactions.some((one) => one.docChanged && !one.annotation(external)))
         options().onChange(state.doc.toString());

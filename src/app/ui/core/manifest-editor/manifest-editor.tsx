@@ -3,6 +3,7 @@ import type { EditorView } from "@codemirror/view";
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, type ReactNode } from "react";
 import type { EditorProblem } from "./editor-problem";
 import { createView, destroyView, replaceText, revealLine, type EditorOptions } from "./editor-view";
+import { TemplateButton } from "./template-button";
 import { underline } from "./underlines";
 import "./manifest-editor.css";
 
@@ -17,11 +18,12 @@ interface Props extends EditorOptions {
   /** Undefined while the text is being checked. The underlines then move with the text. */
   readonly problems: readonly EditorProblem[] | undefined;
   readonly request: CursorRequest | undefined;
+  readonly hasTemplateButton?: boolean;
 }
 
 /** Give it a React `key` for each file. */
 export function ManifestEditor(props: Props): ReactNode {
-  const { text, problems, request } = props;
+  const { text, problems, request, hasHelp = true, hasTemplateButton = false } = props;
   const parent = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView>(null);
   const latest = useEffectEvent(() => props);
@@ -45,5 +47,9 @@ export function ManifestEditor(props: Props): ReactNode {
     if (request.line !== undefined) revealLine(view, request.line, request.scrollsTo ?? "center");
     if (request.takesFocus) view.focus();
   }, [request]);
-  return <div ref={parent} className="manifest-editor min-h-0 min-w-0 flex-auto" translate="no" />;
+  return (
+    <div ref={parent} className="manifest-editor relative min-h-0 min-w-0 flex-auto" translate="no">
+      {hasHelp && hasTemplateButton && <TemplateButton editor={editor} />}
+    </div>
+  );
 }

@@ -11,6 +11,7 @@ import { writeRefusal } from "../../core/files/limits";
 import { mayBeManifest } from "../../core/manifest-editor/any-file";
 import type { EditorProblem } from "../../core/manifest-editor/editor-problem";
 import { ManifestEditor } from "../../core/manifest-editor/manifest-editor";
+import type { TypedLines } from "../../core/manifest-editor/typed-lines";
 import { wrappedLines } from "../../core/manifest-editor/wrapped-lines";
 import { toast } from "../../core/settings/ui-store";
 import { dropRequest, moveCursor, pressApply, requireOpenFolder, usePanel } from "./panel-store";
@@ -19,6 +20,7 @@ interface Props {
   readonly folder: Folder;
   readonly file: ManifestFile;
   readonly problems: readonly EditorProblem[] | undefined;
+  readonly onTyping: (lines: TypedLines | undefined) => void;
 }
 
 const KEYS = {
@@ -43,7 +45,7 @@ const extensionsOf = (name: string): Extension => [
   }),
 ];
 
-export function FileEditor({ folder, file, problems }: Props): ReactNode {
+export function FileEditor({ folder, file, problems, onTyping }: Props): ReactNode {
   const { name } = file;
   const request = usePanel((state) => (state.request?.file === name ? state.request : undefined));
   // The editor's own effect has carried it out by now.
@@ -63,6 +65,8 @@ export function FileEditor({ folder, file, problems }: Props): ReactNode {
         extensions={extensions}
         problems={own}
         request={request}
+        onTyping={onTyping}
+        hasTemplateButton
       />
       <p id="files-keys" hidden>
         {fileMessages().keys}

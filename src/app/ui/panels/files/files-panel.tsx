@@ -15,7 +15,8 @@ import { useMedia } from "../../core/hooks/use-media";
 import type { EditorProblem } from "../../core/manifest-editor/editor-problem";
 import { ProblemList, ToolNote } from "../../core/manifest-editor/problem-list";
 import { toolCommand } from "../../core/manifest-editor/tool-command";
-import { useReport, type CheckedFiles } from "../../core/manifest-editor/use-report";
+import type { CheckedFiles } from "../../core/manifest-editor/use-report";
+import { useShownReport } from "../../core/manifest-editor/use-shown-report";
 import { currentScene, useCluster } from "../../core/scene/cluster-store";
 import { useConcealsLinks } from "../../core/scene/concealed-links";
 import { useProblems } from "../../core/scene/problems";
@@ -121,7 +122,7 @@ function Footer({ folder }: { readonly folder: Folder }): ReactNode {
 }
 
 function OpenFolder({ folder, file }: { readonly folder: Folder; readonly file: ManifestFile }): ReactNode {
-  const checked = useReport(folder.files);
+  const { checked, onTyping } = useShownReport(folder.files, file.name);
   const problems = useFolderProblems(folder, checked);
   const showsChanges = usePanel((state) => state.showsChanges);
   const objects = useStableObjects(checked?.report);
@@ -141,6 +142,7 @@ function OpenFolder({ folder, file }: { readonly folder: Folder; readonly file: 
             key={file.name}
             folder={folder}
             file={file}
+            onTyping={onTyping}
             problems={isCurrent ? problems : undefined}
           />
         )}

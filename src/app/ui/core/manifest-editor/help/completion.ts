@@ -1,7 +1,7 @@
 /** Decides whether a key or a value is being typed, and filters and orders its options. */
 import type { CompletionContext, CompletionResult } from "@codemirror/autocomplete";
 import { isCollection, keyOptions, templateOptions, valueOptions, type Option } from "./options";
-import { isInEmptyDocument, placeAt, type Place } from "./place";
+import { isAfterObject, isInEmptyDocument, placeAt, type Place } from "./place";
 import { descriptionElement } from "./popups";
 import { stepInto, stepsTo } from "./schema-path";
 import { unquoted } from "./yaml-line";
@@ -53,17 +53,21 @@ function offerAt(context: CompletionContext, place: Place): Offer | undefined {
   const schema = request.steps.at(-1)?.schema;
   if (isInEmptyDocument(place))
     return { from, to, options: [...templateOptions(request), ...keyOptions(request)] };
+  if (isAfterObject(place) && (context.explicit || from < pos))
+    return { from, to, options: [...keyOptions(request), ...templateOptions(request, true)] };
   if (schema === undefined) return undefined;
   if (isCollection(schema)) return { from, to, options: keyOptions(request) };
   return before.dashes.length > 0 ? { from, to, options: valueOptions(request) } : undefined;
 }
+
+const PREFIX_RANK = 2;
 
 /** Lower is better. Undefined if the option does not match. */
 function rankOf({ label, shortNames }: Option, typed: string): number | undefined {
   const [lowerLabel, lowerTyped] = [label.toLowerCase(), typed.toLowerCase()];
   if (typed === "" || label === typed) return 0;
   if (lowerLabel === lowerTyped || shortNames?.includes(lowerTyped)) return 1;
-  if (lowerLabel.startsWith(lowerTyped)) return 2;
+  if (lowerLabel.startsWith(lowerTyped)) return PREFIX_RANK;
   return /^\D./.test(typed) && lowerLabel.includes(lowerTyped) ? 3 : undefined;
 }
 
@@ -88,9 +92,11 @@ export function completeManifest(context: CompletionContext): CompletionResult |
   if (!explicit && typed === "" && to > pos) return null;
   const ranked = offer.options.flatMap((option) => {
     const rank = rankOf(option, typed);
-    return rank === undefined ? [] : [{ option, rank }];
+    if (rank === undefined) return [];
+    // In a RoleBinding, `role` starts `roleRef` rather than a Role.
+    return [{ option, rank, group: option.startsDocument || rank > PREFIX_RANK ? 1 : 0 }];
   });
-  const matches = ranked.toSorted((a, b) => a.rank - b.rank).map(({ option }) => option);
+  const matches = ranked.toSorted((a, b) => a.group - b.group || a.rank - b.rank).map(({ option }) => option);
   if (matches.every(({ label, role }) => label === typed && role !== "word")) return null;
   return {
     from,

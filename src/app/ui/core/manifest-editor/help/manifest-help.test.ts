@@ -13,6 +13,7 @@ import { DEFAULT_CONFIG } from "../../scene/cluster-store";
 import { runLine } from "../../session/run-line";
 import { startSession } from "../../session/session-startup";
 import { run, send } from "../../session/session-transport";
+import { typedLines } from "../typed-lines";
 import { clusterObjects } from "./cluster-cache";
 import { completeManifest } from "./completion";
 import { descriptionAt } from "./description";
@@ -20,6 +21,7 @@ import { writtenObjects } from "./folder";
 import { modeledImages } from "./images";
 import { manifestHelp } from "./manifest-help";
 import { outlineOf } from "./outline";
+import { appendDocument } from "./place";
 import { prefetch } from "./prefetch";
 import { templatesFor } from "./templates";
 
@@ -89,7 +91,11 @@ const ENV = `${CONTAINER}    env:\n    - name: A\n      valueFrom:\n`;
 const BACKEND = "kind: Ingress\nspec:\n  defaultBackend:\n    service:\n";
 
 function stateOf(marked: string, folder = FOLDER): EditorState {
-  const extensions = [yamlSupport(), manifestHelp({ otherFiles: () => [{ name: "a.yaml", text: folder }] })];
+  const extensions = [
+    yamlSupport(),
+    typedLines,
+    manifestHelp({ otherFiles: () => [{ name: "a.yaml", text: folder }] }),
+  ];
   const anchor = Math.max(0, marked.indexOf("‸"));
   return EditorState.create({ doc: marked.replace("‸", ""), selection: { anchor }, extensions });
 }
@@ -169,6 +175,31 @@ describe("templates", () => {
     expect(accepted(`${own}---\nser‸`).marked()).toMatch(/kind: Service.*app: api\n.*targetPort: 8080/s);
   });
 
+  it("are offered below an object, and add the separator", async () => {
+    const own = accepted("dep‸").state.doc.toString();
+    expect(await labelsAt(`${own}‸`)).toContain("Service");
+    for (const below of ["", "\n---\nkind: Pod"])
+      expect(accepted(`${own}serv‸${below}`).marked()).toBe(accepted(`${own}---\nserv‸${below}`).marked());
+  });
+
+  it("neither split an object, nor come before the field that is being typed", async () => {
+    for (const marked of ["kind: Pod\nserv‸\nspec: {}", `${POD}  serv‸`, `${POD}serv‸: 1`, "a: 1\nserv‸"])
+      expect(await labelsAt(marked), marked).not.toContain("Service");
+    expect(await labelsAt("kind: RoleBinding\nrole‸")).toEqual(["roleRef", "Role", "RoleBinding"]);
+    expect((await labelsAt("kind: ServiceAccount\nserv‸"))[0]).toBe("Service");
+  });
+
+  it.each([
+    ["", "‸"],
+    ["# note", "# note\n‸"],
+    ["kind: Pod", "kind: Pod\n---\n‸"],
+    ["kind: Pod\n---\n", "kind: Pod\n---\n‸"],
+  ])("get one empty document at the end of %j", (text, expected) => {
+    const editor = editorOf(stateOf(text));
+    editor.dispatch(appendDocument(editor.state));
+    expect(editor.marked()).toBe(expected);
+  });
+
   it("name an IngressClass only if there is exactly one", () => {
     const ingressAfter = (...names: string[]): string =>
       accepted(
@@ -185,6 +216,18 @@ describe("templates", () => {
       /name: bot\n +namespace: default\nroleRef:.*name: clean/s,
     );
   });
+});
+
+it("counts a completion's lines as being typed, until the cursor leaves or text is pasted", () => {
+  const editor = accepted(`${CONTAINER}    volumeM‸`);
+  editor.dispatch(editor.state.replaceSelection("na"), { userEvent: "input.type" });
+  const { state } = editor;
+  expect(state.field(typedLines)).toEqual({ first: 6, last: 7 });
+  for (const change of [
+    { selection: { anchor: 0 } },
+    { ...state.replaceSelection("x"), userEvent: "input.paste" },
+  ])
+    expect(state.update(change).state.field(typedLines)).toBeUndefined();
 });
 
 describe("completion", () => {

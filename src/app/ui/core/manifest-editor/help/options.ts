@@ -27,6 +27,8 @@ export interface Option extends Completion {
   readonly role: "word" | "fixed" | "kind" | "open";
   readonly description?: string | undefined;
   readonly shortNames?: readonly string[] | undefined;
+  /** A template that ends the object above it with `---`. */
+  readonly startsDocument?: boolean;
   /** Enter accepts it without a press of an arrow key. */
   readonly isPreselected?: boolean;
 }
@@ -41,7 +43,7 @@ export interface Request {
 const referencesFor = ({ state, place, steps }: Request): ReturnType<typeof referencesAt> =>
   referencesAt(steps, () => writtenObjects(state, place.lineStart));
 
-export function templateOptions({ state, place }: Request): readonly Option[] {
+export function templateOptions({ state, place }: Request, startsDocument = false): readonly Option[] {
   const words = manifestHelpMessages();
   return templatesFor(writtenObjects(state, place.lineStart)).map(({ kind, target, snippet: text }) => {
     const schema = builtInSchemas()?.kinds.find((one) => one.kind === kind);
@@ -51,7 +53,8 @@ export function templateOptions({ state, place }: Request): readonly Option[] {
       detail: target === undefined ? words.template : words.templateFor(target),
       description: schema?.struct.description,
       shortNames: schema?.shortNames,
-      apply: snippet(text),
+      startsDocument,
+      apply: snippet(startsDocument ? `---\n${text}` : text),
     };
   });
 }

@@ -1,5 +1,6 @@
 /** Finds the mapping or list in which the cursor is, by indentation. */
-import type { EditorState, Text } from "@codemirror/state";
+import type { EditorState, Text, TransactionSpec } from "@codemirror/state";
+import { textIn } from "../../../../../shared/data/record";
 import { documentsOf, type YamlDocument } from "./documents";
 import { isContinued, parentAt, type OutlineNode } from "./outline";
 import { readLine, type YamlLine } from "./yaml-line";
@@ -47,3 +48,22 @@ export function placeAt(state: EditorState, pos: number): Place | undefined {
 /** True on an unindented line of a document that has no key yet. */
 export const isInEmptyDocument = ({ document, before }: Place): boolean =>
   document.read().nodes.length === 0 && before.indent === 0 && !before.hasComment;
+
+/** True on an unindented line below the last field of an object. */
+export function isAfterObject({ document, before, lineStart }: Place): boolean {
+  const { root, nodes } = document.read();
+  const isBelow = document.from + (nodes.at(-1)?.offset ?? 0) < lineStart;
+  return isBelow && before.indent === 0 && textIn(root.data, "kind") !== "";
+}
+
+/** Moves the cursor to an empty document at the end of the text, which is added if there is none. */
+export function appendDocument(state: EditorState): TransactionSpec {
+  const { doc } = state;
+  const hasContent = /^\s*[^\s#]/m.test(documentsIn(state).at(-1)?.text ?? "");
+  const insert = (doc.line(doc.lines).length > 0 ? "\n" : "") + (hasContent ? "---\n" : "");
+  return {
+    changes: { from: doc.length, insert },
+    selection: { anchor: doc.length + insert.length },
+    scrollIntoView: true,
+  };
+}
