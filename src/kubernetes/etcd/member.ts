@@ -363,6 +363,7 @@ export class EtcdMember {
     const change = entry.data as ConfChange;
     const { pid, seq, member } = change.context as MemberChange;
     const error = seq > 0 && lazyMembership.get().validateChange(this, change);
+    if (!error && change.type === "remove" && change.id === this.id) this.peers.prepareRemoval();
     if (!error) this.raft.applyConfChange(change);
     const reply: EtcdReply = error ? { ok: false, error } : this.state.applyMember(change);
     if (reply.ok) this.log.changed(change.type, this.id, member);

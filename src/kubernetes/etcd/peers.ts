@@ -5,9 +5,12 @@
 import { PORTS } from "../../shared/kubernetes/ports";
 import { isBlockedByFirewall } from "../../machine/kernel/network";
 import type { Process } from "../../machine/kernel/process";
+import type { Task } from "../../machine/kernel/task";
 import { SECOND, type Micros } from "../../machine/kernel/time";
+import { quorumSize } from "../raft/quorum";
 import type { Message } from "../raft/types";
 import type { EtcdMember } from "./member";
+import { TICK } from "./options";
 
 export const runningMembers = new WeakMap<Process, EtcdMember>();
 
@@ -39,6 +42,7 @@ export class Peers {
    */
   readonly #remotes = new Map<number, string>();
   #nextCheck: Micros = 0;
+  #lastHeartbeats: readonly Message[] = [];
 
   constructor(member: EtcdMember) {
     this.#member = member;
@@ -67,6 +71,40 @@ export class Peers {
       return true;
     }
     return false;
+  }
+
+  /**
+   * Call this before Raft applies the member's own removal. Until the others learn of that commit, they need the old
+   * quorum. If they lack it, only the leader can inform them.
+   */
+  prepareRemoval(): void {
+    const { raft, clusterId } = this.#member;
+    if (raft.role !== "leader") return;
+    const voters = raft.progress.filter(({ isLearner }) => !isLearner);
+    const others = voters.filter(({ id }) => id !== raft.id);
+    if (others.filter(({ id }) => this.connected(id)).length >= quorumSize(voters.length)) return;
+    this.#lastHeartbeats = others.map(({ id, match }) =>
+      Object.assign(raft.message("MsgHeartbeat", id), {
+        commit: Math.min(match, raft.log.committed),
+        group: clusterId,
+        quiet: true,
+      }),
+    );
+  }
+
+  /** A removed leader sends heartbeats for up to one more second. Models etcd: server.go (stopWithDelay). */
+  *announceRemoval(): Task {
+    const { process, id } = this.#member;
+    for (let waited = 0; waited < SECOND && this.#lastHeartbeats.length > 0; waited += TICK) {
+      yield TICK;
+      this.#lastHeartbeats = this.#lastHeartbeats.filter(
+        ({ to }) => !this.connected(to)?.state.wasRemoved(id),
+      );
+      for (const m of this.#lastHeartbeats) {
+        const ip = this.addressOf(m.to);
+        if (ip !== undefined) process.send(ip, port, m, true);
+      }
+    }
   }
 
   /** Samples the links at most once a second, and retries publishing a new member's name. */

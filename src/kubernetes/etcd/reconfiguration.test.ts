@@ -69,3 +69,31 @@ it("lists the members right after the leader was removed", () => {
   group.do(client.memberRemove(leader));
   expect(group.do(client.memberList())).toMatchObject({ value: { members: { length: 2 } } });
 });
+
+it.each([2, 4])(
+  "keeps a bare quorum of %i members if the commit of the leader's removal is lost",
+  (members) => {
+    const group = new TestGroup({ members });
+    group.run(8 * SECOND);
+    const leader = group.elect();
+    const survivor = (leader % members) + 1;
+    if (members > 2) group.host((survivor % members) + 1).powerOff();
+    const followers = group.views().filter(({ id }) => id !== leader);
+    const { appended } = group.view(leader)!;
+    const cutFromLeader = (cut: boolean): void => {
+      for (const { id } of followers)
+        group.kernel.network.setFault(group.host(leader), group.host(id), { cut });
+    };
+    group.start(group.connect(leader).memberRemove(leader));
+    for (let i = 0; i < 10_000 && followers.some((view) => view.appended === appended); i++) group.run(20);
+    cutFromLeader(true);
+    group.run(SECOND / 2);
+    expect(group.view(leader)?.role).not.toBe("leader");
+    expect(group.view(survivor)?.voters).toContain(leader);
+    cutFromLeader(false);
+    group.run(5 * SECOND);
+    expect(group.view(leader)).toBeUndefined();
+    expect(group.view(survivor)?.voters).not.toContain(leader);
+    expect(group.put(survivor, "/k", 1)).toBeTypeOf("number");
+  },
+);

@@ -28,6 +28,7 @@ export function etcd(options: EtcdOptions): Program {
     yield* server.start();
     runningMembers.set(process, server.member);
     yield* server.member.removed;
+    yield* server.member.peers.announceRemoval();
     server.member.log.expelled();
     // Let the response to the removal request go out first. The other members already ignore this one.
     yield 1;

@@ -45,7 +45,14 @@ export const SEEDS_WITH_DEDICATED_MASTERS: readonly number[] = [
 ];
 
 /** Regression seeds, which run without leaks. Add a seed after fixing a bug that it found. */
-export const KNOWN_SEEDS: readonly number[] = [...SEEDS_WITH_DEDICATED_MASTERS, 7001, 7002, 7011, 7014];
+export const KNOWN_SEEDS: readonly number[] = [
+  ...SEEDS_WITH_DEDICATED_MASTERS,
+  7001,
+  7002,
+  7011,
+  7014,
+  3000476213,
+];
 
 /** The known seeds that CI runs. They have 1, 3 and 5 masters, and together draw every fault and layout. */
 export const SAMPLE_SEEDS: readonly number[] = [
