@@ -155,6 +155,8 @@ export const text: Translations["text"] = {
     tabs: "Was das Dock zeigt",
     taller: "Höher",
     shorter: "Niedriger",
+    full: "Volle Höhe",
+    showView: "Ansicht zeigen",
     height: "Höhe des Docks",
     pixels: (height) => `${height} Pixel`,
     close: "Dock schließen",

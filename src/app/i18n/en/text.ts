@@ -155,6 +155,8 @@ export const text = {
     tabs: "Dock tabs",
     taller: "Taller",
     shorter: "Shorter",
+    full: "Full height",
+    showView: "Show the view",
     height: "Height of the dock",
     pixels: (height: number) => `${height} pixels`,
     close: "Close the dock",

@@ -1,7 +1,7 @@
 /** Wraps long lines, and keeps their indentation. */
 import { RangeSetBuilder, type Extension } from "@codemirror/state";
 import { Decoration, EditorView, ViewPlugin, type DecorationSet, type ViewUpdate } from "@codemirror/view";
-import { hangingIndent, indentationOf } from "../components/hanging-indent";
+import { ARROW_MASK, hangingIndent, indentationOf, WRAPPED_LINE } from "../components/hanging-indent";
 
 /** A break right after the indentation would leave an empty row. */
 const UNBROKEN = Decoration.mark({ attributes: { style: "white-space: pre" } });
@@ -15,8 +15,8 @@ function indentsOf({ state, viewportLineBlocks }: EditorView): DecorationSet {
     const indentation = indentationOf(text);
     const indent = hangingIndent(indentation);
     // CodeMirror's own padding is 6 px.
-    const style = `padding-left: calc(6px + ${indent}); text-indent: -${indent}`;
-    builder.add(from, from, Decoration.line({ attributes: { style } }));
+    const style = `padding-left: calc(6px + ${indent}); --indent: ${indent}`;
+    builder.add(from, from, Decoration.line({ class: WRAPPED_LINE, attributes: { style } }));
     if (indentation > 0 && /[!-~]/.test(text.charAt(indentation)))
       builder.add(from, from + indentation + 1, UNBROKEN);
   }
@@ -33,4 +33,8 @@ const indents = ViewPlugin.define(
   { decorations: ({ decorations }) => decorations },
 );
 
-export const wrappedLines: Extension = [EditorView.lineWrapping, indents];
+export const wrappedLines: Extension = [
+  EditorView.lineWrapping,
+  EditorView.editorAttributes.of({ style: `--arrow: ${ARROW_MASK}` }),
+  indents,
+];

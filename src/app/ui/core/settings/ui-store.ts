@@ -83,8 +83,8 @@ export interface UiState {
   readonly density: Density;
   /** Start of the gap chart, with later actions as marks; null starts at the last action. */
   readonly gapFrom: number | null;
-  /** User-set height in pixels; null for automatic. */
-  readonly dockHeight: number | null;
+  /** User-set height: in pixels, in the view's place, or the usual one below the view; null for automatic. */
+  readonly dockHeight: number | "full" | "split" | null;
   /** Height in pixels of the last command's output; null before the first. */
   readonly outputHeight: number | null;
   /** On a slide, the terminal's last output does not fit beside the picture. */
@@ -155,7 +155,7 @@ export const showSystemPods = (systemPods: boolean): void => set({ systemPods })
 export const setOutputHeight = (outputHeight: number): void => set({ outputHeight });
 export const outputWidthMeasured = (isOutputWide: boolean): void => set({ isOutputWide });
 export const setPendingLesson = (lesson: UiState["lesson"]): void => set({ lesson });
-export const resizeDock = (dockHeight: number | null): void => set({ dockHeight });
+export const resizeDock = (dockHeight: UiState["dockHeight"]): void => set({ dockHeight });
 export const setGapStart = (gapFrom: number | null): void => set({ gapFrom });
 export const setEditsRequests = (editsRequests: boolean): void => set({ editsRequests });
 export const setDensity = (density: Density): void => set({ density });

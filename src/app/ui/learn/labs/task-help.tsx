@@ -7,7 +7,7 @@ import type { Task } from "../../../lessons/format/lab";
 import { attempt } from "../../core/actions/requests";
 import { Button, ignoreDoubleClick } from "../../core/components/button";
 import { copyText } from "../../core/components/copy-text";
-import { hangingIndent, indentationOf } from "../../core/components/hanging-indent";
+import { ARROW_MASK, hangingIndent, indentationOf, WRAPPED_LINE } from "../../core/components/hanging-indent";
 import { intoView } from "../../core/hooks/into-view";
 import { counterpartOf } from "./counterpart";
 import { showHelp, useLab } from "./lab-store";
@@ -72,9 +72,10 @@ function Lines({ text, sign = "" }: { readonly text: string; readonly sign?: str
   return text.split(/(?<=\n)/).map((line, at) => {
     const indentation = indentationOf(line);
     const indent = hangingIndent(sign.length + indentation);
+    const style = { paddingLeft: indent, "--indent": indent, "--arrow": ARROW_MASK };
     const start = indentation + Number(/[!-~]/.test(line.charAt(indentation)));
     return (
-      <div key={at} style={{ paddingLeft: indent, textIndent: `-${indent}` }}>
+      <div key={at} className={WRAPPED_LINE} style={style}>
         <span className="whitespace-pre">{sign + line.slice(0, start)}</span>
         {line.slice(start)}
       </div>

@@ -33,6 +33,7 @@ import { ConnectMark } from "../menus/connect-mark";
 import { CrashScreen } from "./crash-screen";
 import { area, overlay, part } from "../../core/lazy-parts/lazy-parts";
 import { preloadStage, SMALL, type ViewProps } from "../../views/current-view/machines-view";
+import { useIsDockFull } from "./full-dock";
 import { Overlays } from "./overlays";
 import { Starting } from "./starting";
 import { Toasts } from "./toasts";
@@ -191,6 +192,20 @@ function WhenStatus(props: {
   return isSo && props.children;
 }
 
+const ClusterNotes = ({ offersRestore }: { readonly offersRestore: boolean }): ReactNode => (
+  <>
+    <WhenStatus status="broken">
+      <CrashScreen />
+    </WhenStatus>
+    <PastNote />
+    <WhenStatus status="running">
+      <Staggered>{offersRestore && part(<RestorePrompt />)}</Staggered>
+    </WhenStatus>
+    <UnresponsiveNote />
+    <SeekProgress />
+  </>
+);
+
 const SkipLink = (): ReactNode => (
   <button
     type="button"
@@ -265,7 +280,8 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const hasSidePanel = taught || hasLab || writing || editsDeck || editsFiles;
   // In narrow windows the browser panel covers the stage, and the terminal stays visible.
   const isTight = useMedia(`(width < ${hasSidePanel ? 1500 : 900}px)`);
-  const isNarrow = useMedia(NARROW);
+  const isDockFull = useIsDockFull();
+  const hasToastsBelow = useMedia(NARROW) || isDockFull;
   const hasCard = !small && hasStage && (!touring || isSlide) && WITH_SELECTION_CARD.has(view);
   // An open dock takes the caption's row, and the selection's card with it.
   const hasDock = useIsOpen("dock");
@@ -294,6 +310,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
         data-has-dock={hasDock || undefined}
         data-shows-inside={(isInside && hasStage) || undefined}
         data-edits-controller={writing || undefined}
+        data-dock-full={isDockFull || undefined}
         data-edits-deck={editsDeck || undefined}
       >
         {hasCode &&
@@ -321,19 +338,11 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
             )}
             {hasPanels && <StagePanels />}
             {!hasBody && <Starting />}
-            <WhenStatus status="broken">
-              <CrashScreen />
-            </WhenStatus>
-            <PastNote />
-            <WhenStatus status="running">
-              <Staggered>{!showsMoment && part(<RestorePrompt />)}</Staggered>
-            </WhenStatus>
-            <UnresponsiveNote />
-            <SeekProgress />
+            <ClusterNotes offersRestore={!showsMoment} />
             {browsing && isTight && overlay(<BrowserPanel />)}
             {touring && overlay(<Tour />)}
             {hasCard && !isCardInDock && <SelectionCard />}
-            {!taught && !isNarrow && <Toasts />}
+            {!taught && !hasToastsBelow && <Toasts />}
           </main>
           {part(
             <Dock captioned={hasStage && !small && !present && !isInside && !touring}>
@@ -347,7 +356,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
         {editsDeck && overlay(<DeckPanel />)}
         {taught && <LessonColumn beside={beside} hasChecklist={building} hasCards={!small && hasStage} />}
       </div>
-      {!taught && isNarrow && <Toasts />}
+      {!taught && hasToastsBelow && <Toasts />}
       <TransportBar>
         {(present || small) && !embedded && <ConnectMark />}
         {aside ?? (watched && !embedded && part(<ClassButtons />))}

@@ -16,7 +16,7 @@ const maxHeight = (): number => Math.max(MIN_HEIGHT, window.innerHeight - RESERV
 
 /** `null` restores the default height for the window. */
 export function setDockHeight(height: number | null): void {
-  resizeDock(height === null ? null : Math.round(Math.max(MIN_HEIGHT, Math.min(height, maxHeight()))));
+  resizeDock(height === null ? "split" : Math.round(Math.max(MIN_HEIGHT, Math.min(height, maxHeight()))));
 }
 
 /** The dock's rendered height. */

@@ -19,9 +19,10 @@ import { useCluster } from "../../core/scene/cluster-store";
 import { bufferTyped } from "../../core/session/typing";
 import { browse, getLayer, setDock, useDockTab, useIsOpen } from "../../core/navigation/navigation";
 import type { DockTab } from "../../core/navigation/layers";
-import { useUi } from "../../core/settings/ui-store";
+import { resizeDock, useUi } from "../../core/settings/ui-store";
 import { Caption } from "../../views/caption/caption";
 import { DockHandle, RESERVED_STAGE_HEIGHT, setDockHeight } from "./dock-handle";
+import { useCanFillDock, useIsDockFull } from "./full-dock";
 import { onPartError } from "../../core/lazy-parts/part-error";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
 
@@ -129,25 +130,34 @@ const CHROME_HEIGHT = 44;
 function useHeight(): CSSProperties | undefined {
   const dock = useDockTab();
   const height = useUi(({ dockHeight, outputHeight, present, editing }) => {
-    if (dockHeight !== null) return dockHeight;
+    if (typeof dockHeight === "number") return dockHeight;
     const fits = present && dock === "kubectl" && !editing && outputHeight !== null;
     return fits ? outputHeight + CHROME_HEIGHT : null;
   });
   return height === null ? undefined : { height: `min(${height}px, 100vh - ${RESERVED_STAGE_HEIGHT}px)` };
 }
 
-function SizeButtons(): ReactNode {
-  const height = useUi((state) => state.dockHeight);
+function SizeButtons({ isFull }: { readonly isFull: boolean }): ReactNode {
+  const canFill = useCanFillDock();
+  const isResized = useUi(({ dockHeight }) => typeof dockHeight === "number");
+  const isTall = canFill ? isFull : isResized;
+  const shrinkLabel = canFill ? text.dock.showView : text.dock.shorter;
+  const growLabel = canFill ? text.dock.full : text.dock.taller;
+  const toggle = (): void => {
+    if (canFill) resizeDock(isFull ? "split" : "full");
+    else setDockHeight(isResized ? null : window.innerHeight * TALL_FRACTION);
+  };
   return (
     <>
       <Button
         tone="plain"
-        icon
+        icon={!isFull}
         data-dock-height
-        label={height === null ? text.dock.taller : text.dock.shorter}
-        onClick={() => setDockHeight(height === null ? window.innerHeight * TALL_FRACTION : null)}
+        label={isTall ? shrinkLabel : growLabel}
+        onClick={toggle}
       >
-        {height !== null ? <ChevronsDown size={15} /> : <ChevronsUp size={15} />}
+        {isTall ? <ChevronsDown size={15} /> : <ChevronsUp size={15} />}
+        {isFull && <span className="@max-[500px]:hidden">{shrinkLabel}</span>}
       </Button>
       <Button tone="plain" icon label={text.dock.close} onClick={() => setDock(null)}>
         <X size={15} />
@@ -163,6 +173,7 @@ export function Dock({ captioned, children }: PropsWithChildren<{ readonly capti
   const around = useRef<HTMLElement>(null);
   const editing = useUi((state) => state.editing);
   const style = useHeight();
+  const isFull = useIsDockFull();
   const [reader, setReader] = useState(false);
   // Once opened, the terminal stays mounted so that its content is kept.
   const [opened, setOpened] = useState(false);
@@ -172,13 +183,14 @@ export function Dock({ captioned, children }: PropsWithChildren<{ readonly capti
     <Tabs asChild value={dock ?? "kubectl"} onValueChange={(tab) => setDock(tab)}>
       <section
         ref={around}
-        className="dock"
+        // The view keeps its size beneath a full dock, and needs no new layout on return.
+        className={clsx("dock", isFull && "absolute inset-0 h-auto border-0")}
         data-tab={dock}
-        style={style}
+        style={isFull ? undefined : style}
         hidden={dock === null}
         aria-label={text.dock.label}
       >
-        {!isAlone && <DockHandle dock={around} />}
+        {!isAlone && !isFull && <DockHandle dock={around} />}
         <header
           className={clsx(
             "dock-head @container flex flex-none items-center gap-1 border-b border-line pr-2.5 pl-[11px]",
@@ -212,7 +224,7 @@ export function Dock({ captioned, children }: PropsWithChildren<{ readonly capti
               <Ear size={14} />
             </Button>
           )}
-          {!isAlone && <SizeButtons />}
+          {!isAlone && <SizeButtons isFull={isFull} />}
         </header>
         {dock !== null && dock !== "kubectl" && (
           <DockPanel key={dock} value={dock}>

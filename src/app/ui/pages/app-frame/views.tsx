@@ -7,6 +7,7 @@ import { lazyComponent } from "../../core/components/lazy-component";
 import { showDiagram } from "../../core/navigation/navigation";
 import { isDrawnView, type DrawnView, type LayerOf, type View } from "../../core/navigation/layers";
 import { ExportButton } from "./export-button";
+import { uncoverView } from "./full-dock";
 import { ListView } from "../../views/current-view/list-view";
 import { CurrentView, DIAGRAMS } from "../../views/current-view/current-view";
 import type { ViewProps } from "../../views/current-view/machines-view";
@@ -17,7 +18,10 @@ for (const name of VIEWS)
     group: "view",
     keys: [DIAGRAMS[name].key],
     label: () => `${text.top.view}: ${DIAGRAMS[name].label()}`,
-    perform: () => showDiagram(name),
+    perform() {
+      showDiagram(name);
+      uncoverView();
+    },
   });
 
 type DetailName = Exclude<View["name"], DrawnView["name"]>;
