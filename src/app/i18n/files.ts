@@ -1,7 +1,8 @@
 /** The messages of Files, and the wording of a problem at a line. */
-import type { Problem } from "../../scene/model/problems";
+import type { Problem, ProblemKey } from "../../scene/model/problems";
 import type { RejectedObject } from "../../shared/contracts/apply";
 import type { ManifestProblem } from "../../shared/contracts/manifests";
+import { capitalize } from "../../shared/text/capitalize";
 import { problemMessage } from "./closing-caption";
 import { files as english, type FileMessages } from "./en/files";
 import { links } from "./en/links";
@@ -23,6 +24,24 @@ export function rejectionText(object: RejectedObject, isEnglish: boolean): strin
   return "fault" in object ? words.unsent(object).join(" ") : `${words.refused(object)} ${object.message}`;
 }
 
+const MAX_RUNTIME_CHARS = 120;
+
+/** Kubernetes' message, without the pod's UID that ends the kubelet's. */
+function shortMessage({ key, values, message = "" }: Problem): string {
+  const whole = message.replace(/ pod=\S+\)$/, "");
+  if (key !== "pods" || !["start", "pending"].includes(values.cause)) return whole;
+  // Each layer of the runtime puts its own words first, so the reason is at the end.
+  const reason = whole.split("error during container init: ").at(-1) ?? "";
+  return reason.length > MAX_RUNTIME_CHARS ? reason.slice(-MAX_RUNTIME_CHARS).replace(/^\S*/, "…") : reason;
+}
+
+/** The reason of these links repeats their status, and adds only the similar object, if there is one. */
+const SELF_EXPLANATORY: ReadonlySet<ProblemKey> = new Set([
+  "broken-backend",
+  "missing-reference",
+  "unknown-port-name",
+]);
+
 /** The status, followed by the reason of a broken link or by Kubernetes' own message. */
 export function clusterProblemText(problem: Problem, isEnglish: boolean): string {
   const translations = isEnglish ? null : activeTranslations;
@@ -31,7 +50,13 @@ export function clusterProblemText(problem: Problem, isEnglish: boolean): string
   const isOfImage = problem.key === "pods" && problem.values.cause === "image";
   const detail = isOfImage
     ? (translations?.files ?? english).checkImage
-    : schedulerReasons(problem.message ?? "");
+    : schedulerReasons(capitalize(shortMessage(problem)));
   const reason = linkReasonText(problem, translations?.links ?? links) || detail;
+  if (SELF_EXPLANATORY.has(problem.key) && !problem.similar) return `${status}.`;
+  if (
+    (problem.key === "broken-backend" || problem.key === "missing-reference") &&
+    !problem.similar?.namespace
+  )
+    return `${problem.values.kind} ${problem.values.name}: ${reason}`;
   return `${status}. ${reason}`.trimEnd();
 }

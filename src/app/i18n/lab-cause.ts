@@ -8,22 +8,13 @@ import type { LabResultMessages } from "./en/lab-results";
 import { clusterProblemText } from "./files";
 import { hopText, matchedRuleTexts, misplacedPolicyText, policyMatchText } from "./hop-text";
 
-const MAX_RUNTIME_CHARS = 120;
 /** A second problem is named only if both fit. */
 const MAX_PROBLEMS_CHARS = 280;
 
 export const withoutDefault = (name: string): string => name.replace(/^default\//, "");
 
-/** Each layer of the runtime puts its own words first, so the reason is at the end. */
-const endOf = (message: string): string =>
-  message.length > MAX_RUNTIME_CHARS ? message.slice(-MAX_RUNTIME_CHARS).replace(/^\S*/, "…") : message;
-
-function problemText(problem: Problem, { firstWords }: LabResultMessages): string {
-  const { message = "" } = problem;
-  const isOfRuntime = problem.key === "pods" && ["start", "pending"].includes(problem.values.cause);
-  const shown = { ...problem, message: capitalize(isOfRuntime ? endOf(message) : message) };
-  return clusterProblemText(shown, false).replace(firstWords, capitalize);
-}
+const problemText = (problem: Problem, { firstWords }: LabResultMessages): string =>
+  clusterProblemText(problem, false).replace(firstWords, capitalize);
 
 /** Says which rules have allowed a connection, or else that no policy selects its ends. */
 function allowedTexts(

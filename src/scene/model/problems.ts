@@ -141,6 +141,8 @@ export type Problem<Key extends ProblemKey = ProblemKey> = {
     readonly similar?: Similar;
     /** Set for a broken link because of which users' requests fail. */
     readonly failsUsers?: true;
+    /** Set for a problem of pods that all have an earlier template than their workload. */
+    readonly isOfOldRevision?: true;
     /** Kubernetes' own message. */
     readonly message?: string;
     /** True if the subject belongs to `kube-system`. */

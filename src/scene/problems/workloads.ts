@@ -139,6 +139,7 @@ function addPodsProblem(
     values,
     severity: ERROR_CAUSES.has(cause) ? "error" : "warning",
     subject,
+    ...(pods.every(({ revision }) => revision === "old") && { isOfOldRevision: true }),
     ...detailsOf(first, crash?.message ?? first.why),
   };
   // The API does not show whether a scheduler runs.

@@ -2,7 +2,8 @@
 import type { FileMessages } from "../en/files";
 
 export const files: FileMessages = {
-  problems: "Probleme",
+  problems: { file: "Probleme in den Dateien", cluster: "Probleme im Cluster" },
+  earlierProblems: (count) => `Im Cluster, aus einer früheren Version (${count})`,
   severities: { error: "Fehler", warning: "Warnung" },
   line: (line) => `Zeile ${line}`,
   lineIn: (file, line) => `${file}, Zeile ${line}`,
@@ -39,6 +40,9 @@ export const files: FileMessages = {
   apply: "Anwenden",
   applyKeys: "Anwenden (Strg+Enter)",
   applying: "Wartet auf kubectl…",
+  applied: "Angewendet",
+  applyFailed: "Fehler beim Anwenden",
+  warnings: (count) => `${count} ${count === 1 ? "Warnung" : "Warnungen"}`,
   output: "Ausgabe von kubectl",
   orderOnly:
     "kubectl wendet Dateien nach ihren Namen geordnet an, und eine brauchte ein Objekt aus einer späteren.",
@@ -47,7 +51,9 @@ export const files: FileMessages = {
   changes: "Änderungen, die das Anwenden vornehmen würde",
   noChanges: "Das Anwenden würde nichts ändern: Der Cluster entspricht diesen Dateien.",
   isNew: "neu",
-  removed: (object) => `${object} steht nicht mehr in diesen Dateien, ist aber noch im Cluster.`,
+  removed: (object, namespace) =>
+    `${object}${namespace && ` im Namespace ${namespace}`} steht nicht mehr in diesen Dateien, ` +
+    "ist aber noch im Cluster.",
   delete: "Löschen",
   deleteObject: (object) => `${object} löschen`,
   storage: {

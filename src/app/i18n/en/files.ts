@@ -7,7 +7,8 @@ const TOOLS: Readonly<Record<ToolInput["tool"], string>> = {
 };
 
 export const files = {
-  problems: "Problems",
+  problems: { file: "Problems in the files", cluster: "Problems in the cluster" },
+  earlierProblems: (count: number) => `In the cluster, from an earlier version (${count})`,
   severities: { error: "Error", warning: "Warning" },
   line: (line: number) => `Line ${line}`,
   lineIn: (file: string, line: number) => `${file}, line ${line}`,
@@ -41,6 +42,9 @@ export const files = {
   apply: "Apply",
   applyKeys: "Apply (Ctrl+Enter)",
   applying: "Waiting for kubectl…",
+  applied: "Applied",
+  applyFailed: "Apply had errors",
+  warnings: (count: number) => `${count} ${count === 1 ? "warning" : "warnings"}`,
   output: "Output of kubectl",
   orderOnly: "kubectl applies files in the order of their names, and one needed an object from a later one.",
   applyAgain: "Apply again",
@@ -48,7 +52,8 @@ export const files = {
   changes: "Changes that Apply would make",
   noChanges: "Apply would change nothing: the cluster matches these files.",
   isNew: "new",
-  removed: (object: string) => `${object} is no longer in these files, but still in the cluster.`,
+  removed: (object: string, namespace: string) =>
+    `${object}${namespace && ` in the namespace ${namespace}`} is no longer in these files, but still in the cluster.`,
   delete: "Delete",
   deleteObject: (object: string) => `Delete ${object}`,
   storage: {

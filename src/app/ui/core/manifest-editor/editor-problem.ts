@@ -7,12 +7,21 @@ export interface EditorProblem extends Pick<ManifestProblem, "file" | "line" | "
   readonly column?: number;
   readonly endColumn?: number;
   readonly message: string;
+  /**
+   * A problem of the `file` would occur in any cluster. One of the `cluster` depends on its state. An `earlier` one
+   * comes from another version of the object than the file has, so its line is not at fault.
+   */
+  readonly origin: "file" | "cluster" | "earlier";
   /** kubectl accepts the manifest, but the cluster fails because of it. */
   readonly failsInCluster?: boolean;
 }
 
 export const reportedProblems = ({ problems }: ManifestReport, isEnglish = false): readonly EditorProblem[] =>
-  problems.map(({ fault, ...place }) => ({ ...place, message: faultText(fault, isEnglish) }));
+  problems.map(({ fault, ...place }) => ({
+    ...place,
+    origin: fault.type === "forbidden-change" ? "cluster" : "file",
+    message: faultText(fault, isEnglish),
+  }));
 
 export const isSevere = ({ severity, failsInCluster }: EditorProblem): boolean =>
   severity === "error" || failsInCluster === true;

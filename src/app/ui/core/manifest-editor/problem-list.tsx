@@ -22,19 +22,20 @@ function Row({
 }: Omit<Props, "problems"> & { readonly problem: EditorProblem }): ReactNode {
   const { line, lineIn, severities } = fileMessages();
   const Icon = isSevere(problem) ? CircleX : TriangleAlert;
+  const colour = isSevere(problem) ? "text-bad" : "text-gold";
   return (
     <li data-file-problem={problem.line} data-severity={problem.severity}>
       <button
         type="button"
         className={clsx(
           "flex min-h-6 w-full gap-[0.4em] px-[0.8em] py-[0.2em] text-left -outline-offset-2 hover:bg-card2",
-          isSevere(problem) ? "text-bad" : "text-gold",
+          problem.origin === "file" && colour,
         )}
         onClick={() => onChoose(problem)}
       >
         <Icon
           size="1em"
-          className="mt-[0.18em] flex-none"
+          className={clsx("mt-[0.18em] flex-none", colour)}
           role="img"
           aria-label={severities[problem.severity]}
         />
@@ -50,27 +51,62 @@ function Row({
   );
 }
 
-export function ProblemList({ problems, file, onChoose }: Props): ReactNode {
+const HEADING = "px-[0.93em] text-[0.86em] font-semibold text-mut";
+
+function Group({
+  problems,
+  origin,
+  hasHeading,
+  ...row
+}: Props & { readonly origin: "file" | "cluster"; readonly hasHeading: boolean }): ReactNode {
   const words = fileMessages();
-  const errors = problems.filter(({ severity }) => severity === "error").length;
-  const listed = problems
-    .toSorted((a, b) => Number(b.file === file) - Number(a.file === file))
-    .slice(0, MAX_LISTED);
+  const own = problems
+    .filter((problem) => problem.origin === origin)
+    .toSorted((a, b) => Number(b.file === row.file) - Number(a.file === row.file));
+  if (own.length === 0) return null;
+  return (
+    <div className="relative py-[0.25em] leading-[1.35]" data-problems={origin}>
+      {hasHeading && (
+        <p className={HEADING} aria-hidden>
+          {words.problems[origin]}
+        </p>
+      )}
+      <ul aria-label={words.problems[origin]}>
+        {own.slice(0, MAX_LISTED).map((problem, index) => (
+          <Row key={index} problem={problem} {...row} />
+        ))}
+        {own.length > MAX_LISTED && (
+          <li className="px-[0.8em] text-mut">{words.moreProblems(own.length - MAX_LISTED)}</li>
+        )}
+      </ul>
+    </div>
+  );
+}
+
+export function ProblemList(props: Props): ReactNode {
+  const words = fileMessages();
+  const earlier = props.problems.filter(({ origin }) => origin === "earlier");
+  const current = props.problems.filter(({ origin }) => origin !== "earlier");
+  const errors = current.filter(({ severity }) => severity === "error").length;
   return (
     <>
       {/* The messages change with each key, so only their number is announced. */}
       <p role="status" className="sr-only">
-        {words.counts(errors, problems.length - errors)}
+        {words.counts(errors, current.length - errors)}
       </p>
-      {problems.length > 0 && (
-        <ul aria-label={words.problems} className="relative py-[0.25em] leading-[1.35]">
-          {listed.map((problem, index) => (
-            <Row key={index} problem={problem} file={file} onChoose={onChoose} />
-          ))}
-          {problems.length > MAX_LISTED && (
-            <li className="px-[0.8em] text-mut">{words.moreProblems(problems.length - MAX_LISTED)}</li>
-          )}
-        </ul>
+      <Group {...props} origin="file" hasHeading={props.problems.some(({ origin }) => origin !== "file")} />
+      <Group {...props} origin="cluster" hasHeading />
+      {earlier.length > 0 && (
+        <details data-problems="earlier">
+          <summary className={clsx(HEADING, "cursor-pointer py-1 -outline-offset-2")}>
+            {words.earlierProblems(earlier.length)}
+          </summary>
+          <ul className="grid gap-[0.3em] px-[0.8em] pb-[0.3em] text-mut wrap-anywhere">
+            {earlier.slice(0, MAX_LISTED).map(({ message }, index) => (
+              <li key={index}>{message}</li>
+            ))}
+          </ul>
+        </details>
       )}
     </>
   );

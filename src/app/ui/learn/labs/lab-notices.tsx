@@ -1,26 +1,24 @@
-/** The messages below the tasks: on the cluster, on the folder, on rejected files, and on a finished lab. */
+/** The messages below the tasks: on the cluster, on the folder, and on rejected files. */
 import type { ReactNode } from "react";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { failureText } from "../../../i18n/lab-results";
 import { labMessages } from "../../../i18n/labs";
 import { placeOfProblem, type Place } from "../../../labs/results";
 import type { Lab } from "../../../lessons/format/lab";
-import { findLab, LABS } from "../../../lessons/labs/labs";
 import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
 import { styled } from "../../core/components/styled";
 import { useFolders, type Folder } from "../../core/files/folder-store";
 import type { LoadedLab } from "../../core/labs/lab-source";
-import { openLab } from "../../core/labs/open-lab";
 import { useIsRunOpening, useWatchedRun } from "../../core/labs/watched-run";
 import { useCluster } from "../../core/scene/cluster-store";
 import { revealLines } from "../../panels/files/panel-store";
 import { lacksSetup, prepareCluster, useLabCluster } from "./lab-cluster";
 import { keepFocus } from "./lab-footer";
 import { showLabFiles, useLab } from "./lab-store";
-import { rejectionOf, taskStateOf, useLabTests } from "./lab-tests";
+import { rejectionOf, useLabTests } from "./lab-tests";
 
-const Notice = styled(
+export const Notice = styled(
   "div",
   "grid justify-items-start gap-2 rounded-lg border px-3 py-2 leading-[1.35] wrap-anywhere",
 );
@@ -86,26 +84,6 @@ export function Rejection(props: { readonly lab: Lab; readonly files: readonly M
           {words.toLine}
         </Button>
       )}
-    </Notice>
-  );
-}
-
-export function Finished(props: {
-  readonly loaded: LoadedLab;
-  readonly files: readonly ManifestFile[];
-}): ReactNode {
-  const { key, lab } = props.loaded;
-  const words = labMessages();
-  const isFinished = useLabTests((tests) =>
-    lab.tasks.every(({ id }) => taskStateOf(tests, id, props.files) === "passed"),
-  );
-  if (!isFinished) return null;
-  // Numbers count from 1, so a lab's number is the index of the next.
-  const next = LABS[findLab(key)?.number ?? LABS.length];
-  return (
-    <Notice className="border-line2" data-lab-notice="finished">
-      <p>{words.finished}</p>
-      {next && <Button onClick={() => openLab(next.id)}>{words.toNextLab(next.number)}</Button>}
     </Notice>
   );
 }

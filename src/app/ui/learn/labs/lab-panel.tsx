@@ -17,9 +17,10 @@ import { LinkItem } from "./link-item";
 import { prepareCluster, useLabCluster } from "./lab-cluster";
 import { LabFooter, Summary } from "./lab-footer";
 import { LabChoice } from "./lab-list";
-import { ClusterNotice, Finished, FolderNotice, Rejection } from "./lab-notices";
+import { ClusterNotice, FolderNotice, Rejection } from "./lab-notices";
 import { chooseLab, openTaskOf, showIntroduction, useLab } from "./lab-store";
 import { LabText } from "./lab-text";
+import { NextStep } from "./next-step";
 import { TaskItem } from "./task-item";
 import "../lessons/styles/lesson.css";
 import "./lab.css";
@@ -90,6 +91,7 @@ function OpenLab({ loaded }: { readonly loaded: LoadedLab }): ReactNode {
   const files = folder?.files ?? NO_FILES;
   const named = useLayer("lab")?.task;
   const openId = useLab((state) => openTaskOf(state, named));
+  const isReady = useLabCluster((state) => state.prepared !== undefined);
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (!isTyping(document.activeElement)) title.current?.focus({ preventScroll: true });
@@ -121,7 +123,7 @@ function OpenLab({ loaded }: { readonly loaded: LoadedLab }): ReactNode {
         <ClusterNotice loaded={loaded} />
         <FolderNotice loaded={loaded} folder={folder} />
         <Rejection lab={lab} files={files} />
-        <Finished loaded={loaded} files={files} />
+        {isReady && <NextStep loaded={loaded} files={files} />}
       </div>
       <LabFooter loaded={loaded} files={files} />
     </>

@@ -20,6 +20,8 @@ export type TaskState = "untested" | "running" | "passed" | "failed" | "outdated
 export interface TestedTask extends TaskResult {
   /** As they were tested. */
   readonly files: Files;
+  /** An earlier test of this visit has passed the task. */
+  readonly passedBefore: boolean;
 }
 
 export interface LabTests {
@@ -118,7 +120,12 @@ export async function runTests({ key, lab }: LoadedLab, files: Files, first?: st
       onRun: (run) => own.signal.aborted || addRun(run),
       onTask(result) {
         if (own.signal.aborted) return;
-        addVerdict({ ...result, files });
+        const last = get().results.get(result.id);
+        addVerdict({
+          ...result,
+          files,
+          passedBefore: last !== undefined && (last.passed || last.passedBefore),
+        });
         recordVerdicts({ id: key, lab, files }, [result]);
       },
     });

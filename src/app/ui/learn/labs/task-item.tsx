@@ -31,6 +31,12 @@ const COLOURS: Readonly<Record<TaskState, string>> = {
   outdated: "text-dim",
 };
 
+/** The policy was usually written for a later task than the one that it fails. */
+function isDeniedByPolicy({ failure }: RunResult): boolean {
+  const trace = failure?.kind === "expectation" ? failure.cause.trace : undefined;
+  return trace?.hops.some((hop) => hop.kind === "policy" && !hop.allowed) ?? false;
+}
+
 function TaskDetails({ lab, task, files, state }: Props & { readonly state: TaskState }): ReactNode {
   const words = labMessages();
   const result = useLabTests(({ results }) => results.get(task.id));
@@ -47,6 +53,12 @@ function TaskDetails({ lab, task, files, state }: Props & { readonly state: Task
     <div className="grid grid-cols-1 gap-2 px-3 pb-3 text-[0.94em] leading-[1.35]">
       <LabText text={task.text} />
       <RunList lab={lab} runs={runs} shown={failed} isOutdated={state === "outdated"} onChoose={choose} />
+      {failed && (result?.passedBefore || isDeniedByPolicy(failed)) && (
+        <p className="border-l-2 border-gold pl-2" data-side-effect>
+          {result?.passedBefore && `${words.passedBefore} `}
+          {words.allFiles}
+        </p>
+      )}
       <div className="lesson-actions not-has-[button]:absolute">
         {failed && (
           <Button data-action="watch-failure" aria-disabled={!isReady} onClick={ignoreDoubleClick(watch)}>

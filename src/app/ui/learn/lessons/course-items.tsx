@@ -14,7 +14,7 @@ import { selectCourse } from "./player-state";
 import { useProgress } from "./progress";
 import { INCIDENTS } from "./topics";
 
-function showCourse(course: string): void {
+export function showCourse(course: string): void {
   showLessonList();
   selectCourse(course);
   openLayer({ name: "lesson" });

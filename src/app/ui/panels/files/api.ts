@@ -8,7 +8,7 @@ import type { EditorProblem } from "../../core/manifest-editor/editor-problem";
 import { checkFiles } from "../../core/manifest-editor/use-report";
 import { getLayer } from "../../core/navigation/navigation";
 import { currentScene } from "../../core/scene/cluster-store";
-import { folderProblems, storedForRejections } from "./cluster-problems";
+import { folderProblems, sentFiles, storedForRejections } from "./cluster-problems";
 import { applyOpenFolder, requireOpenFolder } from "./panel-store";
 
 type Texts = Readonly<Record<string, string>>;
@@ -41,13 +41,15 @@ export const filesApi: FilesApi = {
     const applied = useLastApply.getState()[id];
     const stored = await storedForRejections(applied);
     const scene = currentScene();
-    const cluster = { scene, problems: scene?.problems ?? [], applied, stored };
-    return folderProblems({ files, report }, cluster, true).map(({ file, line, severity, message }) => ({
-      file,
-      line,
-      severity,
-      message,
-    }));
+    const cluster = { scene, problems: scene?.problems ?? [], applied, sent: sentFiles(id), stored };
+    return folderProblems({ files, report }, cluster, true)
+      .filter(({ origin }) => origin !== "earlier")
+      .map(({ file, line, severity, message }) => ({
+        file,
+        line,
+        severity,
+        message,
+      }));
   },
   async apply() {
     await loadFolders();

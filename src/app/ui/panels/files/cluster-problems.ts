@@ -6,8 +6,10 @@ import type { FieldToCheck } from "../../../../shared/contracts/request-trace";
 import { isImageError } from "../../../../shared/kubernetes/image-errors";
 import { clusterProblemText, rejectionText } from "../../../i18n/files";
 import type { PodView, Scene } from "../../../worker/protocol/protocol";
+import { keyOf, lineOfField, type Named } from "../../core/files/object-lines";
 import { reportedProblems, type EditorProblem } from "../../core/manifest-editor/editor-problem";
 import type { CheckedFiles } from "../../core/manifest-editor/use-report";
+import { knownHistory } from "../../core/session/session-history";
 import { send } from "../../core/session/session-transport";
 
 interface Applied {
@@ -19,28 +21,13 @@ export interface ClusterInput {
   readonly scene: Scene | null;
   readonly problems: readonly Problem[];
   readonly applied: Applied | undefined;
+  /** The result of `sentFiles`. */
+  readonly sent: readonly ManifestFile[];
   /** The result of `storedForRejections`. */
   readonly stored: readonly Named[];
 }
 
 const NONE: readonly never[] = [];
-
-type Named = Pick<ManifestObject, "kind" | "namespace" | "name">;
-
-export const keyOf = ({ kind, namespace, name }: Named): string => `${kind}/${namespace}/${name}`;
-
-/** The line of a field, or of its nearest ancestor that is written. */
-export function lineOfField({ fields, firstLine }: ManifestObject, field: string): number {
-  for (
-    let path = field;
-    path !== "";
-    path = path.slice(0, Math.max(0, path.lastIndexOf("."), path.lastIndexOf("[")))
-  ) {
-    const line = fields.get(path);
-    if (line !== undefined) return line;
-  }
-  return fields.get("metadata.name") ?? firstLine;
-}
 
 const POD_SPECS: Readonly<Record<string, string>> = {
   Pod: "spec",
@@ -111,6 +98,14 @@ export const storedForRejections = async (
 ): Promise<readonly Named[]> =>
   applied?.rejected.some((one) => missingOf(one)) ? send({ t: "object-summaries", at }) : NONE;
 
+/** Each file as it last reached the workstation, whether by Apply or by a typed line. */
+export function sentFiles(folderId: string): readonly ManifestFile[] {
+  const written = knownHistory()
+    .flatMap(({ command }) => (command.type === "shell" ? (command.folders ?? []) : []))
+    .flatMap((update) => (update.id === folderId ? update.written : []));
+  return [...new Map(written.map((file) => [file.name, file])).values()];
+}
+
 function isSolved(rejected: RejectedObject, stored: readonly Named[]): boolean {
   const missing = missingOf(rejected);
   return stored.some(
@@ -122,7 +117,7 @@ function isSolved(rejected: RejectedObject, stored: readonly Named[]): boolean {
 /** All three stages of problems, ordered by file and line. */
 export function folderProblems(
   { files, report }: CheckedFiles,
-  { scene, problems, applied, stored }: ClusterInput,
+  { scene, problems, applied, sent, stored }: ClusterInput,
   isEnglish = false,
 ): readonly EditorProblem[] {
   const objects = new Map(report.objects.map((object) => [keyOf(object), object]));
@@ -134,18 +129,26 @@ export function folderProblems(
     report.problems.some(
       (one) => one.severity === "error" && one.file === file && one.line >= firstLine && one.line <= lastLine,
     );
-  const isAsApplied = (object: ManifestObject): boolean => {
+  const isAsIn = (others: readonly ManifestFile[], object: ManifestObject): boolean => {
     const text = `${textOf(object, files)}\n`;
-    return applied?.files.some((file) => `${file.text.trimEnd()}\n`.includes(text)) ?? false;
+    return others.some((file) => `${file.text.trimEnd()}\n`.includes(text));
   };
-  const rejections = (applied?.rejected ?? []).flatMap((rejected): EditorProblem[] => {
+  const standing = (applied?.rejected ?? []).flatMap((rejected) => {
     const object = objects.get(keyOf(rejected)) ?? objects.get(keyOf({ ...rejected, namespace: "default" }));
-    // Validation has already named the mistake, or the user has edited the object since.
-    if (!object || hasError(object) || !isAsApplied(object) || isSolved(rejected, stored)) return [];
+    return object && isAsIn(applied?.files ?? [], object) && !isSolved(rejected, stored)
+      ? [{ rejected, object }]
+      : [];
+  });
+  const differsFromCluster = (object: ManifestObject): boolean =>
+    (sent.length > 0 && !isAsIn(sent, object)) || standing.some((one) => one.object === object);
+  const rejections = standing.flatMap(({ rejected, object }): EditorProblem[] => {
+    // Validation has already named the mistake.
+    if (hasError(object)) return [];
     return [
       {
         ...at(object, rejectedField(rejected)),
         severity: "error",
+        origin: "cluster",
         message: rejectionText(rejected, isEnglish),
       },
     ];
@@ -155,8 +158,15 @@ export function folderProblems(
     const check = fieldOf(problem, scene, failingHosts);
     const object = check && objects.get(keyOf(check));
     if (!object) return [];
-    const [message, failsInCluster] = [clusterProblemText(problem, isEnglish), problem.severity === "error"];
-    return [{ ...at(object, check.field), severity: "warning", message, failsInCluster }];
+    return [
+      {
+        ...at(object, check.field),
+        severity: "warning",
+        origin: problem.isOfOldRevision || differsFromCluster(object) ? "earlier" : "cluster",
+        message: clusterProblemText(problem, isEnglish),
+        failsInCluster: problem.severity === "error",
+      },
+    ];
   });
   const order = new Map(files.map(({ name }, index) => [name, index]));
   return [...reportedProblems(report, isEnglish), ...rejections, ...failures].toSorted(

@@ -50,7 +50,10 @@ export function FileEditor({ folder, file, problems, onTyping }: Props): ReactNo
   const request = usePanel((state) => (state.request?.file === name ? state.request : undefined));
   // The editor's own effect has carried it out by now.
   useEffect(() => dropRequest(request), [request]);
-  const own = useMemo(() => problems?.filter((problem) => problem.file === name), [problems, name]);
+  const own = useMemo(
+    () => problems?.filter((problem) => problem.file === name && problem.origin !== "earlier"),
+    [problems, name],
+  );
   const extensions = useMemo(() => extensionsOf(name), [name]);
   return (
     <>

@@ -24,7 +24,7 @@ import { useQuery } from "../../core/scene/use-query";
 import { useSlide } from "../../core/session/slide";
 import { useUi } from "../../core/settings/ui-store";
 import { Changes } from "./changes";
-import { folderProblems, storedForRejections } from "./cluster-problems";
+import { folderProblems, sentFiles, storedForRejections } from "./cluster-problems";
 import { FileEditor } from "./file-editor";
 import { download } from "./folder-actions";
 import { Header } from "./header";
@@ -57,8 +57,17 @@ function useFolderProblems(folder: Folder, checked: CheckedFiles | undefined): r
   const response = useQuery(useCallback((at?: number) => storedForRejections(applied, at), [applied]));
   const stored = response instanceof Error ? NONE : (response ?? NONE);
   return useMemo(
-    () => (checked ? folderProblems(checked, { scene: currentScene(), problems, applied, stored }) : NONE),
-    [checked, problems, applied, stored],
+    () =>
+      checked
+        ? folderProblems(checked, {
+            scene: currentScene(),
+            problems,
+            applied,
+            sent: sentFiles(folder.id),
+            stored,
+          })
+        : NONE,
+    [checked, problems, applied, stored, folder.id],
   );
 }
 
@@ -166,7 +175,7 @@ function OpenFolder({ folder, file }: { readonly folder: Folder; readonly file: 
         <IngressOffer objects={objects} />
         {!input && <SkippedNotice folder={folder} file={file.name} />}
         <RemovedObjects folder={folder} report={checked?.report} />
-        <ApplyOutput folder={folder} />
+        <ApplyOutput folder={folder} listsError={problems.some(({ severity }) => severity === "error")} />
       </div>
       <Footer folder={folder} />
     </Radix.Root>

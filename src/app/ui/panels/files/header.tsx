@@ -9,7 +9,7 @@ import { Choice, MenuItem, MenuTitle } from "../../core/components/menu";
 import { MenuButton } from "../../core/components/menu-button";
 import { openFolder, useFolders, type Folder } from "../../core/files/folder-store";
 import { useLastApply } from "../../core/files/workstation/apply-folder";
-import { isSevere, type EditorProblem } from "../../core/manifest-editor/editor-problem";
+import type { EditorProblem } from "../../core/manifest-editor/editor-problem";
 import { closeLayer } from "../../core/navigation/navigation";
 import {
   addFile,
@@ -91,7 +91,11 @@ function FileTabs({
   const words = fileMessages();
   const applied = useLastApply((state) => state[folder.id]?.files);
   const appliedTexts = applied && new Map(applied.map(({ name, text }) => [name, text]));
-  const failing = new Set(problems.filter(isSevere).map((problem) => problem.file));
+  const failing = new Set(
+    problems
+      .filter(({ origin, severity }) => origin === "file" && severity === "error")
+      .map((problem) => problem.file),
+  );
   const active = useRef<HTMLButtonElement>(null);
   const isCollapsed = usePanel((state) => state.isCollapsed);
   useEffect(() => {

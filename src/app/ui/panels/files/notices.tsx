@@ -10,17 +10,19 @@ import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
 import { styled } from "../../core/components/styled";
 import { useFolders, type Folder } from "../../core/files/folder-store";
-import { useLastApply } from "../../core/files/workstation/apply-folder";
+import { useLastApply, type ApplyResult } from "../../core/files/workstation/apply-folder";
 import { deleteRemovedObject, useRemovedObjects } from "../../core/files/workstation/removed-objects";
 import { isKustomization } from "../../core/files/workstation/kubectl-input";
 import { useBrokenLinks } from "../../core/scene/broken-links";
 import { useCluster } from "../../core/scene/cluster-store";
-import { keyOf } from "./cluster-problems";
+import { keyOf } from "../../core/files/object-lines";
 import { download } from "./folder-actions";
 import { objectLabel } from "./object-label";
 import { pressApply, usePanel } from "./panel-store";
 
 const MAX_REMOVED = 50;
+/** A longer output is folded, unless it alone explains a failure. */
+const MAX_UNFOLDED_LINES = 3;
 
 const Notice = styled(
   "p",
@@ -55,7 +57,7 @@ export function RemovedObjects({
       const label = objectLabel(object);
       return (
         <Notice key={`${object.resource} ${label}`} data-removed-object={object.kind}>
-          <span>{words.removed(label)}</span>
+          <span>{words.removed(`${object.kind} ${object.name}`, object.namespace)}</span>
           <Button
             aria-label={words.deleteObject(label)}
             onClick={() => attempt(words.deleteObject(label), deleteRemovedObject(object))}
@@ -66,14 +68,6 @@ export function RemovedObjects({
       );
     });
 }
-
-/** The first Apply to an existing object prints a long warning, which would push the result out of view. */
-const withWarningsLast = (output: string): string =>
-  output
-    .trimEnd()
-    .split("\n")
-    .toSorted((a, b) => Number(a.startsWith("Warning:")) - Number(b.startsWith("Warning:")))
-    .join("\n");
 
 /** The line that an Ingress without a controller points to is usually right. */
 export function IngressOffer({ objects }: { readonly objects: readonly ManifestObject[] }): ReactNode {
@@ -103,15 +97,57 @@ export function SkippedNotice({ folder, file }: Props & { readonly file: string 
   );
 }
 
+interface OutputProps {
+  /** The list of problems has an error. */
+  readonly listsError: boolean;
+}
+
+const isWarning = (line: string): boolean => line.startsWith("Warning:");
+
+function Output({ code, output, listsError }: ApplyResult & OutputProps): ReactNode {
+  const words = fileMessages();
+  const lines = output.trimEnd().split("\n");
+  const warnings = lines.filter(isWarning);
+  return (
+    <details
+      className="text-[0.86em]"
+      open={(code !== 0 && !listsError) || lines.length <= MAX_UNFOLDED_LINES}
+    >
+      <summary className="cursor-pointer px-[0.93em] py-1 text-mut -outline-offset-2">
+        <b className={clsx("font-semibold", code === 0 ? "text-good" : "text-bad")}>
+          {code === 0 ? words.applied : words.applyFailed}
+        </b>
+        {` · ${words.output}`}
+        {warnings.length > 0 && ` · ${words.warnings(warnings.length)}`}
+      </summary>
+      <pre
+        translate="no"
+        role="group"
+        aria-label={words.output}
+        tabIndex={0}
+        data-apply-output
+        className={clsx(
+          "mono max-h-[calc(12lh+0.3em)] overflow-auto px-[0.93em] pb-[0.3em] text-[1em] -outline-offset-2",
+          "whitespace-pre-wrap wrap-anywhere in-data-slide:max-h-[calc(3lh+0.3em)]",
+          code === 0 && "text-mut",
+        )}
+      >
+        {/* The first Apply to an existing object prints a long warning, which would push the result out of view. */}
+        {[...lines.filter((line) => !isWarning(line)), ...warnings].join("\n")}
+      </pre>
+    </details>
+  );
+}
+
 /** kubectl's output stays until the next edit. */
-export function ApplyOutput({ folder }: Props): ReactNode {
+export function ApplyOutput({ folder, listsError }: Props & OutputProps): ReactNode {
   const words = fileMessages();
   const applied = useLastApply((state) => state[folder.id]);
   const isRunning = usePanel((state) => state.runningApplies > 0);
   const failure = usePanel((state) => state.failure);
   const result = applied?.files === folder.files && !isRunning && !failure ? applied : undefined;
   return (
-    <div role="status" data-apply-output>
+    <div role="status">
       {isRunning && <Notice className="text-mut">{words.applying}</Notice>}
       {failure && <Notice className="text-bad">{failure}</Notice>}
       {result?.isOrderOnly && (
@@ -120,21 +156,7 @@ export function ApplyOutput({ folder }: Props): ReactNode {
           <Button onClick={pressApply}>{words.applyAgain}</Button>
         </Notice>
       )}
-      {result && (
-        <pre
-          translate="no"
-          role="group"
-          aria-label={words.output}
-          tabIndex={0}
-          className={clsx(
-            "mono max-h-[calc(12lh+0.6em)] overflow-auto px-[0.93em] py-[0.3em] text-[0.86em] -outline-offset-2",
-            "whitespace-pre-wrap wrap-anywhere in-data-slide:max-h-[calc(4lh+0.6em)]",
-            result.code === 0 ? "text-mut" : "border-l-3 border-bad",
-          )}
-        >
-          {withWarningsLast(result.output)}
-        </pre>
-      )}
+      {result && <Output {...result} listsError={listsError} />}
     </div>
   );
 }

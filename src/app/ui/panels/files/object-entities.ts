@@ -3,7 +3,7 @@ import type { ManifestObject } from "../../../../shared/contracts/manifests";
 import type { Scene } from "../../../worker/protocol/protocol";
 import { entityToEdit } from "../../core/actions/edit-field";
 import type { Entity } from "../../core/navigation/entity-mark";
-import { keyOf } from "./cluster-problems";
+import { keyOf } from "../../core/files/object-lines";
 
 /** The ids under which a view may draw the object. A built-in resource is named without its group. */
 export function entitiesOf(object: ManifestObject, scene: Scene): readonly Entity[] {

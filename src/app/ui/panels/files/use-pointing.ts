@@ -7,7 +7,7 @@ import { entityMark, entityOfMark, type Entity } from "../../core/navigation/ent
 import { useNavigation, useViewName } from "../../core/navigation/navigation";
 import { currentScene, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { highlight, useUi } from "../../core/settings/ui-store";
-import { keyOf, lineOfField } from "./cluster-problems";
+import { keyOf, lineOfField } from "../../core/files/object-lines";
 import { entitiesOf, objectAt, objectOf, podsOf } from "./object-entities";
 import { revealLines, usePanel } from "./panel-store";
 

@@ -1,0 +1,95 @@
+/** The messages that say what to do next: on a fresh cluster, and once every task passes. */
+import { CircleCheck } from "lucide-react";
+import { useState, type ReactNode } from "react";
+import type { ManifestFile } from "../../../../shared/contracts/manifests";
+import { labMessages } from "../../../i18n/labs";
+import { findLab, LABS } from "../../../lessons/labs/labs";
+import { attempt } from "../../core/actions/requests";
+import { Button } from "../../core/components/button";
+import { isSameFiles } from "../../core/labs/lab-folder";
+import type { LoadedLab } from "../../core/labs/lab-source";
+import { openLab } from "../../core/labs/open-lab";
+import { useIsOpen } from "../../core/navigation/navigation";
+import { useCluster } from "../../core/scene/cluster-store";
+import { pressApply } from "../../panels/files/panel-store";
+import { INCIDENTS } from "../lessons/topics";
+import { prepareCluster, useLabCluster } from "./lab-cluster";
+import { keepFocus } from "./lab-footer";
+import { Notice } from "./lab-notices";
+import { showLabFiles } from "./lab-store";
+import { taskStateOf, useLabTests } from "./lab-tests";
+
+interface Props {
+  readonly loaded: LoadedLab;
+  readonly files: readonly ManifestFile[];
+}
+
+async function resetAndApply(loaded: LoadedLab): Promise<void> {
+  await prepareCluster(loaded);
+  // The student may have left the lab meanwhile.
+  if (useLabCluster.getState().prepared?.loaded !== loaded) return;
+  await showLabFiles(loaded);
+  pressApply();
+}
+
+const showIncidents = async (): Promise<void> =>
+  (await import("../lessons/course-items")).showCourse(INCIDENTS);
+
+/** A teacher's own lab has no successor. */
+function Successor({ labKey }: { readonly labKey: string }): ReactNode {
+  const words = labMessages();
+  const number = findLab(labKey)?.number;
+  if (number === undefined) return <p>{words.handIn}</p>;
+  // Numbers count from 1, so a lab's number is the index of the next.
+  const next = LABS[number];
+  return (
+    <Button
+      tone="primary"
+      data-action="after-lab"
+      onClick={() => (next ? openLab(next.id) : attempt(words.toIncidents, showIncidents()))}
+    >
+      {next ? words.toNextLab(next.number) : words.toIncidents}
+    </Button>
+  );
+}
+
+/** Mount it when the cluster's setup has ended. */
+export function NextStep({ loaded, files }: Props): ReactNode {
+  const { key, lab } = loaded;
+  const words = labMessages();
+  const [hadWork] = useState(() => files.length > 0 && !isSameFiles(files, lab.starterFiles));
+  const isUntouched = useCluster(({ clock }) => clock.marks.every(({ setup }) => setup));
+  const isFresh = !useIsOpen("test-run") && hadWork && isUntouched;
+  const isFinished = useLabTests((tests) =>
+    lab.tasks.every(({ id }) => taskStateOf(tests, id, files) === "passed"),
+  );
+  return (
+    <>
+      {isFinished && (
+        <Notice className="border-good bg-good/10" data-lab-notice="finished">
+          <strong className="flex items-center gap-2 text-[1.15em]">
+            <CircleCheck size="1.3em" className="flex-none text-good" aria-hidden />
+            {words.finished}
+          </strong>
+          {!isUntouched && <p className="text-[0.94em]">{words.leftovers}</p>}
+          {!isFresh && (
+            <Button
+              ref={keepFocus}
+              data-action="reset-and-apply"
+              title={words.resetHint}
+              onClick={() => attempt(words.resetAndApply, resetAndApply(loaded))}
+            >
+              {words.resetAndApply}
+            </Button>
+          )}
+          <Successor labKey={key} />
+        </Notice>
+      )}
+      {isFresh && (
+        <Notice className="border-line2 text-[0.94em]" data-lab-notice="fresh">
+          <p role="status">{words.freshCluster}</p>
+        </Notice>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,109 @@
+/** The problems that Files lists for a folder that was applied, and then corrected. */
+import { beforeEach, expect, it, vi } from "vitest";
+import { writeFile } from "../core/files/folder-store";
+import { applyLine, useLastApply } from "../core/files/workstation/apply-folder";
+import { contentOf } from "../core/files/workstation/folder-contents";
+import type { EditorProblem } from "../core/manifest-editor/editor-problem";
+import { checkFiles } from "../core/manifest-editor/use-report";
+import { passTime, sceneNow, SECOND } from "../core/moves/moves";
+import { pause } from "../core/playback/controls";
+import { DEFAULT_CONFIG } from "../core/scene/cluster-store";
+import { runLine } from "../core/session/run-line";
+import { startSession } from "../core/session/session-startup";
+import { filesApi } from "../panels/files/api";
+import { folderProblems, sentFiles } from "../panels/files/cluster-problems";
+import { requireOpenFolder } from "../panels/files/panel-store";
+
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
+vi.mock("../core/files/open-place", () => ({
+  usesStorage: false,
+  loadPlace: () => ({}),
+  savePlace: () => undefined,
+}));
+vi.stubGlobal("matchMedia", () => ({ matches: true }));
+vi.stubGlobal("requestAnimationFrame", () => 0);
+
+const workload = (kind: string, command: string): string => `apiVersion: apps/v1
+kind: ${kind}
+metadata: { name: db }
+spec:
+  selector: { matchLabels: { app: db } }
+  template:
+    metadata: { labels: { app: db } }
+    spec: { containers: [{ name: db, image: "busybox:1.36", command: [${command}] }] }
+`;
+const SERVICE = "apiVersion: v1\nkind: Service\nmetadata: { name: api }\nspec: { ports: [{ port: 8080 }] }\n";
+const INGRESS = `apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: { name: shop }
+spec: { defaultBackend: { service: { name: api, port: { number: 80 } } } }
+`;
+
+const write = (text: string): void => writeFile(requireOpenFolder().id, "app.yaml", text);
+const settle = (): Promise<unknown> =>
+  passTime(
+    40 * SECOND,
+    () => false,
+    () => true,
+  );
+
+async function apply(text: string): Promise<void> {
+  write(text);
+  await filesApi.apply();
+  await settle();
+}
+
+async function listed(): Promise<readonly EditorProblem[]> {
+  const { id, files } = requireOpenFolder();
+  const report = await checkFiles(files);
+  const scene = sceneNow();
+  const applied = useLastApply.getState()[id];
+  return folderProblems(
+    { files, report },
+    { scene, problems: scene.problems, applied, sent: sentFiles(id), stored: [] },
+  );
+}
+
+const origins = async (): Promise<readonly string[]> => (await listed()).map(({ origin }) => origin);
+
+beforeEach(async () => {
+  await startSession({ ...DEFAULT_CONFIG, masters: 1, workers: 1 });
+  await pause();
+  await filesApi.open({ "app.yaml": "" });
+});
+
+it("takes a pod's error off its line once the object is corrected, although the old pod remains", async () => {
+  await apply(workload("StatefulSet", "nonsense"));
+  expect(await listed()).toMatchObject([{ origin: "cluster", line: 8 }]);
+  expect((await listed())[0]?.message).not.toMatch(/containerd|pod=/);
+  write(workload("StatefulSet", "sleep, infinity"));
+  expect(await origins()).toEqual(["earlier"]);
+  await apply(workload("StatefulSet", "sleep, infinity"));
+  expect(await origins()).toEqual(["earlier"]);
+  expect(await filesApi.problems()).toEqual([]);
+});
+
+it("keeps the error on its line if a version that was applied in the terminal fails too", async () => {
+  await apply(workload("Deployment", "nonsense"));
+  write(workload("Deployment", "misspelled"));
+  const folder = requireOpenFolder();
+  await runLine("files", applyLine(folder), undefined, [contentOf(folder)]);
+  await settle();
+  expect(await origins()).toContain("cluster");
+});
+
+it("blames the cluster for an immutable field, and the file for an unknown one", async () => {
+  await apply(SERVICE);
+  write(SERVICE.replace("ports", "clusterIP: None, ports"));
+  expect(await origins()).toEqual(["cluster"]);
+  write(SERVICE.replace("ports", "typ: NodePort, ports"));
+  expect(await origins()).toEqual(["file"]);
+});
+
+it("names a backend's missing port once", async () => {
+  await apply(`${SERVICE}---\n${INGRESS}`);
+  expect((await listed()).map(({ message }) => message)).toContain(
+    "Ingress shop: The Service api has no port 80, only 8080.",
+  );
+});
