@@ -11,6 +11,7 @@ import { entityMark, entityOfMark } from "../../core/navigation/entity-mark";
 import { inspect, useNavigation } from "../../core/navigation/navigation";
 import { Card, Value } from "../shared/kit/card";
 import { Name } from "../shared/kit/text";
+import { WorkloadSign } from "../shared/kit/workload-sign";
 import { useWorkloadLetter } from "../shared/workload-letters";
 import { styleOf } from "./backdrop";
 import type { PlacedCard } from "./board";
@@ -99,7 +100,7 @@ function Head({ card, place: { w } }: CardItem): ReactNode {
       </small>
       <b className="object-title">
         <Name name={card.shortName || "{}"} />
-        {letter && <span className="sign">{letter}</span>}
+        {letter && <WorkloadSign sign={letter} />}
       </b>
     </>
   );

@@ -3,22 +3,16 @@ import { baseName } from "../../../../shared/text/path";
 import type { WorkloadView } from "../../../worker/protocol/protocol";
 import { listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
 
-const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
-
-/** Maps each workload id to the first free letter of its name. Uses numbers once the alphabet runs out. */
+/** Maps each workload id to the initial of its name. Further workloads with that initial are numbered: C, C2, C3. */
 export function assignWorkloadLetters(ids: readonly string[]): ReadonlyMap<string, string> {
   const signs = new Map<string, string>();
-  const taken = new Set<string>();
-  // Assign initials first, so no workload loses its initial to another's second letter.
-  for (const isFirst of ids.length > 1 ? [true, false] : [])
-    for (const id of ids) {
-      const letters = `${baseName(id).toUpperCase()}${ALPHABET}`.match(/[A-Z]/g) ?? [];
-      const free = letters.slice(0, isFirst ? 1 : undefined).find((letter) => !taken.has(letter));
-      if (signs.has(id) || (isFirst && free === undefined)) continue;
-      const sign = free ?? String(taken.size - ALPHABET.length + 1);
-      signs.set(id, sign);
-      taken.add(sign);
-    }
+  const counts = new Map<string, number>();
+  for (const id of ids.length > 1 ? ids : []) {
+    const initial = baseName(id).charAt(0).toUpperCase();
+    const count = (counts.get(initial) ?? 0) + 1;
+    counts.set(initial, count);
+    signs.set(id, count > 1 ? `${initial}${count}` : initial);
+  }
   return signs;
 }
 

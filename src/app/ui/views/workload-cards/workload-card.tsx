@@ -11,6 +11,7 @@ import { listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { podsSelector } from "../../core/scene/indexed-scene";
 import { tallyOf, type Tally } from "./milestones";
 import { inspect } from "../../core/navigation/navigation";
+import { WorkloadSign } from "../shared/kit/workload-sign";
 import { useWorkloadLetter } from "../shared/workload-letters";
 import { entityMark } from "../selection/entity";
 import { useTruth } from "../shared/use-scene";
@@ -44,7 +45,7 @@ function Title({ workload: { id, kind, name, cron } }: OfWorkload): ReactNode {
   const qualifier = useQualifier(id) || (cron && kind);
   return (
     <div className="flex items-center gap-[0.4em]">
-      {sign !== "" && <b className="sign">{sign}</b>}
+      {sign !== "" && <WorkloadSign sign={sign} />}
       <div className="flex min-w-0 flex-col items-start">
         <button
           type="button"

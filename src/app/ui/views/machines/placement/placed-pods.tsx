@@ -10,6 +10,7 @@ import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { isBarePod } from "../../shared/focus";
 import { Pod } from "../../shared/kit/pod";
 import { useShowsNamespaces } from "../../shared/kit/pod-namespaces";
+import { SignText } from "../../shared/kit/workload-sign";
 import { useWorkloadLetter } from "../../shared/workload-letters";
 import { kindOf, toleratedKeys, listedPods, type Differences } from "./content";
 
@@ -85,11 +86,11 @@ function PlacedPod({ pod, resources, differences }: PlacedPodProps): ReactNode {
         <b
           className={clsx(
             "absolute inset-y-0 left-0 grid w-[1.45em] place-items-center rounded-l-[0.35em]",
-            BANDS[letter.charCodeAt(0) % BANDS.length],
+            BANDS[(letter.charCodeAt(0) + Number(letter.slice(1) || 1) - 1) % BANDS.length],
           )}
           data-workload-letter={letter}
         >
-          {letter}
+          <SignText sign={letter} />
         </b>
       )}
       {resources.length > 1 && requests}

@@ -27,13 +27,15 @@ it("rounds the time left in a back-off up to whole seconds", () =>
     "5:05",
   ]));
 
-it("gives each workload a unique letter, and none to a sole workload", () => {
+it("gives each workload its initial, numbered if it is taken, and none to a sole workload", () => {
   const signs = (...names: string[]) => {
     const all = assignWorkloadLetters(names.map((name) => `Deployment/default/${name}`));
     return names.map((name) => all.get(`Deployment/default/${name}`));
   };
   expect(signs("web")).toEqual([undefined]);
-  expect(signs("web", "worker", "orders")).toEqual(["W", "R", "O"]);
+  expect(signs("web", "worker", "orders")).toEqual(["W", "W2", "O"]);
+  const namesakes = assignWorkloadLetters(["Pod/a/client", "Pod/b/client", "Pod/b/cache"]);
+  expect([...namesakes.values()]).toEqual(["C", "C2", "C3"]);
   expect(new Set(signs(...Array.from({ length: 40 }, (_, at) => `app-${at}`))).size).toBe(40);
 });
 

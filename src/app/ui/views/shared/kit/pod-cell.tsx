@@ -7,6 +7,7 @@ import { PodStateIcon } from "../../../core/components/glyphs";
 import { text } from "../../../../i18n/text";
 import type { Change } from "./changes";
 import { isAbnormal, isGhost, lookOf, podAttributes, podStatusLabel } from "./pod-state";
+import { WorkloadSign } from "./workload-sign";
 import { useWorkloadLetter } from "../workload-letters";
 import { namespacePrefix } from "./pod-namespaces";
 import { Countdown, nextBackoff } from "./backoff";
@@ -72,8 +73,7 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
   const sign = useWorkloadLetter(pod.workload);
   const look = lookOf(pod, truth);
   // Only one icon fits, so a status icon takes priority over the workload's letter.
-  const mark =
-    look === "ready" && sign !== "" ? <b className="sign">{sign}</b> : <PodStateIcon look={look} />;
+  const mark = look === "ready" && sign !== "" ? <WorkloadSign sign={sign} /> : <PodStateIcon look={look} />;
   const countdownId = useId();
   const hasName = level === "card" || level === "name";
   const backoff = hasName ? nextBackoff(pod, truth) : undefined;

@@ -6,6 +6,7 @@ import { text } from "../../../../i18n/text";
 import type { PodView } from "../../../../worker/protocol/protocol";
 import { Cross, PodStateIcon } from "../../../core/components/glyphs";
 import { useSelected, useTruth } from "../use-scene";
+import { WorkloadSign } from "./workload-sign";
 import { useWorkloadLetter } from "../workload-letters";
 import { Countdown, nextBackoff } from "./backoff";
 import { Value } from "./card";
@@ -64,7 +65,7 @@ export function Pod({
   const { restarts, readyContainers: count, revision } = pod;
   const backoff = level === "card" && !isGone ? nextBackoff(pod, truth) : undefined;
   const icon = isGone ? <Cross /> : <PodStateIcon look={look} />;
-  const sign = letter && !omitsLetter && <b className="sign">{letter}</b>;
+  const sign = letter && !omitsLetter && <WorkloadSign sign={letter} />;
   const gone = { disabled: true, "data-gone-pod": pod.uid, "aria-label": `${pod.name}: ${text.pod.deleted}` };
   return (
     <button
