@@ -4,6 +4,7 @@ import type { SampledRequest } from "../../../../scene/application/types";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
 import { useReducedMotion } from "../../core/hooks/use-media";
 import { useCluster } from "../../core/scene/cluster-store";
+import { playsInRealTime } from "../../core/scene/use-query";
 import { useSlide } from "../../core/session/slide";
 import { shapeOf } from "../shared/kit/responses";
 import { keyframesOf, pathOf } from "./request-path";
@@ -13,11 +14,17 @@ import { RequestsContext } from "./use-application";
 /** In em per second, with the limits of one dot's duration. */
 const SPEED = 36;
 const SECONDS = { min: 0.5, max: 2.5, onSlide: 0.6 };
-/** On a slide, the dots of a press start this far apart, so that all arrive within a second. */
-const STAGGER_SECONDS = 0.1;
+/** The time between the starts of one query's dots. On a slide, all arrive within a second. */
+const STAGGER_SECONDS = { running: 0.2, onSlide: 0.1 };
 
-/** @param turn the position among the dots of a press */
-function launch(layer: HTMLElement, sample: SampledRequest, { lines, font }: Props, turn?: number): void {
+/** @param turn the position among the dots of a query */
+function launch(
+  layer: HTMLElement,
+  sample: SampledRequest,
+  { lines, font }: Props,
+  turn: number,
+  mode: keyof typeof STAGGER_SECONDS,
+): void {
   const { transform, times, length } = keyframesOf(pathOf(sample, lines));
   if (length === 0 || document.hidden || layer.closest("[data-preview]")) return;
   const dot = document.createElement("i");
@@ -27,13 +34,13 @@ function launch(layer: HTMLElement, sample: SampledRequest, { lines, font }: Pro
     ...(sample.pod && { servedBy: sample.pod }),
   });
   const seconds = Math.max(SECONDS.min, Math.min(SECONDS.max, length / font / SPEED));
-  const duration = turn === undefined ? seconds : SECONDS.onSlide;
+  const duration = mode === "running" ? seconds : SECONDS.onSlide;
   layer.append(dot);
   // The picture is complete without the dots, so a failed load is not reported.
   void import("framer-motion/dom/mini")
     .then(
       ({ animate }) =>
-        animate(dot, { transform }, { duration, times, delay: (turn ?? 0) * STAGGER_SECONDS, ease: "linear" })
+        animate(dot, { transform }, { duration, times, delay: turn * STAGGER_SECONDS[mode], ease: "linear" })
           .finished,
     )
     .catch(() => undefined)
@@ -59,9 +66,13 @@ export function RequestDots(props: Props): ReactNode {
     const [{ current: element }, before, newest] = [layer, last.current, samples.at(-1)];
     last.current = newest?.at ?? before;
     if (!element || !newest || isReduced || newest.at === before) return;
-    // Each query adds one dot at most, at any speed. A press replays the step's last second.
-    if (isRunning) launch(element, newest, props);
-    else if (isAdvanced) for (const [turn, sample] of samples.entries()) launch(element, sample, props, turn);
+    if (isRunning) {
+      // At other speeds, queries are five times as frequent, so each adds one dot.
+      const isBatch = playsInRealTime(useCluster.getState()) && before !== undefined;
+      const fresh = isBatch ? samples.filter(({ at }) => at > before) : [newest];
+      for (const [turn, sample] of fresh.entries()) launch(element, sample, props, turn, "running");
+    } else if (isAdvanced)
+      for (const [turn, sample] of samples.entries()) launch(element, sample, props, turn, "onSlide");
   }, [samples, isReduced, isRunning, isAdvanced, props]);
   return <div ref={layer} className="application-dots" aria-hidden {...OMIT_FROM_PICTURES} />;
 }

@@ -54,6 +54,7 @@ export function useApplication(): ApplicationView | Error | undefined {
       },
       [namespace, scaling],
     ),
+    queryInputs,
   );
 }
 
@@ -70,6 +71,11 @@ function drawnViews(state: ClusterState): readonly unknown[] {
     shutOutBy.length,
     ...tables.flatMap((table): unknown[] => Object.values(table)),
   ];
+}
+
+/** The scene has no views of routes and ConfigMaps, but a change to them has a caption. */
+function queryInputs(state: ClusterState): readonly unknown[] {
+  return [sceneOf(state)?.captions.at(-1)?.id, ...drawnViews(state)];
 }
 
 function useGraphBefore(namespace: string): ApplicationGraph | undefined {
