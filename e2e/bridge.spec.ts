@@ -96,19 +96,24 @@ test("authorizes all tabs of the browser that opened the keyed URL, and no other
   await page.evaluate(() => kubarium.ready);
   await expect.poll(async () => (await call("POST", MAPS, map("reloaded"))).status).toBe(201);
 
-  // The key is single-use. A second browser shows a "not connected" button, which does not take the focus.
+  // The key is single-use. A second browser shows a kubectl button, which does not take the focus.
   const stranger = await browser.newPage();
   await stranger.goto(address);
   await stranger.evaluate(() => kubarium.ready);
-  const plug = { name: "Connect kubectl: this page is not connected" };
-  const panel = stranger.getByRole("dialog", { name: "Connect kubectl" });
+  const plug = { name: "Use kubectl" };
+  const panel = stranger.getByRole("dialog", { name: "Use kubectl" });
   await expect(stranger.getByRole("button", plug)).toBeVisible();
   await expect(panel).toBeHidden();
+  await expect(stranger.getByRole("button", plug)).not.toHaveAttribute("data-marked");
+  await stranger.getByRole("button", plug).click();
+  await expect(panel.getByRole("button", { name: "Open the terminal" })).toBeFocused();
+  await stranger.keyboard.press("Enter");
+  await expect(stranger.locator(".xterm-helper-textarea")).toBeFocused();
   await stranger.getByRole("button", plug).click();
   await expect(panel).toContainText("Open the last address that npm start printed");
   const presenter = await browser.newPage();
   await presenter.goto(address.replace("/#", "/?present=1#"));
-  const note = presenter.getByRole("dialog", { name: "Connect kubectl" });
+  const note = presenter.getByRole("dialog", { name: "Use kubectl" });
   await presenter.getByRole("button", plug).click();
   await expect(note).toContainText("Open the last address that npm start printed");
   await presenter.close();
@@ -195,7 +200,7 @@ test("shows a lost connection, and reconnects after a server restart", async ({ 
   await openPage(page);
   expect((await call("POST", MAPS, map("before-the-restart"))).status).toBe(201);
   await chooseFromMenu(page, "cluster", "Connect kubectl");
-  const panel = page.getByRole("dialog", { name: "Connect kubectl" });
+  const panel = page.getByRole("dialog", { name: "Use kubectl" });
   await expect(panel).toContainText(server.command);
   const { port } = new URL(server.url);
   await server.stop();
@@ -233,7 +238,7 @@ for (const theme of ["dark", "light"]) {
       await page.goto((await server.address()).replace("/#", `/?theme=${theme}#`));
       await page.evaluate(() => kubarium.ready);
       await chooseFromMenu(page, "cluster", "Connect kubectl");
-      const panel = page.getByRole("dialog", { name: "Connect kubectl" });
+      const panel = page.getByRole("dialog", { name: "Use kubectl" });
       await expect(panel).toContainText("Connected.");
       await expect(panel).toContainText(server.command);
       expect(await faults(page, "[role=dialog]")).toEqual([]);
@@ -249,7 +254,5 @@ test("explains that kubectl cannot connect if the server has no bridge", async (
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox").fill("connect");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("dialog", { name: "Connect kubectl" })).toContainText(
-    "does not support kubectl",
-  );
+  await expect(page.getByRole("dialog", { name: "Use kubectl" })).toContainText("does not support kubectl");
 });

@@ -105,9 +105,12 @@ export const menus: MenuMessages = {
         : `gemeldet ${believed} · laufend ${really} von ${want}`,
   },
   connect: {
+    builtIn: "Diese Seite hat ein Terminal mit kubectl. Du musst nichts einrichten.",
+    openTerminal: "Terminal öffnen",
+    ownShell: "Aus deiner eigenen Shell",
     none: "Der Server dieser Seite kann kubectl nicht verbinden. Starte sie dafür mit npm start.",
     locked:
-      "kubectl und eine Klasse können diese Seite nicht erreichen. " +
+      "Deine Shell und eine Klasse können sich noch nicht verbinden. Betreibst du diesen Server? " +
       "Öffne die letzte Adresse, die npm start ausgegeben hat, mit allem, was hinter dem # steht.",
     connecting: "Nicht verbunden. Läuft npm start noch?",
     connected: "Verbunden. kubectl spricht mit dem Cluster in diesem Tab.",

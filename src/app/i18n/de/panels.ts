@@ -4,7 +4,8 @@ import type { panels as english } from "../en/panels";
 export const panels: typeof english = {
   connect: {
     title: "kubectl verbinden",
-    shutOut: "kubectl verbinden: Diese Seite ist nicht mit deiner Shell verbunden",
+    use: "kubectl verwenden",
+    lost: "kubectl: Die Verbindung zu deiner Shell ist abgebrochen",
   },
 
   drain: {

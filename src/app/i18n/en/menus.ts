@@ -88,9 +88,12 @@ export const menus = {
         : `reported ${believed} · running ${really} of ${want}`,
   },
   connect: {
+    builtIn: "This page has a terminal with kubectl. It needs no setup.",
+    openTerminal: "Open the terminal",
+    ownShell: "From your own shell",
     none: "This page's server does not support kubectl. Start the page with npm start to use kubectl and Helm.",
     locked:
-      "kubectl and students cannot connect to this page. " +
+      "Your shell and a class cannot connect yet. Do you run this server? " +
       "Open the last address that npm start printed, with everything after the #.",
     connecting: "Not connected. Is npm start still running?",
     connected: "Connected. kubectl talks to the cluster in this tab.",

@@ -2,7 +2,8 @@
 export const panels = {
   connect: {
     title: "Connect kubectl",
-    shutOut: "Connect kubectl: this page is not connected to your shell",
+    use: "Use kubectl",
+    lost: "kubectl: the connection to your shell was lost",
   },
 
   drain: {

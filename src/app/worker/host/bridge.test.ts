@@ -49,7 +49,7 @@ beforeEach(() => {
   states = [];
   requestCount = 0;
   isServerUp = true;
-  const clients = { open: () => void requestCount++, hangUpAll() {} } as unknown as ExternalClients;
+  const clients = { open: () => void requestCount++, cancelAll() {} } as unknown as ExternalClients;
   bridge = startBridge("http://127.0.0.1:1", OFFER, {
     act: (work) => work(clients),
     tell: (state) => states.push(state),
@@ -80,6 +80,17 @@ it.each<[string, ToTab]>([
   bridge.focus();
   await vi.advanceTimersByTimeAsync(100);
   expect([requestCount, last().sent, last().closed, states]).toEqual([0, [], true, [{ status: "locked" }]]);
+});
+
+it.each([
+  [true, "locked"],
+  [false, "connecting"],
+])("reports a lost connection (server up: %s)", async (isUp, status) => {
+  last().receive({ t: "hello", proof: "p1" });
+  isServerUp = isUp;
+  last().close();
+  await vi.advanceTimersByTimeAsync(100);
+  expect(states).toEqual([{ status, isLost: true }]);
 });
 
 it("reconnects, and accepts a new server's offer", async () => {

@@ -42,6 +42,7 @@ export function startBridge(
   let socket: WebSocket | undefined;
   /** The server has sent the offer's proof. */
   let isVerified = false;
+  let wasConnected = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let retryDelay = RETRY_MS;
 
@@ -50,7 +51,8 @@ export function startBridge(
     retryDelay = Math.min(retryDelay * 2, RETRY_MAX_MS);
     // A server that is up but rejects the tab is a different instance.
     const probe = await fetch(origin, { method: "HEAD", cache: "no-store" }).catch(() => undefined);
-    if (!isVerified) onState({ status: probe === undefined ? "connecting" : "locked" });
+    const status = probe === undefined ? "connecting" : "locked";
+    if (!isVerified) onState({ status, ...(wasConnected && { isLost: true }) });
   };
 
   const connect = (): void => {
@@ -71,6 +73,7 @@ export function startBridge(
       const message = JSON.parse(event.data) as ToTab;
       if (message.t === "hello") {
         isVerified = message.proof === proof;
+        wasConnected ||= isVerified;
         retryDelay = RETRY_MS;
       }
       if (!isVerified) opened.close();

@@ -67,13 +67,14 @@ export interface BridgeOffer {
   readonly class?: ClassOffer;
 }
 
+/** `isLost`: this tab was connected before. */
 export type BridgeState =
   /** The page's server has no bridge. */
   | { readonly status: "none" }
   /** This browser has no key, or only one from an earlier server. */
-  | { readonly status: "locked" }
+  | { readonly status: "locked"; readonly isLost?: true }
   /** Not connected yet, or reconnecting. */
-  | { readonly status: "connecting" }
+  | { readonly status: "connecting"; readonly isLost?: true }
   | {
       readonly status: "connected";
       readonly commands: BridgeOffer["commands"];

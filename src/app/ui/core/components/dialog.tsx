@@ -1,7 +1,7 @@
 /** Radix dialogs with the app's frame. A dialog is open while it is mounted. */
 import { clsx } from "clsx";
 import { Dialog } from "radix-ui";
-import type { ComponentProps, ReactNode } from "react";
+import type { ComponentProps, CSSProperties, ReactNode } from "react";
 import { text } from "../../../i18n/text";
 import { useRestoreFocus } from "../hooks/focus";
 import { CloseButton } from "./button";
@@ -48,8 +48,19 @@ export function ModalDialog(props: ModalDialogProps): ReactNode {
   );
 }
 
-/** A small dialog below the top bar. It is not modal, so the cluster stays visible. */
-export function PanelDialog({ title, onClose, children }: DialogProps): ReactNode {
+/** Centres a panel below a button, or above one in the window's lower half, and keeps it within the window. */
+const beside = ({ x, width, top, bottom }: DOMRect): CSSProperties => ({
+  left: `clamp(8px, ${x + width / 2}px - 200px, 100vw - 408px)`,
+  ...(top < innerHeight / 2 ? { top: bottom + 8 } : { top: "auto", bottom: innerHeight - top + 8 }),
+});
+
+/** A small dialog at `anchor`, or else below the top bar. It is not modal, so the cluster stays visible. */
+export function PanelDialog({
+  title,
+  onClose,
+  anchor,
+  children,
+}: DialogProps & { readonly anchor?: DOMRect | undefined }): ReactNode {
   useRestoreFocus();
   return (
     <Dialog.Root open modal={false} onOpenChange={onClose}>
@@ -60,6 +71,7 @@ export function PanelDialog({ title, onClose, children }: DialogProps): ReactNod
             "fixed top-[calc(3.6*var(--bar-font))] left-2 z-50",
             "max-h-[80vh] w-[min(400px,100vw-16px)] overflow-auto p-4",
           )}
+          style={anchor && beside(anchor)}
           aria-describedby={undefined}
           // The menu or palette that opened the dialog restores its own focus as it closes.
           onFocusOutside={(event: Event) => event.preventDefault()}

@@ -103,10 +103,11 @@ type Overlay =
         | "progress"
         | "share"
         | "embed"
-        | "connect"
         | "new-cluster"
         | "import";
     }
+  /** `anchor` is the button that opened the dialog. */
+  | { readonly name: "connect"; readonly anchor?: DOMRect }
   /** `key` is a built-in lab's id, or names a teacher's own. `task` is the id of the open task. */
   | { readonly name: "lab"; readonly key: string; readonly task?: string | undefined }
   /** `demonstrating`: a lesson opened the terminal, which then takes neither focus nor clicker keys. */

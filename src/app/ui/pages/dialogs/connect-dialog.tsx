@@ -1,4 +1,4 @@
-/** Shows how to connect kubectl and other real clients to this tab's cluster. */
+/** Offers the page's terminal, and shows how to connect real clients to this tab's cluster. */
 import { Check, Copy } from "lucide-react";
 import { useEffect, useState } from "react";
 import type { ReactNode } from "react";
@@ -11,7 +11,7 @@ import { copyText } from "../../core/components/copy-text";
 import { menuMessages } from "../../../i18n/menus";
 import { text } from "../../../i18n/text";
 import { useCluster } from "../../core/scene/cluster-store";
-import { closeLayer } from "../../core/navigation/navigation";
+import { closeLayer, openLayer, useLayer } from "../../core/navigation/navigation";
 
 /** How long the "copied" confirmation is shown. */
 const COPIED_MS = 2000;
@@ -54,7 +54,8 @@ function Line({ name, line }: { readonly name: string; readonly line: string }):
 
 function stateOf(bridge: BridgeState): { readonly words: string; readonly tone: string } {
   if (bridge.status === "none") return { words: menuMessages().connect.none, tone: "bg-dim" };
-  if (bridge.status === "locked") return { words: menuMessages().connect.locked, tone: "bg-gold" };
+  if (bridge.status === "locked")
+    return { words: menuMessages().connect.locked, tone: bridge.isLost ? "bg-gold" : "bg-dim" };
   if (bridge.status === "connecting") return { words: menuMessages().connect.connecting, tone: "bg-gold" };
   if (!bridge.active) return { words: menuMessages().connect.elsewhere, tone: "bg-gold" };
   return { words: menuMessages().connect.connected, tone: "bg-ready" };
@@ -79,10 +80,24 @@ function Connection({ bridge }: { readonly bridge: BridgeState }): ReactNode {
   );
 }
 
+function openTerminal(): void {
+  closeLayer("connect");
+  openLayer({ name: "dock", tab: "kubectl" });
+}
+
 export function ConnectDialog(): ReactNode {
   const bridge = useCluster((state) => state.bridge);
+  const anchor = useLayer("connect")?.anchor;
+  const words = menuMessages().connect;
   return (
-    <PanelDialog title={text.connect.title} onClose={() => closeLayer("connect")}>
+    <PanelDialog title={text.connect.use} anchor={anchor} onClose={() => closeLayer("connect")}>
+      <div className="mb-2 grid justify-items-start gap-2">
+        <p className="m-0 text-[12.5px] leading-snug">{words.builtIn}</p>
+        <Button tone="primary" className="mb-3" onClick={openTerminal}>
+          {words.openTerminal}
+        </Button>
+        <GroupLabel as="span">{words.ownShell}</GroupLabel>
+      </div>
       <Connection bridge={bridge} />
     </PanelDialog>
   );

@@ -5,12 +5,19 @@ import { Button } from "../../core/components/button";
 import { useCluster } from "../../core/scene/cluster-store";
 import { openLayer } from "../../core/navigation/navigation";
 
-/** Shown if the server has a bridge but the page lacks its key, so clients cannot reach this tab. */
+/** Shown if the server has a bridge, but clients cannot reach this tab. Only a lost connection gets a dot. */
 export function ConnectMark(): ReactNode {
   const isLocked = useCluster(({ bridge }) => bridge.status === "locked");
-  if (!isLocked) return null;
+  const isLost = useCluster(({ bridge }) => "isLost" in bridge);
+  if (!isLocked && !isLost) return null;
   return (
-    <Button label={text.connect.shutOut} data-marked onClick={() => openLayer({ name: "connect" })}>
+    <Button
+      label={isLost ? text.connect.lost : text.connect.use}
+      data-marked={isLost || undefined}
+      onClick={({ currentTarget }) =>
+        openLayer({ name: "connect", anchor: currentTarget.getBoundingClientRect() })
+      }
+    >
       <Plug size="1.1em" aria-hidden />
       <span className="max-lg:hidden">{text.transport.kubectl}</span>
     </Button>
