@@ -42,6 +42,8 @@ export class RoundLog {
   readonly rings = new Map<string, Map<string, RoundRing>>();
   /** The round that caused each fact, by fact id. */
   readonly roundByFact = new Map<number, Round>();
+  /** By node: the node controller's newest check that found its heartbeat within the limit. */
+  readonly heartbeatChecks = new Map<string, Round>();
   trail: Trail | undefined;
   /** Trails of the latest actions, newest first. */
   trails: readonly Trail[] = [];
@@ -68,13 +70,21 @@ export class RoundLog {
 
   /** Keeps a quiet round briefly, whether or not its process is watched. */
   sample<R extends Round>(round: R): R {
-    // Derive the id from the event count, so that it is the same for all members of a class, whenever they started
-    // watching.
-    const first = -1024 * round.process.kernel.executed - 1;
-    round.id = this.#lastQuietId = Math.min(first, this.#lastQuietId - 1);
+    round.id = this.#quietIdOf(round);
     const { quiet: ring } = this.#ringOf(round);
     if (ring.push(round) > ROUND_LOG_LIMITS.quiet) ring.shift();
     return round;
+  }
+
+  addHeartbeatCheck(round: Round): void {
+    round.id = this.#quietIdOf(round);
+    this.heartbeatChecks.set(round.subject, round);
+    this.end(round);
+  }
+
+  /** Derived from the event count, so that all members of a class agree on it, whenever they started watching. */
+  #quietIdOf({ process }: Round): number {
+    return (this.#lastQuietId = Math.min(-1024 * process.kernel.executed - 1, this.#lastQuietId - 1));
   }
 
   /** Starts a round on the running thread. A quiet round is kept once it makes a non-quiet call. */

@@ -6,6 +6,8 @@ import type { Host } from "../../machine/kernel/host";
 import type { Round } from "../../machine/kernel/round";
 import { ROUND_LOG_LIMITS, type RoundRing, type RoundLog } from "../../machine/kernel/round-log";
 import { leaderOf } from "../narration/path";
+import { roundBehind } from "./caption-round";
+import { electionOf } from "./election";
 import { successfulRetryOf } from "./controller";
 import { customView } from "./custom-view";
 import { backlogOf, faultsAffecting } from "./faults";
@@ -44,18 +46,12 @@ function roundsIn(log: RoundLog, scope: Scope, time: number): Round[] {
 const originOf = (round: Round): Round =>
   round.caller && readerOf(round.caller) ? originOf(round.caller) : round;
 
-/** The round that caused a fact. For a user action, the first round that it triggered. */
-const roundBehind = ({ roundByFact: behind, trail }: RoundLog, fact: number): Round | undefined =>
-  behind.get(fact) ??
-  [...behind.values(), ...(trail?.rounds ?? [])].find(
-    (round) => round.cause === fact && isSignificantRound(round),
-  );
-
 function roundById(log: RoundLog, scope: Scope, id: number): Round | undefined {
   const isIt = (round: Round): boolean => round.id === id;
   if (log.shown?.id === id) return log.shown;
-  const near = roundsIn(log, scope, Infinity).find(isIt) ?? log.trail?.rounds.find(isIt);
-  return near ?? [...log.roundByFact.values()].map(originOf).find(isIt);
+  const near =
+    roundsIn(log, scope, Infinity).find(isIt) ?? log.trails.flatMap(({ rounds }) => rounds).find(isIt);
+  return near ?? [...log.heartbeatChecks.values(), ...log.roundByFact.values()].map(originOf).find(isIt);
 }
 
 /** Prefers the last action's round or a later urgent one, then the newest that did work, and then a quiet one. */
@@ -117,10 +113,12 @@ function placeOf(round: Round): InsideQuery[] {
 }
 
 /** Resolves a query's caption to its round, and drops an unknown loop. */
-function resolveQuery(log: RoundLog, input: InsideQuery): InsideQuery {
-  const captionRound = input.behind && roundBehind(log, input.behind.fact);
+function resolveQuery(cluster: Cluster, log: RoundLog, input: InsideQuery): InsideQuery {
+  const { behind, host = anyHost(cluster, input.component) } = input;
+  const captionRound = behind && roundBehind(cluster, log, behind, host);
   const [origin] = captionRound ? placeOf(originOf(captionRound)) : [];
   if (origin) return { ...input, ...origin };
+  if (behind?.topic?.kind === "stale-rule") return { detail: cluster.machines.users.service, ...input };
   const { component: name, loop = "" } = input;
   if (name === USER_CONTROLLER) return input;
   const loops = READERS[COMPONENTS[name]].loops?.(name);
@@ -132,6 +130,7 @@ function resolveQuery(log: RoundLog, input: InsideQuery): InsideQuery {
 function wasEvicted(log: RoundLog, { round, behind, since }: InsideQuery, scope: Scope): boolean {
   if (round !== undefined) return true;
   if (!behind) return !since && ringsIn(log, scope).some(({ forgottenAt }) => forgottenAt >= 0);
+  if (behind.topic) return false;
   const [oldest = 0] = log.roundByFact.keys();
   return log.roundByFact.size >= ROUND_LOG_LIMITS.facts && behind.fact < oldest;
 }
@@ -155,7 +154,7 @@ export function lookInside(cluster: Cluster, input: InsideQuery, isUnsettled = f
   const log = kernel.rounds;
   if (!log) return null;
   recorded.refresh();
-  const query = resolveQuery(log, input);
+  const query = resolveQuery(cluster, log, input);
   const { component } = query;
   if (component === USER_CONTROLLER) {
     const anywhere = { name: component, host: undefined, loop: undefined };
@@ -213,6 +212,8 @@ function componentView(
     leader,
     round: round && headOf(round),
     isForgotten: !round && wasEvicted(log, query, shown),
+    topic: query.behind?.topic?.kind,
+    election: electionOf(cluster, query),
     ...faultsOf(cluster, machine, component),
     quietRounds: process?.quietRounds ?? 0,
     stale: process && staleCacheOf(cluster, process),

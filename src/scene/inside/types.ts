@@ -1,6 +1,11 @@
 /** The inside view of a component as sent to the page: plain data, without display text. */
 import type { WatchView } from "../../shared/contracts/actors";
-import type { InsideComponent, InsidePlace } from "../../shared/contracts/components";
+import type {
+  CaptionTopic,
+  ElectionTopic,
+  InsideComponent,
+  InsidePlace,
+} from "../../shared/contracts/components";
 import type { ApiserverPicture } from "./apiserver-types";
 import type { ControllerPicture } from "./controller-types";
 import type { CustomPicture } from "./custom-types";
@@ -58,6 +63,11 @@ export interface TrailStop {
 /** `open`: more stops may follow. `cut`: the trail was truncated. */
 export type TrailState = "open" | "over" | "cut";
 
+/** The winner, if any, is the view's `host`. */
+export type ElectionView = ElectionTopic & {
+  readonly instances: readonly { readonly host: string; readonly isRunning: boolean }[];
+};
+
 export interface InsideView<Picture extends InsidePicture = InsidePicture> {
   readonly component: InsideComponent;
   readonly host: string;
@@ -75,6 +85,10 @@ export interface InsideView<Picture extends InsidePicture = InsidePicture> {
   readonly leader: string;
   readonly stale: StaleCache | undefined;
   readonly picture: Picture;
+  /** The topic of the caption that the view explains. */
+  readonly topic?: CaptionTopic["kind"] | undefined;
+  /** Is drawn instead of `picture`. */
+  readonly election?: ElectionView | undefined;
   readonly trail: readonly TrailStop[];
   readonly trailState: TrailState;
   /** True if the process exists but is frozen or hung. */

@@ -23,6 +23,19 @@ export type InsideComponent = Component | typeof USER_CONTROLLER;
 
 export const isControllerImage = (image: string): boolean => `/${image}:`.includes(`/${CONTROLLER_IMAGE}:`);
 
+/** An election of etcd's leader, one that cannot reach a quorum, or the takeover of a leader's Lease. */
+export type ElectionTopic =
+  | { readonly kind: "votes" | "no-quorum"; readonly votes: number; readonly members: number }
+  | { readonly kind: "lease" };
+
+/** The subject of a caption that no round caused, or whose own round does not explain it. */
+export type CaptionTopic =
+  | ElectionTopic
+  | { readonly kind: "heartbeat"; readonly node: string }
+  | { readonly kind: "settled"; readonly workload: string; readonly replicas: number }
+  /** Users fail since a rule still leads to a failed pod, or since rules were just removed. */
+  | { readonly kind: "stale-rule" | "removed-rule" };
+
 /** A location in the inside view. */
 export interface InsidePlace {
   readonly component: InsideComponent;
@@ -33,7 +46,7 @@ export interface InsidePlace {
   /** Defaults to the round of the user's last action, or else the newest. */
   readonly round?: number | undefined;
   /** An alternative to `round`: selects the round that caused this caption. */
-  readonly behind?: { readonly fact: number; readonly at: number } | undefined;
+  readonly behind?: { readonly fact: number; readonly at: number; readonly topic?: CaptionTopic } | undefined;
   /** An alternative to `round` for the user's controller: selects its newest `k8s` call by that time. */
   readonly call?: { readonly at: number; readonly line?: number | undefined } | undefined;
   /** Only the effects of actions from this time on are shown automatically, so that a learner can guess first. */

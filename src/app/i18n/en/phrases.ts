@@ -21,7 +21,7 @@ export const phrases: PhraseMessages = {
     "one that waits for us": "an owner in foreground deletion",
     "a block of addresses": "a pod CIDR",
     "its toleration has run out": "its toleration has expired",
-    "its turn to be tainted": "due to be tainted",
+    "its turn to be tainted": "add the taint",
     "write it again": "update it",
     "write what is used": "update the usage",
     "forget the lost ones": "remove dangling owner references",

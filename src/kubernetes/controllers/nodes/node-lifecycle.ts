@@ -187,6 +187,7 @@ class NodeLifecycle {
   *#monitor(): Task {
     this.#greet();
     const { now } = this.#process;
+    const { rounds } = this.#process.kernel;
     this.#monitoredAt = now;
     const zones = new Map<string, ZoneCount>();
     const unhealthy: Node[] = [];
@@ -200,10 +201,11 @@ class NodeLifecycle {
       );
       if (observed === "True" && !silent && !this.#isMarked(node)) this.#count(zones, node, true);
       else unhealthy.push(node);
+      const check = rounds && !silent && this.#noteLook(new SyncRound(this.#process, NAME, name), node);
+      if (check) rounds.addHeartbeatCheck(check);
     }
     if (unhealthy.length > 0) this.#reportLoop();
-    // Record a round only for the node with the oldest heartbeat.
-    const { rounds } = this.#process.kernel;
+    // The list of rounds has only the node with the oldest heartbeat.
     const quietest = rounds && this.#healths.quietest();
     if (quietest)
       rounds.end(

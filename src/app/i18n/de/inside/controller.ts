@@ -63,7 +63,7 @@ export const controller: InsideMessages["controller"] = {
         "Controller werden nicht direkt aufgerufen. Sie reagieren auf Watch-Events.",
       ),
     monitors: markedCaption(
-      "Alle 5 s prüft er den *Heartbeat* jedes Nodes.",
+      "Alle 5 s prüft der Node-Controller jeden *Heartbeat*.",
       "Eine tote Maschine schickt keine Nachricht. Nur ihr Schweigen fällt auf.",
     ),
     again: markedCaption(
@@ -109,7 +109,7 @@ export const controller: InsideMessages["controller"] = {
           )
         : markedCaption(
             `Den letzten Heartbeat von ${node} sah er *vor ${age} s*.`,
-            `Das liegt innerhalb der Grenze von ${limit} s.`,
+            `Das liegt innerhalb der Grenze von ${limit} s. Der Controller vermutet keinen Ausfall.`,
           ),
     compared: (want, have) => markedCaption(`Soll: *${want}*.`, `Ist: ${have}.`),
     differs: (name) => markedCaption(`Was über *${name}* gespeichert ist, ist veraltet.`),

@@ -2,6 +2,7 @@ import type { InsideMessages } from "../../en/inside/messages";
 import { apiserver } from "./apiserver";
 import { controller } from "./controller";
 import { custom } from "./custom";
+import { election } from "./election";
 import { etcd } from "./etcd";
 import { faults } from "./faults";
 import { frame } from "./frame";
@@ -16,6 +17,7 @@ export const inside: InsideMessages = {
   apiserver,
   controller,
   custom,
+  election,
   etcd,
   frame,
   faults,

@@ -63,7 +63,7 @@ export const controller = {
         "Controllers are not called directly. They react to watch events.",
       ),
     monitors: markedCaption(
-      "Every 5 s it checks the *heartbeat* of each node.",
+      "Every 5 s, the Node controller checks each *heartbeat*.",
       "A failed node can be detected only by its missing heartbeats.",
     ),
     again: markedCaption(
@@ -110,7 +110,7 @@ export const controller = {
           )
         : markedCaption(
             `The last heartbeat from ${node} was *${age} s ago*.`,
-            `That is within the limit of ${limit} s.`,
+            `That is within the limit of ${limit} s, so the controller does not suspect a failure.`,
           ),
     compared: (want: string, have: string) =>
       markedCaption(`Desired state: *${want}*.`, `Actual state: ${have}.`),

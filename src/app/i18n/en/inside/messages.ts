@@ -1,6 +1,7 @@
 import { apiserver } from "./apiserver";
 import { controller } from "./controller";
 import { custom } from "./custom";
+import { election } from "./election";
 import { etcd } from "./etcd";
 import { faults } from "./faults";
 import { frame } from "./frame";
@@ -15,6 +16,7 @@ export const inside = {
   apiserver,
   controller,
   custom,
+  election,
   etcd,
   frame,
   faults,

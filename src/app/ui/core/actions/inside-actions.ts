@@ -6,7 +6,6 @@ import {
   USER_CONTROLLER,
   type InsidePlace,
 } from "../../../../shared/contracts/components";
-import type { CaptionView } from "../../../worker/protocol/protocol";
 import { text } from "../../../i18n/text";
 import { currentScene, pastActions, useCluster } from "../scene/cluster-store";
 import { rulesWriterOf, type Entity } from "../navigation/entity-mark";
@@ -43,17 +42,6 @@ export function reachDisplayedStep(): void {
 export function openInside(place: InsidePlace): void {
   reachDisplayedStep();
   openLayer(insideLayer(place, cardOfPlace(place)?.getBoundingClientRect()));
-}
-
-/** Guesses which component's round caused a caption. The worker corrects this if it still has the round. */
-export function placeOfCaption({ id, key, at, until, path = [], about }: CaptionView): InsidePlace {
-  const { hosts = {} } = currentScene() ?? {};
-  const machines = about.filter((one) => hosts[one]?.node).map((host) => `${host}/kubelet`);
-  const rules = key.startsWith("users-") ? ["kube-proxy"] : [];
-  // Only the API server records a round for logs and exec.
-  if (key === "kubelet-served") return { component: "kube-apiserver", behind: { fact: id, at } };
-  const [place] = [...rules, ...path, ...about, ...machines].flatMap((one) => placeOfPath(one) ?? []);
-  return { component: "kube-apiserver", ...place, behind: { fact: id, at: until ?? at } };
 }
 
 export const lookInsideAction: Action = {

@@ -1,12 +1,20 @@
-/** Opens the round that produced a caption. */
+/** Opens the picture that explains a caption, if there is one. */
 import type { ReactNode } from "react";
 import type { CaptionView } from "../../../worker/protocol/protocol";
-import { openInside, placeOfCaption } from "../../core/actions/inside-actions";
+import { openInside } from "../../core/actions/inside-actions";
 import { Button } from "../../core/components/button";
 import { text } from "../../../i18n/text";
+import { currentScene } from "../../core/scene/cluster-store";
+import { placeOfCaption } from "./caption-place";
 
-export const HowButton = ({ caption }: { readonly caption: CaptionView }): ReactNode => (
-  <Button className="how" onClick={() => openInside(placeOfCaption(caption))}>
-    {text.story.how}
-  </Button>
-);
+export function HowButton({ caption }: { readonly caption: CaptionView }): ReactNode {
+  const scene = currentScene();
+  const place = scene && placeOfCaption(caption, scene);
+  return (
+    place && (
+      <Button className="how" onClick={() => openInside(place)}>
+        {text.story.how}
+      </Button>
+    )
+  );
+}

@@ -3,6 +3,7 @@ import { drawApiserver } from "./apiserver/draw";
 import { drawController } from "./controller/draw";
 import { drawCustom } from "./custom/draw";
 import type { Drawing } from "./drawing";
+import { drawElection } from "./election";
 import { drawEtcd } from "./etcd/draw";
 import { drawKubelet } from "./kubelet/draw";
 import { drawProxy } from "./proxy/draw";
@@ -10,7 +11,8 @@ import { drawScheduler } from "./scheduler/draw";
 
 /** Builds the stations, captions and React content of an inside view, by component kind. */
 export function draw(view: InsideView): Drawing {
-  const { picture } = view;
+  const { picture, election } = view;
+  if (election) return drawElection(view, election);
   switch (picture.kind) {
     case "apiserver":
       return drawApiserver({ ...view, picture });

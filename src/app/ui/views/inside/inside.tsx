@@ -125,7 +125,7 @@ function ComponentView({
   const following = useIsOpen("tour");
   const condition = useCondition(view);
   const { stations, idle, warning, picture } = useMemo(() => draw(view), [view]);
-  const problem = conditionCaption(view, condition);
+  const problem = view.election ? undefined : conditionCaption(view, condition);
   const walk = useWalk(response, stations, problem === undefined);
   const { steps } = walk;
   const current = steps[walk.index];

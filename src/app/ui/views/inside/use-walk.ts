@@ -27,7 +27,9 @@ export function useWalk(
   // Heartbeats and hot loops are too frequent to narrate, as is everything when playing at a manual speed.
   const isSteady = view.picture.kind !== "custom" || !view.picture.followsNewest;
   const shouldNarrate =
-    requested.round !== undefined || (isHealthy && isSteady && round > 0 && (isDirected || !plays));
+    requested.round !== undefined ||
+    view.topic !== undefined ||
+    (isHealthy && isSteady && round > 0 && (isDirected || !plays));
   const walk = initialWalk(stations, round, position, shouldNarrate);
   const isLoading = place !== requested;
   const isNarrating = walk.status === "narrating" && !isLed;

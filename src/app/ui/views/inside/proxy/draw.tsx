@@ -100,7 +100,7 @@ export function drawProxy(view: InsideView<ProxyPicture>): Drawing {
   const { now, round, service, hasChangedSince } = view.picture;
   const change = round && hasChangedSince ? since(service, now?.total ?? 0) : undefined;
   return {
-    stations: stationsOf(view.picture),
+    stations: stationsOf(view.picture, view.topic === "stale-rule"),
     idle,
     warning: now && now.dead > 0 ? dead(now.dead, now.total) : change,
     picture: <ProxyLoop view={view} />,

@@ -53,7 +53,18 @@ function requestStations({ hasArrived, outcome, status }: RequestView, rules: Ru
   ];
 }
 
-export function stationsOf({ round, ofRound, service }: ProxyPicture): Station[] {
+/** @param explainsStaleRule narrates the current rules, if there is no round and one leads to a failed pod */
+export function stationsOf(
+  { round, ofRound, service, now }: ProxyPicture,
+  explainsStaleRule = false,
+): Station[] {
+  const { captions, dead } = insideMessages().proxy;
+  if (explainsStaleRule && !round && now?.dead)
+    return [
+      station("watch"),
+      station("copy", captions.cache(service, now.ready)),
+      station("rules", dead(now.dead, now.total)),
+    ];
   if (round?.kind === "change") return changeStations(round, service, ofRound);
   return round && ofRound
     ? requestStations(round, ofRound)
