@@ -5,8 +5,8 @@ export function SignText({ sign }: { readonly sign: string }): ReactNode {
   if (sign.length === 1) return sign;
   return (
     <span
-      className="inline-flex w-[1.1em] justify-center whitespace-nowrap"
-      style={{ scale: `${1.25 / sign.length} 1` }}
+      className="inline-block whitespace-nowrap"
+      style={{ scale: `${1.25 / sign.length} 1`, marginInline: `${0.33 * (1 - sign.length)}em` }}
     >
       {sign}
     </span>
