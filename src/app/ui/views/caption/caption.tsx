@@ -24,13 +24,20 @@ import { run } from "../../core/session/session-transport";
 import { holdBeat } from "../../core/playback/time-navigation";
 import type { CaptionView } from "../../../worker/protocol/protocol";
 import { CourseOffer } from "./course-offer";
-import { HowButton } from "./how-button";
 import { ShowGap } from "./show-gap";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
 import { awaitedBeat, captionTextOf, storyOf, storyTrack } from "../../core/playback/story";
 import { StepDots } from "../../core/components/step-dots";
 import { captionParts } from "../../core/components/caption-parts";
 import { TrackedSuspense } from "../../core/components/pending-parts";
+
+/** The caption is complete without the button, so a failed load is not reported. */
+const HowButton = lazy(() =>
+  import("./how-button").then(
+    (loaded) => ({ default: loaded.HowButton }),
+    () => ({ default: (): ReactNode => null }),
+  ),
+);
 
 /** Holds a beat as long as possible while one of its terms is explained. */
 const EXPLANATION_HOLD_MS = 60_000;
@@ -198,7 +205,9 @@ function Beat({ beat, isDefinitionOpen, onDefinitionToggle }: BeatProps): ReactN
           {format(spoken.more, spoken.sentence)}
         </p>
       )}
-      <HowButton caption={beat} />
+      <TrackedSuspense fallback={null}>
+        <HowButton caption={beat} />
+      </TrackedSuspense>
       {"wants" in beat.values && <ShowGap />}
       <i
         className={READING_BAR}
