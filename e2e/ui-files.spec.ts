@@ -158,7 +158,8 @@ test("a new file starts from a template, and completes fields", async ({ page })
 
 test("a second object starts from a template, and a half-typed line shows no problem", async ({ page }) => {
   await load(page, "files");
-  const text = API.replace("spec:\n", "spec:\n  replica: 1\n");
+  // The list must also appear on the last line of a file that scrolls.
+  const text = "#\n".repeat(40) + API.replace("spec:\n", "spec:\n  replica: 1\n");
   await page.evaluate((api) => window.kubarium.files.open({ "api.yaml": api }), text);
   await expect(problems(page)).toHaveCount(1);
   await panel(page).locator(".cm-content").press("Control+End");

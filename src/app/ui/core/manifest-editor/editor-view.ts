@@ -5,6 +5,7 @@ import { EditorView } from "@codemirror/view";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { editorSetup } from "../components/editor-setup";
 import { yamlSupport } from "../components/editor-yaml";
+import { marginBelowCursor } from "../components/editor-margin";
 import { manifestHelp } from "./help/manifest-help";
 import { watchTypedLines, type TypedLines } from "./typed-lines";
 
@@ -46,7 +47,7 @@ export function createView(parent: HTMLElement, options: () => EditorOptions): E
         options().onChange(state.doc.toString());
     }),
     // A problem that appears below the editor must not cover the cursor.
-    EditorView.scrollMargins.of((view) => ({ bottom: 3 * view.defaultLineHeight })),
+    marginBelowCursor(3),
     own,
   ];
   const saved = savedStates.get(stateKey);

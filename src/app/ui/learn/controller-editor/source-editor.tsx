@@ -6,6 +6,7 @@ import { useEffect, useEffectEvent, useRef, type ReactNode } from "react";
 import { editorMessages } from "../../../i18n/controller-editor";
 import { editorSetup, releaseTab, tabHandling } from "../../core/components/editor-setup";
 import { yamlSupport } from "../../core/components/editor-yaml";
+import { marginBelowCursor } from "../../core/components/editor-margin";
 import { javascriptSupport, syntaxErrorLine } from "./javascript";
 
 interface Props {
@@ -61,7 +62,7 @@ export function SourceEditor(props: Props): ReactNode {
       EditorView.contentAttributes.of({ tabindex: "0", "aria-describedby": "controller-keys" }),
       EditorView.lineWrapping,
       // A message that appears below the editor must not cover the cursor.
-      EditorView.scrollMargins.of((view) => ({ bottom: 2.5 * view.defaultLineHeight })),
+      marginBelowCursor(2.5),
       tabHandling,
       lineMarks.of([]),
     ];
