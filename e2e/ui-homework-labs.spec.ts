@@ -100,7 +100,7 @@ test("a teacher sets a lab, collects five results with a forged one, and gets th
   await expect(page.locator("[data-student-file]")).toContainText("Deployment");
   expect(await faults(page, "[data-failure]")).toEqual([]);
   await button(page, "Watch the failure").click();
-  await expect(page.locator("[data-watched-run]")).toContainText("Cy");
+  await expect(page.locator("[data-watched-run]")).toContainText(/Cy.*do not count/);
   await button(page.locator("[data-watched-run]"), "Back to the results").click();
   await expect(cell).toBeFocused();
   expect(await rows.allTextContents()).toEqual(before);

@@ -66,6 +66,9 @@ test("a student tests files, watches a failure, and finds them again after a rel
   await page.reload();
   await expectResult(page, "survive", "failed");
   expect(await page.evaluate(() => window.kubarium.files.read())).toEqual({ "web.yaml": WEB });
+  await expect(page.locator("[data-lab-notice=fresh]")).toContainText("Press Apply");
+  await page.locator("[data-action=apply-files]").click();
+  await expect(page.locator("[data-lab-notice]")).toHaveCount(0);
   await page.locator("[data-action=close-lab]").click();
   await expect(page).not.toHaveURL(/lab=|task=|files/);
 });
@@ -84,4 +87,57 @@ test("a lab opens with all its tasks, the student's namespaces, and no cut line"
 
   await page.locator(".objects-tools select").first().selectOption("edge");
   expect(await overflowOf("[data-card='Service/edge/traefik']", "Height")).toBeLessThanOrEqual(2);
+});
+
+test("an edit in a watched failure opens the file, and a finished lab offers a fresh cluster", async ({
+  page,
+}) => {
+  await page.goto("/?lab=architecture");
+  await expect(page.locator("[data-lab]")).toHaveAttribute("data-ready", "true");
+  const solution = WEB.replace("spec:\n", "spec:\n  replicas: 3\n");
+  await setFile(page, solution);
+  await page.locator("[data-action=test-lab]").click();
+  await page.locator("[data-lab-notice=finished] [data-action=reset-and-apply]").click();
+  await expect(page.locator("[data-apply-output]")).toContainText("service/web created");
+  expect(await faults(page, "[data-lab]", "[data-files-panel]")).toEqual([]);
+
+  await setFile(page, solution.replace("port: 80", "port: 80, targetPort: 81"));
+  await page.locator("[data-task] h3 button").nth(1).click();
+  await page.locator("[data-action=test-lab]").click();
+  await expect(page.locator("[data-side-effect]")).toContainText("passed before");
+  await page.locator("[data-action=watch-failure]").click();
+  await page.locator("[data-edit-cause]").click();
+  await expect(page.locator("[data-watched-run]")).toHaveCount(0);
+  await expect(page.locator(".cm-activeLine")).toContainText("targetPort: 81");
+  await expect(page.locator(".cm-content")).toBeFocused();
+
+  await page.locator("[data-action=watch-failure]").click();
+  await expect(page.locator("[data-edit-cause]")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await page.locator("#stage [data-pod^='default/web-']").first().click({ button: "right" });
+  await page.getByRole("menuitem", { name: /YAML/ }).click();
+  await expect(page.locator("[data-test-run-note]")).toContainText("does not count");
+  await expect(page.locator("[data-action=edit-yaml]")).toBeHidden();
+  await page.locator("[data-action=edit-my-file]").click();
+  await expect(page.locator(".cm-activeLine")).toHaveText("metadata: { name: web }");
+  await expect(page.locator("[data-watched-run]")).toHaveCount(0);
+});
+
+test("a lab's terminal takes the view's place, and gives it back", async ({ page }) => {
+  await page.goto("/?lab=architecture");
+  await expect(page.locator("[data-lab]")).toHaveAttribute("data-ready", "true");
+  await page.locator("[data-dock=kubectl]").click();
+  await expect(page.locator(".view-bar")).toBeHidden();
+  await expect.poll(() => page.locator(".xterm-rows > div").count()).toBeGreaterThan(22);
+  await page.getByRole("button", { name: "Show the view" }).click();
+  await expect(page.locator(".view-bar")).toBeVisible();
+  await page.getByRole("button", { name: "Full height" }).click();
+  await expect(page.locator(".view-bar")).toBeHidden();
+  await page.getByRole("button", { name: /^Search/ }).click();
+  await page.getByRole("dialog").getByRole("combobox").fill("View: Objects");
+  await page.getByRole("option", { name: /^View: Objects/ }).click();
+  await expect(page.locator(".view-bar")).toBeVisible();
+  await page.getByRole("button", { name: "Full height" }).click();
+  await page.locator(".dock-head button:has(.lucide-globe)").click();
+  await expect(page.locator(".browser")).toBeVisible();
 });

@@ -144,6 +144,9 @@ export const forms: FormMessages = {
   noObject: "Die API hat kein solches Objekt, also gibt es nichts zu bearbeiten.",
   deleted: "Dieses Objekt wurde gelöscht.",
   showYaml: "YAML anzeigen",
+  inTestRun:
+    "Dies ist der Cluster eines Tests. Eine Änderung hier zählt nicht: Getestet werden nur die Dateien.",
+  editMyFile: "In meiner Datei bearbeiten",
   editYaml: "YAML bearbeiten",
   yamlKeys: "Strg+S wendet die Änderungen an. Esc verlässt den Editor.",
   yamlInvalid: (message) => `Das ist kein gültiges YAML: ${message}`,

@@ -54,6 +54,10 @@ export const labs: LabMessages = {
   testRun: "Lauf eines Tests",
   watching: (title, owner) =>
     owner === undefined ? `Ein Test: ${title}` : `Ein Test der Dateien von ${owner}: ${title}`,
+  doesNotCount: "Änderungen hier zählen nicht.",
+  notInFiles: (object) => `${object} wurde in deinen Dateien nicht gefunden`,
+  notInFilesHint:
+    "Die Objekte des Labs und seiner Tests lassen sich nicht ändern. Passe deine eigenen Objekte an sie an.",
   toCluster: "Zurück zu meinem Cluster",
   hint: "Tipp",
   nextHint: "Nächster Tipp",

@@ -144,6 +144,8 @@ export const forms = {
   noObject: "The API has no such object, so there is nothing to edit.",
   deleted: "This object has been deleted.",
   showYaml: "Show the YAML",
+  inTestRun: "This is a test's cluster. A change here does not count: only the files are tested.",
+  editMyFile: "Edit in my file",
   editYaml: "Edit YAML",
   yamlKeys: "Ctrl+S applies the changes. Esc leaves the editor.",
   yamlInvalid: (message: string) => `This is not valid YAML: ${message}`,

@@ -51,6 +51,10 @@ export const labs = {
   testRun: "A test's run",
   watching: (title: string, owner: string | undefined) =>
     owner === undefined ? `A test: ${title}` : `A test of the files of ${owner}: ${title}`,
+  doesNotCount: "Changes here do not count.",
+  notInFiles: (object: string) => `${object} was not found in your files`,
+  notInFilesHint:
+    "The objects of the lab and of its tests cannot be changed. Adapt your own objects to them.",
   toCluster: "Back to my cluster",
   hint: "Hint",
   nextHint: "Next hint",

@@ -1,4 +1,4 @@
-/** Opens the inspector's editor at the field that causes a failure. */
+/** Opens an object's editor: the user's file if that takes the edit, or else the inspector. */
 import type { FieldToCheck } from "../../../../shared/contracts/request-trace";
 import { own } from "../../../../shared/data/own";
 import type { Scene } from "../../../worker/protocol/protocol";
@@ -6,6 +6,7 @@ import type { Entity } from "../navigation/entity-mark";
 import { navigate } from "../navigation/navigation";
 import { returnToPresent } from "../playback/time-navigation";
 import { currentScene } from "../scene/cluster-store";
+import { showFieldInFile } from "./file-editors";
 
 /** The kinds for which the scene has no view. */
 const RESOURCES: Readonly<Record<string, string>> = {
@@ -33,19 +34,8 @@ export function entityToEdit({ kind, namespace, name }: FieldToCheck, scene: Sce
   return scene.workloads[idWithKind] && { kind: "workload", id: idWithKind };
 }
 
-/** Returns whether it has shown the field. */
-type FieldEditor = (check: FieldToCheck) => boolean;
-
-let openEditor: FieldEditor | undefined;
-
-/** Lets Files show the fields that it has, since the next Apply would revert a change in the inspector. */
-export function registerFieldEditor(editor: FieldEditor): () => void {
-  openEditor = editor;
-  return () => (openEditor = undefined);
-}
-
 export function editField(check: FieldToCheck): void {
-  if (openEditor?.(check)) return;
+  if (showFieldInFile(check)) return;
   const scene = currentScene();
   const selected = scene && entityToEdit(check, scene);
   if (!selected) return;

@@ -1,10 +1,11 @@
 /** Actions that create, edit, roll back and delete API objects. */
 import { text } from "../../../i18n/text";
 import { ROLLOUT_KINDS } from "../../../../shared/kubernetes/kubectl-rollout";
-import { inspect, openLayer, useNavigation } from "../navigation/navigation";
+import { openLayer, useNavigation } from "../navigation/navigation";
 import { viewOf, type CreatableKind } from "../navigation/layers";
 import { toast } from "../settings/ui-store";
 import { runLine } from "../session/run-line";
+import { editEntity } from "./file-editors";
 import { namespaceFlag } from "./kubectl-args";
 import { nameOf } from "./names";
 import { workloadOf } from "./pod-actions";
@@ -89,7 +90,7 @@ const editAction: Action = {
   isMain: (context) => hasRollouts(context) || context.entity?.kind === "service",
   shown: (context) =>
     context.entity?.kind === "object" || context.entity?.kind === "pod" || targetOf(context) !== undefined,
-  perform: ({ entity }) => inspect(entity, "edit"),
+  perform: ({ entity }) => editEntity(entity),
 };
 
 const undoAction = kubectlAction("rollout undo", {

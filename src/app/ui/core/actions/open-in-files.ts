@@ -1,4 +1,5 @@
 import { text } from "../../../i18n/text";
+import { editEntity, editsOnlyFiles } from "./file-editors";
 import { attempt } from "./requests";
 import type { Action, ActionContext } from "./types";
 
@@ -17,7 +18,8 @@ export const openInFilesAction: Action = {
   label: () => text.menu.openInFiles,
   shown: isUserObject,
   perform({ entity }) {
-    if (entity)
+    if (editsOnlyFiles()) editEntity(entity);
+    else if (entity)
       attempt(
         text.menu.openInFiles,
         import("../files/open-object").then((files) => files.openObjectInFiles(entity)),

@@ -23,7 +23,8 @@ export function WatchedRunBar(): ReactNode {
       data-watched-run={run.task}
     >
       <p ref={title} tabIndex={-1} className="min-w-0 font-semibold text-gold outline-none wrap-anywhere">
-        {words.watching(watchedTitle(lab, run), owner)}
+        {words.watching(watchedTitle(lab, run), owner)}{" "}
+        <span className="ml-1 font-normal text-mut">{words.doesNotCount}</span>
       </p>
       <Button
         tone="filled"

@@ -22,6 +22,7 @@ import { chooseLab, openTaskOf, showIntroduction, useLab } from "./lab-store";
 import { LabText } from "./lab-text";
 import { NextStep } from "./next-step";
 import { TaskItem } from "./task-item";
+import { useWatchedEdits } from "./watched-edits";
 import "../lessons/styles/lesson.css";
 import "./lab.css";
 
@@ -93,6 +94,7 @@ function OpenLab({ loaded }: { readonly loaded: LoadedLab }): ReactNode {
   const openId = useLab((state) => openTaskOf(state, named));
   const isReady = useLabCluster((state) => state.prepared !== undefined);
   const title = useRef<HTMLHeadingElement>(null);
+  useWatchedEdits(loaded);
   useEffect(() => {
     if (!isTyping(document.activeElement)) title.current?.focus({ preventScroll: true });
   }, []);

@@ -2,7 +2,7 @@
 import { useEffect, useEffectEvent, useState } from "react";
 import type { ManifestObject, ManifestReport } from "../../../../shared/contracts/manifests";
 import type { FieldToCheck } from "../../../../shared/contracts/request-trace";
-import { registerFieldEditor } from "../../core/actions/edit-field";
+import { registerFileEditor } from "../../core/actions/file-editors";
 import { entityMark, entityOfMark, type Entity } from "../../core/navigation/entity-mark";
 import { useNavigation, useViewName } from "../../core/navigation/navigation";
 import { currentScene, sceneOf, useCluster } from "../../core/scene/cluster-store";
@@ -33,7 +33,7 @@ export function useFieldLines(objects: readonly ManifestObject[]): void {
     if (object) revealLines(object.file, { line: lineOfField(object, check.field), takesFocus: true });
     return object !== undefined;
   });
-  useEffect(() => registerFieldEditor((check) => onEdit(check)), []);
+  useEffect(() => registerFileEditor({ showField: (check) => onEdit(check) }), []);
 }
 
 /** Outlines the object at the cursor, unless the pointer is on something else. */

@@ -3,6 +3,7 @@
 import { MoreHorizontal } from "lucide-react";
 import { useEffect, useLayoutEffect, useRef, type ReactNode } from "react";
 import { useShallow } from "zustand/shallow";
+import { editEntity, editsOnlyFiles } from "../../core/actions/file-editors";
 import { reachDisplayedStep } from "../../core/actions/inside-actions";
 import { Button, CloseButton } from "../../core/components/button";
 import { InlineIcon } from "../../core/components/component-icon";
@@ -28,6 +29,7 @@ import { ControlLoops } from "./loops";
 import { LogsTab } from "./logs-tab";
 import { NetworkList } from "./network-list";
 import { useInspection } from "../../core/scene/use-inspection";
+import { TestRunNote } from "./test-run-note";
 import { WhyPanel } from "./why";
 import { EditForm } from "./forms/edit-form";
 import { YamlTab } from "./yaml-tab";
@@ -204,12 +206,15 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
               className={isPod ? "grow px-0.5! text-[11px]!" : undefined}
               value={name}
               ref={name === "edit" && shown === name ? focusOnMount : undefined}
+              // An arrow key only passes through the tab, and must not leave the run.
+              onClick={() => name === "edit" && editsOnlyFiles() && editEntity(entity)}
             >
               {text.inspector.tabs[name]}
             </Tab>
           ))}
         </TabList>
         <TabPanel value={shown} className="relative min-h-0 flex-1 overflow-auto px-4 py-3 text-[12.5px]">
+          {(shown === "edit" || shown === "yaml") && <TestRunNote entity={entity} />}
           {shown === "network" ? (
             <NetworkList host={entity.id} />
           ) : isSymbol ? (
@@ -219,7 +224,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
           ) : logRequest ? (
             <LogsTab found={found} request={logRequest} />
           ) : shown === "edit" ? (
-            <EditForm entity={entity} found={found} />
+            !editsOnlyFiles() && <EditForm entity={entity} found={found} />
           ) : shown === "yaml" ? (
             <YamlTab entity={entity} found={found} />
           ) : found === null ? (

@@ -3,6 +3,7 @@ import { useEffect, useEffectEvent, type ReactNode } from "react";
 import { formMessages } from "../../../i18n/forms";
 import { text } from "../../../i18n/text";
 import { titleText } from "../../../i18n/views";
+import { editsOnlyFiles } from "../../core/actions/file-editors";
 import { openInFilesAction } from "../../core/actions/open-in-files";
 import { contextOf, perform } from "../../core/actions/registry";
 import { Button } from "../../core/components/button";
@@ -41,7 +42,8 @@ export function YamlTab({ entity, found }: EditorProps): ReactNode {
   useEffect(() => {
     if (field !== undefined) startEditing();
   }, [field]);
-  if (draft?.values.yaml !== undefined)
+  const isReadOnly = editsOnlyFiles();
+  if (draft?.values.yaml !== undefined && !isReadOnly)
     return (
       <TrackedSuspense fallback={<Loading />}>
         <YamlEditor draftKey={draftKey} draft={draft} live={found?.object} field={field} />
@@ -52,7 +54,7 @@ export function YamlTab({ entity, found }: EditorProps): ReactNode {
   const context = contextOf(entity);
   return (
     <>
-      <div className="mb-2 flex flex-wrap items-center gap-2">
+      <div className="mb-2 flex flex-wrap items-center gap-2" hidden={isReadOnly}>
         <Button className="flex-none" data-action="edit-yaml" onClick={edit}>
           {formMessages().editYaml}
         </Button>

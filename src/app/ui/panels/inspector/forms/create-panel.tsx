@@ -12,6 +12,7 @@ import { closeLayer, getLayer, openLayer } from "../../../core/navigation/naviga
 import type { CreatableKind, LayerOf } from "../../../core/navigation/layers";
 import { toast } from "../../../core/settings/ui-store";
 import { useInspection } from "../../../core/scene/use-inspection";
+import { TestRunNote } from "../test-run-note";
 import { createLine } from "./create-command";
 import { CREATE_FORMS } from "./create-forms";
 import { discardDraft, NO_DRAFT, useDrafts } from "./drafts";
@@ -202,6 +203,7 @@ export function CreatePanel({ kind, workload, opener }: LayerOf<"create">): Reac
         <CloseButton label={text.inspector.close} onClick={() => closeLayer("create")} />
       </div>
       <div className="min-h-0 flex-1 overflow-auto px-4 py-3 text-[12.5px]">
+        <TestRunNote />
         {kind === undefined ? (
           <>
             <KindList />

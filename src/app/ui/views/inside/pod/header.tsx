@@ -4,12 +4,13 @@ import { podMessages } from "../../../../i18n/pod";
 import { withShortNames } from "../../../../i18n/short-names";
 import { text } from "../../../../i18n/text";
 import type { PodDetail } from "../../../../../scene/pod/types";
+import { editEntity } from "../../../core/actions/file-editors";
 import { deletePodAction } from "../../../core/actions/pod-actions";
 import { contextOf, perform } from "../../../core/actions/registry";
 import { Button, ignoreDoubleClick } from "../../../core/components/button";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import type { Entity } from "../../../core/navigation/entity-mark";
-import { closeLayer, inspect, navigate, useNavigation } from "../../../core/navigation/navigation";
+import { closeLayer, navigate, useNavigation } from "../../../core/navigation/navigation";
 import { useUi } from "../../../core/settings/ui-store";
 import { Value } from "../../shared/kit/card";
 import { hasChanged } from "./labels";
@@ -38,7 +39,7 @@ function PodButtons({
       </Button>
       {canAct && (
         <>
-          <Button data-action="edit" onClick={() => inspect(selected, "edit")}>
+          <Button data-action="edit" onClick={() => editEntity(selected)}>
             {buttons.edit}
           </Button>
           <Button
