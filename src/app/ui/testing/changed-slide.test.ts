@@ -5,7 +5,7 @@ import { typeLine } from "../core/moves/lesson-shell";
 import { step, topTrack } from "../core/playback/tracks";
 import { currentScene, DEFAULT_CONFIG } from "../core/scene/cluster-store";
 import { useBoard } from "../core/session/board";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { useSlide, type Slide } from "../core/session/slide";
 import { listedDeck, showOpenedDeck } from "../teach/deck/catalog";
 import { presentDeck, resetMoment, showStepAt } from "../teach/deck/presentation";

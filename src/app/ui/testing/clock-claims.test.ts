@@ -8,7 +8,7 @@ import { awaitedBeat } from "../core/playback/story";
 import { goBack, returnToPresent } from "../core/playback/time-navigation";
 import { step } from "../core/playback/tracks";
 import { DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { run } from "../core/session/session-transport";
 import { passWallTime } from "./same-thread";
 

@@ -7,7 +7,7 @@ import { allLessons } from "../learn/lessons/catalog";
 import { DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
 import { onDemonstration } from "../core/session/demonstration";
 import { openWhatIf } from "../core/session/scenarios";
-import { openSession, startSession } from "../core/session/session-startup";
+import { openSession, startSession } from "../core/session/stage";
 import { run, send } from "../core/session/session-transport";
 import { getDockTab, isLayerOpen, useNavigation } from "../core/navigation/navigation";
 import { INITIAL_NAVIGATION } from "../core/navigation/reducer";

@@ -4,9 +4,10 @@ import { scaleRequest } from "../core/actions/requests";
 import { outlineOf } from "../teach/deck/outline";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
 import { currentRecording } from "../core/scene/displayed-scene";
-import { captureMoment, openMoment, showMomentView } from "../core/session/moment";
+import { captureMoment, openMoment } from "../core/session/moment";
+import { showMomentView } from "../core/session/moment-view";
 import { select, showDiagram, useNavigation } from "../core/navigation/navigation";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { run, send } from "../core/session/session-transport";
 import { goBack, lookAtTime } from "../core/playback/time-navigation";
 

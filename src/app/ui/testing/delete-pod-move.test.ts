@@ -4,7 +4,7 @@ import { readMoves } from "../../lessons/format/move";
 import { ProblemCollector } from "../../lessons/format/problem";
 import { runMoves, sceneNow } from "../core/moves/moves";
 import { knownHistory } from "../core/session/session-history";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { send } from "../core/session/session-transport";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));

@@ -9,7 +9,7 @@ import { passTime, sceneNow, SECOND } from "../core/moves/moves";
 import { pause } from "../core/playback/controls";
 import { DEFAULT_CONFIG } from "../core/scene/cluster-store";
 import { runLine } from "../core/session/run-line";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { filesApi } from "../panels/files/api";
 import { folderProblems, sentFiles } from "../panels/files/cluster-problems";
 import { requireOpenFolder } from "../panels/files/panel-store";

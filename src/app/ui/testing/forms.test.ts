@@ -16,7 +16,7 @@ import { inspectorTabsOf } from "../panels/inspector/inspector-tabs";
 import { DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
 import type { CreatableKind } from "../core/navigation/layers";
 import { runLine } from "../core/session/run-line";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { run, send, traceRequest } from "../core/session/session-transport";
 import { toYaml } from "../core/components/to-yaml";
 

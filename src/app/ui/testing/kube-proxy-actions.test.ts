@@ -2,7 +2,7 @@
 import { expect, it, vi } from "vitest";
 import { mainActions, perform } from "../core/actions/registry";
 import { currentScene, DEFAULT_CONFIG } from "../core/scene/cluster-store";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { clusterNow, passWallTime } from "./same-thread";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));

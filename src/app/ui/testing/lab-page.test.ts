@@ -9,7 +9,7 @@ import { readLabFiles } from "../core/labs/lab-folder";
 import { labRecordOf } from "../core/labs/lab-progress";
 import { keepOwnLab, readOwnLab, type LoadedLab } from "../core/labs/lab-source";
 import { openLab } from "../core/labs/open-lab";
-import { returnToOwnCluster, useWatchedRun, watchRun } from "../core/labs/watched-run";
+import { watchedRunOf, watchRun } from "../core/labs/watched-run";
 import { closeLayer, getLayer, isLayerOpen, useNavigation } from "../core/navigation/navigation";
 import { navigationOfAddress, queryOf } from "../core/navigation/serialize";
 import { autosaveNow, useAutosave } from "../core/persistence/autosave";
@@ -17,7 +17,7 @@ import { goBack } from "../core/playback/time-navigation";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
 import { sandboxHandler } from "../core/session/code-consent";
 import { knownHistory } from "../core/session/session-history";
-import { startSession } from "../core/session/session-startup";
+import { leaveStage, startSession, useStage } from "../core/session/stage";
 import { run } from "../core/session/session-transport";
 import { counterpartOf } from "../learn/labs/counterpart";
 import { lacksSetup, useLabCluster } from "../learn/labs/lab-cluster";
@@ -136,14 +136,14 @@ describe("a lab's page", { shuffle: false }, () => {
       watchRun(loaded.lab, files, failed),
       watchRun(loaded.lab, files, { ...failed, session: undefined }, { backLabel: "Back" }),
     ]);
-    expect(useWatchedRun.getState()?.backLabel).toBe("Back");
+    expect(watchedRunOf(useStage.getState())?.backLabel).toBe("Back");
     expect(getLayer("tour")?.trace).toBe(currentScene()?.lastTrace?.id);
     await run({ type: "power-off", host: "master-1" });
     await autosaveNow();
     expect([stored.mock.calls, useAutosave.getState().own]).toEqual([[], null]);
     closeLayer("test-run");
-    await returnToOwnCluster();
-    expect([knownHistory(), useWatchedRun.getState()]).toEqual([own, null]);
+    await leaveStage("test-run");
+    expect([knownHistory(), watchedRunOf(useStage.getState())]).toEqual([own, undefined]);
     expect(useNavigation.getState().diagram.view).toBe("traffic");
     expect(lacksSetup(useCluster.getState())).toBe(false);
   });
@@ -153,7 +153,7 @@ describe("a lab's page", { shuffle: false }, () => {
     await watchFailure(loaded.lab, folder().files, failed);
     await watchFailure(loaded.lab, folder().files, failed);
     expect(isLayerOpen("files")).toBe(false);
-    await returnToOwnCluster();
+    await leaveStage("test-run");
     expect(isLayerOpen("files")).toBe(true);
   });
 
@@ -161,7 +161,7 @@ describe("a lab's page", { shuffle: false }, () => {
     const failed = useLabTests.getState().results.get("name")!.runs[0]!;
     const own = knownHistory().length;
     await Promise.all([watchFailure(loaded.lab, folder().files, failed), applyOpenFolder()]);
-    expect([useWatchedRun.getState(), isLayerOpen("files")]).toEqual([null, true]);
+    expect([watchedRunOf(useStage.getState()), isLayerOpen("files")]).toEqual([undefined, true]);
     expect(knownHistory().length).toBeGreaterThan(own);
   });
 

@@ -6,7 +6,7 @@ import { sceneNow } from "../core/moves/moves";
 import { fragmentOf, readLink } from "../core/persistence/link";
 import { goBack } from "../core/playback/time-navigation";
 import { DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
-import { openSession, startSession } from "../core/session/session-startup";
+import { openSession, startSession } from "../core/session/stage";
 import { send } from "../core/session/session-transport";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));

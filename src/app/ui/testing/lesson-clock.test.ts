@@ -8,7 +8,7 @@ import { usePlayer } from "../learn/lessons/player-state";
 import { useCluster } from "../core/scene/cluster-store";
 import { onDemonstration } from "../core/session/demonstration";
 import { currentRecording } from "../core/scene/displayed-scene";
-import { beforeLeaving, startSession } from "../core/session/session-startup";
+import { beforeLeaving, startSession } from "../core/session/stage";
 import { run, send } from "../core/session/session-transport";
 import { step } from "../core/playback/tracks";
 import { passWallTime } from "./same-thread";
@@ -163,10 +163,10 @@ describe("an unfinished setup or demonstration", () => {
   it("does not replace the next lesson's cluster after a slow autosave", async () => {
     await startSession(next.lesson.cluster);
     let opened: Promise<void> | undefined;
-    onTestFinished(() => beforeLeaving(() => Promise.resolve()));
+    onTestFinished(() => beforeLeaving(undefined));
     beforeLeaving(() => {
       opened ??= openLesson(next);
-      return new Promise((resolve) => setTimeout(resolve, 50));
+      return new Promise((resolve) => setTimeout(resolve, 50, undefined));
     });
     await openLesson(lessonOf("other", goal, 2));
     expect(opened).toBeDefined();

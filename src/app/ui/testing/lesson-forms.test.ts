@@ -15,7 +15,7 @@ import { usePlayer } from "../learn/lessons/player-state";
 import { currentScene, useCluster } from "../core/scene/cluster-store";
 import type { CreatableKind } from "../core/navigation/layers";
 import { runLine } from "../core/session/run-line";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { send } from "../core/session/session-transport";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));

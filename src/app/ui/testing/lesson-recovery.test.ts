@@ -21,7 +21,7 @@ import { isAction, passTime, runMoves, SECOND } from "../core/moves/moves";
 import { goBack, goTo } from "../core/playback/time-navigation";
 import { useCluster } from "../core/scene/cluster-store";
 import { getLayer, navigate } from "../core/navigation/navigation";
-import { openSession, startSession } from "../core/session/session-startup";
+import { openSession, startSession } from "../core/session/stage";
 import { send } from "../core/session/session-transport";
 import { hintOf } from "../learn/lessons/mistake-hint";
 

@@ -11,7 +11,7 @@ import { step, topTrack } from "../core/playback/tracks";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
 import { openMoment } from "../core/session/moment";
 import { showMomentStep, stepsOfMoment } from "../core/slides/moment-steps";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { requestApi, run, send } from "../core/session/session-transport";
 import { queryTrail } from "../views/tour/trail";
 import { passWallTime } from "./same-thread";

@@ -4,7 +4,7 @@ import type { Scene } from "../../worker/protocol/protocol";
 import { sceneNow } from "../core/moves/moves";
 import { currentRecording } from "../core/scene/displayed-scene";
 import { openMoment } from "../core/session/moment";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { showMomentStep, slideOf, stepsOfMoment, type SlideStep } from "../core/slides/moment-steps";
 import { unmetClaims } from "../core/slides/recorded-conditions";
 import { listedDeck, showOpenedDeck, type Deck } from "../teach/deck/catalog";

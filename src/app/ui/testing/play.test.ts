@@ -12,7 +12,7 @@ import { giveUp, openLesson, predict, showMe, restoreLearnerBranch, toStep } fro
 import { usePlayer } from "../learn/lessons/player-state";
 import { allLessons, parseCustomLesson, type CatalogLesson } from "../learn/lessons/catalog";
 import { currentScene, useCluster } from "../core/scene/cluster-store";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { send } from "../core/session/session-transport";
 import { watchEvidence } from "./evidence-problems";
 import { clusterNow } from "./same-thread";

@@ -20,7 +20,7 @@ import { currentScene, DEFAULT_CONFIG, isInPast, useCluster } from "../core/scen
 import { followEntry, startLeading, stopFollowing, useLockstep } from "../teach/classroom/lockstep";
 import { captureMoment } from "../core/session/moment";
 import { getLayer, showDiagram } from "../core/navigation/navigation";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { requestApi, run } from "../core/session/session-transport";
 import { useSlide, type Slide } from "../core/session/slide";
 

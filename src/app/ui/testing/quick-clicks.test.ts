@@ -4,7 +4,7 @@ import { fc } from "../../../testing/harness/property";
 import type { WorkloadView } from "../../worker/protocol/protocol";
 import { scaleBy, targetReplicasOf, usePendingReplicas } from "../core/actions/scaling";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { send } from "../core/session/session-transport";
 import { goBack, goTo } from "../core/playback/time-navigation";
 import { clusterNow, delayFrames, passWallTime } from "./same-thread";

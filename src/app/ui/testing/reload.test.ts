@@ -4,7 +4,7 @@ import { openLesson, predict, startSavingResumeState, reopenLesson, toStep } fro
 import { usePlayer } from "../learn/lessons/player-state";
 import { allLessons } from "../learn/lessons/catalog";
 import { useCluster } from "../core/scene/cluster-store";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { run, send } from "../core/session/session-transport";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));

@@ -6,7 +6,7 @@ import { openInitialUrl } from "../core/persistence/startup";
 import { loadStoredSession } from "../core/persistence/storage";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
 import { getLayer, useNavigation } from "../core/navigation/navigation";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { run, send } from "../core/session/session-transport";
 import { goBack } from "../core/playback/time-navigation";
 

@@ -10,7 +10,7 @@ import { CommandIndex } from "../learn/search/command-index";
 import { loadContentIndex, publicSearch, search } from "../learn/search/search";
 import { hideCause } from "../core/session/board";
 import { DEFAULT_CONFIG } from "../core/scene/cluster-store";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { requestApi, run, send } from "../core/session/session-transport";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));

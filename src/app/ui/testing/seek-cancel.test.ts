@@ -4,7 +4,7 @@ import { Session } from "../../worker/host/session";
 import { allLessons } from "../learn/lessons/catalog";
 import { openLesson, predict, showMe, toStep } from "../learn/lessons/player";
 import { usePlayer } from "../learn/lessons/player-state";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { run } from "../core/session/session-transport";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));

@@ -5,7 +5,7 @@ import type { Visit } from "../panels/browser/visit";
 import { findSensitiveContent, openWithConsent } from "../core/persistence/sensitive-content";
 import { useClasses } from "../core/session/classes";
 import { DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { send } from "../core/session/session-transport";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));

@@ -2,7 +2,7 @@
 import { beforeAll, expect, it, vi } from "vitest";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
 import { runToTime } from "../core/playback/controls";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { useSlide, type Slide } from "../core/session/slide";
 import { runCommand } from "../pages/figure/commands";
 import { useFigure, visibilityChanged } from "../pages/figure/figure-store";

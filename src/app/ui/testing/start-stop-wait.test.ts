@@ -7,7 +7,7 @@ import { scaleBy } from "../core/actions/scaling";
 import { transitionText } from "../views/machines/cards/process-attributes";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
 import { runLine } from "../core/session/run-line";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { run, send } from "../core/session/session-transport";
 import { goBack, goTo } from "../core/playback/time-navigation";
 import { movesOf } from "../core/navigation/figure-address";

@@ -16,7 +16,10 @@ import { faults as FAULT_MESSAGES, type FaultMessages } from "../../i18n/en/faul
 let harness: ClusterHarness;
 let builder: SceneBuilder;
 
-vi.mock("../core/session/session-startup", () => ({ startSession: async () => {} }));
+vi.mock("../core/session/session-startup", () => ({
+  startCluster: () => Promise.resolve(),
+  currentConfig: () => ({}),
+}));
 vi.mock("../core/session/session-transport", () => ({
   run: async (command: Command) => harness.do(command),
   requestApi: async (request: HttpRequestSpec) => harness.request(request),

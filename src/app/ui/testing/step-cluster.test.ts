@@ -18,7 +18,7 @@ import "../learn/lessons/publish-board";
 import { passTime, sceneNow, SECOND } from "../core/moves/moves";
 import { useCluster } from "../core/scene/cluster-store";
 import { useMapDetails } from "../core/settings/map-details";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { run } from "../core/session/session-transport";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));

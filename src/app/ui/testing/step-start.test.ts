@@ -8,7 +8,7 @@ import "../learn/lessons/publish-board";
 import { useBoard } from "../core/session/board";
 import { currentScene, useCluster } from "../core/scene/cluster-store";
 import { browse, inspect, openLayer, useNavigation } from "../core/navigation/navigation";
-import { openSession, startSession } from "../core/session/session-startup";
+import { openSession, startSession } from "../core/session/stage";
 import { run, send } from "../core/session/session-transport";
 import { goBack } from "../core/playback/time-navigation";
 

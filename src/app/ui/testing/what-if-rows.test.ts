@@ -10,7 +10,7 @@ import {
   useScenarios,
   openWhatIf,
 } from "../core/session/scenarios";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { rowsOf } from "../panels/what-if/row-order";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));

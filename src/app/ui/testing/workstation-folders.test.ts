@@ -20,7 +20,7 @@ import { goBack, lookAtTime } from "../core/playback/time-navigation";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
 import { requireCodeConsent, sandboxHandler } from "../core/session/code-consent";
 import { runLine } from "../core/session/run-line";
-import { openSession, startSession } from "../core/session/session-startup";
+import { openSession, startSession } from "../core/session/stage";
 import { run, send } from "../core/session/session-transport";
 import { onTerminalEvent } from "../core/session/terminal-events";
 import { useUi } from "../core/settings/ui-store";

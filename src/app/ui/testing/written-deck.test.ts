@@ -4,14 +4,16 @@ import { beforeAll, expect, it, vi } from "vitest";
 import example from "../../lessons/deck/testdata/self-healing.txt?raw";
 import { step, topTrack } from "../core/playback/tracks";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
-import { startSession } from "../core/session/session-startup";
+import { startSession } from "../core/session/stage";
 import { useSlide, type Slide } from "../core/session/slide";
-import { listedDeck, showOpenedDeck } from "../teach/deck/catalog";
+import { listDeck, listedDeck, showOpenedDeck } from "../teach/deck/catalog";
 import { readDeckFile, writeDeck } from "../teach/deck/deck-file";
-import { presentDeck, showStepAt } from "../teach/deck/presentation";
+import { leaveDeck, presentDeck, showStepAt } from "../teach/deck/presentation";
 import { usePresentation } from "../teach/deck/presentation-store";
 import { loadMoment, momentsOf } from "../teach/deck/slide-moments";
 import { useSlideReview } from "../teach/deck/slide-review";
+import { addLectureToCatalog } from "../teach/lecture/load";
+import { FIRST_LECTURE } from "../../lessons/lecture/lectures";
 
 vi.hoisted(() => vi.stubGlobal("BroadcastChannel", vi.fn()));
 vi.stubGlobal("requestAnimationFrame", () => 0);
@@ -174,4 +176,17 @@ it("asks a question after the text steps that open its slide", async () => {
     [undefined, "asked", 3],
     [undefined, "answered", 4],
   ]);
+});
+
+it("shows a lecture's title before its first slide's moves have run", async () => {
+  await leaveDeck();
+  const actionCounts: number[] = [];
+  const unsubscribe = useSlide.subscribe(
+    (state) => state.slide && actionCounts.push(useCluster.getState().clock.done),
+  );
+  listDeck((await addLectureToCatalog(FIRST_LECTURE)).id);
+  await presentDeck(0);
+  unsubscribe();
+  expect(actionCounts[0]).toBe(0);
+  expect(actionCounts.at(-1)).toBeGreaterThan(0);
 });

@@ -8,7 +8,7 @@ import { requestLesson } from "../navigation/lesson-request";
 import { followsClass, ownConsoleOpened } from "../session/classes";
 import { playbackOf, useCluster } from "../scene/cluster-store";
 import type { ClusterState } from "../scene/cluster-store";
-import { startSession } from "../session/session-startup";
+import { startSession } from "../session/stage";
 import { goBack, isAtPin, lookAtNextCaption, toggleRecordingPlayback } from "../playback/time-navigation";
 import {
   browse,

@@ -2,7 +2,7 @@
 import type { Command, HttpRequestSpec, Scene } from "../../../worker/protocol/protocol";
 import { menuMessages } from "../../../i18n/menus";
 import { currentScene, useCluster } from "../scene/cluster-store";
-import { startSession } from "../session/session-startup";
+import { startSession } from "../session/stage";
 import { run } from "../session/session-transport";
 import { requestOrToast, attempt, setImage } from "./requests";
 

@@ -3,11 +3,12 @@ import { labMessages } from "../../../i18n/labs";
 import { attempt } from "../actions/requests";
 import { Button } from "../components/button";
 import { useRestoreFocus } from "../hooks/focus";
-import { returnToOwnCluster, useWatchedRun, watchedTitle } from "./watched-run";
+import { leaveStage, useStage } from "../session/stage";
+import { watchedRunOf, watchedTitle } from "./watched-run";
 
 /** Says that the stage shows a test's run, and leads back. */
 export function WatchedRunBar(): ReactNode {
-  const watched = useWatchedRun();
+  const watched = useStage(watchedRunOf);
   const words = labMessages();
   const title = useRef<HTMLParagraphElement>(null);
   useRestoreFocus();
@@ -30,7 +31,7 @@ export function WatchedRunBar(): ReactNode {
         tone="filled"
         className="flex-none"
         data-action="back-to-my-cluster"
-        onClick={() => attempt(words.toCluster, returnToOwnCluster())}
+        onClick={() => attempt(words.toCluster, leaveStage("test-run"))}
       >
         {backLabel}
       </Button>

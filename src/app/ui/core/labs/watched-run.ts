@@ -1,5 +1,4 @@
-/** **Watch the failure**: puts a test's run on the stage, and restores the user's own cluster afterwards. */
-import { create } from "zustand";
+/** **Watch the failure**: shows a test's run as a detour of the stage. */
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { runTitle } from "../../../i18n/lab-results";
 import { labMessages } from "../../../i18n/labs";
@@ -8,20 +7,10 @@ import { requestOf } from "../../../labs/test-submission";
 import type { Lab } from "../../../lessons/format/lab";
 import { openRequestTour } from "../actions/request-actions";
 import { attempt } from "../actions/requests";
-import {
-  closeLayer,
-  onLayerClosed,
-  openLayer,
-  showDiagram,
-  updateDiagram,
-  useNavigation,
-} from "../navigation/navigation";
-import { excludeFromAutosave } from "../persistence/autosave";
-import { beginDetour } from "../playback/detour";
+import { onLayerClosed, openLayer, showDiagram } from "../navigation/navigation";
 import { currentScene } from "../scene/cluster-store";
-import { createTaskQueue } from "../scheduling/task-queue";
-import { onSessionReset } from "../session/session-reset";
-import { openSession } from "../session/session-startup";
+import type { Activity } from "../session/activities";
+import { enterStage, leaveStage, useStage, type StageState } from "../session/stage";
 import { showLabNamespaces } from "./lab-namespaces";
 import { workerExecutor } from "./worker-executor";
 
@@ -30,25 +19,20 @@ export interface WatchOptions {
   readonly owner?: string | undefined;
   /** Names the button that leads back, if that leads further than to the user's cluster. */
   readonly backLabel?: string | undefined;
-  /** Called when the user's cluster is back. */
+  /** Called when the previous cluster is back. */
   readonly onReturn?: (() => void) | undefined;
 }
 
-interface WatchedRun extends WatchOptions {
+interface WatchedRun extends Activity, WatchOptions {
   readonly lab: Lab;
   readonly run: RunResult;
-  readonly restore: () => Promise<void>;
 }
 
-/** The run on the stage. Cleared when another session starts. */
-export const useWatchedRun = create<WatchedRun | null>()(() => null);
-onSessionReset(() => useWatchedRun.setState(null, true));
+const isWatchedRun = (activity: Activity): activity is WatchedRun => activity.kind === "test-run";
 
-/** True from the press until the run is on the stage, whose cluster may be either one meanwhile. */
-export const useIsRunOpening = create<boolean>()(() => false);
-
-/** Serializes session switches. Otherwise a second click could keep a test's run as the user's cluster. */
-const inTurn = createTaskQueue();
+/** The run on the stage. */
+export const watchedRunOf = ({ active }: StageState): WatchedRun | undefined =>
+  isWatchedRun(active) ? active : undefined;
 
 /** Only a failed move or expectation has a moment to show. */
 export const isWatchable = ({ failure }: RunResult): boolean =>
@@ -56,14 +40,6 @@ export const isWatchable = ({ failure }: RunResult): boolean =>
 
 export const watchedTitle = (lab: Lab, run: RunResult): string =>
   runTitle(lab, run) || (lab.tasks.find(({ id }) => id === run.task)?.title ?? "");
-
-function suspendOwnCluster(): Promise<WatchedRun["restore"]> {
-  const { view, namespace } = useNavigation.getState().diagram;
-  return beginDetour(() => {
-    showDiagram(view);
-    updateDiagram({ namespace });
-  });
-}
 
 /** Shows the path of the request that the failed expectation reads, or else the application. */
 function showFailure({ failure }: RunResult): void {
@@ -86,38 +62,35 @@ export async function sessionOfRun(
 }
 
 /** Opens a run at the moment of its failure. */
-export const watchRun = (
+export function watchRun(
   lab: Lab,
   files: readonly ManifestFile[],
   run: RunResult,
   options: WatchOptions = {},
-): Promise<void> =>
-  inTurn(async () => {
-    useIsRunOpening.setState(true, true);
-    const session = await sessionOfRun(lab, files, run);
-    const restore = useWatchedRun.getState()?.restore ?? (await suspendOwnCluster());
+): Promise<void> {
+  const watched: WatchedRun = {
+    ...options,
+    kind: "test-run",
+    lab,
+    run,
+    onEnter() {
+      openLayer({ name: "test-run" });
+      showLabNamespaces(lab);
+      showFailure(run);
+    },
+    onExit: (cause) => cause === "left" && options.onReturn?.(),
+  };
+  return enterStage(watched, async () => ({
+    type: "saved",
+    text: await sessionOfRun(lab, files, run),
     // The test ran no controller's code, and the files may be another person's.
-    await openSession(session, "external").catch(async (error: unknown) => {
-      await restore();
-      throw error;
-    });
-    excludeFromAutosave();
-    const { owner, backLabel, onReturn } = options;
-    useWatchedRun.setState({ owner, backLabel, onReturn, lab, run, restore }, true);
-    openLayer({ name: "test-run" });
-    showLabNamespaces(lab);
-    showFailure(run);
-  }).finally(() => useIsRunOpening.setState(false, true));
-
-/** Does nothing unless a test's run is on the stage, or is about to be. */
-export const returnToOwnCluster = (): Promise<void> =>
-  inTurn(async () => {
-    const watched = useWatchedRun.getState();
-    await watched?.restore();
-    closeLayer("test-run");
-    watched?.onReturn?.();
-  });
+    origin: "external",
+  }));
+}
 
 onLayerClosed("test-run", (cause) => {
-  if (cause !== "reset") attempt(labMessages().toCluster, returnToOwnCluster());
+  if (cause === "reset") return;
+  // If the user cancels the return, the run keeps its bar.
+  const keepBar = (): unknown => watchedRunOf(useStage.getState()) && openLayer({ name: "test-run" });
+  attempt(labMessages().toCluster, leaveStage("test-run").finally(keepBar));
 });

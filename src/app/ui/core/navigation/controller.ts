@@ -1,8 +1,10 @@
 /** State of the pane in which the user writes a controller. Its code is in `learn/controller-editor/drafts.ts`. */
 import { create } from "zustand";
+import { useStage } from "../session/stage";
+import { findHiddenLayer } from "../session/stage-reducer";
 import { loadPreference, savePreference } from "../settings/preferences";
 import { getLayer, openLayer, setLayerOpen, useNavigation } from "./navigation";
-import { EXERCISE_CHOICES, findLayer, type ExerciseChoice, type NavigationState } from "./layers";
+import { EXERCISE_CHOICES, type ExerciseChoice } from "./layers";
 
 /** The editor marks `line` only while its text equals `source`. */
 interface MarkedLine {
@@ -26,18 +28,22 @@ export const useController = create<ControllerState>()(() => ({
 
 const set = useController.setState;
 
-const openExerciseOf = (state: NavigationState): ExerciseChoice | undefined =>
-  findLayer(state, "controller")?.exercise;
+const openExercise = (): ExerciseChoice | undefined =>
+  (getLayer("controller") ?? findHiddenLayer(useStage.getState(), "controller"))?.exercise;
 
 export const currentExercise = (): ExerciseChoice =>
   getLayer("controller")?.exercise ?? useController.getState().lastExercise;
 export const useExercise = (): ExerciseChoice => useNavigation(currentExercise);
 
-/** Runs `handle` when the pane closes or changes to another exercise. */
-export const onExerciseLeft = (handle: () => void): void =>
-  void useNavigation.subscribe((now, before) => {
-    if (openExerciseOf(before) !== undefined && openExerciseOf(now) !== openExerciseOf(before)) handle();
+/** Runs `handle` when the pane closes or changes to another exercise, but not when a detour hides it. */
+export function onExerciseLeft(handle: () => void): void {
+  let latest = openExercise();
+  useNavigation.subscribe(() => {
+    const before = latest;
+    latest = openExercise();
+    if (before !== undefined && latest !== before) handle();
   });
+}
 
 export function openController(exercise: ExerciseChoice = currentExercise()): void {
   set({ lastExercise: exercise });

@@ -11,7 +11,9 @@ import { userActionText } from "../../../i18n/views";
 import { useBoard } from "../session/board";
 import { currentScene, useCluster } from "../scene/cluster-store";
 import { sandboxHandler } from "../session/code-consent";
-import { beforeLeaving, openSession } from "../session/session-startup";
+import { ACTIVITY_RULES } from "../session/activities";
+import { beforeLeaving, useStage, type Reopen } from "../session/stage";
+import { isWorkerLost } from "../session/suspended-cluster";
 import { createTaskQueue } from "../scheduling/task-queue";
 import { embedded, toast } from "../settings/ui-store";
 import { sendToWorker } from "../session/worker-connection";
@@ -90,16 +92,11 @@ export async function refreshSavedSessions(): Promise<void> {
   if (all) useAutosave.setState({ all });
 }
 
-let excludedSession: number | undefined;
-
-/** The current session is never saved, whatever is done in it. */
-export const excludeFromAutosave = (): void => void (excludedSession = useCluster.getState().session);
-
 /** True if the session has actions beyond those of the file, link or named session that it came from. */
 function needsSaving(): boolean {
   const { clock, branches, initialEntryCount, session } = useCluster.getState();
   const { own } = useAutosave.getState();
-  if (session === excludedSession) return false;
+  if (!ACTIVITY_RULES[useStage.getState().active.kind].isAutosaved) return false;
   if (own?.session === session) return own.kept.name === "" || currentPosition() !== frozenAt;
   if (initialEntryCount > 0 && clock.done === initialEntryCount) return false;
   return clock.marks.some(({ setup }) => !setup) || branches.branches.length > 1;
@@ -192,8 +189,7 @@ export async function startAutosave(offers: boolean): Promise<void> {
   document.addEventListener("visibilitychange", () => {
     if (document.visibilityState === "hidden") void autosaveNow();
   });
-  const timeout = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, SAVE_TIMEOUT_MS));
-  beforeLeaving(() => Promise.race([autosaveNow(), timeout()]).then(recordExit));
+  beforeLeaving(saveBeforeLeaving);
   await rescued;
   await refreshSavedSessions();
   if (!offers) return;
@@ -230,13 +226,14 @@ async function continueRecord(kept: StoredSessionInfo, open: () => Promise<void>
   }
 }
 
-/** Holds the current session in memory, with all its branches. @returns a function that reopens it */
-export async function suspendSession(): Promise<() => Promise<void>> {
-  const saved = await sendToWorker({ t: "save" });
-  const origin = sandboxHandler.needsConsent() ? "external" : "own";
-  const open = (): Promise<void> => openSession(saved, origin);
+async function saveBeforeLeaving(): Promise<Reopen | undefined> {
+  await Promise.race([autosaveNow(), new Promise((resolve) => setTimeout(resolve, SAVE_TIMEOUT_MS))]);
+  recordExit();
   const { own } = useAutosave.getState();
-  return own?.session === useCluster.getState().session ? () => continueRecord(own.kept, open) : open;
+  const state = useCluster.getState();
+  // A lost session returns as a new cluster, which must not overwrite its record.
+  if (own?.session !== state.session || isWorkerLost(state)) return undefined;
+  return (open) => continueRecord(own.kept, open);
 }
 
 export const openSavedSession = (kept: StoredSessionInfo): void =>

@@ -5,6 +5,7 @@ import { persistenceMessages } from "../../../i18n/persistence";
 import { useBoard } from "../session/board";
 import { useCluster } from "../scene/cluster-store";
 import { useLessonRequest } from "../navigation/lesson-request";
+import { useIsOpen } from "../navigation/navigation";
 import { useUi } from "../settings/ui-store";
 import { dismissOffer, savedSessionSummary, openSavedSession, useAutosave } from "./autosave";
 import { OMIT_FROM_PICTURES } from "../components/picture-role";
@@ -17,13 +18,14 @@ const wasReloaded = (): boolean =>
 export function RestorePrompt(): ReactNode {
   const offered = useAutosave((state) => state.offered);
   const begun = useCluster(({ clock, looking }) => clock.marks.length > 0 || looking !== null);
-  // Not offered once the user has opened a lesson.
+  // Not offered once the user has opened a lesson or a lab, which brings its own cluster.
+  const hasLab = useIsOpen("lab");
   const hasLesson = useBoard((state) => state.board !== null);
   // In projector mode, only a presentation that a reload has interrupted is offered.
   const isHidden = useUi((state) => state.present) && !wasReloaded();
   // A learner has the button "Continue". Resuming would restore the lesson's cluster without the lesson.
   const canContinue = useLessonRequest((state) => state.nextTitle !== "");
-  if (!offered || begun || hasLesson || isHidden || (offered.inLesson && canContinue)) return null;
+  if (!offered || begun || hasLesson || hasLab || isHidden || (offered.inLesson && canContinue)) return null;
   return (
     <div className="note" {...OMIT_FROM_PICTURES} role="status" data-kept-offer>
       <p className="m-0">

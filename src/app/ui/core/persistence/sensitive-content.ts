@@ -2,7 +2,7 @@
 import { persistenceMessages } from "../../../i18n/persistence";
 import { useClasses } from "../session/classes";
 import { PASSWORD_MARK } from "../session/password-mark";
-import { openSession } from "../session/session-startup";
+import { openSession } from "../session/stage";
 
 /** Browser visits saved by older builds lack the password mark, so match logins and field names. */
 const BROWSER_CREDENTIALS = /"session":"browser".*(?: -u |\/\/[^/ ]*:[^/ ]*@|(?:pass|pw|token)\w{0,9}=)/i;

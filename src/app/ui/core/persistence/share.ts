@@ -15,7 +15,7 @@ import { text } from "../../../i18n/text";
 import { captionToString } from "../../../i18n/captions";
 import { clockText } from "../../../i18n/units";
 import { currentScene, useCluster } from "../scene/cluster-store";
-import { openSession } from "../session/session-startup";
+import { openSession } from "../session/stage";
 import { lookAtTime } from "../playback/time-navigation";
 import { sendToWorker } from "../session/worker-connection";
 import { fragmentOf, readLink } from "./link";

@@ -7,7 +7,7 @@ import { openLayer, updateDiagram, useNavigation } from "../navigation/navigatio
 import { findLayer, type NavigationState } from "../navigation/layers";
 import { navigationOfAddress } from "../navigation/serialize";
 import { takeTwin } from "../session/bridge";
-import { openSession } from "../session/session-startup";
+import { openSession } from "../session/stage";
 import { setUpcomingCluster } from "../session/startup-progress";
 import type { Drop } from "./drops";
 import { openDrop } from "./files";

@@ -5,8 +5,6 @@ import { closeLayer, onLayerClosed, openLayer } from "../navigation/navigation";
 
 /** The session has content from a link or a file, and the user has not agreed to run its code. */
 let needsConsent = false;
-/** Like `needsConsent`, for the open lesson, which may start further sessions. */
-let lessonNeedsConsent = false;
 let openedSession: string | undefined;
 /** Sources that the user has run from the editor since the last `requireCodeConsent`. */
 const ownSources = new Set<string>();
@@ -19,7 +17,7 @@ export function allowUserCode(source: string): void {
 }
 
 export function closeSandboxPrompt(agreed: boolean): void {
-  if (agreed) needsConsent = lessonNeedsConsent = false;
+  if (agreed) needsConsent = false;
   for (const respond of waiting.splice(0)) respond(agreed ? "all" : "none");
   closeLayer("sandbox");
 }
@@ -31,16 +29,11 @@ onLayerClosed("sandbox", () => closeSandboxPrompt(false));
  * Call before sending content to the worker. Declines any open prompt, so that its consent cannot apply to the new
  * content.
  */
-export function requireCodeConsent(required: boolean = lessonNeedsConsent, session?: string): void {
+export function requireCodeConsent(required: boolean, session?: string): void {
   closeSandboxPrompt(false);
   ownSources.clear();
   needsConsent = required;
   openedSession = required ? session : undefined;
-}
-
-export function setLessonFromFile(isFromFile: boolean): void {
-  lessonNeedsConsent = isFromFile;
-  if (isFromFile) requireCodeConsent();
 }
 
 export const sandboxHandler: SandboxHandler = {

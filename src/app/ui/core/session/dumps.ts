@@ -3,7 +3,7 @@ import { create } from "zustand";
 import { nameOfTwin } from "../../../../shared/contracts/twin";
 import { readDumpInWorker } from "../../../worker/client/dump-reader";
 import type { ChosenFile } from "../../../worker/protocol/dump-reader";
-import { openSession } from "./session-startup";
+import { openSession } from "./stage";
 import { closeLayer, onLayerClosed, openLayer } from "../navigation/navigation";
 
 /** An import that is running or awaiting confirmation. */

@@ -1,5 +1,4 @@
 /** A moment: one branch of a session up to an instant, and the view of it. Import this from lazy code only. */
-import { pathOfPlace, placeOfPath, type InsideState } from "../../../../shared/contracts/components";
 import type { ImageTable } from "../../../../shared/contracts/images";
 import type {
   Excerpt,
@@ -8,58 +7,18 @@ import type {
   SlideText,
   StepBody,
 } from "../../../../shared/contracts/slides";
-import type { ViewState } from "../../../../shared/contracts/views";
 import { deepEqual } from "../../../../shared/data/deep-equal";
 import { SeekCancelledError } from "../../../worker/client/client";
 import { prepareSession, type PreparedSession } from "../../../worker/client/prepared-session";
-import type { CaptionView } from "../../../worker/protocol/protocol";
 import type { RecordingDetail } from "../../../worker/protocol/recording-detail";
 import { currentScene, isHeld, useCluster } from "../scene/cluster-store";
 import { sandboxHandler } from "./code-consent";
-import { currentRecording, showPresent } from "../scene/displayed-scene";
-import { ENTITY_KINDS, type Entity } from "../navigation/entity-mark";
-import {
-  closeLayer,
-  getDockTab,
-  getLayer,
-  navigate,
-  select,
-  showDiagram,
-  showGap,
-  updateDiagram,
-  useNavigation,
-} from "../navigation/navigation";
-import type { LayerOf } from "../navigation/layers";
 import type { Instant } from "../scene/recording";
-import { adoptSession, openSession } from "./session-startup";
-import { lookAtExactTime } from "../playback/time-navigation";
-import { recentre, showSystemPods, takeCamera, toggleTruth, useUi, type Camera } from "../settings/ui-store";
+import { OWN, type Activity } from "./activities";
+import type { HandOver } from "./cluster-source";
+import { currentView, type MomentView } from "./moment-view";
+import { enterStage } from "./stage";
 import { sendToWorker } from "./worker-connection";
-import { restoreMapDetails, useMapDetails, type MapDetails } from "../settings/map-details";
-
-export interface MomentView extends MapDetails {
-  readonly diagram: ViewState;
-  readonly selected: Entity | null;
-  readonly camera: Camera | null;
-  /** The tour of the request `trace`, or else of the last action. */
-  readonly tour: Omit<LayerOf<"tour">, "name"> | null;
-  /** `path` is as in an address. */
-  readonly inside: {
-    readonly path: string;
-    readonly round?: number | undefined;
-    readonly detail?: string | undefined;
-    readonly station: InsideState["told"];
-    readonly showsDetails: boolean;
-  } | null;
-  /** Identifies the displayed caption, since several can belong to one instant. */
-  readonly beat: { readonly key: string; readonly at: number } | null;
-  readonly gap: boolean;
-  readonly systemPods: boolean;
-  /** False if the actual state of the machines is hidden. */
-  readonly truth: boolean;
-  /** Shows the status line, which a prepared step otherwise omits. */
-  readonly status?: boolean | undefined;
-}
 
 /** The parts of a step, or of a moment's opening, that only a deck in Markdown has. */
 export interface StepDetails {
@@ -124,29 +83,6 @@ export interface Moment extends StepDetails {
   readonly plays?: { readonly done: number; readonly steps?: readonly MomentStep[] | undefined } | undefined;
 }
 
-export function currentView(): MomentView {
-  const { diagram, selected } = useNavigation.getState();
-  const { camera, systemPods, truth } = useUi.getState();
-  const [tour, inside, beat] = [getLayer("tour"), getLayer("inside"), currentScene()?.beat];
-  return {
-    ...{ diagram, camera, systemPods, truth },
-    ...useMapDetails.getState(),
-    selected: selected && ENTITY_KINDS[selected.kind].keeps ? selected : null,
-    tour: tour ? { stop: tour.stop, offset: tour.offset, trace: tour.trace } : null,
-    inside: inside
-      ? {
-          path: pathOfPlace(inside.place),
-          round: inside.place.round ?? inside.station?.round,
-          detail: inside.place.detail,
-          station: inside.station,
-          showsDetails: inside.showsDetails,
-        }
-      : null,
-    beat: beat ? { key: beat.key, at: beat.at } : null,
-    gap: getDockTab() === "gap",
-  };
-}
-
 /** The displayed state as a moment without title and notes. Changes nothing. Its session lasts until `end`. */
 export async function captureMoment(end?: Instant): Promise<Moment> {
   const state = useCluster.getState();
@@ -164,57 +100,6 @@ export async function captureMoment(end?: Instant): Promise<Moment> {
     view,
     origin,
   };
-}
-
-/** A replay ends with its latest caption, which need not be the one that was displayed. */
-function restoreBeat(wanted: MomentView["beat"], hasOwnText: boolean): void {
-  const recording = currentRecording();
-  const matches = (caption: CaptionView | null): boolean =>
-    caption?.key === wanted?.key && caption?.at === wanted?.at;
-  if (!recording || useCluster.getState().looking || matches(recording.head.scene.beat)) return;
-  const beat =
-    hasOwnText && !wanted
-      ? null
-      : [...recording.captions, ...recording.beatsBetween(0, Infinity)].findLast(matches);
-  if (beat === undefined) return;
-  recording.head.scene.beat = beat;
-  showPresent();
-}
-
-/** Restores a moment's time and view. Its session must be open. */
-export function showMomentView({
-  time,
-  view,
-  text,
-  question,
-}: Pick<Moment, "time" | "view" | "text" | "question">): void {
-  // A tour sets the time of each stop itself.
-  if (!view.tour) lookAtExactTime(time);
-  restoreBeat(view.beat, (text ?? question) !== undefined);
-  showView(view);
-}
-
-export function showView(view: MomentView): void {
-  const { diagram, selected, camera, tour, inside } = view;
-  closeLayer("tour");
-  showDiagram(diagram.view);
-  updateDiagram(diagram);
-  showGap(view.gap);
-  showSystemPods(view.systemPods);
-  restoreMapDetails(view);
-  if (useUi.getState().truth !== view.truth) toggleTruth();
-  if (tour) navigate({ type: "open", layer: { name: "tour", ...tour } });
-  const place = inside && placeOfPath(inside.path);
-  if (inside && place) {
-    const { round, detail, station, showsDetails } = inside;
-    navigate({
-      type: "open",
-      layer: { name: "inside", place: { ...place, round, detail }, station, showsDetails },
-    });
-  }
-  select(selected);
-  if (camera) takeCamera(camera);
-  else recentre();
 }
 
 /** A tour's stops are milliseconds apart, so its session needs a detailed recording. */
@@ -266,16 +151,18 @@ export function retainPrepared(moments: readonly Moment[]): void {
 /**
  * Replaces the session with a moment's, paused at its end. Rejects without changing anything if the moment is
  * invalid, or is discarded while it is still being prepared.
- * @param onPrepared runs while the old session still exists
  */
-export async function openMoment(moment: Moment, onPrepared?: () => Promise<unknown>): Promise<void> {
-  const { session, origin } = moment;
+export async function openMoment(moment: Moment, activity: Activity = OWN): Promise<void> {
+  const { session: text, origin } = moment;
   const ready = findPrepared(moment);
+  // The user may still act, or open something else, while the moment is prepared.
   const isOpened = await ready?.opened;
-  await onPrepared?.();
-  if (ready && ready !== findPrepared(moment))
-    throw new SeekCancelledError("the prepared moment was discarded");
-  prepared = prepared.filter((one) => one !== ready);
-  if (ready && isOpened) await adoptSession(session, origin, ready.handOver);
-  else await openSession(session, origin, { withStandby: false, detail: detailOf(moment) });
+  const takeWorker = (): HandOver | undefined => {
+    if (ready && ready !== findPrepared(moment))
+      throw new SeekCancelledError("the prepared moment was discarded");
+    prepared = prepared.filter((one) => one !== ready);
+    return isOpened ? ready?.handOver : undefined;
+  };
+  const options = { withStandby: false, detail: detailOf(moment) };
+  await enterStage(activity, { type: "saved", text, origin, options, takeWorker });
 }

@@ -2,8 +2,7 @@ import { beforeEach, expect, it, vi } from "vitest";
 import type { ClientHandlers } from "../../../worker/client/client";
 import type { PageRequest } from "../../../worker/protocol/protocol";
 import { DEFAULT_CONFIG, useCluster } from "../scene/cluster-store";
-import { recoverSession } from "./session-recovery";
-import { startSession } from "./session-startup";
+import { recoverSession, startSession } from "./stage";
 
 const sent: PageRequest[] = [];
 let worker: ClientHandlers;

@@ -1,6 +1,6 @@
-/** Starts a session, or opens a saved one, and connects its worker to the stores. */
+/** Starts, opens or recovers a session, and connects its worker to the stores. Only `stage.ts` imports this. */
 import type { Snapshot } from "../../../worker/client/client";
-import type { ClusterConfig, LeaderState, PageRequest } from "../../../worker/protocol/protocol";
+import type { ClusterConfig, HistoryEntry, PageRequest } from "../../../worker/protocol/protocol";
 import { resendClaims } from "../playback/clock";
 import { play } from "../playback/controls";
 import { reachPin } from "../playback/time-navigation";
@@ -19,33 +19,23 @@ import {
   workerFailed,
   workerStarted,
 } from "../scene/cluster-store";
+import type { ClusterSource, HandOver, SavedSource } from "./cluster-source";
 import { requireCodeConsent, sandboxHandler } from "./code-consent";
 import { onBranches, onRecordedFrames, onFrame, onSnapshot } from "../scene/displayed-scene";
-import { mirrorBranches, mirrorHistory } from "./session-history";
+import { branchRecords, knownHistory, mirrorBranches, mirrorHistory } from "./session-history";
 import { resetSession } from "./session-reset";
 import { dequeueActions, flushDeferredActions, setUpcomingCluster } from "./startup-progress";
 import { emitTerminalEvents } from "./terminal-events";
 import { connectWorker, markDisconnected, sendToWorker } from "./worker-connection";
 
-/** Hook for saving the session before it is replaced. */
-let leave: () => Promise<unknown> = () => Promise.resolve();
-export const beforeLeaving = (work: () => Promise<unknown>): void => {
-  leave = work;
-};
-
 /** Source text of a twin session, which a replacement worker needs. */
 let twin: { readonly hash: string; readonly text: string } | undefined;
 
-/**
- * Replaces the session with a serialized one. Rejects invalid text without changing anything.
- * @param origin a controller in an external session runs only after the user agrees
- */
-export async function openSession(
-  text: string,
-  origin: "own" | "external" = "external",
-  options?: Pick<Extract<PageRequest, { t: "open" }>, "detail" | "withStandby">,
-): Promise<void> {
-  await leave();
+/** Replaces the session with a serialized one. Rejects invalid text without changing anything. */
+export async function openCluster(source: SavedSource, signal: AbortSignal): Promise<void> {
+  const { text, origin, options } = source;
+  const handOver = source.takeWorker?.();
+  if (handOver) return adoptWorker(source, handOver);
   const neededConsent = sandboxHandler.needsConsent();
   requireCodeConsent(origin === "external", text);
   flushDeferredActions();
@@ -54,6 +44,8 @@ export async function openSession(
   try {
     await sendToWorker({ t: "open", text, withStandby: allowsStandby(), ...options });
   } catch (error) {
+    // The state already belongs to the cluster that has overtaken this one.
+    signal.throwIfAborted();
     if (neededConsent) requireCodeConsent(true);
     cancelOpening();
     throw error;
@@ -67,16 +59,7 @@ function finishOpening(text: string): void {
   resetSession("opened");
 }
 
-/**
- * Like `openSession`, for a session that another worker has already opened. The stage never shows a starting cluster.
- * @param handOver offers that worker, calls `connect`, and then delivers the worker's messages so far
- */
-export async function adoptSession(
-  text: string,
-  origin: "own" | "external",
-  handOver: (connect: () => void) => void,
-): Promise<void> {
-  await leave();
+function adoptWorker({ text, origin }: SavedSource, handOver: HandOver): void {
   requireCodeConsent(origin === "external", text);
   resetSession("started");
   handOver(() => connect(useCluster.getState().config, "open"));
@@ -85,13 +68,15 @@ export async function adoptSession(
 }
 
 /** Phones and pages with several figures lack the resources for standby clusters. */
-export const allowsStandby = (): boolean =>
-  !isFigure && !matchMedia("(width < 640px), (height < 480px)").matches;
+const allowsStandby = (): boolean => !isFigure && !matchMedia("(width < 640px), (height < 480px)").matches;
 
-/** Starts a new cluster. */
-export async function startSession(config: ClusterConfig): Promise<void> {
-  await startAnew({ t: "init", config, withStandby: allowsStandby() });
-  await play();
+/** Replaces the session at once, in a fresh worker. Resolves when its cluster has booted. */
+export function startCluster(source: Extract<ClusterSource, { type: "new" | "follow" }>): Promise<unknown> {
+  const withStandby = allowsStandby();
+  resetSession("started");
+  if (source.type === "follow") return restartWorker({ t: "follow", lead: source.lead, withStandby });
+  const { config, skipsPrefetch } = source;
+  return restartWorker({ t: "init", config, withStandby, ...(skipsPrefetch && { skipsPrefetch }) });
 }
 
 const fingerprintOf = ({ branch, scene }: Snapshot): string => JSON.stringify([branch, scene]);
@@ -106,8 +91,7 @@ export async function startDefaultSession(
   opening: Snapshot | undefined,
   config: ClusterConfig = DEFAULT_CONFIG,
 ): Promise<void> {
-  resetSession("started");
-  const booted = restartWorker({ t: "init", config, withStandby: allowsStandby() });
+  const booted = startCluster({ type: "new", config });
   if (config === DEFAULT_CONFIG) setUpcomingCluster(null);
   if (opening) {
     precomputedScene = fingerprintOf(opening);
@@ -127,33 +111,32 @@ function onWorkerSnapshot(snapshot: Snapshot): void {
   if (precomputed) precomputedSceneShown(false);
 }
 
-/** Like `startSession`, for a cluster that follows a leader. */
-export const followSession = (lead: LeaderState): Promise<void> =>
-  startAnew({ t: "follow", lead, withStandby: allowsStandby() });
-
-async function startAnew(first: Extract<PageRequest, { t: "init" | "follow" }>): Promise<void> {
-  await leave();
-  requireCodeConsent(first.t === "follow" ? false : undefined);
-  resetSession("started");
-  await restartWorker(first);
-}
-
 /** Configuration of the cluster being started; the store still has the displayed one's. */
 let pendingConfig: ClusterConfig | null = null;
 
-/** The inputs, besides the history, from which another worker rebuilds this session. */
-export function sessionSource(): { config: ClusterConfig; withStandby: boolean; twin?: string } {
-  const config = pendingConfig ?? useCluster.getState().config;
-  return {
+export const currentConfig = (): ClusterConfig => pendingConfig ?? useCluster.getState().config;
+
+/**
+ * Replays the history in a fresh worker after a crash or a hang, and leaves the cluster paused.
+ * @param withoutLast omits the last action, which may have been the cause
+ * @param entries the part of the current branch to replay
+ */
+export async function recoverSession(
+  withoutLast: boolean,
+  entries: readonly HistoryEntry[] = knownHistory(),
+): Promise<void> {
+  const config = currentConfig();
+  await restartWorker({
+    t: "recover",
     config,
     withStandby: allowsStandby(),
     ...(twin && twin.hash === config.twin && { twin: twin.text }),
-  };
+    ...branchRecords(useCluster.getState().branches, entries),
+    withoutLast,
+  });
 }
 
-export function restartWorker(
-  first: Extract<PageRequest, { t: "init" | "recover" | "follow" }>,
-): Promise<unknown> {
+function restartWorker(first: Extract<PageRequest, { t: "init" | "recover" | "follow" }>): Promise<unknown> {
   connect(first.t === "follow" ? first.lead.config : first.config, first.t);
   const started = sendToWorker(first);
   resendClaims();

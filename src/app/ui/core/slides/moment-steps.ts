@@ -17,14 +17,8 @@ import { pinPresent } from "../playback/time-navigation";
 import type { Step } from "../playback/tracks";
 import { beatStepped, useCluster } from "../scene/cluster-store";
 import { currentRecording } from "../scene/displayed-scene";
-import {
-  showMomentView,
-  showView,
-  type Moment,
-  type MomentStep,
-  type MomentView,
-  type StepDetails,
-} from "../session/moment";
+import type { Moment, MomentStep, StepDetails } from "../session/moment";
+import { showMomentView, showView, type MomentView } from "../session/moment-view";
 import type { Instant, Recording } from "../scene/recording";
 import { slideShown, useSlide, type Slide } from "../session/slide";
 import { knownOutput, loadOutputs, useOutputCount, type TimedCommand } from "./command-output";

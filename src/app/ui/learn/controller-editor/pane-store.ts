@@ -19,7 +19,7 @@ import { EXERCISE_CHOICES, type ExerciseChoice } from "../../core/navigation/lay
 import { replaceDraft, saveDraft, useDrafts, type DraftId } from "./drafts";
 import { OWN_CODE, OWN_SAMPLES, parseSamples } from "./own";
 import { runController } from "./run";
-import { returnToOwnCluster } from "./tests/show-run";
+import { leaveStage } from "../../core/session/stage";
 import { runTests } from "./tests/store";
 
 export type HelpTopic = "task" | "hint" | "api";
@@ -125,7 +125,7 @@ export const runCode = (): void =>
     const objects =
       exercise === "own" ? { setup: parseSamples(draftText("samples")), samples: [] } : EXERCISES[exercise];
     showTests(false);
-    await returnToOwnCluster();
+    await leaveStage("controller-test");
     await runController(source, objects);
     showInside();
   });

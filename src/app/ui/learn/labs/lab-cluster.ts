@@ -5,17 +5,15 @@ import { isSettled } from "../../../lessons/judge/settled";
 import { attempt } from "../../core/actions/requests";
 import { showLabNamespaces } from "../../core/labs/lab-namespaces";
 import type { LoadedLab } from "../../core/labs/lab-source";
-import { returnToOwnCluster, useWatchedRun } from "../../core/labs/watched-run";
 import { passTime, runMoves, sceneNow, SECOND, type MoveFailure } from "../../core/moves/moves";
-import { isLayerOpen } from "../../core/navigation/navigation";
+import { isLayerOpen, showDiagram } from "../../core/navigation/navigation";
 import { pause, play } from "../../core/playback/controls";
 import { isSameCluster, useCluster, type ClusterState } from "../../core/scene/cluster-store";
-import { createTaskQueue } from "../../core/scheduling/task-queue";
 import { cancelWaitingActions, lockActionsDuring } from "../../core/session/action-lock";
-import { setLessonFromFile } from "../../core/session/code-consent";
+import { isDetour, type Activity } from "../../core/session/activities";
 import { demonstrate } from "../../core/session/demonstration";
-import { startSession } from "../../core/session/session-startup";
-import { setUpcomingCluster } from "../../core/session/startup-progress";
+import { enterStage, useStage } from "../../core/session/stage";
+import { findHiddenLayer, hasActivity } from "../../core/session/stage-reducer";
 import { stopPresenting, toast } from "../../core/settings/ui-store";
 
 /** The provided pods should run when the student first sees them. */
@@ -42,22 +40,30 @@ export function lacksSetup(state: ClusterState, { prepared } = useLabCluster.get
 }
 
 let preparation: AbortController | undefined;
-/** The cluster of a lab that was left must not arrive after the next one's. */
-const inTurn = createTaskQueue();
 
-async function setUp(loaded: LoadedLab, signal: AbortSignal): Promise<void> {
+/** Another cluster has replaced the one that was being set up. The panel then offers a reset. */
+function interrupt(loaded: LoadedLab, controller: AbortController): void {
+  if (controller.signal.aborted || useLabCluster.getState().prepared) return;
+  controller.abort();
+  useLabCluster.setState({ prepared: { loaded, setup: "interrupted" } });
+}
+
+async function setUp(loaded: LoadedLab, controller: AbortController, keepsView: boolean): Promise<void> {
   const { lab, file } = loaded;
+  const { signal } = controller;
   const shouldContinue = (): boolean => !signal.aborted;
-  const wasOnSlide = isLayerOpen("moment");
-  await inTurn(async () => {
-    await returnToOwnCluster();
-    if (signal.aborted) return;
-    setLessonFromFile(file !== undefined);
-    setUpcomingCluster(lab.cluster);
-    await startSession(lab.cluster);
-  });
+  const endsDeck = hasActivity(useStage.getState(), "deck");
+  const activity: Activity = {
+    kind: "lab",
+    isExternal: file !== undefined,
+    onEnter() {
+      if (endsDeck) stopPresenting();
+      if (!keepsView) showDiagram("traffic");
+    },
+    onExit: () => interrupt(loaded, controller),
+  };
+  await enterStage(activity, async () => (signal.aborted ? undefined : { type: "new", config: lab.cluster }));
   if (signal.aborted) return;
-  if (wasOnSlide) stopPresenting();
   await pause();
   const [failure] = (await runMoves(lab.setup, {}, shouldContinue, "setup")).failures;
   if (!failure) await passTime(SETTLE_TIMEOUT, () => isSettled(sceneNow()), shouldContinue);
@@ -70,31 +76,37 @@ async function setUp(loaded: LoadedLab, signal: AbortSignal): Promise<void> {
 }
 
 /** Starts a fresh cluster, and runs the lab's setup. The user's actions wait until then. */
-export async function prepareCluster(loaded: LoadedLab): Promise<void> {
+export async function prepareCluster(loaded: LoadedLab, keepsView = true): Promise<void> {
   preparation?.abort();
-  const { signal } = (preparation = new AbortController());
+  const controller = (preparation = new AbortController());
+  const { signal } = controller;
   useLabCluster.setState(INITIAL);
   // A command of the setup may never end, and must not keep the lock after the lab was left.
   const aborted = new Promise((resolve) => signal.addEventListener("abort", resolve));
-  const work = Promise.race([setUp(loaded, signal), aborted]);
+  const work = Promise.race([setUp(loaded, controller, keepsView), aborted]);
   lockActionsDuring(work, () => toast("info", labMessages().preparing, labMessages().tryAgainSoon));
   await work.catch((error: unknown) => {
-    // Another cluster has replaced this one. The panel then offers a reset.
-    if (!signal.aborted) useLabCluster.setState({ prepared: { loaded, setup: "interrupted" } });
+    interrupt(loaded, controller);
     throw error;
   });
 }
 
-/** The cluster stays on the stage, as after a lesson. */
+/** True if the lab's cluster is back after a deck. */
+export function isResumed({ key }: LoadedLab): boolean {
+  const stage = useStage.getState();
+  const isPrepared = useLabCluster.getState().prepared?.loaded.key === key;
+  return isPrepared && hasActivity(stage, "lab") && !findHiddenLayer(stage, "lab");
+}
+
+/** Ends the setup, and forgets it unless a deck has only hidden the lab. */
 export function releaseCluster(): void {
-  if (!preparation) return;
-  const wasPreparing = useLabCluster.getState().prepared === undefined;
-  preparation.abort();
+  const wasPreparing = preparation !== undefined && useLabCluster.getState().prepared === undefined;
+  preparation?.abort();
   preparation = undefined;
-  cancelWaitingActions();
-  setLessonFromFile(false);
+  if (wasPreparing) cancelWaitingActions();
+  if (findHiddenLayer(useStage.getState(), "lab")) return;
   useLabCluster.setState(INITIAL);
-  if (wasPreparing) play().catch(() => undefined);
+  if (wasPreparing && useStage.getState().active.kind === "lab") play().catch(() => undefined);
 }
 
 // Reset rewinds to before the setup, so the setup runs again.
@@ -102,6 +114,7 @@ useCluster.subscribe(({ clock, status, session, epoch }, before) => {
   const { prepared } = useLabCluster.getState();
   const isRewound = status === "running" && before.status === "running" && epoch !== before.epoch;
   if (!prepared?.setup || !isRewound || session !== before.session || clock.done > 0) return;
-  if (useWatchedRun.getState()) return;
-  queueMicrotask(() => attempt(labMessages().resetCluster, prepareCluster(prepared.loaded)));
+  const { active, pending } = useStage.getState();
+  if (pending === 0 && !isDetour(active) && isLayerOpen("lab"))
+    attempt(labMessages().resetCluster, prepareCluster(prepared.loaded));
 });

@@ -9,20 +9,20 @@ import { attempt } from "../../core/actions/requests";
 import { openLabFolder, readLabFiles } from "../../core/labs/lab-folder";
 import { labRecordOf } from "../../core/labs/lab-progress";
 import { loadLab, type LoadedLab } from "../../core/labs/lab-source";
-import { returnToOwnCluster, useWatchedRun, watchRun } from "../../core/labs/watched-run";
+import { watchRun } from "../../core/labs/watched-run";
 import { openLab } from "../../core/labs/open-lab";
 import { findLayer } from "../../core/navigation/layers";
 import {
   closeLayer,
   getLayer,
-  isLayerOpen,
+  onLayerClosed,
   openLayer,
-  showDiagram,
   useNavigation,
 } from "../../core/navigation/navigation";
 import { claimClock } from "../../core/playback/clock";
+import { leaveStage } from "../../core/session/stage";
 import { collapsePanel } from "../../panels/files/panel-store";
-import { prepareCluster, releaseCluster } from "./lab-cluster";
+import { isResumed, prepareCluster, releaseCluster } from "./lab-cluster";
 import { prepareTests, runTests, selectTestedLab, stopTests, useLabTests } from "./lab-tests";
 
 interface LabState {
@@ -85,19 +85,10 @@ export async function testMyFiles(): Promise<void> {
   await runTests(loaded, files, openTaskOf(get(), getLayer("lab")?.task));
 }
 
-function reopenFiles(): void {
-  if (!isLayerOpen("lab") || isLayerOpen("files")) return;
-  openLayer({ name: "files" });
-  // A phone shows either the files or the cluster.
-  collapsePanel(true);
-}
-
-/** The run needs the width of Files, which is closed until the student returns or opens it. */
-export async function watchFailure(lab: Lab, files: readonly ManifestFile[], run: RunResult): Promise<void> {
+export function watchFailure(lab: Lab, files: readonly ManifestFile[], run: RunResult): Promise<void> {
   set({ showsTasks: false });
-  const onReturn = isLayerOpen("files") ? reopenFiles : useWatchedRun.getState()?.onReturn;
-  await watchRun(lab, files, run, { onReturn });
-  closeLayer("files");
+  // A phone shows either the files or the cluster.
+  return watchRun(lab, files, run, { onReturn: () => collapsePanel(true) });
 }
 
 /** Aborted when the lab is left. */
@@ -120,11 +111,12 @@ async function enterLab(key: string, keepsView: boolean): Promise<void> {
   const defaultTask = record && loaded.lab.tasks.find(({ id }) => !isPassed(id))?.id;
   selectTestedLab(loaded);
   set({ loaded, defaultTask });
-  openLayer({ name: "files" });
-  if (!keepsView) showDiagram("traffic");
   // The automatic pace would stop at each caption of each Apply, and hold up the terminal meanwhile.
   signal.addEventListener("abort", claimClock({ pace: { mode: "speed", speed: 1 } }));
-  await prepareCluster(loaded);
+  if (!isResumed(loaded)) {
+    openLayer({ name: "files" });
+    await prepareCluster(loaded, keepsView);
+  }
   if (signal.aborted) return;
   prepareTests(loaded, signal);
   // Only verdicts are stored. The tests are deterministic, so running them again restores their messages.
@@ -152,10 +144,12 @@ useNavigation.subscribe((state, before) => {
   const [key, previous] = [findLayer(state, "lab")?.key, findLayer(before, "lab")?.key];
   if (key === previous) return;
   leaveLab();
-  if (key !== undefined) return attempt(labMessages().labs, enterLab(key, false));
-  attempt(labMessages().toCluster, returnToOwnCluster());
-  // Other listeners have yet to see this change.
-  queueMicrotask(() => getLayer("lab") ?? closeLayer("files"));
+  if (key !== undefined) attempt(labMessages().labs, enterLab(key, false));
+});
+
+onLayerClosed("lab", () => {
+  closeLayer("files");
+  attempt(labMessages().toCluster, leaveStage("lab"));
 });
 
 // A translation has the same version, so the cluster and the results stay.

@@ -9,11 +9,12 @@ import { attempt } from "../../core/actions/requests";
 import { keyOf, lineOfField } from "../../core/files/object-lines";
 import { readLabFiles } from "../../core/labs/lab-folder";
 import type { LoadedLab } from "../../core/labs/lab-source";
-import { returnToOwnCluster, useWatchedRun } from "../../core/labs/watched-run";
+import { watchedRunOf } from "../../core/labs/watched-run";
 import { entityMark, type Entity } from "../../core/navigation/entity-mark";
 import { isLayerOpen, select } from "../../core/navigation/navigation";
 import { queriedTime } from "../../core/scene/use-query";
 import { send } from "../../core/session/session-transport";
+import { leaveStage, useStage } from "../../core/session/stage";
 import { toast } from "../../core/settings/ui-store";
 import { revealLines } from "../../panels/files/panel-store";
 import { showLabFiles } from "./lab-store";
@@ -32,7 +33,7 @@ async function showField(loaded: LoadedLab, check: FieldToCheck): Promise<void> 
     toast("info", words.notInFiles(`${check.kind} ${check.name}`), words.notInFilesHint);
     return;
   }
-  await returnToOwnCluster();
+  await leaveStage("test-run");
   if (!isLayerOpen("lab")) return;
   // Files would move its cursor to the selected object.
   select(null);
@@ -56,7 +57,7 @@ async function showEntity(loaded: LoadedLab, { failure }: RunResult, entity: Ent
 
 /** A teacher who watches a student's run has no file to edit, and keeps the inspector's forms. */
 export function useWatchedEdits(loaded: LoadedLab): void {
-  const watched = useWatchedRun();
+  const watched = useStage(watchedRunOf);
   const run = watched?.owner === undefined ? watched?.run : undefined;
   useEffect(
     () =>

@@ -9,7 +9,10 @@ import { continuationOf } from "./continuation";
 import { lessonMessages } from "./messages";
 import { loadProgress } from "./progress";
 
-vi.mock("../../core/session/session-startup", () => ({ startSession: () => Promise.resolve() }));
+vi.mock("../../core/session/session-startup", () => ({
+  startCluster: () => Promise.resolve(),
+  currentConfig: () => ({}),
+}));
 vi.mock("../../core/session/session-transport", () => ({ send: () => Promise.resolve() }));
 
 afterEach(async () => {

@@ -45,7 +45,11 @@ vi.mock("./evidence/show-evidence", async (original) => ({
   ...(await original<object>()),
   showEvidence: () => undefined,
 }));
-vi.mock("../../core/session/session-startup", () => ({ startSession: () => Promise.resolve() }));
+vi.mock("../../core/session/suspended-cluster");
+vi.mock("../../core/session/session-startup", () => ({
+  startCluster: () => Promise.resolve(),
+  currentConfig: () => ({}),
+}));
 vi.mock("../../core/session/session-transport", () => ({ send: () => Promise.resolve() }));
 vi.mock("../../core/playback/time-navigation", () => ({
   goBack: () => Promise.resolve(),

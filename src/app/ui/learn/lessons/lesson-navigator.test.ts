@@ -9,7 +9,10 @@ const worker = vi.hoisted(() => ({ requests: [] as string[], first: [] as (() =>
 /** Queue of failures to return for the next runs of moves. */
 const failures = vi.hoisted((): { kind: "nameless"; name: string }[][] => []);
 
-vi.mock("../../core/session/session-startup", () => ({ startSession: () => Promise.resolve() }));
+vi.mock("../../core/session/session-startup", () => ({
+  startCluster: () => Promise.resolve(),
+  currentConfig: () => ({}),
+}));
 vi.mock("../../core/session/session-transport", () => ({
   async send({ t }: { readonly t: string }) {
     worker.requests.push(t);
@@ -55,7 +58,7 @@ const at = (done: number): void =>
 it("detects that a step's setup was undone", async () => {
   // The clock is paused during setup, so the step begins at the time of that action.
   at(1);
-  const nav = new LessonNavigator(lesson);
+  const nav = new LessonNavigator(lesson, { kind: "lesson" });
   await nav.toStep(0, () => true);
   expect(nav.isOffTrack).toBe(false);
   at(0);
@@ -69,7 +72,7 @@ it("detects that a step's setup was undone", async () => {
 it("pauses a cluster that was starting, even if its opener then plays it", async () => {
   worker.requests = [];
   useCluster.setState({ status: "starting" });
-  const arrived = new LessonNavigator(lesson).toStep(0, () => true);
+  const arrived = new LessonNavigator(lesson, { kind: "lesson" }).toStep(0, () => true);
   await Promise.resolve();
   expect(worker.requests).toEqual([]);
   worker.first.push(() => worker.requests.push("play"));
@@ -83,7 +86,7 @@ const FAILURE = { kind: "nameless", name: "pod" } as const;
 it("reports failed moves, and restarts only if that can help", async () => {
   at(0);
   failures.push([FAILURE]);
-  const nav = new LessonNavigator(lesson);
+  const nav = new LessonNavigator(lesson, { kind: "lesson" });
   await nav.toStep(0, () => true);
   expect(nav.failures).toEqual([FAILURE]);
   // The learner's action is undone first. If the moves still fail, it was not the cause.

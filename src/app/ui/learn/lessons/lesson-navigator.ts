@@ -12,7 +12,9 @@ import { isSameCluster, useCluster } from "../../core/scene/cluster-store";
 import { applyDelta, type MutableScene } from "../../core/scene/indexed-scene";
 import { currentRecording } from "../../core/scene/displayed-scene";
 import { knownHistory } from "../../core/session/session-history";
-import { openSession, startSession } from "../../core/session/session-startup";
+import { isDetour, type Activity } from "../../core/session/activities";
+import type { ClusterSource } from "../../core/session/cluster-source";
+import { enterStage, useStage } from "../../core/session/stage";
 import { coverStageDuring, setUpcomingCluster } from "../../core/session/startup-progress";
 import { goBack, goTo, isSeekCancelled } from "../../core/playback/time-navigation";
 import { clearOutputCache } from "../../core/moves/lesson-shell";
@@ -60,16 +62,6 @@ function entryBefore(done: number): string {
   return `${at} ${"id" in command ? command.id : command.type}`;
 }
 
-/** The latest replacement of the cluster by any navigator. Never rejects. */
-let replacement: Promise<unknown> = Promise.resolve();
-
-/** Serializes replacements, so that an abandoned lesson's cluster cannot arrive after the next lesson's. */
-function replaceCluster(work: () => Promise<void>): Promise<void> {
-  const done = replacement.then(work);
-  replacement = done.catch(() => undefined);
-  return done;
-}
-
 /** Waits until a starting cluster is running and its opener has set its play state. */
 async function settled(): Promise<void> {
   if (useCluster.getState().status === "starting")
@@ -89,18 +81,25 @@ async function settled(): Promise<void> {
  * @param previousSession a session that must not be reused, because its branches belong to other steps
  */
 async function ensureFreshCluster(
+  activity: Activity,
   config: Config,
   shouldContinue: () => boolean,
   previousSession?: number,
 ): Promise<void> {
-  setUpcomingCluster(config);
-  const before = useCluster.getState();
-  await (before.status === "starting" || before.precomputed ? coverStageDuring(settled()) : settled());
-  if (!shouldContinue()) return;
-  const { status, config: now, clock, looking, session } = useCluster.getState();
-  if (status !== "running" || session === previousSession || !isSameCluster(now, config))
-    await startSession(config);
-  else if (clock.marks.length > 0 || looking !== null) await goBack("restart");
+  let isReused = false;
+  await enterStage(activity, async (): Promise<ClusterSource | undefined> => {
+    if (!shouldContinue()) return undefined;
+    setUpcomingCluster(config);
+    const before = useCluster.getState();
+    await (before.status === "starting" || before.precomputed ? coverStageDuring(settled()) : settled());
+    if (!shouldContinue()) return undefined;
+    const { status, config: now, session } = useCluster.getState();
+    const isFree = session !== previousSession && !isDetour(useStage.getState().active);
+    isReused = status === "running" && isFree && isSameCluster(now, config);
+    return isReused ? { type: "current" } : { type: "new", config, plays: true };
+  });
+  const { clock, looking } = useCluster.getState();
+  if (isReused && shouldContinue() && (clock.marks.length > 0 || looking !== null)) await goBack("restart");
 }
 
 export class LessonNavigator {
@@ -126,7 +125,10 @@ export class LessonNavigator {
   /** The session of the previous lesson, or of the steps beyond a `cluster` block. */
   #previousSession: number | undefined;
 
-  constructor(lesson: Lesson, previousSession?: number) {
+  readonly #activity: Activity;
+
+  constructor(lesson: Lesson, activity: Activity, previousSession?: number) {
+    this.#activity = activity;
     this.#previousSession = previousSession;
     this.#lesson = lesson;
     this.#usesStartStop = usesStartStop(lesson.steps);
@@ -173,10 +175,17 @@ export class LessonNavigator {
     }));
   }
 
-  /** Reopens a saved session and replays its recorded frames through the watch of step `at`. */
-  resume(at: number, milestones: readonly Milestone[], session: string): Promise<void> {
+  /**
+   * Continues a saved session, and replays its recorded frames through the watch of step `at`.
+   * @param session omitted if it is already on the stage
+   */
+  resume(at: number, milestones: readonly Milestone[], session?: string): Promise<void> {
     return this.#enqueue(async () => {
-      await replaceCluster(() => settled().then(() => openSession(session)));
+      if (session !== undefined)
+        await enterStage(this.#activity, async () => {
+          await settled();
+          return { type: "saved", text: session, origin: "external" };
+        });
       this.#session = useCluster.getState().session;
       this.#first = sessionOfStep(this.#lesson, at).first;
       this.#checkpoints = this.#steps.flatMap((step, i) => {
@@ -333,7 +342,7 @@ export class LessonNavigator {
     this.#hasDiverged = false;
     this.#checkpoints = [];
     const { config } = sessionOfStep(this.#lesson, this.#first);
-    await replaceCluster(() => ensureFreshCluster(config, shouldContinue, this.#previousSession));
+    await ensureFreshCluster(this.#activity, config, shouldContinue, this.#previousSession);
     if (!shouldContinue()) return;
     this.#session = useCluster.getState().session;
     clearOutputCache();

@@ -7,7 +7,7 @@ import { hasLesson, setFragment, setQueryParam } from "../../core/navigation/add
 import { lessonFromUrl, takeLessonRequest, useLessonRequest } from "../../core/navigation/lesson-request";
 import { onLayerClosed } from "../../core/navigation/navigation";
 import { setPendingLesson, toast, useUi } from "../../core/settings/ui-store";
-import { setLessonFromFile } from "../../core/session/code-consent";
+import { requireCodeConsent } from "../../core/session/code-consent";
 import { continuationOf, startPublishingNextTitle, type Continuation } from "./continuation";
 import { assignmentFromUrl, syncLessonToUrl } from "./lesson-url";
 import { parseLessonLink } from "./links";
@@ -27,10 +27,6 @@ import {
 } from "./catalog";
 import { lessonMessages } from "./messages";
 import { trackWork } from "../../core/scheduling/pending-work";
-
-usePlayer.subscribe(({ playing }, before) => {
-  if (playing?.source !== before.playing?.source) setLessonFromFile(playing?.source !== undefined);
-});
 
 onLayerClosed("lesson", () => setQueryParam("assign", null));
 
@@ -54,6 +50,8 @@ export function openLessonFile(name: string, source: string, step = 0): void {
   }
   const { playing } = usePlayer.getState();
   const isSame = playing?.source !== undefined && playing.id === found.id;
+  // An edited file may continue on the same cluster, with other code.
+  if (isSame && playing.source !== source) requireCodeConsent(true);
   if (isSame) attempt(found.lesson.title, changeLesson(found));
   else open(found, step);
 }

@@ -5,7 +5,10 @@ import { lessonAfter } from "./next-lesson";
 import { usePlayer } from "./player-state";
 import { ALL_LESSONS, allLessons, defaultCourseOf, lessonsOf, numberOf, positionInCourse } from "./catalog";
 
-vi.mock("../../core/session/session-startup", () => ({ startSession: () => Promise.resolve() }));
+vi.mock("../../core/session/session-startup", () => ({
+  startCluster: () => Promise.resolve(),
+  currentConfig: () => ({}),
+}));
 vi.mock("../../core/session/session-transport", () => ({ send: () => Promise.resolve() }));
 
 it.each([ALL_LESSONS, "a day"])("follows the order of the selected course: %s", (course) => {

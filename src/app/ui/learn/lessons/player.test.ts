@@ -5,7 +5,6 @@ import { readLesson } from "../../../lessons/format/read-lesson";
 import type { ClockView } from "../../../worker/protocol/protocol";
 import { useCluster } from "../../core/scene/cluster-store";
 import { forgetRecordings, onFrame, onSnapshot } from "../../core/scene/displayed-scene";
-import { startSession } from "../../core/session/session-startup";
 import { closeLayer, openLayer, select, useNavigation } from "../../core/navigation/navigation";
 import { step as stepTrack } from "../../core/playback/tracks";
 import { useUi } from "../../core/settings/ui-store";
@@ -13,9 +12,9 @@ import { changeLesson, openLesson, predict } from "./player";
 import { currentStepOf, usePlayer } from "./player-state";
 import { Work } from "./work";
 
-vi.mock("../../core/session/session-startup", () => ({
-  startSession: vi.fn<() => Promise<void>>(() => Promise.resolve()),
-}));
+const startCluster = vi.hoisted(() => vi.fn<() => Promise<void>>(() => Promise.resolve()));
+vi.mock("../../core/session/suspended-cluster");
+vi.mock("../../core/session/session-startup", () => ({ startCluster, currentConfig: () => ({}) }));
 vi.mock("../../core/session/session-transport", () => ({ send: () => Promise.resolve() }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 
@@ -166,8 +165,8 @@ it("begins the next lesson in a new session, with nothing selected", async () =>
   await openLesson({ id: "t", lesson });
   arrive(5, 3);
   select({ kind: "host", id: "worker-1" });
-  vi.mocked(startSession).mockClear();
+  startCluster.mockClear();
   await openLesson({ id: "next", lesson });
-  expect(startSession).toHaveBeenCalledOnce();
+  expect(startCluster).toHaveBeenCalledOnce();
   expect(useNavigation.getState().selected).toBeNull();
 });

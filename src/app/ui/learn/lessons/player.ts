@@ -7,6 +7,8 @@ import type { LearnerMistake } from "../../../lessons/judge/mistakes";
 import type { MarkView } from "../../../worker/protocol/protocol";
 import { attempt } from "../../core/actions/requests";
 import { cancelWaitingActions, lockActionsDuring } from "../../core/session/action-lock";
+import { isDetour, type Activity } from "../../core/session/activities";
+import { leaveStage, useStage } from "../../core/session/stage";
 import { registerLessonActions } from "../../core/session/board";
 import { useCluster } from "../../core/scene/cluster-store";
 import type { MutableScene } from "../../core/scene/indexed-scene";
@@ -24,7 +26,7 @@ import { clearOutputCache } from "../../core/moves/lesson-shell";
 import { endFastForward, startFastForward, waitsUntil } from "./fast-forward";
 import { endingCourse, lessonAfter } from "./next-lesson";
 import { showFaultPollResults } from "./fault-poll";
-import { loadResumeState, persistResumeState } from "./resume-state";
+import { currentStepState, loadResumeState, persistResumeState, type StepState } from "./resume-state";
 import {
   clearTerminal,
   closeDemoTerminal,
@@ -38,7 +40,7 @@ import { addTrack, emptyTrack } from "../../core/playback/tracks";
 import { currentStepOf, dispatch, selectCourse, usePlayer } from "./player-state";
 import { saveLessonPosition, useProgress } from "./progress";
 import { onLastStepSolved } from "./record-progress";
-import { LessonNavigator } from "./lesson-navigator";
+import { LessonNavigator, type Milestone } from "./lesson-navigator";
 import { HOMEWORK, lessonsOf, type CatalogLesson } from "./catalog";
 import { showEvidence } from "./evidence/show-evidence";
 import { hideMapDetails, resetView, showViewOf } from "./step-view";
@@ -72,8 +74,11 @@ function releaseLesson(): void {
 
 function leaveLesson(recap: string | null): void {
   const ownGeneration = ++generation;
+  const { session } = useCluster.getState();
+  const hasStage = (): boolean =>
+    useCluster.getState().session === session && !isDetour(useStage.getState().active);
   // An interrupted setup or demonstration may still pause the clock.
-  void lessonNavigator?.idle.then(() => generation === ownGeneration && resumeClock());
+  void lessonNavigator?.idle.then(() => generation === ownGeneration && hasStage() && resumeClock());
   releaseLesson();
   closeDemoTerminal();
   dispatch({ type: "lesson-left", recap });
@@ -101,7 +106,28 @@ function lockDuring(setup: Promise<void>): Promise<void> {
 onLayerClosed("lesson", () => {
   showLessonList();
   lastPlayed = undefined;
+  attempt(lessonMessages().close, leaveStage("lesson"));
 });
+
+const currentMilestones = (): readonly Milestone[] => lessonNavigator?.milestones ?? [];
+
+/** After a detour, the lesson continues where it was. */
+function activityOf({ source }: CatalogLesson): Activity {
+  const activity: Activity = {
+    kind: "lesson",
+    isExternal: source !== undefined,
+    capture() {
+      const { playing, step } = get();
+      const saved = currentStepState(currentMilestones);
+      return () => {
+        if (playing === null) return;
+        const resumed = saved ? resumeLesson(playing, activity, saved) : openLesson(playing, step, true);
+        attempt(playing.lesson.title, resumed);
+      };
+    },
+  };
+  return activity;
+}
 
 /** A step that was only looked up. It does not replace the position at which the learner continues. */
 let lookedUp: number | undefined;
@@ -113,6 +139,7 @@ export async function openLesson(entry: CatalogLesson, step = 0, isLookup = fals
   select(null);
   lessonNavigator = new LessonNavigator(
     entry.lesson,
+    activityOf(entry),
     lastPlayed?.id === entry.id ? undefined : lastPlayed?.session,
   );
   dispatch({ type: "lesson-opened", entry });
@@ -122,14 +149,22 @@ export async function openLesson(entry: CatalogLesson, step = 0, isLookup = fals
 /** Like `openLesson`, but resumes the step's saved state after a page reload. */
 export async function reopenLesson(entry: CatalogLesson, step: number): Promise<void> {
   const saved = loadResumeState(entry.id, step);
-  if (saved === undefined) return openLesson(entry, step);
-  const nav = new LessonNavigator(entry.lesson);
+  await (saved ? resumeLesson(entry, activityOf(entry), saved, saved.session) : openLesson(entry, step));
+}
+
+async function resumeLesson(
+  entry: CatalogLesson,
+  activity: Activity,
+  saved: StepState,
+  session?: string,
+): Promise<void> {
+  const nav = new LessonNavigator(entry.lesson, activity);
   lessonNavigator = nav;
   const ownGeneration = ++generation;
-  const { phase, asked: questionId, answer, names } = saved;
+  const { step, phase, asked: questionId, answer, names } = saved;
   dispatch({ type: "lesson-opened", entry, saved: { step, phase, questionId, answer, names } });
   try {
-    await lockDuring(nav.resume(step, saved.road, saved.session));
+    await lockDuring(nav.resume(step, saved.road, session));
   } catch {
     // A session saved by another build may not replay, so restart the step.
     if (generation === ownGeneration) await openLesson(entry, step);
@@ -159,8 +194,7 @@ export async function changeLesson(entry: CatalogLesson): Promise<void> {
 }
 
 /** @returns a function that stops saving */
-export const startSavingResumeState = (): (() => void) =>
-  persistResumeState(() => lessonNavigator?.milestones ?? []);
+export const startSavingResumeState = (): (() => void) => persistResumeState(currentMilestones);
 
 /** The context in which the current step's conditions are evaluated. */
 export const currentConditionContext = (): CheckContext | undefined =>

@@ -2,7 +2,7 @@
 import { useCluster } from "../../core/scene/cluster-store";
 import { send } from "../../core/session/session-transport";
 import type { SavedStep } from "./player-reducer";
-import { usePlayer } from "./player-state";
+import { usePlayer, type PlayerState } from "./player-state";
 import type { Milestone } from "./lesson-navigator";
 
 const KEY = "kubarium.left";
@@ -43,6 +43,18 @@ function store(state: ResumeState | null): void {
   }
 }
 
+const isAtStep = ({ ready, astray, showing }: PlayerState): boolean => ready && !astray && !showing;
+
+export type StepState = Omit<ResumeState, "session">;
+
+/** Undefined while the step is being set up or demonstrated, or its cluster is gone. */
+export function currentStepState(getMilestones: () => readonly Milestone[]): StepState | undefined {
+  const { playing, step, phase, questionId: asked, answer, names } = usePlayer.getState();
+  if (playing === null || !isAtStep(usePlayer.getState())) return undefined;
+  const plays = useCluster.getState().clock.playing;
+  return { step, phase, asked, answer, names, id: playing.id, road: getMilestones(), plays };
+}
+
 /**
  * @param getMilestones returns the milestones that led to the current step
  * @returns a function that stops saving
@@ -50,28 +62,19 @@ function store(state: ResumeState | null): void {
 export function persistResumeState(getMilestones: () => readonly Milestone[]): () => void {
   let last = "";
   const saveIfChanged = async (): Promise<void> => {
-    const { playing, ready, astray, showing, step, phase, questionId, answer, names } = usePlayer.getState();
+    const { playing, phase, questionId, answer } = usePlayer.getState();
     const { clock, status, session: number } = useCluster.getState();
     if (status !== "running") return;
     // A custom lesson cannot be reopened from the URL.
-    const isResumable = playing !== null && playing.source === undefined && ready && !astray && !showing;
+    const isResumable = playing !== null && playing.source === undefined && isAtStep(usePlayer.getState());
     const passed = Math.floor(clock.time / SAVE_INTERVAL);
     const now = isResumable
       ? [number, questionId, phase, answer, clock.done, clock.playing, passed].join(" ")
       : "";
     if (now === last) return;
     last = now;
-    if (!isResumable) return store(null);
-    const state = {
-      step,
-      phase,
-      asked: questionId,
-      answer,
-      names,
-      id: playing.id,
-      road: getMilestones(),
-      plays: clock.playing,
-    };
+    const state = isResumable && currentStepState(getMilestones);
+    if (!state) return store(null);
     const session = await send({ t: "save", brief: true });
     if (now === last) store({ ...state, session });
   };

@@ -12,7 +12,10 @@ import { allLessons } from "./catalog";
 import { formatConditionProgress } from "./value";
 import { Work } from "./work";
 
-vi.mock("../../core/session/session-startup", () => ({ startSession: () => Promise.resolve() }));
+vi.mock("../../core/session/session-startup", () => ({
+  startCluster: () => Promise.resolve(),
+  currentConfig: () => ({}),
+}));
 vi.mock("../../core/session/session-transport", () => ({ send: () => Promise.resolve() }));
 
 const web = {

@@ -9,7 +9,7 @@ import { SOURCE_FILE } from "../../../../shared/contracts/controller";
 import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
 import { knownHistory } from "../../core/session/session-history";
-import { recoverSession } from "../../core/session/session-recovery";
+import { recoverSession } from "../../core/session/stage";
 
 export function ControllerRecovery(): ReactNode {
   const entries = knownHistory();

@@ -4,8 +4,7 @@ import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
 import { DEFAULT_CONFIG } from "../../core/scene/cluster-store";
 import { knownHistory } from "../../core/session/session-history";
-import { recoverSession } from "../../core/session/session-recovery";
-import { startSession } from "../../core/session/session-startup";
+import { recoverSession, startSession } from "../../core/session/stage";
 
 export function RecoveryButtons(props: {
   readonly words: {

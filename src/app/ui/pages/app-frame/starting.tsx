@@ -6,7 +6,7 @@ import { lazyExtra } from "../../core/components/lazy-extra";
 import { FloatingLoading } from "../../core/components/loading";
 import { clockText, text } from "../../../i18n/text";
 import { useCluster } from "../../core/scene/cluster-store";
-import { recoverSession } from "../../core/session/session-recovery";
+import { recoverSession } from "../../core/session/stage";
 import { useStartupProgress } from "../../core/session/startup-progress";
 
 const UpcomingMachines = lazyExtra(async () => (await import("./upcoming-machines")).UpcomingMachines);

@@ -11,7 +11,7 @@ import { menuMessages } from "../../../i18n/menus";
 import { text } from "../../../i18n/text";
 import { MASTER_COUNTS, MAX_SEED, MAX_WORKERS } from "../../core/navigation/build-address";
 import { DEFAULT_CONFIG, useCluster } from "../../core/scene/cluster-store";
-import { startSession } from "../../core/session/session-startup";
+import { startSession } from "../../core/session/stage";
 import { closeLayer, select } from "../../core/navigation/navigation";
 import { recentre } from "../../core/settings/ui-store";
 import { controlPlaneConflict } from "../../../../shared/contracts/control-plane";

@@ -8,13 +8,12 @@ import { isAction, passTime, SECOND } from "../../core/moves/moves";
 import { readLink } from "../../core/persistence/link";
 import { EMPTY_CONFIG } from "../../core/navigation/build-address";
 import { currentLists, DEFAULT_CONFIG, useCluster } from "../../core/scene/cluster-store";
-import { requireCodeConsent } from "../../core/session/code-consent";
 import { showInstant } from "../../core/scene/displayed-scene";
 import { lookInside } from "../../core/navigation/inside";
 import { getLayer, updateDiagram } from "../../core/navigation/navigation";
 import type { Instant } from "../../core/scene/recording";
-import { resetSession } from "../../core/session/session-reset";
-import { openSession, restartWorker } from "../../core/session/session-startup";
+import type { ClusterConfig } from "../../../worker/protocol/protocol";
+import { enterStage, openSession } from "../../core/session/stage";
 import { send } from "../../core/session/session-transport";
 import {
   branchAtViewedInstant,
@@ -61,10 +60,13 @@ function stopFor(parameter: string, detail: string): void {
   figureStopped({ title: figureMessages().address.title(parameter), detail });
 }
 
+const boot = (config: ClusterConfig): Promise<void> =>
+  enterStage({ kind: "own", isExternal: true }, { type: "new", config, skipsPrefetch: true });
+
 async function openLinkedSession(figure: Figure, link: string): Promise<void> {
   const { text, view } = await readLink(link);
   // An empty cluster is the quickest way to get a worker.
-  await restartWorker({ t: "init", config: EMPTY_CONFIG, withStandby: false, skipsPrefetch: true });
+  await boot(EMPTY_CONFIG);
   await openSession(text);
   if (currentLists().workers.length > MAX_FIGURE_WORKERS)
     throw new Error(figureMessages().address.largeSession(MAX_FIGURE_WORKERS));
@@ -76,8 +78,6 @@ async function openLinkedSession(figure: Figure, link: string): Promise<void> {
 }
 
 async function startCluster(figure: Figure): Promise<void> {
-  requireCodeConsent(true);
-  resetSession("started");
   if (figure.session !== undefined)
     return openLinkedSession(figure, figure.session).catch((error: unknown) =>
       stopFor("#s", failureText(error) ?? ""),
@@ -85,7 +85,7 @@ async function startCluster(figure: Figure): Promise<void> {
   const { masters = DEFAULT_CONFIG.masters, workers = DEFAULT_CONFIG.workers } = figure;
   const { seed = DEFAULT_CONFIG.seed, cloud = DEFAULT_CONFIG.cloud, controlPlane } = figure;
   const config = { ...DEFAULT_CONFIG, masters, workers, seed, cloud, ...(controlPlane && { controlPlane }) };
-  await restartWorker({ t: "init", config, withStandby: false, skipsPrefetch: true });
+  await boot(config);
 }
 
 async function runSetup(moves: readonly Move[], shouldContinue: () => boolean): Promise<void> {

@@ -11,7 +11,7 @@ import {
 } from "../../core/navigation/build-address";
 import { followsClass } from "../../core/session/classes";
 import { LECTURE_CONFIG, useCluster, type ClusterState } from "../../core/scene/cluster-store";
-import { startDefaultSession } from "../../core/session/session-startup";
+import { startDefaultSession } from "../../core/session/stage";
 import { coverStageDuring } from "../../core/session/startup-progress";
 import { deferWorkerUntil, prepareWorker } from "../../core/session/worker-connection";
 import { step } from "../../core/playback/tracks";

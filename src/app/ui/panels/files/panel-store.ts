@@ -5,7 +5,8 @@ import { openFolderOf, showFile, useFolders, type Folder } from "../../core/file
 import { applyFolder, type ApplyResult } from "../../core/files/workstation/apply-folder";
 import type { CursorRequest } from "../../core/manifest-editor/manifest-editor";
 import { findLayer, hasLayer, LAYER_RULES } from "../../core/navigation/layers";
-import { isLayerOpen, onLayerClosed, useNavigation } from "../../core/navigation/navigation";
+import { onLayerClosed, useNavigation } from "../../core/navigation/navigation";
+import { leaveStage } from "../../core/session/stage";
 
 interface PanelState {
   /** On a narrow screen, the cluster is shown in place of the editor. */
@@ -73,9 +74,7 @@ export async function applyOpenFolder(): Promise<ApplyResult> {
   set(({ runningApplies }) => ({ runningApplies: runningApplies + 1, showsChanges: false, failure: "" }));
   try {
     // A test's run is discarded on the way back, so the files go to the user's own cluster.
-    // In a lab, a run may still be opening, and has no layer yet.
-    if (isLayerOpen("test-run") || isLayerOpen("lab"))
-      await (await import("../../core/labs/watched-run")).returnToOwnCluster();
+    await leaveStage("test-run");
     return await applyFolder(requireOpenFolder());
   } finally {
     set(({ runningApplies }) => ({ runningApplies: runningApplies - 1 }));

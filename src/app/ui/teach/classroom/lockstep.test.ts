@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { ClusterEntry } from "../../../class/entry";
 import { useCluster } from "../../core/scene/cluster-store";
-import { followSession } from "../../core/session/session-startup";
+import { followSession } from "../../core/session/stage";
 import { cueChanged, slideClosed, slideShown, useSlide, type Slide } from "../../core/session/slide";
 import { useUi } from "../../core/settings/ui-store";
 import { closeFollowedSlide, followEntry, startLeading, useLockstep } from "./lockstep";
@@ -11,7 +11,7 @@ vi.mock("../../core/session/worker-connection", () => ({
   sendToWorker: async () => ({ ...clock, hash: "", speed: 0, beat: null, engine: "e" }),
 }));
 
-vi.mock("../../core/session/session-startup", () => ({ followSession: vi.fn(async () => undefined) }));
+vi.mock("../../core/session/stage", () => ({ followSession: vi.fn(async () => undefined) }));
 
 function pass(time: number, playing = false): void {
   Object.assign(clock, { time, playing });

@@ -14,7 +14,7 @@ import { leaveNextSlideFor, prepareNextSlide } from "../../core/session/followed
 import { useNextSlide } from "../../core/session/slide";
 import { currentProjection, mirrorProjection, onProjectionChanged } from "../../core/session/mirrored-stage";
 import { knownHistory, onHistoryChanged } from "../../core/session/session-history";
-import { followSession } from "../../core/session/session-startup";
+import { followSession } from "../../core/session/stage";
 import {
   branchAtViewedInstant,
   pinPresent,

@@ -11,7 +11,7 @@ import { useCluster } from "../../core/scene/cluster-store";
 import { select, updateDiagram, useNavigation } from "../../core/navigation/navigation";
 import { dismiss, toast } from "../../core/settings/ui-store";
 import { closeFollowedSlide, followEntry, isClusterEntry, stopFollowing, useLockstep } from "./lockstep";
-import { startSession } from "../../core/session/session-startup";
+import { startSession } from "../../core/session/stage";
 import { receiveTeacherTests } from "../../learn/controller-editor/tests/test-report";
 import { saveStudentValue, loadStudentValue } from "./student-storage";
 import { CoalescingWriter } from "./coalescing-writer";

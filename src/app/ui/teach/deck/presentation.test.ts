@@ -1,6 +1,7 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { isLayerOpen, openLayer, showDiagram } from "../../core/navigation/navigation";
 import { resumePresenting, suspendPresenting, togglePresenting, useUi } from "../../core/settings/ui-store";
+import type { SavedSource } from "../../core/session/cluster-source";
 import { step } from "../../core/playback/tracks";
 import { listDeck, listedDeck, putDeck, showOpenedDeck, type DeckSlide } from "./catalog";
 import { leaveDeck, presentDeck, previewSlide, showMomentAt } from "./presentation";
@@ -13,16 +14,14 @@ const worker = vi.hoisted(() => {
 });
 
 vi.mock("idb-keyval", () => ({ createStore: vi.fn(), get: vi.fn() }));
-vi.mock("../../core/persistence/autosave", () => ({
-  excludeFromAutosave: vi.fn(),
-  suspendSession: async () => async () => undefined,
-}));
 vi.mock("../../core/session/worker-connection", () => ({ sendToWorker: async () => undefined }));
 vi.mock("../../core/session/session-startup", () => ({
-  sessionSource: () => ({}),
-  startSession: async () => undefined,
-  adoptSession: (_text: string, _origin: string, handOver: () => void) => handOver(),
-  openSession: (text: string) => (text === "damaged" ? Promise.reject(new Error(text)) : Promise.resolve()),
+  currentConfig: () => ({}),
+  startCluster: async () => undefined,
+  async openCluster({ text, takeWorker }: SavedSource) {
+    takeWorker?.()?.(() => undefined);
+    if (text === "damaged") throw new Error(text);
+  },
 }));
 vi.mock("../../../worker/client/prepared-session", () => ({
   prepareSession(request: { readonly text: string }) {

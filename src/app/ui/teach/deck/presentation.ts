@@ -1,30 +1,18 @@
-/** Shows a deck's moments in place of the user's session, and returns to that session afterwards. */
-import { DEFAULT_VIEW } from "../../../../shared/contracts/views";
+/** Shows a deck's moments as a detour of the stage, and takes the presses. */
 import { deepEqual } from "../../../../shared/data/deep-equal";
 import { deckMessages } from "../../../i18n/deck";
+import { SeekCancelledError } from "../../../worker/client/client";
 import { attempt, failureText, toastError } from "../../core/actions/requests";
-import { excludeFromAutosave } from "../../core/persistence/autosave";
 import { confirmSharingWithClass } from "../../core/persistence/sensitive-content";
 import { useBoard } from "../../core/session/board";
 import { currentScene, useCluster } from "../../core/scene/cluster-store";
-import {
-  currentView,
-  openMoment,
-  prepareMoment,
-  retainPrepared,
-  showMomentView,
-} from "../../core/session/moment";
+import { openMoment, prepareMoment, retainPrepared } from "../../core/session/moment";
+import { currentView } from "../../core/session/moment-view";
 import { stepsOfMoment } from "../../core/slides/moment-steps";
-import {
-  closeLayer,
-  isLayerOpen,
-  openLayer,
-  select,
-  showDiagram,
-  useNavigation,
-} from "../../core/navigation/navigation";
-import { lessonFromUrl, requestLesson } from "../../core/navigation/lesson-request";
-import { sessionSource, startSession } from "../../core/session/session-startup";
+import { closeLayer, isLayerOpen, openLayer, select, useNavigation } from "../../core/navigation/navigation";
+import type { Activity } from "../../core/session/activities";
+import { leaveStage, useStage } from "../../core/session/stage";
+import { hasActivity } from "../../core/session/stage-reducer";
 import { slideClosed } from "../../core/session/slide";
 import { coverStageDuring } from "../../core/session/startup-progress";
 import { createTaskQueue } from "../../core/scheduling/task-queue";
@@ -36,7 +24,6 @@ import {
   useUi,
 } from "../../core/settings/ui-store";
 import { sendToWorker } from "../../core/session/worker-connection";
-import { beginDetour } from "../../core/playback/detour";
 import { pause } from "../../core/playback/controls";
 import { returnToPresent } from "../../core/playback/time-navigation";
 import { addTrack, emptyTrack, type Track } from "../../core/playback/tracks";
@@ -65,7 +52,6 @@ import { loadPlaceholder } from "./text-placeholder";
 
 const { getState: get } = usePresentation;
 
-let restoreSession: (() => Promise<void>) | undefined;
 let removeTracks: readonly (() => void)[] = [];
 let pendingTasks = 0;
 /** Lets a burst of presses pass a moment that has played before, without replaying it. */
@@ -132,14 +118,27 @@ function adoptDeck(): void {
   );
 }
 
-async function suspend(): Promise<() => Promise<void>> {
-  const { config } = sessionSource();
-  const shown = { view: currentView(), time: useCluster.getState().looking?.time ?? Infinity };
-  // A page that opens with a deck has no session yet.
-  if (!currentScene()) return () => startSession(config).then(() => showDiagram(DEFAULT_VIEW.view));
-  const lesson = lessonFromUrl();
-  return beginDetour(() => (lesson ? requestLesson(lesson) : showMomentView(shown)));
-}
+const DECK: Activity = {
+  kind: "deck",
+  onExit(cause) {
+    forget();
+    if (cause === "left") return;
+    cancelSwitch();
+    forgetResumable();
+  },
+  capture() {
+    const { deck, shown, step } = get();
+    const place = shown ? { index: indexOf(get()), step } : placeIn(get(), deck);
+    const resume = async (): Promise<void> => {
+      listDeck(deck.id);
+      // Without a slide, there would be no bar that leads back.
+      await show(deck, place).finally(() => !get().shown && hasStage() && leaveStage("deck"));
+    };
+    return () => attempt(deckMessages().present, enqueue(resume));
+  },
+};
+
+const hasStage = (): boolean => useStage.getState().active === DECK;
 
 /** Checkpoints end at a moment's last action, so they miss a difference that arises later. */
 async function warnIfDifferent({ outline, session, title, plays }: DeckMoment, shown: string): Promise<void> {
@@ -157,14 +156,12 @@ async function show(deck: Deck, place: Place, onOpened?: () => void, changed?: D
   if (!slide) throw new Error(deckMessages().errors.noSuchMoment(String(place.index), slides.length));
   const moment = await switchSession(async () => {
     retainSlides([-1, 0, 1].flatMap((offset) => slides[indexAfter(deck, place.index, offset)] ?? []));
+    const loading = open(deck, slide, changed);
     // Before the first moment, there is no bar to show the progress.
-    const opened = await (get().shown ? open(deck, slide, changed) : coverStageDuring(open(deck, slide)));
+    const opened = await (get().shown ? loading : coverStageDuring(loading));
+    if (!hasStage()) throw new SeekCancelledError("another cluster has replaced the slide");
     onOpened?.();
-    closeLayer("lesson", "lab", "controller", "files", "replay");
-    // Those components unmount in a microtask, and may change the view as they do.
-    await Promise.resolve();
-    // Experiments during a talk must not evict the user's own sessions from the browser's storage.
-    excludeFromAutosave();
+    closeLayer("replay");
     const steps = stepsOfMoment(opened);
     if (!changed) stepCounts.set(slide, steps.length);
     const questionAt = steps.findIndex(({ question }) => question?.state === "asked");
@@ -201,10 +198,7 @@ async function open(deck: Deck, slide: DeckSlide, changed?: DeckMoment): Promise
   const moment = changed ?? knownMoment(slide) ?? (await loadLatest(deck.id, slide));
   confirmSharingWithClass(moment.session);
   void prepareMoment(moment);
-  let restore = restoreSession;
-  // The user may still act while the moment is prepared.
-  await openMoment(moment, async () => (restore ??= await suspend()));
-  restoreSession = restore;
+  await openMoment(moment, DECK);
   return moment;
 }
 
@@ -248,7 +242,7 @@ function showListed(choose: (deck: Deck) => Place, onOpened?: () => void): Promi
     const text =
       !get().shown && (await coverStageDuring(loadPlaceholder(deck.slides[place.index], place.step)));
     await show(deck, place, onOpened, text || undefined);
-    if (text) await show(get().deck, { ...place, step: get().step });
+    if (text && hasStage()) await show(get().deck, { ...place, step: get().step });
   });
 }
 
@@ -391,7 +385,6 @@ async function resumeDeck(): Promise<void> {
 }
 
 function forget(): void {
-  restoreSession = undefined;
   forgetStep();
   slideClosed();
   dispatch({ type: "closed" });
@@ -408,9 +401,8 @@ export const leaveDeck = (): Promise<void> => leave(stopPresenting);
 function leave(onLeft?: () => void): Promise<void> {
   cancelSwitch();
   return enqueue(async () => {
-    if (!restoreSession) return;
-    await switchSession(restoreSession);
-    forget();
+    if (!hasActivity(useStage.getState(), "deck")) return;
+    await switchSession(() => leaveStage("deck"));
     onLeft?.();
   });
 }
@@ -422,13 +414,8 @@ useUi.subscribe(({ present, resumable }, before) => {
   else if (resumable === "deck") attempt(deckMessages().present, enqueue(resumeDeck));
 });
 
-useCluster.subscribe(({ session, epoch, clock, pinned }, before) => {
+useCluster.subscribe(({ epoch, clock, pinned }, before) => {
   if (!get().shown || get().isSwitching) return;
-  // A lesson, a file or a new cluster ends the presentation. The user's session remains among the saved ones.
-  if (session !== before.session) {
-    forget();
-    return forgetResumable();
-  }
   publishSlide();
   const hasNewAction = clock.marks.slice(before.clock.marks.length).some(({ isRead }) => !isRead);
   // A real client acts on the present, whichever stop of a tour is shown.

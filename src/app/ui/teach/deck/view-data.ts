@@ -10,7 +10,7 @@ import {
 } from "../../../../shared/contracts/views";
 import { isRecord } from "../../../../shared/data/record";
 import { entityOfMark } from "../../core/navigation/entity-mark";
-import type { MomentView } from "../../core/session/moment";
+import type { MomentView } from "../../core/session/moment-view";
 
 export type Fields = Readonly<Record<string, unknown>>;
 

@@ -7,7 +7,8 @@ import { moveMessages } from "../../../i18n/moves";
 import type { WrittenPicture, WrittenSlide, WrittenStep } from "../../../lessons/deck/deck";
 import { withNames } from "../../../lessons/judge/check-evaluator";
 import type { MoveFailure } from "../../core/moves/moves";
-import type { Moment, MomentStep, MomentView, StepDetails } from "../../core/session/moment";
+import type { Moment, MomentStep, StepDetails } from "../../core/session/moment";
+import type { MomentView } from "../../core/session/moment-view";
 import type { ScriptRun } from "../../core/slides/run-script";
 import { viewOf } from "./view-data";
 

@@ -11,7 +11,7 @@ import { fc } from "../../../../../testing/harness/property";
 import { yamlSupport } from "../../components/editor-yaml";
 import { DEFAULT_CONFIG } from "../../scene/cluster-store";
 import { runLine } from "../../session/run-line";
-import { startSession } from "../../session/session-startup";
+import { startSession } from "../../session/stage";
 import { run, send } from "../../session/session-transport";
 import { typedLines } from "../typed-lines";
 import { clusterObjects } from "./cluster-cache";

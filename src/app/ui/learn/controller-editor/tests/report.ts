@@ -4,7 +4,8 @@ import type { TestProgress } from "../../../../worker/protocol/controller-test";
 import { isLayerOpen, useNavigation } from "../../../core/navigation/navigation";
 import { hasLayer } from "../../../core/navigation/layers";
 import { reportOwnTests } from "./test-report";
-import { useShownRun } from "./show-run";
+import { useStage } from "../../../core/session/stage";
+import { shownResultOf } from "./show-run";
 import { useTests, type TestsState } from "./store";
 
 export const progressOf = ({ subject, running, finished, expanded, error }: TestsState): TestProgress => ({
@@ -23,16 +24,16 @@ const withoutHistory = (result: TestResult): TestResult => ({
 
 function updateReport(): void {
   const tests = useTests.getState();
-  const run = useShownRun.getState();
+  const result = shownResultOf(useStage.getState());
   if (isLayerOpen("tests") && tests.subject) {
     const progress = progressOf(tests);
     const results = progress.results.map(withoutHistory);
     reportOwnTests({ shows: "results", progress: { ...progress, results } });
-  } else reportOwnTests(run && { shows: "run", result: withoutHistory(run.result) });
+  } else reportOwnTests(result ? { shows: "run", result: withoutHistory(result) } : null);
 }
 
 useTests.subscribe(updateReport);
-useShownRun.subscribe(updateReport);
+useStage.subscribe((now, before) => shownResultOf(now) !== shownResultOf(before) && updateReport());
 useNavigation.subscribe(
   (now, before) => hasLayer(now, "tests") !== hasLayer(before, "tests") && updateReport(),
 );

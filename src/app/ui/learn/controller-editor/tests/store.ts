@@ -15,6 +15,7 @@ import type {
 } from "../../../../worker/protocol/controller-test";
 import { onExerciseLeft, showTests } from "../../../core/navigation/controller";
 import { useDrafts } from "../drafts";
+import { leaveRun, leaveTests } from "./show-run";
 
 /** Wall-clock timeout. JavaScript built-ins do not count against the sandbox's budget, so only this stops them. */
 const TIMEOUT_SECONDS = 30;
@@ -71,6 +72,8 @@ export function runTests(subject: TestSubject, onPassed?: () => void): void {
   useTests.setState(isReusable ? { samples } : { ...INITIAL_STATE, subject, samples, running: true });
   showTests(true);
   if (isReusable) return;
+  // The editor would otherwise show the old run's pod status.
+  leaveRun();
   batch?.stop();
   const requests = TEST_IDS.map((test) => ({ t: "test-controller", ...subject, test }) as const);
   batch = runInWorkers(requests, {
@@ -87,6 +90,7 @@ export function runTests(subject: TestSubject, onPassed?: () => void): void {
 }
 
 onExerciseLeft(() => {
+  leaveTests();
   batch?.stop();
   useTests.setState(INITIAL_STATE);
 });

@@ -3,7 +3,10 @@ import { activateLanguage } from "../../../../i18n/text";
 import { allLessons } from "../catalog";
 import { targetLabels } from "./target-labels";
 
-vi.mock("../../../core/session/session-startup", () => ({ startSession: () => Promise.resolve() }));
+vi.mock("../../../core/session/session-startup", () => ({
+  startCluster: () => Promise.resolve(),
+  currentConfig: () => ({}),
+}));
 vi.mock("../../../core/session/session-transport", () => ({ send: () => Promise.resolve() }));
 
 afterEach(() => activateLanguage("en"));

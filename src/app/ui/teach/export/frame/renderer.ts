@@ -5,7 +5,7 @@ import { screenshotOfPage } from "../../../core/persistence/screenshot";
 import { sandboxHandler } from "../../../core/session/code-consent";
 import { imageLoaded } from "../../../core/session/images";
 import { openMoment, prepareMoment } from "../../../core/session/moment";
-import { openSession } from "../../../core/session/session-startup";
+import { openSession } from "../../../core/session/stage";
 import { useSlide } from "../../../core/session/slide";
 import { hostedPageEntered } from "../../../core/settings/hosted-page";
 import { PICTURE_SCALE, type CaptureJob, type Renderer } from "../types";

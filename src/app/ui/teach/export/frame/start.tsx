@@ -5,7 +5,7 @@ import { initLanguage } from "../../../core/actions/language";
 import { SlideScreen } from "../../../views/current-view/current-view";
 import { toggleCapacity } from "../../../core/settings/capacity";
 import { borrowWorkers } from "../../../core/session/frame-workers";
-import { startDefaultSession } from "../../../core/session/session-startup";
+import { startDefaultSession } from "../../../core/session/stage";
 import { render } from "./renderer";
 import "./frame.css";
 

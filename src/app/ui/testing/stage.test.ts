@@ -1,0 +1,268 @@
+/** The features that replace the displayed cluster, in combination, against a real cluster. */
+import fc from "fast-check";
+import { beforeAll, beforeEach, expect, it, vi } from "vitest";
+import { readLesson } from "../../lessons/format/read-lesson";
+import { keepOwnLab, readOwnLab } from "../core/labs/lab-source";
+import { openLab } from "../core/labs/open-lab";
+import { watchRun } from "../core/labs/watched-run";
+import { openController } from "../core/navigation/controller";
+import {
+  closeLayer,
+  isLayerOpen,
+  openLayer,
+  showDiagram,
+  useNavigation,
+} from "../core/navigation/navigation";
+import { pause } from "../core/playback/controls";
+import { DEFAULT_CONFIG, useCluster, workerFailed } from "../core/scene/cluster-store";
+import { sandboxHandler } from "../core/session/code-consent";
+import { knownHistory } from "../core/session/session-history";
+import { run, send } from "../core/session/session-transport";
+import { useSlide } from "../core/session/slide";
+import { enterStage, leaveStage, openSession, startSession, useStage } from "../core/session/stage";
+import { stopPresenting, useUi } from "../core/settings/ui-store";
+import { leaveTests, showRun } from "../learn/controller-editor/tests/show-run";
+import "../learn/controller-editor/tests/store";
+import { lacksSetup, useLabCluster } from "../learn/labs/lab-cluster";
+import { useLab } from "../learn/labs/lab-store";
+import { openLesson } from "../learn/lessons/player";
+import { usePlayer } from "../learn/lessons/player-state";
+import { showOpenedDeck } from "../teach/deck/catalog";
+import { leaveDeck, presentDeck } from "../teach/deck/presentation";
+import { usePresentation } from "../teach/deck/presentation-store";
+import { markDisconnected } from "./same-thread";
+
+vi.hoisted(() => vi.stubGlobal("BroadcastChannel", vi.fn()));
+vi.stubGlobal("requestAnimationFrame", () => 0);
+vi.stubGlobal("matchMedia", () => ({ matches: true }));
+vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
+vi.mock("../../worker/client/prepared-session", () => ({
+  prepareSession: () => ({ opened: Promise.resolve(false), discard: vi.fn() }),
+}));
+vi.mock("../teach/deck/neighbors", () => ({ prepareNeighbors: vi.fn(), retainSlides: vi.fn() }));
+vi.mock("../core/actions/inside-actions", () => ({ openInside: vi.fn() }));
+vi.mock("../core/files/open-place", () => ({
+  usesStorage: false,
+  loadPlace: () => ({}),
+  savePlace: vi.fn(),
+}));
+vi.mock("../core/labs/worker-executor", () => ({
+  labWorkerCount: () => 1,
+  warmUpWorkers: () => Promise.resolve(),
+  keepWorkersUntil: vi.fn(),
+}));
+
+/** Each cluster is recognized by its seed. */
+const SEEDS = { own: 11, lesson: 12, lab: 13, deck: 14, "test-run": 15, "controller-test": 16 };
+type Kind = Exclude<keyof typeof SEEDS, "own">;
+
+const SMALL = { masters: 1, workers: 0, workload: "none", traffic: 0 } as const;
+const fileOf = (seed: number, head: string[], ...rows: string[]): string =>
+  ["---", ...head, `cluster: ${JSON.stringify({ ...SMALL, seed })}`, "---", ...rows].join("\n");
+const HEAD = ["format: 1", "title: t", "minutes: 1"];
+const GOAL = "- It runs `kubectl get pod web -o name is pod/web`";
+
+const reading = readLesson(
+  fileOf(SEEDS.lesson, HEAD, "Go.", "```check", "- Four run `web.ready is 4`", "```", "```do", "$ ls", "```"),
+);
+const loaded = readOwnLab({
+  name: "lab.md",
+  source: fileOf(
+    SEEDS.lab,
+    [...HEAD, "kind: lab"],
+    "```file a.yaml",
+    "#",
+    "```",
+    "## Run",
+    "id: run",
+    "```test",
+    GOAL,
+    "```",
+  ),
+});
+if (!reading.ok || "problems" in loaded) throw new Error(JSON.stringify([reading, loaded]));
+keepOwnLab(loaded);
+
+const saved: Record<string, string> = {};
+const watch = (session = saved["test-run"]) =>
+  watchRun(loaded.lab, [], { task: "run", test: 0, names: {}, session } as never);
+
+const FEATURES: Record<Kind, { enter: () => unknown; leave: () => unknown; isShown: () => unknown }> = {
+  lesson: {
+    enter() {
+      openLayer({ name: "lesson" });
+      return openLesson({ id: "t", lesson: reading.lesson });
+    },
+    leave: () => closeLayer("lesson"),
+    isShown: () => isLayerOpen("lesson") && usePlayer.getState().ready && !usePlayer.getState().astray,
+  },
+  lab: {
+    enter: () => openLab(loaded.key),
+    leave: () => closeLayer("lab"),
+    isShown: () =>
+      useLab.getState().loaded &&
+      useLabCluster.getState().prepared &&
+      isLayerOpen("files") &&
+      !lacksSetup(useCluster.getState()),
+  },
+  deck: { enter: () => presentDeck(0), leave: leaveDeck, isShown: () => useSlide.getState().slide },
+  "test-run": {
+    enter: () => watch(),
+    leave: () => closeLayer("test-run"),
+    isShown: () => isLayerOpen("test-run"),
+  },
+  "controller-test": {
+    enter() {
+      closeLayer("lesson");
+      openController("site");
+      return showRun({ result: { replay: { time: 0 } }, session: saved["controller-test"] } as never);
+    },
+    leave: leaveTests,
+    isShown: () => isLayerOpen("controller"),
+  },
+};
+const KINDS = Object.keys(FEATURES) as Kind[];
+
+const activeKind = () => useStage.getState().active.kind;
+const until = (condition: () => unknown) => vi.waitUntil(condition, { timeout: 60_000, interval: 5 });
+
+async function idle(): Promise<void> {
+  await new Promise((resolve) => setTimeout(resolve));
+  await until(
+    () =>
+      useStage.getState().pending === 0 &&
+      !usePresentation.getState().isSwitching &&
+      useCluster.getState().status === "running",
+  );
+}
+
+async function expectShown(kind: Kind): Promise<void> {
+  await idle();
+  await until(FEATURES[kind].isShown);
+  expect([activeKind(), useCluster.getState().config.seed]).toEqual([kind, SEEDS[kind]]);
+}
+
+async function enter(kind: Kind): Promise<void> {
+  await FEATURES[kind].enter();
+  await expectShown(kind);
+}
+
+let own: unknown;
+
+async function expectOwnCluster(): Promise<void> {
+  await idle();
+  const { config, clock } = useCluster.getState();
+  expect([config.seed, knownHistory(), clock.playing]).toEqual([SEEDS.own, own, false]);
+  expect(useStage.getState()).toMatchObject({ active: { kind: "own" }, suspended: [] });
+  expect([useSlide.getState().slide, isLayerOpen("test-run"), sandboxHandler.needsConsent()]).toEqual([
+    null,
+    false,
+    false,
+  ]);
+}
+
+function closePanels(): void {
+  closeLayer("lesson", "lab", "controller", "files", "list");
+  stopPresenting();
+}
+
+beforeAll(async () => {
+  showOpenedDeck("talk", { text: fileOf(SEEDS.deck, [], "## A slide"), attachments: {} }, "own");
+  for (const kind of ["test-run", "controller-test", "own"] as const) {
+    await startSession({ ...DEFAULT_CONFIG, ...SMALL, seed: SEEDS[kind] });
+    await pause();
+    await run({ type: "power-off", host: "master-1" });
+    saved[kind] = await send({ t: "save" });
+  }
+  own = [...knownHistory()];
+});
+
+beforeEach(async () => {
+  closePanels();
+  await idle();
+  if (useCluster.getState().config.seed !== SEEDS.own) await openSession(saved["own"]!, "own");
+});
+
+const PAIRS = KINDS.flatMap((first) =>
+  KINDS.filter((kind) => kind !== first).map((second) => [first, second] as const),
+);
+
+it.each(PAIRS)("returns to the user's cluster after %s and %s", async (first, second) => {
+  const isBase = (kind: Kind) => kind === "lesson" || kind === "lab";
+  await enter(first);
+  await run({ type: "power-off", host: "master-1" });
+  const work = [...knownHistory()];
+  await enter(second);
+  await FEATURES[second].leave();
+  // The controller's pane takes the place of a lesson's or a lab's.
+  if (!isBase(second) && !(isBase(first) && second === "controller-test")) {
+    await expectShown(first);
+    expect(knownHistory()).toEqual(first === "deck" ? [] : work);
+    await FEATURES[first].leave();
+  }
+  await expectOwnCluster();
+});
+
+it("returns to the user's cluster after any sequence of quick presses", async () => {
+  const press = fc.tuple(fc.constantFrom("enter", "enter", "leave"), fc.constantFrom(...KINDS), fc.nat(3));
+  await fc.assert(
+    fc.asyncProperty(fc.array(press, { minLength: 3, maxLength: 6 }), async (presses) => {
+      const requests = [];
+      for (const [operation, kind, delay] of presses) {
+        requests.push(Promise.allSettled([FEATURES[kind][operation]()]));
+        for (let turn = 0; turn < delay ** 2; turn++) await new Promise((resolve) => setImmediate(resolve));
+      }
+      await Promise.all(requests);
+      for (const _ of KINDS) {
+        await idle();
+        const kind = activeKind();
+        if (kind !== "own") await FEATURES[kind].leave();
+      }
+      closePanels();
+      await expectOwnCluster();
+    }),
+    { seed: 1, numRuns: 15, endOnFailure: true },
+  );
+}, 300_000);
+
+it("restores the view, the list and the hidden panels", async () => {
+  showDiagram("objects");
+  for (const name of ["list", "files"] as const) openLayer({ name });
+  const before = useNavigation.getState();
+  await enter("test-run");
+  await leaveStage("test-run");
+  expect(useNavigation.getState()).toEqual(before);
+});
+
+it("changes nothing if a detour cannot be opened", async () => {
+  await enter("lesson");
+  await expect(watch("damaged")).rejects.toThrow(Error);
+  await expectShown("lesson");
+});
+
+it("returns from a detour whose worker has crashed", async () => {
+  await enter("test-run");
+  markDisconnected();
+  workerFailed({ t: "fatal", error: "" });
+  await leaveStage("test-run");
+  await expectOwnCluster();
+});
+
+it("starts a new cluster although an earlier request never ends", async () => {
+  const stuck = enterStage({ kind: "lab" }, () => new Promise(() => undefined));
+  await Promise.resolve();
+  await Promise.all([
+    expect(stuck).rejects.toThrow("another cluster"),
+    startSession({ ...DEFAULT_CONFIG, ...SMALL }),
+  ]);
+  expect(useStage.getState()).toMatchObject({ active: { kind: "own" }, pending: 0 });
+});
+
+it("keeps a lesson's cluster if the user had not touched the first one", async () => {
+  await startSession(DEFAULT_CONFIG);
+  await enter("lesson");
+  closeLayer("lesson");
+  await idle();
+  expect([activeKind(), useCluster.getState().config.seed]).toEqual(["own", SEEDS.lesson]);
+});
