@@ -33,8 +33,6 @@ for (const [first, backTo] of [
       await page.goto("/");
       await chooseFromMenu(page, "lectures", "Kubernetes architecture");
       await expect(page.locator("[data-slide-title]")).toHaveText("Kubernetes architecture");
-      // The deck's bar reads the digits, and its code loads separately from the slide's.
-      await page.locator("[data-next-ready]").waitFor({ state: "attached" });
       await page.keyboard.type(`${first}\n`);
       await expect.poll(() => positionOf(page)).toBe(`${first - 1}/0`);
       const visited = [await positionOf(page)];

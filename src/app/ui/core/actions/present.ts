@@ -72,7 +72,7 @@ export const presentActions: readonly Action[] = [
     () => text.help.dark,
     () => setBlackout(!useUi.getState().blackout),
   ),
-  // Active while the key is held. The overlay handles keyup.
+  // Active while the key is held. `use-keys.ts` handles keyup.
   presenting(
     "spotlight",
     ["S"],

@@ -2,8 +2,10 @@
 import { createStore } from "zustand/vanilla";
 import type { CaptionText } from "../../../i18n/captions";
 import { isPodOpen } from "../navigation/inside";
-import { isLayerOpen } from "../navigation/navigation";
+import { getLayer, isLayerOpen } from "../navigation/navigation";
 import { storyTrack } from "./story";
+import { createTaskQueue } from "../scheduling/task-queue";
+import { trackWork } from "../scheduling/pending-work";
 
 export interface Step {
   readonly caption: CaptionText;
@@ -24,6 +26,8 @@ export interface Track {
   /** `onEnd` handles every press. */
   readonly takesAllPresses?: boolean;
   readonly show: (index: number) => unknown;
+  /** Opens a slide of the deck that this track belongs to. */
+  readonly jumpTo?: (index: number) => unknown;
   /** Handles a press that has no neighboring step. @returns false to leave it to the next track */
   readonly onEnd: (by: 1 | -1) => boolean;
 }
@@ -80,12 +84,32 @@ export const hasSteps = (): boolean => hasTrack("rows") || hasTrack("slide") || 
 export const topTrack = (): Track =>
   LEVELS.map(trackAt).find((track) => track && (track.steps.length > 0 || track.idleCaption)) ?? storyTrack();
 
+const queue = createTaskQueue();
+const LOADING_POLL_MS = 20;
+/** A view that shows an error never adds its track. */
+const MAX_LOADING_MS = 30_000;
+
+/** Keeps a press for a view that is still loading, unless the user leaves that view. */
+function stepOnceLoaded(level: Level, by: 1 | -1): true {
+  const place = getLayer("inside")?.place;
+  const deadline = performance.now() + MAX_LOADING_MS;
+  const pressed = queue(async () => {
+    // The wait also lets the view render the press before this one, which updates its track.
+    do {
+      await new Promise((resolve) => setTimeout(resolve, LOADING_POLL_MS));
+      if (!isExpected(level) || getLayer("inside")?.place !== place || performance.now() > deadline) return;
+    } while (!trackAt(level));
+    step(by);
+  });
+  void trackWork(pressed);
+  return true;
+}
+
 /** Shows the next or previous step. @returns the level that took the press */
 export const step = (by: 1 | -1): Level | undefined =>
   LEVELS.find((level) => {
     const track = trackAt(level);
-    // A view that is still loading swallows the press.
-    if (!track) return isExpected(level);
+    if (!track) return isExpected(level) && stepOnceLoaded(level, by);
     if (track.takesAllPresses || track.index < 0 || !track.steps[track.index + by]) return track.onEnd(by);
     track.show(track.index + by);
     return true;

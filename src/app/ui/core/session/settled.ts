@@ -5,6 +5,7 @@ import { activePolls } from "../scheduling/polling";
 import { actionLock } from "./action-lock";
 import { useStartupProgress } from "./startup-progress";
 import { sendToWorker } from "./worker-connection";
+import { useStage } from "./stage";
 
 /** An answer can lead to another query or instant, as a tour's does. While a cluster runs, that need never end. */
 const MAX_ROUNDS = 4;
@@ -15,7 +16,7 @@ function isClusterOpening(): boolean {
   const { status, precomputed, rewinding, pinned } = useCluster.getState();
   if (status === "broken") return false;
   const isSeeking = rewinding > 0 || pinned?.cluster === "seeking";
-  const isReplaced = useStartupProgress.getState().replacements > 0;
+  const isReplaced = useStartupProgress.getState().replacements + useStage.getState().pending > 0;
   return status === "starting" || precomputed || isSeeking || isReplaced || actionLock() !== undefined;
 }
 

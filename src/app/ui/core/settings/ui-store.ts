@@ -100,6 +100,8 @@ export interface UiState {
   readonly present: boolean;
   /** The presentation that Esc has ended. It resumes with projector mode, unless its toggle enters that. */
   readonly resumable: "deck" | "projector" | null;
+  /** Typed so far, to jump to a slide. */
+  readonly slideNumber: { readonly digits: string };
   /** Blanks the screen. */
   readonly blackout: boolean;
   /** A light follows the pointer. */
@@ -136,6 +138,7 @@ export const useUi = create<UiState>()(() => ({
   explainedAt: null,
   present: params.get("present") === "1",
   resumable: null,
+  slideNumber: { digits: "" },
   blackout: false,
   spotlight: false,
   theme: initialTheme(),
@@ -164,6 +167,16 @@ export const setBlackout = (blackout: boolean): void => set({ blackout });
 /** Toggles the blackout. Also enters projector mode, which handles the keys that end a blackout. */
 export const toggleRemoteBlackout = (): void =>
   set(({ present, blackout }) => ({ present: true, blackout: !(present && blackout) }));
+
+/** A stray digit must not turn a much later Enter into a jump. */
+const SLIDE_NUMBER_MS = 5000;
+
+export function slideNumberTyped(digits: string): void {
+  const slideNumber = { digits };
+  set({ slideNumber });
+  if (digits)
+    setTimeout(() => useUi.getState().slideNumber === slideNumber && slideNumberTyped(""), SLIDE_NUMBER_MS);
+}
 
 const NOT_PRESENTING = { present: false, blackout: false, spotlight: false } as const;
 export const stopPresenting = (): void => set({ ...NOT_PRESENTING, resumable: null });

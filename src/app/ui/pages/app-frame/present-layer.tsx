@@ -13,16 +13,11 @@ function Spotlight(): ReactNode {
       shade.current?.style.setProperty("--x", `${clientX}px`);
       shade.current?.style.setProperty("--y", `${clientY}px`);
     };
-    const end = ({ key }: KeyboardEvent): void => {
-      if (key.toLowerCase() === "s") setSpotlight(false);
-    };
     const leave = (): void => setSpotlight(false);
     window.addEventListener("pointermove", follow);
-    window.addEventListener("keyup", end);
     window.addEventListener("blur", leave);
     return () => {
       window.removeEventListener("pointermove", follow);
-      window.removeEventListener("keyup", end);
       window.removeEventListener("blur", leave);
     };
   }, []);
@@ -31,32 +26,15 @@ function Spotlight(): ReactNode {
 
 const endBlackout = (): void => setBlackout(false);
 
-/** Modifier and volume keys do not end a blackout. */
-const IGNORED_KEY = /^(?:Shift|Control|Alt|AltGraph|Meta|Fn|CapsLock|Audio\w+|Unidentified)$/;
-
 /** How long the exit hint is shown after the mouse moves. */
 const HINT_MS = 2500;
-
-function onBlackoutKey(event: KeyboardEvent): void {
-  const { key, ctrlKey, metaKey, altKey, repeat } = event;
-  if (ctrlKey || metaKey || altKey || IGNORED_KEY.test(key)) return;
-  event.preventDefault();
-  event.stopPropagation();
-  // The key that started the blackout may still be held.
-  if (!repeat) endBlackout();
-}
 
 /** Any click or key ends the blackout, and has no other effect. */
 function Blackout(): ReactNode {
   const screen = useRef<HTMLButtonElement>(null);
   const [movedAt, setMovedAt] = useState(0);
   useRestoreFocus();
-  useEffect(() => {
-    screen.current?.focus();
-    // Capture keys regardless of focus, so that they do not act on the hidden page.
-    window.addEventListener("keydown", onBlackoutKey, { capture: true });
-    return () => window.removeEventListener("keydown", onBlackoutKey, { capture: true });
-  }, []);
+  useEffect(() => screen.current?.focus(), []);
   useEffect(() => {
     if (movedAt === 0) return;
     const timer = setTimeout(() => setMovedAt(0), HINT_MS);

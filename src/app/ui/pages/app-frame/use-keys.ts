@@ -1,4 +1,4 @@
-/** Takes a clicker's keys before any panel does, and routes unhandled presses to the terminal or to shortcuts. */
+/** Takes a presenter's keys before any panel does, and routes unhandled presses to the terminal or to shortcuts. */
 import { useEffect } from "react";
 import { actionForKey, isForTerminal, pressKey } from "../../core/actions/keys";
 import { isTyping } from "../../core/hooks/focus";
@@ -7,7 +7,9 @@ import { isEntityFocused } from "../../views/selection/entity";
 import { useCluster } from "../../core/scene/cluster-store";
 import { isLayerOpen } from "../../core/navigation/navigation";
 import { onAction } from "../../core/session/on-action";
-import { forgetResumable, useUi } from "../../core/settings/ui-store";
+import { forgetResumable, setBlackout, setSpotlight, useUi } from "../../core/settings/ui-store";
+import { holdKey } from "../../core/actions/held-keys";
+import { enterSlideNumber } from "./slide-number";
 
 /** A focused button handles Space and Enter, unless it represents an entity on the stage. */
 function ownsKey(target: EventTarget | null, key: string): boolean {
@@ -55,22 +57,64 @@ const SLIDE_CONTROLS = "[data-slide] :is(.transport, .view-bar, [data-slide-cont
 
 /** True if PageDown or PageUp steps, rather than acting on the focused element. */
 function stepsFrom(target: Element | null): boolean {
-  const { present, blackout } = useUi.getState();
   if (useCluster.getState().status === "starting" && !hasSteps()) return false;
   if (target?.closest(EDITORS)) return false;
-  // Any key only ends a blackout.
-  return present ? !blackout : !target?.closest("[role=menu], [role=dialog]");
+  return useUi.getState().present || !target?.closest("[role=menu], [role=dialog]");
 }
 
-function onClickerKey(event: KeyboardEvent): void {
+/** @returns whether the key is a clicker's */
+function pressClickerKey(event: KeyboardEvent, target: Element | null): boolean {
   const { key, repeat } = event;
-  const target = event.target instanceof Element ? event.target : null;
   const isClicker = key === "F5" || ((key === "PageDown" || key === "PageUp") && stepsFrom(target));
-  if (!isClicker || !actionForKey(event)) return;
-  event.preventDefault();
-  event.stopPropagation();
+  if (!isClicker || !actionForKey(event)) return false;
   if (target instanceof HTMLElement && target.closest(SLIDE_CONTROLS)) target.blur();
   if (!repeat || key !== "F5") pressKey(event);
+  return true;
+}
+
+/** Any key but a clicker's start button only ends a blackout. @returns whether the key was taken */
+function endBlackout({ key, repeat }: KeyboardEvent): boolean {
+  const { present, blackout } = useUi.getState();
+  if (!present || !blackout || key === "F5") return false;
+  // The key that started the blackout may still be held.
+  if (!repeat) setBlackout(false);
+  return true;
+}
+
+/** Modifier and volume keys end neither a blackout nor a slide's number. */
+const IGNORED_KEY = /^(?:Shift|Control|Alt|AltGraph|Meta|Fn|CapsLock|Audio\w+|Unidentified)$/;
+
+function onPresenterKey(event: KeyboardEvent): void {
+  const { key, ctrlKey, metaKey, altKey } = event;
+  if (ctrlKey || metaKey || altKey || IGNORED_KEY.test(key)) return;
+  const target = event.target instanceof Element ? event.target : null;
+  const isInField = isTyping(target);
+  // F5 waits only if it would reload the page.
+  const canWait = key === "F5" ? !actionForKey(event) : !isInField || key.startsWith("Page");
+  const isTaken =
+    (canWait && holdKey(event)) ||
+    endBlackout(event) ||
+    enterSlideNumber(event, isInField) ||
+    pressClickerKey(event, target);
+  if (!isTaken) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
+function onKeyUp({ key }: KeyboardEvent): void {
+  if (useUi.getState().spotlight && key.toLowerCase() === "s") setSpotlight(false);
+}
+
+/** May be called before the page is rendered, since a listener is added only once. @returns a function that stops */
+export function listenForKeys(): () => void {
+  addEventListener("keydown", onPresenterKey, true);
+  addEventListener("keydown", onKey);
+  addEventListener("keyup", onKeyUp);
+  return () => {
+    removeEventListener("keydown", onPresenterKey, true);
+    removeEventListener("keydown", onKey);
+    removeEventListener("keyup", onKeyUp);
+  };
 }
 
 /** Once the user works in their own session, F5 reloads the page again. */
@@ -79,11 +123,6 @@ function onClusterAction(): void {
 }
 
 export function useKeys(): void {
-  useEffect(() => {
-    const listeners = new AbortController();
-    window.addEventListener("keydown", onClickerKey, { signal: listeners.signal, capture: true });
-    window.addEventListener("keydown", onKey, { signal: listeners.signal });
-    return () => listeners.abort();
-  }, []);
+  useEffect(listenForKeys, []);
   useEffect(() => onAction(onClusterAction), []);
 }

@@ -13,6 +13,7 @@ import { showAddresses, useMapDetails } from "../../core/settings/map-details";
 import { embedded } from "../../core/settings/ui-store";
 import { continueLearning } from "../../views/caption/course-offer";
 import { trackWork } from "../../core/scheduling/pending-work";
+import { holdKeysDuring } from "../../core/actions/held-keys";
 
 const isOwnPage = (): boolean => !followsClass() && !embedded;
 
@@ -49,7 +50,7 @@ for (const lecture of LECTURES) {
   register(
     lectureActionId("lecture", lecture),
     () => menuMessages().lecture(lectureTitle(lecture)),
-    async () => (await import("../../teach/lecture/open")).openLecture(lecture),
+    () => holdKeysDuring(import("../../teach/lecture/open").then((m) => m.openLecture(lecture))),
     isOwnPage,
   );
 }
@@ -68,7 +69,7 @@ register(
 register(
   "present-deck",
   () => deckMessages().present,
-  async () => (await import("../../teach/deck/commands")).presentOrExplain(),
+  () => holdKeysDuring(import("../../teach/deck/commands").then((m) => m.presentOrExplain())),
   isOwnPage,
 );
 register(

@@ -15,7 +15,11 @@ function onKeyDown(event: KeyboardEvent): void {
   stepBy(by);
 }
 
-export async function startSlideFigure(early: readonly MessageEvent[]): Promise<void> {
+export async function startSlideFigure(
+  early: readonly MessageEvent[],
+  earlyKeys: readonly KeyboardEvent[],
+): Promise<void> {
   await mountFigure(early, { Page: SlideFigurePage, run: runSlide, stepBy, stepTo, reset: replay });
-  window.addEventListener("keydown", onKeyDown);
+  for (const event of earlyKeys) onKeyDown(event);
+  window.onkeydown = onKeyDown;
 }

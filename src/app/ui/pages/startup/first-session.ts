@@ -14,13 +14,14 @@ import { LECTURE_CONFIG, useCluster, type ClusterState } from "../../core/scene/
 import { startDefaultSession } from "../../core/session/stage";
 import { coverStageDuring } from "../../core/session/startup-progress";
 import { deferWorkerUntil, prepareWorker } from "../../core/session/worker-connection";
-import { step } from "../../core/playback/tracks";
 import { stageReady } from "../scripting-api/automation";
 import { toast } from "../../core/settings/ui-store";
 import { text } from "../../../i18n/text";
 import { attempt } from "../../core/actions/requests";
 import { preloadDiagram } from "../../views/current-view/current-view";
 import { SlideFrame } from "../../views/current-view/slide-parts";
+import { holdKeysDuring } from "../../core/actions/held-keys";
+import { listenForKeys } from "../app-frame/use-keys";
 
 /** Reads the snapshot that `.config/opening-scene.mjs` embeds. */
 function embeddedSnapshot(): Snapshot | undefined {
@@ -46,21 +47,12 @@ function syncBuildAddress({ config }: ClusterState, before: ClusterState): void 
   setAddress(address);
 }
 
-const earlyPresses: (1 | -1)[] = [];
-
-/** Neither the page's shortcuts nor the deck exist yet. */
-function keepPress(event: KeyboardEvent): void {
-  if (event.altKey || event.metaKey || event.ctrlKey || !/^(?:Page|Arrow[LR])/.test(event.key)) return;
-  event.stopImmediatePropagation();
-  earlyPresses.push(/Down|Right/.test(event.key) ? 1 : -1);
-}
-
 /** A slide brings its own worker, so the default cluster starts only if none opens. */
 async function startLecture(languageLoaded: Promise<unknown>): Promise<void> {
   deferWorkerUntil(undefined);
   const name = new URLSearchParams(location.search).get("lecture");
   prepareWorker(name && name !== "architecture" ? undefined : LECTURE_CONFIG);
-  addEventListener("keydown", keepPress, true);
+  listenForKeys();
   try {
     const [{ openLinkedLecture }] = await Promise.all([
       import("../../teach/lecture/open"),
@@ -69,9 +61,7 @@ async function startLecture(languageLoaded: Promise<unknown>): Promise<void> {
     ]);
     preloadDiagram("loops");
     await openLinkedLecture();
-    for (const by of earlyPresses) step(by);
   } finally {
-    removeEventListener("keydown", keepPress, true);
     if (useCluster.getState().session === 0) await startDefaultSession(undefined);
   }
 }
@@ -81,7 +71,7 @@ export function startFirstSession(languageLoaded: Promise<unknown>): void {
   const isDefault = !isLinked && !bringsCluster();
   useCluster.subscribe(syncBuildAddress);
   if (isDefault && new URLSearchParams(location.search).has("lecture"))
-    return attempt(text.top.present, coverStageDuring(startLecture(languageLoaded)));
+    return attempt(text.top.present, coverStageDuring(holdKeysDuring(startLecture(languageLoaded))));
   const problem = isDefault ? controlPlaneProblem(location.search) : undefined;
   // The language has loaded once the stage is ready.
   if (problem)

@@ -49,6 +49,8 @@ import {
   shownSteps,
 } from "./shown-step";
 import { loadPlaceholder } from "./text-placeholder";
+import { holdKeysDuring, releaseKeys } from "../../core/actions/held-keys";
+import { trackWork } from "../../core/scheduling/pending-work";
 
 const { getState: get } = usePresentation;
 
@@ -65,7 +67,7 @@ const queue = createTaskQueue();
 function enqueue(task: () => Promise<void>): Promise<void> {
   pendingTasks++;
   syncTracks();
-  return queue(task).finally(() => {
+  return trackWork(queue(task)).finally(() => {
     pendingTasks--;
     if (pendingTasks === 0 && get().presses.length > 0) void enqueue(applyPresses);
     syncTracks();
@@ -242,7 +244,9 @@ function showListed(choose: (deck: Deck) => Place, onOpened?: () => void): Promi
     const text =
       !get().shown && (await coverStageDuring(loadPlaceholder(deck.slides[place.index], place.step)));
     await show(deck, place, onOpened, text || undefined);
-    if (text && hasStage()) await show(get().deck, { ...place, step: get().step });
+    const completing = text && hasStage() ? show(get().deck, { ...place, step: get().step }) : undefined;
+    if (useUi.getState().present) releaseKeys();
+    await completing;
   });
 }
 
@@ -325,7 +329,7 @@ function deckTrack(): Track | undefined {
   const isChanged = hasActed() || currentView().diagram.view !== steps[step]?.view.diagram.view;
   // While editing, a key must not discard changes that are meant for Replace.
   if (isChanged && !useUi.getState().present) return undefined;
-  const presses = { takesAllPresses: true, onEnd: press };
+  const presses = { takesAllPresses: true, onEnd: press, jumpTo };
   if (steps.length > 1)
     return { ...presses, steps, index: step, show: (at) => goTo(() => ({ index, step: at })) };
   return {
@@ -345,7 +349,7 @@ function slideTrack(): Track | undefined {
   const view = shownSteps()[get().step]?.view;
   const isTeachers = (["tour", "inside"] as const).some((name) => isLayerOpen(name) && !view?.[name]);
   const track = (plays ?? question) && !isTeachers ? deckTrack() : undefined;
-  return track ?? (pendingTasks > 0 ? emptyTrack(press) : undefined);
+  return track ?? (pendingTasks > 0 ? { ...emptyTrack(press), jumpTo } : undefined);
 }
 
 /** Discards what was done since the moment opened. @param changed replaces the slide until it is left or reset */
@@ -370,10 +374,11 @@ export function presentDeck(index?: number, step = 0): Promise<void> {
       ? placeIn(get(), deck)
       : { index: onStage, step: useUi.getState().present ? get().step : 0 };
   };
-  return showListed(nearest, () => {
+  const shown = showListed(nearest, () => {
     closeLayer("deck", "dock");
     if (!useUi.getState().present) togglePresenting();
   });
+  return holdKeysDuring(shown);
 }
 
 /** Shows the deck that was presented last, with the edits made since. */
@@ -382,6 +387,7 @@ async function resumeDeck(): Promise<void> {
   if (deck.slides.length === 0 || !useUi.getState().present) return;
   listDeck(deck.id);
   await show(deck, placeIn(get(), deck), () => closeLayer("deck", "dock"));
+  if (useUi.getState().present) releaseKeys();
 }
 
 function forget(): void {
@@ -411,7 +417,7 @@ useUi.subscribe(({ present, resumable }, before) => {
   if (present === before.present) return;
   dispatch({ type: "step-presented" });
   if (!present) attempt(deckMessages().leave, leave());
-  else if (resumable === "deck") attempt(deckMessages().present, enqueue(resumeDeck));
+  else if (resumable === "deck") attempt(deckMessages().present, holdKeysDuring(enqueue(resumeDeck)));
 });
 
 useCluster.subscribe(({ epoch, clock, pinned }, before) => {
