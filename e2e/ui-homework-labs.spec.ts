@@ -2,6 +2,7 @@
 // Covers: app/labs, app/lessons/results, app/ui/core/labs, app/ui/teach/homework
 import { readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
+import { drop } from "./fixtures/drop";
 import { faults } from "./fixtures/faults";
 import { button } from "./fixtures/learner";
 import { chooseFromMenu } from "./fixtures/menu";
@@ -23,13 +24,6 @@ async function saved(page: Page, control: Locator): Promise<string> {
   const [download] = await Promise.all([page.waitForEvent("download"), control.click()]);
   return readFileSync(await download.path(), "utf8");
 }
-
-const drop = (page: Page, files: Readonly<Record<string, string>>): Promise<void> =>
-  page.evaluate((all) => {
-    const dataTransfer = new DataTransfer();
-    for (const [name, content] of all) dataTransfer.items.add(new File([content], name));
-    window.dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
-  }, Object.entries(files));
 
 function edited(result: string, name: string, changes: object): string {
   const file = JSON.parse(result) as { labs: object[] };

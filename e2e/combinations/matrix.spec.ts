@@ -26,6 +26,8 @@ const NOT_APPLICABLE: Reasons = {
       "A figure has only its author's buttons.",
     ]),
   ),
+  "in a lab": { "apply an edit in Files": "The action begins by opening Files." },
+  "in a watched failure": { "apply an edit in Files": "Apply leaves the run." },
   "presenting with Files": { "apply an edit in Files": "The action begins by opening Files." },
   "a student after Try it yourself": {
     "keep and present": "Decks belong to the teacher's page.",
@@ -45,6 +47,8 @@ const SAMPLE: Record<StateName, readonly ActionName[]> = {
   "in a request's tour": ["switch the language"],
   "inside a component": ["scale"],
   "in a lesson's step": ["keep and present"],
+  "in a lab": ["type two commands"],
+  "in a watched failure": ["keep and present"],
   "presenting with Files": ["scale"],
   "in projector mode": ["send a request"],
   "on a slide's first step": ["kubectl edit", "read with real kubectl"],

@@ -1,8 +1,10 @@
 /** The rows of the matrix, which are also the starting points of the random walks. */
+import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import type { Command } from "../../src/app/worker/protocol/protocol";
 import { startClassServer } from "../fixtures/class-server";
-import { idle, runFor } from "../fixtures/page";
+import { drop } from "../fixtures/drop";
+import { idle, runFor, settled } from "../fixtures/page";
 import { imitateTranslation } from "../fixtures/translator";
 import {
   clickInBar,
@@ -68,7 +70,6 @@ async function expectNextStep(page: Page): Promise<void> {
 const onSlide = (stepOf: (count: number) => number): State => ({
   async enter({ page, open }) {
     await open("lecture&slide=7");
-    await page.locator("[data-slide-caption]").waitFor();
     const step = stepOf(await page.evaluate(async () => (await window.kubarium.steps()).steps.length));
     for (let press = 0; press < step; press++) await page.keyboard.press("PageDown");
     await expect.poll(() => slidePosition(page)).toEqual([6, step]);
@@ -90,10 +91,8 @@ const FIGURE_BUTTONS = [
   "Stop kube-scheduler on master-1:stop kube-scheduler on master-1",
 ];
 
-/** A lesson that a deck has interrupted opens at the start of its step, which may ask for a guess again. */
 async function startTask(page: Page): Promise<void> {
   const lesson = page.locator(".lesson[data-ready=true]");
-  if ((await lesson.getAttribute("data-phase")) === "work") return;
   await lesson.getByRole("radio").first().check();
   await page.getByRole("button", { name: "Submit guess" }).click();
   await page.locator(".lesson[data-ready=true][data-phase=work]").waitFor();
@@ -110,6 +109,21 @@ async function startClass(student: Page): Promise<string> {
   const teacher = await browser.newPage();
   await teacher.goto(server.teacher.replace("/#", "/?lecture&slide=7#"));
   return server.address;
+}
+
+/** Unlike the built-in labs, this one has the Deployment that the actions need. */
+async function inLab({ page, open }: Visit): Promise<void> {
+  await open();
+  await drop(page, { "lab.md": readFileSync(new URL("lab.txt", import.meta.url), "utf8") });
+  await page.locator("[data-lab][data-ready=true]").waitFor();
+  await settled(page);
+}
+
+async function watchFailure(page: Page): Promise<void> {
+  await page.locator("[data-action=test-lab]").click();
+  await page.locator("[data-action=watch-failure]").click();
+  await settled(page);
+  await expect(page.locator("[data-watched-run]")).toBeVisible();
 }
 
 export const TRY = "Try it yourself";
@@ -171,10 +185,20 @@ export const STATES = {
       await startTask(page);
     },
     async goOn(page) {
-      await startTask(page);
       await page.getByRole("button", { name: /^(?:Show me|Vorführen)$/ }).click();
       await page.evaluate(() => window.kubarium.setPace({ mode: "speed", speed: 4 }));
       await page.locator(".lesson[data-phase=why]").waitFor();
+    },
+  },
+  "in a lab": { enter: inLab, goOn: watchFailure },
+  "in a watched failure": {
+    enter: (visit) => inLab(visit).then(() => watchFailure(visit.page)),
+    async goOn(page) {
+      await page.locator("[data-action=back-to-my-cluster]").click();
+      await settled(page);
+      await expect(page.locator("[data-files-panel]")).toBeVisible();
+      await expect(page.locator("[data-watched-run], [data-lab-notice=cluster]")).toHaveCount(0);
+      expect(await page.evaluate(async () => (await window.kubarium.history()).history.entries)).toEqual([]);
     },
   },
   "presenting with Files": {

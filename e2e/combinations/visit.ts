@@ -1,6 +1,7 @@
 /** Gives a test a page for a state: the reused tab, or one of its own. */
 import type { Page } from "@playwright/test";
 import { startBridgeServer } from "../fixtures/bridge-server";
+import { loadPage } from "../fixtures/page";
 import { test as base } from "../fixtures/tab";
 import type { Visit } from "./states";
 
@@ -23,8 +24,7 @@ export const test = base.extend<{ visit: (needs: Needs) => Promise<Visit & { kub
       if (server) defer(() => server.stop());
       const page = (needsOwnTab ?? needsBridge) ? await newTab() : tab;
       const open = async (query = ""): Promise<void> => {
-        await page.goto(server ? (await server.address()).replace("/#", `/?${query}#`) : `/?${query}`);
-        await page.evaluate(() => window.kubarium.ready);
+        await loadPage(page, server ? (await server.address()).replace("/#", `/?${query}#`) : `/?${query}`);
       };
       return { page, open, defer, kubeconfig: server?.command.split("=")[1] ?? "" };
     });

@@ -4,7 +4,7 @@
  */
 // Covers: app/ui/panels/terminal
 import { expect, type Page } from "@playwright/test";
-import { idle } from "../fixtures/page";
+import { idle, settled } from "../fixtures/page";
 import { SOAK } from "../fixtures/soak";
 import {
   closeTerminal,
@@ -96,12 +96,16 @@ async function expectReloadRestores(page: Page): Promise<void> {
 
 async function expectUsable(page: Page): Promise<void> {
   await uncover(page);
+  await settled(page);
   await expect(
     page.locator("[role=progressbar]:not([aria-valuenow]), [data-seek], [data-starting]"),
   ).toHaveCount(0);
   if (await isShown(page, "[data-figure-state]")) return;
   const isDeck = await isShown(page, "[data-moment]");
-  if (await isShown(page, "[data-slide] [data-moment]:not([data-end])")) await expectDeckAdvances(page);
+  // A tour or an inside view that the teacher has opened takes the clicker for its own steps.
+  const hasOwnSteps = await isShown(page, ".tour, .opened");
+  if (!hasOwnSteps && (await isShown(page, "[data-slide] [data-moment]:not([data-end])")))
+    await expectDeckAdvances(page);
   const isStudent = await isShown(page, "meta[name^=kubarium-class]");
   // A student who follows the class has no terminal.
   const leaveClass = page.getByRole("button", { name: TRY });
@@ -112,7 +116,9 @@ async function expectUsable(page: Page): Promise<void> {
   if (await isShown(page, "[data-stage-hidden]")) return;
   await closeTerminal(page);
   await expectPlayMovesClock(page);
-  if (!isDeck && !isStudent) await expectReloadRestores(page);
+  // A reload gives a lab a fresh cluster, and a test's run is never saved.
+  const isDiscarded = await isShown(page, "[data-lab], [data-watched-run], [data-test-run]");
+  if (!isDeck && !isStudent && !isDiscarded) await expectReloadRestores(page);
 }
 
 const states: [string, State][] = Object.entries(STATES);

@@ -20,7 +20,7 @@ import { knownHistory } from "../core/session/session-history";
 import { run, send } from "../core/session/session-transport";
 import { useSlide } from "../core/session/slide";
 import { enterStage, leaveStage, openSession, startSession, useStage } from "../core/session/stage";
-import { stopPresenting, useUi } from "../core/settings/ui-store";
+import { stopPresenting } from "../core/settings/ui-store";
 import { leaveTests, showRun } from "../learn/controller-editor/tests/show-run";
 import "../learn/controller-editor/tests/store";
 import { lacksSetup, useLabCluster } from "../learn/labs/lab-cluster";

@@ -1,0 +1,54 @@
+/** Every order of two activities leads back to the user's own cluster. */
+// Covers: app/ui/core/labs, app/ui/learn/labs, app/ui/teach/deck
+import { expect } from "@playwright/test";
+import { open, settled } from "../fixtures/page";
+import { soakUnless } from "../fixtures/soak";
+import { test } from "../fixtures/tab";
+import { ACTIVITIES, type Activity } from "./activities";
+import { watchForFaults } from "./controls";
+
+const SAMPLE = new Set([
+  "watched failure, deck",
+  "deck, watched failure",
+  "lab, deck",
+  "controller's test, lesson",
+]);
+
+const activities: [string, Activity][] = Object.entries(ACTIVITIES);
+const isBase = (name: string): boolean => name === "lesson" || name === "lab";
+
+for (const [firstName, first] of activities)
+  for (const [secondName, second] of activities.filter(([name]) => name !== firstName)) {
+    const order = `${firstName}, ${secondName}`;
+    // The controller's pane takes the place of a lesson's or a lab's.
+    const endsFirst = isBase(secondName) || (isBase(firstName) && secondName === "controller's test");
+
+    test(`the user's cluster returns after: ${order}`, soakUnless(SAMPLE.has(order)), async ({ page }) => {
+      const faults = watchForFaults(page);
+      const history = async (activity?: Activity): Promise<unknown> => {
+        if (activity) await expect(page.locator(activity.selector)).toBeAttached();
+        await settled(page);
+        const { config, entries } = (await page.evaluate(() => window.kubarium.history())).history;
+        return { config, entries };
+      };
+      await open(page);
+      await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-3" }));
+      const own = await history();
+
+      await first.enter(page);
+      const ofFirst = await history(first);
+      await second.enter(page);
+      expect([ofFirst, await history(second)]).not.toContainEqual(own);
+      await second.leave(page);
+      if (!endsFirst) {
+        await settled(page);
+        expect(await history(first)).toEqual(ofFirst);
+        await first.leave(page);
+      }
+
+      expect(await history()).toEqual(own);
+      await expect(page.locator("section[data-host=worker-3]")).toHaveAttribute("data-actual", "off");
+      await expect(page.locator(`${first.selector}, ${second.selector}`)).toHaveCount(0);
+      expect(await faults()).toEqual([]);
+    });
+  }
