@@ -47,7 +47,7 @@ for (const [firstName, first] of activities)
       }
 
       expect(await history()).toEqual(own);
-      await expect(page.locator("section[data-host=worker-3]")).toHaveAttribute("data-actual", "off");
+      expect(await page.evaluate(() => window.kubarium.scene().hosts["worker-3"]?.powered)).toBe(false);
       await expect(page.locator(`${first.selector}, ${second.selector}`)).toHaveCount(0);
       expect(await faults()).toEqual([]);
     });

@@ -22,8 +22,8 @@ const FAILING_RESULT = JSON.stringify({
   labs: [
     {
       id: "architecture",
-      title: "",
-      version: "",
+      title: "Lab 1",
+      version: "old",
       tasks: [],
       files: [{ name: "a.yaml", text: "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\n" }],
     },
@@ -38,7 +38,7 @@ export const ACTIVITIES = {
   },
   lab: {
     selector: "[data-lab][data-ready=true]",
-    enter: (page) => search(page, "A web server that stays up"),
+    enter: (page) => search(page, "Lab: A web server that stays up", /^Lab: A web server/),
     leave: (page) => press(page, "Close the lab"),
   },
   "watched failure": {

@@ -24,7 +24,7 @@ import { stopPresenting } from "../core/settings/ui-store";
 import { leaveTests, showRun } from "../learn/controller-editor/tests/show-run";
 import "../learn/controller-editor/tests/store";
 import { lacksSetup, useLabCluster } from "../learn/labs/lab-cluster";
-import { useLab } from "../learn/labs/lab-store";
+import { showHelp, useLab } from "../learn/labs/lab-store";
 import { openLesson } from "../learn/lessons/player";
 import { usePlayer } from "../learn/lessons/player-state";
 import { showOpenedDeck } from "../teach/deck/catalog";
@@ -235,6 +235,25 @@ it("restores the view, the list and the hidden panels", async () => {
   expect(useNavigation.getState()).toEqual(before);
 });
 
+it("keeps a lab's hints and a cluster that was opened in it through a deck", async () => {
+  await enter("lab");
+  await openSession(saved["own"]!, "own");
+  showHelp("run", 1);
+  await enter("deck");
+  await leaveDeck();
+  await until(() => useLab.getState().loaded);
+  await expectOwnCluster();
+  expect(useLab.getState().help.get("run")).toBe(1);
+});
+
+it("gives a lesson a session of its own, although the user's cluster has its configuration", async () => {
+  await startSession(reading.lesson.cluster);
+  await run({ type: "power-off", host: "master-1" });
+  const { session } = useCluster.getState();
+  await enter("lesson");
+  expect(useCluster.getState().session).toBe(session + 1);
+});
+
 it("changes nothing if a detour cannot be opened", async () => {
   await enter("lesson");
   await expect(watch("damaged")).rejects.toThrow(Error);
@@ -259,8 +278,9 @@ it("starts a new cluster although an earlier request never ends", async () => {
   expect(useStage.getState()).toMatchObject({ active: { kind: "own" }, pending: 0 });
 });
 
-it("keeps a lesson's cluster if the user had not touched the first one", async () => {
+it("keeps a lesson's cluster if the user had not touched the first one, also after a deck", async () => {
   await startSession(DEFAULT_CONFIG);
+  await enter("deck");
   await enter("lesson");
   closeLayer("lesson");
   await idle();

@@ -18,6 +18,8 @@ export function holdKey(event: KeyboardEvent): boolean {
   const { key } = event;
   if (key === "Escape") held.length = 0;
   const editsNumber = (key === "Enter" || key === "Backspace") && held.some((one) => /^\d/.test(one.key));
+  // A second F5 reloads a page that does not finish loading.
+  if (key === "F5" && !event.repeat && held.some((one) => one.key === key)) return false;
   const isHeld = openings.size > 0 && (editsNumber || PRESENTER_KEY.test(key));
   if (isHeld) held.push(event);
   return isHeld;

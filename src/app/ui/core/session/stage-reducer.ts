@@ -7,6 +7,8 @@ export interface Suspended<Cluster> {
   readonly cluster: Cluster;
   /** The layers that open again with it. */
   readonly hidden: readonly Layer[];
+  /** Only a detour returns to it. */
+  readonly isUntouched?: boolean;
 }
 
 export interface Stage<Cluster> {
@@ -68,7 +70,9 @@ function below<C>(kind: ActivityKind, stack: readonly Suspended<C>[]): readonly 
     case "own":
       return [];
     case "base":
-      return stack.flatMap((entry) => (entry.activity.kind === "own" ? { ...entry, hidden: [] } : []));
+      return stack.flatMap((entry) =>
+        entry.activity.kind === "own" && !entry.isUntouched ? { ...entry, hidden: [] } : [],
+      );
     case "detour":
       return withoutDetour(stack, kind);
   }

@@ -110,10 +110,12 @@ export async function enterStage(
     if (!source) return undefined;
     const { active } = get();
     const reopen = await autosave?.();
-    const suspends = suspendsActive(get(), activity.kind) && (isDetour(activity) || hasUsersWork());
+    const isUntouched = !hasUsersWork();
+    const suspends = suspendsActive(get(), activity.kind) && (isDetour(activity) || !isUntouched);
     const held = suspends ? await suspendCluster(currentConfig(), plays) : undefined;
     const previous = held && {
       activity: active,
+      isUntouched,
       cluster: { ...held, reopen, resume: active.capture?.() },
       hidden: hides.flatMap((name) => getLayer(name) ?? []),
     };
@@ -151,7 +153,13 @@ export async function leaveStage(kind: ActivityKind): Promise<void> {
     }
     updateConsent(target.activity, source);
     let result: Switch | undefined;
-    await reopen(async () => void (result = await switchTo(source, signal, commit)));
+    try {
+      await reopen(async () => void (result = await switchTo(source, signal, commit)));
+    } catch (error) {
+      // The panel with the way back has closed, so the cluster that stays becomes the user's.
+      if (get().active === active && !isDetour(active)) dispatch({ type: "left", kind });
+      throw error;
+    }
     return result;
   });
   await returned?.running;

@@ -91,13 +91,6 @@ export async function prepareCluster(loaded: LoadedLab, keepsView = true): Promi
   });
 }
 
-/** True if the lab's cluster is back after a deck. */
-export function isResumed({ key }: LoadedLab): boolean {
-  const stage = useStage.getState();
-  const isPrepared = useLabCluster.getState().prepared?.loaded.key === key;
-  return isPrepared && hasActivity(stage, "lab") && !findHiddenLayer(stage, "lab");
-}
-
 /** Ends the setup, and forgets it unless a deck has only hidden the lab. */
 export function releaseCluster(): void {
   const wasPreparing = preparation !== undefined && useLabCluster.getState().prepared === undefined;

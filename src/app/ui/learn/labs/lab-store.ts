@@ -20,9 +20,10 @@ import {
   useNavigation,
 } from "../../core/navigation/navigation";
 import { claimClock } from "../../core/playback/clock";
-import { leaveStage } from "../../core/session/stage";
+import { leaveStage, useStage } from "../../core/session/stage";
+import { findHiddenLayer } from "../../core/session/stage-reducer";
 import { collapsePanel } from "../../panels/files/panel-store";
-import { isResumed, prepareCluster, releaseCluster } from "./lab-cluster";
+import { prepareCluster, releaseCluster, useLabCluster } from "./lab-cluster";
 import { prepareTests, runTests, selectTestedLab, stopTests, useLabTests } from "./lab-tests";
 
 interface LabState {
@@ -94,7 +95,7 @@ export function watchFailure(lab: Lab, files: readonly ManifestFile[], run: RunR
 /** Aborted when the lab is left. */
 let visit: AbortController | undefined;
 
-async function enterLab(key: string, keepsView: boolean): Promise<void> {
+async function enterLab(key: string, keepsView: boolean, isResumed = false): Promise<void> {
   const { signal } = (visit = new AbortController());
   const loaded = await loadLab(key).catch((error: unknown) => {
     if (!signal.aborted) set({ isMissing: true });
@@ -113,7 +114,7 @@ async function enterLab(key: string, keepsView: boolean): Promise<void> {
   set({ loaded, defaultTask });
   // The automatic pace would stop at each caption of each Apply, and hold up the terminal meanwhile.
   signal.addEventListener("abort", claimClock({ pace: { mode: "speed", speed: 1 } }));
-  if (!isResumed(loaded)) {
+  if (!isResumed || useLabCluster.getState().prepared?.loaded.key !== key) {
     openLayer({ name: "files" });
     await prepareCluster(loaded, keepsView);
   }
@@ -126,11 +127,12 @@ async function enterLab(key: string, keepsView: boolean): Promise<void> {
     await runTests(loaded, files, openTaskOf(get(), getLayer("lab")?.task));
 }
 
-function leaveLab(): void {
+/** @param isSuspended a deck has only hidden the lab, so its hints stay open */
+function leaveLab(isSuspended = false): void {
   visit?.abort();
   stopTests();
   releaseCluster();
-  set(INITIAL);
+  set(isSuspended ? { loaded: undefined } : INITIAL);
 }
 
 /** Choosing the lab that could not be loaded tries again, although the address stays the same. */
@@ -141,10 +143,13 @@ export function chooseLab(key: string): void {
 }
 
 useNavigation.subscribe((state, before) => {
-  const [key, previous] = [findLayer(state, "lab")?.key, findLayer(before, "lab")?.key];
-  if (key === previous) return;
-  leaveLab();
-  if (key !== undefined) attempt(labMessages().labs, enterLab(key, false));
+  const layer = findLayer(state, "lab");
+  const previous = findLayer(before, "lab");
+  if (layer?.key === previous?.key) return;
+  // The stage closes and reopens the very layer that it holds.
+  const isSuspended = findHiddenLayer(useStage.getState(), "lab") === (layer ?? previous);
+  leaveLab(isSuspended);
+  if (layer) attempt(labMessages().labs, enterLab(layer.key, false, isSuspended));
 });
 
 onLayerClosed("lab", () => {

@@ -93,8 +93,11 @@ async function ensureFreshCluster(
     const before = useCluster.getState();
     await (before.status === "starting" || before.precomputed ? coverStageDuring(settled()) : settled());
     if (!shouldContinue()) return undefined;
-    const { status, config: now, session } = useCluster.getState();
-    const isFree = session !== previousSession && !isDetour(useStage.getState().active);
+    const { status, config: now, session, branches } = useCluster.getState();
+    const { active } = useStage.getState();
+    // The user's work returns afterwards, and must not share its autosaved record with the lesson.
+    const isUsers = active.kind === "own" && branches.done > 0;
+    const isFree = session !== previousSession && !isDetour(active) && !isUsers;
     isReused = status === "running" && isFree && isSameCluster(now, config);
     return isReused ? { type: "current" } : { type: "new", config, plays: true };
   });

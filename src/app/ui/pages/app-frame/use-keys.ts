@@ -92,7 +92,8 @@ function onPresenterKey(event: KeyboardEvent): void {
   // F5 waits only if it would reload the page.
   const canWait = key === "F5" ? !actionForKey(event) : !isInField || key.startsWith("Page");
   const isTaken =
-    (canWait && holdKey(event)) ||
+    // A deck may be waiting for consent to code, which these keys scroll.
+    (canWait && !isLayerOpen("sandbox") && holdKey(event)) ||
     endBlackout(event) ||
     enterSlideNumber(event, isInField) ||
     pressClickerKey(event, target);
