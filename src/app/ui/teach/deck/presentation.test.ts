@@ -106,6 +106,13 @@ it("exits without waiting for that moment", async () => {
   expect(shown()).toBeUndefined();
 });
 
+it("keeps a deck that was presented while the previous one was being left", async () => {
+  await presentDeck(1);
+  await Promise.all([leaveDeck(), presentDeck(2)]);
+  await settle();
+  expect([shown(), useUi.getState().present]).toEqual(["c", true]);
+});
+
 it("does not leave a changed moment by key outside projector mode", async () => {
   showDiagram("loops");
   expect(step(1)).toBe("story");

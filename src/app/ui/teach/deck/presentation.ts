@@ -56,6 +56,8 @@ const { getState: get } = usePresentation;
 
 let removeTracks: readonly (() => void)[] = [];
 let pendingTasks = 0;
+/** **Exit** ends projector mode itself, which must not also end a deck that was requested meanwhile. */
+let isExiting = false;
 /** Lets a burst of presses pass a moment that has played before, without replaying it. */
 const stepCounts = new WeakMap<DeckSlide, number>();
 /** Cancels the moves of the slide that is being opened. */
@@ -124,6 +126,8 @@ const DECK: Activity = {
   kind: "deck",
   onExit(cause) {
     forget();
+    if (isExiting) stopPresenting();
+    isExiting = false;
     if (cause === "left") return;
     cancelSwitch();
     forgetResumable();
@@ -402,19 +406,19 @@ function forget(): void {
 }
 
 /** Returns to the session that the first moment replaced. */
-export const leaveDeck = (): Promise<void> => leave(stopPresenting);
+export const leaveDeck = (): Promise<void> => leave(true);
 
-function leave(onLeft?: () => void): Promise<void> {
+function leave(stopsPresenting = false): Promise<void> {
   cancelSwitch();
   return enqueue(async () => {
     if (!hasActivity(useStage.getState(), "deck")) return;
-    await switchSession(() => leaveStage("deck"));
-    onLeft?.();
+    isExiting = stopsPresenting;
+    await switchSession(() => leaveStage("deck")).finally(() => (isExiting = false));
   });
 }
 
 useUi.subscribe(({ present, resumable }, before) => {
-  if (present === before.present) return;
+  if (present === before.present || (isExiting && !present)) return;
   dispatch({ type: "step-presented" });
   if (!present) attempt(deckMessages().leave, leave());
   else if (resumable === "deck") attempt(deckMessages().present, holdKeysDuring(enqueue(resumeDeck)));
