@@ -1,6 +1,6 @@
 /** The features that replace the displayed cluster, in combination, against a real cluster. */
-import fc from "fast-check";
 import { beforeAll, beforeEach, expect, it, vi } from "vitest";
+import { fc } from "../../../testing/harness/property";
 import { readLesson } from "../../lessons/format/read-lesson";
 import { keepOwnLab, readOwnLab } from "../core/labs/lab-source";
 import { openLab } from "../core/labs/open-lab";
@@ -221,8 +221,9 @@ it("returns to the user's cluster after any sequence of quick presses", async ()
       }
       closePanels();
       await expectOwnCluster();
+      expect(usePresentation.getState().shown).toBeNull();
     }),
-    { seed: 1, numRuns: 15, endOnFailure: true },
+    { numRuns: 15, endOnFailure: true },
   );
 }, 300_000);
 
@@ -265,6 +266,7 @@ it("returns from a detour whose worker has crashed", async () => {
   markDisconnected();
   workerFailed({ t: "fatal", error: "" });
   await leaveStage("test-run");
+  expect(useCluster.getState().fatal).toBeNull();
   await expectOwnCluster();
 });
 

@@ -1,5 +1,5 @@
-import fc from "fast-check";
 import { expect, it } from "vitest";
+import { fc } from "../../../../testing/harness/property";
 import { ACTIVITY_RULES, isDetour, OWN, type ActivityKind } from "./activities";
 import { hasActivity, reduceStage, returnTarget, suspendsActive, type Stage } from "./stage-reducer";
 
@@ -65,7 +65,7 @@ it("shows each activity its own cluster, and the user's after leaving them all",
       }
       expect([page.kinds, page.cluster]).toEqual([["own"], page.latest.own]);
     }),
-    { seed: 1, numRuns: 300 },
+    { numRuns: 300 },
   );
 });
 

@@ -143,7 +143,10 @@ export async function leaveStage(kind: ActivityKind): Promise<void> {
       if (get().active !== active) active.onExit?.("left");
       if (target?.activity !== OWN) target?.cluster.resume?.();
     };
-    if (!target) return void commit();
+    if (!target) {
+      commit();
+      return undefined;
+    }
     const { source, reopen = (open) => open() } = target.cluster;
     await autosave?.();
     if (source.type === "saved" && isWorkerLost(useCluster.getState())) {

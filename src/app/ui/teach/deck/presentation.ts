@@ -137,8 +137,12 @@ const DECK: Activity = {
     const place = shown ? { index: indexOf(get()), step } : placeIn(get(), deck);
     const resume = async (): Promise<void> => {
       listDeck(deck.id);
-      // Without a slide, there would be no bar that leads back.
-      await show(deck, place).finally(() => !get().shown && hasStage() && leaveStage("deck"));
+      try {
+        await show(deck, place);
+      } finally {
+        // Without a slide, there would be no bar that leads back.
+        if (!get().shown && hasStage()) await leaveStage("deck");
+      }
     };
     return () => attempt(deckMessages().present, enqueue(resume));
   },
