@@ -21,7 +21,13 @@ import { goTo, switchToBranch, isSeekCancelled } from "../../core/playback/time-
 import { lessonMessages } from "./messages";
 import { isQuiet } from "./narration";
 import { isCheckingGoals, type PlayerState } from "./player-reducer";
-import { pauseUntilAction, resumeClock, syncBreakpoint, waitsForLearner, type Pacing } from "./step-clock";
+import {
+  pauseUntilAction,
+  resumeClock,
+  syncBreakpoint,
+  updateBreakpoint,
+  waitsForLearner,
+} from "./step-clock";
 import { clearOutputCache } from "../../core/moves/lesson-shell";
 import { endFastForward, startFastForward, waitsUntil } from "./fast-forward";
 import { endingCourse, lessonAfter } from "./next-lesson";
@@ -34,7 +40,7 @@ import {
   openTerminalForDemo,
   openTerminalForTask,
 } from "./step-terminal";
-import { passTime, LESSON_WAIT_TIMEOUT, sceneNow, SECOND } from "../../core/moves/moves";
+import { passTime, LESSON_WAIT_TIMEOUT, sceneNow } from "../../core/moves/moves";
 import { play } from "../../core/playback/controls";
 import { addTrack, emptyTrack } from "../../core/playback/tracks";
 import { currentStepOf, dispatch, selectCourse, usePlayer } from "./player-state";
@@ -44,7 +50,6 @@ import { LessonNavigator, type Milestone } from "./lesson-navigator";
 import { HOMEWORK, lessonsOf, type CatalogLesson } from "./catalog";
 import { showEvidence } from "./evidence/show-evidence";
 import { hideMapDetails, resetView, showViewOf } from "./step-view";
-import type { StepWatch } from "./step-watch";
 
 const { getState: get } = usePlayer;
 
@@ -467,25 +472,10 @@ function onScene(scene: MutableScene): void {
   if (hurry !== null && scene.time >= hurry.until) endFastForward();
 }
 
-function pacingOf(watch: StepWatch, now: number): Pacing {
-  const { playing, demonstrated } = get();
-  if (demonstrated && watch.isWaitingAt(now)) return "skip-idle";
-  return playing?.lesson.kind !== "incident" && watch.isBetweenActions ? "real-time" : "auto";
-}
-
-function updateBreakpoint(): void {
-  const { time } = useCluster.getState().clock;
-  const watch = lessonNavigator?.watch;
-  if (watch !== undefined && isCheckingGoals(get()))
-    syncBreakpoint(watch.nextCheckAfter(time), pacingOf(watch, time));
-  // A demonstration that has met the goal is about to end.
-  else syncBreakpoint(get().showing ? time + SECOND / 4 : null);
-}
-
 function checkGoals(): void {
   const recording = currentRecording();
   if (recording !== undefined) onScene(recording.head.scene);
-  updateBreakpoint();
+  updateBreakpoint(lessonNavigator?.watch);
 }
 
 onSceneRecorded(onScene);
@@ -497,5 +487,5 @@ useCluster.subscribe(({ clock }, before) => {
   const hasGrown = (list: "outcomes" | "kubectlEvents"): boolean =>
     clock[list]?.length !== before.clock[list]?.length;
   if (clock.marks !== before.clock.marks || hasGrown("outcomes") || hasGrown("kubectlEvents")) checkGoals();
-  else if (clock !== before.clock) updateBreakpoint();
+  else if (clock !== before.clock) updateBreakpoint(lessonNavigator?.watch);
 });

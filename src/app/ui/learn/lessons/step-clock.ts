@@ -3,6 +3,9 @@ import type { Lesson, Step } from "../../../lessons/format/lesson";
 import { useCluster } from "../../core/scene/cluster-store";
 import { SECOND } from "../../core/moves/moves";
 import { pause, play, setBreakpoint } from "../../core/playback/controls";
+import { isCheckingGoals } from "./player-reducer";
+import { usePlayer } from "./player-state";
+import type { StepWatch } from "./step-watch";
 
 /** The response to the command that met a goal may still be in flight. */
 const RESPONSE_TIMEOUT = 2 * SECOND;
@@ -18,7 +21,7 @@ export const waitsForLearner = ({ kind }: Lesson, { moves, wait, question }: Ste
   kind !== "incident" && (moves.length > 0 || (wait !== undefined && question === undefined));
 
 /** Adjusts the automatic pace: `real-time` never fast-forwards, and `skip-idle` does even if nothing is pending. */
-export type Pacing = "auto" | "real-time" | "skip-idle";
+type Pacing = "auto" | "real-time" | "skip-idle";
 
 /** The last breakpoint that was answered, since several frames may report the same one. */
 let answered: number | undefined;
@@ -36,4 +39,20 @@ export function syncBreakpoint(time: number | null, pacing: Pacing = "auto"): vo
   armedEpoch = wanted;
   answered = clock.breakpoint;
   setBreakpoint({ time, realTime: pacing === "real-time", skipIdle: pacing === "skip-idle" });
+}
+
+function pacingOf(watch: StepWatch, now: number): Pacing {
+  const { playing, demonstrated } = usePlayer.getState();
+  if (demonstrated && watch.isWaitingAt(now)) return "skip-idle";
+  return playing?.lesson.kind !== "incident" && watch.isBetweenActions ? "real-time" : "auto";
+}
+
+/** Lets playback continue until the step's goals must be checked again. */
+export function updateBreakpoint(watch: StepWatch | undefined): void {
+  const { time } = useCluster.getState().clock;
+  const player = usePlayer.getState();
+  if (watch !== undefined && isCheckingGoals(player))
+    syncBreakpoint(watch.nextCheckAfter(time), pacingOf(watch, time));
+  // A demonstration that has met the goal is about to end.
+  else syncBreakpoint(player.showing ? time + SECOND / 4 : null);
 }
