@@ -16,10 +16,7 @@ import { faults as FAULT_MESSAGES, type FaultMessages } from "../../i18n/en/faul
 let harness: ClusterHarness;
 let builder: SceneBuilder;
 
-vi.mock("../core/session/session-startup", () => ({
-  startCluster: () => Promise.resolve(),
-  currentConfig: () => ({}),
-}));
+vi.mock("../core/session/stage", () => ({ startSession: () => Promise.resolve() }));
 vi.mock("../core/session/session-transport", () => ({
   run: async (command: Command) => harness.do(command),
   requestApi: async (request: HttpRequestSpec) => harness.request(request),
