@@ -30,9 +30,14 @@ export function addressWith(fragment: string): string {
   return address.href;
 }
 
-/** Loopback URLs cannot be shared with other machines. */
-export const isLoopbackUrl = (link: string): boolean =>
-  /^(?:(?:.+\.)?localhost|127\.[\d.]+|\[::1\])$/.test(new URL(link).hostname);
+/** True if other computers cannot open this URL: it has a loopback host, or is not a web address, like `file:`. */
+export function isLocalUrl(link: string): boolean {
+  const { protocol, hostname } = new URL(link);
+  return (
+    !/^https?:$/.test(protocol) ||
+    /^(?:(?:.+\.)?localhost\.?|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/.test(hostname)
+  );
+}
 
 const RETRY_MS = 1000;
 

@@ -12,7 +12,7 @@ import { copyText } from "../components/copy-text";
 import { persistenceMessages } from "../../../i18n/persistence";
 import { text } from "../../../i18n/text";
 import { twinMessages } from "../../../i18n/twin";
-import { isLoopbackUrl } from "../navigation/address";
+import { isLocalUrl } from "../navigation/address";
 import { closeLayer } from "../navigation/navigation";
 import { followsClass } from "../session/classes";
 import { useCluster } from "../scene/cluster-store";
@@ -94,7 +94,7 @@ function LinkRow({ link }: { readonly link: string }): ReactNode {
         layout="stacked"
         className="flex-1"
         hint={
-          isLoopbackUrl(link) && (
+          isLocalUrl(link) && (
             <span className="text-gold">
               {text.keep.onlyHere} {text.keep.sendFile}
             </span>

@@ -1,6 +1,6 @@
 /** The address of a copy of this page that stays online, for links that students open later. */
 import { create } from "zustand";
-import { isLoopbackUrl } from "../navigation/address";
+import { currentAddress, isLocalUrl } from "../navigation/address";
 import { followsClass } from "../session/classes";
 import { loadPreference, savePreference } from "./preferences";
 
@@ -15,10 +15,14 @@ export function hostedPageEntered(address: string | undefined): void {
   useHostedPage.setState({ address });
 }
 
-export const thisPage = (): string => location.origin + location.pathname;
+/** Without query, fragment and credentials. Avoids `origin`, which Firefox gives as "null" for a file. */
+export function thisPage(): string {
+  const { protocol, host, pathname } = currentAddress();
+  return `${protocol}//${host}${pathname}`;
+}
 
 /** True if only this computer or a running class can reach this page. */
-export const needsHostedPage = (): boolean => isLoopbackUrl(thisPage()) || followsClass();
+export const needsHostedPage = (): boolean => isLocalUrl(thisPage()) || followsClass();
 
 export const hostedPage = (): string | undefined => useHostedPage.getState().address;
 /** The page on which students can open a link later, if any. */

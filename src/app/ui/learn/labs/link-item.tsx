@@ -7,7 +7,7 @@ import { attempt } from "../../core/actions/requests";
 import { copyText } from "../../core/components/copy-text";
 import { MenuItem } from "../../core/components/menu";
 import type { LabFile } from "../../core/labs/lab-source";
-import { isLoopbackUrl } from "../../core/navigation/address";
+import { isLocalUrl } from "../../core/navigation/address";
 import { toast } from "../../core/settings/ui-store";
 import { lessonLink } from "../lessons/links";
 import { lessonMessages } from "../lessons/messages";
@@ -17,7 +17,7 @@ async function copyLink({ name, source }: LabFile): Promise<void> {
   const words = labMessages();
   const link = await lessonLink(name, withoutSolutions(source));
   if (link === undefined) return void toast("bad", words.shareLink, words.linkTooLong);
-  const notes = [homeworkLabMessages().withoutSolutions, isLoopbackUrl(link) ? text.keep.onlyHere : ""];
+  const notes = [homeworkLabMessages().withoutSolutions, isLocalUrl(link) ? text.keep.onlyHere : ""];
   await copyText(link).then(
     () => toast("info", words.copied, notes.join(" ").trim()),
     () => prompt({ title: lessonMessages().clipboardDenied, value: link, type: "text" }),

@@ -9,7 +9,7 @@ import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
 import { download, fileName } from "../../core/components/download";
 import { text } from "../../../i18n/text";
-import { isLoopbackUrl } from "../../core/navigation/address";
+import { isLocalUrl } from "../../core/navigation/address";
 import { useCluster } from "../../core/scene/cluster-store";
 import { lessonLink } from "./links";
 import { currentConditionContext, toStep } from "./player";
@@ -115,7 +115,7 @@ export function AuthorTools({
     const link = await lessonLink(id, source);
     if (link === undefined) return setStatus(tooLong);
     const isCopied = await copyOrShow(link);
-    setStatus(isLoopbackUrl(link) ? `${text.keep.onlyHere} ${text.keep.sendFile}` : isCopied ? copied : "");
+    setStatus(isLocalUrl(link) ? `${text.keep.onlyHere} ${text.keep.sendFile}` : isCopied ? copied : "");
   };
   return (
     <details className="lesson-author" open>

@@ -8,7 +8,7 @@ import { learningMessages } from "../../../i18n/learning";
 import { searchMessages } from "../../../i18n/search";
 import { ResultList, useContentSearch } from "../search/content-results";
 import { text } from "../../../i18n/text";
-import { isLoopbackUrl } from "../../core/navigation/address";
+import { isLocalUrl } from "../../core/navigation/address";
 import { resume } from "./lesson-sources";
 import { TemplateButton } from "./author";
 import { progressLink } from "./links";
@@ -45,7 +45,7 @@ function ListFooter(): ReactNode {
   const copy = async (): Promise<void> => {
     const link = progressLink(done, place);
     const isCopied = await copyLink(link);
-    setStatus(isLoopbackUrl(link) ? text.keep.onlyHere : isCopied ? taken : "");
+    setStatus(isLocalUrl(link) ? text.keep.onlyHere : isCopied ? taken : "");
   };
   return (
     <footer className="lesson-along">

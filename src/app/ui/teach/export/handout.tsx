@@ -9,7 +9,7 @@ import { clockText } from "../../../i18n/units";
 import { MAX_LINK_LENGTH } from "../../core/persistence/packed";
 import { findSensitiveContent } from "../../core/persistence/sensitive-content";
 import { currentSessionLink } from "../../core/persistence/share";
-import { isLoopbackUrl } from "../../core/navigation/address";
+import { isLocalUrl } from "../../core/navigation/address";
 import { sendToWorker } from "../../core/session/worker-connection";
 import { publicPage, thisPage } from "../../core/settings/hosted-page";
 import { LinkBase } from "../../core/components/markdown";
@@ -53,7 +53,7 @@ async function storyPage(
   const remarks = [words.simulated];
   if (plan.omitted) remarks.unshift(words.leftOut(plan.omitted));
   if (link === undefined) remarks.push(words.noLink);
-  else if (isLoopbackUrl(link)) remarks.push(text.keep.onlyHere);
+  else if (isLocalUrl(link)) remarks.push(text.keep.onlyHere);
   return (
     <StoryHandout lang={document.documentElement.lang} title={plan.title} {...{ steps, remarks, link }} />
   );

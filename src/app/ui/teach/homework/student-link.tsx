@@ -4,7 +4,7 @@ import { text } from "../../../i18n/text";
 import { Button } from "../../core/components/button";
 import { copyText } from "../../core/components/copy-text";
 import { Field, Input } from "../../core/components/field";
-import { isLoopbackUrl } from "../../core/navigation/address";
+import { isLocalUrl } from "../../core/navigation/address";
 import { needsHostedPage, thisPage, useHostedAddress } from "../../core/settings/hosted-page";
 import { lessonMessages } from "../../learn/lessons/messages";
 
@@ -31,7 +31,7 @@ export function StudentLink({ label, ending }: Readonly<Record<"label" | "ending
         </Button>
       </div>
       <p role="status" className="text-mut">
-        {outcome?.[0] === link && outcome[1]} {isLoopbackUrl(link) && text.keep.onlyHere}
+        {outcome?.[0] === link && outcome[1]} {isLocalUrl(link) && text.keep.onlyHere}
       </p>
     </>
   );

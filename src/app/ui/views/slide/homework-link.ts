@@ -1,7 +1,7 @@
 /** The link that assigns a slide's lessons and labs, for students who scan or type it. */
 import { labIdOf } from "../../../../shared/contracts/assignment";
 import type { Slide } from "../../../../shared/contracts/slides";
-import { isLoopbackUrl } from "../../core/navigation/address";
+import { isLocalUrl } from "../../core/navigation/address";
 
 export interface HomeworkLink {
   /** Without a page that students can reach, they add the link to the address of their own copy. */
@@ -12,7 +12,7 @@ export interface HomeworkLink {
 }
 
 const isReachable = (address: string | undefined): address is string =>
-  address !== undefined && URL.canParse(address) && !isLoopbackUrl(address);
+  address !== undefined && URL.canParse(address) && !isLocalUrl(address);
 
 /** Numbers in place of ids keep the link short enough to type, and its QR code coarse enough for the back row. */
 export function homeworkLink(
