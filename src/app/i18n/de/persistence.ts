@@ -9,6 +9,14 @@ export const persistence: PersistenceMessages = {
   copy: "Kopieren",
   copied: "Kopiert",
   tooLong: "Diese Sitzung ist zu lang für einen Link. Schicke die Datei.",
+  oneFile: {
+    tooLarge: (megabytes) => `Der Inhalt ist zu groß: Eine Datei nimmt höchstens ${megabytes} MB auf.`,
+    notLoaded: (reason) =>
+      `kubarium.html ließ sich nicht laden (${reason}). Prüfe die Verbindung und ob die Datei neben index.html liegt.`,
+    notTheFile:
+      "Der Server hat nicht die vollständige kubarium.html geschickt. " +
+      "Prüfe, ob sie neben index.html liegt, oder melde dich neu an.",
+  },
   inside: {
     twin:
       "Das ist der Zwilling eines echten Clusters. Namen, Adressen und Einstellungen sind enthalten, " +

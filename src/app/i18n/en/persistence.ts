@@ -8,6 +8,13 @@ export const persistence = {
   copy: "Copy",
   copied: "Copied",
   tooLong: "This session is too long for a link. Share it as a file.",
+  oneFile: {
+    tooLarge: (megabytes: number) => `The content is too large: one file carries at most ${megabytes} MB.`,
+    notLoaded: (reason: string) =>
+      `kubarium.html could not be loaded (${reason}). Check the connection, and that it is next to index.html.`,
+    notTheFile:
+      "The server did not send the complete kubarium.html. Check that it is next to index.html, or sign in again.",
+  },
   inside: {
     twin: "This is a twin of a real cluster. It contains names, addresses and settings that may be confidential.",
     passwords: "It contains all typed input, including passwords.",
