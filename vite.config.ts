@@ -7,6 +7,7 @@ import { pageHtml } from "./.config/html.mjs";
 import { LongestFirst } from "./.ci/longest-first.mjs";
 import { collectLibraries, notices } from "./.config/notices.mjs";
 import { offline } from "./.config/offline.mjs";
+import { oneFile } from "./.config/one-file.mjs";
 import { openingScene } from "./.config/opening-scene.mjs";
 import { prebuiltSimulation } from "./.ci/ready.mjs";
 import { kubernetesSchemas } from "./.config/schemas.mjs";
@@ -77,6 +78,7 @@ export default defineConfig({
     collectLibraries(libraries),
     notices(libraries, INDIRECT_PACKAGES),
     article(),
+    oneFile(),
     offline(),
     prebuiltSimulation(),
   ],

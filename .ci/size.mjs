@@ -4,7 +4,7 @@
  * Enforces gzipped size budgets for the page's first load, the worker, and the total of the worker's lazy chunks. Also
  * checks that each lazy part is a chunk, and that the worker contains no React and the page no simulation code.
  */
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import path from "node:path";
 import process from "node:process";
 import { gzipSync } from "node:zlib";
@@ -24,6 +24,8 @@ const WORKER_KIB = 401;
 const WASM_KIB = 300;
 /** All chunks that the worker fetches after the stage opens. */
 const LAZY_KIB = 1524;
+/** `kubarium.html`, as it is. */
+const ONE_FILE_MB = 8.5;
 /** Each file in this folder must become one of those chunks. */
 const PARTS_FOLDER = "src/engine/lazy/parts";
 
@@ -146,6 +148,9 @@ function check(dist) {
     console.log(`${name}: ${kib.toFixed(1)} KiB gzip of ${limit}, ${(limit - kib).toFixed(1)} free`);
     if (kib > limit) problems.push(`${name} is ${(kib - limit).toFixed(1)} KiB over its budget`);
   }
+  const oneFileMb = statSync(path.join(dist, "kubarium.html")).size / 1e6;
+  console.log(`kubarium.html: ${oneFileMb.toFixed(2)} MB of ${ONE_FILE_MB}`);
+  if (oneFileMb > ONE_FILE_MB) problems.push("kubarium.html is over its budget");
   for (const [name, files, foreign, own] of /** @type {const} */ ([
     ["worker", worker, PAGE_MARKERS, WORKER_MARKERS],
     ["page", scripts, WORKER_MARKERS, PAGE_MARKERS],

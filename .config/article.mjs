@@ -9,7 +9,7 @@ import { rawText } from "./text.mjs";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const SOURCES = { script: "src/app/article/main.ts", style: "src/app/article/article.css" };
-export const ARTICLE_FILE = /^(?!index\.)[\w.-]+\.html$/;
+export const ARTICLE_FILE = /^(?!index\.|kubarium\.)[\w.-]+\.html$/;
 
 /** @param {import("../src/app/article/render").ArticleAssets} assets */
 async function renderPages(assets) {

@@ -9,15 +9,18 @@ import { readText } from "./text.mjs";
 
 const THEME = fileURLToPath(new URL("../src/app/ui/core/theme/before-paint.js", import.meta.url));
 
+/** Browsers convert line endings to LF before they hash a script. @param {string} code @returns {string} */
+export const scriptHash = (code) =>
+  `'sha256-${createHash("sha256").update(code.replaceAll("\r\n", "\n")).digest("base64")}'`;
+
 /**
  * Restricts the built page to its own origin. Inline styles are allowed because React Flow and Radix inject them.
  * Development has no policy, as Vite's dev server needs an inline script.
  * @param {string} html @returns {string}
  */
 export function contentSecurityPolicy(html) {
-  // Browsers convert line endings to LF before they hash a script.
-  const inline = [...html.replaceAll("\r\n", "\n").matchAll(/<script>([^]*?)<\/script>/g)].map(
-    ([, code = ""]) => ` 'sha256-${createHash("sha256").update(code).digest("base64")}'`,
+  const inline = [...html.matchAll(/<script>([^]*?)<\/script>/g)].map(
+    ([, code = ""]) => ` ${scriptHash(code)}`,
   );
   return [
     "default-src 'self'",

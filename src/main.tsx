@@ -19,12 +19,14 @@ import { awaitConsole, followsClass } from "./app/ui/core/session/classes";
 import { hasProgress } from "./app/ui/core/navigation/lesson-request";
 import { deferWorkerUntil } from "./app/ui/core/session/worker-connection";
 import { trackWork } from "./app/ui/core/scheduling/pending-work";
+import { pageLocation } from "./app/ui/core/navigation/page-source";
 import "./app/ui/pages/main.css";
 
 window.kubarium = automation;
 explainLoadErrors(reportMissingPart);
 tolerateTranslation();
-const isConsole = new URLSearchParams(location.search).has("console");
+const params = new URLSearchParams(pageLocation().search);
+const isConsole = params.has("console");
 /** Consoles and student pages follow another page's cluster, and start without their own. */
 const follows = isConsole || followsClass();
 /** Waits until the page is reachable: reloading offline would leave the browser stuck on its error page. */
@@ -32,7 +34,7 @@ async function reloadWhenOnline(): Promise<void> {
   let reachable = false;
   while (!reachable) {
     await new Promise((resolve) => setTimeout(resolve, 3000));
-    reachable = await fetch(location.href, { cache: "no-store" }).then(
+    reachable = await fetch(pageLocation().href, { cache: "no-store" }).then(
       ({ ok }) => ok,
       () => false,
     );
@@ -80,6 +82,11 @@ function Page(): ReactNode {
 }
 
 async function start(): Promise<void> {
+  if (
+    params.has("article") &&
+    (await (await import("./app/ui/pages/startup/article-redirect")).redirectToArticle())
+  )
+    return;
   const languageLoaded = initLanguage();
   // The worker and the fonts are fetched only after this, so that the first picture has all the bandwidth.
   const firstPictureLoaded = Promise.all([languageLoaded, preloadStage()]);

@@ -2,6 +2,7 @@
 import { CLASS_META } from "../../shared/contracts/class-offer";
 import { BRIDGE_META } from "../worker/protocol/bridge";
 import { chooseFigures } from "./choose-figures";
+import { isOneFile, loadInFrame } from "../ui/core/navigation/page-source";
 
 /** A figure starts only if two updates in a row choose it, so that fast scrolling starts none. */
 const UPDATE_MS = 150;
@@ -15,18 +16,20 @@ let isScheduled = false;
 /** As in the app, Kubarium's own servers get no offline cache. */
 let needsCache =
   import.meta.env.PROD &&
+  !isOneFile &&
   "serviceWorker" in navigator &&
   !document.querySelector(`meta[name="${BRIDGE_META}"], meta[name="${CLASS_META}"]`);
 
 function start(slot: HTMLElement): void {
   const frame = document.createElement("iframe");
   const hadFocus = slot.contains(document.activeElement);
-  frame.src = `${slot.dataset["figureAddress"]}&theme=${document.documentElement.dataset["theme"]}`;
+  loadInFrame(frame, `${slot.dataset["figureAddress"]}&theme=${document.documentElement.dataset["theme"]}`);
   frame.title = slot.querySelector("p")?.textContent ?? "";
   frame.className = "absolute inset-0 size-full rounded-2xl print:hidden";
   frame.addEventListener("load", () => {
     // Must not be a tail call: WebKit takes the message's source from the caller's stack frame.
-    frame.contentWindow?.postMessage({ kubarium: "preload" }, "/");
+    // A page under file: has no origin that could be named.
+    frame.contentWindow?.postMessage({ kubarium: "preload" }, "*");
   });
   running.set(slot, { frame, since: performance.now() });
   slot.append(frame);

@@ -9,6 +9,7 @@ import type { Language } from "../i18n/text";
 import type { WrittenDeck, WrittenSlide } from "../lessons/deck/deck";
 import themeScript from "../ui/core/theme/before-paint.js?raw";
 import { BUTTON, HEADING, lectureAddress, LINK, Prose, Section, type Locale } from "./section";
+import { FIRST_LECTURE } from "../lessons/lecture/lectures";
 
 /** Addresses, relative to the article. */
 export interface ArticleAssets {
@@ -146,7 +147,12 @@ const BODY = clsx(
 function Article(props: ArticleProps): ReactNode {
   const { lecture, lang, words } = props;
   return (
-    <html lang={lang} data-theme="light" className="print:scheme-light!">
+    <html
+      lang={lang}
+      data-article={props.param || FIRST_LECTURE.name}
+      data-theme="light"
+      className="print:scheme-light!"
+    >
       <Head {...props} />
       <body className={BODY}>
         <Masthead {...props} />

@@ -5,7 +5,7 @@ import { answerLetter, type SlideQuestion } from "../../shared/contracts/slides"
 import type { ArticleMessages } from "../i18n/en/article";
 import type { Language } from "../i18n/text";
 import type { WrittenSlide } from "../lessons/deck/deck";
-import { Markdown } from "../ui/core/components/markdown";
+import { LinkBase, Markdown } from "../ui/core/components/markdown";
 import { writeFigureAddress } from "../ui/core/navigation/figure-address";
 
 export interface Locale {
@@ -31,7 +31,9 @@ const PROSE = clsx(
 
 export const Prose = ({ text }: { readonly text: string }): ReactNode => (
   <div className={PROSE}>
-    <Markdown text={text} />
+    <LinkBase value="./">
+      <Markdown text={text} />
+    </LinkBase>
   </div>
 );
 

@@ -20,5 +20,9 @@ export interface FileLoader {
   /** True if the file was opened without an address of its own, so that the loader has set the carried one. */
   readonly isAtStart: boolean;
   /** The file's own text, without carried content. */
-  plainHtml(): string;
+  plainHtml(): PromiseLike<string>;
+  /** A frame's `srcdoc`, which shows the page at this absolute address. */
+  frameHtml(address: string): string;
+  /** That address, within such a frame. */
+  readonly frameAddress: string | undefined;
 }

@@ -39,6 +39,7 @@ export const deck: DeckMessages = {
   leave: "Beenden",
   leaveHint: "Präsentation beenden und zu deiner Sitzung zurückkehren",
   end: "Das ist die letzte Folie der Präsentation",
+  unknownArticle: "Diese Adresse nennt keinen Artikel. Es gibt diese:",
   unknownLecture: "Diese Adresse nennt keine Vorlesung, daher wurde die erste geöffnet",
   knownLectures: (names) => `Schreibe nach „lecture=“ einen dieser Namen: ${names}.`,
   notShown: (title) => `„${title}“ konnte nicht gezeigt werden`,

@@ -38,6 +38,7 @@ export const deck = {
   leave: "Exit",
   leaveHint: "Exit the deck, and return to your session",
   end: "This is the last slide of the deck",
+  unknownArticle: "This address names no article. These exist:",
   unknownLecture: "This address names no lecture, so the first one opened",
   knownLectures: (names: string) => `After “lecture=”, write one of these: ${names}.`,
   notShown: (title: string) => `Could not show “${title}”`,

@@ -6,6 +6,7 @@ import { currentAddress, setAddress } from "../navigation/address";
 import { loadPreference, savePreference } from "../settings/preferences";
 import { attempt } from "./requests";
 import { trackWork } from "../scheduling/pending-work";
+import { pageLocation } from "../navigation/page-source";
 
 /** Native language names. */
 export const LANGUAGES: Readonly<Record<Language, string>> = { en: "English", de: "Deutsch" };
@@ -25,7 +26,7 @@ async function show(language: Language): Promise<boolean> {
 
 /** Call before the first render. Falls back to English if the translations fail to load. */
 export async function initLanguage(): Promise<void> {
-  const fromUrl = new URLSearchParams(location.search).get("lang");
+  const fromUrl = new URLSearchParams(pageLocation().search).get("lang");
   const language = [fromUrl, loadPreference("language")].find(isLanguage);
   if (language !== undefined) await show(language).catch(() => false);
 }

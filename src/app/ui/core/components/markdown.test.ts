@@ -17,7 +17,8 @@ test.each([
 ])("renders %j", (markdown, html) => expect(htmlOf(markdown)).toBe(html));
 
 test("resolves a link to a lesson against the hosted copy, if that is a web address", () => {
-  expect(htmlOf("[a](./?lesson=x)")).toContain('href="./?lesson=x"');
+  expect(htmlOf("[a](./?lesson=x)")).toContain('href="?lesson=x"');
+  expect(htmlOf("[a](./?lab=x)", "https://example.org/kubarium.html")).toContain("/kubarium.html?lab=x");
   expect(htmlOf("[a](./?lesson=x)", "https://example.org/k/")).toContain(
     'href="https://example.org/k/?lesson=x"',
   );

@@ -59,8 +59,9 @@ export const LinkBase = createContext<string | undefined>(undefined);
 
 function Link({ href, children }: { readonly href: string; readonly children: ReactNode }): ReactNode {
   const base = use(LinkBase);
-  const address = base && href.startsWith(".") && URL.canParse(href, base) ? new URL(href, base).href : href;
-  return isSafe(href) && isSafe(address) ? (
+  // The page may be a file, so `./` must not be resolved as a folder.
+  const address = href.startsWith("./") ? (base ?? "") + href.slice(2) : href;
+  return isSafe(href) && (base === undefined || isSafe(address)) ? (
     <a href={address} target="_blank" rel="noreferrer">
       {children}
     </a>

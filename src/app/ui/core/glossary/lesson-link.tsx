@@ -4,6 +4,7 @@ import type { Word } from "../../../i18n/en/glossary";
 import { text } from "../../../i18n/text";
 import { followsClass } from "../session/classes";
 import { lessonByTerm } from "./lesson-by-term";
+import { pageLocation } from "../navigation/page-source";
 
 interface Props {
   readonly word: Word;
@@ -13,7 +14,7 @@ interface Props {
 /** Opens a new tab, since a lesson would replace the current cluster. */
 export function LessonLink({ word, name }: Props): ReactNode {
   const lesson = lessonByTerm[word];
-  const isPlayed = new URLSearchParams(location.search).get("lesson") === lesson;
+  const isPlayed = new URLSearchParams(pageLocation().search).get("lesson") === lesson;
   if (lesson === undefined || isPlayed || followsClass()) return null;
   return (
     <a

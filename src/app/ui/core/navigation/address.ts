@@ -1,9 +1,10 @@
 /** Reads and updates the page URL, including its lesson and session parameters. */
+import { pageLocation, replaceLocation } from "./page-source";
 
 export const LESSON_PARAMS = ["lesson", "step", "course"] as const;
 
 /** True in a figure, which uses no storage, bridge or standby clusters. */
-export const isFigure = new URLSearchParams(globalThis.location?.search).has("figure");
+export const isFigure = new URLSearchParams(pageLocation().search).has("figure");
 
 /** True if a URL or fragment contains a session. */
 export const hasSession = (link: string): boolean => /^[^\s{]*#(?:[^\s]*&)?s=/.test(link);
@@ -45,7 +46,8 @@ const RETRY_MS = 1000;
 let newest: { readonly href: string; readonly retry?: ReturnType<typeof setTimeout> } | undefined;
 
 /** The page's URL, including changes that the browser has not accepted yet. */
-export const currentAddress = (): URL => new URL(newest?.retry === undefined ? location.href : newest.href);
+export const currentAddress = (): URL =>
+  new URL(newest?.retry === undefined ? pageLocation().href : newest.href);
 
 /** Browsers limit the rate of changes to the history: Safari throws after 100, and Chromium ignores the excess. */
 export function tryHistoryChange(change: () => void): void {
@@ -60,14 +62,16 @@ export function tryHistoryChange(change: () => void): void {
 export function setAddress(address: string | URL): void {
   const href = String(address);
   clearTimeout(newest?.retry);
-  tryHistoryChange(() => history.replaceState(history.state, "", address));
+  tryHistoryChange(() => replaceLocation(address));
   newest =
-    href === location.href ? { href } : { href, retry: setTimeout(() => setAddress(address), RETRY_MS) };
+    href === pageLocation().href
+      ? { href }
+      : { href, retry: setTimeout(() => setAddress(address), RETRY_MS) };
 }
 
 /** Reapplies the latest URL, since all browser history entries share one page state. */
 export function restoreAddress(): void {
-  if (newest !== undefined && newest.href !== location.href) setAddress(newest.href);
+  if (newest !== undefined && newest.href !== pageLocation().href) setAddress(newest.href);
 }
 
 /** An empty fragment removes it. */

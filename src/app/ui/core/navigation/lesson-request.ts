@@ -2,6 +2,7 @@
 import { create } from "zustand";
 import { closeLayer, openLayer } from "./navigation";
 import { loadPreference, savePreference } from "../settings/preferences";
+import { pageLocation } from "./page-source";
 
 /** A built-in lesson at a step's index, the lesson with which the learner continues, or their homework. */
 export type LessonRequest = { readonly id: string; readonly step: number } | "continue" | "homework";
@@ -48,7 +49,7 @@ export function lessonFromUrl(): {
   /** Empty for the lesson's default course. */
   readonly course: string;
 } | null {
-  const params = new URLSearchParams(globalThis.location?.search);
+  const params = new URLSearchParams(pageLocation().search);
   const id = params.get("lesson");
   const step = Math.max(0, Math.floor(Number(params.get("step") ?? 1)) - 1) || 0;
   return id === null ? null : { id, step, course: params.get("course") ?? "" };

@@ -6,9 +6,10 @@ import { dockTabOf, findLayer, hasLayer, viewOf } from "./layers";
 import type { DockTab, InspectorTab, Layer, LayerName, LayerOf, NavigationState, View } from "./layers";
 import { reduceNavigation, type NavigationAction } from "./reducer";
 import { navigationOfAddress } from "./serialize";
+import { pageLocation } from "./page-source";
 
 export const useNavigation = create<NavigationState>()(() =>
-  navigationOfAddress(globalThis.location?.search ?? "", globalThis.location?.hash ?? ""),
+  navigationOfAddress(pageLocation().search, pageLocation().hash),
 );
 
 const closeHandlers = new Set<{

@@ -20,3 +20,22 @@ export async function plainFileHtml(): Promise<string> {
   if (!response.ok) throw new Error(`${ONE_FILE_NAME}: HTTP ${response.status}`);
   return response.text();
 }
+
+/** A frame of the file is a `srcdoc`, which can have no address of its own. */
+const frameAddress = loader?.frameAddress === undefined ? undefined : new URL(loader.frameAddress);
+
+/** Use this in place of `location`. Tests and the build run without a page. */
+export const pageLocation = (): Readonly<Pick<URL, "href" | "search" | "hash">> =>
+  frameAddress ?? globalThis.location ?? new URL("about:blank");
+
+/** Changes the address without adding an entry to the browser's history. */
+export function replaceLocation(address: string | URL): void {
+  if (frameAddress) frameAddress.href = String(address);
+  else history.replaceState(history.state, "", address);
+}
+
+/** Shows this page in a frame. @param address relative to the page, such as a query */
+export function loadInFrame(frame: HTMLIFrameElement, address: string): void {
+  if (loader) frame.srcdoc = loader.frameHtml(new URL(address, pageLocation().href).href);
+  else frame.src = address;
+}

@@ -15,6 +15,7 @@ import { isFigure, setFragment } from "../navigation/address";
 import { classOffered } from "./classes";
 import { bridgeChanged } from "../scene/cluster-store";
 import { sendToWorker } from "./worker-connection";
+import { pageLocation } from "../navigation/page-source";
 
 const OFFER_STORAGE_KEY = "kubarium.bridge";
 const USED_SECRETS_STORAGE_KEY = "kubarium.asked";
@@ -26,7 +27,7 @@ let offer: BridgeOffer | undefined;
 export const offersBridge = (): boolean =>
   !isFigure && document.querySelector(`meta[name="${BRIDGE_META}"]`) !== null;
 
-const partsOfAddress = (): readonly string[] => location.hash.slice(1).split("&");
+const partsOfAddress = (): readonly string[] => pageLocation().hash.slice(1).split("&");
 const find = (name: string): string | undefined =>
   partsOfAddress().find((part) => part.startsWith(`${name}=`));
 

@@ -2,6 +2,7 @@
 import { create } from "zustand";
 import { onConsole } from "../../../class/window-discovery";
 import { CLASS_META, type ClassOffer } from "../../../../shared/contracts/class-offer";
+import { pageLocation } from "../navigation/page-source";
 
 export interface Classes {
   /** The class that other devices can join; null: there is none. */
@@ -20,7 +21,7 @@ export const ownConsoleHandled = (): void => useClasses.setState({ ours: false }
 export const awaitConsole = (): void => onConsole(() => useClasses.setState({ console: true }));
 
 /** A link to a lesson opens that lesson, also from a class server. */
-const opensLesson = /[?&](?:lesson|assign)=/.test(globalThis.location?.search ?? "");
+const opensLesson = /[?&](?:lesson|assign)=/.test(pageLocation().search);
 
 /** True on a student's page, which the class server marks with a meta tag. */
 export const followsClass = (): boolean =>

@@ -7,6 +7,7 @@ import type { CaptionView, Verdict } from "../../../worker/protocol/protocol";
 import type { Entity } from "../navigation/entity-mark";
 import { loadPreference, savePreference } from "./preferences";
 import { useIsOpen } from "../navigation/navigation";
+import { pageLocation } from "../navigation/page-source";
 
 export const DENSITIES = ["follow", "important", "everything"] as const;
 export type Density = (typeof DENSITIES)[number];
@@ -68,7 +69,7 @@ export interface Camera {
   readonly zoom: number;
 }
 
-const params = new URLSearchParams(typeof location === "undefined" ? "" : location.search);
+const params = new URLSearchParams(pageLocation().search);
 
 /** Embedded mode shows only the stage, the time controls and a link to the full page. */
 export const embedded = params.has("embed");

@@ -27,6 +27,7 @@ import {
 } from "./catalog";
 import { lessonMessages } from "./messages";
 import { trackWork } from "../../core/scheduling/pending-work";
+import { pageLocation } from "../../core/navigation/page-source";
 
 onLayerClosed("lesson", () => setQueryParam("assign", null));
 
@@ -113,7 +114,7 @@ async function consumeHash(): Promise<void> {
 /** @returns a function that unsubscribes */
 export function watchLessonSources(): () => void {
   const onHash = (): void => {
-    if (hasLesson(location.hash)) attempt(lessonMessages().badLink, trackWork(consumeHash()));
+    if (hasLesson(pageLocation().hash)) attempt(lessonMessages().badLink, trackWork(consumeHash()));
   };
   const file = (): void => {
     const { lesson } = useUi.getState();

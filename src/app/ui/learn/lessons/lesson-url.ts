@@ -4,6 +4,7 @@ import { labIdOf } from "../../../../shared/contracts/assignment";
 import { currentAddress, LESSON_PARAMS, setAddress } from "../../core/navigation/address";
 import { usePlayer, type PlayerState } from "./player-state";
 import { allLessons, defaultCourseOf, findLesson, numberOf } from "./catalog";
+import { pageLocation } from "../../core/navigation/page-source";
 
 function updateUrl({ playing, step, course }: PlayerState): void {
   const address = currentAddress();
@@ -27,7 +28,7 @@ export const isAssignable = (item: string): boolean =>
 
 /** The lessons and labs of a homework link (`?assign=ID,NUMBER,lab:ID`), and its names that mean neither. */
 export function assignmentFromUrl(): { readonly ids: string[]; readonly unknown: string[] } | undefined {
-  const list = new URLSearchParams(globalThis.location?.search).get("assign");
+  const list = new URLSearchParams(pageLocation().search).get("assign");
   if (list === null) return undefined;
   const ids = [...new Set(list.split(/[\s,]+/).map(toId))].filter((id) => id !== "");
   return { ids: ids.filter(isAssignable), unknown: ids.filter((id) => !isAssignable(id)) };

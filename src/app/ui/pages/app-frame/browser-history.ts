@@ -13,6 +13,7 @@ import { navigate, useNavigation } from "../../core/navigation/navigation";
 import { layersClosedBy } from "../../core/navigation/layers";
 import { queryOf } from "../../core/navigation/serialize";
 import { embedded } from "../../core/settings/ui-store";
+import { pageLocation } from "../../core/navigation/page-source";
 
 /** The `history.state` key for an entry's number of open layers. */
 const DEPTH_KEY = "kubariumOpen";
@@ -36,7 +37,7 @@ function syncHistory(): void {
     return;
   }
   // Browsers skip entries added before user activation, and the URL hash must be consumed only once.
-  if (!(navigator.userActivation?.hasBeenActive ?? true) || location.hash !== "") return;
+  if (!(navigator.userActivation?.hasBeenActive ?? true) || pageLocation().hash !== "") return;
   // If the browser refuses, the next click or key tries again.
   tryHistoryChange(() => {
     for (let at = depth() + 1; at <= count; at++) history.pushState({ [DEPTH_KEY]: at }, "");
@@ -47,7 +48,7 @@ function syncHistory(): void {
 function onPopState(): void {
   const isOurs = isNavigating;
   isNavigating = false;
-  if (location.hash !== "") return;
+  if (pageLocation().hash !== "") return;
   restoreAddress();
   // Close all layers before syncing the history.
   isNavigating = true;

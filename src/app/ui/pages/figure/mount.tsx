@@ -9,6 +9,7 @@ import { FigureAddressError, parseFigureAddress, type Figure } from "../../core/
 import { runCommand, type StepControls } from "./commands";
 import { figureStopped, visibilityChanged } from "./figure-store";
 import { text } from "../../../i18n/text";
+import { pageLocation } from "../../core/navigation/page-source";
 
 interface FigurePlayer extends StepControls {
   readonly run: (figure: Figure) => Promise<void>;
@@ -61,7 +62,7 @@ export async function mountFigure(early: readonly MessageEvent[], player: Figure
   await initLanguage();
   document.documentElement.removeAttribute("data-system-fonts");
   const root = assertDefined(document.getElementById("root"), "index.html has no #root");
-  const parsed = parseFigureAddress(location.search, location.hash);
+  const parsed = parseFigureAddress(pageLocation().search, pageLocation().hash);
   const isValid = !(parsed instanceof FigureAddressError);
   if (isValid) void player.run(parsed);
   else figureStopped({ title: figureMessages().address.title(parsed.parameter), detail: explain(parsed) });

@@ -2,10 +2,11 @@
 import { currentSessionLink } from "../../core/persistence/share";
 import type { Figure } from "../../core/navigation/figure-address";
 import { useFigure } from "./figure-store";
+import { pageLocation } from "../../core/navigation/page-source";
 
 /** The app's address, with the figure's theme and language and a session's fragment. */
 export function appAddress({ theme, lang, session }: Figure, fragment = session ?? ""): string {
-  const address = new URL(location.href);
+  const address = new URL(pageLocation().href);
   address.search = new URLSearchParams({ ...(theme && { theme }), ...(lang && { lang }) }).toString();
   address.hash = fragment;
   return address.href;

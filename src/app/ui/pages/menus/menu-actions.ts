@@ -1,5 +1,4 @@
 /** Registers the actions that only the menus and Search offer, which both load this file on demand. */
-import { articleAddress } from "../../../i18n/article-address";
 import { deckMessages } from "../../../i18n/deck";
 import { menuMessages } from "../../../i18n/menus";
 import { text } from "../../../i18n/text";
@@ -14,6 +13,7 @@ import { embedded } from "../../core/settings/ui-store";
 import { continueLearning } from "../../views/caption/course-offer";
 import { trackWork } from "../../core/scheduling/pending-work";
 import { holdKeysDuring } from "../../core/actions/held-keys";
+import { articleLink } from "../startup/article-link";
 
 const isOwnPage = (): boolean => !followsClass() && !embedded;
 
@@ -45,7 +45,7 @@ for (const lecture of LECTURES) {
   register(
     lectureActionId("article", lecture),
     () => menuMessages().article(lectureTitle(lecture)),
-    () => window.open(articleAddress(lectureParam(lecture)), "_blank", "noopener"),
+    () => window.open(articleLink(lecture), "_blank", "noopener"),
   );
   register(
     lectureActionId("lecture", lecture),

@@ -1,9 +1,10 @@
 /** Normalizes the page's address. `src/main.tsx` imports this first, since other modules read it as they load. */
 import { normalizeAddress } from "../../core/navigation/normalize-address";
+import { pageLocation, replaceLocation } from "../../core/navigation/page-source";
 
 function correctAddress(): void {
-  const address = normalizeAddress(location.href);
-  if (address !== location.href) history.replaceState(history.state, "", address);
+  const address = normalizeAddress(pageLocation().href);
+  if (address !== pageLocation().href) replaceLocation(address);
 }
 
 correctAddress();
@@ -11,7 +12,7 @@ correctAddress();
 window.addEventListener("hashchange", correctAddress);
 
 // theme/before-paint.js has seen only the original address.
-const params = new URLSearchParams(location.search);
+const params = new URLSearchParams(pageLocation().search);
 const theme = params.get("theme");
 if (theme === "light" || theme === "dark") document.documentElement.dataset["theme"] = theme;
 document.documentElement.toggleAttribute("data-figure", params.has("figure"));

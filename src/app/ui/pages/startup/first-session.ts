@@ -22,6 +22,7 @@ import { preloadDiagram } from "../../views/current-view/current-view";
 import { SlideFrame } from "../../views/current-view/slide-parts";
 import { holdKeysDuring } from "../../core/actions/held-keys";
 import { listenForKeys } from "../app-frame/use-keys";
+import { pageLocation } from "../../core/navigation/page-source";
 
 /** Reads the snapshot that `.config/opening-scene.mjs` embeds. */
 function embeddedSnapshot(): Snapshot | undefined {
@@ -50,7 +51,7 @@ function syncBuildAddress({ config }: ClusterState, before: ClusterState): void 
 /** A slide brings its own worker, so the default cluster starts only if none opens. */
 async function startLecture(languageLoaded: Promise<unknown>): Promise<void> {
   deferWorkerUntil(undefined);
-  const name = new URLSearchParams(location.search).get("lecture");
+  const name = new URLSearchParams(pageLocation().search).get("lecture");
   prepareWorker(name && name !== "architecture" ? undefined : LECTURE_CONFIG);
   listenForKeys();
   try {
@@ -67,16 +68,16 @@ async function startLecture(languageLoaded: Promise<unknown>): Promise<void> {
 }
 
 export function startFirstSession(languageLoaded: Promise<unknown>): void {
-  const isLinked = hasSession(location.hash) || hasTwin();
+  const isLinked = hasSession(pageLocation().hash) || hasTwin();
   const isDefault = !isLinked && !bringsCluster();
   useCluster.subscribe(syncBuildAddress);
-  if (isDefault && new URLSearchParams(location.search).has("lecture"))
+  if (isDefault && new URLSearchParams(pageLocation().search).has("lecture"))
     return attempt(text.top.present, coverStageDuring(holdKeysDuring(startLecture(languageLoaded))));
-  const problem = isDefault ? controlPlaneProblem(location.search) : undefined;
+  const problem = isDefault ? controlPlaneProblem(pageLocation().search) : undefined;
   // The language has loaded once the stage is ready.
   if (problem)
     void stageReady.then(() => toast("bad", text.scenario.badAddress, text.scenario.conflicts[problem]));
-  const config = isDefault && !problem ? buildConfigOf(location.search) : undefined;
+  const config = isDefault && !problem ? buildConfigOf(pageLocation().search) : undefined;
   // A startup failure reaches the store as `fatal`, which the page displays.
   startDefaultSession(isDefault && !config ? embeddedSnapshot() : undefined, config).catch(() => undefined);
   if (isLinked) coverStageDuring(openLinkedSession()).catch(() => undefined);

@@ -1,6 +1,8 @@
+import { pageLocation } from "../../core/navigation/page-source";
+
 /** Starts a page with `?figure`: a figure, or the hidden frame in which an export renders its pictures. */
 export async function startFramedPage(early: MessageEvent[]): Promise<void> {
-  const params = new URLSearchParams(location.search);
+  const params = new URLSearchParams(pageLocation().search);
   if (params.has("capture")) {
     window.onmessage = null;
     return (await import("../../teach/export/frame/start")).startCapture();

@@ -1,6 +1,5 @@
 /** Previews a figure of the current view, and copies its `<iframe>`. */
-import { useEffect, useRef, useState, type ReactNode } from "react";
-import { articleAddress } from "../../../i18n/article-address";
+import { useCallback, useEffect, useRef, useState, type ReactNode } from "react";
 import { embedMessages } from "../../../i18n/embed";
 import { persistenceMessages } from "../../../i18n/persistence";
 import { text } from "../../../i18n/text";
@@ -33,6 +32,7 @@ import { sendToWorker } from "../../core/session/worker-connection";
 import { ButtonFields } from "./button-fields";
 import { buttonProblem, existsInNewCluster, forNewCluster, iframeHtml, sessionProblem } from "./embed-code";
 import { FigureFields, LOOP_CHOICES } from "./figure-fields";
+import { loadInFrame } from "../../core/navigation/page-source";
 
 /** Each address boots a cluster, so the preview waits for a pause in typing. */
 const PREVIEW_DELAY_MS = 600;
@@ -78,9 +78,13 @@ function Preview({ address }: { readonly address: string }): ReactNode {
     const timer = setTimeout(() => setShown(address), PREVIEW_DELAY_MS);
     return () => clearTimeout(timer);
   }, [address]);
+  const load = useCallback(
+    (frame: HTMLIFrameElement | null) => void (frame && loadInFrame(frame, shown)),
+    [shown],
+  );
   // A new element adds no entry to the browser's history, and also reloads if only the fragment changed.
   // oxlint-disable-next-line react/iframe-missing-sandbox -- the page's own code, which needs its origin
-  return <iframe key={shown} src={shown} title={embedMessages().preview} data-embed-preview />;
+  return <iframe key={shown} ref={load} title={embedMessages().preview} data-embed-preview />;
 }
 
 interface CodeProps {
@@ -117,7 +121,12 @@ function Code({ html, placeholder }: CodeProps): ReactNode {
         />
       </Field>
       <div className="flex flex-wrap items-center gap-2.5">
-        <a className="mr-auto underline" href={articleAddress()} target="_blank" rel="noopener">
+        <a
+          className="mr-auto underline"
+          href={`?article&lang=${document.documentElement.lang}`}
+          target="_blank"
+          rel="noopener"
+        >
           {words.article}
         </a>
         <span role="status">{isCopied && persistenceMessages().copied}</span>

@@ -6,6 +6,7 @@ import { hostedPage } from "../../core/settings/hosted-page";
 import type { Theme } from "../../core/settings/ui-store";
 import type { CapturePlan, PlannedJob } from "./sources";
 import { FRAME, type CaptureJob, type Renderer, type Slide } from "./types";
+import { loadInFrame } from "../../core/navigation/page-source";
 
 const POLL_MS = 50;
 const LOAD_TIMEOUT_MS = 60_000;
@@ -37,7 +38,7 @@ function openFrame(theme: Theme): CaptureFrame {
   const query = new URLSearchParams({ theme, lang: document.documentElement.lang, present: "1" });
   if (useCapacitySetting.getState().isOn) query.set("capacity", "1");
   // Our servers allow only addresses with `figure` in a frame.
-  frame.src = `${location.pathname}?figure&capture&${query}`;
+  loadInFrame(frame, `?figure&capture&${query}`);
   frame.inert = true;
   frame.ariaHidden = "true";
   // Browsers stop animation frames in a frame that is hidden or outside the viewport, but not in a transparent one.

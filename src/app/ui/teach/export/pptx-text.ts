@@ -28,8 +28,8 @@ const inPoints = (pixels: number): number => pixels * 0.75;
 
 /** A link to a lesson stays text if only this computer could open it. */
 function hyperlinkOf(link = ""): PptxGenJS.TextPropsOptions {
-  const base = link.startsWith(".") ? publicPage() : undefined;
-  return URL.canParse(link, base) ? { hyperlink: { url: new URL(link, base).href } } : {};
+  const url = link.startsWith("./") ? (publicPage() ?? "") + link.slice(2) : link;
+  return URL.canParse(url) ? { hyperlink: { url } } : {};
 }
 
 const styleOf = ({

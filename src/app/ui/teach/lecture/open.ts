@@ -19,6 +19,7 @@ import { indexOf, type Presentation } from "../deck/presentation-reducer";
 import { usePresentation } from "../deck/presentation-store";
 import { addLectureToCatalog, lectureOfDeck } from "./load";
 import { slideIndexOf } from "./slide-number";
+import { pageLocation } from "../../core/navigation/page-source";
 
 export { addLectureToCatalog, LECTURES, type Lecture };
 
@@ -30,7 +31,7 @@ export async function openLecture(lecture: Lecture, index?: number, step?: numbe
 
 /** Opens the lecture and the step that the address names, and the handout or the manifests if it asks. */
 export async function openLinkedLecture(): Promise<void> {
-  const params = new URLSearchParams(location.search);
+  const params = new URLSearchParams(pageLocation().search);
   const [index, step] = ["slide", "step"].map((name) => slideIndexOf(params.get(name), Infinity));
   const lecture = findLecture(params.get("lecture"));
   await openLecture(lecture ?? FIRST_LECTURE, index, step);

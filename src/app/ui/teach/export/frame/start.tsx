@@ -7,6 +7,7 @@ import { toggleCapacity } from "../../../core/settings/capacity";
 import { borrowWorkers } from "../../../core/session/frame-workers";
 import { startDefaultSession } from "../../../core/session/stage";
 import { render } from "./renderer";
+import { pageLocation } from "../../../core/navigation/page-source";
 import "./frame.css";
 
 const CapturePage = (): ReactNode => (
@@ -21,7 +22,7 @@ export async function startCapture(): Promise<void> {
   // An export has the language that was chosen for it, whatever the browser translates.
   document.documentElement.translate = false;
   document.documentElement.removeAttribute("data-system-fonts");
-  if (new URLSearchParams(location.search).has("capacity")) toggleCapacity();
+  if (new URLSearchParams(pageLocation().search).has("capacity")) toggleCapacity();
   borrowWorkers();
   const started = startDefaultSession(undefined);
   const [{ createRoot }] = await Promise.all([import("react-dom/client"), initLanguage()]);
