@@ -59,7 +59,12 @@ test("a homework link opens its lesson, on the hosted copy once there is one", a
     await expect(lesson.locator(".lesson")).toBeVisible();
     await lesson.close();
 
-    await expect(page.locator(".slide-homework-code")).toContainText(/\?assign=\d+,/);
+    const save = phone.getByRole("button", { name: "Save the homework" });
+    const [saved] = await Promise.all([phone.waitForEvent("download"), save.tap()]);
+    expect(saved.suggestedFilename()).toBe("kubarium-homework.html");
+
+    // This class has a loopback address.
+    await expect(page.locator("[data-homework-page]")).toContainText("Get the homework file");
     const notice = page.locator("[data-class-notice=links]");
     await notice.getByRole("textbox").fill("https://example.org/kubarium");
     await notice.getByRole("textbox").press("Enter");

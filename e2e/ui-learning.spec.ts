@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { strToU8, zipSync } from "fflate";
+import { enterHostedCopy, onTestServer } from "./fixtures/hosted-copy";
 import { faults } from "./fixtures/faults";
 import { button } from "./fixtures/learner";
 import { chooseFromMenu, menuItem } from "./fixtures/menu";
@@ -71,8 +72,11 @@ test("a teacher sets two lessons, two students solve them, and the tables count 
   const dialog = page.getByRole("dialog", { name: "Homework" });
   for (const title of [/^Replicas and self-healing/, /^Container restarts/])
     await dialog.getByLabel(title).check();
-  const link = await dialog.getByLabel("Link for your students").inputValue();
-  expect(new URL(link).search).toBe(`?assign=${LESSONS.join(",")}`);
+  await expect(dialog.getByRole("button", { name: "Save the file for your students" })).toBeVisible();
+  await expect(dialog.getByLabel("Link for your students")).toHaveCount(0);
+  await enterHostedCopy(dialog);
+  const link = onTestServer(await dialog.getByLabel("Link for your students").inputValue());
+  expect(link).toBe(`/?assign=${LESSONS.join(",")}`);
   expect(await faults(page, "[data-homework]")).toEqual([]);
 
   const zoe = await doHomework(page, link, "Zoë Müller", 1);

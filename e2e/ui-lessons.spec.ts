@@ -2,6 +2,7 @@
 // Covers: app/lessons, app/ui/learn/lessons
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
+import { enterHostedCopy, onTestServer } from "./fixtures/hosted-copy";
 import { chooseFromMenu } from "./fixtures/menu";
 import { marked } from "marked";
 import { awaitExplanation, awaitTask } from "./fixtures/clicker";
@@ -326,9 +327,11 @@ test("a custom lesson file is validated, played, and shared as a link", async ({
     };
   });
   await panel(page).getByRole("button", { name: "Copy a link" }).click();
+  await expect(panel(page)).toContainText("A link needs a hosted copy.");
+  await enterHostedCopy(panel(page));
+  await panel(page).getByRole("button", { name: "Copy a link" }).click();
   await expect(page).toHaveTitle(/#lesson=1\./);
-  await expect(panel(page)).toContainText("It opens on this computer only.");
-  const link = await page.title();
+  const link = onTestServer(await page.title());
   await page.goto("about:blank");
   await page.goto(link);
   await panel(page).getByRole("button", { name: "Let 2 minutes pass" }).click();

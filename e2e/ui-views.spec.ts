@@ -2,6 +2,7 @@
 // Covers: app/ui/views/loops, app/ui/views/objects, app/ui/views/sequence, app/ui/views/application
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
+import { enterHostedCopy, onTestServer } from "./fixtures/hosted-copy";
 import { chooseFromMenu } from "./fixtures/menu";
 import { test } from "./fixtures/tab";
 import { open } from "./fixtures/page";
@@ -10,6 +11,7 @@ async function exported(page: Page, format: string): Promise<Buffer> {
   await chooseFromMenu(page, "share", "Export…");
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("radio", { name: format }).check();
+  if (format === "Handout") await enterHostedCopy(dialog);
   const button = dialog.getByRole("button", { name: "Export" });
   await expect(button).toBeEnabled({ timeout: 90_000 });
   const [saved] = await Promise.all([page.waitForEvent("download"), button.click()]);
@@ -38,7 +40,8 @@ test("the address names the view, and a handout opens the run in it", async ({ p
   await handout.setContent(String(await exported(page, "Handout")));
   await expect(handout.getByRole("listitem").first()).toContainText("worker-1 lost power.");
   await expect(handout.locator("li", { hasText: "NotReady" }).locator("img").first()).toBeVisible();
-  await handout.getByRole("link", { name: "Open this run" }).click();
+  const link = await handout.getByRole("link", { name: "Open this run" }).getAttribute("href");
+  await handout.goto(onTestServer(link ?? ""));
   await expect(handout.locator("[data-view=sequence] [data-arrow]").first()).toBeAttached();
   await handout.close();
 });

@@ -1,5 +1,7 @@
 /** Serves the files of the built page. */
+import path from "node:path";
 import { staticMiddleware } from "srvx/static";
+import { ONE_FILE_NAME } from "../../shared/contracts/one-file";
 
 /** Security headers that supplement the page's own CSP, notably to forbid framing. */
 export const PAGE_HEADERS = {
@@ -24,17 +26,24 @@ export function pageFiles(
 ): (request: Request, pathname: string) => Promise<Response> {
   // The build precompresses the files that benefit.
   const common = { dir, compress: false, encodings: { br: ".br" } };
+  // Copies of the single file are passed on, so it must not claim to have a server.
+  const marked = (html: string, file: string): string =>
+    path.basename(file) === ONE_FILE_NAME
+      ? html
+      : html.replace("</head>", `<meta name="${meta}" content="1"></head>`);
   const files = staticMiddleware({
     ...common,
     maxAge: 0,
-    renderHTML: ({ html }) =>
-      new Response(html.replace("</head>", `<meta name="${meta}" content="1"></head>`), {
+    renderHTML: ({ html, filename }) =>
+      new Response(marked(html, filename), {
         headers: { "content-type": "text/html; charset=utf-8", "cache-control": "no-cache" },
       }),
   });
   const hashed = staticMiddleware({ ...common, maxAge: A_YEAR, immutable: true });
+  // A whole class downloads the single file at once, so it is not read into memory.
+  const streamed = staticMiddleware({ ...common, maxAge: 0 });
   return async (request, pathname) => {
-    const serve = pathname.startsWith(HASHED) ? hashed : files;
+    const serve = pathname.startsWith(HASHED) ? hashed : pathname === `/${ONE_FILE_NAME}` ? streamed : files;
     const found = await serve(request, () => new Response("not found\n", { status: 404 }));
     for (const [name, value] of Object.entries(PAGE_HEADERS)) found.headers.set(name, value);
     if (isFigure(request, pathname)) found.headers.set("content-security-policy", "frame-ancestors 'self'");

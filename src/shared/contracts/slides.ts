@@ -55,6 +55,10 @@ export const linkedHomework = (markdown = ""): readonly string[] => [
   ),
 ];
 
+/** The lessons and labs that a slide assigns. */
+export const homeworkOf = (slide: Slide | null): readonly string[] =>
+  slide?.lab === undefined ? linkedHomework(slide?.body?.markdown) : [itemOfLab(slide.lab)];
+
 /** Fields of an object, as in `yaml: deployment/web livenessProbe, resources`. */
 export interface Excerpt {
   /** A resource, as kubectl accepts it. */

@@ -18,7 +18,7 @@ export const classroom: ClassroomMessages = {
   unconnected: "Der Server der Klasse antwortet nicht. Die Klasse wartet.",
   unconnectedHint:
     "Falls er neu gestartet wurde: Öffne in einem neuen Tab die Adresse, die sein Terminal jetzt zeigt.",
-  linksEnd: "Diese Links funktionieren nur im Unterricht. Bestätige eine Adresse mit Enter.",
+  linksEnd: "Lass die Hausaufgabe jetzt speichern. Für dauerhafte Links bestätige eine Adresse mit Enter.",
   away: "Keine Verbindung",
   stuck: (why) => `Die Klasse erfährt nichts Neues: ${why}.`,
   stuckHint: "Beginne einen neuen Cluster, dann geht es weiter.",
@@ -29,6 +29,8 @@ export const classroom: ClassroomMessages = {
   voteUndelivered: "Deine Stimme ist noch nicht angekommen.",
   loadingPicture: "Das Bild wird geladen…",
   alone: "Du probierst es selbst",
+  saveFile: "Kubarium speichern",
+  saveFileHint: "Kubarium als eine Datei speichern, die zu Hause ohne Netz läuft",
   try: "Selbst probieren",
   back: "Zurück zur Klasse",
   left: "Du probierst es jetzt selbst",

@@ -61,7 +61,7 @@ export const teacherConsole: TeacherConsoleMessages = {
   noServer:
     "Die Verbindung zum Server wird aufgebaut. Öffne nach seinem Neustart die neue Adresse des Pults.",
   linksEnd:
-    "Die Links dieser Folie funktionieren nur im Unterricht. Gib über der Folie eine gehostete Kopie an.",
+    "Die Links dieser Folie funktionieren nur im Unterricht. Lass jetzt „Hausaufgabe speichern“ drücken.",
   lost: "Die Bühne antwortet nicht. Sobald sie es tut, geht es hier weiter.",
   missed: "Die Bühne hat diesen Befehl nicht erhalten",
   otherEngine: "Die Bühne läuft in einer anderen Version von Kubarium. Lade beide Seiten neu.",

@@ -45,11 +45,10 @@ export const embed: EmbedMessages = {
   frameTitle: "Titel für Screenreader",
   defaultTitle: "Ein simulierter Kubernetes-Cluster",
   needsHost:
-    "Dieses Kubarium läuft lokal, deshalb braucht deine Seite eine gehostete Kopie. Führe in einem Checkout " +
-    "npm run build aus und lade den Ordner dist auf einen statischen Webserver. Oder erstelle auf GitHub einen " +
-    "Fork des Repositorys und starte dessen Workflow Pages.",
+    "Dieses Kubarium läuft lokal, und eine Abbildung braucht eine gehostete Kopie. Lade kubarium.html oder den " +
+    "schnelleren Ordner dist eines Builds auf einen Webserver. Ohne Server exportiere ein Bild oder ein GIF.",
   host: "Adresse deiner gehosteten Kopie",
-  wrongHost: "Gib eine Adresse ein, die mit https:// oder http:// beginnt.",
+  wrongHost: "Gib eine Adresse mit https:// oder http:// ein, die andere Computer öffnen können.",
   code: "HTML für deine Seite",
   hostFirst: "Gib zuerst die Adresse deiner gehosteten Kopie ein.",
   fixFirst: "Korrigiere zuerst die markierten Felder.",

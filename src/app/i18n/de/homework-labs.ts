@@ -2,14 +2,14 @@ import type { HomeworkLabMessages } from "../en/homework-labs";
 import { plural } from "./plural";
 
 export const homeworkLabs: HomeworkLabMessages = {
-  ownHint: "Für ein eigenes Lab ziehe seine Datei hierher. Es bekommt einen eigenen Link.",
+  ownHint: "Für ein eigenes Lab ziehe seine Datei hierher. Es wird getrennt verteilt.",
+  saveOwn: (title) => `„${title}“ für deine Klasse speichern`,
+  needsHost: "Ein Link braucht eine gehostete Kopie. Schicke eine Datei: Teilen → Als eine Datei speichern.",
   ownLink: (title) => `Link zu deinem Lab „${title}“`,
-  includeSolutions: (title) => `Die Lösungen von „${title}“ in den Link aufnehmen`,
-  withSolutions: "Wer den Link hat, kann die Lösungen lesen.",
-  withoutSolutions: "Der Link enthält die Aufgaben, Tipps und Tests, aber keine Lösungen.",
-  tooLong: (title) =>
-    `„${title}“ ist zu lang für einen Link. Verschicke die Datei: Man zieht sie auf die Seite. ` +
-    "Entferne vorher die Lösungen, wenn niemand sie lesen soll.",
+  includeSolutions: (title) => `Die Lösungen von „${title}“ mitgeben`,
+  withSolutions: "Wer die Datei oder den Link hat, kann die Lösungen lesen.",
+  withoutSolutions: "Deine Klasse bekommt die Aufgaben, Tipps und Tests, aber keine Lösungen.",
+  tooLong: (title) => `„${title}“ ist zu lang für einen Link. Verteile die Datei.`,
   trust:
     "Diese Seite testet die Dateien selbst, daher lassen sich die Ergebnisse eines Labs nicht fälschen. " +
     "Dateien lassen sich aber kopieren, und die Lösungen der eingebauten Labs sind öffentlich.",

@@ -53,7 +53,7 @@ export const learning: LearningMessages = {
     intro: "Bearbeite diese Liste. Speichere dann dein Ergebnis und schicke die Datei deiner Lehrkraft.",
     unknown: (ids) =>
       `Diese Lektionen oder Labs des Links gibt es nicht: ${ids}. Bitte deine Lehrkraft um einen neuen Link.`,
-    none: "Hier gibt es keine Hausaufgabe. Öffne den Link, den deine Lehrkraft dir geschickt hat.",
+    none: "Hier gibt es keine Hausaufgabe. Öffne die Datei oder den Link deiner Lehrkraft.",
     back: "Zurück zur Hausaufgabe",
     name: "Dein vollständiger Name",
     noName: "Gib deinen Namen ein, damit deine Lehrkraft weiß, von wem das Ergebnis ist.",
@@ -80,7 +80,7 @@ export const learning: LearningMessages = {
     title: "Hausaufgaben",
     assign: "Hausaufgabe stellen",
     assignHint:
-      "Wähle Lektionen und Labs der Reihe nach aus und schicke den Link an deine Klasse. Niemand braucht ein Konto.",
+      "Wähle Lektionen und Labs der Reihe nach aus und verteile die Datei oder einen Link. Niemand braucht ein Konto.",
     selectAll: "Alle auswählen",
     selectNone: "Auswahl aufheben",
     chosen: (lessons, labs, minutes) => {
@@ -91,6 +91,9 @@ export const learning: LearningMessages = {
       return `${parts.filter(Boolean).join(" und ")}, etwa ${minutes} min`;
     },
     noneChosen: "Nichts ist ausgewählt.",
+    saveFile: "Datei für deine Klasse speichern",
+    fileHint: "Sie öffnet sich per Doppelklick, ohne Installation und ohne Netz.",
+    host: "Adresse deiner gehosteten Kopie, falls du auch einen Link möchtest",
     link: "Link für deine Klasse",
     clipboard: "Link kopieren",
     copied: "Link kopiert.",

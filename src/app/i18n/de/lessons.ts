@@ -182,6 +182,12 @@ export const lessons: LessonMessages = {
   template: "Beispiel herunterladen",
   author: "Für Autoren",
   dropAgain: "Ändere die Datei und zieh sie wieder hierher: Es geht beim selben Schritt weiter.",
+  takeNeedsHost:
+    "Ein Link braucht eine gehostete Kopie. Speichere das Ergebnis deiner Hausaufgabe, " +
+    "und ziehe die Datei am anderen Gerät auf die Seite.",
+  needsHost:
+    "Ein Link braucht eine gehostete Kopie. Gib ihre Adresse ein, oder speichere eine Datei " +
+    "unter Lehren → Hausaufgaben stellen oder prüfen.",
   copyLink: "Link zu dieser Lektion kopieren",
   copied: "Der Link ist kopiert. Er enthält die ganze Lektion.",
   tooLong:

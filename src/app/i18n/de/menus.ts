@@ -11,6 +11,13 @@ export const menus: MenuMessages = {
   addresses: "Adressen",
   whatIfHint: "Ausfälle nebeneinander vergleichen",
   presentHint: "Große Schrift, eine Leiste und ein Menü",
+  class: {
+    title: "Klasse verbinden",
+    hint: "Braucht das installierte Kubarium",
+    needsServer:
+      "Zum Folgen und Abstimmen brauchen die Geräte einen Server: Starte das installierte Kubarium mit " +
+      "npm run class. Mit dieser Datei präsentierst du am Beamer und lässt per Handzeichen abstimmen.",
+  },
   consoleHint: "Ein zweites Fenster: was zu sagen ist, und was als Nächstes kommt",
   embedHint: "Eine interaktive Abbildung für deine Seite",
   lecture: (title) => `Vorlesung „${title}“ präsentieren`,
@@ -109,6 +116,9 @@ export const menus: MenuMessages = {
     openTerminal: "Terminal öffnen",
     ownShell: "Aus deiner eigenen Shell",
     none: "Der Server dieser Seite kann kubectl nicht verbinden. Starte sie dafür mit npm start.",
+    inFile:
+      "Dein eigenes kubectl und Helm brauchen einen Server, den diese Datei nicht hat. Nutze das Terminal hier, " +
+      "oder starte das installierte Kubarium mit npm start.",
     locked:
       "Deine Shell und eine Klasse können sich noch nicht verbinden. Betreibst du diesen Server? " +
       "Öffne die letzte Adresse, die npm start ausgegeben hat, mit allem, was hinter dem # steht.",

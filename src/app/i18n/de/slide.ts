@@ -23,10 +23,17 @@ export const slide: SlideMessages = {
   homework: {
     hosted: "Hausaufgabe öffnen auf",
     class:
-      "Öffne im Unterricht diese Adresse. Hänge später den Teil ab „?“ an die Adresse deines Kubariums an.",
-    own: "Hol dir Kubarium von deiner Lehrkraft, starte es mit npm start und hänge dies an seine Adresse an:",
-    needsHost: "Für einen QR-Code starte mit npm run class, oder bestätige eine Adresse mit Enter.",
+      "Öffne jetzt diese Adresse und drücke „Hausaufgabe speichern“. Öffne die Datei zu Hause per Doppelklick.",
+    own: "Hol dir die Datei von deiner Lehrkraft und öffne sie per Doppelklick. Sie läuft offline im Browser.",
+    needsHost:
+      "„Hausaufgabe speichern“ liefert diese Datei. Für einen QR-Code bestätige eine Adresse mit Enter.",
+    save: "Hausaufgabe speichern",
+    fileName: "kubarium-hausaufgabe.html",
   },
-  lab: { reachable: "Lab öffnen auf", own: "Für das Lab hänge dies an die Adresse deines Kubariums an:" },
+  lab: {
+    hosted: "Lab öffnen auf",
+    class: "Für das Lab drücke jetzt „Hausaufgabe speichern“ auf",
+    own: "Hol dir die Lab-Datei von deiner Lehrkraft und öffne sie per Doppelklick.",
+  },
   wrong: (letter, right) => `Du hast ${letter} gewählt. Richtig ist ${right}.`,
 };

@@ -59,8 +59,7 @@ export const teacherConsole = {
   unconnected: "The class server is not responding. If you restarted it, open its new address in a new tab.",
   noServer:
     "Reconnecting to the class server. If you restarted it, open the console's new address from its terminal.",
-  linksEnd:
-    "This slide's links work only during the class. Enter the address of a hosted copy above the slide.",
+  linksEnd: "This slide's links work only during the class. Have students press “Save the homework” now.",
   lost: "The stage is not responding. The console reconnects automatically.",
   missed: "The stage did not receive this command",
   otherEngine: "The stage runs another version of Kubarium. Reload both pages.",

@@ -45,10 +45,10 @@ export const embed = {
   frameTitle: "Title for screen readers",
   defaultTitle: "A simulated Kubernetes cluster",
   needsHost:
-    "This Kubarium runs locally, so your readers need a hosted copy. Run npm run build in a checkout and upload " +
-    "the folder dist to any static host. Or fork the repository on GitHub, and run its Pages workflow.",
+    "This Kubarium runs locally, and a figure needs a hosted copy. Upload kubarium.html, or the faster folder dist " +
+    "of a build, to any static host. Without a host, export a picture or a GIF.",
   host: "Address of your hosted copy",
-  wrongHost: "Enter an address that starts with https:// or http://.",
+  wrongHost: "Enter an address that starts with https:// or http://, and that other computers can open.",
   code: "HTML for your page",
   hostFirst: "Enter the address of your hosted copy first.",
   fixFirst: "Correct the marked fields first.",

@@ -2,14 +2,14 @@
 import { plural } from "./plural";
 
 export const homeworkLabs = {
-  ownHint: "For a lab of your own, drop its file here. It gets a link of its own.",
+  ownHint: "For a lab of your own, drop its file here. It is handed out separately.",
+  saveOwn: (title: string) => `Save “${title}” for your students`,
+  needsHost: "A link needs a hosted copy. Send a file instead: Share → Save as one file.",
   ownLink: (title: string) => `Link to your lab “${title}”`,
-  includeSolutions: (title: string) => `Include the solutions of “${title}” in its link`,
-  withSolutions: "Anyone with the link can read the solutions.",
-  withoutSolutions: "The link contains the tasks, hints and tests, but no solutions.",
-  tooLong: (title: string) =>
-    `“${title}” is too long for a link. Send its file, which students drop on the page. ` +
-    "Remove its solutions first, unless they may read them.",
+  includeSolutions: (title: string) => `Include the solutions of “${title}”`,
+  withSolutions: "Anyone with the file or link can read the solutions.",
+  withoutSolutions: "Students get the tasks, hints and tests, but no solutions.",
+  tooLong: (title: string) => `“${title}” is too long for a link. Hand out the file.`,
   trust:
     "This page tests the files itself, so a lab's verdicts cannot be forged. But files can be copied, " +
     "and the solutions of the built-in labs are public.",

@@ -53,7 +53,7 @@ export const learning = {
     intro: "Work through this list. Then save your result, and send the file to your teacher.",
     unknown: (ids: string) =>
       `These lessons or labs of the link do not exist: ${ids}. Ask your teacher for a new link.`,
-    none: "There is no homework here. Open the link that your teacher sent you.",
+    none: "There is no homework here. Open the file or link that your teacher sent you.",
     back: "Back to the homework",
     name: "Your full name",
     noName: "Type your name, so that your teacher knows whose result this is.",
@@ -79,7 +79,7 @@ export const learning = {
     title: "Homework",
     assign: "Set homework",
     assignHint:
-      "Tick the lessons and labs in their order, and send the link to your students. They need no account.",
+      "Tick the lessons and labs in their order, and give your students the file or a link. They need no account.",
     selectAll: "Tick all",
     selectNone: "Untick all",
     chosen: (lessons: number, labs: number, minutes: number) => {
@@ -87,6 +87,9 @@ export const learning = {
       return `${parts.filter(Boolean).join(" and ")}, about ${minutes} min`;
     },
     noneChosen: "Nothing is ticked.",
+    saveFile: "Save the file for your students",
+    fileHint: "They double-click it, and need no installation and no network.",
+    host: "Address of your hosted copy, if you also want a link",
     link: "Link for your students",
     clipboard: "Copy the link",
     copied: "Link copied.",

@@ -185,6 +185,10 @@ export const lessons = {
   template: "Download an example",
   author: "For the author",
   dropAgain: "Edit the file and drop it here again. The lesson resumes at the same step.",
+  takeNeedsHost:
+    "A link needs a hosted copy. To move homework, press “Save my result”, and drop that file on the other device.",
+  needsHost:
+    "A link needs a hosted copy. Enter its address, or save a file under Teach → Set or check homework.",
   copyLink: "Copy a link to this lesson",
   copied: "Link copied. It contains the whole lesson.",
   tooLong:

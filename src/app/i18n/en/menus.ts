@@ -10,6 +10,13 @@ export const menus = {
   addresses: "Addresses",
   whatIfHint: "Compare failures side by side",
   presentHint: "Large text, with one bar and one menu",
+  class: {
+    title: "Run a class",
+    hint: "Needs the installed Kubarium",
+    needsServer:
+      "Students' devices need a server to follow and vote: start the installed Kubarium with npm run class. " +
+      "With this file, present on the projector, and ask for a show of hands.",
+  },
   consoleHint: "A second window with notes and upcoming events",
   embedHint: "A live figure for your own page",
   lecture: (title: string) => `Present the lecture “${title}”`,
@@ -92,6 +99,9 @@ export const menus = {
     openTerminal: "Open the terminal",
     ownShell: "From your own shell",
     none: "This page's server does not support kubectl. Start the page with npm start to use kubectl and Helm.",
+    inFile:
+      "Your own kubectl and Helm need a server, which this file does not have. Use the terminal here, " +
+      "or start the installed Kubarium with npm start.",
     locked:
       "Your shell and a class cannot connect yet. Do you run this server? " +
       "Open the last address that npm start printed, with everything after the #.",

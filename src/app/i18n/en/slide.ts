@@ -21,12 +21,17 @@ export const slide = {
   correct: (letter: string) => `Your answer ${letter} is correct.`,
   homework: {
     hosted: "Open the homework at",
-    class:
-      "During the class, open this address. Later, add the part from “?” to the address of your own Kubarium.",
-    own: "Get Kubarium from your teacher, run npm start in its folder, and add this to the page's address:",
-    needsHost: "For a QR code, start with npm run class, or enter an address and press Enter.",
+    class: "Open this address now, and press “Save the homework”. At home, double-click that file.",
+    own: "Get the homework file from your teacher, and double-click it. It runs offline in your browser.",
+    needsHost: "“Save the homework” gives you that file. For a QR code, enter an address and press Enter.",
+    save: "Save the homework",
+    fileName: "kubarium-homework.html",
   },
-  lab: { reachable: "Open the lab at", own: "For the lab, add this to the address of your Kubarium:" },
+  lab: {
+    hosted: "Open the lab at",
+    class: "For the lab, press “Save the homework” now at",
+    own: "Get the lab file from your teacher, and double-click it.",
+  },
   wrong: (letter: string, right: string) => `You chose ${letter}. The correct answer is ${right}.`,
 };
 export type SlideMessages = typeof slide;

@@ -31,15 +31,6 @@ export function addressWith(fragment: string): string {
   return address.href;
 }
 
-/** True if other computers cannot open this URL: it has a loopback host, or is not a web address, like `file:`. */
-export function isLocalUrl(link: string): boolean {
-  const { protocol, hostname } = new URL(link);
-  return (
-    !/^https?:$/.test(protocol) ||
-    /^(?:(?:.+\.)?localhost\.?|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/.test(hostname)
-  );
-}
-
 const RETRY_MS = 1000;
 
 /** The latest URL. It has a `retry` until the browser has accepted it. */

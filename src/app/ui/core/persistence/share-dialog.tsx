@@ -12,7 +12,7 @@ import { copyText } from "../components/copy-text";
 import { persistenceMessages } from "../../../i18n/persistence";
 import { text } from "../../../i18n/text";
 import { twinMessages } from "../../../i18n/twin";
-import { isLocalUrl } from "../navigation/address";
+import { isLocalUrl } from "../../../../shared/text/local-url";
 import { closeLayer } from "../navigation/navigation";
 import { followsClass } from "../session/classes";
 import { useCluster } from "../scene/cluster-store";

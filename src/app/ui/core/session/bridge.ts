@@ -12,10 +12,10 @@ import {
   type BridgeOffer,
 } from "../../../worker/protocol/bridge";
 import { isFigure, setFragment } from "../navigation/address";
+import { isOneFile, pageLocation } from "../navigation/page-source";
 import { classOffered } from "./classes";
 import { bridgeChanged } from "../scene/cluster-store";
 import { sendToWorker } from "./worker-connection";
-import { pageLocation } from "../navigation/page-source";
 
 const OFFER_STORAGE_KEY = "kubarium.bridge";
 const USED_SECRETS_STORAGE_KEY = "kubarium.asked";
@@ -27,7 +27,8 @@ let offer: BridgeOffer | undefined;
 export const offersBridge = (): boolean =>
   !isFigure && document.querySelector(`meta[name="${BRIDGE_META}"]`) !== null;
 
-const partsOfAddress = (): readonly string[] => pageLocation().hash.slice(1).split("&");
+/** The single file has no server at which it could redeem a secret. */
+const partsOfAddress = (): readonly string[] => (isOneFile ? [] : pageLocation().hash.slice(1).split("&"));
 const find = (name: string): string | undefined =>
   partsOfAddress().find((part) => part.startsWith(`${name}=`));
 

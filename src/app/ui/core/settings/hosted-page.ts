@@ -1,14 +1,16 @@
 /** The address of a copy of this page that stays online, for links that students open later. */
 import { create } from "zustand";
-import { currentAddress, isLocalUrl } from "../navigation/address";
+import { isLocalUrl } from "../../../../shared/text/local-url";
+import { currentAddress } from "../navigation/address";
 import { followsClass } from "../session/classes";
 import { loadPreference, savePreference } from "./preferences";
 
 const KEY = "hosted-page";
 
-const useHostedPage = create<{ readonly address: string | undefined }>()(() => ({
-  address: loadPreference(KEY) || undefined,
-}));
+const useHostedPage = create<{ readonly address: string | undefined }>()(() => {
+  const stored = loadPreference(KEY) ?? "";
+  return { address: isLocalUrl(stored) ? undefined : stored };
+});
 
 export function hostedPageEntered(address: string | undefined): void {
   savePreference(KEY, address ?? "");
@@ -28,4 +30,13 @@ export const hostedPage = (): string | undefined => useHostedPage.getState().add
 /** The page on which students can open a link later, if any. */
 export const publicPage = (): string | undefined => (needsHostedPage() ? hostedPage() : thisPage());
 export const useHostedAddress = (): string | undefined => useHostedPage(({ address }) => address);
+export const usePublicPage = (): string | undefined => useHostedPage(publicPage);
+
+/** Moves a link to this page to the public page. Undefined if there is none. */
+export function publicLink(link: string): string | undefined {
+  const page = publicPage();
+  const { search, hash } = new URL(link);
+  return page === undefined ? undefined : page + search + hash;
+}
+
 export const onHostedPageChanged = (listener: () => void): void => void useHostedPage.subscribe(listener);

@@ -8,8 +8,8 @@ import { holds, valueOf, withNames, type CheckContext } from "../../../lessons/j
 import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
 import { download, fileName } from "../../core/components/download";
-import { text } from "../../../i18n/text";
-import { isLocalUrl } from "../../core/navigation/address";
+import { HostedPageField } from "../../core/components/hosted-page-field";
+import { hostedPage, hostedPageEntered, needsHostedPage, publicLink } from "../../core/settings/hosted-page";
 import { useCluster } from "../../core/scene/cluster-store";
 import { lessonLink } from "./links";
 import { currentConditionContext, toStep } from "./player";
@@ -108,14 +108,17 @@ export function AuthorTools({
   readonly shelved: CatalogLesson;
 }): ReactNode {
   const [status, setStatus] = useState("");
-  const { author, dropAgain, copyLink, copied, tooLong, file } = lessonMessages();
+  const [asksForHost, setAsksForHost] = useState(false);
+  const { author, dropAgain, copyLink, copied, tooLong, needsHost, file } = lessonMessages();
   const { id, source = "" } = shelved;
   const [copyOrShow, linkField] = useClipboardLink();
   const copy = async (): Promise<void> => {
-    const link = await lessonLink(id, source);
-    if (link === undefined) return setStatus(tooLong);
-    const isCopied = await copyOrShow(link);
-    setStatus(isLocalUrl(link) ? `${text.keep.onlyHere} ${text.keep.sendFile}` : isCopied ? copied : "");
+    const local = await lessonLink(id, source);
+    if (local === undefined) return setStatus(tooLong);
+    const link = publicLink(local);
+    setAsksForHost(needsHostedPage());
+    if (link === undefined) return setStatus(needsHost);
+    setStatus((await copyOrShow(link)) ? copied : "");
   };
   return (
     <details className="lesson-author" open>
@@ -132,6 +135,7 @@ export function AuthorTools({
         {linkField}
       </div>
       <p role="status">{status}</p>
+      {asksForHost && <HostedPageField initial={hostedPage()} onEnter={hostedPageEntered} />}
     </details>
   );
 }

@@ -8,7 +8,7 @@ import { learningMessages } from "../../../i18n/learning";
 import { searchMessages } from "../../../i18n/search";
 import { ResultList, useContentSearch } from "../search/content-results";
 import { text } from "../../../i18n/text";
-import { isLocalUrl } from "../../core/navigation/address";
+import { publicLink } from "../../core/settings/hosted-page";
 import { resume } from "./lesson-sources";
 import { TemplateButton } from "./author";
 import { progressLink } from "./links";
@@ -41,11 +41,11 @@ function ListFooter(): ReactNode {
   const done = all.filter(findLesson);
   const [status, setStatus] = useState("");
   const [copyLink, linkField] = useClipboardLink();
-  const { take, taken, own } = lessonMessages();
+  const { take, taken, takeNeedsHost, own } = lessonMessages();
   const copy = async (): Promise<void> => {
-    const link = progressLink(done, place);
-    const isCopied = await copyLink(link);
-    setStatus(isLocalUrl(link) ? text.keep.onlyHere : isCopied ? taken : "");
+    const link = publicLink(progressLink(done, place));
+    if (link === undefined) return setStatus(takeNeedsHost);
+    setStatus((await copyLink(link)) ? taken : "");
   };
   return (
     <footer className="lesson-along">

@@ -56,6 +56,9 @@ const BrowserPanel = lazyComponent(() =>
 const FilesPanel = lazyComponent(() => import("../../panels/files/files-panel").then((m) => m.FilesPanel));
 const Legend = lazyComponent(() => import("../../views/legend/legend").then((m) => m.Legend));
 const DeckPanel = lazyComponent(() => import("../../teach/deck-editor/deck-panel").then((m) => m.DeckPanel));
+const HomeworkFileButton = lazyComponent(() =>
+  import("./homework-file-button").then((m) => m.HomeworkFileButton),
+);
 const ReplayButton = lazyComponent(() =>
   import("../../teach/replay/replay-button").then((m) => m.ReplayButton),
 );
@@ -301,7 +304,13 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
     >
       <SkipLink />
       {!present && !embedded && (top ?? <TopBar forcedList={enlarged} small={small} />)}
-      {showsMoment && part(<DeckBar>{part(<ReplayButton />)}</DeckBar>)}
+      {showsMoment &&
+        part(
+          <DeckBar>
+            {part(<HomeworkFileButton />)}
+            {part(<ReplayButton />)}
+          </DeckBar>,
+        )}
       {isSlide && <PresentedSlide />}
       <div
         className={editsDeck || editsFiles ? "work max-[1000px]:flex-col" : "work"}

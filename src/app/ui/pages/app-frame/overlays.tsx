@@ -12,10 +12,7 @@ const DIALOGS: { readonly [Name in LayerName]?: ComponentType<LayerOf<Name>> } =
   help: lazyComponent(() => import("../../learn/help/help-overlay").then((m) => m.HelpOverlay)),
   palette: preloadable(() => import("../menus/search").then((m) => m.CommandPalette), <Loading floating />),
   progress: lazyComponent(() => import("../../learn/lessons/my-progress").then((m) => m.MyProgress)),
-  homework: preloadable(
-    () => import("../../teach/homework/homework-dialog").then((m) => m.HomeworkDialog),
-    <Loading floating />,
-  ),
+  homework: preloadable(() => import("./homework").then((m) => m.Homework), <Loading floating />),
   share: lazyComponent(() => import("../../core/persistence/share-dialog").then((m) => m.ShareDialog)),
   export: lazyComponent(() => import("../../teach/export/entry").then((m) => m.loadDialog())),
   embed: lazyComponent(() => import("../../teach/embed/embed-dialog").then((m) => m.EmbedDialog)),

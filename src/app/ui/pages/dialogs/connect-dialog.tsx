@@ -12,6 +12,7 @@ import { menuMessages } from "../../../i18n/menus";
 import { text } from "../../../i18n/text";
 import { useCluster } from "../../core/scene/cluster-store";
 import { closeLayer, openLayer, useLayer } from "../../core/navigation/navigation";
+import { isOneFile } from "../../core/navigation/page-source";
 
 /** How long the "copied" confirmation is shown. */
 const COPIED_MS = 2000;
@@ -53,6 +54,7 @@ function Line({ name, line }: { readonly name: string; readonly line: string }):
 }
 
 function stateOf(bridge: BridgeState): { readonly words: string; readonly tone: string } {
+  if (isOneFile) return { words: menuMessages().connect.inFile, tone: "bg-dim" };
   if (bridge.status === "none") return { words: menuMessages().connect.none, tone: "bg-dim" };
   if (bridge.status === "locked")
     return { words: menuMessages().connect.locked, tone: bridge.isLost ? "bg-gold" : "bg-dim" };

@@ -22,7 +22,8 @@ import { Choice, MenuItem, MenuLoading, MenuTitle, Submenu } from "../../core/co
 import { useCapacitySetting } from "../../core/settings/capacity";
 import { listsOf, useCluster } from "../../core/scene/cluster-store";
 import { useDockTab, useIsOpen, useViewName } from "../../core/navigation/navigation";
-import { DENSITIES, setDensity, useUi } from "../../core/settings/ui-store";
+import { isOneFile } from "../../core/navigation/page-source";
+import { DENSITIES, setDensity, toast, useUi } from "../../core/settings/ui-store";
 import { useCourseLabel } from "../../views/caption/course-offer";
 import { onPartError } from "../../core/lazy-parts/part-error";
 import { isManaged, useMapDetails } from "../../core/settings/map-details";
@@ -114,6 +115,15 @@ function TeachItems({ small }: Layout): ReactNode {
       {SEPARATOR}
       {!small && item("console", { hint: words.consoleHint })}
       {item("homework")}
+      {isOneFile && (
+        <MenuItem
+          data-action="class"
+          hint={words.class.hint}
+          onSelect={() => toast("info", words.class.title, words.class.needsServer)}
+        >
+          {words.class.title}
+        </MenuItem>
+      )}
     </>
   );
 }

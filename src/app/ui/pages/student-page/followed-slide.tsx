@@ -12,8 +12,10 @@ import { chooseAnswer, useStudent } from "../../teach/classroom/student";
 import { TryButton } from "../../teach/classroom/try-button";
 import { PictureProgress } from "../../teach/classroom/waiting";
 import { SlideScreen } from "../../views/current-view/current-view";
+import { HomeworkFileButton } from "../app-frame/homework-file-button";
 import { Toasts } from "../app-frame/toasts";
 import { UnresponsiveNote } from "../app-frame/unresponsive-note";
+import { PlainFileButton } from "./plain-file-button";
 
 const Gap = lazyComponent(() => import("../../panels/gap-chart/gap").then((m) => m.Gap));
 
@@ -32,6 +34,7 @@ export function FollowedSlide(): ReactNode {
       <ClassBar
         buttons={
           <>
+            <PlainFileButton />
             {!isReplaying && !isQuestionPending && <SlideFilesButton open={openFiles} />}
             <TryButton isWaiting={isReplaying} />
           </>
@@ -50,6 +53,9 @@ export function FollowedSlide(): ReactNode {
           />,
         )}
         {showsGap && !isReplaying && <div className="relative flex h-1/3 flex-col">{area(<Gap />)}</div>}
+        <div className="flex flex-none justify-center border-t border-line bg-bg2 p-2 empty:hidden">
+          <HomeworkFileButton />
+        </div>
         <UnresponsiveNote />
         <Toasts />
       </main>

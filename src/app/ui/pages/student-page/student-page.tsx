@@ -17,6 +17,7 @@ import { onPartError, reportMissingPart } from "../../core/lazy-parts/part-error
 import { UnresponsiveNote } from "../app-frame/unresponsive-note";
 import { useSlide } from "../../core/session/slide";
 import { FollowedSlide } from "./followed-slide";
+import { PlainFileButton } from "./plain-file-button";
 import { ThemeAndHelp } from "./theme-and-help";
 import "../../teach/classroom/classroom.css";
 import { SeekProgress } from "../app-frame/seek-progress";
@@ -82,7 +83,15 @@ export function Page(): ReactNode {
     );
   const top = (
     <>
-      <ClassBar health={<HealthInBar />} buttons={<ThemeAndHelp />} />
+      <ClassBar
+        health={<HealthInBar />}
+        buttons={
+          <>
+            <PlainFileButton />
+            <ThemeAndHelp />
+          </>
+        }
+      />
       <ClassWarning />
       {tests?.shows === "run" && (
         <LazyBoundary failed={onPartError}>

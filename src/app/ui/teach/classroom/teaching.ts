@@ -1,6 +1,6 @@
 /** The teacher's state and actions for a class. */
 import { create } from "zustand";
-import { linkedHomework } from "../../../../shared/contracts/slides";
+import { homeworkOf } from "../../../../shared/contracts/slides";
 import type { TeacherConsoleState } from "../../../class/entry";
 import { countAttendance, hideVotes, revealVotes, useBoard } from "../../core/session/board";
 import { useSlide, type Slide } from "../../core/session/slide";
@@ -109,9 +109,7 @@ export const invite = (inviting: boolean): void =>
 
 /** True if the slide's links lead to this class's server, which students cannot reach afterwards. */
 export const areLinksTemporary = (slide: Slide | null): boolean =>
-  useClasses.getState().offer !== null &&
-  !slide?.hostedAt &&
-  (slide?.lab !== undefined || linkedHomework(slide?.body?.markdown).length > 0);
+  useClasses.getState().offer !== null && !slide?.hostedAt && homeworkOf(slide).length > 0;
 
 /** The state that the teacher's console shows. */
 export function currentConsoleState(): TeacherConsoleState {

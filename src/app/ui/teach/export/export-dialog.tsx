@@ -70,7 +70,7 @@ function Contents({ value, onChange }: ContentsProps): ReactNode {
   );
 }
 
-/** Links to lessons need a page that students can reach. */
+/** Links to lessons and sessions need a page that students can reach. */
 const LinkTarget = (): ReactNode =>
   needsHostedPage() && <HostedPageField initial={hostedPage()} onEnter={hostedPageEntered} />;
 
@@ -125,7 +125,7 @@ export function ExportDialog(layer: LayerOf<"export">): ReactNode {
             onChange={setTheme}
           />
         )}
-        {source === "deck" && (format === "pptx" || isDeckHandout) && <LinkTarget />}
+        {(format === "handout" || (source === "deck" && format === "pptx")) && <LinkTarget />}
         {isDeckHandout && <Contents value={contents} onChange={setContents} />}
         <p className="w-full text-mut">
           {isDeckHandout ? deckHint : words.formatHints[format]}

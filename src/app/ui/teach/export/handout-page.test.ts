@@ -121,3 +121,18 @@ it("prints each step's code under its caption, YAML only when it changes, and no
   );
   expect(htmlOf(slides, { answers: false })).not.toContain("replicas: 2");
 });
+
+it("says how to get the homework, and links to it only on a hosted copy", () => {
+  const one = slide({ body: { markdown: "[Updates](./?lesson=05-update)", isTitle: false } });
+  const alone = htmlOf([one, slide({ index: 1, prose: "[Lab](./?lab=storage)" })]);
+  expect(textOf(alone)).toMatch(/Updates Get the homework file.*Lab Get the lab file/);
+  expect(alone).not.toContain("href");
+
+  const hostedAt = "https://example.org/kubarium.html";
+  const sections = [{ ...sectionOf(one.handout, one, false), picture: undefined }];
+  const hosted = renderToStaticMarkup(
+    createElement(DeckHandout, { lang: "en", title: "Deck", sections, remarks: [], hostedAt }),
+  );
+  expect(textOf(hosted)).toContain("Open the homework at example.org/kubarium.html?assign=5");
+  expect(hosted).toContain(`href="${hostedAt}?lesson=05-update"`);
+});

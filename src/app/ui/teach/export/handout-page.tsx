@@ -1,10 +1,14 @@
 /** A handout's document. It is self-contained, so it has its own style sheet. */
 import type { ReactNode } from "react";
+import { itemOfLab, labIdsIn } from "../../../../shared/contracts/assignment";
 import type { ImageTable } from "../../../../shared/contracts/images";
-import { answerLetter, type StepBody } from "../../../../shared/contracts/slides";
+import { answerLetter, linkedHomework, type StepBody } from "../../../../shared/contracts/slides";
 import { deckMessages } from "../../../i18n/deck";
 import { exportMessages } from "../../../i18n/exporting";
+import { slideMessages } from "../../../i18n/slide";
 import { spanText } from "../../../i18n/units";
+import { LinkBase } from "../../core/components/markdown";
+import { homeworkLink } from "../../core/navigation/homework-link";
 import { CODE_STYLE, HandoutCode, isLongCode, isWideCode } from "./handout-code";
 import { HandoutMarkdown } from "./handout-markdown";
 import type { HandoutSection } from "./handout-sections";
@@ -180,7 +184,28 @@ type SectionProps = HandoutSection & {
   readonly images?: ImageTable | undefined;
 };
 
-function Section(props: SectionProps): ReactNode {
+interface Hosting {
+  readonly lang: string;
+  /** The page on which students can open links, if any. */
+  readonly hostedAt?: string | undefined;
+}
+
+/** As on the slide. The address is spelled out for those who read on paper. */
+function Homework({ body, texts = [], prose, hostedAt, lang }: SectionProps & Hosting): ReactNode {
+  const listed = linkedHomework([body, ...texts].map((text) => text?.markdown).join("\n"));
+  const items =
+    body || listed.length > 0 ? listed : labIdsIn(linkedHomework(prose)).slice(0, 1).map(itemOfLab);
+  if (items.length === 0) return null;
+  const words = slideMessages()[listed.length > 0 ? "homework" : "lab"];
+  const link = homeworkLink(items, { hostedAt }, lang);
+  return (
+    <p>
+      <b>{words[link?.page ?? "own"]}</b> {link && <a href={link.href}>{link.typed}</a>}
+    </p>
+  );
+}
+
+function Section(props: SectionProps & Hosting): ReactNode {
   const { index, title, picture, body, texts = [], captions, question, outcome, prose, notes } = props;
   const words = exportMessages();
   const shown = outcome.at(-1) ?? captions.at(-1);
@@ -231,17 +256,24 @@ function Section(props: SectionProps): ReactNode {
           </aside>
         )}
       </div>
+      <Homework {...props} />
     </section>
   );
 }
 
+/** Links to lessons stay text on a base that is not a web address. */
+const NO_PAGE = "file:///";
+
 export const DeckHandout = ({
   sections,
+  hostedAt,
   ...page
-}: DocumentProps & { readonly sections: readonly SectionProps[] }): ReactNode => (
+}: DocumentProps & Hosting & { readonly sections: readonly SectionProps[] }): ReactNode => (
   <Page {...page} css={DECK_STYLE + CODE_STYLE}>
-    {sections.map((section) => (
-      <Section key={section.index} {...section} />
-    ))}
+    <LinkBase value={hostedAt ?? NO_PAGE}>
+      {sections.map((section) => (
+        <Section key={section.index} {...section} lang={page.lang} hostedAt={hostedAt} />
+      ))}
+    </LinkBase>
   </Page>
 );

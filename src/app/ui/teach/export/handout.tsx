@@ -4,15 +4,12 @@ import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { exportMessages } from "../../../i18n/exporting";
 import { persistenceMessages } from "../../../i18n/persistence";
-import { text } from "../../../i18n/text";
 import { clockText } from "../../../i18n/units";
 import { MAX_LINK_LENGTH } from "../../core/persistence/packed";
 import { findSensitiveContent } from "../../core/persistence/sensitive-content";
 import { currentSessionLink } from "../../core/persistence/share";
-import { isLocalUrl } from "../../core/navigation/address";
 import { sendToWorker } from "../../core/session/worker-connection";
-import { publicPage, thisPage } from "../../core/settings/hosted-page";
-import { LinkBase } from "../../core/components/markdown";
+import { publicLink, publicPage } from "../../core/settings/hosted-page";
 import { pictureOfView } from "./crop";
 import { DeckHandout, StoryHandout } from "./handout-page";
 import { sectionOf } from "./handout-sections";
@@ -25,8 +22,8 @@ const MARGIN = 24;
 
 /** A link contains all typed input, so ask for confirmation if that may be sensitive. */
 async function linkToPrint(): Promise<string | undefined> {
-  const link = await currentSessionLink();
-  if (link.length > MAX_LINK_LENGTH) return undefined;
+  const link = publicLink(await currentSessionLink());
+  if (link === undefined || link.length > MAX_LINK_LENGTH) return undefined;
   const warnings = findSensitiveContent(await sendToWorker({ t: "save" })).map(
     (what) => persistenceMessages().inside[what],
   );
@@ -53,7 +50,6 @@ async function storyPage(
   const remarks = [words.simulated];
   if (plan.omitted) remarks.unshift(words.leftOut(plan.omitted));
   if (link === undefined) remarks.push(words.noLink);
-  else if (isLocalUrl(link)) remarks.push(text.keep.onlyHere);
   return (
     <StoryHandout lang={document.documentElement.lang} title={plan.title} {...{ steps, remarks, link }} />
   );
@@ -76,9 +72,11 @@ async function deckPage(
     exportMessages().skipped(jobs[index]?.number ?? 1, jobs[index]?.title ?? ""),
   );
   return (
-    <LinkBase value={publicPage() ?? thisPage()}>
-      <DeckHandout lang={document.documentElement.lang} {...{ title, sections, remarks }} />
-    </LinkBase>
+    <DeckHandout
+      lang={document.documentElement.lang}
+      hostedAt={publicPage()}
+      {...{ title, sections, remarks }}
+    />
   );
 }
 

@@ -1,14 +1,16 @@
-/** Lets a teacher tick lessons and labs, and shows the link that assigns them. */
+/** Lets a teacher tick lessons and labs, and offers the file and the link that assign them. */
 import { useState, type ReactNode } from "react";
 import { homeworkLabMessages } from "../../../i18n/homework-labs";
 import { labMessages } from "../../../i18n/labs";
 import { learningMessages } from "../../../i18n/learning";
+import { slideMessages } from "../../../i18n/slide";
 import { LABS } from "../../../lessons/labs/labs";
 import { itemOfLab, labIdsIn } from "../../../../shared/contracts/assignment";
 import { HostedPageField } from "../../core/components/hosted-page-field";
 import { hostedPage, hostedPageEntered, needsHostedPage } from "../../core/settings/hosted-page";
 import { useLanguage } from "../../core/actions/language";
 import { Button } from "../../core/components/button";
+import { fileName } from "../../core/components/download";
 import { Checkbox, Field } from "../../core/components/field";
 import { labTitle } from "../../core/labs/lab-title";
 import { useLabs } from "../../core/labs/use-labs";
@@ -19,12 +21,14 @@ import {
   lessonsOf,
   partsOf,
   partTitle,
+  type CatalogLesson,
 } from "../../learn/lessons/catalog";
 import { CourseSelect } from "../../learn/lessons/course-select";
 import { isAssignable } from "../../learn/lessons/lesson-url";
 import { lessonMessages } from "../../learn/lessons/messages";
 import { tickItems, useHomework } from "./homework-store";
-import { OwnLabLinks } from "./own-lab-links";
+import { OwnLabs } from "./own-labs";
+import { StudentFile, type FileSaving } from "./student-file";
 import { StudentLink } from "./student-link";
 import { titlesOf } from "./tables";
 
@@ -54,7 +58,12 @@ function ItemBox({ item, title, minutes }: ItemProps): ReactNode {
 
 const GROUP = "grid gap-x-6 pb-2 sm:grid-cols-2";
 
-export function AssignForm(): ReactNode {
+export interface AssignProps extends FileSaving {
+  /** The open lesson. One of the teacher's own gets a file. */
+  readonly playing: CatalogLesson | null;
+}
+
+export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
   const words = learningMessages().homework;
   const language = useLanguage((state) => state.language);
   // Choosing the assignment of some results can tick a lab that is not built in.
@@ -68,6 +77,8 @@ export function AssignForm(): ReactNode {
     ...tickedLabs.map((id) => labs.get(id)?.lab.minutes ?? 0),
   ].reduce((sum, one) => sum + one, 0);
   const chosen = words.chosen(ticked.length - tickedLabs.length, tickedLabs.length, minutes);
+  const source = playing?.source;
+  const address = language === "en" ? "" : `?lang=${language}`;
   const query = `?assign=${ticked.join(",")}${language === "en" ? "" : `&lang=${language}`}`;
   return (
     <>
@@ -103,11 +114,32 @@ export function AssignForm(): ReactNode {
         <b>{ticked.length > 0 ? `${chosen}: ` : !hasOwnLab && words.noneChosen}</b>
         {titlesOf(ticked)}
       </p>
-      {(ticked.length > 0 || hasOwnLab) && needsHostedPage() && (
-        <HostedPageField initial={hostedPage()} onEnter={hostedPageEntered} />
+      {ticked.length > 0 && (
+        <>
+          <StudentFile
+            label={words.saveFile}
+            hint={words.fileHint}
+            save={() => saveFile({ address: query, files: {} }, slideMessages().homework.fileName)}
+          />
+          <StudentLink label={words.link} ending={query} />
+        </>
       )}
-      {ticked.length > 0 && <StudentLink label={words.link} ending={query} />}
-      <OwnLabLinks />
+      {playing && source !== undefined && (
+        <StudentFile
+          label={homeworkLabMessages().saveOwn(playing.lesson.title)}
+          hint={words.fileHint}
+          save={() =>
+            saveFile(
+              { address, files: { [fileName(playing.lesson.title, "md")]: source } },
+              fileName(playing.lesson.title, "html"),
+            )
+          }
+        />
+      )}
+      <OwnLabs address={address} saveFile={saveFile} />
+      {(ticked.length > 0 || hasOwnLab) && needsHostedPage() && (
+        <HostedPageField label={words.host} initial={hostedPage()} onEnter={hostedPageEntered} />
+      )}
     </>
   );
 }

@@ -5,14 +5,14 @@ import { ModalDialog } from "../../core/components/dialog";
 import { Tab, TabList, TabPanel, Tabs } from "../../core/components/tabs";
 import { closeLayer } from "../../core/navigation/navigation";
 import type { LayerOf } from "../../core/navigation/layers";
-import { AssignForm } from "./assign-form";
+import { AssignForm, type AssignProps } from "./assign-form";
 import { addFiles, showTab, useHomework, type HomeworkTab } from "./homework-store";
 import { ResultsView } from "./results-view";
 import { problemText } from "./tables";
 
 const PANEL = "flex min-h-0 flex-1 flex-col gap-3 overflow-auto pt-3 *:flex-none empty:hidden";
 
-export function HomeworkDialog({ files }: LayerOf<"homework">): ReactNode {
+export function HomeworkDialog({ files, playing, saveFile }: LayerOf<"homework"> & AssignProps): ReactNode {
   const words = learningMessages().homework;
   const [firstTab] = useState<HomeworkTab>(files ? "results" : "assign");
   const tab = useHomework((state) => state.tab) ?? firstTab;
@@ -42,7 +42,7 @@ export function HomeworkDialog({ files }: LayerOf<"homework">): ReactNode {
           </p>
         )}
         <TabPanel value="assign" className={PANEL}>
-          <AssignForm />
+          <AssignForm playing={playing} saveFile={saveFile} />
         </TabPanel>
         <TabPanel value="results" className={PANEL}>
           <ResultsView />

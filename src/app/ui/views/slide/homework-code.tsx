@@ -1,4 +1,4 @@
-/** Shows students how to reach the lessons and labs that a slide links to: a QR code, and an address to type. */
+/** Shows students how to reach the lessons and labs that a slide links to: by an address and its QR code, or a file. */
 import type { ReactNode } from "react";
 import { itemOfLab } from "../../../../shared/contracts/assignment";
 import type { Slide } from "../../../../shared/contracts/slides";
@@ -6,7 +6,7 @@ import { slideMessages } from "../../../i18n/slide";
 import { HostedPageField } from "../../core/components/hosted-page-field";
 import { QrCode } from "../../core/components/qr-code";
 import { hostedPageEntered, publicPage } from "../../core/settings/hosted-page";
-import { homeworkLink, type HomeworkLink } from "./homework-link";
+import { homeworkLink, type HomeworkLink } from "../../core/navigation/homework-link";
 
 /** A phone cannot scan itself. */
 export function HomeworkCode({ href }: Pick<HomeworkLink, "href">): ReactNode {
@@ -17,8 +17,15 @@ export function HomeworkCode({ href }: Pick<HomeworkLink, "href">): ReactNode {
   );
 }
 
-export function HomeworkAddress({ page, href, typed }: HomeworkLink): ReactNode {
+export function HomeworkAddress({ link }: { readonly link: HomeworkLink | undefined }): ReactNode {
   const words = slideMessages().homework;
+  if (!link)
+    return (
+      <p className="clear-both pt-[0.3em] font-semibold" data-homework-page="own">
+        {words.own}
+      </p>
+    );
+  const { page, href, typed } = link;
   return (
     <p className="clear-both pt-[0.3em]" data-homework-page={page}>
       <span className="text-[max(var(--min-font),0.7em)] text-mut">{words[page]}</span>
@@ -39,23 +46,21 @@ export function HomeworkAddress({ page, href, typed }: HomeworkLink): ReactNode 
 /** One line below a picture's caption, which leaves no room for a QR code. */
 export function LabAddress({ lab, hostedAt = publicPage(), classAt }: Slide): ReactNode {
   if (lab === undefined) return null;
-  const { page, href, typed } = homeworkLink(
-    [itemOfLab(lab)],
-    { hostedAt, classAt },
-    document.documentElement.lang,
-  );
+  const link = homeworkLink([itemOfLab(lab)], { hostedAt, classAt }, document.documentElement.lang);
   return (
     <p className="mt-[0.2em] text-[max(var(--min-font),0.7em)] text-mut" data-slide-lab={lab}>
-      {slideMessages().lab[page === "own" ? "own" : "reachable"]}{" "}
-      <a
-        className="mono font-semibold text-ink underline"
-        href={href}
-        target="_blank"
-        rel="noreferrer"
-        translate="no"
-      >
-        {typed}
-      </a>
+      {slideMessages().lab[link?.page ?? "own"]}{" "}
+      {link && (
+        <a
+          className="mono font-semibold text-ink underline"
+          href={link.href}
+          target="_blank"
+          rel="noreferrer"
+          translate="no"
+        >
+          {link.typed}
+        </a>
+      )}
     </p>
   );
 }

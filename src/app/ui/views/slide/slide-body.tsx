@@ -4,12 +4,12 @@ import { useRef, type ReactNode } from "react";
 import { linkedHomework } from "../../../../shared/contracts/slides";
 import { slideMessages } from "../../../i18n/slide";
 import { LinkBase, Markdown, MarkdownImages } from "../../core/components/markdown";
+import { homeworkLink } from "../../core/navigation/homework-link";
 import { useSlide } from "../../core/session/slide";
 import { publicPage } from "../../core/settings/hosted-page";
 import { useBodyImages } from "./body-images";
 import { withCodeSpans } from "./code-spans";
 import { HomeworkAddress, HomeworkCode, HomeworkHostField } from "./homework-code";
-import { homeworkLink } from "./homework-link";
 import { withLongCode } from "./long-code-block";
 import { useFittedText } from "../shared/use-fitted-text";
 import { useRevealed } from "./use-revealed";
@@ -39,7 +39,7 @@ export function SlideBody({
   const classAt = useSlide(({ slide }) => slide?.classAt);
   const items = linkedHomework(markdown);
   const images = useBodyImages(markdown);
-  const link = items.length > 0 && homeworkLink(items, { hostedAt, classAt }, document.documentElement.lang);
+  const link = homeworkLink(items, { hostedAt, classAt }, document.documentElement.lang);
   const box = useFittedText(
     JSON.stringify([title, markdown, isTitle, hasTitle, link, images.key]),
     MIN_PERCENT,
@@ -49,23 +49,23 @@ export function SlideBody({
   return (
     <div
       ref={box}
-      className={link && link.page !== "own" ? undefined : images.bodyClass}
+      className={link ? undefined : images.bodyClass}
       role="group"
       aria-label={slideMessages().text}
       tabIndex={0}
       data-slide-body={isTitle ? "title" : "text"}
     >
       {(isTitle || hasTitle) && <h1 data-slide-title>{withCodeSpans(title)}</h1>}
-      {link && link.page !== "own" && !isTitle && <HomeworkCode href={link.href} />}
+      {link && !isTitle && <HomeworkCode href={link.href} />}
       <div ref={prose} className={clsx("slide-prose **:data-unrevealed:invisible", images.proseClass)}>
         <LinkBase value={hostedAt}>
           <MarkdownImages value={images.renderer}>
             <Markdown text={images.text} pens={isStacked ? undefined : withLongCode} />
           </MarkdownImages>
         </LinkBase>
-        {link && <HomeworkAddress {...link} />}
+        {items.length > 0 && <HomeworkAddress link={link} />}
       </div>
-      {hasControls && link && link.page === "own" && <HomeworkHostField />}
+      {hasControls && items.length > 0 && !link && <HomeworkHostField />}
     </div>
   );
 }

@@ -1,16 +1,25 @@
-/** The link of each lab that the teacher has dropped. It contains the lab, and its solutions only on request. */
+/** The file and the link of each lab that the teacher has dropped. They contain its solutions only on request. */
 import { useEffect, useMemo, useState, type ReactNode } from "react";
 import { homeworkLabMessages } from "../../../i18n/homework-labs";
 import { withoutSolutions } from "../../../lessons/format/read-lab";
 import { attempt } from "../../core/actions/requests";
+import { fileName } from "../../core/components/download";
 import { Checkbox, Field } from "../../core/components/field";
 import type { LoadedLab } from "../../core/labs/lab-source";
+import { usePublicPage } from "../../core/settings/hosted-page";
 import { lessonLink } from "../../learn/lessons/links";
 import { useHomework } from "./homework-store";
+import { StudentFile, type FileSaving } from "./student-file";
 import { StudentLink } from "./student-link";
 
-function OwnLabLink({ lab, file }: LoadedLab): ReactNode {
+interface Props extends FileSaving {
+  /** The query with which a lab's file opens. */
+  readonly address: string;
+}
+
+function OwnLab({ lab, file, address, saveFile }: LoadedLab & Props): ReactNode {
   const words = homeworkLabMessages();
+  const page = usePublicPage();
   const [hasSolutions, setHasSolutions] = useState(false);
   const source = useMemo(
     () => file && (hasSolutions ? file.source : withoutSolutions(file.source)),
@@ -31,14 +40,24 @@ function OwnLabLink({ lab, file }: LoadedLab): ReactNode {
   return (
     <>
       {lab.tasks.some(({ solution }) => solution.length > 0) && (
-        <div>
-          <Field layout="checkbox" label={words.includeSolutions(lab.title)}>
-            <Checkbox checked={hasSolutions} onChange={({ target }) => setHasSolutions(target.checked)} />
-          </Field>
-          <p className="text-mut">{hasSolutions ? words.withSolutions : words.withoutSolutions}</p>
-        </div>
+        <Field layout="checkbox" label={words.includeSolutions(lab.title)}>
+          <Checkbox checked={hasSolutions} onChange={({ target }) => setHasSolutions(target.checked)} />
+        </Field>
+      )}
+      {file && (
+        <StudentFile
+          label={words.saveOwn(lab.title)}
+          hint={hasSolutions ? words.withSolutions : words.withoutSolutions}
+          save={() =>
+            saveFile(
+              { address, files: { [file.name]: file.source }, includeSolutions: hasSolutions },
+              fileName(lab.title, "html"),
+            )
+          }
+        />
       )}
       {isMade &&
+        page !== undefined &&
         (made.link === undefined ? (
           <p role="status">{words.tooLong(lab.title)}</p>
         ) : (
@@ -48,7 +67,7 @@ function OwnLabLink({ lab, file }: LoadedLab): ReactNode {
   );
 }
 
-export function OwnLabLinks(): ReactNode {
+export function OwnLabs(props: Props): ReactNode {
   const chosenLabs = useHomework((state) => state.chosenLabs);
-  return [...chosenLabs.values()].map((loaded) => <OwnLabLink {...loaded} key={loaded.key} />);
+  return [...chosenLabs.values()].map((loaded) => <OwnLab {...loaded} {...props} key={loaded.key} />);
 }

@@ -1,0 +1,35 @@
+import { expect, it } from "vitest";
+import { homeworkLink, homeworkQuery } from "./homework-link";
+
+const LESSONS = ["05-a-rolling-update", "70-readiness-liveness-and-startup-probes"];
+const [hostedAt, classAt] = ["https://example.org/kubarium/", "http://192.168.1.20:8080"];
+
+it.each([
+  [{ hostedAt }, "hosted", "example.org/kubarium/?assign=5,70"],
+  [{ hostedAt, classAt }, "hosted", "example.org/kubarium/?assign=5,70"],
+  [{ classAt }, "class", "192.168.1.20:8080"],
+  [{ hostedAt: "http://localhost:5173/", classAt }, "class", "192.168.1.20:8080"],
+  [{ hostedAt: "https://example.org/kubarium.html" }, "hosted", "example.org/kubarium.html?assign=5,70"],
+])("leads to the most lasting page that students can reach: %o", (pages, page, typed) => {
+  expect(homeworkLink(LESSONS, pages, "en")).toMatchObject({ page, typed });
+});
+
+it.each([{}, { classAt: "http://127.0.0.1:8080/" }, { hostedAt: "file:///home/kubarium.html" }])(
+  "gives no link that only this computer can open: %o",
+  (pages) => {
+    expect(homeworkLink(LESSONS, pages, "en")).toBeUndefined();
+  },
+);
+
+it("assigns a lab with the lessons, and opens a single lab directly", () => {
+  expect(homeworkQuery([...LESSONS, "lab:workloads"], "en")).toBe("?assign=5,70,lab:workloads");
+  expect(homeworkLink(["lab:architecture"], { hostedAt }, "de")?.href).toBe(
+    `${hostedAt}?lab=architecture&lang=de`,
+  );
+});
+
+it("keeps the language, and an id without a number", () => {
+  expect(homeworkLink(["10-daemonsets", "mine"], { hostedAt }, "de")?.href).toBe(
+    `${hostedAt}?assign=10,mine&lang=de`,
+  );
+});
