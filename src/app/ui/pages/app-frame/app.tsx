@@ -56,12 +56,7 @@ const BrowserPanel = lazyComponent(() =>
 const FilesPanel = lazyComponent(() => import("../../panels/files/files-panel").then((m) => m.FilesPanel));
 const Legend = lazyComponent(() => import("../../views/legend/legend").then((m) => m.Legend));
 const DeckPanel = lazyComponent(() => import("../../teach/deck-editor/deck-panel").then((m) => m.DeckPanel));
-const HomeworkFileButton = lazyComponent(() =>
-  import("./homework-file-button").then((m) => m.HomeworkFileButton),
-);
-const ReplayButton = lazyComponent(() =>
-  import("../../teach/replay/replay-button").then((m) => m.ReplayButton),
-);
+const SlideButtons = lazyComponent(() => import("./slide-buttons").then((m) => m.SlideButtons));
 const DeckBar = lazyComponent(() => import("../../teach/deck/deck-bar").then((m) => m.DeckBar));
 const Tour = preloadable<object>(
   () => import("../../views/tour/tour").then((m) => m.Tour),
@@ -304,13 +299,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
     >
       <SkipLink />
       {!present && !embedded && (top ?? <TopBar forcedList={enlarged} small={small} />)}
-      {showsMoment &&
-        part(
-          <DeckBar>
-            {part(<HomeworkFileButton />)}
-            {part(<ReplayButton />)}
-          </DeckBar>,
-        )}
+      {showsMoment && part(<DeckBar>{part(<SlideButtons />)}</DeckBar>)}
       {isSlide && <PresentedSlide />}
       <div
         className={editsDeck || editsFiles ? "work max-[1000px]:flex-col" : "work"}

@@ -14,15 +14,23 @@ async function saveHomework(): Promise<void> {
 }
 
 /** Saves Kubarium as one file that opens with the slide's homework, if it has any. */
-export function HomeworkFileButton(): ReactNode {
+export function HomeworkFileButton({ isInBar = false }: { readonly isInBar?: boolean }): ReactNode {
   const { save } = slideMessages().homework;
   const hasHomework = useSlide(({ slide }) => homeworkOf(slide).length > 0);
+  // Above a picture, the bar shares its row with the views.
+  const isIcon = useSlide(({ slide }) => isInBar && !slide?.body);
   const saving = useAttempt(save, saveHomework);
   return (
     hasHomework && (
-      <Button title={save} data-action="save-slide-homework" {...saving}>
+      <Button
+        icon={isIcon}
+        tone={isInBar ? "normal" : "primary"}
+        label={save}
+        data-action="save-slide-homework"
+        {...saving}
+      >
         <Download size="1em" className="flex-none" aria-hidden />
-        <span className="max-xl:in-data-slide-controls:sr-only">{save}</span>
+        {!isIcon && <span className={isInBar ? "max-xl:hidden" : undefined}>{save}</span>}
       </Button>
     )
   );

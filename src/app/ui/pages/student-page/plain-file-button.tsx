@@ -11,7 +11,7 @@ export function PlainFileButton(): ReactNode {
   const { saveFile, saveFileHint } = classroomMessages();
   return (
     <Button
-      className="phone:hidden"
+      className="max-sm:hidden"
       title={saveFileHint}
       data-action="save-kubarium"
       {...useAttempt(saveFile, save)}

@@ -191,8 +191,8 @@ interface Hosting {
 }
 
 /** As on the slide. The address is spelled out for those who read on paper. */
-function Homework({ body, texts = [], prose, hostedAt, lang }: SectionProps & Hosting): ReactNode {
-  const listed = linkedHomework([body, ...texts].map((text) => text?.markdown).join("\n"));
+function Homework({ body, texts, prose, hostedAt, lang }: SectionProps & Hosting): ReactNode {
+  const listed = linkedHomework([body, ...(texts ?? [])].map((text) => text?.markdown).join("\n"));
   const items =
     body || listed.length > 0 ? listed : labIdsIn(linkedHomework(prose)).slice(0, 1).map(itemOfLab);
   if (items.length === 0) return null;
