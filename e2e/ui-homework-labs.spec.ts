@@ -2,7 +2,7 @@
 // Covers: app/labs, app/lessons/results, app/ui/core/labs, app/ui/teach/homework
 import { readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
-import { enterHostedCopy, onTestServer } from "./fixtures/hosted-copy";
+import { enterHostedPage, onTestServer } from "./fixtures/hosted-page";
 import { drop } from "./fixtures/drop";
 import { faults } from "./fixtures/faults";
 import { button } from "./fixtures/learner";
@@ -39,7 +39,7 @@ test("a teacher sets a lab, collects five results with a forged one, and gets th
   await chooseFromMenu(page, "teach", "Set or check homework…");
   const dialog = page.locator("[data-homework]");
   await dialog.getByLabel(/^Lab 1/).check();
-  await enterHostedCopy(dialog);
+  await enterHostedPage(dialog);
   await page.goto(onTestServer(await dialog.getByLabel("Link for your students").inputValue()));
   await expect(page.locator("[data-assignment]")).toContainText("0 of 1 lab done");
   await page.locator("[data-assigned-lab=architecture]").click();

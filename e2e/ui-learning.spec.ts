@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { strToU8, zipSync } from "fflate";
-import { enterHostedCopy, onTestServer } from "./fixtures/hosted-copy";
+import { enterHostedPage, onTestServer } from "./fixtures/hosted-page";
 import { faults } from "./fixtures/faults";
 import { button } from "./fixtures/learner";
 import { chooseFromMenu, menuItem } from "./fixtures/menu";
@@ -74,7 +74,7 @@ test("a teacher sets two lessons, two students solve them, and the tables count 
     await dialog.getByLabel(title).check();
   await expect(dialog.getByRole("button", { name: "Save the file for your students" })).toBeVisible();
   await expect(dialog.getByLabel("Link for your students")).toHaveCount(0);
-  await enterHostedCopy(dialog);
+  await enterHostedPage(dialog);
   const link = onTestServer(await dialog.getByLabel("Link for your students").inputValue());
   expect(link).toBe(`/?assign=${LESSONS.join(",")}`);
   expect(await faults(page, "[data-homework]")).toEqual([]);

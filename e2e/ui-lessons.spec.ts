@@ -2,7 +2,7 @@
 // Covers: app/lessons, app/ui/learn/lessons
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
-import { enterHostedCopy, onTestServer } from "./fixtures/hosted-copy";
+import { enterHostedPage, onTestServer } from "./fixtures/hosted-page";
 import { chooseFromMenu } from "./fixtures/menu";
 import { marked } from "marked";
 import { awaitExplanation, awaitTask } from "./fixtures/clicker";
@@ -328,7 +328,7 @@ test("a custom lesson file is validated, played, and shared as a link", async ({
   });
   await panel(page).getByRole("button", { name: "Copy a link" }).click();
   await expect(panel(page)).toContainText("A link needs a hosted copy.");
-  await enterHostedCopy(panel(page));
+  await enterHostedPage(panel(page));
   await panel(page).getByRole("button", { name: "Copy a link" }).click();
   await expect(page).toHaveTitle(/#lesson=1\./);
   const link = onTestServer(await page.title());

@@ -2,7 +2,7 @@
 // Covers: app/ui/views/loops, app/ui/views/objects, app/ui/views/sequence, app/ui/views/application
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
-import { enterHostedCopy, onTestServer } from "./fixtures/hosted-copy";
+import { enterHostedPage, onTestServer } from "./fixtures/hosted-page";
 import { chooseFromMenu } from "./fixtures/menu";
 import { test } from "./fixtures/tab";
 import { open } from "./fixtures/page";
@@ -11,7 +11,7 @@ async function exported(page: Page, format: string): Promise<Buffer> {
   await chooseFromMenu(page, "share", "Export…");
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("radio", { name: format }).check();
-  if (format === "Handout") await enterHostedCopy(dialog);
+  if (format === "Handout") await enterHostedPage(dialog);
   const button = dialog.getByRole("button", { name: "Export" });
   await expect(button).toBeEnabled({ timeout: 90_000 });
   const [saved] = await Promise.all([page.waitForEvent("download"), button.click()]);
