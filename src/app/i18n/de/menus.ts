@@ -19,6 +19,7 @@ export const menus: MenuMessages = {
       "npm run class. Mit dieser Datei präsentierst du am Beamer und lässt per Handzeichen abstimmen.",
   },
   consoleHint: "Ein zweites Fenster: was zu sagen ist, und was als Nächstes kommt",
+  oneFileHint: "Öffnet sich per Doppelklick, ohne Netz",
   embedHint: "Eine interaktive Abbildung für deine Seite",
   lecture: (title) => `Vorlesung „${title}“ präsentieren`,
   lectures: { title: "Vorlesung präsentieren", hint: "Je 45 Minuten, mit Notizen" },

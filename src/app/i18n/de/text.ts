@@ -78,6 +78,7 @@ export const text: Translations["text"] = {
     console: "Pult",
     consoleBlocked: "Der Browser hat das Pult blockiert",
     consoleBlockedHint: "Erlaube Pop-up-Fenster für diese Seite und versuche es noch einmal.",
+    oneFile: "Als eine Datei speichern…",
     embed: "Einbetten…",
     help: "Hilfe und Tasten",
     legend: "Legende",

@@ -18,6 +18,7 @@ export const menus = {
       "With this file, present on the projector, and ask for a show of hands.",
   },
   consoleHint: "A second window with notes and upcoming events",
+  oneFileHint: "Opens by double click, without a network",
   embedHint: "A live figure for your own page",
   lecture: (title: string) => `Present the lecture “${title}”`,
   lectures: { title: "Present a lecture", hint: "45 minutes each, with speaker notes" },

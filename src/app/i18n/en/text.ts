@@ -78,6 +78,7 @@ export const text = {
     console: "Teacher's console",
     consoleBlocked: "The browser blocked the teacher's console",
     consoleBlockedHint: "Allow pop-up windows for this page, and try again.",
+    oneFile: "Save as one file…",
     embed: "Embed…",
     help: "Help and shortcuts",
     legend: "Legend",

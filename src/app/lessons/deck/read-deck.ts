@@ -6,7 +6,7 @@ import { describeInput } from "../../../shared/text/describe-input";
 import { readImages } from "../../../shared/text/image-references";
 import { readCluster, readFields, textOf } from "../format/front-matter";
 import { normalizeLessonFile, rowsOf } from "../format/normalize";
-import { readOutline, type Section } from "../format/outline";
+import { readOutline, withoutBlocks, type Section } from "../format/outline";
 import { ProblemCollector, type Problem } from "../format/problem";
 import { DECK_FORMAT, type WrittenDeck, type WrittenSlide } from "./deck";
 import { readHead } from "./head-lines";
@@ -52,6 +52,16 @@ export function outlineOfDeck(file: string, findings: ProblemCollector): DeckOut
   const sections = readOutline(rows, first, BLOCKS, findings);
   const intro = sections[0]?.isUntitled ? sections[0].parts : undefined;
   return { head, rows: rowsOf(file), intro: intro ?? [], sections: sections.slice(intro ? 1 : 0) };
+}
+
+/** A deck's file without its speaker notes. */
+export function withoutNotes(file: string): string {
+  const { intro, sections } = outlineOfDeck(file, new ProblemCollector());
+  const all = [...intro, ...sections.flatMap(({ parts }) => parts)];
+  return withoutBlocks(
+    file,
+    all.filter(({ block }) => block === "say"),
+  );
 }
 
 const byLine = (a: Problem, b: Problem): number => a.line - b.line;

@@ -1,6 +1,6 @@
 /** Splits a lesson or a deck into sections by heading, and each section into prose and fenced blocks. */
 import { nearest } from "./nearest";
-import { MAX_FENCE_LENGTH } from "./normalize";
+import { MAX_FENCE_LENGTH, rowsOf } from "./normalize";
 import type { ProblemCollector } from "./problem";
 
 export interface Part {
@@ -192,4 +192,18 @@ export function readOutline(
   for (const [i, row] of rows.entries()) outline.read(row, first + i);
   outline.end();
   return outline.sections;
+}
+
+/** A file with a blank line in place of each of these blocks of its outline. */
+export function withoutBlocks(file: string, blocks: readonly Part[]): string {
+  const kept: (string | undefined)[] = [...rowsOf(file)];
+  for (const { text, line } of blocks) {
+    const hasNoRows = text === "" && kept[line - 1] !== "";
+    const end = line - 1 + (hasNoRows ? 0 : text.split("\n").length);
+    // A block without its closing fence ends at the opening fence of the next one.
+    const isClosed = !/\w/.test(kept[end] ?? "");
+    kept.fill(undefined, line - 1, isClosed ? end + 1 : end);
+    kept[line - 2] = "";
+  }
+  return kept.filter((row) => row !== undefined).join("\n");
 }

@@ -7,7 +7,7 @@ import { moveSteps, readTest, type TestContext } from "./lab-test";
 import { hintsIn } from "./list";
 import { readMovesByLine, type Move } from "./move";
 import { normalizeLessonFile, rowsOf } from "./normalize";
-import { readOutline, type Part, type Section } from "./outline";
+import { readOutline, withoutBlocks, type Part, type Section } from "./outline";
 import { ProblemCollector, type Problem } from "./problem";
 import { MAX_FILE_LENGTH, MAX_TEXT_LENGTH } from "./read-lesson";
 import { validateSteps } from "./validate-steps";
@@ -118,13 +118,7 @@ const outlineOf = (rows: readonly string[], first: number, findings: ProblemColl
 export function withoutSolutions(file: string): string {
   const { first, rows } = normalizeLessonFile(file);
   const parts = outlineOf(rows, first, new ProblemCollector()).flatMap((section) => section.parts);
-  const kept: (string | undefined)[] = [...rowsOf(file)];
-  for (const { text, line } of partsOf(parts, "solution")) {
-    const hasNoRows = text === "" && kept[line - 1] !== "";
-    kept.fill(undefined, line - 1, line + (hasNoRows ? 0 : text.split("\n").length));
-    kept[line - 2] = "";
-  }
-  return kept.filter((row) => row !== undefined).join("\n");
+  return withoutBlocks(file, partsOf(parts, "solution"));
 }
 
 export function readLab(file: string): LabParseResult {

@@ -304,6 +304,12 @@ const pageActions: readonly Action[] = [
     label: () => text.keep.title,
     perform: () => openLayer({ name: "share" }),
   },
+  {
+    id: "one-file",
+    group: "view",
+    label: () => text.top.oneFile,
+    perform: () => openLayer({ name: "one-file" }),
+  },
   { id: "embed", group: "view", label: () => text.top.embed, perform: () => openLayer({ name: "embed" }) },
   {
     id: "connect",

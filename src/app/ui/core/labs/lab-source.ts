@@ -4,9 +4,10 @@ import { isRecord } from "../../../../shared/data/record";
 import { hex8, twoHashes } from "../../../../shared/encoding/hash";
 import type { Lab } from "../../../lessons/format/lab";
 import type { Problem } from "../../../lessons/format/problem";
-import { readLab } from "../../../lessons/format/read-lab";
+import { isLabFile, readLab } from "../../../lessons/format/read-lab";
 import { findLab } from "../../../lessons/labs/labs";
 import { useLanguage } from "../actions/language";
+import { carriedContent } from "../navigation/page-source";
 import { loadPreference, savePreference } from "../settings/preferences";
 
 export interface LabFile {
@@ -67,6 +68,28 @@ export function keepOwnLab(loaded: LoadedLab): void {
   storeFile({ key, ...file });
 }
 
+const validLabs = (files: readonly LabFile[]): readonly LoadedLab[] =>
+  files.map(({ name, source }) => readOwnLab({ name, source })).filter((read) => "lab" in read);
+
+const parsedCarried = new WeakMap<object, readonly LoadedLab[]>();
+
+/** The labs in this copy of `kubarium.html`. Storing one could replace a version with solutions. */
+export function carriedLabs(): readonly LoadedLab[] {
+  const files = carriedContent()?.carried?.files ?? {};
+  const labs =
+    parsedCarried.get(files) ??
+    validLabs(Object.entries(files).flatMap(([name, source]) => (isLabFile(source) ? { name, source } : [])));
+  parsedCarried.set(files, labs);
+  return labs;
+}
+
+/** All labs that are not built in, each in the version that `loadLab` gives. */
+export const ownLabs = (): readonly LoadedLab[] => [
+  ...new Map(
+    [...validLabs(keptFiles()), ...carriedLabs(), ...opened.values()].map((one) => [one.key, one]),
+  ).values(),
+];
+
 /** A built-in lab is in the page's language. @returns undefined for an unknown key */
 export async function loadLab(key: string): Promise<LoadedLab | undefined> {
   const builtIn = findLab(key);
@@ -76,7 +99,8 @@ export async function loadLab(key: string): Promise<LoadedLab | undefined> {
   }
   const kept = keptFiles().find((file) => file.key === key);
   if (kept) storeFile(kept);
-  if (opened.has(key)) return opened.get(key);
+  const known = opened.get(key) ?? carriedLabs().findLast((one) => one.key === key);
+  if (known) return known;
   const read = kept && readOwnLab({ name: kept.name, source: kept.source });
   return read && "lab" in read ? read : undefined;
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { carriedContent } from "../navigation/page-source";
 import type { LoadedLab } from "./lab-source";
 
 /** Loads labs, and their parser, on demand. A key is absent while its lab loads, and null if there is none. */
@@ -12,5 +13,15 @@ export function useLabs(keys: readonly string[]): ReadonlyMap<string, LoadedLab 
         .catch(() => undefined)
         .then((loaded) => setLabs((before) => new Map(before).set(key, loaded ?? null)));
   }, [list]);
+  return labs;
+}
+
+/** The labs in this copy of `kubarium.html`. Other pages do not load the parser for them. */
+export function useCarriedLabs(): readonly LoadedLab[] {
+  const [labs, setLabs] = useState<readonly LoadedLab[]>([]);
+  useEffect(() => {
+    if (carriedContent()?.carried)
+      void import("./lab-source").then(({ carriedLabs }) => setLabs(carriedLabs()));
+  }, []);
   return labs;
 }

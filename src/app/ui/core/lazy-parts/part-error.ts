@@ -7,7 +7,18 @@ export const reportMissingPart = (): void => void toast("bad", text.toast.partMi
 /** Closes the open panels and shows a toast when a lazy component fails to load. */
 export function onPartError(): void {
   // The side panels and the dock stay open: closing them would end a lesson or a command.
-  closeLayer("help", "palette", "share", "export", "embed", "connect", "new-cluster", "import", "sandbox");
+  closeLayer(
+    "help",
+    "palette",
+    "share",
+    "one-file",
+    "export",
+    "embed",
+    "connect",
+    "new-cluster",
+    "import",
+    "sandbox",
+  );
   closeLayer("compare", "what-if", "inspector", "create", "legend");
   reportMissingPart();
 }

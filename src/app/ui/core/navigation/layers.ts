@@ -102,6 +102,7 @@ type Overlay =
         | "palette"
         | "progress"
         | "share"
+        | "one-file"
         | "embed"
         | "new-cluster"
         | "import";
@@ -248,6 +249,7 @@ export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
   palette: { level: "dialog" },
   progress: { level: "dialog", excludes: ["homework"] },
   homework: { level: "dialog" },
+  "one-file": { level: "dialog" },
   share: { level: "dialog" },
   export: { level: "dialog", perSession: true },
   embed: { level: "dialog", perSession: true },

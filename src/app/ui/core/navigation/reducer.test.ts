@@ -19,11 +19,11 @@ const LAYERS: Layer[] = [
       name,
     }),
   ),
-  ...(["help", "palette", "share", "export", "embed", "connect", "new-cluster", "import"] as const).map(
-    (name) => ({
-      name,
-    }),
-  ),
+  ...(
+    ["help", "palette", "share", "one-file", "export", "embed", "connect", "new-cluster", "import"] as const
+  ).map((name) => ({
+    name,
+  })),
   ...(["story", "kubectl", "gap"] as const).map((tab) => ({ name: "dock", tab }) as const),
   ...EXERCISE_CHOICES.map((exercise) => ({ name: "controller", exercise }) as const),
   inside({ component: "etcd" }),

@@ -69,7 +69,7 @@ function offerFiles(chosen: readonly PickedFile[]): Toast["button"] {
  * A session or dump replaces the cluster. Other text files, except lessons, decks and homework results, go to the
  * workstation.
  */
-async function open(chosen: readonly PickedFile[]): Promise<void> {
+export async function openPicked(chosen: readonly PickedFile[]): Promise<void> {
   // The dialog names each file that is no result.
   if (isLayerOpen("homework")) return openResults(chosen);
   const { findDeckFiles } = await import("./deck-files");
@@ -112,13 +112,13 @@ export function openFiles(files: Iterable<File>): void {
   openChosen(Array.from(files, (file) => ({ path: file.webkitRelativePath || file.name, file })));
 }
 
-const cannotOpen =
+export const cannotOpen =
   (names: string) =>
   (error: unknown): void =>
     toastError(persistenceMessages().notOpened(names), error);
 
 function openChosen(files: readonly PickedFile[]): void {
-  if (files.length > 0) open(files).catch(cannotOpen(listOf(files.map(({ path }) => path))));
+  if (files.length > 0) openPicked(files).catch(cannotOpen(listOf(files.map(({ path }) => path))));
 }
 
 function openOnFiles(drop: Drop): void {

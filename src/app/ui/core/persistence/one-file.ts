@@ -75,7 +75,7 @@ async function plainHalves(): Promise<readonly [string, string]> {
     });
   });
   const start = html.indexOf(`${CARRIED_TAG}</script>`);
-  if (start < 0) throw new Error(words.notTheFile);
+  if (start < 0 || !html.includes("</html>", start)) throw new Error(words.notTheFile);
   return [html.slice(0, start + CARRIED_TAG.length), html.slice(start + CARRIED_TAG.length)];
 }
 

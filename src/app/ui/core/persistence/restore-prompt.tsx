@@ -6,6 +6,7 @@ import { useBoard } from "../session/board";
 import { useCluster } from "../scene/cluster-store";
 import { useLessonRequest } from "../navigation/lesson-request";
 import { useIsOpen } from "../navigation/navigation";
+import { carriedContent } from "../navigation/page-source";
 import { useUi } from "../settings/ui-store";
 import { dismissOffer, savedSessionSummary, openSavedSession, useAutosave } from "./autosave";
 import { OMIT_FROM_PICTURES } from "../components/picture-role";
@@ -17,7 +18,11 @@ const wasReloaded = (): boolean =>
 
 export function RestorePrompt(): ReactNode {
   const offered = useAutosave((state) => state.offered);
-  const begun = useCluster(({ clock, looking }) => clock.marks.length > 0 || looking !== null);
+  const begun = useCluster(({ clock, looking, initialEntryCount }) => {
+    // A saved `kubarium.html` opens its session on every visit, and those actions are not the user's.
+    const isAsCarried = carriedContent()?.carried !== undefined && clock.done === initialEntryCount;
+    return (clock.marks.length > 0 && !isAsCarried) || looking !== null;
+  });
   // Not offered once the user has opened a lesson or a lab, which brings its own cluster.
   const hasLab = useIsOpen("lab");
   const hasLesson = useBoard((state) => state.board !== null);

@@ -36,7 +36,7 @@ import type { StoredSessionInfo } from "./storage";
 
 const close = (): void => closeLayer("share");
 
-function Warning({ inside }: { readonly inside: readonly SensitiveContent[] }): ReactNode {
+export function SensitiveWarning({ inside }: { readonly inside: readonly SensitiveContent[] }): ReactNode {
   if (inside.length === 0) return null;
   return (
     <p className="m-0 font-semibold text-bad" role="alert">
@@ -49,7 +49,7 @@ function Warning({ inside }: { readonly inside: readonly SensitiveContent[] }): 
  * Pauses playback, because the dialog shares the instant at which it opened.
  * @returns a function that resumes
  */
-function pausePlayback(): (() => void) | undefined {
+export function pausePlayback(): (() => void) | undefined {
   if (followsClass()) return undefined;
   if (!useCluster.getState().looking?.playing) return claimClock({ playing: false });
   toggleRecordingPlayback();
@@ -63,7 +63,7 @@ interface ShareData {
 }
 
 /** Captures the session when the dialog opens. */
-function useShareData(): ShareData | undefined {
+export function useShareData(): ShareData | undefined {
   const [shared, setShared] = useState<ShareData>();
   const session = useCluster((state) => (state.status === "running" ? state.session : undefined));
   useEffect(() => {
@@ -129,7 +129,7 @@ function ThisSession(): ReactNode {
   // Download exactly the text that the warning was computed from.
   return (
     <section className="grid gap-3">
-      {shared && <Warning inside={shared.inside} />}
+      {shared && <SensitiveWarning inside={shared.inside} />}
       {shared && <LinkRow link={shared.link} />}
       <div className="flex flex-wrap gap-2">
         <Button disabled={!shared} onClick={() => shared && download(fileOf(name, "json"), shared.saved)}>

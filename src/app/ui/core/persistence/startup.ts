@@ -17,7 +17,7 @@ import { readLink } from "./link";
 import { openLink } from "./share";
 
 /** Reopens the views that the URL's query names, since opening a session resets them. */
-function showRequestedViews(requested: NavigationState): void {
+export function showRequestedViews(requested: NavigationState): void {
   if (requested.diagram.view !== "machines") updateDiagram(requested.diagram);
   const place = findLayer(requested, "inside")?.place;
   if (place) lookInside(place);

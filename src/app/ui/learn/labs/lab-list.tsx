@@ -1,4 +1,4 @@
-/** The built-in labs to choose from. */
+/** The labs to choose from. */
 import type { ReactNode } from "react";
 import { homeworkLabMessages } from "../../../i18n/homework-labs";
 import { labMessages } from "../../../i18n/labs";
@@ -11,21 +11,30 @@ import { Card } from "../../core/components/card";
 import { MenuItem, Submenu } from "../../core/components/menu";
 import { labRecordOf, useLabProgress } from "../../core/labs/lab-progress";
 import { openLab } from "../../core/labs/open-lab";
+import { useCarriedLabs } from "../../core/labs/use-labs";
 import { closeLayer, useLayer } from "../../core/navigation/navigation";
+
+function useListedLabs(): readonly { readonly id: string; readonly label: string }[] {
+  const language = useLanguage((state) => state.language);
+  return [
+    ...LABS.map(({ id, number, title }) => ({ id, label: `${number}. ${title(language)}` })),
+    ...useCarriedLabs().map(({ key, lab }) => ({ id: key, label: lab.title })),
+  ];
+}
 
 /** For the Learn menu. */
 export function LabsMenu(): ReactNode {
   const words = labMessages();
-  const language = useLanguage((state) => state.language);
+  const labs = useListedLabs();
   const progress = useLabProgress();
   return (
     <Submenu label={words.labs} note={<small className="none">{words.labsHint}</small>} data-menu="labs">
-      {LABS.map(({ id, number, title }) => {
+      {labs.map(({ id, label }) => {
         const record = labRecordOf(id, progress);
         const passed = passedCount(record?.tasks ?? []);
         return (
           <MenuItem key={id} data-action={`lab-${id}`} onSelect={() => openLab(id)}>
-            <span>{`${number}. ${title(language)}`}</span>
+            <span>{label}</span>
             {record && (
               <span
                 className={passed === record.taskCount ? "text-good" : "text-dim"}
@@ -44,7 +53,7 @@ export function LabsMenu(): ReactNode {
 /** In place of a lab that the address does not name, that this browser lacks, or that failed to load. */
 export function LabChoice({ onChoose }: { readonly onChoose: (key: string) => void }): ReactNode {
   const words = labMessages();
-  const language = useLanguage((state) => state.language);
+  const labs = useListedLabs();
   const key = useLayer("lab")?.key;
   const reason = findLab(key) ? homeworkLabMessages().notLoaded : words.unknown;
   return (
@@ -55,7 +64,7 @@ export function LabChoice({ onChoose }: { readonly onChoose: (key: string) => vo
       </header>
       {key ? <p role="alert">{reason}</p> : <p>{words.labsHint}</p>}
       <ol className="grid gap-2">
-        {LABS.map(({ id, number, title }) => (
+        {labs.map(({ id, label }) => (
           <li key={id}>
             <Card
               as="button"
@@ -63,7 +72,7 @@ export function LabChoice({ onChoose }: { readonly onChoose: (key: string) => vo
               className="w-full px-3 py-1.5 text-left font-semibold hover:border-line2"
               onClick={() => onChoose(id)}
             >
-              {number}. {title(language)}
+              {label}
             </Card>
           </li>
         ))}

@@ -10,7 +10,7 @@ import { continuationOf } from "./continuation";
 import { LabEntry } from "./lab-entries";
 import { LessonEntry } from "./lesson-card";
 import { ContinueButton } from "./lesson-list";
-import { assignmentFromUrl, isAssignable } from "./lesson-url";
+import { assignmentFromUrl, isAvailable } from "./lesson-url";
 import { lessonMessages } from "./messages";
 import { selectCourse } from "./player-state";
 import { useProgress } from "./progress";
@@ -22,7 +22,7 @@ export function Assignment(): ReactNode {
   const { done, place } = progress;
   const link = assignmentFromUrl();
   // A link without lessons must not show an earlier assignment as its own.
-  const ids = link?.ids.length === 0 ? [] : progress.assignment.filter(isAssignable);
+  const ids = link?.ids.length === 0 ? [] : progress.assignment.filter(isAvailable);
   const unknown = link?.unknown ?? [];
   const [lessons, labs] = [lessonIdsIn(ids), labIdsIn(ids)];
   const labProgress = useLabProgress();

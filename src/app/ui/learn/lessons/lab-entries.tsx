@@ -16,7 +16,7 @@ export function LabEntry({ id }: { readonly id: string }): ReactNode {
   const { minutes, done } = lessonMessages();
   return (
     <LessonCard description={lab?.subject} done={isLabDone(record) && done} onOpen={() => openLab(id)}>
-      <strong data-assigned-lab={id}>{labTitle(id)}</strong>
+      <strong data-assigned-lab={id}>{labTitle(id, lab?.title)}</strong>
       <small>{lab && minutes(lab.minutes)}</small>
       {record && !isLabDone(record) && (
         <span className="order-last col-span-full text-[13px] text-mut">

@@ -1,6 +1,7 @@
 /** Keeps the current lesson and step in the URL, so that a reload resumes there, including during a class. */
 import { findLab } from "../../../lessons/labs/labs";
-import { labIdOf } from "../../../../shared/contracts/assignment";
+import { itemOfLab, labIdOf } from "../../../../shared/contracts/assignment";
+import { carriedLabs } from "../../core/labs/lab-source";
 import { currentAddress, LESSON_PARAMS, setAddress } from "../../core/navigation/address";
 import { usePlayer, type PlayerState } from "./player-state";
 import { allLessons, defaultCourseOf, findLesson, numberOf } from "./catalog";
@@ -26,12 +27,20 @@ const toId = (name: string): string =>
 export const isAssignable = (item: string): boolean =>
   (findLab(labIdOf(item)) ?? findLesson(item)) !== undefined;
 
-/** The lessons and labs of a homework link (`?assign=ID,NUMBER,lab:ID`), and its names that mean neither. */
+const carriedItems = (): readonly string[] => carriedLabs().map(({ key }) => itemOfLab(key));
+
+/** Also true for a lab in this copy of `kubarium.html`. */
+export const isAvailable = (item: string): boolean => isAssignable(item) || carriedItems().includes(item);
+
+/**
+ * The lessons and labs of a homework link (`?assign=ID,NUMBER,lab:ID`), and its names that mean neither. The labs in
+ * a copy of `kubarium.html` belong to its assignment.
+ */
 export function assignmentFromUrl(): { readonly ids: string[]; readonly unknown: string[] } | undefined {
   const list = new URLSearchParams(pageLocation().search).get("assign");
   if (list === null) return undefined;
-  const ids = [...new Set(list.split(/[\s,]+/).map(toId))].filter((id) => id !== "");
-  return { ids: ids.filter(isAssignable), unknown: ids.filter((id) => !isAssignable(id)) };
+  const ids = [...new Set([...list.split(/[\s,]+/).map(toId), ...carriedItems()])].filter((id) => id !== "");
+  return { ids: ids.filter(isAvailable), unknown: ids.filter((id) => !isAvailable(id)) };
 }
 
 /** @returns a function that unsubscribes */

@@ -14,6 +14,7 @@ const DIALOGS: { readonly [Name in LayerName]?: ComponentType<LayerOf<Name>> } =
   progress: lazyComponent(() => import("../../learn/lessons/my-progress").then((m) => m.MyProgress)),
   homework: preloadable(() => import("./homework").then((m) => m.Homework), <Loading floating />),
   share: lazyComponent(() => import("../../core/persistence/share-dialog").then((m) => m.ShareDialog)),
+  "one-file": lazyComponent(() => import("../dialogs/one-file/one-file-dialog").then((m) => m.OneFileDialog)),
   export: lazyComponent(() => import("../../teach/export/entry").then((m) => m.loadDialog())),
   embed: lazyComponent(() => import("../../teach/embed/embed-dialog").then((m) => m.EmbedDialog)),
   connect: lazyComponent(() => import("../dialogs/connect-dialog").then((m) => m.ConnectDialog)),

@@ -234,6 +234,7 @@ function ShareItems(): ReactNode {
   return (
     <>
       {item("share", { hint: words.shareHint })}
+      {item("one-file", { hint: words.oneFileHint })}
       {item("export", { hint: words.exportHint })}
       {item("embed", { hint: words.embedHint })}
     </>

@@ -18,6 +18,7 @@ import { currentScene, useCluster } from "../../core/scene/cluster-store";
 import { send, traceRequest } from "../../core/session/session-transport";
 import { goBack, lookAtTime, returnToPresent } from "../../core/playback/time-navigation";
 import { toPublicScene, type PublicScene } from "../../../i18n/public-scene";
+import type { OneFileContent } from "../../core/persistence/one-file";
 import type { FilesApi } from "../../panels/files/api";
 import type { DeckApi } from "../../teach/deck/commands";
 import { deck } from "../menus/deck-action";
@@ -78,6 +79,8 @@ export interface Kubarium {
    * nothing.
    */
   open(text: string): Promise<unknown>;
+  /** All of Kubarium as one HTML file, which opens at `address`, and with `files` as if they were dropped. */
+  saveAsFile(content?: OneFileContent): Promise<Blob>;
   /** A URL that opens this session as shown now: time, branch, selection and camera. */
   link(): Promise<string>;
   /**
@@ -185,7 +188,12 @@ async function linkOpened(): Promise<void> {
     .catch(() => undefined);
 }
 
-const ready = linkOpened();
+const startupWork: Promise<unknown>[] = [];
+
+/** Makes `kubarium.ready` wait for `work`. Call it before the stage is ready. */
+export const delayReadyUntil = (work: Promise<unknown>): void => void startupWork.push(work);
+
+const ready = linkOpened().then(async () => void (await Promise.allSettled(startupWork)));
 
 const loadFiles = (): Promise<FilesApi> =>
   ready.then(() => import("../../panels/files/api")).then((m) => m.filesApi);
@@ -213,6 +221,7 @@ export const automation: Kubarium = {
   history: () => send({ t: "history" }),
   save: () => send({ t: "save" }),
   open: (text) => share().then(({ openAny }) => openAny(text)),
+  saveAsFile: (content) => import("./save-as-file").then((m) => m.saveFromScript(content)),
   link: () => share().then(({ currentSessionLink }) => currentSessionLink()),
   goTo,
   search: (text) => import("../menus/search").then((m) => m.publicSearch(text)),

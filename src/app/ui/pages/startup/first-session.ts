@@ -14,7 +14,9 @@ import { LECTURE_CONFIG, useCluster, type ClusterState } from "../../core/scene/
 import { startDefaultSession } from "../../core/session/stage";
 import { coverStageDuring } from "../../core/session/startup-progress";
 import { deferWorkerUntil, prepareWorker } from "../../core/session/worker-connection";
-import { stageReady } from "../scripting-api/automation";
+import { carriedContent } from "../../core/navigation/page-source";
+import { trackWork } from "../../core/scheduling/pending-work";
+import { delayReadyUntil, stageReady } from "../scripting-api/automation";
 import { toast } from "../../core/settings/ui-store";
 import { text } from "../../../i18n/text";
 import { attempt } from "../../core/actions/requests";
@@ -35,6 +37,15 @@ async function openLinkedSession(): Promise<void> {
   const { openInitialUrl, previewLinkedCluster } = await import("../../core/persistence/startup");
   await Promise.all([previewLinkedCluster(), stageReady]);
   await openInitialUrl();
+}
+
+function openCarriedFiles(): void {
+  const { carried, isAtStart = false } = carriedContent() ?? {};
+  if (!carried || Object.keys(carried.files).length === 0) return;
+  const address = currentAddress();
+  delayReadyUntil(
+    trackWork(import("./carried").then((m) => m.openCarried(carried, address, isAtStart, stageReady))),
+  );
 }
 
 const bringsCluster = (): boolean => isLayerOpen("lesson") || isLayerOpen("lab");
@@ -70,6 +81,7 @@ async function startLecture(languageLoaded: Promise<unknown>): Promise<void> {
 export function startFirstSession(languageLoaded: Promise<unknown>): void {
   const isLinked = hasSession(pageLocation().hash) || hasTwin();
   const isDefault = !isLinked && !bringsCluster();
+  openCarriedFiles();
   useCluster.subscribe(syncBuildAddress);
   if (isDefault && new URLSearchParams(pageLocation().search).has("lecture"))
     return attempt(text.top.present, coverStageDuring(holdKeysDuring(startLecture(languageLoaded))));

@@ -14,7 +14,15 @@ import { currentView } from "../../core/session/moment-view";
 import { closeLayer, isLayerOpen, openLayer, useNavigation } from "../../core/navigation/navigation";
 import { toast, useUi } from "../../core/settings/ui-store";
 import { readDeckFile, writeDeck } from "./deck-file";
-import { listedDeck, listUsersDeck, parseDeck, problemText, showOpenedDeck, type DeckSlide } from "./catalog";
+import {
+  listDeck,
+  listedDeck,
+  listUsersDeck,
+  parseDeck,
+  problemText,
+  showOpenedDeck,
+  type DeckSlide,
+} from "./catalog";
 import { loadDeck, useDeck } from "./deck-store";
 import { fileOf, usedImages } from "./images/deck-images";
 import { hasSteps, withoutSteps, type DeckMoment } from "./kept-slide";
@@ -104,6 +112,18 @@ export async function openDeckFile(
   const isValid = problems.length === 0 && slides.every(({ written }) => written.problems.length === 0);
   if (isValid && shown && deck.id === id && useUi.getState().present) closeLayer("deck");
   else openLayer({ name: "deck" });
+}
+
+/** Like `openDeckFile`, but the panel stays closed, and a lecture stays listed. */
+export async function addDeckFile(
+  name: string,
+  content: string,
+  assets: readonly DeckAsset[],
+): Promise<void> {
+  const deck = await readDeckFile(content, "external", assets);
+  const before = listedDeck();
+  showOpenedDeck(name, deck, "external");
+  if (before.kind === "built-in") listDeck(before.id);
 }
 
 /** As with `kubarium.open`, a script needs no consent for a controller's code. */

@@ -1,4 +1,5 @@
 /** Changes to a deck's text as pure functions. Each leaves all other lines as they are, with their line breaks. */
+import { isMarkdownDeck } from "../../../../shared/contracts/deck-header";
 import { parseDeck } from "./catalog";
 
 /** The line breaks that the parser accepts. */
@@ -131,20 +132,28 @@ const titleRow = (title: string): string =>
 export const frontMatterOf = (title?: string): string =>
   `---\nformat: 1\nkind: deck\n${title === undefined ? "" : `${titleRow(title)}\n`}---\n`;
 
-export function withTitle(text: string, title: string): string {
-  if (text.startsWith("\uFEFF")) return `\uFEFF${withTitle(text.slice(1), title)}`;
+/** Sets the line of the front matter that `field` matches. A text without front matter gets `head`. */
+function withField(text: string, field: RegExp, line: string, head: string): string {
+  if (text.startsWith("\uFEFF")) return `\uFEFF${withField(text.slice(1), field, line, head)}`;
   return editRows(text, (rows) => {
     const isRule = (row = ""): boolean => /^\s*[-–—]{1,4}\s*$/.test(row);
     const start = rows.findIndex((row) => row.trim() !== "");
     const end = rows.findIndex((row, i) => i > start && isRule(row));
-    if (!isRule(rows[start]) || end < 0) return [...rowsOf(frontMatterOf(title)), ...rows];
-    const at = rows.findIndex((row, i) => i < end && /^title\s*:/i.test(row));
-    if (at < 0) return rows.toSpliced(end, 0, titleRow(title));
+    if (!isRule(rows[start]) || end < 0) return [...rowsOf(head), ...rows];
+    const at = rows.findIndex((row, i) => i < end && field.test(row));
+    if (at < 0) return rows.toSpliced(end, 0, line);
     // A value can continue on indented lines.
     const next = rows.findIndex((row, i) => i > at && (i === end || !/^\s/.test(row)));
-    return rows.toSpliced(at, next - at, titleRow(title));
+    return rows.toSpliced(at, next - at, line);
   });
 }
+
+export const withTitle = (text: string, title: string): string =>
+  withField(text, /^title\s*:/i, titleRow(title), frontMatterOf(title));
+
+/** Outside the deck panel, only `kind: deck` tells a deck from a lesson or a note. */
+export const withDeckKind = (text: string): string =>
+  isMarkdownDeck(text) ? text : withField(text, /^kind\s*:/i, "kind: deck", frontMatterOf());
 
 /** A fenced block, by the rows of its fences. Without a closing fence, `close` is the number of rows. */
 export interface Block {
