@@ -1,6 +1,7 @@
 /** One short path through the packed program, by real clicks, in the engines of Chromium, Firefox and Safari. */
-// Covers: app/ui/learn/lessons, app/ui/pages/figure, app/ui/panels/terminal, app/ui/teach/export, cli
-import { rmSync, writeFileSync } from "node:fs";
+// Covers: app/ui/learn/lessons, app/ui/pages/figure, app/ui/panels/terminal, app/ui/teach/export, app/one-file, cli
+import { copyFileSync, rmSync, writeFileSync } from "node:fs";
+import { pathToFileURL } from "node:url";
 import { expect, test, type Page } from "@playwright/test";
 import { unzipSync } from "fflate";
 import { startBridgeServer, type BridgeServer } from "./fixtures/bridge-server";
@@ -10,6 +11,8 @@ import { User } from "./fixtures/engines/user";
 import { startWebKit } from "./fixtures/engines/webkit";
 import { installPackage } from "./fixtures/installed";
 import { SOAK } from "./fixtures/soak";
+import { manifestOf, SOURCE } from "./fixtures/controller";
+import { replayInNode } from "./fixtures/replay";
 
 const ENGINES: Record<string, (page: Page) => Driver | Promise<Driver>> = {
   Chromium: playwrightDriver,
@@ -44,11 +47,12 @@ async function countCards(base64: string): Promise<number> {
   );
 }
 
-type Step = (user: User, driver: Driver) => Promise<void>;
+/** @param page its address, without a query */
+type Step = (user: User, driver: Driver, page: string) => Promise<void>;
 
 const STEPS: Record<string, Step> = {
-  async "runs for 15 s"(user) {
-    await user.open(`${server.url}/?theme=light`);
+  async "runs for 15 s"(user, _driver, page) {
+    await user.open(`${page}?theme=light`);
     await user.see("section[data-host=worker-3]");
     await user.until("kubarium.ready.then(() => true)");
     await user.until(`(window.start ??= kubarium.scene().time) + 15e6 < kubarium.scene().time`);
@@ -94,29 +98,29 @@ const STEPS: Record<string, Step> = {
     await user.see(".xterm-rows", "deployment.apps/web scaled");
     await user.see("[data-caption]", "from 4 to 2");
   },
-  async "restores the session after a reload"(user, driver) {
+  async "restores the session after a reload"(user, driver, page) {
     const entries = "kubarium.history().then(({ history }) => history.entries)";
     const before = await driver.evaluate(entries);
-    await user.open(`${server.url}/?theme=light`);
+    await user.open(`${page}?theme=light`);
     await user.click("button", "Resume");
     await user.see("button", "Undo: kubectl scale");
     expect(await driver.evaluate(entries)).toEqual(before);
   },
-  async "solves a lesson's step"(user) {
-    await user.open(`${server.url}/?lesson=01-want-three-have-three&theme=dark`);
+  async "solves a lesson's step"(user, _driver, page) {
+    await user.open(`${page}?lesson=01-want-three-have-three&theme=dark`);
     await user.click(".lesson[data-ready=true] label", "has a new name");
     await user.click(".lesson button", "Submit guess");
     await user.click(`[data-pod^="default/web-"]`);
     await user.click("button", "Delete");
     await user.until(`document.querySelector(".lesson").textContent.includes("Lesson complete")`);
   },
-  async "plays a figure"(user) {
-    await user.open(`${server.url}/?figure&masters=1&workers=2&button=Scale+to+4:scale+web+to+4`);
+  async "plays a figure"(user, _driver, page) {
+    await user.open(`${page}?figure&masters=1&workers=2&button=Scale+to+4:scale+web+to+4`);
     await user.click("[data-figure-state=ready] [data-figure-button]");
     await user.see(".figure-caption", "ReplicaSet");
   },
-  async "preloads a figure of the article"(user, driver) {
-    await user.open(`${server.url}/article.html`);
+  async "preloads a figure of the article"(user, driver, page) {
+    await user.open(page.startsWith("file:") ? `${page}?article=architecture` : `${page}article.html`);
     await driver.evaluate("scrollTo(0, 300)");
     await user.until(`!!frames[0]?.document.querySelector("[data-figure-state=ready]")`);
     await user.see("iframe");
@@ -124,21 +128,79 @@ const STEPS: Record<string, Step> = {
   },
 };
 
-for (const [engine, start] of Object.entries(ENGINES))
+const DECK = "---\nkind: deck\ntitle: Pictures\n---\n\n## Photo\n\n![A photo](photo.png)\n";
+const DUMP = JSON.stringify({
+  apiVersion: "v1",
+  kind: "Node",
+  metadata: { name: "dumped", uid: "1" },
+  status: {
+    capacity: { cpu: "4", memory: "16Gi", pods: "110" },
+    conditions: [{ type: "Ready", status: "True" }],
+  },
+});
+
+/** These depend on what the file's loader replaces: workers, WebAssembly, blobs and channels. */
+const FILE_STEPS: Record<string, Step> = {
+  async "runs a controller, with the same hash as Node"(user, driver, page) {
+    await user.open(page);
+    const history = await driver.evaluate(`(async () => {
+      await kubarium.ready;
+      await kubarium.files.open({ "c.yaml": ${JSON.stringify(manifestOf(SOURCE))} });
+      await kubarium.files.apply();
+      await kubarium.runUntil(kubarium.scene().time + 20e6);
+      return kubarium.history();
+    })()`);
+    expect(await replayInNode(history)).toBe(history.hash);
+    const secret = `kubarium.request({ method: "GET", path: "/api/v1/namespaces/default/secrets/ran" })`;
+    expect(await driver.evaluate(secret)).toMatchObject({ status: 200 });
+  },
+  async "opens a dump"(user) {
+    await user.drop({ "nodes.json": JSON.stringify(DUMP) });
+    await user.click("button", "Open as a cluster");
+    await user.until(`"dumped" in kubarium.scene().hosts`);
+  },
+  async "scales a deck's image, and exports a GIF"(user, driver) {
+    const photo = `await new OffscreenCanvas(2400, 100).getContext("2d").canvas.convertToBlob()`;
+    await user.drop({ "talk.md": JSON.stringify(DECK), "photo.png": photo });
+    await user.until(`[...document.images].some((image) => image.naturalWidth === 1920)`);
+    const gif = `kubarium.export({ source: "deck", format: "gif" }).then((blob) => blob.slice(0, 6).text())`;
+    expect(await driver.evaluate(gif)).toBe("GIF89a");
+  },
+  async "connects the speaker's window"(user, _driver, page) {
+    await user.open(page);
+    await user.click("[data-menu=teach]");
+    await user.click("[role=menuitem]", "console");
+    await user.switchToPopup();
+    await user.click("footer button:enabled", "Pause");
+    await user.see("footer button", "Play");
+  },
+};
+
+async function walk(driver: Driver, page: string, steps: Record<string, Step>): Promise<void> {
+  const user = new User(driver);
+  try {
+    await driver.resize({ width: 1366, height: 768 });
+    for (const [at, [name, step]] of Object.entries(steps).entries())
+      try {
+        await test.step(name, () => step(user, driver, page));
+      } finally {
+        writeFileSync(test.info().outputPath(`step-${at}.png`), await driver.screenshot());
+      }
+    await user.expectNoErrors();
+  } finally {
+    await driver.close();
+  }
+}
+
+for (const [engine, start] of Object.entries(ENGINES)) {
   // All other browser tests cover these steps in Chromium.
-  test(`the page works in ${engine}`, engine === "Chromium" ? SOAK : {}, async ({ page }) => {
-    const driver = await start(page);
-    const user = new User(driver);
-    try {
-      await driver.resize({ width: 1366, height: 768 });
-      for (const [at, [name, step]] of Object.entries(STEPS).entries())
-        try {
-          await test.step(name, () => step(user, driver));
-        } finally {
-          writeFileSync(test.info().outputPath(`step-${at}.png`), await driver.screenshot());
-        }
-      await user.expectNoErrors();
-    } finally {
-      await driver.close();
-    }
+  test(`the page works in ${engine}`, engine === "Chromium" ? SOAK : {}, async ({ page }) =>
+    walk(await start(page), `${server.url}/`, STEPS),
+  );
+
+  test(`the file works from disk in ${engine}`, async ({ page }) => {
+    const file = `${folder}/Übung #1, 100% (2).html`;
+    copyFileSync(`${folder}/node_modules/kubarium/dist/kubarium.html`, file);
+    await walk(await start(page), pathToFileURL(file).href, { ...STEPS, ...FILE_STEPS });
   });
+}

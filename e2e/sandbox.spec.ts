@@ -4,33 +4,7 @@ import { expect, test, type Locator, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";
 import { replayInNode } from "./fixtures/replay";
-
-const moduleWith = (body: string): string => `export const watch = { for: "Namespace" };
-export async function reconcile({ name }, k8s) {
-  // <b>not markup</b>
-  ${body}
-}`;
-const SOURCE = moduleWith(
-  `await k8s.create({ kind: "Secret", metadata: { name: "ran", namespace: name } });`,
-);
-const manifestOf = (source: string): string => `apiVersion: v1
-kind: ConfigMap
-metadata: { name: code }
-data: { controller.js: ${JSON.stringify(source)} }
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata: { name: code }
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin }
-subjects: [{ kind: ServiceAccount, name: default, namespace: default }]
----
-apiVersion: v1
-kind: Pod
-metadata: { name: code-${source.length} }
-spec:
-  containers: [{ name: main, image: kubarium/controller, volumeMounts: [{ name: code, mountPath: /etc/controller }] }]
-  volumes: [{ name: code, configMap: { name: code } }]
-`;
+import { manifestOf, moduleWith, SOURCE } from "./fixtures/controller";
 
 const question = (page: Page): Locator => page.getByRole("dialog", { name: "Run this controller's code?" });
 const click = (page: Page, name: string | RegExp): Promise<void> =>

@@ -1,6 +1,7 @@
 /** The only script of `kubarium.html` that the browser runs by itself. It precedes the data, to report their loss. */
 import type { FileLoader } from "../../shared/contracts/one-file";
 import { DamagedFileError, readArchive, unpackText, type Archive } from "./archive";
+import { replaceDroppedEntries } from "./dropped-entries";
 import { PageModules } from "./page-modules";
 import { documentName, showDocument } from "./show-document";
 import { readCarried, startAddress } from "./start-address";
@@ -37,15 +38,17 @@ function fail(error: unknown): never {
   throw error;
 }
 
-/** Delays the `load` event, so that `window.kubarium` exists by then, as on the served page. */
+/**
+ * Delays the `load` event, so that `window.kubarium` exists by then, as on the served page. The event waits for no
+ * promise, but it does for images. @returns a function that ends the delay
+ */
 function delayLoadEvent(): () => void {
-  const frame = document.documentElement.appendChild(document.createElement("iframe"));
-  frame.hidden = true;
-  frame.contentDocument?.open();
-  return () => {
-    frame.contentDocument?.close();
-    frame.remove();
+  let isDelayed = true;
+  const loadImage = (): void => {
+    if (isDelayed) Object.assign(new Image(), { onerror: loadImage, src: "data:," });
   };
+  loadImage();
+  return () => void (isDelayed = false);
 }
 
 const textOf = (id: string): string => document.getElementById(id)?.textContent ?? "";
@@ -72,9 +75,12 @@ async function start(): Promise<void> {
     frameHtml: (href) => `<!doctype html><html data-address="${encodeURIComponent(href)}">${ownScript}`,
     plainHtml: async () => (await read("before-files")) + packed + (await read("after-files")),
   } satisfies FileLoader;
-  if (address.protocol === "file:" && navigator.vendor.startsWith("Apple")) replaceChannelClass();
+  const isOnDisk = address.protocol === "file:";
+  const isWebKitOnDisk = isOnDisk && navigator.vendor.startsWith("Apple");
+  if (isOnDisk) replaceDroppedEntries();
+  if (isWebKitOnDisk) replaceChannelClass();
   const [runtime, html] = await Promise.all([read("worker-runtime"), read(documentName(archive, address))]);
-  replaceWorkerClass(archive, runtime);
+  replaceWorkerClass(archive, runtime, !isWebKitOnDisk);
   await showDocument(html, address, window.kubariumModules);
 }
 

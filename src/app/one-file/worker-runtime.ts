@@ -1,21 +1,38 @@
 /** The entry of every worker in the file. Evaluates the worker's chunks, which are stored as CommonJS. */
 import { nameOf, unpack, unpackText } from "./archive";
-import type { WorkerStart } from "./workers";
+import type { CallMessage, PageCall, ResultMessage, WorkerStart } from "./workers";
 
-type ReadFile = (name: string) => Promise<string | undefined>;
+const pendingCalls = new Map<number, (result: PromiseSettledResult<unknown>) => void>();
+let lastId = 0;
 
-function fileReader(port: MessagePort): ReadFile {
-  // The page responds in order.
-  const waiting: ((base64: string | undefined) => void)[] = [];
-  port.onmessage = ({ data }: MessageEvent<string | undefined>) => waiting.shift()?.(data);
-  return (name) =>
-    new Promise((resolve) => {
-      waiting.push(resolve);
-      port.postMessage(name);
-    });
+async function callPage<Result>(pageCall: PageCall): Promise<Result> {
+  const result = await new Promise<PromiseSettledResult<unknown>>((resolve) => {
+    pendingCalls.set(++lastId, resolve);
+    postMessage({ id: lastId, pageCall } satisfies CallMessage);
+  });
+  if (result.status === "rejected") throw result.reason;
+  // A message has no type. The call's name determines it.
+  return result.value as Result;
 }
 
-function moduleLoader(read: ReadFile): (path: string) => Promise<object> {
+addEventListener("message", (event: MessageEvent<ResultMessage>) => {
+  const { id, pageResult } = event.data;
+  if (!pageResult) return;
+  event.stopImmediatePropagation();
+  pendingCalls.get(id)?.(pageResult);
+  pendingCalls.delete(id);
+});
+
+const read = (name: string): Promise<string | undefined> => callPage({ name: "file", argument: name });
+
+function readBlobsInPage(): void {
+  Blob.prototype.arrayBuffer = function (this: Blob) {
+    return callPage({ name: "bytes", argument: this });
+  };
+  Object.assign(self, { createImageBitmap: (blob: Blob) => callPage({ name: "bitmap", argument: blob }) });
+}
+
+function moduleLoader(): (path: string) => Promise<object> {
   const loads = new Map<string, Promise<void>>();
   const sources = new Map<string, string>();
   const modules = new Map<string, object>();
@@ -51,17 +68,17 @@ function moduleLoader(read: ReadFile): (path: string) => Promise<object> {
 }
 
 /** Holds back the page's messages until the entry listens. */
-async function start({ entry, port }: WorkerStart): Promise<void> {
+async function start({ entry, canReadBlobs }: WorkerStart): Promise<void> {
   const early: unknown[] = [];
   const hold = (event: MessageEvent): void => {
     event.stopImmediatePropagation();
     early.push(event.data);
   };
   addEventListener("message", hold);
-  const read = fileReader(port);
+  if (!canReadBlobs) readBlobsInPage();
   self.fetch = async (input) =>
     new Response(await unpack(await read(nameOf(input instanceof Request ? input.url : String(input)))));
-  await moduleLoader(read)(entry);
+  await moduleLoader()(entry);
   removeEventListener("message", hold);
   for (const data of early) dispatchEvent(new MessageEvent("message", { data }));
 }

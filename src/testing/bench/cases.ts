@@ -33,6 +33,7 @@ import { stepsCase } from "./steps";
 import { sequenceCase } from "./sequence";
 import { REWIND_SIZES, rewindCase } from "./rewind";
 import { standbyEstimateCase, standbyOverheadCase } from "./standby";
+import { oneFileCase } from "./one-file";
 
 /** A group of related measurements, run in its own process. */
 export interface Case {
@@ -167,6 +168,7 @@ export const CASES: readonly Case[] = [
   { name: "page", run: pageCase },
   { name: "opening", run: openingCase },
   { name: "startup", run: startupCase },
+  { name: "one-file", run: oneFileCase },
   { name: "pod", run: podCase },
   { name: "loops-view", run: loopsViewCase },
   { name: "search", run: searchCase },
