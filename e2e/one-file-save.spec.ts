@@ -63,9 +63,9 @@ test("carries a lab without its solutions, alone and as part of an assignment", 
   await loadPage(page, await saveFromDialog(page));
   const heading = page.getByRole("heading", { name: TITLE });
   await expect(heading).toBeVisible();
-  expect(await page.evaluate(() => atob(document.querySelector("#carried")!.textContent))).not.toContain(
-    "```solution",
-  );
+  const carried = await page.evaluate(() => Object.entries(globalThis.kubariumFile?.carried?.files ?? {}));
+  expect(LAB).toContain("```solution");
+  expect(carried).toEqual([["__proto__", expect.not.stringContaining("```solution")]]);
 
   await loadPage(page, await saveFromScript(page, { address: "?assign=44", files: { "lab.md": LAB } }));
   await expect(page.locator("[data-assignment] [data-lessons] > li")).toHaveCount(2);

@@ -40,7 +40,7 @@ describe("saving", () => {
   });
 
   it("keeps any name and text", async () => {
-    const texts = ["__proto__", "</script><!-- $& $`", '"\\\0\r\n\uFEFF\uD800', `ä${"😀".repeat(70_000)}`];
+    const texts = ["__proto__", "</script><!-- $& $`", '"\\\0\r\n\uFEFF\uD800', `ä${"😀".repeat(140_000)}`];
     const entries = [...texts.map((text) => [text, text]), ["empty", ""]];
     const { address, files } = await saved({ address: "?a=</script>#b", files: Object.fromEntries(entries) });
     expect(address).toBe("?a=</script>#b");

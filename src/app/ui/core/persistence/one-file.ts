@@ -1,5 +1,6 @@
 /** Saves a copy of `kubarium.html` that opens with an address and with files. */
 import { CARRIED_TAG, ONE_FILE_NAME, type CarriedContent } from "../../../../shared/contracts/one-file";
+import { CHUNK_SIZE } from "../../../../shared/encoding/code-units";
 import { persistenceMessages } from "../../../i18n/persistence";
 import { isLabFile, withoutSolutions } from "../../../lessons/format/read-lab";
 import { download } from "../components/download";
@@ -15,7 +16,8 @@ type NamedText = readonly [name: string, text: string];
 
 const MAX_MEGABYTES = 25;
 const MAX_BYTES = MAX_MEGABYTES * 1024 * 1024;
-const PIECE_LENGTH = 32 * 1024;
+/** Each piece becomes a Blob, and joining a thousand of them would block the page. */
+const PIECE_LENGTH = 256 * 1024;
 
 /** Never splits a surrogate pair. */
 function* piecesOf(text: string): Generator<string> {
@@ -56,8 +58,8 @@ function* base64Pieces(pieces: Iterable<string>): Generator<string> {
   for (const piece of pieces) {
     const bytes = encoder.encode(piece);
     // Spreading a typed array is several times slower.
-    for (let at = 0; at < bytes.length; at += PIECE_LENGTH)
-      pending += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(at, at + PIECE_LENGTH));
+    for (let at = 0; at < bytes.length; at += CHUNK_SIZE)
+      pending += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(at, at + CHUNK_SIZE));
     if (pending.length < PIECE_LENGTH) continue;
     const whole = pending.length - (pending.length % 3);
     yield btoa(pending.slice(0, whole));
