@@ -1,4 +1,4 @@
-/** Reads the packed files. `.config/one-file.mjs` writes them: a line for each, with its name and its gzip in base64. */
+/** Reads the files that `.config/one-file.mjs` has packed: a line for each, with its name and its gzip in base64. */
 
 /** Base64 by file name. */
 export type Archive = ReadonlyMap<string, string>;

@@ -1,9 +1,6 @@
 /** Under `file:`, Chromium cannot read a dropped FileSystemEntry. These entries read through handles instead. */
 
-interface FolderHandle extends FileSystemDirectoryHandle {
-  values(): AsyncIterable<Handle>;
-}
-type Handle = FileSystemFileHandle | FolderHandle;
+type Handle = FileSystemFileHandle | FileSystemDirectoryHandle;
 
 declare global {
   interface DataTransferItem {

@@ -1,14 +1,12 @@
 /** Decides what a copy of the file opens with. */
 import type { CarriedContent } from "../../shared/contracts/one-file";
 import { DamagedFileError, fromBase64 } from "./archive";
+import { isRecord } from "../../shared/data/record";
 
 /** Parameters that learning platforms append to a file's address. Moodle's `embed` would hide the menus. */
 const PLATFORM_PARAMS = ["embed", "forcedownload", "redirect"];
 /** These say how the page looks, and not what it opens. */
 const DISPLAY_PARAMS = ["lang", "theme"];
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
 
 const isCarried = (value: unknown): value is CarriedContent =>
   isRecord(value) &&

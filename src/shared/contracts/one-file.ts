@@ -2,7 +2,7 @@
 
 export const ONE_FILE_NAME = "kubarium.html";
 
-/** What a saved copy opens with. Anyone can alter a copy, so this is input from outside. */
+/** The content that a saved copy opens with. Anyone can alter a copy, so this is input from outside. */
 export interface CarriedContent {
   /** A query, such as `?assign=44`, or empty. It may end with a fragment. */
   readonly address: string;

@@ -10,7 +10,7 @@ const loader = globalThis.kubariumFile;
 /** True in `kubarium.html`, also if a web server delivers it. No Kubarium server is then available. */
 export const isOneFile = loader !== undefined;
 
-/** What this copy of the file opens with. */
+/** The content that this copy of the file opens with. */
 export const carriedContent = (): Pick<FileLoader, "carried" | "isAtStart"> | undefined => loader;
 
 /** The text of `kubarium.html`, without carried content. The served page downloads it. */
