@@ -106,3 +106,24 @@ test("a teacher sets a lab, collects five results with a forged one, and gets th
   await expect(cell).toBeVisible();
   await expect(cell).not.toBeFocused();
 });
+
+test("a student continues from a result by keyboard, and saves the same work again", async ({ page }) => {
+  const files = solution(1);
+  const lessons = [{ id: "44-etcd", done: false, steps: [{ solved: true }] }];
+  const labs = [{ id: "architecture", title: "A lab", version: "old", tasks: [], files }];
+  const result = { format: 2, kind: "kubarium result", name: "Ada", saved: new Date(), lessons, labs };
+  await page.goto("/?assign=44-etcd,lab:architecture");
+  const [chooser] = await Promise.all([
+    page.waitForEvent("filechooser"),
+    button(page, "Continue from a result file…").press("Enter"),
+  ]);
+  await chooser.setFiles({ name: "ada.json", mimeType: "", buffer: Buffer.from(JSON.stringify(result)) });
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toMatch(/Ada|solved/);
+  await button(page, "Continue this work").press("Enter");
+  await expect(page.locator("[data-continue-work]")).toContainText("Restored web.yaml.");
+  await expect(button(page, "Go to my homework")).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect(page.locator("[data-lessons]")).toContainText("1 of 4 steps");
+  const again: unknown = JSON.parse(await saved(page, button(page, "Save my result")));
+  expect(again).toMatchObject({ name: "Ada", lessons, labs: [{ files }] });
+});

@@ -72,7 +72,6 @@ export const deck: DeckMessages = {
     },
   },
   errors: {
-    storageFull: "Sein Speicher ist voll.",
     damaged: "Diese Präsentationsdatei ist unvollständig oder beschädigt. Lade oder kopiere sie erneut.",
     foreign: "Diese Datei ist keine Kubarium-Präsentation.",
     newer: (found, known) =>

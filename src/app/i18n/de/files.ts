@@ -56,8 +56,4 @@ export const files: FileMessages = {
     "ist aber noch im Cluster.",
   delete: "Löschen",
   deleteObject: (object) => `${object} löschen`,
-  storage: {
-    full: "Der Speicher des Browsers ist voll, deine letzten Änderungen sind nicht gesichert. Lade sie herunter.",
-    unavailable: "Dieser Browser speichert keine Dateien. Lade sie herunter, bevor du gehst.",
-  },
 };

@@ -36,16 +36,16 @@ export const learning: LearningMessages = {
     moreMissed: (count) => `… und ${count} weitere.`,
     retry: "Wiederholen",
     stored:
-      "Dein Fortschritt wird nur in diesem Browser gespeichert. Safari kann ihn nach sieben Tagen ohne Besuch " +
-      "löschen, und ein privates Fenster löscht ihn beim Schließen.",
-    notStored:
-      "Dein Fortschritt kann nicht gespeichert werden. Meist ist der Speicher des Browsers voll oder gesperrt. " +
-      "Der Fortschritt geht verloren, wenn du diesen Tab schließt oder neu lädst.",
+      "Deine Arbeit wird nur in diesem Browser gespeichert. Safari kann sie nach sieben Tagen ohne Besuch " +
+      "löschen, und ein privates Fenster löscht sie beim Schließen.",
+    storedOutsideFile:
+      "Deine Arbeit liegt in diesem Browser, nicht in dieser Datei. Speichere dein Ergebnis, bevor du die Datei " +
+      "verschiebst oder umbenennst oder den Computer wechselst. Mit dem Ergebnis kannst du dann weiterarbeiten.",
     print: "Drucken",
     clear: "Meinen Fortschritt löschen",
     confirmClear:
-      "Alle erledigten Lektionen, Vermutungen, Lab-Ergebnisse und Hausaufgaben aus diesem Browser löschen? " +
-      "Deine Dateien bleiben. Das lässt sich nicht rückgängig machen.",
+      "Alle erledigten Lektionen, Vermutungen, Lab-Ergebnisse, Hausaufgaben und deinen Namen aus diesem Browser " +
+      "löschen? Deine Dateien bleiben. Das lässt sich nicht rückgängig machen.",
     cancel: "Abbrechen",
   },
   assignment: {
@@ -59,8 +59,8 @@ export const learning: LearningMessages = {
     noName: "Gib deinen Namen ein, damit deine Lehrkraft weiß, von wem das Ergebnis ist.",
     save: "Mein Ergebnis speichern",
     saved: (file) => `Als ${file} gespeichert. Es wurde nichts gesendet: Gib diese Datei selbst ab.`,
-    saveBeforeClosing: "Klicke vorher unter der Liste deiner Hausaufgabe auf „Mein Ergebnis speichern“.",
-    unfinished: "Du kannst dein Ergebnis auch speichern, bevor alles erledigt ist.",
+    saveBeforeClosing: "„Mein Ergebnis speichern“ steht unter der Liste deiner Hausaufgabe.",
+    unfinished: "Du kannst dein Ergebnis auch unfertig speichern und damit an jedem Computer weiterarbeiten.",
     handedIn: "Du gibst ab",
     noFiles: "Du hast keine Dateien für dieses Lab.",
     untested: "Du hast deine Dateien nicht getestet.",
@@ -75,6 +75,33 @@ export const learning: LearningMessages = {
       "Die Datei enthält deinen Namen und für diese Lektionen das Datum, deine ersten Vermutungen und wie oft du " +
       "Vorführen genutzt hast. Das sind Selbstauskünfte, die sich fälschen lassen. Nichts verlässt dieses " +
       "Gerät von selbst.",
+  },
+  continued: {
+    pick: "Mit Ergebnisdatei fortsetzen …",
+    title: (name, day) => `Die Arbeit von ${name}, gespeichert am ${day}`,
+    offer:
+      "Ist das dein Ergebnis? Stelle Fortschritt und Dateien in diesem Browser wieder her. " +
+      "Was du hier schon bearbeitet hast, bleibt erhalten.",
+    action: "Diese Arbeit fortsetzen",
+    outcomes: {
+      restored: "Fortschritt wiederhergestellt.",
+      merged: "Fortschritt wiederhergestellt und mit dem in diesem Browser zusammengeführt.",
+      kept: "Der Fortschritt in diesem Browser ist weiter und bleibt erhalten.",
+      unchanged: "Nichts wiederherzustellen.",
+    },
+    restoredFiles: (names) => `Wiederhergestellt: ${names}.`,
+    keptFiles: (names) =>
+      `Deine Änderungen in diesem Browser weichen vom Ergebnis ab und bleiben erhalten: ${names}.`,
+    replace: "Dateien des Ergebnisses nutzen",
+    replaceHint: "Die Dateien dieses Browsers kommen dann in einen Sicherungsordner.",
+    backup: (folder) => `Deine bisherigen Dateien liegen im Ordner ${folder}.`,
+    failed: (reason) => `Nicht wiederhergestellt. ${reason}`,
+    unknown:
+      "Dieser Seite fehlen die Aufgaben dazu. Öffne die Datei oder den Link deiner Lehrkraft und mache dort weiter.",
+    otherHomework:
+      "Deine Hausaufgabe ist jetzt diese Arbeit. Zur vorherigen kommst du über ihre Datei oder ihren Link.",
+    toHomework: "Zu meiner Hausaufgabe",
+    toLab: "Zum Lab",
   },
   homework: {
     title: "Hausaufgaben",

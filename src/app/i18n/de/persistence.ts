@@ -90,7 +90,25 @@ export const persistence: PersistenceMessages = {
   goOn: "Weitermachen",
   notNow: "Nicht jetzt",
   gone: "Diese Sitzung ist nicht mehr gespeichert.",
-  cannot: "Dieser Browser kann keine Sitzungen speichern. Speichere eine Datei, bevor du gehst",
+  storage: {
+    full: {
+      cause: "Der Speicher des Browsers ist voll",
+      advice:
+        "Sichere deine Arbeit als Datei, bevor du diesen Tab schließt. " +
+        "Lösche alte Sitzungen, Ordner oder Entwürfe, um Platz zu schaffen.",
+    },
+    unavailable: {
+      cause: "Der Speicher des Browsers ist gesperrt",
+      advice:
+        "Sichere deine Arbeit als Datei, bevor du diesen Tab schließt. " +
+        "Erlaube dann Websitedaten oder nimm einen anderen Browser.",
+    },
+    "other-version": {
+      cause: "Diese Version von Kubarium kann den gespeicherten Fortschritt nicht lesen und ändert ihn nicht",
+      advice:
+        "Sichere deine Arbeit als Datei, bevor du diesen Tab schließt. Arbeite dann in der neuesten Version weiter.",
+    },
+  },
   notText: "Das ist kein Text in UTF-8 oder UTF-16.",
   isEmpty: "Die Datei ist leer. Lade oder kopiere sie erneut.",
   tooLarge: (megabytes) => `Die Datei ist größer als ${megabytes} MB.`,

@@ -69,7 +69,6 @@ export const deck = {
     },
   },
   errors: {
-    storageFull: "Its storage is full.",
     damaged: "This deck file is incomplete or damaged. Download or copy it again.",
     foreign: "This file is not a Kubarium deck.",
     newer: (found: number, known: number) =>

@@ -56,10 +56,6 @@ export const files = {
     `${object}${namespace && ` in the namespace ${namespace}`} is no longer in these files, but still in the cluster.`,
   delete: "Delete",
   deleteObject: (object: string) => `Delete ${object}`,
-  storage: {
-    full: "The browser's storage is full, so your latest changes are not saved. Download them.",
-    unavailable: "This browser does not store files. Download them before you leave.",
-  },
 };
 
 export type FileMessages = typeof files;

@@ -36,15 +36,15 @@ export const learning = {
     moreMissed: (count: number) => `… and ${count} more.`,
     retry: "Try again",
     stored:
-      "Your progress is stored only in this browser. Safari may delete it after seven days without a visit, and " +
+      "Your work is kept only in this browser. Safari may delete it after seven days without a visit, and " +
       "a private window deletes it when you close it.",
-    notStored:
-      "Your progress cannot be stored, usually because this browser's storage is full or blocked. It is lost " +
-      "when you close or reload this tab.",
+    storedOutsideFile:
+      "Your work is kept in this browser, not in this file. Save your result before you move or rename the file, " +
+      "or change computers. You can then continue from the result.",
     print: "Print",
     clear: "Delete my progress",
     confirmClear:
-      "Delete all finished lessons, guesses, lab results and homework from this browser? " +
+      "Delete all finished lessons, guesses, lab results, homework and your name from this browser? " +
       "Your files stay. This cannot be undone.",
     cancel: "Cancel",
   },
@@ -59,8 +59,8 @@ export const learning = {
     noName: "Type your name, so that your teacher knows whose result this is.",
     save: "Save my result",
     saved: (file: string) => `Saved as ${file}. Nothing was sent: hand in this file yourself.`,
-    saveBeforeClosing: "Before that, press Save my result below the list of your homework.",
-    unfinished: "You can save your result before you have finished everything.",
+    saveBeforeClosing: "Save my result is below the list of your homework.",
+    unfinished: "You can save your result before you have finished, and continue from it on any computer.",
     handedIn: "You hand in",
     noFiles: "You have no files for this lab.",
     untested: "You have not tested your files.",
@@ -74,6 +74,30 @@ export const learning = {
     contents:
       "The file has your name and, for these lessons, your dates, first guesses and uses of Show me. " +
       "These are self-reported and can be forged. Nothing leaves this device by itself.",
+  },
+  continued: {
+    pick: "Continue from a result file…",
+    title: (name: string, day: string) => `The work of ${name}, saved on ${day}`,
+    offer:
+      "Is this your result? Restore its progress and files in this browser. Work that is already here stays.",
+    action: "Continue this work",
+    outcomes: {
+      restored: "Progress restored.",
+      merged: "Progress restored, and combined with that in this browser.",
+      kept: "Kept the progress in this browser, which is further.",
+      unchanged: "Nothing to restore.",
+    },
+    restoredFiles: (names: string) => `Restored ${names}.`,
+    keptFiles: (names: string) => `Kept your edits in this browser, which differ from the result: ${names}.`,
+    replace: "Use the result's files",
+    replaceHint: "This browser's files then move to a backup folder.",
+    backup: (folder: string) => `Your previous files are in the folder ${folder}.`,
+    failed: (reason: string) => `Not restored. ${reason}`,
+    unknown: "This page does not have its tasks. Open your teacher's file or link, and continue there.",
+    otherHomework:
+      "My homework now lists this work. To return to the previous homework, open its file or link.",
+    toHomework: "Go to my homework",
+    toLab: "Go to the lab",
   },
   homework: {
     title: "Homework",

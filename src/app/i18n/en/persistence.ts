@@ -85,7 +85,22 @@ export const persistence = {
   goOn: "Resume",
   notNow: "Not now",
   gone: "This session is no longer saved.",
-  cannot: "This browser cannot save sessions. Save a file before you leave",
+  storage: {
+    full: {
+      cause: "The browser's storage is full",
+      advice:
+        "Save your work as a file before you close this tab. To make room, delete old sessions, folders or drafts.",
+    },
+    unavailable: {
+      cause: "The browser's storage is blocked",
+      advice:
+        "Save your work as a file before you close this tab. Then allow site data, or use another browser.",
+    },
+    "other-version": {
+      cause: "This version of Kubarium cannot read the stored progress, and does not change it",
+      advice: "Save your work as a file before you close this tab. Then continue in the newest version.",
+    },
+  },
   notText: "It is not a UTF-8 or UTF-16 text file.",
   isEmpty: "It is empty. Download or copy it again.",
   tooLarge: (megabytes: number) => `It is larger than ${megabytes} MB.`,

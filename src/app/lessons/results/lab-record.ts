@@ -26,13 +26,19 @@ interface LabIdentity {
   readonly version: string;
 }
 
+interface StoredVerdict extends Verdict {
+  readonly filesHash: string;
+}
+
 export interface LabRecord extends LabIdentity {
   readonly taskCount: number;
   /** The times of the first test, and of the first after which all tasks passed, in ISO 8601. */
   readonly started: string;
   readonly finished?: string;
   /** The latest verdict of each tested task, with the `hashOfFiles` that it holds for. */
-  readonly tasks: readonly (Verdict & { readonly filesHash: string })[];
+  readonly tasks: readonly StoredVerdict[];
+  /** The verdicts for other versions of the lab, which another version of Kubarium may have. They do not count. */
+  readonly otherTasks?: readonly (StoredVerdict & { readonly version: string })[];
 }
 
 export interface ResultLab extends LabIdentity {
@@ -63,23 +69,50 @@ export interface LabWork {
   readonly files: readonly ManifestFile[];
 }
 
-/** Verdicts for another version of the lab are dropped. */
+/** The parts of a lab that its record depends on. */
+export interface TestedWork extends Omit<LabWork, "lab"> {
+  readonly lab: Pick<Lab, "title" | "version"> & { readonly tasks: readonly { readonly id: string }[] };
+}
+
+/** Verdicts for another version of the lab move to `otherTasks`, and return when that version is tested. */
 export function withVerdicts(
   before: LabRecord | undefined,
-  { id, lab, files }: LabWork,
+  { id, lab, files }: TestedWork,
   verdicts: readonly Verdict[],
   now: string,
 ): LabRecord {
   const { title, version } = lab;
   const filesHash = hashOfFiles(files);
+  const earlier = [
+    ...(before?.tasks.map((task) => ({ ...task, version: before.version })) ?? []),
+    ...(before?.otherTasks ?? []),
+  ];
+  const otherTasks = earlier.filter(
+    (one) => one.version !== version || !lab.tasks.some((task) => task.id === one.id),
+  );
+  const known = earlier
+    .filter((one) => !otherTasks.includes(one))
+    .map((one) => {
+      const { version: _, ...task } = one;
+      return task;
+    });
   const all = [
-    ...verdicts.map(({ id, passed }) => ({ id, passed, filesHash })),
-    ...(before?.version === version ? before.tasks : []),
+    ...verdicts.map(({ id, passed }) => ({ ...known.find((task) => task.id === id), id, passed, filesHash })),
+    ...known,
   ];
   const tasks = lab.tasks.flatMap((task) => all.find((verdict) => verdict.id === task.id) ?? []);
   const isFinished = passedCount(tasks.filter((task) => task.filesHash === filesHash)) === lab.tasks.length;
   const dates = { started: now, ...(isFinished && { finished: now }), ...before };
-  return { ...dates, id, title, version, taskCount: lab.tasks.length, tasks };
+  const hasOthers = otherTasks.length > 0 || before?.otherTasks !== undefined;
+  return {
+    ...dates,
+    id,
+    title,
+    version,
+    taskCount: lab.tasks.length,
+    tasks,
+    ...(hasOthers && { otherTasks }),
+  };
 }
 
 /** Leaves out the verdicts that an edit has outdated, so that an honest file never contradicts the teacher's test. */
@@ -120,6 +153,7 @@ const isFile = (value: unknown): value is ManifestFile =>
 export const isLabRecord = (value: unknown): value is LabRecord =>
   hasIdentity(value) &&
   Number.isInteger(value["taskCount"]) &&
+  isListOf(value["otherTasks"] ?? [], Infinity, isVerdict) &&
   isTime(value["started"]) &&
   (value["finished"] === undefined || isTime(value["finished"])) &&
   isListOf(value["tasks"], MAX_TASKS, isVerdict);

@@ -171,3 +171,13 @@ test("a draft of Edit YAML returns for its object, also in another cluster, unti
   page.discardDraft("yaml pod:2");
   expect(Object.keys(local)).toEqual([]);
 });
+
+test("a continued draft keeps the members of another version", async () => {
+  (await loadPage()).open("vi a.yaml").change("one");
+  const [key = ""] = Object.keys(local);
+  local.setItem(key, String(local.getItem(key)).replace("{", '{"extra":1,'));
+  const page = await loadPage();
+  page.requestDraft(page.drafts()[0]!);
+  page.open("vi a.yaml").change("two");
+  expect((await loadPage()).drafts()).toMatchObject([{ text: "two", extra: 1 }]);
+});

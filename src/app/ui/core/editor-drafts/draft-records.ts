@@ -43,12 +43,12 @@ export function readRecord(storage: "localStorage" | "sessionStorage", id: strin
   if (!id.startsWith(PREFIX)) return undefined;
   const record = readJson(unlessThrown(() => globalThis[storage].getItem(id)) ?? "");
   if (!isRecord(record) || record["format"] !== FORMAT) return undefined;
-  const { editor, subject, name, text, saved } = record;
+  const { format: _, editor, subject, name, text, saved, ...others } = record;
   if (editor !== "file" && editor !== "kubectl" && editor !== "inspector") return undefined;
   if (typeof subject !== "string" || typeof name !== "string" || typeof text !== "string") return undefined;
   if (typeof saved !== "number" || Number.isNaN(new Date(saved).getTime())) return undefined;
   const [base, command, input] = [textIn(record, "base"), textIn(record, "command"), textIn(record, "input")];
-  return { editor, subject, name, text, base, command, input, saved, id, storage };
+  return { ...others, editor, subject, name, text, base, command, input, saved, id, storage };
 }
 
 export const readRecords = (): readonly EditorDraft[] =>
@@ -58,17 +58,14 @@ export const readRecords = (): readonly EditorDraft[] =>
     ),
   );
 
-export function writeRecord({
-  editor,
-  subject,
-  name,
-  text,
-  base,
-  command,
-  input,
-}: DraftContent): EditorDraft {
+export function writeRecord(
+  { editor, subject, name, text, base, command, input }: DraftContent,
+  previous?: EditorDraft,
+): EditorDraft {
   const id = PREFIX + crypto.getRandomValues(new Uint32Array(2)).join("-");
-  const record = { editor, subject, name, text, base, command, input, saved: Date.now() };
+  // The draft that this one continues may have members of another version.
+  const { id: _id, storage: _storage, ...kept }: Partial<EditorDraft> = previous ?? {};
+  const record = { ...kept, editor, subject, name, text, base, command, input, saved: Date.now() };
   const storage = (sizeOf(record) > MAX_DRAFT_CHARS ? [] : STORAGES).find((place) =>
     unlessThrown(() => {
       globalThis[place].setItem(id, JSON.stringify({ format: FORMAT, ...record }));

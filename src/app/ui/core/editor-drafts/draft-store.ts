@@ -63,8 +63,9 @@ export function removeHeldDraft(editor: string): void {
 }
 
 export function writeDraft(editor: string, content: DraftContent): void {
+  const previous = useEditorDrafts.getState().held[editor];
   removeHeldDraft(editor);
-  const draft = writeRecord(content);
+  const draft = writeRecord(content, previous);
   list(draft);
   holdDraft(editor, draft);
   evictOldest();

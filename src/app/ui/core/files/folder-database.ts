@@ -1,6 +1,6 @@
 /** The folders' records in IndexedDB, by id. */
 import { createStore, get, keys, type UseStore } from "idb-keyval";
-import { isStorageFull } from "../persistence/storage";
+import { isStorageFull } from "../settings/storage-fault";
 
 let store: UseStore | undefined;
 

@@ -47,6 +47,12 @@ export function folderRecord(name: string, files: readonly FileRecord[]): Folder
   return { format: FORMAT, name, revision: nextRevision(), files: sorted };
 }
 
+/** Adds the members that another version has stored with the folder and its files. */
+export function withUnknownMembers(folder: FolderRecord, stored: FolderRecord | undefined): FolderRecord {
+  const files = new Map(stored?.files.map((file) => [file.name, file]));
+  return { ...stored, ...folder, files: folder.files.map((file) => ({ ...files.get(file.name), ...file })) };
+}
+
 /** Stored data is untrusted, so each member is unknown. */
 export const membersOf = (value: unknown): Readonly<Record<string, unknown>> =>
   typeof value === "object" ? { ...value } : {};

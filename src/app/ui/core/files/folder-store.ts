@@ -209,7 +209,7 @@ export function writeFile(folderId: string, name: string, text: string): void {
   if (known?.text === text) return;
   const others = folder.files.filter((file) => file !== known);
   if (!known) refuse(fileNameFault(name) ?? collisionFault(name, namesOf(others)));
-  const files = [...others, fileRecord({ name, text })];
+  const files = [...others, { ...known, ...fileRecord({ name, text }) }];
   refuse(growthRefusal(folder.files, files, folderId));
   commit(folderId, folderRecord(folder.name, files));
 }
@@ -239,8 +239,9 @@ export function renameFile(folderId: string, name: string, typed: string): void 
   const others = folder.files.filter((other) => other !== file);
   const newName = typed === name ? name : typedFileName(typed, namesOf(others));
   if (newName === name) return;
+  const renamed = { ...file, ...fileRecord({ name: newName, text: file.text }) };
   const { openId, activeFile } = useFolders.getState();
-  commit(folderId, folderRecord(folder.name, [...others, fileRecord({ name: newName, text: file.text })]), {
+  commit(folderId, folderRecord(folder.name, [...others, renamed]), {
     openId,
     activeFile: openId === folderId && activeFile === name ? newName : activeFile,
   });

@@ -1,6 +1,7 @@
 /** Holds this tab's folders, saves them, and merges what other tabs have saved. */
+import { unlessThrown } from "../../../../shared/unless-thrown";
 import { folderMessages } from "../../../i18n/folders";
-import { isStorageFull } from "../persistence/storage";
+import { isStorageFull } from "../settings/storage-fault";
 import { toast } from "../settings/ui-store";
 import { readRecord, replaceRecord, storedIds } from "./folder-database";
 import {
@@ -9,6 +10,7 @@ import {
   isSameRevision,
   newFolderId,
   nextRevision,
+  withUnknownMembers,
   type FolderRecord,
 } from "./folder-record";
 import { lengthOf } from "./limits";
@@ -26,11 +28,14 @@ export class FolderSync {
   readonly #current = new Map<string, FolderRecord>();
   /** Each folder as last read or written. It has unsaved changes while the current record is another object. */
   readonly #saved = new Map<string, FolderRecord>();
+  /** Like `#saved`, with the members that only another version knows. */
+  readonly #stored = new Map<string, FolderRecord>();
   readonly #unreadable = new Set<string>();
   /** The ids that other tabs have written. */
   readonly #outdated = new Set<string>();
   readonly #onChange: (movedIds: ReadonlyMap<string, string>) => void;
   readonly #movedIds = new Map<string, string>();
+  #isStarted = false;
   #isListed = false;
   #error: StorageError | undefined;
   #channel: BroadcastChannel | undefined;
@@ -58,8 +63,10 @@ export class FolderSync {
 
   /** Until this is called, folders exist only in memory. Never rejects. */
   start(): Promise<void> {
-    this.#channel = new BroadcastChannel("kubarium-folders");
-    this.#channel.addEventListener("message", ({ data }: MessageEvent<unknown>) => {
+    this.#isStarted = true;
+    // A browser that blocks storage may also refuse a channel.
+    this.#channel = unlessThrown(() => new BroadcastChannel("kubarium-folders"));
+    this.#channel?.addEventListener("message", ({ data }: MessageEvent<unknown>) => {
       for (const id of [data].flat()) if (typeof id === "string") this.#outdated.add(id);
       void this.#synchronize();
     });
@@ -103,7 +110,7 @@ export class FolderSync {
   }
 
   #schedule(delay: number): void {
-    if (!this.#channel || Date.now() + delay >= this.#dueAt) return;
+    if (!this.#isStarted || Date.now() + delay >= this.#dueAt) return;
     clearTimeout(this.#timer);
     this.#dueAt = Date.now() + delay;
     this.#timer = setTimeout(() => {
@@ -181,6 +188,7 @@ export class FolderSync {
       files: stored.files.map((file) => (isUnchangedIn(known, file) && files.get(file.name)) || file),
     };
     this.#hold(id, folder, this.#saved);
+    this.#hold(id, stored, this.#stored);
     this.#hold(id, change ? this.#merge(change, folder) : folder);
   }
 
@@ -218,7 +226,11 @@ export class FolderSync {
         base
           ? isFolderRecord(stored) && isSameRevision(stored.revision, base.revision)
           : stored === undefined;
-      if (await replaceRecord(id, edited, isBase)) return this.#hold(id, edited, this.#saved);
+      const record = edited && withUnknownMembers(edited, this.#stored.get(id));
+      if (await replaceRecord(id, record, isBase)) {
+        this.#hold(id, record, this.#stored);
+        return this.#hold(id, edited, this.#saved);
+      }
       this.#receive(id, await readRecord(id));
       this.#onChange(this.#movedIds);
     }

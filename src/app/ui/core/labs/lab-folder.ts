@@ -1,10 +1,14 @@
 /** The folder that holds a student's files for a lab. */
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
+import { findLab } from "../../../lessons/labs/labs";
 import { createFolder, loadFolders, openFolder, useFolders, type Folder } from "../files/folder-store";
 import { labFolderId } from "../files/limits";
 import type { LoadedLab } from "./lab-source";
 
 const MAX_NAME_LENGTH = 32;
+
+export const labFolderName = (key: string, title: string): string =>
+  `lab-${findLab(key) ? key : title.toLowerCase().slice(0, MAX_NAME_LENGTH).trim()}`;
 
 export const labFolderIn = (folders: readonly Folder[], key: string): Folder | undefined =>
   folders.find(({ id }) => id === labFolderId(key));
@@ -16,9 +20,9 @@ export async function readLabFiles(key: string): Promise<readonly ManifestFile[]
 }
 
 /** Makes it the open folder of Files. A lab that has none gets one with its starter files. */
-export async function openLabFolder({ key, lab, file }: LoadedLab): Promise<Folder> {
+export async function openLabFolder({ key, lab }: LoadedLab): Promise<Folder> {
   await loadFolders();
-  const name = `lab-${file ? lab.title.toLowerCase().slice(0, MAX_NAME_LENGTH).trim() : key}`;
+  const name = labFolderName(key, lab.title);
   const folder =
     labFolderIn(useFolders.getState().folders, key) ?? createFolder(name, lab.starterFiles, labFolderId(key));
   openFolder(folder.id);

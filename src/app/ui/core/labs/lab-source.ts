@@ -1,6 +1,6 @@
 /** Loads a built-in lab, or a teacher's own that this browser has opened before. */
 import { readJson } from "../../../../shared/data/read-json";
-import { isRecord } from "../../../../shared/data/record";
+import { isRecord, listIn } from "../../../../shared/data/record";
 import { hex8, twoHashes } from "../../../../shared/encoding/hash";
 import type { Lab } from "../../../lessons/format/lab";
 import type { Problem } from "../../../lessons/format/problem";
@@ -46,18 +46,22 @@ const isKeptFile = (value: unknown): value is KeptFile =>
   isRecord(value) && ["key", "name", "source"].every((member) => typeof value[member] === "string");
 
 /** The newest first. */
-function keptFiles(): readonly KeptFile[] {
-  const stored = readJson(loadPreference(STORAGE_KEY) ?? "[]");
-  return Array.isArray(stored) ? stored.filter(isKeptFile) : [];
-}
+const storedEntries = (): readonly unknown[] => listIn(readJson(loadPreference(STORAGE_KEY) ?? "[]"));
 
-/** Stores it as the newest, and drops the oldest files beyond the limits. */
+const keptFiles = (): readonly KeptFile[] => storedEntries().filter(isKeptFile);
+
+/** Stores it as the newest, and drops the oldest files beyond the limits. What this version cannot read stays. */
 function storeFile(file: KeptFile): void {
-  let length = 0;
-  const kept = [file, ...keptFiles().filter(({ key }) => key !== file.key)]
-    .slice(0, MAX_KEPT)
-    .filter(({ source }, index) => (length += source.length) <= MAX_KEPT_CHARS || index === 0);
-  savePreference(STORAGE_KEY, JSON.stringify(kept));
+  let count = 1;
+  let length = file.source.length;
+  const others = storedEntries().filter((entry) => {
+    if (!isKeptFile(entry)) return true;
+    if (entry.key === file.key) return entry.source !== file.source && !readLab(entry.source).ok;
+    length += entry.source.length;
+    return (++count <= MAX_KEPT && length <= MAX_KEPT_CHARS) || !readLab(entry.source).ok;
+  });
+  const before = keptFiles().find(({ key }) => key === file.key);
+  savePreference(STORAGE_KEY, JSON.stringify([{ ...before, ...file }, ...others]));
 }
 
 /** Afterwards, `loadLab` finds the lab by its key, also after a reload. */

@@ -15,7 +15,7 @@ import { ACTIVITY_RULES } from "../session/activities";
 import { beforeLeaving, useStage, type Reopen } from "../session/stage";
 import { isWorkerLost } from "../session/suspended-cluster";
 import { createTaskQueue } from "../scheduling/task-queue";
-import { embedded, toast } from "../settings/ui-store";
+import { embedded } from "../settings/ui-store";
 import { sendToWorker } from "../session/worker-connection";
 import { hadCleanExit, setCleanExit } from "./clean-exits";
 import { lockSession, isSessionLocked, unlockSession } from "./session-locks";
@@ -30,6 +30,8 @@ import {
 } from "./storage";
 import type { StoredSessionInfo } from "./storage";
 import { flushPendingSave, stashPendingSave, type PendingSave } from "./pending-save";
+import { toastStorageFault } from "../actions/storage-message";
+import { storageFaultOf } from "../settings/storage-fault";
 
 /**
  * Changes are saved at once, but to spare the worker each `CHARS_PER_COOLDOWN` characters delay the next save this
@@ -80,8 +82,7 @@ async function tryStorage<T>(work: Promise<T>): Promise<T | undefined> {
     errorReported = false;
     return done;
   } catch (error) {
-    if (!errorReported)
-      toast("info", persistenceMessages().cannot, error instanceof Error ? error.message : String(error));
+    if (!errorReported) toastStorageFault(storageFaultOf(error));
     errorReported = true;
     return undefined;
   }

@@ -13,6 +13,7 @@ import { listOf } from "./path-list";
 import { isDeck } from "../../../../shared/contracts/deck-header";
 import { isLesson, sessionIn } from "./file-types";
 import { MAX_FILE_BYTES } from "../../../../shared/contracts/file-limit";
+import { hasResultName } from "../../../../shared/contracts/result-kind";
 
 /** Larger files are treated as possible dumps and read off the main thread. */
 const DUMP_THRESHOLD_BYTES = 1024 * 1024;
@@ -129,7 +130,8 @@ function openOnFiles(drop: Drop): void {
 
 export function openDrop(drop: Drop): void {
   const { entries, files } = drop;
-  if (drop.isOnFiles) return openOnFiles(drop);
+  // Files fills much of a lab's page, where a student drops a result to continue it.
+  if (drop.isOnFiles && !files.some(({ name }) => hasResultName(name))) return openOnFiles(drop);
   if (!entries.some((entry) => entry?.isDirectory)) return openFiles(files);
   import("./folders").then(({ filesIn }) => filesIn(entries, cannotOpen)).then(openChosen, cannotOpen(""));
 }

@@ -3,6 +3,9 @@
  */
 import { loadPreference, savePreference } from "../settings/preferences";
 import { storeSession, listStoredSessions, type StoredSessionInfo } from "./storage";
+import { readJson } from "../../../../shared/data/read-json";
+import { at } from "../../../../shared/data/record";
+import { hasLaterFormat } from "../settings/storage-fault";
 
 export interface PendingSave {
   readonly about: Omit<StoredSessionInfo, "name">;
@@ -17,17 +20,18 @@ export function stashPendingSave(pending: PendingSave): void {
   if (pending.text.length <= MAX_CHARS) savePreference(KEY, JSON.stringify(pending));
 }
 
+const isPendingSave = (value: unknown): value is PendingSave =>
+  typeof at(value, "about.id") === "string" && typeof at(value, "text") === "string";
+
+/** A save that cannot be read or stored stays where it is. */
 export async function flushPendingSave(): Promise<void> {
   const stashed = loadPreference(KEY);
-  if (!stashed) return;
-  try {
-    // Only `stashPendingSave` writes this key.
-    const { about, text } = JSON.parse(stashed) as PendingSave;
-    const isSuperseded = (await listStoredSessions()).some(
-      ({ id, saved }) => id === about.id && saved > about.saved,
-    );
-    if (!isSuperseded) await storeSession(about, text);
-  } finally {
-    savePreference(KEY, "");
-  }
+  const pending = readJson(stashed ?? "null");
+  if (!isPendingSave(pending) || hasLaterFormat(stashed)) return;
+  const { about, text } = pending;
+  const isSuperseded = (await listStoredSessions()).some(
+    ({ id, saved }) => id === about.id && saved > about.saved,
+  );
+  if (!isSuperseded) await storeSession(about, text);
+  savePreference(KEY, "");
 }

@@ -17,10 +17,13 @@ export function lockSession(id: string): Promise<boolean> {
   const locks = locksOf();
   if (!locks) return Promise.resolve(false);
   return new Promise((resolve) => {
-    void locks.request(lockName(id), { ifAvailable: true }, (lock) => {
-      resolve(lock !== null);
-      return lock === null ? undefined : new Promise<void>((unlockSession) => held.set(id, unlockSession));
-    });
+    // A browser that blocks storage also refuses locks.
+    locks
+      .request(lockName(id), { ifAvailable: true }, (lock) => {
+        resolve(lock !== null);
+        return lock === null ? undefined : new Promise<void>((unlockSession) => held.set(id, unlockSession));
+      })
+      .catch(() => resolve(false));
   });
 }
 
@@ -30,6 +33,9 @@ export function unlockSession(id: string): void {
 }
 
 export async function isSessionLocked(id: string): Promise<boolean> {
-  const { held: taken = [] } = (await locksOf()?.query()) ?? {};
+  const { held: taken = [] } =
+    (await locksOf()
+      ?.query()
+      .catch(() => undefined)) ?? {};
   return taken.some(({ name }) => name === lockName(id));
 }

@@ -86,3 +86,19 @@ it("stores a later save of a named session as an unnamed copy", async () => {
   expect(await loadStoredSession("a")).toHaveLength(10);
   expect(await loadStoredSession(copy?.id ?? "")).toHaveLength(20);
 });
+
+it("neither evicts nor overwrites the sessions of a later version", async () => {
+  const about = { name: "", saved: 0, span: 0, actions: 1 };
+  const later = '{"format":"kubarium session","version":99}';
+  disk.about.set("text", { ...about, id: "text" }).set("entry", { ...about, id: "entry", format: 2 });
+  disk.texts.set("text", later).set("entry", "other");
+  disk.quota = later.length + 20;
+  for (const id of ["text", "entry", "a"]) await save(id);
+  expect(Object.fromEntries(disk.texts)).toEqual({ text: later, entry: "other", a: "x".repeat(10) });
+});
+
+it("keeps the unknown members of a session's entry", async () => {
+  disk.about.set("a", { id: "a", name: "", saved: 0, span: 0, actions: 0, extra: 1 });
+  await save("a");
+  expect(disk.about.get("a")).toMatchObject({ actions: 1, extra: 1 });
+});

@@ -3,6 +3,8 @@ import { requestPersistence } from "../settings/persistent-storage";
 import { createStore, del, entries, get, keys, set, update } from "idb-keyval";
 import type { UseStore } from "idb-keyval";
 import { isSessionLocked } from "./session-locks";
+import type { VERSION } from "../../../../cluster/history/saved-session";
+import { isStorageFull } from "../settings/storage-fault";
 
 export interface StoredSessionInfo {
   readonly id: string;
@@ -22,6 +24,12 @@ export interface StoredSessionInfo {
 
 /** Beyond this count, the oldest unnamed sessions are evicted. */
 const MAX_UNNAMED = 20;
+/** The page cannot import the simulation's code, so the type keeps the two equal. */
+const SESSION_VERSION: typeof VERSION = 2;
+
+/** Reads only the start, since a session can have many megabytes. */
+const isLaterSession = (text = ""): boolean =>
+  Number(/^\{"format":"kubarium session","version":(\d+)/.exec(text)?.[1]) > SESSION_VERSION;
 
 let stores: { readonly about: UseStore; readonly texts: UseStore } | undefined;
 const open = (): NonNullable<typeof stores> =>
@@ -30,9 +38,10 @@ const open = (): NonNullable<typeof stores> =>
     texts: createStore("kubarium-texts", "texts"),
   });
 
-/** Stored data is untrusted: a corrupt entry must not break the whole list. */
+/** Stored data is untrusted: an entry that is corrupt, or in a later format, is neither listed nor changed. */
 const isValidEntry = (entry: Partial<StoredSessionInfo> | null | undefined): entry is StoredSessionInfo =>
   typeof entry?.id === "string" &&
+  !("format" in entry && Number(entry.format) > 1) &&
   typeof entry.name === "string" &&
   [entry.saved, entry.span, entry.actions].every(Number.isFinite);
 
@@ -50,31 +59,34 @@ export const newSessionId = (): string =>
     "",
   );
 
-/** Preserves the stored name, which any tab may have changed meanwhile. */
+/** Preserves the stored name, which any tab may have changed meanwhile, and the members of other versions. */
 async function put(about: Omit<StoredSessionInfo, "name">, text: string): Promise<StoredSessionInfo> {
   let info: StoredSessionInfo = { ...about, name: "" };
   await set(about.id, text, open().texts);
   await update<StoredSessionInfo>(
     about.id,
-    (known) => (info = { ...about, name: known?.name ?? "" }),
+    (known) => {
+      const { last: _, ...kept } = known ?? info;
+      return (info = { ...kept, ...about, name: kept.name });
+    },
     open().about,
   );
   return info;
 }
 
-export const isStorageFull = (error: unknown): boolean =>
-  error instanceof Error && error.name === "QuotaExceededError";
-
 /**
- * Never overwrites a named session: its save gets a new id. If the store is full, evicts the oldest unnamed sessions.
- * Restores them if the save still fails.
+ * Never overwrites a named session, or one in a later format: its save gets a new id. If the store is full, evicts the
+ * oldest unnamed sessions. Restores them if the save still fails.
  */
 export async function storeSession(
   input: Omit<StoredSessionInfo, "name">,
   text: string,
 ): Promise<StoredSessionInfo> {
-  const isNamed = Boolean((await get<StoredSessionInfo>(input.id, open().about))?.name);
-  const about = isNamed ? { ...input, id: newSessionId() } : input;
+  const known = await get<StoredSessionInfo>(input.id, open().about);
+  const isFrozen =
+    known !== undefined &&
+    (!isValidEntry(known) || known.name !== "" || isLaterSession(await loadStoredSession(input.id)));
+  const about = isFrozen ? { ...input, id: newSessionId() } : input;
   const evicted = new Map<StoredSessionInfo, string | undefined>();
   await deleteOrphanedTexts();
   for (;;) {
@@ -95,18 +107,20 @@ export async function storeSession(
   }
 }
 
-/** Other unnamed sessions that no tab has open, except the newest `spared`. */
+/** Other unnamed sessions that no tab has open, except the newest `spared` and those in a later format. */
 async function evictable(own: string, spared: number): Promise<readonly StoredSessionInfo[]> {
   const unnamed = (await listStoredSessions()).filter(({ id, name }) => name === "" && id !== own);
   const free: StoredSessionInfo[] = [];
-  for (const info of unnamed.slice(spared)) if (!(await isSessionLocked(info.id))) free.push(info);
+  for (const info of unnamed.slice(spared))
+    if (!(await isSessionLocked(info.id)) && !isLaterSession(await loadStoredSession(info.id)))
+      free.push(info);
   return free;
 }
 
 /** A tab that closes during a write can leave a text without metadata. */
 async function deleteOrphanedTexts(): Promise<void> {
   const texts = await keys<string>(open().texts);
-  const known = new Set((await listStoredSessions()).map(({ id }) => id));
+  const known = new Set(await keys<string>(open().about));
   for (const id of texts) if (!known.has(id) && !(await isSessionLocked(id))) await del(id, open().texts);
 }
 

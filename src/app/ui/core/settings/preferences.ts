@@ -1,5 +1,6 @@
 /** Preferences in `localStorage`. If storage is blocked, they last only as long as the page. A figure has none. */
 import { isFigure } from "../navigation/address";
+import { hasLaterFormat, storageFaultOf, type StorageFault } from "./storage-fault";
 
 export function loadPreference(key: string): string | null {
   try {
@@ -9,12 +10,17 @@ export function loadPreference(key: string): string | null {
   }
 }
 
-/** @returns false if storage is full, blocked or unavailable */
-export function savePreference(key: string, choice: string): boolean {
+/**
+ * Never overwrites a value in a later format than `format`, since several versions can share the storage.
+ * @returns undefined if the value was stored
+ */
+export function savePreference(key: string, choice: string, format?: number): StorageFault | undefined {
+  if (isFigure) return "unavailable";
+  if (hasLaterFormat(loadPreference(key), format)) return "other-version";
   try {
-    if (!isFigure) localStorage.setItem(`kubarium.${key}`, choice);
-    return !isFigure;
-  } catch {
-    return false;
+    localStorage.setItem(`kubarium.${key}`, choice);
+    return undefined;
+  } catch (error) {
+    return storageFaultOf(error);
   }
 }

@@ -1,7 +1,10 @@
 /** The user's texts, saved in this browser after each change. */
 import { create } from "zustand";
+import { readJson } from "../../../../shared/data/read-json";
+import { listIn } from "../../../../shared/data/record";
 import { unlessThrown } from "../../../../shared/unless-thrown";
 import { EXERCISE_CHOICES, type ExerciseChoice } from "../../core/navigation/layers";
+import { hasLaterFormat } from "../../core/settings/storage-fault";
 
 /** The code of an exercise, or the sample manifests of "own". */
 export type DraftId = ExerciseChoice | "samples";
@@ -36,7 +39,10 @@ const backupsOf = (id: DraftId): readonly string[] => useDrafts.getState()[id]?.
 export function saveDraft(id: DraftId, text: string, backups: readonly string[] = backupsOf(id)): void {
   const storage = (["localStorage", "sessionStorage"] as const).find((name) =>
     unlessThrown(() => {
-      globalThis[name].setItem(keyOf(id), JSON.stringify([text, ...backups]));
+      const stored = globalThis[name].getItem(keyOf(id));
+      if (hasLaterFormat(stored)) return false;
+      const unknown = listIn(readJson(stored ?? "[]")).filter((item) => typeof item !== "string");
+      globalThis[name].setItem(keyOf(id), JSON.stringify([text, ...backups, ...unknown]));
       return true;
     }),
   );

@@ -2,6 +2,7 @@
 import { ChevronDown, ChevronRight, Ellipsis } from "lucide-react";
 import { useEffect, useLayoutEffect, useRef, type ReactNode } from "react";
 import { labMessages } from "../../../i18n/labs";
+import { learningMessages } from "../../../i18n/learning";
 import { attempt } from "../../core/actions/requests";
 import { Button, CloseButton } from "../../core/components/button";
 import { Loading } from "../../core/components/loading";
@@ -13,6 +14,8 @@ import { labFolderIn, openLabFolder } from "../../core/labs/lab-folder";
 import type { LoadedLab } from "../../core/labs/lab-source";
 import { closeLayer, useLayer } from "../../core/navigation/navigation";
 import { useCluster } from "../../core/scene/cluster-store";
+import { pickResult } from "../lessons/pick-result";
+import { StorageWarning } from "../lessons/storage-warning";
 import { LinkItem } from "./link-item";
 import { prepareCluster, useLabCluster } from "./lab-cluster";
 import { LabFooter, Summary } from "./lab-footer";
@@ -48,6 +51,9 @@ function LabMenu({ loaded }: { readonly loaded: LoadedLab }): ReactNode {
         onSelect={() => attempt(words.download, download(loaded))}
       >
         {words.download}
+      </MenuItem>
+      <MenuItem data-action="pick-result" onSelect={pickResult}>
+        {learningMessages().continued.pick}
       </MenuItem>
       <MenuItem
         data-action="reset-lab-cluster"
@@ -90,6 +96,7 @@ function OpenLab({ loaded }: { readonly loaded: LoadedLab }): ReactNode {
   const { key, lab } = loaded;
   const folder = useFolders(({ folders }) => labFolderIn(folders, key));
   const files = folder?.files ?? NO_FILES;
+  const hasNoticeInFiles = useFolders(({ storageError }) => storageError !== undefined);
   const named = useLayer("lab")?.task;
   const openId = useLab((state) => openTaskOf(state, named));
   const isReady = useLabCluster((state) => state.prepared !== undefined);
@@ -122,6 +129,7 @@ function OpenLab({ loaded }: { readonly loaded: LoadedLab }): ReactNode {
         </div>
       </div>
       <div className="grid max-h-[36%] flex-none gap-2 overflow-auto p-2 empty:hidden" data-lab-notices>
+        {!hasNoticeInFiles && <StorageWarning />}
         <ClusterNotice loaded={loaded} />
         <FolderNotice loaded={loaded} folder={folder} />
         <Rejection lab={lab} files={files} />

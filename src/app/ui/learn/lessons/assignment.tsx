@@ -15,6 +15,7 @@ import { lessonMessages } from "./messages";
 import { selectCourse } from "./player-state";
 import { useProgress } from "./progress";
 import { ResultForm } from "./result-form";
+import { PickResultButton } from "./pick-result";
 
 export function Assignment(): ReactNode {
   const { assignment: words, lessonsDone, labsDone } = learningMessages();
@@ -44,6 +45,7 @@ export function Assignment(): ReactNode {
         <>
           <p>{words.intro}</p>
           {next && isBegun && <ContinueButton next={next} />}
+          <PickResultButton />
           <h3>{counts.filter(Boolean).join(" · ")}</h3>
           <ol className="grid gap-2" data-lessons>
             {ids.map((id) => {
@@ -58,6 +60,7 @@ export function Assignment(): ReactNode {
           <ResultForm items={ids} />
         </>
       )}
+      {ids.length === 0 && <PickResultButton />}
       <div className="lesson-actions">
         <Button tone="plain" onClick={() => selectCourse(ALL_LESSONS)}>
           {lessonMessages().all}

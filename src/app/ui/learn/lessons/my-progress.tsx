@@ -18,6 +18,8 @@ import { plainTextOf } from "./plain-text";
 import { PrintButton, Printout } from "./print-button";
 import { clearProgress, useProgress, type Progress } from "./progress";
 import { StorageWarning } from "./storage-warning";
+import { PickResultButton } from "./pick-result";
+import { isOneFile } from "../../core/navigation/page-source";
 
 /** With all lessons, this many questions fill the second page. */
 const MAX_PRINTED_QUESTIONS = 30;
@@ -183,8 +185,9 @@ export function MyProgress(): ReactNode {
       <LessonTable rows={rows} />
       <LabTable />
       {missed.length > 0 && <MissedList missed={missed} />}
-      <p className="text-mut">{words.stored}</p>
-      {hasRows && <ClearButton />}
+      <p className="text-mut">{isOneFile ? words.storedOutsideFile : words.stored}</p>
+      <PickResultButton />
+      {(hasRows || progress.name !== undefined) && <ClearButton />}
       {hasRows && <PrintedReport summary={summary} rows={rows} missed={missed} />}
     </ModalDialog>
   );

@@ -5,7 +5,7 @@
 import { create } from "zustand";
 import { own } from "../../../../shared/data/own";
 import { readJson } from "../../../../shared/data/read-json";
-import { isRecord, textIn, textsIn } from "../../../../shared/data/record";
+import { at, isRecord, listIn, textIn, textsIn } from "../../../../shared/data/record";
 import {
   isLessonRecord,
   MAX_STEPS,
@@ -16,6 +16,7 @@ import {
 } from "../../../lessons/results/record";
 import { clearLabProgress } from "../../core/labs/lab-progress";
 import { loadPreference, savePreference } from "../../core/settings/preferences";
+import type { StorageFault } from "../../core/settings/storage-fault";
 
 const DONE_KEY = "lessons";
 const POSITION_KEY = "lesson";
@@ -39,6 +40,8 @@ interface Log {
   readonly course: string;
   /** The lessons and labs of the latest homework link. */
   readonly assignment: readonly string[];
+  /** The student, if their work was continued from a result file. */
+  readonly name?: string | undefined;
 }
 
 export interface Progress extends Log {
@@ -48,7 +51,7 @@ export interface Progress extends Log {
   readonly place: LessonPosition | null;
 }
 
-const EMPTY_LOG: Log = { records: {}, course: "", assignment: [] };
+const EMPTY_LOG: Log = { records: {}, course: "", assignment: [], name: undefined };
 
 const load = (key: string): unknown => readJson(loadPreference(key) ?? "null");
 
@@ -81,6 +84,7 @@ function loadLog(place: LessonPosition | null): Log {
     records: Object.fromEntries(records),
     course: textIn(log, "course"),
     assignment: textsIn(log["assignment"]),
+    name: textIn(log, "name") || undefined,
   };
 }
 
@@ -92,7 +96,10 @@ export function loadProgress(): Progress {
 export const useProgress = create<Progress>()(loadProgress);
 
 /** The keys whose latest value could not be stored, and so lasts only until the page closes. */
-export const useUnstoredKeys = create<{ readonly keys: readonly Key[] }>()(() => ({ keys: [] }));
+export const useUnstoredKeys = create<{
+  readonly keys: readonly Key[];
+  readonly fault?: StorageFault | undefined;
+}>()(() => ({ keys: [] }));
 
 /** Joins two tabs' records step by step. Where both have a value, `local` wins. */
 function joinRecords(stored: LessonRecords, local: LessonRecords): LessonRecords {
@@ -120,20 +127,41 @@ globalThis.addEventListener?.("storage", ({ key }) => {
   }));
 });
 
-/** @returns whether the current value was stored */
-function write(key: Key): boolean {
-  const { done, place, records, course, assignment } = useProgress.getState();
-  if (key !== LOG_KEY) return savePreference(key, JSON.stringify(key === DONE_KEY ? done : place));
+/** Keeps the members and records that only another version can read. */
+function writeLog({ records, course, assignment, name }: Log): StorageFault | undefined {
   const stored = load(LOG_KEY);
-  // The log of a newer version is kept.
-  if (isRecord(stored) && Number(stored["format"]) > LOG_FORMAT) return false;
-  return savePreference(key, JSON.stringify({ format: LOG_FORMAT, records, course, assignment }));
+  const found = at(stored, "records");
+  const unreadable = Object.entries(isRecord(found) ? found : {}).filter(([, one]) => !isLessonRecord(one));
+  const all = { ...joinRecords(loadLog(null).records, records), ...Object.fromEntries(unreadable) };
+  const log = {
+    ...(isRecord(stored) && stored),
+    format: LOG_FORMAT,
+    records: all,
+    course,
+    assignment,
+    ...(name && { name }),
+  };
+  const fault = savePreference(LOG_KEY, JSON.stringify(log), LOG_FORMAT);
+  return fault ?? (unreadable.some(([id]) => own(records, id)) ? "other-version" : undefined);
+}
+
+/** @returns undefined if the current value was stored */
+function write(key: Key): StorageFault | undefined {
+  const progress = useProgress.getState();
+  if (key === LOG_KEY) return writeLog(progress);
+  const { done, place } = progress;
+  const stored = load(key);
+  if (key === DONE_KEY)
+    return savePreference(key, JSON.stringify([...new Set([...listIn(stored), ...done])]));
+  const kept = isRecord(stored) && stored["id"] === place?.id ? stored : {};
+  return savePreference(key, JSON.stringify(place && { ...kept, ...place, source: place.source }));
 }
 
 /** Also retries the keys that failed before. */
 function save(...keys: readonly Key[]): void {
   const pending = new Set([...keys, ...useUnstoredKeys.getState().keys]);
-  useUnstoredKeys.setState({ keys: [...pending].filter((key) => !write(key)) });
+  const faults = [...pending].map(write);
+  useUnstoredKeys.setState({ keys: [...pending].filter((_, i) => faults[i]), fault: faults.find(Boolean) });
 }
 
 export function markLessonsDone(...ids: readonly string[]): void {
@@ -154,8 +182,14 @@ export function saveAssignment(assignment: readonly string[]): void {
   save(LOG_KEY);
 }
 
+export function saveStudentName(name: string): void {
+  if (name === useProgress.getState().name) return;
+  useProgress.setState({ name });
+  save(LOG_KEY);
+}
+
 /** Stores a built-in lesson's record. The lesson becomes done when all its `stepCount` steps are solved. */
-function saveRecord(id: string, record: LessonRecord, stepCount?: number): void {
+export function saveRecord(id: string, record: LessonRecord, stepCount?: number): void {
   const isFinished = stepCount !== undefined && unsolvedSteps(record, stepCount).length === 0;
   const dated = { ...(isFinished && { finished: new Date().toISOString() }), ...record };
   useProgress.setState(({ records }) => ({ records: { ...records, [id]: dated } }));
@@ -203,7 +237,7 @@ export function recordStep(id: string, index: number, outcome: StepOutcome): voi
 
 export function clearProgress(): void {
   useProgress.setState({ done: [], place: null, ...EMPTY_LOG });
-  for (const key of KEYS) savePreference(key, "null");
-  useUnstoredKeys.setState({ keys: [] });
+  for (const key of KEYS) savePreference(key, "null", key === LOG_KEY ? LOG_FORMAT : undefined);
+  useUnstoredKeys.setState({ keys: [], fault: undefined });
   clearLabProgress();
 }

@@ -10,7 +10,9 @@ import { ModalDialog } from "../../core/components/dialog";
 import { Field, Input } from "../../core/components/field";
 import { intoView } from "../../core/hooks/into-view";
 import { labRecordOf, useLabProgress } from "../../core/labs/lab-progress";
-import { useProgress } from "./progress";
+import { isOneFile } from "../../core/navigation/page-source";
+import { isAssignable } from "./lesson-url";
+import { saveStudentName, useProgress } from "./progress";
 import { ResultSummary } from "./result-summary";
 import { saveResult } from "./save-result";
 
@@ -30,7 +32,9 @@ export function ResultForm({ items, getWork }: ResultFormProps): ReactNode {
   const areLessonsDone = useProgress(({ done }) => lessons.every((id) => done.includes(id)));
   const areLabsDone = useLabProgress((state) => labs.every((id) => isLabDone(labRecordOf(id, state))));
   const isComplete = areLessonsDone && areLabsDone;
-  const [typed, setTyped] = useState("");
+  const storedName = useProgress(({ name }) => name);
+  const [edited, setTyped] = useState<string>();
+  const typed = edited ?? storedName ?? "";
   const [status, setStatus] = useState<{ readonly file: string } | "no-name">();
   const message = useRef<HTMLParagraphElement>(null);
   useEffect(() => status && intoView(message.current), [status]);
@@ -38,6 +42,7 @@ export function ResultForm({ items, getWork }: ResultFormProps): ReactNode {
     event.preventDefault();
     const name = cleanName(typed);
     if (name === "") return setStatus("no-name");
+    if (storedName !== undefined) saveStudentName(name);
     attempt(
       words.notSaved,
       saveResult(name, items, getWork?.()).then((file) => setStatus({ file })),
@@ -71,7 +76,7 @@ export function ResultForm({ items, getWork }: ResultFormProps): ReactNode {
           ? words.saved(status.file)
           : !isComplete && <small>{words.unfinished}</small>}
       </p>
-      <small>{learningMessages().progress.stored}</small>
+      <small>{learningMessages().progress[isOneFile ? "storedOutsideFile" : "stored"]}</small>
       {lessons.length > 0 && <small>{words.contents}</small>}
       {labs.length > 0 && <small>{words.labContents(labs.length)}</small>}
     </form>
@@ -90,7 +95,7 @@ export function SaveResultButton({ getWork }: OpenLabProps): ReactNode {
   const open = (): void => {
     const work = getWork();
     const item = itemOfLab(work.id);
-    const { assignment } = useProgress.getState();
+    const assignment = useProgress.getState().assignment.filter(isAssignable);
     setShown({ items: assignment.includes(item) ? assignment : [item], work });
   };
   return (

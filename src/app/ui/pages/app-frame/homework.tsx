@@ -4,8 +4,23 @@ import type { LayerOf } from "../../core/navigation/layers";
 import { downloadOneFile } from "../../core/persistence/one-file";
 import { usePlayer } from "../../learn/lessons/player-state";
 import { HomeworkDialog } from "../../teach/homework/homework-dialog";
+import { removeFiles, useHomework } from "../../teach/homework/homework-store";
+import { ContinueOffer } from "../../learn/lessons/continue/continue-offer";
+
+/** Ends the test of a student's own file. A teacher's other files stay. */
+function removeOnlyFile(): void {
+  if (useHomework.getState().files.length === 1) removeFiles();
+}
+
+function SingleResult(): ReactNode {
+  const result = useHomework(({ single }) => single?.content);
+  if (!result || "key" in result) return null;
+  return <ContinueOffer key={result.saved + result.name} result={result} onLeave={removeOnlyFile} />;
+}
 
 export function Homework(layer: LayerOf<"homework">): ReactNode {
   const playing = usePlayer((state) => state.playing);
-  return <HomeworkDialog {...layer} playing={playing} saveFile={downloadOneFile} />;
+  return (
+    <HomeworkDialog aboveResults={<SingleResult />} {...layer} playing={playing} saveFile={downloadOneFile} />
+  );
 }

@@ -19,6 +19,7 @@ import { keyOf } from "../../core/files/object-lines";
 import { download } from "./folder-actions";
 import { objectLabel } from "./object-label";
 import { pressApply, usePanel } from "./panel-store";
+import { useStorageMessage } from "../../core/actions/storage-message";
 
 const MAX_REMOVED = 50;
 /** A longer output is folded, unless it alone explains a failure. */
@@ -35,11 +36,11 @@ interface Props {
 
 export function StorageNotice({ folder }: Props): ReactNode {
   const words = fileMessages();
-  const error = useFolders((state) => state.storageError);
+  const message = useStorageMessage(useFolders((state) => state.storageError));
   return (
-    error && (
+    message && (
       <Notice className="text-bad" role="alert">
-        <span>{words.storage[error]}</span>
+        <span>{message}</span>
         <Button onClick={() => download(folder)}>{words.download}</Button>
       </Notice>
     )

@@ -138,6 +138,16 @@ describe("personal decks", () => {
     expect([tab.useDeck.getState().storageError, await afterReload()]).toEqual([null, ["ABc"]]);
   });
 
+  it("keep unknown members when two tabs' edits are merged", async () => {
+    const own = { text: sections("ab").join("\n\n"), attachments: {}, origin: "own", extra: 2 };
+    disk.records.set("decks", { format: 2, decks: { own }, lastUsedId: "own", imported: [], extra: 1 });
+    const tab = await openTab();
+    await (await openTab()).replace("## b", "## B");
+    await tab.replace("## a", "## A");
+    expect(tab.titles()).toEqual(["AB"]);
+    expect(disk.records.get("decks")).toMatchObject({ extra: 1, decks: { own: { extra: 2 } } });
+  });
+
   it("never overwrite a newer format", async () => {
     disk.records.set("decks", { format: 3 });
     const tab = await tabWith("a");

@@ -2,9 +2,12 @@
 import { createStore, get, update } from "idb-keyval";
 import { create } from "zustand";
 import { deepEqual } from "../../../../shared/data/deep-equal";
+import { unlessThrown } from "../../../../shared/unless-thrown";
+import { persistenceMessages } from "../../../i18n/persistence";
 import { deckMessages } from "../../../i18n/deck";
 import { isLayerOpen } from "../../core/navigation/navigation";
 import { requestPersistence } from "../../core/settings/persistent-storage";
+import { storageFaultOf } from "../../core/settings/storage-fault";
 import { toast, useUi } from "../../core/settings/ui-store";
 import { listDeck, listedDeck, OWN_DECK, putDeck, removeDeck, useCatalog, type Deck } from "./catalog";
 import { frontMatterOf, insertSlides } from "./edits";
@@ -60,8 +63,9 @@ let draft: { readonly id: string; readonly deck: StoredDeck; readonly idBefore: 
 const TYPING_PAUSE_MS = 400;
 let typingTimer: ReturnType<typeof setTimeout> | undefined;
 
-const otherTabs = new BroadcastChannel("kubarium.deck");
-otherTabs.onmessage = () => void sync();
+/** A browser that blocks storage may also refuse a channel. */
+const otherTabs = unlessThrown(() => new BroadcastChannel("kubarium.deck"));
+if (otherTabs) otherTabs.onmessage = () => void sync();
 
 useCatalog.subscribe(({ listedId, usersId, decks }, before) => {
   if (listedId !== before.listedId && decks[listedId]?.kind === "own") lastUsedId = listedId;
@@ -139,7 +143,7 @@ async function write(): Promise<void> {
   base = decks;
   void requestPersistence();
   publish(mergeDecks(sent, local, decks));
-  otherTabs.postMessage("changed");
+  otherTabs?.postMessage("changed");
   if (!old) return;
   const { hash } = old;
   old = undefined;
@@ -186,8 +190,11 @@ function restoreLastUsed({ decks, lastUsedId: stored }: DecksRecord): void {
 
 function reportStorageError(error: unknown): void {
   const words = deckMessages();
-  const isFull = error instanceof Error && error.name === "QuotaExceededError";
-  const storageError = `${isFull ? words.errors.storageFull : String(error)} ${words.notStoredHint}`;
+  const cause =
+    error instanceof DOMException
+      ? `${persistenceMessages().storage[storageFaultOf(error)].cause}.`
+      : String(error);
+  const storageError = `${cause} ${words.notStoredHint}`;
   if (useDeck.getState().storageError === null) toast("bad", words.notStored, storageError);
   useDeck.setState({ storageError });
 }

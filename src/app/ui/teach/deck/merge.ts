@@ -87,7 +87,7 @@ function mergeDeck(
   if (text === undefined) return undefined;
   const attachments = mergeTables(base?.attachments, ours.attachments, theirs.attachments);
   const images = (ours.images ?? theirs.images) && mergeTables(base?.images, ours.images, theirs.images);
-  return { text, attachments, ...(images && { images }), origin: ours.origin };
+  return { ...ours, ...theirs, text, attachments, ...(images && { images }), origin: ours.origin };
 }
 
 /** Applies the changes from `base` to `ours` to `theirs`. Their version of a deck that cannot be merged is added. */

@@ -12,7 +12,9 @@ import { problemText } from "./tables";
 
 const PANEL = "flex min-h-0 flex-1 flex-col gap-3 overflow-auto pt-3 *:flex-none empty:hidden";
 
-export function HomeworkDialog({ files, playing, saveFile }: LayerOf<"homework"> & AssignProps): ReactNode {
+type Props = LayerOf<"homework"> & AssignProps & { readonly aboveResults: ReactNode };
+
+export function HomeworkDialog({ files, aboveResults, playing, saveFile }: Props): ReactNode {
   const words = learningMessages().homework;
   const [firstTab] = useState<HomeworkTab>(files ? "results" : "assign");
   const tab = useHomework((state) => state.tab) ?? firstTab;
@@ -45,6 +47,7 @@ export function HomeworkDialog({ files, playing, saveFile }: LayerOf<"homework">
           <AssignForm playing={playing} saveFile={saveFile} />
         </TabPanel>
         <TabPanel value="results" className={PANEL}>
+          {aboveResults}
           <ResultsView />
         </TabPanel>
       </Tabs>

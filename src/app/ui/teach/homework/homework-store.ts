@@ -30,6 +30,8 @@ interface HomeworkState {
   /** The ticked lessons and labs, in the order of ticking. Results are also checked against them. */
   readonly ticked: readonly string[];
   readonly files: readonly ResultFile[];
+  /** The result that was last opened by itself, which a student may continue. */
+  readonly single: ResultFile | null;
   /** The number of files that are being read. */
   readonly reading: number;
   /** The last files were refused, because they would exceed `MAX_RESULT_FILES`. */
@@ -55,6 +57,7 @@ const MAX_READ_FILES = 20 * MAX_RESULT_FILES;
 
 const NO_FILES = {
   files: [],
+  single: null,
   hasRefused: false,
   droppedLabs: [],
   labProblem: null,
@@ -138,7 +141,11 @@ export async function addFiles(picked: readonly PickedFile[]): Promise<void> {
   for (const one of fresh) added.add(one);
   if (fresh.length === 1 && (await addOwnLab(first))) return;
   showTab("results");
-  useHomework.setState(({ reading }) => ({ hasRefused: false, reading: reading + fresh.length }));
+  useHomework.setState(({ reading }) => ({
+    single: null,
+    hasRefused: false,
+    reading: reading + fresh.length,
+  }));
   const all = await readAll(fresh);
   const hasRefused = !hasRoomFor(all);
   const [results, labs] = [all.filter((one) => "content" in one), all.filter((one) => "lab" in one)];
@@ -147,6 +154,7 @@ export async function addFiles(picked: readonly PickedFile[]): Promise<void> {
     labTitles: new Map([...works.map(({ id, title }) => [id, title] as const), ...labTitles]),
     files: hasRefused || results.length === 0 ? files : [...files, ...results],
     droppedLabs: [...labs, ...droppedLabs].slice(0, MAX_DROPPED_LABS),
+    single: (results.length === 1 && results[0]) || null,
     reading: reading - fresh.length,
     hasRefused,
   }));

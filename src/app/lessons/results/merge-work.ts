@@ -1,0 +1,54 @@
+/** Merges the work in a result file with that in the browser. */
+import type { ManifestFile } from "../../../shared/contracts/manifests";
+import type { LessonRecord, StepRecord } from "./record";
+
+const earliest = (...times: readonly (string | undefined)[]): string | undefined =>
+  times.filter((time) => time !== undefined).toSorted((a, b) => Date.parse(a) - Date.parse(b))[0];
+
+/** A step is solved if it is in either. Its first guess is that of the record which was started first. */
+export function mergeLesson(local: LessonRecord, saved: LessonRecord): LessonRecord {
+  const started = earliest(local.started, saved.started);
+  const finished = earliest(local.finished, saved.finished);
+  const first = started === local.started ? local : saved;
+  const steps = Array.from(
+    { length: Math.max(local.steps.length, saved.steps.length) },
+    (_, i): StepRecord => {
+      const guess = first.steps[i]?.guess;
+      const shown = Math.max(local.steps[i]?.shown ?? 0, saved.steps[i]?.shown ?? 0);
+      return {
+        ...saved.steps[i],
+        ...local.steps[i],
+        ...(guess && { guess }),
+        ...(shown > 0 && { shown }),
+        ...(saved.steps[i]?.solved && { solved: true }),
+      };
+    },
+  );
+  return { ...local, ...(started && { started }), ...(finished && { finished }), steps };
+}
+
+type Files = readonly ManifestFile[];
+
+interface MergedFiles {
+  readonly files: Files;
+  /** The names of the files with work that come from the result. */
+  readonly restored: readonly string[];
+  /** The names of the browser's files with work that the result lacks. */
+  readonly kept: readonly string[];
+}
+
+const isIn = (files: Files, { name, text }: ManifestFile): boolean =>
+  files.some((file) => file.name === name && file.text === text);
+
+/** Every edited file of the browser stays, since a result's date does not say when its files were written. */
+export function mergeFiles(local: Files, saved: Files, starters: Files): MergedFiles {
+  const isWork = (file: ManifestFile): boolean => file.text.trim() !== "" && !isIn(starters, file);
+  const work = local.filter(isWork);
+  const kept = work.filter((file) => !isIn(saved, file)).map(({ name }) => name);
+  const added = saved.filter((file) => isWork(file) && !work.some(({ name }) => name === file.name));
+  const restored = added.map(({ name }) => name);
+  // The result also decides which starter files were deleted, unless the browser's work has gone further.
+  const isWhole = kept.length === 0 && saved.length > 0 && (work.length === 0 || added.length > 0);
+  const files = isWhole ? saved : [...local.filter(({ name }) => !restored.includes(name)), ...added];
+  return { files, restored, kept };
+}

@@ -1,0 +1,91 @@
+/** Restores a student's lessons, labs, name and homework from their result file. */
+import { itemOfLab } from "../../../../../shared/contracts/assignment";
+import { deepEqual } from "../../../../../shared/data/deep-equal";
+import { own } from "../../../../../shared/data/own";
+import { mergeLesson } from "../../../../lessons/results/merge-work";
+import { unsolvedSteps } from "../../../../lessons/results/record";
+import type { Result, ResultLesson } from "../../../../lessons/results/result-file";
+import type { HandedInLab } from "../../../../lessons/results/students";
+import { restoreLab, type RestoredLab } from "../../../core/labs/restore-lab";
+import { findLesson, HOMEWORK } from "../catalog";
+import { isAssignable } from "../lesson-url";
+import {
+  markLessonsDone,
+  saveAssignment,
+  saveLessonPosition,
+  saveRecord,
+  saveStudentName,
+  useProgress,
+} from "../progress";
+
+type LessonOutcome = "restored" | "merged" | "kept" | "unchanged";
+
+export interface LabReport {
+  readonly lab: HandedInLab;
+  readonly outcome: RestoredLab | Error;
+}
+
+export interface RestoredWork {
+  readonly lessons: readonly { readonly id: string; readonly outcome: LessonOutcome }[];
+  readonly labs: readonly LabReport[];
+  /** "none": the result is of one lab, which is handed in from its own page. */
+  readonly assignment: "restored" | "replaced" | "kept" | "none";
+}
+
+function restoreLesson(saved: ResultLesson): LessonOutcome {
+  const { id } = saved;
+  const { records, done } = useProgress.getState();
+  const local = own(records, id) ?? { steps: [] };
+  const merged = mergeLesson(local, saved);
+  const isChanged = !deepEqual(merged, local);
+  const becomesDone = saved.done && !done.includes(id);
+  if (isChanged) saveRecord(id, merged, findLesson(id)?.lesson.steps.length);
+  if (becomesDone) markLessonsDone(id);
+  const hadMore = !deepEqual(merged.steps, saved.steps) || (done.includes(id) && !saved.done);
+  if (isChanged || becomesDone) return hadMore ? "merged" : "restored";
+  return hadMore ? "kept" : "unchanged";
+}
+
+/** A position in the browser stays, unless the result has solved its step. */
+function restorePosition(lessons: readonly ResultLesson[]): void {
+  const { records, done, place } = useProgress.getState();
+  if (
+    place &&
+    (place.source !== undefined || !lessons.find(({ id }) => id === place.id)?.steps[place.step]?.solved)
+  )
+    return;
+  const entry = findLesson(
+    lessons.find(({ id, steps }) => steps.length > 0 && !done.includes(id) && findLesson(id))?.id,
+  );
+  if (!entry) return;
+  const [step = 0] = unsolvedSteps(own(records, entry.id), entry.lesson.steps.length);
+  saveLessonPosition({ id: entry.id, title: entry.lesson.title, step }, HOMEWORK);
+}
+
+function restoreAssignment({ lessons, labs = [] }: Result<HandedInLab>): RestoredWork["assignment"] {
+  const items = [...lessons.map(({ id }) => id), ...labs.map(({ id }) => itemOfLab(id))];
+  const { assignment } = useProgress.getState();
+  if (!items.some(isAssignable)) return "none";
+  if (items.every((item) => assignment.includes(item))) return "kept";
+  if (assignment.length > 0 && lessons.length === 0 && labs.length === 1) return "none";
+  saveAssignment(items);
+  return assignment.length > 0 ? "replaced" : "restored";
+}
+
+/** Never rejects, so that one lab does not affect the others. */
+export async function restoreHandedIn(lab: HandedInLab, time: string, replaces = false): Promise<LabReport> {
+  try {
+    return { lab, outcome: await restoreLab({ ...lab, files: await lab.readFiles() }, time, replaces) };
+  } catch (error) {
+    return { lab, outcome: error instanceof Error ? error : new Error(String(error)) };
+  }
+}
+
+export async function restoreWork(result: Result<HandedInLab>): Promise<RestoredWork> {
+  const labs = await Promise.all((result.labs ?? []).map((lab) => restoreHandedIn(lab, result.saved)));
+  const lessons = result.lessons.map((lesson) => ({ id: lesson.id, outcome: restoreLesson(lesson) }));
+  const assignment = restoreAssignment(result);
+  restorePosition(result.lessons);
+  saveStudentName(result.name);
+  return { lessons, labs, assignment };
+}

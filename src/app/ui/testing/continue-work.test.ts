@@ -1,0 +1,222 @@
+/** Continuing from a result file, and the storage that several versions share. */
+import { describe, expect, it, vi } from "vitest";
+import { readResult, writeResult, type Result } from "../../lessons/results/result-file";
+import FORMAT_1 from "../../lessons/results/testdata/format-1.json?raw";
+import FORMAT_2 from "../../lessons/results/testdata/format-2.json?raw";
+import { browser, fakeBrowserForEachTest, openTab, settle } from "../core/files/test-tabs";
+
+const downloads = vi.hoisted((): Blob[] => []);
+vi.mock("../core/components/download", () => ({
+  fileName: String,
+  download: (_: string, file: Blob) => downloads.push(file),
+}));
+
+fakeBrowserForEachTest();
+
+async function loadPage() {
+  const page = {
+    ...(await openTab()),
+    ...(await import("../core/labs/lab-folder")),
+    ...(await import("../core/labs/lab-progress")),
+    ...(await import("../core/labs/lab-source")),
+    ...(await import("../learn/lessons/progress")),
+    ...(await import("../learn/lessons/save-result")),
+    ...(await import("../learn/lessons/continue/restore-work")),
+  };
+  const restore = (text: string) => {
+    const result = readResult(text);
+    if ("key" in result) throw new Error(result.key);
+    const labs = (result.labs ?? []).map((lab) => ({
+      ...lab,
+      filesHash: "",
+      readFiles: () => Promise.resolve(lab.files),
+    }));
+    return page.restoreWork({ ...result, labs });
+  };
+  const ownLab = (title: string) => {
+    const source =
+      `---\nformat: 1\nkind: lab\ntitle: ${title}\nminutes: 5\n---\n` +
+      "## A\nid: a\n~~~test\n- Runs `web.ready is 1`\n~~~\n";
+    const read = page.readOwnLab({ name: title, source });
+    if ("problems" in read) throw new Error(title);
+    return read;
+  };
+  return { ...page, restore, ownLab, builtIn: (await page.loadLab("architecture"))! };
+}
+
+const SAVED = "2026-03-02T12:00:00.000Z";
+const FILES = [{ name: "web.yaml", text: "kind: Service\n" }];
+const RUN = { id: "deploy", passed: true };
+const resultWith = (parts: Partial<Result>): string =>
+  writeResult({ name: "Ada", saved: SAVED, lessons: [], ...parts });
+const store = (key: string, value: unknown): void =>
+  browser.local.setItem(`kubarium.${key}`, JSON.stringify(value));
+const stored = (key: string): unknown => JSON.parse(browser.local.getItem(`kubarium.${key}`) ?? "null");
+
+describe("Continue this work", () => {
+  it("replaces starter files, and gives the same result after a reload", async () => {
+    const page = await loadPage();
+    await page.openLabFolder(page.builtIn);
+    const { title, version } = page.builtIn.lab;
+    const labs = [{ id: "architecture", title, version, tasks: [RUN], files: FILES }];
+    const lessons = [{ id: "44-etcd", done: false, started: SAVED, steps: [{ solved: true, shown: 1 }] }];
+    await page.restore(resultWith({ lessons, labs }));
+    await settle();
+    const next = await loadPage();
+    const { name = "", assignment, place } = next.loadProgress();
+    expect(place).toMatchObject({ id: "44-etcd", step: 1 });
+    await next.saveResult(name, assignment);
+    expect(readResult(await downloads.at(-1)!.text())).toMatchObject({ name: "Ada", lessons, labs });
+    expect(await next.restore(resultWith({ lessons, labs }))).toMatchObject({
+      lessons: [{ outcome: "unchanged" }],
+      labs: [{ outcome: { restored: [], kept: [] } }],
+      assignment: "kept",
+    });
+  });
+
+  it("keeps edited files, and replaces them only on request, with a backup", async () => {
+    const page = await loadPage();
+    await page.openLabFolder(page.builtIn);
+    page.write("web.yaml", "newer");
+    const [report] = (await page.restore(FORMAT_2)).labs;
+    expect([report?.outcome, page.texts()]).toMatchObject([{ kept: ["web.yaml"] }, { "web.yaml": "newer" }]);
+    await page.restoreHandedIn(report!.lab, SAVED, true);
+    expect(page.folder().files).toEqual(FILES);
+    const backup = page.useFolders.getState().folders.find(({ name }) => name === "lab-architecture-backup");
+    expect(backup?.files).toEqual([{ name: "web.yaml", text: "newer" }]);
+    // The file's verdict is for another version of the lab.
+    expect(page.labRecordOf("architecture")?.tasks).toEqual([]);
+  });
+
+  it("merges format 1 with later steps, and keeps the first guess", async () => {
+    const page = await loadPage();
+    const id = "01-want-three-have-three";
+    page.saveAssignment(["44-etcd"]);
+    page.saveRecord(id, { started: SAVED, steps: [{ guess: { choice: 1, right: true } }, { solved: true }] });
+    expect(await page.restore(FORMAT_1)).toMatchObject({
+      lessons: [{ outcome: "merged" }, { outcome: "unchanged" }],
+      assignment: "replaced",
+    });
+    const steps = [{ guess: { right: false }, shown: 2, solved: true }, { solved: true }];
+    expect(page.loadProgress()).toMatchObject({ done: [id], records: { [id]: { steps } } });
+  });
+
+  it("restores an own lab before the browser has it, beside a lab that is too large", async () => {
+    const page = await loadPage();
+    const loaded = page.ownLab("Mine");
+    const lab = {
+      id: loaded.key,
+      title: "Mine",
+      version: loaded.lab.version,
+      tasks: [{ id: "a", passed: true }],
+      files: FILES,
+    };
+    const large = { ...lab, id: "own-large", files: [{ name: "a.yaml", text: "x".repeat(300_000) }] };
+    const { labs } = await page.restore(resultWith({ labs: [large, lab] }));
+    expect(labs).toMatchObject([{ outcome: expect.any(Error) }, { outcome: { isKnown: false } }]);
+    expect((await page.openLabFolder(loaded)).files).toEqual(FILES);
+    expect(page.loadLabProgress().records).toMatchObject([{ id: loaded.key, tasks: lab.tasks }]);
+  });
+
+  it.each([
+    ["full", "QuotaExceededError"],
+    ["unavailable", "SecurityError"],
+  ] as const)("works in memory while storage is %s, and names that cause", async (fault, name) => {
+    function refuse(): never {
+      throw new DOMException("", name);
+    }
+    browser.fault = fault;
+    browser.local.setItem = refuse;
+    if (fault === "unavailable") {
+      browser.local.getItem = refuse;
+      vi.stubGlobal("BroadcastChannel", refuse);
+    }
+    const page = await loadPage();
+    await page.restore(FORMAT_2);
+    await settle();
+    expect(await page.readLabFiles("architecture")).toEqual(FILES);
+    expect([
+      page.useUnstoredKeys.getState().fault,
+      page.useLabProgress.getState().fault,
+      page.useFolders.getState().storageError,
+    ]).toEqual([fault, fault, fault]);
+  });
+});
+
+describe("the records of another version", () => {
+  it("stay as they are if their format is later", async () => {
+    const keys = ["progress", "lessons", "lesson", "labs", "own-labs", "unwritten", "controller.samples"];
+    for (const key of keys) store(key, { format: 9 });
+    const page = await loadPage();
+    await page.restore(FORMAT_1);
+    await page.restore(FORMAT_2);
+    expect(page.useUnstoredKeys.getState().fault).toBe("other-version");
+    page.keepOwnLab(page.ownLab("Mine"));
+    page.clearProgress();
+    (await import("../learn/controller-editor/drafts")).saveDraft("samples", "text");
+    const pending = await import("../core/persistence/pending-save");
+    await pending.flushPendingSave();
+    pending.stashPendingSave({ about: { id: "a", saved: 1, span: 1, actions: 1 }, text: "" });
+    expect(keys.map(stored)).toEqual(keys.map(() => ({ format: 9 })));
+  });
+
+  it("keep unknown lessons, labs, tasks and members, also those stored since the page loaded", async () => {
+    const page = await loadPage();
+    const records = {
+      future: { steps: [] },
+      odd: { steps: "all" },
+      "44-etcd": { extra: 1, steps: [{ extra: 1 }] },
+    };
+    store("progress", { format: 2, extra: 1, records });
+    store("lessons", ["future", { id: "odd" }]);
+    page.recordStep("44-etcd", 0, { type: "solved", stepCount: 1 });
+    expect(stored("progress")).toMatchObject({ extra: 1, records });
+    expect(stored("lessons")).toEqual(["future", { id: "odd" }, "44-etcd"]);
+
+    const tasks = [{ id: "future", passed: true, filesHash: "", extra: 1 }];
+    const record = {
+      id: "architecture",
+      title: "A",
+      version: "next",
+      taskCount: 1,
+      started: SAVED,
+      tasks,
+      extra: 1,
+    };
+    const labs = { format: 1, extra: 1, records: [{ id: "odd" }, { ...record, id: "future" }, record] };
+    store("labs", labs);
+    page.recordVerdicts({ id: record.id, lab: page.builtIn.lab, files: FILES }, [RUN]);
+    expect(page.labRecordOf(record.id)?.tasks).toMatchObject([RUN]);
+    page.recordVerdicts({ id: record.id, lab: record, files: FILES }, []);
+    expect(stored("labs")).toMatchObject(labs);
+  });
+
+  it("are not evicted from the own labs", async () => {
+    const entries = [{ packed: "" }, { key: "own-1", name: "a", source: "---\nformat: 9\nkind: lab\n---\n" }];
+    store("own-labs", entries);
+    const page = await loadPage();
+    for (let i = 0; i < 13; i++) page.keepOwnLab(page.ownLab(`Lab ${i}`));
+    expect(stored("own-labs")).toEqual(expect.arrayContaining(entries));
+    expect(stored("own-labs")).toHaveLength(14);
+  });
+
+  it("keep the unknown members of a folder and its files through edits", async () => {
+    const revision = { writer: "other", count: 1 };
+    browser.records.set("a", {
+      format: 1,
+      name: "a",
+      revision,
+      extra: 1,
+      files: [{ ...FILES[0], revision, extra: 2 }],
+    });
+    const tab = await openTab();
+    tab.write("web.yaml", "edited");
+    await settle();
+    tab.renameFile("a", "web.yaml", "b.yaml");
+    await settle();
+    expect(browser.records.get("a")).toMatchObject({
+      extra: 1,
+      files: [{ name: "b.yaml", text: "edited", extra: 2 }],
+    });
+  });
+});
