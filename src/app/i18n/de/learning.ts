@@ -119,6 +119,7 @@ export const learning: LearningMessages = {
     },
     noneChosen: "Nichts ist ausgewählt.",
     saveFile: "Datei für deine Klasse speichern",
+    ownLessonHint: "Eine eigene Lektion dient zum Üben: Sie hat kein Ergebnis zum Abgeben.",
     fileHint: "Sie öffnet sich per Doppelklick, ohne Installation und ohne Netz.",
     host: "Adresse deiner gehosteten Kopie, falls du auch einen Link möchtest",
     link: "Link für deine Klasse",

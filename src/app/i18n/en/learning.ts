@@ -112,6 +112,7 @@ export const learning = {
     },
     noneChosen: "Nothing is ticked.",
     saveFile: "Save the file for your students",
+    ownLessonHint: "A lesson of your own is for practice: it has no result to hand in.",
     fileHint: "They double-click it, and need no installation and no network.",
     host: "Address of your hosted copy, if you also want a link",
     link: "Link for your students",

@@ -115,7 +115,8 @@ describe("Continue this work", () => {
     const { labs } = await page.restore(resultWith({ labs: [large, lab] }));
     expect(labs).toMatchObject([{ outcome: expect.any(Error) }, { outcome: { isKnown: false } }]);
     expect((await page.openLabFolder(loaded)).files).toEqual(FILES);
-    expect(page.loadLabProgress().records).toMatchObject([{ id: loaded.key, tasks: lab.tasks }]);
+    // Its one tested task need not be all that it has.
+    expect(page.loadLabProgress().records).toEqual([]);
   });
 
   it.each([

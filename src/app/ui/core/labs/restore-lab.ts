@@ -32,10 +32,8 @@ async function starterFilesOf({ key, lab }: LoadedLab): Promise<readonly Manifes
 }
 
 /** The browser's own verdicts for the same files stay. A lab with a record is tested again when it opens. */
-function restoreVerdicts(saved: ResultLab, loaded: LoadedLab | undefined, time: string): void {
-  const lab = loaded?.lab ?? saved;
+function restoreVerdicts(saved: ResultLab, { lab }: LoadedLab, time: string): void {
   const record = labRecordOf(saved.id);
-  if (!loaded && (record || saved.tasks.length === 0)) return;
   const hash = hashOfFiles(saved.files);
   const tested =
     record?.version === lab.version ? record.tasks.filter(({ filesHash }) => filesHash === hash) : [];
@@ -71,7 +69,8 @@ export async function restoreLab(saved: ResultLab, time: string, replaces = fals
     if (openId !== undefined) openFolder(openId);
   }
   const hasProgress = restored.length + saved.tasks.length > 0;
-  if (hasProgress && (hashOfFiles(files) === hashOfFiles(saved.files) || !labRecordOf(saved.id)))
+  // A result lists only the tested tasks, so without the lab they could pass for all.
+  if (loaded && hasProgress && (hashOfFiles(files) === hashOfFiles(saved.files) || !labRecordOf(saved.id)))
     restoreVerdicts(saved, loaded, time);
   return { restored, kept, backup, isKnown };
 }

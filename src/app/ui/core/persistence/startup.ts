@@ -15,6 +15,7 @@ import { openWithConsent } from "./sensitive-content";
 import { startAutosave } from "./autosave";
 import { readLink } from "./link";
 import { openLink } from "./share";
+import { pageLocation } from "../navigation/page-source";
 
 /** Reopens the views that the URL's query names, since opening a session resets them. */
 export function showRequestedViews(requested: NavigationState): void {
@@ -53,7 +54,7 @@ async function openFromUrl(requested: NavigationState): Promise<boolean> {
 
 /** Shows the linked cluster's machines while the worker loads. `openInitialUrl` reports an invalid link. */
 export async function previewLinkedCluster(): Promise<void> {
-  const link = await readLink(location.hash).catch(() => undefined);
+  const link = await readLink(pageLocation().hash).catch(() => undefined);
   if (link) setUpcomingCluster(link.text);
 }
 
@@ -73,7 +74,10 @@ export async function openDropAfterLink(drop: Drop): Promise<void> {
 }
 
 export async function initPersistence(): Promise<void> {
-  window.addEventListener("hashchange", () => void openFromUrl(navigationOfAddress(location.search, "")));
+  window.addEventListener(
+    "hashchange",
+    () => void openFromUrl(navigationOfAddress(pageLocation().search, "")),
+  );
   const opened = await openInitialUrl();
   await startAutosave(!opened);
 }

@@ -1,7 +1,7 @@
 /** A student's homework: the assigned lessons and labs, and the form that saves the result file. */
 import type { ReactNode } from "react";
 import { learningMessages } from "../../../i18n/learning";
-import { labIdOf, labIdsIn, lessonIdsIn } from "../../../../shared/contracts/assignment";
+import { itemOfLab, labIdOf, labIdsIn, lessonIdsIn } from "../../../../shared/contracts/assignment";
 import { isLabDone } from "../../../lessons/results/lab-record";
 import { Button } from "../../core/components/button";
 import { labRecordOf, useLabProgress } from "../../core/labs/lab-progress";
@@ -16,6 +16,7 @@ import { selectCourse } from "./player-state";
 import { useProgress } from "./progress";
 import { ResultForm } from "./result-form";
 import { PickResultButton } from "./pick-result";
+import { ResultSummary } from "./result-summary";
 
 export function Assignment(): ReactNode {
   const { assignment: words, lessonsDone, labsDone } = learningMessages();
@@ -57,6 +58,7 @@ export function Assignment(): ReactNode {
               );
             })}
           </ol>
+          {labs.length > 0 && <ResultSummary items={labs.map(itemOfLab)} />}
           <ResultForm items={ids} />
         </>
       )}

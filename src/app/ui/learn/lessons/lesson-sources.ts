@@ -99,7 +99,7 @@ function openAssignment(): void {
 
 /** Imports the lesson or progress in the URL fragment, and clears the fragment. */
 async function consumeHash(): Promise<void> {
-  const { hash } = location;
+  const { hash } = pageLocation();
   setFragment("");
   const { lesson, done, at } = await parseLessonLink(hash);
   if (done.length > 0) {

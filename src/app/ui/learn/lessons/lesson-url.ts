@@ -5,7 +5,7 @@ import { carriedLabs } from "../../core/labs/lab-source";
 import { currentAddress, LESSON_PARAMS, setAddress } from "../../core/navigation/address";
 import { usePlayer, type PlayerState } from "./player-state";
 import { allLessons, defaultCourseOf, findLesson, numberOf } from "./catalog";
-import { pageLocation } from "../../core/navigation/page-source";
+import { carriedContent, pageLocation } from "../../core/navigation/page-source";
 
 function updateUrl({ playing, step, course }: PlayerState): void {
   const address = currentAddress();
@@ -36,11 +36,21 @@ export const isAvailable = (item: string): boolean => isAssignable(item) || carr
  * The lessons and labs of a homework link (`?assign=ID,NUMBER,lab:ID`), and its names that mean neither. The labs in
  * a copy of `kubarium.html` belong to its assignment.
  */
-export function assignmentFromUrl(): { readonly ids: string[]; readonly unknown: string[] } | undefined {
-  const list = new URLSearchParams(pageLocation().search).get("assign");
+export function assignmentFromUrl(
+  query = pageLocation().search,
+): { readonly ids: string[]; readonly unknown: string[] } | undefined {
+  const list = new URLSearchParams(query).get("assign");
   if (list === null) return undefined;
   const ids = [...new Set([...list.split(/[\s,]+/).map(toId), ...carriedItems()])].filter((id) => id !== "");
   return { ids: ids.filter(isAvailable), unknown: ids.filter((id) => !isAvailable(id)) };
+}
+
+/** The homework that contains an item, or the item alone. Another file may have replaced the stored homework. */
+export function homeworkWith(item: string, stored: readonly string[]): readonly string[] {
+  const [query = ""] = carriedContent()?.carried?.address.split("#") ?? [];
+  return (
+    [assignmentFromUrl(query)?.ids, stored.filter(isAvailable)].find((ids) => ids?.includes(item)) ?? [item]
+  );
 }
 
 /** @returns a function that unsubscribes */

@@ -11,7 +11,7 @@ import { Field, Input } from "../../core/components/field";
 import { intoView } from "../../core/hooks/into-view";
 import { labRecordOf, useLabProgress } from "../../core/labs/lab-progress";
 import { isOneFile } from "../../core/navigation/page-source";
-import { isAssignable } from "./lesson-url";
+import { homeworkWith } from "./lesson-url";
 import { saveStudentName, useProgress } from "./progress";
 import { ResultSummary } from "./result-summary";
 import { saveResult } from "./save-result";
@@ -94,9 +94,7 @@ export function SaveResultButton({ getWork }: OpenLabProps): ReactNode {
   const [shown, setShown] = useState<{ readonly items: readonly string[]; readonly work: LabWork }>();
   const open = (): void => {
     const work = getWork();
-    const item = itemOfLab(work.id);
-    const assignment = useProgress.getState().assignment.filter(isAssignable);
-    setShown({ items: assignment.includes(item) ? assignment : [item], work });
+    setShown({ items: homeworkWith(itemOfLab(work.id), useProgress.getState().assignment), work });
   };
   return (
     <>

@@ -21,12 +21,12 @@ function scoreText(work: LabWork, record: LabRecord | undefined): string {
 interface Props {
   readonly items: readonly string[];
   /** The lab on the page. */
-  readonly open: LabWork;
+  readonly open?: LabWork;
 }
 
 export function ResultSummary({ items, open }: Props): ReactNode {
   const words = learningMessages();
-  const [works, setWorks] = useState<readonly LabWork[]>([open]);
+  const [works, setWorks] = useState<readonly LabWork[]>(open ? [open] : []);
   // Saving reports a lab that cannot be loaded.
   useEffect(() => void worksOf(items, open).then(setWorks, () => undefined), [items, open]);
   const progress = useLabProgress();

@@ -28,6 +28,7 @@ import { choosePace, pause, play, runToNext, runToTime } from "../../core/playba
 import { topTrack } from "../../core/playback/tracks";
 import { shortCaption } from "../../core/playback/story";
 import { isFullyRendered } from "../../core/components/pending-parts";
+import { pageLocation } from "../../core/navigation/page-source";
 
 export interface RunUntilOptions {
   /** Timeout in virtual microseconds; default one hour. */
@@ -181,7 +182,7 @@ export const stageReady = running.then(whenAllMounted);
 
 async function linkOpened(): Promise<void> {
   await stageReady;
-  if (isFigure || !hasSession(location.hash)) return;
+  if (isFigure || !hasSession(pageLocation().hash)) return;
   // The page reports a bad link itself, and keeps the initial cluster.
   await import("../../core/persistence/startup")
     .then(({ openInitialUrl }) => openInitialUrl())

@@ -67,16 +67,25 @@ export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
   const words = learningMessages().homework;
   const language = useLanguage((state) => state.language);
   // Choosing the assignment of some results can tick a lab that is not built in.
-  const ticked = useHomework((state) => state.ticked).filter(isAssignable);
-  const hasOwnLab = useHomework(({ chosenLabs }) => chosenLabs.size > 0);
+  const allTicked = useHomework((state) => state.ticked);
+  const ticked = allTicked.filter(isAssignable);
+  const ownLabs = [...useHomework(({ chosenLabs }) => chosenLabs).values()].filter(({ file }) => file);
+  const hasOwnLab = ownLabs.length > 0;
+  const tickedOwn = ownLabs.filter(({ key }) => allTicked.includes(itemOfLab(key)));
+  const files = Object.fromEntries(tickedOwn.map(({ key, file }) => [`${key}.md`, file?.source ?? ""]));
   const [course, setCourse] = useState(ALL_LESSONS);
   const labs = useLabs(LABS.map(({ id }) => id));
   const tickedLabs = labIdsIn(ticked);
   const minutes = [
     ...ticked.map((id) => findLesson(id)?.lesson.minutes ?? 0),
     ...tickedLabs.map((id) => labs.get(id)?.lab.minutes ?? 0),
+    ...tickedOwn.map(({ lab }) => lab.minutes ?? 0),
   ].reduce((sum, one) => sum + one, 0);
-  const chosen = words.chosen(ticked.length - tickedLabs.length, tickedLabs.length, minutes);
+  const chosen = words.chosen(
+    ticked.length - tickedLabs.length,
+    tickedLabs.length + tickedOwn.length,
+    minutes,
+  );
   const source = playing?.source;
   const address = language === "en" ? "" : `?lang=${language}`;
   const query = `?assign=${ticked.join(",")}${language === "en" ? "" : `&lang=${language}`}`;
@@ -92,11 +101,14 @@ export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
               <p className="pb-2 pl-7 text-[13px] text-mut">{labs.get(id)?.lab.subject}</p>
             </div>
           ))}
+          {ownLabs.map(({ key, lab }) => (
+            <ItemBox key={key} item={itemOfLab(key)} title={lab.title} minutes={lab.minutes} />
+          ))}
           <p className="col-span-full text-mut">{homeworkLabMessages().ownHint}</p>
         </fieldset>
         <div className="flex flex-wrap items-center gap-2 border-t border-line py-1.5">
           <CourseSelect course={course} onChange={setCourse} />
-          <Button onClick={() => tickItems([...ticked, ...lessonsOf(course).map(({ id }) => id)])}>
+          <Button onClick={() => tickItems([...allTicked, ...lessonsOf(course).map(({ id }) => id)])}>
             {words.selectAll}
           </Button>
           <Button onClick={() => tickItems([])}>{words.selectNone}</Button>
@@ -119,15 +131,15 @@ export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
           <StudentFile
             label={words.saveFile}
             hint={words.fileHint}
-            save={() => saveFile({ address: query, files: {} }, slideMessages().homework.fileName)}
+            save={() => saveFile({ address: query, files }, slideMessages().homework.fileName)}
           />
-          <StudentLink label={words.link} ending={query} />
+          {tickedOwn.length === 0 && <StudentLink label={words.link} ending={query} />}
         </>
       )}
       {playing && source !== undefined && (
         <StudentFile
           label={homeworkLabMessages().saveOwn(playing.lesson.title)}
-          hint={words.fileHint}
+          hint={words.ownLessonHint}
           save={() =>
             saveFile(
               { address, files: { [fileName(playing.lesson.title, "md")]: source } },

@@ -8,7 +8,7 @@ import type { Result, ResultLesson } from "../../../../lessons/results/result-fi
 import type { HandedInLab } from "../../../../lessons/results/students";
 import { restoreLab, type RestoredLab } from "../../../core/labs/restore-lab";
 import { findLesson, HOMEWORK } from "../catalog";
-import { isAssignable } from "../lesson-url";
+import { assignmentFromUrl, isAssignable } from "../lesson-url";
 import {
   markLessonsDone,
   saveAssignment,
@@ -67,6 +67,8 @@ function restoreAssignment({ lessons, labs = [] }: Result<HandedInLab>): Restore
   const { assignment } = useProgress.getState();
   if (!items.some(isAssignable)) return "none";
   if (items.every((item) => assignment.includes(item))) return "kept";
+  // The teacher has corrected the homework since.
+  if (assignmentFromUrl()?.ids.some((item) => items.includes(item))) return "kept";
   if (assignment.length > 0 && lessons.length === 0 && labs.length === 1) return "none";
   saveAssignment(items);
   return assignment.length > 0 ? "replaced" : "restored";
