@@ -61,6 +61,7 @@ export const learning: LearningMessages = {
     saved: (file) => `Als ${file} gespeichert. Es wurde nichts gesendet: Gib diese Datei selbst ab.`,
     saveBeforeClosing: "„Mein Ergebnis speichern“ steht unter der Liste deiner Hausaufgabe.",
     unfinished: "Du kannst dein Ergebnis auch unfertig speichern und damit an jedem Computer weiterarbeiten.",
+    labsInResult: "Labs in deinem Ergebnis",
     handedIn: "Du gibst ab",
     noFiles: "Du hast keine Dateien für dieses Lab.",
     untested: "Du hast deine Dateien nicht getestet.",

@@ -61,6 +61,7 @@ export const learning = {
     saved: (file: string) => `Saved as ${file}. Nothing was sent: hand in this file yourself.`,
     saveBeforeClosing: "Save my result is below the list of your homework.",
     unfinished: "You can save your result before you have finished, and continue from it on any computer.",
+    labsInResult: "Labs in your result",
     handedIn: "You hand in",
     noFiles: "You have no files for this lab.",
     untested: "You have not tested your files.",

@@ -58,7 +58,12 @@ export function Assignment(): ReactNode {
               );
             })}
           </ol>
-          {labs.length > 0 && <ResultSummary items={labs.map(itemOfLab)} />}
+          {labs.length > 0 && (
+            <>
+              <h3>{words.labsInResult}</h3>
+              <ResultSummary items={labs.map(itemOfLab)} />
+            </>
+          )}
           <ResultForm items={ids} />
         </>
       )}
