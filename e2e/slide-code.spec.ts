@@ -62,7 +62,7 @@ test("long code takes the slide, and the terminal takes its place until the next
   await expect(code.getByText("key70:")).toBeInViewport({ ratio: 1 });
 
   await page.keyboard.press("PageDown");
-  await expect(code).toHaveAttribute("data-width", "narrow");
+  await expect(code).toHaveAttribute("data-width", "slim");
   await openTerminal(page);
   await expect(code).toHaveCount(0);
   await enterLine(page, "kubectl describe pods");

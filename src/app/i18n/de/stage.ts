@@ -53,6 +53,7 @@ export const stage: Pick<
     rules: "Regeln",
     rulesOf: (host) => `Netzwerkregeln von ${host}`,
     cloudController: "Cloud-Controller",
+    stopped: "gestoppt",
     noAddress: "ohne Adresse",
     nodePort: (port) => `Node-Port ${port}`,
     diskFull: "Platte voll",

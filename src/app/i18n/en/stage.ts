@@ -43,6 +43,7 @@ export const stage = {
     rules: "rules",
     rulesOf: (host: string) => `Network rules of ${host}`,
     cloudController: "cloud controller",
+    stopped: "stopped",
     noAddress: "no address yet",
     nodePort: (port: number) => `node port ${port}`,
     diskFull: "disk full",

@@ -24,11 +24,13 @@ const FONT = { max: 25, legible: 18, min: 14 };
 /** In characters. A wrapped line keeps at least half of the narrow panel. */
 const MAX_HANG = 14;
 /** There are few widths, so that the picture rarely moves between steps. */
-const WIDTHS = { narrow: 340, medium: 400, wide: 580 };
+const WIDTHS = { slim: 256, narrow: 340, medium: 400, wide: 580 };
+/** Wide output lies above the picture if it has up to three, or seven, rows. */
+const HEIGHTS = { strip: 100, band: 188 };
 
 type SideWidth = keyof typeof WIDTHS;
 /** `full` takes the picture's place. */
-export type PanelWidth = SideWidth | "full";
+export type PanelWidth = SideWidth | keyof typeof HEIGHTS | "full";
 
 export interface CodeArea extends Readonly<Record<"width" | "height", number>> {
   /** A device's smallest font size, which may exceed the slide's. */
@@ -178,8 +180,8 @@ function fitOnePage(
   return undefined;
 }
 
-const fitsLegibly = (lines: readonly CodeLine[], width: number): boolean =>
-  fitOnePage(lines, { width, height: PICTURE.h }, [FONT.legible], false) !== undefined;
+const fitsLegibly = (lines: readonly CodeLine[], width: number, height = PICTURE.h): boolean =>
+  fitOnePage(lines, { width, height }, [FONT.legible], false) !== undefined;
 
 /** The panel's width beside the picture. Only a command's output starts at half of the slide. */
 export function sideWidth(lines: readonly CodeLine[]): SideWidth {
@@ -190,6 +192,8 @@ export function sideWidth(lines: readonly CodeLine[]): SideWidth {
   const words = lines.flatMap(({ text, role }) => (role === "command" ? text.split(" ") : []));
   const isNarrow = Math.max(needed, widthOf(words)) <= WIDTHS.narrow;
   if (needed > WIDTHS.medium && lines[0]?.role === "command") return "wide";
+  const isSlim = widthOf(lines.map(({ text }) => text)) <= WIDTHS.slim;
+  if (isSlim && fitsLegibly(lines, WIDTHS.slim)) return "slim";
   if (isNarrow && fitsLegibly(lines, WIDTHS.narrow)) return "narrow";
   return needed <= WIDTHS.medium || fitsLegibly(lines, WIDTHS.medium) ? "medium" : "wide";
 }
@@ -197,8 +201,10 @@ export function sideWidth(lines: readonly CodeLine[]): SideWidth {
 /** It depends on the lines alone, so that all screens agree on whether a step has a picture. */
 export function panelWidth(lines: readonly CodeLine[]): PanelWidth {
   const width = sideWidth(lines);
+  if (width === "wide" && fitsLegibly(lines, PICTURE.w, HEIGHTS.strip)) return "strip";
   if (fitsLegibly(lines, WIDTHS[width])) return width;
-  return fitsLegibly(lines, WIDTHS.wide) ? "wide" : "full";
+  if (fitsLegibly(lines, WIDTHS.wide)) return "wide";
+  return fitsLegibly(lines, PICTURE.w, HEIGHTS.band) ? "band" : "full";
 }
 
 /** Tries two columns if `isFull`, then a smaller font, and only then further pages. */
@@ -216,6 +222,16 @@ export function fitLines(lines: readonly CodeLine[], area: CodeArea, isFull: boo
   const single = paged(1);
   const double = isFull && !hasTable(lines) ? paged(2) : single;
   return double.pages.length < single.pages.length ? double : single;
+}
+
+/** The height at which a panel of this width ends below its last line. Undefined if it needs the picture's. */
+export function panelHeight(lines: readonly CodeLine[], width: number): number | undefined {
+  const area = { width, height: PICTURE.h };
+  const fitted = fitOnePage(lines, area, fontsBetween(PANEL_FONT, FONT.legible), false);
+  if (!fitted) return undefined;
+  const { chars } = gridOf(area, { ...fitted, columns: 1 });
+  const rows = lines.reduce((sum, line) => sum + rowsOf(line, chars), 0);
+  return Math.ceil(rows * fitted.font * fitted.leading) + 2 * PADDING.y + 1;
 }
 
 /** A text slide's code block that would not fit at its usual size has more lines, or is a table with longer ones. */

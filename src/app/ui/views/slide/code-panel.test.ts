@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { fitLines, isLongBlock, panelWidth, type CodeLine } from "./code-layout";
+import { fitLines, isLongBlock, panelHeight, panelWidth, type CodeLine } from "./code-layout";
 import { excerptLines } from "./excerpt-lines";
 
 const deployment = (images: readonly string[], readyReplicas?: number): unknown => ({
@@ -63,8 +63,22 @@ it("keeps code beside the picture for as long as it fits at 18 px", () => {
     [18.5, [17]],
     [18.5, [20]],
   ]);
-  expect([20, 21].map((count) => panelWidth(repeated(count, "a: b")))).toEqual(["narrow", "full"]);
+  expect([20, 21].map((count) => panelWidth(repeated(count, "a: b")))).toEqual(["slim", "full"]);
   expect([8, 15].map((count) => panelWidth(repeated(count, "a".repeat(45))))).toEqual(["medium", "wide"]);
+});
+
+it("gives a short excerpt only the space that it needs", () => {
+  const lines = repeated(6, "kind: StatefulSet");
+  const height = panelHeight(lines, 256) ?? Infinity;
+  expect(panelWidth(lines)).toBe("slim");
+  expect(height).toBeLessThan(PANEL.height / 2);
+  expect(fitted(lines, { width: 256, height }, false)).toEqual([21, [6]]);
+});
+
+it("puts a wide table of up to five pods above the picture", () => {
+  const row = "grader-5d8f7c9b64-2xk5x  1/1    Running  0         25s";
+  const widths = [1, 5].map((pods) => panelWidth([COMMAND, ...repeated(1 + pods, row)]));
+  expect(widths).toEqual(["strip", "band"]);
 });
 
 it("gives long code two columns, then shrinks it to 14 px, and only then adds pages", () => {
@@ -103,12 +117,12 @@ it("widens the panel for a command's long word", () => {
   ]);
 });
 
-it("gives a wide table the whole slide instead of shrinking or wrapping it", () => {
-  const table = (cells: number): CodeLine[] => [COMMAND, ...repeated(3, "web-1  Ok ".repeat(cells))];
+it("gives a long, wide table the whole slide instead of shrinking or wrapping it", () => {
+  const table = (cells: number): CodeLine[] => [COMMAND, ...repeated(7, "web-1  Ok ".repeat(cells))];
   expect([4, 8].map((cells) => panelWidth(table(cells)))).toEqual(["wide", "full"]);
   expect(panelWidth([...table(8), { text: "" }, ...table(8).slice(1)])).toBe("full");
   expect([8, 12].map((cells) => fitted(table(cells), SLIDE, true))).toEqual([
-    [23.5, [4]],
-    [15.5, [4]],
+    [23.5, [8]],
+    [15.5, [8]],
   ]);
 });

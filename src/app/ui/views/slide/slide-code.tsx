@@ -5,13 +5,17 @@ import { slideMessages } from "../../../i18n/slide";
 import { Button } from "../../core/components/button";
 import { narrowTable } from "../../core/components/command-output";
 import { Loading } from "../../core/components/loading";
+import { styleVars } from "../../core/components/style-vars";
 import { hasGridPanel, hasLayer } from "../../core/navigation/layers";
 import { useNavigation } from "../../core/navigation/navigation";
 import { useSlide } from "../../core/session/slide";
-import { fitLines, hasTable, panelWidth, sideWidth, type CodeLine } from "./code-layout";
+import { fitLines, hasTable, panelHeight, panelWidth, sideWidth, type CodeLine } from "./code-layout";
 import { CodePages, unbroken, useCodeArea, withinLimit } from "./code-pages";
 import { useAside } from "./use-aside";
 import { useExcerpts } from "./use-excerpts";
+
+/** In pixels of a slide. */
+const MIN_COLUMNS_WIDTH = 980;
 
 export interface SlideCodeProps {
   /** The panel lies above the picture. */
@@ -37,10 +41,10 @@ function useNeedsPicture(screen: SlideCodeProps["screen"]): boolean {
 }
 
 /** Shows the first changed line, or else the start. */
-function scrollToChange(box: HTMLElement, line: number, isStacked: boolean): void {
+function scrollToChange(box: HTMLElement, line: number, scrolls: boolean): void {
   const top = line < 0 ? 0 : (box.querySelector<HTMLElement>("[data-changed]")?.offsetTop ?? 0);
   const height = Math.max(1, box.clientHeight);
-  box.scrollTo(0, isStacked ? top - height / 2 : top - (top % height));
+  box.scrollTo(0, scrolls ? top - height / 2 : top - (top % height));
 }
 
 function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelProps): ReactNode {
@@ -52,15 +56,23 @@ function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelPro
   const [stepWithPicture, setStepWithPicture] = useState<string | null>();
   const needsPicture = useNeedsPicture(screen);
   const needed = panelWidth(lines);
-  const wanted = needed === "full" && (needsPicture || stepWithPicture === step) ? sideWidth(lines) : needed;
+  const isAbove = needed === "strip" || needed === "band";
+  const yields =
+    needed === "full" ? needsPicture || stepWithPicture === step : isAbove && screen === "editor";
+  const wanted = yields ? sideWidth(lines) : needed;
+  const wantedHeight = area && needed !== "full" ? panelHeight(lines, area.width) : undefined;
   // The picture keeps its size while the next lines load.
   const [width, setWidth] = useState(wanted);
   if (!isLoading && width !== wanted) setWidth(wanted);
+  const [height, setHeight] = useState(wantedHeight);
+  if (!isLoading && height !== wantedHeight) setHeight(wantedHeight);
   const isFull = width === "full";
+  // A phone in landscape has the width for the projector's columns.
+  const scrolls = isStacked && !(isFull && area && area.width >= MIN_COLUMNS_WIDTH);
   const firstChange = lines.findIndex(({ isChanged }) => isChanged);
   useLayoutEffect(() => {
-    if (ref.current && area && step) scrollToChange(ref.current, firstChange, isStacked);
-  }, [firstChange, area, step, isStacked]);
+    if (ref.current && area && step) scrollToChange(ref.current, firstChange, scrolls);
+  }, [firstChange, area, step, scrolls]);
   return (
     <div
       ref={ref}
@@ -69,14 +81,15 @@ function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelPro
       tabIndex={0}
       className="code-box"
       data-slide-code={kind}
-      data-width={isStacked ? undefined : width}
+      style={height === undefined ? undefined : styleVars({ "--lines-height": height })}
+      data-width={scrolls ? undefined : width}
       data-replaces-picture={isFull || undefined}
       data-table={hasTable(lines) || undefined}
     >
       {needed === "full" && !needsPicture && (
         <Button
           className={
-            isStacked
+            scrolls
               ? "sticky left-0 mb-1 flex-none self-start"
               : "absolute right-2 bottom-2 z-1 in-data-preview:hidden"
           }
@@ -86,7 +99,7 @@ function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelPro
           {isFull ? words.showPicture : words.enlargeCode}
         </Button>
       )}
-      <CodePages {...(area && !isStacked ? fitLines(lines, area, isFull) : unbroken(lines))} />
+      <CodePages {...(area && !scrolls ? fitLines(lines, area, isFull) : unbroken(lines))} />
       {isLoading && <Loading floating />}
     </div>
   );

@@ -3,6 +3,7 @@ import { CornerRightDown, Shield } from "lucide-react";
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { addressMessages } from "../../../../i18n/addresses";
+import { text } from "../../../../i18n/text";
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
 import type { HostView, NodeAddresses, PodView } from "../../../../worker/protocol/protocol";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
@@ -132,7 +133,13 @@ function ProxyLine({ host, isBrief }: { readonly host: HostView; readonly isBrie
         <ProcessBox process={proxy} rect={undefined} form="names" />
         <small>
           <Value isChanged={was !== undefined && isWriting(was) !== isWriting(host)}>
-            {isWriting(host) ? words.writes : words.writesNothing}
+            {isWriting(host) ? (
+              words.writes
+            ) : proxy.stopped ? (
+              <b>{text.stage.stopped}</b>
+            ) : (
+              words.writesNothing
+            )}
           </Value>
         </small>
         {isWriting(host) && <CornerRightDown size="1em" aria-hidden />}

@@ -43,6 +43,7 @@ export function EmptySlot({ process, rect, children }: EmptySlotProps): ReactNod
       className="empty-slot"
       data-slot={process.id}
       data-stopped={isFault || undefined}
+      data-label={isFault && isPowered ? text.stage.stopped : undefined}
       style={rect && styleOf(rect)}
     >
       {children}
