@@ -38,7 +38,7 @@ export const about: AboutMessages = {
     `Status: ${status}, ${isReady ? "bereit" : "nicht bereit"}${node && `, auf ${node}`}.`,
   podDown: "Er ist als laufend gemeldet, antwortet aber nicht.",
   replicas: (desired, ready) => `${desired} gewünscht, ${ready} als bereit gemeldet.`,
-  running: (count) => `Tatsächlich laufend und bereit: ${count}.`,
+  running: (count) => `Tatsächlich laufend und erreichbar: ${count}.`,
   completions: (done, desired) => `Abschlüsse: ${done} von ${desired}.`,
   reportedReady: (host) => `${host} ist als Ready gemeldet.`,
   nodes: (ready, total) => `Als Ready gemeldet: ${ready} von ${plural(total, "Maschine", "Maschinen")}.`,

@@ -114,8 +114,8 @@ export const legend: LegendMessages = {
     created: { name: "Erstellt", means: "Pod-Objekte, die weder beendet werden noch fertig sind" },
     scheduled: { name: "Eingeplant", means: "Erstellte Pods, die einen Node haben" },
     running: { name: "Laufend", means: "Eingeplante Pods, deren Container laufen" },
-    ready: { name: "Ready", means: "Laufende Pods, die antworten und ihre Readiness-Probes bestehen" },
-    actual: { name: "Erreichbar", means: "Pods, die wirklich bereit sind und antworten, auch beim Beenden" },
+    ready: { name: "Ready", means: "Pods mit der Condition Ready, wie kubectl sie meldet" },
+    actual: { name: "Erreichbar", means: "Pods, die wirklich laufen und antworten, auch beim Beenden" },
     believed: { name: "Gemeldet", means: "Wie viele bereit sind, soweit der Cluster weiß" },
     budget: {
       name: "Budget",

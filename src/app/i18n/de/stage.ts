@@ -224,6 +224,8 @@ export const stage: Pick<
     kubelets: "kubelets",
     probes: "Readiness-Probes",
     reported: (count) => `Gemeldet: ${count} bereit`,
+    responding: (count) =>
+      count === 0 ? "Keiner antwortet" : `Nur ${count} ${count === 1 ? "antwortet" : "antworten"}`,
     surplus: (count) => `${count} mehr als gewünscht`,
     notRunning: (component) => `${component} läuft nicht`,
     budget: (name, count) => `Budget ${name}: mindestens ${count} bereit`,

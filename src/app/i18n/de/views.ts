@@ -96,5 +96,5 @@ export const views: Translations["views"] = {
   powered: (since) => (since === "" ? "aus" : `an seit ${since}`),
   runs: (since) => (since === "" ? "läuft nicht" : `läuft seit ${since}`),
   roles: { leading: "führt", standby: "Standby", follower: "Follower", candidate: "Kandidat" },
-  really: { none: "nichts", starting: "startet", running: "läuft", ready: "bereit", exited: "beendet" },
+  really: { none: "nichts", starting: "startet", running: "läuft", ready: "antwortet", exited: "beendet" },
 };

@@ -36,7 +36,7 @@ export const about = {
     `Status: ${status}, ${isReady ? "ready" : "not ready"}${node && `, on ${node}`}.`,
   podDown: "It is reported as running, but it does not respond.",
   replicas: (desired: number, ready: number) => `${desired} desired, ${ready} reported ready.`,
-  running: (count: number) => `Actually running and ready: ${count}.`,
+  running: (count: number) => `Actually running and responding: ${count}.`,
   completions: (done: number, desired: number) => `Completions: ${done} of ${desired}.`,
   reportedReady: (host: string) => `${host} is reported as Ready.`,
   nodes: (ready: number, total: number) => `Reported as Ready: ${ready} of ${plural(total, "machine")}.`,

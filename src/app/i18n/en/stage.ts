@@ -219,6 +219,8 @@ export const stage = {
     kubelets: "kubelets",
     probes: "readiness probes",
     reported: (count: number) => `Reported: ${count} ready`,
+    responding: (count: number) =>
+      count === 0 ? "None responds" : `Only ${count} ${count === 1 ? "responds" : "respond"}`,
     surplus: (count: number) => `${count} more than desired`,
     notRunning: (component: string) => `${component} is not running`,
     budget: (name: string, count: number) => `Budget ${name}: at least ${count} ready`,

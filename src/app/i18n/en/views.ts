@@ -111,7 +111,7 @@ export const views = {
     none: "none",
     starting: "starting",
     running: "running",
-    ready: "ready",
+    ready: "responding",
     exited: "exited",
   } satisfies Record<ActualPod, string>,
 };

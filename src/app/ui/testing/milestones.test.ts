@@ -88,7 +88,7 @@ it("counts a dead worker's pod as running only in the API's data, and names a st
   const { harness, shell, card } = start();
   harness.do({ type: "power-off", host: "worker-3" });
   harness.run(10 * SECOND);
-  expect([card(), card(false)]).toEqual(["3 3 3 [2] (worker-3 is down, but reported Ready) 2", "3 3 3 3 3"]);
+  expect([card(), card(false)]).toEqual(["3 3 3 [2] (worker-3 is down, but reported Ready) 3", "3 3 3 3 3"]);
   harness.run(60 * SECOND);
   expect([card(), card(false)]).toEqual([
     "3 3 3 [2] (worker-3 is down) 2",

@@ -15,7 +15,7 @@ import type { Disagreement } from "./rule";
 
 type Count = readonly [key: string, shown: number | undefined, actual: number | undefined];
 
-function workloadCounts({ scene, cards }: Picture, id: string, truth: Truth): Count[] {
+function workloadCounts({ scene, cards, applications }: Picture, id: string, truth: Truth): Count[] {
   const [view, object] = [scene.workloads[id], truth.objects.get(id)];
   // kubectl prints no number of pods for a CronJob.
   if (view === undefined || object === undefined || object.kind === "CronJob") return [];
@@ -25,15 +25,24 @@ function workloadCounts({ scene, cards }: Picture, id: string, truth: Truth): Co
   const pods = podsOf(truth, id);
   const active = pods.filter((pod) => !isDeleting(pod) && !isPodTerminal(pod));
   const replicas = replicasOf(object);
+  const responding = pods.filter((pod) => isRunning(truth, pod, true)).length;
+  const drawn = applications
+    .flatMap(({ drawing }) => drawing.tiers)
+    .flatMap(({ workload }) => (workload?.id === id ? workload : []));
   return [
     ["want", view.want, replicas?.desired],
     ["believedReady", view.believedReady, replicas?.ready],
     ["succeeded", view.succeeded, countAt(object, "status.succeeded")],
-    ["reallyReady", view.reallyReady, pods.filter((pod) => isRunning(truth, pod, true)).length],
+    ["reallyReady", view.reallyReady, responding],
     ["card-created", row(reported, "created"), active.length],
     ["card-scheduled", row(reported, "scheduled"), active.filter(({ spec }) => spec.nodeName).length],
     ["card-running", row(actual, "running"), active.filter((pod) => isRunning(truth, pod)).length],
     ["card-ready", row(reported, "ready"), active.filter(isPodReady).length],
+    ["card-ready", row(actual, "ready"), active.filter(isPodReady).length],
+    ...drawn.flatMap(({ lines, responding: shown }): Count[] => [
+      ...lines.map((line): Count => ["application-ready", Number.parseInt(line), replicas?.ready]),
+      ["application-responding", shown, responding],
+    ]),
   ];
 }
 

@@ -103,14 +103,14 @@ export function workloadCard(sources: Sources, node: ApplicationNode, own: reado
   const incoming = [...broken].flatMap(([from, problems]) =>
     nodes.get(from)?.role === "service" ? problems.filter((one) => targetOf(one) === node.id) : [],
   );
-  // A pod that responds is not ready until its probes have passed.
-  const ready = workload && Math.min(workload.believedReady, truth ? workload.reallyReady : Infinity);
-  const isCounted = workload && ready !== undefined && node.kind !== "Job" && node.kind !== "CronJob";
+  const { want = 0, believedReady: ready = 0, reallyReady: responding = 0 } = workload ?? {};
+  const isCounted = workload !== undefined && node.kind !== "Job" && node.kind !== "CronJob";
   return {
     ...baseOf(sources, node),
     ...(node.kind === "" && { kind: words.noPods }),
     isMissing: node.mark === undefined && !sources.pods.has(node.id),
-    lines: isCounted ? [words.ready(ready, workload.want), `${ready}/${workload.want}`] : [],
+    lines: isCounted ? [words.ready(ready, want), `${ready}/${want}`] : [],
+    ...(isCounted && truth && responding < ready && { responding }),
     notes: notesOf([...incoming, ...own]),
   };
 }

@@ -25,6 +25,8 @@ export interface Card {
   readonly mark?: string | undefined;
   /** A workload has its count of ready pods, in a long and a short wording. */
   readonly lines: readonly string[];
+  /** The number of a workload's pods that respond, if fewer do than are ready. */
+  readonly responding?: number;
   readonly rules?: readonly RouteRule[] | undefined;
   readonly notes: readonly Note[];
   readonly isMissing?: boolean;

@@ -2,6 +2,7 @@
 import { memo, type ReactNode } from "react";
 import { applicationMessages } from "../../../i18n/application";
 import { objectsMessages } from "../../../i18n/objects";
+import { text } from "../../../i18n/text";
 import { baseName } from "../../../../shared/text/path";
 import { Card as Box, Value } from "../shared/kit/card";
 import type { Rect } from "../shared/kit/geometry";
@@ -49,6 +50,11 @@ function Workload({ tier, card, layout, descriptions }: TierProps & { readonly c
         <footer style={{ top: `calc(${own.footer.y}em - 2px)`, width: `${own.footer.w}em` }}>
           {tier.hiddenPods > 0 && (
             <p className="application-line">{objectsMessages().more(tier.hiddenPods)}</p>
+          )}
+          {card.responding !== undefined && (
+            <p className="application-note whitespace-nowrap" data-responding={card.responding}>
+              {text.ledger.responding(card.responding)}
+            </p>
           )}
           <Notes notes={card.notes} />
         </footer>

@@ -6,6 +6,7 @@ import {
   cardHeight,
   clamp,
   HEADER,
+  LINE,
   notesHeight,
   PADDING,
   POD_HEIGHTS,
@@ -121,7 +122,8 @@ export function layOutWorkload(
     if (drawn) boxes.set(drawn.pod.uid, rect(PADDING.x + column * (w + gap), y, w, podHeight));
   }
   const end = tier.pods.length > 0 ? y + podHeight : HEADER - 0.2;
-  const text = notesHeight(tier.workload?.notes, inner) + (tier.hiddenPods > 0 ? 1.25 : 0);
+  const counts = Number(tier.hiddenPods > 0) + Number(tier.workload?.responding !== undefined);
+  const text = notesHeight(tier.workload?.notes, inner) + counts * LINE;
   const footer = rect(PADDING.x, end + (text > 0 ? 0.25 : 0), inner, text);
   const rest = tier.used.filter(({ key }) => !boxes.has(key));
   if (rest.length > 0) placeUsed(rest, (bottom(footer) + PADDING.y) / 2);

@@ -73,7 +73,10 @@ export function summaryOf(
   truth: boolean,
 ): { readonly showsReported: boolean; readonly gap: Tally["rows"][number] | undefined } {
   const gap = rows.find(({ isGap }) => isGap);
-  const showsReported = !truth || (believedReady !== reallyReady && believedReady !== rows.at(-1)?.count);
+  const showsReported =
+    !truth ||
+    reallyReady < believedReady ||
+    (believedReady !== reallyReady && believedReady !== rows.at(-1)?.count);
   const repeatsCount = truth ? gap?.count === reallyReady && gap.name === "running" : gap?.name === "ready";
   return { showsReported, gap: repeatsCount || (truth && showsReported) ? undefined : gap };
 }
@@ -134,7 +137,7 @@ export function notesOf(
   { reason, pending, problems, truth }: NoteContext,
 ): readonly Note[] {
   const { ledger } = text;
-  const { want, autoscaler, budget, believedReady, misscheduled = 0 } = workload;
+  const { want, autoscaler, budget, believedReady, reallyReady, misscheduled = 0 } = workload;
   const { name, count, isGap, waiting } = milestone;
   const notes: Note[] = [];
   const add = (line: string, tone?: Note["tone"]): void =>
@@ -151,6 +154,7 @@ export function notesOf(
   if (name !== "ready") return notes;
   const stillRunning = truth ? waiting.filter(({ stillRuns }) => stillRuns).length : 0;
   if (stillRunning > 0) add(ledger.stillRunning(stillRunning), "warn");
+  if (truth && reallyReady < count) add(ledger.responding(reallyReady), "warn");
   if (believedReady !== count) add(ledger.reported(believedReady));
   const drain = problems.find(({ key, values }) => key === "drain-blocked" && values.name === budget?.name);
   if (budget) add(ledger.budget(budget.name, budget.desiredHealthy), drain && "warn");

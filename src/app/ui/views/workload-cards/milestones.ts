@@ -15,7 +15,7 @@ export interface Milestone {
   readonly count: number;
   /** The number of pods that exist or are desired. */
   readonly total: number;
-  /** The first milestone whose count differs from the one before. */
+  /** The first milestone at which a pod is missing, surplus or failing. */
   readonly isGap: boolean;
   /** Empty above `MAX_SLOTS`. A pod has the same position in every milestone. */
   readonly slots: readonly { readonly state: SlotState; readonly revision: PodRevision | undefined }[];
@@ -124,9 +124,11 @@ export function tallyOf(workload: WorkloadView, pods: readonly PodView[], truth:
   const created = reached(1);
   const gap =
     created >= want && created <= limit ? MILESTONES.findIndex((_, at) => reached(at) < created) : 1;
+  // A pod that has stopped responding is Ready until Kubernetes notices.
+  const ready = byProgress.flat().filter(({ believedReady }) => believedReady).length;
   const rows = MILESTONES.map((name, at) => ({
     name,
-    count: at === 0 ? want : reached(at),
+    count: at === 0 ? want : name === "ready" ? ready : reached(at),
     isGap: at === gap && progress.state !== "terminating",
   }));
   return { byProgress, limit, rows };
@@ -153,8 +155,9 @@ export function milestonesOf(
   return rows.map(({ name, count, isGap }, at) => {
     const waiting = byProgress[at - 1] ?? [];
     const stateOf = (slot: number): SlotState => {
-      const { progress = 0, cause } = slotted[slot] ?? {};
-      if (progress >= at) return slot >= limit && at > 0 ? "surplus" : "done";
+      const { pod, progress = 0, cause } = slotted[slot] ?? {};
+      if (name === "ready" ? pod?.believedReady : progress >= at)
+        return slot >= limit && at > 0 ? "surplus" : "done";
       return cause ? "failed" : progress === at - 1 ? "waiting" : "empty";
     };
     const blocked = waiting.find((pod) => causeOf(pod, at - 1));
