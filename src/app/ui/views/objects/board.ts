@@ -112,7 +112,7 @@ export function boardOf(drawing: Drawing, total: number, options: BoardOptions, 
         before?.layouts.get(namespace),
       );
       const { owners, pods, finders, gap } = layout.columns;
-      const [isTitled, right] = [hasHeadings && !isFramed, finders[0]?.x ?? width];
+      const [isTitled, right] = [hasHeadings && !isFramed, Math.min(width, ...finders.map((one) => one.x))];
       if (isTitled && owners[0]) addHeading("owning", owners[0].x, right);
       if (isTitled && finders[0]) addHeading("finding", right, width);
       layouts.set(namespace, layout);

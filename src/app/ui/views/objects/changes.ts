@@ -10,7 +10,7 @@ export interface StepCard extends Card {
 }
 
 export interface StepEdge extends ObjectEdge {
-  readonly change?: Change | undefined;
+  readonly change?: "new";
 }
 
 export interface StepDrawing extends Drawing {
@@ -43,13 +43,10 @@ export function withChanges(view: ObjectsView, before: ObjectsView | undefined):
       return { ...card, was, parent: card.parent ?? was?.parent, change: isNew ? "new" : undefined };
     }),
   ];
-  const drawn = new Set(cards.map(({ id }) => id));
-  const [keys, keysBefore] = [new Set(view.edges.map(keyOf)), new Set(before.edges.map(keyOf))];
-  const edges = [
-    ...before.edges
-      .filter((edge) => !keys.has(keyOf(edge)) && drawn.has(edge.from) && drawn.has(edge.to))
-      .map((edge): StepEdge => ({ ...edge, change: "gone" })),
-    ...view.edges.map((edge): StepEdge => (keysBefore.has(keyOf(edge)) ? edge : { ...edge, change: "new" })),
-  ];
+  // A removed edge is not drawn, since a dashed line here means a selection.
+  const keysBefore = new Set(before.edges.map(keyOf));
+  const edges = view.edges.map((edge): StepEdge =>
+    keysBefore.has(keyOf(edge)) ? edge : { ...edge, change: "new" },
+  );
   return { ...view, cards, edges };
 }

@@ -71,6 +71,12 @@ function neededColumns({ cards, hiddenKinds = [] }: Drawn, depth: number): { own
   };
 }
 
+/** With the pods' owners hidden, the columns are reversed, so that the edges still lead from left to right. */
+const startsWithServices = ({ cards, hiddenKinds = [] }: Drawn): boolean =>
+  hiddenKinds.some((kind) => ["replicaset", "statefulset", "daemonset"].includes(kind)) &&
+  cards.some(({ role }) => role === "service") &&
+  cards.every(({ role }) => !["owner", "set", "rule", "claim"].includes(role));
+
 /** @param depth the length of the longest ownership chain above a pod */
 export function columnsOf(drawn: Drawn, depth: number, width: number): Columns {
   const needed = neededColumns(drawn, depth);
@@ -91,7 +97,8 @@ export function columnsOf(drawn: Drawn, depth: number, width: number): Columns {
   }
   // In an even narrower area, a single level of owners goes above its pods.
   if (needed.owners === 1 && finders > 0 && width < NARROW_WIDTH - MIN_WIDTH.gap) owners = 0;
-  const { all, gap, minWidth } = spread(widths(), width);
+  const { all: placed, gap, minWidth } = spread(widths(), width);
+  const all = startsWithServices(drawn) ? placed.map(({ x, w }) => ({ x: width - x - w, w })) : placed;
   const pods = all[owners] ?? { x: MARGIN, w: MIN_WIDTH.pod };
   return {
     owners: all.slice(0, owners),

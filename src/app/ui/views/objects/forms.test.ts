@@ -52,6 +52,13 @@ it.each([
   expect(fitted(drawingOf(["shop"], 3), frame, "slide", 13).share).toBe(1);
 });
 
+it("reads from a Service to its pods if their owners are hidden", () => {
+  const drawing = drawingOf(["a"], 2);
+  const cards = drawing.cards.filter(({ role }) => role !== "set");
+  const { board } = fitted({ ...drawing, cards, hiddenKinds: ["replicaset"] }, { w: 756, h: 496 }, "slide");
+  expect(board.places.get("a/service")!.x).toBeLessThan(board.places.get("a/0")!.x);
+});
+
 it("scrolls a large graph in the app at the app's font", () => {
   expect(fitted(drawingOf(["shop"], 40), { w: 900, h: 500 }, "app")).toMatchObject({
     form: "long",
@@ -59,7 +66,7 @@ it("scrolls a large graph in the app at the app's font", () => {
   });
 });
 
-it("keeps a deleted pod and its edge for one step", () => {
+it("keeps a deleted pod for one step, without its edge", () => {
   const viewOf = (pods: number): ObjectsView => {
     const drawing = drawingOf(["a"], pods);
     const edges = drawing.cards.flatMap(({ id, parent }) =>
@@ -73,7 +80,7 @@ it("keeps a deleted pod and its edge for one step", () => {
   ] as const) {
     const { cards, edges } = withChanges(viewOf(now), viewOf(before));
     expect(cards.filter((card) => card.change)).toMatchObject([{ id: "a/1", change }]);
-    expect(edges.filter((edge) => edge.change)).toMatchObject([{ to: "a/1", change }]);
+    expect(edges.filter((edge) => edge.change)).toMatchObject(change === "new" ? [{ to: "a/1" }] : []);
   }
 });
 
