@@ -74,6 +74,7 @@ export const HIDDEN_KINDS = [
   "limitrange",
   "resourcequota",
   "nodes",
+  "usage",
   "workloads",
   "permissions",
   "labels",

@@ -80,6 +80,7 @@ export const objects: ObjectsMessages = {
     nominated: (pod) => `Macht Platz für ${pod}`,
     tolerates: (keys) => `toleriert Taint ${keys.join(", ")}`,
     noOwner: "ohne Besitzer",
+    onEveryNode: (reason) => `Jeder Node: ${reason}`,
   },
   disks: {
     provider: "Cloud-Anbieter",

@@ -83,6 +83,7 @@ export const objects = {
     nominated: (pod: string) => `Making room for ${pod}`,
     tolerates: (keys: readonly string[]) => `tolerates taint ${keys.join(", ")}`,
     noOwner: "no owner",
+    onEveryNode: (reason: string) => `Every node: ${reason}`,
   },
   /** The disks and folders in the picture of the nodes. */
   disks: {

@@ -12,7 +12,7 @@ import { inspect, useNavigation } from "../../core/navigation/navigation";
 import { Card, Value } from "../shared/kit/card";
 import { Name } from "../shared/kit/text";
 import { WorkloadSign } from "../shared/kit/workload-sign";
-import { useWorkloadLetter } from "../shared/workload-letters";
+import { useLetterBesideName } from "../shared/workload-letters";
 import { styleOf } from "./backdrop";
 import type { PlacedCard } from "./board";
 import { showsChips } from "./card-height";
@@ -82,7 +82,7 @@ function Lines({ card, place: { w }, countBefore }: CardItem): ReactNode {
 
 function Head({ card, place: { w } }: CardItem): ReactNode {
   const entity = entityOfMark(card.mark);
-  const letter = useWorkloadLetter(entity?.kind === "workload" ? entity.id : "");
+  const letter = useLetterBesideName(entity?.kind === "workload" ? entity.id : "");
   const textOf = (one: StepCard): string => {
     const whole = one.note === "old" || one.note === "new" ? headOf(one) : one.kind;
     const kind =

@@ -2,6 +2,7 @@
 import { baseName } from "../../../../shared/text/path";
 import type { WorkloadView } from "../../../worker/protocol/protocol";
 import { listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { useSlide } from "../../core/session/slide";
 
 /** Maps each workload id to the initial of its name. Further workloads with that initial are numbered: C, C2, C3. */
 export function assignWorkloadLetters(ids: readonly string[]): ReadonlyMap<string, string> {
@@ -31,3 +32,9 @@ export const useWorkloadLetter = (id: string): string =>
     cache.set(workloads, signs);
     return signs.get(id) ?? "";
   });
+
+/** A slide has no legend for the letters, so a part that shows its name has none there. */
+export function useLetterBesideName(id: string, hasName = true): string {
+  const letter = useWorkloadLetter(id);
+  return useSlide(({ slide }) => hasName && slide !== null) ? "" : letter;
+}

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { NodeView } from "../../../../../scene/model/hosts";
-import { differencesOf, listedPods, scarceResources, toleratedKeys } from "./content";
+import { commonVerdict, differencesOf, listedPods, scarceResources, toleratedKeys } from "./content";
 
 const nodeWith = (cpuRequestedMilli: number, memoryRequestedBytes: number): NodeView => ({
   ...{ word: "Ready", reason: "", since: 0, schedulable: true, taints: [], timers: [], maxPods: 110 },
@@ -28,6 +28,16 @@ it("keeps a failing pod among 500, in its order", () => {
     (_, at) => ({ at, look: at === 400 ? "crash" : "ready" }) as const,
   );
   expect(listedPods(pods, 3).map(({ at }) => at)).toEqual([0, 1, 400]);
+});
+
+it.each([
+  [["Insufficient cpu", "Insufficient cpu", "taint"], "Insufficient cpu"],
+  [["Insufficient cpu", "taint"], undefined],
+  [["Insufficient cpu"], undefined],
+  [["", ""], undefined],
+])("finds the reason that two drawn nodes share in %j", (reasons, common) => {
+  const verdicts = reasons.map((reason, at) => ({ node: `${at}`, reason }));
+  expect(commonVerdict(verdicts, ["0", "1"])?.reason).toBe(common);
 });
 
 it("shows priorities and kinds only where the pods differ in them", () => {

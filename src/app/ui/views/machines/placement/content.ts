@@ -1,7 +1,7 @@
 /** Chooses the resources and pods that the placement picture shows. */
 import { amountsOf, RESOURCES, type Resource } from "../../../../i18n/placement";
 import type { NodeView } from "../../../../../scene/model/hosts";
-import type { PodView } from "../../../../worker/protocol/protocol";
+import type { PodView, Verdict } from "../../../../worker/protocol/protocol";
 
 type Requests = Pick<PodView, "cpuMilli" | "memoryBytes">;
 
@@ -18,15 +18,27 @@ export const scarceResources = (nodes: readonly NodeView[], waiting: readonly Re
     }),
   );
 
-/** At most `max` pods in their order. Ready ones, and of these the ones without a line, are only counted first. */
+export const hasEnded = ({ look }: Pick<PodView, "look">): boolean =>
+  look === "terminating" || look === "succeeded";
+
+/** At most `max` pods in their order. Ended ones are left out first, then ready ones; of each, those without a line. */
 export function listedPods<T extends Pick<PodView, "look">>(
   pods: readonly T[],
   max: number,
   hasLine: (pod: T) => boolean = () => false,
 ): readonly T[] {
-  const rank = (pod: T): number => (pod.look === "ready" ? 2 : 0) + Number(!hasLine(pod));
+  const rank = (pod: T): number => (hasEnded(pod) ? 4 : pod.look === "ready" ? 2 : 0) + Number(!hasLine(pod));
   const kept = new Set(pods.toSorted((a, b) => rank(a) - rank(b)).slice(0, max));
   return pods.filter((pod) => kept.has(pod));
+}
+
+/** The scheduler's verdict, if it rejected all of these nodes for the same reason. */
+export function commonVerdict<T extends Pick<Verdict, "node" | "reason">>(
+  verdicts: readonly T[],
+  nodes: readonly string[],
+): T | undefined {
+  const [first, ...others] = nodes.map((id) => verdicts.find(({ node }) => node === id));
+  return first?.reason && others.every((one) => one?.reason === first.reason) ? first : undefined;
 }
 
 /** The facts that pods show, since they tell them apart or decide where they run. */

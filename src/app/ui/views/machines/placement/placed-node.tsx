@@ -6,18 +6,19 @@ import { amountsOf, capacityText, chipText, verdictText, type Resource } from ".
 import { text } from "../../../../i18n/text";
 import type { NodeChip, NodeView } from "../../../../../scene/model/hosts";
 import type { HostView, PodView, Verdict } from "../../../../worker/protocol/protocol";
+import { useNavigation } from "../../../core/navigation/navigation";
 import { useTruth } from "../../shared/use-scene";
 import { holdsRequests, MAX_SEGMENTS, percent } from "../cards/capacity";
 import { Card, Value } from "../../shared/kit/card";
 import { useSceneBefore } from "../../shared/kit/changes";
 import { Node } from "../../shared/kit/node";
+import { withWholeNames } from "../../shared/kit/text";
 import { requestOf, type Differences } from "./content";
+import type { Density } from "./densities";
 import { PlacedPods } from "./placed-pods";
 import { StorageCard } from "./storage/storage-card";
 import type { Storage } from "./storage/use-storage";
 
-/** Disks and folders take some of the height. */
-const MAX_PODS = { alone: 4, withStorage: 3 };
 const MAX_CHIPS = 2;
 
 interface PlacedNodeProps {
@@ -25,6 +26,8 @@ interface PlacedNodeProps {
   readonly pods: readonly PodView[];
   /** The pods that the step removed. */
   readonly gone: readonly PodView[];
+  readonly places: number;
+  readonly densities: readonly Density[];
   readonly resources: readonly Resource[];
   readonly differences: Differences;
   /** The pod for which the scheduler has preempted others here. */
@@ -43,6 +46,7 @@ type BarsProps = Pick<PlacedNodeProps, "host" | "pods"> & {
 /** The rest of the requested bar belongs to pods that are not drawn, such as kube-proxy. */
 function Bars({ host, node, pods, resource }: BarsProps): ReactNode {
   const truth = useTruth();
+  const hidesUsage = useNavigation(({ diagram }) => diagram.hiddenKinds?.includes("usage"));
   const was = useSceneBefore()?.hosts[host.id]?.node;
   const words = objectsMessages().nodes;
   const name = text.placement[resource];
@@ -66,7 +70,7 @@ function Bars({ host, node, pods, resource }: BarsProps): ReactNode {
               ))}
         </b>
       </span>
-      {truth && (
+      {truth && !hidesUsage && (
         <>
           <span>{words.used(name)}</span>
           <b>{capacityText({ ...node, cpuRequestedMilli: used, memoryRequestedBytes: used }, resource)}</b>
@@ -113,8 +117,19 @@ function Chips({ host }: Pick<PlacedNodeProps, "host">): ReactNode {
   );
 }
 
+export function Rejection(props: { readonly verdict: Verdict; readonly isCommon?: boolean }): ReactNode {
+  const { verdict, isCommon } = props;
+  const reason = verdictText(verdict);
+  return (
+    <p className="rejection" data-rejection={isCommon ? "" : verdict.node} title={verdict.reason}>
+      <X size="1em" aria-hidden />
+      <span>{withWholeNames(isCommon ? objectsMessages().nodes.onEveryNode(reason) : reason)}</span>
+    </p>
+  );
+}
+
 export function PlacedNode(props: PlacedNodeProps): ReactNode {
-  const { host, pods, gone, resources, differences, nominee, verdict, storage } = props;
+  const { host, pods, gone, places, densities, resources, differences, nominee, verdict, storage } = props;
   const { node } = host;
   const { listed: folders = [], more = 0 } = storage?.folders.get(host.id) ?? {};
   const joined = new Set(storage?.all.flatMap(({ view }) => view.mounts.map(({ uid }) => uid)));
@@ -123,8 +138,7 @@ export function PlacedNode(props: PlacedNodeProps): ReactNode {
       {node && resources.map((resource) => <Bars key={resource} {...{ host, node, pods, resource }} />)}
       <PlacedPods
         pods={[...gone, ...pods].toSorted((a, b) => a.slot - b.slot)}
-        max={MAX_PODS[storage ? "withStorage" : "alone"]}
-        {...{ resources, differences, joined }}
+        {...{ places, densities, resources, differences, joined }}
       />
       {folders.map((folder) => (
         <StorageCard key={folder.view.id} storage={folder} />
@@ -135,12 +149,7 @@ export function PlacedNode(props: PlacedNodeProps): ReactNode {
           {objectsMessages().nodes.nominated(nominee.shortName)}
         </Card>
       )}
-      {verdict && !nominee && (
-        <p className="rejection" data-rejection={host.id} title={verdict.reason}>
-          <X size="1em" aria-hidden />
-          {verdictText(verdict)}
-        </p>
-      )}
+      {verdict && !nominee && <Rejection verdict={verdict} />}
       <Chips host={host} />
     </Node>
   );

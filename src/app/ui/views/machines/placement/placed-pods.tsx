@@ -10,14 +10,18 @@ import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { isBarePod } from "../../shared/focus";
 import { Pod } from "../../shared/kit/pod";
 import { useShowsNamespaces } from "../../shared/kit/pod-namespaces";
+import { MONO_WIDTH, widthOf } from "../../shared/kit/text";
 import { SignText } from "../../shared/kit/workload-sign";
-import { useWorkloadLetter } from "../../shared/workload-letters";
-import { kindOf, toleratedKeys, listedPods, type Differences } from "./content";
+import { useLetterBesideName, useWorkloadLetter } from "../../shared/workload-letters";
+import { kindOf, toleratedKeys, type Differences } from "./content";
+import { podsAt, type Density } from "./densities";
 
 interface PlacedPodsProps {
   /** They include those that the step removed. */
   readonly pods: readonly PodView[];
-  readonly max: number;
+  /** The number of pods that are drawn at any density. */
+  readonly places: number;
+  readonly densities: readonly Density[];
   readonly resources: readonly Resource[];
   readonly differences: Differences;
   /** The UIDs of the pods that are joined to a disk or a folder. */
@@ -27,12 +31,33 @@ interface PlacedPodsProps {
 /** A letter keeps its color while other workloads come and go. No color is that of a ready or a failed pod. */
 const BANDS = ["bg-pull text-bg", "bg-(--unknown) text-bg", "bg-ink text-bg", "bg-line text-ink"];
 
-type PlacedPodProps = Pick<PlacedPodsProps, "resources" | "differences"> & { readonly pod: PodView };
+type PlacedPodProps = Pick<PlacedPodsProps, "resources" | "differences"> & {
+  readonly pod: PodView;
+  /** The names of the densities that leave it out. */
+  readonly omitted: string;
+};
+
+const amountsText = (pod: PodView, resources: readonly Resource[]): string =>
+  requestsText({
+    ...pod,
+    cpuMilli: resources.includes("cpu") ? pod.cpuMilli : 0,
+    memoryBytes: resources.includes("memory") ? pod.memoryBytes : 0,
+  });
+
+/** The width of a card's padding, border and band (em). */
+const PADDING = 1.8;
+
+/** The width at which no name is cut, with the requests that share its line (em). */
+export const podWidth = (pods: readonly PodView[], resources: readonly Resource[] = []): number =>
+  pods.reduce((widest, pod) => {
+    const requests = resources.length === 1 ? widthOf(amountsText(pod, resources)) : 0;
+    return Math.max(widest, PADDING + pod.shortName.length * MONO_WIDTH + requests);
+  }, 0);
 
 function Facts({
   pod,
   differences: { topPriority, hasKinds, taints },
-}: Omit<PlacedPodProps, "resources">): ReactNode {
+}: Pick<PlacedPodProps, "pod" | "differences">): ReactNode {
   const words = objectsMessages().nodes;
   const { priority = 0, isPreempted } = pod;
   const keys = toleratedKeys(pod, taints);
@@ -64,20 +89,22 @@ function Facts({
   );
 }
 
-function PlacedPod({ pod, resources, differences }: PlacedPodProps): ReactNode {
+function PlacedPod({ pod, resources, differences, omitted }: PlacedPodProps): ReactNode {
+  const sign = useLetterBesideName(pod.workload);
   const [letter, showsNamespace] = [useWorkloadLetter(pod.workload), useShowsNamespaces()];
   const isGone = useCluster((state) => !sceneOf(state)?.pods[pod.uid]);
-  const amounts = requestsText({
-    ...pod,
-    cpuMilli: resources.includes("cpu") ? pod.cpuMilli : 0,
-    memoryBytes: resources.includes("memory") ? pod.memoryBytes : 0,
-  });
-  const requests = amounts && <b title={text.placement.requests(amounts)}>{amounts}</b>;
+  const amounts = amountsText(pod, resources);
+  const requests = amounts && (
+    <b className="placed-requests" title={text.placement.requests(amounts)}>
+      {amounts}
+    </b>
+  );
   const detail = showsNamespace && <span data-pod-namespace={pod.namespace}>{pod.namespace}</span>;
   return (
     <Pod
       {...{ pod, isGone, detail }}
-      className={clsx(letter && "pl-[1.8em]!")}
+      className={clsx(letter && (sign ? "pl-[1.8em]!" : "pl-[0.85em]!"))}
+      data-omitted={omitted}
       level="card"
       badge={resources.length === 1 && requests}
       omitsLetter
@@ -85,12 +112,13 @@ function PlacedPod({ pod, resources, differences }: PlacedPodProps): ReactNode {
       {letter && (
         <b
           className={clsx(
-            "absolute inset-y-0 left-0 grid w-[1.45em] place-items-center rounded-l-[0.35em]",
+            "absolute inset-y-0 left-0 grid place-items-center rounded-l-[0.35em]",
+            sign ? "w-[1.45em]" : "w-[0.5em]",
             BANDS[(letter.charCodeAt(0) + Number(letter.slice(1) || 1) - 1) % BANDS.length],
           )}
           data-workload-letter={letter}
         >
-          <SignText sign={letter} />
+          {sign && <SignText sign={sign} />}
         </b>
       )}
       {resources.length > 1 && requests}
@@ -109,20 +137,34 @@ function useInOrderOfArrival(pods: readonly PodView[]): readonly PodView[] {
   return ordered;
 }
 
-export function PlacedPods({ pods, max, resources, differences, joined }: PlacedPodsProps): ReactNode {
+export function PlacedPods(props: PlacedPodsProps): ReactNode {
+  const { pods, places, densities, resources, differences, joined } = props;
   const ordered = useInOrderOfArrival(pods);
   const existing = useCluster(useShallow((state) => ordered.filter(({ uid }) => sceneOf(state)?.pods[uid])));
-  // A removed pod gets only a spare place, and is not counted.
-  const kept = new Set(listedPods(existing, max, ({ uid }) => joined?.has(uid) === true));
-  const more = existing.length - kept.size;
-  for (const pod of ordered) if (kept.size < max) kept.add(pod);
-  const listed = ordered.filter((pod) => kept.has(pod));
+  const lists = densities.map((density) => {
+    const kept = new Set(podsAt(density, existing, places, ({ uid }) => joined?.has(uid) === true));
+    const more = existing.length - kept.size;
+    // A removed pod gets only a spare place, and is not counted.
+    for (const pod of ordered) if (kept.size < places) kept.add(pod);
+    return { name: density.name, kept, more };
+  });
+  const namesOf = (some: typeof lists): string => some.map(({ name }) => name).join(" ");
+  const listed = ordered.filter((pod) => lists.some(({ kept }) => kept.has(pod)));
+  const counts = new Set(lists.flatMap(({ more }) => more || []));
   return (
     <div className="placed-pods">
       {listed.map((pod) => (
-        <PlacedPod key={pod.uid} {...{ pod, resources, differences }} />
+        <PlacedPod
+          key={pod.uid}
+          {...{ pod, resources, differences }}
+          omitted={namesOf(lists.filter(({ kept }) => !kept.has(pod)))}
+        />
       ))}
-      {more > 0 && <p>{text.stage.more(more)}</p>}
+      {[...counts].map((count) => (
+        <p key={count} data-omitted={namesOf(lists.filter(({ more }) => more !== count))}>
+          {text.stage.more(count)}
+        </p>
+      ))}
     </div>
   );
 }

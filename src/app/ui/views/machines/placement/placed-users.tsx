@@ -33,7 +33,7 @@ function routeUsers(
 ): MeasuredArrow[] {
   const users = boxOf("[data-placed-users]");
   if (!users) return [];
-  const isUpright = parent.dataset["form"] === "upright";
+  const isUpright = parent.matches("[data-form~=upright]");
   return Object.entries(nodes).flatMap(([id, runs]): MeasuredArrow[] => {
     const node = boxOf(`[data-host="${CSS.escape(id)}"]`);
     if (!node) return [];
@@ -84,7 +84,7 @@ export function PlacedUsers(): ReactNode {
       <Card
         className={clsx(
           "flex flex-wrap items-center justify-between gap-x-[0.6em] px-[0.6em] py-[0.2em]",
-          "mb-[1em] in-data-[form=upright]:mb-0",
+          "mb-[1em] in-data-[form~=upright]:mb-0",
         )}
         data-placed-users
       >
@@ -98,7 +98,7 @@ export function PlacedUsers(): ReactNode {
         <div className="w-[18em]">
           <ResponseMarks responses={responses} columns={20} size={0.9} />
         </div>
-        <small className="w-[5.6em] in-data-[form=upright]:hidden">{words.lastResponses}</small>
+        <small className="w-[5.6em] in-data-[form~=upright]:hidden">{words.lastResponses}</small>
       </Card>
       <MeasuredArrows route={route} />
     </>

@@ -22,9 +22,10 @@ import { Frame } from "../../shared/kit/frame";
 import { MeasuredArrows, type Measurement } from "../../shared/kit/measured-arrows";
 import { useMapKeys } from "../use-map-keys";
 import { useIsOnSlide } from "../../shared/on-slide";
-import { differencesOf, scarceResources } from "./content";
-import { PlacedNode } from "./placed-node";
-import { PlacedPods } from "./placed-pods";
+import { commonVerdict, differencesOf, scarceResources } from "./content";
+import { densitiesFor, formsAt } from "./densities";
+import { PlacedNode, Rejection } from "./placed-node";
+import { PlacedPods, podWidth } from "./placed-pods";
 import { PlacedUsers } from "./placed-users";
 import { Provider, UnboundClaims } from "./storage/provider";
 import { routeStorage } from "./storage/routes";
@@ -33,12 +34,15 @@ import { useStorage, type Storage } from "./storage/use-storage";
 import "./placement.css";
 import "./storage/storage.css";
 
-const MAX_WAITING = 2;
+/** The pods that a list draws however little height it has. Disks and folders take some of that. */
+const PLACES = { alone: 4, withStorage: 3, waiting: 2 };
 /** The least width of a node: with pods only, with their lines, and with bars (em). */
 const NODE_WIDTH = { pods: 11.5, lines: 12.5, bars: 15 };
 const USERS_WIDTH = 32;
-/** Below the users, nodes with only pods have height to spare for a larger font. */
-const PLAIN_SCALE = 1.8;
+/** Nodes widen for long names until their row has this width, which fits beside a slide's code. */
+const NAMES_WIDTH = 48;
+const NODE_PADDING = 1.5;
+const MAX_SCALE = 1.8;
 
 /** The visible pods of the given nodes, and those without a node. */
 function useDrawnPods(nodes: readonly string[]): readonly PodView[] {
@@ -67,10 +71,15 @@ function useGonePods(): readonly PodView[] {
   );
 }
 
-/** A lesson has the users' results in its status line. */
+/** A lesson has the users' results in its status line. Users who have nothing to call are not drawn. */
 function useHasUsers(): boolean {
   const isOnSlide = useIsOnSlide();
-  return useCluster((state) => isOnSlide && (sceneOf(state)?.traffic.requestsPerSecond ?? 0) > 0);
+  return useCluster((state) => {
+    const scene = sceneOf(state);
+    if (!isOnSlide || !scene) return false;
+    const { requestsPerSecond, okShare, failures = 0 } = scene.traffic;
+    return requestsPerSecond > 0 && (okShare >= 0 || failures > 0);
+  });
 }
 
 interface NodesProps {
@@ -93,38 +102,50 @@ function Nodes({ hosts, pods, storage }: NodesProps): ReactNode {
   );
   const hasStorage = hasProvider || all.length > 0;
   const [gone, hasUsers] = [useGonePods(), useHasUsers()];
-  const unplaced = [...gone.filter(({ node }) => node === ""), ...waiting];
+  // Removed pods get a row of their own only if the step removed no others.
+  const hasRow = waiting.length > 0 || gone.every(({ node }) => node === "");
+  const unplaced = hasRow ? [...gone.filter(({ node }) => node === ""), ...waiting] : [];
+  const ids = hosts.map(({ id }) => id);
+  const common = commonVerdict(verdicts, ids);
+  const places = PLACES[hasStorage ? "withStorage" : "alone"];
+  const most = Math.max(0, ...ids.map((id) => podsOf.get(id)?.length ?? 0));
+  const densities = densitiesFor(most, most > places || waiting.length > PLACES.waiting);
+  const drawn = [...gone, ...pods];
+  const nameWidth = podWidth(drawn);
   const differences = differencesOf(pods, nodes, hasStorage);
   const nodeWidth = NODE_WIDTH[resources.length > 0 ? "bars" : hasStorage ? "lines" : "pods"];
-  const rowWidth = Math.max(nodeWidth * Math.max(2, hosts.length), providerWidth(disks, hosts));
-  const isPlain = hasUsers && resources.length === 0 && !hasStorage;
+  const rowWidth = Math.max(
+    nodeWidth * Math.max(2, hosts.length),
+    Math.min(NAMES_WIDTH, (nameWidth + NODE_PADDING) * hosts.length),
+    providerWidth(disks, hosts),
+    hasUsers ? USERS_WIDTH : 0,
+  );
   const route = useCallback((measurement: Measurement) => routeStorage(all, measurement), [all]);
   return (
     <Frame
       className={clsx("placement", hasUsers && "grid-rows-[auto_1fr]!")}
-      forms={[
-        {
-          name: "row",
-          w: Math.max(rowWidth, hasUsers ? USERS_WIDTH : 0),
-          ...(isPlain && { maxScale: PLAIN_SCALE }),
-        },
+      forms={formsAt(densities, [
+        { name: "row", w: rowWidth, maxScale: MAX_SCALE },
         { name: "upright", w: 20 },
-      ]}
+      ])}
+      style={styleVars({ "--name": `${nameWidth}em`, "--pod": `${podWidth(drawn, resources)}em` })}
       data-has-storage={hasStorage || undefined}
     >
       {hasUsers && <PlacedUsers />}
-      <div className={clsx("placement-zones", hasUsers && "in-data-[form=upright]:ml-[1.4em]")}>
+      <div className={clsx("placement-zones", hasUsers && "in-data-[form~=upright]:ml-[1.4em]")}>
         {[...groupBy(hosts, ({ zone }) => (showsZones ? zone : ""))].map(([zone, members]) => (
           <div key={zone} className="placement-zone" style={styleVars({ "--nodes": members.length })}>
             {zone && <b>{text.stage.zone(zone)}</b>}
             {members.map((host) => (
               <PlacedNode
                 key={host.id}
-                {...{ host, resources, differences }}
+                {...{ host, places, densities, resources, differences }}
                 nominee={waiting.find(({ nominatedNode }) => nominatedNode === host.id)}
                 pods={podsOf.get(host.id) ?? []}
                 gone={gone.filter(({ node }) => node === host.id)}
-                verdict={verdicts.find(({ node, reason }) => node === host.id && reason !== "")}
+                verdict={
+                  common ? undefined : verdicts.find(({ node, reason }) => node === host.id && reason !== "")
+                }
                 storage={hasStorage ? storage : undefined}
               />
             ))}
@@ -138,7 +159,12 @@ function Nodes({ hosts, pods, storage }: NodesProps): ReactNode {
           {unplaced.length > 0 && (
             <Card surface="zone" className="placement-waiting" data-entity={symbolMark("waiting")}>
               <p>{text.stage.withoutNode}</p>
-              <PlacedPods pods={unplaced} max={MAX_WAITING} {...{ resources, differences }} />
+              <PlacedPods
+                pods={unplaced}
+                places={PLACES.waiting}
+                {...{ densities, resources, differences }}
+              />
+              {common && <Rejection verdict={common} isCommon />}
             </Card>
           )}
         </div>

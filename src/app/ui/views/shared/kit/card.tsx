@@ -2,6 +2,7 @@
 import { clsx } from "clsx";
 import type { ButtonHTMLAttributes, ReactNode, Ref } from "react";
 import type { Change } from "./changes";
+import { withWholeNames } from "./text";
 
 export interface CardState {
   /** The step is about it. */
@@ -45,4 +46,8 @@ export const Value = ({
 }: {
   readonly isChanged: boolean;
   readonly children: ReactNode;
-}): ReactNode => <span data-changed-value={isChanged || undefined}>{children}</span>;
+}): ReactNode => (
+  <span data-changed-value={isChanged || undefined}>
+    {typeof children === "string" ? withWholeNames(children) : children}
+  </span>
+);

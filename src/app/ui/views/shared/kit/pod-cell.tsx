@@ -8,7 +8,7 @@ import { text } from "../../../../i18n/text";
 import type { Change } from "./changes";
 import { isAbnormal, isGhost, lookOf, podAttributes, podStatusLabel } from "./pod-state";
 import { WorkloadSign } from "./workload-sign";
-import { useWorkloadLetter } from "../workload-letters";
+import { useLetterBesideName } from "../workload-letters";
 import { namespacePrefix } from "./pod-namespaces";
 import { Countdown, nextBackoff } from "./backoff";
 
@@ -70,12 +70,12 @@ function RestartTicks({ count }: { readonly count: number }): ReactNode {
 
 export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
   const { pod, level, truth, selected, born, letters = DEFAULT_MAX_CHARS, style, hidden } = props;
-  const sign = useWorkloadLetter(pod.workload);
+  const hasName = level === "card" || level === "name";
+  const sign = useLetterBesideName(pod.workload, hasName);
   const look = lookOf(pod, truth);
   // Only one icon fits, so a status icon takes priority over the workload's letter.
   const mark = look === "ready" && sign !== "" ? <WorkloadSign sign={sign} /> : <PodStateIcon look={look} />;
   const countdownId = useId();
-  const hasName = level === "card" || level === "name";
   const backoff = hasName ? nextBackoff(pod, truth) : undefined;
   const countdown = backoff && <Countdown id={countdownId} end={backoff.end} />;
   const { readyContainers: count } = pod;

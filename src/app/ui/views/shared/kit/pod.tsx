@@ -7,7 +7,7 @@ import type { PodView } from "../../../../worker/protocol/protocol";
 import { Cross, PodStateIcon } from "../../../core/components/glyphs";
 import { useSelected, useTruth } from "../use-scene";
 import { WorkloadSign } from "./workload-sign";
-import { useWorkloadLetter } from "../workload-letters";
+import { useLetterBesideName } from "../workload-letters";
 import { Countdown, nextBackoff } from "./backoff";
 import { Value } from "./card";
 import { podChange, useSceneBefore } from "./changes";
@@ -59,7 +59,8 @@ export function Pod({
   ...rest
 }: PodProps): ReactNode {
   const [truth, isSelected, before] = [useTruth(), useSelected("pod", pod.uid), useSceneBefore()];
-  const [letter, countdownId] = [useWorkloadLetter(pod.workload), useId()];
+  const letter = useLetterBesideName(pod.workload, level !== "square");
+  const countdownId = useId();
   const change = isGone ? "gone" : podChange(before, pod, truth, !isApartFromNode);
   const look = lookOf(pod, truth);
   const { restarts, readyContainers: count, revision } = pod;
@@ -108,7 +109,12 @@ export function Pod({
             )}{" "}
             {backoff && <Countdown id={countdownId} end={backoff.end} />}{" "}
             {!badge && revision && !isGone && <b className="revision">{text.revisions.short[revision]}</b>}{" "}
-            {detail}
+            {detail}{" "}
+            {restarts > 0 && look === "ready" && !isGone && (
+              <b className="text-bad">
+                <Value isChanged={change === "changed"}>{text.pod.restarts(restarts)}</Value>
+              </b>
+            )}
           </span>
         </span>
       )}

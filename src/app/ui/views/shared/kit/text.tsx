@@ -1,6 +1,7 @@
 /** Estimates the width of text, and shortens names. Widths are in em. */
 import { clsx } from "clsx";
-import type { ComponentProps, ReactNode } from "react";
+import { Fragment, type ComponentProps, type ReactNode } from "react";
+import { unbrokenWords } from "../../../core/components/unbroken-words";
 
 /** A character of the monospace font, with the letter spacing of a name. */
 export const MONO_WIDTH = 0.572;
@@ -23,6 +24,15 @@ export function widthOf(text: string): number {
 /** The first wording that fits, or else the last. */
 export const fitting = (wordings: readonly string[], width: number): string =>
   wordings.find((wording) => widthOf(wording) <= width) ?? wordings.at(-1) ?? "";
+
+/** Lower-case words with hyphens, such as `worker-2`. */
+const HYPHENATED = /\b([a-z\d]+(?:-[a-z\d]+)+)/;
+
+/** Keeps each name in a text on one line. */
+export const withWholeNames = (text: string): ReactNode =>
+  text
+    .split(HYPHENATED)
+    .map((part, at) => (at % 2 === 0 ? part : <Fragment key={at}>{unbrokenWords(part)}</Fragment>));
 
 /** Names of one workload differ only in this many last characters. */
 const SUFFIX = 5;

@@ -39,8 +39,9 @@ function sourceOf({ node, mount }: StorageLine, { parent, boxOf }: Measurement):
   const pod =
     mount &&
     host?.querySelector(`${withValue("entity", `pod:${mount.uid}`)},${withValue("gone-pod", mount.uid)}`);
-  const box = boxOf(pod ?? host);
-  const parts = pod && host?.querySelectorAll(":scope > :not(header, .placed-pods), .placed-pods > *");
+  const ofPod = boxOf(pod);
+  const box = ofPod ?? boxOf(host);
+  const parts = ofPod && host?.querySelectorAll(":scope > :not(header, .placed-pods), .placed-pods > *");
   return box && { box, others: parts ? [...parts].flatMap((part) => boxOf(part) ?? []) : undefined };
 }
 
@@ -112,7 +113,7 @@ function alongMargin(ports: readonly Port[], { boxOf, em }: Measurement): Route 
 export function routeStorage(all: readonly DrawnStorage[], measurement: Measurement): MeasuredArrow[] {
   const ports = all.flatMap((one) => portsOf(one, measurement));
   const ofDisks = ports.filter(({ storage }) => storage.view.type === "disk");
-  const isStacked = measurement.parent.dataset["form"] === "upright";
+  const isStacked = measurement.parent.matches("[data-form~=upright]");
   const toDisk = (isStacked ? alongMargin : acrossGap)(ofDisks, measurement);
   const toFolder: Route = (source, { end, above }) =>
     through(descent(source, end[0], above, measurement.em), above, end);

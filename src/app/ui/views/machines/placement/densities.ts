@@ -1,0 +1,55 @@
+/** The ways in which crowded nodes save height. The frame tries them as forms, and placement.css draws them. */
+import type { PodView } from "../../../../worker/protocol/protocol";
+import type { Form } from "../../shared/kit/forms";
+import { hasEnded, listedPods } from "./content";
+
+export interface Density {
+  readonly name: string;
+  /** The most pods of a node. Each list also has a number of places that it always keeps. */
+  readonly placed: number;
+  /** The most pods without a node. */
+  readonly waiting: number;
+  readonly keepsEnded?: boolean;
+  /** A ready pod has only its name. */
+  readonly isBrief?: boolean;
+}
+
+const ALL: Density = { name: "all", placed: 48, waiting: 6, keepsEnded: true };
+const LIMITS = [32, 24, 20, 16, 12, 10, 8, 6, 0];
+
+/** The densities that make a difference, from the one that shows the most. */
+export function densitiesFor(mostPlaced: number, isCrowded: boolean): readonly Density[] {
+  if (!isCrowded) return [ALL];
+  return [
+    ALL,
+    { name: "live", placed: ALL.placed, waiting: 2 },
+    ...[ALL.placed, ...LIMITS.filter((limit) => limit < mostPlaced)].map((placed) => ({
+      name: `max-${placed}`,
+      placed,
+      waiting: 2,
+      isBrief: true,
+    })),
+  ];
+}
+
+/** Nothing is left out for the sake of a font above the screen's own. */
+export const formsAt = (densities: readonly Density[], forms: readonly Form[]): readonly Form[] =>
+  densities.flatMap(({ name, isBrief, keepsEnded }) =>
+    forms.map((form) => ({
+      ...form,
+      name: `${form.name} ${name}${isBrief ? " brief" : ""}`,
+      ...(!keepsEnded && { maxScale: 1 }),
+    })),
+  );
+
+/** @param places the number of pods that are drawn at any density */
+export function podsAt<T extends Pick<PodView, "look" | "node">>(
+  density: Density,
+  pods: readonly T[],
+  places: number,
+  hasLine?: (pod: T) => boolean,
+): readonly T[] {
+  const limit = pods[0]?.node === "" ? density.waiting : density.placed;
+  const wanted = density.keepsEnded ? pods : pods.filter((pod) => !hasEnded(pod));
+  return listedPods(pods, Math.max(places, Math.min(limit, wanted.length)), hasLine);
+}
