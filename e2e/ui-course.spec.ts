@@ -58,7 +58,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
   "43-the-api-server": [
     [
       "Then it stores the change",
-      [".request-line p", /you .*web/],
+      [".request-line p", /Your request: .*web/],
       [".gate .box[data-state=done]", 6],
       ["[data-station=storage][aria-current=step]", /stored as revision/],
     ],

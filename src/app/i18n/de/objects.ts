@@ -89,6 +89,7 @@ export const objects: ObjectsMessages = {
     types: { disk: "Disk", folder: "Ordner" },
     claim: "Claim",
     volume: "Volume",
+    kept: "bleibt",
     noFiles: "keine Dateien",
     withoutVolume: "Claims ohne Volume",
     more: (count) => `+${count} ${count === 1 ? "Disk" : "Disks"}`,

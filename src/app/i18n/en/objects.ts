@@ -93,6 +93,7 @@ export const objects = {
     types: { disk: "disk", folder: "folder" },
     claim: "claim",
     volume: "volume",
+    kept: "kept",
     noFiles: "no files",
     withoutVolume: "Claims without a volume",
     more: (count: number) => `+${plural(count, "disk")}`,

@@ -40,6 +40,8 @@ export interface Plan {
 
 /** On a slide, columns merge and details go until the font has this scale. */
 const SLIDE_SCALE = 1.125;
+/** A slide with few cards enlarges them up to this scale. */
+const SPARSE_SCALE = 1.9;
 /** Once drawn, a graph grows only while it takes this share of the height, so that it does not resize with each pod. */
 const REGROW_SHARE = 0.7;
 /** A graph that scrolls keeps its gaps until they make it this many times taller than a fresh one. */
@@ -68,7 +70,7 @@ function formsOf(drawing: Drawing, medium: Medium, pods: number): GraphForm[] {
   const maxScale = medium === "app" ? 1 : SLIDE_SCALE;
   const scrolling = pods > MAX_FULL_PODS ? "compact" : "full";
   return [
-    ...both("wide", max, "full"),
+    ...both("wide", max, "full", medium === "slide" ? { maxScale: SPARSE_SCALE } : {}),
     ...DENSITIES.flatMap((density) => both(density, min, density, { maxScale })),
     // The narrowest form, which an upright frame tries first.
     { ...common, name: "upright", w: (upright - 1) / EM, density: "full", across: 1, isUpright: true },

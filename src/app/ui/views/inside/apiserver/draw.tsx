@@ -2,16 +2,22 @@
  * Inside view of an API server: one request passing through the handler chain ("gates"), beside a list of recent
  * requests.
  */
-import type { ReactNode } from "react";
-import type { ApiserverPicture, RequestBrief } from "../../../../../scene/inside/apiserver-types";
+import { useContext, type ReactNode } from "react";
+import type {
+  ApiserverPicture,
+  RequestBrief,
+  RequestView,
+} from "../../../../../scene/inside/apiserver-types";
 import type { InsideView } from "../../../../../scene/inside/types";
 import { insideMessages } from "../../../../i18n/inside";
 import { Card } from "../../shared/kit/card";
 import type { Form } from "../../shared/kit/forms";
+import { withWholeNames } from "../../shared/kit/text";
+import { useIsOnSlide } from "../../shared/on-slide";
 import type { Drawing } from "../drawing";
 import { RoundChips, showRound } from "../lists";
 import { Picture } from "../picture";
-import { Box, Heading, Result, StateSign, useShowsDetails, useStation } from "../station";
+import { Box, Heading, Result, StateSign, StationContext, useShowsDetails, useStation } from "../station";
 import "./apiserver.css";
 import { requestLine } from "./request-line";
 import { SendRequest } from "./send-request";
@@ -41,7 +47,7 @@ function Gate(props: GateStation & Pick<RequestBrief, "status">): ReactNode {
             <p title={outcome}>
               {state === "failed" && <b>{status} </b>}
               {highlight && <em>{highlight}</em>}
-              {outcome}
+              {withWholeNames(outcome)}
             </p>
           )}
         </Result>
@@ -83,6 +89,23 @@ function RecentRequests({ view }: { readonly view: InsideView<ApiserverPicture> 
   );
 }
 
+function RequestTitle({ request }: { readonly request: RequestView }): ReactNode {
+  const words = insideMessages().apiserver;
+  const { client, verb, resource, name, namespace } = request;
+  const details = [
+    name && words.name(name),
+    namespace && namespace !== "default" && words.namespace(namespace),
+  ]
+    .filter(Boolean)
+    .join(", ");
+  return (
+    <>
+      {withWholeNames(words.requestFrom(client))}: <b>{`${verb} ${resource}`}</b>
+      {details && withWholeNames(` (${details})`)}
+    </>
+  );
+}
+
 interface GatesProps {
   readonly view: InsideView<ApiserverPicture>;
   readonly stations: readonly GateStation[];
@@ -92,7 +115,11 @@ function Gates({ view, stations }: GatesProps): ReactNode {
   const { request, requests } = view.picture;
   const words = insideMessages().apiserver;
   const showsDetails = useShowsDetails();
-  const gates = stations.filter(({ isOptional }) => showsDetails || !isOptional);
+  const isOnSlide = useIsOnSlide();
+  const { current } = useContext(StationContext);
+  const isOmitted = ({ id, isOptional, isIncidental }: GateStation): boolean =>
+    isOptional || (isOnSlide && isIncidental && id !== current?.id);
+  const gates = stations.filter((gate) => showsDetails || !isOmitted(gate));
   const signs = gates.map(({ id }) => `[data-gate=${id}] > .state-sign`);
   const links = gates.map(({ id }, at) => ({
     from: signs[at - 1] ?? ".request-line",
@@ -108,12 +135,7 @@ function Gates({ view, stations }: GatesProps): ReactNode {
       <div className="gates">
         <div className="gate-rail">
           <Box surface="inset" className="row request-line">
-            <p>
-              <b>{request && senderOf(request)}</b> {request && requestLine(request)}
-              {request?.namespace &&
-                request.namespace !== "default" &&
-                ` ${words.inNamespace(request.namespace)}`}
-            </p>
+            <p>{request && <RequestTitle request={request} />}</p>
             <SendRequest />
           </Box>
           {gates.map((gate) => (

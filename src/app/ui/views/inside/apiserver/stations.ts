@@ -10,6 +10,8 @@ export interface GateStation extends Station {
   readonly highlight: string | undefined;
   /** The request is a read, and the gate applies only to writes. It is drawn only with the details. */
   readonly isOptional: boolean;
+  /** The request was refused at another gate, and this one only did its routine. A slide leaves it out. */
+  readonly isIncidental: boolean;
 }
 
 const TERMS: readonly (readonly [GateView["id"], string])[] = [
@@ -23,6 +25,8 @@ const TERMS: readonly (readonly [GateView["id"], string])[] = [
 ];
 
 const WRITE_GATES: ReadonlySet<GateView["id"]> = new Set(["mutation", "validation", "admission", "watch"]);
+
+const ROUTINE_GATES: ReadonlySet<GateView["id"]> = new Set(["mutation", "validation", "watch"]);
 
 const MAX_NAMES = 4;
 
@@ -86,6 +90,7 @@ function gateText({ id, state }: GateView, request: RequestView): GateText {
 
 export function stationsOf(request: RequestView | undefined): GateStation[] {
   const words = insideMessages().apiserver;
+  const isRefused = request?.gates.some(({ state }) => state === "failed") === true;
   return TERMS.map(([id, term]) => {
     const gate = request?.gates.find((one) => one.id === id) ?? { id, state: "ahead" };
     const [outcome = "", caption, highlight] = request ? gateText(gate, request) : [];
@@ -95,6 +100,7 @@ export function stationsOf(request: RequestView | undefined): GateStation[] {
         : { title: words.gates[id], term };
     const state = gate.state === "unneeded" ? "skipped" : gate.state;
     const isOptional = request?.isRead === true && WRITE_GATES.has(id) && caption === undefined;
-    return { id, ...heading, state, outcome, highlight, caption, isOptional };
+    const isIncidental = isRefused && ROUTINE_GATES.has(id) && state !== "failed" && !highlight;
+    return { id, ...heading, state, outcome, highlight, caption, isOptional, isIncidental };
   });
 }

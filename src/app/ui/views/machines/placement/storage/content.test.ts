@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { StorageView } from "../../../../../../scene/disks/types";
-import { compareStorage, listedStorage } from "./content";
+import { compareStorage, keepsFiles, listedStorage } from "./content";
 
 /** Each end is `NODE`, or `NODE/POD` for a mount. */
 function disk(id: string, ...ends: string[]): StorageView {
@@ -44,4 +44,17 @@ it("keeps a deleted disk in its place, and lists it, an unused one and a named o
   const drawn = compareStorage(before.toSpliced(10, 1), before, []);
   const listed = listedStorage(drawn, 4, ["Volume/d25"]);
   expect(listed.map(({ view, change }) => change ?? view.id)).toEqual(["d0", "gone", "d20", "d25"]);
+});
+
+it("marks a claim's files as kept only if they outlast a change of pods", () => {
+  const claim = { namespace: "default", name: "data" };
+  const holding = (file: string, end: string): StorageView => ({ ...disk("d", end), claim, files: [file] });
+  const was = holding("orders", "a/p");
+  expect(["a/p", "a", "b/q"].map((end) => keepsFiles(holding("orders", end), was))).toEqual([
+    false,
+    true,
+    true,
+  ]);
+  expect(keepsFiles(holding("other", "b/q"), was)).toBe(false);
+  expect(keepsFiles(holding("lost+found/", "a/p"), holding("lost+found/", "a"))).toBe(false);
 });

@@ -134,3 +134,12 @@ export function listedStorage(
   const listed = all.filter((one) => kept.has(one));
   return listed.length > MAX_DETAILED ? listed.map(withoutReplacedLines) : listed;
 }
+
+/** True if a claim's files are the same as in the step before, although the pods that mount them have changed. */
+export function keepsFiles(view: StorageView, was: StorageView | undefined): boolean {
+  const podsOf = ({ mounts }: StorageView): string => mounts.map(({ uid }) => uid).join();
+  const hasFiles = view.claim !== undefined && view.files?.some((file) => !file.endsWith("/")) === true;
+  return (
+    hasFiles && was !== undefined && was.files?.join() === view.files?.join() && podsOf(was) !== podsOf(view)
+  );
+}

@@ -14,7 +14,7 @@ import { Card, Value } from "../../../shared/kit/card";
 import { isRunning } from "../../../shared/kit/host-card";
 import { Name } from "../../../shared/kit/text";
 import { useSelected, useTruth } from "../../../shared/use-scene";
-import { hasChangedLine, type DrawnStorage, type StorageLine } from "./content";
+import { hasChangedLine, keepsFiles, type DrawnStorage, type StorageLine } from "./content";
 
 /** A line's kind, unless it ends on a node that has stopped. */
 type Wording = (line: StorageLine) => StorageLine["kind"] | "stranded";
@@ -100,6 +100,7 @@ export function Files({ view, was }: Pick<DrawnStorage, "view" | "was">): ReactN
   const files = view.files?.filter((file, _, all) => file !== "lost+found/" || all.length === 1);
   // A file that is missing from a partial list may have existed.
   const earlier = was && !was.hasMoreFiles ? was.files : undefined;
+  const isKept = keepsFiles(view, was);
   return (
     <span className="storage-files">
       <FileText size="1em" aria-hidden />
@@ -114,7 +115,7 @@ export function Files({ view, was }: Pick<DrawnStorage, "view" | "was">): ReactN
               ) : (
                 <>
                   {at > 0 && ", "}
-                  <Value isChanged={earlier?.includes(file) === false}>{file}</Value>
+                  <Value isChanged={isKept || earlier?.includes(file) === false}>{file}</Value>
                 </>
               )}
             </Fragment>
@@ -122,6 +123,7 @@ export function Files({ view, was }: Pick<DrawnStorage, "view" | "was">): ReactN
           {(hasMoreFiles || !files) && " …"}
         </code>
       )}
+      {isKept && <b>{objectsMessages().disks.kept}</b>}
     </span>
   );
 }
