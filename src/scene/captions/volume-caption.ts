@@ -42,6 +42,10 @@ function claimChange(claim: PersistentVolumeClaim, change: ObjectFact): Sentence
   if (next === undefined) return makeSentence("claims-gone", { claims }, 1, about);
   const size = claim.spec.resources?.requests?.["storage"] ?? "";
   if (!isClaim(prev)) return makeSentence("claims-made", { claims, size, ...writerOf(change) }, 1, about);
+  const from = prev.status.capacity?.["storage"];
+  const capacity = claim.status.capacity?.["storage"];
+  if (from && capacity && from !== capacity)
+    return makeSentence("claims-resized", { claims, from, size: capacity }, 2, about);
   const { phase } = claim.status;
   if (prev.status.phase === phase) return undefined;
   if (phase === "Bound") return makeSentence("claims-bound", { claims, size }, 1, about);

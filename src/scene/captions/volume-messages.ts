@@ -20,6 +20,7 @@ export interface VolumeMessages extends StorageProblems {
   /** `by`: the controller that created the claims. */
   "claims-made": OfClaims & { readonly size: string; readonly by?: string };
   "claims-bound": OfClaims & { readonly size: string };
+  "claims-resized": OfClaims & { readonly from: string; readonly size: string };
   "claims-lost": OfClaims;
   "claims-gone": OfClaims;
   "volumes-provisioned": OfProvisioner;
@@ -51,6 +52,7 @@ export const VOLUME_BEATS: {
   "claim-blocked": nameFamily,
   "claims-made": claimFamily,
   "claims-bound": claimFamily,
+  "claims-resized": claimFamily,
   "claims-lost": claimFamily,
   "claims-gone": claimFamily,
   "volumes-provisioned": claimFamily,
@@ -78,6 +80,7 @@ export const VOLUME_BEAT_CONDITIONS: Readonly<Record<keyof VolumeMessages, Condi
   "claim-blocked": persists("claim-blocked"),
   "claims-made": isPastWrite,
   "claims-bound": isPastWrite,
+  "claims-resized": isPastWrite,
   "claims-lost": isPastWrite,
   "claims-gone": isPastWrite,
   "volumes-provisioned": isPastWrite,

@@ -35,6 +35,10 @@ export const storageCaptions: Pick<StoryMessages["captions"], keyof VolumeMessag
     `${by(claims, `Der Claim ${claims[0]} fordert`, `${claims.length} Claims fordern je`)} ${size} Speicher an.`,
   "claims-bound": ({ claims }) =>
     `Der Volume-Binder bindet ${claimList(claims)} an ${by(claims, "ein Volume", "Volumes")}.`,
+  "claims-resized": ({ claims, from, size }) => [
+    `${claimList(claims)} ${by(claims, "wurde", "wurden")} von ${from} auf ${size} vergrößert.`,
+    "Die Daten bleiben erhalten.",
+  ],
   "claims-lost": ({ claims }) => [
     `${claimList(claims)} ${by(claims, "hat sein Volume", "haben ihre Volumes")} verloren.`,
     "Das PersistentVolume wurde gelöscht, während es an einen Claim gebunden war.",

@@ -35,6 +35,10 @@ export const storageCaptions: Pick<StoryMessages["captions"], keyof VolumeMessag
   "claims-made": ({ claims, size }) =>
     `${by(claims, `The claim ${claims[0]} requests`, `${claims.length} claims each request`)} ${size} of storage.`,
   "claims-bound": ({ claims }) => `The volume binder binds ${listed(claims)} to ${some(claims, "volume")}.`,
+  "claims-resized": ({ claims, from, size }) => [
+    `${listed(claims)} ${by(claims, "has", "have")} been expanded from ${from} to ${size}.`,
+    "The data is kept.",
+  ],
   "claims-lost": ({ claims }) => [
     `${listed(claims)} ${by(claims, "has lost its volume", "have lost their volumes")}.`,
     "The PersistentVolume was deleted while it was bound to a claim.",

@@ -117,6 +117,8 @@ it("narrates a disk's whole life as steps that pass every rule", () => {
     wait(25),
     line("kubectl cordon $(kubectl get pod db-0 -o jsonpath={.spec.nodeName}) && kubectl delete pod db-0"),
     wait(35),
+    line(`kubectl patch pvc data-db-0 -p '{"spec":{"resources":{"requests":{"storage":"5Gi"}}}}'`),
+    wait(100),
     line("kubectl delete pvc data-db-0 --wait=false && kubectl delete pod db-0"),
     wait(40),
   ];
@@ -135,6 +137,7 @@ it("narrates a disk's whole life as steps that pass every rule", () => {
     "attachments-deleted",
     "volumes-detached",
     "pods-back",
+    "claims-resized",
     "claims-gone",
     "volumes-released",
     "pods-without-data",

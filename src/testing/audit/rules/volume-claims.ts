@@ -112,6 +112,14 @@ export const VOLUME_CLAIMS: Pick<Claims, keyof VolumeMessages> = {
     ),
   },
   "claims-bound": { action: write(CLAIM, manager, enters("Bound")) },
+  "claims-resized": {
+    action: write(
+      CLAIM,
+      anyone,
+      (prev, next, { from, size }) =>
+        at(prev, "status.capacity.storage") === from && at(next, "status.capacity.storage") === size,
+    ),
+  },
   "claims-lost": { action: write(CLAIM, manager, enters("Lost")) },
   "claims-gone": { action: write(CLAIM, anyone, (_, next) => !next) },
   "volumes-provisioned": { action: write(VOLUME, provisioner, (prev) => !prev) },

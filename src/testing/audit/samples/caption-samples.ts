@@ -214,6 +214,7 @@ export const CAPTION_SAMPLES: { readonly [Key in CaptionKey]: readonly CaptionMe
   "claims-made": [{ ...CLAIM, size: "1Gi" }],
   "claims-bound": [{ ...CLAIM, size: "1Gi" }],
   ...STORAGE_SAMPLES,
+  "claims-resized": [{ ...CLAIM, from: "1Gi", size: "5Gi" }],
   "claims-lost": [CLAIM],
   "claims-gone": [CLAIM],
   "volumes-attached": [{ ...CLAIM, host }],
