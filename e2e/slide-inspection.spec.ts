@@ -50,6 +50,8 @@ test("a read in a pod or on a node keeps the stop of a request's tour", async ({
   await expect(terminalRow(page, /^nameserver/)).toBeVisible();
   await enterLine(page, "ssh worker-1 sudo iptables-save | grep default/api");
   await expect(terminalRow(page, /DNAT/).first()).toBeVisible();
+  await enterLine(page, "etcdctl get /registry/pods/default --prefix --keys-only");
+  await expect(terminalRow(page, /registry\/pods\/default\/api-/).first()).toBeVisible();
   await expect(caption).toContainText("web calls the cluster IP");
   await expect(page.locator("[data-control=undo]")).toHaveCount(0);
 });

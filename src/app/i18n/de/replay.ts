@@ -21,6 +21,7 @@ export const replay: ReplayMessages = {
   reordered: "andere Reihenfolge",
   starts: (changes) => `Die Folie läuft noch einmal, mit ${changes}.`,
   startsMore: "Ihre Bildunterschriften stammen jetzt aus der Simulation.",
+  ran: (span) => `Vor ${span} hast du diesen Befehl ausgeführt:`,
   quiet: (span) => `${span} nach dem Start wurde nichts Neues gemeldet.`,
   timing: (span, written) => `Nach ${span}; vor der Änderung nach ${written}.`,
   missing: (span) => `Nach der Änderung geschieht dies nicht innerhalb von ${span}:`,

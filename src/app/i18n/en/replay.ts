@@ -20,6 +20,7 @@ export const replay = {
   reordered: "another order",
   starts: (changes: string) => `The slide plays again, with ${changes}.`,
   startsMore: "Its captions now come from the simulation.",
+  ran: (span: string) => `${span} ago, you ran this command:`,
   quiet: (span: string) => `${span} after the start, nothing new has been reported.`,
   timing: (span: string, written: string) => `After ${span}; before the change, after ${written}.`,
   missing: (span: string) => `After the change, this does not happen within ${span}:`,

@@ -12,6 +12,7 @@ import { presentDeck, resetMoment, showStepAt } from "../teach/deck/presentation
 import { knownMoment } from "../teach/deck/slide-moments";
 import { currentEdit, replay } from "../teach/replay/replay";
 import probes from "../teach/replay/testdata/probes.txt?raw";
+import { findLecture, loadLectureText } from "../../lessons/lecture/lectures";
 
 vi.hoisted(() => vi.stubGlobal("BroadcastChannel", vi.fn()));
 vi.stubGlobal("requestAnimationFrame", () => 0);
@@ -88,4 +89,13 @@ it("says what no longer happens after a change in the slide that it continues", 
   expect(await change("spec:", "spec:\n  restartPolicy: Never")).toEqual([]);
   expect(slide()).toMatchObject({ changes: ["+ restartPolicy: Never"], problems: undefined });
   expect(captions().at(-1)).toMatch(/does not happen within \d+ s: The kubelet restarted/);
+});
+
+it("says what happened instead, and names a command that has no caption", async () => {
+  const text = await loadLectureText(findLecture("storage")!, "en");
+  showOpenedDeck("storage", { text, attachments: {} }, "external");
+  await presentDeck(listedDeck().slides.findIndex(({ written }) => written.id === "delete-claim"));
+  expect(await change("reclaimPolicy: Delete", "reclaimPolicy: Retain")).toEqual([]);
+  expect(captions()[1]).toContain("kubectl delete pvc data-db-1");
+  expect(captions().at(-1)).toContain("the data is kept");
 });

@@ -90,6 +90,8 @@ export class TerminalManager {
   run(cluster: Cluster, request: Extract<PageRequest, { t: "shell" }>, reply: (end: LineEnd) => void): void {
     const { session, line, width, setup, folders } = request;
     this.#interruptRunning(cluster, session);
+    if (request.isOnSlide && lacksEtcdSettings(cluster, session, line))
+      this.#runHidden(cluster, session, "source /root/etcd.env", width);
     const folderLine = folders && manifestQueries.get().beginFolderLine(cluster, session, line, folders);
     const id = this.#nextId();
     let ended = false;
@@ -230,6 +232,11 @@ export class TerminalManager {
     return `line-${++this.#lines}`;
   }
 }
+
+/** True for an `etcdctl` on the workstation that neither the line nor the shell gives an endpoint. */
+const lacksEtcdSettings = (cluster: Cluster, session: string, line: string): boolean =>
+  /^\s*(?:ETCDCTL_API=3\s+)?etcdctl\s(?!.*--endpoints)/s.test(line) &&
+  !cluster.machines.terminals.session(session).shell.state.variables.has("ETCDCTL_ENDPOINTS");
 
 /** A terminal's working directory and command history. */
 export function shellState(cluster: Cluster, session: string): ShellStateResponse {

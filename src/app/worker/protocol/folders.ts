@@ -5,6 +5,8 @@ import type { FolderContent } from "../../../shared/contracts/folders";
 export type WithFolders<Line> = Omit<Line, "folders"> & {
   readonly t: "shell";
   readonly folders?: readonly FolderContent[] | undefined;
+  /** On a slide, a plain `etcdctl` is preceded by a hidden `source etcd.env`. */
+  readonly isOnSlide?: boolean;
 };
 
 /** Runs `kubectl diff` on a copy of the cluster, so neither the time nor the history changes. */

@@ -21,6 +21,11 @@ const WIDTH = 160;
 
 type LineOptions = Partial<Pick<Extract<PageRequest, { t: "shell" }>, "setup" | "hidden" | "byUser">>;
 
+export interface TypedLine {
+  readonly at: number;
+  readonly line: string;
+}
+
 const ignore = (): void => undefined;
 
 export class BackgroundCluster {
@@ -28,6 +33,8 @@ export class BackgroundCluster {
   readonly history: HistoryEntry[] = [];
   /** The name that the picture shows for each pod so far, by its full name. */
   readonly shortNames = new Map<string, string>();
+  /** The commands that the moves have typed, without secret values. */
+  readonly typed: TypedLine[] = [];
   /** A controller's code was about to start, and was not allowed to. */
   hasRefusedCode = false;
   readonly #captions: CaptionView[] = [];
@@ -48,6 +55,8 @@ export class BackgroundCluster {
         for (const { delta } of [...passed, { delta: last }]) {
           if (this.#folded) applyDelta(this.#folded, delta);
           this.#notePods(delta.upsert.pods ?? []);
+          for (const { key, values, at } of delta.captions ?? [])
+            if (key === "you-typed") this.typed.push({ at, line: values.line });
           this.#captions.push(
             ...(delta.captions ?? []).filter(({ weight, background }) => weight > 0 && !background),
           );
@@ -107,7 +116,14 @@ export class BackgroundCluster {
   async typeLine(line: string, options: LineOptions): Promise<LineResult> {
     const { send } = this.client;
     let code: number | undefined;
-    const request = { t: "shell", session: LESSON_SESSION, line, width: WIDTH, ...options } as const;
+    const request = {
+      t: "shell",
+      session: LESSON_SESSION,
+      line,
+      width: WIDTH,
+      isOnSlide: true,
+      ...options,
+    } as const;
     // If the request fails, so does the next one.
     send(request).then((end) => (code = end.code), ignore);
     await send({ t: "pause", drain: LESSON_WAIT_TIMEOUT });

@@ -29,6 +29,7 @@ import { createBufferedWriter } from "./buffered-writer";
 import { nameHintFor } from "./name-hint";
 import { readScreenKeyboard, resetScreenKeyboard } from "./screen-keyboard";
 import { followOutput, openFitted } from "./viewport";
+import { useSlide } from "../../core/session/slide";
 
 export const SESSION = "1";
 const SCROLLBACK = 5000;
@@ -167,7 +168,14 @@ function newConsole(
       async run(line, width) {
         output.begin();
         printed = "";
-        const request = { t: "shell", session: SESSION, line, width } as const;
+        const isOnSlide = useSlide.getState().slide !== null;
+        const request = {
+          t: "shell",
+          session: SESSION,
+          line,
+          width,
+          ...(isOnSlide && { isOnSlide }),
+        } as const;
         const end = await (enteredLines.delete(line) ? send(request) : sendTypedLine(request)).finally(
           output.end,
         );

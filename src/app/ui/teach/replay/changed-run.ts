@@ -214,6 +214,7 @@ export function prepareRun(script: SlideScript, origin: Moment["origin"]): () =>
 export interface ChangedRun extends ScriptRun {
   /** For how long the slide's `do` block ran, also beyond its `end`. */
   readonly observed: number;
+  readonly typed: BackgroundCluster["typed"];
 }
 
 /**
@@ -246,7 +247,7 @@ export async function runChanged(
   };
   try {
     const run = await playScript(cluster, script, play).finally(requireConsent);
-    return { ...run, observed: cluster.time - run.start.time };
+    return { ...run, typed: cluster.typed, observed: cluster.time - run.start.time };
   } finally {
     clearInterval(progress);
     signal.removeEventListener("abort", close);

@@ -8,6 +8,7 @@ import type { WrittenStep } from "../../../lessons/deck/deck";
 import type { CaptionView } from "../../../worker/protocol/protocol";
 import { SECOND } from "../../core/moves/moves";
 import { shortCaption } from "../../core/playback/story";
+import type { TypedLine } from "../../core/slides/background-cluster";
 import type { BlockRun } from "../../core/slides/run-script";
 
 /** Captions that are closer than this describe one event. */
@@ -24,6 +25,8 @@ export const PLAIN_STEP: WrittenStep = {
 export interface Runs {
   readonly written: BlockRun;
   readonly changed: BlockRun;
+  /** The commands of the changed run. */
+  readonly typed: readonly TypedLine[];
   /** The time of each written `when` step, by its row. */
   readonly whenTimes: ReadonlyMap<number, number>;
 }
@@ -143,6 +146,24 @@ function textOf(caption: CaptionView, { written, changed }: Runs): SlideText {
   return { sentence, more: `${more} ${timing}`.trim() };
 }
 
+/** Names the last command between two steps that have no caption between them. */
+function uncaptionedText(from: number, to: number, { typed, changed }: Runs): SlideText {
+  const words = replayMessages();
+  const command = typed.findLast(({ at }) => at >= from && at < to);
+  return command
+    ? { sentence: words.ran(exactSpanText(to - command.at)), more: command.line.split("\n", 1).join("") }
+    : { sentence: words.quiet(exactSpanText(to - changed.start.time)), more: "" };
+}
+
+/** The last caption of at least this weight, if its values have changed. Lists of generated names do not count. */
+export function otherOutcome({ written, changed }: Runs, minWeight: number): CaptionView | undefined {
+  const last = changed.captions.findLast(({ weight }) => weight >= minWeight);
+  const before = last && counterpart(last, changed, written);
+  const scalarsOf = ({ values }: CaptionView): readonly unknown[] =>
+    Object.values(values).filter((value) => !Array.isArray(value));
+  return last && before && !deepEqual(scalarsOf(last), scalarsOf(before)) ? last : undefined;
+}
+
 /**
  * @param steps those that have a picture; the first is at the start
  * @param opening the first step's words
@@ -169,7 +190,7 @@ export function changedSteps(
     // A beat has its own words, which count all pods.
     if (isBeat) text = undefined;
     else if (narrated) text = textOf(narrated, runs);
-    else if (isLater) text = { sentence: replayMessages().quiet(exactSpanText(time - start.time)), more: "" };
+    else if (isLater) text = uncaptionedText(placed[i - 1]?.time ?? time, time, runs);
     const moved = isLater ? ({ kind: "after", seconds: (time - start.time) / SECOND } as const) : undefined;
     const at = i === 0 ? PLAIN_STEP.at : isBeat ? step.at : (moved ?? ({ kind: "same" } as const));
     return { ...step, at, claims: [], point: [], text: i > 0 && hasOwnCaption(step) ? undefined : text };

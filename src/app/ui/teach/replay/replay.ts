@@ -13,7 +13,7 @@ import { slideAt, usePresentation } from "../deck/presentation-store";
 import { shownSteps } from "../deck/shown-step";
 import { writtenMoment } from "../deck/written-moment";
 import { failureText, missingCaptions, RejectedMove, runChanged, type ChangedRun } from "./changed-run";
-import { changedSteps, mainCaption, PLAIN_STEP, sentenceOf, type Runs } from "./changed-steps";
+import { changedSteps, mainCaption, otherOutcome, PLAIN_STEP, sentenceOf, type Runs } from "./changed-steps";
 import { differencesOf } from "./differences";
 import { actionText, draftOf, readDraft, type DraftError } from "./draft";
 
@@ -67,8 +67,9 @@ function pictureSteps({ steps }: WrittenSlide): readonly WrittenStep[] {
 }
 
 /** Names a move that fails now, or the outcome for which the slide has waited in vain. */
-function closingOf({ written, changed }: Runs, { observed, end, start }: ChangedRun): SlideText | undefined {
+function closingOf(runs: Runs, { observed, end, start }: ChangedRun): SlideText | undefined {
   const words = replayMessages();
+  const { written, changed } = runs;
   const failed = changed.failures.find(({ kind }) => kind === "failed");
   if (failed)
     return {
@@ -78,6 +79,9 @@ function closingOf({ written, changed }: Runs, { observed, end, start }: Changed
   const vain = changed.failures.find(({ kind }) => kind === "vain");
   const hasWaited = vain !== undefined || observed > end.time - start.time;
   const missing = mainCaption(missingCaptions(written.captions, changed.captions));
+  // An equally important event that went differently says what happened instead.
+  const instead = missing && otherOutcome(runs, missing.weight);
+  if (hasWaited && instead) return sentenceOf(instead);
   const more = missing ? sentenceOf(missing).sentence : vain && `\`${failureText(vain)}\``;
   return hasWaited && more ? { sentence: words.missing(spanText(observed)), more } : undefined;
 }
@@ -98,7 +102,7 @@ function changedMoment(
     start: run.start,
     end: run.end,
   };
-  const runs = { changed, whenTimes, written: writtenBlock ?? changed };
+  const runs = { changed, whenTimes, typed: run.typed, written: writtenBlock ?? changed };
   const list = changes.map((change) => `\`${change}\``).join(", ");
   const opening = { sentence: words.starts(list), more: words.startsMore };
   const steps = changedSteps(pictureSteps(slide.written), runs, opening, closingOf(runs, run));
