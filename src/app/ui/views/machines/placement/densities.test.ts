@@ -9,7 +9,7 @@ it("counts terminating pods before any running one", () => {
     (_, at) => ({ node: "worker-1", look: at < 2 ? "terminating" : "ready" }) as const,
   );
   const drawn = densitiesFor(9, true).map((density) => podsAt(density, pods, 4));
-  expect(drawn.map(({ length }) => length)).toEqual([9, 7, 7, 7, 6, 4]);
+  expect(drawn.map(({ length }) => length)).toEqual([9, 7, 7, 7, 6, 5, 4, 4]);
   expect(new Set(drawn.slice(1).flat())).toEqual(new Set(pods.slice(2)));
 });
 

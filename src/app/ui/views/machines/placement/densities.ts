@@ -15,7 +15,7 @@ export interface Density {
 }
 
 const ALL: Density = { name: "all", placed: 48, waiting: 6, keepsEnded: true };
-const LIMITS = [32, 24, 20, 16, 12, 10, 8, 6, 0];
+const LIMITS = [40, 32, 28, 24, 20, 18, 16, 14, 12, 10, 8, 6, 5, 4, 0];
 
 /** The densities that make a difference, from the one that shows the most. */
 export function densitiesFor(mostPlaced: number, isCrowded: boolean): readonly Density[] {
