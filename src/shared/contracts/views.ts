@@ -52,7 +52,7 @@ export interface DiagramParts {
 
 /**
  * The kinds, sections and `labels` that Objects can leave out. A slide's map can leave out the `control-plane`, the
- * `nodes` and the `rules`, and its pod the `timeline`.
+ * `nodes`, the `rules` and the `ips`, and its pod the `timeline`.
  */
 export const HIDDEN_KINDS = [
   "deployment",
@@ -81,6 +81,7 @@ export const HIDDEN_KINDS = [
   "control-plane",
   "timeline",
   "rules",
+  "ips",
 ] as const;
 export type HiddenKind = (typeof HIDDEN_KINDS)[number];
 

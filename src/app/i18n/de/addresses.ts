@@ -12,6 +12,7 @@ export const addresses: AddressMessages = {
   inKernel: (protocols) => `im Kernel${protocols && `, für ${protocols}`}`,
   outdated: "veraltet",
   states: { stale: "veraltet", missing: "fehlt", removed: "entfernt" },
+  oldAddress: "alte Adresse",
   matched: "trifft auf die Anfrage zu",
   targets: { reject: "ablehnen: kein Endpoint", drop: "verwerfen: keiner hier" },
   share: (percent) => `${percent}\u00A0%`,

@@ -5,7 +5,7 @@ export const application: ApplicationMessages = {
   users: "Nutzer",
   noService: "kein Service",
   noPods: "Keine Pods",
-  noAddress: "Das Ziel hat keine Adresse.",
+  noAddress: "keine Zieladresse",
   balancer: "Load Balancer",
   kinds: {
     PersistentVolumeClaim: "Claim",

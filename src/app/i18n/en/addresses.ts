@@ -12,6 +12,7 @@ export const addresses = {
   inKernel: (protocols: string) => `in the kernel${protocols && `, for ${protocols}`}`,
   outdated: "outdated",
   states: { stale: "stale", missing: "missing", removed: "removed" },
+  oldAddress: "old address",
   matched: "matches the request",
   targets: { reject: "reject: no endpoints", drop: "drop: none on this node" },
   share: (percent: number) => `${percent}\u00A0%`,

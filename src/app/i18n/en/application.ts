@@ -7,7 +7,7 @@ export const application = {
   users: "users",
   noService: "not a Service",
   noPods: "No pods",
-  noAddress: "The target has no address.",
+  noAddress: "no address to call",
   balancer: "Load balancer",
   kinds: {
     PersistentVolumeClaim: "Claim",

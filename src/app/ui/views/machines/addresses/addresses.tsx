@@ -18,6 +18,7 @@ import { packetAt, type Packet } from "./packet";
 import { RequestLines } from "./request-lines";
 import { RouterBox } from "./router-box";
 import { FoldedNodes, NetworkRow, TopRow } from "./rows";
+import { useHidesIps } from "./rule-address";
 import { useAddresses, useIsServiceChosen } from "./use-addresses";
 import "./addresses.css";
 import "./entrance.css";
@@ -26,11 +27,11 @@ import "./entrance.css";
 const WIDTHS = { node: 15, withPort: 17, wide: 21, others: 9 };
 
 /** Nodes lie side by side, or else below each other. A low picture has the Service beside the network. */
-function formsOf({ nodes }: AddressesView, hasRules: boolean, hasEntrance: boolean): readonly Form[] {
+function formsOf({ nodes }: AddressesView, isDense: boolean, hasEntrance: boolean): readonly Form[] {
   const count = Math.max(2, nodes.filter(({ isExpanded }) => isExpanded).length);
   const others = hasEntrance && nodes.some(({ isExpanded }) => !isExpanded) ? WIDTHS.others : 0;
   // A request adds lines and boxes, for which a larger font would have to shrink.
-  const maxScale = hasRules ? 1.25 : 1.7;
+  const maxScale = isDense ? 1.25 : 1.7;
   return [
     { name: "row", w: WIDTHS[hasEntrance ? "withPort" : "node"] * count + others, maxScale },
     { name: "upright", w: WIDTHS.wide },
@@ -64,13 +65,16 @@ function Picture({ stage, view, before, path, packet }: PictureProps): ReactNode
   const hasService = !hidden?.includes("service") && !isUnrelated;
   const hasRules = hidden?.includes("rules") ? packet?.kind === "service" : hasService || rulesOnPath;
   const hasControlPlane = !hidden?.includes("control-plane");
+  const hidesIps = useHidesIps();
+  // Rules without IPs name their Service themselves.
+  const hasServiceCard = hasService && !(hidesIps && hasRules);
   const truth = useTruth();
   const entrance = useMemo(() => entranceOf(view, packet, truth), [view, packet, truth]);
   const earlier = before?.entry?.service === view.entry?.service ? before : undefined;
   const portsBefore = earlier && entranceOf(earlier, undefined, truth)?.ports;
   const hasEntrance = entrance !== undefined;
   // The load balancer stands for its Service, unless that has the only card that a step can be about.
-  const balanced = packet || !hasService ? entrance?.balancer?.service : undefined;
+  const balanced = packet || !hasServiceCard ? entrance?.balancer?.service : undefined;
   const nodesBefore = before?.service === service ? before.nodes : [];
   const router = packet?.routing && (
     <RouterBox routing={packet.routing} rules={view.httpRules} packet={packet} />
@@ -81,13 +85,16 @@ function Picture({ stage, view, before, path, packet }: PictureProps): ReactNode
   return (
     <Frame
       className="addresses"
-      forms={formsOf(view, hasRules, hasEntrance)}
-      subject={slide === undefined ? `${service} ${hasEntrance} ${hasRules}` : `${slide} ${hasRules}`}
+      forms={formsOf(view, hasRules && !hidesIps, hasEntrance)}
+      subject={
+        slide === undefined ? `${service} ${hasEntrance} ${hasRules}` : `${slide} ${hasRules} ${hidesIps}`
+      }
+      data-hides-ips={hidesIps || undefined}
       data-packet-at={packet?.kind}
       data-entrance={hasEntrance ? (hasControlPlane ? "full" : "brief") : undefined}
     >
-      {(hasService || hasControlPlane) && (
-        <TopRow {...{ service, nodes, packet, balanced, hasService, hasControlPlane }} />
+      {(hasServiceCard || hasControlPlane) && (
+        <TopRow {...{ service, nodes, packet, balanced, hasControlPlane }} hasService={hasServiceCard} />
       )}
       {entrance ? (
         <OutsideRow {...{ entrance, packet }} standsForService={balanced !== undefined}>
@@ -102,7 +109,7 @@ function Picture({ stage, view, before, path, packet }: PictureProps): ReactNode
             key={node.name}
             {...{ node, service, packet, hasRules, hasEntrance }}
             before={nodesBefore.find(({ name }) => name === node.name)}
-            isBrief={hasEntrance && !hasControlPlane && (packet !== undefined || !hasRules)}
+            isBrief={(hasEntrance || hidesIps) && !hasControlPlane && (packet !== undefined || !hasRules)}
             port={<NodePort node={node.name} entrance={entrance} before={portsBefore?.get(node.name)} />}
             router={routerHost === node.name && router}
           />

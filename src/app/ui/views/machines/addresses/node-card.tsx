@@ -14,15 +14,17 @@ import { isRunning } from "../../shared/kit/host-card";
 import { Node } from "../../shared/kit/node";
 import { Pod } from "../../shared/kit/pod";
 import { namespacePrefix } from "../../shared/kit/pod-namespaces";
+import { useIsOnSlide } from "../../shared/on-slide";
 import { useVisiblePods } from "../../shared/pod-visibility";
 import { useHost, useSelectedOf, useTruth } from "../../shared/use-scene";
 import { isStopped } from "../cards/process-attributes";
 import { ProcessBox } from "../cards/process-box";
 import { HopBox } from "./hop-box";
 import type { Packet } from "./packet";
+import { useHidesIps } from "./rule-address";
 import { RulesBox } from "./rules-box";
 
-const MAX_PODS = 4;
+const MAX_PODS = { app: 4, slide: 8 };
 
 interface NodeCardProps {
   readonly node: NodeAddresses;
@@ -58,7 +60,7 @@ function InRange({ address, range }: { readonly address: string; readonly range:
   );
 }
 
-/** Prefers the pods on a request's path, the selected one, and the Service's endpoints. */
+/** Prefers the pods on a request's path, the selected one, the Service's endpoints, and then those that are ready. */
 function Pods({ node, service }: NodeCardProps): ReactNode {
   const truth = useTruth();
   const selected = useSelectedOf("pod");
@@ -77,12 +79,17 @@ function Pods({ node, service }: NodeCardProps): ReactNode {
       return policies.flatMap((policy) => policy.pods);
     }),
   );
-  const rank = ({ uid }: PodView): number =>
-    onPath?.includes(uid) ? 3 : uid === selected ? 2 : Number(endpoints?.includes(uid) === true);
-  const listed = pods
-    .toSorted((a, b) => rank(b) - rank(a))
-    .slice(0, pods.length > MAX_PODS ? MAX_PODS - 1 : undefined);
-  const shown = [...gone.slice(0, MAX_PODS - listed.length), ...listed].toSorted(
+  const max = MAX_PODS[useIsOnSlide() ? "slide" : "app"];
+  const rank = ({ uid, look }: PodView): number =>
+    onPath?.includes(uid)
+      ? 4
+      : uid === selected
+        ? 3
+        : endpoints?.includes(uid)
+          ? 2
+          : Number(look === "ready");
+  const listed = pods.toSorted((a, b) => rank(b) - rank(a)).slice(0, pods.length > max ? max - 1 : undefined);
+  const shown = [...gone.slice(0, Math.max(0, max - pods.length)), ...listed].toSorted(
     (a, b) => Number(isInSystemNamespace(a)) - Number(isInSystemNamespace(b)) || a.slot - b.slot,
   );
   const shield = <Shield className="isolated" role="img" aria-label={addressMessages().policy.selects} />;
@@ -152,7 +159,11 @@ export function NodeCard(props: NodeCardProps): ReactNode {
   const { node, before, service, packet, hasRules, hasEntrance, isBrief, port, router } = props;
   const truth = useTruth();
   const host = useHost(node.name);
+  const hidesIps = useHidesIps();
   if (!host) return null;
+  const isPassedBy = packet !== undefined && packet.match?.host !== host.id;
+  // Beside a stopped kube-proxy, omitted rules would seem to have gone with it.
+  const omitsRules = hidesIps && isPassedBy && proxyOf(host)?.alive === true;
   const match = packet?.hasMatched && packet.match?.host === host.id ? packet.match : undefined;
   const detail = (
     <>
@@ -170,10 +181,10 @@ export function NodeCard(props: NodeCardProps): ReactNode {
   );
   const card = (
     <Node host={host} detail={detail} isBrief className="addressed-node" data-end={`${host.id}/`}>
-      {hasRules && (
+      {hasRules && !omitsRules && (
         <RulesBox
           {...{ node, before, service, match }}
-          isPassedBy={hasEntrance && packet !== undefined && packet.match?.host !== host.id}
+          isPassedBy={(hasEntrance || hidesIps) && isPassedBy}
           called={hasEntrance ? packet?.match?.address : undefined}
           isHidden={!truth && !packet}
           isCurrent={match !== undefined && packet?.kind === "service"}

@@ -8,6 +8,7 @@ import { symbolMark } from "../../../core/navigation/entity-mark";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { Card, Value } from "../../shared/kit/card";
 import { useHost, useSelected } from "../../shared/use-scene";
+import { RuleAddress } from "./rule-address";
 import { comparedRows, type ComparedRow } from "./rule-changes";
 
 export const OutdatedSign = (): ReactNode => (
@@ -42,8 +43,12 @@ function Row({ group, match, row }: GroupProps & { readonly row: ComparedRow }):
       isActing={isMatched}
       isInactive={state === "missing"}
     >
-      <code className="rule-address">{address}</code> →{" "}
-      {verdict ? <span>{verdict}</span> : <code>{target}</code>}{" "}
+      <RuleAddress className="rule-address" address={address} /> →{" "}
+      {verdict ? (
+        <span>{verdict}</span>
+      ) : (
+        <RuleAddress address={target} isFormer={state === "stale" || change === "gone"} />
+      )}{" "}
       <small>
         <Value isChanged={isChanged}>
           {change === "gone" ? words.states.removed : state === "current" ? share : words.states[state]}
@@ -56,10 +61,10 @@ function Row({ group, match, row }: GroupProps & { readonly row: ComparedRow }):
 
 function Group({ group, match, before }: GroupProps & Pick<RulesBoxProps, "before">): ReactNode {
   const words = addressMessages();
-  const [address, ...others] = group.addresses;
+  const [address = "", ...others] = group.addresses;
   return (
     <>
-      <code className="rule-heading">{address}</code>
+      <RuleAddress className="rule-heading" address={address} />
       {comparedRows(group, before).map((row) => (
         <Row key={row.target} {...{ group, match, row }} />
       ))}
@@ -70,7 +75,7 @@ function Group({ group, match, before }: GroupProps & Pick<RulesBoxProps, "befor
           {words.same}
           {others.slice(0, 2).map((other, at) => (
             <Fragment key={other}>
-              {at > 0 && ","} <code>{other}</code>
+              {at > 0 && ","} <RuleAddress address={other} />
             </Fragment>
           ))}
           {others.length > 2 && ` ${words.moreAddresses(others.length - 2)}`}
@@ -104,13 +109,13 @@ function Summary({ group }: Pick<GroupProps, "group">): ReactNode {
   if (!target) return <small>{words.states.missing}</small>;
   return (
     <>
-      <code className="rule-address">{group.addresses[0]}</code> →{" "}
+      <RuleAddress className="rule-address" address={group.addresses[0] ?? ""} /> →{" "}
       {target === "reject" || target === "drop" ? (
         <span>{words.targets[target]}</span>
       ) : group.endpointCount > 1 ? (
         <span>{words.endpoints(group.endpointCount)}</span>
       ) : (
-        <code>{target}</code>
+        <RuleAddress address={target} />
       )}
     </>
   );
