@@ -1,6 +1,7 @@
 /** Presents slides on a projector and a following device, and judges each step on four screens. */
 import type { Page } from "@playwright/test";
 import { findCoveredText } from "../fixtures/covered-text";
+import { judgeProjector, readFacts } from "./projector-problems";
 import { judgeStep, type Problem, type Verdict } from "./step-problems";
 
 const DEVICES = {
@@ -17,7 +18,8 @@ export interface Finding extends Problem {
 
 export interface Screens {
   readonly projector: Page;
-  readonly device: Page;
+  /** Without it, only the projector is judged. */
+  readonly device?: Page;
   /** Receives each judged screen, with a name such as `05-2-phone`. */
   readonly onJudged?: ((page: Page, name: string) => unknown) | undefined;
 }
@@ -57,9 +59,10 @@ async function judge(
     await page.evaluate(settle, position);
     const { problems, arrows } = await page.evaluate(judgeStep, { isProjector, subjects });
     const covered = await page.evaluate(findCoveredText);
+    const projected = isProjector ? await page.evaluate(judgeProjector, await page.evaluate(readFacts)) : [];
     return {
       arrows,
-      problems: [...problems, ...covered.map((text) => ({ rule: "covered", text }) as const)],
+      problems: [...problems, ...projected, ...covered.map((text) => ({ rule: "covered", text }) as const)],
     };
   };
   // On a busy machine, a picture may still wait for its query. So a problem counts once it has lasted.
@@ -78,10 +81,12 @@ async function checkStep(screens: Screens, slide: number, step: number): Promise
   const nameOn = (screen: string): string => `${String(slide).padStart(2, "0")}-${step}-${screen}`;
   await projector.evaluate(settle, position);
   const subjects = await projector.evaluate(readSubjects);
-  await device.locator(`[data-slide-position="${position}"]`).waitFor({ state: "attached" });
+  await projector.locator("body:not([data-shows-controls])").waitFor({ state: "attached" });
+  await device?.locator(`[data-slide-position="${position}"]`).waitFor({ state: "attached" });
   const projected = await judge(projector, position, true, subjects);
   await onJudged?.(projector, nameOn("projector"));
   const findings = projected.problems.map((problem) => ({ ...problem, slide, step, screen: "projector" }));
+  if (!device) return findings;
   for (const [screen, size] of Object.entries(DEVICES)) {
     await device.setViewportSize(size);
     let { problems, arrows } = await judge(device, position, false, subjects);

@@ -1,6 +1,16 @@
 /** Judges the displayed step of a slide, on any screen. Covered text is found by `fixtures/covered-text.ts`. */
 
-export type Rule = "picture" | "font" | "clipped" | "covered" | "subject" | "code" | "arrow" | "control";
+export type Rule =
+  | "picture"
+  | "font"
+  | "clipped"
+  | "covered"
+  | "subject"
+  | "code"
+  | "arrow"
+  | "control"
+  | "name"
+  | "pods";
 
 export interface Problem {
   readonly rule: Rule;

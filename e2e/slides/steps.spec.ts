@@ -6,6 +6,7 @@ import path from "node:path";
 import { startClassServer } from "../fixtures/class-server";
 import { skipPainting } from "../fixtures/painting";
 import { SOAK } from "../fixtures/soak";
+import { withDoubledReplicas } from "./doubled-replicas";
 import { checkSlide, type Finding } from "./screens";
 import { loadPage, presentDeck } from "../fixtures/page";
 
@@ -49,6 +50,11 @@ function summarize(findings: readonly Finding[]): string[] {
   return [...places].map(([problem, where]) => `${problem} (${where.join(" ")})`);
 }
 
+async function allSlides(projector: Page): Promise<readonly number[]> {
+  const count = Number((await projector.locator("[data-slide-number]").textContent())?.match(/\d+$/));
+  return Array.from({ length: count }, (_, at) => at + 1);
+}
+
 async function check(browser: Browser, projector: Page, run: Run): Promise<void> {
   const { language, slides, pictures } = run;
   const server = await startClassServer();
@@ -62,8 +68,7 @@ async function check(browser: Browser, projector: Page, run: Run): Promise<void>
     await expect(device.locator("html")).toHaveAttribute("lang", language);
     const onJudged = (page: Page, name: string): unknown =>
       pictures && page.screenshot({ path: path.join(pictures, `${name}.jpg`), quality: 80 });
-    const count = Number((await projector.locator("[data-slide-number]").textContent())?.match(/\d+$/));
-    for (const slide of slides ?? Array.from({ length: count }, (_, at) => at + 1)) {
+    for (const slide of slides ?? (await allSlides(projector))) {
       const findings = await checkSlide({ projector, device, onJudged }, slide);
       if (pictures)
         for (const line of summarize(findings)) process.stdout.write(`${path.basename(pictures)}: ${line}\n`);
@@ -90,3 +95,18 @@ for (const run of chosen ?? [...SAMPLE, ...whole])
       await check(browser, page, run);
     },
   );
+
+/** A slide's words and sizes are meant for its own counts, so the other rules do not apply. */
+const RULES_FOR_ANY_COUNT: ReadonlySet<Finding["rule"]> = new Set(["name", "pods", "clipped"]);
+
+for (const [at, lecture] of chosen ? [] : LECTURES.entries())
+  test(`${lecture}, with its replicas doubled`, SOAK, async ({ page }) => {
+    test.setTimeout(1_200_000);
+    await page.addInitScript(skipPainting);
+    const deck = readFileSync(`src/app/lessons/lecture/${at + 1}-${lecture}/en.md`, "utf8");
+    await presentDeck(page, withDoubledReplicas(deck));
+    for (const slide of await allSlides(page)) {
+      const findings = await checkSlide({ projector: page }, slide);
+      expect.soft(summarize(findings.filter(({ rule }) => RULES_FOR_ANY_COUNT.has(rule)))).toEqual([]);
+    }
+  });
