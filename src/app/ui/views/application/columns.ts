@@ -108,11 +108,11 @@ function rangesOf({ entries, tiers }: Drawing, { lanes }: Structure, shape: Shap
       10.5,
       20,
     ),
-    gutter: shape.isStacked ? laned : Math.max(laned, entries[0] ? 2 : 0),
-    trunk: fronts[0] ? 1.2 + LANE.w * lanes.trunks : 0,
+    gutter: shape.isFolded ? 0 : shape.isStacked ? laned : Math.max(laned, entries[0] ? 2 : 0),
+    trunk: fronts[0] || shape.isFolded ? 1.2 + LANE.w * lanes.trunks : 0,
   };
   const rowWidth = (tier: Tier): number =>
-    minFrameWidth(tier, shape.isCompact) + (tier.used[0] ? USED_GAP + ranges.used[0] : 0);
+    minFrameWidth(tier, shape) + (tier.used[0] ? USED_GAP + ranges.used[0] : 0);
   const row = Math.max(0, ...tiers.map(rowWidth));
   const cards = shape.isStacked ? Math.max(entryMin, ranges.front[0], row) : entryMin + ranges.front[0] + row;
   return { ...ranges, min: cards + ranges.gutter + ranges.trunk + 2 * MARGIN };

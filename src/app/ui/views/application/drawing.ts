@@ -64,6 +64,14 @@ export interface DrawnPod {
   readonly isGone?: boolean;
 }
 
+/** The two numbers that a Deployment's rollout keeps within limits. Terminating pods do not count. */
+export interface Rollout {
+  readonly total: number;
+  readonly maxTotal: number;
+  readonly available: number;
+  readonly minAvailable: number;
+}
+
 /** One row: a workload with its Services, its pods, and what those use. */
 export interface Tier {
   readonly key: string;
@@ -76,6 +84,9 @@ export interface Tier {
   readonly hiddenPods: number;
   /** The number of places that its rollout needs; 0 if its pods are settled. */
   readonly reserved: number;
+  /** The desired number of pods. */
+  readonly want: number;
+  readonly rollout?: Rollout | undefined;
   readonly used: readonly Card[];
 }
 

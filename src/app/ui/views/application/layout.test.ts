@@ -2,10 +2,12 @@ import { expect, it } from "vitest";
 import { fc } from "../../../../testing/harness/property";
 import type { CallEdge } from "../../../../scene/application/types";
 import type { PodView } from "../../../../scene/model/pods";
+import { chooseFit } from "../shared/kit/forms";
 import { bottom, crossesRect, expandRect, overlap, right } from "../shared/kit/geometry";
 import { cardsOf, type Card, type Drawing, type Link, type Tier } from "./drawing";
 import { planOf } from "./forms";
 import { placesOf } from "./pod-places";
+import { byImportance } from "./tiers";
 
 const card = (key: string, role: Card["role"], more: Partial<Card> = {}): Card => ({
   key,
@@ -40,35 +42,65 @@ const TIER = fc.record({
   calls: fc.uniqueArray(fc.nat(4), { maxLength: 3 }),
 });
 
-const DRAWING = fc
-  .tuple(fc.array(TIER, { minLength: 1, maxLength: 5 }), fc.boolean())
-  .map(([all, hasRoute]): Drawing => {
-    const links: Link[] = [];
-    const tiers = all.map(({ pods, services, configs, hasClaims, hasNote, calls }, at): Tier => {
-      const key = `w${at}`;
-      const uids = Array.from({ length: hasClaims ? pods % 4 : pods }, (_, index) => `${key}p${index}`);
-      const fronts = Array.from({ length: services }, (_, index) => card(`s${at}${index}`, "service"));
-      const files = Array.from({ length: configs }, (_, index) => card(`${key} c${index}`, "used"));
-      const claims = hasClaims ? uids : [];
-      links.push(
-        ...fronts.flatMap((front) => uids.map((pod) => link(front.key, key, { pod }))),
-        ...files.map((file) => link(key, file.key, { meaning: "refers" })),
-        ...claims.map((pod) => link(key, `${key} ${pod}`, { pod, meaning: "mounts" })),
-        ...calls.filter((to) => to < all.length).map((to) => link(key, `s${to}0`, { call: {} as CallEdge })),
-      );
-      const used = [...files, ...claims.map((pod) => card(`${key} ${pod}`, "used"))];
-      const workload = card(key, "workload", { notes: hasNote ? [NOTE] : [] });
-      return { key, fronts, workload, pods: podsOf(uids), hiddenPods: 0, reserved: 0, used };
-    });
-    const rules = tiers.map((_, at) => ({ host: "", match: `/${at}`, to: `s${at}0` }));
-    links.push(link("users", hasRoute ? "route" : "s00"));
-    if (hasRoute) links.push(...rules.map(({ to }, rule) => link("route", to, { rule })));
-    const entries = [
-      card("users", "users", { lines: [] }),
-      ...(hasRoute ? [card("route", "route", { rules })] : []),
-    ];
-    return { entries, tiers, links, versions: [], omitted: 0 };
+type TierOptions = typeof TIER extends fc.Arbitrary<infer Options> ? Options : never;
+
+function drawingOf(all: readonly TierOptions[], hasRoute: boolean): Drawing {
+  const links: Link[] = [];
+  const tiers = all.map(({ pods, services, configs, hasClaims, hasNote, calls }, at): Tier => {
+    const key = `w${at}`;
+    const uids = Array.from({ length: hasClaims ? pods % 4 : pods }, (_, index) => `${key}p${index}`);
+    const fronts = Array.from({ length: services }, (_, index) => card(`s${at}${index}`, "service"));
+    const files = Array.from({ length: configs }, (_, index) => card(`${key} c${index}`, "used"));
+    const claims = hasClaims ? uids : [];
+    links.push(
+      ...fronts.flatMap((front) => uids.map((pod) => link(front.key, key, { pod }))),
+      ...files.map((file) => link(key, file.key, { meaning: "refers" })),
+      ...claims.map((pod) => link(key, `${key} ${pod}`, { pod, meaning: "mounts" })),
+      ...calls.filter((to) => to < all.length).map((to) => link(key, `s${to}0`, { call: {} as CallEdge })),
+    );
+    const used = [...files, ...claims.map((pod) => card(`${key} ${pod}`, "used"))];
+    const workload = card(key, "workload", { notes: hasNote ? [NOTE] : [] });
+    return { key, fronts, workload, pods: podsOf(uids), hiddenPods: 0, reserved: 0, want: pods, used };
   });
+  const rules = tiers.map((_, at) => ({ host: "", match: `/${at}`, to: `s${at}0` }));
+  links.push(link("users", hasRoute ? "route" : "s00"));
+  if (hasRoute) links.push(...rules.map(({ to }, rule) => link("route", to, { rule })));
+  const entries = [
+    card("users", "users", { lines: [] }),
+    ...(hasRoute ? [card("route", "route", { rules })] : []),
+  ];
+  return { entries, tiers, links, versions: [], omitted: 0 };
+}
+
+const singleTier = (pods: number): Drawing =>
+  drawingOf([{ pods, services: 1, configs: 0, hasClaims: false, hasNote: false, calls: [] }], false);
+
+const DRAWING = fc.oneof(
+  fc
+    .tuple(fc.array(TIER, { minLength: 1, maxLength: 5 }), fc.boolean())
+    .map((choices) => drawingOf(...choices)),
+  fc.nat(30).map(singleTier),
+);
+
+it.each([4, 7, 10, 14, 20])("names each of %i pods beside a slide's code", (pods) => {
+  const plan = planOf(singleTier(pods));
+  const fit = chooseFit(plan.forms, { w: 756, h: 496 }, 16, () => 0)!;
+  expect(fit.font).toBeGreaterThanOrEqual(16);
+  expect(plan.arrange(fit).layout.workloads.get("w0")?.level).not.toBe("square");
+});
+
+it("leaves out terminating and waiting pods before running ones, but shows a problem", () => {
+  const pods = ["terminating", "pending", "pending", "ready"].map(
+    (look) =>
+      ({ name: look, look, phase: look === "pending" ? "Pending" : "Running", recorded: true }) as PodView,
+  );
+  expect(byImportance(pods, false).map(({ look }) => look)).toEqual([
+    "pending",
+    "ready",
+    "pending",
+    "terminating",
+  ]);
+});
 
 it("keeps cards apart and within the frame, and lines off the cards, in every form", () => {
   const holds = (drawing: Drawing, spare: number): void => {

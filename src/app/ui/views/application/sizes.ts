@@ -2,7 +2,7 @@
 import { applicationMessages } from "../../../i18n/application";
 import type { RouteRule } from "../../../../scene/application/types";
 import { MONO_WIDTH, widthOf } from "../shared/kit/text";
-import type { Card, DrawnPod, Note } from "./drawing";
+import type { Card, DrawnPod, Note, Rollout } from "./drawing";
 import { kindOf, ruleTarget } from "./labels";
 
 export const LINE = 1.25;
@@ -103,6 +103,14 @@ export const cardHeight = (card: Card, width: number): number =>
   rulesHeight(card.rules) +
   notesHeight(card.notes, width - 2 * PADDING.x) +
   PADDING.y;
+
+/** The height of a row with a rollout's limit. */
+export const LIMIT_ROW = 1.5;
+
+/** The width of the limits' text, for the largest numbers that it can have. */
+export const limitsWidth = ({ maxTotal }: Rollout): number =>
+  BOLD *
+  Math.max(...Object.values(applicationMessages().limits).map((say) => widthOf(say(maxTotal, maxTotal))));
 
 export type PodLevel = "card" | "name" | "square";
 

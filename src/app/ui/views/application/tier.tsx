@@ -13,6 +13,7 @@ import { Heading, Notes, placeAt, PlacedCard, useIsSelected, type Surroundings }
 import type { Card, Link, Tier } from "./drawing";
 import { follow } from "./follow";
 import { callText } from "./labels";
+import { RolloutLimits } from "./rollout-limits";
 import { PADDING, titleWidth } from "./sizes";
 
 type TierProps = Surroundings & { readonly tier: Tier };
@@ -51,6 +52,7 @@ function Workload({ tier, card, layout, descriptions }: TierProps & { readonly c
           {tier.hiddenPods > 0 && (
             <p className="application-line">{objectsMessages().more(tier.hiddenPods)}</p>
           )}
+          {tier.rollout && <RolloutLimits rollout={tier.rollout} width={own.footer.w} />}
           {card.responding !== undefined && (
             <p className="application-note whitespace-nowrap" data-responding={card.responding}>
               {text.ledger.responding(card.responding)}

@@ -5,9 +5,10 @@ import { groupBy } from "../../../../shared/data/group-by";
 import { compareText } from "../../../../shared/text/compare";
 import { isAbnormal } from "../shared/kit/pod-state";
 import { frontCard, usedCard, workloadCard } from "./card-content";
-import type { DrawnPod, Tier } from "./drawing";
+import type { DrawnPod, Rollout, Tier } from "./drawing";
 import { isAboutCall, isLookup } from "./links";
 import { workloadsBehind, type Sources } from "./sources";
+import { MAX_NAMED_PODS } from "./workload-layout";
 
 /** The pods of the whole picture, of one tier, and of a tier in which each pod has a row for its claims. */
 const MAX_PODS = { all: 120, tier: 40, withClaims: 6 };
@@ -61,15 +62,39 @@ function inRequestOrder(sources: Sources): ApplicationNode[] {
 const byName = (a: PodView, b: PodView): number =>
   a.name.length - b.name.length || compareText(a.name, b.name);
 
+const hasEnded = ({ look, phase }: PodView): boolean =>
+  look === "terminating" || phase === "Succeeded" || phase === "Failed";
+
+/** One pod with a problem, then those that run, those that wait, and those that have ended. */
+export function byImportance(pods: readonly PodView[], truth: boolean): PodView[] {
+  const isNormal = (pod: PodView): number => Number(!isAbnormal(pod, truth));
+  const sorted = pods.toSorted((a, b) => isNormal(a) - isNormal(b) || byName(a, b));
+  const example = sorted.find((pod) => isAbnormal(pod, truth) && !hasEnded(pod));
+  const rank = (pod: PodView): number =>
+    pod === example ? 0 : hasEnded(pod) ? 3 : pod.phase === "Running" ? 1 : 2;
+  return sorted.sort((a, b) => rank(a) - rank(b));
+}
+
+function rolloutOf({ scene, pods }: Sources, id: string): Rollout | undefined {
+  const workload = scene.workloads[id];
+  if (workload?.kind !== "Deployment" || !workload.rolling) return undefined;
+  return {
+    total: pods.get(id)?.filter((pod) => pod.recorded && !hasEnded(pod)).length ?? 0,
+    maxTotal: workload.maxTotal,
+    available: workload.replicaSets.reduce((sum, { available }) => sum + available, 0),
+    minAvailable: workload.minAvailable,
+  };
+}
+
 /** Pods of a slide's step before come first, as they did then. */
 function podsOf(sources: Sources, node: ApplicationNode, limit: number): DrawnPod[] {
   const [all, earlier] = [sources.pods.get(node.id) ?? [], sources.earlierPods.get(node.id) ?? []];
-  const rank = (pod: PodView): number => Number(!isAbnormal(pod, sources.truth));
-  const shown =
-    all.length <= limit ? all : all.toSorted((a, b) => rank(a) - rank(b) || byName(a, b)).slice(0, limit - 1);
+  const shown = all.length <= limit ? all : byImportance(all, sources.truth).slice(0, limit - 1);
+  // Deleted pods must not cost the others their names, nor seem to exceed the limit of a rollout.
+  const places = rolloutOf(sources, node.id) ? 0 : Math.min(limit, MAX_NAMED_PODS);
   const gone = earlier
     .filter(({ uid }) => !sources.scene.pods[uid])
-    .slice(0, Math.max(0, limit - all.length));
+    .slice(0, Math.max(0, places - all.length));
   const isNew = ({ pod }: DrawnPod): number => Number(!earlier.some(({ uid }) => uid === pod.uid));
   return [
     ...shown.map((pod) => ({ pod, version: node.versions?.[pod.uid] })),
@@ -90,6 +115,7 @@ const NO_WORKLOAD: Content = {
   pods: [],
   hiddenPods: 0,
   reserved: 0,
+  want: 0,
   used: [],
   omitted: 0,
 };
@@ -125,6 +151,8 @@ function contentOf(sources: Sources, node: ApplicationNode, share: number): Cont
     pods,
     hiddenPods: (sources.pods.get(node.id)?.length ?? 0) - pods.filter(({ isGone }) => !isGone).length,
     reserved: workload?.rolling ? Math.min(share, workload.maxTotal) : 0,
+    want: workload?.want ?? 0,
+    rollout: rolloutOf(sources, node.id),
     used: used.filter((card) => shown.has(card)),
     omitted: uses.length + further.length - shown.size,
   };

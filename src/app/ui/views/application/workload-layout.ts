@@ -6,6 +6,8 @@ import {
   cardHeight,
   clamp,
   HEADER,
+  LIMIT_ROW,
+  limitsWidth,
   LINE,
   notesHeight,
   PADDING,
@@ -35,6 +37,10 @@ export interface PodGrid {
 export interface GridOptions {
   readonly isColumn: boolean;
   readonly isCompact: boolean;
+  /** The only Service stands below the users, and leaves its width to two or more columns of pods. */
+  readonly isFolded?: boolean;
+  /** Pods never become squares. */
+  readonly keepsNames?: boolean;
 }
 
 /** Each pod with a claim has a row of its own, so that a straight line joins them. */
@@ -42,18 +48,20 @@ const hasClaims = (tier: Tier, links: readonly Link[]): boolean =>
   links.some(({ from, pod }) => from === tier.key && pod !== undefined);
 
 /** @param limit a longer name is shortened */
-export function headerWidth({ workload }: Tier, limit = 16): number {
+export function headerWidth({ workload, rollout }: Tier, limit = 16): number {
   if (workload === undefined) return 0;
   const count = widthOf(workload.lines.at(-1) ?? "");
   return Math.max(
     workload.notes[0] ? 15 : 0,
+    rollout ? limitsWidth(rollout) + 2 * PADDING.x : 0,
     Math.min(limit, titleWidth(workload) + count + 2 * PADDING.x + 0.4),
   );
 }
 
-export function minFrameWidth(tier: Tier, isCompact: boolean): number {
-  const pod = Math.max(podWidth(tier.pods, "name"), isCompact ? 0 : podWidth(tier.pods, "card"));
-  return tier.workload ? Math.max(headerWidth(tier), pod + 2 * PADDING.x) : 0;
+export function minFrameWidth(tier: Tier, { isCompact, isFolded }: GridOptions): number {
+  const pod = podWidth(tier.pods, isCompact ? "name" : "card");
+  const row = isFolded ? 2 * pod + GAP.pods : Math.max(pod, podWidth(tier.pods, "name"));
+  return tier.workload ? Math.max(headerWidth(tier), row + 2 * PADDING.x) : 0;
 }
 
 /** Takes the most detailed pods that need few rows. @param links those that begin at the tier */
@@ -69,8 +77,9 @@ export function gridOf(tier: Tier, links: readonly Link[], width: number, option
   };
   const [first, ...others] = options.isCompact ? (["name"] as const) : (["card", "name"] as const);
   if (options.isColumn || hasClaims(tier, links)) return gridAt(first, 1);
+  if (options.isFolded) return gridAt(first);
   const isLow = ({ columns }: PodGrid): boolean => count <= (columns === 1 ? 4 : 2 * columns);
-  const last = gridAt(count > MAX_NAMED_PODS ? "square" : "name");
+  const last = gridAt(count > MAX_NAMED_PODS && !options.keepsNames ? "square" : "name");
   return [first, ...others].map((level) => gridAt(level)).find(isLow) ?? last;
 }
 
@@ -123,7 +132,7 @@ export function layOutWorkload(
   }
   const end = tier.pods.length > 0 ? y + podHeight : HEADER - 0.2;
   const counts = Number(tier.hiddenPods > 0) + Number(tier.workload?.responding !== undefined);
-  const text = notesHeight(tier.workload?.notes, inner) + counts * LINE;
+  const text = notesHeight(tier.workload?.notes, inner) + counts * LINE + (tier.rollout ? 2 * LIMIT_ROW : 0);
   const footer = rect(PADDING.x, end + (text > 0 ? 0.25 : 0), inner, text);
   const rest = tier.used.filter(({ key }) => !boxes.has(key));
   if (rest.length > 0) placeUsed(rest, (bottom(footer) + PADDING.y) / 2);

@@ -47,7 +47,7 @@ const nameOf = (card: Card | undefined): string =>
 
 function itemsOf(drawing: StepDrawing, board: Board, captions: readonly CaptionView[]): CardItem[] {
   const cards = new Map(drawing.cards.map((card) => [card.id, card]));
-  const edges = drawing.edges.filter(({ change }) => change !== "gone");
+  const { edges } = drawing;
   const outOf = groupBy(edges, ({ from }) => from);
   return [...board.places].flatMap(([id, place]) => {
     const card = cards.get(id);
