@@ -42,6 +42,8 @@ export function judgeStep({ isProjector, subjects }: Expectation): Verdict {
     [...root.querySelectorAll(selector)].filter(
       (one) =>
         one.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
+        // `sr-only` may also apply to only one form of a picture.
+        getComputedStyle(one).clipPath !== "inset(50%)" &&
         !one.closest(".sr-only, .react-flow__attribution, .view-bar, .side"),
     );
   const nameOf = (one: Element): string => `"${(one.ariaLabel ?? one.textContent).trim().slice(0, 30)}"`;
@@ -129,7 +131,9 @@ export function judgeStep({ isProjector, subjects }: Expectation): Verdict {
     if (isCut(boxOf(control), control.parentElement, 0, false)) return;
     for (const share of [0.15, 0.5, 0.85]) {
       const hit = document.elementFromPoint(x + width * share, y + height / 2);
-      if (!button.contains(hit)) report("control", `a part of ${nameOf(control)} does not respond`);
+      // A stopped component's Start button lies on it.
+      if (!button.contains(hit) && !hit?.closest(".slot-start"))
+        report("control", `a part of ${nameOf(control)} does not respond`);
     }
   }
 
