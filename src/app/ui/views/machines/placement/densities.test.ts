@@ -14,9 +14,9 @@ it("counts terminating pods before any running one", () => {
 });
 
 it.each([
-  [30, "row all"],
-  [31, "row live"],
-])("leaves pods out only below the screen's font: %i em give '%s'", (height, form) => {
+  [26, "row all"],
+  [27, "row live"],
+])("leaves pods out only below the preferred font: %i em give '%s'", (height, form) => {
   const forms = formsAt(densitiesFor(9, true), [{ name: "row", w: 30 }]);
   const fit = chooseFit(
     forms,

@@ -15,7 +15,8 @@ export interface Density {
 }
 
 const ALL: Density = { name: "all", placed: 48, waiting: 6, keepsEnded: true };
-const LIMITS = [40, 32, 28, 24, 20, 18, 16, 14, 12, 10, 8, 6, 5, 4, 0];
+/** Most leave the last place of two or three columns to the count of the rest. */
+const LIMITS = [41, 35, 29, 26, 23, 19, 17, 15, 13, 11, 9, 7, 6, 5, 4, 0];
 
 /** The densities that make a difference, from the one that shows the most. */
 export function densitiesFor(mostPlaced: number, isCrowded: boolean): readonly Density[] {
@@ -32,13 +33,11 @@ export function densitiesFor(mostPlaced: number, isCrowded: boolean): readonly D
   ];
 }
 
-/** Nothing is left out for the sake of a font above the screen's own. */
 export const formsAt = (densities: readonly Density[], forms: readonly Form[]): readonly Form[] =>
-  densities.flatMap(({ name, isBrief, keepsEnded }) =>
+  densities.flatMap(({ name, isBrief }) =>
     forms.map((form) => ({
       ...form,
       name: `${form.name} ${name}${isBrief ? " brief" : ""}`,
-      ...(!keepsEnded && { maxScale: 1 }),
     })),
   );
 

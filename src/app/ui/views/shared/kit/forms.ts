@@ -67,10 +67,7 @@ export function chooseFit<Name extends string>(
   const scoreOf = ({ font, share, w }: Fit): number => font * share * (frame.w / w) ** 2;
   let best: Fit<Name> | undefined;
   for (const form of frame.h > frame.w ? forms.toSorted((a, b) => a.w - b.w) : forms) {
-    const max = Math.min(limit, base * (form.maxScale ?? MAX_SCALE));
-    // A form that cannot have a larger font is not measured.
-    if (best?.share === 1 && Math.floor(max) <= best.font) continue;
-    const fit = fitForm(form, frame, max, measure);
+    const fit = fitForm(form, frame, Math.min(limit, base * (form.maxScale ?? MAX_SCALE)), measure);
     if (fit.share === 1 && fit.font >= Math.floor(base * PREFERRED_SCALE)) return fit;
     if (!best || scoreOf(fit) > scoreOf(best)) best = fit;
   }
