@@ -125,7 +125,7 @@ test("shows the versions and the users during the rolling update", async ({ page
   await expect(page.locator(".loops-board [data-served]")).toContainText("100");
 });
 
-test("outlines the machines that a step points at on the map", async ({ page }) => {
+test("outlines the machines that a step points at", async ({ page }) => {
   await loadPage(page, "/?lecture&slide=13");
   const master = page.locator("[data-host=master-1][data-pointed=step]");
   await expect(master).not.toHaveCSS("outline-color", "rgba(0, 0, 0, 0)");

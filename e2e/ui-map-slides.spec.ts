@@ -11,10 +11,30 @@ const smallTexts = (elements: Element[]): string[] =>
     .filter((element) => element.checkVisibility() && parseFloat(getComputedStyle(element).fontSize) < 12)
     .flatMap((element) => [...element.childNodes].flatMap((node) => node.nodeValue?.trim() || []));
 
+const LOST_QUORUM = [
+  "---\nformat: 1\nkind: deck\ntitle: Quorum\ncluster: { seed: 10, masters: 3, workers: 2 }\n---",
+  "## Two of three masters fail\n\nshow: machines",
+  "```setup\nscale web to 2\nwait 8 s\npower off master-2\nwait 25 s\n```",
+  "```do\npower off master-3\nwait 20 s\n```",
+  "```steps\n- start\n  One master is off.\n- quorum-lost\n```",
+].join("\n\n");
+
+test("the picture of the masters follows their power buttons, inside etcd", async ({ page }) => {
+  await loadPage(page, "/?inside=etcd");
+  const meter = page.locator("[data-etcd-quorum]");
+  await expect(meter).toHaveAttribute("data-need", "2");
+  for (const host of ["master-1", "master-2"]) {
+    await page.locator(`[data-power=${host}]`).click();
+    await expect(page.locator(`[data-etcd-member=${host}]`)).toHaveAttribute("data-etcd-role", "down");
+  }
+  await expect(meter).toHaveAttribute("data-have", "1");
+});
+
 test("a slide tells dead etcd members from the living one, and fits a phone and a zoomed window", async ({
   page,
 }) => {
-  await loadPage(page, "/?lecture&slide=15&step=2");
+  await presentDeck(page, LOST_QUORUM);
+  await page.keyboard.press("PageDown");
   const dead = page.locator('[data-process$="/etcd"][data-lit][data-actual=off]');
   await expect(dead).toHaveCount(2, { timeout: 30_000 });
   await expect(dead.first()).toHaveCSS("border-top-style", "dashed");

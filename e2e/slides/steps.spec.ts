@@ -24,13 +24,13 @@ interface Run {
 const LECTURES = ["architecture", "workloads", "networking", "storage"];
 /** One slide of each picture. */
 const SAMPLE: readonly Run[] = [
-  { deck: "architecture", language: "de", slides: [2, 8, 19] },
+  { deck: "architecture", language: "de", slides: [2, 8, 15, 19] },
   { deck: "workloads", language: "de", slides: [12, 13, 19] },
   { deck: "networking", language: "de", slides: [17] },
   { deck: "storage", language: "de", slides: [9] },
 ];
-/** The lectures open only some of the components, and of the forms of the Application view. */
-const DECKS = ["e2e/slides/inside-views.md", "e2e/slides/application.md"];
+/** The lectures open only some of the components, and of the forms of the Application view and the masters. */
+const DECKS = ["e2e/slides/inside-views.md", "e2e/slides/application.md", "e2e/slides/masters.md"];
 
 async function present(projector: Page, teacher: string, { deck, language, slides }: Run): Promise<void> {
   const isLecture = LECTURES.includes(deck);

@@ -3,6 +3,7 @@ import type { addressesOf } from "./addresses/addresses";
 import type { disksOf } from "./disks/disks";
 import type { gapOf } from "./gap/gap";
 import type { loopsOf } from "./loops/loops";
+import type { mastersOf } from "./masters/masters";
 import type { objectNamesOf } from "./objects/names";
 import type { objectsOf } from "./objects/objects";
 import type { sequenceOf } from "./sequence/sequence";
@@ -13,6 +14,7 @@ interface Diagrams {
   readonly disksOf: typeof disksOf;
   readonly gapOf: typeof gapOf;
   readonly loopsOf: typeof loopsOf;
+  readonly mastersOf: typeof mastersOf;
   readonly objectNamesOf: typeof objectNamesOf;
   readonly objectsOf: typeof objectsOf;
   readonly sequenceOf: typeof sequenceOf;

@@ -84,6 +84,7 @@ function examples(now: number): Examples {
     traces: [{ t: "traces" }],
     "check-manifests": [{ t: "check-manifests", files: [] }],
     sequence: [{ t: "sequence", query: {} }],
+    masters: [{ t: "masters", at: undefined }],
     disks: [{ t: "disks", at: undefined }],
     "slide-objects": [{ t: "slide-objects", at: 0 }],
     "authored-object": [{ t: "authored-object", mark: "workload:Deployment/default/web" }],

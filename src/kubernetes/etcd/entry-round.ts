@@ -4,8 +4,17 @@ import type { Process } from "../../machine/kernel/process";
 import { Round } from "../../machine/kernel/round";
 import type { Micros } from "../../machine/kernel/time";
 import type { Entry } from "../raft/types";
-import type { EtcdReply } from "./records";
+import type { EtcdReply, Op } from "./records";
 import type { ReplicatedBody } from "./state-machine";
+
+/** A message between the members on two hosts. `forward` takes a write to the leader, and `ask` requests a vote. */
+export interface SentMessage {
+  readonly kind: "forward" | "append" | "ask" | "vote";
+  readonly from: string;
+  readonly to: string;
+  readonly at: Micros;
+  arrivedAt?: Micros;
+}
 
 const rounds = new WeakMap<object, EntryRound>();
 
@@ -20,12 +29,22 @@ export class EntryRound extends Round {
   readonly receivedAt = new Map<string, Micros>();
   readonly storedAt = new Map<string, Micros>();
   readonly appliedAt = new Map<string, Micros>();
+  /** The round of the client's request. */
+  readonly request: Round | undefined;
+  /** The key's value in each host's store when the request arrived. */
+  readonly before = new Map<string, unknown>();
+  readonly messages: SentMessage[] = [];
   reply: EtcdReply | undefined;
 
-  constructor(process: Process, subject: string, body: ReplicatedBody) {
-    super(process, "", subject);
+  constructor(process: Process, request: Round | undefined, body: ReplicatedBody) {
+    super(process, "", request?.subject ?? "");
+    this.request = request;
     this.body = body;
     rounds.set(body, this);
+  }
+
+  get op(): Op | undefined {
+    return this.body.method === "txn" ? this.body.success[0] : undefined;
   }
 
   applied({ host, now }: Process, reply: EtcdReply): void {
@@ -38,17 +57,4 @@ export class EntryRound extends Round {
 
 export function entryRound({ quiet, data }: Entry): EntryRound | undefined {
   return !quiet && isRecord(data) && isRecord(data["body"]) ? rounds.get(data["body"]) : undefined;
-}
-
-/** Records appended entries. The first member to append an entry is the leader. */
-export function noteAppended({ host, now }: Process, entries: readonly Entry[], voters: number): void {
-  for (const entry of entries) {
-    const round = entryRound(entry);
-    round?.receivedAt.set(host.name, now);
-    if (round) round.appended ??= { entry, leader: host.name, voters, at: now };
-  }
-}
-
-export function noteStored({ host, now }: Process, entries: readonly Entry[]): void {
-  for (const entry of entries) entryRound(entry)?.storedAt.set(host.name, now);
 }

@@ -24,19 +24,14 @@ import { Proposals } from "./proposals";
 import { ReadBarrier } from "./read-barrier";
 import type { Exchange } from "../../machine/kernel/connection";
 import type { EtcdError, EtcdReply, MemberInfo } from "./records";
-import {
-  founder,
-  StateMachine,
-  type MemberChange,
-  type ReplicatedBody,
-  type ReplicatedRequest,
-} from "./state-machine";
-import type { StateImage } from "./state-machine";
+import { founder, StateMachine } from "./state-machine";
+import type { MemberChange, ReplicatedBody, ReplicatedRequest, StateImage } from "./state-machine";
 import { Wal } from "./wal";
 import { WatchHub } from "./watch-hub";
-import { EntryRound, entryRound, noteAppended, noteStored } from "./entry-round";
+import { entryRound } from "./entry-round";
 import { lazyMembership } from "./lazy-membership";
 import { Peers } from "./peers";
+import { RaftRecorder } from "./raft-recorder";
 
 /** After the data directory is removed, the open WAL is still writable but creating a file fails. */
 const DATA_GONE = "failed to save Raft snapshot: open snap: no such file or directory";
@@ -63,6 +58,7 @@ export class EtcdMember {
   readonly peers: Peers;
   readonly #kernel: Kernel;
   readonly #wal: Wal;
+  readonly #recorder: RaftRecorder | undefined;
   readonly #snapshotCount: number;
   /** In-flight `Ready` writes, oldest first. The current fsync covers the first `#covered`. */
   readonly #writes: Ready[] = [];
@@ -113,6 +109,7 @@ export class EtcdMember {
       { ...DEFAULT_RAFT_CONFIG, electionTicks: ELECTION_TICKS, id: this.id, random },
       restored,
     );
+    this.#recorder = RaftRecorder.of(process, this.state, this.raft.log.lastIndex);
     this.log = new MemberLog(process, this.raft);
     this.log.starting(options.name, process.ip, options.dataDir ?? DATA_DIR, isFounder);
     if (!fresh) this.log.restarting(this.id, restored.hardState?.commit ?? 0, isForced);
@@ -143,9 +140,8 @@ export class EtcdMember {
     const { context, now } = this.#kernel;
     const deadline = now + REQUEST_TIMEOUT;
     const seq = this.proposals.open({ exchange, started: now, deadline, quiet: context.quiet });
-    const { rounds } = this.#kernel;
-    if (!context.quiet) rounds?.keep(new EntryRound(this.process, exchange.call?.round.subject ?? "", body));
-    else if (rounds) this.process.quietRounds++;
+    if (!context.quiet) this.#recorder?.proposed(body, exchange.call?.round);
+    else if (this.#recorder) this.process.quietRounds++;
     this.#enqueue(body, seq, context.id, context.quiet);
   }
 
@@ -178,7 +174,7 @@ export class EtcdMember {
         return;
       }
       this.#wal.write(ready);
-      if (this.#kernel.rounds) noteAppended(this.process, ready.entries, raft.membership.voters.length);
+      this.#recorder?.appended(ready, raft.membership.voters.length);
       if (ready.sync) {
         this.#writes.push(ready);
         if (!this.#syncing) this.#sync();
@@ -267,6 +263,7 @@ export class EtcdMember {
     const { cluster } = this.#wal.owner;
     if (m.to !== this.id || (m.group !== cluster && cluster !== 0)) return;
     if (!this.peers.accept(m, ip)) return;
+    this.#recorder?.received(m);
     if (m.type === "MsgProp" && this.raft.role === "leader" && this.#syncing && isNormal(m.entries)) {
       for (const e of m.entries) this.proposals.push(e as Proposal, 0);
       return;
@@ -293,7 +290,9 @@ export class EtcdMember {
     for (const m of messages) {
       const to = this.peers.addressOf(m.to);
       (m as MessageFields).group = this.#wal.owner.cluster;
-      if (to !== undefined) this.process.send(to, PORTS.etcdPeers.port, m, m.quiet);
+      if (to === undefined) continue;
+      this.#recorder?.sent(m, to);
+      this.process.send(to, PORTS.etcdPeers.port, m, m.quiet);
     }
   }
 
@@ -314,7 +313,7 @@ export class EtcdMember {
     for (; this.#covered > 0; this.#covered--) {
       const ready = this.#writes.shift() as Ready;
       this.raft.persisted();
-      if (this.#kernel.rounds) noteStored(this.process, ready.entries);
+      this.#recorder?.stored(ready);
       this.#send(ready.afterSync);
     }
     if (this.#trimAfterSync > 0) {
@@ -404,6 +403,7 @@ export class EtcdMember {
       this.#wasLeader = isLeader;
       this.#revoking.clear();
       if (isLeader) {
+        this.#recorder?.elected();
         this.state.lessor.promote(now, ELECTION_TIMEOUT);
         const { term, electedBy: votes, membership } = raft;
         const members = membership.voters.length;

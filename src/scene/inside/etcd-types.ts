@@ -1,34 +1,4 @@
-import type { EtcdRole } from "../../kubernetes/etcd/view";
-
-export interface MemberView {
-  readonly host: string;
-  /** Undefined when a past time is shown. */
-  readonly role: EtcdRole | "frozen" | "stopped" | "no-power" | undefined;
-}
-
-export interface EntryBrief {
-  readonly id: number;
-  readonly at: number;
-  /** Undefined until a leader has appended the entry. */
-  readonly index: number | undefined;
-  readonly deed: "create" | "update" | "status" | "delete" | "bind";
-  /** The object's kind, or the folder of its key. */
-  readonly kind: string;
-  readonly name: string;
-}
-
-export interface EntryView extends EntryBrief {
-  readonly leader: string;
-  readonly voters: number;
-  /** The replication state on each member. */
-  readonly copies: readonly ("missing" | "writing" | "stored" | "applied")[];
-  /** `copies` at the instant when a majority had stored the entry; undefined unless it is committed. */
-  readonly copiesAtQuorum: EntryView["copies"] | undefined;
-  /** `late`: the write timed out. `lost`: another entry replaced it. */
-  readonly state: "waiting" | "late" | "lost" | "committed";
-  /** Undefined if the transaction's condition failed, so that no key changed. */
-  readonly revision: number | undefined;
-}
+import type { EntryBrief, MastersView } from "../masters/types";
 
 export interface KeysView {
   readonly total: number;
@@ -42,9 +12,10 @@ export interface KeysView {
 
 export interface EtcdPicture {
   readonly kind: "etcd";
-  readonly members: readonly MemberView[];
-  /** The selected entry comes last, after its predecessors. */
-  readonly entries: readonly EntryView[];
+  /** Its write is the selected entry, or else the newest. */
+  readonly masters: MastersView;
+  /** In the present, whichever time is shown. */
+  readonly isLeaderless: boolean;
   readonly rounds: readonly EntryBrief[];
   /** The selected member's keys; undefined if it is not running, or a past time is shown. */
   readonly keys: KeysView | undefined;

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { memberOf } from "../../cluster/components/member-of";
 import { Rng } from "../../machine/kernel/rng";
 import { SECOND } from "../../machine/kernel/time";
 import { performRandomAction } from "../../testing/harness/swarm/actions";
@@ -10,7 +11,7 @@ import type { InsideQuery } from "./types";
 function inside(world: ClusterHarness, more: Partial<InsideQuery> = {}) {
   const picture = lookInside(world.cluster, { component: "etcd", ...more })?.picture;
   if (picture?.kind !== "etcd") throw new Error("no etcd");
-  return { ...picture, entry: picture.entries.at(-1)! };
+  return { ...picture, entry: picture.masters.write! };
 }
 
 function write(world: ClusterHarness, name: string): void {
@@ -25,15 +26,16 @@ function write(world: ClusterHarness, name: string): void {
 
 it("shows an entry missing on a dead member, its value, and an entry without quorum", () => {
   const world = new ClusterHarness({}, { rounds: true });
-  const [dead = "", other = ""] = inside(world).members.flatMap(({ host, role }) =>
-    role === "leader" ? [] : host,
+  const { hosts } = inside(world).masters;
+  const [dead = "", other = ""] = hosts.filter(
+    (host) => memberOf(world.cluster.kernel.network.host(host))?.role !== "leader",
   );
   world.do({ type: "power-off", host: dead });
   world.run(20 * SECOND);
   write(world, "one");
-  const { entry, members, keys } = inside(world);
+  const { entry, keys } = inside(world);
   expect(entry).toMatchObject({ kind: "Secret", name: "one", deed: "create", state: "committed", voters: 3 });
-  expect(entry.copies).toEqual(members.map(({ role }) => (role === "no-power" ? "missing" : "applied")));
+  expect(entry.copies).toEqual(hosts.map((host) => (host === dead ? "missing" : "applied")));
   expect(world.get("/api/v1/namespaces/default/secrets/one").body).toMatchObject({
     metadata: { resourceVersion: String(entry.revision) },
   });
@@ -78,8 +80,7 @@ itSampled([1], [2])(
     for (let step = 0; step < 12; step++) {
       performRandomAction(world.cluster, rng);
       world.run(3 * SECOND);
-      const entries = [...inside(world).entries, ...inside(world, { at: world.now - SECOND }).entries];
-      expect(entries).not.toEqual([]);
+      const entries = [inside(world).entry, inside(world, { at: world.now - SECOND }).entry];
       for (const { state, copies, voters } of entries) {
         const have = copies.filter((replica) => replica === "stored" || replica === "applied").length;
         expect(state === "committed" ? have > voters / 2 : !copies.includes("applied")).toBe(true);

@@ -30,7 +30,7 @@ const atPlugin = (gate: Gate, plugin: string): Stop => [
 ];
 
 /** True if the request's last call went to etcd and has no successful response. */
-function isBlockedByEtcd({ calls }: RequestRound, time: number): boolean {
+export function isBlockedByEtcd({ calls }: RequestRound, time: number): boolean {
   const last = calls.findLast((call) => call.at <= time);
   if (!last || !/^(?:txn|range|lease)/.test(textIn(last.request, "method"))) return false;
   return (last.respondedAt ?? Infinity) > time || at(last.response, "value.ok") !== true;

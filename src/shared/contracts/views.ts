@@ -53,6 +53,8 @@ export interface DiagramParts {
 /**
  * The kinds, sections and `labels` that Objects can leave out. A slide's map can leave out the `control-plane`, the
  * `nodes`, the `rules` and the `ips`, and its pod the `timeline`.
+ * `nodes` and the `rules`, and its pod the `timeline`. Without the `workers`, it can also leave out the
+ * `scheduler`, the `controllers` and the `quorum`.
  */
 export const HIDDEN_KINDS = [
   "deployment",
@@ -82,6 +84,10 @@ export const HIDDEN_KINDS = [
   "timeline",
   "rules",
   "ips",
+  "workers",
+  "scheduler",
+  "controllers",
+  "quorum",
 ] as const;
 export type HiddenKind = (typeof HIDDEN_KINDS)[number];
 

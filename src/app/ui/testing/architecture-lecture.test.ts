@@ -62,12 +62,12 @@ it("has a leader on each master", async () => {
   expect(leading.map(({ id }) => id)).toEqual(["master-1", "master-2", "master-3"]);
 });
 
-it("shows the scaling's write with two of three copies, although a failure follows", async () => {
-  const { time } = (await open("election")).show(2);
-  const view = await sendToWorker({ t: "inside", query: { component: "etcd", at: time } });
-  const entry = view?.picture.kind === "etcd" ? view.picture.entries.at(-1) : undefined;
-  expect(entry).toMatchObject({ kind: "Deployment", name: "web", leader: "master-2", state: "committed" });
-  expect(entry!.copiesAtQuorum!.filter((state) => state === "stored")).toHaveLength(2);
+it("ends the election with a write that only the failed leader lacks", async () => {
+  const { time } = (await open("election")).show(5);
+  expect((await sendToWorker({ t: "masters", at: time })).write).toMatchObject({
+    copies: ["applied", "missing", "applied"],
+    change: { field: "replicas", after: "3", before: ["2", "2", "2"] },
+  });
 });
 
 it.each([
@@ -92,12 +92,9 @@ it.each([
 });
 
 it("says that users are served only with the answer to the question about them", async () => {
-  expect((await open("quorum")).steps.map(({ view }) => Boolean(view.status))).toEqual([
-    false,
-    false,
-    false,
-    true,
-  ]);
+  expect(
+    (await open("quorum")).steps.map(({ view }) => !view.diagram.hiddenKinds?.includes("workloads")),
+  ).toEqual([false, false, false, true]);
 });
 
 it("keeps its steps in a JSON file, and shows their words as text when that is opened", async () => {

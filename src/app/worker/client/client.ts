@@ -18,6 +18,7 @@ import type {
   GapView,
   SequenceView,
   DisksView,
+  MastersView,
   PodDetail,
   AddressesView,
   ApplicationView,
@@ -53,6 +54,7 @@ interface ReplyValues extends ManifestReplies {
   readonly inspect: Inspection | null;
   readonly inside: InsideView | null;
   readonly disks: DisksView;
+  readonly masters: MastersView;
   readonly pod: PodDetail | undefined;
   readonly "controller-status": ControllerStatus;
   readonly "controller-result": ControllerResult | undefined;

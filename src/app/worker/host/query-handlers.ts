@@ -16,6 +16,7 @@ type QueryType =
   | "addresses"
   | "application"
   | "disks"
+  | "masters"
   | "pod"
   | "controller-status"
   | "controller-result";
@@ -30,6 +31,7 @@ export const queryHandlers = (cluster: () => Cluster): QueryHandlers => ({
   addresses: ({ query }) => diagrams.get().addressesOf(cluster(), query),
   application: ({ query }) => diagrams.get().applicationOf(cluster(), query),
   disks: ({ at, withChains }) => diagrams.get().disksOf(cluster(), at, withChains),
+  masters: ({ at }) => diagrams.get().mastersOf(cluster(), at),
   pod: ({ query }) => lazyPodDetail.get()(cluster(), query),
   "controller-status": () => lazyControllerStatus.get()(cluster()),
   "controller-result": ({ goal, at }) => lazyControllerResult.get()(cluster(), goal, at),

@@ -12,6 +12,7 @@ const QUERIES: ReadonlySet<RequestType> = new Set([
   "controller-status",
   "controller-result",
   "disks",
+  "masters",
   "loops",
   "objects",
   "object-names",

@@ -49,6 +49,7 @@ function partsOfRequest(request: Exclude<PageRequest, RequestWithFiles>): Parts 
     case "controller-result":
       return ["inside"];
     case "addresses":
+    case "masters":
     case "disks":
     case "gap":
     case "sequence":

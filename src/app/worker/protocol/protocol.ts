@@ -55,6 +55,7 @@ export type * from "../../../scene/model/workloads";
 export type { Places };
 export type * from "../../../scene/addresses/types";
 export type { DisksView } from "../../../scene/disks/types";
+export type { MastersView } from "../../../scene/masters/types";
 export type { PodDetail } from "../../../scene/pod/types";
 export type { ApplicationView } from "../../../scene/application/types";
 export type { LoopsView } from "../../../scene/loops/types";
@@ -239,6 +240,7 @@ export type PageRequest =
   /** Queries a component's internals; null stops watching. */
   | { readonly t: "inside"; readonly query: InsideQuery | null }
   | { readonly t: "disks"; readonly at: number | undefined; readonly withChains?: boolean }
+  | { readonly t: "masters"; readonly at: number | undefined }
   | { readonly t: "pod"; readonly query: PodQuery }
   | { readonly t: "controller-status" }
   | { readonly t: "controller-result"; readonly goal: ControllerGoal; readonly at?: number | undefined }

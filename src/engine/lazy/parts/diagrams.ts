@@ -3,6 +3,7 @@ import { diagrams } from "../../../scene/diagrams";
 import { disksOf } from "../../../scene/disks/disks";
 import { gapOf } from "../../../scene/gap/gap";
 import { loopsOf } from "../../../scene/loops/loops";
+import { mastersOf } from "../../../scene/masters/masters";
 import { objectNamesOf } from "../../../scene/objects/names";
 import { objectsOf } from "../../../scene/objects/objects";
 import { sequenceOf } from "../../../scene/sequence/sequence";
@@ -13,6 +14,7 @@ diagrams.provide({
   disksOf,
   gapOf,
   loopsOf,
+  mastersOf,
   objectNamesOf,
   objectsOf,
   sequenceOf,

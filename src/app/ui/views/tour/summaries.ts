@@ -17,7 +17,8 @@ import { loopName } from "../inside/controller/loops";
 import { actionSummary, hasFailed, mainAct, stationsOf as syncStations } from "../inside/controller/stations";
 import { callStationsOf } from "../inside/custom/stations";
 import type { Station } from "../inside/drawing";
-import { isOnDisk, labelOf, stationsOf as entryStations } from "../inside/etcd/stations";
+import { isOnDisk } from "../shared/masters/model";
+import { labelOf, stationsOf as entryStations } from "../inside/etcd/stations";
 import { stationsOf as podStations } from "../inside/kubelet/stations";
 import { stationsOf as proxyStations } from "../inside/proxy/stations";
 import { stationsOf as attemptStations } from "../inside/scheduler/stations";
@@ -70,19 +71,19 @@ function requestSummary(request: RequestView): Summary {
 
 function entrySummary(picture: EtcdPicture): Summary | undefined {
   const { tour, etcd } = insideMessages();
-  const entry = picture.entries.at(-1);
+  const entry = picture.masters.write;
   if (!entry) return undefined;
   const replicas = entry.copiesAtQuorum ?? entry.copies;
   const [have, want] = [replicas.filter(isOnDisk).length, replicas.length];
   return {
     name: "etcd",
-    stations: entryStations(picture),
+    stations: entryStations(picture.masters),
     rows: [
       { label: "gets", value: labelOf(entry) },
       { label: "disks", value: etcd.count(have, want), count: { want, have } },
     ],
     success: tour.stored(have, want),
-    about: picture.members.filter((_, at) => isOnDisk(replicas[at])).map(({ host }) => `${host}/etcd`),
+    about: picture.masters.hosts.filter((_, at) => isOnDisk(replicas[at])).map((host) => `${host}/etcd`),
   };
 }
 

@@ -61,10 +61,7 @@ function routeUsers(
   });
 }
 
-export function PlacedUsers(): ReactNode {
-  const words = applicationMessages();
-  const truth = useTruth();
-  const nodes = useCluster(useShallow((state) => servingNodes(state, truth)));
+export function useResponses(): ApplicationView["responses"] {
   const [namespace = ""] = useCluster(serviceOf).split("/");
   const view = useQuery(
     useCallback(
@@ -73,7 +70,14 @@ export function PlacedUsers(): ReactNode {
       [namespace],
     ),
   );
-  const responses = view === undefined || view instanceof Error ? [] : view.responses;
+  return view === undefined || view instanceof Error ? [] : view.responses;
+}
+
+export function PlacedUsers(): ReactNode {
+  const words = applicationMessages();
+  const truth = useTruth();
+  const nodes = useCluster(useShallow((state) => servingNodes(state, truth)));
+  const responses = useResponses();
   const isServed = responses.some(({ isOk }) => isOk);
   const route = useCallback(
     (measurement: Measurement) => routeUsers(nodes, isServed, measurement),

@@ -1,0 +1,124 @@
+/** The picture of the masters, compared with the members of real clusters. */
+import { expect, it } from "vitest";
+import { memberOf } from "../../../cluster/components/member-of";
+import { SECOND } from "../../../machine/kernel/time";
+import { mastersOf } from "../../../scene/masters/masters";
+import { SceneBuilder } from "../../../scene/scene-builder";
+import { ClusterHarness } from "../../../testing/harness/cluster-harness";
+import { writeAt } from "../views/inside/etcd/stations";
+import { isOnDisk, mastersModel, type MastersModel } from "../views/shared/masters/model";
+
+function start(count: number) {
+  const world = new ClusterHarness({ masters: count, workers: 1, traffic: 0 }, { rounds: true });
+  const builder = new SceneBuilder(world.cluster);
+  const model = (): MastersModel => {
+    const { hosts, links, health } = builder.snapshot();
+    const masters = Object.values(hosts).filter(({ kind }) => kind === "master");
+    return mastersModel(mastersOf(world.cluster), { masters, links: Object.values(links), health });
+  };
+  const withRole = (role: string): string[] =>
+    model().members.flatMap((one) => (one.role === role ? one.host.id : []));
+  const type = (line: string, seconds = 1): void => {
+    world.do({ type: "shell", id: line, session: line, line, width: 80 });
+    world.run(seconds * SECOND);
+  };
+  const live = (host: string) => memberOf(world.cluster.kernel.network.host(host));
+  const drawn = (host: string) => model().members.find((one) => one.host.id === host)!;
+  return { world, model, withRole, type, live, drawn };
+}
+
+const scale = (replicas: number): string => `kubectl scale deployment web --replicas=${replicas}`;
+
+it.each([
+  [1, 1],
+  [3, 2],
+  [7, 4],
+])("with %i masters, ticks each disk as it stores a write, and needs %i", (count, need) => {
+  const { world, model, type, live, withRole } = start(count);
+  type(scale(2), 0);
+  const views = [];
+  for (let step = 0; step < 400 && !views.at(-1)?.write?.copies.every((copy) => copy === "applied"); step++) {
+    world.run(500);
+    const view = mastersOf(world.cluster);
+    const { index = Infinity, copies } = view.write ?? {};
+    for (const [at, host] of view.hosts.entries()) {
+      const { durable, applied } = live(host)!;
+      expect(isOnDisk(copies?.[at])).toBe(Math.max(durable, applied) >= index);
+    }
+    views.push(view);
+  }
+  world.run(SECOND);
+  expect(views.map(({ time }) => mastersOf(world.cluster, time).write)).toEqual(
+    views.map(({ write }) => write),
+  );
+  const { meter, members, transfers, write } = model();
+  expect(meter).toEqual({ counts: "copies", have: count, total: count, need, result: "accepted" });
+  expect(members.map(({ value }) => value)).toEqual(Array(count).fill("2"));
+  expect(transfers.flatMap(({ kind, to }) => (kind === "append" ? to : [])).toSorted()).toEqual(
+    withRole("follower"),
+  );
+  const hosts = members.map(({ host }) => host.id);
+  expect(writeAt(write!, hosts, "commit").copies.filter(isOnDisk)).toHaveLength(need);
+});
+
+it("counts the votes when two of five fail, and too few members when a third does", () => {
+  const { world, model, withRole, type, drawn } = start(5);
+  const failed = [withRole("leader")[0]!, withRole("follower")[0]!];
+  for (const host of failed) world.do({ type: "power-off", host });
+  expect(model().meter).toMatchObject({ counts: "members", have: 3, result: "no-leader" });
+  world.run(4 * SECOND);
+  expect(model().meter).toMatchObject({ counts: "votes", have: 3, need: 3, result: "elected" });
+  expect(
+    model()
+      .transfers.flatMap(({ state, to }) => (state === "lost" ? to : []))
+      .toSorted(),
+  ).toEqual(failed.toSorted());
+  world.run(40 * SECOND);
+  type(scale(2));
+  expect(model().meter).toMatchObject({ counts: "copies", have: 3, result: "accepted" });
+  expect(drawn(failed[0]!)).toMatchObject({ role: "down", problem: "no-power", value: "3" });
+
+  world.do({ type: "power-off", host: withRole("follower")[0]! });
+  world.run(4 * SECOND);
+  type(scale(5), 70);
+  expect(model().meter).toMatchObject({ counts: "members", have: 2, need: 3 });
+  expect(["timed-out", "failed"]).toContain(model().meter.result);
+  expect(model().members.map(({ value }) => value)).not.toContain("5");
+  type(scale(6), 70);
+  expect(model()).toMatchObject({ request: { client: "" }, meter: { result: "timed-out" } });
+});
+
+it("keeps a separated member's own value through two writes, until it catches up", () => {
+  const { world, model, withRole, type, drawn } = start(3);
+  const host = withRole("follower")[0]!;
+  world.do({ type: "cut", a: host, b: "*", direction: "both" });
+  world.run(40 * SECOND);
+  type(scale(2));
+  type(scale(1), 3);
+  expect(drawn(host)).toMatchObject({ problem: "cut-off", value: "3", copy: "missing" });
+  expect(model().cuts).toHaveLength(2);
+  world.do({ type: "heal", a: host, b: "*" });
+  world.run(3 * SECOND);
+  expect(drawn(host)).toMatchObject({ role: "follower", progress: "caught-up", value: "1" });
+  expect(model()).toMatchObject({
+    cuts: [],
+    meter: { have: 3 },
+    transfers: [{ to: host, state: "arrived" }],
+  });
+});
+
+it("lists real keys, hides a Secret's values, and does not count a learner", () => {
+  const { world, model, withRole, type, live } = start(1);
+  const { keys } = mastersOf(world.cluster);
+  expect(keys.filter(({ key }) => live("master-1")!.get(key))).toHaveLength(4);
+  type("kubectl create secret generic s --from-literal=a=one");
+  type(`kubectl patch secret s -p '{"stringData":{"a":"two"}}'`);
+  expect(model().write).toMatchObject({ kind: "Secret", deed: "update", change: undefined });
+  world.do({ type: "add-master" });
+  world.until(
+    "the learner runs",
+    () => live("master-1")!.members.length > 1 && live("master-2")?.role === "learner",
+  );
+  expect(withRole("learner")).toEqual(["master-2"]);
+  expect(model().meter).toMatchObject({ have: 1, need: 1, total: 1 });
+});

@@ -1,0 +1,92 @@
+/** The user's pods, and the responses to their users. Below a provider's masters, it also names the nodes. */
+import type { ReactNode } from "react";
+import { useShallow } from "zustand/react/shallow";
+import { isInSystemNamespace } from "../../../../../../shared/kubernetes/system-namespace";
+import { applicationMessages } from "../../../../../i18n/application";
+import { insideMessages } from "../../../../../i18n/inside";
+import { text } from "../../../../../i18n/text";
+import { ComponentIcon } from "../../../../core/components/component-icon";
+import { listsOf, sceneOf, useCluster } from "../../../../core/scene/cluster-store";
+import { isManaged, isShared, podHosts } from "../../../../core/settings/map-details";
+import { Card } from "../../../shared/kit/card";
+import { HostCard, HostName } from "../../../shared/kit/host-card";
+import { Pod } from "../../../shared/kit/pod";
+import { FailedResponses, ResponseMarks } from "../../../shared/kit/responses";
+import { useResponses } from "../placed-users";
+
+const MAX_NODES = 3;
+/** The most pods that have a line for their status, a name, and a square. */
+const MAX_PODS = { card: 3, name: 6, square: 30 };
+const ROW = "flex flex-wrap items-center gap-x-[0.5em] gap-y-[0.25em]";
+
+function Pods({ nodes }: { readonly nodes: readonly string[] }): ReactNode {
+  const pods = useCluster(
+    useShallow((state) =>
+      nodes.flatMap((id) => listsOf(state).podsOf[id] ?? []).filter((pod) => !isInSystemNamespace(pod)),
+    ),
+  );
+  const level = pods.length <= MAX_PODS.card ? "card" : pods.length <= MAX_PODS.name ? "name" : "square";
+  return (
+    <>
+      {pods.slice(0, MAX_PODS.square).map((pod) => (
+        <Pod
+          key={pod.uid}
+          pod={pod}
+          level={level}
+          isApartFromNode
+          className={level === "square" ? "relative size-[1.3em]" : "relative w-auto min-w-[6.5em]"}
+        />
+      ))}
+      {pods.length > MAX_PODS.square && <b>+{pods.length - MAX_PODS.square}</b>}
+    </>
+  );
+}
+
+function Users(): ReactNode {
+  const responses = useResponses();
+  return (
+    <Card className="ml-auto px-[0.5em] py-[0.1em]" data-card="users">
+      <p className="flex items-center gap-[0.3em]">
+        <ComponentIcon name="users" />
+        <b className="mr-auto">{applicationMessages().users}</b>
+        <FailedResponses responses={responses} />
+      </p>
+      <div className="w-[13em]">
+        <ResponseMarks responses={responses} columns={20} size={0.65} />
+      </div>
+    </Card>
+  );
+}
+
+export function WorkerStrip(): ReactNode {
+  const hosts = useCluster(
+    useShallow((state) => podHosts(state).flatMap((id) => sceneOf(state)?.hosts[id] ?? [])),
+  );
+  const hasUsers = useCluster((state) => (sceneOf(state)?.traffic.requestsPerSecond ?? 0) > 0);
+  const isProviders = useCluster(isManaged);
+  const title = useCluster((state) => text.stage[isShared(state) ? "nodes" : "workers"]);
+  return (
+    <Card surface="zone" className={`${ROW} px-[0.6em] py-[0.25em]`}>
+      <b className={isProviders ? "mr-[0.4em] text-[1.2em]" : "mr-[0.4em] text-mut"}>
+        {isProviders ? insideMessages().etcd.yourNodes : title}
+      </b>
+      <div className={`${ROW} flex-1 basis-[14em]`}>
+        {isProviders && hosts.length <= MAX_NODES ? (
+          hosts.map((host) => (
+            <HostCard
+              key={host.id}
+              host={host}
+              className={`${ROW} h-auto flex-1 justify-between px-[0.6em] py-[0.25em] font-bold`}
+            >
+              <HostName host={host} />
+              <Pods nodes={[host.id]} />
+            </HostCard>
+          ))
+        ) : (
+          <Pods nodes={hosts.map(({ id }) => id)} />
+        )}
+      </div>
+      {hasUsers && <Users />}
+    </Card>
+  );
+}

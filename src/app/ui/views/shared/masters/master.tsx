@@ -1,0 +1,171 @@
+/** One master, with its API server, its etcd member, and the components that elect their own leaders. */
+import { Crown } from "lucide-react";
+import type { ReactNode } from "react";
+import type { StoredKey } from "../../../../../scene/masters/types";
+import { insideMessages } from "../../../../i18n/inside";
+import { text } from "../../../../i18n/text";
+import type { HostView } from "../../../../worker/protocol/protocol";
+import { ComponentIcon } from "../../../core/components/component-icon";
+import { entityMark } from "../../../core/navigation/entity-mark";
+import { Card } from "../kit/card";
+import { FaultSigns, HostCard, HostName, isRunning, PowerButton } from "../kit/host-card";
+import { shortenName } from "../kit/text";
+import { ZoneLabel } from "../kit/zone-label";
+import { isOnDisk, type MastersModel, type Member } from "./model";
+
+type Elected = "kube-scheduler" | "kube-controller-manager";
+
+export interface MasterOptions {
+  readonly elected?: readonly Elected[];
+  /** They replace the write's value. */
+  readonly keys?: readonly StoredKey[];
+  /** Leaves out the meter and who leads. */
+  readonly hidesQuorum?: boolean;
+  /** Says whether the entry is being written, on disk or applied. */
+  readonly showsCopyState?: boolean;
+}
+
+const MAX_KEYS = 4;
+const MAX_LETTERS = 20;
+
+const marksOf = (host: HostView, name: string): Record<string, string> => ({
+  "data-process": `${host.id}/${name}`,
+  "data-entity": entityMark("process", `${host.id}/${name}`),
+});
+
+const CROWN = <Crown className="masters-crown" size="1.1em" strokeWidth={2.4} aria-hidden />;
+
+interface PartProps extends MasterOptions {
+  readonly host: HostView;
+  readonly name: Elected | "kube-apiserver";
+  /** The role is also written, where it fits. */
+  readonly namesRole: boolean;
+}
+
+function Part({ host, name, hidesQuorum, namesRole }: PartProps): ReactNode {
+  const process = host.processes.find((one) => one.name === name);
+  const elected = process?.role === "leading" ? "leading" : "standby";
+  const running = name === "kube-apiserver" ? "active" : elected;
+  const isUp = isRunning(host) && process?.alive && !process.frozen;
+  const role = isUp ? (hidesQuorum ? undefined : running) : "down";
+  const word = role && insideMessages().etcd.partRoles[role];
+  const label = text.stage.parts[name];
+  return (
+    <Card
+      as="button"
+      surface="inset"
+      className="masters-part"
+      aria-label={word && `${label} ${word}`}
+      data-part-role={role}
+      {...marksOf(host, name)}
+    >
+      {role === "leading" ? CROWN : <ComponentIcon name={name} />}
+      {label}{" "}
+      {namesRole && isUp && word && (
+        <span className="masters-part-role">
+          <small>{word}</small>
+        </span>
+      )}
+    </Card>
+  );
+}
+
+function Keys({ keys }: { readonly keys: readonly StoredKey[] }): ReactNode {
+  const words = insideMessages().etcd;
+  return (
+    <span className="masters-keys">
+      <small>
+        <span>{words.key}</span> <span>{words.value}</span>
+      </small>
+      {keys.slice(0, MAX_KEYS).map(({ key, field, value }) => (
+        <span key={key} className="masters-value" data-etcd-key={key}>
+          <code>
+            {key.split(/(?<=.\/)/).map((piece, at) => (
+              <span key={at}>{piece}</span>
+            ))}
+          </code>{" "}
+          <code>{`${field}: ${value}`}</code>
+        </span>
+      ))}
+      {keys.length > MAX_KEYS && <small>{words.moreKeys(keys.length - MAX_KEYS)}</small>}
+    </span>
+  );
+}
+
+interface MasterProps extends MasterOptions {
+  readonly member: Member;
+  readonly model: MastersModel;
+}
+
+function StoredValue({ member: { host, copy, value }, model: { write, meter } }: MasterProps): ReactNode {
+  const words = insideMessages().etcd;
+  if (!write)
+    return <span className="masters-value">{host.etcd ? words.revision(host.etcd.revision) : "–"}</span>;
+  const state = isOnDisk(copy) ? words.operations[write.deed] : words.notStored;
+  const pieces = write.change && value !== undefined ? [write.change.field, value] : [state];
+  return (
+    <code
+      className="masters-value"
+      data-copy={copy}
+      data-ticked={(meter.counts === "copies" && isOnDisk(copy)) || undefined}
+    >
+      <span>{shortenName(write.name, MAX_LETTERS)}:</span>{" "}
+      <span>{pieces.map((piece) => shortenName(piece, MAX_LETTERS)).join(" ")}</span>
+    </code>
+  );
+}
+
+export function Master(props: MasterProps): ReactNode {
+  const { member, model, elected = [], keys = [], hidesQuorum = false, showsCopyState } = props;
+  const { host, role, problem, progress, copy } = member;
+  const words = insideMessages().etcd;
+  const state = problem ?? progress ?? (role === "down" ? "stopped" : role);
+  // A request's arrows take the place of the words.
+  const part = { host, hidesQuorum, namesRole: elected.length > 0 && !model.request };
+  const index = model.write?.index;
+  return (
+    <HostCard host={host} className="masters-card">
+      <header>
+        <HostName host={host} />
+        <ZoneLabel host={host.id} />
+        {host.faults && <FaultSigns faults={host.faults} />}
+        {!host.powered && <b aria-hidden>{text.stage.noPower}</b>}
+        <PowerButton host={host} />
+      </header>
+      <Part name="kube-apiserver" {...part} />
+      <Card
+        as="button"
+        surface="inset"
+        className="masters-member"
+        data-etcd-member={host.id}
+        data-etcd-role={role}
+        {...marksOf(host, "etcd")}
+      >
+        <span className="masters-member-head">
+          <b>
+            <ComponentIcon name="etcd" /> etcd
+          </b>{" "}
+          {(!hidesQuorum || problem) && (
+            <span data-member={state} data-problem={problem}>
+              {role === "leader" && CROWN}
+              {words.roles[state]}
+              {state === "learner" && host.learner && ` ${host.learner.percent} %`}
+            </span>
+          )}
+        </span>
+        {keys.length > 0 ? <Keys keys={keys} /> : <StoredValue {...props} />}
+        {showsCopyState && copy && (
+          <small className="text-center">
+            {index !== undefined && <span className="extra">{words.entry(index)}: </span>}
+            {words.replicationStates[copy]}
+          </small>
+        )}
+      </Card>
+      <div className="masters-elected">
+        {elected.map((name) => (
+          <Part key={name} name={name} {...part} />
+        ))}
+      </div>
+    </HostCard>
+  );
+}

@@ -1,0 +1,90 @@
+/** Finds the user's requests and their entries among the rounds of the latest actions. */
+import type { Cluster } from "../../cluster/cluster";
+import { RequestRound } from "../../kubernetes/apiserver/request-round";
+import { EntryRound } from "../../kubernetes/etcd/entry-round";
+import type { Round } from "../../machine/kernel/round";
+import type { RoundLog } from "../../machine/kernel/round-log";
+import { MINUTE, SECOND } from "../../machine/kernel/time";
+import { isBlockedByEtcd, isOperatorRequest } from "../inside/request-view";
+import { shortPodName } from "../pod-name";
+import { isBy } from "./entry";
+import type { ClientRequest } from "./types";
+
+type Trail = RoundLog["trails"][number];
+
+const isUsers = (round: Round | undefined): round is RequestRound =>
+  round instanceof RequestRound && isOperatorRequest(round);
+
+const roundsBy = ({ kernel }: Cluster, time: number): readonly Round[] =>
+  (kernel.rounds?.trails ?? []).toReversed().flatMap(({ rounds }) => rounds.filter(({ at }) => at <= time));
+
+/** The newest action that can have sent a request. */
+const senderBy = ({ kernel }: Cluster, time: number): Trail | undefined =>
+  kernel.rounds?.trails.find(({ at, type }) => at < time && (type === "http" || type === "shell"));
+
+const actionOf = ({ history }: Cluster, trail: Trail | undefined): number =>
+  history.entries.findLastIndex(({ at, command }) => at === trail?.at && command.type === trail.type);
+
+function stateOf(round: RequestRound, time: number): ClientRequest["state"] {
+  const { response, endedAt, at } = round;
+  // An API server responds within a minute, unless it has exited.
+  if (!response || !isBy(endedAt, time)) return time - at > MINUTE ? "timed-out" : "pending";
+  if (response.status < 400) return "accepted";
+  if (response.status < 500 && response.status !== 429) return "rejected";
+  return isBlockedByEtcd(round, time) && (endedAt ?? at) - at > SECOND ? "timed-out" : "failed";
+}
+
+export function clientRequest(cluster: Cluster, round: RequestRound, time: number): ClientRequest {
+  const server = round.process.host.name;
+  const isOwn = isOperatorRequest(round);
+  return {
+    at: round.at,
+    client: isOwn ? "" : round.client.name.split("/").map(shortPodName).join("/"),
+    action: isOwn ? actionOf(cluster, senderBy(cluster, round.at)) : undefined,
+    server,
+    member: isBlockedByEtcd(round, time) ? server : undefined,
+    state: stateOf(round, time),
+  };
+}
+
+export const usersEntry = (cluster: Cluster, time: number): EntryRound | undefined =>
+  roundsBy(cluster, time)
+    .filter((round) => round instanceof EntryRound)
+    .findLast(({ op, request }) => op !== undefined && isUsers(request));
+
+function isCausedBy({ kernel }: Cluster, fact: number, trail: Trail): boolean {
+  let id = fact;
+  while (id > trail.fact) id = kernel.trace.fact(id)?.cause ?? 0;
+  return id === trail.fact;
+}
+
+/** The request of the user's newest command, if that has neither succeeded nor produced an entry. */
+export function attemptOf(cluster: Cluster, time: number): ClientRequest | undefined {
+  const trail = senderBy(cluster, time);
+  if (!trail || (usersEntry(cluster, time)?.at ?? -1) >= trail.at) return undefined;
+  // kubectl reads an object before it writes, and may fail there. A step's own reads have another cause.
+  const round = roundsBy(cluster, time)
+    .filter(isUsers)
+    .findLast(({ cause }) => isCausedBy(cluster, cause, trail));
+  const request = round && clientRequest(cluster, round, time);
+  if (request && request.state !== "accepted") return request;
+  const isUnanswered = cluster.kernel.trace
+    .factsAfter(trail.fact)
+    .some(
+      (fact) =>
+        fact.kind === "answer" &&
+        fact.data.status === 0 &&
+        fact.at <= time &&
+        isCausedBy(cluster, fact.id, trail),
+    );
+  if (!isUnanswered && (request || trail.type !== "http" || time - trail.at > MINUTE)) return undefined;
+  const state = isUnanswered ? "failed" : "pending";
+  return {
+    at: trail.at,
+    client: "",
+    action: actionOf(cluster, trail),
+    server: undefined,
+    member: undefined,
+    state,
+  };
+}
