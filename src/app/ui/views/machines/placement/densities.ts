@@ -33,11 +33,15 @@ export function densitiesFor(mostPlaced: number, isCrowded: boolean): readonly D
   ];
 }
 
+/** Each font is measured, and a crowded node never fits at a large one. */
+const BRIEF_SCALE = 1.3;
+
 export const formsAt = (densities: readonly Density[], forms: readonly Form[]): readonly Form[] =>
   densities.flatMap(({ name, isBrief }) =>
     forms.map((form) => ({
       ...form,
       name: `${form.name} ${name}${isBrief ? " brief" : ""}`,
+      ...(isBrief && { maxScale: BRIEF_SCALE }),
     })),
   );
 
