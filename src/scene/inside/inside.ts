@@ -195,7 +195,9 @@ function componentView(
         earlierActionRound(cluster, scope, time, firstLoop));
   const round = query.round === undefined ? findDefault() : roundById(log, scope, query.round);
   log.shown = round;
-  const host = chosen ?? round?.process.host.name ?? anyHost(cluster, name);
+  // Any member can show a shared round, so one that runs is preferred.
+  const owner = reader.isShared && !isPast && !round?.process.alive ? undefined : round?.process;
+  const host = chosen ?? owner?.host.name ?? anyHost(cluster, name);
   const loop = round?.loop ?? query.loop ?? firstLoop ?? "";
   const shown = { name, host: reader.isShared ? undefined : host, loop };
   const kept = roundsIn(log, shown, time);

@@ -56,6 +56,7 @@ export const etcd: InsideMessages["etcd"] = {
   received: (host) => `Der API-Server auf ${host} erhält die Anfrage.`,
   cut: (a, b) => `Die Verbindung zwischen ${a} und ${b} ist getrennt.`,
   partRoles: { active: "aktiv", leading: "Leader", standby: "Standby", down: "läuft nicht" },
+  oldValue: "alter Wert",
   notStored: "fehlt",
   revision: (revision) => `Revision ${revision}`,
   key: "Schlüssel",

@@ -56,6 +56,7 @@ export const etcd = {
   received: (host: string) => `The API server on ${host} receives the request.`,
   cut: (a: string, b: string) => `The link between ${a} and ${b} is cut.`,
   partRoles: { active: "active", leading: "leader", standby: "standby", down: "not running" },
+  oldValue: "old value",
   notStored: "not stored",
   revision: (revision: number) => `revision ${revision}`,
   key: "key",

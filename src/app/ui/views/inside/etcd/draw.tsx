@@ -3,7 +3,9 @@ import { useContext, type ReactNode } from "react";
 import type { EtcdPicture } from "../../../../../scene/inside/etcd-types";
 import type { InsideView } from "../../../../../scene/inside/types";
 import { insideMessages } from "../../../../i18n/inside";
+import { styleVars } from "../../../core/components/style-vars";
 import { useLayer } from "../../../core/navigation/navigation";
+import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { MastersBoard, useBoardWidth } from "../../shared/masters/board";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
@@ -15,7 +17,7 @@ import { LaterEntries } from "./later-entries";
 import { labelOf, STATIONS, stationsOf, writeAt } from "./stations";
 
 /** The width of the keys or the later entries beside the masters (em). */
-const SIDE_WIDTH = { keys: 20, entries: 11 };
+const SIDE_WIDTH = { keys: 20, value: 28, entries: 11 };
 const COLUMN_WIDTH = 27;
 const LINKS = chain(".raft-steps", STATIONS.slice(1));
 
@@ -25,13 +27,18 @@ function EtcdDrawing({ view }: { readonly view: InsideView<EtcdPicture> }): Reac
   const { current, showsDetails } = useContext(StationContext);
   const place = useLayer("inside")?.place;
   const isBrowsed = Boolean(place?.detail);
-  const forms = formsOf(useBoardWidth() + SIDE_WIDTH[showsDetails ? "keys" : "entries"], COLUMN_WIDTH);
-  const write = masters.write && writeAt(masters.write, masters.hosts, current?.id);
-  const focus = { isOnWrite: (current ?? place?.round) !== undefined, since: place?.since };
+  const side = showsDetails ? SIDE_WIDTH[isBrowsed ? "value" : "keys"] : SIDE_WIDTH.entries;
+  const forms = formsOf(useBoardWidth() + side, COLUMN_WIDTH);
+  const isChosen = place?.round !== undefined;
+  const isFailing = useCluster((state) => sceneOf(state)?.health.writes !== "ok");
+  // A failure matters more than the stations of an earlier write, unless the user has chosen that.
+  const station = isFailing && !isChosen && masters.write?.state === "committed" ? undefined : current?.id;
+  const write = masters.write && writeAt(masters.write, masters.hosts, station);
+  const focus = { isOnWrite: isChosen || station !== undefined, since: place?.since };
   return (
     <>
       <Picture view={view} forms={forms} links={LINKS}>
-        <div className="etcd-inside">
+        <div className="etcd-inside" style={styleVars({ "--side": `${side}em` })}>
           <div className="raft-side">
             <div className="raft-steps">
               {STATIONS.map((id) => (

@@ -101,7 +101,8 @@ function StoredValue({ member: { host, copy, value }, model: { write, meter } }:
   const words = insideMessages().etcd;
   if (!write)
     return <span className="masters-value">{host.etcd ? words.revision(host.etcd.revision) : "–"}</span>;
-  const state = isOnDisk(copy) ? words.operations[write.deed] : words.notStored;
+  const lacking = write.deed === "create" || host.learner ? words.notStored : words.oldValue;
+  const state = isOnDisk(copy) ? words.operations[write.deed] : lacking;
   const pieces = write.change && value !== undefined ? [write.change.field, value] : [state];
   return (
     <code
