@@ -30,7 +30,7 @@ export function changeOf(round: EntryRound, hosts: readonly string[]): FieldChan
   const { object, seal } = valueOf(round) ?? {};
   const before = objectOn(round.process.host.name);
   if (!object || !before || seal || object.kind === "Secret") return undefined;
-  const [path] = SECTIONS.flatMap((section) => changedPaths(before, object, section)).filter(
+  const path = SECTIONS.flatMap((section) => changedPaths(before, object, section)).find(
     (one) => !one.includes("conditions"),
   );
   return (

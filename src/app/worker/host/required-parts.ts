@@ -41,6 +41,7 @@ export function requiredParts(request: PageRequest): Parts {
 /** The switch is exhaustive, so a new request type does not compile until it is classified. */
 function partsOfRequest(request: Exclude<PageRequest, RequestWithFiles>): Parts {
   if (request.t === "inspect") return ["inspector"];
+  if (request.t === "command") return partsOfCommand(request.command);
   if (request.t === "shell") return request.folders ? FOLDER_PARTS : partsOfLine(request.line);
   switch (request.t) {
     case "inside":
@@ -70,8 +71,6 @@ function partsOfRequest(request: Exclude<PageRequest, RequestWithFiles>): Parts 
       return ["controller-tests", ...SIMULATION_PARTS];
     case "request":
       return isEagerApiRequest(request.request) ? [] : SIMULATION_PARTS;
-    case "command":
-      return partsOfCommand(request.command);
     case "init":
     case "prepare":
     case "go":
