@@ -90,7 +90,9 @@ export function judgeProjector({ names, running }: ClusterFacts): readonly Probl
       ...parts
         .filter((one) => one.matches(".pod, .picture-card, :empty") && !one.contains(counter))
         .map(boxOf),
-      ...parts.flatMap((one) => (one === counter ? [] : textsOf(one))).flatMap((node) => linesOf(node)),
+      ...parts
+        .flatMap((one) => (one === counter && hidden.length === 1 ? [] : textsOf(one)))
+        .flatMap((node) => linesOf(node)),
     ];
     if (card.querySelector("[data-gone-pod]") || hasRoom(boxOf(card), boxOf(pod), taken))
       report("pods", `"${counter.textContent}" hides a running pod beside free space`);

@@ -9,7 +9,7 @@ import type { ReplicatedBody } from "./state-machine";
 
 /** A message between the members on two hosts. `forward` takes a write to the leader, and `ask` requests a vote. */
 export interface SentMessage {
-  readonly kind: "forward" | "append" | "ask" | "vote";
+  readonly kind: "forward" | "append" | "vote-request" | "vote";
   readonly from: string;
   readonly to: string;
   readonly at: Micros;

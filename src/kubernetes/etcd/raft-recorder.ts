@@ -52,8 +52,8 @@ const KINDS: Partial<Record<Message["type"], SentMessage["kind"]>> = {
   MsgProp: "forward",
   MsgApp: "append",
   MsgSnap: "append",
-  MsgPreVote: "ask",
-  MsgVote: "ask",
+  MsgPreVote: "vote-request",
+  MsgVote: "vote-request",
   MsgPreVoteResp: "vote",
   MsgVoteResp: "vote",
 };
@@ -96,9 +96,9 @@ export class RaftRecorder {
     const message: SentMessage = { kind, from: this.#host, to, at };
     inFlight.set(m, message);
     for (const entry of m.entries) keep(entryRound(entry)?.messages ?? [], message, MAX_MESSAGES);
-    if (kind !== "ask" && kind !== "vote") return;
+    if (kind !== "vote-request" && kind !== "vote") return;
     const isPreVote = m.type === "MsgPreVote" || m.type === "MsgPreVoteResp";
-    const candidate = kind === "ask" ? this.#host : to;
+    const candidate = kind === "vote-request" ? this.#host : to;
     const campaign = this.#campaignOf(candidate, isPreVote);
     if (kind === "vote" || campaign?.at === at) campaign?.messages.push(message);
     else keep(this.#history.campaigns, { candidate, isPreVote, at, messages: [message] });

@@ -17,6 +17,9 @@ const textOf = (value: unknown): string | undefined =>
 function changedPaths(before: unknown, after: unknown, path: readonly string[]): (readonly string[])[] {
   const value = read(after, path);
   if (value === undefined || value === read(before, path)) return [];
+  const old = read(before, path);
+  // After a removal, equal positions hold different items.
+  if (Array.isArray(value) && Array.isArray(old) && value.length < old.length) return [];
   return isNested(value)
     ? Object.keys(value).flatMap((name) => changedPaths(before, after, [...path, name]))
     : [path];

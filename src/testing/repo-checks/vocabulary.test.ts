@@ -126,10 +126,10 @@ const ALLOWED_NAMES: readonly (readonly [names: string, ...prefixes: string[]])[
   // Values of `data-*` attributes.
   ["room", "app/ui/core/actions/situations.ts", "app/i18n/*/menus.ts"],
   ["copy", "app/i18n/*/inside/controller.ts", "app/i18n/*/inside/proxy.ts"],
-  ["late", "app/i18n/*/inside/etcd.ts"],
+  ["late", "app/i18n/*/inside/etcd.ts", "app/ui/views/shared/masters/model.ts"],
   ["answer", "app/ui/views/sequence/mermaid.ts", "app/i18n/*/sequence.ts"],
   // Members and union values of views that `scene` declares.
-  ["copies", "app/ui/views/inside/etcd/logs.tsx"],
+  ["copies", "app/ui/views/inside/etcd/stations.ts"],
   ["answered", "app/ui/views/inside/proxy/stations.ts", "app/i18n/*/inside/proxy.ts", "app/i18n/*/why.ts"],
   ["no-answer", "app/i18n/*/why.ts", "app/i18n/why.ts"],
   ["ask-vote", "app/i18n/*/sequence.ts"],

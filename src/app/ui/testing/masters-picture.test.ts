@@ -37,7 +37,11 @@ it.each([
   const { world, model, type, live, withRole } = start(count);
   type(scale(2), 0);
   const views = [];
-  for (let step = 0; step < 400 && !views.at(-1)?.write?.copies.every((copy) => copy === "applied"); step++) {
+  for (
+    let step = 0;
+    step < 400 && !views.at(-1)?.write?.copies.every((replica) => replica === "applied");
+    step++
+  ) {
     world.run(500);
     const view = mastersOf(world.cluster);
     const { index = Infinity, copies } = view.write ?? {};
@@ -52,7 +56,7 @@ it.each([
     views.map(({ write }) => write),
   );
   const { meter, members, transfers, write } = model();
-  expect(meter).toEqual({ counts: "copies", have: count, total: count, need, result: "accepted" });
+  expect(meter).toEqual({ counts: "replicas", have: count, total: count, need, result: "accepted" });
   expect(members.map(({ value }) => value)).toEqual(Array(count).fill("2"));
   expect(transfers.flatMap(({ kind, to }) => (kind === "append" ? to : [])).toSorted()).toEqual(
     withRole("follower"),
@@ -75,7 +79,7 @@ it("counts the votes when two of five fail, and too few members when a third doe
   ).toEqual(failed.toSorted());
   world.run(40 * SECOND);
   type(scale(2));
-  expect(model().meter).toMatchObject({ counts: "copies", have: 3, result: "accepted" });
+  expect(model().meter).toMatchObject({ counts: "replicas", have: 3, result: "accepted" });
   expect(drawn(failed[0]!)).toMatchObject({ role: "down", problem: "no-power", value: "3" });
 
   world.do({ type: "power-off", host: withRole("follower")[0]! });
@@ -95,7 +99,7 @@ it("keeps a separated member's own value through two writes, until it catches up
   world.run(40 * SECOND);
   type(scale(2));
   type(scale(1), 3);
-  expect(drawn(host)).toMatchObject({ problem: "cut-off", value: "3", copy: "missing" });
+  expect(drawn(host)).toMatchObject({ problem: "cut-off", value: "3", replica: "missing" });
   expect(model().cuts).toHaveLength(2);
   world.do({ type: "heal", a: host, b: "*" });
   world.run(3 * SECOND);
@@ -121,4 +125,11 @@ it("lists real keys, hides a Secret's values, and does not count a learner", () 
   );
   expect(withRole("learner")).toEqual(["master-2"]);
   expect(model().meter).toMatchObject({ have: 1, need: 1, total: 1 });
+});
+
+it("does not show the removal of a list's item as a change of another", () => {
+  const { model, type } = start(1);
+  type("kubectl set env deployment/web A=1 B=2", 20);
+  type("kubectl set env deployment/web A-");
+  expect(model().write).toMatchObject({ kind: "Deployment", change: undefined });
 });

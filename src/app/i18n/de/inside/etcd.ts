@@ -28,7 +28,7 @@ export const etcd: InsideMessages["etcd"] = {
   replicationStates: { missing: "fehlt", writing: "schreibt", stored: "auf Platte", applied: "angewandt" },
   count: (have, all) => `${have} von ${all}`,
   counted: {
-    copies: (have) => (have === 1 ? "hat gespeichert." : "haben gespeichert."),
+    replicas: (have) => (have === 1 ? "hat gespeichert." : "haben gespeichert."),
     votes: (have) => (have === 1 ? "hat zugestimmt." : "haben zugestimmt."),
     "pre-votes": (have) => (have === 1 ? "ist für eine Wahl." : "sind für eine Wahl."),
     members: (have) => (have === 1 ? "Mitgliedern antwortet." : "Mitgliedern antworten."),
@@ -49,13 +49,14 @@ export const etcd: InsideMessages["etcd"] = {
   messages: {
     forward: (from, to) => `${from} leitet die Änderung an ${to} weiter.`,
     append: (from, to) => `${from} sendet den Eintrag an ${to}.`,
-    ask: (from, to) => `${from} bittet ${to} um seine Stimme.`,
+    "vote-request": (from, to) => `${from} bittet ${to} um seine Stimme.`,
     vote: (from, to) => `${from} stimmt für ${to}.`,
   },
   lost: "Die Nachricht kommt nicht an.",
   received: (host) => `Der API-Server auf ${host} erhält die Anfrage.`,
   cut: (a, b) => `Die Verbindung zwischen ${a} und ${b} ist getrennt.`,
   partRoles: { active: "aktiv", leading: "Leader", standby: "Standby", down: "läuft nicht" },
+  uncommitted: "nicht bestätigt",
   oldValue: "alter Wert",
   notStored: "fehlt",
   revision: (revision) => `Revision ${revision}`,
@@ -68,7 +69,7 @@ export const etcd: InsideMessages["etcd"] = {
     `${keys} Schlüssel, Revision ${revision} (zählt nur Einträge, die Schlüssel ändern)`,
   noKeys: "Schlüssel lassen sich nur in der Gegenwart lesen, bei einem Mitglied, das läuft.",
   up: "Einen Ordner höher",
-  close: "Zurück zum Log",
+  close: "Zurück zu den Mitgliedern",
   encrypted: "verschlüsselt",
   plain: "unverschlüsselt; als YAML gezeigt, ohne managedFields",
   captions: {
@@ -108,7 +109,7 @@ export const etcd: InsideMessages["etcd"] = {
       ),
     late: markedCaption(
       "*Kein Quorum* hat den Eintrag bestätigt.",
-      "Der Absender bekam einen Fehler. Ein späterer Leader kann den Eintrag behalten oder verwerfen.",
+      "Der Absender bekam einen Fehler. Der Eintrag bleibt nur, wenn der nächste Leader ihn hat.",
     ),
     lost: markedCaption(
       "Der Eintrag wurde *verworfen*.",
@@ -121,7 +122,7 @@ export const etcd: InsideMessages["etcd"] = {
       ),
     inVain: markedCaption(
       "Der Eintrag *ändert keinen Schlüssel*.",
-      "Der Schlüssel war anders, als der Absender erwartet hat. Jemand war schneller.",
+      "Entweder hat ein anderer Client den Schlüssel zuvor geändert, oder etcd meldet Platzmangel.",
     ),
     leaderless: markedCaption(
       "etcd hat jetzt *keinen Leader*.",

@@ -28,7 +28,7 @@ export const etcd = {
   replicationStates: { missing: "missing", writing: "writing", stored: "on disk", applied: "applied" },
   count: (have: number, all: number) => `${have} of ${all}`,
   counted: {
-    copies: (have: number): string => (have === 1 ? "has stored it." : "have stored it."),
+    replicas: (have: number): string => (have === 1 ? "has stored it." : "have stored it."),
     votes: (have: number): string => (have === 1 ? "has voted." : "have voted."),
     "pre-votes": (have: number): string => (have === 1 ? "agrees to an election." : "agree to an election."),
     members: (have: number): string => (have === 1 ? "etcd members responds." : "etcd members respond."),
@@ -49,13 +49,14 @@ export const etcd = {
   messages: {
     forward: (from: string, to: string) => `${from} forwards the write to ${to}.`,
     append: (from: string, to: string) => `${from} sends the entry to ${to}.`,
-    ask: (from: string, to: string) => `${from} asks ${to} for its vote.`,
+    "vote-request": (from: string, to: string) => `${from} asks ${to} for its vote.`,
     vote: (from: string, to: string) => `${from} votes for ${to}.`,
   },
   lost: "The message does not arrive.",
   received: (host: string) => `The API server on ${host} receives the request.`,
   cut: (a: string, b: string) => `The link between ${a} and ${b} is cut.`,
   partRoles: { active: "active", leading: "leader", standby: "standby", down: "not running" },
+  uncommitted: "not committed",
   oldValue: "old value",
   notStored: "not stored",
   revision: (revision: number) => `revision ${revision}`,
@@ -68,7 +69,7 @@ export const etcd = {
     `${plural(keys, "key")}, revision ${revision} (counts only entries that change keys)`,
   noKeys: "Keys can be read only at the current time, from a running member.",
   up: "Up one level",
-  close: "Back to the log",
+  close: "Back to the members",
   encrypted: "encrypted",
   plain: "not encrypted; shown as YAML, without managedFields",
   captions: {
@@ -108,7 +109,7 @@ export const etcd = {
       ),
     late: markedCaption(
       "*No quorum* has confirmed the entry.",
-      "The client got an error. A later leader may still commit or discard the entry.",
+      "The client got an error. The entry is committed only if the next leader has it.",
     ),
     lost: markedCaption(
       "The entry was *dropped*.",
@@ -121,7 +122,7 @@ export const etcd = {
       ),
     inVain: markedCaption(
       "The entry *changes no key*.",
-      "The transaction's condition failed: another client changed the key first.",
+      "Either another client changed the key first, or etcd has a space alarm.",
     ),
     leaderless: markedCaption("etcd has *no leader* now.", "Writes wait until a quorum elects one."),
   },

@@ -45,7 +45,7 @@ function EtcdDrawing({ view }: { readonly view: InsideView<EtcdPicture> }): Reac
                 <StationBox key={id} id={id} />
               ))}
             </div>
-            <MastersBoard view={{ ...masters, write }} focus={focus} showsCopyState />
+            <MastersBoard view={{ ...masters, write }} focus={focus} showsReplicaState />
           </div>
           {showsDetails ? <Keys keys={keys} isBrowsed={isBrowsed} /> : <LaterEntries view={view} />}
         </div>

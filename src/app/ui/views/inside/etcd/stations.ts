@@ -37,7 +37,7 @@ function progressOf(entry: EntryView, hosts: readonly string[]): StationStatus[]
   return [
     append,
     copied,
-    { state: "done", caption: captions.committed(replicas.filter(isOnDisk).length, replicas.length, needed) },
+    { state: "done", caption: captions.committed(replicas.filter(isOnDisk).length, voters, needed) },
     revision === undefined
       ? { state: "failed", caption: captions.inVain }
       : { state: "done", caption: captions.applied(name, index) },

@@ -38,7 +38,7 @@ function Client({ client, action }: ClientRequest): ReactNode {
 /** The arrows, and a list of them for screen readers. */
 function Messages({ request, transfers, cuts, meter }: MastersModel): ReactNode {
   const words = insideMessages().etcd;
-  const isBlocked = request !== undefined && meter.counts !== "copies" && meter.result !== "pending";
+  const isBlocked = request !== undefined && meter.counts !== "replicas" && meter.result !== "pending";
   // The model is replaced as time passes. Comparing by content keeps the arrows from being measured each time.
   const content = JSON.stringify({ request, transfers, cuts, isBlocked } satisfies Routed);
   const route = useCallback(

@@ -22,7 +22,7 @@ export interface MasterOptions {
   /** Leaves out the meter and who leads. */
   readonly hidesQuorum?: boolean;
   /** Says whether the entry is being written, on disk or applied. */
-  readonly showsCopyState?: boolean;
+  readonly showsReplicaState?: boolean;
 }
 
 const MAX_KEYS = 4;
@@ -97,18 +97,18 @@ interface MasterProps extends MasterOptions {
   readonly model: MastersModel;
 }
 
-function StoredValue({ member: { host, copy, value }, model: { write, meter } }: MasterProps): ReactNode {
+function StoredValue({ member: { host, replica, value }, model: { write, meter } }: MasterProps): ReactNode {
   const words = insideMessages().etcd;
   if (!write)
     return <span className="masters-value">{host.etcd ? words.revision(host.etcd.revision) : "–"}</span>;
   const lacking = write.deed === "create" || host.learner ? words.notStored : words.oldValue;
-  const state = isOnDisk(copy) ? words.operations[write.deed] : lacking;
+  const state = isOnDisk(replica) ? words.operations[write.deed] : lacking;
   const pieces = write.change && value !== undefined ? [write.change.field, value] : [state];
   return (
     <code
       className="masters-value"
-      data-copy={copy}
-      data-ticked={(meter.counts === "copies" && isOnDisk(copy)) || undefined}
+      data-copy={replica}
+      data-ticked={(meter.counts === "replicas" && isOnDisk(replica)) || undefined}
     >
       <span>{shortenName(write.name, MAX_LETTERS)}:</span>{" "}
       <span>{pieces.map((piece) => shortenName(piece, MAX_LETTERS)).join(" ")}</span>
@@ -117,8 +117,8 @@ function StoredValue({ member: { host, copy, value }, model: { write, meter } }:
 }
 
 export function Master(props: MasterProps): ReactNode {
-  const { member, model, elected = [], keys = [], hidesQuorum = false, showsCopyState } = props;
-  const { host, role, problem, progress, copy } = member;
+  const { member, model, elected = [], keys = [], hidesQuorum = false, showsReplicaState } = props;
+  const { host, role, problem, progress, replica } = member;
   const words = insideMessages().etcd;
   const state = problem ?? progress ?? (role === "down" ? "stopped" : role);
   // A request's arrows take the place of the words.
@@ -155,10 +155,13 @@ export function Master(props: MasterProps): ReactNode {
           )}
         </span>
         {keys.length > 0 ? <Keys keys={keys} /> : <StoredValue {...props} />}
-        {showsCopyState && copy && (
+        {model.write?.state === "late" && isOnDisk(replica) && (
+          <small className="text-center">{words.uncommitted}</small>
+        )}
+        {showsReplicaState && replica && (
           <small className="text-center">
             {index !== undefined && <span className="extra">{words.entry(index)}: </span>}
-            {words.replicationStates[copy]}
+            {words.replicationStates[replica]}
           </small>
         )}
       </Card>

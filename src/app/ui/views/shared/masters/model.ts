@@ -3,7 +3,7 @@ import type { ClientRequest, MastersView, PeerMessage, WriteView } from "../../.
 import { majorityOf } from "../../../../../shared/kubernetes/quorum";
 import type { HealthView, HostView, LinkView } from "../../../../worker/protocol/protocol";
 
-type Copy = WriteView["copies"][number];
+type Replica = WriteView["copies"][number];
 
 export interface Member {
   readonly host: HostView;
@@ -11,13 +11,13 @@ export interface Member {
   /** Replaces the role's name. */
   readonly problem: "no-power" | "stopped" | "frozen" | "cut-off" | "no-leader" | undefined;
   readonly progress: "catching-up" | "caught-up" | undefined;
-  readonly copy: Copy | undefined;
+  readonly replica: Replica | undefined;
   /** The member's own value of the field that the write changes. */
   readonly value: string | undefined;
 }
 
 export interface Meter {
-  readonly counts: "copies" | "votes" | "pre-votes" | "members";
+  readonly counts: "replicas" | "votes" | "pre-votes" | "members";
   readonly have: number;
   readonly need: number;
   readonly total: number;
@@ -54,7 +54,8 @@ export interface Focus {
 /** After this long, a message counts as lost, and a member without the entry as behind (µs). */
 const OVERDUE = 1e6;
 
-export const isOnDisk = (copy: Copy | undefined): boolean => copy === "stored" || copy === "applied";
+export const isOnDisk = (replica: Replica | undefined): boolean =>
+  replica === "stored" || replica === "applied";
 
 const isCut = ({ links }: ControlPlane, from: string, to: string): boolean =>
   links.some(
@@ -89,24 +90,24 @@ function problemOf(host: HostView, plane: ControlPlane, isElection: boolean): Me
 function memberOf(host: HostView, view: MastersView, plane: ControlPlane, { counts }: Meter): Member {
   const { write, hosts, time } = view;
   const place = hosts.indexOf(host.id);
-  const copy = write?.copies[place];
+  const replica = write?.copies[place];
   const role = roleOf(host);
   const problem = problemOf(host, plane, counts === "votes" || counts === "pre-votes");
-  const isBehind = copy && !isOnDisk(copy) && time > (write?.committedAt ?? Infinity) + OVERDUE;
+  const isBehind = replica && !isOnDisk(replica) && time > (write?.committedAt ?? Infinity) + OVERDUE;
   const wasBehind =
-    counts === "copies" &&
-    isOnDisk(copy) &&
+    counts === "replicas" &&
+    isOnDisk(replica) &&
     write?.messages.some((one) => one.to === host.id && isCatchUp(write, one));
   const progress = isBehind ? "catching-up" : wasBehind ? "caught-up" : undefined;
   // An entry whose condition failed is in the log, but changes no value.
-  const isChanged = isOnDisk(copy) && (write?.state !== "committed" || write.revision !== undefined);
+  const isChanged = isOnDisk(replica) && (write?.state !== "committed" || write.revision !== undefined);
   const value = isChanged ? write?.change?.after : write?.change?.before[place];
   return {
     host,
     role,
     problem,
     progress: role === "follower" && !problem ? progress : undefined,
-    copy,
+    replica,
     value,
   };
 }
@@ -122,7 +123,13 @@ function writeSubject(write: WriteView, { hosts }: MastersView, { masters }: Con
   const { request, messages, copies, state, revision } = write;
   const have = masters.filter(({ id, learner }) => !learner && isOnDisk(copies[hosts.indexOf(id)])).length;
   const result = state === "committed" && revision === undefined ? "rejected" : RESULTS[state];
-  return { counts: "copies", have, result, request, messages };
+  // Beside today's roles, the messages of an earlier leader would seem to come from a follower.
+  const isCurrent = (from: string): boolean =>
+    masters.some((host) => host.id === from && roleOf(host) === "leader");
+  const current = messages.filter(
+    ({ kind, from, to }) => write.index === undefined || isCurrent(kind === "append" ? from : to),
+  );
+  return { counts: "replicas", have, result, request, messages: state === "late" ? messages : current };
 }
 
 /** A campaign counts while its candidate still stands, or leads. */
@@ -177,7 +184,11 @@ function subjectOf(view: MastersView, plane: ControlPlane, { since = 0, isOnWrit
 
 export function mastersModel(view: MastersView, plane: ControlPlane, focus: Focus = {}): MastersModel {
   const { request, messages, ...count } = subjectOf(view, plane, focus);
-  const total = plane.health.etcdTotal;
+  // An entry needed a majority of the members of its own time.
+  const { write } = view;
+  const isBeforeApply =
+    count.counts === "replicas" && write?.index !== undefined && write.committedAt === undefined;
+  const total = isBeforeApply ? write.voters : plane.health.etcdTotal;
   const meter = { ...count, total, need: majorityOf(total) };
   const members = plane.masters.map((host) => memberOf(host, view, plane, meter));
   const roles = new Map(members.map(({ host, role }) => [host.id, role]));
@@ -188,5 +199,5 @@ export function mastersModel(view: MastersView, plane: ControlPlane, focus: Focu
   const cuts = plane.links.filter(
     ({ a, b, cutAB, cutBA }) => (cutAB || cutBA) && roles.has(a) && roles.has(b),
   );
-  return { members, meter, write: view.write, request, transfers, cuts };
+  return { members, meter, write, request, transfers, cuts };
 }

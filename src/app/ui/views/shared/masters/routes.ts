@@ -9,7 +9,7 @@ export interface Routed extends Pick<MastersModel, "request" | "transfers" | "cu
 }
 
 const STATES = { arrived: "current", "in-flight": "ahead", lost: "failed" } as const;
-const ORDER: readonly Transfer["kind"][] = ["forward", "append", "ask", "vote"];
+const ORDER: readonly Transfer["kind"][] = ["forward", "append", "vote-request", "vote"];
 /** The distance of a lane from the members (em). */
 const LANE = 0.85;
 
