@@ -8,13 +8,9 @@
 import type { RecordedKubectlEvent } from "../../../shared/contracts/kubectl-event";
 import type { CommandOutcome } from "../../../shared/contracts/command-outcome";
 import type { RecordingDetail } from "./recording-detail";
-import type { AddressesQuery } from "../../../scene/addresses/types";
-import type { GapQuery } from "../../../scene/gap/types";
-import type { PodQuery } from "../../../scene/pod/types";
-import type { ApplicationQuery } from "../../../scene/application/types";
 import type { LoopsQuery } from "../../../scene/loops/types";
 import type { ObjectsQuery } from "../../../scene/objects/types";
-import type { SequenceQuery } from "../../../scene/sequence/types";
+import type { PictureRequest } from "./pictures";
 import type { SandboxMessage } from "./sandbox";
 import type { ControllerTestRequest } from "./controller-test";
 import type { LabTestRequest } from "./lab-test";
@@ -233,15 +229,9 @@ export type PageRequest =
   | { readonly t: "loops"; readonly query: LoopsQuery }
   | { readonly t: "objects"; readonly query: ObjectsQuery }
   | { readonly t: "object-names"; readonly at: number | undefined }
-  | { readonly t: "addresses"; readonly query: AddressesQuery }
-  | { readonly t: "application"; readonly query: ApplicationQuery }
-  | { readonly t: "sequence"; readonly query: SequenceQuery }
-  | { readonly t: "gap"; readonly query: GapQuery }
   /** Queries a component's internals; null stops watching. */
   | { readonly t: "inside"; readonly query: InsideQuery | null }
-  | { readonly t: "disks"; readonly at: number | undefined; readonly withChains?: boolean }
-  | { readonly t: "masters"; readonly at: number | undefined }
-  | { readonly t: "pod"; readonly query: PodQuery }
+  | PictureRequest
   | { readonly t: "controller-status" }
   | { readonly t: "controller-result"; readonly goal: ControllerGoal; readonly at?: number | undefined }
   | { readonly t: "override"; readonly override: ClockOverride }
