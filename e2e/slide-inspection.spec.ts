@@ -25,7 +25,7 @@ test("shows the step's YAML, rules and addresses, and not the setup", async ({ p
   await expect(page.locator("[data-slide-caption]")).toContainText("a list of rules");
 
   await page.keyboard.press("PageDown");
-  await expect(page.locator("[data-packet=destination]")).toBeVisible({ timeout: 30_000 });
+  await expect(page.locator("[data-slide-caption]")).toContainText("load balancer");
   await page.locator(".node-rules").first().click();
   await expect(lookInside).toBeVisible();
 });

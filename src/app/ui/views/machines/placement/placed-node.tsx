@@ -133,8 +133,14 @@ export function PlacedNode(props: PlacedNodeProps): ReactNode {
   const { node } = host;
   const { listed: folders = [], more = 0 } = storage?.folders.get(host.id) ?? {};
   const joined = new Set(storage?.all.flatMap(({ view }) => view.mounts.map(({ uid }) => uid)));
+  const isOff = useTruth() && !host.powered;
   return (
-    <Node host={host} showsReady className="placed-node">
+    <Node
+      host={host}
+      showsReady
+      detail={isOff && <b className="text-(--bad-text)">{text.stage.noPower}</b>}
+      className="placed-node"
+    >
       {node && resources.map((resource) => <Bars key={resource} {...{ host, node, pods, resource }} />)}
       <PlacedPods
         pods={[...gone, ...pods].toSorted((a, b) => a.slot - b.slot)}
