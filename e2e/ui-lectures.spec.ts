@@ -94,5 +94,9 @@ test("a step marks the rule that it adds, and strikes out the one that it remove
   const rules = page.locator("[data-rules=worker-1]");
   await expect(rules.locator("[data-gone-rule]")).toHaveAttribute("data-gone-rule", /:80$/);
   await expect(rules.locator("[data-change=new]")).toHaveAttribute("data-service-rule", /:8080$/);
+});
+
+test("a response returns through the rule that its request passed", async ({ page }) => {
+  await loadPage(page, "/?lecture=networking&slide=6&step=3");
   await expect(page.locator("[data-leg][data-arrow=response]")).toHaveCount(2);
 });
