@@ -8,8 +8,6 @@
 import type { RecordedKubectlEvent } from "../../../shared/contracts/kubectl-event";
 import type { CommandOutcome } from "../../../shared/contracts/command-outcome";
 import type { RecordingDetail } from "./recording-detail";
-import type { LoopsQuery } from "../../../scene/loops/types";
-import type { ObjectsQuery } from "../../../scene/objects/types";
 import type { PictureRequest } from "./pictures";
 import type { SandboxMessage } from "./sandbox";
 import type { ControllerTestRequest } from "./controller-test";
@@ -26,7 +24,6 @@ import type { ScenarioResult, ScenarioProgress, Scenario } from "../../../engine
 import type { BridgeOffer, BridgeState } from "./bridge";
 import type { UserAction } from "../../../scene/narration/user-actions";
 import type { ControllerGoal } from "../../../scene/inside/result-types";
-import type { InsideQuery } from "../../../scene/inside/types";
 import type { InspectTarget, NamedObject } from "../../../scene/inspection/inspect-types";
 import type { Places } from "../../../scene/views/slots";
 import type { CaptionView } from "../../../scene/model/captions";
@@ -226,11 +223,6 @@ export type PageRequest =
       /** Returns only the stored object if the other details are expensive to compute. */
       readonly isBrief?: boolean;
     }
-  | { readonly t: "loops"; readonly query: LoopsQuery }
-  | { readonly t: "objects"; readonly query: ObjectsQuery }
-  | { readonly t: "object-names"; readonly at: number | undefined }
-  /** Queries a component's internals; null stops watching. */
-  | { readonly t: "inside"; readonly query: InsideQuery | null }
   | PictureRequest
   | { readonly t: "controller-status" }
   | { readonly t: "controller-result"; readonly goal: ControllerGoal; readonly at?: number | undefined }
