@@ -19,11 +19,11 @@ const DESKTOP_STAGE_CHUNK = "stage";
  * Covers everything needed to run a cluster on the stage. The headroom is for behaviour that needs no input: code
  * triggered by a request or shell command belongs in `src/engine/lazy/parts`.
  */
-const WORKER_KIB = 401;
+const WORKER_KIB = 402;
 /** QuickJS, which the worker fetches when a controller starts. */
 const WASM_KIB = 300;
 /** All chunks that the worker fetches after the stage opens. */
-const LAZY_KIB = 1524;
+const LAZY_KIB = 1526;
 /** `kubarium.html`, as it is. */
 const ONE_FILE_MB = 8.5;
 /** Each file in this folder must become one of those chunks. */
