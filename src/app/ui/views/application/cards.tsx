@@ -136,6 +136,7 @@ export function PlacedCard({
       surface={role === "users" || role === "balancer" ? "card" : "inset"}
       data-card={change === "gone" ? undefined : card.id}
       data-role={role}
+      data-object={role === "used" ? `${card.kind}/${card.name}` : undefined}
       isFailing={card.isFailing}
       isInactive={card.isMissing}
       isSelected={isSelected}
