@@ -17,8 +17,7 @@ import { loopName } from "../inside/controller/loops";
 import { actionSummary, hasFailed, mainAct, stationsOf as syncStations } from "../inside/controller/stations";
 import { callStationsOf } from "../inside/custom/stations";
 import type { Station } from "../inside/drawing";
-import { isOnDisk } from "../shared/masters/model";
-import { labelOf, stationsOf as entryStations } from "../inside/etcd/stations";
+import { holdersOf, labelOf, stationsOf as entryStations } from "../inside/etcd/stations";
 import { stationsOf as podStations } from "../inside/kubelet/stations";
 import { stationsOf as proxyStations } from "../inside/proxy/stations";
 import { stationsOf as attemptStations } from "../inside/scheduler/stations";
@@ -73,8 +72,9 @@ function entrySummary(picture: EtcdPicture): Summary | undefined {
   const { tour, etcd } = insideMessages();
   const entry = picture.masters.write;
   if (!entry) return undefined;
-  const replicas = entry.copiesAtQuorum ?? entry.copies;
-  const [have, want] = [replicas.filter(isOnDisk).length, replicas.length];
+  const holders = holdersOf(entry, picture.masters.hosts);
+  const have = holders.length;
+  const want = entry.copies.length;
   return {
     name: "etcd",
     stations: entryStations(picture.masters),
@@ -83,7 +83,7 @@ function entrySummary(picture: EtcdPicture): Summary | undefined {
       { label: "disks", value: etcd.count(have, want), count: { want, have } },
     ],
     success: tour.stored(have, want),
-    about: picture.masters.hosts.filter((_, at) => isOnDisk(replicas[at])).map((host) => `${host}/etcd`),
+    about: holders.map((host) => `${host}/etcd`),
   };
 }
 

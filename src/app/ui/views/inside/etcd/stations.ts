@@ -10,6 +10,10 @@ export const STATIONS = ["append", "replicate", "commit", "apply"] as const;
 export const labelOf = ({ kind, name, deed: operation }: EntryBrief): string =>
   `${kind} ${name}: ${insideMessages().etcd.operations[operation]}`;
 
+/** The members that had stored the entry when it was committed, or else have so far. */
+export const holdersOf = (entry: EntryView, hosts: readonly string[]): readonly string[] =>
+  hosts.filter((_, at) => isOnDisk((entry.copiesAtQuorum ?? entry.copies)[at]));
+
 type StationStatus = Pick<Station, "state" | "caption">;
 
 /** Statuses of the stations that the entry has reached. */
