@@ -168,6 +168,8 @@ const FILE_STEPS: Record<string, Step> = {
   },
   async "connects the speaker's window"(user, _driver, page) {
     await user.open(page);
+    // An action that has waited for the cluster no longer counts as a click, which a popup needs.
+    await user.until("kubarium.ready.then(() => kubarium.settled()).then(() => true)");
     await user.click("[data-menu=teach]");
     await user.click("[role=menuitem]", "console");
     await user.switchToPopup();

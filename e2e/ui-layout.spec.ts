@@ -249,8 +249,8 @@ for (const { width, height, query } of SCREENS)
     },
   );
 
-/** The lecture's slides with a question on the map, and with Sequence. */
-const SLIDES = { 15: "[data-view=machines] [data-host=worker-2]", 8: "[data-view=sequence] [data-arrow]" };
+/** The lecture's slides with a question on the masters, and with Sequence. */
+const SLIDES = { 15: "[data-etcd-member=master-3]", 8: "[data-view=sequence] [data-arrow]" };
 
 for (const [slide, shows] of Object.entries(SLIDES))
   test(

@@ -48,8 +48,5 @@ it("lists only the faults that affect each component", () => {
   expect(look("worker-1", "containerd")?.isFrozen).toBe(true);
   expect(look("worker-2", "kubelet")?.faults).toEqual(["slow-link"]);
   expect(look("master-3", "etcd")?.backlog?.revisionsBehind).toBeGreaterThan(0);
-  expect(look("master-1", "etcd")).toMatchObject({
-    faults: ["slow-disk"],
-    picture: { members: [{}, {}, { role: "frozen" }] },
-  });
+  expect(look("master-1", "etcd")?.faults).toEqual(["slow-disk"]);
 });

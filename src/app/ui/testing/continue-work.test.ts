@@ -1,5 +1,5 @@
 /** Continuing from a result file, and the storage that several versions share. */
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { readResult, writeResult, type Result } from "../../lessons/results/result-file";
 import FORMAT_1 from "../../lessons/results/testdata/format-1.json?raw";
 import FORMAT_2 from "../../lessons/results/testdata/format-2.json?raw";
@@ -72,6 +72,17 @@ describe("Continue this work", () => {
       labs: [{ outcome: { restored: [], kept: [] } }],
       assignment: "kept",
     });
+  });
+
+  it("keeps the corrected homework of the address", async () => {
+    const page = await loadPage();
+    const corrected = ["44-etcd", "47-the-kubelet"];
+    vi.stubGlobal("location", new URL(`https://example.org/?assign=${corrected.join(",")}`));
+    onTestFinished(() => void vi.stubGlobal("location", undefined));
+    page.saveAssignment(corrected);
+    const lessons = ["44-etcd", "46-the-scheduler"].map((id) => ({ id, done: true, steps: [] }));
+    await page.restore(resultWith({ lessons }));
+    expect(page.loadProgress().assignment).toEqual(corrected);
   });
 
   it("keeps edited files, and replaces them only on request, with a backup", async () => {

@@ -133,3 +133,10 @@ it("does not show the removal of a list's item as a change of another", () => {
   type("kubectl set env deployment/web A-");
   expect(model().write).toMatchObject({ kind: "Deployment", change: undefined });
 });
+
+it("draws a frozen member as down, and says why", () => {
+  const { world, drawn } = start(3);
+  world.do({ type: "fault", fault: "machine-frozen", target: "master-3", on: true });
+  world.run(SECOND);
+  expect(drawn("master-3")).toMatchObject({ role: "down", problem: "frozen" });
+});

@@ -44,7 +44,7 @@ const diagramOf = ({
     newParts: newParts.flatMap((name) => stringOf(name) ?? []).filter(isComponent),
   }),
   ...(Array.isArray(hiddenKinds) && {
-    hiddenKinds: HIDDEN_KINDS.filter((kind) => hiddenKinds.includes(kind)),
+    hiddenKinds: [...new Set(hiddenKinds)].flatMap((name) => HIDDEN_KINDS.filter((kind) => kind === name)),
   }),
   ...(showsScaling === true && { showsScaling }),
   ...(Array.isArray(loops) && { loops: loops.flatMap((loop) => LOOP_KINDS.filter((kind) => kind === loop)) }),
