@@ -95,7 +95,7 @@ export function routeMasters(routed: Routed, { parent, em, boxOf }: Measurement)
     const margin = client.y + 0.65 * em;
     add(line([right(client), margin], margin, x, server.y), numbered("request", [x - 1.2 * em, margin]));
   } else {
-    const lane = bottom(client) + 0.7 * em;
+    const lane = bottom(boxOf(".masters-head") ?? client) + 0.7 * em;
     const start = Math.max(client.x + em, Math.min(x, right(client) - em));
     add(line([start, bottom(client)], lane, x, server.y), numbered("request", [x, lane]));
   }
