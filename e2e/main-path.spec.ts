@@ -13,6 +13,7 @@ import { installPackage } from "./fixtures/installed";
 import { SOAK } from "./fixtures/soak";
 import { manifestOf, SOURCE } from "./fixtures/controller";
 import { replayInNode } from "./fixtures/replay";
+import { ONE_FILE } from "./fixtures/one-file";
 
 const ENGINES: Record<string, (page: Page) => Driver | Promise<Driver>> = {
   Chromium: playwrightDriver,
@@ -139,7 +140,7 @@ const DUMP = JSON.stringify({
   },
 });
 
-/** These depend on what the file's loader replaces: workers, WebAssembly, blobs and channels. */
+/** These depend on what the file's loader replaces: workers, WebAssembly and blobs. */
 const FILE_STEPS: Record<string, Step> = {
   async "runs a controller, with the same hash as Node"(user, driver, page) {
     await user.open(page);
@@ -166,9 +167,12 @@ const FILE_STEPS: Record<string, Step> = {
     const gif = `kubarium.export({ source: "deck", format: "gif" }).then((blob) => blob.slice(0, 6).text())`;
     expect(await driver.evaluate(gif)).toBe("GIF89a");
   },
+};
+
+/** These need a new browser: after a right click by WebKit's driver, its later clicks open no popup. */
+const POPUP_STEPS: Record<string, Step> = {
   async "connects the speaker's window"(user, _driver, page) {
     await user.open(page);
-    // An action that has waited for the cluster no longer counts as a click, which a popup needs.
     await user.until("kubarium.ready.then(() => kubarium.settled()).then(() => true)");
     await user.click("[data-menu=teach]");
     await user.click("[role=menuitem]", "console");
@@ -205,4 +209,7 @@ for (const [engine, start] of Object.entries(ENGINES)) {
     copyFileSync(`${folder}/node_modules/kubarium/dist/kubarium.html`, file);
     await walk(await start(page), pathToFileURL(file).href, { ...STEPS, ...FILE_STEPS });
   });
+
+  test(`the file opens the speaker's window in ${engine}`, async ({ page }) =>
+    walk(await start(page), pathToFileURL(ONE_FILE).href, POPUP_STEPS));
 }
