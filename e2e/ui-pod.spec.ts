@@ -41,6 +41,7 @@ test("waits for an unknown pod, shows a liveness restart, and goes back to a fai
   await page.keyboard.press("h");
   await runFor(page, 80);
   await expect(card).toContainText("Last exit: Liveness probe failed (code 137)");
+  await expect(page.locator(".lane-exit")).toContainText("Killed");
   await expect(page.locator(".lane-legend")).toContainText("Pulling the image");
 
   await page.getByTitle("2 of 3 failed").click();

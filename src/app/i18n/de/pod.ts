@@ -66,6 +66,7 @@ export const pod: PodMessages = {
     kubelet: "Gestoppt",
   },
   initFailed: "Init gescheitert",
+  killed: "Beendet",
   withCode: (exit, code) => `${exit} (Code ${code})`,
   lastExit: "Zuletzt:",
   reported: "Die API meldet:",

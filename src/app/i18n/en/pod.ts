@@ -66,6 +66,7 @@ export const pod = {
     kubelet: "Stopped",
   },
   initFailed: "Init failed",
+  killed: "Killed",
   withCode: (exit: string, code: number) => `${exit} (code ${code})`,
   lastExit: "Last exit:",
   reported: "The API reports:",

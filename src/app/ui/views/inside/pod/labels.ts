@@ -68,6 +68,13 @@ export function exitLabel(container: PodContainer, exit: ContainerExit): Label {
   return cause === "completed" ? { text: exits[cause], tone: "good" } : label(exits[cause], "bad");
 }
 
+/** For the timeline, where a probe's name would read as the heading of the probes' rows below it. */
+export function exitMarkLabel(container: PodContainer, exit: ContainerExit): Label {
+  if (exit.cause !== "liveness" && exit.cause !== "startup") return exitLabel(container, exit);
+  const { killed, withCode } = podMessages();
+  return { text: withCode(killed, exit.code), short: killed, tone: "bad" };
+}
+
 export function activityLabel(activity: ContainerActivity): Label {
   const { states, shortStates } = podMessages();
   switch (activity.kind) {

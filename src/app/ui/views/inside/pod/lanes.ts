@@ -2,7 +2,7 @@
 import { podMessages } from "../../../../i18n/pod";
 import { exactSpanText } from "../../../../i18n/units";
 import type { Interval, PodContainer, PodDetail, ProbeLane } from "../../../../../scene/pod/types";
-import { activityLabel, exitLabel, SECOND, timeLeft, type Label } from "./labels";
+import { activityLabel, exitLabel, exitMarkLabel, SECOND, timeLeft, type Label } from "./labels";
 
 export type Bar = Interval & Label & { readonly kind: string };
 export type Mark = Label & { readonly at: number };
@@ -76,7 +76,7 @@ function containerLanes(pod: PodDetail, container: PodContainer): readonly Lane[
     ...droppedRecords(pod, pod.recordsFrom),
     ...spans.map((span) => ({ ...span, ...activityLabel(span) })),
   ];
-  const marks = exits.map((exit) => ({ at: exit.at, ...exitLabel(container, exit) }));
+  const marks = exits.map((exit) => ({ at: exit.at, ...exitMarkLabel(container, exit) }));
   // The note already names a single orderly exit.
   const needsExits =
     marks.length > (actual.kind === "exited" ? 1 : 0) || marks.some(({ tone }) => tone === "bad");
