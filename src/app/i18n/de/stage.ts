@@ -191,6 +191,7 @@ export const stage: Pick<
     restarts: (count) => plural(count, "Neustart", "Neustarts"),
     readyContainers: (ready, total) => `${ready} von ${total} Containern bereit`,
     backoff: "Im Back-off bis zum nächsten Versuch",
+    retryIn: "erneut in",
     standsIn: "Das Programm ist nicht simuliert. An seiner Stelle läuft eine Vertretung.",
     standInNote: "Die Programme in den Pods sind nur vertreten.",
     orphaned: "Das Objekt ist gelöscht, doch auf der Maschine läuft der Pod noch.",

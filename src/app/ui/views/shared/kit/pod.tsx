@@ -107,7 +107,11 @@ export function Pod({
             {count && !isGone && look !== "believed" && (
               <b data-ready-containers>{`${count.ready}/${count.total}`}</b>
             )}{" "}
-            {backoff && <Countdown id={countdownId} end={backoff.end} />}{" "}
+            {backoff && (
+              <span>
+                {text.pod.retryIn} <Countdown id={countdownId} end={backoff.end} />
+              </span>
+            )}{" "}
             {!badge && revision && !isGone && <b className="revision">{text.revisions.short[revision]}</b>}{" "}
             {detail}{" "}
             {restarts > 0 && look === "ready" && !isGone && (
