@@ -51,7 +51,7 @@ export const addresses: AddressMessages = {
   more: (count) => `+${count} weitere`,
   dns: { lookup: (name) => `Abfrage von ${name}`, notFound: "unbekannt", noResponse: "keine Antwort" },
   ingress: {
-    ruleFor: (site) => `Regel für ${site}`,
+    request: "Anfrage:",
     shorter: "kürzer",
     longest: "am längsten",
     noRule: "keine Regel passt",

@@ -51,7 +51,7 @@ export const addresses = {
   more: (count: number) => `+${count} more`,
   dns: { lookup: (name: string) => `lookup of ${name}`, notFound: "not found", noResponse: "no response" },
   ingress: {
-    ruleFor: (site: string) => `rule for ${site}`,
+    request: "Request:",
     shorter: "shorter",
     longest: "longest",
     noRule: "no rule matches",

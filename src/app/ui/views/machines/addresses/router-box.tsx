@@ -35,7 +35,11 @@ export function RouterBox({ routing, rules, packet }: RouterBoxProps): ReactNode
         <b>
           {router?.api ?? hop?.api} {router && baseName(router.object)}
         </b>{" "}
-        {hop && !isIgnored && <small>{words.ingress.ruleFor(hop.requestHost + hop.requestPath)}</small>}
+        {hop && !isIgnored && (
+          <span>
+            {words.ingress.request} <b>{hop.requestHost + hop.requestPath}</b>
+          </span>
+        )}
       </span>
       {rows.map(({ site, backend, isWinner, isShorter }, at) => {
         const isMatched = isWinner && isDecided;
