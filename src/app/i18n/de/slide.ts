@@ -33,7 +33,7 @@ export const slide: SlideMessages = {
   lab: {
     hosted: "Lab öffnen auf",
     class: "Für das Lab drücke jetzt „Hausaufgabe speichern“ auf",
-    own: "Hol dir die Lab-Datei von deiner Lehrkraft und öffne sie per Doppelklick.",
+    own: "Öffne für das Lab die verteilte Datei per Doppelklick. Sie läuft offline im Browser.",
   },
   wrong: (letter, right) => `Du hast ${letter} gewählt. Richtig ist ${right}.`,
 };

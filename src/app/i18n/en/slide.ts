@@ -30,7 +30,7 @@ export const slide = {
   lab: {
     hosted: "Open the lab at",
     class: "For the lab, press “Save the homework” now at",
-    own: "Get the lab file from your teacher, and double-click it.",
+    own: "For the lab, double-click the file that is handed out. It runs offline in your browser.",
   },
   wrong: (letter: string, right: string) => `You chose ${letter}. The correct answer is ${right}.`,
 };

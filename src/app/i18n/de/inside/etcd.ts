@@ -61,7 +61,7 @@ export const etcd: InsideMessages["etcd"] = {
   notStored: "fehlt",
   revision: (revision) => `Revision ${revision}`,
   key: "Schlüssel",
-  value: "Wert (ein Feld)",
+  value: "Wert (Auszug)",
   moreKeys: (count) => `und ${count} mehr`,
   yourNodes: "Deine Nodes",
   keeps: "Was es jetzt speichert",

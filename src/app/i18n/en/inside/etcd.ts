@@ -61,7 +61,7 @@ export const etcd = {
   notStored: "not stored",
   revision: (revision: number) => `revision ${revision}`,
   key: "key",
-  value: "value (one field)",
+  value: "value (excerpt)",
   moreKeys: (count: number) => `and ${count} more`,
   yourNodes: "Your nodes",
   keeps: "Stored keys",

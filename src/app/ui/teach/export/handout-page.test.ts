@@ -125,7 +125,7 @@ it("prints each step's code under its caption, YAML only when it changes, and no
 it("says how to get the homework, and links to it only on a hosted copy", () => {
   const one = slide({ body: { markdown: "[Updates](./?lesson=05-update)", isTitle: false } });
   const alone = htmlOf([one, slide({ index: 1, prose: "[Lab](./?lab=storage)" })]);
-  expect(textOf(alone)).toMatch(/Updates Get the homework file.*Lab Get the lab file/);
+  expect(textOf(alone)).toMatch(/Updates Get the homework file.*Lab For the lab, double-click the file/);
   expect(alone).not.toContain("href");
 
   const hostedAt = "https://example.org/kubarium.html";
