@@ -2,6 +2,10 @@ import type { LearningMessages } from "../en/learning";
 import { plural } from "./plural";
 
 export const learning: LearningMessages = {
+  notReturned: {
+    title: "Dein eigener Cluster wurde nicht wieder geöffnet",
+    back: "Zurück zu meinem Cluster",
+  },
   countOf: (count, all) => `${count} von ${all}`,
   lessonsDone: (count, all) => `${count} von ${plural(all, "Lektion", "Lektionen")} erledigt`,
   stepsSolved: (count, all) => `${count} von ${plural(all, "Schritt", "Schritten")}`,

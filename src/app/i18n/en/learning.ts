@@ -2,6 +2,7 @@
 import { plural } from "./plural";
 
 export const learning = {
+  notReturned: { title: "Your own cluster was not reopened", back: "Back to my cluster" },
   countOf: (count: number, all: number) => `${count} of ${all}`,
   lessonsDone: (count: number, all: number) => `${count} of ${plural(all, "lesson")} done`,
   stepsSolved: (count: number, all: number) => `${count} of ${plural(all, "step")}`,

@@ -1,7 +1,9 @@
 /** The features that replace the displayed cluster, in combination, against a real cluster. */
-import { beforeAll, beforeEach, expect, it, vi } from "vitest";
+import { beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { fc } from "../../../testing/harness/property";
 import { readLesson } from "../../lessons/format/read-lesson";
+import { SeekCancelledError } from "../../worker/client/client";
+import { writeController } from "../core/actions/write-controller";
 import { keepOwnLab, readOwnLab } from "../core/labs/lab-source";
 import { openLab } from "../core/labs/open-lab";
 import { watchRun } from "../core/labs/watched-run";
@@ -19,8 +21,15 @@ import { sandboxHandler } from "../core/session/code-consent";
 import { knownHistory } from "../core/session/session-history";
 import { run, send } from "../core/session/session-transport";
 import { useSlide } from "../core/session/slide";
-import { enterStage, leaveStage, openSession, startSession, useStage } from "../core/session/stage";
-import { stopPresenting } from "../core/settings/ui-store";
+import {
+  beforeLeaving,
+  enterStage,
+  leaveStage,
+  openSession,
+  startSession,
+  useStage,
+} from "../core/session/stage";
+import { stopPresenting, useUi, type Toast } from "../core/settings/ui-store";
 import { leaveTests, showRun } from "../learn/controller-editor/tests/show-run";
 import "../learn/controller-editor/tests/store";
 import { lacksSetup, useLabCluster } from "../learn/labs/lab-cluster";
@@ -259,6 +268,32 @@ it("changes nothing if a detour cannot be opened", async () => {
   await enter("lesson");
   await expect(watch("damaged")).rejects.toThrow(Error);
   await expectShown("lesson");
+});
+
+/** Cancels the first return to the cluster that is suspended next. */
+function cancelNextReturn(): void {
+  const reopen = vi.fn((open: () => Promise<void>) => open());
+  reopen.mockRejectedValueOnce(new SeekCancelledError("the rewind was cancelled"));
+  beforeLeaving(() => Promise.resolve(reopen));
+  onTestFinished(() => beforeLeaving(undefined));
+}
+
+const wayBack = (): Toast["button"] =>
+  useUi.getState().toasts.find(({ button }) => button?.label === "Back to my cluster")?.button;
+
+it.each<[string, Kind, () => unknown]>([
+  ["closing a lesson", "lesson", FEATURES.lesson.leave],
+  ["closing a lab", "lab", FEATURES.lab.leave],
+  ["opening the controller editor in a lesson", "lesson", writeController],
+])("offers the user's cluster again if the return after %s is cancelled", async (_, kind, leave) => {
+  cancelNextReturn();
+  await enter(kind);
+  leave();
+  await idle();
+  expect([useCluster.getState().config.seed, useStage.getState().suspended.length]).toEqual([SEEDS[kind], 1]);
+  (await vi.waitUntil(wayBack)).onClick();
+  await expectOwnCluster();
+  expect(wayBack()).toBeUndefined();
 });
 
 it("returns from a detour whose worker has crashed", async () => {

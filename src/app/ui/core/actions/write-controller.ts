@@ -2,7 +2,7 @@ import { USER_CONTROLLER } from "../../../../shared/contracts/components";
 import { openController } from "../navigation/controller";
 import { closeLayer, isLayerOpen } from "../navigation/navigation";
 import type { ExerciseChoice } from "../navigation/layers";
-import { leaveStage, useStage } from "../session/stage";
+import { afterStageRequests, useStage } from "../session/stage";
 import { openInside } from "./inside-actions";
 
 /** Opens the controller editor and its inside view in place of any lesson. */
@@ -13,5 +13,5 @@ export function writeController(exercise?: ExerciseChoice): void {
   const show = (): unknown =>
     isLayerOpen("controller") && !isLayerOpen("tests") && openInside({ component: USER_CONTROLLER });
   if (useStage.getState().pending === 0) show();
-  else void leaveStage("lesson").then(show, show);
+  else void afterStageRequests().then(show);
 }

@@ -60,6 +60,9 @@ function enqueue<T>(task: (signal: AbortSignal) => Promise<T>): Promise<T> {
   });
 }
 
+/** Resolves when all earlier requests have ended, with or without success. */
+export const afterStageRequests = (): Promise<void> => queue(() => Promise.resolve());
+
 /** A boot does not hold up the queue, since the next request may end it. */
 interface Switch {
   readonly running: Promise<unknown>;
@@ -131,7 +134,10 @@ export async function enterStage(
   await entered?.running;
 }
 
-/** Ends an activity, and returns to the cluster that it replaced. Does nothing if, by its turn, there is none. */
+/**
+ * Ends an activity, and returns to the cluster that it replaced. Does nothing if, by its turn, there is none. Rejects
+ * if the return fails or is cancelled, and that cluster then stays suspended.
+ */
 export async function leaveStage(kind: ActivityKind): Promise<void> {
   const returned = await enqueue(async (signal) => {
     const { active } = get();
@@ -156,13 +162,7 @@ export async function leaveStage(kind: ActivityKind): Promise<void> {
     }
     updateConsent(target.activity, source);
     let result: Switch | undefined;
-    try {
-      await reopen(async () => void (result = await switchTo(source, signal, commit)));
-    } catch (error) {
-      // The panel with the way back has closed, so the cluster that stays becomes the user's.
-      if (get().active === active && !isDetour(active)) dispatch({ type: "left", kind });
-      throw error;
-    }
+    await reopen(async () => void (result = await switchTo(source, signal, commit)));
     return result;
   });
   await returned?.running;

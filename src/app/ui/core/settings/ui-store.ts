@@ -13,13 +13,20 @@ export const DENSITIES = ["follow", "important", "everything"] as const;
 export type Density = (typeof DENSITIES)[number];
 export type Theme = "dark" | "light";
 
+interface ToastButton {
+  readonly label: string;
+  readonly onClick: () => void;
+  /** The toast does not time out, since no other control has this action. */
+  readonly isPersistent?: true;
+}
+
 export interface Toast {
   readonly id: number;
   readonly tone: "info" | "bad";
   readonly title: string;
   readonly text: string;
   /** Displayed below the text. A click on it dismisses the toast. */
-  readonly button?: { readonly label: string; readonly onClick: () => void } | undefined;
+  readonly button?: ToastButton | undefined;
 }
 
 /** The subjects and actors to highlight: those of a caption, or of a tour's stop, which has no key. */

@@ -5,6 +5,7 @@ import { labMessages } from "../../../i18n/labs";
 import type { RunResult } from "../../../labs/results";
 import type { Lab } from "../../../lessons/format/lab";
 import { useLanguage } from "../../core/actions/language";
+import { leaveBase } from "../../core/actions/leave-base";
 import { attempt } from "../../core/actions/requests";
 import { openLabFolder, readLabFiles } from "../../core/labs/lab-folder";
 import { labRecordOf } from "../../core/labs/lab-progress";
@@ -20,7 +21,7 @@ import {
   useNavigation,
 } from "../../core/navigation/navigation";
 import { claimClock } from "../../core/playback/clock";
-import { leaveStage, useStage } from "../../core/session/stage";
+import { useStage } from "../../core/session/stage";
 import { findHiddenLayer } from "../../core/session/stage-reducer";
 import { collapsePanel } from "../../panels/files/panel-store";
 import { prepareCluster, releaseCluster, useLabCluster } from "./lab-cluster";
@@ -154,7 +155,7 @@ useNavigation.subscribe((state, before) => {
 
 onLayerClosed("lab", () => {
   closeLayer("files");
-  attempt(labMessages().toCluster, leaveStage("lab"));
+  void leaveBase("lab");
 });
 
 // A translation has the same version, so the cluster and the results stay.

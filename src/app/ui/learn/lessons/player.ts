@@ -5,10 +5,11 @@
 import type { CheckContext } from "../../../lessons/judge/check-evaluator";
 import type { LearnerMistake } from "../../../lessons/judge/mistakes";
 import type { MarkView } from "../../../worker/protocol/protocol";
+import { leaveBase } from "../../core/actions/leave-base";
 import { attempt } from "../../core/actions/requests";
 import { cancelWaitingActions, lockActionsDuring } from "../../core/session/action-lock";
 import { isDetour, type Activity } from "../../core/session/activities";
-import { leaveStage, useStage } from "../../core/session/stage";
+import { useStage } from "../../core/session/stage";
 import { registerLessonActions } from "../../core/session/board";
 import { useCluster } from "../../core/scene/cluster-store";
 import type { MutableScene } from "../../core/scene/indexed-scene";
@@ -111,7 +112,7 @@ function lockDuring(setup: Promise<void>): Promise<void> {
 onLayerClosed("lesson", () => {
   showLessonList();
   lastPlayed = undefined;
-  attempt(lessonMessages().close, leaveStage("lesson"));
+  void leaveBase("lesson");
 });
 
 const currentMilestones = (): readonly Milestone[] => lessonNavigator?.milestones ?? [];

@@ -45,9 +45,10 @@ function Note({ toast }: { readonly toast: Toast }): ReactNode {
     if (isRepeated) dismiss(id);
   }, [id, isRepeated]);
   useEffect(() => {
+    if (button?.isPersistent) return undefined;
     const timer = setTimeout(() => dismiss(id), SHOWN_MS);
     return () => clearTimeout(timer);
-  }, [id]);
+  }, [id, button]);
   return (
     <FloatingCard
       className={clsx(
