@@ -17,7 +17,7 @@ import {
 } from "../core/navigation/navigation";
 import { pause } from "../core/playback/controls";
 import { DEFAULT_CONFIG, useCluster, workerFailed } from "../core/scene/cluster-store";
-import { sandboxHandler } from "../core/session/code-consent";
+import { allowUserCode, closeSandboxPrompt, sandboxHandler } from "../core/session/code-consent";
 import { knownHistory } from "../core/session/session-history";
 import { run, send } from "../core/session/session-transport";
 import { useSlide } from "../core/session/slide";
@@ -294,6 +294,27 @@ it.each<[string, Kind, () => unknown]>([
   (await vi.waitUntil(wayBack)).onClick();
   await expectOwnCluster();
   expect(wayBack()).toBeUndefined();
+});
+
+/** The consent that a source gets if the user declines any prompt. */
+function consentFor(source: string): Promise<string> {
+  const consent = sandboxHandler.requestConsent(source);
+  closeSandboxPrompt(false);
+  return consent;
+}
+
+it("keeps the user's code allowed in a shared session through a lesson, and no other code", async () => {
+  await openSession(saved["test-run"]!, "external");
+  allowUserCode("mine");
+  await expect(openSession("damaged")).rejects.toThrow(Error);
+  await enter("lesson");
+  allowUserCode("the lesson's");
+  closeLayer("lesson");
+  await idle();
+  expect(await consentFor("mine")).toBe("source");
+  expect([await consentFor("the link's"), await consentFor("the lesson's")]).toEqual(["none", "none"]);
+  await openSession(saved["test-run"]!, "external");
+  expect(await consentFor("mine")).toBe("none");
 });
 
 it("returns from a detour whose worker has crashed", async () => {

@@ -8,6 +8,8 @@ export interface SavedSource {
   readonly text: string;
   /** A controller in an external session runs only after the user agrees. */
   readonly origin: "own" | "external";
+  /** The sources that the user had run before the session was suspended. They need no consent. */
+  readonly allowed?: readonly string[];
   readonly options?: Pick<Extract<PageRequest, { t: "open" }>, "detail" | "withStandby">;
   /** Called just before the switch, which it can cancel by throwing. With a worker, no starting cluster is shown. */
   readonly takeWorker?: () => HandOver | undefined;

@@ -6,7 +6,7 @@ import { closeLayer, onLayerClosed, openLayer } from "../navigation/navigation";
 /** The session has content from a link or a file, and the user has not agreed to run its code. */
 let needsConsent = false;
 let openedSession: string | undefined;
-/** Sources that the user has run from the editor since the last `requireCodeConsent`. */
+/** Sources that the user has run from the editor in this session. */
 const ownSources = new Set<string>();
 /** Pending consent requests. Several scenario workers may request consent at once. */
 const waiting: ((consent: Consent) => void)[] = [];
@@ -15,6 +15,8 @@ const waiting: ((consent: Consent) => void)[] = [];
 export function allowUserCode(source: string): void {
   ownSources.add(source);
 }
+
+export const allowedSources = (): readonly string[] => [...ownSources];
 
 export function closeSandboxPrompt(agreed: boolean): void {
   if (agreed) needsConsent = false;
@@ -28,10 +30,16 @@ onLayerClosed("sandbox", () => closeSandboxPrompt(false));
 /**
  * Call before sending content to the worker. Declines any open prompt, so that its consent cannot apply to the new
  * content.
+ * @param allowed the `allowedSources` of a session that continues
  */
-export function requireCodeConsent(required: boolean, session?: string): void {
+export function requireCodeConsent(
+  required: boolean,
+  session?: string,
+  allowed: readonly string[] = [],
+): void {
   closeSandboxPrompt(false);
   ownSources.clear();
+  for (const source of allowed) allowUserCode(source);
   needsConsent = required;
   openedSession = required ? session : undefined;
 }

@@ -20,7 +20,7 @@ import {
   workerStarted,
 } from "../scene/cluster-store";
 import type { ClusterSource, HandOver, SavedSource } from "./cluster-source";
-import { requireCodeConsent, sandboxHandler } from "./code-consent";
+import { allowedSources, requireCodeConsent, sandboxHandler } from "./code-consent";
 import { onBranches, onRecordedFrames, onFrame, onSnapshot } from "../scene/displayed-scene";
 import { branchRecords, knownHistory, mirrorBranches, mirrorHistory } from "./session-history";
 import { resetSession } from "./session-reset";
@@ -33,11 +33,12 @@ let twin: { readonly hash: string; readonly text: string } | undefined;
 
 /** Replaces the session with a serialized one. Rejects invalid text without changing anything. */
 export async function openCluster(source: SavedSource, signal: AbortSignal): Promise<void> {
-  const { text, origin, options } = source;
+  const { text, origin, allowed, options } = source;
   const handOver = source.takeWorker?.();
   if (handOver) return adoptWorker(source, handOver);
   const neededConsent = sandboxHandler.needsConsent();
-  requireCodeConsent(origin === "external", text);
+  const allowedBefore = allowedSources();
+  requireCodeConsent(origin === "external", text, allowed);
   flushDeferredActions();
   setUpcomingCluster(text);
   const cancelOpening = openingBegan();
@@ -46,7 +47,7 @@ export async function openCluster(source: SavedSource, signal: AbortSignal): Pro
   } catch (error) {
     // The state already belongs to the cluster that has overtaken this one.
     signal.throwIfAborted();
-    if (neededConsent) requireCodeConsent(true);
+    if (neededConsent) requireCodeConsent(true, undefined, allowedBefore);
     cancelOpening();
     throw error;
   }
@@ -59,8 +60,8 @@ function finishOpening(text: string): void {
   resetSession("opened");
 }
 
-function adoptWorker({ text, origin }: SavedSource, handOver: HandOver): void {
-  requireCodeConsent(origin === "external", text);
+function adoptWorker({ text, origin, allowed }: SavedSource, handOver: HandOver): void {
+  requireCodeConsent(origin === "external", text, allowed);
   resetSession("started");
   handOver(() => connect(useCluster.getState().config, "open"));
   resendClaims();

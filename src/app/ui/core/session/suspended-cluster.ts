@@ -4,7 +4,7 @@ import { getLayer, navigate, showDiagram } from "../navigation/navigation";
 import { currentScene, useCluster, type ClusterState } from "../scene/cluster-store";
 import type { ClusterConfig } from "../../../worker/protocol/protocol";
 import type { ClusterSource } from "./cluster-source";
-import { sandboxHandler } from "./code-consent";
+import { allowedSources, sandboxHandler } from "./code-consent";
 import { currentView, showMomentView } from "./moment-view";
 import { sendToWorker } from "./worker-connection";
 
@@ -28,7 +28,13 @@ export async function suspendCluster(config: ClusterConfig, plays: boolean): Pro
   const list = getLayer("list");
   const origin = sandboxHandler.needsConsent() ? "external" : "own";
   return {
-    source: { type: "saved", text: await sendToWorker({ t: "save" }), origin, plays },
+    source: {
+      type: "saved",
+      text: await sendToWorker({ t: "save" }),
+      origin,
+      allowed: allowedSources(),
+      plays,
+    },
     showView() {
       // Showing a diagram closes these views, although they belong to no cluster.
       const kept = [list ?? getLayer("list"), getLayer("tests")];
