@@ -93,6 +93,31 @@ it("keeps the error on its line if a version that was applied in the terminal fa
   expect(await origins()).toContain("cluster");
 });
 
+const POD = `apiVersion: v1
+kind: Pod
+metadata: { name: db }
+spec:
+  containers:
+    - name: db
+      image: nginx:1.27
+`;
+const BAD_LINE = "      command: [nonsense]\n";
+const asItem = (text: string): string => `- ${text.replaceAll(/\n(?=.)/g, "\n  ")}`;
+const asList = (text: string): string =>
+  `apiVersion: v1\nkind: List\nitems:\n${asItem(text)}${asItem(SERVICE)}`;
+
+it.each<[string, (pod: string) => string]>([
+  ["alone", (pod) => pod],
+  ["between other objects, with CRLF", (pod) => `${SERVICE}---\n# a\n${pod}\n---\n`.replaceAll("\n", "\r\n")],
+  ["in a List", asList],
+])("takes an error off its line once the last line of an object %s is deleted", async (_, fileOf) => {
+  await apply(fileOf(POD + BAD_LINE));
+  expect(await origins()).toContain("cluster");
+  expect(await origins()).not.toContain("earlier");
+  write(fileOf(POD));
+  expect(await origins()).toContain("earlier");
+});
+
 it("blames the cluster for an immutable field, and the file for an unknown one", async () => {
   await apply(SERVICE);
   write(SERVICE.replace("ports", "clusterIP: None, ports"));

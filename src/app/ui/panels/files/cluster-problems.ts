@@ -72,12 +72,40 @@ function fieldOf(
   return { kind, namespace, name, field: `${POD_SPECS[kind] ?? "spec.template.spec"}.${field}` };
 }
 
-function textOf({ file, firstLine, lastLine }: ManifestObject, files: readonly ManifestFile[]): string {
-  const lines = files.find(({ name }) => name === file)?.text.split("\n", lastLine) ?? [];
-  return lines
-    .slice(firstLine - 1)
-    .join("\n")
-    .trimEnd();
+const linesOf = ({ text }: ManifestFile): readonly string[] =>
+  text
+    .replace(/^\uFEFF/, "")
+    .split("\n")
+    .map((line) => line.trimEnd());
+
+function objectLines(
+  { file, firstLine, lastLine }: ManifestObject,
+  files: readonly ManifestFile[],
+): readonly string[] {
+  const lines = files
+    .filter(({ name }) => name === file)
+    .flatMap(linesOf)
+    .slice(firstLine - 1, lastLine);
+  return lines.slice(0, lines.findLastIndex((line) => line !== "") + 1);
+}
+
+const hasContent = (line: string): boolean => /^\s*[^\s#]/.test(line);
+
+/** True if the lines contain a whole object, rather than a longer one of which it is a part. */
+function containsObject(lines: readonly string[], object: readonly string[]): boolean {
+  const [first = ""] = object;
+  // Not 0 for an item of a List, which starts at its dash.
+  const keyIndent = first.search(/[^\s-]/);
+  const isInBraces = first[keyIndent] === "{";
+  const isOutside = (line: string | undefined): boolean =>
+    line === undefined || /^(?:---|\.\.\.)/.test(line) || line.search(/\S/) < keyIndent;
+  const isWholeAt = (start: number): boolean =>
+    (keyIndent > 0 || isOutside(lines.slice(0, start).findLast(hasContent))) &&
+    isOutside(lines.slice(start + object.length).find(hasContent));
+  return lines.some(
+    (_, start) =>
+      object.every((line, index) => lines[start + index] === line) && (isInBraces || isWholeAt(start)),
+  );
 }
 
 function rejectedField(rejected: RejectedObject): string {
@@ -130,8 +158,8 @@ export function folderProblems(
       (one) => one.severity === "error" && one.file === file && one.line >= firstLine && one.line <= lastLine,
     );
   const isAsIn = (others: readonly ManifestFile[], object: ManifestObject): boolean => {
-    const text = `${textOf(object, files)}\n`;
-    return others.some((file) => `${file.text.trimEnd()}\n`.includes(text));
+    const lines = objectLines(object, files);
+    return others.some((file) => containsObject(linesOf(file), lines));
   };
   const standing = (applied?.rejected ?? []).flatMap((rejected) => {
     const object = objects.get(keyOf(rejected)) ?? objects.get(keyOf({ ...rejected, namespace: "default" }));
