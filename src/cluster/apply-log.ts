@@ -44,6 +44,8 @@ export class ApplyLog implements ApplyObserver {
   unsent: { readonly process: Process; readonly at: Micros; readonly manifest: UnsentManifest } | undefined;
   /** The latest `kubectl apply` of each object by UID, with the index of its history entry. */
   readonly applied = new Map<string | undefined, AppliedObject & { readonly entry: number }>();
+  /** For each `KIND/NAMESPACE/NAME`, the history entry of the latest apply whose manifest was accepted. */
+  readonly acceptedEntries = new Map<string, number>();
 
   constructor(kernel: Kernel, entries: readonly HistoryEntry[]) {
     this.#kernel = kernel;
@@ -75,7 +77,11 @@ export class ApplyLog implements ApplyObserver {
 
   onApplied(process: Process, applied: AppliedObject): void {
     const entry = this.#applyOf(process)?.entry;
-    if (entry !== undefined) this.applied.set(applied.object.metadata?.uid, { ...applied, entry });
+    if (entry === undefined) return;
+    const { uid, namespace = "", name = "" } = applied.object.metadata ?? {};
+    this.applied.set(uid, { ...applied, entry });
+    // kubectl sends no write for an unchanged object.
+    this.acceptedEntries.set(`${applied.mapping.kind}/${namespace}/${name}`, entry);
   }
 
   onResponse(process: Process, request: Request, response: Response): void {
@@ -144,8 +150,10 @@ export class ApplyLog implements ApplyObserver {
     const isHarmless = kind === "Namespace" && textAt(response.body, "reason") === "AlreadyExists";
     const object = { kind, namespace: kind === "Namespace" ? "" : namespace, name };
     const message = withoutQuotedSecret(path, textAt(response.body, "message"));
+    const key = `${kind}/${object.namespace}/${name}`;
+    if (status < 400) this.acceptedEntries.set(key, apply.entry);
     apply.objects.set(
-      `${kind}/${object.namespace}/${name}`,
+      key,
       status < 400 || isHarmless
         ? undefined
         : { ...object, status, message, refusal: refusalOf(response.body) },

@@ -65,6 +65,7 @@ function examples(now: number): Examples {
       { t: "folder-changes", folder: { id: "a", name: "a", files: [] }, selection: "-f a", at: undefined },
     ],
     "folder-objects": [{ t: "folder-objects", folderId: "a", at: undefined }],
+    "applied-entries": [{ t: "applied-entries" }],
     "controller-sources": [{ t: "controller-sources", files: [] }],
     "shell-input": [{ t: "shell-input", id: "line-1", input: { kind: "end" } }],
     complete: [{ t: "complete", session: "1", text: "l", width: 80 }],

@@ -9,6 +9,7 @@ import { passTime, sceneNow, SECOND } from "../core/moves/moves";
 import { pause } from "../core/playback/controls";
 import { DEFAULT_CONFIG } from "../core/scene/cluster-store";
 import { runLine } from "../core/session/run-line";
+import { send } from "../core/session/session-transport";
 import { startSession } from "../core/session/stage";
 import { filesApi } from "../panels/files/api";
 import { folderProblems, sentFiles } from "../panels/files/cluster-problems";
@@ -59,10 +60,8 @@ async function listed(): Promise<readonly EditorProblem[]> {
   const report = await checkFiles(files);
   const scene = sceneNow();
   const applied = useLastApply.getState()[id];
-  return folderProblems(
-    { files, report },
-    { scene, problems: scene.problems, applied, sent: sentFiles(id), stored: [] },
-  );
+  const sent = sentFiles(id, await send({ t: "applied-entries" }));
+  return folderProblems({ files, report }, { scene, problems: scene.problems, applied, sent, stored: [] });
 }
 
 const origins = async (): Promise<readonly string[]> => (await listed()).map(({ origin }) => origin);
@@ -117,6 +116,35 @@ it.each<[string, (pod: string) => string]>([
   write(fileOf(POD));
   expect(await origins()).toContain("earlier");
 });
+
+async function type(line: string): Promise<void> {
+  const folder = requireOpenFolder();
+  await runLine("files", line.replaceAll("DIR", `~/${folder.name}`), undefined, [contentOf(folder)]);
+}
+
+it.each([
+  "cat DIR/app.yaml",
+  "kubectl diff -f DIR",
+  "kubectl apply --dry-run=server -f DIR",
+  "kubectl apply -f DIR/other.yaml",
+])("keeps an old error off a corrected line after `%s`", async (line) => {
+  await apply(workload("Deployment", "nonsense"));
+  write(workload("Deployment", "sleep, infinity"));
+  writeFile(requireOpenFolder().id, "other.yaml", SERVICE);
+  await type(line);
+  expect(await origins()).toEqual(["earlier"]);
+});
+
+it.each(["kubectl replace -f DIR", "cat DIR/app.yaml | kubectl apply -f -"])(
+  "puts the error of a version from `%s` on its line",
+  async (line) => {
+    await apply(workload("Deployment", "nonsense"));
+    write(workload("Deployment", "misspelled"));
+    await type(line);
+    await settle();
+    expect(await origins()).toContain("cluster");
+  },
+);
 
 it("blames the cluster for an immutable field, and the file for an unknown one", async () => {
   await apply(SERVICE);

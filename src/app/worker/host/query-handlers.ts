@@ -36,6 +36,7 @@ export const queryHandlers = (cluster: () => Cluster): QueryHandlers => ({
   "controller-status": () => lazyControllerStatus.get()(cluster()),
   "controller-result": ({ goal, at }) => lazyControllerResult.get()(cluster(), goal, at),
   "folder-objects": ({ folderId, at }) => manifestQueries.get().folderObjects(cluster(), folderId, at),
+  "applied-entries": () => Object.fromEntries(cluster().applies.acceptedEntries),
   "controller-sources": ({ files }) => manifestQueries.get().controllerSources(files),
   "built-in-schemas": () => manifestQueries.get().builtInSchemas(),
   "custom-schema": ({ apiVersion, kind, definition }) =>

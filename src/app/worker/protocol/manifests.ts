@@ -8,6 +8,8 @@ import type { SlideObjects } from "../../../shared/contracts/slide-objects";
 export type ManifestRequest =
   /** Returns the objects that were applied from a folder, and exist now or at an earlier time. */
   | { readonly t: "folder-objects"; readonly folderId: string; readonly at: number | undefined }
+  /** Returns the history entry that last applied each object, by `KIND/NAMESPACE/NAME`. */
+  | { readonly t: "applied-entries" }
   /** Returns the texts in these files that a controller's pod could run. */
   | { readonly t: "controller-sources"; readonly files: readonly ManifestFile[] }
   | { readonly t: "built-in-schemas" }
@@ -33,6 +35,7 @@ export type ManifestRequest =
 
 export interface ManifestReplies {
   readonly "folder-objects": readonly FolderObject[];
+  readonly "applied-entries": Readonly<Record<string, number>>;
   readonly "controller-sources": readonly string[];
   readonly "authored-object": AuthoredObject | null;
   readonly "slide-objects": SlideObjects;
@@ -44,6 +47,7 @@ export interface ManifestReplies {
 
 const TYPES: Readonly<Record<ManifestRequest["t"], true>> = {
   "folder-objects": true,
+  "applied-entries": true,
   "controller-sources": true,
   "authored-object": true,
   "slide-objects": true,

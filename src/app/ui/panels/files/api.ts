@@ -8,6 +8,7 @@ import type { EditorProblem } from "../../core/manifest-editor/editor-problem";
 import { checkFiles } from "../../core/manifest-editor/use-report";
 import { getLayer } from "../../core/navigation/navigation";
 import { currentScene } from "../../core/scene/cluster-store";
+import { send } from "../../core/session/session-transport";
 import { folderProblems, sentFiles, storedForRejections } from "./cluster-problems";
 import { applyOpenFolder, requireOpenFolder } from "./panel-store";
 
@@ -40,8 +41,9 @@ export const filesApi: FilesApi = {
     const report = await checkFiles(files);
     const applied = useLastApply.getState()[id];
     const stored = await storedForRejections(applied);
+    const sent = sentFiles(id, await send({ t: "applied-entries" }));
     const scene = currentScene();
-    const cluster = { scene, problems: scene?.problems ?? [], applied, sent: sentFiles(id), stored };
+    const cluster = { scene, problems: scene?.problems ?? [], applied, sent, stored };
     return folderProblems({ files, report }, cluster, true)
       .filter(({ origin }) => origin !== "earlier")
       .map(({ file, line, severity, message }) => ({

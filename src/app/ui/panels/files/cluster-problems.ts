@@ -17,12 +17,14 @@ interface Applied {
   readonly rejected: readonly RejectedObject[];
 }
 
+/** The folder's files as they were when an object was last applied; undefined if it never was. */
+type SentFiles = (object: Named) => readonly ManifestFile[] | undefined;
+
 export interface ClusterInput {
   readonly scene: Scene | null;
   readonly problems: readonly Problem[];
   readonly applied: Applied | undefined;
-  /** The result of `sentFiles`. */
-  readonly sent: readonly ManifestFile[];
+  readonly sent: SentFiles;
   /** The result of `storedForRejections`. */
   readonly stored: readonly Named[];
 }
@@ -126,12 +128,20 @@ export const storedForRejections = async (
 ): Promise<readonly Named[]> =>
   applied?.rejected.some((one) => missingOf(one)) ? send({ t: "object-summaries", at }) : NONE;
 
-/** Each file as it last reached the workstation, whether by Apply or by a typed line. */
-export function sentFiles(folderId: string): readonly ManifestFile[] {
-  const written = knownHistory()
-    .flatMap(({ command }) => (command.type === "shell" ? (command.folders ?? []) : []))
-    .flatMap((update) => (update.id === folderId ? update.written : []));
-  return [...new Map(written.map((file) => [file.name, file])).values()];
+/**
+ * Any line that names the folder writes its files to the workstation, even `cat`, so later writes are ignored.
+ * @param entries the response to `applied-entries`
+ */
+export function sentFiles(folderId: string, entries: Readonly<Record<string, number>>): SentFiles {
+  return (object) => {
+    const entry = entries[keyOf(object)];
+    if (entry === undefined) return undefined;
+    const written = knownHistory()
+      .slice(0, entry + 1)
+      .flatMap(({ command }) => (command.type === "shell" ? (command.folders ?? []) : []))
+      .flatMap((update) => (update.id === folderId ? update.written : []));
+    return [...new Map(written.map((file) => [file.name, file])).values()];
+  };
 }
 
 function isSolved(rejected: RejectedObject, stored: readonly Named[]): boolean {
@@ -167,8 +177,10 @@ export function folderProblems(
       ? [{ rejected, object }]
       : [];
   });
-  const differsFromCluster = (object: ManifestObject): boolean =>
-    (sent.length > 0 && !isAsIn(sent, object)) || standing.some((one) => one.object === object);
+  const differsFromCluster = (object: ManifestObject): boolean => {
+    const known = sent(object) ?? applied?.files ?? [];
+    return (known.length > 0 && !isAsIn(known, object)) || standing.some((one) => one.object === object);
+  };
   const rejections = standing.flatMap(({ rejected, object }): EditorProblem[] => {
     // Validation has already named the mistake.
     if (hasError(object)) return [];

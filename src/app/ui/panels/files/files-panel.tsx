@@ -2,6 +2,7 @@
 import { clsx } from "clsx";
 import { Tabs as Radix } from "radix-ui";
 import { useCallback, useEffect, useMemo, type MouseEvent, type ReactNode } from "react";
+import { shallow } from "zustand/shallow";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { fileMessages } from "../../../i18n/files";
 import { text } from "../../../i18n/text";
@@ -21,6 +22,7 @@ import { currentScene, useCluster } from "../../core/scene/cluster-store";
 import { useConcealsLinks } from "../../core/scene/concealed-links";
 import { useProblems } from "../../core/scene/problems";
 import { useQuery } from "../../core/scene/use-query";
+import { send } from "../../core/session/session-transport";
 import { useSlide } from "../../core/session/slide";
 import { useUi } from "../../core/settings/ui-store";
 import { Changes } from "./changes";
@@ -49,6 +51,20 @@ const WHOLE_SLIDE = clsx(
 
 const NONE: readonly never[] = [];
 
+type AppliedEntries = Readonly<Record<string, number>>;
+
+const NO_ENTRIES: AppliedEntries = {};
+
+/** An equal result keeps its reference, so that a playing cluster does not render the panel again and again. */
+function appliedEntriesQuery(): () => Promise<AppliedEntries> {
+  let last = NO_ENTRIES;
+  return async () => {
+    const entries = await send({ t: "applied-entries" });
+    if (!shallow(entries, last)) last = entries;
+    return last;
+  };
+}
+
 function useFolderProblems(folder: Folder, checked: CheckedFiles | undefined): readonly EditorProblem[] {
   const all = useProblems();
   // A line of the manifest would give away the answer to a question or an incident.
@@ -56,6 +72,8 @@ function useFolderProblems(folder: Folder, checked: CheckedFiles | undefined): r
   const applied = useLastApply((state) => state[folder.id]);
   const response = useQuery(useCallback((at?: number) => storedForRejections(applied, at), [applied]));
   const stored = response instanceof Error ? NONE : (response ?? NONE);
+  const queried = useQuery(useMemo(() => appliedEntriesQuery(), []));
+  const entries = queried instanceof Error ? NO_ENTRIES : (queried ?? NO_ENTRIES);
   return useMemo(
     () =>
       checked
@@ -63,11 +81,11 @@ function useFolderProblems(folder: Folder, checked: CheckedFiles | undefined): r
             scene: currentScene(),
             problems,
             applied,
-            sent: sentFiles(folder.id),
+            sent: sentFiles(folder.id, entries),
             stored,
           })
         : NONE,
-    [checked, problems, applied, stored, folder.id],
+    [checked, problems, applied, stored, entries, folder.id],
   );
 }
 
