@@ -256,6 +256,23 @@ it("keeps a lab's hints and a cluster that was opened in it through a deck", asy
   expect(useLab.getState().help.get("run")).toBe(1);
 });
 
+it.each<[string, () => Promise<unknown>]>([
+  ["is closed", async () => closeLayer("deck")],
+  ["presents a deck until Exit", () => enter("deck").then(leaveDeck)],
+])("keeps a lab and its cluster while the deck panel is open and %s", async (_, close) => {
+  await enter("lab");
+  await run({ type: "power-off", host: "master-1" });
+  const work = [...knownHistory()];
+  openLayer({ name: "deck" });
+  await idle();
+  expect([activeKind(), knownHistory()]).toEqual(["lab", work]);
+  await close();
+  await expectShown("lab");
+  expect(knownHistory()).toEqual(work);
+  closeLayer("lab");
+  await expectOwnCluster();
+});
+
 it("gives a lesson a session of its own, although the user's cluster has its configuration", async () => {
   await startSession(reading.lesson.cluster);
   await run({ type: "power-off", host: "master-1" });

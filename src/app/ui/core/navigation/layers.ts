@@ -202,7 +202,7 @@ export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
   controller: { level: "controller", closedBy: "back" },
   files: { level: "controller", closedBy: "back", excludes: ["controller", "deck"] },
   lesson: { level: "lesson", closedBy: "back" },
-  lab: { level: "lesson", closedBy: "back", excludes: ["lesson", "controller", "deck"] },
+  lab: { level: "lesson", closedBy: "back", excludes: ["lesson", "controller"] },
   "test-run": { level: "dock", closedBy: "back", perSession: true },
   moment: { level: "lesson", closedBy: "nothing" },
   dock: { level: "dock" },

@@ -12,7 +12,7 @@ import { labRecordOf } from "../../core/labs/lab-progress";
 import { loadLab, type LoadedLab } from "../../core/labs/lab-source";
 import { watchRun } from "../../core/labs/watched-run";
 import { openLab } from "../../core/labs/open-lab";
-import { findLayer } from "../../core/navigation/layers";
+import { findLayer, hasLayer } from "../../core/navigation/layers";
 import {
   closeLayer,
   getLayer,
@@ -36,6 +36,8 @@ interface LabState {
   readonly showsIntroduction: boolean;
   /** A phone shows either the tasks, or the files and the cluster. */
   readonly showsTasks: boolean;
+  /** The deck panel has taken the place of Files. */
+  readonly restoresFiles: boolean;
   /** By the task's id: the number of shown hints, and one more while its solution is shown. */
   readonly help: ReadonlyMap<string, number>;
 }
@@ -46,6 +48,7 @@ const INITIAL: LabState = {
   defaultTask: undefined,
   showsIntroduction: true,
   showsTasks: true,
+  restoresFiles: false,
   help: new Map(),
 };
 
@@ -151,6 +154,17 @@ useNavigation.subscribe((state, before) => {
   const isSuspended = findHiddenLayer(useStage.getState(), "lab") === (layer ?? previous);
   leaveLab(isSuspended);
   if (layer) attempt(labMessages().labs, enterLab(layer.key, false, isSuspended));
+});
+
+// Files returns with the column: when the deck panel closes, or after the presentation that it started.
+useNavigation.subscribe((state, before) => {
+  if (!hasLayer(state, "lab")) return;
+  if (hasLayer(state, "deck")) {
+    if (hasLayer(before, "files")) set({ restoresFiles: true });
+  } else if (get().restoresFiles) {
+    set({ restoresFiles: false });
+    openLayer({ name: "files" });
+  }
 });
 
 onLayerClosed("lab", () => {

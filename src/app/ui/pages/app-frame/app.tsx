@@ -260,6 +260,8 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const editsDeck = useIsOpen("deck");
   const editsFiles = useIsOpen("files") && !embedded;
   const hasLab = useIsOpen("lab") && !embedded && top === undefined;
+  // The deck panel needs the column's width. The lab stays open, so its cluster can be kept as a slide.
+  const showsLab = hasLab && !editsDeck;
   const browsing = useIsOpen("browser");
   const isPanelOpen = useNavigation(hasGridPanel);
   const present = useUi((state) => state.present);
@@ -304,7 +306,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
       <div
         className={editsDeck || editsFiles ? "work max-[1000px]:flex-col" : "work"}
         data-taught={taught || undefined}
-        data-has-lab={hasLab || undefined}
+        data-has-lab={showsLab || undefined}
         data-has-dock={hasDock || undefined}
         data-shows-inside={(isInside && hasStage) || undefined}
         data-edits-controller={writing || undefined}
@@ -314,7 +316,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
         {hasCode &&
           !editsDeck &&
           part(<SlideCode isStacked={small} screen={present ? "projector" : "editor"} />)}
-        {hasLab && overlay(<LabPanel />)}
+        {showsLab && overlay(<LabPanel />)}
         {writing && overlay(<ControllerPane />)}
         {editsFiles && overlay(<FilesPanel />)}
         <div className="relative flex min-w-0 flex-1 flex-col has-[~[data-covers]]:invisible">
