@@ -90,7 +90,7 @@ it.each([
   isServerUp = isUp;
   last().close();
   await vi.advanceTimersByTimeAsync(100);
-  expect(states).toEqual([{ status, isLost: true }]);
+  expect(states).toEqual([{ status }]);
 });
 
 it("reconnects, and accepts a new server's offer", async () => {

@@ -42,7 +42,6 @@ export function startBridge(
   let socket: WebSocket | undefined;
   /** The server has sent the offer's proof. */
   let isVerified = false;
-  let wasConnected = false;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let retryDelay = RETRY_MS;
 
@@ -52,7 +51,7 @@ export function startBridge(
     // A server that is up but rejects the tab is a different instance.
     const probe = await fetch(origin, { method: "HEAD", cache: "no-store" }).catch(() => undefined);
     const status = probe === undefined ? "connecting" : "locked";
-    if (!isVerified) onState({ status, ...(wasConnected && { isLost: true }) });
+    if (!isVerified) onState({ status });
   };
 
   const connect = (): void => {
@@ -73,7 +72,6 @@ export function startBridge(
       const message = JSON.parse(event.data) as ToTab;
       if (message.t === "hello") {
         isVerified = message.proof === proof;
-        wasConnected ||= isVerified;
         retryDelay = RETRY_MS;
       }
       if (!isVerified) opened.close();

@@ -67,7 +67,7 @@ export interface BridgeOffer {
   readonly class?: ClassOffer;
 }
 
-/** `isLost`: this tab was connected before. */
+/** `isLost`: this tab was connected before. The page adds it. */
 export type BridgeState =
   /** The page's server has no bridge. */
   | { readonly status: "none" }

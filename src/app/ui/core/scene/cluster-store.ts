@@ -208,9 +208,16 @@ export const workerFailed = (fatal: Fatal): void => set({ status: "broken", fata
 export const silenceChanged = (silent: boolean): void => set({ silent });
 export const replayReached = (reached: number): void => set({ reached });
 export const lookaheadChanged = (lookahead: LookaheadUpdate): void => set({ lookahead });
-export const bridgeChanged = (bridge: BridgeState): void => set({ bridge });
 export const branchesChanged = (branches: BranchesView): void => set({ branches });
 export const precomputedSceneShown = (precomputed: boolean): void => set({ precomputed });
+
+/** Only the page knows that a connection was lost, since each new cluster has a new worker. */
+export function bridgeChanged(next: BridgeState): void {
+  const { bridge } = get();
+  const wasConnected = bridge.status === "connected" || "isLost" in bridge;
+  const isDown = next.status === "locked" || next.status === "connecting";
+  set({ bridge: wasConnected && isDown ? { ...next, isLost: true } : next });
+}
 
 // The scene on the stage.
 
