@@ -69,3 +69,12 @@ it("names what is missing after the timeout", async () => {
   await vi.advanceTimersByTimeAsync(200);
   expect(await failure).toBe("Error: not settled after 100 ms: a part is loading");
 });
+
+it("rejects after the timeout in a hidden tab, which draws no frames", async () => {
+  vi.stubGlobal("document", { fonts: { status: "loaded" }, hidden: true });
+  vi.stubGlobal("requestAnimationFrame", () => 0);
+  const onFailure = vi.fn();
+  whenSettled(() => true, 100).catch(onFailure);
+  await vi.advanceTimersByTimeAsync(200);
+  expect(onFailure).toHaveBeenCalledWith(new Error("not settled after 100 ms: the tab is hidden"));
+});

@@ -10,7 +10,19 @@ import { useStage } from "./stage";
 /** An answer can lead to another query or instant, as a tour's does. While a cluster runs, that need never end. */
 const MAX_ROUNDS = 4;
 
-const nextFrame = (): Promise<unknown> => new Promise((resolve) => void requestAnimationFrame(resolve));
+/** `setTimeout` fires at once after a longer delay. */
+const MAX_DELAY_MS = 0x7fff_ffff;
+
+/** Resolves to false if no frame comes in time, as in a hidden tab. */
+function hasFrameWithin(ms: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const timer = ms <= MAX_DELAY_MS ? setTimeout(resolve, ms, false) : undefined;
+    requestAnimationFrame(() => {
+      clearTimeout(timer);
+      resolve(true);
+    });
+  });
+}
 
 function isClusterOpening(): boolean {
   const { status, precomputed, rewinding, pinned } = useCluster.getState();
@@ -33,6 +45,11 @@ function displayedInstant(): string {
  */
 export async function whenSettled(isRendered: () => boolean, timeoutMs = Infinity): Promise<void> {
   const deadline = performance.now() + timeoutMs;
+  const timeoutError = (missing: string): Error =>
+    new Error(`not settled after ${timeoutMs} ms: ${document.hidden ? "the tab is hidden" : missing}`);
+  const nextFrame = async (missing = "a frame is being drawn"): Promise<void> => {
+    if (!(await hasFrameWithin(deadline - performance.now()))) throw timeoutError(missing);
+  };
   const obstacle = (): string | undefined => {
     if (isClusterOpening()) return "a cluster is being opened";
     if (hasPendingWork()) return "an action is being applied";
@@ -40,8 +57,8 @@ export async function whenSettled(isRendered: () => boolean, timeoutMs = Infinit
   };
   const waitOut = async (find: () => string | undefined): Promise<void> => {
     for (let found = find(); found !== undefined; found = find()) {
-      if (performance.now() > deadline) throw new Error(`not settled after ${timeoutMs} ms: ${found}`);
-      await nextFrame();
+      if (performance.now() > deadline) throw timeoutError(found);
+      await nextFrame(found);
     }
   };
   const waitForAnswers = (answers: readonly Promise<unknown>[]): Promise<void> => {
