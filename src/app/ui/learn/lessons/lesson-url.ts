@@ -32,24 +32,36 @@ const carriedItems = (): readonly string[] => carriedLabs().map(({ key }) => ite
 /** Also true for a lab in this copy of `kubarium.html`. */
 export const isAvailable = (item: string): boolean => isAssignable(item) || carriedItems().includes(item);
 
-/**
- * The lessons and labs of a homework link (`?assign=ID,NUMBER,lab:ID`), and its names that mean neither. The labs in
- * a copy of `kubarium.html` belong to its assignment.
- */
+const carriedQuery = (): string => carriedContent()?.carried?.address.split("#")[0] ?? "";
+
+function itemsIn(query: string): readonly string[] | undefined {
+  const names = new URLSearchParams(query).get("assign")?.split(/[\s,]+/);
+  return names?.filter(Boolean).map(toId);
+}
+
+/** The labs in a copy of `kubarium.html` belong to its own assignment, and to no other. */
+function withCarriedLabs(items: readonly string[]): readonly string[] {
+  const own = itemsIn(carriedQuery());
+  const isOwn = own?.length === items.length && own.every((item) => items.includes(item));
+  return isOwn ? [...items, ...carriedItems()] : items;
+}
+
+/** The lessons and labs of a homework link (`?assign=ID,NUMBER,lab:ID`), and its names that mean neither. */
 export function assignmentFromUrl(
   query = pageLocation().search,
 ): { readonly ids: string[]; readonly unknown: string[] } | undefined {
-  const list = new URLSearchParams(query).get("assign");
-  if (list === null) return undefined;
-  const ids = [...new Set([...list.split(/[\s,]+/).map(toId), ...carriedItems()])].filter((id) => id !== "");
+  const items = itemsIn(query);
+  if (items === undefined) return undefined;
+  const ids = [...new Set(withCarriedLabs(items))];
   return { ids: ids.filter(isAvailable), unknown: ids.filter((id) => !isAvailable(id)) };
 }
 
 /** The homework that contains an item, or the item alone. Another file may have replaced the stored homework. */
 export function homeworkWith(item: string, stored: readonly string[]): readonly string[] {
-  const [query = ""] = carriedContent()?.carried?.address.split("#") ?? [];
   return (
-    [assignmentFromUrl(query)?.ids, stored.filter(isAvailable)].find((ids) => ids?.includes(item)) ?? [item]
+    [assignmentFromUrl(carriedQuery())?.ids, stored.filter(isAvailable)].find((ids) =>
+      ids?.includes(item),
+    ) ?? [item]
   );
 }
 

@@ -1,0 +1,34 @@
+/** Homework with a teacher's own lab, in the file that carries the lab and in other copies. */
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { itemOfLab } from "../../../shared/contracts/assignment";
+import { readOwnLab, type LoadedLab } from "../core/labs/lab-source";
+import * as pageSource from "../core/navigation/page-source";
+import { assignmentFromUrl } from "../learn/lessons/lesson-url";
+
+function ownLab(title: string): LoadedLab & { readonly source: string; readonly item: string } {
+  const source =
+    `---\nformat: 1\nkind: lab\ntitle: ${title}\nminutes: 5\n---\n## A\nid: a\n` +
+    "~~~test\n- Runs `web.ready is 1`\n~~~\n~~~solution web.yaml\nkind: Secret\n~~~\n";
+  const read = readOwnLab({ name: "lab.md", source });
+  if ("problems" in read) throw new Error(JSON.stringify(read.problems));
+  return { ...read, source, item: itemOfLab(read.key) };
+}
+
+const LAB = ownLab("Week 2");
+
+function carry(address: string): void {
+  const carried = { address, files: { "lab.md": LAB.source } };
+  vi.spyOn(pageSource, "carriedContent").mockReturnValue({ carried, isAtStart: true });
+}
+
+afterEach(() => void vi.restoreAllMocks());
+
+describe("a carried lab", () => {
+  it("joins the file's own assignment, and no other", () => {
+    carry("?assign=44&lang=de#x");
+    expect(assignmentFromUrl("?assign=44")?.ids).toEqual(["44-etcd", LAB.item]);
+    expect(assignmentFromUrl("?assign=lab:architecture")?.ids).toEqual(["lab:architecture"]);
+    carry(`?lab=${LAB.key}`);
+    expect(assignmentFromUrl("?assign=44")?.ids).toEqual(["44-etcd"]);
+  });
+});
