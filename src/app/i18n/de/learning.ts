@@ -57,6 +57,10 @@ export const learning: LearningMessages = {
     intro: "Bearbeite diese Liste. Speichere dann dein Ergebnis und schicke die Datei deiner Lehrkraft.",
     unknown: (ids) =>
       `Diese Lektionen oder Labs des Links gibt es nicht: ${ids}. Bitte deine Lehrkraft um einen neuen Link.`,
+    missing: (count) =>
+      `Dieser Seite ${count === 1 ? "fehlt 1 Teil" : `fehlen ${count} Teile`} deiner Hausaufgabe. ` +
+      "Ein Ergebnis von hier ist daher unvollständig. Öffne die Datei deiner Lehrkraft und " +
+      "speichere dein Ergebnis dort.",
     none: "Hier gibt es keine Hausaufgabe. Öffne die Datei oder den Link deiner Lehrkraft.",
     back: "Zurück zur Hausaufgabe",
     name: "Dein vollständiger Name",

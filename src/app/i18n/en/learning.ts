@@ -54,6 +54,9 @@ export const learning = {
     intro: "Work through this list. Then save your result, and send the file to your teacher.",
     unknown: (ids: string) =>
       `These lessons or labs of the link do not exist: ${ids}. Ask your teacher for a new link.`,
+    missing: (count: number) =>
+      `This page lacks ${plural(count, "part")} of your homework, so a result from here is incomplete. ` +
+      "Open the file that your teacher sent you, and save your result there.",
     none: "There is no homework here. Open the file or link that your teacher sent you.",
     back: "Back to the homework",
     name: "Your full name",

@@ -1,9 +1,13 @@
 /** Homework with a teacher's own lab, in the file that carries the lab and in other copies. */
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { itemOfLab } from "../../../shared/contracts/assignment";
 import { readOwnLab, type LoadedLab } from "../core/labs/lab-source";
 import * as pageSource from "../core/navigation/page-source";
-import { assignmentFromUrl } from "../learn/lessons/lesson-url";
+import { Assignment } from "../learn/lessons/assignment";
+import { assignmentFromUrl, homeworkWith } from "../learn/lessons/lesson-url";
+import { useProgress } from "../learn/lessons/progress";
 
 function ownLab(title: string): LoadedLab & { readonly source: string; readonly item: string } {
   const source =
@@ -30,5 +34,31 @@ describe("a carried lab", () => {
     expect(assignmentFromUrl("?assign=lab:architecture")?.ids).toEqual(["lab:architecture"]);
     carry(`?lab=${LAB.key}`);
     expect(assignmentFromUrl("?assign=44")?.ids).toEqual(["44-etcd"]);
+  });
+});
+
+describe("a copy that lacks an assigned lab", () => {
+  const assignment = ["44-etcd", "lab:architecture", LAB.item];
+
+  it("keeps the lab in the assignment of an address", () => {
+    expect(assignmentFromUrl(`?assign=${assignment.join(",")}`)).toEqual({ ids: assignment, unknown: [] });
+  });
+
+  it("warns in My homework", () => {
+    // Static markup shows a store's initial state.
+    Object.assign(useProgress.getInitialState(), { assignment });
+    const render = (): string => renderToStaticMarkup(createElement(Assignment));
+    expect(render()).toContain("save your result there");
+    carry("?assign=44,lab:architecture");
+    expect(render()).not.toContain("save your result there");
+  });
+
+  it("counts it as missing when another lab saves the result", () => {
+    expect(homeworkWith("lab:architecture", assignment)).toEqual({
+      items: ["44-etcd", "lab:architecture"],
+      missingCount: 1,
+    });
+    expect(homeworkWith(LAB.item, assignment)).toEqual({ items: assignment, missingCount: 0 });
+    expect(homeworkWith("lab:storage", assignment)).toEqual({ items: ["lab:storage"], missingCount: 0 });
   });
 });

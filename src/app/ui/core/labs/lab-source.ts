@@ -36,6 +36,8 @@ type KeptFile = LabFile & { readonly key: string };
 /** Also serves a page that can store nothing. */
 const opened = new Map<string, LoadedLab>();
 
+export const isOwnLabKey = (key: string): boolean => /^own-[\da-f]{16}$/.test(key);
+
 /** @returns the file's errors if it has any */
 export function readOwnLab(file: LabFile): LoadedLab | { readonly problems: readonly Problem[] } {
   const read = readLab(file.source);

@@ -24,7 +24,8 @@ export function Assignment(): ReactNode {
   const { done, place } = progress;
   const link = assignmentFromUrl();
   // A link without lessons must not show an earlier assignment as its own.
-  const ids = link?.ids.length === 0 ? [] : progress.assignment.filter(isAvailable);
+  const assigned = link?.ids.length === 0 ? [] : progress.assignment;
+  const ids = assigned.filter(isAvailable);
   const unknown = link?.unknown ?? [];
   const [lessons, labs] = [lessonIdsIn(ids), labIdsIn(ids)];
   const labProgress = useLabProgress();
@@ -37,9 +38,14 @@ export function Assignment(): ReactNode {
   const isBegun = next?.course === HOMEWORK && next.id === place?.id;
   return (
     <section className="grid gap-3" data-assignment>
-      {(unknown.length > 0 || ids.length === 0) && (
+      {(unknown.length > 0 || assigned.length === 0) && (
         <p role="alert" className="lesson-hint wrap-anywhere">
           {unknown.length > 0 ? words.unknown(unknown.join(", ")) : words.none}
+        </p>
+      )}
+      {ids.length < assigned.length && (
+        <p role="alert" className="lesson-hint">
+          {words.missing(assigned.length - ids.length)}
         </p>
       )}
       {ids.length > 0 && (

@@ -1,7 +1,7 @@
 /** Keeps the current lesson and step in the URL, so that a reload resumes there, including during a class. */
 import { findLab } from "../../../lessons/labs/labs";
 import { itemOfLab, labIdOf } from "../../../../shared/contracts/assignment";
-import { carriedLabs } from "../../core/labs/lab-source";
+import { carriedLabs, isOwnLabKey } from "../../core/labs/lab-source";
 import { currentAddress, LESSON_PARAMS, setAddress } from "../../core/navigation/address";
 import { usePlayer, type PlayerState } from "./player-state";
 import { allLessons, defaultCourseOf, findLesson, numberOf } from "./catalog";
@@ -32,6 +32,9 @@ const carriedItems = (): readonly string[] => carriedLabs().map(({ key }) => ite
 /** Also true for a lab in this copy of `kubarium.html`. */
 export const isAvailable = (item: string): boolean => isAssignable(item) || carriedItems().includes(item);
 
+/** A teacher's own lab is part of its homework, even if this page lacks it. */
+const isHomeworkItem = (item: string): boolean => isAssignable(item) || isOwnLabKey(labIdOf(item) ?? "");
+
 const carriedQuery = (): string => carriedContent()?.carried?.address.split("#")[0] ?? "";
 
 function itemsIn(query: string): readonly string[] | undefined {
@@ -53,16 +56,22 @@ export function assignmentFromUrl(
   const items = itemsIn(query);
   if (items === undefined) return undefined;
   const ids = [...new Set(withCarriedLabs(items))];
-  return { ids: ids.filter(isAvailable), unknown: ids.filter((id) => !isAvailable(id)) };
+  return { ids: ids.filter(isHomeworkItem), unknown: ids.filter((id) => !isHomeworkItem(id)) };
 }
 
-/** The homework that contains an item, or the item alone. Another file may have replaced the stored homework. */
-export function homeworkWith(item: string, stored: readonly string[]): readonly string[] {
-  return (
-    [assignmentFromUrl(carriedQuery())?.ids, stored.filter(isAvailable)].find((ids) =>
-      ids?.includes(item),
-    ) ?? [item]
-  );
+export interface AvailableHomework {
+  readonly items: readonly string[];
+  /** The number of further items, which this page lacks. */
+  readonly missingCount: number;
+}
+
+/** The homework that contains the open lab, or the lab alone. Another file may have replaced the stored homework. */
+export function homeworkWith(openItem: string, stored: readonly string[]): AvailableHomework {
+  const all = [assignmentFromUrl(carriedQuery())?.ids, stored].find((ids) => ids?.includes(openItem)) ?? [
+    openItem,
+  ];
+  const items = all.filter((item) => item === openItem || isAvailable(item));
+  return { items, missingCount: all.length - items.length };
 }
 
 /** @returns a function that unsubscribes */

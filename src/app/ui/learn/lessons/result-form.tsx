@@ -11,7 +11,7 @@ import { Field, Input } from "../../core/components/field";
 import { intoView } from "../../core/hooks/into-view";
 import { labRecordOf, useLabProgress } from "../../core/labs/lab-progress";
 import { isOneFile } from "../../core/navigation/page-source";
-import { homeworkWith } from "./lesson-url";
+import { homeworkWith, type AvailableHomework } from "./lesson-url";
 import { saveStudentName, useProgress } from "./progress";
 import { ResultSummary } from "./result-summary";
 import { saveResult } from "./save-result";
@@ -91,10 +91,10 @@ function focusName(event: Event): void {
 /** For a lab's page. An assigned lab is saved with the whole homework, and any other lab alone. */
 export function SaveResultButton({ getWork }: OpenLabProps): ReactNode {
   const words = learningMessages().assignment;
-  const [shown, setShown] = useState<{ readonly items: readonly string[]; readonly work: LabWork }>();
+  const [shown, setShown] = useState<AvailableHomework & { readonly work: LabWork }>();
   const open = (): void => {
     const work = getWork();
-    setShown({ items: homeworkWith(itemOfLab(work.id), useProgress.getState().assignment), work });
+    setShown({ ...homeworkWith(itemOfLab(work.id), useProgress.getState().assignment), work });
   };
   return (
     <>
@@ -111,6 +111,11 @@ export function SaveResultButton({ getWork }: OpenLabProps): ReactNode {
             "[&_small]:text-[14px]"
           }
         >
+          {shown.missingCount > 0 && (
+            <p role="alert" className="text-gold">
+              {words.missing(shown.missingCount)}
+            </p>
+          )}
           <ResultSummary items={shown.items} open={shown.work} />
           <ResultForm items={shown.items} getWork={getWork} />
         </ModalDialog>
