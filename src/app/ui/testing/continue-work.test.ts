@@ -203,6 +203,31 @@ describe("the records of another version", () => {
     expect(stored("labs")).toMatchObject(labs);
   });
 
+  it.each([[["lab:architecture"]], [["lab:architecture", "lab:architecture+"]]])(
+    "leave a lab one folder, also after a reload, if they have the ids %j",
+    async (ids) => {
+      const later = { format: 9 };
+      for (const id of ids) browser.records.set(id, later);
+      const page = await loadPage();
+      await page.openLabFolder(page.builtIn);
+      await settle();
+      page.write("mine.yaml", "edited");
+      await settle();
+      const next = await loadPage();
+      expect((await next.openLabFolder(next.builtIn)).files).toEqual(page.folder().files);
+      const { title, version } = next.builtIn.lab;
+      await next.restore(
+        resultWith({ labs: [{ id: "architecture", title, version, tasks: [], files: FILES }] }),
+      );
+      await settle();
+      expect(await next.readLabFiles("architecture")).toEqual(
+        expect.arrayContaining([{ name: "mine.yaml", text: "edited" }, ...FILES]),
+      );
+      expect(next.names().filter((name) => name.startsWith("lab-"))).toEqual(["lab-architecture"]);
+      for (const id of ids) expect(browser.records.get(id)).toBe(later);
+    },
+  );
+
   it("are not evicted from the own labs", async () => {
     const entries = [{ packed: "" }, { key: "own-1", name: "a", source: "---\nformat: 9\nkind: lab\n---\n" }];
     store("own-labs", entries);

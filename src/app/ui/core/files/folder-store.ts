@@ -11,7 +11,7 @@ import { toast } from "../settings/ui-store";
 import { FIRST_FOLDER } from "./first-folder";
 import { fileRecord, folderRecord, newFolderId, type FileRecord, type FolderRecord } from "./folder-record";
 import { FolderSync, type StorageError } from "./folder-sync";
-import { growthRefusal } from "./limits";
+import { existingFolderId, growthRefusal } from "./limits";
 import {
   collisionFault,
   fileNameFault,
@@ -155,8 +155,13 @@ function commit(id: string, folder: FolderRecord | undefined, place?: Place): vo
 const plainFile = ({ name, text }: ManifestFile): FileRecord =>
   fileRecord({ name, text: normalizeNewlines(text.replace(/^\uFEFF/, "")) });
 
-/** Makes all names safe and unique, and opens the folder. It replaces a folder with the same `id`. */
-export function createFolder(name: string, files: readonly ManifestFile[] = [], id = newFolderId()): Folder {
+/** Makes all names safe and unique, and opens the folder. It replaces a folder with the same id. */
+export function createFolder(
+  name: string,
+  files: readonly ManifestFile[] = [],
+  wantedId = newFolderId(),
+): Folder {
+  const id = existingFolderId(wantedId, sync.folders.keys()) ?? wantedId;
   refuse(growthRefusal([], files, id));
   const free = sync.folders.get(id)?.name ?? safeFolderName(name, namesOf(sync.folders.values()));
   const folder = folderRecord(free, withSafeNames(files).map(plainFile));

@@ -1,4 +1,5 @@
 /** Holds this tab's folders, saves them, and merges what other tabs have saved. */
+import { labIdOf } from "../../../../shared/contracts/assignment";
 import { unlessThrown } from "../../../../shared/unless-thrown";
 import { folderMessages } from "../../../i18n/folders";
 import { isStorageFull } from "../settings/storage-fault";
@@ -13,7 +14,7 @@ import {
   withUnknownMembers,
   type FolderRecord,
 } from "./folder-record";
-import { lengthOf } from "./limits";
+import { fallbackFolderId, lengthOf } from "./limits";
 import { merge, type FolderChange } from "./merge";
 import { PENDING_PREFIX, adoptChanges, isUnchangedIn, stashChanges } from "./pending-changes";
 
@@ -193,9 +194,12 @@ export class FolderSync {
   }
 
   #move(id: string, folder: FolderRecord): void {
-    const newId = newFolderId();
+    // A lab finds its folder by the id, and another tab may have moved there first.
+    const newId = labIdOf(id) === undefined ? newFolderId() : fallbackFolderId(id);
+    const other = this.#current.get(newId);
+    const change: FolderChange = { id: newId, base: undefined, edited: folder, revision: nextRevision() };
     this.#movedIds.set(id, newId);
-    this.#current.set(newId, folder);
+    this.#hold(newId, other ? this.#merge(change, other) : folder);
     this.#schedule(0);
   }
 

@@ -15,6 +15,13 @@ const BLOCK = 4096;
 /** Tabs that open the same lab share its folder. */
 export const labFolderId = (key: string): string => itemOfLab(key);
 
+/** A lab's folder moves to this id if its own holds a record that this version cannot read. */
+export const fallbackFolderId = (id: string): string => `${id}+`;
+
+/** The id under which a folder exists: its own, or else the nearest of its fallback ids. */
+export const existingFolderId = (id: string, ids: Iterable<string>): string | undefined =>
+  [...ids].toSorted().find((other) => other.replace(/\++$/, "") === id);
+
 /** The last text that was measured under each name. */
 const measured = new Map<string, { readonly text: string; readonly bytes: number }>();
 

@@ -2,7 +2,7 @@
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { findLab } from "../../../lessons/labs/labs";
 import { createFolder, loadFolders, openFolder, useFolders, type Folder } from "../files/folder-store";
-import { labFolderId } from "../files/limits";
+import { existingFolderId, labFolderId } from "../files/limits";
 import type { LoadedLab } from "./lab-source";
 
 const MAX_NAME_LENGTH = 32;
@@ -10,8 +10,11 @@ const MAX_NAME_LENGTH = 32;
 export const labFolderName = (key: string, title: string): string =>
   `lab-${findLab(key) ? key : title.toLowerCase().slice(0, MAX_NAME_LENGTH).trim()}`;
 
-export const labFolderIn = (folders: readonly Folder[], key: string): Folder | undefined =>
-  folders.find(({ id }) => id === labFolderId(key));
+export function labFolderIn(folders: readonly Folder[], key: string): Folder | undefined {
+  const ids = folders.map(({ id }) => id);
+  const found = existingFolderId(labFolderId(key), ids);
+  return folders.find(({ id }) => id === found);
+}
 
 /** @returns undefined if the student has not opened the lab, or has deleted its folder */
 export async function readLabFiles(key: string): Promise<readonly ManifestFile[] | undefined> {
