@@ -31,17 +31,23 @@ const MAX_KEPT = 12;
 /** `localStorage` is small, and also holds the progress. */
 const MAX_KEPT_CHARS = 600_000;
 
-type KeptFile = LabFile & { readonly key: string };
+interface KeptFile extends LabFile {
+  readonly key: string;
+  /** The hash of the carried file in whose place this one was opened. Only compared, so it is not validated. */
+  readonly replaces?: unknown;
+}
 
 /** Also serves a page that can store nothing. */
 const opened = new Map<string, LoadedLab>();
+
+const hashOf = (text: string): string => twoHashes(text).map(hex8).join("");
 
 export const isOwnLabKey = (key: string): boolean => /^own-[\da-f]{16}$/.test(key);
 
 /** @returns the file's errors if it has any */
 export function readOwnLab(file: LabFile): LoadedLab | { readonly problems: readonly Problem[] } {
   const read = readLab(file.source);
-  return read.ok ? { key: `own-${twoHashes(read.lab.title).map(hex8).join("")}`, lab: read.lab, file } : read;
+  return read.ok ? { key: `own-${hashOf(read.lab.title)}`, lab: read.lab, file } : read;
 }
 
 const isKeptFile = (value: unknown): value is KeptFile =>
@@ -71,7 +77,8 @@ export function keepOwnLab(loaded: LoadedLab): void {
   const { key, file } = loaded;
   if (!file) return;
   opened.set(key, loaded);
-  storeFile({ key, ...file });
+  const carried = carriedLabs().findLast((one) => one.key === key)?.file;
+  storeFile({ key, ...file, ...(carried && { replaces: hashOf(carried.source) }) });
 }
 
 const validLabs = (files: readonly LabFile[]): readonly LoadedLab[] =>
@@ -89,10 +96,18 @@ export function carriedLabs(): readonly LoadedLab[] {
   return labs;
 }
 
+/** The carried labs, each in the version that `loadLab` gives. A stored file wins only over the one it has replaced. */
+export const currentCarriedLabs = (): readonly LoadedLab[] =>
+  carriedLabs().map((carried) => {
+    const hash = carried.file && hashOf(carried.file.source);
+    const corrections = keptFiles().filter(({ key, replaces }) => key === carried.key && replaces === hash);
+    return opened.get(carried.key) ?? validLabs(corrections)[0] ?? carried;
+  });
+
 /** All labs that are not built in, each in the version that `loadLab` gives. */
 export const ownLabs = (): readonly LoadedLab[] => [
   ...new Map(
-    [...validLabs(keptFiles()), ...carriedLabs(), ...opened.values()].map((one) => [one.key, one]),
+    [...validLabs(keptFiles()), ...currentCarriedLabs(), ...opened.values()].map((one) => [one.key, one]),
   ).values(),
 ];
 
@@ -105,7 +120,7 @@ export async function loadLab(key: string): Promise<LoadedLab | undefined> {
   }
   const kept = keptFiles().find((file) => file.key === key);
   if (kept) storeFile(kept);
-  const known = opened.get(key) ?? carriedLabs().findLast((one) => one.key === key);
+  const known = opened.get(key) ?? currentCarriedLabs().findLast((one) => one.key === key);
   if (known) return known;
   const read = kept && readOwnLab({ name: kept.name, source: kept.source });
   return read && "lab" in read ? read : undefined;
