@@ -44,7 +44,8 @@ export const learning: LearningMessages = {
       "löschen, und ein privates Fenster löscht sie beim Schließen.",
     storedOutsideFile:
       "Deine Arbeit liegt in diesem Browser, nicht in dieser Datei. Speichere dein Ergebnis, bevor du die Datei " +
-      "verschiebst oder umbenennst oder den Computer wechselst. Mit dem Ergebnis kannst du dann weiterarbeiten.",
+      "verschiebst, umbenennst oder erneut herunterlädst oder den Computer wechselst. Mit dem Ergebnis kannst du " +
+      "dann weiterarbeiten.",
     print: "Drucken",
     clear: "Meinen Fortschritt löschen",
     confirmClear:

@@ -41,7 +41,7 @@ export const learning = {
       "a private window deletes it when you close it.",
     storedOutsideFile:
       "Your work is kept in this browser, not in this file. Save your result before you move or rename the file, " +
-      "or change computers. You can then continue from the result.",
+      "download it again, or change computers. You can then continue from the result.",
     print: "Print",
     clear: "Delete my progress",
     confirmClear:
