@@ -1,4 +1,7 @@
-/** The only module that knows whether the page is served as many files, or runs from `kubarium.html`. */
+/**
+ * The page's only access to the loader of `kubarium.html`. It hides how addresses and frames differ from those of the
+ * served page. Features that differ in other ways check `isOneFile`.
+ */
 import { ONE_FILE_NAME, type FileLoader } from "../../../../shared/contracts/one-file";
 
 declare global {
