@@ -8,6 +8,8 @@ import * as pageSource from "../core/navigation/page-source";
 import { Assignment } from "../learn/lessons/assignment";
 import { assignmentFromUrl, homeworkWith } from "../learn/lessons/lesson-url";
 import { useProgress } from "../learn/lessons/progress";
+import { AssignForm } from "../teach/homework/assign-form";
+import { useHomework } from "../teach/homework/homework-store";
 
 function ownLab(title: string): LoadedLab & { readonly source: string; readonly item: string } {
   const source =
@@ -60,5 +62,23 @@ describe("a copy that lacks an assigned lab", () => {
     });
     expect(homeworkWith(LAB.item, assignment)).toEqual({ items: assignment, missingCount: 0 });
     expect(homeworkWith("lab:storage", assignment)).toEqual({ items: ["lab:storage"], missingCount: 0 });
+  });
+});
+
+describe("the teacher's form", () => {
+  function render(ticked: readonly string[], chosen: readonly LoadedLab[] = []): string {
+    const state = { ticked, chosenLabs: new Map(chosen.map((lab) => [lab.key, lab])) };
+    Object.assign(useHomework.getInitialState(), state);
+    useHomework.setState(state);
+    return renderToStaticMarkup(
+      createElement(AssignForm, { playing: null, saveFile: async () => undefined }),
+    );
+  }
+
+  it("lists and counts the lab of a saved homework file", () => {
+    carry("?assign=44");
+    const html = render(["44-etcd", LAB.item]);
+    expect(html).toContain(`data-assign="${LAB.item}"`);
+    expect(html).toContain("1 lesson and 1 lab");
   });
 });

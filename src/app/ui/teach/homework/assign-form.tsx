@@ -1,5 +1,5 @@
 /** Lets a teacher tick lessons and labs, and offers the file and the link that assign them. */
-import { useState, type ReactNode } from "react";
+import { useMemo, useState, type ReactNode } from "react";
 import { homeworkLabMessages } from "../../../i18n/homework-labs";
 import { labMessages } from "../../../i18n/labs";
 import { learningMessages } from "../../../i18n/learning";
@@ -26,7 +26,7 @@ import {
 import { CourseSelect } from "../../learn/lessons/course-select";
 import { isAssignable } from "../../learn/lessons/lesson-url";
 import { lessonMessages } from "../../learn/lessons/messages";
-import { tickItems, useHomework } from "./homework-store";
+import { assignableLabs, tickItems, useHomework } from "./homework-store";
 import { OwnLabs } from "./own-labs";
 import { StudentFile, type FileSaving } from "./student-file";
 import { StudentLink } from "./student-link";
@@ -69,7 +69,8 @@ export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
   // Choosing the assignment of some results can tick a lab that is not built in.
   const allTicked = useHomework((state) => state.ticked);
   const ticked = allTicked.filter(isAssignable);
-  const ownLabs = [...useHomework(({ chosenLabs }) => chosenLabs).values()].filter(({ file }) => file);
+  const chosenLabs = useHomework((state) => state.chosenLabs);
+  const ownLabs = useMemo(() => assignableLabs(chosenLabs), [chosenLabs]);
   const hasOwnLab = ownLabs.length > 0;
   const tickedOwn = ownLabs.filter(({ key }) => allTicked.includes(itemOfLab(key)));
   const files = Object.fromEntries(tickedOwn.map(({ key, file }) => [`${key}.md`, file?.source ?? ""]));
@@ -148,7 +149,7 @@ export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
           }
         />
       )}
-      <OwnLabs address={address} saveFile={saveFile} />
+      <OwnLabs labs={ownLabs} address={address} saveFile={saveFile} />
       {(ticked.length > 0 || hasOwnLab) && needsHostedPage() && (
         <HostedPageField label={words.host} initial={hostedPage()} onEnter={hostedPageEntered} />
       )}

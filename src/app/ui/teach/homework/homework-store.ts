@@ -9,7 +9,7 @@ import type { Lab } from "../../../lessons/format/lab";
 import type { LabAttempt } from "../../../lessons/results/lab-rows";
 import type { FileProblem, ResultFile } from "../../../lessons/results/report";
 import { assignmentFromUrl } from "../../learn/lessons/lesson-url";
-import type { LoadedLab } from "../../core/labs/lab-source";
+import { currentCarriedLabs, type LoadedLab } from "../../core/labs/lab-source";
 import type { PickedFile } from "../../core/navigation/layers";
 import { forgetTests } from "./test-queue";
 import { readLabFile, readResults, type OpenedFile } from "./read-files";
@@ -73,6 +73,11 @@ export const useHomework = create<HomeworkState>()(() => ({
   ticked: assignmentFromUrl()?.ids ?? [],
   reading: 0,
 }));
+
+/** The own labs that can be assigned: those in this file, and the chosen ones, which replace them. */
+export const assignableLabs = (chosenLabs: HomeworkState["chosenLabs"]): readonly LoadedLab[] => [
+  ...new Map([...currentCarriedLabs(), ...chosenLabs.values()].map((one) => [one.key, one])).values(),
+];
 
 export const showTab = (tab: HomeworkTab): void => useHomework.setState({ tab, cellToFocus: null });
 export const tickItems = (ids: readonly string[]): void =>

@@ -1,4 +1,4 @@
-/** The file and the link of each lab that the teacher has dropped. They contain its solutions only on request. */
+/** The file and the link of each lab of the teacher's own. They contain its solutions only on request. */
 import { useEffect, useMemo, useState, type ReactNode } from "react";
 import { homeworkLabMessages } from "../../../i18n/homework-labs";
 import { withoutSolutions } from "../../../lessons/format/read-lab";
@@ -8,7 +8,6 @@ import { Checkbox, Field } from "../../core/components/field";
 import type { LoadedLab } from "../../core/labs/lab-source";
 import { usePublicPage } from "../../core/settings/hosted-page";
 import { lessonLink } from "../../learn/lessons/links";
-import { useHomework } from "./homework-store";
 import { StudentFile, type FileSaving } from "./student-file";
 import { StudentLink } from "./student-link";
 
@@ -67,7 +66,6 @@ function OwnLab({ lab, file, address, saveFile }: LoadedLab & Props): ReactNode 
   );
 }
 
-export function OwnLabs(props: Props): ReactNode {
-  const chosenLabs = useHomework((state) => state.chosenLabs);
-  return [...chosenLabs.values()].map((loaded) => <OwnLab {...loaded} {...props} key={loaded.key} />);
+export function OwnLabs({ labs, ...props }: Props & { readonly labs: readonly LoadedLab[] }): ReactNode {
+  return labs.map((loaded) => <OwnLab {...loaded} {...props} key={loaded.key} />);
 }
