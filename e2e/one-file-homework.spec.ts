@@ -10,7 +10,7 @@ import { User } from "./fixtures/engines/user";
 import { button } from "./fixtures/learner";
 import { chooseFromMenu } from "./fixtures/menu";
 import { ONE_FILE } from "./fixtures/one-file";
-import { open } from "./fixtures/page";
+import { loadPage, open } from "./fixtures/page";
 import { SOAK } from "./fixtures/soak";
 
 const SOLUTION = { "shop.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: shop }\n" };
@@ -68,3 +68,32 @@ for (const engine of ["Chromium", "Firefox"])
     await expect(page.locator("[data-results=lab] tbody tr")).toHaveText([/^Ada1 of 1 passed/]);
     await expect(page.locator("[data-homework]")).toContainText(/Ada\s*1 of 2/);
   });
+
+test("homework of one own lab is saved with its solutions, and saved again from that file", async ({
+  page,
+}) => {
+  const solution = `\n~~~solution shop.yaml\n${SOLUTION["shop.yaml"]}~~~\n`;
+  const lab = readFileSync("e2e/combinations/lab.txt", "utf8") + solution;
+  /** @returns the texts that the saved file carries */
+  const saveAndOpen = async (name: string): Promise<string> => {
+    await expect(page.locator("[data-homework]")).toContainText("1 lab, about 5 min: Lab: Settings");
+    const download = page.waitForEvent("download");
+    await button(page, "Save the file for your students").click();
+    const file = test.info().outputPath(name);
+    await (await download).saveAs(file);
+    await loadPage(page, pathToFileURL(file).href);
+    await expect(page.locator("[data-assignment] [data-lessons] > li")).toHaveText([/Settings/]);
+    return page.evaluate(() => Object.values(globalThis.kubariumFile?.carried?.files ?? {}).join());
+  };
+  await open(page, pathToFileURL(ONE_FILE).href);
+  await chooseFromMenu(page, "teach", "Set or check homework…");
+  await expect(page.locator("[data-homework]")).toContainText("Nothing is ticked.");
+  await drop(page, { "lab.md": lab });
+  await page.locator("[data-assign^='lab:own']").check();
+  await page.getByLabel("Include the solutions").check();
+  expect(await saveAndOpen("first.html")).toContain("~~~solution");
+
+  await chooseFromMenu(page, "teach", "Set or check homework…");
+  await expect(page.locator("[data-assign^='lab:own']")).toBeChecked();
+  expect(await saveAndOpen("second.html")).not.toContain("~~~solution");
+});

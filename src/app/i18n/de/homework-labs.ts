@@ -2,7 +2,11 @@ import type { HomeworkLabMessages } from "../en/homework-labs";
 import { plural } from "./plural";
 
 export const homeworkLabs: HomeworkLabMessages = {
-  ownHint: "Für ein eigenes Lab ziehe seine Datei hierher. Es wird getrennt verteilt.",
+  ownHint:
+    "Für ein eigenes Lab ziehe seine Datei hierher. Wähle es für die Hausaufgabe aus oder verteile es einzeln.",
+  leftOut: (titles) =>
+    `Nicht enthalten: ${titles}. Um ein eigenes Lab aufzunehmen, ziehe seine Datei hierher.`,
+  saveAlone: (title) => `„${title}“ einzeln speichern`,
   saveOwn: (title) => `„${title}“ für deine Klasse speichern`,
   needsHost: "Ein Link braucht eine gehostete Kopie. Schicke eine Datei: Teilen → Als eine Datei speichern.",
   ownLink: (title) => `Link zu deinem Lab „${title}“`,

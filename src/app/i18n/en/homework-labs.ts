@@ -2,7 +2,10 @@
 import { plural } from "./plural";
 
 export const homeworkLabs = {
-  ownHint: "For a lab of your own, drop its file here. It is handed out separately.",
+  ownHint:
+    "For a lab of your own, drop its file here. Tick it to add it to the homework, or hand it out by itself.",
+  leftOut: (titles: string) => `Left out: ${titles}. To add a lab of your own, drop its file here.`,
+  saveAlone: (title: string) => `Save “${title}” by itself`,
   saveOwn: (title: string) => `Save “${title}” for your students`,
   needsHost: "A link needs a hosted copy. Send a file instead: Share → Save as one file.",
   ownLink: (title: string) => `Link to your lab “${title}”`,

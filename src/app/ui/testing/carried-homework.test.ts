@@ -9,6 +9,7 @@ import { Assignment } from "../learn/lessons/assignment";
 import { assignmentFromUrl, homeworkWith } from "../learn/lessons/lesson-url";
 import { useProgress } from "../learn/lessons/progress";
 import { AssignForm } from "../teach/homework/assign-form";
+import { homeworkContent } from "../teach/homework/homework-content";
 import { useHomework } from "../teach/homework/homework-store";
 
 function ownLab(title: string): LoadedLab & { readonly source: string; readonly item: string } {
@@ -80,5 +81,26 @@ describe("the teacher's form", () => {
     const html = render(["44-etcd", LAB.item]);
     expect(html).toContain(`data-assign="${LAB.item}"`);
     expect(html).toContain("1 lesson and 1 lab");
+  });
+
+  it("offers the file and a summary if only an own lab is ticked", () => {
+    const html = render([LAB.item], [LAB]);
+    expect(html).toContain("Save the file for your students");
+    expect(html).toMatch(/1 lab, about 5 min: <\/b>[^<]*Week 2/);
+  });
+
+  it("saves the ticked labs in their order, each with its solutions only on request", () => {
+    const other = ownLab("Other");
+    const items = [other.item, "44-etcd", LAB.item];
+    const content = homeworkContent(items, [LAB, other, ownLab("Unticked")], [other.key], "de");
+    expect(content).toEqual({
+      address: `?assign=${items.join(",")}&lang=de`,
+      files: { [`${LAB.key}.md`]: expect.not.stringContaining("Secret"), [`${other.key}.md`]: other.source },
+      includeSolutions: true,
+    });
+  });
+
+  it("says that a ticked lab without its file is left out", () => {
+    expect(render(["44-etcd", LAB.item])).toContain("Left out");
   });
 });

@@ -26,8 +26,9 @@ import {
 import { CourseSelect } from "../../learn/lessons/course-select";
 import { isAssignable } from "../../learn/lessons/lesson-url";
 import { lessonMessages } from "../../learn/lessons/messages";
+import { assignQuery, homeworkContent } from "./homework-content";
 import { assignableLabs, tickItems, useHomework } from "./homework-store";
-import { OwnLabs } from "./own-labs";
+import { OwnLabs, SolutionBoxes } from "./own-labs";
 import { StudentFile, type FileSaving } from "./student-file";
 import { StudentLink } from "./student-link";
 import { titlesOf } from "./tables";
@@ -66,14 +67,17 @@ export interface AssignProps extends FileSaving {
 export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
   const words = learningMessages().homework;
   const language = useLanguage((state) => state.language);
-  // Choosing the assignment of some results can tick a lab that is not built in.
   const allTicked = useHomework((state) => state.ticked);
-  const ticked = allTicked.filter(isAssignable);
   const chosenLabs = useHomework((state) => state.chosenLabs);
   const ownLabs = useMemo(() => assignableLabs(chosenLabs), [chosenLabs]);
   const hasOwnLab = ownLabs.length > 0;
   const tickedOwn = ownLabs.filter(({ key }) => allTicked.includes(itemOfLab(key)));
-  const files = Object.fromEntries(tickedOwn.map(({ key, file }) => [`${key}.md`, file?.source ?? ""]));
+  const ticked = allTicked.filter(
+    (item) => isAssignable(item) || tickedOwn.some(({ key }) => itemOfLab(key) === item),
+  );
+  // Choosing the assignment of some results can tick a lab whose file is not here.
+  const leftOut = allTicked.filter((item) => !ticked.includes(item));
+  const [withSolutions, setWithSolutions] = useState<readonly string[]>([]);
   const [course, setCourse] = useState(ALL_LESSONS);
   const labs = useLabs(LABS.map(({ id }) => id));
   const tickedLabs = labIdsIn(ticked);
@@ -82,14 +86,10 @@ export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
     ...tickedLabs.map((id) => labs.get(id)?.lab.minutes ?? 0),
     ...tickedOwn.map(({ lab }) => lab.minutes ?? 0),
   ].reduce((sum, one) => sum + one, 0);
-  const chosen = words.chosen(
-    ticked.length - tickedLabs.length,
-    tickedLabs.length + tickedOwn.length,
-    minutes,
-  );
+  const chosen = words.chosen(ticked.length - tickedLabs.length, tickedLabs.length, minutes);
+  const hasSolutions = tickedOwn.some(({ key }) => withSolutions.includes(key));
   const source = playing?.source;
   const address = language === "en" ? "" : `?lang=${language}`;
-  const query = `?assign=${ticked.join(",")}${language === "en" ? "" : `&lang=${language}`}`;
   return (
     <>
       <p className="text-mut">{words.assignHint}</p>
@@ -124,17 +124,30 @@ export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
         ))}
       </div>
       <p role="status" className="line-clamp-2">
-        <b>{ticked.length > 0 ? `${chosen}: ` : !hasOwnLab && words.noneChosen}</b>
+        <b>{ticked.length > 0 ? `${chosen}: ` : words.noneChosen}</b>
         {titlesOf(ticked)}
       </p>
+      {leftOut.length > 0 && (
+        <p role="alert" className="text-gold wrap-anywhere">
+          {homeworkLabMessages().leftOut(titlesOf(leftOut))}
+        </p>
+      )}
+      <SolutionBoxes labs={ownLabs} withSolutions={withSolutions} onChange={setWithSolutions} />
       {ticked.length > 0 && (
         <>
           <StudentFile
             label={words.saveFile}
-            hint={words.fileHint}
-            save={() => saveFile({ address: query, files }, slideMessages().homework.fileName)}
+            hint={hasSolutions ? homeworkLabMessages().withSolutions : words.fileHint}
+            save={() =>
+              saveFile(
+                homeworkContent(ticked, ownLabs, withSolutions, language),
+                slideMessages().homework.fileName,
+              )
+            }
           />
-          {tickedOwn.length === 0 && <StudentLink label={words.link} ending={query} />}
+          {tickedOwn.length === 0 && (
+            <StudentLink label={words.link} ending={assignQuery(ticked, language)} />
+          )}
         </>
       )}
       {playing && source !== undefined && (
@@ -149,7 +162,7 @@ export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
           }
         />
       )}
-      <OwnLabs labs={ownLabs} address={address} saveFile={saveFile} />
+      <OwnLabs labs={ownLabs} withSolutions={withSolutions} address={address} saveFile={saveFile} />
       {(ticked.length > 0 || hasOwnLab) && needsHostedPage() && (
         <HostedPageField label={words.host} initial={hostedPage()} onEnter={hostedPageEntered} />
       )}

@@ -16,10 +16,17 @@ interface Props extends FileSaving {
   readonly address: string;
 }
 
-function OwnLab({ lab, file, address, saveFile }: LoadedLab & Props): ReactNode {
+interface SolutionChoice {
+  readonly labs: readonly LoadedLab[];
+  /** The keys of the labs whose solutions are handed out. */
+  readonly withSolutions: readonly string[];
+}
+
+type OwnLabProps = LoadedLab & Props & { readonly hasSolutions: boolean };
+
+function OwnLab({ lab, file, hasSolutions, address, saveFile }: OwnLabProps): ReactNode {
   const words = homeworkLabMessages();
   const page = usePublicPage();
-  const [hasSolutions, setHasSolutions] = useState(false);
   const source = useMemo(
     () => file && (hasSolutions ? file.source : withoutSolutions(file.source)),
     [file, hasSolutions],
@@ -38,14 +45,9 @@ function OwnLab({ lab, file, address, saveFile }: LoadedLab & Props): ReactNode 
   const isMade = made !== undefined && made.source === source;
   return (
     <>
-      {lab.tasks.some(({ solution }) => solution.length > 0) && (
-        <Field layout="checkbox" label={words.includeSolutions(lab.title)}>
-          <Checkbox checked={hasSolutions} onChange={({ target }) => setHasSolutions(target.checked)} />
-        </Field>
-      )}
       {file && (
         <StudentFile
-          label={words.saveOwn(lab.title)}
+          label={words.saveAlone(lab.title)}
           hint={hasSolutions ? words.withSolutions : words.withoutSolutions}
           save={() =>
             saveFile(
@@ -66,6 +68,28 @@ function OwnLab({ lab, file, address, saveFile }: LoadedLab & Props): ReactNode 
   );
 }
 
-export function OwnLabs({ labs, ...props }: Props & { readonly labs: readonly LoadedLab[] }): ReactNode {
-  return labs.map((loaded) => <OwnLab {...loaded} {...props} key={loaded.key} />);
+export function OwnLabs({ labs, withSolutions, ...props }: Props & SolutionChoice): ReactNode {
+  return labs.map((loaded) => (
+    <OwnLab {...loaded} {...props} key={loaded.key} hasSolutions={withSolutions.includes(loaded.key)} />
+  ));
+}
+
+/** The choice applies to the homework's file, and to the lab's own file and link. */
+export function SolutionBoxes({
+  labs,
+  withSolutions,
+  onChange,
+}: SolutionChoice & { readonly onChange: (keys: readonly string[]) => void }): ReactNode {
+  return labs
+    .filter(({ lab }) => lab.tasks.some(({ solution }) => solution.length > 0))
+    .map(({ key, lab }) => (
+      <Field key={key} layout="checkbox" label={homeworkLabMessages().includeSolutions(lab.title)}>
+        <Checkbox
+          checked={withSolutions.includes(key)}
+          onChange={({ target }) =>
+            onChange(target.checked ? [...withSolutions, key] : withSolutions.filter((one) => one !== key))
+          }
+        />
+      </Field>
+    ));
 }

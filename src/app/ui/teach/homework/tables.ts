@@ -14,7 +14,7 @@ import { useLanguage } from "../../core/actions/language";
 import { labTitle } from "../../core/labs/lab-title";
 import { findLesson, type CatalogLesson } from "../../learn/lessons/catalog";
 import { plainTextOf } from "../../learn/lessons/plain-text";
-import { useHomework } from "./homework-store";
+import { assignableLabs, useHomework } from "./homework-store";
 
 /** Each has its head in the first row. */
 export interface ResultTable {
@@ -29,10 +29,8 @@ function titleOf(item: string): string {
   const key = labIdOf(item);
   if (key === undefined) return findLesson(item)?.lesson.title ?? item;
   const { chosenLabs, labTitles } = useHomework.getState();
-  return labTitle(
-    key,
-    shorten(chosenLabs.get(key)?.lab.title ?? labTitles.get(key) ?? key, MAX_TITLE_LENGTH),
-  );
+  const own = assignableLabs(chosenLabs).find((one) => one.key === key);
+  return labTitle(key, shorten(own?.lab.title ?? labTitles.get(key) ?? key, MAX_TITLE_LENGTH));
 }
 
 export const titlesOf = (items: readonly string[]): string => items.map(titleOf).join("; ");

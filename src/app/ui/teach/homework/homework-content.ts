@@ -1,0 +1,23 @@
+/** The content of the file that assigns the ticked lessons and labs. */
+import { itemOfLab } from "../../../../shared/contracts/assignment";
+import { withoutSolutions } from "../../../lessons/format/read-lab";
+import type { LoadedLab } from "../../core/labs/lab-source";
+import type { OneFileContent } from "../../core/persistence/one-file";
+
+export const assignQuery = (items: readonly string[], language: string): string =>
+  `?assign=${items.join(",")}${language === "en" ? "" : `&lang=${language}`}`;
+
+/** @param withSolutions the keys of the own labs that keep their solutions */
+export function homeworkContent(
+  items: readonly string[],
+  ownLabs: readonly LoadedLab[],
+  withSolutions: readonly string[],
+  language: string,
+): Required<OneFileContent> {
+  const files: Record<string, string> = {};
+  for (const { key, file } of ownLabs)
+    if (file && items.includes(itemOfLab(key)))
+      files[`${key}.md`] = withSolutions.includes(key) ? file.source : withoutSolutions(file.source);
+  // The choice has been applied lab by lab, so saving must remove nothing more.
+  return { address: assignQuery(items, language), files, includeSolutions: true };
+}
