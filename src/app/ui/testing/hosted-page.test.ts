@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { pageAddressOf } from "../core/components/hosted-page-field";
-import { hostedPageEntered, publicLink } from "../core/settings/hosted-page";
+import { hostedPageEntered, publicLink, sessionLinks } from "../core/settings/hosted-page";
 
 vi.mock("../core/session/classes", () => ({ followsClass: () => false }));
 
@@ -28,4 +28,14 @@ it("keeps a link from a hosted copy", () => {
   const link = `https://example.org/k/${ENDING}`;
   vi.stubGlobal("location", new URL(link));
   expect(publicLink(link)).toBe(link);
+});
+
+it.each([
+  ["file:///home/kubarium.html", {}],
+  ["http://localhost:8080/", { forThisComputer: `http://localhost:8080/${ENDING}` }],
+])("offers a session's link from %s to others only on a hosted copy", (page, own) => {
+  vi.stubGlobal("location", new URL(page));
+  expect(sessionLinks(page + ENDING)).toEqual(own);
+  hostedPageEntered("https://example.org/k/");
+  expect(sessionLinks(page + ENDING)).toEqual({ ...own, forOthers: `https://example.org/k/${ENDING}` });
 });

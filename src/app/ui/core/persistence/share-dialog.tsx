@@ -12,8 +12,8 @@ import { copyText } from "../components/copy-text";
 import { persistenceMessages } from "../../../i18n/persistence";
 import { text } from "../../../i18n/text";
 import { twinMessages } from "../../../i18n/twin";
-import { isLocalUrl } from "../../../../shared/text/local-url";
 import { closeLayer } from "../navigation/navigation";
+import { sessionLinks } from "../settings/hosted-page";
 import { followsClass } from "../session/classes";
 import { useCluster } from "../scene/cluster-store";
 import { toggleRecordingPlayback } from "../playback/time-navigation";
@@ -78,7 +78,13 @@ export function useShareData(): ShareData | undefined {
   return shared;
 }
 
-function LinkRow({ link }: { readonly link: string }): ReactNode {
+interface LinkProps {
+  readonly label: string;
+  readonly link: string;
+  readonly warning?: string;
+}
+
+function LinkRow({ label, link, warning }: LinkProps): ReactNode {
   const field = useRef<HTMLInputElement>(null);
   const [copied, setCopied] = useState(false);
   const copy = async (): Promise<void> => {
@@ -86,31 +92,42 @@ function LinkRow({ link }: { readonly link: string }): ReactNode {
     await copyText(link);
     setCopied(true);
   };
-  if (link.length > MAX_LINK_LENGTH) return <p className="m-0">{persistenceMessages().tooLong}</p>;
   return (
     <div className="flex items-start gap-2">
       <Field
-        label={persistenceMessages().link}
+        label={label}
         layout="stacked"
         className="flex-1"
-        hint={
-          isLocalUrl(link) && (
-            <span className="text-gold">
-              {text.keep.onlyHere} {text.keep.sendFile}
-            </span>
-          )
-        }
+        hint={warning && <span className="text-gold">{warning}</span>}
       >
         <Input ref={field} readOnly value={link} data-link />
       </Field>
       <Button
         tone="primary"
         className="mt-[calc(1lh+6px)]"
+        aria-description={label}
         onClick={() => attempt(persistenceMessages().copy, copy())}
       >
         {copied ? persistenceMessages().copied : persistenceMessages().copy}
       </Button>
     </div>
+  );
+}
+
+function Links({ link }: { readonly link: string }): ReactNode {
+  const words = persistenceMessages();
+  const { forOthers, forThisComputer } = sessionLinks(link);
+  const { onlyHere, sendFile, needsHost, ownLink } = text.keep;
+  const first = forOthers ?? forThisComputer;
+  if (first === undefined) return <p className="m-0">{`${needsHost} ${sendFile}`}</p>;
+  if (first.length > MAX_LINK_LENGTH) return <p className="m-0">{words.tooLong}</p>;
+  if (forOthers === undefined)
+    return <LinkRow label={words.link} link={first} warning={`${onlyHere} ${sendFile}`} />;
+  return (
+    <>
+      <LinkRow label={words.link} link={forOthers} />
+      {forThisComputer && <LinkRow label={ownLink} link={forThisComputer} warning={onlyHere} />}
+    </>
   );
 }
 
@@ -130,7 +147,7 @@ function ThisSession(): ReactNode {
   return (
     <section className="grid gap-3">
       {shared && <SensitiveWarning inside={shared.inside} />}
-      {shared && <LinkRow link={shared.link} />}
+      {shared && <Links link={shared.link} />}
       <div className="flex flex-wrap gap-2">
         <Button disabled={!shared} onClick={() => shared && download(fileOf(name, "json"), shared.saved)}>
           <Download size={14} aria-hidden /> {persistenceMessages().file}

@@ -39,4 +39,19 @@ export function publicLink(link: string): string | undefined {
   return page === undefined ? undefined : page + search + hash;
 }
 
+export interface SessionLinks {
+  /** On the public page, or else on that of the running class. */
+  readonly forOthers: string | undefined;
+  /** On a loopback server. A `file:` address is never offered. */
+  readonly forThisComputer: string | undefined;
+}
+
+export function sessionLinks(link: string): SessionLinks {
+  const isLocal = isLocalUrl(link);
+  return {
+    forOthers: publicLink(link) ?? (isLocal ? undefined : link),
+    forThisComputer: isLocal && link.startsWith("http") ? link : undefined,
+  };
+}
+
 export const onHostedPageChanged = (listener: () => void): void => void useHostedPage.subscribe(listener);
