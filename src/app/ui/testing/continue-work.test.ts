@@ -3,6 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { readResult, writeResult, type Result } from "../../lessons/results/result-file";
 import FORMAT_1 from "../../lessons/results/testdata/format-1.json?raw";
 import FORMAT_2 from "../../lessons/results/testdata/format-2.json?raw";
+import { labKeyOfFolder } from "../core/files/limits";
 import { browser, fakeBrowserForEachTest, openTab, settle } from "../core/files/test-tabs";
 
 const downloads = vi.hoisted((): Blob[] => []);
@@ -214,7 +215,9 @@ describe("the records of another version", () => {
       page.write("mine.yaml", "edited");
       await settle();
       const next = await loadPage();
-      expect((await next.openLabFolder(next.builtIn)).files).toEqual(page.folder().files);
+      const folder = await next.openLabFolder(next.builtIn);
+      expect(folder.files).toEqual(page.folder().files);
+      expect(labKeyOfFolder(folder.id)).toBe("architecture");
       const { title, version } = next.builtIn.lab;
       await next.restore(
         resultWith({ labs: [{ id: "architecture", title, version, tasks: [], files: FILES }] }),

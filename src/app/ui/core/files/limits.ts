@@ -18,9 +18,14 @@ export const labFolderId = (key: string): string => itemOfLab(key);
 /** A lab's folder moves to this id if its own holds a record that this version cannot read. */
 export const fallbackFolderId = (id: string): string => `${id}+`;
 
+const withoutFallback = (id: string): string => id.replace(/\++$/, "");
+
+/** Undefined for a folder that is not a lab's. */
+export const labKeyOfFolder = (id: string): string | undefined => labIdOf(withoutFallback(id));
+
 /** The id under which a folder exists: its own, or else the nearest of its fallback ids. */
 export const existingFolderId = (id: string, ids: Iterable<string>): string | undefined =>
-  [...ids].toSorted().find((other) => other.replace(/\++$/, "") === id);
+  [...ids].toSorted().find((other) => withoutFallback(other) === id);
 
 /** The last text that was measured under each name. */
 const measured = new Map<string, { readonly text: string; readonly bytes: number }>();

@@ -1,5 +1,4 @@
 /** The commands of the panel's menu. */
-import { labIdOf } from "../../../../shared/contracts/assignment";
 import { fileMessages } from "../../../i18n/files";
 import { prompt } from "../../core/actions/prompt";
 import { attempt } from "../../core/actions/requests";
@@ -16,6 +15,7 @@ import {
   type Folder,
 } from "../../core/files/folder-store";
 import { downloadFolder } from "../../core/files/download-folder";
+import { labKeyOfFolder } from "../../core/files/limits";
 import { typedFileName } from "../../core/files/names";
 import { toast } from "../../core/settings/ui-store";
 import { requireOpenFolder, revealLines } from "./panel-store";
@@ -70,7 +70,7 @@ export const removeFile = ({ id }: Folder, file: string): void => offerUndo(file
 export const removeFolder = ({ id, name }: Folder): void => offerUndo(name, deleteFolder(id));
 /** A lab's folder comes with the lab's own manifests. */
 async function saveWithLab(folder: Folder): Promise<void> {
-  const key = labIdOf(folder.id);
+  const key = labKeyOfFolder(folder.id);
   const loaded = key === undefined ? key : await (await import("../../core/labs/lab-source")).loadLab(key);
   if (!loaded) return downloadFolder(folder);
   await (await import("../../core/labs/download-lab")).downloadLab(loaded, folder);
