@@ -366,11 +366,11 @@ export class EtcdMember {
     if (!error) this.raft.applyConfChange(change);
     const reply: EtcdReply = error ? { ok: false, error } : this.state.applyMember(change);
     if (reply.ok) this.log.changed(change.type, this.id, member);
-    if (pid === this.process.pid && seq > 0) {
+    if (this.#wasLeader) this.#recorder?.recordVoters();
+    if (pid === this.process.pid && seq > 0)
       this.#kernel.withCause(entry.cause, entry.quiet, () =>
         this.proposals.settle(seq, reply, this.#kernel.now),
       );
-    }
     if (change.type === "remove") noteSpace(this, entry.index);
     if (change.type === "remove" && change.id === this.id) this.removed.resolve();
   }

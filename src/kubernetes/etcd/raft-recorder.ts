@@ -28,6 +28,8 @@ interface LogReset {
 export interface RaftHistory {
   readonly campaigns: Campaign[];
   readonly resets: LogReset[];
+  /** The hosts of the voting members, as a leader has applied them. */
+  readonly memberships: { readonly at: Micros; readonly voters: readonly string[] }[];
   /** The state of each host's newest member, which may have exited. */
   readonly states: Map<string, StateMachine>;
 }
@@ -39,7 +41,7 @@ const histories = new WeakMap<RoundLog, RaftHistory>();
 const inFlight = new WeakMap<Message, SentMessage>();
 
 export function raftHistoryOf(log: RoundLog): RaftHistory {
-  const history = histories.get(log) ?? { campaigns: [], resets: [], states: new Map() };
+  const history = histories.get(log) ?? { campaigns: [], resets: [], memberships: [], states: new Map() };
   histories.set(log, history);
   return history;
 }
@@ -63,6 +65,7 @@ export class RaftRecorder {
   readonly #history: RaftHistory;
   readonly #process: Process;
   readonly #host: string;
+  readonly #state: StateMachine;
   #lastIndex = 0;
   #snapshot: SentMessage | undefined;
 
@@ -77,6 +80,7 @@ export class RaftRecorder {
     this.#history = raftHistoryOf(log);
     this.#process = process;
     this.#host = process.host.name;
+    this.#state = state;
     this.#history.states.set(this.#host, state);
     this.#reset(lastIndex);
   }
@@ -130,6 +134,16 @@ export class RaftRecorder {
   elected(): void {
     const campaign = this.#campaignOf(this.#host, false);
     if (campaign) campaign.wonAt ??= this.#process.now;
+    this.recordVoters();
+  }
+
+  /** Only for a leader, since a member that replays its log passes through earlier memberships. */
+  recordVoters(): void {
+    const { now: at, kernel } = this.#process;
+    const voters = this.#state
+      .memberList()
+      .flatMap(({ ip, learner }) => (learner ? [] : (kernel.network.hostOf(ip)?.name ?? ip)));
+    keep(this.#history.memberships, { at, voters });
   }
 
   #campaignOf(candidate: string, isPreVote: boolean): Campaign | undefined {

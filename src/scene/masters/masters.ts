@@ -85,6 +85,7 @@ export function mastersOf(cluster: Cluster, at?: number, chosen?: EntryRound): M
   return {
     time,
     hosts: hosts.map(({ name }) => name),
+    voters: rounds && raftHistoryOf(rounds).memberships.findLast((one) => one.at <= time)?.voters,
     // A slide opens at the instant of its first action, but before it.
     lastActionAt: rounds?.trails.find((trail) => trail.at < time)?.at ?? 0,
     write: round && writeView(cluster, round, hosts, time),

@@ -76,6 +76,8 @@ export interface MastersView {
   readonly time: number;
   /** The masters, in the order of a write's `copies`. */
   readonly hosts: readonly string[];
+  /** The hosts of the voting members. Undefined until a leader has been recorded. */
+  readonly voters: readonly string[] | undefined;
   readonly lastActionAt: number;
   readonly write: WriteView | undefined;
   /** The user's newest request, if it follows `write` and has produced no entry. */

@@ -6,15 +6,15 @@ import { mastersOf } from "../../../scene/masters/masters";
 import { SceneBuilder } from "../../../scene/scene-builder";
 import { ClusterHarness } from "../../../testing/harness/cluster-harness";
 import { writeAt } from "../views/inside/etcd/stations";
-import { isOnDisk, mastersModel, type MastersModel } from "../views/shared/masters/model";
+import { isOnDisk, mastersModel, type Focus, type MastersModel } from "../views/shared/masters/model";
 
 function start(count: number) {
   const world = new ClusterHarness({ masters: count, workers: 1, traffic: 0 }, { rounds: true });
   const builder = new SceneBuilder(world.cluster);
-  const model = (): MastersModel => {
+  const model = (focus?: Focus): MastersModel => {
     const { hosts, links, health } = builder.snapshot();
     const masters = Object.values(hosts).filter(({ kind }) => kind === "master");
-    return mastersModel(mastersOf(world.cluster), { masters, links: Object.values(links), health });
+    return mastersModel(mastersOf(world.cluster), { masters, links: Object.values(links), health }, focus);
   };
   const withRole = (role: string): string[] =>
     model().members.flatMap((one) => (one.role === role ? one.host.id : []));
@@ -139,4 +139,12 @@ it("draws a frozen member as down, and says why", () => {
   world.do({ type: "fault", fault: "machine-frozen", target: "master-3", on: true });
   world.run(SECOND);
   expect(drawn("master-3")).toMatchObject({ role: "down", problem: "frozen" });
+});
+
+it("does not count the copy of a member that has been removed", () => {
+  const { model, withRole, type, live } = start(3);
+  const host = withRole("follower")[0]!;
+  type(scale(2));
+  type(`source etcd.env; etcdctl member remove ${live(host)!.id.toString(16)}`, 10);
+  expect(model({ isOnWrite: true }).meter).toMatchObject({ counts: "replicas", have: 2, total: 2 });
 });

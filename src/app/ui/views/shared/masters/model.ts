@@ -113,15 +113,21 @@ function memberOf(host: HostView, view: MastersView, plane: ControlPlane, { coun
 }
 
 interface Subject extends Pick<Meter, "counts" | "have" | "result"> {
+  /** By default, the number of voters in the displayed scene. */
+  readonly total?: number | undefined;
   readonly request?: ClientRequest | undefined;
   readonly messages: readonly PeerMessage[];
 }
 
 const RESULTS = { committed: "accepted", waiting: "pending", late: "timed-out", lost: "dropped" } as const;
 
-function writeSubject(write: WriteView, { hosts }: MastersView, { masters }: ControlPlane): Subject {
+function writeSubject(write: WriteView, { hosts, voters }: MastersView, { masters }: ControlPlane): Subject {
   const { request, messages, copies, state, revision } = write;
-  const have = masters.filter(({ id, learner }) => !learner && isOnDisk(copies[hosts.indexOf(id)])).length;
+  // An entry needed a majority of the members of its own time. Afterwards, a removed member's copy does not count.
+  const isBeforeApply = write.index !== undefined && write.committedAt === undefined;
+  const counted = (!isBeforeApply && voters) || masters.flatMap(({ id, learner }) => (learner ? [] : id));
+  const have = counted.filter((id) => isOnDisk(copies[hosts.indexOf(id)])).length;
+  const total = isBeforeApply ? write.voters : voters?.length;
   const result = state === "committed" && revision === undefined ? "rejected" : RESULTS[state];
   // Beside today's roles, the messages of an earlier leader would seem to come from a follower.
   const isCurrent = (from: string): boolean =>
@@ -129,7 +135,14 @@ function writeSubject(write: WriteView, { hosts }: MastersView, { masters }: Con
   const current = messages.filter(
     ({ kind, from, to }) => write.index === undefined || isCurrent(kind === "append" ? from : to),
   );
-  return { counts: "replicas", have, result, request, messages: state === "late" ? messages : current };
+  return {
+    counts: "replicas",
+    have,
+    total,
+    result,
+    request,
+    messages: state === "late" ? messages : current,
+  };
 }
 
 /** A campaign counts while its candidate still stands, or leads. */
@@ -183,12 +196,7 @@ function subjectOf(view: MastersView, plane: ControlPlane, { since = 0, isOnWrit
 }
 
 export function mastersModel(view: MastersView, plane: ControlPlane, focus: Focus = {}): MastersModel {
-  const { request, messages, ...count } = subjectOf(view, plane, focus);
-  // An entry needed a majority of the members of its own time.
-  const { write } = view;
-  const isBeforeApply =
-    count.counts === "replicas" && write?.index !== undefined && write.committedAt === undefined;
-  const total = isBeforeApply ? write.voters : plane.health.etcdTotal;
+  const { request, messages, total = plane.health.etcdTotal, ...count } = subjectOf(view, plane, focus);
   const meter = { ...count, total, need: majorityOf(total) };
   const members = plane.masters.map((host) => memberOf(host, view, plane, meter));
   const roles = new Map(members.map(({ host, role }) => [host.id, role]));
@@ -199,5 +207,5 @@ export function mastersModel(view: MastersView, plane: ControlPlane, focus: Focu
   const cuts = plane.links.filter(
     ({ a, b, cutAB, cutBA }) => (cutAB || cutBA) && roles.has(a) && roles.has(b),
   );
-  return { members, meter, write, request, transfers, cuts };
+  return { members, meter, write: view.write, request, transfers, cuts };
 }
