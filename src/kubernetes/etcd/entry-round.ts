@@ -18,6 +18,29 @@ export interface SentMessage {
 
 const rounds = new WeakMap<object, EntryRound>();
 
+/** The times of an event on each host, oldest first. */
+class HostTimes {
+  readonly #times = new Map<string, [Micros, ...Micros[]]>();
+
+  add(host: string, at: Micros): void {
+    const earlier = this.#times.get(host);
+    if (earlier) earlier.push(at);
+    else this.#times.set(host, [at]);
+  }
+
+  first(host: string): Micros | undefined {
+    return this.#times.get(host)?.[0];
+  }
+
+  firstOfEach(): readonly (readonly [host: string, at: Micros])[] {
+    return Array.from(this.#times, ([host, [at]]) => [host, at]);
+  }
+
+  latestBy(host: string, time: Micros): Micros | undefined {
+    return this.#times.get(host)?.findLast((at) => at <= time);
+  }
+}
+
 /** Starts at the member that receives the client's request. */
 export class EntryRound extends Round {
   readonly body: ReplicatedBody;
@@ -25,10 +48,10 @@ export class EntryRound extends Round {
   appended:
     | { readonly entry: Entry; readonly leader: string; readonly voters: number; readonly at: Micros }
     | undefined;
-  /** The times at which each host appended, persisted and applied the entry. */
-  readonly receivedAt = new Map<string, Micros>();
-  readonly storedAt = new Map<string, Micros>();
-  readonly appliedAt = new Map<string, Micros>();
+  /** The times at which each host appended, persisted and applied the entry. These repeat if it loses the entry. */
+  readonly receivedAt = new HostTimes();
+  readonly storedAt = new HostTimes();
+  readonly appliedAt = new HostTimes();
   /** The round of the client's request. */
   readonly request: Round | undefined;
   /** The key's value in each host's store when the request arrived. */
@@ -48,8 +71,7 @@ export class EntryRound extends Round {
   }
 
   applied({ host, now }: Process, reply: EtcdReply): void {
-    // A restarted member reapplies its log.
-    if (!this.appliedAt.has(host.name)) this.appliedAt.set(host.name, now);
+    this.appliedAt.add(host.name, now);
     this.reply ??= reply;
     this.endedAt ??= now;
   }

@@ -122,13 +122,13 @@ export class RaftRecorder {
       if (entry.index <= this.#lastIndex) this.#reset(entry.index - 1);
       this.#lastIndex = entry.index;
       const round = entryRound(entry);
-      round?.receivedAt.set(this.#host, now);
+      round?.receivedAt.add(this.#host, now);
       if (round) round.appended ??= { entry, leader: this.#host, voters, at: now };
     }
   }
 
   stored({ entries }: Ready): void {
-    for (const entry of entries) entryRound(entry)?.storedAt.set(this.#host, this.#process.now);
+    for (const entry of entries) entryRound(entry)?.storedAt.add(this.#host, this.#process.now);
   }
 
   elected(): void {

@@ -36,7 +36,7 @@ export function briefOf(round: EntryRound, time: number): EntryBrief {
 function resetOf(round: EntryRound, host: string, time: number): RaftHistory["resets"][number] | undefined {
   const { rounds } = round.process.kernel;
   const index = round.appended?.entry.index ?? Infinity;
-  const since = round.receivedAt.get(host) ?? round.at;
+  const since = round.receivedAt.latestBy(host, time) ?? round.at;
   return (rounds && raftHistoryOf(rounds))?.resets.findLast(
     (one) => one.host === host && one.at > since && one.at <= time && (one.snapshot ?? one.index < index),
   );
@@ -51,14 +51,16 @@ export function snapshotOf(round: EntryRound, host: string, time: number): SentM
 
 function copyOf(round: EntryRound, host: string, time: number): EntryView["copies"][number] {
   if (resetOf(round, host, time)) return snapshotOf(round, host, time) ? "applied" : "missing";
-  if (isBy(round.appliedAt.get(host), time)) return "applied";
-  if (isBy(round.storedAt.get(host), time)) return "stored";
-  return isBy(round.receivedAt.get(host), time) ? "writing" : "missing";
+  const receivedAt = round.receivedAt.latestBy(host, time);
+  if (receivedAt === undefined) return "missing";
+  // Earlier times belong to a copy that the member has lost.
+  if (isBy(receivedAt, round.appliedAt.latestBy(host, time) ?? -1)) return "applied";
+  return isBy(receivedAt, round.storedAt.latestBy(host, time) ?? -1) ? "stored" : "writing";
 }
 
 function stateOf(round: EntryRound, hosts: readonly Host[], time: number): EntryView["state"] {
   if (isBy(round.endedAt, time)) return "committed";
-  const holders = hosts.filter(({ name }) => isBy(round.receivedAt.get(name), time));
+  const holders = hosts.filter(({ name }) => isBy(round.receivedAt.first(name), time));
   if (holders.length > 0 && holders.every(({ name }) => resetOf(round, name, time))) return "lost";
   return time - round.at < REQUEST_TIMEOUT ? "waiting" : "late";
 }
@@ -66,7 +68,8 @@ function stateOf(round: EntryRound, hosts: readonly Host[], time: number): Entry
 function copiesAtQuorum(round: EntryRound, hosts: readonly Host[], voters: number): EntryView["copies"] {
   const learners = new Set(hosts.flatMap((host) => (memberOf(host)?.role === "learner" ? host.name : [])));
   const quorum = new Map(
-    [...round.storedAt]
+    round.storedAt
+      .firstOfEach()
       .filter(([host]) => !learners.has(host))
       .toSorted((a, b) => a[1] - b[1])
       .slice(0, majorityOf(voters)),
@@ -74,7 +77,7 @@ function copiesAtQuorum(round: EntryRound, hosts: readonly Host[], voters: numbe
   const time = Math.max(...quorum.values());
   return hosts.map(({ name }) => {
     if (quorum.has(name)) return "stored";
-    return isBy(round.receivedAt.get(name), time) ? "writing" : "missing";
+    return isBy(round.receivedAt.first(name), time) ? "writing" : "missing";
   });
 }
 

@@ -148,3 +148,21 @@ it("does not count the copy of a member that has been removed", () => {
   type(`source etcd.env; etcdctl member remove ${live(host)!.id.toString(16)}`, 10);
   expect(model({ isOnWrite: true }).meter).toMatchObject({ counts: "replicas", have: 2, total: 2 });
 });
+
+it("shows no copy on a wiped member, also in the past once it has the entry again", () => {
+  const { world, withRole, type, live } = start(3);
+  const host = withRole("follower")[0]!;
+  const { id } = live(host)!;
+  type(scale(2));
+  const before = mastersOf(world.cluster);
+  const peer = `--peer-urls=https://${world.cluster.kernel.network.host(host).ip}:2380`;
+  type(`source etcd.env; etcdctl member remove ${id.toString(16)}`, 10);
+  type(`source etcd.env; etcdctl member add ${host} ${peer}`, 2);
+  const join = "s/- --data-dir=.*/&\\n    - --initial-cluster-state=existing/";
+  type(`ssh ${host} "rm -r /var/lib/etcd; sed -i '${join}' /etc/kubernetes/manifests/etcd.yaml"`, 0);
+  world.until("the new member runs", () => (live(host)?.id ?? id) !== id);
+  const wiped = mastersOf(world.cluster);
+  world.run(10 * SECOND);
+  const copyAt = (time?: number) => mastersOf(world.cluster, time).write?.copies[before.hosts.indexOf(host)];
+  expect([before.time, wiped.time, undefined].map(copyAt)).toEqual(["applied", "missing", "applied"]);
+});
