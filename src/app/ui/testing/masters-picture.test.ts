@@ -166,3 +166,28 @@ it("shows no copy on a wiped member, also in the past once it has the entry agai
   const copyAt = (time?: number) => mastersOf(world.cluster, time).write?.copies[before.hosts.indexOf(host)];
   expect([before.time, wiped.time, undefined].map(copyAt)).toEqual(["applied", "missing", "applied"]);
 });
+
+it("does not say that followers catch up with a write that a restore has discarded", () => {
+  const { world, model, type } = start(3);
+  const urlOf = (name: string): string => `https://${world.cluster.kernel.network.host(name).ip}:2380`;
+  const { hosts } = mastersOf(world.cluster);
+  const onEach = (lineOf: (host: string) => string, seconds: number): void =>
+    type(hosts.map((host) => `ssh ${host} '${lineOf(host)}'`).join("; "), seconds);
+  const copy = hosts.map((host) => `scp a.db ${host}:`).join("; ");
+  type(`source etcd.env; ETCDCTL_ENDPOINTS=10.0.0.11:2379 etcdctl snapshot save a.db; ${copy}`, 5);
+  type(scale(2));
+  onEach(() => "mv /etc/kubernetes/manifests/etcd.yaml .", 30);
+  const cluster = hosts.map((host) => `${host}=${urlOf(host)}`).join();
+  onEach(
+    (host) =>
+      `rm -r /var/lib/etcd; etcdutl snapshot restore a.db --name ${host} --initial-cluster ${cluster} ` +
+      `--initial-advertise-peer-urls ${urlOf(host)} --data-dir /var/lib/etcd`,
+    10,
+  );
+  onEach(() => "mv etcd.yaml /etc/kubernetes/manifests/", 40);
+  const { members, meter } = model();
+  expect(meter).toMatchObject({ have: 3, result: "quorum" });
+  expect(members.map(({ replica, progress }) => [replica, progress])).toEqual(
+    hosts.map(() => ["missing", undefined]),
+  );
+});

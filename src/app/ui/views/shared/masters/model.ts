@@ -93,7 +93,12 @@ function memberOf(host: HostView, view: MastersView, plane: ControlPlane, { coun
   const replica = write?.copies[place];
   const role = roleOf(host);
   const problem = problemOf(host, plane, counts === "votes" || counts === "pre-votes");
-  const isBehind = replica && !isOnDisk(replica) && time > (write?.committedAt ?? Infinity) + OVERDUE;
+  // After a restore, no leader has the entry, so no follower will get it.
+  const isOnLeader = plane.masters.some(
+    (one) => roleOf(one) === "leader" && isOnDisk(write?.copies[hosts.indexOf(one.id)]),
+  );
+  const isBehind =
+    isOnLeader && replica && !isOnDisk(replica) && time > (write?.committedAt ?? Infinity) + OVERDUE;
   const wasBehind =
     counts === "replicas" &&
     isOnDisk(replica) &&
