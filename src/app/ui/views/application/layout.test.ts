@@ -3,11 +3,11 @@ import { fc } from "../../../../testing/harness/property";
 import type { CallEdge } from "../../../../scene/application/types";
 import type { PodView } from "../../../../scene/model/pods";
 import { chooseFit } from "../shared/kit/forms";
+import { byImportance } from "../shared/kit/pod-ranking";
 import { bottom, crossesRect, expandRect, overlap, right } from "../shared/kit/geometry";
 import { cardsOf, type Card, type Drawing, type Link, type Tier } from "./drawing";
 import { planOf } from "./forms";
 import { placesOf } from "./pod-places";
-import { byImportance } from "./tiers";
 
 const card = (key: string, role: Card["role"], more: Partial<Card> = {}): Card => ({
   key,

@@ -3,7 +3,7 @@ import type { ApplicationNode, UsedObject } from "../../../../scene/application/
 import type { PodView } from "../../../../scene/model/pods";
 import { groupBy } from "../../../../shared/data/group-by";
 import { compareText } from "../../../../shared/text/compare";
-import { isAbnormal } from "../shared/kit/pod-state";
+import { byImportance, hasEnded } from "../shared/kit/pod-ranking";
 import { frontCard, usedCard, workloadCard } from "./card-content";
 import type { DrawnPod, Rollout, Tier } from "./drawing";
 import { isAboutCall, isLookup } from "./links";
@@ -62,19 +62,6 @@ function inRequestOrder(sources: Sources): ApplicationNode[] {
 const byName = (a: PodView, b: PodView): number =>
   a.name.length - b.name.length || compareText(a.name, b.name);
 
-const hasEnded = ({ look, phase }: PodView): boolean =>
-  look === "terminating" || phase === "Succeeded" || phase === "Failed";
-
-/** One pod with a problem, then those that run, those that wait, and those that have ended. */
-export function byImportance(pods: readonly PodView[], truth: boolean): PodView[] {
-  const isNormal = (pod: PodView): number => Number(!isAbnormal(pod, truth));
-  const sorted = pods.toSorted((a, b) => isNormal(a) - isNormal(b) || byName(a, b));
-  const example = sorted.find((pod) => isAbnormal(pod, truth) && !hasEnded(pod));
-  const rank = (pod: PodView): number =>
-    pod === example ? 0 : hasEnded(pod) ? 3 : pod.phase === "Running" ? 1 : 2;
-  return sorted.sort((a, b) => rank(a) - rank(b));
-}
-
 function rolloutOf({ scene, pods }: Sources, id: string): Rollout | undefined {
   const workload = scene.workloads[id];
   if (workload?.kind !== "Deployment" || !workload.rolling) return undefined;
@@ -89,7 +76,8 @@ function rolloutOf({ scene, pods }: Sources, id: string): Rollout | undefined {
 /** Pods of a slide's step before come first, as they did then. */
 function podsOf(sources: Sources, node: ApplicationNode, limit: number): DrawnPod[] {
   const [all, earlier] = [sources.pods.get(node.id) ?? [], sources.earlierPods.get(node.id) ?? []];
-  const shown = all.length <= limit ? all : byImportance(all, sources.truth).slice(0, limit - 1);
+  const shown =
+    all.length <= limit ? all : byImportance(all.toSorted(byName), sources.truth).slice(0, limit - 1);
   // Deleted pods must not cost the others their names, nor seem to exceed the limit of a rollout.
   const places = rolloutOf(sources, node.id) ? 0 : Math.min(limit, MAX_NAMED_PODS);
   const gone = earlier

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import type { NodeView } from "../../../../../scene/model/hosts";
+import type { PodView } from "../../../../worker/protocol/protocol";
 import { commonVerdict, differencesOf, listedPods, scarceResources, toleratedKeys } from "./content";
 
 const nodeWith = (cpuRequestedMilli: number, memoryRequestedBytes: number): NodeView => ({
@@ -22,12 +23,32 @@ it.each([
   expect(scarceResources([nodeWith(0, 0), nodeWith(cpu, 100)], waiting)).toEqual(shown);
 });
 
+// The ranking reads no other field.
+const podWith = (look: PodView["look"], phase: PodView["phase"]): PodView =>
+  ({ look, phase, recorded: true }) as PodView;
+
 it("keeps a failing pod among 500, in its order", () => {
-  const pods = Array.from(
-    { length: 500 },
-    (_, at) => ({ at, look: at === 400 ? "crash" : "ready" }) as const,
-  );
-  expect(listedPods(pods, 3).map(({ at }) => at)).toEqual([0, 1, 400]);
+  const pods = Array.from({ length: 500 }, (_, at) => podWith(at === 400 ? "crash" : "ready", "Running"));
+  expect(listedPods(pods, 3, true).map((pod) => pods.indexOf(pod))).toEqual([0, 1, 400]);
+});
+
+it("leaves out evicted pods, then waiting ones except for one problem, and running ones last", () => {
+  const pods = [
+    podWith("crash", "Failed"),
+    podWith("creating", "Pending"),
+    podWith("crash", "Running"),
+    podWith("crash", "Running"),
+    podWith("ready", "Running"),
+    podWith("ready", "Running"),
+  ];
+  const kept = (max: number): number[] => listedPods(pods, max, false).map((pod) => pods.indexOf(pod));
+  expect(kept(5)).toEqual([1, 2, 3, 4, 5]);
+  expect(kept(3)).toEqual([2, 4, 5]);
+});
+
+it("prefers the running pod that has a line", () => {
+  const pods = [podWith("ready", "Running"), podWith("ready", "Running")];
+  expect(listedPods(pods, 1, false, (pod) => pod === pods[1])[0]).toBe(pods[1]);
 });
 
 it.each([

@@ -2,6 +2,7 @@
 import { amountsOf, RESOURCES, type Resource } from "../../../../i18n/placement";
 import type { NodeView } from "../../../../../scene/model/hosts";
 import type { PodView, Verdict } from "../../../../worker/protocol/protocol";
+import { byImportance } from "../../shared/kit/pod-ranking";
 
 type Requests = Pick<PodView, "cpuMilli" | "memoryBytes">;
 
@@ -18,17 +19,15 @@ export const scarceResources = (nodes: readonly NodeView[], waiting: readonly Re
     }),
   );
 
-export const hasEnded = ({ look }: Pick<PodView, "look">): boolean =>
-  look === "terminating" || look === "succeeded";
-
-/** At most `max` pods in their order. Ended ones are left out first, then ready ones; of each, those without a line. */
-export function listedPods<T extends Pick<PodView, "look">>(
-  pods: readonly T[],
+/** The `max` most important pods, in their order. Among equals, those without a line are left out first. */
+export function listedPods(
+  pods: readonly PodView[],
   max: number,
-  hasLine: (pod: T) => boolean = () => false,
-): readonly T[] {
-  const rank = (pod: T): number => (hasEnded(pod) ? 4 : pod.look === "ready" ? 2 : 0) + Number(!hasLine(pod));
-  const kept = new Set(pods.toSorted((a, b) => rank(a) - rank(b)).slice(0, max));
+  truth: boolean,
+  hasLine: (pod: PodView) => boolean = () => false,
+): readonly PodView[] {
+  const joinedFirst = pods.toSorted((a, b) => Number(hasLine(b)) - Number(hasLine(a)));
+  const kept = new Set(byImportance(joinedFirst, truth).slice(0, max));
   return pods.filter((pod) => kept.has(pod));
 }
 

@@ -1,14 +1,22 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
+import type { PodView } from "../../../../worker/protocol/protocol";
 import { chooseFit } from "../../shared/kit/forms";
 import { densitiesFor, formsAt, podsAt } from "./densities";
 
 it("counts terminating pods before any running one", () => {
   const pods = Array.from(
     { length: 9 },
-    (_, at) => ({ node: "worker-1", look: at < 2 ? "terminating" : "ready" }) as const,
+    // The ranking reads no other field.
+    (_, at) =>
+      ({
+        node: "worker-1",
+        look: at < 2 ? "terminating" : "ready",
+        phase: "Running",
+        recorded: true,
+      }) as PodView,
   );
-  const drawn = densitiesFor(9, true).map((density) => podsAt(density, pods, 4));
+  const drawn = densitiesFor(9, true).map((density) => podsAt(density, pods, 4, false));
   expect(drawn.map(({ length }) => length)).toEqual([9, 7, 7, 7, 6, 5, 4, 4]);
   expect(new Set(drawn.slice(1).flat())).toEqual(new Set(pods.slice(2)));
 });

@@ -1,7 +1,8 @@
 /** The ways in which crowded nodes save height. The frame tries them as forms, and placement.css draws them. */
 import type { PodView } from "../../../../worker/protocol/protocol";
 import type { Form } from "../../shared/kit/forms";
-import { hasEnded, listedPods } from "./content";
+import { hasEnded } from "../../shared/kit/pod-ranking";
+import { listedPods } from "./content";
 
 export interface Density {
   readonly name: string;
@@ -46,13 +47,14 @@ export const formsAt = (densities: readonly Density[], forms: readonly Form[]): 
   );
 
 /** @param places the number of pods that are drawn at any density */
-export function podsAt<T extends Pick<PodView, "look" | "node">>(
+export function podsAt(
   density: Density,
-  pods: readonly T[],
+  pods: readonly PodView[],
   places: number,
-  hasLine?: (pod: T) => boolean,
-): readonly T[] {
+  truth: boolean,
+  hasLine?: (pod: PodView) => boolean,
+): readonly PodView[] {
   const limit = pods[0]?.node === "" ? density.waiting : density.placed;
   const wanted = density.keepsEnded ? pods : pods.filter((pod) => !hasEnded(pod));
-  return listedPods(pods, Math.max(places, Math.min(limit, wanted.length)), hasLine);
+  return listedPods(pods, Math.max(places, Math.min(limit, wanted.length)), truth, hasLine);
 }

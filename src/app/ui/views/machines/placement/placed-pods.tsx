@@ -12,6 +12,7 @@ import { Pod } from "../../shared/kit/pod";
 import { useShowsNamespaces } from "../../shared/kit/pod-namespaces";
 import { MONO_WIDTH, widthOf } from "../../shared/kit/text";
 import { SignText } from "../../shared/kit/workload-sign";
+import { useTruth } from "../../shared/use-scene";
 import { useLetterBesideName, useWorkloadLetter } from "../../shared/workload-letters";
 import { kindOf, toleratedKeys, type Differences } from "./content";
 import { podsAt, type Density } from "./densities";
@@ -139,10 +140,11 @@ function useInOrderOfArrival(pods: readonly PodView[]): readonly PodView[] {
 
 export function PlacedPods(props: PlacedPodsProps): ReactNode {
   const { pods, places, densities, resources, differences, joined } = props;
+  const truth = useTruth();
   const ordered = useInOrderOfArrival(pods);
   const existing = useCluster(useShallow((state) => ordered.filter(({ uid }) => sceneOf(state)?.pods[uid])));
   const lists = densities.map((density) => {
-    const kept = new Set(podsAt(density, existing, places, ({ uid }) => joined?.has(uid) === true));
+    const kept = new Set(podsAt(density, existing, places, truth, ({ uid }) => joined?.has(uid) === true));
     const more = existing.length - kept.size;
     // A removed pod gets only a spare place, and is not counted.
     for (const pod of ordered) if (kept.size < places) kept.add(pod);
