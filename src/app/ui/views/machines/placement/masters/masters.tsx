@@ -9,7 +9,8 @@ import { sendToWorker } from "../../../../core/session/worker-connection";
 import { Frame } from "../../../shared/kit/frame";
 import { MastersBoard, useBoardWidth } from "../../../shared/masters/board";
 import { useMapKeys } from "../../use-map-keys";
-import { WorkerStrip } from "./worker-strip";
+import { isCrowded, withSquareForms } from "./strip-content";
+import { useStripPodCount, WorkerStrip } from "./worker-strip";
 
 const ELECTED = [
   ["scheduler", "kube-scheduler"],
@@ -26,6 +27,15 @@ export function Masters({ isSmall }: { readonly isSmall?: boolean }): ReactNode 
   const hidden = useNavigation(({ diagram }) => diagram.hiddenKinds) ?? [];
   const width = useBoardWidth();
   const view = useQuery(query);
+  const podCount = useStripPodCount();
+  const hasStrip = !hidden.includes("workloads");
+  const hasManyPods = hasStrip && isCrowded(podCount);
+  const forms = [
+    { name: "wide", w: width, maxScale: 1.7 },
+    { name: "wide brief", w: width },
+    { name: "narrow", w: COLUMN_WIDTH },
+    { name: "narrow brief", w: COLUMN_WIDTH },
+  ];
   return (
     <div ref={isSmall ? undefined : frame} className="placement-frame" translate="no">
       {view instanceof Error ? (
@@ -33,13 +43,9 @@ export function Masters({ isSmall }: { readonly isSmall?: boolean }): ReactNode 
       ) : view ? (
         <Frame
           className="flex flex-col gap-[0.6em] p-[3px]"
-          subject={hidden.join()}
-          forms={[
-            { name: "wide", w: width, maxScale: 1.7 },
-            { name: "wide brief", w: width },
-            { name: "narrow", w: COLUMN_WIDTH },
-            { name: "narrow brief", w: COLUMN_WIDTH },
-          ]}
+          // Fewer squares can have the same height, but leave room for their names.
+          subject={hasManyPods ? `${hidden.join()} ${podCount}` : hidden.join()}
+          forms={hasManyPods ? withSquareForms(forms) : forms}
         >
           <MastersBoard
             view={view}
@@ -48,7 +54,7 @@ export function Masters({ isSmall }: { readonly isSmall?: boolean }): ReactNode 
             elected={ELECTED.flatMap(([kind, name]) => (hidden.includes(kind) ? [] : name))}
             hidesQuorum={hidden.includes("quorum")}
           />
-          {!hidden.includes("workloads") && <WorkerStrip />}
+          {hasStrip && <WorkerStrip />}
         </Frame>
       ) : (
         <Loading />

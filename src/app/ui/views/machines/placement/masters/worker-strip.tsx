@@ -1,10 +1,10 @@
 /** The user's pods, and the responses to their users. Below a provider's masters, it also names the nodes. */
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { isInSystemNamespace } from "../../../../../../shared/kubernetes/system-namespace";
 import { applicationMessages } from "../../../../../i18n/application";
 import { insideMessages } from "../../../../../i18n/inside";
 import { text } from "../../../../../i18n/text";
+import type { PodView } from "../../../../../worker/protocol/protocol";
 import { ComponentIcon } from "../../../../core/components/component-icon";
 import { listsOf, sceneOf, useCluster } from "../../../../core/scene/cluster-store";
 import { isManaged, isShared, podHosts } from "../../../../core/settings/map-details";
@@ -12,32 +12,40 @@ import { Card } from "../../../shared/kit/card";
 import { HostCard, HostName } from "../../../shared/kit/host-card";
 import { Pod } from "../../../shared/kit/pod";
 import { FailedResponses, ResponseMarks } from "../../../shared/kit/responses";
+import { useTruth } from "../../../shared/use-scene";
 import { useResponses } from "../placed-users";
+import { drawnPods, levelFor, NO_NODE, usersPods } from "./strip-content";
 
 const MAX_NODES = 3;
-/** The most pods that have a line for their status, a name, and a square. */
-const MAX_PODS = { card: 3, name: 6, square: 30 };
 const ROW = "flex flex-wrap items-center gap-x-[0.5em] gap-y-[0.25em]";
 
-function Pods({ nodes }: { readonly nodes: readonly string[] }): ReactNode {
-  const pods = useCluster(
-    useShallow((state) =>
-      nodes.flatMap((id) => listsOf(state).podsOf[id] ?? []).filter((pod) => !isInSystemNamespace(pod)),
-    ),
-  );
-  const level = pods.length <= MAX_PODS.card ? "card" : pods.length <= MAX_PODS.name ? "name" : "square";
+const usePods = (nodes: readonly string[]): readonly PodView[] =>
+  useCluster(useShallow((state) => usersPods(listsOf(state).podsOf, nodes)));
+
+export const useStripPodCount = (): number =>
+  useCluster((state) => usersPods(listsOf(state).podsOf, [...podHosts(state), NO_NODE]).length);
+
+interface PodsProps {
+  readonly nodes: readonly string[];
+  /** By default, it depends on the number of these pods. */
+  readonly level?: ReturnType<typeof levelFor>;
+}
+
+function Pods({ nodes, level }: PodsProps): ReactNode {
+  const pods = usePods(nodes);
+  const drawn = drawnPods(pods, useTruth());
   return (
     <>
-      {pods.slice(0, MAX_PODS.square).map((pod) => (
+      {drawn.map((pod) => (
         <Pod
           key={pod.uid}
           pod={pod}
-          level={level}
+          level={level ?? levelFor(pods.length)}
           isApartFromNode
-          className={level === "square" ? "relative size-[1.3em]" : "relative w-auto min-w-[6.5em]"}
+          className="strip-pod"
         />
       ))}
-      {pods.length > MAX_PODS.square && <b>+{pods.length - MAX_PODS.square}</b>}
+      {pods.length > drawn.length && <b>+{pods.length - drawn.length}</b>}
     </>
   );
 }
@@ -63,6 +71,8 @@ export function WorkerStrip(): ReactNode {
     useShallow((state) => podHosts(state).flatMap((id) => sceneOf(state)?.hosts[id] ?? [])),
   );
   const hasUsers = useCluster((state) => (sceneOf(state)?.traffic.requestsPerSecond ?? 0) > 0);
+  const hasUnscheduled = usePods([NO_NODE]).length > 0;
+  const level = levelFor(useStripPodCount());
   const isProviders = useCluster(isManaged);
   const title = useCluster((state) => text.stage[isShared(state) ? "nodes" : "workers"]);
   return (
@@ -83,7 +93,13 @@ export function WorkerStrip(): ReactNode {
             </HostCard>
           ))
         ) : (
-          <Pods nodes={hosts.map(({ id }) => id)} />
+          <Pods nodes={hosts.map(({ id }) => id)} level={level} />
+        )}
+        {hasUnscheduled && (
+          <div className={ROW}>
+            <b className="text-mut">{text.stage.withoutNode}</b>
+            <Pods nodes={[NO_NODE]} level={level} />
+          </div>
         )}
       </div>
       {hasUsers && <Users />}
