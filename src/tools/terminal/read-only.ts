@@ -197,6 +197,13 @@ export function runsInPod(line: string): boolean {
   return commands.some((one) => one.kind === "simple" && isExec(one.words.map((w) => literal(w) ?? "?")));
 }
 
+/** Whether the line runs this program anywhere, including in a pipe or a substitution. */
+export function runsProgram(line: string, program: string): boolean {
+  const script = parseScript(line);
+  const commands = script.ok ? [...commandsOf(script.value)] : [];
+  return commands.some((one) => one.kind === "simple" && literal(one.words[0] ?? []) === program);
+}
+
 /** Whether the line needs more input, because a quote, here-document or pipe is unterminated. */
 export function isUnfinished(line: string): boolean {
   const script = parseScript(line);

@@ -189,3 +189,27 @@ it("stays responsive during an endless command while paused", () => {
   session.handle({ t: "shell-input", id, input: { kind: "interrupt" } }, () => {});
   expect([end?.code, session.busy]).toEqual([130, false]);
 });
+
+const runOnSlide = (line: string): unknown =>
+  page.request({ t: "shell", session: "1", line, width: 80, isOnSlide: true });
+
+it.each([
+  "etcdctl member list",
+  "true; etcdctl member list",
+  "true && etcdctl member list",
+  "echo | etcdctl member list",
+  'echo "$(etcdctl member list)"',
+])("gives etcdctl its endpoints on a slide: %s", (line) => {
+  runOnSlide(line);
+  expect(page.output).toContain("started, master-1");
+});
+
+it.each([
+  "echo etcdctl member list",
+  "true; etcdctl --endpoints 10.0.0.11:2379 version",
+  "ETCDCTL_ENDPOINTS=10.0.0.11:2379 etcdctl version",
+  "source etcd.env; etcdctl version",
+])("runs no hidden command on a slide before: %s", (line) => {
+  runOnSlide(line);
+  expect(page.id).toBe("line-1");
+});

@@ -233,9 +233,12 @@ export class TerminalManager {
   }
 }
 
+const SETS_ETCD_ENDPOINTS = /--endpoints|ETCDCTL_ENDPOINTS=|(?:source|\.)\s+\S*etcd\.env/;
+
 /** True for an `etcdctl` on the workstation that neither the line nor the shell gives an endpoint. */
 const lacksEtcdSettings = (cluster: Cluster, session: string, line: string): boolean =>
-  /^\s*(?:ETCDCTL_API=3\s+)?etcdctl\s(?!.*--endpoints)/s.test(line) &&
+  lines.get().runsProgram(line, "etcdctl") &&
+  !SETS_ETCD_ENDPOINTS.test(line) &&
   !cluster.machines.terminals.session(session).shell.state.variables.has("ETCDCTL_ENDPOINTS");
 
 /** A terminal's working directory and command history. */
