@@ -108,5 +108,9 @@ for (const [at, lecture] of chosen ? [] : LECTURES.entries())
     for (const slide of await allSlides(page)) {
       const findings = await checkSlide({ projector: page }, slide);
       expect.soft(summarize(findings.filter(({ rule }) => RULES_FOR_ANY_COUNT.has(rule)))).toEqual([]);
+      // A slide whose move fails, or whose wait times out, does not show the doubled pods as intended.
+      expect
+        .soft(await page.locator("[data-slide-problem] li").allTextContents(), `slide ${slide}`)
+        .toEqual([]);
     }
   });
