@@ -52,9 +52,8 @@ export interface DiagramParts {
 
 /**
  * The kinds, sections and `labels` that Objects can leave out. A slide's map can leave out the `control-plane`, the
- * `nodes`, the `rules` and the `ips`, and its pod the `timeline`.
- * `nodes` and the `rules`, and its pod the `timeline`. Without the `workers`, it can also leave out the
- * `scheduler`, the `controllers` and the `quorum`.
+ * `nodes`, the `rules` and the `ips`, and its pod the `timeline`. Without the `workers`, the map can also leave
+ * out the `scheduler`, the `controllers` and the `quorum`.
  */
 export const HIDDEN_KINDS = [
   "deployment",
