@@ -43,9 +43,9 @@ export const learning: LearningMessages = {
       "Deine Arbeit wird nur in diesem Browser gespeichert. Safari kann sie nach sieben Tagen ohne Besuch " +
       "löschen, und ein privates Fenster löscht sie beim Schließen.",
     storedOutsideFile:
-      "Deine Arbeit liegt in diesem Browser, nicht in dieser Datei. Speichere dein Ergebnis, bevor du die Datei " +
-      "verschiebst, umbenennst oder erneut herunterlädst oder den Computer wechselst. Mit dem Ergebnis kannst du " +
-      "dann weiterarbeiten.",
+      "Deine Arbeit liegt in diesem Browser, nicht in der HTML-Datei von Kubarium. Speichere dein Ergebnis, bevor " +
+      "du diese Datei verschiebst, umbenennst oder erneut herunterlädst oder den Computer wechselst. Mit dem " +
+      "Ergebnis kannst du dann weiterarbeiten.",
     print: "Drucken",
     clear: "Meinen Fortschritt löschen",
     confirmClear:

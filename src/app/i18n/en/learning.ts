@@ -40,8 +40,8 @@ export const learning = {
       "Your work is kept only in this browser. Safari may delete it after seven days without a visit, and " +
       "a private window deletes it when you close it.",
     storedOutsideFile:
-      "Your work is kept in this browser, not in this file. Save your result before you move or rename the file, " +
-      "download it again, or change computers. You can then continue from the result.",
+      "Your work is kept in this browser, not in Kubarium’s HTML file. Save your result before you move or rename " +
+      "that file, download it again, or change computers. You can then continue from the result.",
     print: "Print",
     clear: "Delete my progress",
     confirmClear:
