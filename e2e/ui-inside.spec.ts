@@ -4,7 +4,7 @@ import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
-import { open, runFor } from "./fixtures/page";
+import { idle, open, runFor, settled } from "./fixtures/page";
 
 const COMPONENTS = [
   "kube-apiserver",
@@ -173,6 +173,24 @@ test("an inside view opens by button, Enter, How? and URL, and closes with Esc a
   await page.locator("li", { hasText: "rejects huge" }).getByRole("button", { name: "How?" }).click();
   await expect(view).toHaveAttribute("data-component", "worker-2/kubelet");
   await expect(view).toContainText("OutOfcpu");
+});
+
+test("the story waits while the picture of How? stays open, and goes on afterwards", async ({ page }) => {
+  await open(page);
+  await page.locator("[data-power=worker-3]").click();
+  await page.getByRole("button", { name: "How?" }).click();
+  const view = page.locator(".opened");
+  await expect(view).toContainText("heartbeat");
+  await page.getByRole("button", { name: /^Play/ }).click();
+  // The stations advance by themselves, and the last one disables the button.
+  await expect(view.getByRole("button", { name: "Next" })).toBeDisabled();
+  await settled(page);
+  const now = (): Promise<number> => page.evaluate(() => window.kubarium.scene().time);
+  const before = await now();
+  await idle(page, 3000);
+  expect(await now()).toBe(before);
+  await view.getByRole("button", { name: "Machines" }).click();
+  await expect.poll(now).toBeGreaterThan(before);
 });
 
 test("the first page offers the first course", async ({ page }) => {

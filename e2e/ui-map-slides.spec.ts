@@ -2,7 +2,7 @@
 // Covers: app/ui/views/machines, app/ui/views/slide
 import { expect } from "@playwright/test";
 import { findCoveredText } from "./fixtures/covered-text";
-import { loadPage, presentDeck } from "./fixtures/page";
+import { loadPage, presentDeck, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
 /** Runs in the page. */
@@ -28,6 +28,18 @@ test("the picture of the masters follows their power buttons, inside etcd", asyn
     await expect(page.locator(`[data-etcd-member=${host}]`)).toHaveAttribute("data-etcd-role", "down");
   }
   await expect(meter).toHaveAttribute("data-have", "1");
+});
+
+test("the caption inside etcd follows the loss of the leader, and the election", async ({ page }) => {
+  await loadPage(page, "/?inside=etcd");
+  const leader = page.locator("[data-etcd-role=leader]");
+  const caption = page.locator("[data-inside-caption]");
+  await page.evaluate(() => window.kubarium.pause());
+  await page.locator(`[data-power=${await leader.getAttribute("data-etcd-member")}]`).click();
+  await expect(leader).toHaveCount(0);
+  await expect(caption).toContainText("etcd has no leader now");
+  await runFor(page, 3);
+  await expect(caption).toContainText(`${await leader.getAttribute("data-etcd-member")} is the leader`);
 });
 
 test("a slide tells dead etcd members from the living one, and fits a phone and a zoomed window", async ({

@@ -14,8 +14,10 @@ export interface EtcdPicture {
   readonly kind: "etcd";
   /** Its write is the selected entry, or else the newest. */
   readonly masters: MastersView;
-  /** In the present, whichever time is shown. */
-  readonly isLeaderless: boolean;
+  /** The leader's host in the present, whichever time is shown. */
+  readonly leader: string | undefined;
+  /** The hosts whose members run in the present, and are not frozen. */
+  readonly running: readonly string[];
   readonly rounds: readonly EntryBrief[];
   /** The selected member's keys; undefined if it is not running, or a past time is shown. */
   readonly keys: KeysView | undefined;

@@ -19,12 +19,14 @@ function picture({ cluster, process, detail, time, round, rounds }: ReaderContex
   const listed = rounds.filter(matters);
   const chosen = round instanceof EntryRound ? round : undefined;
   const open = process && memberOf(process.host);
+  const running = [...cluster.kernel.network.hosts.values()].filter(
+    (host) => memberOf(host) && !host.processes.get("etcd")?.frozen,
+  );
   return {
     kind: "etcd",
     masters: mastersOf(cluster, time, chosen ?? listed.at(-1)),
-    isLeaderless: [...cluster.kernel.network.hosts.values()].every(
-      (host) => memberOf(host)?.role !== "leader" || host.processes.get("etcd")?.frozen,
-    ),
+    leader: running.find((host) => memberOf(host)?.role === "leader")?.name,
+    running: running.map(({ name }) => name),
     rounds: listed
       .filter((entry, place) => entry === round || place >= listed.length - MAX_LISTED)
       .map((entry) => briefOf(entry, time)),

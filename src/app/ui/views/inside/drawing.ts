@@ -21,5 +21,7 @@ export interface Drawing {
   readonly idle: CaptionText;
   /** Caption for a current problem, shown after the round has been narrated. */
   readonly warning?: CaptionText | undefined;
+  /** The warning matters more than the round, which is then narrated only if the user has chosen it. */
+  readonly isRoundOutdated?: boolean;
   readonly picture: ReactNode;
 }

@@ -25,7 +25,7 @@ import { StationContext } from "./station";
 import { useOpenAnimation, useMutedStory } from "./use-opening";
 import { useInsideView, type InsideResponse } from "./use-view";
 import { useHistoryEvents } from "./use-history-events";
-import { useWalk, useStationTrack } from "./use-walk";
+import { isChosen, useWalk, useStationTrack } from "./use-walk";
 import { captionOf } from "./walk";
 
 type Condition = "works" | "standby" | "frozen" | "stopped" | "no-power" | "absent";
@@ -57,9 +57,12 @@ function conditionCaption(
 }
 
 /** The caption that remains after a round. Its detail line notes when the story continues elsewhere. */
-function useLastCaption({ round, picture }: InsideView, steps: readonly Station[]): CaptionText | undefined {
+function useLastCaption(
+  { view: { round, picture }, place }: InsideResponse,
+  steps: readonly Station[],
+): CaptionText | undefined {
   const goesOn = useCluster(
-    ({ clock }) => clock.playing && clock.pace.mode === "director" && clock.speed !== 1,
+    ({ clock }) => !isChosen(place) && clock.playing && clock.pace.mode === "director" && clock.speed !== 1,
   );
   const { caption, state } = steps.at(-1) ?? {};
   const isDone = state === "done" && (round?.id ?? 0) > 0 && picture.kind !== "custom";
@@ -124,9 +127,10 @@ function ComponentView({
   const { frame } = insideMessages();
   const following = useIsOpen("tour");
   const condition = useCondition(view);
-  const { stations, idle, warning, picture } = useMemo(() => draw(view), [view]);
+  const { stations, idle, warning, isRoundOutdated, picture } = useMemo(() => draw(view), [view]);
   const problem = view.election ? undefined : conditionCaption(view, condition);
-  const walk = useWalk(response, stations, problem === undefined);
+  const isSkipped = isRoundOutdated && !isChosen(place);
+  const walk = useWalk(response, isSkipped ? [] : stations, problem === undefined);
   const { steps } = walk;
   const current = steps[walk.index];
   const [details, detailsButton] = useDetails(view);
@@ -145,7 +149,7 @@ function ComponentView({
     evicted: isForgotten ? frame.forgotten : undefined,
     unhealthy: problem,
     warning,
-    result: useLastCaption(view, steps),
+    result: useLastCaption(response, steps),
     noRound: place.behind && frame.noRound,
     awaitingAction: place.since ? frame.awaits(component) : undefined,
   };

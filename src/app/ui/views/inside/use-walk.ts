@@ -1,6 +1,7 @@
 /** Connects the walk through a round's stations to the store, the clock and the step keys. */
 import { useEffect, useLayoutEffect } from "react";
 import type { CaptionText } from "../../../i18n/captions";
+import type { InsidePlace } from "../../../../shared/contracts/components";
 import { readingTime } from "../../core/components/reading-time";
 import { useBoard } from "../../core/session/board";
 import { useCluster } from "../../core/scene/cluster-store";
@@ -11,6 +12,9 @@ import { addTrack, trackAt } from "../../core/playback/tracks";
 import type { Station } from "./drawing";
 import type { InsideResponse } from "./use-view";
 import { initialWalk, reduceWalk, type Walk } from "./walk";
+
+/** True if the view stays on one round or caption, such as after **How?**. */
+export const isChosen = ({ round, behind }: InsidePlace): boolean => (round ?? behind) !== undefined;
 
 /** Unless `isHealthy` (for a stopped or standby component), old rounds are narrated only on request. */
 export function useWalk(
@@ -33,8 +37,11 @@ export function useWalk(
   const walk = initialWalk(stations, round, position, shouldNarrate);
   const isLoading = place !== requested;
   const isNarrating = walk.status === "narrating" && !isLed;
+  // The story is muted here, so it would pass unseen behind a round that stays on screen.
+  const staysOnRound =
+    walk.status === "finished" && isChosen(requested) && isDirected && !isLed && !following;
   // The user's controller keeps its round on screen, and its pods should start while the calls are narrated.
-  const isHeld = isNarrating && (following || view.picture.kind !== "custom");
+  const isHeld = (isNarrating || staysOnRound) && (following || view.picture.kind !== "custom");
   useEffect(() => (isHeld ? claimClock({ held: true }) : undefined), [isHeld]);
 
   // A lesson pauses at its goal, and explains the round's result.

@@ -2,10 +2,11 @@
 import { useContext, type ReactNode } from "react";
 import type { EtcdPicture } from "../../../../../scene/inside/etcd-types";
 import type { InsideView } from "../../../../../scene/inside/types";
+import { majorityOf } from "../../../../../shared/kubernetes/quorum";
+import type { CaptionText } from "../../../../i18n/captions";
 import { insideMessages } from "../../../../i18n/inside";
 import { styleVars } from "../../../core/components/style-vars";
 import { useLayer } from "../../../core/navigation/navigation";
-import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { MastersBoard, useBoardWidth } from "../../shared/masters/board";
 import type { Drawing } from "../drawing";
 import { RoundChips } from "../lists";
@@ -30,9 +31,7 @@ function EtcdDrawing({ view }: { readonly view: InsideView<EtcdPicture> }): Reac
   const side = showsDetails ? SIDE_WIDTH[isBrowsed ? "value" : "keys"] : SIDE_WIDTH.entries;
   const forms = formsOf(useBoardWidth() + side, COLUMN_WIDTH);
   const isChosen = place?.round !== undefined;
-  const isFailing = useCluster((state) => sceneOf(state)?.health.writes !== "ok");
-  // A failure matters more than the stations of an earlier write, unless the user has chosen that.
-  const station = isFailing && !isChosen && masters.write?.state === "committed" ? undefined : current?.id;
+  const station = current?.id;
   const write = masters.write && writeAt(masters.write, masters.hosts, station);
   const focus = { isOnWrite: isChosen || station !== undefined, since: place?.since };
   return (
@@ -59,11 +58,27 @@ function EtcdDrawing({ view }: { readonly view: InsideView<EtcdPicture> }): Reac
   );
 }
 
+/** What has happened to the quorum or the leader since the displayed write. */
+function warningOf({ masters, leader, running }: EtcdPicture): CaptionText | undefined {
+  const { etcd, election } = insideMessages();
+  const { write, voters = masters.hosts } = masters;
+  if (write?.state === "late") return undefined;
+  if (leader === undefined) return etcd.captions.leaderless;
+  if (write?.state !== "committed") return undefined;
+  const up = voters.filter((host) => running.includes(host)).length;
+  if (up < majorityOf(voters.length)) return election.captions.minority(up, voters.length);
+  return write.leader === leader ? undefined : election.captions.leads(leader);
+}
+
 export function drawEtcd(view: InsideView<EtcdPicture>): Drawing {
-  const { masters, isLeaderless } = view.picture;
-  const words = insideMessages().etcd;
+  const { masters } = view.picture;
   const stations = stationsOf({ ...masters, write: view.round && masters.write });
-  const warning =
-    isLeaderless && !view.isPast && masters.write?.state !== "late" ? words.captions.leaderless : undefined;
-  return { stations, idle: words.idle, warning, picture: <EtcdDrawing view={view} /> };
+  const warning = view.isPast ? undefined : warningOf(view.picture);
+  return {
+    stations,
+    idle: insideMessages().etcd.idle,
+    warning,
+    isRoundOutdated: warning !== undefined && masters.write?.state === "committed",
+    picture: <EtcdDrawing view={view} />,
+  };
 }
