@@ -10,6 +10,12 @@ export interface CarriedContent {
   readonly files: Readonly<Record<string, string>>;
 }
 
+/** The content to save with a copy. */
+export interface OneFileContent extends Partial<CarriedContent> {
+  /** Otherwise each lab among the files is saved without its solutions. */
+  readonly includeSolutions?: boolean;
+}
+
 /** The start tag of the element whose text is `CarriedContent`: JSON, in UTF-8, in base64. Empty in the plain file. */
 export const CARRIED_TAG = '<script type="text/plain" id="carried">';
 

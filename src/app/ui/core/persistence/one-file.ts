@@ -1,16 +1,11 @@
 /** Saves a copy of `kubarium.html` that opens with an address and with files. */
-import { CARRIED_TAG, ONE_FILE_NAME, type CarriedContent } from "../../../../shared/contracts/one-file";
+import { CARRIED_TAG, ONE_FILE_NAME, type OneFileContent } from "../../../../shared/contracts/one-file";
 import { CHUNK_SIZE } from "../../../../shared/encoding/code-units";
 import { persistenceMessages } from "../../../i18n/persistence";
 import { isLabFile, withoutSolutions } from "../../../lessons/format/read-lab";
 import { download } from "../components/download";
 import { plainFileHtml } from "../navigation/page-source";
 import { forEachInSlices } from "../scheduling/slices";
-
-export interface OneFileContent extends Partial<CarriedContent> {
-  /** Otherwise each lab among the files is saved without its solutions. */
-  readonly includeSolutions?: boolean;
-}
 
 type NamedText = readonly [name: string, text: string];
 

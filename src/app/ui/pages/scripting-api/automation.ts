@@ -18,7 +18,7 @@ import { currentScene, useCluster } from "../../core/scene/cluster-store";
 import { send, traceRequest } from "../../core/session/session-transport";
 import { goBack, lookAtTime, returnToPresent } from "../../core/playback/time-navigation";
 import { toPublicScene, type PublicScene } from "../../../i18n/public-scene";
-import type { OneFileContent } from "../../core/persistence/one-file";
+import type { OneFileContent } from "../../../../shared/contracts/one-file";
 import type { FilesApi } from "../../panels/files/api";
 import type { DeckApi } from "../../teach/deck/commands";
 import { deck } from "../menus/deck-action";

@@ -1,8 +1,8 @@
 /** The content of the file that assigns the ticked lessons and labs. */
 import { itemOfLab } from "../../../../shared/contracts/assignment";
+import type { OneFileContent } from "../../../../shared/contracts/one-file";
 import { withoutSolutions } from "../../../lessons/format/read-lab";
 import type { LoadedLab } from "../../core/labs/lab-source";
-import type { OneFileContent } from "../../core/persistence/one-file";
 
 export const assignQuery = (items: readonly string[], language: string): string =>
   `?assign=${items.join(",")}${language === "en" ? "" : `&lang=${language}`}`;

@@ -1,15 +1,12 @@
 import { Download } from "lucide-react";
 import type { ReactNode } from "react";
-import type { CarriedContent } from "../../../../shared/contracts/one-file";
+import type { OneFileContent } from "../../../../shared/contracts/one-file";
 import { useAttempt } from "../../core/actions/use-attempt";
 import { Button } from "../../core/components/button";
 
 export interface FileSaving {
   /** Downloads Kubarium as one file that opens with this content. */
-  readonly saveFile: (
-    content: CarriedContent & { readonly includeSolutions?: boolean },
-    name: string,
-  ) => Promise<void>;
+  readonly saveFile: (content: OneFileContent, name: string) => Promise<void>;
 }
 
 interface Props {

@@ -3,7 +3,8 @@ import { useState, type ReactNode } from "react";
 import { persistenceMessages } from "../../../../i18n/persistence";
 import { Button } from "../../../core/components/button";
 import { fileName } from "../../../core/components/download";
-import { downloadOneFile, type OneFileContent } from "../../../core/persistence/one-file";
+import type { OneFileContent } from "../../../../../shared/contracts/one-file";
+import { downloadOneFile } from "../../../core/persistence/one-file";
 
 interface SaveButtonProps {
   /** Becomes part of the file's name. */

@@ -58,7 +58,7 @@ function EtcdDrawing({ view }: { readonly view: InsideView<EtcdPicture> }): Reac
   );
 }
 
-/** What has happened to the quorum or the leader since the displayed write. */
+/** Describes a lost quorum, or a change of leader since the displayed write. */
 function warningOf({ masters, leader, running }: EtcdPicture): CaptionText | undefined {
   const { etcd, election } = insideMessages();
   const { write, voters = masters.hosts } = masters;

@@ -2,15 +2,15 @@
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { itemOfLab } from "../../../shared/contracts/assignment";
-import { readOwnLab, type LoadedLab } from "../core/labs/lab-source";
-import * as pageSource from "../core/navigation/page-source";
-import { Assignment } from "../learn/lessons/assignment";
-import { assignmentFromUrl, homeworkWith } from "../learn/lessons/lesson-url";
-import { useProgress } from "../learn/lessons/progress";
-import { AssignForm } from "../teach/homework/assign-form";
-import { homeworkContent } from "../teach/homework/homework-content";
-import { useHomework } from "../teach/homework/homework-store";
+import { itemOfLab } from "../../../../../shared/contracts/assignment";
+import { readOwnLab, type LoadedLab } from "../../../core/labs/lab-source";
+import * as pageSource from "../../../core/navigation/page-source";
+import { Assignment } from "../../../learn/lessons/assignment";
+import { assignmentFromUrl, homeworkWith } from "../../../learn/lessons/lesson-url";
+import { useProgress } from "../../../learn/lessons/progress";
+import { AssignForm } from "../../../teach/homework/assign-form";
+import { homeworkContent } from "../../../teach/homework/homework-content";
+import { useHomework } from "../../../teach/homework/homework-store";
 
 function ownLab(title: string): LoadedLab & { readonly source: string; readonly item: string } {
   const source =
