@@ -83,6 +83,8 @@ it.each([
   const section = rows.slice(lines.first - 1, lines.last).join("\n");
   const played = /```do\n(.*?)```/s.exec(section)?.[1] ?? "";
   const pressed = [
+    // A slide may continue the cluster of those before it.
+    ...rows.slice(0, lines.first - 1),
     section.replaceAll(/```(?:do|steps|question)\n.*?```/gs, ""),
     `\`\`\`do\n${played}${buttons[0]!.move}\nwait 40 s\n\`\`\``,
     `\`\`\`steps\n- end ${claims.map((claim) => `\`${claim}\``).join(" ")}\n\`\`\``,
