@@ -129,6 +129,19 @@ const STEPS: Record<string, Step> = {
   },
 };
 
+/** The file takes all steps in each engine, and differs from the served page in how it loads. */
+const LOADING_STEPS: Record<string, Step> = {
+  async "runs a command"(user, driver, page) {
+    await user.open(page);
+    await user.until("kubarium.ready.then(() => kubarium.settled()).then(() => true)");
+    await user.click(".transport button", "Terminal");
+    await user.until(`document.activeElement.matches(".xterm textarea")`);
+    await user.see(".xterm-rows", "~ $");
+    await driver.type("kubectl scale deploy web --replicas 2\n");
+    await user.see("[data-caption]", "from 3 to 2");
+  },
+};
+
 const DECK = "---\nkind: deck\ntitle: Pictures\n---\n\n## Photo\n\n![A photo](photo.png)\n";
 const DUMP = JSON.stringify({
   apiVersion: "v1",
@@ -199,10 +212,14 @@ async function walk(driver: Driver, page: string, steps: Record<string, Step>): 
 }
 
 for (const [engine, start] of Object.entries(ENGINES)) {
-  // All other browser tests cover these steps in Chromium.
-  test(`the page works in ${engine}`, engine === "Chromium" ? SOAK : {}, async ({ page }) =>
+  test(`the page works in ${engine}`, SOAK, async ({ page }) =>
     walk(await start(page), `${server.url}/`, STEPS),
   );
+
+  // All other browser tests load the served page in Chromium.
+  if (engine !== "Chromium")
+    test(`the page loads its workers and lazy parts in ${engine}`, async ({ page }) =>
+      walk(await start(page), `${server.url}/`, LOADING_STEPS));
 
   test(`the file works from disk in ${engine}`, async ({ page }) => {
     const file = `${folder}/Übung #1, 100% (2).html`;
