@@ -56,8 +56,9 @@ export function planFor(changed) {
     if (check.name === "unit") return nodeTests.length > 0 ? [unit] : [];
     if (check.name === "e2e")
       return specs.length > 0
-        ? [{ ...check, args: [...check.args, ...specs], after: ["build", "unit"] }]
+        ? [{ ...check, args: [...check.args, ...specs], after: ["build", "recordings", "unit"] }]
         : [];
+    if (check.name === "recordings") return specs.length > 0 ? [check] : [];
     return check.tier === "quick" || (needsBuild && ["build", "size"].includes(check.name)) ? [check] : [];
   });
   const files = [...sources.keys()];

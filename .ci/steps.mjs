@@ -138,23 +138,32 @@ export const CHECKS = [
     ...vitest("lessons", "--project=lessons", "--maxWorkers=1"),
   },
   {
+    name: "recordings",
+    tier: "slow",
+    soak: "whole",
+    about: "records the lectures for the built page and for their tests",
+    after: ["build"],
+    args: [".ci/record-slides.mjs"],
+  },
+  {
     name: "size",
     tier: "slow",
     about: "bundle size limits",
-    after: ["build"],
+    after: ["build", "recordings"],
     args: [".ci/size.mjs"],
   },
   {
     name: "packed",
     tier: "slow",
     about: "the library, installed from the built package",
-    after: ["build"],
+    after: ["build", "recordings"],
     ...vitest("packed", "--project=packed"),
   },
   {
     name: "unit",
     soak: "cases",
     about: "unit tests of the simulation and the UI",
+    after: ["recordings"],
     ...vitest("unit", "--project=core", "--project=simulation", "--project=isolated"),
   },
   {
@@ -173,7 +182,7 @@ export const CHECKS = [
     soak: "cases",
     about: "the built page in browsers",
     // Replays the runs recorded by the `lessons` step.
-    after: ["build", "lessons", "clients"],
+    after: ["build", "recordings", "lessons", "clients"],
     needs: ["browser", "clients", "nats"],
     args: [PLAYWRIGHT, "test", "--config", "e2e/playwright.config.ts", "--reporter=list,json", "--retries=1"],
     filters: { excluded: ["--grep-invert=@soak"], only: ["--grep=@soak", "--pass-with-no-tests"] },

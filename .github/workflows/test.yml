@@ -19,9 +19,9 @@ jobs:
       matrix:
         include:
           - { name: quick }
-          - { name: unit, steps: build size packed unit }
+          - { name: unit, steps: build recordings size packed unit }
           - { name: clients, steps: clients, setup: true }
-          - { name: browsers, steps: build lessons e2e, setup: true }
+          - { name: browsers, steps: build recordings lessons e2e, setup: true }
     steps:
       - uses: actions/checkout@v6
       - run: npm ci

@@ -94,6 +94,8 @@ export class Cluster {
   readonly #onOpen: ClusterOptions["onOpen"];
   #openedAt: Micros = 0;
   #differsFrom: Micros | undefined;
+  /** Called for an accepted command, before the history has it. It must not change the run. */
+  beforeEntry: ((entry: HistoryEntry) => void) | undefined;
   #entryListener: ((entry: HistoryEntry) => void) | undefined;
 
   constructor(config: ClusterConfig, options: ClusterOptions = {}) {
@@ -207,6 +209,7 @@ export class Cluster {
     if (!planned.ok) return planned;
     this.#checkpoints.offer(kernel, this.recorded);
     const entry: HistoryEntry = { at: kernel.now, command };
+    this.beforeEntry?.(entry);
     this.#entries.push(entry);
     this.#entryListener?.(entry);
     kernel.external(() => {

@@ -4,16 +4,10 @@
  */
 import type { InsideState } from "../../shared/contracts/components";
 import type { SlideImage } from "../../shared/contracts/images";
-import type { Slide, SpeakerCue } from "../../shared/contracts/slides";
+import type { CodeView, Slide, SpeakerCue } from "../../shared/contracts/slides";
 import type { ViewState } from "../../shared/contracts/views";
 import type { TestReport } from "../worker/protocol/controller-test";
-import type {
-  CaptionView,
-  ClusterConfig,
-  HistoryEntry,
-  LeaderPosition,
-  LeaderRun,
-} from "../worker/protocol/protocol";
+import type { CaptionView, ClusterConfig, HistoryEntry, LeaderPosition } from "../worker/protocol/protocol";
 import type { Board } from "./board";
 
 /** Version of the entry format. Devices with another version report the mismatch. */
@@ -29,15 +23,26 @@ export interface Projection {
   readonly camera: Readonly<Record<"x" | "y" | "zoom", number>> | null;
   /** False if the actual state of the machines is hidden. */
   readonly truth: boolean;
+  /** Absent until the teacher has paged through the step's code, or chosen its picture. */
+  readonly codeView?: CodeView | undefined;
 }
 
-/** The cluster of the slide after the projected one, without its words. */
-export interface NextSlide {
-  /** The slide's position in its deck, from 0. */
+/** A part of the packed recording from which a device draws the slide, instead of simulating it. */
+export interface RecordingPart {
+  readonly t: "recording";
+  readonly id: string;
   readonly index: number;
-  readonly config: ClusterConfig;
-  readonly run: LeaderRun;
+  readonly data: string;
 }
+
+/** A larger recording is neither sent nor opened, and the slide is simulated. A lecture's have under 100 KB each. */
+export const RECORDING_LIMITS = {
+  chars: 2 * 1024 * 1024,
+  unpackedBytes: 32 * 1024 * 1024,
+  /** Of all the parts that a device keeps. */
+  keptChars: 16 * 1024 * 1024,
+  keptParts: 1000,
+} as const;
 
 /** A part of the `data:` address of an image on the projected slide. It follows the first step that shows it. */
 export interface ImagePart {
@@ -57,7 +62,10 @@ export type ClusterEntry =
       /** Hash of the simulation's build. Another build may replay differently. */
       readonly engine: string;
       readonly config: ClusterConfig;
+      /** The id of the slide's recording, whose parts precede the first `stand` entry. */
+      readonly recording?: string | undefined;
     }
+  | RecordingPart
   /** Truncates the history to `kept` entries and appends these. Precedes the `stand` entry that includes them. */
   | { readonly t: "history"; readonly kept: number; readonly entries: readonly HistoryEntry[] }
   /**
@@ -70,9 +78,7 @@ export type ClusterEntry =
       readonly looking?: { readonly time: number; readonly done?: number; readonly beat: CaptionView | null };
       /** In this entry, so that a step's words and its instant arrive together. */
       readonly projection?: Projection;
-    }
-  /** Lets a device replay the next slide in advance. */
-  | { readonly t: "next"; readonly slide: NextSlide };
+    };
 
 export type ClassEntry =
   | ClusterEntry
@@ -172,13 +178,14 @@ export type ConsoleAction =
   | "next-step"
   | "show-me";
 
-const IMAGE_KEY = "image ";
+const PART_KEY = "part ";
 
-/** A device keeps its images when a new cluster begins, so it needs an entry with such a key only once. */
-export const isImageKey = (key = ""): boolean => key.startsWith(IMAGE_KEY);
+/** A device keeps images and recordings when a new cluster begins, so it needs an entry with such a key only once. */
+export const isPartKey = (key = ""): boolean => key.startsWith(PART_KEY);
 
 function classKey(entry: ClassEntry): string | undefined {
-  if (entry.t === "image") return `${IMAGE_KEY}${entry.image?.id} ${entry.index}`;
+  if (entry.t === "image") return `${PART_KEY}image ${entry.image?.id} ${entry.index}`;
+  if (entry.t === "recording") return `${PART_KEY}recording ${entry.id} ${entry.index}`;
   return entry.t === "begin" ? "all" : entry.t === "history" ? undefined : entry.t;
 }
 

@@ -6,6 +6,7 @@ import { jetstream, jetstreamManager, type ConsumerMessages, type JetStreamClien
 import { headers, wsconnect, type NatsConnection, type Subscription } from "@nats-io/nats-core";
 import { COMPACTION_KEYS, type ClassEntry, type StudentEntry } from "./entry";
 import { AppendRefusedError } from "./memory-log";
+import { NatsRecordings } from "./nats-recordings";
 import type { NatsOffer } from "../../shared/contracts/class-offer";
 import { parseStudentEntry } from "./student-entry";
 
@@ -55,6 +56,7 @@ export async function connectNats(
 export class NatsClient {
   readonly #connection: NatsConnection;
   readonly #js: JetStreamClient;
+  readonly #recordings: NatsRecordings;
   readonly #stream: string;
   /** Subject prefix of this class. */
   readonly #subject: string;
@@ -69,6 +71,7 @@ export class NatsClient {
   constructor(connection: NatsConnection, room: string, onConnected: (connected: boolean) => void) {
     this.#connection = connection;
     this.#js = jetstream(connection);
+    this.#recordings = new NatsRecordings(this.#js, room);
     this.#stream = `kubarium-${room}`;
     this.#subject = `kubarium.${room}`;
     this.#onConnected = onConnected;
@@ -83,6 +86,7 @@ export class NatsClient {
   async appendToClass(entry: ClassEntry, after?: number): Promise<number> {
     if (after === undefined) await this.#takeLead();
     const replaced = COMPACTION_KEYS.class(entry);
+    const logged = entry.t === "recording" ? await this.#recordings.publish(entry) : entry;
     const options = {
       msgID: crypto.getRandomValues(new Uint32Array(4)).join("-"),
       headers: headers(),
@@ -92,7 +96,7 @@ export class NatsClient {
     for (let missed = 0; ;) {
       try {
         const subject = `${this.#subject}.class.${entry.t}`;
-        const { seq } = await this.#js.publish(subject, JSON.stringify(entry), options);
+        const { seq } = await this.#js.publish(subject, JSON.stringify(logged), options);
         if (replaced === "all") this.#newest.clear();
         else if (replaced !== undefined) await this.#deleteReplaced(replaced, seq);
         return seq;
@@ -127,7 +131,9 @@ export class NatsClient {
       for await (const message of messages) {
         if (!open) return;
         last = message.seq;
-        listener(message.json(), last);
+        const logged = message.json<ClassEntry>();
+        const entry = logged.t === "recording" ? await this.#recordings.fetch(logged) : logged;
+        if (entry && open) listener(entry, last);
       }
     };
     void (async () => {
@@ -226,6 +232,7 @@ export class NatsClient {
       max_age: MAX_AGE_MS * 1e6,
       duplicate_window: DUPLICATE_WINDOW_MS * 1e6,
     });
+    await this.#recordings.create(await this.#manager(), MAX_AGE_MS * 1e6);
     this.#leaderSubscription = this.#connection.subscribe(subject, {
       callback: (error, message) => {
         if (error) return;

@@ -1,19 +1,19 @@
 import type { SlideImage } from "../../shared/contracts/images";
-import type { ClassEntry, ImagePart } from "./entry";
+import type { ClassEntry, ImagePart, RecordingPart } from "./entry";
 
 /** Maximum chunk size in JSON characters. Large messages delay later ones, and transports limit their size. */
 const MAX_LENGTH = 256 * 1024;
 
-export function splitImage({ url, source: _source, ...image }: SlideImage): readonly ImagePart[] {
-  const count = Math.ceil(url.length / MAX_LENGTH);
-  return Array.from({ length: count }, (_, index) => ({
-    t: "image",
-    image,
-    index,
-    count,
-    data: url.slice(index * MAX_LENGTH, (index + 1) * MAX_LENGTH),
-  }));
-}
+const partsOf = (text: string): readonly string[] =>
+  Array.from({ length: Math.ceil(text.length / MAX_LENGTH) }, (_, index) =>
+    text.slice(index * MAX_LENGTH, (index + 1) * MAX_LENGTH),
+  );
+
+export const splitImage = ({ url, source: _source, ...image }: SlideImage): readonly ImagePart[] =>
+  partsOf(url).map((data, index, { length: count }) => ({ t: "image", image, index, count, data }));
+
+export const splitRecording = (id: string, packed: string): readonly RecordingPart[] =>
+  partsOf(packed).map((data, index) => ({ t: "recording", id, index, data }));
 
 /** Splits a long history entry, such as that of an opened file, into chunks. A single item is never split. */
 export function splitClassEntry(entry: ClassEntry): readonly ClassEntry[] {

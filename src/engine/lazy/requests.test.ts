@@ -27,6 +27,11 @@ function examples(now: number): Examples {
   return {
     init: [{ t: "init", config: { ...config, twin: "a" } }],
     prepare: [{ t: "prepare", config }],
+    record: [
+      { t: "record", phase: "begin", forLoops: true },
+      { t: "record", phase: "open", offsets: [0] },
+      { t: "record", phase: "end", detail: {} },
+    ],
     pace: [{ t: "pace", pace: { mode: "director" } }],
     foresee: [true, false].map((on) => ({ t: "foresee", on })),
     play: [{ t: "play" }],

@@ -14,6 +14,7 @@ import type { Micros } from "./time";
 import { Trace, type Fact, type FactData, type FactKind } from "./trace";
 import type { ModelGap } from "./model-gap";
 import type { Span, Tracer } from "./tracing";
+import type { RunWatcher } from "./run-watcher";
 
 /** Events between pulses: usually a few milliseconds of work, rarely a second. Must be a power of two. */
 const PULSE_EVENTS = 1024;
@@ -85,6 +86,7 @@ export class Kernel {
   observer: KernelObserver | undefined;
   /** Called after each event, and after each call of `external` between events. It must not change the run. */
   afterEvent: ((isExternal: boolean) => void) | undefined;
+  watcher: RunWatcher | undefined;
   readonly recorders: KernelRecorder[] = [];
   /** The span of the running code, if it works for a traced request. */
   span: Span | undefined;
@@ -300,12 +302,13 @@ export class Kernel {
     } finally {
       this.#current = before;
     }
-    if (!busy) this.afterEvent?.(true);
+    if (!busy) this.#notify(true);
   }
 
   /** Advances to the next event and executes it. Returns false if there is none. */
   step(): boolean {
     assert(!this.#busy, "step within an event");
+    if (this.watcher) this.#stopBefore(this.nextTime() ?? 0);
     if (this.advanceChecks.length > 0) this.#checkAdvance();
     const event = this.#queue.pop();
     if (event === undefined) return false;
@@ -316,6 +319,7 @@ export class Kernel {
   /** Executes all events up to and including `until`, then sets the clock to `until`. */
   runUntil(until: Micros): void {
     assert(!this.#busy, "runUntil within an event");
+    this.#stopBefore(until);
     for (;;) {
       if (this.advanceChecks.length > 0 && until > this.#now) this.#checkAdvance();
       const event = this.#queue.popUntil(until);
@@ -323,6 +327,18 @@ export class Kernel {
       this.#execute(event);
     }
     if (until > this.#now) this.#now = until;
+  }
+
+  #stopBefore(time: Micros): void {
+    while (this.watcher && this.watcher.nextStop < time) {
+      this.runUntil(this.watcher.nextStop);
+      this.watcher.onStop();
+    }
+  }
+
+  #notify(isExternal: boolean): void {
+    this.afterEvent?.(isExternal);
+    this.watcher?.afterEvent(isExternal);
   }
 
   #checkAdvance(): void {
@@ -341,7 +357,7 @@ export class Kernel {
     event.arg = undefined;
     this.#current = this.#origin;
     if ((this.#executed & (PULSE_EVENTS - 1)) === 0) this.#pulse?.(this.#now);
-    this.afterEvent?.(false);
+    this.#notify(false);
   }
 
   /** Runs a callback, then all waiters that it woke, each in the context in which it was woken. */

@@ -133,3 +133,11 @@ export interface SpeakerCue {
   /** The minutes of the talk that are planned for this slide; null if the deck has no plan. */
   readonly planned: { readonly from: number; readonly to: number; readonly total: number } | null;
 }
+
+/** The viewer's choices in a step's code. */
+export interface CodeView {
+  /** The picture is shown beside code that would replace it. */
+  readonly showsPicture?: boolean | undefined;
+  /** The first visible line of the slide's code box with this index. Both count from 0. */
+  readonly paged?: { readonly box: number; readonly line: number } | undefined;
+}

@@ -2,7 +2,8 @@
 import { expect, it, vi } from "vitest";
 import { readLecture } from "../../app/article/pages";
 import { LECTURES } from "../../app/lessons/lecture/lectures";
-import { runScript } from "../../app/ui/core/slides/run-script";
+import { BackgroundCluster } from "../../app/ui/core/slides/background-cluster";
+import { playScript } from "../../app/ui/core/slides/run-script";
 import type { HistoryEntry } from "../../cluster/commands";
 import { soakUnless } from "../harness/soak";
 import { failuresOf } from "./failures";
@@ -15,7 +16,7 @@ for (const lecture of LECTURES)
     .filter(({ body }) => !body)
     .entries())
     it(`shows a true picture on the slide ${lecture.name}/${id}`, soakUnless(place % 4 === 3), async () => {
-      const { session, end } = await runScript(script, "own");
+      const { session, end } = await playScript(new BackgroundCluster(false), script);
       const entries: HistoryEntry[] = JSON.parse(session).lines[0].entries;
       const moves = entries.flatMap(({ at, command }, index) => [
         command.type === "shell" ? line(command.line) : command,

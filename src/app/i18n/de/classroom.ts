@@ -51,6 +51,7 @@ export const classroom: ClassroomMessages = {
   lost: "Keine Verbindung zur Klasse. Sobald es wieder eine gibt, geht es von selbst weiter.",
   quiet: "Vom Bildschirm deiner Lehrkraft kommt gerade nichts. Es geht von selbst weiter.",
   held: "Hier steht die Zeit, weil du sie angehalten hast. Die Klasse geht weiter.",
+  starting: "Der Cluster wird auf diesem Gerät gestartet …",
   differs: "Dieses Gerät zeigt nicht mehr dasselbe wie die Klasse.",
   again: "Neu dazukommen",
   otherBuild:

@@ -51,6 +51,7 @@ export const classroom = {
   lost: "No connection to the class. This page reconnects automatically.",
   quiet: "Your teacher's page is not sending updates. This page resumes automatically.",
   held: "You have paused this device. The class continues.",
+  starting: "Starting the cluster on this device…",
   differs: "This device is out of sync with the class.",
   again: "Join again",
   otherBuild: "This device has a different version of Kubarium than your teacher's.",

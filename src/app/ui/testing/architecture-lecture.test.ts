@@ -10,6 +10,7 @@ import { deckOf, playSlide } from "./play-slide";
 import { sendToWorker } from "./same-thread";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../teach/deck/recordings/store", () => import("./built-recordings"));
 vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);

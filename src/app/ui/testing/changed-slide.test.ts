@@ -19,10 +19,7 @@ vi.stubGlobal("requestAnimationFrame", () => 0);
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));
 vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
-vi.mock("../../worker/client/prepared-session", () => ({
-  prepareSession: () => ({ opened: Promise.resolve(false), discard: vi.fn() }),
-}));
-vi.mock("../teach/deck/neighbors", () => ({ prepareNeighbors: vi.fn(), retainSlides: vi.fn() }));
+vi.mock("../teach/deck/record-ahead", () => ({ recordAhead: vi.fn(), stopRecordingAhead: vi.fn() }));
 
 const slide = (): Slide => useSlide.getState().slide!;
 const captions = (): string[] => topTrack().steps.map(({ caption }) => `${caption.sentence} ${caption.more}`);

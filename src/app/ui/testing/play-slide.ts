@@ -1,14 +1,13 @@
-/** Plays a slide of a deck against a real cluster. The test file mocks the worker's connection. */
+/** Records a slide of a deck, and shows it. The test file mocks the worker's connection. */
 import { assertDefined } from "../../../shared/assert";
 import type { Scene } from "../../worker/protocol/protocol";
 import { sceneNow } from "../core/moves/moves";
 import { currentRecording } from "../core/scene/displayed-scene";
 import { openMoment } from "../core/session/moment";
-import { startSession } from "../core/session/stage";
 import { showMomentStep, slideOf, stepsOfMoment, type SlideStep } from "../core/slides/moment-steps";
 import { unmetClaims } from "../core/slides/recorded-conditions";
 import { listedDeck, showOpenedDeck, type Deck } from "../teach/deck/catalog";
-import { loadMoment } from "../teach/deck/slide-moments";
+import { loadRecorded } from "../teach/deck/slide-moments";
 
 interface PlayedSlide {
   readonly steps: readonly SlideStep[];
@@ -18,7 +17,6 @@ interface PlayedSlide {
 }
 
 const PLACE = { index: 0, count: 1 };
-let started: Promise<void> | undefined;
 
 export function deckOf(text: string): Deck {
   showOpenedDeck("lecture", { text, attachments: {} }, "own");
@@ -30,8 +28,7 @@ export async function playSlide(text: string, id: string): Promise<PlayedSlide> 
     deckOf(text).slides.find(({ written }) => written.id === id),
     `no slide ${id}`,
   );
-  await (started ??= startSession(slide.written.script.cluster));
-  const moment = await loadMoment(slide);
+  const moment = await loadRecorded(slide);
   await openMoment(moment);
   const all = stepsOfMoment(moment);
   // A question after the slide's own sentences is a step that the source does not list.

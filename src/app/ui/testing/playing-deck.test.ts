@@ -16,6 +16,7 @@ import { pause, play, runToTime } from "../core/playback/controls";
 import { branchAtViewedInstant, lookAtTime, returnToPresent } from "../core/playback/time-navigation";
 import { step, topTrack } from "../core/playback/tracks";
 import { countAttendance, useBoard } from "../core/session/board";
+import { hasPendingWork } from "../core/scheduling/pending-work";
 import { currentScene, DEFAULT_CONFIG, isInPast, useCluster } from "../core/scene/cluster-store";
 import { followEntry, startLeading, stopFollowing, useLockstep } from "../teach/classroom/lockstep";
 import { captureMoment } from "../core/session/moment";
@@ -39,9 +40,7 @@ vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));
 vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
 vi.mock("../teach/deck/thumbnail", () => ({ captureThumbnail: async () => "" }));
-vi.mock("../../worker/client/prepared-session", () => ({
-  prepareSession: () => ({ opened: Promise.resolve(false), discard: vi.fn() }),
-}));
+vi.mock("../teach/deck/record-ahead", () => ({ recordAhead: vi.fn(), stopRecordingAhead: vi.fn() }));
 vi.mock("idb-keyval", () => ({
   createStore: vi.fn(),
   get: async (key: string) => disk.get(key),
@@ -57,7 +56,7 @@ const scale = (to: number): Promise<unknown> =>
 async function press(...presses: readonly (1 | -1)[]): Promise<void> {
   for (const by of presses) step(by);
   do await new Promise((resolve) => setTimeout(resolve));
-  while (usePresentation.getState().presses.length > 0);
+  while (usePresentation.getState().presses.length > 0 || hasPendingWork());
 }
 
 const text = { sentence: "Watch the pod.", more: "" };
@@ -257,6 +256,7 @@ it("shows the same step to a follower, who sees nothing later and continues ther
   stop();
   const { pods, beat, time: at } = currentScene()!;
   for (const entry of log) followEntry(entry);
+  await expect.poll(() => useLockstep.getState().isReplaying).toBe(false);
   await press();
   expect(useCluster.getState().clock.led).toBeDefined();
   expect(currentScene()).toMatchObject({ pods, beat, time: at });

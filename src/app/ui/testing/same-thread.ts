@@ -10,6 +10,7 @@ import {
   type ClusterClient,
   type ReplyTo,
 } from "../../worker/client/client";
+import type { RecordedSession } from "../../worker/client/recorded-session";
 import { Session } from "../../worker/host/session";
 import type { PageRequest } from "../../worker/protocol/protocol";
 
@@ -17,6 +18,7 @@ const TICK_MS = 16;
 const WORKER_ENDED = "the worker was ended";
 
 let handlers: ClientHandlers | undefined;
+let client: ClusterClient | undefined;
 let session: Session | undefined;
 let wall = 0;
 let seq = 0;
@@ -69,17 +71,30 @@ export const delayFrames = (ms: number): void => void (framesDelayedUntil = wall
 export const clusterNow = (): Session["cluster"] => session?.cluster;
 export const clientsNow = (): Session["clients"] | undefined => session?.clients;
 
-export function connectWorker(newHandlers: ClientHandlers): void {
+function endSession(): void {
   for (const reject of pending) reject(new RewoundError(WORKER_ENDED));
-  handlers = newHandlers;
-  session = new Session(() => wall, post);
-}
-
-export function markDisconnected(): void {
   session = undefined;
 }
 
-export async function sendToWorker<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
+function startSession(newHandlers: ClientHandlers): ClusterClient {
+  handlers = newHandlers;
+  session = new Session(() => wall, post);
+  return { send: sendToSession, close: endSession };
+}
+
+export function connectWorker(newHandlers: ClientHandlers, recorded?: RecordedSession): void {
+  client?.close();
+  client = recorded ? recorded.connect(newHandlers, startSession) : startSession(newHandlers);
+}
+
+export function markDisconnected(): void {
+  client = session = undefined;
+}
+
+export const sendToWorker: ClusterClient["send"] = (request, signal) =>
+  client ? client.send(request, signal) : Promise.reject(new Error("no cluster is running"));
+
+async function sendToSession<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
   const target = session;
   if (target === undefined || request.t === "bridge" || request.t === "focus")
     throw new Error("no cluster is running");
@@ -104,27 +119,4 @@ export async function sendToWorker<R extends PageRequest>(request: R): Promise<R
   }
 }
 
-/** A further session, which posts its changes only with responses. */
-export function startBackgroundClient(own: ClientHandlers): ClusterClient {
-  let [now, frames, isClosed] = [0, 0, false];
-  const emit = (message: Message): void => deliver(own, message);
-  const target = new Session(() => now, emit);
-  const flush = (): void => {
-    const frame = target.frame(++frames);
-    if (frame?.t === "snapshot" || frame?.t === "frame") emit(frame);
-    emit({ t: "terminal", news: target.takeTerminalEvents() });
-  };
-  const send = async <R extends PageRequest>(request: R): Promise<ReplyTo<R>> => {
-    await Promise.resolve();
-    if (isClosed || request.t === "bridge" || request.t === "focus") throw new RewoundError(WORKER_ENDED);
-    return new Promise((resolve) => {
-      target.handle(request, (value) => {
-        flush();
-        // The worker responds to each request with its `ReplyTo` type.
-        resolve(value as ReplyTo<R>);
-      });
-      for (; target.moving; now += TICK_MS) target.tick(TICK_MS);
-    });
-  };
-  return { send, close: () => void (isClosed = true) };
-}
+export { startLocalClient as startBackgroundClient } from "../pages/record-lectures/local-client";

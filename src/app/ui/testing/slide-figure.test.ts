@@ -14,10 +14,8 @@ import { passWallTime } from "./same-thread";
 vi.stubGlobal("requestAnimationFrame", () => 0);
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));
+vi.mock("../teach/deck/recordings/store", () => import("./built-recordings"));
 vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
-vi.mock("../../worker/client/prepared-session", () => ({
-  prepareSession: () => ({ opened: Promise.resolve(false), discard: vi.fn() }),
-}));
 
 const slide = (): Slide => useSlide.getState().slide!;
 const now = (): number => useCluster.getState().clock.time;

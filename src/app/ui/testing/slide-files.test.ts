@@ -8,7 +8,7 @@ import { useFolders, writeFile } from "../core/files/folder-store";
 import { openSlideFolder } from "../core/slide-files/open-slide";
 import { slideFolder, type SlideFolder } from "../core/slide-files/slide-folder";
 import { BackgroundCluster } from "../core/slides/background-cluster";
-import { runScript } from "../core/slides/run-script";
+import { playScript } from "../core/slides/run-script";
 import { parseDeck } from "../teach/deck/catalog";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));
@@ -35,7 +35,7 @@ const workloadsOf = async (cluster: BackgroundCluster): Promise<readonly string[
   (await cluster.typeLine(LIST_WORKLOADS, { hidden: true })).printed.match(/\w+\/(?!kube-)\S+/g) ?? [];
 
 async function play(script: SlideScript): Promise<Played> {
-  const run = await runScript(script, "own");
+  const run = await playScript(new BackgroundCluster(false), script);
   expect(run.failures).toEqual({ setup: [], played: [] });
   const cluster = new BackgroundCluster(false);
   const { send } = cluster.client;

@@ -46,10 +46,7 @@ vi.stubGlobal("requestAnimationFrame", () => 0);
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));
 vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
-vi.mock("../../worker/client/prepared-session", () => ({
-  prepareSession: () => ({ opened: Promise.resolve(false), discard: vi.fn() }),
-}));
-vi.mock("../teach/deck/neighbors", () => ({ prepareNeighbors: vi.fn(), retainSlides: vi.fn() }));
+vi.mock("../teach/deck/record-ahead", () => ({ recordAhead: vi.fn(), stopRecordingAhead: vi.fn() }));
 vi.mock("../core/actions/inside-actions", () => ({ openInside: vi.fn() }));
 vi.mock("../core/files/open-place", () => ({
   usesStorage: false,

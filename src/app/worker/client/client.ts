@@ -113,11 +113,16 @@ export interface ClientHandlers {
 }
 
 export interface ClusterClient {
-  /** Rejects with the worker's error message, or if the worker has exited. */
-  readonly send: <R extends PageRequest>(request: R) => Promise<ReplyTo<R>>;
+  /**
+   * Rejects with the worker's error message, or if the worker has exited.
+   * @param signal tells that a query's response is no longer needed, so that no cluster is opened for it
+   */
+  readonly send: <R extends PageRequest>(request: R, signal?: AbortSignal) => Promise<ReplyTo<R>>;
   /** Rejects pending requests, and returns the worker to the pool unless it is busy or unresponsive. */
   readonly close: () => void;
 }
+
+export type StartClient = (handlers: ClientHandlers) => ClusterClient;
 
 /** Requests that, if valid, move the cluster to another instant. */
 const SEEK_REQUESTS: ReadonlySet<PageRequest["t"]> = new Set(["undo", "restart", "go"]);

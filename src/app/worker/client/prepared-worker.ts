@@ -1,5 +1,5 @@
 /** A spare worker that boots the next cluster in its own thread while the current one is still shown. */
-import type { ClusterConfig, LeaderRun } from "../protocol/protocol";
+import type { ClusterConfig } from "../protocol/protocol";
 import { acquireWorker, type WorkerLease } from "./worker-pool";
 
 let spare: { readonly worker: WorkerLease; isBooting: boolean } | undefined;
@@ -13,10 +13,9 @@ function discardSpare(): void {
 
 /**
  * Replaces the spare worker. Without a configuration, it only loads its code.
- * @param run is replayed after the boot
  * @returns a function that discards it, unless it was taken meanwhile
  */
-export function prepareWorker(config?: ClusterConfig, run?: LeaderRun): () => void {
+export function prepareWorker(config?: ClusterConfig): () => void {
   discardSpare();
   const worker = acquireWorker();
   const prepared = (spare = { worker, isBooting: config !== undefined });
@@ -29,7 +28,7 @@ export function prepareWorker(config?: ClusterConfig, run?: LeaderRun): () => vo
     else if (t === "fatal") discard();
   };
   // A client's ids start at 1, so it ignores the reply if it takes over before that.
-  if (config) worker.postMessage({ id: 0, request: { t: "prepare", config, run } });
+  if (config) worker.postMessage({ id: 0, request: { t: "prepare", config } });
   return discard;
 }
 
@@ -38,10 +37,4 @@ export function takeWorker(): WorkerLease {
   const worker = spare?.worker ?? acquireWorker();
   spare = undefined;
   return worker;
-}
-
-/** Makes a worker, with its session, the one that the next client takes. */
-export function offerWorker(worker: WorkerLease): void {
-  discardSpare();
-  spare = { worker, isBooting: false };
 }

@@ -90,13 +90,6 @@ export class ClassSync {
     };
   }
 
-  /** Does the work of a later `init` or `follow`. */
-  prepare({ config, run }: Request<"prepare">): void {
-    const wrong = configError(config) ?? validateEntries(run?.entries ?? []);
-    if (wrong !== undefined) throw new RequestError(wrong);
-    this.#navigator.prepare(config, run);
-  }
-
   /** Replays the leader's history from the beginning, and starts following. */
   follow(request: Request<"follow">): NavigationResult {
     const { lead } = request;

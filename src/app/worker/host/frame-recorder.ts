@@ -31,6 +31,8 @@ export class FrameRecorder implements PlaybackObserver {
   /** The user is waiting for a terminal command to finish. */
   awaited = false;
   changes = 0;
+  /** False if the owner calls `afterEvent`, because another recorder has the kernel's hook. */
+  hasKernelHook = true;
   readonly #cluster: Cluster;
   readonly #builder: SceneBuilder;
   readonly #collector: BeatCollector;
@@ -81,7 +83,7 @@ export class FrameRecorder implements PlaybackObserver {
 
   setMode(mode: BeatMode): void {
     this.#mode = mode;
-    this.#cluster.kernel.afterEvent = this.#collects ? this.#afterEvent : undefined;
+    if (this.hasKernelHook) this.#cluster.kernel.afterEvent = this.#collects ? this.afterEvent : undefined;
     if (!this.#collects) this.#collector.windowEnd = undefined;
   }
 
@@ -89,8 +91,8 @@ export class FrameRecorder implements PlaybackObserver {
     return this.#mode === "queued" || this.#mode === "recorded";
   }
 
-  readonly #afterEvent = (isCommand: boolean): void => {
-    if (this.#collector.afterEvent(isCommand) && this.#mode === "recorded")
+  readonly afterEvent = (isCommand: boolean): void => {
+    if (this.#collects && this.#collector.afterEvent(isCommand) && this.#mode === "recorded")
       while (this.showNextBeat()) this.capture();
   };
 

@@ -1,3 +1,4 @@
+import { assertDefined } from "../../../shared/assert";
 import { deepEqual } from "../../../shared/data/deep-equal";
 import type { Cluster } from "../../../cluster/cluster";
 import { configError } from "../../../cluster/config";
@@ -6,11 +7,12 @@ import { forgetTwinsExcept } from "../../../cluster/twin/twins";
 import { sessionReader, writeSession, type SavedBranch } from "../../../cluster/history/saved-session";
 import { gapLogOf } from "../../../scene/gap/recorder";
 import type { GapLog } from "../../../scene/gap/types";
-import type { LeaderRun, BranchesView, BranchRecord, ClusterConfig, PageRequest } from "../protocol/protocol";
+import type { BranchesView, BranchRecord, ClusterConfig, PageRequest } from "../protocol/protocol";
 import type { RecordingDetail } from "../protocol/recording-detail";
 import { isAction, isChange } from "./actions";
 import { Branches, type BranchState } from "./branches";
 import { runToEnd, type Replayer, type ReplayResult, type ReplayTarget } from "./replayer";
+import { recordRun } from "./run-recorder";
 import { requireStarted, RequestError } from "./request-error";
 import { SandboxBlocked } from "./sandbox-gate";
 import { Seek, type SeekRequest } from "./seek";
@@ -48,7 +50,7 @@ export class HistoryNavigator {
   readonly #seeks = new WeakMap<SeekRequest, Seek>();
   /** Replica availability logs by branch id, kept after their clusters are discarded. */
   readonly #gapLogs = new Map<number, GapLog>();
-  #prepared: { readonly arrival: NavigationResult; readonly key: unknown } | undefined;
+  #prepared: { readonly arrival: NavigationResult; readonly config: ClusterConfig } | undefined;
   #cluster: Cluster | undefined;
 
   constructor(replayer: Replayer) {
@@ -63,21 +65,16 @@ export class HistoryNavigator {
     return this.#branches.view(this.#currentState());
   }
 
-  /** Boots a cluster ahead of `begin`, or replays a run ahead of `follow`. */
-  prepare(config: ClusterConfig, run?: LeaderRun): void {
-    const arrival = run ? this.#replayLeader(config, run) : this.#boot(config);
-    this.#prepared = { arrival, key: { config, run } };
+  /** Boots a cluster ahead of `begin`. */
+  prepare(config: ClusterConfig): void {
+    this.#prepared = { arrival: this.#boot(config), config };
   }
 
   /** Frees a cluster that was prepared in vain before another is built. */
-  #takePrepared(config: ClusterConfig, run?: LeaderRun): NavigationResult | undefined {
+  #takePrepared(config: ClusterConfig): NavigationResult | undefined {
     const prepared = this.#prepared;
     this.#prepared = undefined;
-    return deepEqual(prepared?.key, { config, run }) ? prepared?.arrival : undefined;
-  }
-
-  #replayLeader(config: ClusterConfig, run: LeaderRun): NavigationResult {
-    return this.#takePrepared(config, run) ?? this.#replayUntrusted(config, run, run.detail !== undefined);
+    return deepEqual(prepared?.config, config) ? prepared?.arrival : undefined;
   }
 
   #boot(config: ClusterConfig): NavigationResult {
@@ -124,7 +121,8 @@ export class HistoryNavigator {
   /** Replays a leader's run up to its current position. */
   follow({ lead: { config, entries, stand }, withStandby }: Request<"follow">): NavigationResult {
     const { time, detail } = stand;
-    const arrival = this.#replayLeader(config, { entries, time, detail });
+    this.#prepared = undefined;
+    const arrival = this.#replayUntrusted(config, { entries, time, detail }, detail !== undefined);
     this.#branches.reset();
     return this.#activate(arrival, withStandby);
   }
@@ -137,16 +135,26 @@ export class HistoryNavigator {
     const read = sessionReader.get()(text);
     if (!read.ok) throw new RequestError(read.error);
     const { config, lines, current } = read.value;
-    const records = lines.map((line): BranchRecord => ({ ...line, id: this.#branches.newId() }));
-    let chosen = records[current] as BranchRecord;
-    if (until !== undefined) {
-      const entries = chosen.entries.filter(({ at }) => at <= until);
-      chosen = { ...chosen, id: this.#branches.newId(), name: "", entries, time: until };
-    }
-    const arrival = this.#replayUntrusted(config, { ...chosen, detail });
+    const line = assertDefined(lines[current], "the session has no current branch");
+    const cut = until !== undefined && {
+      ...line,
+      name: "",
+      entries: line.entries.filter(({ at }) => at <= until),
+      time: until,
+    };
+    const arrival = this.#replayUntrusted(config, { ...(cut || line), detail });
+    // Only now, so that a replay that is repeated for a controller's code gets the same ids.
+    const records = lines.map((one): BranchRecord => ({ ...one, id: this.#branches.newId() }));
+    const chosen = cut ? { ...cut, id: this.#branches.newId() } : records[current];
     const others = records.filter((one) => one !== chosen);
     this.#branches.reset(chosen, others);
     return { ...this.#activate(arrival, withStandby, detail), records: others };
+  }
+
+  /** @returns the same cluster with its recording, after the last phase */
+  record(request: Request<"record">): NavigationResult | undefined {
+    const arrival = recordRun(this.#requireCluster(), request);
+    return arrival && this.#activate(arrival, false, arrival.detail);
   }
 
   /** An external history may contain commands that are impossible in this build. */

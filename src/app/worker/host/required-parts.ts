@@ -27,6 +27,7 @@ const FOLDER_PARTS: Parts = ["manifests", ...SIMULATION_PARTS];
 
 export function requiredParts(request: PageRequest): Parts {
   try {
+    if (request.t === "record") return [];
     if (request.t === "folder-changes") return FOLDER_PARTS;
     if (request.t === "test-lab") return ["sessions", "checklist", ...FOLDER_PARTS];
     return isManifestRequest(request)
@@ -39,7 +40,7 @@ export function requiredParts(request: PageRequest): Parts {
 }
 
 /** The switch is exhaustive, so a new request type does not compile until it is classified. */
-function partsOfRequest(request: Exclude<PageRequest, RequestWithFiles>): Parts {
+function partsOfRequest(request: Exclude<PageRequest, RequestWithFiles | { t: "record" }>): Parts {
   if (request.t === "inspect") return ["inspector"];
   if (request.t === "command") return partsOfCommand(request.command);
   if (request.t === "shell") return request.folders ? FOLDER_PARTS : partsOfLine(request.line);
@@ -121,9 +122,8 @@ type ReplayRequest = Extract<
 function partsOfReplayRequest(request: ReplayRequest): Parts {
   switch (request.t) {
     case "init":
-      return partsOfReplay([], request.config);
     case "prepare":
-      return partsOfReplay(request.run ? [request.run] : [], request.config);
+      return partsOfReplay([], request.config);
     case "go":
       return partsOfReplay([{ entries: request.at?.more ?? [] }]);
     case "follow":

@@ -184,7 +184,11 @@ export class Session {
   readonly #handlers: RequestHandlers = {
     // Replacing the cluster.
     init: (request, reply) => this.#activate(this.#navigator.begin(request), reply),
-    prepare: (request) => this.#classSync.prepare(request),
+    prepare: ({ config }) => this.#navigator.prepare(config),
+    record: (request, reply) => {
+      const arrival = this.#navigator.record(request);
+      if (arrival) this.#activate(arrival, reply);
+    },
     recover: (request, reply) => {
       this.#publisher.recover(request.branches.find(({ id }) => id === request.branch)?.entries ?? []);
       this.#activate(this.#navigator.recover(request), reply);

@@ -7,7 +7,7 @@
  */
 import type { RecordedKubectlEvent } from "../../../shared/contracts/kubectl-event";
 import type { CommandOutcome } from "../../../shared/contracts/command-outcome";
-import type { RecordingDetail } from "./recording-detail";
+import type { RecordingDetail, RecordRequest } from "./recording-detail";
 import type { PictureRequest } from "./pictures";
 import type { SandboxMessage } from "./sandbox";
 import type { ControllerTestRequest } from "./controller-test";
@@ -124,11 +124,8 @@ interface Origin {
 export type PageRequest =
   /** Builds a cluster and runs it until the stage opens. `withStandby` allows standby clusters. */
   | ({ readonly t: "init"; readonly config: ClusterConfig } & { readonly [Option in InitOption]?: boolean })
-  /**
-   * Boots a cluster in a worker that has none yet. An `init` with an equal configuration then starts with it. With
-   * `run`, it also replays that, for a `follow` that arrives at the same point.
-   */
-  | { readonly t: "prepare"; readonly config: ClusterConfig; readonly run?: LeaderRun | undefined }
+  /** Boots a cluster in a worker that has none yet. An `init` with an equal configuration then starts with it. */
+  | { readonly t: "prepare"; readonly config: ClusterConfig }
   /**
    * Restores the page's version of the session after a worker crashed or hung. `withoutLast` omits the last command,
    * even a read-only one.
@@ -261,9 +258,11 @@ export type PageRequest =
       /** Overrides the session's seed. */
       readonly seed?: number;
     }
-  | (ControllerTestRequest | LabTestRequest | ManifestRequest | FolderChangesRequest)
+  | (ControllerTestRequest | LabTestRequest | ManifestRequest | FolderChangesRequest | RecordRequest)
   /** History, its hash and the virtual time, for sharing and for tests of determinism. */
   | { readonly t: "history" };
+
+export type RequestOf<T extends PageRequest["t"]> = Extract<PageRequest, { t: T }>;
 
 export const OTHER_ENGINE = "this cluster is simulated by another build";
 
@@ -279,11 +278,6 @@ export interface LeaderPosition {
   readonly speed: number;
   /** The beat on the stage. */
   readonly beat: CaptionView | null;
-}
-
-/** A history that a leader is about to show, and the time at which its replay ends. */
-export interface LeaderRun extends Pick<LeaderPosition, "time" | "detail"> {
-  readonly entries: readonly HistoryEntry[];
 }
 
 /** Everything that a follower needs to reproduce the leader's cluster. */

@@ -9,3 +9,11 @@ export interface RecordingDetail {
   /** A frame at exactly each of these times, in ascending order. */
   readonly times?: readonly number[];
 }
+
+/** Records a new cluster while it is driven, so that it needs no replay. The last phase posts what `open` would. */
+export type RecordRequest = { readonly t: "record" } & (
+  | { readonly phase: "begin"; readonly forLoops: boolean }
+  /** The slide opens now. `offsets` are the times of its steps from now, in ascending order from 0. */
+  | { readonly phase: "open"; readonly offsets: readonly number[] }
+  | { readonly phase: "end"; readonly detail: RecordingDetail }
+);

@@ -1,5 +1,5 @@
 /** In-memory store for a class's three logs. */
-import { isImageKey, type LogName } from "../../../app/class/entry";
+import { isPartKey, type LogName } from "../../../app/class/entry";
 import { MemoryLog } from "../../../app/class/memory-log";
 import { err, ok, type Result } from "../../../shared/result";
 import { secret } from "../guard";
@@ -39,7 +39,7 @@ export class ClassLogStore {
       const bytes = line.bytes.length + ENTRY_BYTES;
       if (line.word === "all") this.#bytes = 0;
       else if (this.#bytes + bytes > MAX_BYTES) return err("the class log is full: restart the class");
-      if (line.word === undefined || line.word === "all" || isImageKey(line.word)) this.#bytes += bytes;
+      if (line.word === undefined || line.word === "all" || isPartKey(line.word)) this.#bytes += bytes;
       this.#leader = writer;
       this.#newest = { id, number: kept.last + 1 };
     }

@@ -1,5 +1,5 @@
 import type { WebSocket } from "ws";
-import { isImageKey } from "../../../app/class/entry";
+import { isPartKey } from "../../../app/class/entry";
 import type { MemoryLog } from "../../../app/class/memory-log";
 
 /** A serialized log entry, which the server never parses again. */
@@ -24,7 +24,7 @@ export class LogSubscription {
   readonly #batchMs: number;
   readonly #stop: () => void;
   /** Each slide begins the log anew, and then has its images again for late joiners. */
-  readonly #sentImages = new Set<string | undefined>();
+  readonly #sentParts = new Set<string | undefined>();
   #sent: number;
   #paused = false;
   #ended = false;
@@ -65,8 +65,8 @@ export class LogSubscription {
 
   #send({ bytes, word }: EncodedEntry, number: number): void {
     this.#sent = number;
-    if (this.#sentImages.has(word)) return;
-    if (isImageKey(word)) this.#sentImages.add(word);
+    if (this.#sentParts.has(word)) return;
+    if (isPartKey(word)) this.#sentParts.add(word);
     this.#paused = this.#socket.bufferedAmount >= MAX_BACKLOG_BYTES;
     // One message in two fragments.
     this.#socket.send(`{"t":"entry","id":${this.#id},"number":${number},"entry":`, { fin: false });

@@ -98,6 +98,21 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     await expect.poll(() => later).toEqual(['{"t":"begin"}']);
   });
 
+  it("sends a recording once to each device, also to one that joins at a later visit", async () => {
+    const part = { t: "recording", id: "abc", index: 0, data: "packed" } as const;
+    const early = receivedFrom(logsOf(STUDENT, "recordings").class);
+    const { class: log } = logsOf(TEACHER, "recordings");
+    const visit = async (): Promise<number> =>
+      log.append(stand(0), await log.append(part, await log.append(BEGIN)));
+    const entries = [BEGIN, part, stand(0)].map((entry) => JSON.stringify(entry));
+    await visit();
+    await expect.poll(() => early).toEqual(entries);
+    await visit();
+    await expect.poll(() => early.slice(3)).toEqual([entries[0], entries[2]]);
+    const late = receivedFrom(logsOf(STUDENT, "recordings").class);
+    await expect.poll(() => late).toEqual(entries);
+  });
+
   it("loses nothing for a lagging device when an entry is replaced", async () => {
     const stage = logsOf(TEACHER, "behind");
     let last = await stage.class.append(BEGIN);

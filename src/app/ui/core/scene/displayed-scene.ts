@@ -3,7 +3,7 @@
  * be shown without moving the cluster.
  */
 import type { RecordingChunk, Frame, Snapshot } from "../../../worker/client/client";
-import type { BranchesView, CaptionView, Moment, Places, Scene } from "../../../worker/protocol/protocol";
+import type { BranchesView, CaptionView, Moment, Places } from "../../../worker/protocol/protocol";
 import {
   branchesChanged,
   frameReceived,
@@ -21,8 +21,8 @@ import type { PastView } from "./cluster-store";
 import type { IndexedScene, MutableScene } from "./indexed-scene";
 import { applyDelta, fromSnapshot, reuseEqualLists } from "./indexed-scene";
 import { addMessages, clearMessages } from "./messages";
-import { Recording } from "./recording";
-import type { Instant } from "./recording";
+import { beginRecording, recordingFrom } from "./begin-recording";
+import type { Instant, Recording } from "./recording";
 import { displayClock, requestPaint, requestSlowPaint } from "./ticker";
 import { useBoard } from "../session/board";
 import { narratesSystemPods } from "../settings/system-pods";
@@ -97,14 +97,8 @@ export function forgetRecordings(): void {
 
 /** Records and shows a full scene from the worker. */
 export function onSnapshot(snapshot: Snapshot): void {
-  const { scene, clock, branch: to, parent } = snapshot;
-  const { time } = scene;
-  const { done } = clock;
-  // The opening scene inherits no recording, since a recording may begin with actions taken at that same instant.
-  const isOpening = time <= scene.openedAt && clock.marks.length === 0;
-  const past = isOpening ? undefined : recordings.get(parent?.branch ?? to);
-  const recording =
-    past?.branch({ time, done: parent?.done ?? done }, scene, done) ?? new Recording(scene, done);
+  const { clock, branch: to, parent } = snapshot;
+  const recording = recordingFrom(snapshot, recordings.get(parent?.branch ?? to));
   recordings.set(to, recording);
   branch = to;
   // The worker starts each snapshot with system pods left out.
@@ -181,15 +175,9 @@ export function sceneAtBeat(recording: Recording, beat: CaptionView): IndexedSce
   return folded;
 }
 
-/** An action at the opening instant precedes the first recorded frame, so it has no beat yet. */
-function firstBeat({ beat, captions, openedAt }: Scene): CaptionView | null {
-  const action = captions.find(({ key, at }) => at >= openedAt && key.startsWith("you-"));
-  return beat ?? captions.findLast(({ id, weight }) => weight > 0 && id >= (action?.id ?? Infinity)) ?? null;
-}
-
 /** Stores frames of a branch that ran elsewhere, or before the page knew of it. */
 export function onRecordedFrames({ branch: of, scene, moments }: RecordingChunk): void {
-  if (scene) recordings.set(of, new Recording({ ...scene, beat: firstBeat(scene) }, 0));
+  if (scene) recordings.set(of, beginRecording(scene));
   const recording = recordings.get(of);
   for (const moment of moments) recording?.add(moment);
 }

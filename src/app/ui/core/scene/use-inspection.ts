@@ -1,17 +1,18 @@
 /** Polls the worker for an entity's details while it is inspected and time advances. */
 import { useEffect, useMemo, useState } from "react";
 import { rulesWriterOf, type Entity } from "../navigation/entity-mark";
-import { send } from "../session/session-transport";
+import { sendToWorker } from "../session/worker-connection";
 import { useSceneLinks } from "./broken-links";
 import { currentScene, useCluster } from "./cluster-store";
 import { useConcealsLinks } from "./concealed-links";
 import { withLinks } from "./link-reasons";
+import { inspectRequest } from "./inspect-request";
 import { queriedTime } from "./use-query";
 import { getLayer } from "../navigation/navigation";
 import { useUi } from "../settings/ui-store";
 import type { Inspection, InspectTarget } from "../../../worker/protocol/protocol";
 import type { LogRequest } from "../../../../scene/inspection/inspect-types";
-import { startPolling } from "../scheduling/polling";
+import { pollDisplayed } from "./poll-displayed";
 
 /** Minimum interval between refreshes. */
 const REFRESH_MS = 500;
@@ -80,21 +81,21 @@ export function useInspection(
     if (!target) return;
     let isCancelled = false;
     let polledAt = "";
-    const poll = async (): Promise<void> => {
+    const poll = async (signal: AbortSignal): Promise<void> => {
       const { frame, looking } = useCluster.getState();
       const time = queriedTime();
       const now = `${frame} ${time}`;
       if (now === polledAt || isFollowed(looking?.time)) return;
       polledAt = now;
       try {
-        const at = time === undefined ? {} : { at: time };
-        const response = await send({ t: "inspect", target, ...at, ...(isBrief && { isBrief }) });
+        const response = await sendToWorker(inspectRequest(target, time, isBrief), signal);
         if (!isCancelled) setLast({ found: response, isBrief });
       } catch {
-        if (!isCancelled) setLast({ found: null, isBrief });
+        if (signal.aborted) polledAt = "";
+        else setLast({ found: null, isBrief });
       }
     };
-    const stop = startPolling(poll, REFRESH_MS);
+    const stop = pollDisplayed(poll, REFRESH_MS);
     return () => {
       isCancelled = true;
       stop();

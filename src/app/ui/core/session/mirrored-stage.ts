@@ -7,7 +7,7 @@ import { leaveInside } from "../navigation/inside";
 import { navigate, select, showGap, updateDiagram, useNavigation } from "../navigation/navigation";
 import { restoreMapDetails } from "../settings/map-details";
 import { recentre, showSystemPods, takeCamera, toggleTruth, useUi } from "../settings/ui-store";
-import { slideClosed, slideShown, useSlide } from "./slide";
+import { codeViewChosen, slideClosed, slideShown, useSlide } from "./slide";
 
 function selectedMark(): string {
   const { selected } = useNavigation.getState();
@@ -16,7 +16,7 @@ function selectedMark(): string {
 
 /** The step that this page projects, without the answer to an open question. */
 export function currentProjection(): Projection | undefined {
-  const { slide } = useSlide.getState();
+  const { slide, codeView } = useSlide.getState();
   const { present, camera, truth } = useUi.getState();
   if (!slide || !present) return undefined;
   const { question } = slide;
@@ -24,6 +24,7 @@ export function currentProjection(): Projection | undefined {
   return {
     slide: isOpen ? { ...slide, question: { ...question, right: null } } : slide,
     ...{ selected: selectedMark(), camera, truth },
+    ...(codeView && { codeView }),
   };
 }
 
@@ -42,13 +43,20 @@ export function onProjectionChanged(listener: () => void): () => void {
   };
 }
 
+/** The teacher's latest choice. A student's own lasts until that changes. */
+let mirroredCodeView: Projection["codeView"];
+
 /** Shows the teacher's step. Without one, closes the slide and restores the default settings. */
 export function mirrorProjection(projection: Projection | undefined): void {
   const shown = useSlide.getState().slide;
   if (!projection && !shown) return;
-  const { slide, selected = "", camera = null, truth = true } = projection ?? {};
+  const { slide, selected = "", camera = null, truth = true, codeView } = projection ?? {};
   if (!slide) slideClosed();
   else if (!deepEqual(slide, shown)) slideShown(slide);
+  const isOtherStep = slide?.index !== shown?.index || slide?.step !== shown?.step;
+  if (codeView ? isOtherStep || !deepEqual(codeView, mirroredCodeView) : mirroredCodeView)
+    codeViewChosen(codeView);
+  mirroredCodeView = codeView;
   if (selected !== selectedMark()) select(entityOfMark(selected) ?? null);
   if (truth !== useUi.getState().truth) toggleTruth();
   if (deepEqual(camera, useUi.getState().camera)) return;

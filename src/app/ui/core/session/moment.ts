@@ -8,15 +8,16 @@ import type {
   StepBody,
 } from "../../../../shared/contracts/slides";
 import { deepEqual } from "../../../../shared/data/deep-equal";
-import { SeekCancelledError } from "../../../worker/client/client";
-import { prepareSession, type PreparedSession } from "../../../worker/client/prepared-session";
+import type { RequestOf } from "../../../worker/protocol/protocol";
 import type { RecordingDetail } from "../../../worker/protocol/recording-detail";
+import type { SlideRecording } from "../../../worker/protocol/slide-recording";
 import { currentScene, isHeld, useCluster } from "../scene/cluster-store";
 import { sandboxHandler } from "./code-consent";
 import type { Instant } from "../scene/recording";
 import { OWN, type Activity } from "./activities";
-import type { HandOver } from "./cluster-source";
 import { currentView, type MomentView } from "./moment-view";
+import { sessionOf } from "./recordings/displayed";
+import { unpackRecording, type PackedRecording } from "./recordings/format";
 import { enterStage } from "./stage";
 import { sendToWorker } from "./worker-connection";
 
@@ -50,6 +51,11 @@ export interface MomentStep extends StepDetails {
   readonly text?: SlideText | undefined;
 }
 
+export interface MomentRecording extends PackedRecording {
+  /** The outputs of its steps' commands, as far as they were known. */
+  readonly outputs?: Readonly<Record<string, string>>;
+}
+
 export interface Moment extends StepDetails {
   readonly title: string;
   /** Speaker notes, as plain text. */
@@ -79,6 +85,8 @@ export interface Moment extends StepDetails {
   readonly problems?: readonly string[] | undefined;
   /** Set if the teacher has changed the slide's moves. Such a moment is part of no deck. */
   readonly changes?: readonly string[] | undefined;
+  /** Draws it without a cluster. No file has it. */
+  readonly recording?: MomentRecording | undefined;
   /** The moment opens after `done` commands, and the rest of its session follows in steps: by default, every beat. */
   readonly plays?: { readonly done: number; readonly steps?: readonly MomentStep[] | undefined } | undefined;
 }
@@ -103,9 +111,9 @@ export async function captureMoment(end?: Instant): Promise<Moment> {
 }
 
 /** A tour's stops are milliseconds apart, so its session needs a detailed recording. */
-const hasTour = ({ view }: Moment): boolean => view.tour !== null;
+const hasTour = ({ view }: Pick<Moment, "view">): boolean => view.tour !== null;
 
-function detailOf(moment: Moment): RecordingDetail {
+export function detailOf(moment: Pick<Moment, "plays" | "time" | "view">): RecordingDetail {
   const { plays, time } = moment;
   if (!plays) return { forTour: hasTour(moment) };
   const { done, steps = [] } = plays;
@@ -117,52 +125,43 @@ function detailOf(moment: Moment): RecordingDetail {
   };
 }
 
-let prepared: readonly (PreparedSession & { readonly moment: Moment })[] = [];
-
 export const isSameReplay = (a: Moment, b: Moment): boolean =>
   a.session === b.session && a.origin === b.origin && deepEqual(detailOf(a), detailOf(b));
 
-const findPrepared = (moment: Moment): PreparedSession | undefined =>
-  prepared.find((one) => isSameReplay(one.moment, moment));
+/** The request that replays a moment, and posts its frames. */
+export const openingOf = (moment: Moment): RequestOf<"open"> => ({
+  t: "open",
+  text: moment.session,
+  withStandby: false,
+  detail: detailOf(moment),
+});
 
-/** Replays a moment in a worker of its own, so that `openMoment` need not. @returns whether it is ready */
-export function prepareMoment(moment: Moment): Promise<boolean> {
-  const known = findPrepared(moment);
-  if (known) return known.opened;
-  const session = prepareSession(
-    { t: "open", text: moment.session, withStandby: false, detail: detailOf(moment) },
-    moment.origin === "external",
-  );
-  prepared = [...prepared, { ...session, moment }];
-  return session.opened;
+let ahead: { readonly id: string; readonly unpacked: Promise<SlideRecording> } | undefined;
+
+/** Unpacks the recording that is likely to open next. */
+export async function unpackAhead(recording: PackedRecording): Promise<void> {
+  if (ahead?.id !== recording.id) ahead = { id: recording.id, unpacked: unpackRecording(recording) };
+  await ahead.unpacked;
 }
 
-/** The run of a moment that is ready. */
-export const preparedRun = (moment: Moment): ReturnType<PreparedSession["run"]> =>
-  findPrepared(moment)?.run();
-
-/** Gives up the workers of all other prepared moments. */
-export function retainPrepared(moments: readonly Moment[]): void {
-  const retained = new Set(moments.map(findPrepared));
-  for (const one of prepared) if (!retained.has(one)) one.discard();
-  prepared = prepared.filter((one) => retained.has(one));
+function takeUnpacked(recording: PackedRecording): Promise<SlideRecording> {
+  if (ahead?.id !== recording.id) return unpackRecording(recording);
+  const { unpacked } = ahead;
+  ahead = undefined;
+  return unpacked;
 }
 
 /**
- * Replaces the session with a moment's, paused at its end. Rejects without changing anything if the moment is
- * invalid, or is discarded while it is still being prepared.
+ * Replaces the session with a moment's, paused at its end. Rejects without changing anything if the moment is invalid.
+ * @param load gives the request that opens the live cluster behind its recording
  */
-export async function openMoment(moment: Moment, activity: Activity = OWN): Promise<void> {
-  const { session: text, origin } = moment;
-  const ready = findPrepared(moment);
-  // The user may still act, or open something else, while the moment is prepared.
-  const isOpened = await ready?.opened;
-  const takeWorker = (): HandOver | undefined => {
-    if (ready && ready !== findPrepared(moment))
-      throw new SeekCancelledError("the prepared moment was discarded");
-    prepared = prepared.filter((one) => one !== ready);
-    return isOpened ? ready?.handOver : undefined;
-  };
+export async function openMoment(
+  moment: Moment,
+  activity: Activity = OWN,
+  load: () => Promise<RequestOf<"open">> = () => Promise.resolve(openingOf(moment)),
+): Promise<void> {
+  const { session: text, origin, recording } = moment;
+  const recorded = recording && sessionOf(recording, await takeUnpacked(recording), { load });
   const options = { withStandby: false, detail: detailOf(moment) };
-  await enterStage(activity, { type: "saved", text, origin, options, takeWorker });
+  await enterStage(activity, { type: "saved", text, origin, options, recorded });
 }

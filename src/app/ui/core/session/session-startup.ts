@@ -1,5 +1,6 @@
 /** Starts, opens or recovers a session, and connects its worker to the stores. Only `stage.ts` imports this. */
-import type { Snapshot } from "../../../worker/client/client";
+import type { ClientHandlers, Snapshot } from "../../../worker/client/client";
+import type { RecordedSession } from "../../../worker/client/recorded-session";
 import type { ClusterConfig, HistoryEntry, PageRequest } from "../../../worker/protocol/protocol";
 import { resendClaims } from "../playback/clock";
 import { play } from "../playback/controls";
@@ -19,7 +20,7 @@ import {
   workerFailed,
   workerStarted,
 } from "../scene/cluster-store";
-import type { ClusterSource, HandOver, SavedSource } from "./cluster-source";
+import type { ClusterSource, SavedSource } from "./cluster-source";
 import { allowedSources, requireCodeConsent, sandboxHandler } from "./code-consent";
 import { onBranches, onRecordedFrames, onFrame, onSnapshot } from "../scene/displayed-scene";
 import { branchRecords, knownHistory, mirrorBranches, mirrorHistory } from "./session-history";
@@ -33,9 +34,12 @@ let twin: { readonly hash: string; readonly text: string } | undefined;
 
 /** Replaces the session with a serialized one. Rejects invalid text without changing anything. */
 export async function openCluster(source: SavedSource, signal: AbortSignal): Promise<void> {
-  const { text, origin, allowed, options } = source;
-  const handOver = source.takeWorker?.();
-  if (handOver) return adoptWorker(source, handOver);
+  const { text, origin, allowed, options, recorded } = source;
+  if (recorded) {
+    requireCodeConsent(origin === "external", text, allowed);
+    showRecorded(recorded, "open");
+    return finishOpening(text);
+  }
   const neededConsent = sandboxHandler.needsConsent();
   const allowedBefore = allowedSources();
   requireCodeConsent(origin === "external", text, allowed);
@@ -60,12 +64,11 @@ function finishOpening(text: string): void {
   resetSession("opened");
 }
 
-function adoptWorker({ text, origin, allowed }: SavedSource, handOver: HandOver): void {
-  requireCodeConsent(origin === "external", text, allowed);
+function showRecorded(recorded: RecordedSession, first: "open" | "follow"): void {
   resetSession("started");
-  handOver(() => connect(useCluster.getState().config, "open"));
+  connect(useCluster.getState().config, first, recorded);
+  recorded.show();
   resendClaims();
-  finishOpening(text);
 }
 
 /** Phones and pages with several figures lack the resources for standby clusters. */
@@ -73,6 +76,8 @@ const allowsStandby = (): boolean => !isFigure && !matchMedia("(width < 640px), 
 
 /** Replaces the session at once, in a fresh worker. Resolves when its cluster has booted. */
 export function startCluster(source: Extract<ClusterSource, { type: "new" | "follow" }>): Promise<unknown> {
+  if (source.type === "follow" && source.recorded)
+    return Promise.resolve(showRecorded(source.recorded, "follow"));
   const withStandby = allowsStandby();
   resetSession("started");
   if (source.type === "follow") return restartWorker({ t: "follow", lead: source.lead, withStandby });
@@ -144,12 +149,12 @@ function restartWorker(first: Extract<PageRequest, { t: "init" | "recover" | "fo
   return started;
 }
 
-function connect(config: ClusterConfig, first: PageRequest["t"]): void {
+function connect(config: ClusterConfig, first: PageRequest["t"], recorded?: RecordedSession): void {
   // Deferred actions belong to the old cluster.
   flushDeferredActions();
   pendingConfig = config;
   setUpcomingCluster(config);
-  connectWorker({
+  const handlers: ClientHandlers = {
     snapshot: onWorkerSnapshot,
     frame: onFrame,
     terminal: emitTerminalEvents,
@@ -173,7 +178,8 @@ function connect(config: ClusterConfig, first: PageRequest["t"]): void {
     },
     bridge: bridgeChanged,
     sandbox: sandboxHandler,
-  });
+  };
+  connectWorker(handlers, recorded);
   workerStarted(config, first === "recover");
   // Real clients connect to the leader's cluster, not to a follower's.
   if (first !== "follow") void joinBridge();

@@ -1,6 +1,7 @@
 /** The only module that replaces the displayed cluster. Requests take effect one at a time, in order. */
 import { create } from "zustand";
 import { RewoundError } from "../../../worker/client/client";
+import type { RecordedSession } from "../../../worker/client/recorded-session";
 import type { ClusterConfig, LeaderState } from "../../../worker/protocol/protocol";
 import { EMPTY_CONFIG } from "../navigation/build-address";
 import { closeLayer, getLayer, openLayer } from "../navigation/navigation";
@@ -179,7 +180,8 @@ export const startSession = (config: ClusterConfig): Promise<void> =>
   replaceAll({ type: "new", config, plays: true });
 
 /** Like `startSession`, for a cluster that follows a leader. */
-export const followSession = (lead: LeaderState): Promise<void> => replaceAll({ type: "follow", lead });
+export const followSession = (lead: LeaderState, recorded?: RecordedSession): Promise<void> =>
+  replaceAll({ type: "follow", lead, recorded });
 
 /** Opens a serialized session as the user's own. Rejects invalid text without changing anything. */
 export const openSession = (text: string, origin: SavedSource["origin"] = "external"): Promise<void> =>

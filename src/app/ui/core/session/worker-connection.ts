@@ -1,5 +1,6 @@
 /** The connection to the current worker: the page's only channel to the simulation. */
-import type { ClientHandlers, ClusterClient, ReplyTo } from "../../../worker/client/client";
+import type { ClientHandlers, ClusterClient, ReplyTo, StartClient } from "../../../worker/client/client";
+import type { RecordedSession } from "../../../worker/client/recorded-session";
 import { RewoundError, startClient } from "../../../worker/client/client";
 import type { PageRequest } from "../../../worker/protocol/protocol";
 
@@ -30,10 +31,12 @@ function deferredClient(condition: Promise<unknown>, handlers: ClientHandlers): 
   };
 }
 
-/** Closes the client, if there is one, and starts another. */
-export function connectWorker(handlers: ClientHandlers): void {
+/** Closes the client, if there is one, and starts another. @param recorded starts a worker only if it needs one */
+export function connectWorker(handlers: ClientHandlers, recorded?: RecordedSession): void {
   client?.close();
-  client = startCondition ? deferredClient(startCondition, handlers) : startClient(handlers);
+  const condition = startCondition;
+  const start: StartClient = (own) => (condition ? deferredClient(condition, own) : startClient(own));
+  client = recorded ? recorded.connect(handlers, start) : start(handlers);
   startCondition = undefined;
 }
 
@@ -42,9 +45,9 @@ export function markDisconnected(): void {
 }
 
 /** Sends a request directly, regardless of the instant being viewed. */
-export function sendToWorker<R extends PageRequest>(request: R): Promise<ReplyTo<R>> {
+export function sendToWorker<R extends PageRequest>(request: R, signal?: AbortSignal): Promise<ReplyTo<R>> {
   if (!client) return Promise.reject(new Error("no cluster is running"));
-  return client.send(request);
+  return client.send(request, signal);
 }
 
 /** Starts a further worker, beside the displayed one. */

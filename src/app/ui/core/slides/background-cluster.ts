@@ -1,7 +1,7 @@
 /** A paused cluster in a worker of its own, which the page drives but never shows. */
 import { LESSON_SESSION } from "../../../../shared/contracts/shell-sessions";
 import { moveMessages } from "../../../i18n/moves";
-import type { ClusterClient } from "../../../worker/client/client";
+import type { ClusterClient, StartClient } from "../../../worker/client/client";
 import type {
   CaptionView,
   ClockView,
@@ -10,6 +10,7 @@ import type {
   PodView,
   Scene,
 } from "../../../worker/protocol/protocol";
+import type { OpeningMessage, SlideRecording } from "../../../worker/protocol/slide-recording";
 import type { LineResult } from "../moves/lesson-shell";
 import { LESSON_WAIT_TIMEOUT } from "../moves/moves";
 import { applyDelta, fromSnapshot, type IndexedScene } from "../scene/indexed-scene";
@@ -26,6 +27,11 @@ export interface TypedLine {
   readonly line: string;
 }
 
+let startClient: StartClient = (handlers) => startBackgroundClient(handlers);
+
+/** Replaces the page's workers, for a program in Node. */
+export const startClustersWith = (start: StartClient): void => void (startClient = start);
+
 const ignore = (): void => undefined;
 
 export class BackgroundCluster {
@@ -41,17 +47,24 @@ export class BackgroundCluster {
   #folded: IndexedScene | undefined;
   #clock: ClockView | undefined;
   #line = { id: "", printed: "" };
+  /** Set while `open` waits. */
+  #opening: OpeningMessage[] | undefined;
 
   /** @param needsConsent refuses to run a controller's code, since nobody would see a prompt */
   constructor(needsConsent: boolean) {
-    this.client = startBackgroundClient({
-      ...{ branches: ignore, recording: ignore, reached: ignore, seeking: ignore, clientWaiting: ignore },
+    const keep = (message: OpeningMessage): void => void this.#opening?.push(message);
+    this.client = startClient({
+      ...{ branches: keep, recording: keep, reached: ignore, seeking: ignore, clientWaiting: ignore },
       ...{ foreseen: ignore, fatal: ignore, silent: ignore, bridge: ignore },
-      snapshot: ({ scene, clock }) => {
+      snapshot: (snapshot) => {
+        keep(snapshot);
+        const { scene, clock } = snapshot;
         [this.#folded, this.#clock] = [fromSnapshot(scene), clock];
         this.#notePods(Object.values(scene.pods));
       },
-      frame: ({ passed = [], delta: last, clock }) => {
+      frame: (frame) => {
+        keep(frame);
+        const { passed = [], delta: last, clock } = frame;
         for (const { delta } of [...passed, { delta: last }]) {
           if (this.#folded) applyDelta(this.#folded, delta);
           this.#notePods(delta.upsert.pods ?? []);
@@ -106,6 +119,21 @@ export class BackgroundCluster {
 
   get isStoryOver(): boolean {
     return this.#clock?.storyOver === true;
+  }
+
+  /** Replays a session, or ends the recording of the moves. @returns all that a page needs to show the result */
+  async open(
+    request: Extract<PageRequest, { t: "open" | "record" }>,
+  ): Promise<Omit<SlideRecording, "responses">> {
+    const messages: OpeningMessage[] = (this.#opening = []);
+    await this.client.send(request);
+    const position = await this.client.send({ t: "stand" });
+    this.#opening = undefined;
+    const branch = messages.find((message) => message.t === "snapshot")?.branch ?? 0;
+    return {
+      position,
+      messages: [{ t: "history", branch, kept: 0, entries: [...this.history] }, ...messages],
+    };
   }
 
   async runFor(duration: number): Promise<void> {

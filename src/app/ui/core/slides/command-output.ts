@@ -4,7 +4,7 @@ import { problemText } from "../../../i18n/format-problems";
 import { moveMessages } from "../../../i18n/moves";
 import { isReadOnly, READ_ONLY_COMMANDS } from "../../../lessons/format/read-only";
 import { createTaskQueue } from "../scheduling/task-queue";
-import type { Moment } from "../session/moment";
+import type { Moment, MomentRecording } from "../session/moment";
 import { BackgroundCluster } from "./background-cluster";
 
 export interface TimedCommand {
@@ -24,8 +24,22 @@ export const useOutputCount = create<number>()(() => 0);
 
 const keyOf = ({ time, line }: TimedCommand): string => `${time} ${line}`;
 
-export const knownOutput = ({ session }: Moment, command: TimedCommand): string | null =>
-  outputs.get(session)?.get(keyOf(command)) ?? null;
+export const knownOutput = ({ session, recording }: Moment, command: TimedCommand): string | null =>
+  recording?.outputs?.[keyOf(command)] ?? outputs.get(session)?.get(keyOf(command)) ?? null;
+
+/** The outputs for a recording. Undefined if one is missing or has failed. */
+export function recordedOutputs(
+  moment: Moment,
+  commands: readonly TimedCommand[],
+): MomentRecording["outputs"] {
+  const found: Record<string, string> = {};
+  for (const command of commands.filter(({ line }) => isReadOnly(line))) {
+    const output = knownOutput(moment, command);
+    if (output === null || failed.has(keyOf(command))) return undefined;
+    found[keyOf(command)] = output;
+  }
+  return found;
+}
 
 async function outputAt(
   cluster: BackgroundCluster,

@@ -12,7 +12,7 @@ import { moveMessages } from "../../../i18n/moves";
 import { revealedParts } from "../../../lessons/deck/reveal";
 import { ProblemCollector } from "../../../lessons/format/problem";
 import { readTargets } from "../../../lessons/format/target";
-import type { CaptionView } from "../../../worker/protocol/protocol";
+import type { CaptionView, MarkView } from "../../../worker/protocol/protocol";
 import { pinPresent } from "../playback/time-navigation";
 import type { Step } from "../playback/tracks";
 import { beatStepped, useCluster } from "../scene/cluster-store";
@@ -35,13 +35,27 @@ export interface SlideStep extends Step, Picture, Pick<Slide, "question"> {}
 
 type Position = Pick<Slide, "index" | "count">;
 
+/** A moment's frames and actions. */
+export interface OpenRun {
+  readonly recording: Recording;
+  readonly marks: readonly MarkView[];
+}
+
+function displayedRun(): OpenRun | undefined {
+  const recording = currentRecording();
+  return recording && { recording, marks: useCluster.getState().clock.marks };
+}
+
 /** The instant at a time, before the actions of that time that `previous` does not include. */
-function instantAt(time: number, previous: Instant): Instant {
-  const { marks } = useCluster.getState().clock;
+function instantAt(time: number, previous: Instant, marks: readonly MarkView[]): Instant {
   return { time, done: marks.find(({ at, done }) => at >= time && done >= previous.done)?.done ?? Infinity };
 }
 
-function playedPictures({ plays, view, yaml }: Moment, opening: Picture, recording: Recording): Picture[] {
+function playedPictures(
+  { plays, view, yaml }: Moment,
+  opening: Picture,
+  { recording, marks }: OpenRun,
+): Picture[] {
   let beats = recording.beatsOf({ at: opening.instant.time, done: opening.instant.done });
   let { instant, beat } = opening;
   const pictures: Picture[] = [];
@@ -57,7 +71,7 @@ function playedPictures({ plays, view, yaml }: Moment, opening: Picture, recordi
       const next =
         time === undefined
           ? firstInstantOf(when ?? "", recording, opening.instant, instant)
-          : instantAt(time, instant);
+          : instantAt(time, instant, marks);
       if (!next || (details.row !== undefined && next.time > recording.end.time)) continue;
       beat = null;
       instant = recording.find(next);
@@ -87,12 +101,11 @@ export function missingSteps(
   });
 }
 
-function wholeSteps(moment: Moment): readonly SlideStep[] {
+function wholeSteps(moment: Moment, run: OpenRun | undefined): readonly SlideStep[] {
   const { title, time, view, text, question, plays, yaml, command, claims, point, row, stepBody } = moment;
-  const recording = currentRecording();
   const instant = { time, done: plays?.done ?? Infinity };
   const opening: Picture = { instant, beat: null, view, text, yaml, command, claims, point, row, stepBody };
-  const played = plays && recording ? playedPictures(moment, opening, recording) : [];
+  const played = plays && run ? playedPictures(moment, opening, run) : [];
   const stepOf = (picture: Picture, state?: NonNullable<Slide["question"]>["state"]): SlideStep => {
     const sentence = question && state === "asked" ? question.text : (picture.stepBody?.title ?? title);
     const own = picture.text ?? { sentence, more: "" };
@@ -133,14 +146,14 @@ function withReveals(step: SlideStep, body: StepBody | undefined): readonly Slid
   return [...partial, step.question ? step : { ...step, caption: captionAt(parts.length) }];
 }
 
-/** The first step is the opening. A moment that plays must be open, and not yet changed by an action. */
-export const stepsOfMoment = (moment: Moment): readonly SlideStep[] =>
-  wholeSteps(moment).flatMap((step, i, all) => {
+/** The first step is the opening. Without `run`, a moment that plays must be open, and not changed by an action. */
+export const stepsOfMoment = (moment: Moment, run = displayedRun()): readonly SlideStep[] =>
+  wholeSteps(moment, run).flatMap((step, i, all) => {
     const isRepeated = i > 0 && step.stepBody === all[i - 1]?.stepBody;
     return withReveals(step, isRepeated ? undefined : (step.stepBody ?? (i === 0 ? moment.body : undefined)));
   });
 
-const commandOf = ({ command, instant }: SlideStep): TimedCommand | undefined =>
+export const commandOf = ({ command, instant }: SlideStep): TimedCommand | undefined =>
   command === undefined ? undefined : { line: command, time: instant.time };
 
 function codeOf(moment: Moment, shown: SlideStep, previous: SlideStep | undefined): SlideCode | undefined {

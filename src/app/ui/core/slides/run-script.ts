@@ -1,15 +1,12 @@
 /** Turns a written slide's moves into a history, by running them on a background cluster. */
-import { moveMessages } from "../../../i18n/moves";
 import type { SlideMoves, SlideScript } from "../../../lessons/deck/deck";
 import type { Move } from "../../../lessons/format/move";
 import type { Names } from "../../../lessons/judge/check-evaluator";
-import { SeekCancelledError } from "../../../worker/client/client";
 import type { CaptionView, HistoryEntry } from "../../../worker/protocol/protocol";
 import type { MoveMode } from "../moves/lesson-shell";
 import { runMoves, SECOND, type MoveFailure, type MoveSession, type MovesOutcome } from "../moves/moves";
 import type { Instant } from "../scene/recording";
-import type { Moment } from "../session/moment";
-import { BackgroundCluster } from "./background-cluster";
+import type { BackgroundCluster } from "./background-cluster";
 import { countsUnreadyPods } from "./unreported-readiness";
 
 /** The run of one `setup` or `do` block. */
@@ -123,6 +120,7 @@ async function playSlide(
   { setup, played }: SlideMoves,
   known: Pick<Played, "names" | "blocks">,
   playBlock: BlockPlayer,
+  offsets?: readonly number[],
 ): Promise<Played> {
   const lastTrace = cluster.scene.lastTrace?.id ?? 0;
   const earlyWaits: Record<keyof SlideMoves, number[]> = { setup: [], played: [] };
@@ -137,6 +135,7 @@ async function playSlide(
     names: known.names,
     session: sessionFor("setup"),
   });
+  if (offsets) await cluster.client.send({ t: "record", phase: "open", offsets });
   // Views query the cluster by time alone, so the opening must precede the first action.
   if (played.length > 0) await cluster.runFor(1);
   const shown = await playBlock({
@@ -171,16 +170,27 @@ function withSetup(session: string, count: number): string {
   return JSON.stringify({ ...saved, lines });
 }
 
+/** The frames to record while the moves run. */
+export interface RecordingPlan {
+  readonly forLoops: boolean;
+  /** The times of the steps from the slide's start. Undefined if it does not open there. */
+  readonly offsets: readonly number[] | undefined;
+}
+
 export async function playScript(
   cluster: BackgroundCluster,
   script: SlideScript,
-  playBlock = playAsWritten(cluster),
+  {
+    plan,
+    playBlock = playAsWritten(cluster),
+  }: { plan?: RecordingPlan | undefined; playBlock?: BlockPlayer } = {},
 ): Promise<ScriptRun> {
   const { send } = cluster.client;
   await send({ t: "init", config: script.cluster, withStandby: false });
+  if (plan) await send({ t: "record", phase: "begin", forLoops: plan.forLoops });
   let known: Pick<Played, "names" | "blocks"> = { names: {}, blocks: [] };
   for (const moves of script.earlier) known = await playSlide(cluster, moves, known, playBlock);
-  const played = await playSlide(cluster, script, known, playBlock);
+  const played = await playSlide(cluster, script, known, playBlock, plan?.offsets);
   const session = await send({
     t: "save",
     brief: true,
@@ -197,65 +207,4 @@ export async function playScript(
     shortNames,
     session: script.earlier.length > 0 ? withSetup(session, played.start.done) : session,
   };
-}
-
-interface Job {
-  readonly done: Promise<ScriptRun>;
-  readonly cancel: () => void;
-  /** The callers that have not given up. */
-  waiting: number;
-}
-
-const jobs = new Map<string, Job>();
-/** Kept for the visit. A history has a few kilobytes. */
-const runs = new Map<string, ScriptRun>();
-
-const keyOf = (script: SlideScript, origin: Moment["origin"]): string => JSON.stringify([script, origin]);
-
-export const knownRun = (script: SlideScript, origin: Moment["origin"]): ScriptRun | undefined =>
-  runs.get(keyOf(script, origin));
-
-function startJob(key: string, script: SlideScript, origin: Moment["origin"]): Job {
-  const cluster = new BackgroundCluster(origin === "external");
-  const cancel = (): void => {
-    if (jobs.get(key) === job) jobs.delete(key);
-    cluster.client.close();
-  };
-  const finish = (run: ScriptRun): ScriptRun => {
-    if (cluster.hasRefusedCode) throw new Error("the run is incomplete");
-    runs.set(key, run);
-    return run;
-  };
-  const fail = (error: unknown): never => {
-    throw cluster.hasRefusedCode ? new Error(moveMessages().needsConsent) : error;
-  };
-  const job: Job = {
-    cancel,
-    waiting: 0,
-    done: playScript(cluster, script).then(finish).catch(fail).finally(cancel),
-  };
-  jobs.set(key, job);
-  return job;
-}
-
-/** Runs a script once, however many ask for it. The run is cancelled when all of them have aborted. */
-export function runScript(
-  script: SlideScript,
-  origin: Moment["origin"],
-  signal?: AbortSignal,
-): Promise<ScriptRun> {
-  const key = keyOf(script, origin);
-  const known = runs.get(key);
-  if (known) return Promise.resolve(known);
-  const cancelled = new SeekCancelledError("the slide is no longer needed");
-  if (signal?.aborted) return Promise.reject(cancelled);
-  const job = jobs.get(key) ?? startJob(key, script, origin);
-  job.waiting++;
-  return new Promise((resolve, reject) => {
-    job.done.then(resolve, reject);
-    signal?.addEventListener("abort", () => {
-      reject(cancelled);
-      if (--job.waiting === 0) job.cancel();
-    });
-  });
 }

@@ -5,10 +5,10 @@ import type { Figure } from "../../core/navigation/figure-address";
 import { claimClock } from "../../core/playback/clock";
 import { showMomentStep, stepsOfMoment, type SlideStep } from "../../core/slides/moment-steps";
 import { useCluster } from "../../core/scene/cluster-store";
-import { openMoment, prepareMoment, type Moment } from "../../core/session/moment";
+import { openMoment, type Moment } from "../../core/session/moment";
 import { showView } from "../../core/session/moment-view";
 import { useSlide, type Slide } from "../../core/session/slide";
-import { loadMoment, runOf } from "../../teach/deck/slide-moments";
+import { loadRecorded, runOf } from "../../teach/deck/slide-moments";
 import { addNamedLecture } from "../../teach/lecture/load";
 import { slideIndexOf } from "../../teach/lecture/slide-number";
 import { movesCancelled, resetBegan, startReached, useFigure } from "../figure/figure-store";
@@ -46,7 +46,6 @@ function syncClaim(): void {
 }
 
 async function open(moment: Moment, position: Position): Promise<void> {
-  void prepareMoment(moment);
   await openMoment(moment);
   const steps = stepsOfMoment(moment);
   opened = { moment, position, steps };
@@ -72,7 +71,7 @@ export async function runSlide({ lecture: place }: Figure): Promise<void> {
     const slide = assertDefined(slides[index], "the lecture has no slide");
     sectionLoaded(slide.presented.buttons);
     await beginStartup();
-    const moment = await loadMoment(slide);
+    const moment = await loadRecorded(slide);
     names = runOf(slide)?.names ?? {};
     await open(moment, { index, count: slides.length });
   } catch (error) {

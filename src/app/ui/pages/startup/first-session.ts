@@ -11,6 +11,7 @@ import {
 } from "../../core/navigation/build-address";
 import { followsClass } from "../../core/session/classes";
 import { LECTURE_CONFIG, useCluster, type ClusterState } from "../../core/scene/cluster-store";
+import { builtRecordings } from "../../core/session/recordings/built";
 import { startDefaultSession } from "../../core/session/stage";
 import { coverStageDuring } from "../../core/session/startup-progress";
 import { deferWorkerUntil, prepareWorker } from "../../core/session/worker-connection";
@@ -59,11 +60,12 @@ function syncBuildAddress({ config }: ClusterState, before: ClusterState): void 
   setAddress(address);
 }
 
-/** A slide brings its own worker, so the default cluster starts only if none opens. */
+/** A slide needs no running cluster, so the default cluster starts only if none opens. */
 async function startLecture(languageLoaded: Promise<unknown>): Promise<void> {
   deferWorkerUntil(undefined);
   const name = new URLSearchParams(pageLocation().search).get("lecture");
-  prepareWorker(name && name !== "architecture" ? undefined : LECTURE_CONFIG);
+  if (builtRecordings().length === 0)
+    prepareWorker(name && name !== "architecture" ? undefined : LECTURE_CONFIG);
   listenForKeys();
   try {
     const [{ openLinkedLecture }] = await Promise.all([

@@ -14,6 +14,7 @@ export function ClassWarning(): ReactNode {
   const held = useCluster(({ clock, status, pinned }) => status === "running" && !clock.playing && !pinned);
   const differs = useCluster(({ clock }) => clock.led?.differs === true);
   const failed = useLockstep(({ error }) => error !== null);
+  const isStarting = useLockstep((state) => state.isStarting);
   const labels = classroomMessages();
   const hasLost = !alone && (differs || failed);
   const warning = !connected
@@ -27,6 +28,17 @@ export function ClassWarning(): ReactNode {
           : "";
   return (
     <div role="status">
+      {isStarting && (
+        <p
+          className={clsx(
+            "fixed top-2 left-1/2 z-60 w-max max-w-[90vw] -translate-x-1/2",
+            "rounded-full border border-line bg-acting px-3.5 py-1.5 text-[14px]",
+          )}
+          data-class-starting
+        >
+          {labels.starting}
+        </p>
+      )}
       {(warning !== "" || isVoteUndelivered) && (
         <p
           className={clsx(

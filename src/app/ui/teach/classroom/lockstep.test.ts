@@ -4,7 +4,7 @@ import { useCluster } from "../../core/scene/cluster-store";
 import { followSession } from "../../core/session/stage";
 import { cueChanged, slideClosed, slideShown, useSlide, type Slide } from "../../core/session/slide";
 import { useUi } from "../../core/settings/ui-store";
-import { closeFollowedSlide, followEntry, startLeading, useLockstep } from "./lockstep";
+import { closeFollowedSlide, followEntry, isClusterEntry, startLeading, useLockstep } from "./lockstep";
 
 const clock = { time: 0, playing: false };
 vi.mock("../../core/session/worker-connection", () => ({
@@ -101,9 +101,28 @@ it("follows a log in the format of fadd3f68b, whose positions have no slide", as
   followEntry({ t: "begin", format: 1, engine: "e", config });
   followEntry({ t: "stand", stand, looking: { time: 8e6, done: 0, beat: null } });
   await vi.advanceTimersByTimeAsync(0);
-  expect(followSession).toHaveBeenLastCalledWith({ config, engine: "e", kept: 0, entries: [], stand });
+  expect(followSession).toHaveBeenLastCalledWith(
+    { config, engine: "e", kept: 0, entries: [], stand },
+    undefined,
+  );
   expect(useLockstep.getState()).toMatchObject({ otherEngine: null, error: null, isReplaying: false });
   expect(useSlide.getState().slide).toBeNull();
+});
+
+it("follows a log of b93c24a16, which announces the next slide and has no recording", async () => {
+  const { config } = useCluster.getState();
+  const stand = { time: 9e6, hash: "0a1b2c3d", playing: false, speed: 0, beat: null };
+  const projection = { slide: slideAt("asked"), selected: "", camera: null, truth: true };
+  const log: any[] = [
+    { t: "begin", format: 1, engine: "e", config },
+    { t: "stand", stand, projection },
+    { t: "next", slide: { index: 6, config, run: { entries: [], time: 9e6 } } },
+  ];
+  for (const entry of log.filter(isClusterEntry)) followEntry(entry);
+  await vi.advanceTimersByTimeAsync(0);
+  expect(followSession).toHaveBeenLastCalledWith(expect.objectContaining({ stand }), undefined);
+  expect(useLockstep.getState()).toMatchObject({ otherEngine: null, error: null, isReplaying: false });
+  expect(useSlide.getState().slide).toEqual(projection.slide);
 });
 
 it("withholds a twin's history and machine names", async () => {

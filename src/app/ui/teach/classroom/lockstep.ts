@@ -1,17 +1,21 @@
 /** Keeps one cluster in sync across pages: the leader publishes its history, and followers replay it. */
 import { create } from "zustand";
-import type { ClassEntry, ClusterEntry, NextSlide, Projection } from "../../../class/entry";
-import { LOG_FORMAT } from "../../../class/entry";
+import type { ClassEntry, ClusterEntry, Projection } from "../../../class/entry";
+import { LOG_FORMAT, RECORDING_LIMITS } from "../../../class/entry";
+import { splitRecording } from "../../../class/split-entry";
 import {
   OTHER_ENGINE,
   type HistoryEntry,
   type LeaderState,
   type LeaderPosition,
+  type RequestOf,
 } from "../../../worker/protocol/protocol";
+import type { RecordedSession } from "../../../worker/client/recorded-session";
 import { isLayerOpen } from "../../core/navigation/navigation";
 import { sceneOf, useCluster, type ClusterState } from "../../core/scene/cluster-store";
-import { leaveNextSlideFor, prepareNextSlide } from "../../core/session/followed-next-slide";
-import { useNextSlide } from "../../core/session/slide";
+import { displayedRecording } from "../../core/session/recordings/displayed";
+import type { PackedRecording } from "../../core/session/recordings/format";
+import { receivedSession, recordingPartReceived } from "../../core/session/recordings/received";
 import { currentProjection, mirrorProjection, onProjectionChanged } from "../../core/session/mirrored-stage";
 import { knownHistory, onHistoryChanged } from "../../core/session/session-history";
 import { followSession } from "../../core/session/stage";
@@ -36,6 +40,8 @@ interface Lockstep {
   readonly keptBack: boolean;
   /** A new cluster is not yet at the instant that the leader shows, and may be past it. */
   readonly isReplaying: boolean;
+  /** The leader has left a recorded slide's run, so this page starts its cluster behind the last picture. */
+  readonly isStarting: boolean;
 }
 
 export const useLockstep = create<Lockstep>()(() => ({
@@ -43,6 +49,7 @@ export const useLockstep = create<Lockstep>()(() => ({
   error: null,
   keptBack: false,
   isReplaying: false,
+  isStarting: false,
 }));
 
 /** A change in any of these values is published immediately. */
@@ -77,6 +84,14 @@ function sharedConfig({ config }: ClusterState): ClusterState["config"] {
   return config.twin === undefined ? config : bare;
 }
 
+/** The recording from which the devices can draw the displayed slide. */
+function sharedRecording({ config }: ClusterState): PackedRecording | undefined {
+  const { packed } = displayedRecording() ?? {};
+  return packed && config.twin === undefined && packed.data.length <= RECORDING_LIMITS.chars
+    ? packed
+    : undefined;
+}
+
 /**
  * Publishes this page's cluster from its start, as entries of a class log.
  * @returns a function that stops publishing
@@ -87,7 +102,6 @@ export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
   let config: unknown;
   let kept = 0;
   let publishedLength = 0;
-  let publishedNext: NextSlide | null = null;
   let isPolling = false;
   let again = false;
   /** Wall time (ms) and virtual time of the last poll. */
@@ -117,8 +131,9 @@ export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
       ({ session, config } = state);
       kept = 0;
       publishedLength = 0;
-      publishedNext = null;
-      emit({ t: "begin", format: LOG_FORMAT, engine, config: sharedConfig(state) });
+      const recording = sharedRecording(state);
+      emit({ t: "begin", format: LOG_FORMAT, engine, config: sharedConfig(state), recording: recording?.id });
+      for (const part of recording ? splitRecording(recording.id, recording.data) : []) emit(part);
     }
     if (state.config.twin !== undefined) return emit({ t: "stand", stand });
     if (kept < publishedLength || entries.length > publishedLength)
@@ -126,9 +141,6 @@ export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
     kept = entries.length;
     publishedLength = entries.length;
     emit(positionEntry(stand, state));
-    const { next } = useNextSlide.getState();
-    if (next && next !== publishedNext && next.index - 1 === currentProjection()?.slide.index)
-      emit({ t: "next", slide: (publishedNext = next) });
   };
 
   const publishTimeIfDue = (): void => {
@@ -149,54 +161,51 @@ export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
     else publishTimeIfDue();
   });
   const stopWatchingSlide = onProjectionChanged(() => void poll());
-  const stopWatchingNext = useNextSlide.subscribe(() => void poll());
   const timer = setInterval(publishTimeIfDue, PUBLISH_INTERVAL_MS);
   void poll();
   return () => {
     onHistoryChanged(() => undefined);
-    for (const unsubscribe of [stop, stopWatchingSlide, stopWatchingNext]) unsubscribe();
+    for (const unsubscribe of [stop, stopWatchingSlide]) unsubscribe();
     clearInterval(timer);
   };
 }
 
+interface Beginning extends Pick<LeaderState, "config" | "engine"> {
+  readonly recording: string | undefined;
+}
+
 /** State received but not yet sent to the worker. */
-let beginning: Pick<LeaderState, "config" | "engine"> | null = null;
+let beginning: Beginning | null = null;
 let kept = 0;
 let pendingEntries: HistoryEntry[] = [];
 let length = 0;
 let stand: LeaderPosition | null = null;
 let looking: Extract<ClusterEntry, { t: "stand" }>["looking"];
 let projection: Projection | undefined;
-let nextSlide: NextSlide | undefined;
+/** Ends the wait for the worker, whose cluster a new one makes obsolete. */
+let supersede: (() => void) | undefined;
+let followed: RecordedSession | undefined;
 let busy = false;
 
 export const isClusterEntry = (entry: ClassEntry): entry is ClusterEntry =>
-  entry.t === "begin" || entry.t === "history" || entry.t === "stand" || entry.t === "next";
-
-/** The current slide comes first, and a device holds at most two clusters. */
-function prepareWhenIdle(): void {
-  const { isReplaying, otherEngine } = useLockstep.getState();
-  if (nextSlide && !isReplaying && otherEngine === null) prepareNextSlide(nextSlide);
-}
+  entry.t === "begin" || entry.t === "history" || entry.t === "stand" || entry.t === "recording";
 
 /** Replays a class log. Call with each entry in order, starting at the latest `begin`. */
 export function followEntry(entry: ClusterEntry): void {
   switch (entry.t) {
     case "begin": {
-      const { config, engine, format } = entry;
+      const { config, engine, format, recording } = entry;
       useLockstep.setState({ keptBack: config.twin !== undefined, isReplaying: true });
       if (config.twin !== undefined) closeFollowedSlide();
-      beginning = { config, engine: format === LOG_FORMAT ? engine : `format ${String(format)}` };
+      beginning = { config, recording, engine: format === LOG_FORMAT ? engine : `format ${String(format)}` };
       kept = 0;
       pendingEntries = [];
       length = 0;
       stand = null;
-      nextSlide = undefined;
-      return;
+      return supersede?.();
     }
-    case "next":
-      nextSlide = entry.slide;
-      return prepareWhenIdle();
+    case "recording":
+      return recordingPartReceived(entry);
     case "history":
       if (entry.kept < kept) {
         kept = entry.kept;
@@ -228,9 +237,9 @@ async function catchUp(): Promise<void> {
     pendingEntries = [];
     stand = null;
     try {
-      if (anew) await begin({ ...anew, ...news });
-      else if (useLockstep.getState().otherEngine === null)
-        await ask({ t: "led", ...news, places: currentPodPlaces(useCluster.getState().folded) });
+      const superseded = new Promise<void>((resolve) => (supersede = resolve));
+      await Promise.race([anew ? begin(anew, news) : update(news), superseded]);
+      if (beginning !== null) continue;
       // A follower sees nothing later than the leader shows, such as the answer to a slide's question.
       if (!shown) unpinPresent();
       else if (useCluster.getState().clock.led)
@@ -239,32 +248,40 @@ async function catchUp(): Promise<void> {
       useLockstep.setState({ error: error instanceof Error ? error.message : String(error) });
     }
     mirrorProjection(projection);
-    if (anew) finishReplay();
+    // Another cluster may have begun meanwhile.
+    if (anew) useLockstep.setState({ isReplaying: beginning !== null });
   }
   busy = false;
 }
 
-function finishReplay(): void {
-  // Another cluster may have begun meanwhile.
-  useLockstep.setState({ isReplaying: beginning !== null });
-  prepareWhenIdle();
-}
-
 /** Closes the leader's slide, also for an update that is still being applied. */
 export function closeFollowedSlide(): void {
-  projection = nextSlide = undefined;
-  leaveNextSlideFor(undefined);
+  projection = undefined;
   mirrorProjection(undefined);
 }
 
-async function begin(of: LeaderState): Promise<void> {
+type Update = Pick<RequestOf<"led">, "kept" | "entries" | "stand">;
+
+async function update(news: Update): Promise<void> {
+  if (useLockstep.getState().otherEngine !== null) return;
+  const applied = ask({ t: "led", ...news, places: currentPodPlaces(useCluster.getState().folded) });
+  if (followed?.phase !== "opening" || followed.isIntact) return void (await applied);
+  useLockstep.setState({ isStarting: true });
+  await applied.finally(() => useLockstep.setState({ isStarting: false }));
+}
+
+async function begin({ recording, ...cluster }: Beginning, news: Update): Promise<void> {
   useLockstep.setState({ otherEngine: null, error: null });
-  leaveNextSlideFor(projection?.slide.index);
+  const lead = { ...cluster, ...news };
+  const own = supersede;
+  const recorded = recording === undefined ? undefined : await receivedSession(recording, lead);
+  if (own !== supersede) return;
+  followed = recorded;
   try {
-    await followSession(of);
+    await followSession(lead, recorded);
   } catch (error) {
     if (!(error instanceof Error) || error.message !== OTHER_ENGINE) throw error;
-    useLockstep.setState({ otherEngine: of.engine });
+    useLockstep.setState({ otherEngine: lead.engine });
   }
 }
 

@@ -113,7 +113,8 @@ function onEntry(entry: ClassEntry): void {
     set({ isVoteUndelivered: false });
   }
   if (entry.t === "image") imagePartReceived(entry);
-  if (!alone) followStage(entry);
+  // The server sends a recording only once, so a device that works alone keeps it too.
+  if (!alone || entry.t === "recording") followStage(entry);
   if (isClusterEntry(entry)) {
     if (entry.t === "begin") set({ begun: true, config: entry.config });
     if (entry.t === "stand") {

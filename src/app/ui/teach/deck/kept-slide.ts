@@ -24,6 +24,8 @@ export interface DeckMoment extends Moment {
   readonly thumbnail: string;
   /** The `outlineOf` the scene as it was kept, or "" if it is unknown. */
   readonly outline: string;
+  /** It has only the slide's words, since its moves have not run yet. */
+  readonly isPlaceholder?: boolean;
   /** The picture that was displayed when it was kept with steps. JSON files omit it. */
   readonly still?: Pick<DeckMoment, "session" | "time" | "view" | "outline"> | undefined;
 }

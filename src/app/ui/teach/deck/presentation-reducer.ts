@@ -19,7 +19,7 @@ export interface Presentation {
   readonly lastSlides: Readonly<Record<string, string>>;
   /** The step that was presented last, by slide id. */
   readonly lastSteps: Readonly<Record<string, number>>;
-  /** The next slide has been replayed in the background. */
+  /** The next slide is recorded, so it can be drawn at once. */
   readonly isNextReady: boolean;
   /** The presentation is replacing the session. */
   readonly isSwitching: boolean;

@@ -10,7 +10,7 @@ import { usePresentation } from "./presentation-store";
 const worker = vi.hoisted(() => {
   vi.stubGlobal("BroadcastChannel", vi.fn());
   vi.stubGlobal("matchMedia", () => ({ matches: true }));
-  return { slow: "", running: new Set<object>(), finish: (_isOpened: boolean): void => undefined };
+  return { slow: "", recorded: [] as string[], finish: (): void => undefined };
 });
 
 vi.mock("idb-keyval", () => ({ createStore: vi.fn(), get: vi.fn() }));
@@ -18,34 +18,35 @@ vi.mock("../../core/session/worker-connection", () => ({ sendToWorker: async () 
 vi.mock("../../core/session/session-startup", () => ({
   currentConfig: () => ({}),
   startCluster: async () => undefined,
-  async openCluster({ text, takeWorker }: SavedSource) {
-    takeWorker?.()?.(() => undefined);
+  async openCluster({ text }: SavedSource) {
     if (text === "damaged") throw new Error(text);
-  },
-}));
-vi.mock("../../../worker/client/prepared-session", () => ({
-  prepareSession(request: { readonly text: string }) {
-    let finish: typeof worker.finish;
-    const opened = new Promise<boolean>((resolve) => {
-      finish = resolve;
-      if (request.text === worker.slow) worker.finish = resolve;
-      else resolve(request.text !== "damaged");
-    });
-    const end = (): void => {
-      worker.running.delete(request);
-      finish(false);
-    };
-    if (request.text !== "damaged") worker.running.add(request);
-    return { opened, discard: end, handOver: end, run: () => undefined };
   },
 }));
 
 vi.mock("./slide-moments", async () => {
   const { viewOf } = await import("./view-data");
+  const { SeekCancelledError } = await import("../../../worker/client/client");
   const knownMoment = ({ id, title }: DeckSlide) => ({
     ...{ id, title, session: title, notes: "", time: 5, view: viewOf({}), origin: "own", outline: "" },
   });
-  return { knownMoment, loadMoment: async (slide: DeckSlide) => knownMoment(slide) };
+  const loadRecorded = (slide: DeckSlide, signal?: AbortSignal) =>
+    new Promise((resolve, reject) => {
+      const finish = (): void => resolve(knownMoment(slide));
+      if (slide.title !== worker.slow) return finish();
+      worker.finish = finish;
+      signal?.addEventListener("abort", () => reject(new SeekCancelledError()));
+    });
+  const completeRecording = (slide: DeckSlide, signal: AbortSignal) => {
+    worker.recorded.push(slide.title);
+    return loadRecorded(slide, signal);
+  };
+  return {
+    knownMoment,
+    loadRecorded,
+    completeRecording,
+    keyOf: ({ title }: DeckSlide) => title,
+    isRecorded: async () => true,
+  };
 });
 
 const deckOf = (...titles: string[]) => ({
@@ -71,21 +72,28 @@ async function stepToUnpreparedMoment(): Promise<void> {
   expect([shown(), usePresentation.getState().isSwitching]).toEqual(["a", true]);
 }
 
-it("keeps presses while the next moment is still being prepared", async () => {
+it("keeps presses while the next moment is still being recorded", async () => {
   await stepToUnpreparedMoment();
   step(1);
-  worker.finish(true);
+  worker.finish();
   await settle();
   expect(shown()).toBe("c");
 });
 
-it("prepares both neighbors without standbys, and ends their workers on exit", async () => {
-  await showMomentAt(1);
+it("records the deck from the nearest slide on, each once, and stops on exit", async () => {
+  showOpenedDeck("long", deckOf("p", "q", "r", "s", "t", "u", "v"), "own");
+  [worker.recorded, worker.slow] = [[], "p"];
+  await showMomentAt(2);
   await settle(1000);
-  expect([...worker.running]).toMatchObject(["c", "a"].map((text) => ({ text, withStandby: false })));
+  expect(worker.recorded).toEqual(["s", "r", "t", "q", "u", "v", "p"]);
   await leaveDeck();
   await settle(1000);
-  expect(worker.running.size).toBe(0);
+  expect(worker.recorded).toHaveLength(7);
+  worker.slow = "";
+  showOpenedDeck("long", deckOf("p", "q", "r", "s", "t", "u", "v"), "own");
+  await showMomentAt(2);
+  await settle(1000);
+  expect(worker.recorded.slice(7)).toEqual(["p"]);
 });
 
 it("previews only the editor's latest choice, without waiting for an earlier one", async () => {

@@ -6,7 +6,7 @@ import { attempt, failureText, toastError } from "../../core/actions/requests";
 import { confirmSharingWithClass } from "../../core/persistence/sensitive-content";
 import { useBoard } from "../../core/session/board";
 import { currentScene, useCluster } from "../../core/scene/cluster-store";
-import { openMoment, prepareMoment, retainPrepared } from "../../core/session/moment";
+import { openMoment } from "../../core/session/moment";
 import { currentView } from "../../core/session/moment-view";
 import { stepsOfMoment } from "../../core/slides/moment-steps";
 import { closeLayer, isLayerOpen, openLayer, select, useNavigation } from "../../core/navigation/navigation";
@@ -32,10 +32,10 @@ import { loadDeck } from "./deck-store";
 import { engineOf } from "./json-deck";
 import type { DeckMoment } from "./kept-slide";
 import { outlineOf } from "./outline";
-import { prepareNeighbors, retainSlides } from "./neighbors";
 import { indexAfter, indexOf, openingStep, placeIn, targetOf, type Place } from "./presentation-reducer";
-import { dispatch, usePresentation } from "./presentation-store";
-import { knownMoment, loadMoment } from "./slide-moments";
+import { dispatch, slideAt, usePresentation } from "./presentation-store";
+import { recordAhead, stopRecordingAhead } from "./record-ahead";
+import { isRecorded, knownMoment, loadRecorded } from "./slide-moments";
 import {
   adoptEdits,
   closeSlideTerminal,
@@ -48,7 +48,7 @@ import {
   publishSlide,
   shownSteps,
 } from "./shown-step";
-import { loadPlaceholder } from "./text-placeholder";
+import { isUntouched, needsPlaceholder, openPlaceholder, textStepCount } from "./text-placeholder";
 import { holdKeysDuring, releaseKeys } from "../../core/actions/held-keys";
 import { trackWork } from "../../core/scheduling/pending-work";
 
@@ -60,8 +60,10 @@ let pendingTasks = 0;
 let isExiting = false;
 /** Lets a burst of presses pass a moment that has played before, without replaying it. */
 const stepCounts = new WeakMap<DeckSlide, number>();
-/** Cancels the moves of the slide that is being opened. */
+/** Cancels the recording of the slide that is being opened, or that a placeholder waits for. */
 let opening: AbortController | undefined;
+/** Settles when the slide has replaced its placeholder. */
+let completion: Promise<void> | undefined;
 
 const queue = createTaskQueue();
 
@@ -88,11 +90,10 @@ function switchSession<T>(work: () => Promise<T>): Promise<T> {
   return work().finally(() => dispatch({ type: "switch-ended" }));
 }
 
-/** Ends the wait for a moment that is still being prepared, and drops the presses behind it. */
+/** Ends the wait for a moment that is still being recorded, and drops the presses behind it. */
 function cancelSwitch(): void {
   dispatch({ type: "presses-taken", count: Infinity });
   opening?.abort();
-  if (get().isSwitching) retainPrepared([]);
 }
 
 /** An edit of moves is replayed once the typing pauses. */
@@ -111,7 +112,7 @@ function followCatalog(): void {
 function adoptDeck(): void {
   clearTimeout(replayTimer);
   if (!get().shown || get().isSwitching) return;
-  if (adoptEdits()) return prepareNeighbors();
+  if (adoptEdits()) return recordAhead();
   const { id } = get().shown ?? {};
   const replay = async (): Promise<void> => {
     if (get().shown?.id === id) await show(get().deck, { index: indexOf(get()), step: get().step });
@@ -165,24 +166,28 @@ async function show(deck: Deck, place: Place, onOpened?: () => void, changed?: D
   const slide = slides[place.index];
   if (!slide) throw new Error(deckMessages().errors.noSuchMoment(String(place.index), slides.length));
   const moment = await switchSession(async () => {
-    retainSlides([-1, 0, 1].flatMap((offset) => slides[indexAfter(deck, place.index, offset)] ?? []));
-    const loading = open(deck, slide, changed);
+    const loading = changed ? open(changed) : openSlide(deck, slide, place.step);
     // Before the first moment, there is no bar to show the progress.
     const opened = await (get().shown ? loading : coverStageDuring(loading));
     if (!hasStage()) throw new SeekCancelledError("another cluster has replaced the slide");
     onOpened?.();
     closeLayer("replay");
     const steps = stepsOfMoment(opened);
-    if (!changed) stepCounts.set(slide, steps.length);
+    if (!changed && !opened.isPlaceholder) stepCounts.set(slide, steps.length);
     const questionAt = steps.findIndex(({ question }) => question?.state === "asked");
-    const { step, count } = openingStep(get().presses, place.step, steps.length, questionAt);
+    const available = Math.min(
+      steps.length,
+      opened.isPlaceholder ? textStepCount(slide.presented) : Infinity,
+    );
+    const { step, count } = openingStep(get().presses, place.step, available, questionAt);
     forgetStep();
     dispatch({ type: "presses-taken", count });
     dispatch({ type: "slide-opened", deck, moment: opened, step });
     openLayer({ name: "moment" });
     drawStep(steps, step);
     return opened;
-  }).finally(prepareNeighbors);
+  }).finally(recordAhead);
+  completion = moment.isPlaceholder ? replacePlaceholder(deck, slide, moment) : undefined;
   followCatalog();
   const outline = outlineOf(currentScene());
   await pause({ untilAction: true });
@@ -191,7 +196,7 @@ async function show(deck: Deck, place: Place, onOpened?: () => void, changed?: D
 
 /** Starts over if the slide's moves are edited meanwhile, since a mistyped wait could run for minutes. */
 async function loadLatest(deckId: string, slide: DeckSlide): Promise<DeckMoment> {
-  const controller = (opening = new AbortController());
+  const [earlier, controller] = [opening, (opening = new AbortController())];
   let edited: DeckSlide | undefined;
   const unsubscribe = useCatalog.subscribe(({ decks }) => {
     const latest = decks[deckId]?.slides.find(({ id }) => id === slide.id);
@@ -199,25 +204,52 @@ async function loadLatest(deckId: string, slide: DeckSlide): Promise<DeckMoment>
     edited = latest;
     controller.abort();
   });
-  return loadMoment(slide, controller.signal)
+  const loading = loadRecorded(slide, controller.signal);
+  // Only now, so that a recording of this very slide goes on.
+  earlier?.abort();
+  void isRecorded(slide).then((isThere) => isThere || stopRecordingAhead());
+  return loading
     .finally(unsubscribe)
     .catch((error: unknown) => (edited ? loadLatest(deckId, edited) : Promise.reject(error)));
 }
 
-async function open(deck: Deck, slide: DeckSlide, changed?: DeckMoment): Promise<DeckMoment> {
-  const moment = changed ?? knownMoment(slide) ?? (await loadLatest(deck.id, slide));
+async function open(moment: DeckMoment): Promise<DeckMoment> {
   confirmSharingWithClass(moment.session);
-  void prepareMoment(moment);
   await openMoment(moment, DECK);
   return moment;
+}
+
+async function openSlide(deck: Deck, slide: DeckSlide, step: number): Promise<DeckMoment> {
+  if (!(await needsPlaceholder(slide, step))) return open(await loadLatest(deck.id, slide));
+  return openPlaceholder(slide, DECK);
+}
+
+/** Records the slide, and then opens it behind the same step. Presses do not wait for that. */
+async function replacePlaceholder(deck: Deck, slide: DeckSlide, placeholder: DeckMoment): Promise<void> {
+  const replace = async (): Promise<void> => {
+    if ((await isRecorded(slide)) && get().shown === placeholder && isUntouched())
+      await show(get().deck, { index: indexOf(get()), step: get().step });
+  };
+  await trackWork(loadLatest(deck.id, slide).then(() => enqueue(replace))).catch((error: unknown) => {
+    if (get().shown === placeholder) toastError(deckMessages().notShown(slide.title), error);
+  });
+}
+
+/** The first step that the displayed placeholder lacks. */
+function firstMissingStep(): number {
+  const slide = get().shown?.isPlaceholder ? slideAt(0) : undefined;
+  if (!slide) return Infinity;
+  // Its recording was cancelled, so it must open again.
+  return opening?.signal.aborted ? 0 : textStepCount(slide.presented);
 }
 
 /** Shows a step of the presented deck, and discards what the teacher has done on the stage. */
 async function showPlace(place: Place): Promise<void> {
   const [steps, { deck, shown }] = [shownSteps(), get()];
-  if (place.index !== indexOf(get())) await show(deck, place);
+  const step = Math.min(place.step, steps.length - 1);
+  if (place.index !== indexOf(get()) || step >= firstMissingStep()) await show(deck, place);
   else if (needsReopening()) await show(deck, place, undefined, shown?.changes ? shown : undefined);
-  else drawStep(steps, Math.min(place.step, steps.length - 1));
+  else drawStep(steps, step);
 }
 
 /** Shows a moment of the listed deck. Rejects without changing anything if it cannot be opened. */
@@ -249,13 +281,9 @@ function showListed(choose: (deck: Deck) => Place, onOpened?: () => void): Promi
     // A deck that was left meanwhile has changed the list.
     listDeck(id);
     const [deck, place] = [listedDeck(), choose(listedDeck())];
-    const text =
-      !get().shown && (await coverStageDuring(loadPlaceholder(deck.slides[place.index], place.step)));
-    await show(deck, place, onOpened, text || undefined);
-    const completing = text && hasStage() ? show(get().deck, { ...place, step: get().step }) : undefined;
+    await show(deck, place, onOpened);
     if (useUi.getState().present) releaseKeys();
-    await completing;
-  });
+  }).then(() => completion);
 }
 
 function knownStepCount(slide: DeckSlide): number | undefined {
@@ -278,12 +306,15 @@ async function applyPresses(): Promise<void> {
     return void goTo(() => ({ index: indexOf(get()), step: get().step }));
   }
   const { slides } = get().deck;
-  const target = targetOf(get(), slides.map(knownStepCount));
+  // A placeholder does not know how many pictures follow its texts.
+  const presses = get().presses.slice(0, Math.max(1, firstMissingStep() - get().step));
+  const target = targetOf({ ...get(), presses }, slides.map(knownStepCount));
   dispatch({ type: "presses-taken", count: target.count });
   if (target.isPastEnd) toast("info", deckMessages().end, "");
   let { index, step } = target;
-  const by = Math.sign(index - indexOf(get()));
-  if (by === 0 && step === get().step) return;
+  if (index === indexOf(get()) && step === get().step) return;
+  const by =
+    Math.sign(index - indexOf(get())) || (step >= firstMissingStep() ? Math.sign(step - get().step) : 0);
   for (let slide = slides[index]; slide; slide = by === 0 ? undefined : slides[index]) {
     try {
       await showPlace({ index, step });
@@ -405,7 +436,7 @@ function forget(): void {
   closeLayer("moment");
   if (!isLayerOpen("deck")) listUsersDeck();
   publishNotes();
-  prepareNeighbors();
+  recordAhead();
   syncTracks();
 }
 
@@ -428,7 +459,7 @@ useUi.subscribe(({ present, resumable }, before) => {
   else if (resumable === "deck") attempt(deckMessages().present, holdKeysDuring(enqueue(resumeDeck)));
 });
 
-useCluster.subscribe(({ epoch, clock, pinned }, before) => {
+useCluster.subscribe(({ clock, pinned }, before) => {
   if (!get().shown || get().isSwitching) return;
   publishSlide();
   const hasNewAction = clock.marks.slice(before.clock.marks.length).some(({ isRead }) => !isRead);
@@ -437,8 +468,6 @@ useCluster.subscribe(({ epoch, clock, pinned }, before) => {
   // A selection would keep Loops on its workload, while the captions describe the command's.
   if (hasNewAction && !pinned && clock.marks.at(-1)?.deed.key === "typed" && !isLayerOpen("inspector"))
     select(null);
-  const isPinChanged = pinned?.cluster !== before.pinned?.cluster && pinned?.cluster !== "seeking";
-  if (hasNewAction || epoch !== before.epoch || isPinChanged) prepareNeighbors();
 });
 
 useNavigation.subscribe(() => {

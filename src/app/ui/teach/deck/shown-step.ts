@@ -167,8 +167,9 @@ export function drawStep(steps: readonly SlideStep[], step: number): void {
 /** Shows the edits of the slide on the stage. @returns false if they need a new replay */
 export function adoptEdits(): boolean {
   const [{ shown, step }, slide] = [usePresentation.getState(), slideAt(0)];
-  const edited = slide && knownMoment(slide);
   if (!drawn || !shown || !slide) return true;
+  const known = knownMoment(slide);
+  const edited = known && { ...known, recording: shown.recording };
   if (!edited || edited.time !== shown.time || !isSameReplay(edited, shown)) return false;
   const stepsIn = (moment: Moment): unknown => [
     stepsOfMoment({ ...moment, title: "", plays: undefined }),

@@ -70,7 +70,7 @@ let reviewed: readonly SlideStep[] | undefined;
 function review(): void {
   const [{ shown, isSwitching }, slide, steps] = [usePresentation.getState(), slideAt(0), shownSteps()];
   const [recording, opening] = [currentRecording(), steps[0]?.instant];
-  if (!shown || shown.changes) return useSlideReview.setState(NO_REVIEW);
+  if (!shown || shown.changes || shown.isPlaceholder) return useSlideReview.setState(NO_REVIEW);
   // After a request, the recording no longer has the later steps.
   if (!slide || !recording || !opening || isSwitching || steps === reviewed || needsReopening()) return;
   reviewed = steps;

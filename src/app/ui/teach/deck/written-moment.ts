@@ -7,9 +7,9 @@ import { moveMessages } from "../../../i18n/moves";
 import type { WrittenPicture, WrittenSlide, WrittenStep } from "../../../lessons/deck/deck";
 import { withNames } from "../../../lessons/judge/check-evaluator";
 import type { MoveFailure } from "../../core/moves/moves";
-import type { Moment, MomentStep, StepDetails } from "../../core/session/moment";
+import { detailOf, type Moment, type MomentStep, type StepDetails } from "../../core/session/moment";
 import type { MomentView } from "../../core/session/moment-view";
-import type { ScriptRun } from "../../core/slides/run-script";
+import type { RecordingPlan, ScriptRun } from "../../core/slides/run-script";
 import { viewOf } from "./view-data";
 
 export type MomentContent = Omit<Moment, "origin">;
@@ -185,4 +185,16 @@ export function writtenMoment(slide: WrittenSlide, history: SlideHistory): Momen
     view,
     plays: { done, steps: !opening || rest[0]?.at.kind === "captions" ? undefined : listed },
   };
+}
+
+/** The history of a slide whose moves have not run: it starts at 0, and ends at `end`. */
+export const blankHistory = (end: number): SlideHistory => ({
+  ...{ session: "", names: {}, shortNames: {}, traces: [] },
+  ...{ start: { time: 0, done: 0 }, end: { time: end, done: 0 } },
+});
+
+/** The frames that a slide's steps need, as far as that is known before its moves run. */
+export function planOf(slide: WrittenSlide): RecordingPlan {
+  const { forLoops = false, beatsFrom, times } = detailOf(writtenMoment(slide, blankHistory(Infinity)));
+  return { forLoops, offsets: beatsFrom?.time === 0 ? times?.filter((time) => time < Infinity) : undefined };
 }

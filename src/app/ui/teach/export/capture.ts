@@ -123,8 +123,9 @@ export async function captureSlides(plan: CapturePlan, options: CaptureOptions):
       try {
         loaded = await waitFor(loading);
         upcoming = plan.jobs[index + 1]?.load(signal);
-        const next = upcoming?.then(({ moment }) => moment).catch(() => undefined);
-        ({ drawn } = await waitFor(render({ ...loaded, next, hostedAt: hostedPage() }, add)));
+        // A failure is handled in that job's turn.
+        upcoming?.catch(() => undefined);
+        ({ drawn } = await waitFor(render({ ...loaded, hostedAt: hostedPage() }, add)));
       } catch (error) {
         if (!onFailure || !plan.isDeck || signal?.aborted) throw error;
         await waitFor(drawn);

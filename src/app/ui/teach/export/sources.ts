@@ -5,7 +5,7 @@ import { userActionText } from "../../../i18n/views";
 import type { WrittenSlide } from "../../../lessons/deck/deck";
 import type { MarkView } from "../../../worker/protocol/protocol";
 import { loadVisibleDeck } from "../deck/deck-store";
-import { loadCurrentMoment } from "../deck/slide-moments";
+import { loadRecorded, requireCurrent } from "../deck/slide-moments";
 import { useCluster } from "../../core/scene/cluster-store";
 import { sandboxHandler } from "../../core/session/code-consent";
 import { currentRecording, sceneAtBeat } from "../../core/scene/displayed-scene";
@@ -140,7 +140,7 @@ async function planDeck(isHandout: boolean): Promise<CapturePlan> {
     number: index + 1,
     estimate: estimatePictures(slide.presented, isHandout),
     load: async (signal) => ({
-      moment: await loadCurrentMoment(slide, signal),
+      moment: await loadRecorded(requireCurrent(slide), signal),
       steps: isHandout ? "handout" : "moment",
       position: { index, count: slides.length },
       images: Object.values(slide.images ?? {}).flatMap((id) => imageWithId(id) ?? []),

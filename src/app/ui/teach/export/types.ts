@@ -32,8 +32,6 @@ export interface CaptureJob {
   readonly position?: { readonly index: number; readonly count: number };
   /** Those of the moment's deck. */
   readonly images?: readonly SlideImage[];
-  /** The next job's moment, if it loads. It is replayed while this one is captured. */
-  readonly next?: Promise<Moment | undefined> | undefined;
   /** The page's recording from the last action to the session's end, which replaces that of the replay. */
   readonly recording?: { readonly scene: Scene; readonly moments: readonly RecordedInstant[] } | undefined;
   /** The address of the teacher's hosted copy, since the frame reads no preferences. */

@@ -17,6 +17,7 @@ import {
   type BlockRun,
   type ScriptRun,
 } from "../../core/slides/run-script";
+import { finishRecording, planFor, recordMoment } from "../deck/recordings/record";
 import { blocksOfScript } from "./draft";
 import { slowdownOf } from "./slowdown";
 
@@ -217,17 +218,22 @@ export interface ChangedRun extends ScriptRun {
   readonly typed: BackgroundCluster["typed"];
 }
 
-/**
- * Its `failures` omit those of the written run. Rejects with `RejectedMove`, or with a message for the user.
- * @param onProgress receives the simulated time so far
- */
-export async function runChanged(
+interface RunOptions<M> {
+  readonly origin: Moment["origin"];
+  readonly signal: AbortSignal;
+  readonly forLoops: boolean;
+  /** The run's `failures` omit those of the written run. */
+  readonly momentOf: (run: ChangedRun) => M;
+  /** Receives the simulated time so far. */
+  readonly onProgress: (simulated: number) => void;
+}
+
+/** Runs and records the changed moves. Rejects with `RejectedMove`, or with a message for the user. */
+export async function runChanged<M extends Moment>(
   script: SlideScript,
   written: Written,
-  origin: Moment["origin"],
-  signal: AbortSignal,
-  onProgress?: (simulated: number) => void,
-): Promise<ChangedRun> {
+  { origin, signal, forLoops, momentOf, onProgress }: RunOptions<M>,
+): Promise<M> {
   signal.throwIfAborted();
   const cluster = prepared ?? new BackgroundCluster(origin === "external");
   prepared = undefined;
@@ -239,15 +245,21 @@ export async function runChanged(
   let index = -blocksOfScript(script).length;
   const play = (block: Block): Promise<BlockRun> => {
     const [moves = [], run] = [blocksOfScript(written.script).at(index), written.run.blocks.at(index)];
-    progress ??= setInterval(() => onProgress?.(cluster.time - cluster.scene.openedAt), PROGRESS_INTERVAL_MS);
+    progress ??= setInterval(() => onProgress(cluster.time - cluster.scene.openedAt), PROGRESS_INTERVAL_MS);
     return new ChangedBlock(cluster, block, { moves, run, slowdown, isLast: ++index === 0 }).play();
   };
   const requireConsent = (): void => {
     if (cluster.hasRefusedCode) throw new Error(moveMessages().needsConsent);
   };
   try {
-    const run = await playScript(cluster, script, play).finally(requireConsent);
-    return { ...run, typed: cluster.typed, observed: cluster.time - run.start.time };
+    const plan = planFor(script, { forLoops, offsets: [0] });
+    const run = await playScript(cluster, script, { plan, playBlock: play }).finally(requireConsent);
+    clearInterval(progress);
+    const moment = momentOf({ ...run, typed: cluster.typed, observed: cluster.time - run.start.time });
+    if (plan && run.end.time === cluster.time) return await finishRecording(cluster, moment);
+    // The cluster has run past the slide's end. Its worker is free for the replay.
+    close();
+    return { ...moment, recording: (await recordMoment(moment, signal)).recording };
   } finally {
     clearInterval(progress);
     signal.removeEventListener("abort", close);

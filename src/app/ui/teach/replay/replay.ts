@@ -1,17 +1,19 @@
 /** Plays the slide on the stage again, from a changed draft. */
 import type { SlideText } from "../../../../shared/contracts/slides";
+import { assertDefined } from "../../../../shared/assert";
 import { deepEqual } from "../../../../shared/data/deep-equal";
 import { replayMessages } from "../../../i18n/replay";
 import { spanText } from "../../../i18n/units";
 import type { WrittenSlide, WrittenStep } from "../../../lessons/deck/deck";
-import { runScript, type BlockRun } from "../../core/slides/run-script";
+import type { BlockRun } from "../../core/slides/run-script";
 import type { DeckSlide } from "../deck/catalog";
 import { rowsOf } from "../deck/edits";
 import type { DeckMoment } from "../deck/kept-slide";
 import { resetMoment } from "../deck/presentation";
 import { slideAt, usePresentation } from "../deck/presentation-store";
 import { shownSteps } from "../deck/shown-step";
-import { writtenMoment } from "../deck/written-moment";
+import { loadMoment, runOf } from "../deck/slide-moments";
+import { planOf, writtenMoment } from "../deck/written-moment";
 import { failureText, missingCaptions, RejectedMove, runChanged, type ChangedRun } from "./changed-run";
 import { changedSteps, mainCaption, otherOutcome, PLAIN_STEP, sentenceOf, type Runs } from "./changed-steps";
 import { differencesOf } from "./differences";
@@ -38,7 +40,9 @@ export function currentEdit(): Edit | undefined {
   const known = edits.get(shown);
   if (known) return known;
   const { steps } = slide.written;
-  const times = new Map(shownSteps().map(({ row, instant }) => [row, instant.time]));
+  const times = new Map(
+    (shown.isPlaceholder ? [] : shownSteps()).map(({ row, instant }) => [row, instant.time]),
+  );
   const whenTimes = new Map<number, number>();
   for (const { at, row } of steps) {
     const time = times.get(row);
@@ -144,20 +148,26 @@ export async function replay(
     return [];
   }
   try {
-    const before = await runScript(written.script, origin, signal);
-    const run = await runChanged(script, { script: written.script, run: before }, origin, signal, (time) =>
-      onProgress?.(replayMessages().simulated(spanText(time))),
-    );
-    signal.throwIfAborted();
-    onProgress?.(replayMessages().recording);
+    const slide = { ...edit.slide, presented: written };
+    await loadMoment(slide, signal);
+    const before = assertDefined(runOf(slide), "the slide has no moves");
     const changes = changesOf(edit, text);
     const block = before.blocks.at(-1);
-    const moment = changedMoment(
-      edit,
-      block && { ...block, start: before.start },
-      run,
-      changes.length > 0 ? changes : [replayMessages().reordered],
+    const momentOf = (run: ChangedRun): DeckMoment => {
+      onProgress?.(replayMessages().recording);
+      const labels = changes.length > 0 ? changes : [replayMessages().reordered];
+      return changedMoment(edit, block && { ...block, start: before.start }, run, labels);
+    };
+    const moment = await runChanged(
+      script,
+      { script: written.script, run: before },
+      {
+        ...{ origin, signal, momentOf },
+        forLoops: planOf({ ...written, steps: pictureSteps(written) }).forLoops,
+        onProgress: (time) => onProgress?.(replayMessages().simulated(spanText(time))),
+      },
     );
+    signal.throwIfAborted();
     edits.set(moment, { ...edit, shown: text });
     await resetMoment(moment);
     return [];

@@ -15,6 +15,7 @@ import {
 import { useConcealsLinks } from "../../core/scene/concealed-links";
 import { useQuery } from "../../core/scene/use-query";
 import { sendToWorker } from "../../core/session/worker-connection";
+import { applicationRequest, scalingOf } from "../shared/application-query";
 import { useFocusedNamespace, useProblemNamespace } from "../shared/focused-namespace";
 import { useResultBefore, useSceneBefore } from "../shared/kit/changes";
 import { useTruth } from "../shared/use-scene";
@@ -38,17 +39,15 @@ function useNamespace(): string | null {
 /** An unchanged graph keeps its reference. */
 export function useApplication(): ApplicationView | Error | undefined {
   const namespace = useNamespace();
-  const scaling = useNavigation(
-    useShallow(({ diagram }) => (diagram.showsScaling ? { workload: diagram.workload } : undefined)),
-  );
+  const scaling = useNavigation(useShallow(({ diagram }) => scalingOf(diagram)));
   const last = useRef<ApplicationGraph>(undefined);
   return useQuery(
     useCallback(
-      async (past) => {
-        const view = await sendToWorker({
-          t: "application",
-          query: { at: past ?? currentScene()?.time, namespace, scaling },
-        });
+      async (past, signal) => {
+        const view = await sendToWorker(
+          applicationRequest(past ?? currentScene()?.time, namespace, scaling),
+          signal,
+        );
         if (!last.current || !deepEqual(last.current, view.graph)) last.current = view.graph;
         return { ...view, graph: last.current };
       },
@@ -80,7 +79,7 @@ function queryInputs(state: ClusterState): readonly unknown[] {
 
 function useGraphBefore(namespace: string): ApplicationGraph | undefined {
   const query = useCallback(
-    (at: number) => sendToWorker({ t: "application", query: { at, namespace } }),
+    (at: number, signal: AbortSignal) => sendToWorker(applicationRequest(at, namespace), signal),
     [namespace],
   );
   return useResultBefore(query)?.graph;

@@ -8,6 +8,7 @@ import { useCluster } from "../../core/scene/cluster-store";
 import { useQuery } from "../../core/scene/use-query";
 import { sendToWorker } from "../../core/session/worker-connection";
 import { endOfSetup } from "../../core/session/slide-setup";
+import { insideRequest, narratedSince } from "./query";
 
 export interface InsideResponse {
   readonly view: InsideView;
@@ -15,24 +16,15 @@ export interface InsideResponse {
   readonly place: InsidePlace;
 }
 
-/** Leaves out the rounds of a slide's setup, unless its step names a station of the newest round. */
-function narratedSince(): number | undefined {
-  const { station } = getLayer("inside") ?? {};
-  return station && station.round === undefined ? undefined : endOfSetup();
-}
-
 export function useInsideView(place: InsidePlace): InsideResponse | Error | undefined {
   const response = useQuery<InsideResponse>(
     useCallback(
-      async (at) => {
-        const since = narratedSince();
+      async (at, signal) => {
+        const since = narratedSince(getLayer("inside")?.station, endOfSetup());
         // A read leaves the cluster just after a slide's step, and only its present has keys and queues.
         const isPresent =
           since !== undefined && isAtPin() && useCluster.getState().pinned?.cluster === "reached";
-        const view = await sendToWorker({
-          t: "inside",
-          query: { ...place, since: place.since ?? since, at: isPresent ? undefined : at },
-        });
+        const view = await sendToWorker(insideRequest(place, since, isPresent ? undefined : at), signal);
         return view && { view, place };
       },
       [place],

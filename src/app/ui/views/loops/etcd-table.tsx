@@ -31,7 +31,7 @@ import {
 } from "./record-text";
 import { changedAt, type Step } from "./step";
 import { useInstance, useSelectedMark } from "./use-instance";
-import { RECENT } from "./use-loops";
+import { RECENT } from "./query";
 
 const lacksNode = ({ kind, spec: { value } }: RecordView): boolean =>
   kind === "Pod" && value.key === "text" && value.text === "";

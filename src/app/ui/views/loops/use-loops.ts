@@ -2,20 +2,24 @@
 import { useCallback, useRef, useState } from "react";
 import type { LoopsView } from "../../../../scene/loops/types";
 import { currentScene, sceneOf, useCluster } from "../../core/scene/cluster-store";
-import { workloadIdOf } from "../shared/focus";
 import { useLastActedOn } from "../shared/focused-workload";
 import { useNavigation } from "../../core/navigation/navigation";
-import type { Highlighted } from "../../core/settings/ui-store";
 import { useQuery } from "../../core/scene/use-query";
 import { sendToWorker } from "../../core/session/worker-connection";
 import { useHighlight } from "../selection/use-highlight";
 import { useResultBefore } from "../shared/kit/changes";
 import { useFollowable } from "../shared/followable";
 import { preferred, useApplyFocus } from "../shared/apply-focus";
+import {
+  exactTimeOf,
+  loopsRequest,
+  plainLoopsRequest,
+  RECENT,
+  recentBeat,
+  selectedWorkload,
+  type Narrated,
+} from "./query";
 import { changedAt } from "./step";
-
-/** How long a change stays marked (µs). */
-export const RECENT = 2e6;
 
 /** Changes with the focus, and when the user selects, scales, updates or sends users to the focused workload. */
 function useFocusKey(focused: string): string {
@@ -40,11 +44,7 @@ function useFocusKey(focused: string): string {
 export function useWorkload(): readonly [id: string, choose: (id: string) => void] {
   const candidates = useFollowable();
   const selectedId = useNavigation((state) => state.selected?.id ?? "");
-  const selected = useCluster((state) => {
-    const scene = sceneOf(state);
-    const id = scene ? workloadIdOf(scene, selectedId) : "";
-    return scene?.workloads[selectedId] || candidates.includes(id) ? id : undefined;
-  });
+  const selected = useCluster((state) => selectedWorkload(sceneOf(state), selectedId, candidates));
   const unselected = useLastActedOn(candidates);
   const focused = selected ?? unselected;
   const focusKey = useFocusKey(focused);
@@ -60,49 +60,29 @@ export function useWorkload(): readonly [id: string, choose: (id: string) => voi
   ];
 }
 
-export interface Narrated {
-  readonly caption: Highlighted | undefined;
-  /** The caption's own time. The page's recording is coarser, and may include the next loop's work. */
-  readonly exactTime: number | undefined;
-}
-
-/** The recording's first instant after a caption is at most this much later (µs). */
-const MAX_RECORDING_LAG = 300_000;
-
 /** The caption whose path is drawn. Unlike on the map, a new caption keeps its path while the clock is paused. */
 export function useNarrated(): Narrated {
   const highlighted = useHighlight()?.captions.at(-1);
-  const beat = useCluster((state) => {
-    const { beat: last, time = 0 } = sceneOf(state) ?? {};
-    return last && time - (last.until ?? last.at) < RECENT ? last : undefined;
-  });
-  const exactTime = useCluster((state) => {
-    if (highlighted?.key === undefined) return highlighted?.resultAt;
-    const at = highlighted.until ?? highlighted.at;
-    const lag = (sceneOf(state)?.time ?? 0) - at;
-    return lag >= 0 && lag < MAX_RECORDING_LAG ? at : undefined;
-  });
+  const beat = useCluster((state) => recentBeat(sceneOf(state)));
+  const exactTime = useCluster((state) => exactTimeOf(sceneOf(state), highlighted));
   return { caption: highlighted ?? beat, exactTime };
 }
 
 /** Without a recent change, the view keeps its reference while time passes, so an idle page is not redrawn. */
 export function useLoops(workload: string, { caption, exactTime }: Narrated): LoopsView | Error | undefined {
-  const selected = useNavigation((state) => state.selected?.id ?? "");
+  const selectedId = useNavigation((state) => state.selected?.id ?? "");
   const last = useRef<{ readonly view: LoopsView; readonly json: string }>(undefined);
   return useQuery(
     useCallback(
-      async (past) => {
-        const narratedIds = [...(caption?.about ?? []), selected];
-        const at = exactTime ?? past ?? currentScene()?.time;
-        const usersService = currentScene()?.traffic.service;
-        const query = { at, workload, narratedIds, usersService, caption: caption?.key && caption };
-        const view = await sendToWorker({ t: "loops", query });
+      async (past, signal) => {
+        const request = loopsRequest(currentScene(), { workload, selectedId, caption, exactTime }, past);
+        const view = await sendToWorker(request, signal);
         const changes = [...view.records.map(changedAt), ...view.loops.map((loop) => loop.changedAt)];
         const json = JSON.stringify({ ...view, time: Math.min(view.time, Math.max(...changes) + RECENT) });
         if (last.current?.json !== json) last.current = { view, json };
         return last.current.view;
       },
-      [workload, caption, exactTime, selected],
+      [workload, caption, exactTime, selectedId],
     ),
   );
 }
@@ -111,8 +91,7 @@ export function useLoops(workload: string, { caption, exactTime }: Narrated): Lo
 export const useLoopsBefore = (workload: string): LoopsView | undefined =>
   useResultBefore(
     useCallback(
-      (at) =>
-        sendToWorker({ t: "loops", query: { at, workload, usersService: currentScene()?.traffic.service } }),
+      (at, signal) => sendToWorker(plainLoopsRequest(currentScene(), workload, at), signal),
       [workload],
     ),
   );

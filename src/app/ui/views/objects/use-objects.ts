@@ -3,7 +3,6 @@ import { useCallback, useMemo, useRef } from "react";
 import type { ObjectsView } from "../../../../scene/objects/types";
 import type { CaptionView } from "../../../../scene/model/captions";
 import { currentScene, useCluster } from "../../core/scene/cluster-store";
-import { entityMark } from "../../core/navigation/entity-mark";
 import { useNavigation } from "../../core/navigation/navigation";
 import { useQuery } from "../../core/scene/use-query";
 import { useSlide } from "../../core/session/slide";
@@ -14,6 +13,7 @@ import { useFocusedNamespace, useProblemNamespace } from "../shared/focused-name
 import { useBrokenLinks } from "../../core/scene/broken-links";
 import { useConcealsLinks } from "../../core/scene/concealed-links";
 import { withLinkReasons, withoutDeadEnds } from "./link-marks";
+import { objectsRequest, selectedMark } from "./query";
 
 interface Views {
   readonly view: ObjectsView | Error | undefined;
@@ -38,12 +38,13 @@ export function useObjects(captions: readonly CaptionView[]): Views {
   const focused = useFocusedNamespace();
   const workload = useNavigation(({ diagram }) => diagram.workload);
   const hiddenKinds = useNavigation(({ diagram }) => diagram.hiddenKinds);
-  // A selection adds the objects that it uses, which a slide has not introduced.
-  const isFixed = useSlide(({ slide }) => slide !== null && !slide.hasSelection);
-  const selected = useNavigation((state) =>
-    state.selected && !isFixed ? entityMark(state.selected.kind, state.selected.id) : "",
-  );
+  const entity = useNavigation((state) => state.selected);
+  const selected = useSlide(({ slide }) => selectedMark(entity, slide));
   const isOnSlide = useIsOnSlide();
+  const choice = useMemo(
+    () => ({ namespace, workload, hiddenKinds, isOnSlide, selected }),
+    [namespace, workload, hiddenKinds, isOnSlide, selected],
+  );
   const last = useRef<{
     readonly view: ObjectsView;
     readonly epoch: number;
@@ -52,40 +53,27 @@ export function useObjects(captions: readonly CaptionView[]): Views {
   // This query is sent first, so that a deleted object's card never leaves its place.
   const earlier = useResultBefore(
     useCallback(
-      (at) => {
-        const lastNamespace = last.current?.view.namespace;
-        const query = { at, namespace, workload, hiddenKinds, isOnSlide, selected, lastNamespace };
-        return sendToWorker({ t: "objects", query });
-      },
-      [namespace, workload, hiddenKinds, isOnSlide, selected],
+      (at, signal) =>
+        sendToWorker(objectsRequest(choice, { at, lastNamespace: last.current?.view.namespace }), signal),
+      [choice],
     ),
   );
   const now = useQuery(
     useCallback(
-      async (looked) => {
+      async (looked, signal) => {
         const state = useCluster.getState();
         // The simulation can be slightly ahead of the displayed frame, for example while a caption is shown.
         const at = looked ?? currentScene()?.time;
         const before = last.current;
         const known = before?.epoch === state.epoch ? before.view.version : undefined;
-        const narratedIds = captions.flatMap(({ about }) => about);
-        const query = {
-          at,
-          namespace,
-          workload,
-          hiddenKinds,
-          isOnSlide,
-          selected,
-          narratedIds,
-          known,
-          // A caption may have led elsewhere, so the focus counts only when it changes.
-          lastNamespace: (before?.focused === focused ? undefined : focused) ?? before?.view.namespace,
-        };
-        const view = (await sendToWorker({ t: "objects", query })) ?? before?.view;
+        // A caption may have led elsewhere, so the focus counts only when it changes.
+        const lastNamespace = (before?.focused === focused ? undefined : focused) ?? before?.view.namespace;
+        const request = objectsRequest(choice, { at, known, lastNamespace }, captions);
+        const view = (await sendToWorker(request, signal)) ?? before?.view;
         if (view) last.current = { view, epoch: state.epoch, focused };
         return view ?? null;
       },
-      [namespace, workload, hiddenKinds, isOnSlide, selected, captions, focused],
+      [choice, captions, focused],
     ),
   );
   const isComparable = !(now instanceof Error) && earlier?.namespace === now?.namespace;

@@ -3,25 +3,13 @@ import { useEffect, useMemo } from "react";
 import type { RefObject } from "react";
 import { useAllMounted } from "../../core/components/staggered";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
-import type { ClusterState } from "../../core/scene/cluster-store";
 import { useNavigation } from "../../core/navigation/navigation";
 import { useUi } from "../../core/settings/ui-store";
-import type { CaptionView } from "../../../worker/protocol/protocol";
+import { beatShown } from "./beat-shown";
 import { entityMark } from "./entity";
 import { marksOf } from "../machines/wires/causal-path";
 import type { StageHighlight } from "../machines/wires/causal-path";
 import { afterFirst } from "../../../../shared/text/path";
-
-/** When viewing the past, older beats (µs) are not shown. */
-const MAX_BEAT_AGE = 1e6;
-
-/** The beat that playback is paused on, or the beat at the past instant being viewed. */
-function beatShown(state: ClusterState): CaptionView | null {
-  const { looking, clock } = state;
-  const beat = sceneOf(state)?.beat ?? null;
-  if (looking) return beat && looking.time - (beat.until ?? beat.at) < MAX_BEAT_AGE ? beat : null;
-  return clock.pausedAtBeat || (clock.playing && clock.speed === 0) ? beat : null;
-}
 
 const markOf = (element: Element): string => element.getAttribute("data-entity") ?? "";
 

@@ -1,12 +1,13 @@
 /** Queries the worker for the selected sequence. */
 import { useMemo, useState } from "react";
-import type { SequenceQuery, SequenceView } from "../../../../scene/sequence/types";
+import type { SequenceView } from "../../../../scene/sequence/types";
 import { useCluster } from "../../core/scene/cluster-store";
-import { useQuery } from "../../core/scene/use-query";
+import { useQuery, type Query } from "../../core/scene/use-query";
 import { useNavigation } from "../../core/navigation/navigation";
 import { sendToWorker } from "../../core/session/worker-connection";
 import { useShowsSystemPods } from "../../core/settings/system-pods";
 import { usePendingPart } from "../../core/components/pending-parts";
+import { sequenceRequest, type SequenceChoice } from "./query";
 
 interface SequenceResult {
   readonly view: SequenceView | undefined;
@@ -15,14 +16,14 @@ interface SequenceResult {
 
 /** Sends the last stamp, so that the worker can skip unchanged rows. The stamp is dropped when the epoch changes. */
 function createFetcher(
-  query: SequenceQuery,
+  choice: SequenceChoice,
   onResponse: (view: SequenceView) => void,
-): (at: number | undefined) => Promise<SequenceView | null> {
+): Query<SequenceView | null> {
   let last: { readonly epoch: number; readonly stamp: string } | undefined;
-  return async (at) => {
+  return async (at, signal) => {
     const { epoch } = useCluster.getState();
     const known = last?.epoch === epoch ? last.stamp : undefined;
-    const view = await sendToWorker({ t: "sequence", query: { ...query, at, known } });
+    const view = await sendToWorker(sequenceRequest(choice, at, known), signal);
     if (!view) return null;
     last = { epoch, stamp: view.stamp };
     onResponse(view);

@@ -47,6 +47,10 @@ export function actedOn(input: FocusInput): string | undefined {
   return undefined;
 }
 
+/** The number of actions that have happened at the displayed time. */
+export const pastActionCount = (marks: readonly MarkView[], time: number): number =>
+  marks.findLastIndex(({ at }) => at <= time) + 1;
+
 /** The workload that was last acted on, else the default. */
 export const focusOf = (input: FocusInput): string =>
   (input.candidates.length < 2 ? undefined : actedOn(input)) ?? input.candidates[0] ?? "";

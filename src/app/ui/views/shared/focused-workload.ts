@@ -3,7 +3,7 @@ import { useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { WorkloadView } from "../../../worker/protocol/protocol";
 import { listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
-import { focusOf } from "./focus";
+import { focusOf, pastActionCount } from "./focus";
 import { useNavigation } from "../../core/navigation/navigation";
 import { preferred, useApplyFocus } from "./apply-focus";
 
@@ -11,10 +11,7 @@ import { preferred, useApplyFocus } from "./apply-focus";
 export function useLastActedOn(candidates: readonly string[]): string {
   const scene = useCluster(sceneOf);
   const marks = useCluster((state) => state.clock.marks);
-  // While the past is displayed, later actions have not happened yet.
-  const pastCount = useCluster(
-    (state) => marks.findLastIndex(({ at }) => at <= (sceneOf(state)?.time ?? 0)) + 1,
-  );
+  const pastCount = useCluster((state) => pastActionCount(marks, sceneOf(state)?.time ?? 0));
   const story = useCluster((state) => state.story);
   return useMemo(
     () => (scene ? focusOf({ scene, candidates, marks: marks.slice(0, pastCount), story }) : ""),

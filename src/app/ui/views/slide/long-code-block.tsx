@@ -5,10 +5,12 @@ import type { TextRenderer } from "../../core/components/markdown";
 import { styleVars } from "../../core/components/style-vars";
 import { blockHeights, fitLines, isLongBlock, type CodeLine } from "./code-layout";
 import { CodePages, unbroken, useCodeArea, withinLimit } from "./code-pages";
+import { useSharedPaging } from "./use-shared-paging";
 
 function LongCodeBlock({ lines }: { readonly lines: readonly CodeLine[] }): ReactNode {
   const ref = useRef<HTMLDivElement>(null);
   const area = useCodeArea(ref);
+  useSharedPaging(ref, area, lines.length);
   const { min, max } = blockHeights(lines);
   return (
     <div

@@ -8,11 +8,12 @@ import { Loading } from "../../core/components/loading";
 import { styleVars } from "../../core/components/style-vars";
 import { hasGridPanel, hasLayer } from "../../core/navigation/layers";
 import { useNavigation } from "../../core/navigation/navigation";
-import { useSlide } from "../../core/session/slide";
+import { codeViewChosen, useSlide } from "../../core/session/slide";
 import { fitLines, hasTable, panelHeight, panelWidth, sideWidth, type CodeLine } from "./code-layout";
 import { CodePages, unbroken, useCodeArea, withinLimit } from "./code-pages";
 import { useAside } from "./use-aside";
 import { useExcerpts } from "./use-excerpts";
+import { useSharedPaging } from "./use-shared-paging";
 
 /** In pixels of a slide. */
 const MIN_COLUMNS_WIDTH = 980;
@@ -53,12 +54,11 @@ function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelPro
   const ref = useRef<HTMLDivElement>(null);
   const area = useCodeArea(ref);
   const step = useSlide(({ slide }) => slide && `${slide.index}.${slide.step}`);
-  const [stepWithPicture, setStepWithPicture] = useState<string | null>();
+  const showsPicture = useSlide(({ codeView }) => codeView?.showsPicture === true);
   const needsPicture = useNeedsPicture(screen);
   const needed = panelWidth(lines);
   const isAbove = needed === "strip" || needed === "band";
-  const yields =
-    needed === "full" ? needsPicture || stepWithPicture === step : isAbove && screen === "editor";
+  const yields = needed === "full" ? needsPicture || showsPicture : isAbove && screen === "editor";
   const wanted = yields ? sideWidth(lines) : needed;
   const wantedHeight = area && needed !== "full" ? panelHeight(lines, area.width) : undefined;
   // The picture keeps its size while the next lines load.
@@ -73,6 +73,7 @@ function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelPro
   useLayoutEffect(() => {
     if (ref.current && area && step) scrollToChange(ref.current, firstChange, scrolls);
   }, [firstChange, area, step, scrolls]);
+  useSharedPaging(ref, area, lines.length);
   return (
     <div
       ref={ref}
@@ -94,7 +95,7 @@ function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelPro
               : "absolute right-2 bottom-2 z-1 in-data-preview:hidden"
           }
           data-picture-toggle={screen ?? "device"}
-          onClick={() => setStepWithPicture(isFull ? step : undefined)}
+          onClick={() => codeViewChosen({ showsPicture: isFull })}
         >
           {isFull ? words.showPicture : words.enlargeCode}
         </Button>

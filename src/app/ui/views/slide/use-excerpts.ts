@@ -6,12 +6,7 @@ import { useCluster } from "../../core/scene/cluster-store";
 import { useQuery } from "../../core/scene/use-query";
 import { sendToWorker } from "../../core/session/worker-connection";
 import type { CodeLine } from "./code-layout";
-
-async function fetchObject({ kind, name }: Excerpt, at: number | undefined): Promise<unknown> {
-  const target = { kind: "named", resource: kind, name } as const;
-  const inspection = await sendToWorker({ t: "inspect", target, ...(at !== undefined && { at }) });
-  return inspection?.object ?? null;
-}
+import { excerptRequest } from "./excerpt-query";
 
 /** Returns the same object for as long as its content is the same. */
 function useStable<T>(value: T): T {
@@ -32,8 +27,10 @@ export function useExcerpts(
   const isAhead = useCluster(({ pinned, looking }) => isRecorded === true && !pinned && !looking);
   const request = useStable({ source: { session, index, excerpts }, since, step });
   const query = useCallback(
-    async (at: number | undefined) => {
+    async (at: number | undefined, signal?: AbortSignal) => {
       if (request.source.session === null || isAhead) return null;
+      const fetchObject = async (excerpt: Excerpt, time: number | undefined): Promise<unknown> =>
+        (await sendToWorker(excerptRequest(excerpt, time), signal))?.object ?? null;
       const fetchVersions = async (excerpt: Excerpt) => {
         const earlier = request.since === null ? undefined : fetchObject(excerpt, request.since);
         const [object, before] = await Promise.all([fetchObject(excerpt, at), earlier]);

@@ -4,8 +4,9 @@ import type { Consent } from "../../../../worker/protocol/sandbox";
 import { screenshotOfPage } from "../../../core/persistence/screenshot";
 import { sandboxHandler } from "../../../core/session/code-consent";
 import { imageLoaded } from "../../../core/session/images";
-import { openMoment, prepareMoment } from "../../../core/session/moment";
-import { openSession } from "../../../core/session/stage";
+import { openMoment } from "../../../core/session/moment";
+import { useCluster } from "../../../core/scene/cluster-store";
+import { openSession, startDefaultSession } from "../../../core/session/stage";
 import { useSlide } from "../../../core/session/slide";
 import { hostedPageEntered } from "../../../core/settings/hosted-page";
 import { PICTURE_SCALE, type CaptureJob, type Renderer } from "../types";
@@ -19,6 +20,8 @@ async function open({ moment, requestConsent, recording }: CaptureJob): Promise<
     requestConsent: async (source: string): Promise<Consent> =>
       (consent = moment.origin === "own" ? "source" : await requestConsent(source)),
   });
+  // A moment with a recording needs no worker.
+  if (!moment.recording && useCluster.getState().session === 0) await startDefaultSession(undefined);
   await (recording ? openSession(moment.session, moment.origin) : openMoment(moment));
   // Without consent the session opens only up to the controller's start, which is not the moment.
   if (consent === "none") throw new Error(exportMessages().noConsent(moment.title));
@@ -31,7 +34,6 @@ export const render: Renderer = async (job, onSlide) => {
   hostedPageEntered(job.hostedAt);
   for (const image of job.images ?? []) imageLoaded(image);
   await open(job);
-  void job.next?.then((moment) => moment && prepareMoment(moment));
   for await (const { count, handout } of stepsOf(job)) {
     await previous;
     const question = useSlide.getState().slide?.question;

@@ -5,7 +5,6 @@ import { initLanguage } from "../../../core/actions/language";
 import { SlideScreen } from "../../../views/current-view/current-view";
 import { toggleCapacity } from "../../../core/settings/capacity";
 import { borrowWorkers } from "../../../core/session/frame-workers";
-import { startDefaultSession } from "../../../core/session/stage";
 import { render } from "./renderer";
 import { pageLocation } from "../../../core/navigation/page-source";
 import "./frame.css";
@@ -24,13 +23,11 @@ export async function startCapture(): Promise<void> {
   document.documentElement.removeAttribute("data-system-fonts");
   if (new URLSearchParams(pageLocation().search).has("capacity")) toggleCapacity();
   borrowWorkers();
-  const started = startDefaultSession(undefined);
   const [{ createRoot }] = await Promise.all([import("react-dom/client"), initLanguage()]);
   // A view that fails, such as one whose code cannot be loaded, ends the export.
   const failed = new Promise<never>((_, onUncaughtError) => {
     const root = assertDefined(document.getElementById("root"), "index.html has no #root");
     createRoot(root, { onUncaughtError }).render(<CapturePage />);
   });
-  window.kubariumRenderer = (job, onSlide) =>
-    Promise.race([failed, started.then(() => render(job, onSlide))]);
+  window.kubariumRenderer = (job, onSlide) => Promise.race([failed, render(job, onSlide)]);
 }

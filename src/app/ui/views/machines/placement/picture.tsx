@@ -4,12 +4,12 @@ import { preloadable } from "../../../core/components/preloadable";
 import { useNavigation } from "../../../core/navigation/navigation";
 import { Chains } from "./chains/chains";
 import { Placement } from "./placement";
+import { pictureOf } from "./query";
 
 const Masters = preloadable(() => import("./masters/masters").then((m) => m.Masters));
 
 export function Picture(props: { readonly isSmall?: boolean }): ReactNode {
-  const hidesNodes = useNavigation(({ diagram }) => diagram.hiddenKinds?.includes("nodes"));
-  const hidesWorkers = useNavigation(({ diagram }) => diagram.hiddenKinds?.includes("workers"));
-  if (hidesWorkers) return <Masters {...props} />;
-  return hidesNodes ? <Chains {...props} /> : <Placement {...props} />;
+  const picture = useNavigation(({ diagram }) => pictureOf(diagram.hiddenKinds));
+  if (picture === "masters") return <Masters {...props} />;
+  return picture === "chains" ? <Chains {...props} /> : <Placement {...props} />;
 }

@@ -8,6 +8,7 @@ import type { ApplicationView } from "../../../../../scene/application/types";
 import { currentScene, sceneOf, useCluster, type ClusterState } from "../../../core/scene/cluster-store";
 import { useQuery } from "../../../core/scene/use-query";
 import { sendToWorker } from "../../../core/session/worker-connection";
+import { applicationRequest, usersNamespaceOf, usersServiceOf } from "../../shared/application-query";
 import { Card } from "../../shared/kit/card";
 import { bottom, right } from "../../shared/kit/geometry";
 import { MeasuredArrows, type MeasuredArrow, type Measurement } from "../../shared/kit/measured-arrows";
@@ -15,13 +16,12 @@ import { isGhost } from "../../shared/kit/pod-state";
 import { FailedResponses, ResponseMarks } from "../../shared/kit/responses";
 import { useTruth } from "../../shared/use-scene";
 
-const serviceOf = (state: ClusterState): string => sceneOf(state)?.traffic.service ?? "default/web";
-
 /** By node, whether all of its endpoints run. A Service still lists a pod whose machine has just failed. */
 function servingNodes(state: ClusterState, truth: boolean): Record<string, boolean> {
   const scene = sceneOf(state);
   const nodes = new Map<string, boolean>();
-  for (const pod of scene?.services[serviceOf(state)]?.pods?.flatMap((uid) => scene.pods[uid] ?? []) ?? [])
+  for (const pod of scene?.services[usersServiceOf(scene)]?.pods?.flatMap((uid) => scene.pods[uid] ?? []) ??
+    [])
     nodes.set(pod.node, nodes.get(pod.node) !== false && !isGhost(pod, truth));
   return Object.fromEntries(nodes);
 }
@@ -62,11 +62,11 @@ function routeUsers(
 }
 
 export function useResponses(): ApplicationView["responses"] {
-  const [namespace = ""] = useCluster(serviceOf).split("/");
+  const namespace = useCluster((state) => usersNamespaceOf(sceneOf(state)));
   const view = useQuery(
     useCallback(
-      (past): Promise<ApplicationView> =>
-        sendToWorker({ t: "application", query: { at: past ?? currentScene()?.time, namespace } }),
+      (past, signal): Promise<ApplicationView> =>
+        sendToWorker(applicationRequest(past ?? currentScene()?.time, namespace), signal),
       [namespace],
     ),
   );

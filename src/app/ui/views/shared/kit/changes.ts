@@ -31,20 +31,21 @@ export function useSceneBefore(): Scene | undefined {
 }
 
 /** The result of a picture's query at the time of the step before. `query` must keep its identity. */
-export function useResultBefore<T>(query: (at: number) => Promise<T>): T | undefined {
+export function useResultBefore<T>(query: (at: number, signal: AbortSignal) => Promise<T>): T | undefined {
   const time = useSince()?.time;
   const session = useCluster((state) => state.session);
   const [last, setLast] = useState<{ readonly key: string; readonly result: T }>();
   const key = `${session} ${time}`;
   useEffect(() => {
-    let isNeeded = true;
+    const controller = new AbortController();
+    const { signal } = controller;
     // The picture is true without its marks, so a failure is not reported.
     if (time !== undefined)
-      trackWork(query(time)).then(
-        (result) => isNeeded && setLast({ key, result }),
+      trackWork(query(time, signal)).then(
+        (result) => signal.aborted || setLast({ key, result }),
         () => undefined,
       );
-    return () => void (isNeeded = false);
+    return () => controller.abort();
   }, [query, time, key]);
   return last?.key === key ? last.result : undefined;
 }

@@ -5,7 +5,7 @@ import type { DisksView } from "../../../../../worker/protocol/protocol";
 import { objectsMessages } from "../../../../../i18n/objects";
 import { Loading } from "../../../../core/components/loading";
 import { useCluster } from "../../../../core/scene/cluster-store";
-import { useQuery } from "../../../../core/scene/use-query";
+import { useQuery, type Query } from "../../../../core/scene/use-query";
 import { useSlide } from "../../../../core/session/slide";
 import { sendToWorker } from "../../../../core/session/worker-connection";
 import { useApplyHighlight, useHighlight } from "../../../selection/use-highlight";
@@ -19,6 +19,7 @@ import { ChainRow } from "./chain-row";
 import "./chains.css";
 import { compareChains, listedChains } from "./content";
 import { routeChains } from "./routes";
+import { chainsRequest } from "../query";
 
 const MAX_CHAINS = 3;
 const FORMS: readonly Form[] = [
@@ -26,8 +27,7 @@ const FORMS: readonly Form[] = [
   { name: "upright", w: 22 },
 ];
 
-const query = (at: number | undefined): Promise<DisksView> =>
-  sendToWorker({ t: "disks", at, withChains: true });
+const query: Query<DisksView> = (at, signal) => sendToWorker(chainsRequest(at), signal);
 
 /** The heads of the columns, and the frames around the API objects and the disks. */
 function Columns(): ReactNode {

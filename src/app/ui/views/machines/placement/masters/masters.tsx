@@ -3,7 +3,7 @@ import { useRef, type ReactNode } from "react";
 import type { MastersView } from "../../../../../../scene/masters/types";
 import { Loading } from "../../../../core/components/loading";
 import { useNavigation } from "../../../../core/navigation/navigation";
-import { useQuery } from "../../../../core/scene/use-query";
+import { useQuery, type Query } from "../../../../core/scene/use-query";
 import { endOfSetup } from "../../../../core/session/slide-setup";
 import { sendToWorker } from "../../../../core/session/worker-connection";
 import { Frame } from "../../../shared/kit/frame";
@@ -11,6 +11,7 @@ import { MastersBoard, useBoardWidth } from "../../../shared/masters/board";
 import { useMapKeys } from "../../use-map-keys";
 import { isCrowded, withSquareForms } from "./strip-content";
 import { useStripPodCount, WorkerStrip } from "./worker-strip";
+import { mastersRequest } from "../query";
 
 const ELECTED = [
   ["scheduler", "kube-scheduler"],
@@ -18,7 +19,7 @@ const ELECTED = [
 ] as const;
 const COLUMN_WIDTH = 24;
 
-const query = (at: number | undefined): Promise<MastersView> => sendToWorker({ t: "masters", at });
+const query: Query<MastersView> = (at, signal) => sendToWorker(mastersRequest(at), signal);
 
 /** @param isSmall the picture is in the phone's stage, which handles the keys itself */
 export function Masters({ isSmall }: { readonly isSmall?: boolean }): ReactNode {

@@ -5,12 +5,13 @@ import { deepEqual } from "../../../../../../shared/data/deep-equal";
 import { groupBy } from "../../../../../../shared/data/group-by";
 import type { DisksView, VolumeView } from "../../../../../worker/protocol/protocol";
 import { sceneOf, useCluster } from "../../../../core/scene/cluster-store";
-import { useQuery } from "../../../../core/scene/use-query";
+import { useQuery, type Query } from "../../../../core/scene/use-query";
 import { useBoard } from "../../../../core/session/board";
 import { sendToWorker } from "../../../../core/session/worker-connection";
 import { isUnschedulable } from "../../../../core/settings/capacity";
 import { useResultBefore } from "../../../shared/kit/changes";
 import { compareStorage, listedStorage, withUnreachable, type DrawnStorage } from "./content";
+import { disksRequest } from "../query";
 
 /** This many disks fit beside code. With more nodes, each can have one. */
 const MAX_DISKS = 4;
@@ -35,12 +36,12 @@ export interface Storage {
 const countExisting = (all: readonly DrawnStorage[]): number =>
   all.filter(({ change }) => change !== "gone").length;
 
-const query = (at: number | undefined): Promise<DisksView> => sendToWorker({ t: "disks", at });
+const query: Query<DisksView> = (at, signal) => sendToWorker(disksRequest(at), signal);
 
-export function changesOnly(send: typeof query): (at: number | undefined) => Promise<DisksView | null> {
+export function changesOnly(send: typeof query): Query<DisksView | null> {
   let last: DisksView | undefined;
-  return async (at) => {
-    const view = await send(at);
+  return async (at, signal) => {
+    const view = await send(at, signal);
     return deepEqual(view, last) ? null : (last = view);
   };
 }

@@ -1,0 +1,28 @@
+/** The queries of a pod's inside view. */
+import type { PodQuery } from "../../../../../scene/pod/types";
+import type { RequestOf, Scene } from "../../../../worker/protocol/protocol";
+import type { Slide } from "../../../core/session/slide";
+import { gonePods } from "../../shared/kit/changes";
+
+/** The names of one kind that the slide's step points at. */
+export const pointedNames = (slide: Slide | null, kind: "secret" | "setting"): readonly string[] =>
+  slide?.point?.flatMap((one) => (one.kind === kind ? one.name : [])) ?? [];
+
+/** A Secret's values are requested only while a step points at it. */
+export const withSecrets = (target: PodQuery, secrets: readonly string[]): PodQuery => ({
+  ...target,
+  revealed: secrets.map((name) => name.replace(`${target.namespace}/`, "")),
+});
+
+/** A pod that is new is compared with the one that it replaces. */
+export function earlierName(
+  name: string,
+  uid: string,
+  scene: Scene | null,
+  before: Scene | undefined,
+): string {
+  const workload = before?.pods[uid] ? undefined : scene?.pods[uid]?.workload;
+  return (workload && gonePods(before, scene).find((pod) => pod.workload === workload)?.name) || name;
+}
+
+export const podRequest = (query: PodQuery): RequestOf<"pod"> => ({ t: "pod", query });
