@@ -23,8 +23,6 @@ test("a vote survives a server restart, and nobody is disconnected in silence", 
     await phone.goto(server.address);
     await vote(phone, 0);
     await page.getByRole("button", { name: "Show the answers (1)" }).waitFor();
-    // The second worker replays the next slide.
-    await expect.poll(() => phone.workers().length).toBe(2);
 
     await server.stop();
     await expect(page.locator("[data-class-notice=unconnected]")).toBeVisible();
@@ -41,7 +39,7 @@ test("a vote survives a server restart, and nobody is disconnected in silence", 
     await expect(phone.locator("[data-vote-undelivered]")).toHaveCount(0);
     await page.getByRole("button", { name: "Show the answers (1)" }).click();
     await expect(phone.locator("[data-votes]")).toHaveText(["0 votes", "0 votes", "1 vote"]);
-    expect(phone.workers().length).toBeLessThanOrEqual(2);
+    expect(phone.workers()).toEqual([]);
   } finally {
     await phone.close();
     await server.stop();
