@@ -20,7 +20,8 @@ import { podCase } from "./pod";
 import { exportCase } from "./export";
 import { homeworkCase, searchCase } from "./learning";
 import { labCommandCase, labHomeworkCase, labPageCase } from "./labs";
-import { lectureCase, slideJumpCase } from "./lecture";
+import { lectureCase } from "./lecture";
+import { articleCase, slideChangeCase, slideJumpCase } from "./slides";
 import { loopsViewCase } from "./loops-view";
 import { deckCase } from "./deck";
 import { filesCase } from "./files";
@@ -182,7 +183,9 @@ export const CASES: readonly Case[] = [
   { name: "files", run: filesCase },
   { name: "written-deck", run: writtenDeckCase },
   { name: "slide-jump", run: () => slideJumpCase() },
-  { name: "follower", run: followerCase },
+  { name: "slide-change", run: () => slideChangeCase() },
+  { name: "article", run: () => articleCase() },
+  { name: "follower", run: () => followerCase() },
   { name: "lecture", run: () => lectureCase("lecture") },
   ...["workloads", "networking", "storage"].map((lecture) => ({
     name: `lectures.${lecture}`,

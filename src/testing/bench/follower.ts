@@ -1,20 +1,35 @@
-/** Benchmarks a slow device that follows a lecture: the wait for a prepared slide, and its memory. */
-import { spawn } from "node:child_process";
-import { chromium, devices, type Browser, type Page } from "@playwright/test";
-import { launchOptions } from "../../../.ci/chromium.mjs";
+/** Benchmarks a slow device that follows a lecture: the wait for a slide, and its CPU time and memory. */
+import { execFile, spawn } from "node:child_process";
+import path from "node:path";
+import { promisify } from "node:util";
+import { devices, type Browser, type Page } from "@playwright/test";
 import { assertDefined } from "../../shared/assert";
+import { withCpuClock, type CpuClock } from "./cpu-time";
 import { peakResidentMb } from "./lecture";
 import type { Measurement } from "./measure";
 import { inBrowser, percentile, wait } from "./page";
 
+/** Building the page empties `dist`. */
+const BUILD_PROGRAM = [".ci/bundle.mjs", "--whole", "src/cli/kubarium.ts", "dist/server", "src/cli/library"];
 const SLOWDOWN = 4;
 const RUN_MS = 5;
-const SLIDE_MS = 20_000;
-const FIRST_SLIDE = 5;
-const SLIDES = 5;
+const SLIDE_MS = 10_000;
+const FIRST_SLIDE = 2;
+const SLIDES = 10;
 
-async function withClassServer<T>(play: (teacher: string, student: string) => Promise<T>): Promise<T> {
-  const args = ["bin/kubarium.mjs", "class", "--no-open", "--port", "0", "--host", "127.0.0.1"];
+async function withClassServer<T>(
+  built: string,
+  play: (teacher: string, student: string) => Promise<T>,
+): Promise<T> {
+  const args = [
+    path.join(built, "../bin/kubarium.mjs"),
+    "class",
+    "--no-open",
+    "--port",
+    "0",
+    "--host",
+    "127.0.0.1",
+  ];
   const server = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"] });
   try {
     let output = "";
@@ -41,14 +56,6 @@ async function slowed<T>(browser: Browser, work: () => Promise<T>): Promise<T> {
   }
   return result;
 }
-
-/** Counts a loop's turns in one second of a worker's clock. */
-const workerSpeed = (page: Page): Promise<number> =>
-  assertDefined(page.workers()[0], "no worker").evaluate(() => {
-    let turns = 0;
-    for (const end = performance.now() + 1000; performance.now() < end;) turns++;
-    return turns;
-  });
 
 const showsSlide = (page: Page, title: string): Promise<unknown> =>
   page.waitForFunction(
@@ -80,31 +87,42 @@ async function present(teacher: Page, device: Page): Promise<number[]> {
   return times;
 }
 
-async function measure(teacher: Page, browser: Browser, address: string): Promise<Measurement[]> {
+async function measure(
+  teacher: Page,
+  browser: Browser,
+  clock: CpuClock,
+  address: string,
+): Promise<Measurement[]> {
   const device = await browser.newPage(devices["Pixel 7"]);
+  let workers = 0;
+  device.on("worker", () => workers++);
+  const before = await clock.nowMs();
   await device.goto(address);
   await showsSlide(device, await titleOf(teacher));
   const presenting = slowed(browser, () => present(teacher, device));
   const [times, peak] = await Promise.all([presenting, peakResidentMb(browser, presenting)]);
-  await wait(SLIDE_MS / 2);
-  const slowdown = (await workerSpeed(device)) / (await slowed(browser, () => workerSpeed(device)));
   return [
-    { name: "follower.next_slide_ms", value: percentile(times), unit: "ms" },
-    { name: "follower.next_slide_max_ms", value: Math.max(...times), unit: "ms" },
-    { name: "follower.peak_resident_mb", value: peak, unit: "MB" },
-    { name: "follower.worker_slowdown", value: slowdown, unit: "x" },
+    { name: "next_slide_ms", value: percentile(times), unit: "ms" },
+    { name: "next_slide_max_ms", value: Math.max(...times), unit: "ms" },
+    { name: "cpu_ms", value: (await clock.nowMs()) - before, unit: "ms" },
+    { name: "peak_resident_mb", value: peak, unit: "MB" },
+    { name: "workers", value: workers, unit: "count" },
   ];
 }
 
-export const followerCase = (): Promise<Measurement[]> =>
-  inBrowser((teacher) =>
-    withClassServer(async (teacherAddress, address) => {
-      await teacher.goto(teacherAddress.replace("/#", `/?lecture&slide=${FIRST_SLIDE}#`));
-      const browser = await chromium.launch(launchOptions());
-      try {
-        return await measure(teacher, browser, address);
-      } finally {
-        await browser.close();
-      }
-    }),
-  );
+const follow = (name: string, built: string, teacher: Page): Promise<Measurement[]> =>
+  withClassServer(built, async (teacherAddress, address) => {
+    await teacher.goto(teacherAddress.replace("/#", `/?lecture&slide=${FIRST_SLIDE}#`));
+    const measured = await withCpuClock((browser, clock) => measure(teacher, browser, clock, address));
+    return measured.map((one) => ({ ...one, name: `${name}.${one.name}` }));
+  });
+
+/** @param against the `dist` folder of another checkout, with its program */
+export const followerCase = (against?: string): Promise<Measurement[]> =>
+  inBrowser(async (teacher) => {
+    await promisify(execFile)(process.execPath, BUILD_PROGRAM);
+    return [
+      ...(await follow("follower", "dist", teacher)),
+      ...(against ? await follow("follower.other", against, teacher) : []),
+    ];
+  }, true);

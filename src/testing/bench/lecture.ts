@@ -1,11 +1,10 @@
 /** Benchmarks a lecture: its first slide, the wait after a clicker's press, and the renderer's memory. */
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { chromium, type Browser, type CDPSession, type Page } from "@playwright/test";
-import { launchOptions } from "../../../.ci/chromium.mjs";
+import type { Browser, CDPSession, Page } from "@playwright/test";
 import { assertDefined } from "../../shared/assert";
 import type { Measurement } from "./measure";
-import { firstClickMs, inBrowser, percentile, VIEWPORT, wait, withBuild } from "./page";
+import { firstClickMs, inBrowser, percentile, VIEWPORT, wait } from "./page";
 
 const VISITS = 3;
 /** The limit on a press applies after this time on a slide. */
@@ -13,7 +12,7 @@ const SLIDE_MS = 5000;
 const SAMPLE_MS = 250;
 const PRESS_TIMEOUT_MS = 60_000;
 
-async function firstSlideMs(page: Page, address: string): Promise<number> {
+export async function firstSlideMs(page: Page, address: string): Promise<number> {
   const began = performance.now();
   await page.goto(address, { waitUntil: "commit" });
   await page.waitForFunction(() =>
@@ -114,52 +113,4 @@ export const lectureCase = (caseName: string, lecture = ""): Promise<Measurement
     return [...opening, ...presses, { name: "peak_resident_mb", value: peak, unit: "MB" } as const].map(
       (one) => ({ ...one, name: `${caseName}.${one.name}` }),
     );
-  });
-
-/** Far enough apart that none is prepared as a neighbor of the one before. */
-const JUMPS = [7, 11, 15, 4, 18, 9];
-
-/** The CPU time of all the browser's processes, once they are nearly idle. */
-async function settledCpuSeconds(system: CDPSession): Promise<number> {
-  for (let before = -1; ; await wait(1000)) {
-    const { processInfo } = await system.send("SystemInfo.getProcessInfo");
-    const seconds = processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
-    if (seconds - before < 0.15) return seconds;
-    before = seconds;
-  }
-}
-
-/** @returns the mean CPU time of a jump, including the preparation of the slide's neighbors */
-async function jumpCpuMs(page: Page, system: CDPSession, url: string): Promise<number> {
-  await firstSlideMs(page, `${url}?lecture`);
-  const before = await settledCpuSeconds(system);
-  let after = before;
-  for (const slide of JUMPS) {
-    await page.keyboard.type(`${slide}\n`);
-    await page.locator(`[data-moment="${slide - 1}"]`).waitFor({ state: "attached" });
-    after = await settledCpuSeconds(system);
-  }
-  return (1000 * (after - before)) / JUMPS.length;
-}
-
-async function measureJumps(name: string, url: string): Promise<Measurement[]> {
-  const browser = await chromium.launch(launchOptions());
-  try {
-    const page = await browser.newPage({ viewport: VIEWPORT });
-    const jumping = jumpCpuMs(page, await browser.newBrowserCDPSession(), url);
-    const [cpu, peak] = await Promise.all([jumping, peakResidentMb(browser, jumping)]);
-    return [
-      { name: `${name}.cpu_ms`, value: cpu, unit: "ms" },
-      { name: `${name}.peak_resident_mb`, value: peak, unit: "MB" },
-    ];
-  } finally {
-    await browser.close();
-  }
-}
-
-/** Opens slides that are not prepared. @param against the folder of another built page */
-export const slideJumpCase = (against?: string): Promise<Measurement[]> =>
-  inBrowser(async (_page, url) => [
-    ...(await measureJumps("slide-jump", url)),
-    ...(against ? await withBuild(against, (other) => measureJumps("slide-jump.other", other)) : []),
-  ]);
+  }, true);

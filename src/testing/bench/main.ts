@@ -5,7 +5,8 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { CASES } from "./cases";
 import { idlePageCase } from "./idle";
-import { slideJumpCase } from "./lecture";
+import { followerCase } from "./follower";
+import { articleCase, slideChangeCase, slideJumpCase } from "./slides";
 import type { Measurement } from "./measure";
 import { openingCase } from "./opening";
 import { twinDumpCase } from "./twin";
@@ -16,13 +17,21 @@ const USAGE = `usage: npm run bench -- [--json] [--only CASE]… [--against DIR]
   --json        print one line {"name", "value", "unit"} per measurement, instead of a table
   --only CASE   run only this case or group of cases; can be repeated
   --twin PLACE  measure only the cluster whose dump is in this file or folder
-  --against DIR alternate with the built page in this folder, for "opening" (default), "rewind", "idle.page"
-                or "slide-jump"
+  --against DIR alternate with the built page in this folder, for "opening" (default), "rewind", "idle.page",
+                "slide-jump", "slide-change", "article" or "follower"
   --rounds N    repeat "rewind" N times instead of five, or "idle.page" instead of three
   --help        show this help
 
 cases: ${CASES.map((c) => c.name).join(", ")}
 `;
+
+/** These can also measure another build. */
+const SLIDE_CASES = new Map([
+  ["slide-jump", slideJumpCase],
+  ["slide-change", slideChangeCase],
+  ["article", articleCase],
+  ["follower", followerCase],
+]);
 
 /** The largest cluster may need more than 1 MB of heap per node. */
 const HEAP_FLAG = "--max-old-space-size=6144";
@@ -109,8 +118,9 @@ async function main(): Promise<void> {
   }
   if (rounds !== undefined) throw new Error("--rounds needs --only rewind or --only idle.page");
   if (against !== undefined) {
-    const compare = options.only.includes("slide-jump") ? slideJumpCase : openingCase;
-    for (const m of await compare(against)) show(m, options.json);
+    const chosen = options.only.flatMap((name) => SLIDE_CASES.get(name) ?? []);
+    for (const compare of chosen.length > 0 ? chosen : [openingCase])
+      for (const m of await compare(against)) show(m, options.json);
     return;
   }
   if (options.run !== undefined) {

@@ -1,4 +1,6 @@
 /** Benchmarks the responsiveness of the built page in Chromium. */
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
 import { chromium, type Browser, type Page } from "@playwright/test";
 import { build, preview } from "vite";
 import { launchOptions } from "../../../.ci/chromium.mjs";
@@ -51,9 +53,19 @@ export async function withBuild<T>(folder: string, work: (url: string) => Promis
   }
 }
 
-/** Builds the page, serves it and opens a browser; `work` gets an empty tab and the address. */
-export async function inBrowser<T>(work: (page: Page, url: string) => Promise<T>): Promise<T> {
-  await build({ logLevel: "error" });
+/** Several cases of one process share a build. */
+let built: Promise<unknown> | undefined;
+
+/**
+ * Builds the page, serves it and opens a browser; `work` gets an empty tab and the address.
+ * @param isRecorded adds the lectures' recordings, as `npm run build` does
+ */
+export async function inBrowser<T>(
+  work: (page: Page, url: string) => Promise<T>,
+  isRecorded = false,
+): Promise<T> {
+  await (built ??= build({ logLevel: "error" }));
+  if (isRecorded) await promisify(execFile)(process.execPath, [".ci/record-slides.mjs"]);
   const browser = await chromium.launch(launchOptions());
   try {
     return await withBuild("dist", async (url) => work(await browser.newPage({ viewport: VIEWPORT }), url));
