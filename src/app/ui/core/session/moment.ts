@@ -136,19 +136,18 @@ export const openingOf = (moment: Moment): RequestOf<"open"> => ({
   detail: detailOf(moment),
 });
 
-let ahead: { readonly id: string; readonly unpacked: Promise<SlideRecording> } | undefined;
+/** The displayed slide's, and those of the slides before and after it. */
+const MAX_UNPACKED = 3;
+/** By id, the most recently used last. */
+const unpacked = new Map<string, Promise<SlideRecording>>();
 
-/** Unpacks the recording that is likely to open next. */
-export async function unpackAhead(recording: PackedRecording): Promise<void> {
-  if (ahead?.id !== recording.id) ahead = { id: recording.id, unpacked: unpackRecording(recording) };
-  await ahead.unpacked;
-}
-
-function takeUnpacked(recording: PackedRecording): Promise<SlideRecording> {
-  if (ahead?.id !== recording.id) return unpackRecording(recording);
-  const { unpacked } = ahead;
-  ahead = undefined;
-  return unpacked;
+/** Call it in advance for the recording that is likely to open next. */
+export function unpackOnce(recording: PackedRecording): Promise<SlideRecording> {
+  const result = unpacked.get(recording.id) ?? unpackRecording(recording);
+  unpacked.delete(recording.id);
+  unpacked.set(recording.id, result);
+  for (const id of [...unpacked.keys()].slice(0, -MAX_UNPACKED)) unpacked.delete(id);
+  return result;
 }
 
 /**
@@ -161,7 +160,7 @@ export async function openMoment(
   load: () => Promise<RequestOf<"open">> = () => Promise.resolve(openingOf(moment)),
 ): Promise<void> {
   const { session: text, origin, recording } = moment;
-  const recorded = recording && sessionOf(recording, await takeUnpacked(recording), { load });
+  const recorded = recording && sessionOf(recording, await unpackOnce(recording), { load });
   const options = { withStandby: false, detail: detailOf(moment) };
   await enterStage(activity, { type: "saved", text, origin, options, recorded });
 }

@@ -1,5 +1,5 @@
 /** Works ahead of the presenter: opens the displayed slide's live cluster, and records the rest of the deck. */
-import { unpackAhead } from "../../core/session/moment";
+import { unpackOnce } from "../../core/session/moment";
 import { displayedRecording } from "../../core/session/recordings/displayed";
 import type { DeckSlide } from "./catalog";
 import { indexOf } from "./presentation-reducer";
@@ -40,7 +40,7 @@ async function reportNext(): Promise<void> {
   const moment = (await isRecorded(next)) ? await loadRecorded(next).catch(() => undefined) : undefined;
   const isReady = moment?.recording !== undefined;
   // A failure is reported when the slide is opened.
-  if (moment?.recording && next === slideAt(1)) await unpackAhead(moment.recording).catch(() => undefined);
+  if (moment?.recording && next === slideAt(1)) await unpackOnce(moment.recording).catch(() => undefined);
   if (next !== slideAt(1) || isReady === usePresentation.getState().isNextReady) return;
   dispatch({ type: "next-prepared", isReady });
   publishNotes();
