@@ -51,8 +51,9 @@ let pod = web.pod
 Only words.
 `;
 
-const showsTitle = (title: string): Promise<void> =>
-  expect.poll(() => useSlide.getState().slide?.title).toBe(title);
+async function showsTitle(title: string): Promise<void> {
+  await expect.poll(() => useSlide.getState().slide?.title).toBe(title);
+}
 
 beforeEach(async () => {
   recorder.fails = false;
