@@ -11,7 +11,7 @@ declare const kubarium: {
 
 const VISITS = 3;
 const TYPED = "abcdefghi";
-/** Lets the neighboring slides and the editor finish loading. */
+/** Lets the live cluster and the editor finish loading. */
 const SETTLE_MS = 5000;
 
 const slideText = (index: number): string =>
@@ -25,6 +25,8 @@ const deckText = (count: number): string =>
 /** From the file's text until its first slide is on the stage. */
 async function firstSlideMs(page: Page, url: string, count: number): Promise<number> {
   await page.goto(url);
+  // Each visit has to record its slide.
+  await page.evaluate(() => void indexedDB.deleteDatabase("kubarium-recordings"));
   await page.evaluate(() => kubarium.ready.then(() => kubarium.pause()));
   return page.evaluate(async (text) => {
     const began = performance.now();
