@@ -3,7 +3,7 @@
 import { expect, test, type Browser, type Page } from "@playwright/test";
 import { natsServerPath } from "../.ci/nats.mjs";
 import { startClassServer, withNats } from "./fixtures/class-server";
-import { loadPage, presentDeck, settled } from "./fixtures/page";
+import { idle, loadPage, presentDeck, settled } from "./fixtures/page";
 import { SOAK, soakUnless } from "./fixtures/soak";
 
 const PHONE = { viewport: { width: 390, height: 760 }, hasTouch: true, isMobile: true };
@@ -137,6 +137,7 @@ for (const count of [1, 3])
 
 for (const lecture of ["architecture", "workloads", "networking", "storage"])
   test(`a phone draws each step of ${lecture} without a worker`, SOAK, async ({ browser, page }) => {
+    test.slow();
     await withPhones(browser, 1, async (teacher, [phone], workers) => {
       await loadPage(page, teacher.replace("/#", `/?lecture=${lecture}#`));
       for (let isEnd = false; !isEnd; await page.keyboard.press("PageDown")) {
@@ -144,8 +145,8 @@ for (const lecture of ["architecture", "workloads", "networking", "storage"])
         const position = await page.locator("[data-slide-position]").getAttribute("data-slide-position");
         await phone.locator(`[data-slide-position="${position}"]`).waitFor({ state: "attached" });
         await expect(phone.locator(".work .loading")).toHaveCount(0);
-        // A query without a recorded response waits for 250 ms.
-        await phone.evaluate(() => new Promise((resolve) => setTimeout(resolve, 350)));
+        // A query without a recorded response starts a worker only after 1.5 s.
+        await idle(phone, 1700);
         expect(workers(), `step ${position}`).toBe(0);
         isEnd = (await page.locator("[data-moment][data-end]").count()) > 0;
       }

@@ -31,6 +31,8 @@ interface Waiting {
 
 /** While it renders a new step, a view may send a query that it abandons at once. */
 const ABANDON_MS = 250;
+/** A follower gets a step's view and its instant in separate entries. */
+const FOLLOWER_ABANDON_MS = 1500;
 const NO_OVERRIDE: PageRequest = { t: "override", override: {} };
 const ENDED = "the worker was ended";
 
@@ -202,8 +204,9 @@ export class RecordedSession implements ClusterClient {
 
   async #queryCluster(request: PageRequest, signal: AbortSignal | undefined): Promise<unknown> {
     if (!signal || this.phase !== "recorded") return this.#enqueue(request, "query");
+    const delay = "lead" in this.#source ? FOLLOWER_ABANDON_MS : ABANDON_MS;
     await new Promise((resolve) => {
-      setTimeout(resolve, signal.aborted ? 0 : ABANDON_MS);
+      setTimeout(resolve, signal.aborted ? 0 : delay);
       signal.addEventListener("abort", resolve, { once: true });
     });
     if (signal.aborted) throw new RewoundError("the query was abandoned");

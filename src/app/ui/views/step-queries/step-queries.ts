@@ -133,8 +133,10 @@ async function queryMachines(context: Context): Promise<void> {
   const { tour, addresses, diagram } = context.view;
   const trace = (await context.send({ t: "traces" })).find(({ id }) => id === tour?.trace);
   const packet = trace && packetOf(trace, context.scene, tour?.stop ?? 0);
-  if (packet || typeof addresses === "string") await queryAddresses(context, packet);
-  else if (diagram.hiddenKinds?.length) await queryPlacement(context);
+  if (packet) await queryAddresses(context, packet);
+  // Until the tour's code has loaded, the picture has no packet.
+  if (typeof addresses === "string") await queryAddresses(context);
+  else if (!packet && diagram.hiddenKinds?.length) await queryPlacement(context);
 }
 
 async function queryInside({ send, state, scene, before, view, slide, at, since }: Context): Promise<void> {
