@@ -35,7 +35,7 @@ export interface RecordingPart {
   readonly data: string;
 }
 
-/** A larger recording is neither sent nor opened, and the slide is simulated. A lecture's have under 100 KB each. */
+/** A larger recording is neither sent nor opened, and the slide is simulated. */
 export const RECORDING_LIMITS = {
   chars: 2 * 1024 * 1024,
   unpackedBytes: 32 * 1024 * 1024,
