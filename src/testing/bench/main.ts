@@ -1,4 +1,4 @@
-/** `npm run bench`: measures the figures of docs/performance-and-limits.md, each case in its own process. */
+/** `npm run bench`: measures the figures of the manual and of README.md, each case in its own process. */
 import { spawnSync } from "node:child_process";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
