@@ -1,4 +1,4 @@
-/** The stored form of a folder. See `docs/file-formats.md`. */
+/** The stored form of a folder. See README.md. */
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { newSessionId } from "../persistence/storage";
 import { compareFileNames } from "../../../../shared/text/compare-file-names";
