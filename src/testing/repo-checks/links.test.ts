@@ -8,6 +8,7 @@ import { FILES, pathsIn, textOf } from "./source-files";
 const DOCUMENTS = [
   "README.md",
   ".github/CONTRIBUTING.md",
+  "e2e/README.md",
   "src/testing/repo-checks/README.md",
   ...FILES.filter((file) => /^docs\/.*\.md$|^src\/(?:.*\/)?README\.md$/.test(file)),
 ];
