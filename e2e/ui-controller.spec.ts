@@ -15,7 +15,8 @@ export async function reconcile({ name }, k8s) {
 test("runs the user's code, shows errors at their line, and keeps the text", async ({ page }) => {
   test.slow();
   await page.goto("/");
-  await chooseFromMenu(page, "learn", "Write a controller");
+  await chooseFromMenu(page, "learn", "The course");
+  await page.getByRole("button", { name: "Write a controller" }).click();
   const pane = page.getByRole("region", { name: "Controller editor" });
   const code = pane.getByRole("textbox");
   const press = (name: string): Promise<void> => pane.getByRole("button", { name, exact: true }).click();

@@ -313,12 +313,7 @@ for (const [first, end] of PARTS)
   test(`each picture shows what Why says: lessons ${first + 1} to ${end}`, SOAK, async ({ page }) => {
     test.setTimeout(20 * 60_000);
     const lessons = LESSONS.slice(first, end);
-    await page.goto(
-      first === 0
-        ? "/"
-        : `/?lesson=${lessons[0]?.[0]}${end === LESSONS.length ? "&course=Build+a+cluster" : ""}`,
-    );
-    if (first === 0) await button(page, /^Start the course/).click();
+    await page.goto(`/?lesson=${lessons[0]?.[0]}${end === LESSONS.length ? "&course=Build+a+cluster" : ""}`);
     for (const [offset, [id, steps]] of lessons.entries()) {
       await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", id);
       await expect(page.locator(".lesson-steps button")).toHaveCount(steps.length);

@@ -192,9 +192,3 @@ test("the story waits while the picture of How? stays open, and goes on afterwar
   await view.getByRole("button", { name: "Machines" }).click();
   await expect.poll(now).toBeGreaterThan(before);
 });
-
-test("the first page offers the first course", async ({ page }) => {
-  await open(page);
-  await page.getByRole("button", { name: "Start the course" }).click();
-  await expect(page.locator(".taught")).toContainText("1 of 10");
-});

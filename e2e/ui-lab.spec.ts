@@ -25,10 +25,8 @@ const setFile = (page: Page, text: string): Promise<void> =>
   page.evaluate((content) => window.kubarium.files.open({ "web.yaml": content }), text);
 
 test("a student tests files, watches a failure, and finds them again after a reload", async ({ page }) => {
-  await page.goto("/");
-  await page.locator("[data-menu=learn]").click();
-  await page.locator("[data-menu=labs]").click();
-  await page.locator("[data-action=lab-architecture]").click();
+  await page.goto("/?learn");
+  await page.locator("[data-unit=architecture] [data-unit-part=lab]").click();
   await expect(page.locator("[data-lab=architecture]")).toHaveAttribute("data-ready", "true");
 
   await setFile(page, WEB.replace("ports", "port").replace('"nginx:1.27"', "“nginx”"));

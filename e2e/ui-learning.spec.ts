@@ -176,7 +176,7 @@ test("a returning learner continues, retries a wrong guess, and prints all progr
   const panel = page.locator("[data-lesson='44-etcd']");
   await panel.getByLabel("Exactly one").check();
   await button(panel, "Submit guess").click();
-  await chooseFromMenu(page, "learn", "My progress");
+  await chooseFromMenu(page, "learn", "The course");
   await expect(page.locator("[data-missed]")).toContainText("How many entries are written?");
   expect(await faults(page, "[data-progress]")).toEqual([]);
   await button(page, "Try again").click();
@@ -191,7 +191,7 @@ test("a returning learner continues, retries a wrong guess, and prints all progr
     localStorage.setItem("kubarium.progress", JSON.stringify({ format: 2, records }));
   });
   await page.goto("/");
-  await chooseFromMenu(page, "learn", "My progress");
+  await chooseFromMenu(page, "learn", "The course");
   await expect(page.locator(".plan tbody tr")).toHaveCount(89);
   const paper = await page.pdf({ format: "A4" });
   expect(paper.toString("latin1").match(/\/Type\s*\/Page\b/g)).toHaveLength(2);
@@ -225,6 +225,6 @@ test("the palette preselects a definition, confirms a destructive action, and op
   await expect(page).toHaveURL(new RegExp(`lesson=${id}&step=${step}`));
   // A lookup does not replace the learner's position.
   await button(page, "Close the lessons").click();
-  await chooseFromMenu(page, "learn", "Start the course");
-  await expect(page).toHaveURL(/lesson=42-/);
+  await button(page, "Start the course").click();
+  await expect(page.locator("[data-action=continue-course]")).toContainText("Start: ");
 });

@@ -43,12 +43,9 @@ test("an unknown lecture opens the first, and the note lists them all", async ({
   await expect(page).toHaveURL(/\?lecture&slide=1\b/);
 });
 
-test("Learn opens an article, whose figures are its lecture's slides", async ({ context, page }) => {
-  await page.goto("/");
-  const opened = context.waitForEvent("page");
-  await chooseFromMenu(page, "articles", "Configuration, storage and access");
-  const article = await opened;
-  await page.close();
+test("the course opens an article, whose figures are its lecture's slides", async ({ page: article }) => {
+  await article.goto("/?learn");
+  await article.locator("[data-unit=storage] [data-unit-part=article]").click();
   await expect(article).toHaveURL(/\/storage\.html$/);
   const section = article.locator("section").first();
   await section.locator("figure").scrollIntoViewIfNeeded();

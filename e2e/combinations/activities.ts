@@ -33,7 +33,10 @@ const FAILING_RESULT = JSON.stringify({
 export const ACTIVITIES = {
   lesson: {
     selector: ".lesson[data-ready=true]",
-    enter: (page) => search(page, "Start the course"),
+    async enter(page) {
+      await search(page, "The course", /^The course/);
+      await page.locator("[data-unit=architecture] [data-unit-part=lessons]").click();
+    },
     leave: (page) => press(page, "Close the lessons"),
   },
   lab: {

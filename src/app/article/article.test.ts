@@ -1,7 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { assertDefined } from "../../shared/assert";
+import { articleAddress } from "../i18n/article-address";
+import { UNITS } from "../lessons/course/units";
 import type { WrittenSlide } from "../lessons/deck/deck";
-import { FIRST_LECTURE, LECTURES } from "../lessons/lecture/lectures";
+import { findLecture, FIRST_LECTURE, lectureParam, LECTURES } from "../lessons/lecture/lectures";
 import { chooseFigures } from "./choose-figures";
 import { articlePages, readLecture } from "./pages";
 import { renderArticles } from "./render";
@@ -53,6 +55,12 @@ describe("the article's HTML", () => {
       expect(html.match(/<h1/g)).toHaveLength(1);
     },
   );
+
+  it.each(UNITS)("the article of the unit $id has its reading time, and leads to its lessons", (unit) => {
+    const html = PAGES.get(articleAddress(lectureParam(findLecture(unit.id)!), "en")) ?? "";
+    expect(Math.abs(Number(/(\d+) min read/.exec(html)?.[1]) - unit.minutes)).toBeLessThan(3);
+    expect(html).toContain(`href="./?lesson=${unit.lessons[0]}&amp;course=unit-${unit.id}&amp;lang=en"`);
+  });
 
   it("shows markup in any text as text", () => {
     const text = 'a "><u>b</u> & c';

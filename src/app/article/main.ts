@@ -1,8 +1,9 @@
-/** The article's only script: gives the figures near the window a frame, and removes the others' frames. */
+/** The article's only script: gives only the figures near the window a frame, and records that it was read. */
 import { CLASS_META } from "../../shared/contracts/class-offer";
 import { BRIDGE_META } from "../worker/protocol/bridge";
 import { chooseFigures } from "./choose-figures";
 import { isOneFile, loadInFrame } from "../ui/core/navigation/page-source";
+import { loadCourseLog, saveCourseLog, withArticleRead } from "../ui/core/settings/course-log";
 
 /** A figure starts only if two updates in a row choose it, so that fast scrolling starts none. */
 const UPDATE_MS = 150;
@@ -13,6 +14,8 @@ const slots = [...document.querySelectorAll<HTMLElement>("[data-figure-address]"
 const running = new Map<HTMLElement, { readonly frame: HTMLIFrameElement; readonly since: number }>();
 let lastChosen: readonly HTMLElement[] = [];
 let isScheduled = false;
+/** Null once the reader has reached it. */
+let end = document.querySelector<HTMLElement>("[data-article-end]");
 /** As in the app, Kubarium's own servers get no offline cache. */
 let needsCache =
   import.meta.env.PROD &&
@@ -42,6 +45,13 @@ const isAnyStarting = (): boolean =>
       performance.now() - since < STARTUP_TIMEOUT_MS &&
       !frame.contentDocument?.querySelector("[data-figure-state=ready], [data-figure-state=stopped]"),
   );
+
+function recordIfRead(): void {
+  const unit = end?.dataset["articleEnd"];
+  if (!end || unit === undefined || end.getBoundingClientRect().top > innerHeight) return;
+  saveCourseLog(withArticleRead(loadCourseLog(), unit));
+  end = null;
+}
 
 function update(): void {
   isScheduled = false;
@@ -78,6 +88,7 @@ function schedule(): void {
 }
 
 for (const type of ["scroll", "resize", "focusin"]) addEventListener(type, schedule);
+addEventListener("scroll", recordIfRead);
 // Safari does not focus a button that is clicked.
 for (const button of document.querySelectorAll<HTMLElement>("[data-figure-address] button"))
   button.addEventListener("click", () => button.focus());

@@ -6,6 +6,7 @@ import { articleAddress } from "../i18n/article-address";
 import { article as german } from "../i18n/de/article";
 import { article as english } from "../i18n/en/article";
 import type { Language } from "../i18n/text";
+import { courseOfUnit, numberOfUnit, UNITS } from "../lessons/course/units";
 import type { WrittenDeck, WrittenSlide } from "../lessons/deck/deck";
 import themeScript from "../ui/core/theme/before-paint.js?raw";
 import { BUTTON, HEADING, lectureAddress, LINK, Prose, Section, type Locale } from "./section";
@@ -69,10 +70,13 @@ const Head = ({ param, lecture: { title, description }, assets }: ArticleProps):
   </head>
 );
 
-const Masthead = ({ param, lang: current }: ArticleProps): ReactNode => (
+const Masthead = ({ param, lang: current, words: { course } }: ArticleProps): ReactNode => (
   <header className="flex items-center justify-between py-4 text-base *:py-2 print:hidden">
     <a href={`./?lang=${current}`} className="flex items-center gap-2.5 font-semibold">
       <img src="favicon.svg" width={28} height={28} alt="" /> Kubarium
+    </a>
+    <a className={clsx(LINK, "mr-6 ml-auto text-(--mut)")} href={`./?learn&lang=${current}`}>
+      {course}
     </a>
     {LOCALES.filter(({ lang }) => lang !== current).map(({ lang, words }) => (
       <a
@@ -136,6 +140,26 @@ const Series = ({ all, param: current, lang, words }: ArticleProps): ReactNode =
   </nav>
 );
 
+/** `main.ts` marks the article as read when this comes into view. */
+function NextPart({ param, lang, words }: ArticleProps): ReactNode {
+  const unit = UNITS.find(({ id }) => id === (param || FIRST_LECTURE.name));
+  if (!unit) return null;
+  return (
+    <p className="mb-14 flex flex-wrap gap-3" data-article-end={unit.id}>
+      <a
+        className={clsx(BUTTON, "bg-(--ink) text-(--bg)")}
+        href={`./?lesson=${unit.lessons[0]}&course=${courseOfUnit(unit)}&lang=${lang}`}
+        data-action="next-part"
+      >
+        {words.nextPart(numberOfUnit(unit))}
+      </a>
+      <a className={clsx(BUTTON, "bg-(--card2)")} href={`./?learn&lang=${lang}`}>
+        {words.course}
+      </a>
+    </p>
+  );
+}
+
 const BODY = clsx(
   "mx-auto max-w-180 bg-(--bg) px-5 font-(family-name:--sans) wrap-break-word text-(--ink) antialiased",
   "text-[1.0625rem]/[1.65] sm:text-lg/[1.7]",
@@ -183,6 +207,7 @@ function Article(props: ArticleProps): ReactNode {
           ))}
         </main>
         <footer className="mt-20 border-t border-(--line) pt-12 pb-24 print:hidden">
+          <NextPart {...props} />
           <Series {...props} />
           <h2 className={HEADING}>{words.closingTitle}</h2>
           <Prose text={words.closing} />

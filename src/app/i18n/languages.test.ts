@@ -26,6 +26,7 @@ import { slideFiles } from "./en/slide-files";
 import { pod } from "./en/pod";
 import { manifestHelp } from "./en/manifest-help";
 import { labs } from "./en/labs";
+import { course } from "./en/course";
 import { incidents } from "./en/incidents";
 import { homeworkIncidents } from "./en/homework-incidents";
 import { homeworkLabs } from "./en/homework-labs";
@@ -87,6 +88,7 @@ const LANGUAGES: Readonly<Record<string, Translations>> = {
     labs,
     homeworkIncidents,
     homeworkLabs,
+    course,
     incidents,
     labResults,
     syntaxFaults,

@@ -53,6 +53,7 @@ import type { LoopsMessages } from "./en/loops";
 import type { PodMessages } from "./en/pod";
 import type { RejectedMessages } from "./en/rejected";
 import type { LabMessages } from "./en/labs";
+import type { CourseMessages } from "./en/course";
 import type { IncidentMessages } from "./en/incidents";
 import type { HomeworkIncidentMessages } from "./en/homework-incidents";
 import type { HomeworkLabMessages } from "./en/homework-labs";
@@ -77,6 +78,7 @@ export interface Translations {
   readonly workstation: WorkstationMessages;
   readonly rejected: RejectedMessages;
   readonly labs: LabMessages;
+  readonly course: CourseMessages;
   readonly incidents: IncidentMessages;
   readonly homeworkIncidents: HomeworkIncidentMessages;
   readonly homeworkLabs: HomeworkLabMessages;

@@ -15,6 +15,8 @@ export const article: ArticleMessages = {
   lesson: "In einer Lektion üben",
   slide: (number) => `Folie ${number} öffnen`,
   manifests: "In Dateien öffnen",
+  course: "Der Kurs",
+  nextPart: (unit) => `Weiter: Lektionen der Einheit ${unit}`,
   series: "Alle Artikel",
   closingTitle: "Probiere es selbst aus",
   closing:

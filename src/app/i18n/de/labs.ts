@@ -38,13 +38,11 @@ export const labs: LabMessages = {
   finished: "Alle Aufgaben bestanden",
   leftovers: "Dein Cluster kann noch frühere Versuche enthalten. Ihre Fehler zählen nicht.",
   resetAndApply: "Zurücksetzen und anwenden",
-  toIncidents: "Weiter: einen Störfall lösen",
   handIn: "Speichere dein Ergebnis, um es abzugeben.",
   freshCluster: "Deine Dateien sind noch da, aber der Cluster ist neu. „Anwenden“ erstellt deine Objekte.",
   passedBefore: "Diese Aufgabe war schon bestanden.",
   allFiles:
     "Jeder Test wendet alle deine Dateien an. Ein Objekt für eine Aufgabe kann daher eine andere scheitern lassen.",
-  toNextLab: (number) => `Weiter zu Lab ${number}`,
   toLine: "Zur Zeile",
   expected: "Erwartet:",
   observed: "Beobachtet:",

@@ -46,11 +46,12 @@ export const learning: LearningMessages = {
       "Deine Arbeit liegt in diesem Browser, nicht in der HTML-Datei von Kubarium. Speichere dein Ergebnis, bevor " +
       "du diese Datei verschiebst, umbenennst oder erneut herunterlädst oder den Computer wechselst. Mit dem " +
       "Ergebnis kannst du dann weiterarbeiten.",
-    print: "Drucken",
+    print: "Meinen Fortschritt drucken",
     clear: "Meinen Fortschritt löschen",
     confirmClear:
-      "Alle erledigten Lektionen, Vermutungen, Lab-Ergebnisse, Störfälle, Hausaufgaben und deinen Namen " +
-      "aus diesem Browser löschen? Deine Dateien bleiben. Das lässt sich nicht rückgängig machen.",
+      "Deinen Stand im Kurs, alle erledigten Lektionen, Vermutungen, Lab-Ergebnisse, Störfälle, Hausaufgaben " +
+      "und deinen Namen aus diesem Browser löschen? Deine Dateien bleiben. " +
+      "Das lässt sich nicht rückgängig machen.",
     cancel: "Abbrechen",
   },
   assignment: {

@@ -24,7 +24,6 @@ export const menus: MenuMessages = {
   lecture: (title) => `Vorlesung „${title}“ präsentieren`,
   lectures: { title: "Vorlesung präsentieren", hint: "Je 45 Minuten, mit Notizen" },
   article: (title) => `Artikel „${title}“ lesen`,
-  articles: { title: "Artikel lesen", hint: "Die Vorlesungen als Text, mit interaktiven Abbildungen" },
   newClusterHint: "Verwaltet (wie EKS), eigene Server oder eine Maschine",
   exportHint: "Bild, PowerPoint, GIF, Mermaid-Text oder Handout",
   incidents: "Störfälle",

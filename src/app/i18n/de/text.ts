@@ -50,7 +50,7 @@ export const text: Translations["text"] = {
     share: "Teilen",
     systemPods: "System-Pods",
     controller: "Einen Controller schreiben",
-    progress: "Mein Fortschritt",
+    course: "Der Kurs und mein Fortschritt",
     myHomework: "Meine Hausaufgabe",
     homework: "Hausaufgaben stellen oder prüfen…",
     view: "Ansicht",

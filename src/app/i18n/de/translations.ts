@@ -36,6 +36,7 @@ import { phrases } from "./phrases";
 import { labs } from "./labs";
 import { homeworkIncidents } from "./homework-incidents";
 import { homeworkLabs } from "./homework-labs";
+import { course } from "./course";
 import { incidents } from "./incidents";
 import { labResults } from "./lab-results";
 import { rejected } from "./rejected";
@@ -70,6 +71,7 @@ export const german: Translations = {
   labs,
   homeworkIncidents,
   homeworkLabs,
+  course,
   incidents,
   labResults,
   syntaxFaults,

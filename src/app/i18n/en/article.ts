@@ -14,6 +14,8 @@ export const article = {
   lesson: "Practice in a lesson",
   slide: (number: number): string => `Open slide ${number}`,
   manifests: "Open in Files",
+  course: "The course",
+  nextPart: (unit: number): string => `Next: Lessons of unit ${unit}`,
   series: "All articles",
   closingTitle: "Try it yourself",
   closing:

@@ -42,11 +42,11 @@ export const learning = {
     storedOutsideFile:
       "Your work is kept in this browser, not in Kubarium’s HTML file. Save your result before you move or rename " +
       "that file, download it again, or change computers. You can then continue from the result.",
-    print: "Print",
+    print: "Print my progress",
     clear: "Delete my progress",
     confirmClear:
-      "Delete all finished lessons, guesses, lab results, incidents, homework and your name from this browser? " +
-      "Your files stay. This cannot be undone.",
+      "Delete your progress in the course, all finished lessons, guesses, lab results, incidents, homework and " +
+      "your name from this browser? Your files stay. This cannot be undone.",
     cancel: "Cancel",
   },
   assignment: {

@@ -23,7 +23,6 @@ export const menus = {
   lecture: (title: string) => `Present the lecture “${title}”`,
   lectures: { title: "Present a lecture", hint: "45 minutes each, with speaker notes" },
   article: (title: string) => `Read the article “${title}”`,
-  articles: { title: "Read an article", hint: "The lectures as text, with live figures" },
   newClusterHint: "Managed (like EKS), on-premises or one machine",
   exportHint: "A picture, PowerPoint, GIF, Mermaid text or a handout",
   incidents: "Incidents",

@@ -50,7 +50,7 @@ export const text = {
     share: "Share",
     systemPods: "System pods",
     controller: "Write a controller",
-    progress: "My progress",
+    course: "The course and my progress",
     myHomework: "My homework",
     homework: "Set or check homework…",
     view: "View",

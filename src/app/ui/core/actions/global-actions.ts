@@ -283,7 +283,7 @@ const pageActions: readonly Action[] = [
     enabled: () => !followsClass(),
     perform: () => openLayer({ name: "lesson" }),
   },
-  ...(["progress", "homework"] as const).map((name): Action => ({
+  ...(["course", "homework"] as const).map((name): Action => ({
     id: name,
     group: "view",
     label: () => text.top[name],

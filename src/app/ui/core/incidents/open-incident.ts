@@ -6,6 +6,6 @@ import { closeLayer, openLayer } from "../navigation/navigation";
  * @param catalog the key of a teacher's own catalog
  */
 export function openIncident(number?: number | string, catalog = ""): void {
-  closeLayer("help", "progress", "homework", "deck");
+  closeLayer("help", "course", "homework", "deck");
   openLayer({ name: "incident", number: String(number ?? ""), catalog });
 }

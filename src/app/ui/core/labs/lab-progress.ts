@@ -15,7 +15,7 @@ import type { StorageFault } from "../settings/storage-fault";
 const KEY = "labs";
 const FORMAT = 1;
 
-interface LabProgress {
+export interface LabProgress {
   readonly records: readonly LabRecord[];
   /** Set while the latest records last only until the page closes. */
   readonly fault: StorageFault | undefined;

@@ -27,6 +27,7 @@ export function addressWith(fragment: string): string {
     "task",
     "incident",
     "catalog",
+    "learn",
   ])
     address.searchParams.delete(part);
   address.hash = fragment;
@@ -80,6 +81,8 @@ export function setQueryParam(name: string, path: string | null): void {
   if (path === address.searchParams.get(name)) return;
   if (path === null) address.searchParams.delete(name);
   else address.searchParams.set(name, path);
-  address.search = address.search.replaceAll("%2F", "/").replace(/\b(lecture|files|incident)=(?=&|$)/g, "$1");
+  address.search = address.search
+    .replaceAll("%2F", "/")
+    .replace(/\b(lecture|files|incident|learn)=(?=&|$)/g, "$1");
   setAddress(address);
 }

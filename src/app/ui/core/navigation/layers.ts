@@ -102,7 +102,7 @@ type Overlay =
         | "replay"
         | "help"
         | "palette"
-        | "progress"
+        | "course"
         | "share"
         | "one-file"
         | "embed"
@@ -250,7 +250,7 @@ export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
   replay: { level: "dialog", requires: (state) => hasLayer(state, "moment") },
   help: { level: "dialog" },
   palette: { level: "dialog" },
-  progress: { level: "dialog", excludes: ["homework"] },
+  course: { level: "dialog", excludes: ["homework"] },
   homework: { level: "dialog" },
   "one-file": { level: "dialog" },
   share: { level: "dialog" },

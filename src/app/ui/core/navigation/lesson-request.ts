@@ -4,8 +4,15 @@ import { closeLayer, openLayer } from "./navigation";
 import { loadPreference, savePreference } from "../settings/preferences";
 import { pageLocation } from "./page-source";
 
-/** A built-in lesson at a step's index, the lesson with which the learner continues, or their homework. */
-export type LessonRequest = { readonly id: string; readonly step: number } | "continue" | "homework";
+export type LessonRequest =
+  /** A built-in lesson at a step's index. */
+  | { readonly id: string; readonly step: number }
+  /** The lesson with which the learner continues this course; its list if all are done. */
+  | { readonly course: string }
+  /** The lesson with which the learner continues, their homework, or the list of all lessons. */
+  | "continue"
+  | "homework"
+  | "list";
 
 interface LessonRequestState {
   readonly request: LessonRequest | null;
@@ -21,7 +28,7 @@ export const useLessonRequest = create<LessonRequestState>()(() => ({
 }));
 
 export function requestLesson(request: LessonRequest): void {
-  closeLayer("help", "progress");
+  closeLayer("help", "course");
   openLayer({ name: "lesson" });
   useLessonRequest.setState({ request });
 }

@@ -35,7 +35,7 @@ const LAYERS: Layer[] = [
   { name: "test-run" },
   { name: "overview" },
   { name: "replay" },
-  { name: "progress" },
+  { name: "course" },
   { name: "homework" },
   { name: "tour", stop: 2 },
   { name: "compare", branch: 1 },

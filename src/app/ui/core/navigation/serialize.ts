@@ -5,12 +5,10 @@ import { hasLesson } from "./address";
 import { EXERCISE_CHOICES, findLayer, type Layer, type NavigationState } from "./layers";
 import { INITIAL_NAVIGATION } from "./reducer";
 
+type Param = "view" | "inside" | "controller" | "files" | "lab" | "task" | "incident" | "catalog" | "learn";
+
 /** The query parameters that describe the state; null for an absent one. The lesson player writes its own. */
-export function queryOf(
-  state: NavigationState,
-): Readonly<
-  Record<"view" | "inside" | "controller" | "files" | "lab" | "task" | "incident" | "catalog", string | null>
-> {
+export function queryOf(state: NavigationState): Readonly<Record<Param, string | null>> {
   const place = findLayer(state, "inside")?.place;
   const lab = findLayer(state, "lab");
   const incident = findLayer(state, "incident");
@@ -24,6 +22,7 @@ export function queryOf(
     controller: findLayer(state, "controller")?.exercise ?? null,
     files: findLayer(state, "files") ? "" : null,
     inside: place ? pathOfPlace(place) : null,
+    learn: findLayer(state, "course") ? "" : null,
   };
 }
 
@@ -36,17 +35,19 @@ export function navigationOfAddress(search: string, hash: string): NavigationSta
   const layers: Layer[] = [];
   const number = params.get("incident");
   const hasLessonPanel = params.has("lesson") || params.has("assign") || hasLesson(hash);
+  const dialogs: readonly Layer[] = params.has("learn") ? [{ name: "course" }] : [];
   // An incident opens with its terminal, since a view would count as a hint.
   if (number !== null && !hasLessonPanel)
     return {
       ...INITIAL_NAVIGATION,
-      layers: [{ name: "incident", number, catalog: params.get("catalog") ?? "" }],
+      layers: [{ name: "incident", number, catalog: params.get("catalog") ?? "" }, ...dialogs],
     };
   if (params.has("controller")) layers.push({ name: "controller", exercise });
   else if (params.has("files")) layers.push({ name: "files" });
   if (hasLessonPanel) layers.push({ name: "lesson" });
   else if (key !== null) layers.push({ name: "lab", key, task: params.get("task") ?? undefined });
   if (place) layers.push({ name: "inside", place, station: null, showsDetails: false });
+  layers.push(...dialogs);
   return { diagram: viewOfPath(params.get("view") ?? "") ?? DEFAULT_VIEW, selected: null, layers };
 }
 

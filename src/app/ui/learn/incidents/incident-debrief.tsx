@@ -1,8 +1,10 @@
 /** The debrief of a numbered incident. The stage shows the run of its setup. */
 import { useMemo, useState, type ReactNode } from "react";
+import { courseMessages } from "../../../i18n/course";
 import { incidentMessages } from "../../../i18n/incidents";
 import { learningMessages } from "../../../i18n/learning";
 import type { Change, IncidentStart } from "../../../incidents/results";
+import { numberOfUnit, type Unit } from "../../../lessons/course/units";
 import type { Move } from "../../../lessons/format/move";
 import { moveText } from "../../../lessons/format/version";
 import { hintCountOf } from "../../../lessons/results/incident-record";
@@ -16,6 +18,9 @@ import { useCluster } from "../../core/scene/cluster-store";
 import { trackWork } from "../../core/scheduling/pending-work";
 import { LabText } from "../labs/lab-text";
 import { findLesson } from "../lessons/catalog";
+import { solvedCount, unitThatDrew, useCourseProgress } from "../lessons/course/course-progress";
+import { NextPartButton } from "../lessons/course/next-part-button";
+import { openPart } from "../lessons/course/open-part";
 import { objectLabel } from "../lessons/incident/cause-choices";
 import { DebriefPanel, DebriefSection } from "../lessons/incident/debrief-panel";
 import { DebriefSteps, mainCaptions, type DebriefStep } from "../lessons/incident/debrief-steps";
@@ -84,9 +89,30 @@ interface Props {
   readonly debrief: DebriefState;
 }
 
+/** Leads to the unit's next incident, and past the unit at any time, since nothing is locked. */
+function UnitButtons({ unit }: { readonly unit: Unit }): ReactNode {
+  const log = useCourseProgress((state) => state.log);
+  const count = useIncidentProgress(({ records }) => solvedCount(unit, records, log));
+  const isDone = count >= unit.levels.length;
+  const part = { unit, kind: "incidents" } as const;
+  return (
+    <>
+      <p className="w-full">
+        {courseMessages().incidentsSolved(count, unit.levels.length, numberOfUnit(unit))}
+      </p>
+      {isDone && <NextPartButton after={part} />}
+      <Button tone={isDone ? "normal" : "primary"} data-action="new-incident" onClick={() => openPart(part)}>
+        {incidentMessages().debrief.nextIncident}
+      </Button>
+      {!isDone && <NextPartButton after={part} tone="normal" />}
+    </>
+  );
+}
+
 function Buttons({ loaded, open: { incident, number } }: Pick<Props, "loaded" | "open">): ReactNode {
   const words = incidentMessages().debrief;
   const isHomework = useIncidentProgress(({ assigned }) => Object.values(assigned).flat().includes(number));
+  const unit = useCourseProgress(({ log }) => (loaded.key === "" ? unitThatDrew(number, log) : undefined));
   const lesson = findLesson(incident.lesson);
   const openNext = (): boolean =>
     openNewIncident(loaded, { level: incident.level, topic: chosenTopic() }) || openNewIncident(loaded, {});
@@ -97,9 +123,13 @@ function Buttons({ loaded, open: { incident, number } }: Pick<Props, "loaded" | 
           {learningMessages().assignment.back}
         </Button>
       )}
-      <Button tone={isHomework ? "normal" : "primary"} data-action="new-incident" onClick={openNext}>
-        {words.nextIncident}
-      </Button>
+      {unit ? (
+        <UnitButtons unit={unit} />
+      ) : (
+        <Button tone={isHomework ? "normal" : "primary"} data-action="new-incident" onClick={openNext}>
+          {words.nextIncident}
+        </Button>
+      )}
       <Button data-action="try-again" onClick={() => attempt(words.again, trackWork(tryAgain()))}>
         {words.again}
       </Button>

@@ -2,15 +2,10 @@
 import type { ReactNode } from "react";
 import { homeworkLabMessages } from "../../../i18n/homework-labs";
 import { labMessages } from "../../../i18n/labs";
-import { learningMessages } from "../../../i18n/learning";
 import { findLab, LABS } from "../../../lessons/labs/labs";
-import { passedCount } from "../../../lessons/results/lab-record";
 import { useLanguage } from "../../core/actions/language";
 import { CloseButton } from "../../core/components/button";
 import { Card } from "../../core/components/card";
-import { MenuItem, Submenu } from "../../core/components/menu";
-import { labRecordOf, useLabProgress } from "../../core/labs/lab-progress";
-import { openLab } from "../../core/labs/open-lab";
 import { useCarriedLabs } from "../../core/labs/use-labs";
 import { closeLayer, useLayer } from "../../core/navigation/navigation";
 
@@ -20,34 +15,6 @@ function useListedLabs(): readonly { readonly id: string; readonly label: string
     ...LABS.map(({ id, number, title }) => ({ id, label: `${number}. ${title(language)}` })),
     ...useCarriedLabs().map(({ key, lab }) => ({ id: key, label: lab.title })),
   ];
-}
-
-/** For the Learn menu. */
-export function LabsMenu(): ReactNode {
-  const words = labMessages();
-  const labs = useListedLabs();
-  const progress = useLabProgress();
-  return (
-    <Submenu label={words.labs} note={<small className="none">{words.labsHint}</small>} data-menu="labs">
-      {labs.map(({ id, label }) => {
-        const record = labRecordOf(id, progress);
-        const passed = passedCount(record?.tasks ?? []);
-        return (
-          <MenuItem key={id} data-action={`lab-${id}`} onSelect={() => openLab(id)}>
-            <span>{label}</span>
-            {record && (
-              <span
-                className={passed === record.taskCount ? "text-good" : "text-dim"}
-                title={words.passing(passed, record.taskCount)}
-              >
-                {learningMessages().countOf(passed, record.taskCount)}
-              </span>
-            )}
-          </MenuItem>
-        );
-      })}
-    </Submenu>
-  );
 }
 
 /** In place of a lab that the address does not name, that this browser lacks, or that failed to load. */

@@ -3,16 +3,15 @@ import { CircleCheck } from "lucide-react";
 import { useState, type ReactNode } from "react";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { labMessages } from "../../../i18n/labs";
-import { findLab, LABS } from "../../../lessons/labs/labs";
+import { UNITS } from "../../../lessons/course/units";
 import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
-import { openIncident } from "../../core/incidents/open-incident";
 import { isSameFiles } from "../../core/labs/lab-folder";
 import type { LoadedLab } from "../../core/labs/lab-source";
-import { openLab } from "../../core/labs/open-lab";
 import { useIsOpen } from "../../core/navigation/navigation";
 import { useCluster } from "../../core/scene/cluster-store";
 import { pressApply } from "../../panels/files/panel-store";
+import { NextPartButton } from "../lessons/course/next-part-button";
 import { prepareCluster, useLabCluster } from "./lab-cluster";
 import { keepFocus } from "./lab-footer";
 import { Notice } from "./lab-notices";
@@ -34,16 +33,8 @@ async function resetAndApply(loaded: LoadedLab): Promise<void> {
 
 /** A teacher's own lab has no successor. */
 function Successor({ labKey }: { readonly labKey: string }): ReactNode {
-  const words = labMessages();
-  const number = findLab(labKey)?.number;
-  if (number === undefined) return <p>{words.handIn}</p>;
-  // Numbers count from 1, so a lab's number is the index of the next.
-  const next = LABS[number];
-  return (
-    <Button tone="primary" data-action="after-lab" onClick={() => (next ? openLab(next.id) : openIncident())}>
-      {next ? words.toNextLab(next.number) : words.toIncidents}
-    </Button>
-  );
+  const unit = UNITS.find(({ lab }) => lab?.id === labKey);
+  return unit ? <NextPartButton after={{ unit, kind: "lab" }} /> : <p>{labMessages().handIn}</p>;
 }
 
 /** Mount it when the cluster's setup has ended. */

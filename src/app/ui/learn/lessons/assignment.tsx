@@ -1,5 +1,6 @@
 /** A student's homework: the assigned lessons, labs and incidents, and the form that saves the result file. */
-import type { ReactNode } from "react";
+import { Fragment, type ReactNode } from "react";
+import { courseMessages } from "../../../i18n/course";
 import { homeworkIncidentMessages } from "../../../i18n/homework-incidents";
 import { learningMessages } from "../../../i18n/learning";
 import {
@@ -9,15 +10,20 @@ import {
   labIdsIn,
   lessonIdsIn,
 } from "../../../../shared/contracts/assignment";
+import { itemsOfUnit, UNITS } from "../../../lessons/course/units";
+import { findLecture } from "../../../lessons/lecture/lectures";
 import { isLabDone } from "../../../lessons/results/lab-record";
 import { Button } from "../../core/components/button";
 import { labRecordOf, useLabProgress } from "../../core/labs/lab-progress";
+import { articleLink } from "./article-link";
 import { useIncidentCounts } from "./assigned-incidents";
 import { ALL_LESSONS, findLesson, HOMEWORK } from "./catalog";
 import { continuationOf } from "./continuation";
+import { useCourseProgress } from "./course/course-progress";
+import { titleOfPart } from "./course/open-part";
 import { IncidentEntries } from "./incident-entries";
 import { LabEntry } from "./lab-entries";
-import { LessonEntry } from "./lesson-card";
+import { LessonCard, LessonEntry } from "./lesson-card";
 import { ContinueButton } from "./lesson-list";
 import { assignmentFromUrl, isAvailable } from "./lesson-url";
 import { lessonMessages } from "./messages";
@@ -32,6 +38,27 @@ function Entry({ id, items }: { readonly id: string; readonly items: readonly st
   const [incidents] = incidentItemsIn([id]);
   if (incidents) return <IncidentEntries of={incidents} items={items} />;
   return entry ? <LessonEntry entry={entry} course={HOMEWORK} /> : <LabEntry id={labIdOf(id) ?? id} />;
+}
+
+/** The article of the unit that begins with the item, if the whole unit is assigned. The list stays open beside it. */
+function ArticleEntry({ id, items }: { readonly id: string; readonly items: readonly string[] }): ReactNode {
+  const unit = UNITS.find(
+    (one) => one.lessons[0] === id && itemsOfUnit(one).every((item) => items.includes(item)),
+  );
+  const isRead = useCourseProgress(({ log }) => log.read.includes(unit?.id ?? ""));
+  const lecture = unit && findLecture(unit.id);
+  if (!lecture) return null;
+  const words = courseMessages();
+  return (
+    <LessonCard
+      description={words.readFirst}
+      done={isRead && words.read}
+      onOpen={() => window.open(articleLink(lecture), "_blank", "noopener")}
+    >
+      <strong>{titleOfPart({ unit, kind: "article" })}</strong>
+      <small>{lessonMessages().minutes(unit.minutes)}</small>
+    </LessonCard>
+  );
 }
 
 export function Assignment(): ReactNode {
@@ -74,7 +101,10 @@ export function Assignment(): ReactNode {
           <h3>{counts.filter(Boolean).join(" · ")}</h3>
           <ol className="grid gap-2" data-lessons>
             {ids.map((id) => (
-              <Entry key={id} id={id} items={ids} />
+              <Fragment key={id}>
+                <ArticleEntry id={id} items={ids} />
+                <Entry id={id} items={ids} />
+              </Fragment>
             ))}
           </ol>
           {labs.length > 0 && (

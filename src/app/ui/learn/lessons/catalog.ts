@@ -3,12 +3,14 @@ import { problemText } from "../../../i18n/format-problems";
 import type { Problem } from "../../../lessons/format/problem";
 import type { Lesson } from "../../../lessons/format/lesson";
 import { frontMatterOf, readLesson } from "../../../lessons/format/read-lesson";
+import { numberOfUnit, unitOfCourse } from "../../../lessons/course/units";
 import type { loadArticles } from "../../../lessons/lecture/sections";
 import { once } from "../../../../shared/data/memoize";
 import { own } from "../../../../shared/data/own";
 import { compareText } from "../../../../shared/text/compare";
 import { useLanguage } from "../../core/actions/language";
 import { activeTranslations } from "../../../i18n/text";
+import { courseMessages } from "../../../i18n/course";
 import { learningMessages } from "../../../i18n/learning";
 import { lessonMessages } from "./messages";
 import { useProgress } from "./progress";
@@ -119,10 +121,12 @@ export const defaultCourseOf = (entry: Pick<CatalogLesson, "id">): string =>
 export const courseFor = (entry: CatalogLesson, preferred: string): string =>
   preferred !== ALL_LESSONS && lessonsOf(preferred).includes(entry) ? preferred : defaultCourseOf(entry);
 
-export const courseTitle = (course: string): string =>
-  course === HOMEWORK
-    ? learningMessages().assignment.title
-    : (own(lessonMessages().courseNames, course) ?? course);
+export function courseTitle(course: string): string {
+  const unit = unitOfCourse(course);
+  if (unit) return courseMessages().unit(numberOfUnit(unit));
+  if (course === HOMEWORK) return learningMessages().assignment.title;
+  return own(lessonMessages().courseNames, course) ?? course;
+}
 
 /** The title of one of `partsOf(course)`. */
 export const partTitle = (course: string, part: string): string =>
@@ -159,8 +163,8 @@ export function partsOf(course: string): readonly CoursePart[] {
     (number) => allLessons().find((entry) => numberOf(entry) === number) ?? [],
   );
   if (topic) return [{ name: "", of: topic }];
-  if (course === HOMEWORK)
-    return [{ name: "", of: useProgress.getState().assignment.flatMap((id) => findLesson(id) ?? []) }];
+  const ids = course === HOMEWORK ? useProgress.getState().assignment : unitOfCourse(course)?.lessons;
+  if (ids) return [{ name: "", of: ids.flatMap((id) => findLesson(id) ?? []) }];
   const parts = new Map<string, CatalogLesson[]>(
     Object.keys(lessonMessages().parts).map((name) => [name, []]),
   );

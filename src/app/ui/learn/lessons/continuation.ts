@@ -9,6 +9,17 @@ export interface Continuation extends LessonPosition {
   readonly course: string;
 }
 
+/** The position in the course's unfinished lesson, else its first unfinished lesson. */
+export function nextLessonIn(
+  course: string,
+  { done, place }: Pick<Progress, "done" | "place">,
+): Continuation | undefined {
+  const open = lessonsOf(course).filter(({ id }) => !done.includes(id));
+  const placed = place?.source === undefined ? open.find(({ id }) => id === place?.id) : undefined;
+  const next = placed ?? open[0];
+  return next && { id: next.id, title: next.lesson.title, step: (placed && place?.step) ?? 0, course };
+}
+
 /**
  * The position in an unfinished lesson, else the first unfinished lesson of the latest course or a later one.
  * Undefined for a new learner, and for one who has finished everything.
@@ -23,11 +34,7 @@ export function continuationOf({ done, place, course: latest }: Progress): Conti
   const own = hasCourse ? latest : courseFor(last, latest);
   if (place && placed && !done.includes(place.id))
     return { ...place, title: placed.lesson.title, course: own };
-  for (const course of [own, topicAfter(own, done) ?? own]) {
-    const next = lessonsOf(course).find(({ id }) => !done.includes(id));
-    if (next) return { id: next.id, title: next.lesson.title, step: 0, course };
-  }
-  return undefined;
+  return nextLessonIn(own, { done, place }) ?? nextLessonIn(topicAfter(own, done) ?? own, { done, place });
 }
 
 const publish = (): void => publishNextTitle(continuationOf(useProgress.getState())?.title ?? "");

@@ -1,4 +1,4 @@
-/** Shows a student's incidents in the list of the homework, and in My progress. */
+/** Shows a student's incidents in the list of the homework, and on the course page. */
 import { useEffect, useState, type ReactNode } from "react";
 import type { IncidentItem } from "../../../../shared/contracts/assignment";
 import { INCIDENT_TOPICS } from "../../../../shared/contracts/incidents";

@@ -1,4 +1,4 @@
-/** Shows a student's labs in the list of the homework, and in My progress. */
+/** Shows a student's labs in the list of the homework, and on the course page. */
 import type { ReactNode } from "react";
 import { dayOf, learningMessages } from "../../../i18n/learning";
 import { isLabDone, passedCount } from "../../../lessons/results/lab-record";

@@ -11,7 +11,7 @@ import { lessonFromUrl, takeLessonRequest, useLessonRequest } from "../../core/n
 import { onLayerClosed } from "../../core/navigation/navigation";
 import { setPendingLesson, toast, useUi } from "../../core/settings/ui-store";
 import { requireCodeConsent } from "../../core/session/code-consent";
-import { continuationOf, startPublishingNextTitle, type Continuation } from "./continuation";
+import { continuationOf, nextLessonIn, startPublishingNextTitle, type Continuation } from "./continuation";
 import { assignmentFromUrl, syncLessonToUrl } from "./lesson-url";
 import { parseLessonLink } from "./links";
 import { changeLesson, openLesson, startSavingResumeState, reopenLesson, showLessonList } from "./player";
@@ -76,19 +76,27 @@ export function resume({ id, step, source, course }: Continuation): void {
   else if (entry !== undefined) open(entry, step);
 }
 
-/** Opens the lesson that another feature has requested. A new learner continues with the first lesson. */
+function showList(course: string): void {
+  showLessonList();
+  selectCourse(course);
+}
+
+/** Opens the lesson that another feature has requested. */
 function openRequested(): void {
   const request = takeLessonRequest();
   if (request === null) return;
-  if (request === "homework") {
-    showLessonList();
-    selectCourse(HOMEWORK);
-  } else if (request === "continue") {
-    const [first] = lessonsOf(ALL_LESSONS);
-    const next =
-      continuationOf(useProgress.getState()) ??
-      (first && { id: first.id, title: "", step: 0, course: defaultCourseOf(first) });
+  const progress = useProgress.getState();
+  if (request === "homework") showList(HOMEWORK);
+  else if (request === "list") showList(ALL_LESSONS);
+  else if (request === "continue") {
+    const next = continuationOf(progress);
     if (next) resume(next);
+  } else if ("course" in request) {
+    const next = nextLessonIn(request.course, progress);
+    if (!next) showList(request.course);
+    // Opening it again would restart its step.
+    else if (next.id === usePlayer.getState().playing?.id) selectCourse(request.course);
+    else resume(next);
   } else {
     const entry = findLesson(request.id);
     if (entry === undefined) return;

@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { learningMessages } from "../../../i18n/learning";
 import { Button } from "../../core/components/button";
-import { closeLayer, openLayer } from "../../core/navigation/navigation";
+import { openLayer } from "../../core/navigation/navigation";
 
 export function pickResult(): void {
   const input = document.createElement("input");
@@ -10,7 +10,6 @@ export function pickResult(): void {
   input.addEventListener("change", () => {
     const file = input.files?.[0];
     if (!file) return;
-    closeLayer("progress");
     openLayer({ name: "homework", files: [{ path: file.name, file }] });
   });
   input.click();

@@ -18,6 +18,7 @@ import { clearIncidentProgress } from "../../core/incidents/incident-progress";
 import { clearLabProgress } from "../../core/labs/lab-progress";
 import { loadPreference, savePreference } from "../../core/settings/preferences";
 import type { StorageFault } from "../../core/settings/storage-fault";
+import { clearCourseProgress } from "./course/course-progress";
 
 const DONE_KEY = "lessons";
 const POSITION_KEY = "lesson";
@@ -242,4 +243,5 @@ export function clearProgress(): void {
   useUnstoredKeys.setState({ keys: [], fault: undefined });
   clearLabProgress();
   clearIncidentProgress();
+  clearCourseProgress();
 }

@@ -1,10 +1,12 @@
-/** The end of a course: its main points, unfinished lessons, and the topic to take next. */
+/** The end of a course: its main points, unfinished lessons, and the topic or the unit's part to take next. */
 import type { ReactNode } from "react";
 import { own } from "../../../../shared/data/own";
+import { unitOfCourse } from "../../../lessons/course/units";
 import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
 import { topicAfter, courseTitle, lessonsOf } from "./catalog";
 import { ControllerExercises, leadsToExercises } from "./controller-exercises";
+import { NextPartButton } from "./course/next-part-button";
 import { lessonMessages } from "./messages";
 import { showLessonList, startCourse } from "./player";
 import { useProgress } from "./progress";
@@ -14,7 +16,8 @@ export function Recap({ course }: { readonly course: string }): ReactNode {
   const done = useProgress((progress) => progress.done);
   const lessons = lessonsOf(course);
   const finished = lessons.filter(({ id }) => done.includes(id)).length;
-  const next = topicAfter(course, done);
+  const unit = unitOfCourse(course);
+  const next = unit ? undefined : topicAfter(course, done);
   return (
     <section className="lesson-recap" data-recap={course}>
       <ul>
@@ -25,6 +28,7 @@ export function Recap({ course }: { readonly course: string }): ReactNode {
       {leadsToExercises(course) && <ControllerExercises />}
       <p className="lesson-over">{recap.progress(finished, lessons.length)}</p>
       <div className="lesson-actions">
+        {unit && <NextPartButton after={{ unit, kind: "lessons" }} />}
         {next !== undefined && (
           <Button tone="primary" onClick={() => attempt(courseTitle(next), startCourse(next))}>
             {recap.next(courseTitle(next))}

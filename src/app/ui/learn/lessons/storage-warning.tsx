@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { learningMessages } from "../../../i18n/learning";
 import { useIncidentProgress } from "../../core/incidents/incident-progress";
 import { useLabProgress } from "../../core/labs/lab-progress";
+import { useCourseProgress } from "./course/course-progress";
 import { useUnstoredKeys } from "./progress";
 import { useStorageMessage } from "../../core/actions/storage-message";
 
@@ -10,7 +11,8 @@ export function StorageWarning({ isHomework = false }: { readonly isHomework?: b
   const ofLessons = useUnstoredKeys(({ fault }) => fault);
   const ofLabs = useLabProgress(({ fault }) => fault);
   const ofIncidents = useIncidentProgress(({ fault }) => fault);
-  const message = useStorageMessage(ofLessons ?? ofLabs ?? ofIncidents);
+  const ofCourse = useCourseProgress(({ fault }) => fault);
+  const message = useStorageMessage(ofLessons ?? ofLabs ?? ofIncidents ?? ofCourse);
   if (!message) return null;
   return (
     <p role="alert" className="rounded-lg border border-bad px-3 py-2" data-progress-not-stored>

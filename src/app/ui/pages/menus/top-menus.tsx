@@ -24,7 +24,6 @@ import { listsOf, useCluster } from "../../core/scene/cluster-store";
 import { useDockTab, useIsOpen, useViewName } from "../../core/navigation/navigation";
 import { isOneFile } from "../../core/navigation/page-source";
 import { DENSITIES, setDensity, toast, useUi } from "../../core/settings/ui-store";
-import { useCourseLabel } from "../../views/caption/course-offer";
 import { onPartError } from "../../core/lazy-parts/part-error";
 import { isManaged, useMapDetails } from "../../core/settings/map-details";
 import { lectureActionId, lectureTitle } from "./menu-actions";
@@ -32,8 +31,6 @@ import { lectureActionId, lectureTitle } from "./menu-actions";
 const CourseItems = lazy(() =>
   import("../../learn/lessons/course-items").then((m) => ({ default: m.CourseItems })),
 );
-
-const LabsMenu = lazy(() => import("../../learn/labs/lab-list").then((m) => ({ default: m.LabsMenu })));
 
 interface Layout {
   /** The bar is too narrow for its commands, so the menus list them. */
@@ -72,43 +69,34 @@ function toggle(id: string, checked: boolean, label?: string, hint?: string): Re
   );
 }
 
-function LecturesMenu({ kind }: { readonly kind: "article" | "lecture" }): ReactNode {
-  const { title, hint } = menuMessages()[`${kind}s`];
+function LecturesMenu(): ReactNode {
+  const { title, hint } = menuMessages().lectures;
   return (
-    <Submenu label={title} note={<small className="none">{hint}</small>} data-menu={`${kind}s`}>
+    <Submenu label={title} note={<small className="none">{hint}</small>} data-menu="lectures">
       {LECTURES.map((lecture, index) => (
         <Fragment key={lecture.name}>
-          {item(lectureActionId(kind, lecture), { label: `${index + 1}. ${lectureTitle(lecture)}` })}
+          {item(lectureActionId("lecture", lecture), { label: `${index + 1}. ${lectureTitle(lecture)}` })}
         </Fragment>
       ))}
     </Submenu>
   );
 }
 
-function LearnItems(): ReactNode {
-  const learning = useIsOpen("lesson");
-  const { label, hint } = useCourseLabel();
-  return (
-    <>
-      {!learning && item("continue", { label, hint })}
-      <LazyBoundary failed={onPartError} fallback={<MenuLoading />}>
-        <CourseItems />
-        <LabsMenu />
-      </LazyBoundary>
-      {item("incidents")}
-      {SEPARATOR}
-      <LecturesMenu kind="article" />
-      {item("progress")}
-      {item("controller")}
-    </>
-  );
-}
+const LearnItems = (): ReactNode => (
+  <>
+    {item("course", { hint: text.story.courseHint })}
+    <LazyBoundary failed={onPartError} fallback={<MenuLoading />}>
+      <CourseItems />
+    </LazyBoundary>
+    {item("incidents")}
+  </>
+);
 
 function TeachItems({ small }: Layout): ReactNode {
   const words = menuMessages();
   return (
     <>
-      <LecturesMenu kind="lecture" />
+      <LecturesMenu />
       {SEPARATOR}
       {item("keep-moment", { hint: words.keepHint })}
       {item("edit-deck")}

@@ -57,7 +57,7 @@ async function open(item: CarriedItem): Promise<void> {
 
 const tryToOpen = (item: CarriedItem): Promise<void> => open(item).catch(cannotOpen(namesOf(item)));
 
-/** The menus list the labs and decks. A catalog is in use if one of the addresses names it. */
+/** The course page lists the labs, and Teach the decks. A catalog is in use if one of the addresses names it. */
 function isListed(item: CarriedItem, addresses: string): boolean {
   const catalog = catalogKeyOf(item);
   return catalog === undefined

@@ -45,6 +45,7 @@ import { OwnCatalogs, OwnLabs, SolutionBoxes } from "./own-labs";
 import { StudentFile, type FileSaving } from "./student-file";
 import { StudentLink } from "./student-link";
 import { titlesOf } from "./tables";
+import { UnitBoxes } from "./unit-boxes";
 
 interface ItemProps {
   readonly item: string;
@@ -159,6 +160,7 @@ export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
     <>
       <p className="text-mut">{words.assignHint}</p>
       <div className="min-h-28 flex-1! overflow-auto rounded-lg border border-line px-3 py-1">
+        <UnitBoxes className={GROUP} />
         <fieldset className={GROUP}>
           <legend className="py-1 font-semibold">{labMessages().labs}</legend>
           {LABS.map(({ id }) => (

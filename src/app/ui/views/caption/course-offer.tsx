@@ -1,17 +1,27 @@
-/** Button that starts the first course, or continues where the learner left off. */
+/** Button that leads to the course. A learner who has only taken single lessons continues with those. */
 import type { ReactNode } from "react";
 import { Button } from "../../core/components/button";
 import { text } from "../../../i18n/text";
 import { requestLesson, useLessonRequest } from "../../core/navigation/lesson-request";
-import { useIsOpen, useNavigation } from "../../core/navigation/navigation";
+import { openLayer, useIsOpen, useNavigation } from "../../core/navigation/navigation";
 import { sidePanelOf } from "../../core/navigation/layers";
+import { loadPreference } from "../../core/settings/preferences";
 import { embedded, useUi } from "../../core/settings/ui-store";
 
-export const continueLearning = (): void => requestLesson("continue");
+/** The course's code loads on demand, so this only checks that it has stored something. */
+const hasBegunCourse = (): boolean => (loadPreference("course") ?? "null") !== "null";
 
-export function useCourseLabel(): { readonly label: string; readonly hint?: string } {
+export function continueLearning(): void {
+  if (hasBegunCourse() || useLessonRequest.getState().nextTitle === "") openLayer({ name: "course" });
+  else requestLesson("continue");
+}
+
+function useCourseLabel(): { readonly label: string; readonly hint?: string } {
   const title = useLessonRequest((state) => state.nextTitle);
-  const { course, courseHint, continueWith } = text.story;
+  // The course page can change the stored progress.
+  useIsOpen("course");
+  const { course, courseHint, continueCourse, continueWith } = text.story;
+  if (hasBegunCourse()) return { label: continueCourse };
   return title === "" ? { label: course, hint: courseHint } : { label: continueWith(title) };
 }
 

@@ -1,4 +1,4 @@
-/** The dialog "My progress": the learner's lessons, labs and incidents, and the questions that they got wrong. */
+/** Below the units: the learner's lessons, labs and incidents, and the questions that they got wrong. */
 import { useState, type ReactNode } from "react";
 import { own } from "../../../../shared/data/own";
 import { dayOf, learningMessages } from "../../../i18n/learning";
@@ -6,21 +6,19 @@ import { LABS } from "../../../lessons/labs/labs";
 import { isLabDone } from "../../../lessons/results/lab-record";
 import { totalsOf } from "../../../lessons/results/record";
 import { Button } from "../../core/components/button";
-import { ModalDialog } from "../../core/components/dialog";
 import { Table } from "../../core/components/table";
 import { useIncidentProgress } from "../../core/incidents/incident-progress";
 import { labRecordOf, useLabProgress } from "../../core/labs/lab-progress";
 import { requestLesson } from "../../core/navigation/lesson-request";
-import { closeLayer } from "../../core/navigation/navigation";
-import { ALL_LESSONS, courseTitle, defaultCourseOf, findLesson, lessonsOf } from "./catalog";
-import { IncidentTable } from "./incident-entries";
-import { LabTable } from "./lab-entries";
-import { lessonMessages } from "./messages";
-import { plainTextOf } from "./plain-text";
-import { PrintButton, Printout } from "./print-button";
-import { clearProgress, useProgress, type Progress } from "./progress";
-import { StorageWarning } from "./storage-warning";
-import { PickResultButton } from "./pick-result";
+import { ALL_LESSONS, courseTitle, defaultCourseOf, findLesson, lessonsOf } from "../lessons/catalog";
+import { useCourseProgress } from "../lessons/course/course-progress";
+import { IncidentTable } from "../lessons/incident-entries";
+import { LabTable } from "../lessons/lab-entries";
+import { lessonMessages } from "../lessons/messages";
+import { plainTextOf } from "../lessons/plain-text";
+import { PrintButton, Printout } from "../lessons/print-button";
+import { clearProgress, useProgress, type Progress } from "../lessons/progress";
+import { PickResultButton } from "../lessons/pick-result";
 import { isOneFile } from "../../core/navigation/page-source";
 
 /** With all lessons, this many questions fill the second page. */
@@ -121,7 +119,7 @@ function MissedList({ missed }: Pick<ReportProps, "missed">): ReactNode {
   const words = learningMessages().progress;
   return (
     <section>
-      <h3 className="text-[16px] font-semibold">{words.missed}</h3>
+      <h4 className="text-[16px] font-semibold">{words.missed}</h4>
       <p className="text-mut">{words.missedHint}</p>
       <ul data-missed>
         {missed.map((one) => (
@@ -176,24 +174,22 @@ export function MyProgress(): ReactNode {
   const summary = [finished, labs, words.totals(right, guesses, shown)].join(" · ");
   const incidentCount = useIncidentProgress(({ records }) => records.length);
   const hasRows = rows.length + labProgress.records.length + incidentCount > 0;
+  const hasBegun = useCourseProgress(({ log }) => log.latest !== "");
   return (
-    <ModalDialog
-      title={words.title}
-      tools={hasRows && <PrintButton label={words.print} />}
-      onClose={() => closeLayer("progress")}
-      className="top-[6%] flex max-h-[88%] w-[900px] flex-col gap-4 p-6 *:flex-none phone:p-4"
-      data-progress
-    >
-      <StorageWarning />
+    <section className="grid grid-cols-1 gap-4 border-t border-line pt-6" data-progress>
+      <h3 className="text-[20px] font-[560]">{words.title}</h3>
       <p role="status">{hasRows ? summary : words.empty}</p>
+      {missed.length > 0 && <MissedList missed={missed} />}
       <LessonTable rows={rows} />
       <LabTable />
       <IncidentTable />
-      {missed.length > 0 && <MissedList missed={missed} />}
       <p className="text-mut">{isOneFile ? words.storedOutsideFile : words.stored}</p>
-      <PickResultButton />
-      {(hasRows || progress.name !== undefined) && <ClearButton />}
+      <div className="flex flex-wrap items-center gap-2">
+        {hasRows && <PrintButton label={words.print} />}
+        <PickResultButton />
+      </div>
+      {(hasRows || hasBegun || progress.name !== undefined) && <ClearButton />}
       {hasRows && <PrintedReport summary={summary} rows={rows} missed={missed} />}
-    </ModalDialog>
+    </section>
   );
 }

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import { findLesson, HOMEWORK, lessonsOf } from "./catalog";
-import { continuationOf } from "./continuation";
-import { missedQuestions, progressRows } from "./my-progress";
-import { dispatch } from "./player-state";
+import { findLesson, HOMEWORK, lessonsOf } from "../learn/lessons/catalog";
+import { continuationOf } from "../learn/lessons/continuation";
+import { missedQuestions, progressRows } from "../learn/course/my-progress";
+import { dispatch } from "../learn/lessons/player-state";
 import {
   clearProgress,
   importPosition,
@@ -12,8 +12,8 @@ import {
   saveLessonPosition,
   useProgress,
   useUnstoredKeys,
-} from "./progress";
-import { onLastStepSolved, remainingSteps } from "./record-progress";
+} from "../learn/lessons/progress";
+import { onLastStepSolved, remainingSteps } from "../learn/lessons/record-progress";
 
 const tab = vi.hoisted(() => {
   const target = new EventTarget();

@@ -1,0 +1,63 @@
+/** The course's own progress, which follows the other tabs and the articles. */
+import { create } from "zustand";
+import { own } from "../../../../../shared/data/own";
+import { keyOfPart, UNITS, type Part, type Unit } from "../../../../lessons/course/units";
+import { isSolved, type IncidentRecord } from "../../../../lessons/results/incident-record";
+import {
+  COURSE_KEY,
+  EMPTY_COURSE_LOG,
+  loadCourseLog,
+  saveCourseLog,
+  withArticleRead,
+  type CourseLog,
+} from "../../../core/settings/course-log";
+import type { StorageFault } from "../../../core/settings/storage-fault";
+
+interface CourseProgress {
+  readonly log: CourseLog;
+  /** Set while the log lasts only until the page closes. */
+  readonly fault: StorageFault | undefined;
+}
+
+export const useCourseProgress = create<CourseProgress>()(() => ({ log: loadCourseLog(), fault: undefined }));
+
+function reload(): void {
+  if (!useCourseProgress.getState().fault) useCourseProgress.setState({ log: loadCourseLog() });
+}
+
+globalThis.addEventListener?.("storage", ({ key }) => {
+  if (key === null || key === `kubarium.${COURSE_KEY}`) reload();
+});
+// A page in the back/forward cache receives no storage events.
+globalThis.addEventListener?.("pageshow", reload);
+
+function update(change: (log: CourseLog) => CourseLog): void {
+  const log = change(useCourseProgress.getState().log);
+  useCourseProgress.setState({ log, fault: saveCourseLog(log) });
+}
+
+export const recordOpened = (part: Part): void => update((log) => ({ ...log, latest: keyOfPart(part) }));
+
+export const recordRead = ({ id }: Unit): void => update((log) => withArticleRead(log, id));
+
+export const drawnBy = ({ id }: Unit, { drawn }: CourseLog): readonly number[] => own(drawn, id) ?? [];
+
+export const recordDrawn = (unit: Unit, number: number): void =>
+  update((log) => ({ ...log, drawn: { ...log.drawn, [unit.id]: [...drawnBy(unit, log), number] } }));
+
+export function clearCourseProgress(): void {
+  saveCourseLog(null);
+  useCourseProgress.setState({ log: EMPTY_COURSE_LOG, fault: undefined });
+}
+
+export const unitThatDrew = (number: number, log: CourseLog): Unit | undefined =>
+  UNITS.find((unit) => drawnBy(unit, log).includes(number));
+
+/** A built-in incident counts for the unit that drew it, and otherwise for that of its topic. */
+export const solvedCount = (unit: Unit, records: readonly IncidentRecord[], log: CourseLog): number =>
+  records.filter((record) => {
+    const drawer = unitThatDrew(record.number, log);
+    return (
+      record.catalog === "" && isSolved(record) && (drawer ? drawer === unit : record.topic === unit.topic)
+    );
+  }).length;

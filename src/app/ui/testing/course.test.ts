@@ -1,0 +1,215 @@
+/** The course: its data, the learner's progress in it, and the way from each part to the next. */
+import { beforeEach, describe, expect, it, vi } from "vitest";
+import { faultOf } from "../../incidents/numbers";
+import { courseOfUnit, itemsOfUnit, keyOfPart, partAfter, PARTS, UNITS } from "../../lessons/course/units";
+import { LABS } from "../../lessons/labs/labs";
+import { LECTURES } from "../../lessons/lecture/lectures";
+import { loadCatalog } from "../core/incidents/catalog-source";
+import { useIncidentProgress } from "../core/incidents/incident-progress";
+import { recordVerdicts, useLabProgress } from "../core/labs/lab-progress";
+import { loadLab } from "../core/labs/lab-source";
+import { getLayer } from "../core/navigation/navigation";
+import { navigationOfAddress, queryOf } from "../core/navigation/serialize";
+import { loadCourseLog, saveCourseLog, withArticleRead } from "../core/settings/course-log";
+import { nextPart, partStates } from "../learn/course/part-states";
+import { lessonsOf } from "../learn/lessons/catalog";
+import { nextLessonIn } from "../learn/lessons/continuation";
+import { recordOpened, recordRead, useCourseProgress } from "../learn/lessons/course/course-progress";
+import { openPart } from "../learn/lessons/course/open-part";
+import { isAssignable } from "../learn/lessons/lesson-url";
+import { lessonMessages } from "../learn/lessons/messages";
+import { clearProgress, markLessonsDone, saveLessonPosition, useProgress } from "../learn/lessons/progress";
+
+const stored = new Map<string, string>();
+let isBlocked = false;
+vi.stubGlobal("localStorage", {
+  getItem: (key: string) => stored.get(key) ?? null,
+  setItem(key: string, value: string) {
+    if (isBlocked) throw new DOMException("", "SecurityError");
+    stored.set(key, value);
+  },
+});
+
+beforeEach(() => {
+  isBlocked = false;
+  clearProgress();
+  stored.clear();
+});
+
+const progress = () => ({
+  log: useCourseProgress.getState().log,
+  lessons: useProgress.getState(),
+  labs: useLabProgress.getState(),
+  incidents: useIncidentProgress.getState(),
+});
+const partOf = (key: string) => PARTS.find((part) => keyOfPart(part) === key)!;
+const stateOf = (key: string) => partStates(progress()).find((part) => keyOfPart(part) === key)!;
+const next = () => {
+  const part = nextPart(progress());
+  return part && keyOfPart(part);
+};
+const catalog = async () => (await loadCatalog(""))!.catalog;
+
+/** @returns the number of the incident that opens */
+async function openIncidentOf(unit: string): Promise<number> {
+  const before = getLayer("incident");
+  openPart(partOf(`${unit}/incidents`));
+  await vi.waitFor(() => expect(getLayer("incident")).not.toBe(before), { timeout: 30_000 });
+  return Number(getLayer("incident")?.number);
+}
+
+async function finishIncident(number: number, gaveUp = false): Promise<void> {
+  const { id: fault, topic } = faultOf(await catalog(), number);
+  const record = { catalog: "", number, version: "1", fault, topic, started: "", hints: 0 };
+  useIncidentProgress.setState(({ records }) => ({
+    records: [...records, { ...record, passed: true, finished: true, gaveUp }],
+  }));
+}
+
+describe("the units", () => {
+  it("have every lecture and every lab, in order", () => {
+    expect(UNITS.map(({ id }) => id)).toEqual(LECTURES.map(({ name }) => name));
+    expect(UNITS.flatMap(({ lab }) => lab?.id ?? [])).toEqual(LABS.map(({ id }) => id));
+  });
+
+  it.each(UNITS)("$id has its lessons, a recap and its lab's time, and can be assigned", async (unit) => {
+    expect(lessonsOf(courseOfUnit(unit)).map(({ id }) => id)).toEqual(unit.lessons);
+    expect(lessonMessages().recap.points).toHaveProperty([courseOfUnit(unit)]);
+    expect(unit.lab?.minutes).toBe(unit.lab && (await loadLab(unit.lab.id))?.lab.minutes);
+    expect(itemsOfUnit(unit).filter((item) => !isAssignable(item))).toEqual([]);
+  });
+
+  it("assign as many incidents of each level as they ask for", () =>
+    expect(itemsOfUnit(UNITS[4]!).slice(-3)).toEqual([
+      "incidents:1:easy:any",
+      "incidents:2:medium:any",
+      "incidents:1:hard:any",
+    ]));
+
+  it("lead from each part to the next, without a lab in the last unit", () => {
+    const after = (key: string) => partAfter(partOf(key));
+    expect(after("architecture/incidents")).toBe(partOf("workloads/article"));
+    expect(after("troubleshooting/lessons")).toBe(partOf("troubleshooting/incidents"));
+    expect(after("troubleshooting/incidents")).toBeUndefined();
+  });
+});
+
+describe("Continue", () => {
+  it("goes through the whole course in its order", async () => {
+    for (const part of PARTS) {
+      const { unit, kind } = part;
+      expect(next()).toBe(keyOfPart(part));
+      if (kind === "article") recordRead(unit);
+      if (kind === "lessons") markLessonsDone(...unit.lessons);
+      if (kind === "lab") {
+        const { key: id, lab } = (await loadLab(unit.id))!;
+        recordVerdicts(
+          { id, lab, files: [] },
+          lab.tasks.map((task) => ({ id: task.id, passed: true })),
+        );
+      }
+      for (const level of kind === "incidents" ? unit.levels : []) {
+        const number = await openIncidentOf(unit.id);
+        expect(faultOf(await catalog(), number)).toMatchObject({
+          level,
+          ...(unit.topic && { topic: unit.topic }),
+        });
+        await finishIncident(number);
+      }
+    }
+    expect(next()).toBeUndefined();
+  });
+
+  it("follows a learner who skips ahead, and returns to the skipped parts at the end", async () => {
+    recordOpened(partOf("networking/lab"));
+    expect(next()).toBe("networking/lab");
+    for (const _ of UNITS[4]!.levels) await finishIncident(await openIncidentOf("troubleshooting"));
+    expect(next()).toBe("architecture/article");
+  });
+
+  it("keeps the position of a learner who has only taken lessons", () => {
+    markLessonsDone("42-masters-and-workers");
+    saveLessonPosition({ id: "44-etcd", title: "etcd", step: 2 }, "The parts of a cluster");
+    expect(stateOf("architecture/lessons")).toMatchObject({ count: 1, all: 10 });
+    expect(next()).toBe("architecture/lessons");
+    expect(nextLessonIn("unit-architecture", useProgress.getState())).toMatchObject({
+      id: "44-etcd",
+      step: 2,
+    });
+  });
+
+  it("does not go back to an article that is read again", () => {
+    recordRead(UNITS[0]!);
+    recordOpened(partOf("storage/lab"));
+    expect(withArticleRead(loadCourseLog(), "architecture").latest).toBe("storage/lab");
+  });
+});
+
+describe("a unit's incidents", () => {
+  it("resume the unfinished one", async () =>
+    expect(await openIncidentOf("workloads")).toBe(await openIncidentOf("workloads")));
+
+  it("do not count one that was given up, and draw another of its level", async () => {
+    const first = await openIncidentOf("architecture");
+    await finishIncident(first, true);
+    const second = await openIncidentOf("architecture");
+    expect([second === first, faultOf(await catalog(), second).level]).toEqual([false, "easy"]);
+    expect(stateOf("architecture/incidents").count).toBe(0);
+  });
+
+  it("count once: for the unit that drew them, and otherwise by their topic", async () => {
+    await finishIncident(await openIncidentOf("troubleshooting"));
+    const other = getLayer("incident")?.number === "1" ? 2 : 1;
+    await finishIncident(other);
+    const counted = partStates(progress()).filter(({ count }) => count > 0);
+    expect(counted.map((part) => [part.unit.id, part.count])).toEqual([
+      [faultOf(await catalog(), other).topic, 1],
+      ["troubleshooting", 1],
+    ]);
+  });
+});
+
+describe("the stored log", () => {
+  it("is deleted with the other progress", () => {
+    recordRead(UNITS[0]!);
+    expect(stored.get("kubarium.course")).toBe(
+      '{"format":1,"read":["architecture"],"latest":"architecture/article","drawn":{}}',
+    );
+    clearProgress();
+    expect([stored.get("kubarium.course"), next()]).toEqual(["null", "architecture/article"]);
+  });
+
+  it.each(["{", "[]", '{"format":1,"read":7,"latest":{},"drawn":[1]}'])("reads %s as empty", (text) => {
+    stored.set("kubarium.course", text);
+    expect(loadCourseLog()).toEqual({ read: [], latest: "", drawn: {} });
+  });
+
+  it("keeps the members that it does not know", () => {
+    stored.set("kubarium.course", '{"format":1,"extra":1}');
+    recordRead(UNITS[0]!);
+    expect(JSON.parse(stored.get("kubarium.course")!)).toMatchObject({ extra: 1, read: ["architecture"] });
+  });
+
+  it("of a later version is not overwritten", () => {
+    stored.set("kubarium.course", '{"format":2}');
+    expect([saveCourseLog(loadCourseLog()), stored.get("kubarium.course")]).toEqual([
+      "other-version",
+      '{"format":2}',
+    ]);
+  });
+
+  it("need not work: the article then opens beside the page, and counts as read", () => {
+    const open = vi.fn();
+    vi.stubGlobal("window", { open });
+    vi.stubGlobal("document", { documentElement: { lang: "de" } });
+    isBlocked = true;
+    openPart(partOf("workloads/article"));
+    expect(open).toHaveBeenCalledWith("workloads.de.html", "_blank", "noopener");
+    expect(next()).toBe("workloads/lessons");
+  });
+});
+
+it.each(["?learn", "?learn&incident=7", "?lab=storage&learn"])("%s opens the course page on top", (query) => {
+  const state = navigationOfAddress(query, "");
+  expect([state.layers.at(-1), queryOf(state).learn]).toEqual([{ name: "course" }, ""]);
+});
