@@ -97,7 +97,12 @@ export function CoursePage(): ReactNode {
               ) : (
                 <p className="font-semibold text-good max-sm:order-last max-sm:w-full">{words.finished}</p>
               )}
-              <CloseButton label={words.close} data-close onClick={close} />
+              <CloseButton
+                className="size-10! [&_svg]:size-5"
+                label={words.close}
+                data-close
+                onClick={close}
+              />
             </header>
             <StorageWarning />
             <div className={clsx(COLUMNS, "-mb-2 font-semibold text-mut max-sm:hidden")} aria-hidden>

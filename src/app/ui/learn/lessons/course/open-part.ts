@@ -10,6 +10,7 @@ import { openIncident } from "../../../core/incidents/open-incident";
 import { labTitle } from "../../../core/labs/lab-title";
 import { openLab } from "../../../core/labs/open-lab";
 import { requestLesson } from "../../../core/navigation/lesson-request";
+import { closeLayer } from "../../../core/navigation/navigation";
 import { trackWork } from "../../../core/scheduling/pending-work";
 import { articleLink } from "../article-link";
 import {
@@ -33,6 +34,8 @@ function openArticle(unit: Unit): void {
 
 /** Resumes the unit's last incident if it is unfinished, and otherwise draws one of the next level. */
 async function openNextIncident(unit: Unit): Promise<void> {
+  // The course page would cover an error.
+  closeLayer("course");
   const [{ loadCatalog }, { drawIncident }] = await Promise.all([
     import("../../../core/incidents/catalog-source"),
     import("../../../core/incidents/draw-incident"),
