@@ -43,7 +43,9 @@ test("a teacher assigns a unit with one tick, and its homework begins with the a
   const items = await page
     .locator("[data-assign]:checked")
     .evaluateAll((boxes) => boxes.map((box) => box.dataset["assign"]));
-  await page.locator("[data-assign='lab:networking']").uncheck();
+  const incident = page.locator("[data-assign='incidents:1:easy:networking']");
+  await incident.uncheck();
+  await expect(incident).toBeFocused();
   await expect(page.locator("[data-assign-unit=networking]")).not.toBeChecked();
 
   await page.goto(`/?assign=${items.join(",")}`);

@@ -59,7 +59,7 @@ describe("the article's HTML", () => {
   it.each(UNITS)("the article of the unit $id has its reading time, and leads to its lessons", (unit) => {
     const html = PAGES.get(articleAddress(lectureParam(findLecture(unit.id)!), "en")) ?? "";
     expect(Math.abs(Number(/(\d+) min read/.exec(html)?.[1]) - unit.minutes)).toBeLessThan(3);
-    expect(html).toContain(`href="./?lesson=${unit.lessons[0]}&amp;course=unit-${unit.id}&amp;lang=en"`);
+    expect(html).toContain(`href="./?lesson=&amp;course=unit-${unit.id}&amp;lang=en"`);
   });
 
   it("shows markup in any text as text", () => {

@@ -148,7 +148,7 @@ function NextPart({ param, lang, words }: ArticleProps): ReactNode {
     <p className="mb-14 flex flex-wrap gap-3" data-article-end={unit.id}>
       <a
         className={clsx(BUTTON, "bg-(--ink) text-(--bg)")}
-        href={`./?lesson=${unit.lessons[0]}&course=${courseOfUnit(unit)}&lang=${lang}`}
+        href={`./?lesson=&course=${courseOfUnit(unit)}&lang=${lang}`}
         data-action="next-part"
       >
         {words.nextPart(numberOfUnit(unit))}

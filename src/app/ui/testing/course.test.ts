@@ -12,13 +12,20 @@ import { getLayer } from "../core/navigation/navigation";
 import { navigationOfAddress, queryOf } from "../core/navigation/serialize";
 import { loadCourseLog, saveCourseLog, withArticleRead } from "../core/settings/course-log";
 import { nextPart, partStates } from "../learn/course/part-states";
+import { resultIncidentsOf } from "../learn/lessons/assigned-incidents";
 import { lessonsOf } from "../learn/lessons/catalog";
-import { nextLessonIn } from "../learn/lessons/continuation";
+import { nextLessonIn, offeredLesson } from "../learn/lessons/continuation";
 import { recordOpened, recordRead, useCourseProgress } from "../learn/lessons/course/course-progress";
 import { openPart } from "../learn/lessons/course/open-part";
 import { isAssignable } from "../learn/lessons/lesson-url";
 import { lessonMessages } from "../learn/lessons/messages";
-import { clearProgress, markLessonsDone, saveLessonPosition, useProgress } from "../learn/lessons/progress";
+import {
+  clearProgress,
+  markLessonsDone,
+  saveAssignment,
+  saveLessonPosition,
+  useProgress,
+} from "../learn/lessons/progress";
 
 const stored = new Map<string, string>();
 let isBlocked = false;
@@ -139,9 +146,32 @@ describe("Continue", () => {
   });
 
   it("does not go back to an article that is read again", () => {
+    const assign = vi.fn();
+    vi.stubGlobal("location", { search: "", assign });
+    vi.stubGlobal("addEventListener", vi.fn());
+    vi.stubGlobal("document", { documentElement: { lang: "en" } });
     recordRead(UNITS[0]!);
     recordOpened(partOf("storage/lab"));
+    openPart(partOf("architecture/article"));
+    expect(assign).toHaveBeenCalledWith("article.html");
     expect(withArticleRead(loadCourseLog(), "architecture").latest).toBe("storage/lab");
+  });
+
+  it("follows a unit's lesson that was opened by its address", () => {
+    saveLessonPosition({ id: "35-a-name-for-a-service", title: "", step: 0 }, "unit-networking");
+    recordRead(UNITS[0]!);
+    saveLessonPosition({ id: "35-a-name-for-a-service", title: "", step: 1 }, "unit-networking");
+    expect(next()).toBe("networking/lessons");
+  });
+
+  it.each([
+    ["44-etcd", "unit-architecture", undefined],
+    ["44-etcd", "homework", "44-etcd"],
+    ["63-port-forwarding", "Networking", "63-port-forwarding"],
+  ])("on the first screen, with %s of %s unfinished, opens the lesson %s", (id, course, offered) => {
+    saveAssignment(["44-etcd"]);
+    saveLessonPosition({ id, title: "", step: 1 }, course);
+    expect(offeredLesson(useProgress.getState(), true)?.id).toBe(offered);
   });
 });
 
@@ -155,6 +185,16 @@ describe("a unit's incidents", () => {
     const second = await openIncidentOf("architecture");
     expect([second === first, faultOf(await catalog(), second).level]).toEqual([false, "easy"]);
     expect(stateOf("architecture/incidents").count).toBe(0);
+  });
+
+  it("are those of the homework while it has them, and then count for both", async () => {
+    const items = itemsOfUnit(UNITS[4]!);
+    saveAssignment(items);
+    for (const _ of UNITS[4]!.levels) await finishIncident(await openIncidentOf("troubleshooting"));
+    expect(resultIncidentsOf(items).map(({ record }) => record?.passed)).toEqual([true, true, true, true]);
+    expect(partStates(progress()).filter(({ count }) => count > 0)).toMatchObject([
+      { unit: UNITS[4], count: 4 },
+    ]);
   });
 
   it("count once: for the unit that drew them, and otherwise by their topic", async () => {

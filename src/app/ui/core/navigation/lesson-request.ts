@@ -49,6 +49,9 @@ export function publishNextTitle(nextTitle: string): void {
 export const hasProgress = (): boolean =>
   ["lessons", "lesson"].some((key) => (loadPreference(key) ?? "null") !== "null");
 
+/** The course's code loads on demand, so this only checks that it has stored something. */
+export const hasBegunCourse = (): boolean => (loadPreference("course") ?? "null") !== "null";
+
 /** The built-in lesson that the address names, which is the open one once the page has started. */
 export function lessonFromUrl(): {
   readonly id: string;

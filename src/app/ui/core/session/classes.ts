@@ -20,8 +20,8 @@ export const ownConsoleOpened = (): void => useClasses.setState({ console: true,
 export const ownConsoleHandled = (): void => useClasses.setState({ ours: false });
 export const awaitConsole = (): void => onConsole(() => useClasses.setState({ console: true }));
 
-/** A link to a lesson or lab opens it, also from a class server. */
-const opensLesson = /[?&](?:lesson|lab|assign)=/.test(pageLocation().search);
+/** A link to the course, a lesson, a lab or an incident opens it, also from a class server. */
+const opensLesson = /[?&](?:lesson|lab|assign|incident|learn)(?:[=&]|$)/.test(pageLocation().search);
 
 /** True on a student's page, which the class server marks with a meta tag. */
 export const followsClass = (): boolean =>

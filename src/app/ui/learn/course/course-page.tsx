@@ -1,7 +1,7 @@
 /** The course page: the units with the learner's progress. It covers the app, and starts no cluster. */
 import { clsx } from "clsx";
 import { Dialog } from "radix-ui";
-import type { ReactNode } from "react";
+import { useEffect, type ReactNode } from "react";
 import { courseMessages } from "../../../i18n/course";
 import { incidentMessages } from "../../../i18n/incidents";
 import { text } from "../../../i18n/text";
@@ -72,6 +72,11 @@ export function CoursePage(): ReactNode {
   const states = partStates(progress);
   const next = nextPart(progress);
   useRestoreFocus();
+  useEffect(() => {
+    // The page would cover what a dropped file opens.
+    addEventListener("drop", close);
+    return () => removeEventListener("drop", close);
+  }, []);
   return (
     <Dialog.Root open onOpenChange={close}>
       <Dialog.Portal>

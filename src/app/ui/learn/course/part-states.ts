@@ -44,7 +44,7 @@ function countsOf({ unit, kind }: Part, { log, lessons, labs, incidents }: Learn
       };
     }
     case "incidents":
-      return { count: solvedCount(unit, incidents.records, log), all: unit.levels.length };
+      return { count: solvedCount(unit, incidents, log), all: unit.levels.length };
   }
 }
 

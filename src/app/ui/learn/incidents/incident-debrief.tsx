@@ -92,7 +92,7 @@ interface Props {
 /** Leads to the unit's next incident, and past the unit at any time, since nothing is locked. */
 function UnitButtons({ unit }: { readonly unit: Unit }): ReactNode {
   const log = useCourseProgress((state) => state.log);
-  const count = useIncidentProgress(({ records }) => solvedCount(unit, records, log));
+  const count = useIncidentProgress((progress) => solvedCount(unit, progress, log));
   const isDone = count >= unit.levels.length;
   const part = { unit, kind: "incidents" } as const;
   return (

@@ -1,8 +1,10 @@
 /** Finds the lesson with which the learner continues, and publishes its title for the main button. */
+import { unitOfCourse } from "../../../lessons/course/units";
 import { useLanguage } from "../../core/actions/language";
-import { publishNextTitle } from "../../core/navigation/lesson-request";
+import { hasBegunCourse, publishNextTitle } from "../../core/navigation/lesson-request";
 import { forEachInSlices } from "../../core/scheduling/slices";
-import { ALL_LESSONS, allLessons, topicAfter, courseFor, findLesson, lessonsOf } from "./catalog";
+import { ALL_LESSONS, allLessons, topicAfter, courseFor, findLesson, HOMEWORK, lessonsOf } from "./catalog";
+import { useCourseProgress } from "./course/course-progress";
 import { useProgress, type LessonPosition, type Progress } from "./progress";
 
 export interface Continuation extends LessonPosition {
@@ -37,7 +39,15 @@ export function continuationOf({ done, place, course: latest }: Progress): Conti
   return nextLessonIn(own, { done, place }) ?? nextLessonIn(topicAfter(own, done) ?? own, { done, place });
 }
 
-const publish = (): void => publishNextTitle(continuationOf(useProgress.getState())?.title ?? "");
+/** Once the course is begun, the button leads to it, unless homework or a lesson outside of it is unfinished. */
+export function offeredLesson(progress: Progress, isInCourse: boolean): Continuation | undefined {
+  const next = continuationOf(progress);
+  if (!next || !isInCourse || next.course === HOMEWORK) return next;
+  return next.id === progress.place?.id && !unitOfCourse(next.course) ? next : undefined;
+}
+
+const publish = (): void =>
+  publishNextTitle(offeredLesson(useProgress.getState(), hasBegunCourse())?.title ?? "");
 
 /** Further calls change nothing. */
 export async function startPublishingNextTitle(): Promise<void> {
@@ -45,5 +55,6 @@ export async function startPublishingNextTitle(): Promise<void> {
   await forEachInSlices(allLessons(), ({ lesson }) => lesson);
   publish();
   useProgress.subscribe(publish);
+  useCourseProgress.subscribe(publish);
   useLanguage.subscribe(publish);
 }

@@ -1,4 +1,5 @@
 /** Opens lessons from the URL, from dropped files and from saved progress. */
+import { unitOfCourse } from "../../../lessons/course/units";
 import { isCatalogFile } from "../../../lessons/format/read-catalog";
 import { isLabFile } from "../../../lessons/format/read-lab";
 import { ownCatalogs, readOwnCatalog } from "../../core/incidents/catalog-source";
@@ -81,22 +82,25 @@ function showList(course: string): void {
   selectCourse(course);
 }
 
+function continueCourse(course: string): void {
+  const next = nextLessonIn(course, useProgress.getState());
+  if (!next) showList(course);
+  // Opening it again would restart its step.
+  else if (next.id === usePlayer.getState().playing?.id) selectCourse(course);
+  else resume(next);
+}
+
 /** Opens the lesson that another feature has requested. */
 function openRequested(): void {
   const request = takeLessonRequest();
   if (request === null) return;
-  const progress = useProgress.getState();
   if (request === "homework") showList(HOMEWORK);
   else if (request === "list") showList(ALL_LESSONS);
   else if (request === "continue") {
-    const next = continuationOf(progress);
+    const next = continuationOf(useProgress.getState());
     if (next) resume(next);
   } else if ("course" in request) {
-    const next = nextLessonIn(request.course, progress);
-    if (!next) showList(request.course);
-    // Opening it again would restart its step.
-    else if (next.id === usePlayer.getState().playing?.id) selectCourse(request.course);
-    else resume(next);
+    continueCourse(request.course);
   } else {
     const entry = findLesson(request.id);
     if (entry === undefined) return;
@@ -151,6 +155,8 @@ export function watchLessonSources(): () => void {
     selectCourse(isKnown ? requested.course : defaultCourseOf(entry));
     attempt(entry.lesson.title, reopenLesson(entry, requested.step));
   }
+  // An article cannot know which of its unit's lessons comes next.
+  if (requested?.id === "" && unitOfCourse(requested.course)) continueCourse(requested.course);
   const stopSaving = startSavingResumeState();
   onHash();
   file();

@@ -6,6 +6,7 @@ import { create } from "zustand";
 import { own } from "../../../../shared/data/own";
 import { readJson } from "../../../../shared/data/read-json";
 import { at, isRecord, listIn, textIn, textsIn } from "../../../../shared/data/record";
+import { unitOfCourse } from "../../../lessons/course/units";
 import {
   isLessonRecord,
   MAX_STEPS,
@@ -18,7 +19,7 @@ import { clearIncidentProgress } from "../../core/incidents/incident-progress";
 import { clearLabProgress } from "../../core/labs/lab-progress";
 import { loadPreference, savePreference } from "../../core/settings/preferences";
 import type { StorageFault } from "../../core/settings/storage-fault";
-import { clearCourseProgress } from "./course/course-progress";
+import { clearCourseProgress, recordOpened } from "./course/course-progress";
 
 const DONE_KEY = "lessons";
 const POSITION_KEY = "lesson";
@@ -177,6 +178,8 @@ export function saveLessonPosition(place: LessonPosition | null, course?: string
   useProgress.setState({ place, ...(course !== undefined && { course }) });
   // A position without a log would be read as format 1.
   save(LOG_KEY, POSITION_KEY);
+  const unit = unitOfCourse(course ?? "");
+  if (unit) recordOpened({ unit, kind: "lessons" });
 }
 
 export function saveAssignment(assignment: readonly string[]): void {

@@ -83,20 +83,18 @@ function IncidentGroup({ catalogs }: { readonly catalogs: readonly LoadedCatalog
   const ticked = useHomework((state) => state.ticked);
   // An item stays listed when it is unticked, and so keeps the focus.
   const [added, setAdded] = useState(ticked);
-  const add = (items: readonly string[]): void => {
-    setAdded([...added, ...items]);
-    tickItems([...ticked, ...items]);
-  };
+  const unlisted = ticked.filter((item) => !added.includes(item));
+  if (unlisted.length > 0) setAdded([...added, ...unlisted]);
   return (
     <fieldset className={`${GROUP} min-w-0`}>
       <legend className="py-1 font-semibold">{incidentMessages().title}</legend>
-      {incidentItemsIn([...new Set([...added, ...ticked])]).map(({ item }) => (
+      {incidentItemsIn(added).map(({ item }) => (
         <ItemBox key={item} item={item} title={titlesOf([item])} minutes={minutesOf(item, catalogs)} />
       ))}
       <IncidentFields
         builtIn={catalogs.find(({ key }) => key === "")}
         own={catalogs.filter(({ key }) => key !== "")}
-        onAdd={add}
+        onAdd={(items) => tickItems([...ticked, ...items])}
       />
     </fieldset>
   );

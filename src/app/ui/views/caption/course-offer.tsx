@@ -1,18 +1,14 @@
-/** Button that leads to the course. A learner who has only taken single lessons continues with those. */
+/** Button that leads to the course. A learner who is in the middle of other lessons continues with those. */
 import type { ReactNode } from "react";
 import { Button } from "../../core/components/button";
 import { text } from "../../../i18n/text";
-import { requestLesson, useLessonRequest } from "../../core/navigation/lesson-request";
+import { hasBegunCourse, requestLesson, useLessonRequest } from "../../core/navigation/lesson-request";
 import { openLayer, useIsOpen, useNavigation } from "../../core/navigation/navigation";
 import { sidePanelOf } from "../../core/navigation/layers";
-import { loadPreference } from "../../core/settings/preferences";
 import { embedded, useUi } from "../../core/settings/ui-store";
 
-/** The course's code loads on demand, so this only checks that it has stored something. */
-const hasBegunCourse = (): boolean => (loadPreference("course") ?? "null") !== "null";
-
 export function continueLearning(): void {
-  if (hasBegunCourse() || useLessonRequest.getState().nextTitle === "") openLayer({ name: "course" });
+  if (useLessonRequest.getState().nextTitle === "") openLayer({ name: "course" });
   else requestLesson("continue");
 }
 
@@ -21,8 +17,8 @@ function useCourseLabel(): { readonly label: string; readonly hint?: string } {
   // The course page can change the stored progress.
   useIsOpen("course");
   const { course, courseHint, continueCourse, continueWith } = text.story;
-  if (hasBegunCourse()) return { label: continueCourse };
-  return title === "" ? { label: course, hint: courseHint } : { label: continueWith(title) };
+  if (title !== "") return { label: continueWith(title) };
+  return hasBegunCourse() ? { label: continueCourse } : { label: course, hint: courseHint };
 }
 
 export function useCanOfferCourse(): boolean {

@@ -1,8 +1,9 @@
 /** The course's own progress, which follows the other tabs and the articles. */
 import { create } from "zustand";
 import { own } from "../../../../../shared/data/own";
-import { keyOfPart, UNITS, type Part, type Unit } from "../../../../lessons/course/units";
+import { itemsOfUnit, keyOfPart, UNITS, type Part, type Unit } from "../../../../lessons/course/units";
 import { isSolved, type IncidentRecord } from "../../../../lessons/results/incident-record";
+import type { IncidentProgress } from "../../../core/incidents/incident-progress";
 import {
   COURSE_KEY,
   EMPTY_COURSE_LOG,
@@ -21,15 +22,10 @@ interface CourseProgress {
 
 export const useCourseProgress = create<CourseProgress>()(() => ({ log: loadCourseLog(), fault: undefined }));
 
-function reload(): void {
-  if (!useCourseProgress.getState().fault) useCourseProgress.setState({ log: loadCourseLog() });
-}
-
 globalThis.addEventListener?.("storage", ({ key }) => {
-  if (key === null || key === `kubarium.${COURSE_KEY}`) reload();
+  if ((key === null || key === `kubarium.${COURSE_KEY}`) && !useCourseProgress.getState().fault)
+    useCourseProgress.setState({ log: loadCourseLog() });
 });
-// A page in the back/forward cache receives no storage events.
-globalThis.addEventListener?.("pageshow", reload);
 
 function update(change: (log: CourseLog) => CourseLog): void {
   const log = change(useCourseProgress.getState().log);
@@ -53,11 +49,12 @@ export function clearCourseProgress(): void {
 export const unitThatDrew = (number: number, log: CourseLog): Unit | undefined =>
   UNITS.find((unit) => drawnBy(unit, log).includes(number));
 
-/** A built-in incident counts for the unit that drew it, and otherwise for that of its topic. */
-export const solvedCount = (unit: Unit, records: readonly IncidentRecord[], log: CourseLog): number =>
-  records.filter((record) => {
-    const drawer = unitThatDrew(record.number, log);
-    return (
-      record.catalog === "" && isSolved(record) && (drawer ? drawer === unit : record.topic === unit.topic)
-    );
-  }).length;
+/** A built-in incident counts for the unit that drew or assigned it, and otherwise for that of its topic. */
+export function solvedCount(unit: Unit, { records, assigned }: IncidentProgress, log: CourseLog): number {
+  const unitOf = ({ number, topic }: IncidentRecord): Unit | undefined =>
+    unitThatDrew(number, log) ??
+    UNITS.find((one) => itemsOfUnit(one).some((item) => own(assigned, item)?.includes(number))) ??
+    UNITS.find((one) => one.topic === topic);
+  return records.filter((record) => record.catalog === "" && isSolved(record) && unitOf(record) === unit)
+    .length;
+}
