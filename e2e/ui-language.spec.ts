@@ -1,6 +1,6 @@
 /** Switching the language translates the page and does not affect the cluster. */
 // Covers: app/ui/learn/help, app/ui/views/status, app/ui/views/workload-cards
-import { expect } from "@playwright/test";
+import { expect, test as plainTest } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { fakeWorker } from "./fixtures/fake-worker";
 import { faults } from "./fixtures/faults";
@@ -52,6 +52,17 @@ test("the URL selects German, and switching to English by keyboard keeps the clu
   // English is now the stored language, and the URL no longer overrides it.
   expect(new URL(page.url()).search).toBe("");
   expect(await page.evaluate(() => localStorage.getItem("kubarium.language"))).toBe("en");
+});
+
+plainTest.describe(() => {
+  plainTest.use({ locale: "de-DE" });
+  plainTest("a first visit uses the browser's language, and does not store it", async ({ page }) => {
+    await fakeWorker(page, { scene: makeScene(), clock: CLOCK, messages: MESSAGES });
+    await page.goto("/");
+    await expect(page.locator("[data-menu=learn]")).toContainText("Lernen");
+    await expect(page.locator("html")).toHaveAttribute("lang", "de");
+    expect(await page.evaluate(() => localStorage.getItem("kubarium.language"))).toBeNull();
+  });
 });
 
 test("has no accessibility violations in German", async ({ page }) => {

@@ -14,7 +14,8 @@ function storedLanguage(): string | null {
 export function documentName(archive: Archive, { searchParams }: URL): string {
   const article = searchParams.get("article");
   if (article === null) return "index.html";
-  const names = [searchParams.get("lang"), storedLanguage(), "en"].map(
+  const preferred = navigator.languages.map((tag) => tag.replace(/-.*/, ""));
+  const names = [searchParams.get("lang"), storedLanguage(), ...preferred, "en"].map(
     (lang) => `?article=${article}&lang=${lang}`,
   );
   return names.find((name) => archive.has(name)) ?? "index.html";

@@ -2,17 +2,18 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import { text } from "../../../i18n/text";
 import { initLanguage, chooseLanguage, useLanguage } from "./language";
 
-const page = { lang: "en" };
+const page = { lang: "en", dataset: {} };
 let kept: Record<string, string> = {};
 const storage = {
   getItem: (key: string) => kept[key] ?? null,
   setItem: (key: string, value: string) => void (kept[key] = value),
 };
 
-function open(address: string, stored?: string): void {
+function open(address: string, stored?: string, languages: readonly string[] = ["en-US"]): void {
   kept = stored === undefined ? {} : { "kubarium.language": stored };
   const url = new URL(address, "http://localhost");
   vi.stubGlobal("location", url);
+  vi.stubGlobal("navigator", { languages });
   vi.stubGlobal("history", {
     state: null,
     replaceState: (_: null, __: string, to: URL) => (url.href = to.href),
@@ -38,6 +39,33 @@ describe("the language of the page", () => {
     open(address, stored);
     await initLanguage();
     expect([useLanguage.getState().language, page.lang]).toEqual([language, language]);
+  });
+
+  it.each([
+    ["/", undefined, ["de-AT"], "de"],
+    ["/", undefined, ["fr-CH", "de", "en"], "de"],
+    ["/", undefined, ["en-GB", "de"], "en"],
+    ["/", undefined, ["fr", "den"], "en"],
+    ["/", undefined, [], "en"],
+    ["/?lang=xx", undefined, ["de"], "de"],
+    ["/?lang=en", undefined, ["de"], "en"],
+    ["/", "en", ["de"], "en"],
+  ])(
+    "for URL %s with stored choice %s in a browser for %j is %s",
+    async (address, stored, tags, language) => {
+      open(address, stored, tags);
+      await initLanguage();
+      expect([useLanguage.getState().language, page.lang]).toEqual([language, language]);
+      expect(kept["kubarium.language"]).toBe(stored);
+    },
+  );
+
+  it("is English for a figure without lang, whatever the browser prefers", async () => {
+    open("/?figure", undefined, ["de"]);
+    vi.resetModules();
+    const figure = await import("./language");
+    await figure.initLanguage();
+    expect([figure.useLanguage.getState().language, page.lang]).toEqual(["en", "en"]);
   });
 
   it("is stored when chosen, and removed from the URL", async () => {

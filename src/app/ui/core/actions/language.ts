@@ -1,8 +1,8 @@
-/** Selects the page's language: from the URL, else the stored choice, else English. */
+/** Selects the page's language: from the URL, else the stored choice, else the browser's, else English. */
 import { create } from "zustand";
 import { activateLanguage, text } from "../../../i18n/text";
 import type { Language } from "../../../i18n/text";
-import { currentAddress, setAddress } from "../navigation/address";
+import { currentAddress, isFigure, setAddress } from "../navigation/address";
 import { loadPreference, savePreference } from "../settings/preferences";
 import { attempt } from "./requests";
 import { trackWork } from "../scheduling/pending-work";
@@ -27,7 +27,9 @@ async function show(language: Language): Promise<boolean> {
 /** Call before the first render. Falls back to English if the translations fail to load. */
 export async function initLanguage(): Promise<void> {
   const fromUrl = new URLSearchParams(pageLocation().search).get("lang");
-  const language = [fromUrl, loadPreference("language")].find(isLanguage);
+  // A figure is part of another page, whose author has chosen its language.
+  const preferred = isFigure ? [] : navigator.languages.map((tag) => tag.replace(/-.*/, ""));
+  const language = [fromUrl, loadPreference("language"), ...preferred].find(isLanguage);
   if (language !== undefined) await show(language).catch(() => false);
 }
 
