@@ -183,6 +183,8 @@ export interface RunOutcome {
   readonly failure: Failure | undefined;
   /** A session file that ends at the moment of the failure. Only for a failed move or expectation. */
   readonly session?: string | undefined;
+  /** A kubectl command whose output shows the cause at the end of that session. */
+  readonly command?: string | undefined;
   readonly notes?: readonly SubmissionNote[] | undefined;
 }
 

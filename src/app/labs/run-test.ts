@@ -2,6 +2,7 @@
 import { Cluster, type ClusterOptions } from "../../cluster/cluster";
 import { executeMoves } from "../lessons/judge/run-moves";
 import { withoutProvidedField } from "./cause-field";
+import { suggestCommand } from "./commands/suggest-command";
 import { Dependencies } from "./not-simulated";
 import {
   rejection,
@@ -52,7 +53,9 @@ async function runOnFreshCluster(
     if (reason) return { failure: { kind: "untested", reason } };
     if (guard.problem || !failure || !("cause" in failure)) return outcomeOf(guard) ?? outcome;
     const cause = withoutProvidedField(cluster.recorded, failure.cause, guard.isProvided);
-    return { ...outcome, failure: { ...failure, cause } };
+    const explained = { ...failure, cause };
+    const command = suggestCommand({ cluster, scene: session.scene() }, explained, request.steps);
+    return { ...outcome, failure: explained, command };
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     return outcomeOf(guard) ?? rejection({ type: "internal", message });
