@@ -43,8 +43,17 @@ test("a student tests files, watches a failure, and finds them again after a rel
   await page.keyboard.press("Control+Shift+Enter");
   await expectResult(page, "survive", "failed");
   await expectResult(page, "expose", "passed");
-  await expect(page.locator("[data-failure]")).toContainText(/Expected:.*Observed:.*Cause:/);
+  await expect(page.locator("[data-failure]")).toContainText(/Expected:.*Observed:.*kubectl get pods/);
   await expect(page.locator("[data-lab-status] [role=log]")).toContainText("3 of 4 tasks pass");
+  await expect(page.locator("[data-lab]")).not.toContainText("Cause:");
+
+  await page.locator("[data-action=run-suggested-command]").click();
+  await expect(page.locator(".xterm-rows")).toContainText(/web-\S+ .*worker-\d/);
+  await expect(page.locator("[data-action=back-to-my-cluster]")).toBeVisible();
+  await expect(page.locator("[data-menu=problems]")).toHaveCount(0);
+  await page.getByRole("button", { name: "Show the cause" }).press("Enter");
+  await expect(page.locator("[data-failure]")).toContainText(/Cause: worker-\d is down/);
+  await expect(page.locator("[data-menu=problems]")).toContainText("is down");
 
   await page.locator("[data-action=watch-failure]").click();
   await expect(page.locator("[data-watched-run=survive]")).toContainText("A test: worker-");

@@ -128,13 +128,19 @@ function breachText(breach: Breach): string {
   if (breach.type === "no-pod") return words.noReadyPod(breach.workload);
   if (breach.type === "host")
     return words.openHost(quoted(breach.host + breach.path), withoutDefault(breach.pod));
+  return words.openConnection(breach);
+}
+
+/** The reason for an observation, where the test itself finds one; otherwise "". */
+function reasonText(failure: Failure | undefined): string {
+  if (failure?.kind !== "expectation" || failure.isOverdue) return "";
+  const { breach, cause } = failure;
+  const words = messages();
+  if (breach?.type !== "connection") return cause.namesake ? words.namesake(cause.namesake) : "";
   const { allowedBy, direction, pod } = breach;
-  return joined([
-    words.openConnection(breach),
-    allowedBy
-      ? words.allowedBy(withoutDefault(allowedBy.policy), `spec.${direction}[${allowedBy.rule}]`)
-      : words.unselected(pod.namespace, pod.name, direction),
-  ]);
+  return allowedBy
+    ? words.allowedBy(withoutDefault(allowedBy.policy), `spec.${direction}[${allowedBy.rule}]`)
+    : words.unselected(pod.namespace, pod.name, direction);
 }
 
 function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: LabTest | undefined): string {
@@ -147,11 +153,7 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
   if (failure.isOverdue) return words.overdue(exactSpanText(elapsed ?? 0));
   const property = left.kind === "read" ? `${withNames(left.name, failure.names)}.${left.property}` : "";
   const describe = (): string => {
-    if (cause.missing && left.kind === "read")
-      return joined([
-        missingText(left.subjects, cause.missing),
-        cause.namesake && words.namesake(cause.namesake),
-      ]);
+    if (cause.missing && left.kind === "read") return sentence(missingText(left.subjects, cause.missing));
     if (property === "request.body" && cause.trace?.ok)
       return joined([requestText(cause.trace), words.body(quoted(String(observed ?? "")))]);
     if (property === "request.image" && observed) return words.serverImage(String(observed));
@@ -211,7 +213,24 @@ export function stepFailureText(failure: StepFailure, test: LabTest | undefined)
   const cause = causeText(failure.cause);
   if (failure.kind === "move") return { expectation: "", observed: failedMoveText(failure, test), cause };
   const expectation = labelOf(test?.steps[failure.step], failure.names);
-  return { expectation, observed: observedText(failure, test), cause };
+  const observed = observedText(failure, test);
+  const reason = reasonText(failure);
+  return { expectation, observed: reason ? joined([observed, reason]) : observed, cause };
+}
+
+/** For a student, who sees the cause only on request: the reason for an observation is part of `cause`. */
+export function studentFailureText(lab: Lab, run: RunResult): FailureText | undefined {
+  const { failure } = run;
+  const text = failureText(lab, run);
+  if (text === undefined || failure?.kind !== "expectation") return text;
+  const observed = observedText(failure, testOf(lab, run));
+  return { ...text, observed, cause: joined([reasonText(failure), text.cause]) };
+}
+
+/** Leaves out a cause that the student can find with the run's command. */
+export function symptomText(lab: Lab, run: RunResult): FailureText | undefined {
+  const text = studentFailureText(lab, run);
+  return text && run.command ? { ...text, cause: "" } : text;
 }
 
 /** In one line. */
@@ -226,9 +245,9 @@ export function failureMessage({ expectation, observed, cause }: FailureText, ti
 }
 
 /** A task's first failure in one line, for the command and a table; "" if the task has passed. */
-export function taskMessage(lab: Lab, { runs }: TaskResult): string {
+export function taskMessage(lab: Lab, { runs }: TaskResult, textOf = failureText): string {
   const run = runs.find(({ failure }) => failure);
-  const text = run && failureText(lab, run);
+  const text = run && textOf(lab, run);
   if (!text) return "";
   const title = run.failure?.kind === "move" || run.failure?.kind === "expectation" ? runTitle(lab, run) : "";
   return failureMessage(text, title);

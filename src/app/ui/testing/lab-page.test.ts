@@ -16,10 +16,12 @@ import { navigationOfAddress, queryOf } from "../core/navigation/serialize";
 import { autosaveNow, useAutosave } from "../core/persistence/autosave";
 import { goBack } from "../core/playback/time-navigation";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
+import { useBoard } from "../core/session/board";
 import { sandboxHandler } from "../core/session/code-consent";
 import { knownHistory } from "../core/session/session-history";
 import { leaveStage, startSession, useStage } from "../core/session/stage";
 import { run } from "../core/session/session-transport";
+import { onWritten } from "../core/session/typing";
 import { counterpartOf } from "../learn/labs/counterpart";
 import { lacksSetup, useLabCluster } from "../learn/labs/lab-cluster";
 import { chooseLab, showLabFiles, testMyFiles, useLab, watchFailure } from "../learn/labs/lab-store";
@@ -147,6 +149,21 @@ describe("a lab's page", { shuffle: false }, () => {
     expect([knownHistory(), watchedRunOf(useStage.getState())]).toEqual([own, undefined]);
     expect(useNavigation.getState().diagram.view).toBe("traffic");
     expect(lacksSetup(useCluster.getState())).toBe(false);
+  });
+
+  it("runs a failure's command in the terminal, and conceals the cause until the return", async () => {
+    const failed = useLabTests.getState().results.get("name")!.runs[0]!;
+    const written: string[] = [];
+    onWritten(({ text }) => written.push(text));
+    await watchFailure(loaded.lab, folder().files, failed, { hidesCause: true });
+    expect(written).toEqual(["kubectl get services --all-namespaces\n"]);
+    expect([isLayerOpen("dock"), isLayerOpen("tour"), useBoard.getState().hidesCause]).toEqual([
+      true,
+      false,
+      true,
+    ]);
+    await leaveStage("test-run");
+    expect([isLayerOpen("dock"), useBoard.getState().hidesCause]).toEqual([false, false]);
   });
 
   it("closes Files while failures are watched, and opens it on return", async () => {

@@ -7,14 +7,23 @@ import { requestOf } from "../../../labs/test-submission";
 import type { Lab } from "../../../lessons/format/lab";
 import { openRequestTour } from "../actions/request-actions";
 import { attempt } from "../actions/requests";
-import { onLayerClosed, openLayer, showDiagram } from "../navigation/navigation";
+import { onLayerClosed, openLayer, setDock, showDiagram } from "../navigation/navigation";
 import { currentScene } from "../scene/cluster-store";
 import type { Activity } from "../session/activities";
+import { hideCause } from "../session/board";
 import { enterStage, leaveStage, useStage, type StageState } from "../session/stage";
+import { writeAtPrompt } from "../session/typing";
 import { showLabNamespaces } from "./lab-namespaces";
 import { workerExecutor } from "./worker-executor";
 
+export interface TerminalOptions {
+  /** The views and the status name no cause, as in an incident. */
+  readonly hidesCause: boolean;
+}
+
 export interface WatchOptions {
+  /** Runs the run's command in the terminal, in place of showing the path of its request. */
+  readonly terminal?: TerminalOptions | undefined;
   /** The student, if the files are not the user's own. */
   readonly owner?: string | undefined;
   /** Names the button that leads back, if that leads further than to the user's cluster. */
@@ -41,11 +50,10 @@ export const isWatchable = ({ failure }: RunResult): boolean =>
 export const watchedTitle = (lab: Lab, run: RunResult): string =>
   runTitle(lab, run) || (lab.tasks.find(({ id }) => id === run.task)?.title ?? "");
 
-/** Shows the path of the request that the failed expectation reads, or else the application. */
-function showFailure({ failure }: RunResult): void {
+/** Shows the path of the request that the failed expectation reads. */
+function showRequest({ failure }: RunResult): void {
   const trace = failure?.kind === "expectation" ? failure.cause.trace : undefined;
   const last = currentScene()?.lastTrace;
-  showDiagram("traffic");
   if (trace && trace.startedAt === last?.startedAt) openRequestTour(last.id, trace.failedHop ?? 0);
 }
 
@@ -62,30 +70,42 @@ export async function sessionOfRun(
 }
 
 /** Opens a run at the moment of its failure. */
-export function watchRun(
+export async function watchRun(
   lab: Lab,
   files: readonly ManifestFile[],
   run: RunResult,
   options: WatchOptions = {},
 ): Promise<void> {
+  const { terminal } = options;
+  const command = terminal && run.command;
   const watched: WatchedRun = {
     ...options,
     kind: "test-run",
     lab,
     run,
     onEnter() {
-      openLayer({ name: "test-run" });
+      openLayer({ name: "test-run", allowsFullDock: command !== undefined });
       showLabNamespaces(lab);
-      showFailure(run);
+      showDiagram("traffic");
+      hideCause("lab", terminal?.hidesCause === true);
+      if (command === undefined) showRequest(run);
     },
-    onExit: (cause) => cause === "left" && options.onReturn?.(),
+    onExit(cause) {
+      hideCause("lab", false);
+      if (cause !== "left") return;
+      // Its output is not about the cluster that returns.
+      if (command !== undefined) setDock(null);
+      options.onReturn?.();
+    },
   };
-  return enterStage(watched, async () => ({
+  await enterStage(watched, async () => ({
     type: "saved",
     text: await sessionOfRun(lab, files, run),
     // The test ran no controller's code, and the files may be another person's.
     origin: "external",
   }));
+  if (command !== undefined && watchedRunOf(useStage.getState()) === watched)
+    writeAtPrompt({ text: `${command}\n`, placeholders: [], notice: () => "" });
 }
 
 onLayerClosed("test-run", (cause) => {

@@ -90,11 +90,11 @@ export type SidePanel =
   | { readonly name: "controller"; readonly exercise: ExerciseChoice };
 
 type Overlay =
+  | { readonly name: "test-run"; readonly allowsFullDock?: boolean }
   | { readonly name: "export"; readonly source?: "view" | "deck"; readonly format?: "handout" }
   | {
       readonly name:
         | "files"
-        | "test-run"
         | "cutting"
         | "legend"
         | "moment"

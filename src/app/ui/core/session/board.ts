@@ -18,7 +18,7 @@ export interface BoardState {
   readonly components?: readonly InsidePlace[] | undefined;
   /** The step chooses the view, or a part of the map. */
   readonly setsView?: boolean | undefined;
-  /** True while an incident is unresolved, so that the status does not name its cause. */
+  /** True while the learner looks for the cause of an incident or a lab's failure, so that the status omits it. */
   readonly hidesCause: boolean;
   /** Ids of the entities that the step outlines, which are drawn even if they are hidden by default. */
   readonly pointed: readonly string[];
@@ -53,12 +53,12 @@ export const publishLessonContent = ({
   setsView,
 }: LessonContent): void => useBoard.setState({ board, speakerNotes, right, shown, components, setsView });
 
-/** One of them may end after the other has begun. */
-const openIncidents = { written: false, numbered: false };
+/** The two kinds of incident, and a lab's failure. One of them may end after another has begun. */
+const searches = { written: false, numbered: false, lab: false };
 
-export function hideCause(kind: keyof typeof openIncidents, isHidden: boolean): void {
-  openIncidents[kind] = isHidden;
-  useBoard.setState({ hidesCause: openIncidents.written || openIncidents.numbered });
+export function hideCause(kind: keyof typeof searches, isHidden: boolean): void {
+  searches[kind] = isHidden;
+  useBoard.setState({ hidesCause: Object.values(searches).includes(true) });
 }
 
 export const revealPointed = (pointed: readonly string[]): void => useBoard.setState({ pointed });

@@ -1,7 +1,7 @@
 /** The buttons below the tasks, and the state of the tests as a whole. */
 import { useEffect, type ReactNode } from "react";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
-import { taskMessage } from "../../../i18n/lab-results";
+import { symptomText, taskMessage } from "../../../i18n/lab-results";
 import { labMessages } from "../../../i18n/labs";
 import { failsEveryTask } from "../../../labs/results";
 import type { Lab } from "../../../lessons/format/lab";
@@ -65,7 +65,7 @@ function announcementsOf(lab: Lab, { arrived, results, pending }: LabTests): rea
   const verdicts = tested.map((result, index) => {
     const title = lab.tasks.find(({ id }) => id === result.id)?.title;
     const verdict = `${title}: ${words.states[stateOfVerdict(result)]}.`;
-    return index === 0 ? `${verdict} ${taskMessage(lab, result)}` : verdict;
+    return index === 0 ? `${verdict} ${taskMessage(lab, result, symptomText)}` : verdict;
   });
   const passed = tested.filter((result) => result.passed).length;
   if (tested.length === lab.tasks.length) return [...verdicts, words.passing(passed, tested.length)];

@@ -10,7 +10,7 @@ import { attempt } from "../../core/actions/requests";
 import { openLabFolder, readLabFiles } from "../../core/labs/lab-folder";
 import { labRecordOf } from "../../core/labs/lab-progress";
 import { loadLab, type LoadedLab } from "../../core/labs/lab-source";
-import { watchRun } from "../../core/labs/watched-run";
+import { watchRun, type TerminalOptions } from "../../core/labs/watched-run";
 import { openLab } from "../../core/labs/open-lab";
 import { findLayer, hasLayer } from "../../core/navigation/layers";
 import {
@@ -90,10 +90,15 @@ export async function testMyFiles(): Promise<void> {
   await runTests(loaded, files, openTaskOf(get(), getLayer("lab")?.task));
 }
 
-export function watchFailure(lab: Lab, files: readonly ManifestFile[], run: RunResult): Promise<void> {
+export function watchFailure(
+  lab: Lab,
+  files: readonly ManifestFile[],
+  run: RunResult,
+  terminal?: TerminalOptions,
+): Promise<void> {
   set({ showsTasks: false });
   // A phone shows either the files or the cluster.
-  return watchRun(lab, files, run, { onReturn: () => collapsePanel(true) });
+  return watchRun(lab, files, run, { terminal, onReturn: () => collapsePanel(true) });
 }
 
 /** Aborted when the lab is left. */

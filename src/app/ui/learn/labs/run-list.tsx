@@ -2,10 +2,11 @@
 import { clsx } from "clsx";
 import { Check, X } from "lucide-react";
 import type { ReactNode } from "react";
-import { failureText, runTitle, type FailureText } from "../../../i18n/lab-results";
+import { runTitle, studentFailureText } from "../../../i18n/lab-results";
 import { labMessages } from "../../../i18n/labs";
 import type { RunResult } from "../../../labs/results";
 import type { Lab } from "../../../lessons/format/lab";
+import { Explanation } from "./explanation";
 
 interface Props {
   readonly lab: Lab;
@@ -13,30 +14,18 @@ interface Props {
   /** The failure to explain. */
   readonly shown: RunResult | undefined;
   readonly isOutdated: boolean;
+  /** The task says anyway that an object for another task can break it. */
+  readonly hasNote: boolean;
   readonly onChoose: (run: RunResult) => void;
+  /** Undefined while no run can be opened. */
+  readonly onRunCommand: ((hidesCause: boolean) => void) | undefined;
 }
 
-function Explanation({ expectation, observed, cause }: FailureText): ReactNode {
-  const words = labMessages();
-  const row = (label: string, content: string): ReactNode => (
-    <div>
-      <span className="font-semibold">{label}</span> {content}
-    </div>
-  );
-  return (
-    <div className="grid gap-1" data-failure>
-      {expectation && row(words.expected, expectation)}
-      {row(words.observed, observed)}
-      {cause && row(words.cause, cause)}
-    </div>
-  );
-}
-
-export function RunList({ lab, runs, shown, isOutdated, onChoose }: Props): ReactNode {
+export function RunList({ lab, runs, shown, isOutdated, hasNote, onChoose, onRunCommand }: Props): ReactNode {
   const words = labMessages();
   const hasChoice = runs.filter(({ failure }) => failure).length > 1;
   const rows = runs.flatMap((run) => {
-    const [title, text] = [runTitle(lab, run), failureText(lab, run)];
+    const [title, text] = [runTitle(lab, run), studentFailureText(lab, run)];
     if (!title && !text) return [];
     const Icon = text ? X : Check;
     const label = title || (hasChoice && text ? text.expectation || words.testNumber(run.test + 1) : "");
@@ -54,7 +43,7 @@ export function RunList({ lab, runs, shown, isOutdated, onChoose }: Props): Reac
           role="img"
           aria-label={words.states[text ? "failed" : "passed"]}
         />
-        <div className="grid min-w-0 gap-1 wrap-anywhere">
+        <div className="grid min-w-0 flex-1 grid-cols-1 gap-1 wrap-anywhere">
           {text && hasChoice ? (
             <button
               type="button"
@@ -67,7 +56,9 @@ export function RunList({ lab, runs, shown, isOutdated, onChoose }: Props): Reac
           ) : (
             label
           )}
-          {explained && <Explanation {...explained} />}
+          {explained && (
+            <Explanation run={run} text={explained} hasNote={hasNote} onRunCommand={onRunCommand} />
+          )}
         </div>
       </li>
     );

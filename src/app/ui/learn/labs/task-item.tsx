@@ -10,7 +10,7 @@ import type { Lab, Task } from "../../../lessons/format/lab";
 import { attempt } from "../../core/actions/requests";
 import { Button, ignoreDoubleClick } from "../../core/components/button";
 import { intoView } from "../../core/hooks/into-view";
-import { isWatchable } from "../../core/labs/watched-run";
+import { isWatchable, type TerminalOptions } from "../../core/labs/watched-run";
 import { useLabCluster } from "./lab-cluster";
 import { openTask, watchFailure } from "./lab-store";
 import { taskStateOf, useLabTests, wasTested, type TaskState } from "./lab-tests";
@@ -33,12 +33,6 @@ const COLOURS: Readonly<Record<TaskState, string>> = {
   outdated: "text-dim",
 };
 
-/** The policy was usually written for a later task than the one that it fails. */
-function isDeniedByPolicy({ failure }: RunResult): boolean {
-  const trace = failure?.kind === "expectation" ? failure.cause.trace : undefined;
-  return trace?.hops.some((hop) => hop.kind === "policy" && !hop.allowed) ?? false;
-}
-
 function TaskDetails({ lab, task, files, state }: Props & { readonly state: TaskState }): ReactNode {
   const words = labMessages();
   const result = useLabTests(({ results }) => results.get(task.id));
@@ -50,13 +44,21 @@ function TaskDetails({ lab, task, files, state }: Props & { readonly state: Task
     (run) => !failsEveryTask(run) && run.failure?.kind !== "untested",
   );
   const failed = runs.find((run) => run === chosen) ?? runs.find(isWatchable);
-  const watch = (): void => {
-    if (failed && isReady) attempt(words.watch, watchFailure(lab, result?.files ?? files, failed));
+  const watch = (terminal?: TerminalOptions): void => {
+    if (failed && isReady) attempt(words.watch, watchFailure(lab, result?.files ?? files, failed, terminal));
   };
   return (
     <div className="grid grid-cols-1 gap-2 px-3 pb-3 text-[0.94em] leading-[1.35]">
       <LabText text={task.text} />
-      <RunList lab={lab} runs={runs} shown={failed} isOutdated={state === "outdated"} onChoose={choose} />
+      <RunList
+        lab={lab}
+        runs={runs}
+        shown={failed}
+        isOutdated={state === "outdated"}
+        hasNote={result?.passedBefore === true}
+        onChoose={choose}
+        onRunCommand={isReady ? (hidesCause) => watch({ hidesCause }) : undefined}
+      />
       {!pending && result?.untested && (
         <p
           className={clsx("border-l-2 border-gold pl-2 wrap-anywhere", state === "outdated" && "text-mut")}
@@ -65,10 +67,9 @@ function TaskDetails({ lab, task, files, state }: Props & { readonly state: Task
           {taskMessage(lab, result)}
         </p>
       )}
-      {failed && (result?.passedBefore || isDeniedByPolicy(failed)) && (
+      {failed && result?.passedBefore && (
         <p className="border-l-2 border-gold pl-2" data-side-effect>
-          {result?.passedBefore && `${words.passedBefore} `}
-          {words.allFiles}
+          {words.passedBefore} {words.allFiles}
         </p>
       )}
       <div className="lesson-actions not-has-[button]:absolute">

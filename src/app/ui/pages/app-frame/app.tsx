@@ -328,7 +328,8 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
           {hasCode && editsDeck && part(<SlideCode isStacked screen="editor" />)}
           <RunBar isWriting={writing} />
           <main
-            className="stage-grid flex-1"
+            // The view keeps its size beneath a full dock, and needs no new layout on return.
+            className="stage-grid flex-1 in-data-dock-full:absolute in-data-dock-full:inset-0"
             data-browsing={(browsing && isTight) || undefined}
             data-panels={(hasPanels && isPanelOpen) || undefined}
           >

@@ -22,6 +22,7 @@ import type { DockTab } from "../../core/navigation/layers";
 import { resizeDock, useUi } from "../../core/settings/ui-store";
 import { Caption } from "../../views/caption/caption";
 import { DockHandle, RESERVED_STAGE_HEIGHT, setDockHeight } from "./dock-handle";
+import { useBoard } from "../../core/session/board";
 import { useCanFillDock, useIsDockFull } from "./full-dock";
 import { onPartError } from "../../core/lazy-parts/part-error";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
@@ -179,6 +180,8 @@ export function Dock({ captioned, children }: PropsWithChildren<{ readonly capti
   const editing = useUi((state) => state.editing);
   const style = useHeight();
   const isFull = useIsDockFull();
+  // The caption would name the cause that a lab's student is to find in the terminal.
+  const hasCaption = !useBoard((state) => state.hidesCause && isFull) && captioned;
   const [reader, setReader] = useState(false);
   // Once opened, the terminal stays mounted so that its content is kept.
   const [opened, setOpened] = useState(false);
@@ -188,8 +191,7 @@ export function Dock({ captioned, children }: PropsWithChildren<{ readonly capti
     <Tabs asChild value={dock ?? "kubectl"} onValueChange={(tab) => setDock(tab)}>
       <section
         ref={around}
-        // The view keeps its size beneath a full dock, and needs no new layout on return.
-        className={clsx("dock flex flex-col", isFull && "absolute inset-0 h-auto border-0")}
+        className={clsx("dock flex flex-col", isFull && "h-auto min-h-0 flex-1 border-0")}
         data-tab={dock}
         style={isFull ? undefined : style}
         hidden={dock === null}
@@ -200,11 +202,11 @@ export function Dock({ captioned, children }: PropsWithChildren<{ readonly capti
           className={clsx(
             "dock-head @container flex flex-none items-center gap-1 border-b border-line pr-2.5 pl-[11px]",
             "max-[480px]:gap-0 max-[480px]:px-0.5",
-            captioned && "flex-wrap gap-y-0",
+            hasCaption && "flex-wrap gap-y-0",
           )}
         >
           <DockTabs dock={dock ?? "kubectl"} />
-          {captioned && dock !== null && <DockCaption />}
+          {hasCaption && dock !== null && <DockCaption />}
           <span className="ml-auto" />
           {dock === "kubectl" && (
             <Button

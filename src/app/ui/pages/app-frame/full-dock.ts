@@ -12,10 +12,12 @@ import { useCluster } from "../../core/scene/cluster-store";
 import { resizeDock, useUi } from "../../core/settings/ui-store";
 
 /** A tour, a panel, a slide and a test's run are all drawn in the view's area. */
-function needsView({ name }: Layer): boolean {
+function needsView(layer: Layer): boolean {
+  const { name } = layer;
+  if (name === "test-run") return !layer.allowsFullDock;
   const { level } = LAYER_RULES[name];
   const isAboveDock = level !== "dialog" && LEVELS.indexOf(level) > LEVELS.indexOf("dock");
-  return isAboveDock || name === "test-run" || name === "moment" || name === "lesson";
+  return isAboveDock || name === "moment" || name === "lesson";
 }
 
 const allowsFullDock = (state: NavigationState): boolean =>
