@@ -1,6 +1,6 @@
 /** Right solutions and near misses for the lab `architecture`. */
 import { stringify } from "yaml";
-import { describeLab, loadLab } from "./lab-suite";
+import { describeLab, lacks, loadLab } from "./lab-suite";
 
 const NGINX = { name: "nginx", image: "nginx:1.27" };
 const LABELS = { app: "web" };
@@ -117,43 +117,73 @@ describeLab(await loadLab("architecture"), {
       "a bare pod of the same name beside it": file(barePod("web", { first: "try" }), workload()),
     },
     wrong: {
-      "a bare pod": [file(barePod("web")), "Only a single Pod has that name"],
-      "a misspelled image": [file(workload({ container: { image: "ngnix:1.27" } })), "ngnix:1.27"],
-      "no tag": [file(workload({ container: { image: "nginx" } })), "must contain nginx:1.27"],
-      "another name": [file(workload({ name: "nginx" })), 'There is no workload "web"'],
+      "a bare pod": [
+        file(barePod("web")),
+        "Only a single Pod has that name",
+        /^(?!.*deployment\.apps\/web).*pod\/web /s,
+      ],
+      "a misspelled image": [
+        file(workload({ container: { image: "ngnix:1.27" } })),
+        "ngnix:1.27",
+        /Failed to pull image "ngnix:1.27"/,
+      ],
+      "no tag": [
+        file(workload({ container: { image: "nginx" } })),
+        "must contain nginx:1.27",
+        /Image: +nginx\n/,
+      ],
+      "another name": [
+        file(workload({ name: "nginx" })),
+        'There is no workload "web"',
+        "deployment.apps/nginx",
+      ],
       "another namespace": [
         file(
           { apiVersion: "v1", kind: "Namespace", metadata: { name: "shop" } },
           workload({ namespace: "shop" }),
         ),
         "in the namespace shop",
+        /shop +deployment.apps\/web/,
       ],
       "a selector that misses the template": [
         file(workload({ spec: { selector: { matchLabels: { app: "nginx" } } } })),
         /line \d+: .*selector/,
       ],
-      "no replicas": [file(workload({ spec: { replicas: 0 } })), "web.ready is 0"],
-      "a StatefulSet": [file(workload({ kind: "StatefulSet" })), "is StatefulSet, but must be Deployment"],
+      "no replicas": [file(workload({ spec: { replicas: 0 } })), "web.ready is 0", "0 desired"],
+      "a StatefulSet": [
+        file(workload({ kind: "StatefulSet" })),
+        "is StatefulSet, but must be Deployment",
+        "statefulset.apps/web",
+      ],
       "a command that replaces nginx": [
         file(workload({ container: { command: ["sleep", "infinity"] } })),
         /port 80/,
+        /Command:\s+sleep/,
       ],
       "a read-only root file system": [
         file(workload({ container: { securityContext: { readOnlyRootFilesystem: true } } })),
         /ends with “nginx: .*Read-only file system/,
+        "Read-only file system",
       ],
       "a memory limit in millibytes": [
         file(workload({ container: { resources: { limits: { memory: "64m" } } } })),
         /write 64Mi.*limits\.memory/,
+        /memory: +64m/,
       ],
-      "a command that exits": [file(workload({ container: { command: ["false"] } })), /crash|exit/i],
+      "a command that exits": [
+        file(workload({ container: { command: ["false"] } })),
+        /crash|exit/i,
+        /Command:\s+false/,
+      ],
       "another container that imitates the page": [
         file(workload({ pod: { containers: [{ ...NGINX, command: ["sleep", "infinity"] }, IMITATION] } })),
         "runs busybox:1.36",
+        /Command:\s+sleep.*busybox/s,
       ],
       "a slow replacement": [
         file(workload({ pod: { initContainers: [busybox("wait", "sleep 70")] } })),
         "No new pod of web is ready",
+        /Init Containers:.*sleep 70/s,
       ],
       "a liveness probe on a path that nginx lacks": [
         file(
@@ -164,8 +194,13 @@ describeLab(await loadLab("architecture"), {
           }),
         ),
         "A pod stays ready",
+        "statuscode: 404",
       ],
-      "a policy that admits nobody": [file(workload(), DENY_INGRESS), "NetworkPolicy"],
+      "a policy that admits nobody": [
+        file(workload(), DENY_INGRESS),
+        "NetworkPolicy",
+        "isolated for ingress",
+      ],
     },
   },
   service: {
@@ -189,31 +224,47 @@ describeLab(await loadLab("architecture"), {
       "a selector that matches no pod": [
         file(workload(), service({ selector: { app: "nginx" } })),
         "selector",
+        /Selector: +app=nginx/,
       ],
-      "no Service": [file(workload()), "There is a Service named web"],
-      "another name": [file(workload(), service({}, "web-service")), 'There is no Service "web"'],
-      "another port": [file(workload(), service({ ports: [{ port: 8080, targetPort: 80 }] })), /8080/],
+      "no Service": [file(workload()), "There is a Service named web", lacks("web")],
+      "another name": [
+        file(workload(), service({}, "web-service")),
+        'There is no Service "web"',
+        "web-service",
+      ],
+      "another port": [
+        file(workload(), service({ ports: [{ port: 8080, targetPort: 80 }] })),
+        /8080/,
+        /\nPort: .*8080/,
+      ],
       "another target port": [
         file(
           workload({ container: { ports: [{ containerPort: 8080 }] } }),
           service({ ports: [{ port: 80, targetPort: 8080 }] }),
         ),
         "targetPort",
+        /TargetPort: +8080/,
       ],
-      "no selector": [file(workload(), service({ selector: undefined })), "selector"],
+      "no selector": [file(workload(), service({ selector: undefined })), "selector", /Selector: +<none>/],
       "a label that the client has too": [
         file(
           workload({ labels: { app: "client", role: "web" }, spec: { replicas: 3 } }),
           service({ selector: { app: "client" } }),
         ),
         "does not select the pod of client",
+        "client-",
       ],
-      "a bare pod, which nothing replaces": [file(barePod("web"), service()), "their replacements"],
+      "a bare pod, which nothing replaces": [
+        file(barePod("web"), service()),
+        "their replacements",
+        /Endpoints: *(<none>)?\n/,
+      ],
       "a Service for another pod": [
         file(workload(), barePod("other", { app: "other" }), service({ selector: { app: "other" } })),
         "from the pod other",
+        /Selector: +app=other/,
       ],
-      "another server's page": [file(HTTPD, service()), "It works"],
+      "another server's page": [file(HTTPD, service()), "It works", "httpd:2.4"],
       "a second server behind the Service": [
         file(
           TWO_REPLICAS,
@@ -221,6 +272,7 @@ describeLab(await loadLab("architecture"), {
           service(),
         ),
         "from the pod hello",
+        "hello-app",
       ],
       "a late liveness probe for a missing page": [
         file(
@@ -231,6 +283,7 @@ describeLab(await loadLab("architecture"), {
           service(),
         ),
         "livenessProbe",
+        "statuscode: 404",
       ],
     },
   },
@@ -241,23 +294,38 @@ describeLab(await loadLab("architecture"), {
       "a fixed node port": file(workload(), balancer({ ports: [{ port: 80, nodePort: 30_080 }] })),
     },
     wrong: {
-      "a NodePort Service": [file(workload(), service({ type: "NodePort" })), "is NodePort"],
-      "the default type": [file(workload(), service()), "is ClusterIP"],
-      "a second Service for the users": [file(workload(), service(), balancer({}, "public")), "is ClusterIP"],
-      "another port": [file(workload(), balancer({ ports: [{ port: 8080, targetPort: 80 }] })), /8080/],
+      "a NodePort Service": [
+        file(workload(), service({ type: "NodePort" })),
+        "is NodePort",
+        /Type: +NodePort/,
+      ],
+      "the default type": [file(workload(), service()), "is ClusterIP", /Type: +ClusterIP/],
+      "a second Service for the users": [
+        file(workload(), service(), balancer({}, "public")),
+        "is ClusterIP",
+        /Type: +ClusterIP/,
+      ],
+      "another port": [
+        file(workload(), balancer({ ports: [{ port: 8080, targetPort: 80 }] })),
+        /8080/,
+        /\nPort: .*8080/,
+      ],
       "a selector that matches no pod": [
         file(workload(), balancer({ selector: { app: "site" } })),
         "selector",
+        /Selector: +app=site/,
       ],
       "a load balancer that nobody provides": [
         file(workload(), balancer({ loadBalancerClass: "example.com/none" })),
         "pending",
+        "loadBalancerClass: example.com/none",
       ],
       "a source range without the users": [
         file(workload(), balancer({ loadBalancerSourceRanges: ["192.0.2.0/24"] })),
         "loadBalancerSourceRanges",
+        "192.0.2.0/24",
       ],
-      "another server's page": [file(HTTPD, balancer()), "It works"],
+      "another server's page": [file(HTTPD, balancer()), "It works", "httpd:2.4"],
     },
   },
   survive: {
@@ -271,7 +339,11 @@ describeLab(await loadLab("architecture"), {
       "two Deployments on fixed workers": file(...ONE_PER_WORKER, balancer()),
     },
     wrong: {
-      "one replica": [file(workload(), balancer()), /worker-\d loses power.*a ready pod on another node/],
+      "one replica": [
+        file(workload(), balancer()),
+        /worker-\d loses power.*a ready pod on another node/,
+        /web-.*worker-3/,
+      ],
       "replicas on one worker": [
         file(
           workload({
@@ -281,14 +353,17 @@ describeLab(await loadLab("architecture"), {
           balancer(),
         ),
         "worker-3 loses power",
+        /(web-.*worker-3.*\n){3}/,
       ],
       "one replica that is evicted too late": [
         file(workload({ pod: tolerating(60) }), balancer()),
         /worker-\d loses power/,
+        /web-.*worker-3/,
       ],
       "a Service that keeps unready pods": [
         file(workload({ spec: { replicas: 3 } }), balancer({ publishNotReadyAddresses: true })),
         /worker-1 loses power.*spec.publishNotReadyAddresses/,
+        "publishNotReadyAddresses: true",
       ],
       "spare pods that the Service does not select": [
         file(
@@ -297,9 +372,14 @@ describeLab(await loadLab("architecture"), {
           balancer(),
         ),
         /worker-\d loses power/,
+        /web-.*worker-3/,
       ],
-      "no external address, so that no request can fail": [file(TWO_REPLICAS, service()), "is ClusterIP"],
-      "another server's page": [file(HTTPD, balancer()), "It works"],
+      "no external address, so that no request can fail": [
+        file(TWO_REPLICAS, service()),
+        "is ClusterIP",
+        /Type: +ClusterIP/,
+      ],
+      "another server's page": [file(HTTPD, balancer()), "It works", "httpd:2.4"],
     },
   },
 });

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { literalArgument } from "../../cluster/diagnosis/container-exit";
 import { fieldIn } from "../../cluster/diagnosis/fields";
 import { soakUnless } from "../harness/soak";
-import { describeLab, loadLab, messageOf } from "./lab-suite";
+import { describeLab, lacks, loadLab, messageOf } from "./lab-suite";
 
 const lab = await loadLab("storage");
 
@@ -138,32 +138,46 @@ describeLab(lab, {
       ),
     },
     wrong: {
-      "a subPath": [site(nginx(mount(`${HTML}/index.html`, { subPath: "index.html" }))), "a subPath mount"],
+      "a subPath": [
+        site(nginx(mount(`${HTML}/index.html`, { subPath: "index.html" }))),
+        "a subPath mount",
+        'path="index.html"',
+      ],
       "a private mode": [
         site(nginx(mount(HTML), volume({ configMap: { name: "page", defaultMode: 0o600 } }))),
         /403.*Only root may read.*configMap\.defaultMode/,
+        "defaultMode: 384",
       ],
       "a file as the mountPath": [
         site(nginx(mount(`${HTML}/index.html`))),
         /is ready\. site: .{0,170}not a directory.*volumeMounts\[0\]\.mountPath of the Deployment site\.$/,
+        "not a directory",
       ],
       "the wrong directory": [
         site(nginx(mount("/var/www"))),
         /text of index.html.*nginx!<.title> … Cause: The container server mounts the ConfigMap page at .var.www\.$/,
+        "/var/www from files",
       ],
-      "no mount": [site(nginx({})), "has the ConfigMap page in its volumeMounts"],
+      "no mount": [site(nginx({})), "has the ConfigMap page in its volumeMounts", lacks("from files")],
       "another key": [
         site(nginx(mount(HTML)), object("ConfigMap", "page", { data: { "index.htm": "Hello" } })),
         /has the key index.html.*index.htm/,
+        '"index.htm"',
       ],
-      "a misspelled ConfigMap": [site(nginx(mount(HTML), volume({ configMap: { name: "pgae" } }))), "pgae"],
+      "a misspelled ConfigMap": [
+        site(nginx(mount(HTML), volume({ configMap: { name: "pgae" } }))),
+        "pgae",
+        'configmap "pgae" not found',
+      ],
       "a copy by an init container": [
         site(copying(`cp /in/index.html ${HTML}`, "initContainers")),
         /a copy.*It's "\$mine" \{id\}/,
+        "cp /in/index.html",
       ],
       "another server": [
         site(nginx({ image: "busybox:1.36", command: ["httpd", "-f", "-h", HTML], ...mount(HTML) })),
         "comes from nginx:1.27",
+        "busybox:1.36",
       ],
       "a probe that restarts the container": [
         site(
@@ -174,10 +188,12 @@ describeLab(lab, {
           }),
         ),
         "No container restarts",
+        "failed liveness probe",
       ],
       "a file that only root may read": [
         site(nginx(mount(HTML), volume({ configMap: { name: "page", defaultMode: 0o400 } }))),
         "403",
+        "defaultMode: 256",
       ],
       "an immutable ConfigMap": [site(nginx(mount(HTML)), { ...PAGE, immutable: true }), "immutable"],
     },
@@ -232,29 +248,42 @@ describeLab(lab, {
       "only a variable, beside a web that cannot start": [
         `${db(redis(ENV), secret(PASSWORD))}\n---\n${site(nginx(mount(`${HTML}/index.html`)))}`,
         /The test got: PONG\.$/,
+        lacks("requirepass"),
       ],
-      "only a variable": [db(redis(ENV), secret(PASSWORD)), /without a password.*PONG/],
+      "only a variable": [db(redis(ENV), secret(PASSWORD)), /without a password.*PONG/, lacks("requirepass")],
       "a variable without parentheses": [
         db(redis({ ...ENV, args: ["--requirepass", "$PW"] }), secret(PASSWORD)),
         /exactly the Secret's password.*WRONGPASS.*literal text \$PW .* only the form \$\(PW\)\. Check \S+args/,
+        "$PW",
       ],
       "an undefined variable": [
         db(redis({ ...ENV, args: ["--requirepass", "$(TOKEN)"] }), secret(PASSWORD)),
         "literal text $(TOKEN) as an argument, because its env defines no variable TOKEN",
+        "$(TOKEN)",
       ],
       "a command in place of arguments": [
         db(redis({ ...ENV, command: GUARDED.args }), secret(PASSWORD)),
         /command replaces the image's program.*containers\[0\]\.command of the Deployment store/,
+        '"--requirepass": executable file not found',
       ],
       "plain text that is valid base64": [
         db(redis(GUARDED), object("Secret", "db", { data: { password: "mysecretpassword" } })),
         /read as base64.*does not decode to text.*stringData/,
       ],
-      "an equals sign": [db(redis({ ...ENV, args: ["--requirepass=$(PW)"] }), secret(PASSWORD)), /crash/i],
-      "a short password": [db(redis(GUARDED), secret("tulip")), "The value has 5 characters"],
+      "an equals sign": [
+        db(redis({ ...ENV, args: ["--requirepass=$(PW)"] }), secret(PASSWORD)),
+        /crash/i,
+        "Bad directive",
+      ],
+      "a short password": [
+        db(redis(GUARDED), secret("tulip")),
+        "The value has 5 characters",
+        /password: +5 bytes/,
+      ],
       "another key": [
         db(redis(GUARDED), object("Secret", "db", { stringData: { PASSWORD } })),
         'There is no Secret "db" with the key "password"',
+        "PASSWORD:",
       ],
       "a reference to another key": [
         db(
@@ -265,6 +294,7 @@ describeLab(lab, {
           secret(PASSWORD),
         ),
         /key.*pw/,
+        "couldn't find key pw",
       ],
       "a copy in a ConfigMap": [
         db(redis(GUARDED), secret(PASSWORD), object("ConfigMap", "notes", { data: { a: btoa(PASSWORD) } })),
@@ -276,6 +306,7 @@ describeLab(lab, {
           secret(PASSWORD, { "redis.conf": `requirepass ${PASSWORD}` }),
         ),
         /accept the new password.*WRONGPASS/,
+        /Args:\s+\/login\/redis.conf/,
       ],
       "a bare pod": [
         file(secret(PASSWORD), service("db", 6379), {
@@ -283,6 +314,7 @@ describeLab(lab, {
           metadata: { name: "db", labels: { run: "db" } },
         }),
         "new pods accept the new password",
+        /Endpoints: *(<none>)?\n/,
       ],
       "a policy that blocks the client": [
         db(
@@ -291,6 +323,7 @@ describeLab(lab, {
           object("NetworkPolicy", "closed", { spec: { podSelector: {} } }, "networking.k8s.io/v1"),
         ),
         "can connect to db:6379",
+        "isolated for ingress",
       ],
     },
   },
@@ -325,45 +358,66 @@ describeLab(lab, {
       ),
     },
     wrong: {
-      "an emptyDir": [db(redis(DATA, volume({ emptyDir: {} }))), /on a persistent volume.*\(nil\)/],
+      "an emptyDir": [
+        db(redis(DATA, volume({ emptyDir: {} }))),
+        /on a persistent volume.*\(nil\)/,
+        "EmptyDir",
+      ],
       "a script without exec": [
         db(redis({ ...DATA, ...shell("redis-server; true") }, ofClaim()), claim()),
         /no SIGTERM.*containers\[0\]\.command/,
+        "redis-server; true",
       ],
       "the wrong directory": [
         db(redis(mount("/var/lib/redis"), ofClaim()), claim()),
         /got: \(nil\).*PersistentVolumeClaim disk at .var.lib.redis, and nothing is saved there/,
+        "/var/lib/redis from files",
       ],
       "no mount": [
         db(redis({}, ofClaim()), claim()),
         "has the PersistentVolumeClaim disk in its volumeMounts",
+        lacks("from files"),
       ],
-      "an unused claim": [db(redis(), claim()), "has the PersistentVolumeClaim disk in its volumeMounts"],
+      "an unused claim": [
+        db(redis(), claim()),
+        "has the PersistentVolumeClaim disk in its volumeMounts",
+        lacks("ClaimName"),
+      ],
       "a class named default": [
         db(redis(DATA, ofClaim()), claim("disk", { storageClassName: "default" })),
         /missing StorageClass default.*Check spec\.storageClassName/,
+        'storageclass.storage.k8s.io "default" not found',
       ],
       "no snapshots": [
         db(redis({ ...DATA, args: ["--save", ""] }, ofClaim()), claim()),
         /has saved it.*\(nil\)/,
+        /Args:\s+--save/,
       ],
-      "a hostPath": [db(redis(DATA, ON_NODE)), /\(nil\).*is a hostPath/],
+      "a hostPath": [db(redis(DATA, ON_NODE)), /\(nil\).*is a hostPath/, "HostPath"],
       "a hostPath on a fixed node": [
         db(redis(DATA, { ...ON_NODE, nodeName: "worker-2" })),
         "That pod is on another node",
+        "HostPath",
       ],
       "a volume that cannot move": [
         db(redis(DATA, ofClaim()), claim("disk", { storageClassName: "local-path" })),
         "After db's node is drained",
+        /[aA]ffinity/,
       ],
-      "a missing claim": [db(redis(DATA, ofClaim("dsik")), claim()), "dsik"],
+      "a missing claim": [
+        db(redis(DATA, ofClaim("dsik")), claim()),
+        "dsik",
+        'persistentvolumeclaim "dsik" not found',
+      ],
       "a missing directory": [
         db(redis({ ...DATA, args: ["--dir", "/data/redis"] }, ofClaim()), claim()),
         /crash/i,
+        "No such file or directory",
       ],
       "two replicas": [
         file(service("db", 6379), workload("StatefulSet", "db", redis(DATA), { ...TEMPLATES, replicas: 2 })),
         "exactly one ready pod",
+        "2 desired",
       ],
       "a budget that blocks the drain": [
         db(
@@ -392,26 +446,34 @@ describeLab(lab, {
       "two Deployments with host names": file(HEADLESS, ...namedPod("cache-0"), ...namedPod("cache-1")),
     },
     wrong: {
-      "no volume": [file(HEADLESS, cache(redis(), {})), /volume of its own.*\(nil\)/],
+      "no volume": [file(HEADLESS, cache(redis(), {})), /volume of its own.*\(nil\)/, lacks("ClaimName")],
       "no mount": [
         file(HEADLESS, cache(redis())),
         "cache-0 has the PersistentVolumeClaim files-cache-0 in its volumeMounts",
+        lacks("from files"),
       ],
       "a claim that another node has": [
         file(HEADLESS, claim(), cache(redis(DATA, ofClaim()), {})),
         /cache-1 waits for the claim disk, whose volume is attached to worker-\d for the pod cache-0/,
+        "Multi-Attach",
       ],
-      "no Service": [file(cache(redis(DATA))), 'There is no Service "cache"'],
-      "a cluster IP": [file(service("cache", 6379), cache(redis(DATA))), "is headless"],
+      "no Service": [file(cache(redis(DATA))), 'There is no Service "cache"', lacks("cache")],
+      "a cluster IP": [file(service("cache", 6379), cache(redis(DATA))), "is headless", /IP: +10\./],
       "no serviceName": [
         file(HEADLESS, cache(redis(DATA), { ...TEMPLATES, serviceName: "" })),
         "serviceName",
+        'serviceName: ""',
       ],
       "one replica": [
         file(HEADLESS, cache(redis(DATA), { ...TEMPLATES, replicas: 1 })),
         /selects two ready pods.*sends requests to StatefulSet\/cache/,
+        "1 desired",
       ],
-      "a password": [file(HEADLESS, secret(PASSWORD), cache(redis({ ...DATA, ...GUARDED }))), "NOAUTH"],
+      "a password": [
+        file(HEADLESS, secret(PASSWORD), cache(redis({ ...DATA, ...GUARDED }))),
+        "NOAUTH",
+        "--requirepass",
+      ],
       "protected mode, which a local probe does not notice": [
         file(
           HEADLESS,
@@ -424,6 +486,7 @@ describeLab(lab, {
           ),
         ),
         "DENIED Redis is running in protected mode",
+        "--protected-mode",
       ],
       "one claim for both": [
         file(
@@ -432,10 +495,12 @@ describeLab(lab, {
           cache(redis(DATA, { ...ofClaim(), nodeSelector: { "kubernetes.io/hostname": "worker-1" } }), {}),
         ),
         "volume of its own",
+        /ClaimName: +disk/,
       ],
       "the pods of db": [
         file(HEADLESS, service("db", 6379, { selector: { run: "cache" } }), cache(redis(DATA))),
         "db selects neither",
+        "cache-0",
       ],
     },
   },
@@ -460,6 +525,7 @@ describeLab(lab, {
       "a further verb": [
         reader({ ...LIST, verbs: ["list", "get"] }),
         'Through the RoleBinding mine, the Role mine also allows "get configmaps" in the namespace default.',
+        "- get",
       ],
       "a ClusterRoleBinding": [
         file(
@@ -468,37 +534,57 @@ describeLab(lab, {
           binding("ClusterRoleBinding", "ClusterRole", "mine"),
         ),
         '"list configmaps" in the whole cluster',
+        "kind: ClusterRoleBinding",
       ],
       "a singular resource": [
         reader({ ...LIST, resources: ["configmap"] }),
         'the Role mine has resources: ["configmap"]',
+        "- configmap\n",
       ],
       "the version as a group": [
         reader({ ...LIST, apiGroups: ["v1"] }),
         '"list configmaps" is missing. It needs apiGroups: [""], but the Role mine has apiGroups: ["v1"]',
+        "- v1",
       ],
       "no binding": [
         file(ACCOUNT, role("Role", "mine", LIST)),
         /A binding gives reader.*"list configmaps" is missing\.$/,
+        lacks("kind: RoleBinding"),
       ],
-      "another subject": [boundTo({ ...READER, name: "api" }), "names the ServiceAccount default/api, not"],
+      "another subject": [
+        boundTo({ ...READER, name: "api" }),
+        "names the ServiceAccount default/api, not",
+        /ServiceAccount +api/,
+      ],
       "a subject in another namespace": [
         boundTo({ ...READER, namespace: "office" }),
         "The RoleBinding mine names the ServiceAccount office/reader, not the ServiceAccount default/reader.",
+        /reader +office/,
       ],
-      "a user as the subject": [boundTo({ kind: "User", name: "reader" }), "names the User reader, not"],
+      "a user as the subject": [
+        boundTo({ kind: "User", name: "reader" }),
+        "names the User reader, not",
+        /User +reader/,
+      ],
       "a missing role": [
         file(ACCOUNT, role("Role", "mine", LIST), binding("RoleBinding", "ClusterRole", "mine")),
         "names the ClusterRole mine, which does not exist",
+        /Kind: +ClusterRole/,
       ],
-      "one name": [reader({ ...LIST, resourceNames: ["page"] }), "A binding gives reader"],
+      "one name": [
+        reader({ ...LIST, resourceNames: ["page"] }),
+        "A binding gives reader",
+        /resourceNames:\s+- page/,
+      ],
       "no account": [
         file(role("Role", "mine", LIST), binding("RoleBinding", "Role", "mine")),
         'no ServiceAccount "reader"',
+        lacks("reader"),
       ],
       "a group": [
         reader(LIST, binding("RoleBinding", "ClusterRole", "view", group("system:serviceaccounts:default"))),
         "the ClusterRole view also allows",
+        "name: system:serviceaccounts:default",
       ],
       "another namespace": [
         reader(LIST, object("Namespace", "shop"), role("ClusterRole", "other", LIST), {
@@ -506,6 +592,7 @@ describeLab(lab, {
           metadata: { name: "other", namespace: "shop" },
         }),
         '"list configmaps" in the namespace shop',
+        "namespace: shop",
       ],
       "a URL": [
         reader(
@@ -514,6 +601,7 @@ describeLab(lab, {
           binding("ClusterRoleBinding", "ClusterRole", "metrics", group("system:authenticated")),
         ),
         'the ClusterRole metrics also allows "get /metrics".',
+        "- /metrics",
       ],
       "a billion rights": [
         reader({
@@ -522,6 +610,7 @@ describeLab(lab, {
           verbs: [...many("v"), "list"],
         }),
         '"v0 r0.g0"',
+        "- v0",
       ],
     },
   },
