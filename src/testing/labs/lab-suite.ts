@@ -98,7 +98,7 @@ function outputInReplay({ session = "" }: RunResult, command: string): string {
  * last, it also runs that near miss's command.
  */
 export function describeLab(lab: Lab, cases: Readonly<Record<string, TaskCases>>): void {
-  const replayed = [0, 1, -1].map((at) => lab.tasks.at(at)?.id);
+  const replayed = new Set([0, 1, -1].map((at) => lab.tasks.at(at)?.id));
   describe.each(lab.tasks.map(({ id }) => id))("%s", (id) => {
     const { right = {}, wrong = {}, alsoInCi } = cases[id] ?? {};
     it("has a second solution and three near misses", () => {
@@ -133,7 +133,7 @@ export function describeLab(lab: Lab, cases: Readonly<Record<string, TaskCases>>
             expect(taskMessage(lab, await resultOf(seed))).toMatch(message);
           },
         );
-      it(`suggests a command for ${name}`, soakUnless(index === 0 && replayed.includes(id)), async () => {
+      it(`suggests a command for ${name}`, soakUnless(index === 0 && replayed.has(id)), async () => {
         const run = assertDefined(
           (await resultOf(1)).runs.find(({ failure }) => failure),
           "no run has failed",

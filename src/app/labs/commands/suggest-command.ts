@@ -12,7 +12,7 @@ import { DIAGNOSIS_SOURCES, PROBLEM_SOURCES, TRACE_SOURCES } from "./sources";
 import { podOfTrace, serviceOfTrace, targetOfLocation, targetOfProblem, type FailedRun } from "./targets";
 
 interface Context extends FailedRun {
-  /** What the failed step reads. */
+  /** The value that the failed step reads. */
   readonly value: Value | undefined;
 }
 
