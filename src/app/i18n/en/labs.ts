@@ -44,7 +44,7 @@ export const labs = {
   expected: "Expected:",
   observed: "Observed:",
   cause: "Cause:",
-  investigate: "Look into it:",
+  investigate: "Investigate:",
   investigateHint: "Runs this command in the test's cluster, at the moment of the failure",
   showCause: "Show the cause",
   hideCause: "Hide the cause",
