@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { isMain } from "./files.mjs";
 
-const LECTURES = ["architecture", "workloads", "networking", "storage"];
+const LECTURES = ["architecture", "workloads", "networking", "storage", "troubleshooting"];
 const MAX_SLIDE = 100;
 const USAGE = `Usage: npm run slides -- DECK[:SLIDES]... [--lang en,de] [--no-build]
 

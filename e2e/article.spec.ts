@@ -113,7 +113,7 @@ test.describe("without JavaScript", () => {
   });
 });
 
-for (const article of ["article", "workloads", "networking", "storage"])
+for (const article of ["article", "workloads", "networking", "storage", "troubleshooting"])
   test(`every button of the figures in ${article}.html has an effect`, SOAK, async ({ page }) => {
     test.slow();
     await page.goto(`/${article}.html`);

@@ -135,7 +135,7 @@ for (const count of [1, 3])
     },
   );
 
-for (const lecture of ["architecture", "workloads", "networking", "storage"])
+for (const lecture of ["architecture", "workloads", "networking", "storage", "troubleshooting"])
   test(`a phone draws each step of ${lecture} without a worker`, SOAK, async ({ browser, page }) => {
     test.slow();
     await withPhones(browser, 1, async (teacher, [phone], workers) => {

@@ -6,7 +6,7 @@ import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { loadPage } from "./fixtures/page";
 
-const LECTURES = ["workloads", "networking", "storage"];
+const LECTURES = ["workloads", "networking", "storage", "troubleshooting"];
 
 const positionOf = (page: Page): Promise<string> =>
   page.locator("[data-moment]").evaluate(({ dataset }) => `${dataset["moment"]}/${dataset["slideStep"]}`);
@@ -62,7 +62,10 @@ for (const lecture of LECTURES)
     test.slow();
     await page.goto(`/?lecture=${lecture}`);
     await pressUntil(page, "[data-moment][data-end]");
-    await expect(page.locator("[data-slide-body] a").first()).toHaveAttribute("href", /\?lesson=/);
+    await expect(page.locator("[data-slide-body] a").first()).toHaveAttribute(
+      "href",
+      /\?(?:lesson|incident)=/,
+    );
   });
 
 test("a traced request moves no pod, and is one line on a slide that hides the rules", async ({ page }) => {

@@ -21,7 +21,7 @@ interface Run {
   readonly pictures?: string;
 }
 
-const LECTURES = ["architecture", "workloads", "networking", "storage"];
+const LECTURES = ["architecture", "workloads", "networking", "storage", "troubleshooting"];
 /** One slide of each picture. */
 const SAMPLE: readonly Run[] = [
   { deck: "architecture", language: "de", slides: [2, 8, 15, 19] },

@@ -49,9 +49,9 @@ describe("the article's HTML", () => {
           body || !prose ? [] : [[lecture.name, `${index + 1}`]],
         ),
       );
-      for (const file of ["article", "workloads", "networking", "storage"])
+      for (const file of ["article", "workloads", "networking", "storage", "troubleshooting"])
         expect(html).toContain(`href="${file}.de.html"`);
-      expect(html).toMatch(/<li><a href="\.\/\?lesson=/);
+      expect(html).toMatch(/<li>[^<]*<a href="\.\/\?(?:lesson|incident)=/);
       expect(html.match(/<h1/g)).toHaveLength(1);
     },
   );

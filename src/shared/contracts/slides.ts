@@ -1,5 +1,6 @@
 /** A slide's sentences and question, and its displayed step. All text but a text slide's body is plain. */
-import { itemOfLab } from "./assignment";
+import { itemOfIncidents, itemOfLab } from "./assignment";
+import { incidentNumberIn } from "./incidents";
 import type { Target } from "./targets";
 
 /** A deck's limits, in both file formats. Lengths are in characters. */
@@ -46,16 +47,22 @@ export interface StepBody extends SlideBody {
   readonly title?: string | undefined;
 }
 
-/** The lessons and labs that a text links to, named as in `?assign=`. */
+function itemOfLink(kind: string, id: string): string | [] {
+  if (kind !== "incident") return kind === "lab" ? itemOfLab(id) : id;
+  const number = incidentNumberIn(id);
+  return number === undefined ? [] : itemOfIncidents({ catalog: "", count: 1, number });
+}
+
+/** The lessons, labs and incidents that a text links to, named as in `?assign=`. */
 export const linkedHomework = (markdown = ""): readonly string[] => [
   ...new Set(
-    Array.from(markdown.matchAll(/\]\(\.\/\?(lesson|lab)=([\w-]+)/g), ([, kind, id = ""]) =>
-      kind === "lab" ? itemOfLab(id) : id,
+    [...markdown.matchAll(/\]\(\.\/\?(lesson|lab|incident)=([\w-]+)(?:&lang=\w+)?[\s)]/g)].flatMap(
+      ([, kind = "", id = ""]) => itemOfLink(kind, id),
     ),
   ),
 ];
 
-/** The lessons and labs that a slide assigns. */
+/** The lessons, labs and incidents that a slide assigns. */
 export const homeworkOf = (slide: Slide | null): readonly string[] =>
   slide?.lab === undefined ? linkedHomework(slide?.body?.markdown) : [itemOfLab(slide.lab)];
 
@@ -73,8 +80,14 @@ export interface Excerpt {
 export type SlideCode =
   /** Each screen queries its own cluster. Lines that differ from those at the time `since` are marked. */
   | { readonly kind: "yaml"; readonly excerpts: readonly Excerpt[]; readonly since: number | null }
-  /** `output` is null while the command runs. */
-  | { readonly kind: "command"; readonly line: string; readonly output: string | null };
+  | {
+      readonly kind: "command";
+      readonly line: string;
+      /** Null while the command runs. */
+      readonly output: string | null;
+      /** It replaces the picture, however short it is. */
+      readonly isTerminal?: boolean | undefined;
+    };
 
 export interface Slide {
   readonly title: string;

@@ -190,7 +190,7 @@ export const CASES: readonly Case[] = [
   { name: "article", run: () => articleCase() },
   { name: "follower", run: () => followerCase() },
   { name: "lecture", run: () => lectureCase("lecture") },
-  ...["workloads", "networking", "storage"].map((lecture) => ({
+  ...["workloads", "networking", "storage", "troubleshooting"].map((lecture) => ({
     name: `lectures.${lecture}`,
     run: () => lectureCase(`lectures.${lecture}`, lecture),
   })),

@@ -49,6 +49,8 @@ export interface WrittenStep {
   readonly body?: StepBody | undefined;
   /** A read-only command line. */
   readonly command: string | undefined;
+  /** The command and its output replace the picture. */
+  readonly isTerminal?: boolean | undefined;
   /** The targets of its `point:` line, as written. */
   readonly point: readonly string[];
   /** The conditions that the step's words state. */

@@ -12,7 +12,7 @@ import type { StepInstant, WrittenPicture, WrittenStep } from "./deck";
 import { readItems, type Item, type Row } from "./items";
 import { readPosition, withSetting } from "./picture";
 import { readStepBody, TEXT_VIEWS } from "./text-step";
-import { INSTANTS, STEP_OPTIONS } from "./vocabulary";
+import { INSTANTS, STEP_OPTIONS, TERMINAL_VIEW } from "./vocabulary";
 
 export interface StepContext {
   readonly findings: ProblemCollector;
@@ -78,7 +78,7 @@ function readOptions(
   for (const option of text.replaceAll(", ", ",").split(" ").filter(Boolean)) {
     const [field = "", value = ""] = option.split("=");
     if (field === "view") kept = readPosition({ field, value, line }, findings);
-    else if (field === "show" && TEXT_VIEWS.includes(value)) textView = value;
+    else if (field === "show" && [...TEXT_VIEWS, TERMINAL_VIEW].includes(value)) textView = value;
     else if (STEP_OPTIONS.includes(field)) picture = withSetting(picture, { field, value, line }, findings);
     else {
       const near = nearest(field, STEP_OPTIONS);
@@ -118,7 +118,8 @@ function readStep({ text, line, below }: Item, context: StepContext): WrittenSte
   const [at, rest] = readInstant(head.trim().replaceAll(/\s+/g, " "), claims, line, context);
   const options = readOptions(rest, line, findings);
   const common = { row: line - context.first, at, claims, kept: options.kept };
-  if (options.textView !== undefined) {
+  const isTerminal = options.textView === TERMINAL_VIEW;
+  if (options.textView !== undefined && !isTerminal) {
     const rows = Array.from({ length: (below.at(-1)?.line ?? line) - line }, (_, i) =>
       context.original(line + 1 + i),
     );
@@ -139,6 +140,8 @@ function readStep({ text, line, below }: Item, context: StepContext): WrittenSte
     else if (!isReadOnly((command = value.slice(2).trim())))
       findings.add(row.line, "not-read-only", { text: command, known: READ_ONLY_COMMANDS });
   }
+  if (isTerminal && command === undefined)
+    findings.add(line, "wrong-field", { field: `show=${TERMINAL_VIEW}`, takes: "$ kubectl get pods" });
   const words = readWords(
     below.filter((row) => !isCodeRow(row)),
     context,
@@ -147,7 +150,7 @@ function readStep({ text, line, below }: Item, context: StepContext): WrittenSte
     .filter(isPointRow)
     .flatMap((row) => readTargets(normalizeCode(row.text).replace(POINT, ""), row.line, findings))
     .map((target) => target.text);
-  return { ...common, text: words, picture, command, point };
+  return { ...common, text: words, picture, command, point, ...(isTerminal && { isTerminal }) };
 }
 
 /**

@@ -22,6 +22,9 @@ export const STEP_OPTIONS: readonly string[] = [
   ...["show", "parts", "adds", "loops", "hide", "inside", "station", "request", "stop", "status", "view"],
 ];
 
+/** The value of `show=` with which a step shows only its command. */
+export const TERMINAL_VIEW = "terminal";
+
 export const SHOW_VALUES: readonly string[] = [
   ...VIEW_ADDRESSES,
   ...MAP_PARTS,

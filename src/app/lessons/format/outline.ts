@@ -29,6 +29,7 @@ const DISPLAY_LANGUAGES: ReadonlySet<string> = new Set([
   "",
   "text",
   "txt",
+  "flow",
   "yaml",
   "yml",
   "json",

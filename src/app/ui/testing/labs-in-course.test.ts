@@ -2,23 +2,32 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { linkedHomework } from "../../../shared/contracts/slides";
 import { LABS } from "../../lessons/labs/labs";
-import { LECTURES } from "../../lessons/lecture/lectures";
+import { findLecture } from "../../lessons/lecture/lectures";
 import { loadLabProgress, recordVerdicts } from "../core/labs/lab-progress";
 import { loadLab } from "../core/labs/lab-source";
+import { homeworkQuery } from "../core/navigation/homework-link";
 import { assignmentFromUrl } from "../learn/lessons/lesson-url";
 import { clearProgress } from "../learn/lessons/progress";
 import { loadContentIndex, search } from "../learn/search/search";
 
 afterEach(() => void vi.unstubAllGlobals());
 
-it.each(LECTURES)("the last slide of the lecture $name links to its lab", async ({ name, loadFile }) => {
-  const lab = LABS.find(({ id }) => id === name);
+it.each(LABS)("the last slide of the lecture $id links to its lab", async (lab) => {
+  const { name, loadFile } = findLecture(lab.id)!;
   for (const language of ["en", "de"]) {
     const slide = (await loadFile(language)).split(/^## /m).at(-1);
     expect(linkedHomework(slide)).toContain(`lab:${name}`);
     // A title ends in the name of its lecture.
-    expect(slide).toContain(`[Lab ${lab?.number}: ${lab?.title(language).replace(/ \(.*/, "")}]`);
+    expect(slide).toContain(`[Lab ${lab.number}: ${lab.title(language).replace(/ \(.*/, "")}]`);
   }
+});
+
+it.each(["en", "de"])("the lecture without a lab assigns incidents in %s", async (language) => {
+  const slide = (await findLecture("troubleshooting")!.loadFile(language)).split(/^## /m).at(-1);
+  expect(assignmentFromUrl(homeworkQuery(linkedHomework(slide), language))).toEqual({
+    ids: [3, 19, 29, 13, 16, 39].map((number) => `incident:${number}`),
+    unknown: [],
+  });
 });
 
 it("a homework link names labs beside lessons", () => {

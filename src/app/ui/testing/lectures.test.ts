@@ -43,7 +43,9 @@ describe.each(LECTURES)("$name", async (lecture) => {
   it("opens with its title, its goals and the shop", () => {
     const [title, goals, shop] = slides[0]!.steps;
     expect([title?.body?.isTitle, goals?.body?.title]).toEqual([true, "Goals"]);
-    expect(shop?.claims).toEqual(expect.arrayContaining(["db.believed is 1", "users.ok is 100"]));
+    expect(shop?.claims).toEqual(
+      expect.arrayContaining([expect.stringMatching(/^(?:shop\/)?db\.believed is 1$/), "users.ok is 100"]),
+    );
   });
 
   it("gives each picture an anchor, notes, prose, a description, a condition and an existing lesson", () => {

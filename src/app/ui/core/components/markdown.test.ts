@@ -25,6 +25,26 @@ test("resolves a link to a lesson against the hosted copy, if that is a web addr
   expect(htmlOf("[a](./?lesson=x)", "file:///k/")).toBe("<p>a</p>");
 });
 
+test("links to an incident on this page, in an article and on a hosted copy", () => {
+  expect(htmlOf("[a](./?incident=7)")).toContain('href="?incident=7"');
+  expect(htmlOf("[a](./?incident=7&lang=de)", "./")).toContain('href="./?incident=7&amp;lang=de"');
+  expect(htmlOf("[a](./?incident=7)", "https://example.org/k.html")).toContain("/k.html?incident=7");
+});
+
+test("draws a flow block as a list, with its current stage marked and the later ones dashed", () => {
+  const html = htmlOf("```flow\nBuild: `make`: all\n\n> Test <b>\nhttp://ship\n```");
+  const items = html.split("<li").slice(1);
+  expect(items.map((item) => item.replaceAll(/^[^>]*>|<[^>]*>/g, "").trim())).toEqual([
+    "Build make: all",
+    "Test &lt;b&gt;",
+    "http://ship",
+  ]);
+  expect(items[0]).toContain("<code>make</code>");
+  expect(items.map((item) => item.includes('aria-current="step"'))).toEqual([false, true, false]);
+  expect(items.map((item) => item.includes("dashed"))).toEqual([false, false, true]);
+  expect(htmlOf("```flow\na\nb\n```")).not.toMatch(/aria-current|dashed/);
+});
+
 test("aligns the cells of a table as its delimiter row says", () => {
   expect(htmlOf("| a | b | c |\n| - | :-: | -: |\n| 1 | 2 | 3 |").match(/<t[hd]\b[^>]*>/g)).toEqual(
     ["th", "td"].flatMap((tag) => [

@@ -2,11 +2,12 @@
  * Renders Markdown with React. Embedded HTML is shown as text. It pulls in a parser, so only lazy modules may import
  * it.
  */
-import { lexer, type Token, type Tokens } from "marked";
+import { Lexer, lexer, type Token, type Tokens } from "marked";
 import { createContext, Fragment, memo, use, type CSSProperties, type ReactNode } from "react";
 import type { SlideImage } from "../../../../shared/contracts/images";
 import { withUnbrokenUnits } from "../../../i18n/units";
 import { useWorkFlags } from "../hooks/use-work-flags";
+import { FlowDiagram } from "./flow-diagram";
 import { afterComments, decodeEntities } from "./markdown-source";
 import { markdownToText } from "./markdown-to-text";
 
@@ -50,9 +51,9 @@ const renderChildren = (
 ): ReactNode =>
   tokens.length > 0 ? renderTokens(tokens, renderText) : renderText(withUnbrokenUnits(decodeEntities(text)));
 
-/** Allows only HTTP and HTTPS links, and those to a lesson or a lab of this page. */
+/** Allows only HTTP and HTTPS links, and those to a lesson, a lab or an incident of this page. */
 const isSafe = (address: string): boolean =>
-  /^https?:\/\/|^\.\/\?(?:lesson|lab)=[\w-]+(?:&lang=\w+)?$/i.test(address);
+  /^https?:\/\/|^\.\/\?(?:lesson|lab|incident)=[\w-]+(?:&lang=\w+)?$/i.test(address);
 
 /** The page on which links open their lessons, if it is not this one. */
 export const LinkBase = createContext<string | undefined>(undefined);
@@ -130,6 +131,8 @@ function renderToken(token: Token, renderText: TextRenderer): ReactNode {
       return <code>{(renderText.inlineCode ?? plainText)((token as Tokens.Codespan).text)}</code>;
     case "code": {
       const { text, lang = "" } = token as Tokens.Code;
+      if (lang === "flow")
+        return <FlowDiagram text={text} render={(part) => renderTokens(Lexer.lexInline(part), renderText)} />;
       const commands = SHELL_LANGUAGE.test(lang) && renderText.commands?.(text);
       return commands || renderText.code?.(text) || <CodeBlock code={text} />;
     }

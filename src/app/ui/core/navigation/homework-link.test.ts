@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { linkedHomework } from "../../../../shared/contracts/slides";
 import { homeworkLink, homeworkQuery } from "./homework-link";
 
 const LESSONS = ["05-a-rolling-update", "70-readiness-liveness-and-startup-probes"];
@@ -25,6 +26,14 @@ it("assigns a lab with the lessons, and opens a single lab directly", () => {
   expect(homeworkQuery([...LESSONS, "lab:workloads"], "en")).toBe("?assign=5,70,lab:workloads");
   expect(homeworkLink(["lab:architecture"], { hostedAt }, "de")?.href).toBe(
     `${hostedAt}?lab=architecture&lang=de`,
+  );
+});
+
+it("assigns each linked incident once, and skips numbers out of range and other catalogs", () => {
+  const queries = ["incident=7", "lab=storage", "incident=007&lang=de", "incident=0", "incident=x"];
+  const links = [...queries, "incident=8&catalog=own-1", "incident=9999"].map((query) => `[a](./?${query})`);
+  expect(homeworkQuery(linkedHomework(links.join(" ")), "en")).toBe(
+    "?assign=incident:7,lab:storage,incident:9999",
   );
 });
 

@@ -1,4 +1,4 @@
-/** The link that assigns a slide's lessons and labs, for students who scan or type it. */
+/** The link that assigns a slide's lessons, labs and incidents, for students who scan or type it. */
 import { labIdOf } from "../../../../shared/contracts/assignment";
 import type { Slide } from "../../../../shared/contracts/slides";
 import { isLocalUrl } from "../../../../shared/text/local-url";

@@ -29,6 +29,8 @@ export interface StepDetails {
   readonly yaml?: readonly Excerpt[] | undefined;
   /** A read-only command line, shown with its output instead of `yaml`. */
   readonly command?: string | undefined;
+  /** The command and its output replace the picture. */
+  readonly isTerminal?: boolean | undefined;
   /** The targets that are marked in the picture, each as in a `point:` line. */
   readonly point?: readonly string[] | undefined;
   /** Conditions that state what the step's words claim. */

@@ -101,10 +101,22 @@ export function missingSteps(
   });
 }
 
+/** The question follows the text and terminal steps that open the slide, and is asked before anything has happened. */
+function questionIndex(pictures: readonly Picture[], start: number): number {
+  const first = pictures.findIndex((picture) => !picture.stepBody);
+  if (pictures[first]?.instant.time !== start) return Math.max(0, first - 1);
+  const afterTerminals = pictures.findIndex(
+    ({ isTerminal, instant }, i) => i >= first && !(isTerminal && instant.time === start),
+  );
+  // The last step is left for the answer.
+  return Math.max(first, (afterTerminals < 0 ? pictures.length - 1 : afterTerminals) - 1);
+}
+
 function wholeSteps(moment: Moment, run: OpenRun | undefined): readonly SlideStep[] {
   const { title, time, view, text, question, plays, yaml, command, claims, point, row, stepBody } = moment;
   const instant = { time, done: plays?.done ?? Infinity };
-  const opening: Picture = { instant, beat: null, view, text, yaml, command, claims, point, row, stepBody };
+  const details = { yaml, command, isTerminal: moment.isTerminal, claims, point, row, stepBody };
+  const opening: Picture = { instant, beat: null, view, text, ...details };
   const played = plays && run ? playedPictures(moment, opening, run) : [];
   const stepOf = (picture: Picture, state?: NonNullable<Slide["question"]>["state"]): SlideStep => {
     const sentence = question && state === "asked" ? question.text : (picture.stepBody?.title ?? title);
@@ -118,10 +130,7 @@ function wholeSteps(moment: Moment, run: OpenRun | undefined): readonly SlideSte
   };
   const pictures = [opening, ...played];
   if (!question) return pictures.map((picture) => stepOf(picture));
-  // The question follows the text steps that open the slide, and is asked before anything has happened.
-  const firstPicture = pictures.findIndex((picture) => !picture.stepBody);
-  const askedAt =
-    pictures[firstPicture]?.instant.time === time ? firstPicture : Math.max(0, firstPicture - 1);
+  const askedAt = questionIndex(pictures, time);
   const [asked = opening, ...later] = pictures.slice(askedAt);
   return [
     ...pictures.slice(0, askedAt + (asked.text ? 1 : 0)).map((picture) => stepOf(picture)),
@@ -158,7 +167,9 @@ export const commandOf = ({ command, instant }: SlideStep): TimedCommand | undef
 
 function codeOf(moment: Moment, shown: SlideStep, previous: SlideStep | undefined): SlideCode | undefined {
   const command = commandOf(shown);
-  if (command) return { kind: "command", line: command.line, output: knownOutput(moment, command) };
+  const { isTerminal } = shown;
+  if (command)
+    return { kind: "command", line: command.line, output: knownOutput(moment, command), isTerminal };
   return shown.yaml && { kind: "yaml", excerpts: shown.yaml, since: previous?.instant.time ?? null };
 }
 

@@ -7,6 +7,7 @@ import {
   INSTANTS,
   MOVE_EXAMPLES,
   SHOW_VALUES,
+  TERMINAL_VIEW,
   STEP_OPTIONS,
   SWITCH_LINES,
 } from "../../../lessons/deck/vocabulary";
@@ -47,7 +48,7 @@ export function completeDeck({ state, pos, explicit }: CompletionContext): Compl
   if (block === "steps")
     return (
       after(/^[-*+] +([\w-]*)$/, instants) ??
-      after(/^[-*+] .* show=([\w/-]*)$/, () => listed([...SHOW_VALUES, ...TEXT_VIEWS])) ??
+      after(/^[-*+] .* show=([\w/-]*)$/, () => listed([...SHOW_VALUES, ...TEXT_VIEWS, TERMINAL_VIEW])) ??
       after(new RegExp(`^[-*+] +\\S[^\`]* ${word}`), () => listed(STEP_OPTIONS, "="))
     );
   if (block === "setup" || block === "do")

@@ -157,9 +157,10 @@ export const wordsLine = (text: string): string =>
 
 function stepText(
   head: string,
-  { text, yaml = [], command, claims = [], point = [], stepBody }: MomentStep | Moment,
+  { text, yaml = [], command, claims = [], point = [], stepBody, isTerminal }: MomentStep | Moment,
 ): string {
   const show = stepBody ? [`show=${stepBody.isTitle ? "title" : "text"}`] : [];
+  if (isTerminal) show.push("show=terminal");
   return [
     ["-", head, ...show, ...claims.map((claim) => `\`${claim}\``)].join(" "),
     ...(stepBody?.title ? [`  # ${oneLine(stepBody.title)}`] : []),
@@ -233,6 +234,7 @@ function contentOf({
   time,
   minutes,
   stepBody,
+  isTerminal,
 }: MomentContent): unknown {
   const steps = plays?.steps?.map(({ row: _row, ...step }) => ({
     ...step,
@@ -251,6 +253,7 @@ function contentOf({
     time,
     minutes,
     stepBody,
+    isTerminal,
     plays: plays && { done: plays.done, steps },
   };
   return parseJson(JSON.stringify(content));

@@ -1,5 +1,7 @@
-/** Skipped slides, text steps and revealed parts: their format, their steps, and the clicker's order. */
+/** Skipped slides, text and terminal steps, and revealed parts: their format, their steps, and the clicker's order. */
 import { describe, expect, it } from "vitest";
+import { Recording } from "../../core/scene/recording";
+import { blankRecording } from "../../core/session/recordings/blank";
 import { slideOf, stepsOfMoment } from "../../core/slides/moment-steps";
 import { parseDeck, putDeck, useCatalog } from "./catalog";
 import { readJsonDeck, writeDeck } from "./json-deck";
@@ -64,6 +66,45 @@ describe("a text step", () => {
       moment.plays?.steps?.[0]?.stepBody,
       undefined,
     ]);
+  });
+});
+
+describe("a terminal step", () => {
+  const terminal = (at: string, kind: string): string => `- ${at} show=terminal\n  $ kubectl get ${kind}\n`;
+  const slideWith = (steps: string): string =>
+    `## T\n\n${block("question", "Why?\n\n- [x] A\n- [ ] B")}\n${block("steps", steps)}`;
+  const BOTH = terminal("start", "pods") + terminal("same", "nodes");
+  const CASE = slideWith(`${BOTH}- same\n  The cause.\n  $ kubectl get services`);
+  const statesOf = (text: string) => {
+    const moment = momentIn(text);
+    const { scene } = blankRecording({}).messages.find((message) => message.t === "snapshot")!;
+    const steps = stepsOfMoment(moment, { recording: new Recording(scene, 0), marks: [] });
+    return steps.map((_, step) => slideOf(moment, steps, step, { index: 0, count: 1 }));
+  };
+
+  it("needs a command", () => {
+    expect(slideIn(slideWith("- start show=terminal\n  Words.")).problems).toMatchObject([
+      { key: "wrong-field", values: { field: "show=terminal" } },
+    ]);
+  });
+
+  it("replaces the picture for that step only, and the last opening one has the question", () => {
+    expect(statesOf(CASE).map(({ code, question }) => [code, question?.state])).toMatchObject([
+      [{ line: "kubectl get pods", isTerminal: true }, undefined],
+      [{ line: "kubectl get nodes", isTerminal: true }, "asked"],
+      [{ line: "kubectl get services", isTerminal: undefined }, "answered"],
+    ]);
+  });
+
+  it("leaves the last step for the answer", () => {
+    expect(statesOf(slideWith(BOTH)).map(({ question }) => question?.state)).toEqual(["asked", "answered"]);
+  });
+
+  it("survives a JSON file", async () => {
+    const moment = momentIn(CASE);
+    const [entry] = readJsonDeck(JSON.parse(writeDeck([moment])));
+    const { text } = await sectionsOf([{ ...moment, ...entry }]);
+    expect(slideIn(text).steps.map(({ isTerminal }) => isTerminal)).toEqual([true, true, undefined]);
   });
 });
 

@@ -135,6 +135,7 @@ function wordsOf(
     text: step?.text && fillText(step.text),
     yaml: yaml?.length ? yaml.map((one): Excerpt => ({ ...one, name: fill(one.name) })) : undefined,
     command: step?.command && fill(step.command),
+    isTerminal: step?.isTerminal,
     point: step?.point.length ? step.point.map(fill) : undefined,
     claims: step?.claims.length ? step.claims.map(fill) : undefined,
   };

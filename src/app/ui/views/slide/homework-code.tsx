@@ -1,4 +1,4 @@
-/** Shows students how to reach the lessons and labs that a slide links to: by an address and its QR code, or a file. */
+/** Shows students how to reach the homework that a slide links to: by an address and its QR code, or a file. */
 import type { ReactNode } from "react";
 import { itemOfLab } from "../../../../shared/contracts/assignment";
 import type { Slide } from "../../../../shared/contracts/slides";

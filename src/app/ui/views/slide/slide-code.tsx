@@ -30,6 +30,8 @@ export interface SlideCodeProps {
 interface PanelProps extends SlideCodeProps {
   readonly kind: Code["kind"];
   readonly lines: readonly CodeLine[];
+  /** The picture could give an answer away, so no button leads to it. */
+  readonly isTerminal?: boolean | undefined;
 }
 
 /** True if the teacher is working with the picture, so that code may not replace it. */
@@ -48,7 +50,7 @@ function scrollToChange(box: HTMLElement, line: number, scrolls: boolean): void 
   box.scrollTo(0, scrolls ? top - height / 2 : top - (top % height));
 }
 
-function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelProps): ReactNode {
+function Panel({ kind, lines: allLines, isStacked, isLoading, screen, isTerminal }: PanelProps): ReactNode {
   const words = slideMessages();
   const lines = withinLimit(allLines);
   const ref = useRef<HTMLDivElement>(null);
@@ -56,14 +58,15 @@ function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelPro
   const step = useSlide(({ slide }) => slide && `${slide.index}.${slide.step}`);
   const showsPicture = useSlide(({ codeView }) => codeView?.showsPicture === true);
   const needsPicture = useNeedsPicture(screen);
-  const needed = panelWidth(lines);
+  const needed = isTerminal ? "full" : panelWidth(lines);
   const isAbove = needed === "strip" || needed === "band";
-  const yields = needed === "full" ? needsPicture || showsPicture : isAbove && screen === "editor";
+  const yields =
+    needed === "full" ? needsPicture || (showsPicture && !isTerminal) : isAbove && screen === "editor";
   const wanted = yields ? sideWidth(lines) : needed;
   const wantedHeight = area && needed !== "full" ? panelHeight(lines, area.width) : undefined;
-  // The picture keeps its size while the next lines load.
+  // The picture keeps its size while the next lines load, but a terminal covers it at once.
   const [width, setWidth] = useState(wanted);
-  if (!isLoading && width !== wanted) setWidth(wanted);
+  if ((!isLoading || isTerminal) && width !== wanted) setWidth(wanted);
   const [height, setHeight] = useState(wantedHeight);
   if (!isLoading && height !== wantedHeight) setHeight(wantedHeight);
   const isFull = width === "full";
@@ -87,7 +90,7 @@ function Panel({ kind, lines: allLines, isStacked, isLoading, screen }: PanelPro
       data-replaces-picture={isFull || undefined}
       data-table={hasTable(lines) || undefined}
     >
-      {needed === "full" && !needsPicture && (
+      {needed === "full" && !needsPicture && !isTerminal && (
         <Button
           className={
             scrolls
@@ -126,7 +129,9 @@ export function SlideCode(props: SlideCodeProps): ReactNode {
   const aside = useAside();
   if (!slide?.code || (aside && props.screen === "projector")) return null;
   if (slide.code.kind === "yaml") return <Excerpts {...props} slide={slide} code={slide.code} />;
-  const { line, output } = slide.code;
+  const { line, output, isTerminal } = slide.code;
   const lines = [{ text: `$ ${line}`, role: "command" } as const, ...outputLines(output)];
-  return <Panel {...props} kind="command" lines={lines} isLoading={output === null} />;
+  return (
+    <Panel {...props} kind="command" lines={lines} isTerminal={isTerminal} isLoading={output === null} />
+  );
 }

@@ -115,13 +115,14 @@ async function* momentSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
 const needsView = ({ text, beat, view }: SlideStep): boolean =>
   !text && (!beat || view.inside !== null || view.tour !== null || view.diagram.view === "sequence");
 
-/** A handout has the code as text, so its picture gets the whole width. */
+/** A handout has the code as text, so its picture gets the whole width. A terminal step has no other picture. */
 async function finishSlide(moment: Moment): Promise<void> {
   const { slide } = useSlide.getState();
   if (!slide) return;
   // The text steps that a handout skips are not missing.
   const { problems } = slideOf(moment, stepsOfMoment(moment), 0, NO_POSITION);
-  slideShown({ ...slide, code: undefined, problems });
+  const isTerminal = slide.code?.kind === "command" && slide.code.isTerminal;
+  slideShown({ ...slide, code: isTerminal ? slide.code : undefined, problems });
   if (slide.code) await settle();
 }
 
