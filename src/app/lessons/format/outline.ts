@@ -24,12 +24,15 @@ export interface Section {
 const HEADING = /^ {0,3}(?:#{1,2}[ \t]+|##(?=[^#\s]))(?<title>.*)$/;
 const FENCE = /^ {0,3}(?<ticks>`{3,}|~{3,})[ \t]*(?<word>[^`]*)$/;
 
+/** The only tag that the prose keeps, since it changes how the block is drawn. */
+const DIAGRAM_LANGUAGE = "flow";
+
 /** Language tags allowed on display-only code blocks. */
 const DISPLAY_LANGUAGES: ReadonlySet<string> = new Set([
   "",
   "text",
   "txt",
-  "flow",
+  DIAGRAM_LANGUAGE,
   "yaml",
   "yml",
   "json",
@@ -155,7 +158,9 @@ class Outline {
     this.#fenced = undefined;
     if (this.#blocks.includes(word))
       this.#add({ block: word, ...(name !== undefined && { name }), text: rows.join("\n"), line: line + 1 });
-    else for (const [i, row] of [ticks, ...rows, ticks].entries()) this.#appendProse(row, line + i);
+    else
+      for (const [i, row] of [word === DIAGRAM_LANGUAGE ? ticks + word : ticks, ...rows, ticks].entries())
+        this.#appendProse(row, line + i);
   }
 
   #appendProse(row: string, line: number): void {

@@ -173,6 +173,11 @@ describe("a skipped slide", () => {
   });
 });
 
+it("keeps the tag of a flow block in a text slide, and of no other block", () => {
+  const { problems, body } = slideIn(`## T\n\n${block("flow", "a")}\n${block("yaml", "b")}`);
+  expect([problems, body?.markdown]).toEqual([[], `${block("flow", "a")}\n${block("", "b")}`.trim()]);
+});
+
 it("leaves prose that begins like these head lines", () => {
   const prose = "skip: the next exercise\n\nreveal: nothing\n\nstep: one";
   expect(slideIn(`## T\n\n${prose}`)).toMatchObject({

@@ -88,6 +88,7 @@ function Panel({ kind, lines: allLines, isStacked, isLoading, screen, isTerminal
       style={height === undefined ? undefined : styleVars({ "--lines-height": height })}
       data-width={scrolls ? undefined : width}
       data-replaces-picture={isFull || undefined}
+      data-terminal-step={isTerminal}
       data-table={hasTable(lines) || undefined}
     >
       {needed === "full" && !needsPicture && !isTerminal && (
