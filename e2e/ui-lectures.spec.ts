@@ -1,5 +1,6 @@
 /** The lectures after the first: their menus, addresses and articles, and each press. */
 // Covers: app/article, app/lessons, app/ui/teach/deck, app/ui/teach/lecture, app/ui/views/machines
+import { pathToFileURL } from "node:url";
 import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { SOAK } from "./fixtures/soak";
@@ -67,6 +68,46 @@ for (const lecture of LECTURES)
       /\?(?:lesson|incident)=/,
     );
   });
+
+test("a case shows only a command's output until the vote, and its picture with the answer", async ({
+  page,
+}) => {
+  await loadPage(page, "/?lecture=troubleshooting&slide=4&step=2");
+  const [output, cause] = [
+    page.locator("[data-slide-code]"),
+    page.locator(".stage").getByText("8 CPU").first(),
+  ];
+  await expect(page.locator("[data-question-state=asked]")).toBeVisible();
+  await expect(output).toContainText("Pending");
+  await expect(cause).toBeHidden();
+  await expect(page.locator("[data-picture-toggle]")).toHaveCount(0);
+  await page.keyboard.press("PageDown");
+  await expect(page.locator("[data-flow] [aria-current=step]")).toContainText("Pods, events and logs");
+  await pressUntil(page, "[data-question-state=answered]");
+  await expect(cause).toBeVisible();
+});
+
+test(
+  "the saved homework of a lecture assigns its incidents, and its links open them",
+  SOAK,
+  async ({ context, page }, info) => {
+    await loadPage(page, "/?lecture=troubleshooting&slide=14");
+    await page.mouse.move(300, 300);
+    const saved = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Save the homework" }).first().click();
+    const file = info.outputPath("homework.html");
+    await (await saved).saveAs(file);
+    const home = await context.newPage();
+    await home.goto(pathToFileURL(file).href);
+    await expect(home.getByText("0 of 6 incidents repaired").first()).toBeVisible();
+    await home.goto(`${pathToFileURL(file).href}?lecture=troubleshooting&slide=14`);
+    const opened = home.waitForEvent("popup");
+    await home.getByRole("link", { name: "incident 19" }).click();
+    const incident = await opened;
+    await expect(incident.locator('[data-incident="19"]')).toBeVisible();
+    await Promise.all([incident.close(), home.close()]);
+  },
+);
 
 test("a traced request moves no pod, and is one line on a slide that hides the rules", async ({ page }) => {
   await loadPage(page, "/?lecture=networking&slide=17");

@@ -22,7 +22,7 @@ const PROSE = clsx(
   "*:mt-5 max-sm:hyphens-auto [&_:is(strong,h4,th)]:font-semibold",
   "[&_a]:underline [&_a]:decoration-(--gold) [&_a]:underline-offset-4",
   "[&_:is(code,pre)]:rounded-md [&_:is(code,pre)]:font-(family-name:--mono) [&_:is(code,pre)]:text-[0.86em]",
-  "[&_code]:bg-(--card2)/70 [&_code]:px-1 [&_code]:py-0.5 [&_code]:hyphens-none",
+  "[&_code]:bg-(--card2)/70 [&_code]:px-1 [&_code]:py-0.5 [&_code]:hyphens-none max-sm:[&_code]:wrap-anywhere",
   "[&_pre]:overflow-x-auto [&_pre]:bg-(--zone) [&_pre]:p-4 [&_:is(code,pre)]:[font-variant-ligatures:none]",
   "[&_:is(ol,ul)]:pl-7 [&_li]:mt-1.5 [&_ol]:list-decimal [&_ul]:list-disc",
   "[&_:is(td,th)]:py-2 [&_:is(td,th)]:pr-3 [&_table]:w-full [&_table]:text-left [&_table]:text-[0.88em]",

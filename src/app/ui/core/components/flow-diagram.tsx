@@ -32,7 +32,12 @@ const CURRENT: CSSProperties = {
   border: "0.14em solid var(--gold, #111)",
   background: "var(--acting, #eee)",
 };
-const LATER: CSSProperties = { ...BOX, borderStyle: "dashed", background: "none", color: "var(--mut, #555)" };
+const LATER: CSSProperties = {
+  ...BOX,
+  border: "0.07em dashed var(--line2, #999)",
+  background: "none",
+  color: "var(--mut, #555)",
+};
 const NAME: CSSProperties = { flex: "1 1 13em", fontWeight: 680 };
 const DETAIL: CSSProperties = { flex: "1.2 1 19em", fontSize: "max(var(--min-font, 0px), 0.84em)" };
 
@@ -43,7 +48,8 @@ interface Props {
 }
 
 export function FlowDiagram({ text, render }: Props): ReactNode {
-  const stages = text.split("\n").flatMap((line) => (line.trim() && STAGE.exec(line.trim())?.groups) || []);
+  const lines = text.split("\n").flatMap((line) => line.trim() || []);
+  const stages = lines.map((line): Partial<Record<string, string>> => STAGE.exec(line)?.groups ?? {});
   const current = stages.findIndex(({ mark }) => mark !== undefined);
   return (
     <ol style={LIST} data-flow>

@@ -77,7 +77,9 @@ describe("a terminal step", () => {
   const CASE = slideWith(`${BOTH}- same\n  The cause.\n  $ kubectl get services`);
   const statesOf = (text: string) => {
     const moment = momentIn(text);
-    const { scene } = blankRecording({}).messages.find((message) => message.t === "snapshot")!;
+    const { scene } = blankRecording(slideIn(text).script.cluster).messages.find(
+      (message) => message.t === "snapshot",
+    )!;
     const steps = stepsOfMoment(moment, { recording: new Recording(scene, 0), marks: [] });
     return steps.map((_, step) => slideOf(moment, steps, step, { index: 0, count: 1 }));
   };

@@ -10,6 +10,7 @@ import { spanText } from "../../../i18n/units";
 import { LinkBase } from "../../core/components/markdown";
 import { homeworkLink } from "../../core/navigation/homework-link";
 import { CODE_STYLE, HandoutCode, isLongCode, isWideCode } from "./handout-code";
+import { withCodeSpans } from "../../views/slide/code-spans";
 import { HandoutMarkdown } from "./handout-markdown";
 import type { HandoutSection } from "./handout-sections";
 import type { StepCaption } from "./types";
@@ -151,7 +152,7 @@ const Captions = ({
       {list.map(({ sentence, more, elapsed, code }, at) => (
         <li key={at}>
           {elapsed >= MIN_ELAPSED && <time>{deckMessages().slide.later(spanText(elapsed))}: </time>}
-          <b>{sentence}</b> {more}
+          <b>{withCodeSpans(sentence)}</b> {withCodeSpans(more)}
           <HandoutCode code={code} />
         </li>
       ))}

@@ -66,7 +66,10 @@ export function sectionOf(
   const withCode = (list: readonly StepCaption[], start: number): readonly StepCaption[] =>
     list.map((caption, at) => ({ ...caption, code: codes[start + at] }));
   const captions = withoutRepeats(withCode(steps.captions, 0), title);
-  const seen = { index, title, body, texts, captions, questionCode: codes[steps.captions.length] };
+  // A question keeps the code of the step before it, which is already printed.
+  const asked = codes[steps.captions.length];
+  const questionCode = textOf(asked) === textOf(captions.at(-1)?.code) ? undefined : asked;
+  const seen = { index, title, body, texts, captions, questionCode };
   if (question && choices) return { ...seen, question: { ...question, right: null }, outcome: [], notes: "" };
   const outcome = withoutRepeats(withCode(steps.outcome, steps.captions.length + 1), title, captions.at(-1));
   return { ...seen, question, outcome, prose, notes: withNotes ? notes : "" };
