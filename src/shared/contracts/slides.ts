@@ -53,13 +53,12 @@ function itemOfLink(kind: string, id: string): string | [] {
   return number === undefined ? [] : itemOfIncidents({ catalog: "", count: 1, number });
 }
 
+/** An incident of a teacher's own catalog cannot be assigned by a link. */
+const HOMEWORK_LINK = /\]\(\.\/\?(lesson|lab|incident(?![^\s)]*&catalog=))=([\w-]+)/g;
+
 /** The lessons, labs and incidents that a text links to, named as in `?assign=`. */
 export const linkedHomework = (markdown = ""): readonly string[] => [
-  ...new Set(
-    [...markdown.matchAll(/\]\(\.\/\?(lesson|lab|incident)=([\w-]+)(?:&lang=\w+)?[\s)]/g)].flatMap(
-      ([, kind = "", id = ""]) => itemOfLink(kind, id),
-    ),
-  ),
+  ...new Set([...markdown.matchAll(HOMEWORK_LINK)].flatMap(([, kind = "", id = ""]) => itemOfLink(kind, id))),
 ];
 
 /** The lessons, labs and incidents that a slide assigns. */

@@ -37,6 +37,10 @@ it("assigns each linked incident once, and skips numbers out of range and other 
   );
 });
 
+it("assigns a lesson whose link has further parameters", () => {
+  expect(linkedHomework("[a](./?lesson=10-daemonsets&view=loops#top)")).toEqual(["10-daemonsets"]);
+});
+
 it("keeps the language, and an id without a number", () => {
   expect(homeworkLink(["10-daemonsets", "mine"], { hostedAt }, "de")?.href).toBe(
     `${hostedAt}?assign=10,mine&lang=de`,

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { answerLetter, type DisplayedQuestion } from "../../../../shared/contracts/slides";
 import { deckMessages } from "../../../i18n/deck";
 import { slideMessages } from "../../../i18n/slide";
-import { withCodeSpans } from "./code-spans";
+import { withCodeSpans } from "../../core/components/code-spans";
 
 export interface Voting {
   /** The index of the viewer's own answer. */

@@ -8,7 +8,7 @@ import { homeworkLink } from "../../core/navigation/homework-link";
 import { useSlide } from "../../core/session/slide";
 import { publicPage } from "../../core/settings/hosted-page";
 import { useBodyImages } from "./body-images";
-import { withCodeSpans } from "./code-spans";
+import { withCodeSpans } from "../../core/components/code-spans";
 import { HomeworkAddress, HomeworkCode, HomeworkHostField } from "./homework-code";
 import { withLongCode } from "./long-code-block";
 import { useFittedText } from "../shared/use-fitted-text";

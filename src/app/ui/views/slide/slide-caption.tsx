@@ -15,7 +15,7 @@ import { useBoard } from "../../core/session/board";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { useNavigation } from "../../core/navigation/navigation";
 import type { Slide } from "../../core/session/slide";
-import { withCodeSpans } from "./code-spans";
+import { withCodeSpans } from "../../core/components/code-spans";
 import { LabAddress } from "./homework-code";
 import { SlideAnswers, type Voting } from "./slide-answers";
 import { useFittedText } from "../shared/use-fitted-text";

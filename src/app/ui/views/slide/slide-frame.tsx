@@ -5,7 +5,7 @@ import { slideMessages } from "../../../i18n/slide";
 import { dockTabOf, findLayer, hasLayer, viewOf } from "../../core/navigation/layers";
 import { useNavigation } from "../../core/navigation/navigation";
 import { useSlide } from "../../core/session/slide";
-import { withCodeSpans } from "./code-spans";
+import { withCodeSpans } from "../../core/components/code-spans";
 import { SlideCaption, type CaptionOptions } from "./slide-caption";
 import { SlideChanges } from "./slide-changes";
 import { SlidePointers } from "./slide-pointers";

@@ -3,7 +3,7 @@ import { TriangleAlert } from "lucide-react";
 import type { ReactNode } from "react";
 import { slideMessages } from "../../../i18n/slide";
 import { useSlide } from "../../core/session/slide";
-import { withCodeSpans } from "./code-spans";
+import { withCodeSpans } from "../../core/components/code-spans";
 
 const MAX_ROWS = 3;
 
