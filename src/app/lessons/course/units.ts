@@ -76,7 +76,7 @@ export const UNITS: readonly Unit[] = [
   },
   {
     id: "troubleshooting",
-    minutes: 10,
+    minutes: 11,
     lessons: [
       "13-running-is-not-ready",
       "30-a-version-that-was-never-made",
