@@ -282,4 +282,16 @@ export const FEATURE_CASES: readonly Script[] = [
     line("kubectl set image deployment/shop app=kubarium/web:2.0"),
     wait(30),
   ),
+  // Without its controller, the EndpointSlice keeps a pod that the selector no longer matches.
+  caseScript(
+    "outdated-endpoint",
+    {},
+    ["you-stopped"],
+    line("kubectl run shop --image=nginx --port=80 --expose"),
+    wait(15),
+    { type: "stop-component", host: "master-1", component: "kube-controller-manager" },
+    wait(5),
+    line("kubectl label pod shop run=debug --overwrite"),
+    wait(10),
+  ),
 ];

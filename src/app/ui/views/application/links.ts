@@ -3,6 +3,7 @@ import { denialReason } from "../../../i18n/policy-denial";
 import { applicationMessages } from "../../../i18n/application";
 import type { ApplicationNode, CallEdge } from "../../../../scene/application/types";
 import type { Problem } from "../../../../scene/model/problems";
+import { workloadIdOf } from "../shared/focus";
 import { isGhost } from "../shared/kit/pod-state";
 import { notesOf } from "./card-content";
 import type { Card, Link, Note, Tier } from "./drawing";
@@ -200,13 +201,19 @@ function usedLinks({ nodes }: Sources, tier: Tier, card: Card): Link[] {
   return links.length > 0 ? links : [{ ...ends, meaning: "refers", state }];
 }
 
+/** An EndpointSlice lists a pod that the selector no longer matches until its controller has updated it. */
+function servedTiers(sources: Sources, front: ApplicationNode): string[] {
+  if (front.kind !== "Service") return [];
+  return endpointsOf(sources, front).map((uid) => workloadIdOf(sources.scene, uid));
+}
+
 export function linksOf(sources: Sources, entries: readonly Card[], tiers: readonly Tier[]): Link[] {
   const byKey = new Map(tiers.map((tier) => [tier.key, tier]));
   const frontLinks = ({ id, change }: Card): Link[] => {
     const node = sources.nodes.get(id);
     if (node === undefined || change === "gone") return [];
     if (node.aliasOf) return sources.nodes.has(node.aliasOf) ? [aliasLink(sources, id, node.aliasOf)] : [];
-    return workloadsBehind(sources, node).flatMap((to) => {
+    return [...new Set([...workloadsBehind(sources, node), ...servedTiers(sources, node)])].flatMap((to) => {
       const tier = byKey.get(to);
       return tier ? podLinks(sources, node, tier) : [];
     });
