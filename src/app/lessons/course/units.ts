@@ -18,7 +18,7 @@ export interface Unit {
 export const UNITS: readonly Unit[] = [
   {
     id: "architecture",
-    minutes: 10,
+    minutes: 12,
     lessons: [
       "42-masters-and-workers",
       "43-the-api-server",
