@@ -1,6 +1,6 @@
 /** One task: its state, and while it is open, its text, results and help. */
 import { clsx } from "clsx";
-import { Circle, CircleCheck, CircleEllipsis, CircleHelp, CircleX } from "lucide-react";
+import { ChevronRight, Circle, CircleCheck, CircleEllipsis, CircleHelp, CircleX } from "lucide-react";
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { taskMessage } from "../../../i18n/lab-results";
@@ -130,6 +130,11 @@ export function TaskItem({ isOpen, ...props }: Props & { readonly isOpen: boolea
           >
             {words.states[shown]}
           </small>
+          <ChevronRight
+            size="1.1em"
+            className={clsx("mt-1 flex-none text-mut", isOpen && "rotate-90")}
+            aria-hidden
+          />
         </button>
       </h3>
       {isOpen && <TaskDetails {...props} state={state} />}
