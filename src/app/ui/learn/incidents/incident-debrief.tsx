@@ -168,6 +168,7 @@ export function IncidentDebrief({
         <CodeBlock key={line} code={line} />
       ))}
       <LabText text={incident.why} />
+      {isRepaired && isShown && <small>{words.replay}</small>}
       {isRepaired && <span hidden data-repair="passed" />}
     </DebriefSection>
   );

@@ -50,7 +50,7 @@ const Subjects = memo(function Subjects({ objects }: Pick<CauseQuestion, "object
     <>
       <option value="">{words.choose}</option>
       <option value={MISSING_OBJECT}>{words.missingObject}</option>
-      <optgroup label={words.machines}>{optionsOf([...masters, ...workers])}</optgroup>
+      <optgroup label={words.machines}>{optionsOf([...masters, ...workers], words.onMachine)}</optgroup>
       {objectGroups(objects).map(([namespace, ids]) => (
         <optgroup key={namespace} label={namespace ? words.namespace(namespace) : words.clusterWide}>
           {optionsOf(ids, objectLabel)}
