@@ -20,6 +20,8 @@ const isBase = (name: string): boolean => ["lesson", "lab", "incident"].includes
 for (const [firstName, first] of activities)
   for (const [secondName, second] of activities.filter(([name]) => name !== firstName)) {
     const order = `${firstName}, ${secondName}`;
+    // An incident refuses the controller's editor, since only the terminal may change its cluster.
+    if (order === "incident, controller's test") continue;
     // The controller's pane takes the place of a lesson's or a lab's.
     const endsFirst = isBase(secondName) || (isBase(firstName) && secondName === "controller's test");
 

@@ -3,6 +3,8 @@ import { expect, type Locator, type Page } from "@playwright/test";
 
 /** Chooses a result of Search, which also reaches what the current view does not draw. */
 export async function search(page: Page, label: string, name: string | RegExp = label): Promise<void> {
+  // In the terminal, which an incident focuses, Ctrl+K deletes the rest of the line.
+  await page.evaluate(() => document.querySelector<HTMLElement>(".xterm :focus")?.blur());
   await page.keyboard.press("Control+k");
   await page.getByRole("dialog").getByRole("combobox").fill(label);
   await page.getByRole("option", { name }).first().click();
