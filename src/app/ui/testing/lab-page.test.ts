@@ -10,7 +10,7 @@ import { labRecordOf } from "../core/labs/lab-progress";
 import { keepOwnLab, readOwnLab, type LoadedLab } from "../core/labs/lab-source";
 import { openLab } from "../core/labs/open-lab";
 import { restoreLab } from "../core/labs/restore-lab";
-import { watchedRunOf, watchRun } from "../core/labs/watched-run";
+import { hideWatchedCause, watchedRunOf, watchRun } from "../core/labs/watched-run";
 import { closeLayer, getLayer, isLayerOpen, useNavigation } from "../core/navigation/navigation";
 import { navigationOfAddress, queryOf } from "../core/navigation/serialize";
 import { autosaveNow, useAutosave } from "../core/persistence/autosave";
@@ -162,6 +162,12 @@ describe("a lab's page", { shuffle: false }, () => {
       false,
       true,
     ]);
+    const afterPress = (pressed: typeof failed, isHidden: boolean) => {
+      hideWatchedCause(pressed, isHidden);
+      return useBoard.getState().hidesCause;
+    };
+    expect(afterPress({ ...failed, task: "other" }, false)).toBe(true);
+    expect([afterPress(failed, false), afterPress(failed, true)]).toEqual([false, true]);
     await leaveStage("test-run");
     expect([isLayerOpen("dock"), useBoard.getState().hidesCause]).toEqual([false, false]);
   });

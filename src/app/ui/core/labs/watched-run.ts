@@ -43,6 +43,12 @@ const isWatchedRun = (activity: Activity): activity is WatchedRun => activity.ki
 export const watchedRunOf = ({ active }: StageState): WatchedRun | undefined =>
   isWatchedRun(active) ? active : undefined;
 
+/** Applies to the stage only while it shows a run of the same task, opened by its command. */
+export function hideWatchedCause({ task }: RunResult, isHidden: boolean): void {
+  const watched = watchedRunOf(useStage.getState());
+  if (watched?.terminal && watched.run.task === task) hideCause("lab", isHidden);
+}
+
 /** Only a failed move or expectation has a moment to show. */
 export const isWatchable = ({ failure }: RunResult): boolean =>
   failure?.kind === "move" || failure?.kind === "expectation";

@@ -7,7 +7,7 @@ import type { RunResult } from "../../../labs/results";
 import { Button, ignoreDoubleClick } from "../../core/components/button";
 import { unbrokenWords } from "../../core/components/unbroken-words";
 import { intoView } from "../../core/hooks/into-view";
-import { hideCause } from "../../core/session/board";
+import { hideWatchedCause } from "../../core/labs/watched-run";
 
 interface Props {
   readonly run: RunResult;
@@ -66,7 +66,7 @@ export function Explanation({ run, text, hasNote, onRunCommand }: Props): ReactN
           data-action="show-cause"
           onClick={({ currentTarget }) => {
             reveal(showsCause ? undefined : run);
-            hideCause("lab", false);
+            hideWatchedCause(run, showsCause);
             requestAnimationFrame(() => intoView(currentTarget.nextElementSibling));
           }}
         >
