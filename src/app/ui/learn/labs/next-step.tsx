@@ -1,6 +1,7 @@
 /** The messages that say what to do next: on a fresh cluster, and once every task passes. */
 import { CircleCheck } from "lucide-react";
 import { useState, type ReactNode } from "react";
+import { itemOfLab } from "../../../../shared/contracts/assignment";
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { labMessages } from "../../../i18n/labs";
 import { UNITS } from "../../../lessons/course/units";
@@ -12,6 +13,7 @@ import { useIsOpen } from "../../core/navigation/navigation";
 import { useCluster } from "../../core/scene/cluster-store";
 import { pressApply } from "../../panels/files/panel-store";
 import { NextPartButton } from "../lessons/course/next-part-button";
+import { useProgress } from "../lessons/progress";
 import { prepareCluster, useLabCluster } from "./lab-cluster";
 import { keepFocus } from "./lab-footer";
 import { Notice } from "./lab-notices";
@@ -34,7 +36,13 @@ async function resetAndApply(loaded: LoadedLab): Promise<void> {
 /** A teacher's own lab has no successor. */
 function Successor({ labKey }: { readonly labKey: string }): ReactNode {
   const unit = UNITS.find(({ lab }) => lab?.id === labKey);
-  return unit ? <NextPartButton after={{ unit, kind: "lab" }} /> : <p>{labMessages().handIn}</p>;
+  const isHomework = useProgress(({ assignment }) => assignment.includes(itemOfLab(labKey)));
+  return (
+    <>
+      {(isHomework || !unit) && <p>{labMessages().handIn}</p>}
+      {unit && <NextPartButton after={{ unit, kind: "lab" }} />}
+    </>
+  );
 }
 
 /** Mount it when the cluster's setup has ended. */
