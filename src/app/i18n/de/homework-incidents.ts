@@ -62,7 +62,7 @@ export const homeworkIncidents: HomeworkIncidentMessages = {
   wrong: "nicht richtig",
   columns: {
     passed: "Bestandene Reparaturen",
-    set: "Aufgegebene Störfälle",
+    set: "Gestellte Störfälle",
     incident: "Störfall",
     fault: "Fehler",
     repair: "Reparatur",
@@ -74,9 +74,9 @@ export const homeworkIncidents: HomeworkIncidentMessages = {
   },
   reasons: {
     missing: "Die Ergebnisdatei hat keine Nummer für diesen Teil der Hausaufgabe.",
-    mismatch: "Diese Nummer ist nicht die aufgegebene oder hat eine andere Stufe oder ein anderes Thema.",
+    mismatch: "Diese Nummer ist nicht die gestellte oder hat eine andere Stufe oder ein anderes Thema.",
     repeated: "Diese Nummer kommt mehrfach vor.",
-    surplus: "Die Datei enthält mehr Störfälle, als aufgegeben waren.",
+    surplus: "Die Datei enthält mehr Störfälle, als gestellt waren.",
     damaged: "Der Eintrag zu diesem Störfall ist beschädigt.",
     noRun: "Die Datei enthält keine Befehle zu diesem Störfall.",
     otherVersion: "Bearbeitet wurde eine andere Version dieses Störfalls.",
