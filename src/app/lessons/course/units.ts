@@ -13,6 +13,8 @@ export interface Unit {
   readonly topic?: IncidentTopic;
   /** The level of each incident that the unit asks for. */
   readonly levels: readonly IncidentLevel[];
+  /** The numbers that its lecture sets as homework. They count for this unit, whatever their topic. */
+  readonly lectureIncidents?: readonly number[];
 }
 
 export const UNITS: readonly Unit[] = [
@@ -84,6 +86,7 @@ export const UNITS: readonly Unit[] = [
       "32-a-node-is-not-ready",
     ],
     levels: ["easy", "medium", "medium", "hard"],
+    lectureIncidents: [3, 19, 29, 13, 16, 39],
   },
 ];
 

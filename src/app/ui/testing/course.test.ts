@@ -1,5 +1,7 @@
 /** The course: its data, the learner's progress in it, and the way from each part to the next. */
+import { readFileSync } from "node:fs";
 import { beforeEach, describe, expect, it, vi } from "vitest";
+import { linkedHomework } from "../../../shared/contracts/slides";
 import { faultOf } from "../../incidents/numbers";
 import { courseOfUnit, itemsOfUnit, keyOfPart, partAfter, PARTS, UNITS } from "../../lessons/course/units";
 import { LABS } from "../../lessons/labs/labs";
@@ -65,11 +67,11 @@ async function openIncidentOf(unit: string): Promise<number> {
   return Number(getLayer("incident")?.number);
 }
 
-async function finishIncident(number: number, gaveUp = false): Promise<void> {
+async function finishIncident(number: number, gaveUp = false, passed = true): Promise<void> {
   const { id: fault, topic } = faultOf(await catalog(), number);
   const record = { catalog: "", number, version: "1", fault, topic, started: "", hints: 0 };
   useIncidentProgress.setState(({ records }) => ({
-    records: [...records, { ...record, passed: true, finished: true, gaveUp }],
+    records: [...records, { ...record, passed, finished: true, gaveUp }],
   }));
 }
 
@@ -195,6 +197,25 @@ describe("a unit's incidents", () => {
     expect(partStates(progress()).filter(({ count }) => count > 0)).toMatchObject([
       { unit: UNITS[4], count: 4 },
     ]);
+  });
+
+  it("go on to the homework's next one after one was given up, and then to new ones", async () => {
+    saveAssignment(itemsOfUnit(UNITS[1]!));
+    const opened = new Set<number>();
+    for (let count = 0; count < 3; count++) {
+      const number = await openIncidentOf("workloads");
+      opened.add(number);
+      await finishIncident(number, true, false);
+    }
+    expect(opened.size).toBe(3);
+  });
+
+  it("include those that its lecture sets as homework", async () => {
+    const unit = UNITS[4]!;
+    const lecture = readFileSync("src/app/lessons/lecture/5-troubleshooting/en.md", "utf8");
+    expect(linkedHomework(lecture)).toEqual(unit.lectureIncidents?.map((number) => `incident:${number}`));
+    for (const number of unit.lectureIncidents ?? []) await finishIncident(number);
+    expect(partStates(progress()).filter(({ count }) => count > 0)).toMatchObject([{ unit }]);
   });
 
   it("count once: for the unit that drew them, and otherwise by their topic", async () => {

@@ -18,7 +18,7 @@ import { useCluster } from "../../core/scene/cluster-store";
 import { trackWork } from "../../core/scheduling/pending-work";
 import { LabText } from "../labs/lab-text";
 import { findLesson } from "../lessons/catalog";
-import { solvedCount, unitThatDrew, useCourseProgress } from "../lessons/course/course-progress";
+import { solvedCount, unitOfIncident, useCourseProgress } from "../lessons/course/course-progress";
 import { NextPartButton } from "../lessons/course/next-part-button";
 import { openPart } from "../lessons/course/open-part";
 import { objectLabel } from "../lessons/incident/cause-choices";
@@ -112,14 +112,21 @@ function UnitButtons({ unit }: { readonly unit: Unit }): ReactNode {
 function Buttons({ loaded, open: { incident, number } }: Pick<Props, "loaded" | "open">): ReactNode {
   const words = incidentMessages().debrief;
   const isHomework = useIncidentProgress(({ assigned }) => Object.values(assigned).flat().includes(number));
-  const unit = useCourseProgress(({ log }) => (loaded.key === "" ? unitThatDrew(number, log) : undefined));
+  const log = useCourseProgress((state) => state.log);
+  const unit = useIncidentProgress((progress) =>
+    loaded.key === "" ? unitOfIncident(number, progress, log) : undefined,
+  );
   const lesson = findLesson(incident.lesson);
   const openNext = (): boolean =>
     openNewIncident(loaded, { level: incident.level, topic: chosenTopic() }) || openNewIncident(loaded, {});
   return (
     <div className="lesson-actions mt-auto">
       {isHomework && (
-        <Button tone="primary" data-action="to-homework" onClick={() => requestLesson("homework")}>
+        <Button
+          tone={unit ? "normal" : "primary"}
+          data-action="to-homework"
+          onClick={() => requestLesson("homework")}
+        >
           {learningMessages().assignment.back}
         </Button>
       )}

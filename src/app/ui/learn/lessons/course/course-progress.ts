@@ -46,15 +46,21 @@ export function clearCourseProgress(): void {
   useCourseProgress.setState({ log: EMPTY_COURSE_LOG, fault: undefined });
 }
 
-export const unitThatDrew = (number: number, log: CourseLog): Unit | undefined =>
-  UNITS.find((unit) => drawnBy(unit, log).includes(number));
+/** The unit that drew or assigned a built-in incident. */
+export const unitOfIncident = (
+  number: number,
+  { assigned }: IncidentProgress,
+  log: CourseLog,
+): Unit | undefined =>
+  UNITS.find((unit) => drawnBy(unit, log).includes(number)) ??
+  UNITS.find((unit) => itemsOfUnit(unit).some((item) => own(assigned, item)?.includes(number))) ??
+  UNITS.find(({ lectureIncidents }) => lectureIncidents?.includes(number));
 
 /** A built-in incident counts for the unit that drew or assigned it, and otherwise for that of its topic. */
-export function solvedCount(unit: Unit, { records, assigned }: IncidentProgress, log: CourseLog): number {
+export function solvedCount(unit: Unit, progress: IncidentProgress, log: CourseLog): number {
   const unitOf = ({ number, topic }: IncidentRecord): Unit | undefined =>
-    unitThatDrew(number, log) ??
-    UNITS.find((one) => itemsOfUnit(one).some((item) => own(assigned, item)?.includes(number))) ??
-    UNITS.find((one) => one.topic === topic);
-  return records.filter((record) => record.catalog === "" && isSolved(record) && unitOf(record) === unit)
-    .length;
+    unitOfIncident(number, progress, log) ?? UNITS.find((one) => one.topic === topic);
+  return progress.records.filter(
+    (record) => record.catalog === "" && isSolved(record) && unitOf(record) === unit,
+  ).length;
 }

@@ -52,7 +52,7 @@ function openArticle(unit: Unit): void {
   location.assign(articleLink(lecture));
 }
 
-/** The unit's first incident that the current homework still needs. Only those numbers count in its result. */
+/** The unit's first incident of the current homework that is still open. Only those numbers count in its result. */
 async function findAssignedIncident(unit: Unit): Promise<number | undefined> {
   const { assignment } = useProgress.getState();
   const items = incidentItemsIn(itemsOfUnit(unit).filter((item) => assignment.includes(item)));
@@ -60,7 +60,10 @@ async function findAssignedIncident(unit: Unit): Promise<number | undefined> {
   await drawAssigned(assignment);
   return items
     .flatMap((item) => numbersOf(item))
-    .find((number) => !incidentRecordOf({ catalog: "", number })?.passed);
+    .find((number) => {
+      const record = incidentRecordOf({ catalog: "", number });
+      return !record?.passed && !record?.finished;
+    });
 }
 
 /** The unit's last incident, if it is still opening or has unfinished work. */
