@@ -11,6 +11,7 @@ import {
   expectPrompt,
   expectTwoEchoes,
   openTerminal,
+  pressShortcut,
   search,
   terminalRow,
 } from "./controls";
@@ -31,7 +32,7 @@ const choose = (page: Page, label: string): Promise<void> =>
 
 async function scaleUp(page: Page): Promise<number> {
   const before = await desired(page);
-  await (isFigure(page) ? choose(page, "Scale up") : page.keyboard.press("+"));
+  await (isFigure(page) ? choose(page, "Scale up") : pressShortcut(page, "+"));
   await expect.poll(() => desired(page)).toBe(before + 1);
   return before;
 }
@@ -151,7 +152,7 @@ export const ACTIONS = {
   },
   "switch the view": {
     async perform(page) {
-      await page.keyboard.press("o");
+      await pressShortcut(page, "o");
       await expect(page.locator("#stage")).toHaveAttribute("data-view", "objects");
       await expect(
         page.locator('#stage [data-entity="workload:Deployment/default/web"]').first(),
@@ -160,7 +161,7 @@ export const ACTIONS = {
   },
   "switch the language": {
     async perform(page) {
-      await page.keyboard.press("?");
+      await pressShortcut(page, "?");
       await page.locator("[data-language=de]").click();
       await expect(page.locator("[data-control=play]")).toHaveAttribute(
         "aria-label",
@@ -176,7 +177,7 @@ export const ACTIONS = {
   },
   "keep and present": {
     async perform(page) {
-      await page.keyboard.press("a");
+      await pressShortcut(page, "a");
       await page.locator("[data-toast]", { hasText: "Kept as" }).waitFor();
       await search(page, "Present the deck");
       await expect(page.locator("[data-slide] [data-moment]")).toContainText("1 of 1");

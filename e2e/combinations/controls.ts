@@ -1,11 +1,15 @@
 /** Controls that every state of the page has, in any language unless a label is given. */
 import { expect, type Locator, type Page } from "@playwright/test";
 
+/** A lab focuses its editor and an incident its terminal, either of which would take the key. */
+export async function pressShortcut(page: Page, key: string): Promise<void> {
+  await page.evaluate(() => document.querySelector<HTMLElement>(":is(.xterm, .cm-editor) :focus")?.blur());
+  await page.keyboard.press(key);
+}
+
 /** Chooses a result of Search, which also reaches what the current view does not draw. */
 export async function search(page: Page, label: string, name: string | RegExp = label): Promise<void> {
-  // In the terminal, which an incident focuses, Ctrl+K deletes the rest of the line.
-  await page.evaluate(() => document.querySelector<HTMLElement>(".xterm :focus")?.blur());
-  await page.keyboard.press("Control+k");
+  await pressShortcut(page, "Control+k");
   await page.getByRole("dialog").getByRole("combobox").fill(label);
   await page.getByRole("option", { name }).first().click();
   await expect(page.locator("[cmdk-root]")).toHaveCount(0);
