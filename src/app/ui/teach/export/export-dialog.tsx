@@ -5,14 +5,13 @@ import { ModalDialog } from "../../core/components/dialog";
 import { Checkbox } from "../../core/components/field";
 import { HostedPageField } from "../../core/components/hosted-page-field";
 import { hostedPage, hostedPageEntered, needsHostedPage } from "../../core/settings/hosted-page";
-import { useCluster } from "../../core/scene/cluster-store";
 import { useMermaid } from "../../views/shared/mermaid-export";
 import { closeLayer, isLayerOpen, useViewName } from "../../core/navigation/navigation";
 import { isDiagram, type LayerOf } from "../../core/navigation/layers";
 import { useUi, type Theme } from "../../core/settings/ui-store";
 import { CurrentViewExport } from "./current-view";
 import { DEFAULT_CONTENTS, type HandoutContents } from "./handout-sections";
-import { hasTour } from "./sources";
+import { hasStory, hasTour } from "./sources";
 import { Steps } from "./step-previews";
 import { FORMATS, SOURCES, type ExportFormat, type ExportSource } from "./types";
 
@@ -77,7 +76,7 @@ const LinkTarget = (): ReactNode =>
 function defaultSource(hasPicture: boolean): Source {
   if (isLayerOpen("deck") || isLayerOpen("moment")) return "deck";
   if (hasTour()) return "tour";
-  return useCluster.getState().clock.marks.length > 0 || !hasPicture ? "story" : "view";
+  return hasStory() || !hasPicture ? "story" : "view";
 }
 
 function formatsOf(source: Source, hasMermaid: boolean): readonly [Format, ...Format[]] {

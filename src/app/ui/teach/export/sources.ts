@@ -53,6 +53,12 @@ const loadedJob = (job: CaptureJob): PlannedJob => ({
   load: () => Promise.resolve(job),
 });
 
+/** An action without a caption has no story. */
+export function hasStory(): boolean {
+  const { action, beats } = storyOf(useCluster.getState());
+  return Boolean(action) && beats.length > 0;
+}
+
 export async function planStory(): Promise<StoryPlan> {
   const recording = currentRecording();
   const { action, beats: all } = storyOf(useCluster.getState());
