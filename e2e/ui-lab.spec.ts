@@ -149,3 +149,9 @@ test("a lab's terminal takes the view's place, and gives it back", async ({ page
   await page.locator(".dock-head button:has(.lucide-globe)").click();
   await expect(page.locator(".browser")).toBeVisible();
 });
+
+test("in projector mode, a long task scrolls above the lab's buttons", async ({ page }) => {
+  await page.goto("/?lab=storage&present=1");
+  await page.locator("[data-task] h3 button").first().click();
+  await expect(page.locator("[data-action=test-lab]")).toBeInViewport({ ratio: 1 });
+});
