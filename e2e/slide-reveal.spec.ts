@@ -2,7 +2,6 @@
 // Covers: app/ui/teach/deck, app/ui/teach/export, app/ui/views/slide
 import { expect } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
-import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { presentDeck } from "./fixtures/page";
 
@@ -69,14 +68,17 @@ test("a clicker reveals a column, passes a skipped slide, and goes from text to 
   await expect(page.locator("[data-slide-body]")).toHaveText("Too advanced.");
 });
 
-test("exports have each step, and neither a skipped slide nor a hidden answer", SOAK, async ({ page }) => {
+test("exports have each step, and neither a skipped slide nor a hidden answer", async ({ page }) => {
   await presentDeck(page, DECK);
-  const exported = async (format: "pptx" | "handout"): Promise<Uint8Array> =>
+  const exported = async (format: "pptx" | "handout", answers = false): Promise<Uint8Array> =>
     new Uint8Array(
-      await page.evaluate(async (chosen) => {
-        const file = await window.kubarium.export({ source: "deck", format: chosen, answers: false });
-        return [...new Uint8Array(await file.arrayBuffer())];
-      }, format),
+      await page.evaluate(
+        async (options) => {
+          const file = await window.kubarium.export({ source: "deck", ...options });
+          return [...new Uint8Array(await file.arrayBuffer())];
+        },
+        { format, answers },
+      ),
     );
   const files = unzipSync(await exported("pptx"));
   const slides = [1, 2, 3, 4, 5, 6].flatMap((number) => files[`ppt/slides/slide${number}.xml`] ?? []);
@@ -85,4 +87,6 @@ test("exports have each step, and neither a skipped slide nor a hidden answer", 
   const handout = strFromU8(await exported("handout"));
   expect(handout).toMatch(/kube-proxy.*<img.*Count the pods.*Three pods run/s);
   expect(handout).not.toMatch(/advanced|count is right/);
+  const withAnswers = strFromU8(await exported("handout", true));
+  expect(withAnswers.match(/count is right|How many\?|☑ A/g)).toEqual(["count is right", "How many?", "☑ A"]);
 });

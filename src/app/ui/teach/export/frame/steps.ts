@@ -126,6 +126,18 @@ async function finishSlide(moment: Moment): Promise<void> {
   if (slide.code) await settle();
 }
 
+/** A handout's picture is that of the last step that has one. It must not end on an open question. */
+function picturedSteps(all: readonly SlideStep[], title: string): readonly SlideStep[] {
+  const isTextOnly = all.every(({ stepBody }) => stepBody);
+  const steps = all.filter(
+    (step, i) => !step.stepBody || step.question?.state === "asked" || (i === 0 && isTextOnly),
+  );
+  const last = steps.at(-1);
+  if (last?.question?.state !== "asked") return steps;
+  const caption = { subject: "", sentence: title, more: "" };
+  return [...steps, { ...last, caption, question: { ...last.question, state: "answered" } }];
+}
+
 /** Collects every step's caption and code, but renders only the steps that need it. */
 async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
   const { moment, position = NO_POSITION } = job;
@@ -134,11 +146,7 @@ async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
   const textsOf = (some: readonly SlideStep[]): HandoutText["texts"] => [
     ...new Set(some.flatMap(({ stepBody }) => stepBody ?? [])),
   ];
-  const isTextOnly = all.every(({ stepBody }) => stepBody);
-  // The picture is that of the last step that has one.
-  const steps = all.filter(
-    (step, i) => !step.stepBody || step.question?.state === "asked" || (i === 0 && isTextOnly),
-  );
+  const steps = picturedSteps(all, title);
   const captions: StepCaption[] = [];
   const outcome: StepCaption[] = [];
   let questionCode: StepCaption["code"];
