@@ -20,13 +20,15 @@ function readSlide(copy: ParentNode | void) {
     all(`.stage-grid [${name}]:not([hidden], .view-bar *, .side *)`).map(
       (one) => one.getAttribute(name) ?? "",
     );
-  if (all(":is(.stage, .opened)").length === 0 || all(".work .loading").length > 0) return null;
+  if (all(":is(.stage-grid > *, [data-slide-body])").length === 0 || all(".work .loading").length > 0)
+    return null;
   return {
     title: texts("[data-slide-title]"),
     caption: texts("[data-slide-caption] :is(.message, .more)"),
     answers: texts("[data-slide-answer]"),
     step: all(".slide-dots [data-reached=true]").length,
-    view: ["data-view", "data-component", "data-hop"].flatMap(values),
+    // A phone draws a picture of Machines without that view's own element.
+    view: ["data-view", "data-component", "data-hop"].flatMap(values).filter((name) => name !== "machines"),
     pods: [...new Set(values("data-pod"))].toSorted((a, b) => a.localeCompare(b)),
   };
 }
