@@ -153,8 +153,10 @@ test(
     };
     await showSlide(page, 7);
     for (const step of [1, 2]) await advanceTo(page, step);
-    const step = await expectSame(page, followers);
+    const before = await expectSame(page, followers);
     await kubectl("get pods", /^NAME/);
+    // The next step follows within the time that the command takes.
+    const step = { ...before, caption: [before?.caption[0], expect.stringContaining("The cluster went on")] };
     expect(await expectSame(page, followers)).toEqual(step);
     await phone.reload();
     expect(await expectSame(page, followers)).toEqual(step);
