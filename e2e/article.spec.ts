@@ -93,9 +93,13 @@ test("on a phone, figures start off screen and shift nothing; a tall window runs
   for (const slot of await page.locator(SLOT).all()) await slot.evaluate((one) => one.scrollIntoView());
   await expect(first.locator("iframe")).toHaveCount(0);
   await expect(page.locator("iframe")).toHaveCount(3);
-  const last = page.locator(SLOT).last();
-  await last.getByRole("button").click();
-  await expect(last.locator("iframe")).toBeFocused();
+  // The figures that run are those nearest to the window's center, which depends on the article's text.
+  const index = await page
+    .locator(SLOT)
+    .evaluateAll((slots) => slots.findLastIndex((slot) => !slot.querySelector("iframe")));
+  const stopped = page.locator(SLOT).nth(index);
+  await stopped.getByRole("button").click();
+  await expect(stopped.locator("iframe")).toBeFocused();
   expect(maxFigures).toBe(3);
 });
 
