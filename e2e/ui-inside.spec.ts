@@ -115,9 +115,8 @@ for (const [width, height, query] of [
         .poll(() => page.evaluate(() => window.kubarium.history()))
         .toHaveProperty("history.entries.0");
       await runFor(page, 10);
-      const stations = await follow(page, async (where) =>
-        expect.soft(await unreadable(page), where).toEqual([]),
-      );
+      // Right after a step, the picture may not have been fitted to its frame yet.
+      const stations = await follow(page, (where) => expect.poll(() => unreadable(page), where).toEqual([]));
       expect(componentsOf(stations)).toEqual(COMPONENTS);
       await page.keyboard.press("PageDown");
       await expect(page.locator(".tour")).toHaveCount(0);
@@ -132,7 +131,7 @@ test("shows where a pod is rejected, and how the node controller detects a faile
   await open(page, "/?present=1");
   const seen = new Set<string>();
   const look = async (where: string): Promise<void> => {
-    expect.soft(await unreadable(page), where).toEqual([]);
+    await expect.poll(() => unreadable(page), where).toEqual([]);
     const [component = ""] = where.split(" ");
     if (!seen.has(component)) expect.soft(await faults(page, ".opened"), where).toEqual([]);
     seen.add(component);
