@@ -1,6 +1,6 @@
 /** The lecture, presented with a clicker. */
 // Covers: app/lessons, app/ui/teach/deck, app/ui/teach/lecture, app/ui/views/loops, app/ui/views/slide
-import { expect, type Page, type Route } from "@playwright/test";
+import { expect, test as inOwnTab, type Page, type Route } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
@@ -76,7 +76,8 @@ test("continues with the focus on the timeline, changes its language, and can be
   await expect(page.locator("[data-deck=own] [data-deck-moment]")).toHaveCount(20);
 });
 
-test("a clicker blanks a question, steps from any panel, and resumes after Esc", async ({ page }) => {
+// Chromium 159 refuses full screen in the shared tab, which a script has opened.
+inOwnTab("a clicker blanks a question, steps from any panel, and resumes after Esc", async ({ page }) => {
   const isFullScreen = (): Promise<boolean> => page.evaluate(() => document.fullscreenElement !== null);
   await loadPage(page, "/?lecture&slide=6");
   expect(await press(page, "PageDown")).toBe("5/1");
