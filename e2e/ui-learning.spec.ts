@@ -225,6 +225,6 @@ test("the palette preselects a definition, confirms a destructive action, and op
   await expect(page).toHaveURL(new RegExp(`lesson=${id}&step=${step}`));
   // A lookup does not replace the learner's position.
   await button(page, "Close the lessons").click();
-  await button(page, "Start the course").click();
+  await chooseFromMenu(page, "learn", "The course");
   await expect(page.locator("[data-action=continue-course]")).toContainText("Start: ");
 });
