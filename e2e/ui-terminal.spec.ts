@@ -420,6 +420,7 @@ test("shows its prompt after it was resized and written to while hidden", async 
   await run(page, "seq 40");
   await expect(row(page, /^40\s*$/)).toHaveCount(1);
   await page.getByRole("tab", { name: "Timeline" }).click();
+  await expect(screenOf(page)).toBeHidden();
   await page.keyboard.press("p");
   await page.keyboard.press("+");
   await page.keyboard.press("+");
