@@ -30,7 +30,9 @@ export const expectPrompt = (page: Page): Promise<void> =>
   expect(terminalRow(page, /\S/).last()).toHaveText(/^\S+ \$\s*$/);
 
 export async function openTerminal(page: Page): Promise<void> {
-  if (!(await page.locator(".xterm-rows").isVisible())) await clickInBar(page, "[data-dock=kubectl]");
+  // An incident that hides the stage has no button for its terminal, which may still be loading.
+  const isOpen = (await page.locator(".xterm-rows:visible, [data-stage-hidden]").count()) > 0;
+  if (!isOpen) await clickInBar(page, "[data-dock=kubectl]");
   await page.locator(".xterm-screen").click();
 }
 
