@@ -12,7 +12,6 @@ import {
 import { drop } from "./fixtures/drop";
 import { faults } from "./fixtures/faults";
 import { open, settled } from "./fixtures/page";
-import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 
 const CATALOG = readFileSync("src/testing/incidents/cache.md", "utf8");
@@ -74,7 +73,7 @@ test("a student names the cause, repairs it across a reload, and gets a debrief"
   await expect(panel.locator("[data-topic=networking]")).toHaveText("1");
 });
 
-test("the stage of an open incident only shows, and its past ends at the start", SOAK, async ({ page }) => {
+test("the stage of an open incident only shows, and its past ends at the start", async ({ page }) => {
   test.slow();
   await page.goto("/?incident=7");
   await page.locator(READY).waitFor();
@@ -87,7 +86,7 @@ test("the stage of an open incident only shows, and its past ends at the start",
   await expect(page.getByText("only the terminal changes the cluster").first()).toBeVisible();
   expect(await entries()).toBe(atStart + 1);
   await closeTerminal(page);
-  await search(page, "Restart", /^Restart/);
+  await search(page, "Back to the start", /^Back to the start/);
   await settled(page);
   expect(await entries()).toBe(atStart);
   await press(page, "give-up");

@@ -48,9 +48,12 @@ function follow(start: IncidentStart, concealed: AbortSignal): void {
   followStudent(start, controller.signal);
 }
 
-/** Another feature's cluster ends the incident, which its record can resume. */
-function closeIfReplaced(): void {
-  if (!hasActivity(useStage.getState(), "incident")) closeLayer("incident");
+/**
+ * Another feature's cluster ends the incident, which its record can resume.
+ * @param signal has aborted if the panel already shows the list, or another attempt
+ */
+function closeIfReplaced(signal: AbortSignal): void {
+  if (!signal.aborted && !hasActivity(useStage.getState(), "incident")) closeLayer("incident");
 }
 
 /** The views open on the namespace that has the most objects. */
@@ -78,7 +81,7 @@ export async function enterIncident(
     },
     onExit(cause) {
       reveal();
-      if (cause === "replaced") closeIfReplaced();
+      if (cause === "replaced") closeIfReplaced(signal);
     },
     capture: () => () => {
       concealed = conceal();
@@ -112,7 +115,7 @@ export async function enterDebrief(
   const options = { withStandby: false, detail: { beatsFrom: start.injected } };
   const activity: Activity = {
     kind: "incident",
-    onExit: (cause) => cause === "replaced" && closeIfReplaced(),
+    onExit: (cause) => cause === "replaced" && closeIfReplaced(signal),
   };
   await enterStage(activity, async () =>
     signal.aborted ? undefined : { type: "saved", text: start.session, origin, options },
