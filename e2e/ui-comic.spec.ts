@@ -8,7 +8,7 @@ import { BEAT, CLOCK, makeScene } from "./fixtures/scene";
 import { soakUnless, TIERS } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { places, unseen } from "./fixtures/visibility";
-import { loadPage } from "./fixtures/page";
+import { loadPage, settled } from "./fixtures/page";
 
 const told = (page: Page, key: string): Locator => page.locator(`[data-caption="${key}"]`);
 
@@ -106,7 +106,11 @@ for (const [lesson, thing, button] of FIRST_TASKS) {
     });
     for (const goal of await panel.locator("[data-check]").all())
       await expect(goal).toBeInViewport({ ratio: 1 });
-    expect(await unseen(page)).toEqual([]);
+    await settled(page);
+    // This lesson shows Loops, whereas `unseen` checks the cards of Machines.
+    if (lesson === "03-who-told-whom")
+      await expect(page.locator(".loops-board")).toBeInViewport({ ratio: 1 });
+    else expect(await unseen(page)).toEqual([]);
   });
 }
 
