@@ -181,6 +181,8 @@ for (const { name, isSample } of TIERS)
         await entry.dispatchEvent("click");
         const id = (await page.locator(".lesson:not([data-lesson=''])").getAttribute("data-lesson")) ?? "";
         if (beginsWithQuestion(id)) {
+          // A lesson with a setup shows its question only afterwards.
+          await expect(panel(page).locator("form .btn")).toBeVisible();
           const overflow = await panel(page)
             .locator("form .btn")
             .evaluate((button) => {
