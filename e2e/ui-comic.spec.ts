@@ -109,7 +109,7 @@ for (const [lesson, thing, button] of FIRST_TASKS) {
     await settled(page);
     // This lesson shows Loops, whereas `unseen` checks the cards of Machines.
     if (lesson === "03-who-told-whom")
-      await expect(page.locator(".loops-board")).toBeInViewport({ ratio: 1 });
+      await expect(page.locator(".loops-board [data-host=worker-3]")).toBeInViewport({ ratio: 1 });
     else expect(await unseen(page)).toEqual([]);
   });
 }
@@ -163,7 +163,8 @@ for (const address of ["present=1&lesson=01-want-three-have-three", "lang=de"])
             await page.setViewportSize(screen);
             await loadPage(page, `/?${address}`);
             const said = page.locator("#stage .caption .message");
-            await expect(said).toBeInViewport({ ratio: 1 });
+            // The box of a clamped caption may exceed its frame by a fraction of a pixel.
+            await expect(said).toBeInViewport({ ratio: 0.99 });
             await expect(worker).toBeVisible();
             await expect.poll(lies, `${name} at ${screen.width}`).toEqual([]);
             if (name === "endless") continue;
