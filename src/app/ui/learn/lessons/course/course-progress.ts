@@ -46,7 +46,7 @@ export function clearCourseProgress(): void {
   useCourseProgress.setState({ log: EMPTY_COURSE_LOG, fault: undefined });
 }
 
-/** The unit that drew or assigned a built-in incident. */
+/** The unit that drew or assigned a built-in incident, or whose lecture sets it. */
 export const unitOfIncident = (
   number: number,
   { assigned }: IncidentProgress,
@@ -56,7 +56,7 @@ export const unitOfIncident = (
   UNITS.find((unit) => itemsOfUnit(unit).some((item) => own(assigned, item)?.includes(number))) ??
   UNITS.find(({ lectureIncidents }) => lectureIncidents?.includes(number));
 
-/** A built-in incident counts for the unit that drew or assigned it, and otherwise for that of its topic. */
+/** A built-in incident without a unit of its own counts for that of its topic. */
 export function solvedCount(unit: Unit, progress: IncidentProgress, log: CourseLog): number {
   const unitOf = ({ number, topic }: IncidentRecord): Unit | undefined =>
     unitOfIncident(number, progress, log) ?? UNITS.find((one) => one.topic === topic);
