@@ -109,6 +109,13 @@ export class RecordedTable<T extends ApiObject> {
     return this.#objects.values();
   }
 
+  /** One member's own copy of an object. */
+  getFrom(store: EtcdView, key: string): T | undefined {
+    const kv = store.get(this.#prefix + key);
+    // The keys below the prefix hold this table's kind.
+    return kv && (objectOf(kv) as T);
+  }
+
   /** True if an etcd key belongs to this table. */
   owns(key: string): boolean {
     return key.startsWith(this.#prefix);
@@ -190,6 +197,8 @@ export class Recorded {
   #store: EtcdView | undefined;
   /** The host of the member in `#store`. */
   #host: Host | undefined;
+  /** The member that last ran on each master. */
+  readonly #members = new WeakMap<Host, EtcdView>();
   #resetCount = 0;
   #revision = -1;
   /** The ready endpoints of each Service, computed on demand. */
@@ -225,6 +234,7 @@ export class Recorded {
     for (const host of changed && !gone ? [changed] : this.#network.hosts.values()) {
       const store = host.kind === "master" ? memberOf(host) : undefined;
       if (store === undefined) continue;
+      this.#members.set(host, store);
       if (this.#store !== undefined && !gone && store.revision < this.#store.revision) continue;
       this.#store = store;
       this.#host = host;
@@ -238,6 +248,12 @@ export class Recorded {
     this.#catchUp(store);
     this.#revision = store.revision;
     this.#endpoints = undefined;
+  }
+
+  /** The data of a master's member, also while the member is stopped. */
+  dataOf(host: Host): EtcdView | undefined {
+    const member = this.#members.get(host);
+    return member?.lost ? undefined : member;
   }
 
   /** True if the tracked member's data was deleted or replaced. */

@@ -55,6 +55,8 @@ import { userFailuresOf } from "./narration/user-failures";
 import { MasterEffects } from "./narration/master-captions";
 import { MembershipCaptions } from "./narration/membership";
 import type { Sentence } from "./captions/sentence";
+import { addSilentNodes } from "./views/silent-nodes";
+import { addEtcdData } from "./views/etcd-data";
 import { maintenanceView } from "./views/master-view";
 
 const MAX_CAPTIONS = 300;
@@ -233,7 +235,7 @@ export class SceneBuilder {
    * @param selectsBeats false for a frame whose time must not affect the beats
    */
   delta(newest = false, selectsBeats = true): SceneDelta {
-    const { recorded } = this.#cluster;
+    const { recorded, machines, kernel } = this.#cluster;
     recorded.refresh();
     if (selectsBeats) {
       this.poll();
@@ -241,14 +243,11 @@ export class SceneBuilder {
     }
     const pods = this.#pods.build();
     const hosts = this.#hosts.build();
-    const links = linkViews(this.#cluster.kernel.network);
-    addFaults(hosts, this.#cluster.kernel.faults.active, links);
-    const workloads = workloadViews(
-      recorded,
-      pods,
-      this.#cluster.machines.users.service,
-      this.#cluster.kernel.now,
-    );
+    const links = linkViews(kernel.network);
+    addFaults(hosts, kernel.faults.active, links);
+    const workloads = workloadViews(recorded, pods, machines.users.service, kernel.now);
+    addEtcdData(hosts, this.#cluster, workloads);
+    addSilentNodes(hosts, this.#cluster, this.#health, links);
     const own = [...recorded.services.values()].map((s) => serviceView(s, this.#cluster));
     const hasIngresses = recorded.ingresses.size + recorded.gateways.size > 0;
     const services = hasIngresses ? [...own, ...lazyIngress.get().views(recorded)] : own;

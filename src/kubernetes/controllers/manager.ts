@@ -66,6 +66,11 @@ export class ControllerManagerView {
     return this.#elector.leader;
   }
 
+  /** When a node without further heartbeats will be marked. Undefined unless this instance monitors the node. */
+  silentAt(node: string): Micros | undefined {
+    return this.#running.find((controller) => controller.silentAt)?.silentAt?.(node);
+  }
+
   /** The controllers in start order; empty unless leading. The views are mutable: read, but do not retain them. */
   get controllers(): readonly ControllerView[] {
     return this.#running.flatMap(({ engine }) => engine);

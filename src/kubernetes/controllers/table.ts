@@ -1,3 +1,4 @@
+import type { Micros } from "../../machine/kernel/time";
 import { validatingAdmissionPolicies } from "../api/kinds/admission-policy";
 import { certificateSigningRequests } from "../api/kinds/certificate-signing-request";
 import { persistentVolumeClaims } from "../api/kinds/persistent-volume-claim";
@@ -42,6 +43,8 @@ export interface Controller {
   /** One view per reconcile loop. */
   readonly engine: ControllerView | readonly ControllerView[];
   start(): void;
+  /** For read models: when the node lifecycle controller will mark a node that sends no further heartbeat. */
+  silentAt?(node: string): Micros | undefined;
 }
 
 /** A controller's `--controllers` name and factory. */

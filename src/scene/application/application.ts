@@ -21,6 +21,7 @@ import {
   sampleOf,
   servingPod,
   versionsOf,
+  withResponseCounts,
   type Versions,
 } from "./responses";
 import { scalingOf } from "./scaling";
@@ -188,7 +189,7 @@ export function applicationOf(cluster: Cluster, query: ApplicationQuery): Applic
       namespace: chosen.join(","),
       namespaces: namespaces.sort(compareText),
       nodes: related.slice(0, MAX_NODES).map((node) => withDetails(node, versions, catalog)),
-      edges,
+      edges: withResponseCounts(edges, ownCalls, endsOf),
       failureChain: failureChainOf(edges, catalog),
       versions: shown.has("users") ? versions.all : [],
       omitted: related.length - shown.size,

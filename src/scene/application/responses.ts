@@ -1,4 +1,5 @@
 /** Reads single requests from the log of calls, with the pods that served them and their versions. */
+import { SHOWN_RESPONSES } from "../../shared/contracts/traffic";
 import { compareText } from "../../shared/text/compare";
 import type { ApiObject, Pod } from "../../kubernetes/api/types";
 import { templateOwnerOf } from "../../cluster/diagnosis/workload";
@@ -7,9 +8,7 @@ import { SECOND } from "../../machine/kernel/time";
 import { imageVersionsOf } from "../loops/image-versions";
 import { isKind } from "../objects/stored";
 import { nodeOfId, type Catalog, type EdgeEnds } from "./catalog";
-import type { SampledRequest, UserResponse, Version } from "./types";
-
-export const SHOWN_RESPONSES = 40;
+import type { CallEdge, SampledRequest, UserResponse, Version } from "./types";
 
 /** The number of calls that had ended at a time. */
 function countUntil(calls: readonly LoggedCall[], time: number): number {
@@ -104,4 +103,20 @@ export function hopsOf(
     hops.push({ from: ends.from, to: ends.to, pod: pod?.metadata.uid });
   }
   return hops;
+}
+
+/** Counts the shown responses on each edge, so that a share does not contradict them. */
+export function withResponseCounts(
+  edges: readonly CallEdge[],
+  responses: readonly LoggedCall[],
+  endsOf: (call: LoggedCall) => EdgeEnds,
+): readonly CallEdge[] {
+  if (responses.length === 0) return edges;
+  const chainOf = (call: LoggedCall | undefined): LoggedCall[] => (call ? [call, ...chainOf(call.next)] : []);
+  const calls = responses.flatMap(chainOf).map((call) => ({ ...endsOf(call), failure: call.failure }));
+  return edges.map((edge) => {
+    const own = calls.filter(({ from, to }) => from === edge.from && to === edge.to);
+    const failed = own.filter(({ failure }) => failure !== undefined).length;
+    return { ...edge, ofResponses: { total: own.length, failed } };
+  });
 }

@@ -159,6 +159,8 @@ export interface CallEdge {
   /** Calls in the last ten whole seconds. */
   readonly total: number;
   readonly failed: number;
+  /** Set beside the users' last responses: how many of those took this edge, and failed on it. */
+  readonly ofResponses?: Readonly<Record<"total" | "failed", number>>;
   readonly perSecond: number;
   /** The most frequent recent failure or, if all calls fail, the failure at the latest stage. */
   readonly failure?: CallFailure | undefined;

@@ -30,6 +30,8 @@ export class ReplicaCounter {
   /** Keys of the pods that are actually ready, and of those that are waiting. */
   readonly ready = new Set<string>();
   readonly waits = new Map<string, Wait>();
+  /** Keys of the pods that are terminating. */
+  readonly terminating = new Set<string>();
   /** Undefined while the workload does not exist. */
   row: Row | undefined;
   /** Keys of the pods that are reported as Ready, but have stopped working without being deleted. */
@@ -72,10 +74,8 @@ export class ReplicaCounter {
     const open = this.#open;
     const isFewer = desired < (open?.before ?? before);
     // A surplus replica keeps the gap open only after a scale-down, since it may run on an isolated machine.
-    if (
-      this.row &&
-      (!isAtRest(progress) || believed !== desired || actual < desired || (isFewer && actual > desired))
-    ) {
+    const hasSurplus = isFewer && (actual > desired || (desired === 0 && this.terminating.size > 0));
+    if (this.row && (!isAtRest(progress) || believed !== desired || actual < desired || hasSurplus)) {
       this.#open ??= { at, before, unnoticed: 0, hasLost: false, isUpdate: false };
       this.#open.hasLost ||= actual < desired;
       this.#open.isUpdate ||= progress.state === "progressing" && progress.operation === "update";

@@ -146,7 +146,8 @@ class Recorder implements KernelObserver {
     const before = this.#countedBy.get(key);
     const wasReady = before?.ready.has(key) === true;
     if (before) {
-      for (const counted of [before.ready, before.failed, before.waits, this.#countedBy]) counted.delete(key);
+      for (const counted of [before.ready, before.failed, before.terminating, before.waits, this.#countedBy])
+        counted.delete(key);
       this.#dirtyCounters.add(before);
     }
     const pod = recorded.pods.get(key);
@@ -159,6 +160,7 @@ class Recorder implements KernelObserver {
     const host = kernel.network.hosts.get(nodeName);
     if (host && actualOf(actualPods(host).get(uid), pod) === "ready") counter.ready.add(key);
     else if (isPodReady(pod) && !isDeleting(pod)) counter.failed.add(key);
+    if (isDeleting(pod)) counter.terminating.add(key);
     const wait = waitOf(pod, recorded.nodes.get(nodeName));
     if (wait) counter.waits.set(key, wait);
     if ((wasReady && !counter.ready.has(key)) || wait?.key === "toleration" || wait?.key === "node")

@@ -75,12 +75,14 @@ export interface TrafficView {
   readonly hasNoAddress?: true;
   /** Success rate of requests to the current target over the last 10 virtual seconds, 0..1; -1 without requests. */
   readonly okShare: number;
+  /** Whether each of the last responses that `okShare` counts was a success, oldest first; absent for none. */
+  readonly responses?: readonly boolean[];
   /** The number of all requests that have failed; absent for none. */
   readonly failures?: number;
   readonly lastError: string;
   /** The recorded cause of `lastError`, if it is known. */
   readonly cause?: FailureCause;
-  /** Set if the few failures that `okShare` still counts have ended. */
+  /** Set if the failures that `okShare` still counts have ended. */
   readonly hasRecovered?: true;
   /** The addresses at which recent requests failed, usually those of pods; absent if there are none. */
   readonly failingIps?: readonly string[];

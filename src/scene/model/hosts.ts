@@ -49,6 +49,14 @@ export interface EtcdView {
   readonly log: readonly { readonly index: number; readonly committed: boolean }[];
 }
 
+/** A member's own copy, compared with the newest one. */
+export interface EtcdDataView {
+  /** Its log has every write that any member has applied. */
+  readonly isCurrent: boolean;
+  /** By workload, its `spec.replicas` where that differs from the workload's `want`; null if it lacks the object. */
+  readonly staleReplicas: Readonly<Record<string, number | null>>;
+}
+
 /** Faults that a machine can show a badge for. */
 export type HostFault = FaultName | "slow-link" | "lossy-link";
 
@@ -68,6 +76,8 @@ export interface HostView {
   readonly processes: readonly ProcessView[];
   /** The etcd member. Set only on masters. */
   readonly etcd?: EtcdView;
+  /** Set on a master that has etcd data, also while it is off. */
+  readonly etcdData?: EtcdDataView;
   /** Set while etcd lists this master as a learner, with the share of the log that it has copied. */
   readonly learner?: { readonly percent: number };
   /** Set while this master is being added or removed. Rolling back an addition counts as a removal. */
@@ -78,6 +88,8 @@ export interface HostView {
   readonly node?: NodeView;
   /** Disk latency multiplier; absent at normal speed. */
   readonly diskSlowdown?: number;
+  /** Set while the machine runs, but reaches no other or, as a worker, not the API load balancer. */
+  readonly isCutOff?: true;
   /** Other active faults; absent if there are none. */
   readonly faults?: readonly HostFault[];
   /** Actual current usage. */
@@ -116,5 +128,6 @@ export interface NodeView {
   readonly memoryLimitsBytes: number;
   readonly diskPressure?: true;
   readonly maxPods: number;
+  /** The grace period, while heartbeats are missing and a node lifecycle controller can act on that. */
   readonly timers: readonly TimerView[];
 }

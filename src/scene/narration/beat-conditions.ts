@@ -160,6 +160,7 @@ const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
   "kubelet-called": always,
   "kubelet-served": always,
   "kubelet-unreachable": always,
+  "you-sent": (_, { health }) => health.writes === "no-quorum",
   "no-answer": always,
   refused: always,
   "manifest-unsent": always,

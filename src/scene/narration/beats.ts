@@ -26,7 +26,6 @@ type StoryOnlyKey =
   | "you-killed-process"
   | "you-killed-container"
   | "you-typed"
-  | "you-sent"
   | "you-did"
   | "you-added-master"
   | "you-removed-master"
@@ -84,6 +83,7 @@ const BEATS: DedupKeys = {
   "kubelet-called": always,
   "kubelet-served": always,
   "kubelet-unreachable": always,
+  "you-sent": ({ noMajority }) => noMajority && "",
   "no-answer": always,
   "manifest-unsent": always,
   refused: ({ status, message }) => `${status} ${message}`,

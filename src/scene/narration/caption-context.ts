@@ -23,7 +23,8 @@ export function withClusterHealth(
       (caption.values.status >= 500 || caption.values.status === TOO_MANY_REQUESTS)
     )
       return { ...caption, about, values: { ...caption.values, noMajority: true } };
-    if (caption?.key === "you-sent") return { ...caption, values: { ...caption.values, noMajority: true } };
+    if (caption?.key === "you-sent")
+      return { ...caption, weight: health.api ? 2 : 0, values: { ...caption.values, noMajority: true } };
     if (caption?.key === "you-typed" && /\b(?:k|kubectl|helm) /.test(caption.values.line))
       return { ...caption, values: { ...caption.values, noMajority: true } };
   }

@@ -1,6 +1,7 @@
 import type { Cluster } from "../../cluster/cluster";
-import { SECOND } from "../../machine/kernel/time";
+import { SECOND, type Micros } from "../../machine/kernel/time";
 import type { UserResponses } from "../../shared/contracts/incidents";
+import { SHOWN_RESPONSES } from "../../shared/contracts/traffic";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import { targetId } from "../narration/target-id";
 import { userFailuresOf } from "../narration/user-failures";
@@ -9,6 +10,8 @@ import type { CloudView, TrafficView } from "../model/health";
 /** Traffic has recovered once this share succeeds, and no request has failed for `RECOVERY_TIME`. */
 const RECOVERED_SHARE = 0.95;
 const RECOVERY_TIME = 5 * SECOND;
+/** It has also recovered once no shown response has failed, if none has for this long. */
+const SHOWN_RECOVERY_TIME = 3 * SECOND;
 
 /** Summarizes user requests over the last ten seconds, excluding failures from while the cluster was being built. */
 export function trafficView(cluster: Cluster): TrafficView {
@@ -18,11 +21,18 @@ export function trafficView(cluster: Cluster): TrafficView {
   const { host, path = "", ip = "" } = site ?? {};
   const outcomes = cluster.config.empty ? users.outcomesSinceLaunch() : users.outcomes();
   const okShare = outcomes.total === 0 ? -1 : Math.round((outcomes.ok * 100) / outcomes.total) / 100;
-  const hasRecovered =
-    okShare >= RECOVERED_SHARE && okShare < 1 && users.outcomes(RECOVERY_TIME).lastError === "";
   const failing = outcomes.ok < outcomes.total ? users.failing(cluster.kernel.now) : undefined;
   const { chosenTarget, url } = users;
   const cause = failing && userFailuresOf(cluster).last;
+  // The failures that `okShare` excludes are not shown either.
+  const count = Math.min(SHOWN_RESPONSES, outcomes.total);
+  const responses = users.responsesUntil(cluster.kernel.now, count).map((error) => error === "");
+  const hasNoFailure = (span: Micros): boolean => users.outcomes(span).lastError === "";
+  const isShownOk = count === SHOWN_RESPONSES && !responses.includes(false);
+  const hasRecovered =
+    okShare < 1 &&
+    ((okShare >= RECOVERED_SHARE && hasNoFailure(RECOVERY_TIME)) ||
+      (isShownOk && hasNoFailure(SHOWN_RECOVERY_TIME)));
   return {
     requestsPerSecond,
     site: host === undefined ? "" : (host || ip) + path,
@@ -30,6 +40,7 @@ export function trafficView(cluster: Cluster): TrafficView {
     ...(chosenTarget && { target: targetId(chosenTarget) }),
     ...((chosenTarget ?? url) && !site && { hasNoAddress: true }),
     okShare,
+    ...(count > 0 && { responses }),
     ...(hasRecovered && { hasRecovered }),
     ...(failing && failing.ips.length > 0 && { failingIps: failing.ips }),
     ...(failing?.isDown && { isDown: true }),

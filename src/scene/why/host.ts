@@ -1,3 +1,4 @@
+import { failuresAmong } from "../../shared/contracts/traffic";
 import { isProviderMachine } from "../../shared/contracts/machine-roles";
 import { displayName } from "../../shared/kubernetes/namespaced-name";
 import { conditionHolds, findCondition } from "../../kubernetes/api/objects/meta";
@@ -115,7 +116,7 @@ function lastResponse({ cluster, time }: Source): Reason[] {
 }
 
 function users(source: Source): Reason[] {
-  const { okShare, lastError: error, hasNoAddress, cause } = trafficView(source.cluster);
+  const { okShare, responses = [], lastError: error, hasNoAddress, cause } = trafficView(source.cluster);
   const { recorded, machines } = source.cluster;
   const target = machines.users.chosenTarget;
   if (target && hasNoAddress) {
@@ -129,7 +130,10 @@ function users(source: Source): Reason[] {
     return [
       ...missingComponents(source, "kube-proxy"),
       ...(cause?.key === "http-error" ? [because("http-error", cause)] : []),
-      because("users-fail", { percent: Math.round((1 - okShare) * 100), error }),
+      because("users-fail", {
+        percent: Math.round(100 * (failuresAmong(responses) / responses.length || 1 - okShare)),
+        error,
+      }),
     ];
   const hasAddress = machines.users.control.target() !== undefined;
   return [

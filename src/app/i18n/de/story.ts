@@ -78,6 +78,7 @@ const STOPPED_PODS = {
 };
 
 const NO_MAJORITY = "Deine Anfrage ist gescheitert: etcd hat kein Quorum.";
+const NOT_STORED = "etcd hat kein Quorum und kann deine Änderung nicht speichern.";
 const waiting = (sentence: string, noMajority = false): string | [string, string] =>
   noMajority ? [sentence, "etcd hat kein Quorum. Anfragen warten darauf und scheitern dann."] : sentence;
 
@@ -131,15 +132,11 @@ const captionMessages: StoryMessages["captions"] = {
       `${byLesson ? "Die Lektion hat" : "Du hast"} ${byMouse ? "ausgeführt" : "eingegeben"}: ${line}`,
       noMajority,
     ),
-  "you-sent": ({ client, method, path, deed: action, noMajority }) =>
-    waiting(
-      action
-        ? `Du hast gewählt: ${formatUserAction(action, views)}`
-        : client
-          ? `${client} hat ${method} ${path} gesendet`
-          : `Du hast ${method} ${path} gesendet`,
-      noMajority,
-    ),
+  "you-sent": ({ client, method, path, deed: action, noMajority }) => {
+    const request = `${client ? `${client} hat` : "Du hast"} ${method} ${path} gesendet`;
+    const sent = action ? `Du hast gewählt: ${formatUserAction(action, views)}` : request;
+    return noMajority ? [NOT_STORED, `${sent}. Die Anfrage wartet bis zum Timeout.`] : sent;
+  },
   "you-did": () => "Du hast eine frühere Aktion wiederholt.",
   "no-answer": ({ error, noMajority }) => [
     noMajority

@@ -139,11 +139,17 @@ const captionMessages: StoryMessages["captions"] = {
     `Users now send ${rate === undefined ? "their requests" : `${rate} requests per second`} to the ${kind} ${name}.`,
   "you-typed": ({ line, byLesson = false, byMouse = false, noMajority }) =>
     waiting(`${byLesson ? "The lesson" : "You"} ${byMouse ? "ran" : "typed"}: ${line}`, noMajority),
-  "you-sent": ({ client, method, path, deed: action, noMajority }) =>
-    waiting(
-      action ? `You chose: ${formatUserAction(action, views)}` : `${client || "You"} sent ${method} ${path}`,
-      noMajority,
-    ),
+  "you-sent": ({ client, method, path, deed: action, noMajority }) => {
+    const sent = action
+      ? `You chose: ${formatUserAction(action, views)}`
+      : `${client || "You"} sent ${method} ${path}`;
+    return noMajority
+      ? [
+          "Your change cannot be stored: etcd has no quorum.",
+          `${sent}. The request waits until it times out.`,
+        ]
+      : sent;
+  },
   "you-did": () => "You repeated an earlier action.",
   "no-answer": ({ error, noMajority }) => [
     noMajority

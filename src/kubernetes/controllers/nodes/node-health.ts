@@ -52,6 +52,16 @@ export class NodeHealths {
     return { age: now - probeAt, limit: ready === undefined ? STARTUP_GRACE : this.#monitorGrace };
   }
 
+  /** The time of the first monitor pass after a node's grace period, if `lease` remains its last heartbeat. */
+  silentAt(name: string, lease: Lease | undefined, lastPass: Micros, period: Micros): Micros | undefined {
+    const health = this.#healths.get(name);
+    if (health === undefined) return undefined;
+    const { age, limit } = this.silence(name, lastPass);
+    // A heartbeat counts from the pass that observes it.
+    const left = lease === health.lease ? limit - age : limit + period;
+    return lastPass + Math.ceil(left / period) * period;
+  }
+
   /** The node with the oldest heartbeat. */
   quietest(): Node | undefined {
     let found: NodeHealth | undefined;

@@ -48,10 +48,7 @@ const POD_WORKERS = 4;
 /** Limits concurrent node updates. */
 const MONITOR_WORKERS = 8;
 
-export function nodeLifecycleController(context: ControllerContext): Controller {
-  const controller = new NodeLifecycle(context);
-  return { engine: [controller.nodeEngine, controller.podEngine], start: () => controller.start() };
-}
+export const nodeLifecycleController = (context: ControllerContext): Controller => new NodeLifecycle(context);
 
 class NodeLifecycle {
   readonly nodeEngine: Engine;
@@ -146,6 +143,15 @@ class NodeLifecycle {
     if (nodeName === undefined || nodeName === "" || old?.spec.nodeName === nodeName) return;
     const ready = this.#healths.get(nodeName)?.ready;
     if (ready !== undefined && ready.status !== "True") this.podEngine.enqueue(pod);
+  }
+
+  get engine(): readonly Engine[] {
+    return [this.nodeEngine, this.podEngine];
+  }
+
+  silentAt(name: string): Micros | undefined {
+    const period = this.#config?.monitorPeriod ?? MONITOR_PERIOD;
+    return this.#healths.silentAt(name, this.#heartbeats.get(name), this.#monitoredAt, period);
   }
 
   *#begin(): Task {
