@@ -37,6 +37,7 @@ import {
 } from "../settings/ui-store";
 import { capacityAction } from "./capacity-action";
 import { followItAction } from "./inside-actions";
+import { cancelBurst, hasBurst } from "./scaling";
 import { attempt } from "./requests";
 import { setDock } from "../navigation/navigation";
 import { choosePace, pause, play, runToNext } from "../playback/controls";
@@ -94,9 +95,13 @@ export const undoAction: Action = {
   label: () => (isLayerOpen("terminal") ? text.transport.undo : undoLabel(useCluster.getState())),
   enabled: () => {
     const { clock, rewinding, pinned } = useCluster.getState();
-    return !pinned && clock.marks.length > rewinding && !clock.marks.at(-1 - rewinding)?.setup;
+    return (
+      hasBurst() || (!pinned && clock.marks.length > rewinding && !clock.marks.at(-1 - rewinding)?.setup)
+    );
   },
-  perform: () => attempt(text.transport.undo, goBack("undo")),
+  perform: () => {
+    if (!cancelBurst()) attempt(text.transport.undo, goBack("undo"));
+  },
 };
 
 export const restartAction: Action = {

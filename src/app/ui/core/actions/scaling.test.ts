@@ -1,9 +1,16 @@
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import type { HttpRequestSpec, WorkloadView } from "../../../worker/protocol/protocol";
 import { useCluster } from "../scene/cluster-store";
-import { flushDeferredActions, useStartupProgress } from "../session/startup-progress";
+import { flushDeferredActions, flushHeldAction, useStartupProgress } from "../session/startup-progress";
 import { useUi } from "../settings/ui-store";
-import { MAX_STAGE_REPLICAS, scaleBy, scaleTo, usePendingReplicas, targetReplicasOf } from "./scaling";
+import {
+  cancelBurst,
+  MAX_STAGE_REPLICAS,
+  scaleBy,
+  scaleTo,
+  usePendingReplicas,
+  targetReplicasOf,
+} from "./scaling";
 
 const requested: number[] = [];
 const responders: ((status: number) => void)[] = [];
@@ -44,6 +51,7 @@ describe("scaling from the stage", () => {
     [MAX_STAGE_REPLICAS + 500, -1, MAX_STAGE_REPLICAS + 499],
   ])("scaling %i replicas by %i requests %i", (want, by, replicas) => {
     scaleBy(web(want), by);
+    flushDeferredActions();
     expect(requested).toEqual([replicas]);
   });
 
@@ -53,6 +61,7 @@ describe("scaling from the stage", () => {
     [MAX_STAGE_REPLICAS + 500, 1],
   ])("scaling %i replicas by %i sends no request", (want, by) => {
     scaleBy(web(want), by);
+    flushDeferredActions();
     expect(requested).toEqual([]);
   });
 
@@ -70,9 +79,24 @@ describe("scaling from the stage", () => {
     ]);
   });
 
-  it("adds up quick clicks, shows the target at once, and sends one request at a time", async () => {
-    for (let click = 0; click < 3; click++) scaleBy(web(3), 1);
-    expect(targetReplicasOf(web(3))).toBe(6);
+  it("shows each click at once, and sends clicks less than 600 ms apart as one request", () => {
+    vi.useFakeTimers();
+    for (let click = 1; click <= 9; click++) {
+      scaleBy(web(3), 1);
+      expect(targetReplicasOf(web(3))).toBe(3 + click);
+      vi.advanceTimersByTime(599);
+    }
+    expect(requested).toEqual([]);
+    vi.advanceTimersByTime(1);
+    vi.useRealTimers();
+    expect(requested).toEqual([12]);
+  });
+
+  it("sends one request at a time", async () => {
+    for (let click = 0; click < 3; click++) {
+      scaleBy(web(3), 1);
+      flushDeferredActions();
+    }
     expect(requested).toEqual([4]);
     await respond();
     expect(requested).toEqual([4, 6]);
@@ -80,9 +104,35 @@ describe("scaling from the stage", () => {
     expect(usePendingReplicas.getState()).toEqual({});
   });
 
+  it("keeps counting clicks while an earlier request is answered", async () => {
+    scaleTo(web(3), 5);
+    scaleBy(web(3), 1);
+    await respond();
+    scaleBy(web(5), 1);
+    flushDeferredActions();
+    expect(requested).toEqual([5, 7]);
+  });
+
+  it("sends nothing for clicks that cancel out, or that Undo takes back", () => {
+    for (const by of [1, -1]) scaleBy(web(3), by);
+    flushDeferredActions();
+    scaleBy(web(3), 1);
+    expect([cancelBurst(), cancelBurst()]).toEqual([true, false]);
+    flushDeferredActions();
+    expect([requested, usePendingReplicas.getState()]).toEqual([[], {}]);
+  });
+
+  it("sends a typed value instead of the clicks before it", () => {
+    scaleBy(web(3), 1);
+    scaleTo(web(3), 9);
+    flushDeferredActions();
+    expect(requested).toEqual([9]);
+  });
+
   it("sends clicks during startup as one request", async () => {
     useCluster.setState({ precomputed: true });
     for (let click = 0; click < 3; click++) scaleBy(web(3), 1);
+    flushHeldAction();
     expect(useStartupProgress.getState().queued).toHaveLength(1);
     useCluster.setState({ precomputed: false });
     flushDeferredActions();
@@ -91,8 +141,8 @@ describe("scaling from the stage", () => {
   });
 
   it("drops the pending target when the API rejects it", async () => {
-    scaleBy(web(3), 1);
-    scaleBy(web(3), 1);
+    scaleTo(web(3), 4);
+    scaleTo(web(3), 5);
     await respond(403);
     expect(requested).toEqual([4]);
     expect(targetReplicasOf(web(3))).toBe(3);

@@ -1,10 +1,11 @@
-/** Scales workloads. Quick clicks add up, and the target is shown optimistically. */
+/** Scales workloads. Quick clicks add up to one action, and the target is shown optimistically. */
 import { create } from "zustand";
 import type { WorkloadView } from "../../../worker/protocol/protocol";
 import { text } from "../../../i18n/text";
 import { sceneOf, useCluster, type ClusterState } from "../scene/cluster-store";
 import { noteKubectl } from "../session/kubectl-log";
-import { deferAction } from "../session/startup-progress";
+import { trackWork } from "../scheduling/pending-work";
+import { deferAction, holdAction } from "../session/startup-progress";
 import { toast } from "../settings/ui-store";
 import { namespaceFlag } from "./kubectl-args";
 import { requestOrToast, scaleRequest } from "./requests";
@@ -50,7 +51,26 @@ export const canScaleTo = (workload: WorkloadView, replicas: number): boolean =>
 export const scaleCommand = ({ kind, name, namespace }: WorkloadView, replicas: number | "N"): string =>
   `kubectl scale ${kind.toLowerCase()}/${name} --replicas=${replicas}${namespaceFlag(namespace)}`;
 
+/** Clicks on + or − that are less than this apart are one action. */
+const BURST_GAP_MS = 600;
+
+interface Burst {
+  readonly id: string;
+  readonly extend: () => void;
+  readonly end: () => void;
+  readonly cancel: () => void;
+}
+
+/** The clicks that have not been sent yet. */
+let burst: Burst | undefined;
+/** The workloads whose request awaits its response. */
+const inFlight = new Set<string>();
+
+const dropPending = (id: string): void =>
+  usePendingReplicas.setState((pending) => without(pending, id), true);
+
 async function keepScaling(workload: WorkloadView): Promise<void> {
+  const { id } = workload;
   for (;;) {
     const replicas = targetReplicasOf(workload);
     noteKubectl(scaleCommand(workload, replicas));
@@ -58,10 +78,18 @@ async function keepScaling(workload: WorkloadView): Promise<void> {
     if (response?.status !== 200) break;
     // The worker posts a frame before each response, so the clock is current.
     const { epoch, clock } = useCluster.getState();
-    accepted.set(workload.id, { replicas, epoch, time: clock.time });
-    if (pendingFor(workload) === replicas) break;
+    accepted.set(id, { replicas, epoch, time: clock.time });
+    if (pendingFor(workload) === replicas || burst?.id === id) break;
   }
-  usePendingReplicas.setState((pending) => without(pending, workload.id), true);
+  inFlight.delete(id);
+  if (burst?.id !== id) dropPending(id);
+}
+
+function sendTarget(workload: WorkloadView): void {
+  inFlight.add(workload.id);
+  // During startup, targets add up to one request. A second request would be overtaken by later actions.
+  if (useCluster.getState().precomputed) deferAction(() => void keepScaling(workload));
+  else void keepScaling(workload);
 }
 
 /** Requests a replica count, or shows a toast if it is out of range. */
@@ -70,15 +98,60 @@ export function scaleTo(workload: WorkloadView, replicas: number): void {
     toast("info", text.ledger.tooMany(replicas), text.ledger.replicaLimit(MAX_STAGE_REPLICAS));
     return;
   }
-  const inFlight = pendingFor(workload) !== undefined;
+  if (burst?.id === workload.id) burst.cancel();
   usePendingReplicas.setState({ [workload.id]: replicas });
-  if (inFlight) return;
-  // During startup, clicks add up to one request. A second request would be overtaken by later actions.
-  if (useCluster.getState().precomputed) deferAction(() => void keepScaling(workload));
-  else void keepScaling(workload);
+  if (!inFlight.has(workload.id)) sendTarget(workload);
 }
 
+/** Ends after a pause in the clicks, or before any other action. Clicks that cancel out send nothing. */
+function beginBurst(workload: WorkloadView): Burst {
+  const { id } = workload;
+  const before = pendingFor(workload);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let onEnd = (): void => undefined;
+  void trackWork(new Promise<void>((resolve) => (onEnd = resolve)));
+  const close = (): void => {
+    holdAction(undefined);
+    clearTimeout(timer);
+    burst = undefined;
+    onEnd();
+  };
+  const cancel = (): void => {
+    close();
+    if (before === undefined || !inFlight.has(id)) dropPending(id);
+    else usePendingReplicas.setState({ [id]: before });
+  };
+  const end = (): void => {
+    close();
+    if (inFlight.has(id)) return;
+    const state = useCluster.getState();
+    if (pendingFor(workload) === acceptedReplicasOf(sceneOf(state)?.workloads[id] ?? workload, state))
+      dropPending(id);
+    else sendTarget(workload);
+  };
+  holdAction(end);
+  const extend = (): void => {
+    clearTimeout(timer);
+    timer = setTimeout(end, BURST_GAP_MS);
+  };
+  return { id, end, extend, cancel };
+}
+
+/** Counts a click on + or −. */
 export function scaleBy(workload: WorkloadView, by: number): void {
   const replicas = targetReplicasOf(workload) + by;
-  if (canScaleTo(workload, replicas)) scaleTo(workload, replicas);
+  if (!canScaleTo(workload, replicas)) return;
+  if (burst?.id !== workload.id) burst?.end();
+  burst ??= beginBurst(workload);
+  burst.extend();
+  usePendingReplicas.setState({ [workload.id]: replicas });
+}
+
+export const hasBurst = (): boolean => burst !== undefined;
+
+/** Takes back the clicks that have not been sent. @returns whether there were any */
+export function cancelBurst(): boolean {
+  if (!burst) return false;
+  burst.cancel();
+  return true;
 }

@@ -27,6 +27,7 @@ import {
 } from "../scene/displayed-scene";
 import type { Instant } from "../scene/recording";
 import { openLayer } from "../navigation/navigation";
+import { flushHeldAction } from "../session/startup-progress";
 import { sendToWorker } from "../session/worker-connection";
 import { syncClock } from "./clock";
 
@@ -57,6 +58,7 @@ useCluster.subscribe(({ looking, clock, pinned }, previous) => {
  * @param beat replaces the recorded one. If it is omitted, the latest instant returns to the present.
  */
 export function lookAt(instant: Instant, beat?: CaptionView | null): void {
+  flushHeldAction();
   const recording = currentRecording();
   const { rewinding, pinned } = useCluster.getState();
   // A pending seek or a lesson's setup takes precedence.
@@ -281,6 +283,7 @@ function isAsEntered(): boolean {
  * With `skipsReads`, an action that changes nothing, such as `kubectl logs`, does not count.
  */
 export async function goBack(how: "undo" | "restart", { skipsReads = false } = {}): Promise<void> {
+  flushHeldAction();
   if (entering !== undefined) await entering.catch(() => undefined);
   returnToPresent();
   if (isAtPin()) await branchAtViewedInstant();
@@ -358,6 +361,7 @@ export const isSeekCancelled = (error: unknown): boolean => error instanceof See
 
 /** The worker sends the snapshot before the response. */
 async function seek(request: Parameters<typeof sendToWorker>[0]): Promise<void> {
+  flushHeldAction();
   seekBegan();
   try {
     await sendToWorker(request);

@@ -9,7 +9,12 @@ import type {
 import { actionLock, waitForUnlock } from "./action-lock";
 import { restriction } from "./restriction";
 import { useCluster } from "../scene/cluster-store";
-import { flushDeferredActions, trackQueuedAction, useStartupProgress } from "./startup-progress";
+import {
+  flushDeferredActions,
+  flushHeldAction,
+  trackQueuedAction,
+  useStartupProgress,
+} from "./startup-progress";
 import { branchAtViewedInstant, isAtPin, reachPin, returnToPresent } from "../playback/time-navigation";
 import { sendToWorker } from "./worker-connection";
 import type { RequestTrace, TraceRequest } from "../../../../shared/contracts/request-trace";
@@ -35,6 +40,7 @@ export function send<R extends PageRequest>(request: R, origin: Origin = "user")
     return waitForUnlock().then(() => send(request, origin));
   const isOrdered = isMutation || PLAYBACK_REQUESTS.has(t);
   if (isOrdered) flushDeferredActions();
+  else if (origin === "script") flushHeldAction();
   const advances = t === "run-until" || t === "step";
   if (advances) returnToPresent();
   // Only the worker can tell a read from a write, so a pinned picture stays until it reports one.

@@ -45,7 +45,19 @@ export function deferAction(action: () => void): void {
   trackQueuedAction(new Promise<void>((resolve) => deferred.push(action, resolve)));
 }
 
+let held: (() => void) | undefined;
+
+/** Holds an action that further input may still change. It is sent before any other action or change of time. */
+export const holdAction = (action: (() => void) | undefined): void => void (held = action);
+
+export function flushHeldAction(): void {
+  const action = held;
+  held = undefined;
+  action?.();
+}
+
 export function flushDeferredActions(): void {
+  flushHeldAction();
   for (const action of deferred.splice(0)) action();
 }
 
