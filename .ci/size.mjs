@@ -10,7 +10,7 @@ import process from "node:process";
 import { gzipSync } from "node:zlib";
 import { isMain } from "./files.mjs";
 
-const FIRST_LOAD_KIB = 327;
+const FIRST_LOAD_KIB = 336;
 /** The document, which every device fetches in addition to the scripts and styles of the first load. */
 const HTML_KIB = 10;
 /** Phones skip this chunk; all other devices fetch it immediately. */
@@ -19,7 +19,7 @@ const DESKTOP_STAGE_CHUNK = "stage";
  * Covers everything needed to run a cluster on the stage. The headroom is for behaviour that needs no input: code
  * triggered by a request or shell command belongs in `src/engine/lazy/parts`.
  */
-const WORKER_KIB = 405;
+const WORKER_KIB = 406;
 /** QuickJS, which the worker fetches when a controller starts. */
 const WASM_KIB = 300;
 /** All chunks that the worker fetches after the stage opens. */

@@ -45,6 +45,10 @@ export function milestoneReason(
   if ("uid" in cause) return podReason(cause, hosts);
   const group = groupText(cause.key, alike);
   if (group) return group;
+  // The next milestone tells what is reported.
+  if (cause.key === "node-down")
+    return problemText({ ...cause, values: { ...cause.values, detected: true } });
+  if (cause.key === "no-quorum") return text.ledger.noQuorum;
   if (cause.key === "create-failed" && cause.message)
     return cause.message.replace(/^.* is forbidden: |, requested: .*$/g, "");
   // A control plane component blocks a step only if it runs on no master.

@@ -18,7 +18,7 @@ import { jobSummaryOf } from "../../app/ui/views/workload-cards/card-content";
 import type { IndexedScene } from "../../app/ui/core/scene/indexed-scene";
 import { tallyOf } from "../../app/ui/views/workload-cards/milestones";
 import type { LoopsView } from "../../scene/loops/types";
-import { highlightedWrite } from "../../app/ui/views/machines/cards/etcd-label";
+import { stepEntryOn } from "../../app/ui/views/machines/etcd/step-entry";
 import { compareStorage } from "../../app/ui/views/machines/placement/storage/content";
 import type { DisksView } from "../../scene/disks/types";
 import type { CaptionView } from "../../scene/model/captions";
@@ -33,7 +33,7 @@ const LOOP_WIDTH = 100;
 const etcdLabelsOf = ({ hosts }: Scene, beat: CaptionView | undefined): Picture["etcdLabels"] =>
   Object.values(hosts)
     .filter(({ id }) => beat?.path?.at(-1)?.startsWith(`${id}/`))
-    .flatMap(({ id, etcd }) => (etcd && highlightedWrite(id, beat)) ?? []);
+    .flatMap(({ id }) => stepEntryOn(id, beat, hosts) ?? []);
 
 export interface PictureSource {
   readonly moment: Picture["moment"];

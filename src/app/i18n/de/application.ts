@@ -45,11 +45,7 @@ export const application: ApplicationMessages = {
     `${count === 1 ? "1 Pod antwortet" : `${count} Pods antworten`}${path ? ` auf ${path}` : ""} mit HTTP ${status}.`,
   blockedBy: (policy) => `Die NetworkPolicy ${policy} verwirft ihn.`,
   edit: "Bearbeiten…",
-  failedCount: (count) => `${count} Fehler`,
   lastResponses: "letzte 40 Antworten",
-  responses: (count, failed, versions) =>
-    `Letzte Antworten: ${count}, davon Fehler: ${failed}.` +
-    versions.map(([label, served]) => ` Von ${label}: ${served}.`).join(""),
   scaling: {
     show: "Autoscaling",
     workload: "Workload",
@@ -74,6 +70,7 @@ export const application: ApplicationMessages = {
   idle: "kein Aufruf",
   rate: (perSecond) => `${String(perSecond).replace(".", ",")} /s`,
   allFail: "nur Fehler",
+  partlyFail: "teils Fehler",
   someFail: (percent) => `${percent}% Fehler`,
   failures: {
     refused: "abgelehnt",

@@ -45,11 +45,11 @@ export const legend: LegendMessages = {
     learner: "Ein neues etcd-Mitglied. Es kopiert das Log und zählt erst nach der Beförderung zum Quorum.",
     version:
       "Die Version von kubelet oder API-Server, solange es verschiedene gibt. Die neueste ist gefüllt.",
-    log:
-      "Die letzten Einträge im Log von etcd. Beim Schreiben nennt der neue Eintrag sein Objekt. " +
-      "Gestrichelte Einträge hat das Quorum noch nicht bestätigt.",
-    lease:
-      "Die Lease des Nodes, die sein kubelet erneuert. Gold: Sie ist überfällig, oder Pods werden bald geräumt.",
+    etcdValue:
+      "Die Replicas des Workloads im Fokus, wie dieses etcd-Mitglied sie speichert. " +
+      "Gold: der Eintrag, den der Schritt schreibt. Gestrichelt: Das Mitglied ist im Rückstand.",
+    countdown:
+      "Die Zeit, bis der Node einer ausgefallenen Maschine NotReady wird, und dann bis zur Räumung seiner Pods",
     rules:
       "Die Netzwerkregeln des Nodes. Anfragen an einen Service durchlaufen sie; kube-proxy schreibt sie nur. " +
       "Sichtbar, wenn die Maschine gewählt ist, eine Anfrage verfolgt wird oder sie nicht mehr aktualisiert werden.",

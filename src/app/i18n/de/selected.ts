@@ -6,6 +6,7 @@ export const selected: Pick<Translations["text"], "selection" | "inspector"> = {
     label: "Was sich tun lässt",
     hint: "Wähle eine Maschine, einen Pod oder einen Workload aus, um etwas damit zu tun.",
     more: "Mehr",
+    commands: "Befehle",
     deselect: "Auswahl aufheben",
     crash: "Absturz",
     delete: "Löschen",

@@ -47,11 +47,7 @@ export const application = {
     `${count === 1 ? "1 pod returns" : `${count} pods return`} HTTP ${status}${path ? ` for ${path}` : ""}.`,
   blockedBy: (policy: string) => `The NetworkPolicy ${policy} drops it.`,
   edit: "Edit…",
-  failedCount: (count: number) => `${count} failed`,
   lastResponses: "last 40 responses",
-  responses: (count: number, failed: number, versions: readonly (readonly [string, number])[]) =>
-    `Of the last ${plural(count, "response")}, ${failed} failed.` +
-    versions.map(([label, served]) => ` ${served} came from ${label}.`).join(""),
   scaling: {
     show: "Autoscaling",
     workload: "Workload",
@@ -76,6 +72,7 @@ export const application = {
   idle: "no calls",
   rate: (perSecond: number) => `${perSecond} /s`,
   allFail: "all fail",
+  partlyFail: "some fail",
   someFail: (percent: number) => `${percent}% fail`,
   failures: {
     refused: "refused",

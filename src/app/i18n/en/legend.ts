@@ -43,10 +43,10 @@ export const legend = {
     learner:
       "A new etcd member. It copies the log, and does not count toward the quorum until it is promoted.",
     version: "The version of a kubelet or API server, shown while versions differ. The newest is filled.",
-    log:
-      "The last entries in etcd's log. During a write, the new entry names its object. " +
-      "Dashed entries are not committed yet.",
-    lease: "The node's lease, which its kubelet renews. Gold: renewal is overdue, or pods will be evicted.",
+    etcdValue:
+      "An etcd member's own copy of the focused workload's replicas. Gold: the entry that the step writes. " +
+      "Dashed: this member is behind.",
+    countdown: "The time until a failed machine's Node becomes NotReady, and then until its pods are evicted",
     rules:
       "The node's network rules, which route requests for Services. kube-proxy only writes them. " +
       "Shown when the machine is selected, a request is traced, or they are no longer updated.",

@@ -5,6 +5,7 @@ export const selected = {
     label: "Available actions",
     hint: "Select a machine, a pod or a workload to act on it.",
     more: "More",
+    commands: "Commands",
     deselect: "Deselect",
     crash: "Crash",
     delete: "Delete",

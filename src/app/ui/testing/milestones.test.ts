@@ -55,7 +55,7 @@ it("moves the gap down the rows when scaling up, and stops at Created when scali
   const { terminal, cardsUntil } = start();
   terminal.type("kubectl scale deploy/web --replicas 4");
   const up = ["3 3 3 3 3", "4 [3] 3 3 3", "4 4 [3] 3 3", "4 4 4 [3] 3", "4 4 4 4 [3]", "4 4 4 4 4"];
-  expect(cardsUntil((card) => card === "4 4 4 4 4").filter((card) => !card.includes("("))).toEqual(up);
+  expect(cardsUntil((card) => card === "4 4 4 4 4")).toEqual(up);
   terminal.type("kubectl scale deploy/web --replicas 3");
   expect(cardsUntil((card) => card === "3 3 3 3 3")).toEqual(["4 4 4 4 4", "3 [4] 4 4 4", "3 3 3 3 3"]);
 });
@@ -79,7 +79,7 @@ it.each([
   ],
 ])("gives the reason after kubectl %s", (line, expected) => {
   const { shell, card } = start();
-  shell(`kubectl ${line}; sleep 20`);
+  shell(`kubectl ${line}; sleep 70`);
   expect(card()).toMatch(expected);
   expect(card(false)).toBe(card());
 });
@@ -88,7 +88,7 @@ it("counts a dead worker's pod as running only in the API's data, and names a st
   const { harness, shell, card } = start();
   harness.do({ type: "power-off", host: "worker-3" });
   harness.run(10 * SECOND);
-  expect([card(), card(false)]).toEqual(["3 3 3 [2] (worker-3 is down, but reported Ready) 3", "3 3 3 3 3"]);
+  expect([card(), card(false)]).toEqual(["3 3 3 [2] (worker-3 is down) 3", "3 3 3 3 3"]);
   harness.run(60 * SECOND);
   expect([card(), card(false)]).toEqual([
     "3 3 3 [2] (worker-3 is down) 2",

@@ -6,7 +6,6 @@ import { lastActText } from "../../../i18n/why";
 import { text } from "../../../i18n/text";
 import { shellLineOf } from "../../../../shared/contracts/start-stop";
 import { startStopCommandOf, stopAction } from "../actions/start-stop";
-import { styleVars } from "../components/style-vars";
 import { isUsingKeyboard } from "../hooks/focus";
 import { sceneOf, useCluster } from "../scene/cluster-store";
 import type { Entity } from "../navigation/entity-mark";
@@ -22,7 +21,7 @@ import "./about.css";
 interface Props {
   readonly entity: Entity;
   readonly found: Inspection | null | undefined;
-  /** Includes the name, for use without a heading. */
+  /** The short form of the selection: with the name, and without the last action and the command. */
   readonly named?: boolean;
 }
 
@@ -71,23 +70,14 @@ function StateText({ entity, state }: Pick<Props, "entity"> & { readonly state: 
 
 export function About({ entity, found, named = false }: Props): ReactNode {
   const description = useDescription(entity, found);
-  // The selection's card has little room for the large text of a presentation.
-  const isBrief = useUi((state) => state.present) && named;
   // The shell line that has the effect of the component's Start or Stop.
-  const command = useCluster(
-    useShallow((state) => (isBrief ? undefined : startStopCommandOf({ scene: sceneOf(state), entity }))),
-  );
+  const command = useCluster(useShallow((state) => startStopCommandOf({ scene: sceneOf(state), entity })));
   const refusal = useCluster((state) => stopAction.disabledReason?.({ scene: sceneOf(state), entity }));
   if (!description) return null;
   const { title, definition, state } = description;
-  const last = found?.activity?.last && lastActText(found.activity.last);
-  const line = command && (refusal ?? shellLineOf(command));
-  const letters = {
-    "--head-letters": title.length + definition.length,
-    "--tail-letters": [...state, last, line].join(" ").length,
-  };
+  const last = !named && found?.activity?.last && lastActText(found.activity.last);
   return (
-    <div className="about-part" style={styleVars(letters)} data-about>
+    <div className="about-part" data-about>
       {named && (
         <b translate="no" className="mono">
           {title}
@@ -99,10 +89,10 @@ export function About({ entity, found, named = false }: Props): ReactNode {
       </strong>
       {last && <div className="last-act">{last}</div>}
       {command && refusal && <div>{refusal}</div>}
-      {command && !refusal && (
+      {command && !refusal && !named && (
         <div className="text-[0.85em]" data-shell-line>
           {command.type === "start-component" ? text.selection.start : text.selection.stop}:{" "}
-          <code className="mono select-all">{line}</code>
+          <code className="mono select-all">{shellLineOf(command)}</code>
         </div>
       )}
     </div>

@@ -9,9 +9,8 @@ import { Loading } from "../../core/components/loading";
 import { preloadable } from "../../core/components/preloadable";
 import { Staggered } from "../../core/components/staggered";
 import { useMedia } from "../../core/hooks/use-media";
-import { SideBelow } from "../../views/workload-cards/side";
+import { SlideWorkload, WorkloadBar } from "../../views/workload-cards/workload-bar";
 import { usePodFlight } from "../../views/machines/pods/use-pod-flight";
-import { installCardPhases } from "../../views/selection/card-phase";
 import { SelectionCard } from "../../views/selection/selection-card";
 import { useClasses } from "../../core/session/classes";
 import { useSlide } from "../../core/session/slide";
@@ -40,7 +39,7 @@ import { Toasts } from "./toasts";
 import { PresenterMenu, TopBar } from "../menus/top-bar";
 import { UnresponsiveNote } from "./unresponsive-note";
 import { useKeys } from "./use-keys";
-import { ViewBar } from "./view-bar";
+import { ViewBar, ViewMenu } from "./view-bar";
 import { AppView } from "./views";
 import { preloadSlideViews } from "../../views/current-view/current-view";
 import { EditedSlideFrame, SlideBody, SlideCode, SlideFrame } from "../../views/current-view/slide-parts";
@@ -115,7 +114,6 @@ function usePageListeners(): void {
   useKeys();
   useEffect(installAddressSync, []);
   useEffect(installBackNavigation, []);
-  useEffect(installCardPhases, []);
   useDivergenceToast();
 }
 
@@ -153,7 +151,7 @@ function StagePanels(): ReactNode {
 
 /** Below this width, an embedded page has no space for two columns. */
 const FRAMED = "(width < 1000px)";
-/** In narrow windows, toasts go below the grid, because the cards have no column and an editor may cover it. */
+/** In narrow windows, toasts go below the grid, because an editor may cover it. */
 const NARROW = "(width < 1000px), (orientation: portrait)";
 /** An ordinary window at 400% zoom. No phone is this small. */
 const ENLARGED = "(width < 340px) and (height < 400px)";
@@ -220,11 +218,7 @@ const SkipLink = (): ReactNode => (
   </button>
 );
 
-function LessonColumn(props: {
-  readonly beside: ReactNode;
-  readonly hasChecklist: boolean;
-  readonly hasCards: boolean;
-}): ReactNode {
+function LessonColumn(props: { readonly beside: ReactNode; readonly hasChecklist: boolean }): ReactNode {
   const panel = useNavigation(sidePanelOf);
   return (
     <div className="taught">
@@ -233,14 +227,35 @@ function LessonColumn(props: {
       {panel === "lesson" && area(<LessonPanel />)}
       {panel === "incident" && area(<IncidentPanel />)}
       {props.hasChecklist && area(<ChecklistPanel />)}
-      {props.hasCards && <SideBelow />}
     </div>
+  );
+}
+
+/** The map has the workload bar, and so has every view beside a lesson. A numbered incident refuses its buttons. */
+function Workloads({ isBesideLesson }: { readonly isBesideLesson: boolean }): ReactNode {
+  const isMap = useViewName() === "machines";
+  const isIncident = useNavigation(sidePanelOf) === "incident";
+  const showsMoment = useIsOpen("moment");
+  const sharesHeight = useNavigation((state) => hasLayer(state, "dock") || hasLayer(state, "tour"));
+  const present = useUi((state) => state.present);
+  if (isIncident || !(isMap || isBesideLesson)) return null;
+  return present && showsMoment ? (
+    <SlideWorkload />
+  ) : (
+    <WorkloadBar isLow={!isMap || sharesHeight || showsMoment} />
   );
 }
 
 /** Says that the stage shows the run of a lab's test, or of a controller's. */
 const RunBar = ({ isWriting }: { readonly isWriting: boolean }): ReactNode =>
   useIsOpen("test-run") ? part(<WatchedRunBar />) : isWriting && part(<TestRunBar />);
+
+const PresenterMenus = ({ forcedList }: { readonly forcedList: boolean }): ReactNode => (
+  <>
+    <ViewMenu />
+    <PresenterMenu forcedList={forcedList} />
+  </>
+);
 
 const startedEmpty = ({ config }: ClusterState): boolean => config.empty === true;
 
@@ -287,9 +302,8 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const isDockFull = useIsDockFull();
   const hasToastsBelow = useMedia(NARROW) || isDockFull;
   const hasCard = !small && hasStage && (!touring || isSlide) && WITH_SELECTION_CARD.has(view);
-  // An open dock takes the caption's row, and the selection's card with it.
   const hasDock = useIsOpen("dock");
-  const isCardInDock = hasDock && !present;
+  const hasPresenterMenu = present && !small && !embedded && top === undefined;
   const exportsFromViewBar = (present && small) || embedded || top !== undefined;
   usePodFlight(!small);
   const watched = useClasses(({ offer, console }) => offer !== null || console);
@@ -331,41 +345,40 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
             // The view keeps its size beneath a full dock, and needs no new layout on return.
             className="stage-grid flex-1 in-data-dock-full:absolute in-data-dock-full:inset-0"
             data-browsing={(browsing && isTight) || undefined}
+            data-shows-map={(hasStage && view === "machines") || undefined}
+            data-tabs-below={hasPresenterMenu || undefined}
             data-panels={(hasPanels && isPanelOpen) || undefined}
           >
-            {hasStage && isDiagram(view) && <ViewBar withExport={exportsFromViewBar} />}
+            {hasStage && isDiagram(view) && !hasPresenterMenu && <ViewBar withExport={exportsFromViewBar} />}
+            {!small && hasStage && <Workloads isBesideLesson={taught} />}
             {showsResults ? (
               area(results)
             ) : hasBody ? (
               area(<SlideBody hasTitle={!present} hasControls isStacked={small} />)
             ) : (
-              <MainView small={small} hasSidePanel={hasSidePanel} isListForced={isListForced} />
+              <MainView small={small} isListForced={isListForced} />
             )}
             {hasPanels && <StagePanels />}
             {!hasBody && <Starting />}
             <ClusterNotes offersRestore={!showsMoment} />
             {browsing && isTight && overlay(<BrowserPanel />)}
             {touring && overlay(<Tour />)}
-            {hasCard && !isCardInDock && <SelectionCard />}
+            {hasCard && <SelectionCard />}
             {!taught && !hasToastsBelow && <Toasts />}
           </main>
-          {part(
-            <Dock captioned={hasStage && !small && !present && !isInside && !touring}>
-              {hasCard && isCardInDock && <SelectionCard />}
-            </Dock>,
-          )}
+          {part(<Dock captioned={hasStage && !small && !present && !isInside && !touring} />)}
         </div>
         <div id="editor-place" className="editor-place">
           {browsing && !isTight && overlay(<BrowserPanel />)}
         </div>
         {editsDeck && overlay(<DeckPanel />)}
-        {taught && <LessonColumn beside={beside} hasChecklist={building} hasCards={!small && hasStage} />}
+        {taught && <LessonColumn beside={beside} hasChecklist={building} />}
       </div>
       {!taught && hasToastsBelow && <Toasts />}
       <TransportBar>
         {(present || small) && !embedded && <ConnectMark />}
         {aside ?? (watched && !embedded && part(<ClassButtons />))}
-        {present && !small && !embedded && top === undefined && <PresenterMenu forcedList={enlarged} />}
+        {hasPresenterMenu && <PresenterMenus forcedList={enlarged} />}
       </TransportBar>
       <Overlays />
       {part(<InputLayers />)}

@@ -1,14 +1,7 @@
 /** The dock below the stage: the story, kubectl and the gap. The terminal stays as it was when the dock is closed. */
 import { clsx } from "clsx";
 import { lazy, useLayoutEffect, useRef, useState } from "react";
-import type {
-  ComponentProps,
-  CSSProperties,
-  KeyboardEvent,
-  MouseEvent,
-  PropsWithChildren,
-  ReactNode,
-} from "react";
+import type { ComponentProps, CSSProperties, KeyboardEvent, MouseEvent, ReactNode } from "react";
 import { ChevronsDown, ChevronsUp, Ear, Globe, X } from "lucide-react";
 import { Loading } from "../../core/components/loading";
 import { InlineTabList, Tab, TabPanel, Tabs } from "../../core/components/tabs";
@@ -172,8 +165,7 @@ function SizeButtons({ isFull }: { readonly isFull: boolean }): ReactNode {
   );
 }
 
-/** `children` go below the open tab. */
-export function Dock({ captioned, children }: PropsWithChildren<{ readonly captioned: boolean }>): ReactNode {
+export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode {
   const isAlone = useIsOpen("terminal");
   const dock = useDockTab();
   const around = useRef<HTMLElement>(null);
@@ -247,7 +239,6 @@ export function Dock({ captioned, children }: PropsWithChildren<{ readonly capti
             </LazyBoundary>
           </DockPanel>
         )}
-        {children}
       </section>
     </Tabs>
   );

@@ -36,7 +36,7 @@ export function Picture({ captionSlot }: FigurePicture): ReactNode {
             {/* The map limits its zoom by the window's width, but here it should fill the picture. */}
             <WindowSizeOverride value={[2 * fit.width, fit.height]}>
               <LazyBoundary failed={stopOnMissingPart} fallback={<Loading />}>
-                <CurrentView view={view} small={fit.isCompact === true} hasSidePanel isBare />
+                <CurrentView view={view} small={fit.isCompact === true} isBare />
               </LazyBoundary>
             </WindowSizeOverride>
           </FigurePictureContext>

@@ -68,7 +68,7 @@ const Content = memo(function Content({ graph }: { readonly graph: ApplicationGr
         <p className="objects-note">{graph.forgotten ? words.forgotten : words.empty}</p>
       )}
       <div className="objects-selection">
-        <SelectionBar plain />
+        <SelectionBar />
       </div>
     </>
   );

@@ -38,14 +38,23 @@ export function rateOf({ total, perSecond }: CallEdge): string {
     : words.rate(perSecond < 3 ? Math.round(perSecond * 10) / 10 : Math.round(perSecond));
 }
 
+/** Beside the users' last responses, only a share of those is a figure. */
+function shareOf(edge: CallEdge): string {
+  const words = applicationMessages();
+  const { total, failed } = edge.ofResponses?.failed ? edge.ofResponses : edge;
+  if (failed === total) return words.allFail;
+  if (edge.ofResponses?.failed === 0) return words.partlyFail;
+  return words.someFail(Math.min(99, Math.ceil((100 * failed) / total)));
+}
+
 /** The share of failed calls and their error, or "" if none failed. */
-export function failureOf({ total, failed, failure, usesNodeDns }: CallEdge): string {
+export function failureOf(edge: CallEdge): string {
+  const { failure, usesNodeDns } = edge;
   if (failure === undefined) return "";
   const words = applicationMessages();
-  const percent = Math.min(99, Math.ceil((100 * failed) / total));
   const error =
     typeof failure === "number" ? `HTTP ${failure}` : words.failures[usesNodeDns ? "unknown-host" : failure];
-  return `${failed === total ? words.allFail : words.someFail(percent)} · ${error}`;
+  return `${shareOf(edge)} · ${error}`;
 }
 
 export const callText = (call: CallEdge): string =>

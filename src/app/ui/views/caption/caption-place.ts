@@ -5,6 +5,7 @@ import type { CaptionView, Scene } from "../../../worker/protocol/protocol";
 /** The next caption explains these, or their actor is down or has no inside view. */
 const WITHOUT_PICTURE: ReadonlySet<CaptionView["key"]> = new Set([
   "you-cut-power",
+  "you-sent",
   "backend-out",
   "backends-out",
   "backend-back",

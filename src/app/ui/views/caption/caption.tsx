@@ -1,29 +1,17 @@
 /** Shows the current caption as the largest text on the screen, and announces it to screen readers. */
 import { clsx } from "clsx";
 import { Fragment, lazy, useEffect, useState } from "react";
-import type { CSSProperties, ReactNode } from "react";
+import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { useShallow } from "zustand/shallow";
-import { attempt, isScalable } from "../../core/actions/requests";
-import { scaleBy } from "../../core/actions/scaling";
-import { Button, ignoreDoubleClick } from "../../core/components/button";
-import { Staggered } from "../../core/components/staggered";
 import { readingTime } from "../../core/components/reading-time";
-import { styleVars } from "../../core/components/style-vars";
-import { keepFocusOnStage } from "../../core/hooks/focus";
-import { text } from "../../../i18n/text";
-import { withShortNames } from "../../../i18n/short-names";
-import { momentText } from "../../../i18n/units";
 import type { CaptionText } from "../../../i18n/captions";
-import { useBoard } from "../../core/session/board";
-import { useBuildProgress } from "../../core/scene/build-progress";
-import { isHeld, listsOf, sceneOf, useCluster, type ClusterState } from "../../core/scene/cluster-store";
+import { isHeld, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { useConcealsLinks } from "../../core/scene/concealed-links";
 import { useIsOpen } from "../../core/navigation/navigation";
-import { run } from "../../core/session/session-transport";
 import { holdBeat } from "../../core/playback/time-navigation";
 import type { CaptionView } from "../../../worker/protocol/protocol";
-import { CourseOffer } from "./course-offer";
+import { lengthStyle, Welcome } from "./greeting";
 import { FittedLines } from "../shared/fitted-lines";
 import { ShowGap } from "./show-gap";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
@@ -91,86 +79,6 @@ function MarkedSentence({ format, ...caption }: CaptionText & { readonly format?
 export function Sentence({ caption }: { readonly caption: CaptionView }): ReactNode {
   return <MarkedSentence {...captionTextOf(caption)} />;
 }
-
-const GreetingText = ({ welcome, hint }: Readonly<Record<"welcome" | "hint", string>>): ReactNode => (
-  <>
-    <p className="message" style={lengthStyle(welcome)}>
-      {welcome}
-    </p>
-    <p className="more" style={lengthStyle(hint)}>
-      {hint}
-    </p>
-  </>
-);
-
-function greetingOf(config: ClusterState["config"]): Readonly<Record<"welcome" | "hint", string>> {
-  const { layouts } = text.story;
-  if (config.controlPlane === "managed") return layouts.managed;
-  if (config.controlPlane === "shared")
-    return layouts[config.masters + config.workers === 1 ? "oneMachine" : "shared"];
-  return config.cloud ? text.story : layouts.onPremises;
-}
-
-/** Shown before the first action: describes the cluster and suggests an action. */
-function Greeting(): ReactNode {
-  const workload = useCluster((state) => {
-    const own = listsOf(state).workloads.map((id) => sceneOf(state)?.workloads[id]);
-    return own.find((one) => one !== undefined && !one.system && !one.cron);
-  });
-  const host = useCluster(
-    (state) => workload && sceneOf(state)?.pods[workload.pods[1] ?? workload.pods[0] ?? ""]?.node,
-  );
-  const config = useCluster((state) => state.config);
-  const twin = useCluster((state) => state.twin);
-  const acted = useCluster((state) => state.clock.marks.length > 0);
-  const follows = useCluster((state) => state.clock.led !== undefined);
-  const learns = useBoard((state) => state.board !== null);
-  const isUnbuilt = useBuildProgress()?.started === 0;
-  if (acted) return null;
-  if (isUnbuilt) return <GreetingText welcome={text.story.emptyMachines} hint={text.story.startHint} />;
-  if (!workload || !host) return <p className="m-0">{text.story.empty}</p>;
-  const words = twin ? text.story : greetingOf(config);
-  const welcome = twin
-    ? text.story.restored(twin.takenAt === undefined ? "" : momentText(twin.takenAt))
-    : words.welcome;
-  const invitation = text.story.invite(withShortNames(config)(host));
-  const greeting = <GreetingText welcome={welcome} hint={words.hint} />;
-  // No suggestion when following a class or a lesson.
-  if (follows || learns) return greeting;
-  return (
-    <div ref={keepFocusOnStage} className="welcome">
-      <div>{greeting}</div>
-      <button
-        type="button"
-        className="btn filled invitation"
-        onClick={ignoreDoubleClick(() => attempt(text.menu.powerOff, run({ type: "power-off", host })))}
-      >
-        {invitation}
-      </button>
-      {!twin && isScalable(workload.kind) && (
-        <Button tone="filled" className="invitation" onClick={ignoreDoubleClick(() => scaleBy(workload, 1))}>
-          {text.story.addReplica}
-        </Button>
-      )}
-      {!twin && <CourseOffer tone="primary" />}
-    </div>
-  );
-}
-
-/** Formatting a twin's date is slow, so it is deferred until the machines are drawn. */
-function Welcome(): ReactNode {
-  const isTwin = useCluster((state) => state.twin !== null);
-  return isTwin ? (
-    <Staggered>
-      <Greeting />
-    </Staggered>
-  ) : (
-    <Greeting />
-  );
-}
-
-/** Passes the text length to CSS, which sizes the font to fit one line (see `.caption`). */
-const lengthStyle = (words: string): CSSProperties => styleVars({ "--letters": words.length });
 
 /** Screen readers have already announced the sentence, so only its explainable terms are exposed. */
 const AriaHidden = ({ children }: { readonly children: string }): ReactNode => (

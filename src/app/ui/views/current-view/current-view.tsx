@@ -90,7 +90,7 @@ export function CurrentView({ view, tools, isBare = false, ...props }: CurrentVi
   }
   const { Component, hasOwnFrame } = DIAGRAMS[view.name];
   if (isBare) {
-    if (name === "machines") return props.small ? <PhoneStage /> : <Stage alone={props.hasSidePanel} />;
+    if (name === "machines") return props.small ? <PhoneStage /> : <Stage />;
     return (
       <section id="stage" className="stage diagram" data-view={name}>
         <div className="diagram-body">

@@ -7,6 +7,7 @@ import { useCluster } from "../../core/scene/cluster-store";
 import { useIsOpen } from "../../core/navigation/navigation";
 import { embedded, useUi } from "../../core/settings/ui-store";
 import { Caption } from "../caption/caption";
+import { Opening } from "../caption/greeting";
 import { Offers } from "../caption/offers";
 import { Health } from "../status/health";
 import { part } from "../../core/lazy-parts/lazy-parts";
@@ -24,8 +25,6 @@ const TwinRow = lazyComponent(() => import("../status/twin-mark").then((m) => m.
 export interface ViewProps {
   /** Phone layout. */
   readonly small: boolean;
-  /** True if a lesson, the checklist or the controller editor is shown beside the view. */
-  readonly hasSidePanel: boolean;
   /** The cluster's status, for a diagram that has room for it. */
   readonly status?: ReactNode;
 }
@@ -44,15 +43,16 @@ export function StatusLine(): ReactNode {
   );
 }
 
-export function MachinesView({ small, hasSidePanel }: ViewProps): ReactNode {
+export function MachinesView({ small }: ViewProps): ReactNode {
   const docked = useIsOpen("dock");
   const present = useUi((state) => state.present);
   const running = useCluster((state) => state.status === "running");
   const isTwin = useCluster((state) => state.twin !== null);
   if (!small) {
     return (
-      <Stage alone={hasSidePanel}>
+      <Stage>
         <StatusLine />
+        {running && <Opening />}
         {running && (present || !docked) && <Caption />}
         {running && (present || !docked) && <Offers />}
       </Stage>

@@ -85,7 +85,7 @@ function Picture({ View, isStacked, isPreview, isLoading, isInert, progress }: P
           <div className="stage-grid" style={isStacked ? undefined : style} inert={isInert} {...READ_ONLY}>
             <WindowSizeOverride value={isStacked ? null : windowSize}>
               <TrackedSuspense key={session} fallback={<Loading />}>
-                {showsPlacement ? <Placement /> : <View view={view} small={isStacked} hasSidePanel={false} />}
+                {showsPlacement ? <Placement /> : <View view={view} small={isStacked} />}
                 {isTouring && <Tour />}
               </TrackedSuspense>
             </WindowSizeOverride>

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import type { ElectionView, InsideView } from "../../../../scene/inside/types";
 import { majorityOf } from "../../../../shared/kubernetes/quorum";
 import type { CaptionText } from "../../../i18n/captions";
+import { text } from "../../../i18n/text";
 import { insideMessages } from "../../../i18n/inside";
 import type { Drawing } from "./drawing";
 import { Squares } from "./lists";
@@ -45,7 +46,7 @@ interface PhaseProps {
 }
 
 function PhaseBox({ phase, election, winner }: PhaseProps): ReactNode {
-  const { election: words, etcd } = insideMessages();
+  const { election: words } = insideMessages();
   const isLease = election.kind === "lease";
   const roles = isLease ? words.leaseRoles : words.raftRoles;
   return (
@@ -59,7 +60,7 @@ function PhaseBox({ phase, election, winner }: PhaseProps): ReactNode {
             isFailing={!isRunning}
             isActing={host === winner && phase !== "timeout"}
           >
-            <b>{host}</b> {isRunning ? roles[host === winner ? phase : "other"] : etcd.roles.stopped}
+            <b>{host}</b> {isRunning ? roles[host === winner ? phase : "other"] : text.masters.roles.stopped}
           </Box>
         ))}
         {isLease && <em>{words.holder(phase === "timeout" ? undefined : winner)}</em>}

@@ -1,6 +1,6 @@
 /** Every symbol of the stage, with its meaning. */
 import type { ReactNode } from "react";
-import { Ban, HardDrive, Power, Scissors, Tag, Turtle, GraduationCap, Unplug } from "lucide-react";
+import { Ban, HardDrive, Power, Scissors, Tag, Turtle, Unplug } from "lucide-react";
 import { FAULT_SIGNS } from "../../core/components/fault-signs";
 import { ComponentIcon } from "../../core/components/component-icon";
 import { LoopStateIcon } from "../../core/components/loop-state-icon";
@@ -113,20 +113,19 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
     </s>,
   ],
   [
-    signs.log,
-    <span key="log" className="log w-6">
-      <i />
-      <i className="loose" />
-    </span>,
+    signs.etcdValue,
+    <code key="value" className="etcd-value text-[11px]!">
+      3
+    </code>,
   ],
-  [signs.learner, <GraduationCap key="learner" size={16} className="text-gold" />],
+  [signs.learner, <span key="learner">40 %</span>],
   [
     signs.version,
     <span key="version" className="version" data-newest>
       v1
     </span>,
   ],
-  [signs.lease, sign(<path d="M8 2a6 6 0 1 1-6 6" stroke="var(--ready)" strokeWidth="3" />)],
+  [signs.countdown, sign(<path d="M8 2a6 6 0 1 1-6 6" stroke="var(--gold)" strokeWidth="3" />)],
   [signs.rules, <ComponentIcon key="rules" name="rules" />],
   [signs.fold, sign(<path d="M0 8h4m2 0h4m2 0h4" stroke="var(--mut)" strokeWidth="4" />)],
   [signs.uninitialized, <Ban key="uninitialized" size={16} />],

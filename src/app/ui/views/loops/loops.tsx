@@ -61,7 +61,7 @@ export function Loops({ small, status }: LoopsProps): ReactNode {
       </div>
       {small && (
         <div className="loops-selection">
-          <SelectionBar plain />
+          <SelectionBar />
         </div>
       )}
     </>

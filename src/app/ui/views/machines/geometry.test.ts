@@ -2,12 +2,13 @@
 import { expect, it } from "vitest";
 import { fc } from "../../../../testing/harness/property";
 import { apiLink, runtimeLink, uplink } from "./layout/card-lines";
-import { MIN_LINE_LENGTH, withExtras } from "./layout/card-plans";
+import { withExtras } from "./layout/card-extras";
+import { MIN_LINE_LENGTH } from "./layout/card-plans";
 import { crossesRect, overlap, pointsOnCard, type Point } from "../shared/kit/geometry";
 import { processRect } from "./layout/layout";
 import { machines, testStageGeometry } from "./testing/stage-geometry";
 import { causalPathOf } from "./wires/causal-path";
-import { discRect, labelsOf } from "./wires/discs";
+import { discRadius, discRect, labelsOf } from "./wires/discs";
 import type { StageGeometry } from "./wires/routes";
 import { cloudWire, controlWires, serviceWires } from "./wires/wire-paths";
 
@@ -25,7 +26,6 @@ const maps = fc.record({
   w: fc.integer({ min: 560, max: 1700 }),
   h: fc.integer({ min: 320, max: 1000 }),
   figures: fc.boolean(),
-  tabsHeight: fc.constantFrom(0, 34),
   masters: fc.constantFrom(1, 1, 2, 3, 3, 3, 4, 5, 7),
   workers: fc.constantFrom(0, 1, 2, 3, 3, 4, 5, 8, 14, 30),
   variant: fc.constantFrom(...VARIANTS),
@@ -125,9 +125,13 @@ it("draws no arrow across a box, and no number on a label or another number", ()
         const covered = hops.flatMap((hop) =>
           [
             ...labelsOf(layout),
-            ...hops.flatMap((other) => (other === hop ? [] : [["a number", discRect(other)] as const])),
+            ...hops.flatMap((other) =>
+              other === hop ? [] : [["a number", discRect(other, discRadius(layout))] as const],
+            ),
           ].flatMap(([label, box]) =>
-            overlap(discRect(hop), box) ? `number ${hop.number} of step ${at} covers ${label}` : [],
+            overlap(discRect(hop, discRadius(layout)), box)
+              ? `number ${hop.number} of step ${at} covers ${label}`
+              : [],
           ),
         );
         return [...crossings(layout, arrows), ...covered];

@@ -105,7 +105,7 @@ export function PhoneStage({ caption, first, children }: PhoneStageProps): React
               <PhoneServices />
             </Staggered>
             <Staggered>
-              <Ledger isCompact />
+              <Ledger />
             </Staggered>
             <Staggered>
               <Outside />
@@ -115,7 +115,7 @@ export function PhoneStage({ caption, first, children }: PhoneStageProps): React
       </div>
       <div className="thumb">
         {children}
-        <SelectionBar plain />
+        <SelectionBar />
       </div>
     </section>
   );

@@ -1,6 +1,6 @@
 /** The graph: machines and Services are its nodes, wires its edges. Messages fly over it on a canvas. */
 import { ReactFlow, ReactFlowProvider, ViewportPortal, useStore } from "@xyflow/react";
-import { useEffect, useMemo, useRef } from "react";
+import { useEffect, useLayoutEffect, useMemo, useRef } from "react";
 import type { ReactNode, RefObject } from "react";
 import { text } from "../../../i18n/text";
 import { optionalPart, preloadable } from "../../core/components/preloadable";
@@ -17,7 +17,10 @@ import { Frames } from "./cards/frames";
 import { MessageCanvas } from "./messages/message-canvas";
 import { NODE_TYPES, nodesOf } from "./cards/nodes";
 import { READ_ONLY_FLOW } from "../shared/read-only-flow";
-import { Side } from "../workload-cards/side";
+import { right } from "../shared/kit/geometry";
+import { MastersProvider } from "./etcd/masters-provider";
+import { textSizeOf } from "./layout/card-plans";
+import type { StageGeometry } from "./wires/routes";
 import { useCamera } from "./camera/use-camera";
 import { useMapKeys } from "./use-map-keys";
 import { useLayout, useStageGeometry } from "./use-stage-geometry";
@@ -31,22 +34,38 @@ import { Volumes } from "./volumes/volumes";
 const CutLayer = preloadable(async () => (await import("./wires/cut-layer")).CutLayer, null);
 // The first picture has no beat and no cut. These load as soon as it is mounted, before the worker has started.
 const BeatPath = optionalPart(async () => (await import("./wires/beat-path")).BeatPath);
+const EtcdArrows = optionalPart(async () => (await import("./etcd/etcd-arrows")).EtcdArrows);
 const CutSigns = optionalPart(async () => (await import("./wires/cut-signs")).CutSigns);
 
 const bandOf = (zoom: number): string => (zoom >= 0.8 ? "near" : zoom >= 0.5 ? "mid" : "far");
 
-interface GraphProps {
-  readonly around: RefObject<HTMLElement | null>;
-  /** The workload cards have a column, above which most of the view's tabs lie. */
-  readonly hasSide: boolean;
+/** Tells the status, which lies outside the graph, where the row of Services ends. */
+function useStatusPlace(
+  stage: RefObject<HTMLElement | null>,
+  picture: StageGeometry,
+  hasStatus: boolean,
+): void {
+  const { zoom, detail, shown, moreServices, services } = picture;
+  const last = (moreServices ?? shown.at(-1))?.rect;
+  const end = last ? right(last) : services.x;
+  useLayoutEffect(() => {
+    const element = stage.current;
+    if (!element || !hasStatus) return undefined;
+    element.style.setProperty("--map-zoom", `${zoom}`);
+    element.style.setProperty("--map-text", `${textSizeOf(detail)}px`);
+    element.style.setProperty("--services-end", `${end * zoom}px`);
+    element.toggleAttribute("data-status-in-map", true);
+    return () => element.removeAttribute("data-status-in-map");
+  }, [stage, hasStatus, zoom, detail, end]);
 }
 
-function Graph({ around, hasSide }: GraphProps): ReactNode {
+function Graph({ around }: { readonly around: RefObject<HTMLElement | null> }): ReactNode {
   const view = useRef<HTMLDivElement>(null);
   useMapKeys(view);
-  const area = useStageArea(hasSide);
+  const area = useStageArea();
   const layout = useLayout(area);
   const picture = useStageGeometry(layout);
+  useStatusPlace(around, picture, area.hasStatus && area.isMeasured);
   const hasMasters = area.isMeasured && layout.masters.length > 0;
   const nodes = useBatches(useMemo(() => (hasMasters ? nodesOf(picture) : []), [hasMasters, picture]));
   const edges = useEdges(layout, picture);
@@ -60,7 +79,7 @@ function Graph({ around, hasSide }: GraphProps): ReactNode {
     around.current?.setAttribute("data-band", band);
   }, [band, around]);
   return (
-    <div ref={view} className="stage-view" data-below-tabs={layout.isBelowTabs || undefined}>
+    <div ref={view} className="stage-view">
       <ReactFlow
         className="machines"
         translate="no"
@@ -82,6 +101,7 @@ function Graph({ around, hasSide }: GraphProps): ReactNode {
           {hasMasters && <Frames layout={picture} />}
           <CutSigns layout={layout} />
           <BeatPath layout={picture} stage={around} />
+          <EtcdArrows layout={picture} />
           <VerdictLoader />
           <Volumes layout={picture} />
         </ViewportPortal>
@@ -94,11 +114,9 @@ function Graph({ around, hasSide }: GraphProps): ReactNode {
 
 export interface StageProps {
   readonly children?: ReactNode;
-  /** Omits the side panel, which is rendered elsewhere. */
-  readonly alone?: boolean;
 }
 
-export function Stage({ children, alone = false }: StageProps): ReactNode {
+export function Stage({ children }: StageProps): ReactNode {
   const around = useRef<HTMLElement>(null);
   useHoverHighlight();
   const inspecting = useIsOpen("inspector");
@@ -129,10 +147,11 @@ export function Stage({ children, alone = false }: StageProps): ReactNode {
         <div className="stage-view">{showsAddresses ? <Addresses stage={around} /> : <Placement />}</div>
       ) : (
         <ReactFlowProvider>
-          <Graph around={around} hasSide={!alone && !editing} />
+          <MastersProvider>
+            <Graph around={around} />
+          </MastersProvider>
         </ReactFlowProvider>
       )}
-      {!alone && <Side />}
     </section>
   );
 }

@@ -3,7 +3,7 @@ import { useMemo, useState } from "react";
 import { currentScene, DEFAULT_CONFIG, listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import type { ClusterState } from "../../core/scene/cluster-store";
 import { useCardExtras } from "./cards/use-card-extras";
-import type { CardPlan } from "./layout/card-plans";
+import { textScaleOf, type CardPlan } from "./layout/card-plans";
 import { stageLayout, type LayoutInput, type StageLayout } from "./layout/layout";
 import { placePods, type PodNeeds, type PodPlaces } from "./layout/pod-places";
 import { NO_SERVICES, placeServices, serviceRow, withEntry, type ServiceRow } from "./layout/service-places";
@@ -19,7 +19,7 @@ import { maxUsedSlots, useSlots } from "./pods/use-slots";
 import { isShared, useHidesMasters } from "../../core/settings/map-details";
 import { perNode } from "./volumes/volume-places";
 
-export function useLayout({ w, h, zoom, figures, tabsHeight }: StageArea): StageLayout {
+export function useLayout({ w, h, zoom, figures, hasStatus }: StageArea): StageLayout {
   const masters = useCluster((state) => listsOf(state).masters);
   const workers = useCluster((state) => listsOf(state).workers);
   const cloud = useCluster((state) => sceneOf(state)?.cloud.present ?? DEFAULT_CONFIG.cloud);
@@ -43,7 +43,7 @@ export function useLayout({ w, h, zoom, figures, tabsHeight }: StageArea): Stage
     const empty = config.empty === true;
     const input: LayoutInput = {
       area: { w, h },
-      tabsHeight,
+      hasStatus,
       zoom,
       figures,
       masters,
@@ -60,7 +60,7 @@ export function useLayout({ w, h, zoom, figures, tabsHeight }: StageArea): Stage
     h,
     zoom,
     figures,
-    tabsHeight,
+    hasStatus,
     masters,
     workers,
     cloud,
@@ -130,7 +130,14 @@ export function useStageGeometry(layout: StageLayout): StageGeometry {
       return [id, { ...own, slots, letters, volumes: withVolumes.has(id) }];
     });
     const services =
-      scene && serviceRow(withEntry(scene, entry), visibility.selected, narrated, layout.services.w);
+      scene &&
+      serviceRow(
+        withEntry(scene, entry),
+        visibility.selected,
+        narrated,
+        layout.services.w,
+        textScaleOf(layout.detail),
+      );
     return make({ pods: Object.fromEntries(pods), services: services ?? NO_SERVICES });
   });
 }

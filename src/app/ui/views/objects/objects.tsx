@@ -82,7 +82,7 @@ export function Objects(): ReactNode {
         </p>
       )}
       <div className="objects-selection">
-        <SelectionBar plain />
+        <SelectionBar />
       </div>
     </>
   );

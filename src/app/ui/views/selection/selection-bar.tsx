@@ -45,25 +45,40 @@ export function viewOf(state: ClusterState, entity: Entity | null): object | und
 /** If this fails to load, only the actions are shown. */
 const About = lazyExtra(async () => (await import("../../core/glossary/about")).AboutSelected);
 
-interface LabelOptions {
+interface ActionsProps {
+  readonly entity: Entity;
   /** Uses the longer, plain-language labels. */
   readonly plain?: boolean;
-  /** False omits the description. */
-  readonly described?: boolean;
+  readonly children?: ReactNode;
 }
 
-export function Actions({
-  entity,
-  plain = false,
-  described = true,
-}: LabelOptions & { readonly entity: Entity }): ReactNode {
-  const inspecting = useIsOpen("inspector");
-  const context = contextOf(entity);
-  const name = nameOf(entity);
+export function ActionButtons({ entity, plain = false, children }: ActionsProps): ReactNode {
   const more = ({ currentTarget }: MouseEvent): void => {
     const { left, bottom } = currentTarget.getBoundingClientRect();
     openMenu(entity, left, bottom);
   };
+  return (
+    <div className="action-bar">
+      <MainActions entity={entity} plain={plain} />
+      {actionsFor(contextOf(entity)).length > 0 && (
+        <Button
+          icon
+          tone={plain ? "normal" : "filled"}
+          label={text.selection.more}
+          data-control="more"
+          onClick={more}
+        >
+          <Ellipsis size={14} aria-hidden />
+        </Button>
+      )}
+      {children}
+    </div>
+  );
+}
+
+function Actions({ entity, described }: { readonly entity: Entity; readonly described: boolean }): ReactNode {
+  const inspecting = useIsOpen("inspector");
+  const name = nameOf(entity);
   return (
     <>
       <b
@@ -73,20 +88,7 @@ export function Actions({
       >
         {name}
       </b>
-      <div className="action-bar">
-        <MainActions entity={entity} plain={plain} />
-        {actionsFor(context).length > 0 && (
-          <Button
-            icon
-            tone={plain ? "normal" : "filled"}
-            label={text.selection.more}
-            data-control="more"
-            onClick={more}
-          >
-            <Ellipsis size={14} aria-hidden />
-          </Button>
-        )}
-      </div>
+      <ActionButtons entity={entity} plain />
       {/* Loaded lazily, so it goes last: buttons must not shift under the pointer. */}
       {described && !inspecting && entity.kind !== "link" && (
         <div className="description" role="group" aria-label={name} tabIndex={0}>
@@ -98,13 +100,13 @@ export function Actions({
 }
 
 /** True from the user's next action on, until something is selected again. */
-function useHasActedOn(selected: Entity | null): boolean {
+export function useHasActedOn(selected: Entity | null): boolean {
   const [actedOn, setActedOn] = useState<Entity | null>(null);
   useEffect(() => onAction(() => setActedOn(selected)), [selected]);
   return selected !== null && actedOn === selected;
 }
 
-export function SelectionBar({ plain = false }: LabelOptions): ReactNode {
+export function SelectionBar(): ReactNode {
   const selected = useNavigation((state) => state.selected);
   const exists = useCluster((state) => viewOf(state, selected)) !== undefined;
   // Hide the description after an action, to leave more space for the cluster.
@@ -112,7 +114,7 @@ export function SelectionBar({ plain = false }: LabelOptions): ReactNode {
   return (
     <section className="selection" aria-label={text.selection.label}>
       {selected && exists ? (
-        <Actions entity={selected} plain={plain} described={!hasActed} />
+        <Actions entity={selected} described={!hasActed} />
       ) : (
         <p>{text.selection.hint}</p>
       )}

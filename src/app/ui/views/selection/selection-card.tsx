@@ -1,35 +1,22 @@
-/** The selection's description and actions. The card takes the caption's place, so it covers no machine. */
+/** Shows the selection's card, until the user acts: the map then has a story to show. */
 import type { ReactNode } from "react";
-import { text } from "../../../i18n/text";
-import { CloseButton } from "../../core/components/button";
-import { keepFocusOnStage } from "../../core/hooks/focus";
-import { useCluster } from "../../core/scene/cluster-store";
-import { select, useNavigation } from "../../core/navigation/navigation";
+import { lazyExtra } from "../../core/components/lazy-extra";
+import { entityMark } from "../../core/navigation/entity-mark";
 import { hasLayer } from "../../core/navigation/layers";
-import { useCardPhase } from "./card-phase";
-import { Actions, viewOf } from "./selection-bar";
-import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
+import { useNavigation } from "../../core/navigation/navigation";
+import { useCluster } from "../../core/scene/cluster-store";
+import { useHasActedOn, viewOf } from "./selection-bar";
 
-/** The inspector has the actions itself, and the others need the map and its caption. */
+/** The inspector has the actions itself, and the others need the map. */
 const HIDDEN_BY = ["inspector", "create", "cutting"] as const;
 
+const FloatingCard = lazyExtra(async () => (await import("./floating-card")).FloatingCard);
+
 export function SelectionCard(): ReactNode {
-  const selected = useNavigation((state) =>
-    HIDDEN_BY.some((name) => hasLayer(state, name)) ? null : state.selected,
-  );
+  const selected = useNavigation((state) => state.selected);
+  const isHidden = useNavigation((state) => HIDDEN_BY.some((name) => hasLayer(state, name)));
   const exists = useCluster((state) => viewOf(state, selected)) !== undefined;
-  const { phase } = useCardPhase();
-  if (!selected || !exists || phase === "dismissed") return null;
-  return (
-    <section
-      ref={keepFocusOnStage}
-      className="selection-card"
-      {...OMIT_FROM_PICTURES}
-      aria-label={text.selection.label}
-      data-brief={phase === "brief" || undefined}
-    >
-      <Actions entity={selected} />
-      <CloseButton small label={text.selection.deselect} onClick={() => select(null)} />
-    </section>
-  );
+  const hasActed = useHasActedOn(selected);
+  if (!selected || !exists || isHidden || hasActed) return null;
+  return <FloatingCard key={entityMark(selected.kind, selected.id)} entity={selected} />;
 }

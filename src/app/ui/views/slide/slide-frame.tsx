@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { deckMessages } from "../../../i18n/deck";
 import { slideMessages } from "../../../i18n/slide";
-import { dockTabOf, findLayer, hasLayer, viewOf } from "../../core/navigation/layers";
+import { dockTabOf, viewOf } from "../../core/navigation/layers";
 import { useNavigation } from "../../core/navigation/navigation";
 import { useSlide } from "../../core/session/slide";
 import { withCodeSpans } from "../../core/components/code-spans";
@@ -32,16 +32,12 @@ function Title({ title }: { readonly title: string }): ReactNode {
 /** The teacher's panels, for the style sheets. With `:has()`, each change of the picture would restyle it all. */
 function usePanelAttributes(): Readonly<Record<`data-${string}`, string | true | undefined>> {
   const hasBody = useSlide(({ slide }) => slide?.body !== undefined);
-  const hasCard = useNavigation(
-    (state) => viewOf(state).name === "machines" && !hasLayer(state, "inspector"),
-  );
+  const hasCard = useNavigation((state) => viewOf(state).name === "machines");
   const hasDock = useNavigation((state) => dockTabOf(state) !== null);
-  const showsYaml = useNavigation((state) => findLayer(state, "inspector")?.tab === "yaml");
   return {
     "data-aside": useAside(),
     "data-has-card": (hasCard && !hasBody) || undefined,
     "data-has-dock": hasDock || undefined,
-    "data-shows-yaml": showsYaml || undefined,
   };
 }
 

@@ -9,7 +9,7 @@ import { revealPointed, useBoard } from "../../core/session/board";
 function elementsOf(picture: Element, selectors: readonly string[]): readonly HTMLElement[] {
   for (const selector of selectors) {
     const drawn = [...picture.querySelectorAll<HTMLElement>(selector)].filter(
-      (element) => element.getClientRects().length > 0 && !element.closest(".side"),
+      (element) => element.getClientRects().length > 0 && !element.closest(".slide-workload, .workload-list"),
     );
     if (drawn.length > 0)
       return drawn.filter((one) => !drawn.some((other) => other !== one && other.contains(one)));

@@ -15,6 +15,7 @@ import { insideRequest, narratedSince } from "../inside/query";
 import { exactTimeOf, loopsRequest, plainLoopsRequest, recentBeat, selectedWorkload } from "../loops/query";
 import { packetAt, type Packet } from "../machines/addresses/packet";
 import { addressesRequest, hostOf, nodesOf, selectedService, serviceOf } from "../machines/addresses/query";
+import { needsMastersView } from "../machines/etcd/masters-query";
 import { chainsRequest, disksRequest, mastersRequest, pictureOf } from "../machines/placement/query";
 import { justScaled, objectsRequest, selectedMark } from "../objects/query";
 import { beatShown } from "../selection/beat-shown";
@@ -134,6 +135,7 @@ async function queryMachines(context: Context): Promise<void> {
   const trace = (await context.send({ t: "traces" })).find(({ id }) => id === tour?.trace);
   const packet = trace && packetOf(trace, context.scene, tour?.stop ?? 0);
   if (packet) await queryAddresses(context, packet);
+  if (needsMastersView(context.scene)) await context.send(mastersRequest(context.at));
   // Until the tour's code has loaded, the picture has no packet.
   if (typeof addresses === "string") await queryAddresses(context);
   else if (!packet && diagram.hiddenKinds?.length) await queryPlacement(context);

@@ -2,6 +2,7 @@
 import type { CaptionText } from "../../../i18n/captions";
 import type { InsideMessages } from "../../../i18n/en/inside/messages";
 import { insideMessages } from "../../../i18n/inside";
+import { text } from "../../../i18n/text";
 import { phraseText } from "../../../i18n/views";
 import type { RequestView } from "../../../../scene/inside/apiserver-types";
 import type { SyncView } from "../../../../scene/inside/controller-types";
@@ -69,7 +70,7 @@ function requestSummary(request: RequestView): Summary {
 }
 
 function entrySummary(picture: EtcdPicture): Summary | undefined {
-  const { tour, etcd } = insideMessages();
+  const { tour } = insideMessages();
   const entry = picture.masters.write;
   if (!entry) return undefined;
   const holders = holdersOf(entry, picture.masters.hosts);
@@ -80,7 +81,7 @@ function entrySummary(picture: EtcdPicture): Summary | undefined {
     stations: entryStations(picture.masters),
     rows: [
       { label: "gets", value: labelOf(entry) },
-      { label: "disks", value: etcd.count(have, want), count: { want, have } },
+      { label: "disks", value: text.masters.count(have, want), count: { want, have } },
     ],
     success: tour.stored(have, want),
     about: holders.map((host) => `${host}/etcd`),

@@ -91,6 +91,8 @@ export interface RowInput {
 export function ownerOf({ workload, pods, milestone }: RowInput): {
   icon: string;
   label: string;
+  /** Replaces the usual short form of the label. */
+  brief?: string;
   place?: InsidePlace;
 } {
   const { ledger, stage } = text;
@@ -103,8 +105,14 @@ export function ownerOf({ workload, pods, milestone }: RowInput): {
     case "desired": {
       const loop = "horizontal-pod-autoscaler-controller";
       if (workload.autoscaler && !workload.autoscaler.isDisabled)
-        return { icon: "autoscaler", label: ledger.autoscaler, place: { component, loop } };
-      if (kind === "DaemonSet") return { icon: component, label: ledger.perNode, place };
+        return {
+          icon: "autoscaler",
+          label: ledger.autoscaler,
+          brief: ledger.autoscaler,
+          place: { component, loop },
+        };
+      if (kind === "DaemonSet")
+        return { icon: component, label: ledger.perNode, brief: ledger.perNodeBrief, place };
       return { icon: "kubectl", label: ledger.inEtcd(workload.kind) };
     }
     case "created":
@@ -112,7 +120,7 @@ export function ownerOf({ workload, pods, milestone }: RowInput): {
     case "scheduled": {
       const icon = "kube-scheduler";
       return pod?.scheduler
-        ? { icon, label: pod.scheduler }
+        ? { icon, label: pod.scheduler, brief: pod.scheduler }
         : { icon, label: stage.parts[icon], place: { component: icon } };
     }
     case "running":
@@ -129,12 +137,14 @@ interface NoteContext {
   readonly pending: number;
   readonly problems: readonly Problem[];
   readonly truth: boolean;
+  /** A step is shown, in which the workload's status has yet to follow its pods. */
+  readonly isNarrated?: boolean;
 }
 
 /** The lines below a row's owner. */
 export function notesOf(
   { workload, milestone }: RowInput,
-  { reason, pending, problems, truth }: NoteContext,
+  { reason, pending, problems, truth, isNarrated }: NoteContext,
 ): readonly Note[] {
   const { ledger } = text;
   const { want, autoscaler, budget, believedReady, reallyReady, misscheduled = 0 } = workload;
@@ -155,9 +165,31 @@ export function notesOf(
   const stillRunning = truth ? waiting.filter(({ stillRuns }) => stillRuns).length : 0;
   if (stillRunning > 0) add(ledger.stillRunning(stillRunning), "warn");
   if (truth && reallyReady < count) add(ledger.responding(reallyReady), "warn");
-  if (believedReady !== count) add(ledger.reported(believedReady));
+  if (believedReady !== count && !isNarrated) add(ledger.reported(believedReady));
   const drain = problems.find(({ key, values }) => key === "drain-blocked" && values.name === budget?.name);
   if (budget) add(ledger.budget(budget.name, budget.desiredHealthy), drain && "warn");
   if (drain) add(ledger.blocksDrain(drain.subject.id), "warn");
   return notes;
+}
+
+/** "Rollout: 2 old, 1 new", while pods of two templates exist. */
+export function revisionsOf({ rolling }: WorkloadView, pods: readonly PodView[]): string | undefined {
+  const countOf = (revision: PodView["revision"]): number =>
+    pods.filter((pod) => pod.revision === revision && pod.look !== "terminating").length;
+  return rolling || countOf("old") > 0 ? text.ledger.revisions(countOf("old"), countOf("new")) : undefined;
+}
+
+/** Adds an autoscaler's name and a rollout, which have no other place in the bar. Failures come first. */
+export function barNotesOf(
+  { workload, pods, milestone: { name } }: RowInput,
+  notes: readonly Note[],
+): readonly Note[] {
+  const isAutoscaled = name === "desired" && workload.autoscaler && !workload.autoscaler.isDisabled;
+  const all = notes.map((note, at) =>
+    isAutoscaled && at === 0 ? { text: `${text.ledger.autoscaler}: ${note.text}` } : note,
+  );
+  const revisions = name === "created" && revisionsOf(workload, pods);
+  return [...all, ...(revisions ? [{ text: revisions }] : [])].toSorted(
+    (a, b) => Number(b.tone === "bad") - Number(a.tone === "bad"),
+  );
 }

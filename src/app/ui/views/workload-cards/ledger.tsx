@@ -1,7 +1,7 @@
-/** The ledger: a card for each workload. The focused one shows its milestones, and the others take one line. */
+/** The ledger: a card of one line for each workload. It is the list of the workload bar, and part of a phone's map. */
 import { clsx } from "clsx";
-import { createContext, memo, useContext, useMemo, useRef, useState } from "react";
-import type { PointerEvent, ReactNode } from "react";
+import { memo } from "react";
+import type { ReactNode } from "react";
 import { Plus } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
 import { compareText } from "../../../../shared/text/compare";
@@ -12,7 +12,7 @@ import { Staggered } from "../../core/components/staggered";
 import { text } from "../../../i18n/text";
 import { useInViewport } from "../../core/hooks/use-in-viewport";
 import { listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
-import { useFocusedWorkload } from "../shared/focused-workload";
+import { isBatch } from "../shared/focused-workload";
 import { useNavigation } from "../../core/navigation/navigation";
 import { useBoard } from "../../core/session/board";
 import { isSystemWorkloadShown } from "../shared/pod-visibility";
@@ -20,36 +20,27 @@ import { useShowsSystemPods } from "../../core/settings/system-pods";
 import { useSelected, useTruth } from "../shared/use-scene";
 import { JobCard, WorkloadCard } from "./workload-card";
 
-/** `open` has the ids of the cards that count as focused. */
-const CardsContext = createContext<{ readonly open: readonly string[]; readonly isCompact: boolean }>({
-  open: [],
-  isCompact: false,
-});
-
 interface RowProps {
   readonly id: string;
   /** The list is long, so render the content only while it is visible. */
-  readonly isOfMany: boolean;
-  readonly isFocused: boolean;
-  readonly isCompact: boolean;
+  readonly isOfMany?: boolean;
 }
 
-const WorkloadRow = memo(function WorkloadRow({ id, isOfMany, isFocused, isCompact }: RowProps): ReactNode {
+export const WorkloadRow = memo(function WorkloadRow({ id, isOfMany = false }: RowProps): ReactNode {
   const [row, isNear] = useInViewport<HTMLLIElement>(isOfMany);
   const workload = useCluster((state) => sceneOf(state)?.workloads[id]);
   const selected = useSelected("workload", id);
   const truth = useTruth();
   if (!workload) return null;
-  const Card = workload.kind === "Job" || workload.cron ? JobCard : WorkloadCard;
+  const Card = isBatch(workload) ? JobCard : WorkloadCard;
   return (
     <li
       ref={row}
       className={clsx("ledger-row", selected && "selected")}
       data-workload={id}
-      data-focused={isFocused || undefined}
       data-silent={(workload.system && !isSystemWorkloadShown(workload, [], truth)) || undefined}
     >
-      {isNear ? <Card workload={workload} isCompact={isCompact} isFocused={isFocused} /> : workload.name}
+      {isNear ? <Card workload={workload} /> : workload.name}
     </li>
   );
 });
@@ -59,10 +50,7 @@ const BATCH_SIZE = 20;
 
 function Rows({ ids }: { readonly ids: readonly string[] }): ReactNode {
   const isOfMany = useCluster((state) => listsOf(state).workloads.length > BATCH_SIZE);
-  const { open, isCompact } = useContext(CardsContext);
-  const rows = ids.map((id) => (
-    <WorkloadRow key={id} id={id} isOfMany={isOfMany} isFocused={open.includes(id)} isCompact={isCompact} />
-  ));
+  const rows = ids.map((id) => <WorkloadRow key={id} id={id} isOfMany={isOfMany} />);
   const later = Array.from(
     { length: Math.max(0, Math.ceil(rows.length / BATCH_SIZE) - 1) },
     (_, i) => (i + 1) * BATCH_SIZE,
@@ -125,68 +113,37 @@ function SystemRows({ ids }: { readonly ids: readonly string[] }): ReactNode {
   return <Rows ids={open} />;
 }
 
-const DOUBLE_CLICK_MS = 400;
+export const AddButton = (): ReactNode => (
+  <Button className="add-object" data-action="add" onClick={() => perform(addAction)}>
+    <Plus size="1em" aria-hidden /> {text.menu.add}
+  </Button>
+);
 
-/** A new focus moves the cards. It waits for the second click of a double click, and leaves + and − in place. */
-function useOpenCards(): readonly [
-  open: readonly string[],
-  hold: (event: PointerEvent) => void,
-  release: () => void,
-] {
-  const focused = useFocusedWorkload();
-  const [held, setHeld] = useState<readonly string[]>();
-  const open = useMemo(() => held ?? [focused], [held, focused]);
-  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
-  const release = (): void => setHeld(undefined);
-  const hold = ({ target, currentTarget }: PointerEvent): void => {
-    const rows = [...currentTarget.querySelectorAll<HTMLElement>("[data-workload]")];
-    const scaler = target instanceof Element ? target.closest(".scaler") : null;
-    const scaled = rows.findIndex((row) => row.contains(scaler));
-    const ids = rows.slice(0, scaled + 1).map(({ dataset }) => dataset["workload"] ?? "");
-    // The scaled card opens. Those above it stay open until the pointer leaves.
-    const next = ids.filter((id, at) => at === scaled || open.includes(id));
-    setHeld(open);
-    clearTimeout(timer.current);
-    timer.current = setTimeout(() => setHeld((now) => (now && scaler ? next : undefined)), DOUBLE_CLICK_MS);
-  };
-  return [open, hold, release];
-}
+/** A cluster that is still being built has no API to send to. */
+export const useIsUnbuilt = (): boolean =>
+  useCluster((state) => state.status !== "running" || state.config.empty === true);
 
-/** @param isCompact every card takes one line until it is expanded, and namespaces have no headings */
-export function Ledger({ isCompact }: { readonly isCompact: boolean }): ReactNode {
-  const [open, hold, release] = useOpenCards();
-  const cards = useMemo(() => ({ open, isCompact }), [open, isCompact]);
-  const ids = useCluster((state) => listsOf(state).workloads);
+/** @param except the workload that the bar shows. Without a bar, namespaces have no headings. */
+export function Ledger({ except }: { readonly except?: string }): ReactNode {
+  const ids = useCluster(useShallow((state) => listsOf(state).workloads.filter((id) => id !== except)));
   const isTwin = useCluster((state) => state.twin !== null);
   const showsStandInNote = useCluster((state) => sceneOf(state)?.health.mostStandIn === true);
   const system = useCluster(useShallow((state) => ids.filter((id) => sceneOf(state)?.workloads[id]?.system)));
   const own = ids.filter((id) => !system.includes(id));
-  // A cluster that is still being built has no API to send to.
-  const isUnbuilt = useCluster((state) => state.status !== "running" || state.config.empty === true);
-  if (ids.length === 0 && isUnbuilt) return null;
+  if (useIsUnbuilt() && ids.length === 0 && !except) return null;
   return (
-    <section
-      className="ledger"
-      aria-labelledby="ledger-title"
-      data-compact={isCompact || undefined}
-      onPointerDown={hold}
-      onPointerLeave={release}
-    >
+    <section className="ledger" aria-labelledby="ledger-title">
       <h2 id="ledger-title" className="sr-only">
         {text.ledger.title}
       </h2>
       {showsStandInNote && <p className="stand-ins">{text.pod.standInNote}</p>}
-      <CardsContext value={cards}>
-        {isTwin && !isCompact ? <ByNamespace ids={own} /> : <Rows ids={own} />}
-        {system.length > 0 && (
-          <Staggered last>
-            <SystemRows ids={system} />
-          </Staggered>
-        )}
-      </CardsContext>
-      <Button className="add-object" data-action="add" onClick={() => perform(addAction)}>
-        <Plus size="1em" aria-hidden /> {text.menu.add}
-      </Button>
+      {isTwin && except !== undefined ? <ByNamespace ids={own} /> : <Rows ids={own} />}
+      {system.length > 0 && (
+        <Staggered last>
+          <SystemRows ids={system} />
+        </Staggered>
+      )}
+      {except !== "" && <AddButton />}
     </section>
   );
 }

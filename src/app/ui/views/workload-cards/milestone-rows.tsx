@@ -14,19 +14,36 @@ import { usePendingReplicas } from "../../core/actions/scaling";
 import { ComponentIcon } from "../../core/components/component-icon";
 import { currentLists, currentScene, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import type { Entity } from "../../core/navigation/entity-mark";
-import { milestonesOf, type Milestone, type Tally } from "./milestones";
+import {
+  milestonesOf,
+  narratedMilestone,
+  type Milestone,
+  type MilestoneName,
+  type Tally,
+} from "./milestones";
 import { inspect } from "../../core/navigation/navigation";
 import { useProblems } from "../../core/scene/problems";
 import { highlight } from "../../core/settings/ui-store";
+import { beatShown } from "../selection/beat-shown";
 import { useSelected, useTruth } from "../shared/use-scene";
-import { notesOf, ownerOf, type Note } from "./card-content";
+import { barNotesOf, notesOf, ownerOf, revisionsOf, type Note } from "./card-content";
 
 interface RowsProps {
   readonly workload: WorkloadView;
   readonly pods: readonly PodView[];
 }
 
-type RowProps = RowsProps & { readonly milestone: Milestone; readonly milestones: readonly Milestone[] };
+interface ListProps extends RowsProps {
+  /** The rows stand side by side, each with one line for its owner or its notes. */
+  readonly isInBar?: boolean;
+}
+
+interface RowProps extends ListProps {
+  readonly milestone: Milestone;
+  /** The milestone that the caption is about, if any. */
+  readonly narrated: MilestoneName | undefined;
+  readonly isTabStop: boolean;
+}
 
 export const NOTE_LOOKS = {
   warn: "font-semibold text-gold",
@@ -49,23 +66,48 @@ function useNotes(props: RowProps): readonly Note[] {
     workload,
     milestone: { cause, nodeCauses },
   } = props;
-  const pending = usePendingReplicas((byWorkload) => byWorkload[workload.id]) ?? workload.want;
+  // In the bar, the scaling control marks its own number.
+  const pending =
+    usePendingReplicas((byWorkload) => (props.isInBar ? undefined : byWorkload[workload.id])) ??
+    workload.want;
   const reason = useCluster(
     (state) => cause && milestoneReason(cause, sceneOf(state)?.hosts ?? {}, nodeCauses),
   );
-  return notesOf(props, { reason, pending, problems: useProblems() ?? [], truth: useTruth() });
+  const notes = notesOf(props, {
+    reason,
+    pending,
+    problems: useProblems() ?? [],
+    truth: useTruth(),
+    isNarrated: props.narrated !== undefined,
+  });
+  return props.isInBar ? barNotesOf(props, notes) : notes;
 }
 
+/** Notes replace the owner. */
+const BarNotes = ({ notes, owner }: { readonly notes: readonly Note[]; readonly owner: string }): ReactNode =>
+  notes.length === 0 ? (
+    <small className="milestone-owner">
+      <span>{owner}</span>
+    </small>
+  ) : (
+    <small className="milestone-notes">
+      {notes.map(({ text: line, tone }) => (
+        <span key={line} data-tone={tone}>
+          {line}
+        </span>
+      ))}
+    </small>
+  );
+
 function Row(props: RowProps): ReactNode {
-  const { workload, pods, milestone, milestones } = props;
-  const { name, count, total, slots, isGap, waiting } = milestone;
-  const { icon, label, place: ownPlace } = ownerOf(props);
+  const { workload, pods, milestone, narrated, isTabStop, isInBar } = props;
+  const { name, count, total, slots, isGap, waiting, cause } = milestone;
+  const { icon, label, brief = text.ledger.by[name], place: ownPlace } = ownerOf(props);
   const probed = name === "ready" ? (waiting[0] ?? pods.find(({ node }) => node !== "")) : undefined;
   const place = (probed && placeOfEntity({ kind: "pod", id: probed.uid })) ?? ownPlace;
   const notes = useNotes(props);
   const title = text.ledger.milestones[name];
-  // The rows of a settled workload add no tab stops to the first screen.
-  const isTabStop = useSelected("workload", workload.id) || milestones.some((one) => one.isGap);
+  const description = [text.ledger.phrase(title, count, label), ...notes.map((note) => note.text)].join(". ");
   const point = (): void => highlight(entitiesOf(place, waiting.length > 0 ? waiting : pods));
   const style: CSSProperties & Record<`--${string}`, string | number> = {
     "--slots": Math.max(1, total),
@@ -77,8 +119,11 @@ function Row(props: RowProps): ReactNode {
       className="milestone"
       data-milestone={name}
       data-value={count}
-      aria-current={isGap || undefined}
-      aria-label={[text.ledger.phrase(title, count, label), ...notes.map((note) => note.text)].join(". ")}
+      data-stuck={cause && ""}
+      data-narrated={name === narrated || undefined}
+      aria-current={(narrated ? name === narrated : isGap) || undefined}
+      aria-label={description}
+      title={isInBar ? description : undefined}
       tabIndex={isTabStop ? 0 : -1}
       onPointerEnter={point}
       onFocus={point}
@@ -87,40 +132,45 @@ function Row(props: RowProps): ReactNode {
       onMouseDown={(event) => event.preventDefault()}
       onClick={() => (place ? openInside(place) : inspect({ kind: "workload", id: workload.id }))}
     >
-      <b className="min-w-[5.45em]">{title}</b>
+      <b className="milestone-title">{title}</b>
       <span className="milestone-slots" style={style}>
         {slots.map(({ state, revision }, at) => (
           <i key={at} data-state={state} data-slot-revision={revision} />
         ))}
       </span>
-      <b className="text-right tabular-nums" style={{ width: `${String(total).length}ch` }}>
+      <b className="milestone-count" style={{ width: `${String(total).length}ch` }}>
         {count}
       </b>
-      <small className="flex items-center gap-[0.4em] text-mut">
-        <ComponentIcon name={icon} />
-        {label}
-      </small>
-      {notes.map(({ text: line, tone }) => (
-        <small key={line} className={`text-pretty ${tone ? NOTE_LOOKS[tone] : ""}`}>
-          {line}
-        </small>
-      ))}
+      {isInBar ? (
+        <BarNotes notes={notes} owner={brief} />
+      ) : (
+        <>
+          <small className="flex items-center gap-[0.4em] text-mut">
+            <ComponentIcon name={icon} />
+            {label}
+          </small>
+          {notes.map(({ text: line, tone }) => (
+            <small key={line} className={`text-pretty ${tone ? NOTE_LOOKS[tone] : ""}`}>
+              {line}
+            </small>
+          ))}
+        </>
+      )}
     </button>
   );
 }
 
 const unpoint = (): void => highlight(null);
 
-function Rollout({ workload, pods }: RowsProps): ReactNode {
+export function Rollout({ workload, pods }: RowsProps): ReactNode {
   const { kind, rolling, images, maxTotal, minAvailable, blockedBy } = workload;
   const lookOf = (bound: typeof blockedBy): string =>
     blockedBy === bound || blockedBy === "both" ? "m-0 font-semibold text-ink" : "m-0";
-  const countOf = (revision: PodView["revision"]): number =>
-    pods.filter((pod) => pod.revision === revision && pod.look !== "terminating").length;
-  if (!rolling && countOf("old") === 0) return null;
+  const revisions = revisionsOf(workload, pods);
+  if (!revisions) return null;
   return (
     <div className="mx-[0.9em] border-t border-line py-2 leading-[1.35] text-mut">
-      <b className="block font-[650] text-ink">{text.ledger.revisions(countOf("old"), countOf("new"))}</b>
+      <b className="block font-[650] text-ink">{revisions}</b>
       <button
         type="button"
         className="block min-h-6 max-w-full truncate hover:text-ink"
@@ -143,17 +193,23 @@ function Rollout({ workload, pods }: RowsProps): ReactNode {
   );
 }
 
-export function MilestoneRows({ tally, ...props }: RowsProps & { readonly tally: Tally }): ReactNode {
-  const milestones = milestonesOf(props.workload, tally, useProblems() ?? []);
+export function MilestoneRows({ tally, ...props }: ListProps & { readonly tally: Tally }): ReactNode {
+  const { workload } = props;
+  const milestones = milestonesOf(workload, tally, useProblems() ?? []);
+  const hasGap = milestones.some(({ isGap }) => isGap);
+  const narrated = useCluster((state) => {
+    // A caption stays after its step, but marks nothing once the workload has settled.
+    const beat = hasGap ? sceneOf(state)?.beat : beatShown(state);
+    return beat ? narratedMilestone(beat, workload) : undefined;
+  });
+  // The rows of a settled workload add no tab stops to the first screen.
+  const isTabStop = useSelected("workload", workload.id) || hasGap;
   useEffect(() => unpoint, []);
   return (
-    <>
-      <div className="p-[0.4em] pt-[0.2em]">
-        {milestones.map((milestone) => (
-          <Row key={milestone.name} {...props} milestone={milestone} milestones={milestones} />
-        ))}
-      </div>
-      <Rollout {...props} />
-    </>
+    <div className="milestones">
+      {milestones.map((milestone) => (
+        <Row key={milestone.name} {...props} {...{ milestone, narrated, isTabStop }} />
+      ))}
+    </div>
   );
 }

@@ -1,11 +1,12 @@
 /** Counts how many pods of a workload have reached each step from the desired state to readiness. */
 import { baseName } from "../../../../shared/text/path";
+import type { CaptionView } from "../../../../scene/model/captions";
 import type { PodRevision, PodView } from "../../../../scene/model/pods";
 import type { Problem, ProblemKey } from "../../../../scene/model/problems";
 import type { WorkloadView } from "../../../../scene/model/workloads";
 
 const MILESTONES = ["desired", "created", "scheduled", "running", "ready"] as const;
-type MilestoneName = (typeof MILESTONES)[number];
+export type MilestoneName = (typeof MILESTONES)[number];
 
 /** `surplus` is a pod beyond the desired number, `waiting` one that this step handles next. */
 type SlotState = "done" | "surplus" | "waiting" | "failed" | "empty";
@@ -27,7 +28,7 @@ export interface Milestone {
   readonly nodeCauses: readonly Problem[];
 }
 
-const MAX_SLOTS = 10;
+const MAX_SLOTS = 12;
 const WRITE_FAILURES: ReadonlySet<ProblemKey> = new Set(["no-quorum", "no-api", "no-space"]);
 const NODE_FAILURES: ReadonlySet<ProblemKey> = new Set(["node-not-ready", "fault", "link-cut"]);
 
@@ -53,7 +54,13 @@ const outageOf = (
       (host === undefined || ("host" in values && values.host === host)),
   );
 
-function podCauseOf(pod: PodView, progress: number, problems: readonly Problem[]): Milestone["cause"] {
+/** @param isOverdue the workload's pods should be ready by now. Until then, a probe is expected to fail. */
+function podCauseOf(
+  pod: PodView,
+  progress: number,
+  problems: readonly Problem[],
+  isOverdue: boolean,
+): Milestone["cause"] {
   if (progress === 1) return pod.why === "" && pod.scheduler === undefined ? undefined : pod;
   const ofNode = problems.filter(
     ({ subject }) => subject.id === pod.node || subject.id === `nodes/${pod.node}`,
@@ -64,7 +71,7 @@ function podCauseOf(pod: PodView, progress: number, problems: readonly Problem[]
     (pod.blocker?.cause === "missing" ||
     pod.look === "crash" ||
     pod.unresponsive ||
-    (progress === 3 && pod.why !== "")
+    (progress === 3 && pod.why !== "" && isOverdue)
       ? pod
       : undefined) ??
     ofNode.find(({ key }) => NODE_FAILURES.has(key)) ??
@@ -142,8 +149,14 @@ export function milestonesOf(
 ): readonly Milestone[] {
   const created = rows[1]?.count ?? 0;
   const total = Math.max(workload.want, created);
+  const isOverdue = problems.some(
+    ({ key, values, subject }) =>
+      key === "pods" &&
+      (values.cause === "not-ready" || values.cause === "crash") &&
+      workload.pods.includes(subject.id),
+  );
   const causeOf = (pod: PodView, progress: number): Milestone["cause"] =>
-    progress < 4 ? podCauseOf(pod, progress, problems) : undefined;
+    progress < 4 ? podCauseOf(pod, progress, problems, isOverdue) : undefined;
   const slotted = (total > MAX_SLOTS ? [] : byProgress)
     .flatMap((pods, progress) => pods.map((pod) => ({ pod, progress, cause: causeOf(pod, progress) })))
     .toSorted(
@@ -177,3 +190,41 @@ export function milestonesOf(
     };
   });
 }
+
+const MILESTONE_OF_CAPTION: Partial<Readonly<Record<CaptionView["key"], MilestoneName>>> = {
+  "deployment-made": "desired",
+  "deployment-scaled": "desired",
+  "deployment-image": "desired",
+  "workload-made": "desired",
+  "workload-scaled": "desired",
+  "workload-updated": "desired",
+  "replicaset-made": "created",
+  "replicaset-scaled": "created",
+  "pods-created": "created",
+  "pods-deleted": "created",
+  "pods-evicted": "created",
+  "pods-preempted": "created",
+  "pods-moved-on": "created",
+  "pods-placed": "scheduled",
+  "pods-bound": "scheduled",
+  "pods-unplaced": "scheduled",
+  "pods-found": "running",
+  "pods-rejected": "running",
+  "pods-waiting": "running",
+  "pods-reported": "running",
+  "pods-restarted": "running",
+  "container-died": "running",
+  "mount-failed": "running",
+  "pods-ready": "ready",
+  "pods-back": "ready",
+  "pods-unready": "ready",
+  "endpoints-added": "ready",
+  "endpoints-removed": "ready",
+};
+
+/** The milestone that a caption is about, if it is about this workload or its pods. */
+export const narratedMilestone = (
+  { key, about }: Pick<CaptionView, "key" | "about">,
+  { id, pods }: WorkloadView,
+): MilestoneName | undefined =>
+  about.some((one) => one === id || pods.includes(one)) ? MILESTONE_OF_CAPTION[key] : undefined;

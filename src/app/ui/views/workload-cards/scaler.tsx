@@ -31,8 +31,10 @@ function WantField(props: { readonly workload: WorkloadView; readonly wanted: nu
     <input
       className="want-field"
       style={{ width: `calc(${Math.max(1, shown.length)}ch + 8px)` }}
+      data-pending={wanted !== workload.want || undefined}
       inputMode="numeric"
       aria-label={text.ledger.wantField(workload.name)}
+      title={wanted === workload.want ? undefined : text.ledger.pendingScale(workload.want, wanted)}
       value={shown}
       maxLength={MAX_DIGITS}
       onFocus={(event) => event.target.select()}

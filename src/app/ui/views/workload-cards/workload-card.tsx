@@ -17,7 +17,7 @@ import { useWorkloadLetter } from "../shared/workload-letters";
 import { entityMark } from "../selection/entity";
 import { useTruth } from "../shared/use-scene";
 import { jobSummaryOf, progressNoteOf, qualifiersOf, summaryOf } from "./card-content";
-import { MilestoneRows, NOTE_LOOKS } from "./milestone-rows";
+import { MilestoneRows, NOTE_LOOKS, Rollout } from "./milestone-rows";
 import { Scaler } from "./scaler";
 
 interface OfWorkload {
@@ -29,14 +29,14 @@ const MAX_LARGE_NAME = 9;
 
 const qualifiers = new WeakMap<readonly string[], ReadonlyMap<string, string>>();
 
-const useQualifier = (id: string): string | undefined =>
+export const useQualifier = (id: string): string | undefined =>
   useCluster((state) => {
     const { workloads } = listsOf(state);
     if (!qualifiers.has(workloads)) qualifiers.set(workloads, qualifiersOf(workloads));
     return qualifiers.get(workloads)?.get(id);
   });
 
-function usePods({ pods }: WorkloadView): readonly PodView[] {
+export function usePods({ pods }: WorkloadView): readonly PodView[] {
   const selectPods = useMemo(() => podsSelector(pods), [pods]);
   return useCluster((state) => selectPods(sceneOf(state)));
 }
@@ -65,40 +65,40 @@ function Title({ workload: { id, kind, name, cron } }: OfWorkload): ReactNode {
   );
 }
 
-function ProgressNote({ workload }: OfWorkload): ReactNode {
+export function ProgressNote({ workload }: OfWorkload): ReactNode {
   const note = progressNoteOf(workload);
   if (!note) return null;
   const look = note.tone ? NOTE_LOOKS[note.tone] : "text-mut";
   return (
-    <div
-      className={`px-[0.97em] pb-[0.45em] text-[0.93em] wrap-anywhere ${look}`}
-      data-workload-state={workload.progress.state}
-    >
+    <div className={`progress-note ${look}`} title={note.text} data-workload-state={workload.progress.state}>
       {note.text}
     </div>
   );
 }
 
 /** A Job runs to completion, so show completions instead of replica counts, and a CronJob's schedule. */
-export function JobCard({ workload }: OfWorkload): ReactNode {
+export function JobSummary({ workload }: OfWorkload): ReactNode {
   const summary = jobSummaryOf(workload, usePods(workload), useTruth());
   const nextRunAt = workload.cron?.nextRunAt;
   const wait = useCluster((state) =>
     nextRunAt === undefined ? "" : spanText(nextRunAt - (sceneOf(state)?.time ?? 0)),
   );
   return (
-    <>
-      <div className="ledger-head">
-        <Title workload={workload} />
-        <p className="text-mut" data-wraps>
-          {summary}
-          {wait && <span className="block">{text.ledger.nextRun(wait)}</span>}
-        </p>
-      </div>
-      <ProgressNote workload={workload} />
-    </>
+    <p className="job-summary">
+      {summary} {wait && <span className="block">{text.ledger.nextRun(wait)}</span>}
+    </p>
   );
 }
+
+export const JobCard = ({ workload }: OfWorkload): ReactNode => (
+  <>
+    <div className="ledger-head">
+      <Title workload={workload} />
+      <JobSummary workload={workload} />
+    </div>
+    <ProgressNote workload={workload} />
+  </>
+);
 
 interface SummaryProps extends OfWorkload {
   readonly milestones: Tally["rows"];
@@ -106,7 +106,7 @@ interface SummaryProps extends OfWorkload {
 }
 
 /** "2 responding · 3 reported": the actual count, and the one that explains a difference. */
-function Summary({ workload, milestones, hidden }: SummaryProps): ReactNode {
+export function Summary({ workload, milestones, hidden }: SummaryProps): ReactNode {
   const truth = useTruth();
   const { id, want, believedReady, reallyReady } = workload;
   const pending = usePendingReplicas((byWorkload) => byWorkload[id]) ?? want;
@@ -133,49 +133,62 @@ function Summary({ workload, milestones, hidden }: SummaryProps): ReactNode {
   );
 }
 
-interface CardProps extends OfWorkload {
-  readonly isCompact: boolean;
-  readonly isFocused: boolean;
+export const Desired = ({ workload }: OfWorkload): ReactNode => (
+  <span data-count="desired">
+    {isScalable(workload.kind) ? (
+      <Scaler workload={workload} />
+    ) : (
+      <b className="px-1 text-[1.4em]">{workload.want}</b>
+    )}
+  </span>
+);
+
+interface ExpandProps extends OfWorkload {
+  readonly isOpen: boolean;
+  readonly onToggle: () => void;
 }
 
-export function WorkloadCard({ workload, isCompact, isFocused }: CardProps): ReactNode {
-  const [isExpanded, setIsExpanded] = useState(false);
-  const isOpen = isCompact ? isExpanded : isFocused;
-  const pods = usePods(workload);
+export const ExpandButton = ({ workload, isOpen, onToggle }: ExpandProps): ReactNode => (
+  <Button
+    icon
+    small
+    tone="plain"
+    className="-mr-1 ml-1 flex-none aria-expanded:rotate-180"
+    label={text.ledger.expand(workload.name)}
+    aria-expanded={isOpen}
+    data-action="milestones"
+    onClick={onToggle}
+  >
+    <ChevronDown size="1.2em" />
+  </Button>
+);
+
+export function useTally(workload: WorkloadView, pods: readonly PodView[]): Tally {
   const truth = useTruth();
-  const tally = useMemo(() => tallyOf(workload, pods, truth), [workload, pods, truth]);
+  return useMemo(() => tallyOf(workload, pods, truth), [workload, pods, truth]);
+}
+
+export function WorkloadCard({ workload }: OfWorkload): ReactNode {
+  const [isOpen, setIsOpen] = useState(false);
+  const pods = usePods(workload);
+  const tally = useTally(workload, pods);
   return (
     <>
       <div className="ledger-head">
         <Title workload={workload} />
         <Summary workload={workload} milestones={tally.rows} hidden={isOpen} />
-
         <span className="flex items-center">
-          <span data-count="desired">
-            {isScalable(workload.kind) ? (
-              <Scaler workload={workload} />
-            ) : (
-              <b className="px-1 text-[1.4em]">{workload.want}</b>
-            )}
-          </span>
-          {isCompact && (
-            <Button
-              icon
-              small
-              tone="plain"
-              className="-mr-1 ml-1 flex-none"
-              label={text.ledger.expand(workload.name)}
-              aria-expanded={isOpen}
-              data-action="milestones"
-              onClick={() => setIsExpanded(!isOpen)}
-            >
-              <ChevronDown size="1.2em" />
-            </Button>
-          )}
+          <Desired workload={workload} />
+          <ExpandButton workload={workload} isOpen={isOpen} onToggle={() => setIsOpen(!isOpen)} />
         </span>
       </div>
       <ProgressNote workload={workload} />
-      {isOpen && <MilestoneRows workload={workload} pods={pods} tally={tally} />}
+      {isOpen && (
+        <>
+          <MilestoneRows workload={workload} pods={pods} tally={tally} />
+          <Rollout workload={workload} pods={pods} />
+        </>
+      )}
     </>
   );
 }

@@ -16,7 +16,7 @@ import { ownMasters } from "../../../core/settings/map-details";
 import { Card, Value } from "../../shared/kit/card";
 import { useIsOnSlide } from "../../shared/on-slide";
 import { useHost, useSelected, useTruth } from "../../shared/use-scene";
-import { Quorum } from "../cards/frames";
+import { Quorum } from "../etcd/quorum";
 import { HostCard, HostName, HostSigns } from "../../shared/kit/host-card";
 import { OutsideCard } from "../cards/outside-card";
 import { OTHER_NODES, type Entrance, type Health } from "./entrance";

@@ -5,18 +5,16 @@ import { addWorkerAction } from "../../../core/actions/host-actions";
 import { addMasterAction } from "../../../core/actions/master-actions";
 import { contextOf, perform } from "../../../core/actions/registry";
 import { ComponentIcon } from "../../../core/components/component-icon";
-import { styleVars } from "../../../core/components/style-vars";
 import { text } from "../../../../i18n/text";
-import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
+import { useCluster } from "../../../core/scene/cluster-store";
 import { symbolMark } from "../../../core/navigation/entity-mark";
-import { useVoterCount } from "../../shared/quorum";
+import { Quorum } from "../etcd/quorum";
 import { styleOf, bottom, right, overlap, type Rect } from "../../shared/kit/geometry";
 import type { StageLayout } from "../layout/layout";
 import type { StagePlaces } from "../layout/pod-places";
 import { processDisplayName } from "./process-attributes";
 import { OMIT_FROM_PICTURES } from "../../../core/components/picture-role";
-import { isManaged, isShared, useHidesMasters } from "../../../core/settings/map-details";
-import { useTruth } from "../../shared/use-scene";
+import { isManaged, isShared } from "../../../core/settings/map-details";
 import { ProviderNote, ProviderToggle } from "./provider-card";
 import { ZoneLabel } from "../../shared/kit/zone-label";
 
@@ -24,22 +22,6 @@ type Row = "masters" | "workers";
 
 /** A lower strip above the cards has no title. */
 const MIN_TITLE_HEIGHT = 20;
-
-export function Quorum(): ReactNode {
-  const voters = useVoterCount();
-  const remaining = useCluster((state) => {
-    const health = sceneOf(state)?.health;
-    return health?.writes === "no-quorum" ? health.etcdUp : undefined;
-  });
-  const isHidden = useHidesMasters();
-  const truth = useTruth();
-  if (voters === 0 || (isHidden && !(truth && remaining !== undefined))) return null;
-  return (
-    <span data-quorum data-lost={remaining !== undefined || undefined}>
-      {remaining === undefined ? text.masters.quorum(voters) : text.masters.noQuorum(remaining, voters)}
-    </span>
-  );
-}
 
 function AddMachine({ row }: { readonly row: Row }): ReactNode {
   const action = row === "masters" ? addMasterAction : addWorkerAction;
@@ -74,19 +56,18 @@ function Frame({ layout, row }: { readonly layout: StageLayout; readonly row: Ro
       className="frame"
       data-frame={row}
       data-managed={(managed && row === "masters") || undefined}
-      data-below-tabs={(layout.isBelowTabs && row === "masters") || undefined}
-      style={{ ...styleOf(frame), ...styleVars({ "--title-height": `${height}px` }) }}
+      style={styleOf(frame)}
     >
       {height >= MIN_TITLE_HEIGHT && (
-        <p style={{ height }}>
+        <div className="frame-title" style={{ height }}>
           <button type="button" data-entity={symbolMark("frame", row)}>
             <b>{row === "masters" ? title : text.stage.workers}</b>
           </button>
           {row === "masters" && (
             <>
               <ProviderToggle />
-              <Quorum />
               <ProviderNote />
+              <Quorum />
             </>
           )}
           {legend.map((part) => (
@@ -94,7 +75,7 @@ function Frame({ layout, row }: { readonly layout: StageLayout; readonly row: Ro
               <ComponentIcon name={part} /> {processDisplayName(part)}
             </span>
           ))}
-        </p>
+        </div>
       )}
       <AddMachine row={row} />
     </div>

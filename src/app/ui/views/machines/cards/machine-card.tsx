@@ -13,9 +13,10 @@ import {
   PowerButton,
   StartupTaint,
 } from "../../shared/kit/host-card";
-import { HostTimer, KubeletLease, leaseLabelPlace, useIsEvictionBelow } from "./host-timer";
-import { CAPACITY_HEIGHT, type CardPlan } from "../layout/card-plans";
-import { bottom, styleOf, type Rect, type Size } from "../../shared/kit/geometry";
+import { FailureNotice, OutageLabel, outageOf } from "./failure";
+import { HostTimer } from "./host-timer";
+import { CAPACITY_HEIGHT, textScaleOf, type CardPlan } from "../layout/card-plans";
+import { styleOf, type Rect, type Size } from "../../shared/kit/geometry";
 import { MachinePods, type MachineProps } from "../pods/machine-pods";
 import { ProcessBox } from "./process-box";
 import { isStopped } from "./process-attributes";
@@ -39,7 +40,7 @@ function CapacityRow(props: {
   readonly rect: Rect;
 }): ReactNode {
   const { host, plan, rect } = props;
-  const isShort = rect.w < FULL_FIGURES_WIDTH;
+  const isShort = rect.w < textScaleOf(plan.form) * FULL_FIGURES_WIDTH;
   const isThin = rect.h < CAPACITY_HEIGHT;
   return (
     <div
@@ -71,10 +72,10 @@ function PlacedParts({ host, plan }: { readonly host: HostView; readonly plan: C
           process={process}
           rect={name === "containerd" && truth && process.stopped ? (runtime ?? rect) : rect}
           form={form}
+          hidden={plan.covered?.includes(name) === true}
           etcd={name === "etcd" ? host.etcd : undefined}
           learner={name === "etcd" ? host.learner : undefined}
         >
-          {name === "kubelet" && form !== "signs" && <KubeletLease host={host} box={rect} />}
           {name === "kube-apiserver" && fitsApiVersion(rect) && (
             <VersionLabel component={name} version={host.apiServerVersion} />
           )}
@@ -84,24 +85,8 @@ function PlacedParts({ host, plan }: { readonly host: HostView; readonly plan: C
   });
 }
 
-/** The time until eviction stands below the pods if that row is free, or else beside containerd's label. */
-function WorkerCountdown({
-  host,
-  plan,
-  places,
-}: Omit<MachineProps, "id"> & { readonly host: HostView }): ReactNode {
-  const { countdown, pods, parts, head } = plan;
-  const isFree = useIsEvictionBelow(host.id) && places.size > 0;
-  if (!countdown) return null;
-  const below = { ...pods, y: Math.max(pods.y, ...[...places.values()].map(bottom)) + 3, h: countdown.h };
-  const isBelow = isFree && bottom(below) <= bottom(pods);
-  return (
-    <div className="countdown" style={styleOf(isBelow ? below : countdown)} data-below={isBelow || undefined}>
-      <StartupTaint host={host} />
-      <HostTimer host={host} withLease={leaseLabelPlace(parts.get("kubelet") ?? head) === "none"} />
-    </div>
-  );
-}
+/** The minimum width for a countdown with its words. */
+const COUNTDOWN_WIDTH = 155;
 
 /** The width for "reported Ready" beside the power button, and with further signs. */
 const fullStatusWidth = ({ node, faults }: HostView): number =>
@@ -113,16 +98,25 @@ const FOLDED_ROW: Size = { w: 226, h: 20 };
 const NARROW_WIDTH = 228;
 
 function Status({ host, plan }: { readonly host: HostView; readonly plan: CardPlan }): ReactNode {
-  const { parts, head, corner, tray } = plan;
+  const { parts, head, corner, tray, notice } = plan;
+  const isBuilding = useCluster((state) => state.config.empty === true);
+  const outage = useTruth() ? outageOf(host, isBuilding) : undefined;
   return (
     <span className="status">
+      {outage && <OutageLabel outage={outage} />}
       <HostSigns host={host} />
       <MachineVersion host={host} withApi={!fitsApiVersion(parts.get("kube-apiserver"))} />
-      <NodeStatusLabel
-        host={host}
-        quiet={tray !== undefined}
-        brief={tray !== undefined || (corner?.w ?? head.w - MASTER_NAME_WIDTH) < fullStatusWidth(host)}
-      />
+      {(!notice || host.operation) && (
+        <NodeStatusLabel
+          host={host}
+          quiet={tray !== undefined}
+          brief={
+            tray !== undefined ||
+            outage !== undefined ||
+            (corner?.w ?? head.w - MASTER_NAME_WIDTH) < fullStatusWidth(host)
+          }
+        />
+      )}
     </span>
   );
 }
@@ -135,11 +129,14 @@ function MasterFold(props: {
   const { host, plan, parts } = props;
   const { pods, runtime } = plan;
   const isFree =
-    useVisiblePods(host.id).length === 0 && !runtime && pods.w >= FOLDED_ROW.w && pods.h >= FOLDED_ROW.h;
+    useVisiblePods(host.id).length === 0 &&
+    !runtime &&
+    pods.w >= textScaleOf(plan.form) * FOLDED_ROW.w &&
+    pods.h >= FOLDED_ROW.h;
   return <FoldedParts host={host} parts={parts} area={isFree ? pods : undefined} />;
 }
 
-const DENSITY = { figures: "full", names: "full", small: "medium", signs: "narrow" } as const;
+const DENSITY = { figures: "full", large: "full", names: "full", small: "medium", signs: "narrow" } as const;
 
 export const MachineCard = memo(function MachineCard({ id, plan, places }: MachineProps): ReactNode {
   const host = useHost(id);
@@ -173,7 +170,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       data-pods={places.get(0)?.level}
       data-narrow={plan.w < NARROW_WIDTH || undefined}
     >
-      <CardLines plan={plan} running={running} leadsCloud={leadsCloud} />
+      {!plan.covered && <CardLines plan={plan} running={running} leadsCloud={leadsCloud} />}
       <div className="card-head" style={styleOf(head)}>
         <HostName host={host} />
         {!isWorker && folded.length > 0 && <MasterFold host={host} plan={plan} parts={folded} />}
@@ -187,17 +184,25 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       <PlacedParts host={host} plan={plan} />
       <MachinePods id={id} plan={plan} places={places} />
       {capacity && <CapacityRow host={host} plan={plan} rect={capacity} />}
-      {plan.chips && host.node?.chips && <NodeChips chips={host.node.chips} area={plan.chips} />}
+      {plan.chips && host.node?.chips && (
+        <NodeChips chips={host.node.chips} area={plan.chips} textScale={textScaleOf(form)} />
+      )}
       {plan.rejection && <VerdictNote host={id} style={styleOf(plan.rejection)} />}
       {(isWorker || plan.runtime) && <RulesSymbol host={id} rect={plan.rules} hidden={!plan.rules} />}
-      {(isWorker || parts.has("kubelet")) && <WorkerCountdown host={host} plan={plan} places={places} />}
+      {plan.notice && <FailureNotice host={host} plan={plan} area={plan.notice} />}
+      {plan.countdown && (
+        <div className="countdown" style={styleOf(plan.countdown)}>
+          <StartupTaint host={host} />
+          <HostTimer host={host} isBrief={plan.countdown.w < textScaleOf(form) * COUNTDOWN_WIDTH} />
+        </div>
+      )}
       {tray && (
         <div className="tray" style={styleOf(tray)}>
           {isWorker && folded.length > 0 && <FoldedParts host={host} parts={folded} />}
           {isCompact && (
             <div className="countdown">
               <StartupTaint host={host} />
-              <HostTimer host={host} />
+              <HostTimer host={host} isBrief />
             </div>
           )}
           <Status host={host} plan={plan} />

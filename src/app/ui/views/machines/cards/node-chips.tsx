@@ -28,11 +28,12 @@ interface NodeChipsProps {
   readonly chips: readonly NodeChip[];
   /** The place on a card of the large stage, or the available width on a phone. */
   readonly area: Rect | number;
+  readonly textScale?: number;
 }
 
-export function NodeChips({ chips, area }: NodeChipsProps): ReactNode {
+export function NodeChips({ chips, area, textScale = 1 }: NodeChipsProps): ReactNode {
   const isPlaced = typeof area !== "number";
-  const count = fittingCount(chips, isPlaced ? area.w : area);
+  const count = fittingCount(chips, (isPlaced ? area.w : area) / textScale);
   const rest = chips.slice(count).map(chipText).join(", ");
   return (
     <div className="node-chips" style={isPlaced ? styleOf(area) : undefined}>

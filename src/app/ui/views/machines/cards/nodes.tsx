@@ -5,6 +5,7 @@ import { memo } from "react";
 import type { ComponentType, ReactNode } from "react";
 import { Staggered } from "../../../core/components/staggered";
 import type { Rect } from "../../shared/kit/geometry";
+import { textScaleOf } from "../layout/card-plans";
 import { RACK_SIZE } from "../layout/layout";
 import { MachineCard } from "./machine-card";
 import { MoreServices } from "./more-services";
@@ -77,10 +78,15 @@ export function nodesOf(layout: StageGeometry): Node[] {
   add("workstation", "outside");
   add("load-balancer", "balancer", {});
   layout.masters.forEach(addCard);
-  add("waiting pods", "waiting", { width: layout.waiting.w, height: layout.waiting.h }, layout.waiting);
+  add(
+    "waiting pods",
+    "waiting",
+    { width: layout.waiting.w, height: layout.waiting.h, textScale: textScaleOf(layout.detail) },
+    layout.waiting,
+  );
   layout.workers.forEach(addCard);
   add("cloud", "outside");
-  add("users", "outside");
+  add("users", "outside", { id: "users", isOnMap: true });
   for (const { id, rect, isCompact } of layout.shown) add(id, "service", { id, isCompact }, rect);
   const { moreServices } = layout;
   if (moreServices) add("more services", "moreServices", { ids: moreServices.ids }, moreServices.rect);

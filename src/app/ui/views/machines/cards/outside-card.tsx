@@ -2,7 +2,7 @@
 import { clsx } from "clsx";
 import { memo } from "react";
 import type { ReactNode } from "react";
-import { isTrafficFailing } from "../../../../../shared/contracts/traffic";
+import { failuresAmong, SHOWN_RESPONSES } from "../../../../../shared/contracts/traffic";
 import { text } from "../../../../i18n/text";
 import { detailText } from "../../../../i18n/views";
 import { ComponentIcon } from "../../../core/components/component-icon";
@@ -10,6 +10,7 @@ import { useBuildProgress } from "../../../core/scene/build-progress";
 import { sceneOf, useCluster, listsOf } from "../../../core/scene/cluster-store";
 import { areUsersPodsOff } from "../../../core/scene/user-services";
 import { entityMark } from "../../selection/entity";
+import { ResponseMarks } from "../../shared/kit/responses";
 import { useHost, useSelected, useTruth } from "../../shared/use-scene";
 import { isManaged, isShared } from "../../../core/settings/map-details";
 
@@ -26,11 +27,16 @@ function CloudSummary(): ReactNode {
   const cloud = useCluster((state) => sceneOf(state)?.cloud);
   return (
     <>
-      {text.stage.cloud}
       {cloud && !cloud.up ? (
-        <b className="text-bad">{text.stage.cloudDown}</b>
+        <>
+          <span className="cloud-name">{text.stage.cloud}</span>
+          <b className="text-bad">{text.stage.cloudDown}</b>
+        </>
       ) : (
-        <span>{text.stage.provider}</span>
+        <>
+          {text.stage.cloud}
+          <span>{text.stage.provider}</span>
+        </>
       )}
       <small>{text.stage.machines(cloud?.machines ?? 0)}</small>
       <small>{text.stage.loadBalancers(cloud?.loadBalancers ?? 0)}</small>
@@ -38,32 +44,45 @@ function CloudSummary(): ReactNode {
   );
 }
 
-export function UsersSummary(): ReactNode {
+/** The marks of the responses fill two rows. */
+const RESPONSE_COLUMNS = SHOWN_RESPONSES / 2;
+
+/** @param isOnMap shows each response, and counts the failed ones instead of the share that succeeded */
+export function UsersSummary({ isOnMap = false }: { readonly isOnMap?: boolean | undefined }): ReactNode {
   const traffic = useCluster((state) => sceneOf(state)?.traffic);
   const isBuilding = useBuildProgress() !== undefined;
   const hasNoWayIn =
     traffic !== undefined &&
     traffic.requestsPerSecond > 0 &&
     (traffic.hasNoAddress === true || (isBuilding && traffic.okShare <= 0));
-  const known = traffic !== undefined && traffic.okShare >= 0 && !hasNoWayIn;
-  const idle = hasNoWayIn ? text.stage.noWayIn : text.stage.noTraffic;
+  const results = (!hasNoWayIn && traffic?.responses) || [];
   const truth = useTruth();
   const arePodsOff = useCluster((state) => {
     const scene = sceneOf(state);
     return truth && scene !== null && areUsersPodsOff(scene);
   });
-  const failing = known && (arePodsOff || isTrafficFailing(traffic));
-  const result = (share: number): string =>
-    arePodsOff && share > 0 ? text.pod.unresponsive : text.stage.served(Math.floor(share * 100));
+  const failed = failuresAmong(results);
+  const isKnown = results.length > 0;
+  const isFailing = isKnown && (arePodsOff || failed > 0);
+  const idle = hasNoWayIn ? text.stage.noWayIn : text.stage.noTraffic;
+  const count = isOnMap
+    ? text.stage.failedCount(failed)
+    : text.stage.served(Math.floor((100 * (results.length - failed)) / results.length));
+  // Requests to a machine that has just lost power have not timed out yet.
+  const result = arePodsOff && failed === 0 ? text.pod.unresponsive : count;
   return (
     <>
       {text.stage.users}
+      {isOnMap && isKnown && (
+        <ResponseMarks responses={results.map((isOk) => ({ isOk }))} columns={RESPONSE_COLUMNS} size={0.56} />
+      )}
       <b
-        className={failing ? "text-bad" : ""}
-        data-served={known ? !failing : undefined}
+        className={isFailing ? "text-bad" : ""}
+        data-served={isKnown ? !isFailing : undefined}
+        data-failed={isKnown ? failed : undefined}
         title={traffic?.lastError ?? ""}
       >
-        {known ? result(traffic.okShare) : idle}
+        {isKnown ? result : idle}
       </b>
       <small className="truncate" title={traffic?.site}>
         {traffic?.site || text.stage.rate(traffic?.requestsPerSecond ?? 0)}
@@ -72,13 +91,18 @@ export function UsersSummary(): ReactNode {
   );
 }
 
-const SUMMARIES: Readonly<Record<string, () => ReactNode>> = {
+const SUMMARIES: Readonly<Record<string, typeof UsersSummary>> = {
   workstation: WorkstationSummary,
   cloud: CloudSummary,
   users: UsersSummary,
 };
 
-export const OutsideCard = memo(function OutsideCard({ id }: { readonly id: string }): ReactNode {
+export interface OutsideCardProps {
+  readonly id: string;
+  readonly isOnMap?: boolean;
+}
+
+export const OutsideCard = memo(function OutsideCard({ id, isOnMap }: OutsideCardProps): ReactNode {
   const selected = useSelected("host", id);
   const Summary = SUMMARIES[id] ?? WorkstationSummary;
   return (
@@ -89,7 +113,7 @@ export const OutsideCard = memo(function OutsideCard({ id }: { readonly id: stri
       data-entity={entityMark("host", id)}
     >
       <ComponentIcon name={id === "workstation" ? "kubectl" : id} />
-      <Summary />
+      <Summary isOnMap={isOnMap} />
     </button>
   );
 });

@@ -1,17 +1,16 @@
 /** A process on a machine card: its name, its state and, on large screens, its statistics. */
-import { GraduationCap } from "lucide-react";
-import { memo } from "react";
+import { memo, use } from "react";
 import type { ReactNode } from "react";
-import { firstPart } from "../../../../../shared/text/path";
 import type { EtcdView, HostView, ProcessView } from "../../../../worker/protocol/protocol";
 import { ComponentIcon } from "../../../core/components/component-icon";
 import { Crown } from "../../../core/components/glyphs";
 import { text } from "../../../../i18n/text";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
-import { CLOUD_NAME_WIDTH, NODE_PARTS, type CardPlan } from "../layout/card-plans";
+import { CLOUD_NAME_WIDTH, NODE_PARTS, textSizeOf, type CardPlan } from "../layout/card-plans";
 import { styleOf, type Rect } from "../../shared/kit/geometry";
 import { EmptySlot, keepFocus } from "./empty-slot";
-import { EtcdLog } from "./etcd-log";
+import { MastersContext } from "../etcd/masters-context";
+import { MemberValue, MemberRole } from "../etcd/member";
 import {
   isStopped,
   processDisplayName,
@@ -25,9 +24,10 @@ import { useSelected, useTruth } from "../../shared/use-scene";
 /** Minimum widths for a component's icon, and for large text. A component that can lead also needs its crown. */
 const WIDTH = { master: { icon: 116, large: 158 }, node: { icon: 106, large: 136 } };
 const MAX_ONE_LINE_HEIGHT = 40;
-const LEARNER_LABEL_WIDTH = 140;
-/** Minimum width for the name of etcd's newest entry. */
-const NEWEST_WIDTH = 220;
+/** Minimum width for an etcd member's role as a word, and with its icon and its copy. */
+const MEMBER_WIDTH = { role: 130, icon: 270 };
+/** The widths of a member's name with its role, and of a letter of its value, in em. */
+const COPY = { offset: 9.2, letter: 0.53 };
 /** Minimum width for a state beside the name. In a narrower box, "starting" and "stopping" replace the name. */
 const STATE_WIDTH = 190;
 /** Minimum width for naming the component that this one waits for. */
@@ -62,6 +62,8 @@ interface ProcessBoxProps {
   readonly learner?: HostView["learner"];
   /** The box stands for all instances of the component, so it shows no leader and no metrics. */
   readonly isSummary?: boolean;
+  /** The box keeps its hooks, but the notice of its machine takes its place. */
+  readonly hidden?: boolean;
   readonly children?: ReactNode;
 }
 
@@ -72,6 +74,7 @@ export const ProcessBox = memo(function ProcessBox({
   etcd,
   learner,
   isSummary,
+  hidden,
   children,
 }: ProcessBoxProps): ReactNode {
   const dead = useTruth() && isStopped(process);
@@ -84,9 +87,10 @@ export const ProcessBox = memo(function ProcessBox({
   const isNarrow = rect !== undefined && (fit === "hub" ? h < HUB.threeLines : w < STATE_WIDTH);
   // All components of a joining master are starting, and its card says so.
   const isJoining = useCluster((state) => sceneOf(state)?.hosts[process.host]?.operation === "add");
-  const showsCandidate = member?.role.endsWith("candidate") === true && w >= STATE_WIDTH;
-  const showsLog = (learner ?? member) && form !== "signs" && !showsCandidate;
-  const leads = !isSummary && !dead && !transition && process.role === "leading";
+  const isEtcd = process.name === "etcd" && rect !== undefined;
+  const state = use(MastersContext)?.members.find(({ host }) => isEtcd && host === process.host);
+  const hasRole = state && !isSummary && !transition && form !== "signs" && w >= MEMBER_WIDTH.role;
+  const leads = !hasRole && !isSummary && !dead && !transition && process.role === "leading";
   const isSlot = dead && process.stopped === true;
   const fitsLongName = !isSlot && process.name === "cloud-controller-manager" && w >= CLOUD_NAME_WIDTH;
   const name = fitsLongName && !transition ? text.stage.cloudController : processDisplayName(process.name);
@@ -96,38 +100,26 @@ export const ProcessBox = memo(function ProcessBox({
       ref={keepFocus}
       type="button"
       style={rect && !isSlot ? styleOf(rect) : undefined}
+      hidden={hidden}
       data-fit={fit}
+      data-etcd-member={state?.host}
+      data-etcd-role={state?.role}
       data-low={fit === "hub" && h < HUB.threeLines ? "" : undefined}
       {...processAttributes(process, dead, selected)}
       {...(isSummary && summaryAttributes(process, dead))}
     >
       <span className={transition && !rect ? "named flex-wrap" : "named"}>
-        <ComponentIcon name={process.name} />
+        {(!hasRole || w >= MEMBER_WIDTH.icon) && <ComponentIcon name={process.name} />}
         {form !== "signs" && <span className="label">{(isNarrow && !isJoining && transition) || name}</span>}
-        {learner && (
-          <span className="lead" data-learner={learner.percent} title={text.masters.copied(learner.percent)}>
-            <GraduationCap size={17} aria-hidden />
-          </span>
-        )}
-        {/* Followers reserve the crown's width, so that all members show as many log entries. */}
-        {(leads || (showsLog && !learner && !isSummary)) && (
-          <span
-            className={leads ? "lead" : "invisible flex-none"}
-            title=""
-            data-label={member && w >= STATE_WIDTH ? text.stage.leading : undefined}
-          >
+        {leads && (
+          <span className="lead" title="">
             <Crown size={15} />
           </span>
         )}
-        {showsCandidate && <em>{text.phone.etcd.candidate}</em>}
-        {learner && w >= LEARNER_LABEL_WIDTH && <em>{text.masters.learner}</em>}
-        {showsLog && (
-          <EtcdLog
-            host={firstPart(process.id)}
-            member={member}
-            learner={learner}
-            withName={w >= NEWEST_WIDTH}
-          />
+        {hasRole && <MemberRole member={state} learner={learner} />}
+        {learner && !hasRole && <em data-learner={learner.percent}>{learner.percent} %</em>}
+        {isEtcd && form !== "signs" && !isSlot && !transition && (
+          <MemberValue host={process.host} letters={(w / textSizeOf(form) - COPY.offset) / COPY.letter} />
         )}
         {!isSlot && children}
         {transition && !isNarrow && <em className="not-italic">{transition}</em>}
@@ -144,7 +136,7 @@ export const ProcessBox = memo(function ProcessBox({
       )}
     </button>
   );
-  return isSlot ? (
+  return isSlot && !hidden ? (
     <EmptySlot process={process} rect={rect}>
       {box}
     </EmptySlot>

@@ -17,42 +17,31 @@ interface TimerRingProps {
   /** Virtual microseconds. */
   readonly start: number;
   readonly end: number;
-  /** Below this remaining fraction the ring turns gold and the label bold. */
-  readonly warnBelow: number;
   /** Formats the label from the whole seconds left. */
-  readonly words?: (seconds: number) => string;
-  readonly title?: string;
+  readonly words: (seconds: number) => string;
 }
 
-export function TimerRing({ start, end, warnBelow, words, title }: TimerRingProps): ReactNode {
+export function TimerRing({ start, end, words }: TimerRingProps): ReactNode {
   const arc = useRef<SVGPathElement>(null);
   const label = useRef<HTMLSpanElement>(null);
   useEffect(() => {
     let lastLength = NaN;
-    let wasLow: boolean | undefined;
     return onSlowPaint((time) => {
       const share = end > start ? Math.min(1, Math.max(0, (end - time) / (end - start))) : 0;
-      const isLow = share < warnBelow;
       // A change of less than a pixel is not worth a repaint.
       const length = Math.ceil(share * CIRCUMFERENCE);
       if (length !== lastLength) arc.current?.setAttribute("d", arcOf(length));
       lastLength = length;
-      if (isLow !== wasLow) {
-        wasLow = isLow;
-        arc.current?.setAttribute("stroke", isLow ? "var(--gold)" : "var(--ready)");
-        label.current?.classList.toggle("ring-warning", isLow);
-      }
-      if (words) paintText(label.current, words(Math.max(0, Math.ceil((end - time) / 1e6))));
+      paintText(label.current, words(Math.max(0, Math.ceil((end - time) / 1e6))));
     });
-  }, [start, end, warnBelow, words]);
+  }, [start, end, words]);
   return (
     <>
       <svg aria-hidden width="16" height="16" viewBox="0 0 16 16" fill="none" strokeWidth="3">
-        {title !== undefined && <title>{title}</title>}
         <circle cx="8" cy="8" r={RADIUS} stroke="var(--line2)" />
-        <path ref={arc} stroke="var(--ready)" />
+        <path ref={arc} stroke="currentcolor" />
       </svg>
-      {words && <span ref={label} className="ring-text" />}
+      <span ref={label} />
     </>
   );
 }

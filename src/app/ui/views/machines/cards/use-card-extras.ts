@@ -6,9 +6,10 @@ import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { useNavigation } from "../../../core/navigation/navigation";
 import { useUi } from "../../../core/settings/ui-store";
 import { useRejectedNodes } from "../../shared/verdicts";
-import { EXTRAS, withExtras, type Extra } from "../layout/card-plans";
+import { EXTRAS, withExtras, type Extra } from "../layout/card-extras";
 import type { StageLayout } from "../layout/layout";
 import { useTruth } from "../../shared/use-scene";
+import { outageOf } from "./failure";
 import { isStopped } from "./process-attributes";
 import { isShared } from "../../../core/settings/map-details";
 
@@ -31,11 +32,15 @@ export function useCardExtras(layout: StageLayout): StageLayout {
     const extrasOf = (id: string): string => {
       const host = sceneOf(state)?.hosts[id];
       const isSelected = [id, `${id}/kube-proxy`, `${NODE_RULES}/${id}`].includes(selected ?? "");
+      const outage = truth && host && outageOf(host, empty);
       const isShown: Record<Extra, boolean> = {
         // Without the bars, their row shows the size of a machine from the configuration.
         capacity: showsCapacity || machines !== undefined,
         chips: host?.node?.chips !== undefined,
         rejection: (host?.kind === "worker" || isShared(state)) && rejected.includes(id),
+        // Heartbeats can also be missing for a reason that has no word, such as an expired certificate.
+        notice: Boolean(outage) || (truth && Boolean(host?.node?.timers.length)),
+        covered: outage === "noPower",
         rules: isTraced || isSelected || (truth && !empty && host !== undefined && hasStaleRules(host)),
       };
       return EXTRAS.filter((extra) => isShown[extra]).join();

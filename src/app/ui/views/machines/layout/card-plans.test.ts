@@ -1,6 +1,9 @@
 import { expect, it } from "vitest";
-import { EXTRAS, smallPlan, withExtras, workerPlan } from "./card-plans";
+import { withExtras } from "./card-extras";
+import { smallPlan, workerPlan } from "./card-plans";
 import { bottom, overlap } from "../../shared/kit/geometry";
+
+const EXTRAS = ["capacity", "chips", "rejection", "rules"] as const;
 
 it.each([
   [264, 209, "names"],
@@ -38,4 +41,25 @@ it("gives a card's only free row to the scheduler's reason, which would otherwis
     bottom(chips!) <= rejection!.y,
     bottom(rejection!) <= pods.y,
   ]).toEqual([true, true, true]);
+});
+
+it.each([
+  [402, 209, "large"],
+  [264, 209, "names"],
+  [150, 209, "names"],
+  [268, 112, "tight"],
+] as const)("puts the notice of a %i×%i worker without power where it moves no pod", (w, h, detail) => {
+  const plan = workerPlan({ w, h }, detail)!;
+  const { notice, pods, head, countdown } = withExtras(plan, ["notice", "covered"]);
+  expect([pods, countdown]).toEqual([plan.pods, undefined]);
+  expect([overlap(notice!, pods), overlap(notice!, head), notice!.h >= 38]).toEqual([false, false, true]);
+});
+
+it("keeps the components of a failed worker that still runs, beside its notice and countdown", () => {
+  const { notice, countdown, parts, pods, covered } = withExtras(workerPlan({ w: 402, h: 209 }, "large")!, [
+    "notice",
+  ]);
+  const boxes = [notice!, countdown!, pods, ...parts.values()];
+  expect(boxes.filter((box) => boxes.some((other) => other !== box && overlap(box, other)))).toEqual([]);
+  expect(covered).toBeUndefined();
 });

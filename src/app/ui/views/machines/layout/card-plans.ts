@@ -1,8 +1,8 @@
 /** The plan of a machine's card, and the plans of workers. All masters share one plan, as do all workers. */
 import { bottom, rect, right, type Rect, type Size } from "../../shared/kit/geometry";
 
-/** Level of detail: names with metrics, spaced names, the same with smaller gaps, or smaller names. */
-export type Detail = "figures" | "names" | "dense" | "tight";
+/** Level of detail: names with metrics, large text, spaced names, the same with smaller gaps, or smaller names. */
+export type Detail = "figures" | "large" | "names" | "dense" | "tight";
 
 export const MASTER_PARTS = [
   "etcd",
@@ -16,7 +16,7 @@ export type PartName = (typeof MASTER_PARTS)[number] | (typeof NODE_PARTS)[numbe
 
 export interface CardPlan extends Size {
   /** `small`: smaller text. `signs`: icons only, with the legend on the frame. */
-  readonly form: "figures" | "names" | "small" | "signs";
+  readonly form: "figures" | "large" | "names" | "small" | "signs";
   /** The machine's name. Without a `corner`, also the power button, and the status if there is no `tray`. */
   readonly head: Rect;
   /** The part of a worker's head to the right of its lines, for the status and the power button. */
@@ -29,11 +29,15 @@ export interface CardPlan extends Size {
   readonly chips?: Rect;
   /** The area for the scheduler's reason, on workers that it rejected. */
   readonly rejection?: Rect;
+  /** The area for what Kubernetes believes about a failed machine. */
+  readonly notice?: Rect;
+  /** The processes whose place the notice takes, since the machine is off. */
+  readonly covered?: readonly string[];
   /** The box of each process, by name. Processes without an entry are collapsed. */
   readonly parts: ReadonlyMap<string, Rect>;
   /** containerd's frame, around its label and the pods. */
   readonly runtime?: Rect;
-  /** The eviction countdown, beside containerd's label. */
+  /** The countdown, beside containerd's label. */
   readonly countdown?: Rect;
   readonly pods: Rect;
   /** The node's network rules, below kube-proxy. Absent on cards without user pods, and on the smallest. */
@@ -47,11 +51,18 @@ export const PAD = 8;
 /** The minimum card width for large text. */
 export const WIDE = 250;
 /** The minimum width for the kubelet beside kube-proxy. Their lines then pass to the right of the worker's name. */
-const TWO_COLUMN_WIDTH = 212;
-export const MIN_CARD_WIDTH = { master: 104, worker: 146, small: 96, provider: 470 };
+export const TWO_COLUMN_WIDTH = 212;
+export const MIN_CARD_WIDTH = { master: 104, worker: 146, small: 96, provider: 470, large: 370 };
+
+/** The size of the smallest text, in a layout with this detail or on a card with this form. */
+export const textSizeOf = (detail: Detail | CardPlan["form"]): number => (detail === "large" ? 20 : 16);
+/** The factor for the widths of text, which are given for the usual size. */
+export const textScaleOf = (detail: Detail | CardPlan["form"]): number => textSizeOf(detail) / 16;
+
 const LABEL_HEIGHT = 21;
+export const labelHeightOf = (form: CardPlan["form"]): number => textSizeOf(form) + 5;
 /** The minimum heights of one row of pods with names, with names and states, and of two rows with names. */
-const PODS_HEIGHT = { name: 28, card: 47, twoRows: 61 };
+export const PODS_HEIGHT = { name: 28, card: 47, twoRows: 61 };
 /** The distance of the pods from containerd's frame. */
 const FRAME_PAD = { side: 4, below: 3 };
 export const MIN_RUNTIME_HEIGHT = LABEL_HEIGHT + PODS_HEIGHT.name + FRAME_PAD.below;
@@ -67,17 +78,22 @@ export type Parts = readonly (readonly [PartName, Rect])[];
 
 /** Adds containerd's frame: its label, the countdown and the rules on one line, and the pods below. */
 export function withRuntime(plan: Omit<CardPlan, "pods">, frame: Rect): CardPlan {
-  const inner = rect(frame.x + FRAME_PAD.side, frame.y + 1, frame.w - 2 * FRAME_PAD.side, LABEL_HEIGHT - 2);
-  const name = { ...inner, w: frame.w < RUNTIME_LABEL.iconFrom ? RUNTIME_LABEL.bare : RUNTIME_LABEL.w };
+  const scale = textScaleOf(plan.form);
+  const label = labelHeightOf(plan.form);
+  const inner = rect(frame.x + FRAME_PAD.side, frame.y + 1, frame.w - 2 * FRAME_PAD.side, label - 2);
+  const name = {
+    ...inner,
+    w: scale * (frame.w < RUNTIME_LABEL.iconFrom ? RUNTIME_LABEL.bare : RUNTIME_LABEL.w),
+  };
   const countdown = { ...inner, x: right(name), w: inner.w - name.w };
-  const rulesWidth = countdown.w > RULES_NAME_WIDTH ? RULES_NAME_WIDTH : RULES_ICON_WIDTH;
+  const rulesWidth = countdown.w > scale * RULES_NAME_WIDTH ? scale * RULES_NAME_WIDTH : RULES_ICON_WIDTH;
   return {
     ...plan,
     parts: new Map([...plan.parts, ["containerd", name]]),
     runtime: frame,
     countdown,
     rules: { ...inner, x: right(inner) - rulesWidth, w: rulesWidth },
-    pods: { ...inner, y: frame.y + LABEL_HEIGHT, h: frame.h - LABEL_HEIGHT - FRAME_PAD.below },
+    pods: { ...inner, y: frame.y + label, h: frame.h - label - FRAME_PAD.below },
   };
 }
 
@@ -98,10 +114,10 @@ export function nodePartsInRow(area: Rect, gap: number): Parts {
 }
 
 export const CAPACITY_HEIGHT = 23;
-const NOTE_HEIGHT = 19;
 /** A worker's rows: the head's height, the top and height of its components, and the top of containerd's frame. */
 const WORKER_ROWS = {
   figures: { head: 32, top: 40, parts: 38, runtime: 98 },
+  large: { head: 32, top: 35, parts: 28, runtime: 75 },
   names: { head: 30, top: 38, parts: 32, runtime: 90 },
   dense: { head: 26, top: 34, parts: 30, runtime: 84 },
   low: { head: 24, top: 27, parts: 21, runtime: 50 },
@@ -120,7 +136,7 @@ const THIN_BARS_HEIGHT = 3;
 export const MIN_LINE_LENGTH = 12;
 
 /** The kubelet and kube-proxy between two heights. In a column, the kubelet is the one next to containerd. */
-function workerParts(w: number, top: number, h: number): Parts {
+export function workerParts(w: number, top: number, h: number): Parts {
   const area = rect(PAD, top, w - 2 * PAD, h);
   if (w >= TWO_COLUMN_WIDTH) return nodePartsInRow(area, CHANNEL[w < WIDE ? "narrow" : "wide"]);
   const proxy = { ...area, w: area.w - COLUMN.lane, h: (h - COLUMN.gap) / 2 };
@@ -131,7 +147,7 @@ function workerParts(w: number, top: number, h: number): Parts {
 }
 
 function namedWorkerPlan({ w, h }: Size, detail: Detail, isLow: boolean): CardPlan {
-  const form = detail === "tight" || w < WIDE ? "small" : detail === "figures" ? detail : "names";
+  const form = detail === "tight" || w < WIDE ? "small" : detail === "dense" ? "names" : detail;
   const rows = WORKER_ROWS[isLow ? "low" : detail === "tight" ? "dense" : detail];
   const isColumn = w < TWO_COLUMN_WIDTH;
   const extra = isColumn ? COLUMN.row : 0;
@@ -156,51 +172,12 @@ function namedWorkerPlan({ w, h }: Size, detail: Detail, isLow: boolean): CardPl
 export function workerPlan(size: Size, detail: Detail): CardPlan | undefined {
   const planWith = (isLow: boolean, minPodsHeight: number): CardPlan | undefined => {
     const plan = namedWorkerPlan(size, detail, isLow);
-    return size.w >= MIN_CARD_WIDTH.worker && plan.pods.h >= minPodsHeight ? plan : undefined;
+    return size.w >= MIN_CARD_WIDTH[detail === "large" ? detail : "worker"] && plan.pods.h >= minPodsHeight
+      ? plan
+      : undefined;
   };
   if (detail !== "tight") return planWith(false, PODS_HEIGHT[detail === "dense" ? "card" : "twoRows"]);
   return planWith(false, PODS_HEIGHT.twoRows) ?? planWith(true, PODS_HEIGHT.name);
-}
-
-/** The optional parts of a card. */
-export const EXTRAS = ["capacity", "chips", "rejection", "rules"] as const;
-export type Extra = (typeof EXTRAS)[number];
-
-/** Gives a row above the pods to `extra`, where no wire crosses it. Undefined if the pods would lose their names. */
-function withRow(plan: CardPlan, extra: Extra, h: number): CardPlan | undefined {
-  const { pods } = plan;
-  const rest = { ...pods, y: pods.y + h + 2, h: pods.h - h - 2 };
-  return rest.h < PODS_HEIGHT.name ? undefined : { ...plan, pods: rest, [extra]: { ...pods, h } };
-}
-
-/** Bars with figures take their height from the components, so that no pod moves. */
-function withCapacity(plan: CardPlan, capacity: Rect): CardPlan {
-  const { runtime, parts } = plan;
-  if (!runtime) return { ...plan, capacity };
-  if (capacity.h < CAPACITY_HEIGHT)
-    return withRow(plan, "capacity", CAPACITY_HEIGHT) ?? { ...plan, capacity };
-  const top = bottom(capacity) + 1;
-  const lower = workerParts(plan.w, top, runtime.y - MIN_LINE_LENGTH - top);
-  return { ...plan, capacity, parts: new Map([...parts, ...lower]) };
-}
-
-/** Keeps only the given optional parts, and makes room for them. On a low card, they share or cover other rows. */
-export function withExtras({ capacity, rules, ...bare }: CardPlan, extras: readonly Extra[]): CardPlan {
-  let plan: CardPlan = bare;
-  if (rules && extras.includes("rules")) {
-    const countdown = bare.countdown && { ...bare.countdown, w: rules.x - bare.countdown.x };
-    plan = { ...plan, rules, ...(countdown && { countdown }) };
-  }
-  if (capacity && extras.includes("capacity")) plan = withCapacity(plan, capacity);
-  const { countdown: chips } = plan;
-  const shared = chips && extras.includes("chips") ? { ...plan, chips } : plan;
-  const separate = shared === plan ? plan : (withRow(plan, "chips", NOTE_HEIGHT) ?? shared);
-  if (!extras.includes("rejection")) return separate;
-  const over = rect(2, bottom(plan.head) + 3, plan.w - 4, LABEL_HEIGHT + 2);
-  const height = (plan.w < TWO_COLUMN_WIDTH ? 2 : 1) * NOTE_HEIGHT;
-  // If there is only one row, the chips give it up.
-  const withReason = withRow(separate, "rejection", height) ?? withRow(shared, "rejection", height);
-  return withReason ?? { ...separate, rejection: over };
 }
 
 /** A compact card has its icons beside the name from the width `beside`, or else below it from the height `below`. */

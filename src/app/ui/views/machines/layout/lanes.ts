@@ -98,8 +98,14 @@ export function belowPod(layout: StagePlaces, host: string, slot: number | undef
     ...parts,
     ...[...(layout.pods.get(host)?.keys() ?? [])].map((other) => slotRect(layout, host, other)),
   ];
+  // The line runs between two columns, if there are two, rather than along the card's border.
+  const row = others.flatMap((other) => (other && other.y === pod.y && other.x !== pod.x ? other : []));
+  const next = row.findLast(({ x }) => x < pod.x) ?? row[0];
+  const [side, far] =
+    next && next.x > pod.x ? [right(pod), next.x] : [pod.x, next ? right(next) : pod.x - POD_GAP];
   const routes = [
     line([centreX(pod), bottom(pod)], bottom(card)),
+    line([side, centreY(pod)], centreY(pod), (side + far) / 2, bottom(card)).slice(1),
     line([pod.x, centreY(pod)], centreY(pod), pod.x - POD_GAP / 2, bottom(card)).slice(1),
   ];
   return routes.find((route) => !others.some((other) => other && crossesRect(route, other))) ?? edge;

@@ -13,6 +13,7 @@ const SCREENS = {
   projector: { area: PROJECTOR },
   "projector with the terminal": { area: TERMINAL },
   "projector with the inspector": { area: { w: 620, h: 541 } },
+  "whole projector": { area: { w: 1280, h: 523 }, hasStatus: true },
   laptop: { area: { w: 1170, h: 600 }, zoom: 1.07 },
   "large screen": { area: { w: 1650, h: 890 }, zoom: 1.3, figures: true },
   tablet: { area: { w: 820, h: 900 }, zoom: 0.85 },
@@ -93,12 +94,13 @@ it.each([
 });
 
 it.each([
-  [768, { area: { w: 1122, h: 604 }, zoom: 604 / 574 }],
-  [650, { area: { w: 1122, h: 486 }, zoom: 486 / 508 }],
-])("keeps the hub and the names of nine pods in a window of 1366×%i", (_, screen) => {
-  const { zoom, plans, pods } = testStageGeometry({ ...screen, tabsHeight: 34 }, { slots: 3 });
-  expect([zoom, plans.get("master-1")?.form]).toEqual([screen.zoom, "names"]);
-  expect([...pods.get("worker-1")!.values()].map(({ level }) => level)).toEqual(["name", "name", "name"]);
+  ["the projector", { area: { w: 1280, h: 523 } }],
+  ["a window of 1366×768", { area: { w: 1366, h: 506 }, zoom: 506 / 523 }],
+  ["a window of 1366×650", { area: { w: 1366, h: 418 }, zoom: 418 / 523 }],
+])("has large text on %s, and four pods on a worker keep their status", (_, screen) => {
+  const { zoom, detail, pods } = testStageGeometry(screen, { slots: 4, letters: 19 });
+  expect([zoom, detail]).toEqual(["zoom" in screen ? screen.zoom : 1, "large"]);
+  expect([...pods.get("worker-1")!.values()].map(({ level }) => level)).toEqual(Array(4).fill("card"));
 });
 
 describe("pods", () => {

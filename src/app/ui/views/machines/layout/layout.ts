@@ -15,13 +15,13 @@ import {
 import { COLUMN_GAP, workerGrid, type WorkerGrid, type Zone } from "./worker-grid";
 import { podHostPlan, PROVIDER_CARD, providerPlan } from "./control-plane-plans";
 import { masterPlan } from "./master-plans";
-import { MIN_BAND_WIDTH, placeOutside, WAITING_BOX } from "./outside-places";
+import { LARGE_BAND_WIDTH, MIN_BAND_WIDTH, placeOutside, WAITING_BOX } from "./outside-places";
 
 export interface LayoutInput {
   /** Space available for the cluster, in screen pixels. */
   readonly area: Size;
-  /** The height of the view's tabs, in screen pixels, if they lie over the area's upper right corner. */
-  readonly tabsHeight?: number;
+  /** The cluster's status stands at the right end of the row of Services. */
+  readonly hasStatus?: boolean;
   /** Preferred zoom, used if the layout fits. */
   readonly zoom: number;
   /** Show metrics: a single user is at a large screen. */
@@ -44,8 +44,6 @@ type WorkerMode = "card" | "small" | "rack";
 export interface StageLayout {
   readonly zoom: number;
   readonly size: Size;
-  /** The control plane's title shares its row with the view's tabs. */
-  readonly isBelowTabs: boolean;
   readonly detail: Detail;
   readonly workerMode: WorkerMode;
   /** The cards of the control plane: the masters, or the provider's card. */
@@ -77,13 +75,15 @@ export const RACK_SIZE = 100;
 const MAX_WORKERS = { card: 20, small: 60 };
 /** Up to this many workers keep their component names, even at the cost of smaller text. */
 const FEW_WORKERS = 5;
+/** Metrics are worth text that is smaller by this factor. */
+const MIN_FIGURES_ZOOM = 0.88;
 /** A wider master card would only add empty space. */
 const MAX_MASTER_WIDTH = 480;
 const ZONE_LABEL_HEIGHT = 28;
 /** The margins of the rows of cards. The right one holds the button that adds a machine. */
 const MARGIN = { left: 18, right: 32, frame: 8 };
 /** A narrower row wraps the masters' legend into two lines. */
-const LEGEND = { width: 800, besideTabs: 1100, line: 22 };
+const LEGEND = { width: 1000, line: 22 };
 /** The distance of the workers' bus from small cards, whose wires would otherwise cross the frame's title. */
 const LOW_BUS = 8;
 /** The heights that the workers keep, at least, if masters run pods too, and the masters' share of the rest. */
@@ -111,6 +111,18 @@ const NAMES: Spacing = {
   aboveServices: 18,
   services: 32,
 };
+const LARGE: Spacing = {
+  title: 28,
+  bus: 11,
+  aboveBand: 18,
+  band: 30,
+  belowBand: 7,
+  workersTitle: 8,
+  aboveServices: 14,
+  services: 30,
+};
+/** From this height on, large text leaves room for the workers' title. */
+const LARGE_TITLE = { minHeight: 550, workersTitle: 32 };
 const DENSE: Spacing = {
   title: 24,
   bus: 14,
@@ -133,7 +145,9 @@ const TIGHT: Spacing = {
 };
 
 /** Small workers need their title for the legend of their icons. */
-function spacingOf(detail: Detail, workerMode: WorkerMode): Spacing {
+function spacingOf(detail: Detail, workerMode: WorkerMode, height: number): Spacing {
+  if (detail === "large")
+    return height < LARGE_TITLE.minHeight ? LARGE : { ...LARGE, workersTitle: LARGE_TITLE.workersTitle };
   const spacing = { figures: NAMES, names: NAMES, dense: DENSE, tight: TIGHT }[detail];
   return workerMode === "small" ? { ...spacing, workersTitle: NAMES.workersTitle + LOW_BUS / 2 } : spacing;
 }
@@ -167,11 +181,11 @@ function placeMasters(
   detail: Detail,
   [minTop, below]: readonly [number, number],
 ): { plan: CardPlan; row: Rect } {
-  const { masters, cloud, podsOnMasters, masterCards, tabsHeight } = input;
+  const { masters, cloud, podsOnMasters, masterCards } = input;
   const each = Math.floor((band.w + COLUMN_GAP) / Math.max(1, masters.length)) - COLUMN_GAP;
   const w = podsOnMasters ? each : Math.min(MAX_MASTER_WIDTH, each);
   const bare = masterPlan(w, detail, cloud);
-  const hasTwoLines = bare.form === "signs" && band.w < (tabsHeight ? LEGEND.besideTabs : LEGEND.width);
+  const hasTwoLines = bare.form === "signs" && band.w < LEGEND.width;
   const top = Math.max(minTop, hasTwoLines ? 2 * LEGEND.line : 0);
   const free = band.h - top - bare.h - below;
   const share =
@@ -228,26 +242,27 @@ function tryLayout(
   const racks = racksOf(workerMode === "rack" ? input.zones : []);
   const zones = workerMode === "rack" ? [{ name: "", workers: [...racks.keys()] }] : input.zones;
   const named = zones.some(({ name }) => name !== "") ? ZONE_LABEL_HEIGHT : 0;
-  const spacing = spacingOf(detail, workerMode);
+  const spacing = spacingOf(detail, workerMode, size.h);
   const workersTitle = isMastersOnly(input) ? 0 : spacing.workersTitle;
   const between = spacing.aboveBand + spacing.band + spacing.belowBand + workersTitle;
   const under = (isMastersOnly(input) ? 0 : spacing.aboveServices) + spacing.services + 2 + named;
-  const title = Math.max(
-    spacing.title,
-    input.tabsHeight ? Math.ceil(input.tabsHeight / zoom) + MARGIN.frame / 2 : 0,
-  );
-  const placed = placeMasters(input, mastersBand(input, band), detail, [title, between + under]);
+  const placed = placeMasters(input, mastersBand(input, band), detail, [spacing.title, between + under]);
   const { plan, row } = placed;
   const area = { ...band, y: bottom(row) + between, h: size.h - bottom(row) - between - under };
   const planFor = { card: (card: Size) => workerPlan(card, detail), small: smallPlan, rack: rackPlan };
   const withoutWorkers = isMastersOnly(input) && area.h === 0 ? () => plan : smallPlan;
   const grid = workerGrid(zones, area, countOf(input) === 0 ? withoutWorkers : planFor[workerMode]);
-  const minWidth = MIN_CARD_WIDTH[input.masterCards === "provider" ? "provider" : "master"];
-  if (!grid || plan.w < minWidth || band.w < MIN_BAND_WIDTH) return undefined;
+  const minWidth =
+    MIN_CARD_WIDTH[input.masterCards === "provider" ? "provider" : detail === "large" ? detail : "master"];
+  if (!grid || plan.w < minWidth || band.w < (detail === "large" ? LARGE_BAND_WIDTH : MIN_BAND_WIDTH))
+    return undefined;
 
   const cards = placeCards(input, placed, grid, racks);
   const { hosts, balancer, waiting, services } = placeOutside({
-    ...{ cloud: input.cloud, figures: detail === "figures", masters: row },
+    cloud: input.cloud,
+    detail,
+    hasStatus: input.hasStatus === true,
+    masters: row,
     middle: { ...band, y: bottom(row) + spacing.aboveBand, h: spacing.band },
     bottom: { ...band, y: size.h - spacing.services - 2, h: spacing.services },
     ports: cards.masters.map((id) => (cards.hosts.get(id)?.x ?? 0) + (plan.ports?.api ?? 0)),
@@ -259,18 +274,12 @@ function tryLayout(
   ];
   return {
     ...{ ...cards, zoom, size, detail, workerMode, racks, services, waiting },
-    isBelowTabs: Boolean(input.tabsHeight),
     hosts: new Map([...cards.hosts, ...hosts]),
     hub: [centreX(balancer), centreY(balancer)],
     busY: { masters: bottom(row) + spacing.bus, workers: workersBus },
     rows: { masters: row, workers: area },
     frames: {
-      masters: expandRect(
-        row,
-        MARGIN.frame,
-        row.y - (input.tabsHeight ? MARGIN.frame / 2 : 1),
-        spacing.bus / 3,
-      ),
+      masters: expandRect(row, MARGIN.frame, row.y - 1, spacing.bus / 3),
       workers: expandRect(area, MARGIN.frame, aboveWorkers, framePad + named),
     },
     zones: new Map(
@@ -279,7 +288,7 @@ function tryLayout(
   };
 }
 
-/** Drops detail in a fixed order (metrics, spacing, the workers' component names) before scaling down. */
+/** Drops detail in a fixed order (metrics, large text, spacing, the workers' component names) before scaling down. */
 export function stageLayout(requested: LayoutInput): StageLayout {
   const input = {
     ...requested,
@@ -288,12 +297,16 @@ export function stageLayout(requested: LayoutInput): StageLayout {
   const count = countOf(input);
   // A user sits close to a large screen, so imported and larger clusters can be drawn smaller.
   const near = !input.figures ? 1 : input.sized ? 0.65 : count > 4 ? 0.8 : 1;
+  // Masters with pods, and the slots of an empty cluster, have no plan for large text.
+  const allowsLarge = !input.podsOnMasters && !input.empty && count > 0;
   const fit = (mode: WorkerMode, share: number): StageLayout | undefined => {
     const at = (detail: Detail): StageLayout | undefined =>
       tryLayout(input, mode, detail, input.zoom * near * share);
     // Many workers need the height more than the gaps do.
-    const spaced = mode === "card" ? at("names") : undefined;
-    return (input.figures ? at("figures") : undefined) ?? spaced ?? at("dense") ?? at("tight");
+    const spaced = mode === "card" ? ((allowsLarge ? at("large") : undefined) ?? at("names")) : undefined;
+    const withFigures = (factor: number): StageLayout | undefined =>
+      input.figures ? tryLayout(input, mode, "figures", input.zoom * near * share * factor) : undefined;
+    return withFigures(1) ?? withFigures(MIN_FIGURES_ZOOM) ?? spaced ?? at("dense") ?? at("tight");
   };
   const shares =
     count > MAX_WORKERS.card ? [] : count <= FEW_WORKERS || input.figures ? [1, 0.9, 0.8, 0.7] : [1];

@@ -7,6 +7,7 @@ export type HubRows = Readonly<Record<"top" | "etcd" | "gap" | "row" | "rowGap" 
 
 const HUB_ROWS: Readonly<Record<Detail, HubRows>> = {
   figures: { top: 38, etcd: 46, gap: 30, row: 42, rowGap: 4, below: 8 },
+  large: { top: 36, etcd: 30, gap: 28, row: 25, rowGap: 2, below: 5 },
   names: { top: 38, etcd: 30, gap: 30, row: 29, rowGap: 4, below: 8 },
   dense: { top: 33, etcd: 26, gap: 28, row: 25, rowGap: 3, below: 6 },
   tight: { top: 26, etcd: 20, gap: 14, row: 20, rowGap: 1, below: 4 },
@@ -104,7 +105,7 @@ function signsPlan(w: number, cloud: boolean): CardPlan {
 export function masterPlan(w: number, detail: Detail, cloud: boolean): CardPlan {
   const isTight = detail === "tight";
   if (w < MIN_WIDTH[isTight ? "statusInHead" : "hub"]) return signsPlan(w, cloud);
-  const form = isTight || w < WIDE ? "small" : detail === "figures" ? detail : "names";
+  const form = isTight || w < WIDE ? "small" : detail === "dense" ? "names" : detail;
   // Small text has no metrics, and so needs no higher boxes.
   return hubPlan(w, form, HUB_ROWS[detail === "figures" && form === "small" ? "names" : detail], cloud);
 }

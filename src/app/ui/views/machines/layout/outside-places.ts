@@ -1,10 +1,11 @@
 /** Places the workstation, the API load balancer, the provider and the users in the bands between the rows. */
+import { textScaleOf, type Detail } from "./card-plans";
 import { centreX, centreY, rect, right, type Rect } from "../../shared/kit/geometry";
 
 interface Bands {
   readonly cloud: boolean;
-  /** The users and the load balancer show metrics. */
-  readonly figures: boolean;
+  readonly detail: Detail;
+  readonly hasStatus: boolean;
   readonly masters: Rect;
   /** The bands below the masters and below the workers. */
   readonly middle: Rect;
@@ -21,13 +22,17 @@ interface OutsidePlaces {
   readonly services: Rect;
 }
 
-/** In a band narrower than `FULL_BAND_WIDTH`, you and the provider have only their first word. */
+/**
+ * In a band narrower than `FULL_BAND_WIDTH`, you and the provider have only their first word, and the users only the
+ * count of their failed responses. `status` is the least that the Services leave for the cluster's status.
+ */
 const WIDTH = {
-  full: { workstation: 140, cloud: 168 },
-  short: { workstation: 76, cloud: 96 },
-  users: { default: 196, figures: 330 },
-  balancer: { default: 172, figures: 280 },
+  short: { workstation: 76, cloud: 96, balancer: 172, users: 180, status: 150 },
+  full: { workstation: 140, cloud: 168, balancer: 172, users: 372, status: 220 },
+  figures: { workstation: 140, cloud: 168, balancer: 280, users: 480, status: 220 },
+  large: { workstation: 172, cloud: 132, balancer: 212, users: 424, status: 300 },
 };
+export const LARGE_BAND_WIDTH = 1130;
 const FULL_BAND_WIDTH = 820;
 export const MIN_BAND_WIDTH = 400;
 /** The minimum lengths of the lines from you to the load balancer, and from the users to their Service. */
@@ -59,16 +64,20 @@ function balancerCentre(band: Rect, ports: readonly number[], max: number): numb
 }
 
 export function placeOutside(bands: Bands): OutsidePlaces {
-  const { middle, bottom, cloud, figures, ports } = bands;
-  const widths = WIDTH[middle.w < FULL_BAND_WIDTH ? "short" : "full"];
-  const size = figures && middle.w >= FULL_BAND_WIDTH ? "figures" : "default";
+  const { middle, bottom, cloud, detail, ports } = bands;
+  const widths =
+    WIDTH[
+      middle.w < FULL_BAND_WIDTH ? "short" : detail === "large" || detail === "figures" ? detail : "full"
+    ];
   const workstation = { ...middle, w: widths.workstation };
   const provider = { ...middle, x: right(middle) - widths.cloud, w: widths.cloud };
   const end = cloud ? provider.x - WAITING_ROW.gap : right(middle);
-  const w = WIDTH.balancer[size];
-  const x = balancerCentre(middle, ports, end - WAITING_ROW.width - WAITING_ROW.gap - w / 2) - w / 2;
+  const w = widths.balancer;
+  const x =
+    balancerCentre(middle, ports, end - textScaleOf(detail) * WAITING_ROW.width - WAITING_ROW.gap - w / 2) -
+    w / 2;
   const balancer = { ...middle, x: Math.max(right(workstation) + LINK.workstation, x), w };
-  const users = { ...bottom, w: WIDTH.users[size] };
+  const users = { ...bottom, w: widths.users };
   const hosts = new Map([
     ["workstation", workstation],
     ["load-balancer", balancer],
@@ -76,6 +85,10 @@ export function placeOutside(bands: Bands): OutsidePlaces {
   ]);
   if (cloud) hosts.set("cloud", provider);
   const first = right(users) + LINK.users;
-  const services = { ...bottom, x: first, w: right(bottom) - ATTRIBUTION_WIDTH - first };
+  const services = {
+    ...bottom,
+    x: first,
+    w: right(bottom) - (bands.hasStatus ? widths.status : ATTRIBUTION_WIDTH) - first,
+  };
   return { hosts, balancer, services, waiting: waitingRect(bands, balancer, end) };
 }

@@ -31,6 +31,8 @@ export interface StagePlaces extends StageLayout {
 }
 
 export const POD_GAP = 6;
+/** Between two columns of large pods, a Service's lines have room for their arrowheads. */
+const ARROW_GAP = 26;
 export const VOLUME_HEIGHT = 21;
 const HEIGHT = { name: 28, minName: 24, minCard: 47, maxCard: 56 };
 const CHAR_WIDTH = 10.8;
@@ -39,7 +41,9 @@ const NAME_PADDING = 12;
 const MIN_CHARS = 9;
 const MAX_CHARS = 28;
 /** With more pods on a worker, each takes one line. */
-const MAX_TWO_LINE_PODS = 2;
+const MAX_TWO_LINE_PODS = { default: 2, large: 6 };
+/** The width that a pod takes beyond its name's, if there is room. Large text needs more for the status. */
+const SPARE_WIDTH = { default: 44, large: 76 };
 const SQUARE_SIZES = [26, 20, 14, 10, 7];
 
 export const lettersIn = (w: number): number => Math.floor((w - NAME_PADDING) / CHAR_WIDTH + 0.01);
@@ -52,14 +56,17 @@ function withNames(
   slots: readonly number[],
   { letters, volumes }: PodNeeds,
   levels: readonly ("card" | "name")[],
+  size: "default" | "large",
 ): PodPlaces | undefined {
   const columnsOf = (w: number): number => Math.floor((area.w + POD_GAP) / (w + POD_GAP));
   const whole = widthOf(letters);
   const spacing = 5 + (volumes ? VOLUME_HEIGHT : 0);
-  // Few pods use fewer and wider columns.
-  const first = Math.min(columnsOf(whole), Math.max(2, slots.length));
+  // Few pods use fewer and wider columns. With large text, they fill two rows first.
+  const wanted = size === "large" ? Math.ceil(slots.length / 2) : slots.length;
+  const first = Math.min(columnsOf(whole), Math.max(2, wanted));
   for (let columns = Math.max(1, first); columns <= columnsOf(widthOf(0)); columns++) {
-    const w = Math.min(whole + 44, (area.w + POD_GAP) / columns - POD_GAP);
+    const gap = size === "large" && columns === 2 ? ARROW_GAP : POD_GAP;
+    const w = Math.min(whole + SPARE_WIDTH[size], (area.w + gap) / columns - gap);
     const rows = Math.ceil(slots.length / columns);
     const card = Math.max(
       HEIGHT.minCard,
@@ -70,7 +77,7 @@ function withNames(
       const step = h + spacing;
       if (rows * step - 5 > area.h) continue;
       const place = (at: number): Rect =>
-        rect(area.x + (at % columns) * (w + POD_GAP), area.y + Math.floor(at / columns) * step, w, h);
+        rect(area.x + (at % columns) * (w + gap), area.y + Math.floor(at / columns) * step, w, h);
       return new Map(slots.map((slot, at) => [slot, { ...place(at), level }]));
     }
   }
@@ -112,15 +119,18 @@ function inArea(area: Rect, slots: readonly number[], needs: PodNeeds): PodPlace
   }
 }
 
-export function placePods({ pods: area, runtime, ports }: CardPlan, needs: PodNeeds): PodPlaces {
+export function placePods({ pods: area, runtime, ports, form }: CardPlan, needs: PodNeeds): PodPlaces {
   const slots = [...Array.from({ length: needs.slots }, (_, slot) => slot), ...needs.opened];
   if (!runtime) return inArea(area, slots, needs) ?? new Map();
   const isWorker = ports === undefined;
+  const size = form === "large" ? form : "default";
   const levels =
-    isWorker && needs.slots > MAX_TWO_LINE_PODS ? (["name"] as const) : (["card", "name"] as const);
+    isWorker && needs.slots > MAX_TWO_LINE_PODS[size] ? (["name"] as const) : (["card", "name"] as const);
+  // With large text, a pod's status matters more than the end of a long name.
   const places =
-    withNames(area, slots, needs, levels) ??
-    withNames(area, slots, { ...needs, volumes: false }, levels) ??
+    (size === "large" && levels[0] === "card" ? withNames(area, slots, needs, ["card"], size) : undefined) ??
+    withNames(area, slots, needs, levels, size) ??
+    withNames(area, slots, { ...needs, volumes: false }, levels, size) ??
     inArea(area, slots, needs);
   return places ?? new Map();
 }

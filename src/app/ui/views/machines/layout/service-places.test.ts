@@ -89,8 +89,9 @@ it.each([
 });
 
 it.each([
-  [1400, false, 4],
-  [960, true, 4],
+  [1600, false, 4],
+  [1100, true, 4],
+  [960, true, 3],
   [840, true, 3],
   [480, true, 2],
 ])("on a stage %i wide, compact is %s, and %i Services fit beside the +N button", (w, isCompact, count) => {

@@ -61,7 +61,7 @@ const MORE_WIDTH = 52;
 /** A compact card truncates a longer name. */
 const MAX_COMPACT_NAME = 12;
 /** Reserves space for "10 pods", so that scaling does not move the cards. */
-const MIN_STATUS_WIDTH = 62;
+const MIN_STATUS_WIDTH = 68;
 /** Average character widths. The status of a Service without endpoints is bold. */
 const CHAR_WIDTH = { name: 11, compactName: 10, status: 8.3, boldStatus: 9.2 };
 
@@ -121,6 +121,7 @@ export function serviceRow(
   selected: string,
   narrated: readonly string[],
   width = Infinity,
+  textScale = 1,
 ): ServiceRow {
   const { services, traffic } = scene;
   const all = userServices(services);
@@ -136,6 +137,8 @@ export function serviceRow(
   const sharesLines = ({ namespace, selector }: ServiceView): boolean =>
     isShared && selector !== "" && selector === called?.selector && namespace === called.namespace;
   const rowOf = (count: number, isCompact: boolean, hasAllFrontends: boolean): ServiceRow => {
+    // A full card already has larger text than the smallest.
+    const scale = isCompact ? textScale : (1 + textScale) / 2;
     const picked = byPriority.slice(0, count);
     const chosen = [...new Set([...all.filter((view) => picked.includes(view)), ...picked])];
     const routed = hasAllFrontends ? chosen.map(({ id }) => id) : focused;
@@ -146,7 +149,7 @@ export function serviceRow(
       const view = services[id];
       // A load balancer forwards to nodes, so it has no lines to pods.
       const isWired = view !== undefined && (view === wired || sharesLines(view)) && id !== scene.entry;
-      return view ? { id, from, width: widthOf(scene, view, isCompact), isWired } : [];
+      return view ? { id, from, width: scale * widthOf(scene, view, isCompact), isWired } : [];
     });
     return { cards, isCompact, hidden: all.filter((view) => !picked.includes(view)).map(({ id }) => id) };
   };

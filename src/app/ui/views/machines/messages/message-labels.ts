@@ -1,4 +1,5 @@
 /** Draws short, non-overlapping labels on message sprites. */
+import type { Detail } from "../layout/card-plans";
 import type { CanvasPalette } from "./draw";
 
 export interface CanvasLabel {
@@ -32,17 +33,24 @@ export function withoutOverlaps(labels: readonly CanvasLabel[], scale = 1): Canv
   return placed;
 }
 
+/** Matches the label size to the text on the cards. */
+export const labelScale = (zoom: number, detail: Detail): number =>
+  Math.max(1, (detail === "large" ? 1.82 : 1.1) * zoom);
+
 /** Draws the labels that fit. Failures take priority, then the newest, which are last in the list. */
 export function paintMessageLabels(
   ctx: CanvasRenderingContext2D,
   labels: readonly CanvasLabel[],
   { bad, bg }: CanvasPalette,
-  scale: number,
+  zoom: number,
+  detail: Detail,
 ): void {
+  const scale = detail === "large" ? labelScale(zoom, detail) : Math.max(1, zoom);
   // Setting the font is slow.
   if (labels.length === 0) return;
   const failed = labels.filter(({ colour }) => colour === bad);
-  const others = labels.filter(({ colour }) => colour !== bad);
+  // In large text, only the codes of failures are worth their space.
+  const others = detail === "large" ? [] : labels.filter(({ colour }) => colour !== bad);
   ctx.font = `600 ${11 * scale}px "Inter Variable", system-ui, sans-serif`;
   ctx.textBaseline = "middle";
   ctx.textAlign = "center";

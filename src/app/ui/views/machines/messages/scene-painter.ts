@@ -10,7 +10,7 @@ import { boundsOf, CroppedCanvas } from "./cropped-canvas";
 import type { CanvasPalette } from "./draw";
 import { colourOf, drawCross, drawHead, drawLabel, drawNoEntry, drawShape, canvasPaletteOf } from "./draw";
 import type { CanvasLabel } from "./message-labels";
-import { paintMessageLabels } from "./message-labels";
+import { labelScale, paintMessageLabels } from "./message-labels";
 import type { StageGeometry, Route, Router, RoutePoint } from "../wires/routes";
 import { pointAlongRoute, createRouter } from "../wires/routes";
 import type { Sprite } from "./sprites";
@@ -98,9 +98,6 @@ function isAtStep(): boolean {
 
 /** A step's numbered arrows run on the messages' lines. */
 const showsArrows = (): boolean => isAtStep() && (currentScene()?.beat?.path?.length ?? 0) > 1;
-
-/** Matches the label size to the text on the cards. */
-const labelScale = (zoom: number): number => Math.max(1, 1.1 * zoom);
 
 function labelOf({ message, count }: Sprite): string {
   const code =
@@ -235,7 +232,7 @@ export class ScenePainter {
       ...this.#layout.shown.map((one) => one.rect),
     ])
       if (rect) context.clearRect(rect.x * zoom + dx, rect.y * zoom + dy, rect.w * zoom, rect.h * zoom);
-    paintMessageLabels(context, this.#marks, this.#ink, Math.max(1, this.#zoom));
+    paintMessageLabels(context, this.#marks, this.#ink, this.#zoom, this.#layout.detail);
     this.#paintLabels(context, sprites);
     this.#paintDrops(context, now, size);
     this.#paintBlocks(context, now, size);
@@ -445,7 +442,7 @@ export class ScenePainter {
         (y + POLICY_LABEL_OFFSET) * zoom + dy,
         this.#width,
         this.#ink,
-        labelScale(this.#zoom),
+        labelScale(this.#zoom, this.#layout.detail),
       );
     }
     to.globalAlpha = 1;
@@ -479,8 +476,12 @@ export class ScenePainter {
 
   #paintLabels(to: Context, sprites: readonly Sprite[]): void {
     const [dx, dy, zoom] = this.#options.camera();
-    const all = !this.#playing() && !isAtStep() && sprites.length <= LABELS_WHEN_PAUSED;
-    const scale = labelScale(this.#zoom);
+    const all =
+      this.#layout.detail !== "large" &&
+      !this.#playing() &&
+      !isAtStep() &&
+      sprites.length <= LABELS_WHEN_PAUSED;
+    const scale = labelScale(this.#zoom, this.#layout.detail);
     // Larger labels grow upwards, away from the message.
     const higher = 20 * (scale - 1);
     for (const sprite of sprites) {

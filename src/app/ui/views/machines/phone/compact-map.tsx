@@ -16,7 +16,7 @@ import type { Form } from "../../shared/kit/forms";
 import { Frame } from "../../shared/kit/frame";
 import { useVisiblePods } from "../../shared/pod-visibility";
 import { useSelected } from "../../shared/use-scene";
-import { Quorum } from "../cards/frames";
+import { Quorum } from "../etcd/quorum";
 import { UsersSummary } from "../cards/outside-card";
 import { ProviderNote } from "../cards/provider-card";
 import { useSlots } from "../pods/use-slots";

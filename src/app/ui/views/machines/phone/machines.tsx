@@ -19,7 +19,7 @@ import { useHost } from "../../shared/use-scene";
 import { VolumesOf } from "../volumes/volumes";
 import { WaitingRow } from "../pods/waiting-row";
 import { HostCard, HostHead } from "../../shared/kit/host-card";
-import { Quorum } from "../cards/frames";
+import { Quorum } from "../etcd/quorum";
 import { MachineVersion } from "../cards/version-label";
 import { isManaged, isShared, podHosts, useHidesMasters } from "../../../core/settings/map-details";
 import { ProviderCard, ProviderNote, ProviderToggle } from "../cards/provider-card";

@@ -15,7 +15,10 @@ import { MASTER_PARTS, NODE_PARTS } from "../layout/card-plans";
 import { ProcessBox } from "../cards/process-box";
 import { useSelectedOf, useTruth } from "../../shared/use-scene";
 import { isRunning } from "../../shared/kit/host-card";
-import { EtcdLog } from "../cards/etcd-log";
+import { MemberValue } from "../etcd/member";
+
+/** The characters that fit a master's card. */
+const COPY_LETTERS = 15;
 
 export function Etcd({ host }: { readonly host: HostView }): ReactNode {
   const truth = useTruth();
@@ -39,7 +42,11 @@ export function Etcd({ host }: { readonly host: HostView }): ReactNode {
               ? text.phone.noEtcd
               : text.phone.etcd[etcd.role]}
       </span>
-      {etcd && !dead && <EtcdLog host={host.id} member={etcd} learner={host.learner} withName />}
+      {host.learner ? (
+        <span data-learner={host.learner.percent}>{host.learner.percent} %</span>
+      ) : (
+        <MemberValue host={host.id} letters={COPY_LETTERS} />
+      )}
     </button>
   );
 }

@@ -2,7 +2,7 @@
 import { memo, useMemo } from "react";
 import type { ReactNode } from "react";
 import { Cross } from "../../../core/components/glyphs";
-import type { CardPlan } from "../layout/card-plans";
+import { textScaleOf, type CardPlan } from "../layout/card-plans";
 import { styleOf } from "../../shared/kit/geometry";
 import { lettersIn, type PodPlaces } from "../layout/pod-places";
 import { PodCell } from "../../shared/kit/pod-cell";
@@ -56,6 +56,7 @@ export const MachinePods = memo(function MachinePods({ id, plan, places }: Machi
               selected={pod.uid === selected}
               born={born.has(pod.uid)}
               letters={lettersIn(place?.w ?? 0)}
+              statusScale={textScaleOf(plan.form)}
               showsNamespace={showsNamespace}
               style={styles.get(pod.slot)}
               hidden={!place}

@@ -31,12 +31,14 @@ export interface WaitingRowProps {
   readonly width?: number;
   /** With space for several rows, the pods are drawn in a box. */
   readonly height?: number;
+  readonly textScale?: number;
 }
 
 /** Pods without a machine, drawn between the masters and the workers. Hidden ones keep their `data-*` hooks. */
 export const WaitingRow = memo(function WaitingRow({
   width = Infinity,
   height = 0,
+  textScale = 1,
 }: WaitingRowProps): ReactNode {
   const visible = useVisiblePods("").toSorted(
     (a, b) => Number(isInSystemNamespace(a)) - Number(isInSystemNamespace(b)),
@@ -44,7 +46,7 @@ export const WaitingRow = memo(function WaitingRow({
   const hidden = usePodsOf("").filter((pod) => isInSystemNamespace(pod) && !visible.includes(pod));
   return (
     <>
-      <WaitingPods pods={visible} width={width} height={height} />
+      <WaitingPods pods={visible} width={width} height={height} textScale={textScale} />
       {hidden.slice(0, MAX_SHOWN).map((pod) => (
         <PodCell key={pod.uid} pod={pod} level="dot" truth selected={false} born={false} hidden />
       ))}
@@ -56,6 +58,7 @@ function WaitingPods({
   pods,
   width: rowWidth,
   height,
+  textScale,
 }: Required<WaitingRowProps> & { readonly pods: readonly PodView[] }): ReactNode {
   const truth = useTruth();
   const selected = useSelectedOf("pod");
@@ -65,9 +68,11 @@ function WaitingPods({
   const isBox = height > WAITING_ROW_HEIGHT;
   // The phone's row scrolls, and a box wraps.
   const isLine = claims.length > 0 && !isBox && rowWidth < Infinity;
-  const fit = isLine ? fitClaims(claims, rowWidth * (pods.length > 0 ? CLAIMS_SHARE : 1)) : undefined;
+  const fit = isLine
+    ? fitClaims(claims, (rowWidth / textScale) * (pods.length > 0 ? CLAIMS_SHARE : 1))
+    : undefined;
   if (pods.length === 0) return <VolumesOf host="" fit={fit} />;
-  const width = rowWidth - (fit?.width ?? 0);
+  const width = rowWidth - textScale * (fit?.width ?? 0);
   const lengthOf = ({ shortName, namespace }: PodView): number =>
     shortName.length + (showsNamespace ? namespacePrefix(namespace).length : 0);
   const longest = Math.min(MAX_NAME_LENGTH, Math.max(...pods.slice(0, MAX_SHOWN).map(lengthOf)));
@@ -79,11 +84,13 @@ function WaitingPods({
     .slice(0, MAX_SHOWN)
     .map((pod) => (hasRequests && isUnschedulable(pod) ? requestsText(pod) : ""));
   // Neighbours with equal requests share one text, which replaces the row's label if space is short.
-  const requestsWidth = REQUESTS_WIDTH * requests.filter((one, at) => one && one !== requests[at + 1]).length;
-  const hasLabel = isBox || width >= LABEL_WIDTH + requestsWidth + 11 * letters + 44;
+  const requestsWidth =
+    textScale * REQUESTS_WIDTH * requests.filter((one, at) => one && one !== requests[at + 1]).length;
+  const hasLabel = isBox || width >= textScale * LABEL_WIDTH + requestsWidth + 11 * letters + 44;
   const revisionChars = pods.slice(0, MAX_SHOWN).some(({ revision }) => revision) ? FIGURE_CHARS : 0;
   const columns = Math.floor(
-    (width - requestsWidth - (isBox ? BOX.padding : LABEL_WIDTH)) / (11 * (letters + revisionChars) + 44),
+    (width - requestsWidth - (isBox ? BOX.padding : textScale * LABEL_WIDTH)) /
+      (11 * (letters + revisionChars) + 44),
   );
   const rows = isBox ? Math.floor((height - BOX.title) / BOX.row) : 1;
   const shown = Math.min(MAX_SHOWN, Math.max(1, columns) * rows);

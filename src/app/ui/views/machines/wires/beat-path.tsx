@@ -13,7 +13,8 @@ import { centreY, right } from "../../shared/kit/geometry";
 import type { StageGeometry } from "./routes";
 import { useApplyHighlight, useHighlight } from "../../selection/use-highlight";
 import { causalPathOf } from "./causal-path";
-import { RADIUS } from "./discs";
+import { discRadius } from "./discs";
+import { textScaleOf, textSizeOf } from "../layout/card-plans";
 
 /** The map works without the path if its code cannot be loaded. */
 const RequestLegs = optionalPart(async () => (await import("./request-legs")).RequestLegs);
@@ -40,17 +41,23 @@ function Comparison({
   if (!compared || NO_COUNT.has(compared.by) || !card || !balancer || !workstation) return null;
   const start = right(hasWaiting ? workstation : balancer) + COMPARISON.gap;
   const end = (hasWaiting ? balancer.x : (cloud?.x ?? right(layout.rows.workers))) - COMPARISON.gap;
-  if (end - start < COMPARISON.width) return null;
-  const hasIcon = end - start >= COMPARISON.iconWidth;
+  const width = (end - start) / textScaleOf(layout.detail);
+  if (width < COMPARISON.width) return null;
+  const hasIcon = width >= COMPARISON.iconWidth;
   return (
     <p
       className="compared"
       data-inside={false}
-      style={{ left: end, top: centreY(balancer), maxWidth: end - start, fontSize: hasIcon ? undefined : 14 }}
+      style={{
+        left: end,
+        top: centreY(balancer),
+        maxWidth: end - start,
+        fontSize: hasIcon || layout.detail === "large" ? undefined : 14,
+      }}
       aria-hidden
     >
       {hasIcon && <ComponentIcon name="kube-controller-manager" />}
-      {end - start >= COMPARISON.sentenceWidth ? comparedText(compared) : wantHaveText(compared)}
+      {width >= COMPARISON.sentenceWidth ? comparedText(compared) : wantHaveText(compared)}
     </p>
   );
 }
@@ -76,7 +83,7 @@ export function BeatPath(props: {
   return (
     <>
       <Comparison layout={layout} beat={beat} />
-      <Arrows em={16} className="beat-path">
+      <Arrows em={textSizeOf(layout.detail)} className="beat-path">
         {/* Lines pass behind the load balancer's name. */}
         <clipPath id="beat-clip">
           <path clipRule="evenodd" d={`M-99 -99H1e5V1e5H-99zM${x} ${y}h${w}v${h}h${-w}z`} />
@@ -92,7 +99,7 @@ export function BeatPath(props: {
         {way.hops.map((hop) =>
           hop === stop ? (
             <g key={hop.number} transform={`translate(${hop.x} ${hop.y})`} data-refused>
-              <circle r={RADIUS + 4} />
+              <circle r={discRadius(layout) + 4} />
               <rect x={-9} y={-2.5} width={18} height={5} />
             </g>
           ) : (

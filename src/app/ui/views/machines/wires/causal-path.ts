@@ -9,7 +9,7 @@ import { cardOf } from "../layout/lanes";
 import { processRect } from "../layout/layout";
 import { slotRect } from "../layout/pod-places";
 import { stagePaths } from "../../selection/beat-actors";
-import { placeDiscs, RADIUS, type Hop } from "./discs";
+import { discRadius, placeDiscs, type Hop } from "./discs";
 import { createRouter } from "./routes";
 import type { StageGeometry, Route } from "./routes";
 import { podsOn } from "../../shared/use-scene";
@@ -73,16 +73,16 @@ const shiftedLeft = (points: Arrow): Arrow =>
     ];
   });
 
-/** The distance of a disc's centre from its arrow. */
-const DISC_OFFSET = RADIUS + 3;
+/** The distance of a disc from its arrow. */
+const DISC_GAP = 3;
 
 /** Beside the longest segment. Arrows in opposite directions thus have their discs on opposite sides. */
-function besideArrow(points: Arrow, number: number): Hop {
+function besideArrow(points: Arrow, number: number, offset: number): Hop {
   const segments = points.slice(1).map((to, at): [Point, Point] => [points[at] ?? to, to]);
   const lengthOf = ([[x0, y0], [x, y]]: [Point, Point]): number => Math.hypot(x - x0, y - y0);
   const [from, to] = segments.reduce((longest, one) => (lengthOf(one) > lengthOf(longest) ? one : longest));
   const [dx, dy] = leftOf(from, to);
-  return { number, x: (from[0] + to[0]) / 2 + dx * DISC_OFFSET, y: (from[1] + to[1]) / 2 + dy * DISC_OFFSET };
+  return { number, x: (from[0] + to[0]) / 2 + dx * offset, y: (from[1] + to[1]) / 2 + dy * offset };
 }
 
 interface Arrows {
@@ -173,7 +173,9 @@ export function causalPathOf(layout: StageGeometry, { captions, first }: StageHi
   );
   const wanted =
     first === undefined
-      ? (arrows[0]?.numbered ?? []).map((points, at) => besideArrow(points, at + 1))
+      ? (arrows[0]?.numbered ?? []).map((points, at) =>
+          besideArrow(points, at + 1, discRadius(layout) + DISC_GAP),
+        )
       : captions.flatMap((caption, at) => besidePlace(layout, placeOf(caption) ?? "", first + at));
   return { hops: placeDiscs(layout, wanted, [...paths, ...watches]), paths, watches };
 }

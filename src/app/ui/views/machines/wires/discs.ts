@@ -2,10 +2,11 @@
  * Places the numbered discs of a step, each as near to its arrow or component as it can be without covering a label.
  */
 import { expandRect, onCard, overlap, rect, type Point, type Rect } from "../../shared/kit/geometry";
+import { textScaleOf } from "../layout/card-plans";
 import type { StageGeometry } from "./routes";
 
-/** Radius of a numbered disc. */
-export const RADIUS = 10;
+/** The radius of a numbered disc. */
+export const discRadius = ({ detail }: StageGeometry): number => 10 * textScaleOf(detail);
 
 export interface Hop {
   readonly number: number;
@@ -23,13 +24,14 @@ export function labelsOf({ hosts, plans, pods, shown, groupOf }: StageGeometry):
     const plan = plans.get(id);
     if (!plan && !groupOf.has(id)) labels.set(id, card);
     if (!plan) continue;
-    const { head, corner, parts, rules } = plan;
+    const { head, corner, parts, rules, notice } = plan;
     const heads = [head, corner].map((box) => box && box.w > 0 && expandRect(box, -HEAD_PADDING, -1, -1));
     for (const [name, box] of [
       ["head", heads[0]],
       ["corner", heads[1]],
       ["rules", rules],
-      ...parts,
+      ["notice", notice],
+      ...[...parts].filter(([part]) => !plan.covered?.includes(part)),
       ...(pods.get(id) ?? []),
     ] as const)
       if (box) labels.set(`${id}/${name}`, onCard(card, box));
@@ -37,8 +39,8 @@ export function labelsOf({ hosts, plans, pods, shown, groupOf }: StageGeometry):
   return labels;
 }
 
-export const discRect = ({ x, y }: Pick<Hop, "x" | "y">): Rect =>
-  rect(x - RADIUS, y - RADIUS, 2 * RADIUS, 2 * RADIUS);
+export const discRect = ({ x, y }: Pick<Hop, "x" | "y">, radius: number): Rect =>
+  rect(x - radius, y - radius, 2 * radius, 2 * radius);
 
 /** The search for a free place goes this far from the preferred one, in steps of this size. */
 const SEARCH = { reach: 84, step: 3 };
@@ -73,13 +75,14 @@ export function placeDiscs(
   arrows: readonly (readonly Point[])[],
 ): Hop[] {
   const taken = [...labelsOf(layout).values()];
+  const radius = discRadius(layout);
   const lines = arrows.flatMap(segmentsOf);
   return wanted.map((hop) => {
-    const reach = expandRect(discRect(hop), SEARCH.reach, SEARCH.reach, SEARCH.reach);
+    const reach = expandRect(discRect(hop, radius), SEARCH.reach, SEARCH.reach, SEARCH.reach);
     const [labels, near] = [taken, lines].map((boxes) => boxes.filter((box) => overlap(box, reach)));
     const moved = ([dx, dy]: Point): Hop => ({ ...hop, x: hop.x + dx, y: hop.y + dy });
     const avoids = (offset: Point, boxes: readonly Rect[] = []): boolean => {
-      const disc = discRect(moved(offset));
+      const disc = discRect(moved(offset), radius);
       return disc.x >= 0 && disc.y >= 0 && !boxes.some((box) => overlap(box, disc));
     };
     const offset =
@@ -87,7 +90,7 @@ export function placeDiscs(
         (one) => Math.hypot(...one) <= MAX_DETOUR && avoids(one, labels) && avoids(one, near),
       ) ?? offsets.find((one) => avoids(one, labels));
     const placed = moved(offset ?? [0, 0]);
-    taken.push(discRect(placed));
+    taken.push(discRect(placed, radius));
     return placed;
   });
 }

@@ -45,8 +45,8 @@ export function NodeStatusLabel({
   const isProviders = useIsProviders(host);
   const word = nodeStatusText(host);
   const isUnregistered = useIsUnregistered(host);
-  // The Node of a machine that has stopped stays Ready until its lease expires.
-  const isOutdated = useTruth() && !isRunning(host) && word === "Ready";
+  // The Node of a machine that has stopped, or is cut off, stays Ready until its lease expires.
+  const isOutdated = useTruth() && (!isRunning(host) || host.isCutOff === true) && word === "Ready";
   const status = isOutdated ? text.stage[brief ? "maybeReady" : "reportedReady"] : word;
   if (host.operation)
     return (

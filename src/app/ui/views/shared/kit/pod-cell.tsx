@@ -24,6 +24,8 @@ interface PodCellProps {
   readonly born: boolean;
   /** Maximum number of name characters that fit. */
   readonly letters?: number;
+  /** The size of the status, relative to the usual one. */
+  readonly statusScale?: number;
   /** Only pods of one workload are shown, so the start of a long name is what can be cut. */
   readonly keepsSuffix?: boolean;
   /** Names the namespace: on a card beside the status, and otherwise before the name. */
@@ -93,9 +95,9 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
   const countdownId = useId();
   const backoff = hasName ? nextBackoff(pod, truth) : undefined;
   const word = podStatusLabel(pod, truth);
+  const statusLetter = STATUS_CHARS.letter * (props.statusScale ?? 1);
   const fitsRetry =
-    level === "card" &&
-    (word.length + text.pod.retryIn.length + FIGURE_CHARS) * STATUS_CHARS.letter <= letters;
+    level === "card" && (word.length + text.pod.retryIn.length + FIGURE_CHARS) * statusLetter <= letters;
   const countdown = backoff && <Retry id={countdownId} end={backoff.end} isWorded={fitsRetry} />;
   const { readyContainers: count } = pod;
   const ready = count && !isGhost(pod, truth) && (
@@ -125,7 +127,7 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
     (revision ? FIGURE_CHARS : 0);
   const fitsIcon =
     (noteChars === 0 && !pod.stillRuns && !isGhost(pod, truth)) ||
-    (word.length + noteChars) * STATUS_CHARS.letter + STATUS_CHARS.icon <= letters;
+    (word.length + noteChars) * statusLetter + STATUS_CHARS.icon <= letters;
   const abnormal = level === "dot" && isAbnormal(pod, truth);
   return (
     <button

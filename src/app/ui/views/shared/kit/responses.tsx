@@ -1,6 +1,6 @@
 /** The users' last responses: a mark for each, in the shape of the version that served it, or a cross. */
 import type { ReactNode } from "react";
-import { applicationMessages } from "../../../../i18n/application";
+import { text } from "../../../../i18n/text";
 import type { UserResponse, Version } from "../../../../../scene/application/types";
 import { styleVars } from "../../../core/components/style-vars";
 import "./responses.css";
@@ -10,14 +10,15 @@ const SHAPES = 3;
 
 export const shapeOf = (version: Version | undefined): number => (version?.rank ?? 0) % SHAPES;
 
+type Response = Pick<UserResponse, "isOk"> & Partial<UserResponse>;
+
 interface Props {
-  readonly responses: readonly UserResponse[];
+  readonly responses: readonly Response[];
 }
 
-const failuresOf = (responses: readonly UserResponse[]): number =>
-  responses.filter(({ isOk }) => !isOk).length;
+const failuresOf = (responses: readonly Response[]): number => responses.filter(({ isOk }) => !isOk).length;
 
-export function servedVersions(responses: readonly UserResponse[]): Version[] {
+export function servedVersions(responses: readonly Response[]): Version[] {
   const served = responses.flatMap(({ isOk, version }) => (isOk && version ? version : []));
   return [...new Map(served.map((one) => [one.rank, one])).values()].sort((a, b) => a.rank - b.rank);
 }
@@ -26,7 +27,7 @@ export function FailedResponses({ responses }: Props): ReactNode {
   const failed = failuresOf(responses);
   return (
     <b className={failed > 0 ? "text-bad" : "text-good"} data-failed={failed}>
-      {applicationMessages().failedCount(failed)}
+      {text.stage.failedCount(failed)}
     </b>
   );
 }
@@ -47,7 +48,10 @@ export function ResponseMarks({ responses, columns, size, isIdle }: MarksProps):
     <div
       className="application-responses"
       role="img"
-      aria-label={applicationMessages().responses(responses.length, failuresOf(responses), counts)}
+      aria-label={[
+        text.stage.responses(responses.length, failuresOf(responses)),
+        ...counts.map(([label, count]) => text.stage.servedBy(label, count)),
+      ].join(" ")}
       data-idle={isIdle || undefined}
       style={styleVars({ "--columns": columns, "--size": `${size}em` })}
     >

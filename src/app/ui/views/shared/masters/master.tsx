@@ -149,7 +149,7 @@ export function Master(props: MasterProps): ReactNode {
           {(!hidesQuorum || problem) && (
             <span data-member={state} data-problem={problem}>
               {role === "leader" && CROWN}
-              {words.roles[state]}
+              {text.masters.roles[state]}
               {state === "learner" && host.learner && ` ${host.learner.percent} %`}
             </span>
           )}

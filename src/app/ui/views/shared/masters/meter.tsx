@@ -1,11 +1,11 @@
 /** Counts copies, votes or running members against the quorum. */
 import { Check, X } from "lucide-react";
 import { Fragment, type ReactNode } from "react";
-import { insideMessages } from "../../../../i18n/inside";
+import { text } from "../../../../i18n/text";
 import type { Meter } from "./model";
 
 export function QuorumMeter({ counts, have, need, total, result }: Meter): ReactNode {
-  const words = insideMessages().etcd;
+  const words = text.masters;
   const isGood = result === "accepted" || result === "elected" || result === "quorum";
   const Sign = isGood ? Check : X;
   return (
@@ -20,9 +20,10 @@ export function QuorumMeter({ counts, have, need, total, result }: Meter): React
       </span>
       <p>
         <span>
-          <b>{words.count(have, total)}</b> {words.counted[counts](have)}
+          <b>{words.count(have, total)}</b>{" "}
+          <span className="masters-counted">{words.counted[counts](have)}</span>
         </span>{" "}
-        <span>{words.needed(need)}</span>
+        <span className="masters-needed">{words.needed(need)}</span>
       </p>
       <b className="masters-result" data-etcd-result={result} data-good={isGood || undefined}>
         {result !== "pending" && <Sign size="1em" strokeWidth={3} aria-hidden />}

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from "react";
 import type { ReactNode } from "react";
 import { InlineIcon } from "../../../core/components/component-icon";
 import { CARD } from "../tour-frame";
-import { connector, placeCard } from "./placement";
+import { connector, placeCard } from "../../../core/components/card-placement";
 
 /** The polling interval. The map can move without re-rendering the card, when it pans or mounts. */
 const REPOSITION_MS = 150;

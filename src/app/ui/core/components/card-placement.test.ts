@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { placeCard } from "./placement";
+import { placeCard } from "./card-placement";
 
 it.each([
   [0, 40],

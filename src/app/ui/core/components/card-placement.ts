@@ -1,9 +1,9 @@
-/** Places the tour's card near its component, clear of the highlighted elements. */
+/** Places a floating card near its subject, clear of the highlighted elements. */
 
 export type Box = Readonly<Record<"x" | "y" | "width" | "height", number>>;
 type Point = readonly [x: number, y: number];
 
-const GRID_STEPS = 24;
+const GRID_STEPS = 48;
 /** Distance to keep from a highlighted element, in pixels. */
 const CLEARANCE = 36;
 
@@ -14,16 +14,22 @@ const nearestPoint = ({ x, y, width, height }: Box, to: Point): Point => [
   Math.max(y, Math.min(y + height, to[1])),
 ];
 
-function overlap(a: Box, b: Box): number {
+function overlap(a: Box, b: Box, clearance: number): number {
   const along = (axis: "x" | "y", size: "width" | "height"): number =>
     Math.max(
       0,
-      Math.min(a[axis] + a[size], b[axis] + b[size] + CLEARANCE) - Math.max(a[axis], b[axis] - CLEARANCE),
+      Math.min(a[axis] + a[size], b[axis] + b[size] + clearance) - Math.max(a[axis], b[axis] - clearance),
     );
   return along("x", "width") * along("y", "height");
 }
 
-export function placeCard({ width, height }: Box, area: Box, anchor: Box, avoid: readonly Box[]): Box {
+export function placeCard(
+  { width, height }: Box,
+  area: Box,
+  anchor: Box,
+  avoid: readonly Box[],
+  clearance = CLEARANCE,
+): Box {
   const [anchorX, anchorY] = centreOf(anchor);
   let best = { cost: Infinity, card: area };
   for (let column = 0; column <= GRID_STEPS; column++)
@@ -32,7 +38,7 @@ export function placeCard({ width, height }: Box, area: Box, anchor: Box, avoid:
       const y = area.y + (Math.max(0, area.height - height) * row) / GRID_STEPS;
       const card = { x, y, width, height };
       const distance = Math.hypot(x + width / 2 - anchorX, y + height / 2 - anchorY);
-      const cost = avoid.reduce((sum, box) => sum + overlap(card, box), distance);
+      const cost = avoid.reduce((sum, box) => sum + overlap(card, box, clearance), distance);
       if (cost < best.cost) best = { cost, card };
     }
   return best.card;
