@@ -17,7 +17,7 @@ function readSlide(copy: ParentNode | void) {
   const all = (selector: string) => [...page.querySelectorAll<HTMLElement>(`[data-slide] ${selector}`)];
   const texts = (selector: string) => all(selector).map(({ textContent }) => textContent.trim());
   const values = (name: string) =>
-    all(`.stage-grid [${name}]:not([hidden], .view-bar *, .side *)`).map(
+    all(`.stage-grid [${name}]:not([hidden], .view-bar *, .slide-workload *)`).map(
       (one) => one.getAttribute(name) ?? "",
     );
   if (all(":is(.stage-grid > *, [data-slide-body])").length === 0 || all(".work .loading").length > 0)

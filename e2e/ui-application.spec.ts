@@ -4,9 +4,11 @@ import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { onHost, open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
+import { workloadsButton } from "./fixtures/workloads";
 
 test("the failure of db spreads to its callers, moves no card, and can be followed", async ({ page }) => {
   await open(page);
+  await workloadsButton(page).click();
   await page.getByRole("button", { name: "Add…" }).click();
   await page.getByRole("button", { name: /^Three-tier app/ }).click();
   await expect(page.locator("[data-create]")).toBeHidden();

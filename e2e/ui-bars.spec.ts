@@ -3,17 +3,17 @@
 // Covers: app/ui/views/machines, app/ui/views/selection, app/ui/views/status, app/ui/views/workload-cards
 import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
-import { layoutProblems } from "./fixtures/layout-problems";
 import { chooseFromMenu, menuItem } from "./fixtures/menu";
 import { idle, loadPage, open, runFor } from "./fixtures/page";
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
+import { workloadsButton } from "./fixtures/workloads";
 import { showTooltip } from "./fixtures/tooltip";
 import { places } from "./fixtures/visibility";
 
 /** Selects the controls outside the drawing, and the Deployment's + and −. The skip link is off screen. */
 const CONTROLS =
-  ":is(button, a, input, select, summary, [role=slider]):not(.react-flow *, .ledger *, .skip):visible, .scaler button";
+  ":is(button, a, input, select, summary, [role=slider]):not(.react-flow *, .workload-bar *, .skip):visible, .scaler button";
 
 const heightOf = async (page: Page, selector: string): Promise<number> =>
   (await page.locator(selector).first().boundingBox())?.height ?? Number.NaN;
@@ -26,7 +26,7 @@ for (const [lang, healthy] of Object.entries({ en: "Healthy", de: "Gesund" })) {
     soakUnless(lang === "de"),
     async ({ page }) => {
       await loadPage(page, `/?lang=${lang}`);
-      await expect(page.locator(".welcome button:visible")).toHaveCount(3);
+      await expect(page.locator(":is(.opening, .welcome) button:visible")).toHaveCount(3);
       await expect(page.locator(".health-fact")).toHaveText([healthy]);
       const controls = page.locator(CONTROLS);
       expect(await controls.count()).toBeLessThanOrEqual(25);
@@ -69,6 +69,7 @@ test("menus show system pods, open a course, and return the keyboard's focus", a
   await expect(systemPods).not.toBeChecked();
   expect(await faults(page, ".menu")).toEqual([]);
   await systemPods.click();
+  await workloadsButton(page).click();
   await expect(page.locator('[data-workload$="/coredns"]')).toBeVisible();
 
   const cluster = page.locator("[data-menu=cluster]");
@@ -133,7 +134,7 @@ test("while presenting, one button reaches the menus by mouse and by keyboard", 
   ]);
   // A submenu stays open only while the pointer travels towards it.
   await (await menuItem(page, "view", "System pods")).click({ steps: 20 });
-  await expect(page.locator('[data-workload$="/coredns"]')).toBeVisible();
+  await expect(page.locator('[data-pod^="kube-system/coredns"]').first()).toBeVisible();
   await menu.press("Enter");
   await page.locator("[data-menu=view]").press("ArrowRight");
   await expect(page.getByRole("menuitemcheckbox").first()).toBeFocused();
@@ -142,19 +143,27 @@ test("while presenting, one button reaches the menus by mouse and by keyboard", 
   await expect(page.getByRole("menu")).toHaveCount(0);
 });
 
-test("the selection's card moves and covers nothing, and keeps the focus after Crash", async ({ page }) => {
+test("the selection's card stands beside its part, and returns the focus to it after an action", async ({
+  page,
+}) => {
   await open(page);
   const before = await places(page);
-  await page.locator('[data-process="worker-1/kubelet"]').click();
-  await page.locator("[data-about]").waitFor();
-  expect(await layoutProblems(page, ".selection-card, .machine")).toEqual([]);
-  const crash = page.locator("[data-main=crash-process]");
-  const box = await crash.boundingBox();
-  await crash.press("Enter");
-  await expect(crash).toBeDisabled();
-  await expect(crash).toBeFocused();
-  await expect(page.locator(".caption .message").first()).toBeVisible();
-  expect(await crash.boundingBox()).toEqual(box);
+  const [kubelet, card] = [
+    page.locator('[data-process="worker-1/kubelet"]'),
+    page.locator(".selection-card"),
+  ];
+  await kubelet.click();
+  await expect(card.locator("[data-current-state]")).not.toBeEmpty();
+  const distance = async (): Promise<number> => {
+    const [a, b] = [(await kubelet.boundingBox())!, (await card.boundingBox())!];
+    return Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.y - b.y - b.height, b.y - a.y - a.height);
+  };
+  await expect.poll(distance).toBeGreaterThanOrEqual(0);
+  expect(await distance()).toBeLessThan(30);
+  await expect(page.locator(".caption")).toBeVisible();
+  await page.locator("[data-main=crash-process]").press("Enter");
+  await expect(card).toBeHidden();
+  await expect(kubelet).toBeFocused();
   expect(await places(page)).toEqual(before);
 });
 
@@ -162,7 +171,7 @@ test("the controls of an untouched cluster", async ({ page }) => {
   await open(page);
   await test.step("a symbol under a resting pointer shows no tooltip until the pointer moves", async () => {
     const tooltip = page.getByRole("tooltip");
-    const symbol = page.locator(".machine .log").first();
+    const symbol = page.locator(".machine .etcd-value").first();
     await showTooltip(page, symbol);
     await page.mouse.move(0, 0);
     await expect(tooltip).toHaveCount(0);

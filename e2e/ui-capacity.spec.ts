@@ -4,6 +4,7 @@ import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
+import { places } from "./fixtures/visibility";
 
 async function kubectl(page: Page, ...commands: readonly string[]): Promise<void> {
   for (const command of commands) {
@@ -22,10 +23,10 @@ test("workers show capacity, taints, labels and why a pod does not fit, in every
   const pod = page.locator('[data-host=worker-1] [data-pod^="default/web-"]');
   await expect(pod).toBeVisible();
   await expect(page.locator("[data-capacity], .node-chips")).toHaveCount(0);
-  const place = await pod.boundingBox();
+  const place = await places(page);
   await chooseFromMenu(page, "view", "CPU and memory requests");
   await expect(bars).toHaveCount(6);
-  expect(await pod.boundingBox()).toEqual(place);
+  expect(await places(page)).toEqual(place);
   await chooseFromMenu(page, "view", "CPU and memory requests");
   await expect(bars).toHaveCount(0);
 

@@ -30,9 +30,9 @@ const station = (id: string, text: RegExp, state = "done"): Evidence => [
   `[data-station=${id}][data-state=${state}]`,
   text,
 ];
-const count = (of: string, value: number): Evidence => [
-  `[data-workload$="/web"] [data-count=${of}]`,
-  new RegExp(`\\b${value}\\b`),
+const count = (milestone: string, value: number): Evidence => [
+  `[data-workload$="/web"] [data-milestone=${milestone}][data-value="${value}"]`,
+  1,
 ];
 const slots = (empty: number): Evidence => ["#stage [data-slot]", empty];
 const reportedDown = (process: string): Evidence => [".health", new RegExp(`${process} is down`)];
@@ -45,7 +45,7 @@ const ALL_SETTLED: Evidence = ["[data-reconciler]:not([data-state=settled])", 0]
 const PENDING: Evidence = [`${WEB_PODS}[data-believed=Pending]`, 3];
 /** The command takes simulated time, so the clock stands still only after it. */
 const COMMAND_OUTPUT: Evidence = ["[data-command]", 1];
-const USERS_SERVED: Evidence = ["#stage", /100 % ok/];
+const USERS_SERVED: Evidence = ["#stage", /100 % ok|\b0 failed/];
 
 const COURSE: Readonly<Record<string, readonly Step[]>> = {
   "42-masters-and-workers": [
@@ -93,7 +93,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       ["[data-etcd-quorum]", /1 of 3.*(?:timed out|failed)/],
       ["[data-etcd-role=down]", 2],
       ["[data-etcd-result=accepted]", 0],
-      count("actual", 5),
+      count("running", 5),
     ],
     ["key-value store", [".xterm-rows", /default\/web.*"kind":"Deployment"/]],
   ],
@@ -162,7 +162,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       station("report", /Running ready/),
     ],
     ["They keep running", stopped("kubelet"), reportedDown("kubelet"), running(4)],
-    ["still reported as ready", stopped("kubelet"), running(3), count("believed", 4)],
+    ["still reported as ready", stopped("kubelet"), running(3), count("ready", 4)],
     ["only the one that crashed", slots(0), running(4), COMMAND_OUTPUT],
     ["Masters have a kubelet too", ['#stage [data-process="master-1/kubelet"]', /kubelet/], COMMAND_OUTPUT],
   ],
@@ -226,12 +226,12 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       running(0),
     ],
     ["no scheduler is running", stopped("kube-scheduler"), [".startup-taint", 0], PENDING, running(0)],
-    ["Requests still fail", running(3), ["#stage", /no route|\b0 % ok/]],
+    ["Requests still fail", running(3), ["#stage", /no route|\b40 failed/]],
     ["Users now reach web", slots(0), USERS_SERVED],
   ],
   "59-three-masters": [
-    ["only its own vote", ['[data-slot$="/etcd"]', 2], ['[data-process$="/etcd"] .lead', 0]],
-    ["elected a leader", ['[data-slot$="/etcd"]', 1], ['[data-process$="/etcd"] .lead', 1]],
+    ["only its own vote", ['[data-slot$="/etcd"]', 2], ['[data-process$="/etcd"][data-etcd-role=leader]', 0]],
+    ["elected a leader", ['[data-slot$="/etcd"]', 1], ['[data-process$="/etcd"][data-etcd-role=leader]', 1]],
     ["only one can win", ['[data-process="master-1/kube-scheduler"][data-role=leading]', 1]],
     ["waits for the lease", ['[data-process="master-2/kube-scheduler"][data-role=standby]', 1]],
   ],

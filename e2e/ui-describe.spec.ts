@@ -6,6 +6,7 @@ import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
+import { selectFocused } from "./fixtures/workloads";
 
 const LESSON = "/?lesson=42-masters-and-workers";
 const POD = '[data-pod^="default/web-"]';
@@ -21,7 +22,7 @@ async function expectDescription(
   if (target.startsWith("[data-wire")) {
     const { x, y, width } = await element.evaluate((wire) => wire.getBoundingClientRect());
     await page.mouse.click(x + width / 2, y);
-  } else await element.click();
+  } else await element.click(target.endsWith(".bar-head") ? { position: { x: 4, y: 20 } } : {});
   await expect(page.locator("[data-definition]"), target).toContainText(definition);
   await expect(page.locator("[data-current-state]"), target).toContainText(state);
 }
@@ -37,7 +38,6 @@ const ON_EVERY_STAGE = [
   [POD, "The smallest unit", "Status: Running, ready, on worker-1"],
   ["section[data-host=worker-2] .name", "node", "worker-2 has been ready"],
   ["section[data-host=master-1] .name", "control plane", "master-1 has been ready"],
-  ["[data-workload] .workload-name", "pods", "3 desired, 3 reported ready"],
   ["[data-host=users]", "people", "request"],
   ["[data-host=cloud]", "provider", "Its API is up"],
   ['[data-entity="symbol:frame/masters"]', "API servers", "3 of 3"],
@@ -49,6 +49,7 @@ test("a click describes each part of the stage", async ({ page }) => {
   await open(page);
   for (const [target, definition, state] of [
     ...ON_EVERY_STAGE,
+    ["[data-workload] .bar-head", "pods", "3 desired, 3 reported ready"],
     ["[data-host=workstation]", "kubectl", "No known problems"],
     ["[data-host=load-balancer]", "Provides one address", "3 of 3"],
     ['[data-wire="rail"]', "replicate", "3 of 3"],
@@ -67,6 +68,7 @@ test("a click describes each part of the stage", async ({ page }) => {
   );
   expect(await faults(page)).toEqual([]);
 
+  await page.keyboard.press("Escape");
   await page.locator('[data-process="worker-1/kube-proxy"]').click();
   await page.locator(".action-bar").getByRole("button", { name: /^Stop/ }).click();
   await runFor(page, 40);
@@ -77,7 +79,10 @@ test("a click describes each part of the stage", async ({ page }) => {
 test("a tap describes each part of a phone's stage", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page);
-  for (const [target, definition, state] of ON_EVERY_STAGE)
+  for (const [target, definition, state] of [
+    ...ON_EVERY_STAGE,
+    [".workload-name", "pods", "3 desired, 3 reported ready"],
+  ])
     await expectDescription(page, target, definition, state);
   await page.locator(".phone-stage .cluster").click({ position: { x: 3, y: 3 } });
   await expect(page.locator("[data-about]")).toBeHidden();
@@ -85,9 +90,11 @@ test("a tap describes each part of a phone's stage", async ({ page }) => {
 
 test("a workload's bar and the inspector leave counts and buttons uncovered", async ({ page }) => {
   await open(page);
-  await page.locator(".workload-name").click();
+  await selectFocused(page);
   await expect(page.locator("[data-definition]")).not.toBeEmpty();
-  await expect.poll(() => overlaps(page.locator(".selection-card"), page.locator(".ledger-row"))).toBe(false);
+  await expect
+    .poll(() => overlaps(page.locator(".selection-card"), page.locator(".workload-bar")))
+    .toBe(false);
 
   await page.getByRole("button", { name: "Scale web up" }).click();
   await runFor(page, 20);
@@ -102,7 +109,8 @@ test("a lesson's task shows all counts of a workload", async ({ page }) => {
   await page.goto(LESSON);
   await page.getByRole("radio").first().check();
   await page.getByRole("button", { name: "Submit guess" }).click();
-  await expect(page.locator("[data-count=actual]")).toBeInViewport({ ratio: 1 });
+  await expect(page.locator("[data-milestone]")).toHaveCount(5);
+  await expect(page.locator("[data-milestone=ready]")).toBeInViewport({ ratio: 1 });
 });
 
 test("on a phone, Show me covers no goal, and a branch leaves the bottom bar on one row", async ({

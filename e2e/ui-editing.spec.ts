@@ -1,12 +1,13 @@
-/** Creating and editing by mouse. Each scenario takes at most eight clicks, and its result is read on the map. */
+/** Creating and editing by mouse. Each scenario takes at most nine clicks, and its result is read on the map. */
 // Covers: app/ui/panels/inspector, app/ui/views/list
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
+import { workloadsButton } from "./fixtures/workloads";
 
-const MAX_CLICKS = 8;
+const MAX_CLICKS = 9;
 
 /** A lecturer at a paused cluster, whose clicks are counted. */
 async function lecturer(page: Page, query = "present=1") {
@@ -33,6 +34,8 @@ async function lecturer(page: Page, query = "present=1") {
       await click(page.getByRole("menuitem", { name: item }));
     },
     async add(kind: string) {
+      // A phone has no workload bar.
+      if (await workloadsButton(page).isVisible()) await click(workloadsButton(page));
       await click("[data-action=add]");
       await click(`[data-add=${kind}]`);
     },
@@ -196,11 +199,12 @@ test("creates and exposes an app by keyboard alone", async ({ page }) => {
     await page.keyboard.press("Enter");
   };
   for (const kind of ["Deployment", "Service"]) {
+    await activate("[data-action=workloads]");
     await activate("[data-action=add]");
     await activate(`[data-add=${kind}]`);
     await activate("[data-action=apply]");
     await expect(page.locator("[data-create]")).toHaveCount(0);
-    await expect(page.locator("[data-action=add]")).toBeFocused();
+    await expect(workloadsButton(page)).toBeFocused();
     await runFor(page, 10);
   }
   await expect(service(page, "api")).toContainText("2 pods");
@@ -223,6 +227,7 @@ test.describe("on a phone", () => {
 
 test("keeps bad input, with the API server's message or a suggestion at its field", async ({ page }) => {
   await lecturer(page, "");
+  await workloadsButton(page).click();
   await page.locator("[data-action=add]").click();
   await page.locator("[data-add=Deployment]").click();
   const name = page.locator("[data-field=name]");
@@ -275,6 +280,7 @@ test("edits the YAML of an object from the Objects view, restarts it, and delete
   await user.apply("kubectl replace -f -", "deployment.apps/web replaced");
   await page.locator("[data-inspector]").getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "Machines" }).click();
+  await page.locator(".machines").waitFor();
   await user.menu(workload("web"), "kubectl rollout restart");
   await expect(page.locator(".transport .undo")).toContainText("rollout restart");
   await user.menu(workload("web"), "Delete Deployment");

@@ -1,7 +1,7 @@
 /** Switching the language translates the page and does not affect the cluster. */
 // Covers: app/ui/learn/help, app/ui/views/status, app/ui/views/workload-cards
 import { expect, test as plainTest } from "@playwright/test";
-import type { Locator, Page } from "@playwright/test";
+import type { Page } from "@playwright/test";
 import { fakeWorker } from "./fixtures/fake-worker";
 import { faults } from "./fixtures/faults";
 import { CLOCK, MESSAGES, makeScene } from "./fixtures/scene";
@@ -85,11 +85,12 @@ test("a failed worker's status stays uncovered when presenting on a portrait tab
     await kubarium.runUntil(kubarium.scene().time + 45_000_000);
   });
   const card = page.locator("section[data-host=worker-2]");
-  const lease = card.locator('[data-process="worker-2/kubelet"] .lease');
-  await expect(lease).toHaveText("Lease abgelaufen");
-  await expect(lease.locator("svg")).toBeVisible();
-  const edges = (of: Locator) => of.evaluate((one) => one.getBoundingClientRect().toJSON() as DOMRect);
-  const { right, bottom } = await edges(card);
-  expect.soft((await edges(lease.locator("svg"))).right).toBeLessThan(right - 4);
-  expect.soft((await edges(page.locator(".side"))).top).toBeGreaterThan(bottom + 4);
+  await expect(card.locator("[data-outage]")).toHaveText("kein Strom");
+  await expect(card.locator("[data-belief]")).toContainText("Ready");
+  const { x, width } = (await card.boundingBox())!;
+  for (const part of await card.locator("[data-outage], [data-belief] b, [data-countdown] > span").all()) {
+    await expect(part).toBeInViewport({ ratio: 0.9 });
+    const box = (await part.boundingBox())!;
+    expect.soft(box.x + box.width).toBeLessThan(x + width - 4);
+  }
 });

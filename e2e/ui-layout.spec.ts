@@ -261,7 +261,7 @@ for (const [slide, shows] of Object.entries(SLIDES))
       await page.locator(`[data-slide] ${shows}`).first().waitFor();
       await expect(page.locator(".transport")).toHaveCSS("opacity", "0");
       const picture = await page.locator("main").boundingBox();
-      await page.locator(".view-bar").hover();
+      await page.locator("[data-menu=views]").hover();
       await expect(page.locator(".transport")).toHaveCSS("opacity", "1");
       expect(await page.locator("main").boundingBox()).toEqual(picture);
       for (const [width, height] of [
@@ -291,7 +291,10 @@ test("the check reports a covered, a clipped and a truncated control, and covere
   await page.locator("[data-legend]").waitFor();
   await expectClean(page, "unchanged");
   for (const [css, problem] of [
-    ["[data-legend] { position: fixed; inset: auto 0 0; height: 200px }", /message .* overlaps .* "Legend/],
+    [
+      "[data-legend] { position: fixed; inset: auto 0 0; height: 200px }",
+      /"Add a replica" overlaps .* "Legend/,
+    ],
     ["[data-legend] { overflow: hidden !important }", /is clipped/],
     ["[data-legend] { overflow: visible !important }", /is clipped/],
     [".view-bar { translate: 600px }", /"Sequence" is clipped/],

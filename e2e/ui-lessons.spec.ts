@@ -119,13 +119,13 @@ test("a lesson fits on a phone", async ({ page }) => {
   await expect(page.getByRole("button", { name: "Scale web down" })).toBeInViewport({ ratio: 1 });
 });
 
-test("goals stay in view on a tablet when workloads are added below them", async ({ page }) => {
+test("goals stay in view on a tablet when workloads are added", async ({ page }) => {
   await page.setViewportSize({ width: 820, height: 1180 });
   await page.goto("/?lesson=03-who-told-whom");
   await panel(page).getByRole("radio").first().check();
   await panel(page).getByRole("button", { name: "Submit guess" }).click();
   await panel(page).getByRole("button", { name: "Show me" }).click();
-  await expect(page.locator(".ledger")).toContainText("hello");
+  await expect(page.locator(".workload-bar")).toContainText("hello");
   const covered = () =>
     panel(page).evaluate((lesson) => {
       const edge = lesson.querySelector(".lesson-actions")?.getBoundingClientRect().top ?? 0;
@@ -148,13 +148,13 @@ test("all goals of a lesson are in view when presenting", async ({ page }) => {
   expect(cut).toBeLessThanOrEqual(0);
 });
 
-test("when presenting, replica counts stay visible below a question after a machine fails", async ({
+test("when presenting, replica counts stay visible beside a question after a machine fails", async ({
   page,
 }) => {
   await page.goto("/?present=1&lesson=01-want-three-have-three");
-  await expect(page.locator(".ledger .workload-name").first()).toBeInViewport({ ratio: 1 });
+  await expect(page.locator(".bar-name").first()).toBeInViewport({ ratio: 1 });
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
-  await expect(page.locator(".ledger [data-count=actual]").first()).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('[data-milestone=running][data-value="2"]')).toBeInViewport({ ratio: 1 });
 });
 
 function beginsWithQuestion(id: string): boolean {
@@ -266,10 +266,10 @@ test("Skip and Back change the step, and a later visit offers to resume it", asy
   await panel(page).getByRole("button", { name: "Skip" }).click();
   await expect(heading).toHaveText("Restart both components");
   // The actions of the skipped steps have been applied.
-  await expect(page.locator(".ledger")).toContainText("hello");
+  await expect(page.locator(".workload-bar")).toContainText("hello");
   await panel(page).getByRole("button", { name: "Back", exact: true }).click();
   await expect(heading).toHaveText("Without controllers");
-  await expect(page.locator(".ledger")).not.toContainText("hello");
+  await expect(page.locator(".workload-bar")).not.toContainText("hello");
   await page.goto("/");
   await chooseFromMenu(page, "learn", "All lessons");
   await panel(page)

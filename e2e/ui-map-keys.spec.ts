@@ -10,13 +10,13 @@ test("the map is one Tab stop, arrows reach a power button, and what opens takes
   await open(page);
   const worker = page.locator("section[data-host=worker-2]");
   await worker.waitFor();
-  const plus = page.getByRole("button", { name: "Scale web up" });
+  const play = page.locator("[data-play]");
   let stopsInMap = 0;
-  for (let stop = 0; stop < 25 && !(await plus.evaluate((button) => button.matches(":focus"))); stop++) {
+  for (let stop = 0; stop < 35 && !(await play.evaluate((button) => button.matches(":focus"))); stop++) {
     await page.keyboard.press("Tab");
     stopsInMap += await page.locator(".stage-view :focus").count();
   }
-  await expect(plus).toBeFocused();
+  await expect(play).toBeFocused();
   expect(stopsInMap).toBe(1);
 
   await page.keyboard.press("5");

@@ -1,14 +1,15 @@
-/** The workload cards: pointing, opening, focus and the one-line form. The counts are tested in Node. */
+/** The workload bar: pointing, opening, focus and the one-line form. The counts are tested in Node. */
 // Covers: app/ui/views/workload-cards
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { layoutProblems } from "./fixtures/layout-problems";
-import { open, runFor } from "./fixtures/page";
+import { loadPage, open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
+import { workloadsButton } from "./fixtures/workloads";
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test("a milestone highlights and opens its owner, and the card follows the last action", async ({ page }) => {
+test("a milestone highlights and opens its owner, and the bar follows the last action", async ({ page }) => {
   await open(page);
   const scheduled = page.getByRole("button", { name: "Scheduled: 3 pods (scheduler)" });
   await scheduled.hover();
@@ -27,23 +28,52 @@ test("a milestone highlights and opens its owner, and the card follows the last 
   const gap = page.locator('[data-workload$="/zoo"] [aria-current]');
   await expect(gap).toContainText(/ErrImagePull|ImagePullBackOff/);
   await expect(page.locator("[data-milestone]")).toHaveCount(5);
-  expect(await faults(page, ".ledger")).toEqual([]);
+  expect(await faults(page, ".workload-bar")).toEqual([]);
 
-  // The scaled card opens, and its buttons stay under the pointer.
+  // In the open list, a workload's buttons stay under the pointer.
+  await workloadsButton(page).click();
   const scaleUp = page.getByRole("button", { name: "Scale web up" });
   const before = await scaleUp.boundingBox();
   await scaleUp.click();
   await runFor(page, 5);
-  const desired = page.locator('[data-workload$="/web"] [data-milestone=desired]');
-  await expect(desired).toHaveAttribute("data-value", "4");
   expect(await scaleUp.boundingBox()).toEqual(before);
-  await page.mouse.move(0, 0);
-  await expect(gap).toHaveCount(0);
+  expect(await faults(page, ".workload-bar")).toEqual([]);
+  await page.keyboard.press("Escape");
+  await expect(page.locator('[data-workload$="/web"] [data-milestone=desired]')).toHaveAttribute(
+    "data-value",
+    "4",
+  );
+  await expect(workloadsButton(page).getByRole("img")).toHaveAccessibleName(
+    "1 other workload with a problem",
+  );
 
-  await page.getByTitle("Deployment zoo", { exact: true }).dblclick();
-  await expect(page.locator("[data-inspector]")).toContainText("zoo");
-  await expect(page.locator("[data-milestone]")).toHaveCount(0);
-  expect(await layoutProblems(page, ".panels")).toEqual([]);
-  await page.getByRole("button", { name: "Milestones of zoo" }).click();
+  await workloadsButton(page).press("Enter");
+  await page.getByRole("button", { name: "Milestones of zoo" }).press("Enter");
   await expect(gap).toBeInViewport({ ratio: 1 });
+  await expect(workloadsButton(page)).toBeFocused();
+  await workloadsButton(page).dblclick();
+  await expect(page.locator("[data-inspector]")).toContainText("zoo");
+  expect(await layoutProblems(page, ".panels")).toEqual([]);
+});
+
+test("quick clicks on + are one action, with one story and one Undo", async ({ page }) => {
+  await open(page);
+  const field = page.locator(".want-field");
+  // The clicks are made in the page, so that a busy machine cannot space them out.
+  await page.getByRole("button", { name: "Scale web up" }).evaluate((button: HTMLElement) => {
+    for (let click = 0; click < 9; click++) button.click();
+  });
+  await expect(field).toHaveValue("12");
+  await expect(page.locator(".transport .undo")).toHaveAccessibleName("Undo: scale web to 12");
+  await expect(field).not.toHaveAttribute("data-pending");
+  await page.keyboard.press("z");
+  await expect(field).toHaveValue("3");
+  await expect(page.locator(".transport .undo")).toHaveCount(0);
+});
+
+test("a lesson that points at a workload's buttons brings it into the bar", async ({ page }) => {
+  await loadPage(page, "/?lesson=64-a-failure-in-a-chain-of-services");
+  await page.getByRole("radio").first().check();
+  await page.getByRole("button", { name: "Submit guess" }).click();
+  await expect(page.getByRole("button", { name: "Scale db down" })).toBeInViewport({ ratio: 1 });
 });

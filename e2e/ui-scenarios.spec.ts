@@ -41,8 +41,7 @@ test("on a phone the answers to a lesson's question are in view", async ({ page 
 
 test("a numeric field in the inspector opens What if for that field", async ({ page }) => {
   await loadPage(page);
-  await page.getByRole("button", { name: "web", exact: true }).first().click();
-  await page.keyboard.press("i");
+  await page.getByRole("button", { name: "web", exact: true }).first().dblclick();
   const inspector = page.locator("[data-inspector]");
   await inspector.getByRole("tab", { name: "YAML" }).click();
   await inspector.locator("[data-yaml] button", { hasText: /^5$/ }).click();

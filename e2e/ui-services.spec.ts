@@ -14,7 +14,7 @@ async function shell(page: Page, ...lines: readonly string[]): Promise<void> {
   await runFor(page, 40);
 }
 
-test("shows four Services and lists the rest, wires the selected one, and marks revisions", async ({
+test("shows the Services that fit and lists the rest, wires the selected one, and marks revisions", async ({
   page,
 }) => {
   await open(page);
@@ -34,13 +34,12 @@ test("shows four Services and lists the rest, wires the selected one, and marks 
     /web 3 pods/,
     /api 2 pods/,
     /broken 0 pods match/,
-    /cart/,
   ]);
   await expect(lines).toHaveCount(3);
   await service("broken").click();
   await expect(lines).toHaveCount(0);
 
-  await page.getByRole("button", { name: "+1 Services" }).click();
+  await page.getByRole("button", { name: "+2 Services" }).click();
   await page.getByRole("menuitem", { name: "zoo" }).click();
   await expect(service("zoo")).toContainText("2 pods");
   await expect(lines).toHaveCount(2);

@@ -10,11 +10,15 @@ test("Stop leaves a slot, Start keeps the focus, and a crash leaves no slot", as
   const scheduler = page.locator('[data-process="master-2/kube-scheduler"]');
   const slot = page.locator("[data-slot]");
   await scheduler.click();
-  await expect(page.locator("[data-shell-line]")).toContainText("ssh master-2 mv /etc/kubernetes/manifests/");
+  await expect(page.locator(".selection-card")).not.toContainText("ssh");
+  await page.getByRole("button", { name: "Commands" }).click();
+  await expect(page.locator("[data-shell-line]").first()).toContainText(
+    "ssh master-2 mv /etc/kubernetes/manifests/",
+  );
   await page.locator("[data-main=stop-component]").press("Enter");
   await runFor(page, 10);
   await expect(slot).toHaveAttribute("data-slot", "master-2/kube-scheduler");
-  await expect(page.locator("[data-main=start-component]")).toBeFocused();
+  await expect(scheduler).toBeFocused();
 
   await slot.getByRole("button", { name: /^Start/ }).press("Space");
   await expect(scheduler).toHaveAccessibleName(/starting/);

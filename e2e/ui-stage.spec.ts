@@ -30,7 +30,10 @@ test("shows both the reported and the actual state of a failed worker", async ({
   const dead = page.locator("section[data-host=worker-2]");
   await expect(dead).toHaveAttribute("data-believed", "Ready");
   await expect(dead).toHaveAttribute("data-actual", "off");
-  await expect(dead.locator(".word")).toHaveText("reported Ready");
+  await expect(dead.locator("[data-outage], [data-belief]")).toHaveText([
+    "no power",
+    "Kubernetes still says Ready",
+  ]);
   const power = dead.getByRole("button", { name: "Power button of worker-2" });
   await expect(power).toHaveAttribute("aria-pressed", "false");
   const ghost = page.locator('[data-pod="default/web-6d4cf56db6-q3v8t"]');
@@ -152,6 +155,7 @@ test("shows the common actions in the selection's card", async ({ page }) => {
     "Delete",
     "Send a request",
     "",
+    "Commands",
     "",
   ]);
   await bar.getByRole("button", { name: "More" }).click();
@@ -252,9 +256,9 @@ test("dragging across a network link cuts it", async ({ page }) => {
   const card = await page.locator("section[data-host=worker-3]").boundingBox();
   if (!card) throw new Error("no card");
   const x = card.x + card.width / 2;
-  await page.mouse.move(x - 25, card.y - 20);
+  await page.mouse.move(x - 25, card.y - 5);
   await page.mouse.down();
-  await page.mouse.move(x + 25, card.y - 20, { steps: 4 });
+  await page.mouse.move(x + 25, card.y - 5, { steps: 4 });
   await page.mouse.up();
   expect(await sent(page)).toContainEqual({
     t: "command",
@@ -265,7 +269,7 @@ test("dragging across a network link cuts it", async ({ page }) => {
 
 test("the inspector opens on a double click and closes with Escape", async ({ page }) => {
   await open(page);
-  await page.locator(".workload-name").first().dblclick();
+  await page.locator(".bar-name").dblclick();
   const inspector = page.locator("[data-inspector]");
   await expect(inspector).toContainText("Replicas");
   await inspector.getByRole("tab", { name: "YAML" }).click();
@@ -370,8 +374,7 @@ test("icons show a tooltip on hover and on focus", async ({ page }) => {
   for (const [selector, name] of Object.entries({
     ".proc:has(.lead)": /filled component/,
     ".proc.standby": /on standby/,
-    ".proc:has(.log)": /etcd's log/,
-    ".proc:has(.lease)": /lease/,
+    ".proc:has(.etcd-value)": /own copy/,
     ".fold": /kube-proxy/,
   })) {
     await page.locator(selector).first().focus();

@@ -6,6 +6,7 @@ import type { Locator, Page } from "@playwright/test";
 import { loadPage, onHost, open, runFor } from "./fixtures/page";
 import type { WorkerApiResponse, HistoryResponse } from "../src/app/worker/protocol/protocol";
 import { test } from "./fixtures/tab";
+import { selectFocused } from "./fixtures/workloads";
 
 const card = (page: Page, host: string): Locator => page.locator(`section[data-host=${host}]`);
 const health = (page: Page): Locator => page.getByRole("status");
@@ -157,7 +158,7 @@ test("scales by button, number and key", async ({ page }) => {
 
 test("a new image rolls out", async ({ page }) => {
   await open(page);
-  await page.locator('[data-workload="Deployment/default/web"]').getByTitle("Deployment web").click();
+  await selectFocused(page);
   await page.getByRole("button", { name: "Image…" }).click();
   await page.getByRole("textbox", { name: /Which image/ }).fill("kubarium/web:2.0");
   await page.keyboard.press("Enter");

@@ -44,7 +44,7 @@ export function judgeStep({ isProjector, subjects }: Expectation): Verdict {
         one.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
         // `sr-only` may also apply to only one form of a picture.
         getComputedStyle(one).clipPath !== "inset(50%)" &&
-        !one.closest(".sr-only, .react-flow__attribution, .view-bar, .side"),
+        !one.closest(".sr-only, .react-flow__attribution, .view-bar, .slide-workload"),
     );
   const nameOf = (one: Element): string => `"${(one.ariaLabel ?? one.textContent).trim().slice(0, 30)}"`;
   const boxOf = (one: Element | Range): DOMRect => one.getBoundingClientRect();
@@ -86,7 +86,9 @@ export function judgeStep({ isProjector, subjects }: Expectation): Verdict {
       const [box, host] = [boxOf(range), one.closest("div")];
       if (!words || box.width === 0 || !host) return [];
       // Optional words of the map wrap out of sight.
-      const optional = one.closest(".pod-notes, .log, .outside, .frame > p");
+      const optional = one.closest(
+        ".pod-notes, .outside, .frame-title, .named:has(.etcd-value), .failure-notice",
+      );
       if (optional && box.top >= boxOf(optional).bottom - TOLERANCE) return [];
       const scale = host.offsetWidth > 50 ? boxOf(host).width / host.offsetWidth : 1;
       const font = Number.parseFloat(getComputedStyle(one).fontSize) * scale;

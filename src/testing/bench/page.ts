@@ -303,10 +303,12 @@ export const formsCase = (): Promise<Measurement[]> =>
     const edit: number[] = [];
     // The first round loads the code.
     for (let round = 0; round <= FORM_SAMPLES; round++) {
+      await page.locator("[data-action=workloads]").click();
       await page.locator("[data-action=add]").click();
       create.push(await msUntilShown(page, "[data-add=Service]", "[data-field=selector]"));
       await page.keyboard.press("Escape");
-      await page.locator(".workload-name").first().click();
+      await page.locator("[data-action=workloads]").click();
+      await page.locator("[data-action=workload-actions]").click();
       await wait(1000);
       edit.push(await msUntilShown(page, "[data-main=edit]", "[data-field=image]"));
       await page.keyboard.press("Escape");

@@ -57,7 +57,7 @@ export const legend: LegendMessages = {
     uninitialized: "Für Pods gesperrt, bis der Cloud-Controller den Node eingerichtet hat",
     cordon: "Gesperrt (Cordon) für neue Pods",
     off: "Netzschalter: Ein Klick schaltet die Maschine aus, der nächste wieder ein. Ohne Strom ist sie schraffiert.",
-    reportedReady: "Die Maschine steht still, aber ihr Node ist noch als Ready gemeldet",
+    reportedReady: "Die Maschine steht still oder ist getrennt, aber ihr Node ist noch als Ready gemeldet",
     slowDisk: "Eine langsame Platte",
     meter:
       "Angeforderte CPU oder angeforderter Speicher, ein Abschnitt je Pod. " +

@@ -54,7 +54,7 @@ export const legend = {
     uninitialized: "Tainted until the cloud controller manager initializes the node",
     cordon: "Cordoned: no new pods are scheduled here",
     off: "Power button: one click cuts the power, and the next restores it. A machine without power is hatched.",
-    reportedReady: "The machine has stopped, but its Node is still reported as Ready",
+    reportedReady: "The machine has stopped or is cut off, but its Node is still reported as Ready",
     slowDisk: "A slow disk",
     meter:
       "Requested CPU or memory, with a segment for each pod. " +

@@ -99,6 +99,11 @@ export function showMomentView({ time, view, text, question }: ViewedInstant): v
   showView(view);
 }
 
+let restoredSelection: MomentView["selected"] = null;
+
+/** True if the selection came with a stored view, and so is part of its picture. */
+export const isRestored = (selected: MomentView["selected"]): boolean => selected === restoredSelection;
+
 export function showView(view: MomentView): void {
   const { diagram, selected, camera, tour, inside } = view;
   closeLayer("tour");
@@ -117,6 +122,7 @@ export function showView(view: MomentView): void {
       layer: { name: "inside", place: { ...place, round, detail }, station, showsDetails },
     });
   }
+  restoredSelection = selected;
   select(selected);
   if (camera) takeCamera(camera);
   else recentre();

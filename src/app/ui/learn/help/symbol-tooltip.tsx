@@ -7,14 +7,14 @@ import "./symbol-tooltip.css";
 
 /** Legend entries by selector. */
 const SYMBOLS: Readonly<Record<string, keyof LegendMessages["signs"]>> = {
-  ".lead": "crown",
+  '.lead, .etcd-role[data-member="leader"]': "crown",
   ".proc[data-process]:not(.standby, .dead, .frozen, .vacant, .launching)": "active",
   ".proc.vacant": "slot",
   ".proc.launching": "starting",
   ".proc.standby": "standby",
   ".proc.dead": "stopped",
-  ".log": "log",
-  ".lease, .countdown, .timer": "lease",
+  ".etcd-value": "etcdValue",
+  ".host-timer": "countdown",
   ".node-rules": "rules",
   ".cordoned": "cordon",
   ".word[data-outdated]": "reportedReady",

@@ -1,9 +1,10 @@
 /** The Machines view: the stage, or its variant for phones, with the caption and the status. */
 import type { ReactNode } from "react";
+import { text } from "../../../i18n/text";
 import { lazyComponent } from "../../core/components/lazy-component";
 import { useStateAbove } from "../../core/hooks/use-state-above";
 import { PhoneStage } from "../machines/phone-stage";
-import { useCluster } from "../../core/scene/cluster-store";
+import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { useIsOpen } from "../../core/navigation/navigation";
 import { embedded, useUi } from "../../core/settings/ui-store";
 import { Caption } from "../caption/caption";
@@ -43,6 +44,13 @@ export function StatusLine(): ReactNode {
   );
 }
 
+/** If the row above the map is free, one note replaces the mark on each pod. */
+function StandInNote(): ReactNode {
+  const isRowTaken = useStateAbove(useUi((state) => state.present));
+  const applies = useCluster((state) => sceneOf(state)?.health.mostStandIn === true);
+  return applies && !isRowTaken && <p className="stand-ins">{text.pod.standInNote}</p>;
+}
+
 export function MachinesView({ small }: ViewProps): ReactNode {
   const docked = useIsOpen("dock");
   const present = useUi((state) => state.present);
@@ -53,6 +61,7 @@ export function MachinesView({ small }: ViewProps): ReactNode {
       <Stage>
         <StatusLine />
         {running && <Opening />}
+        <StandInNote />
         {running && (present || !docked) && <Caption />}
         {running && (present || !docked) && <Offers />}
       </Stage>

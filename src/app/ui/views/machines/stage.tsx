@@ -19,7 +19,6 @@ import { NODE_TYPES, nodesOf } from "./cards/nodes";
 import { READ_ONLY_FLOW } from "../shared/read-only-flow";
 import { right } from "../shared/kit/geometry";
 import { MastersProvider } from "./etcd/masters-provider";
-import { textSizeOf } from "./layout/card-plans";
 import type { StageGeometry } from "./wires/routes";
 import { useCamera } from "./camera/use-camera";
 import { useMapKeys } from "./use-map-keys";
@@ -45,18 +44,17 @@ function useStatusPlace(
   picture: StageGeometry,
   hasStatus: boolean,
 ): void {
-  const { zoom, detail, shown, moreServices, services } = picture;
+  const { zoom, shown, moreServices, services } = picture;
   const last = (moreServices ?? shown.at(-1))?.rect;
   const end = last ? right(last) : services.x;
   useLayoutEffect(() => {
     const element = stage.current;
     if (!element || !hasStatus) return undefined;
     element.style.setProperty("--map-zoom", `${zoom}`);
-    element.style.setProperty("--map-text", `${textSizeOf(detail)}px`);
     element.style.setProperty("--services-end", `${end * zoom}px`);
     element.toggleAttribute("data-status-in-map", true);
     return () => element.removeAttribute("data-status-in-map");
-  }, [stage, hasStatus, zoom, detail, end]);
+  }, [stage, hasStatus, zoom, end]);
 }
 
 function Graph({ around }: { readonly around: RefObject<HTMLElement | null> }): ReactNode {

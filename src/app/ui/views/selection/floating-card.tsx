@@ -1,16 +1,15 @@
 /** The card beside the selected part: its name, its purpose, its state and its actions. */
-import { useRef, useState, type ReactNode } from "react";
+import { useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import { text } from "../../../i18n/text";
 import { nameOf } from "../../core/actions/names";
 import { contextOf, isEnabled, mainActions } from "../../core/actions/registry";
 import { Button, CloseButton } from "../../core/components/button";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
 import { AboutSelected } from "../../core/glossary/about";
-import { keepFocusOnStage } from "../../core/hooks/focus";
 import { entityMark, type Entity } from "../../core/navigation/entity-mark";
 import { select } from "../../core/navigation/navigation";
 import { ActionButtons } from "./selection-bar";
-import { useBesideEntity } from "./use-beside-entity";
+import { elementsOf, useBesideEntity } from "./use-beside-entity";
 
 /** The label and the command line of each of the card's actions that has one. */
 function commandsOf(entity: Entity): (readonly [label: string, line: string])[] {
@@ -26,42 +25,50 @@ export function FloatingCard({ entity }: { readonly entity: Entity }): ReactNode
   const [showsCommands, setShowsCommands] = useState(false);
   const commands = commandsOf(entity);
   const name = nameOf(entity);
-  useBesideEntity(card, entityMark(entity.kind, entity.id));
+  const mark = entityMark(entity.kind, entity.id);
+  useBesideEntity(card, mark);
+  // The keyboard's focus returns to the part, or else to the stage.
+  useLayoutEffect(() => {
+    const element = card.current;
+    return () => {
+      if (!element?.contains(document.activeElement)) return;
+      const part = elementsOf(mark).find((one) => one.matches("button"));
+      (part ?? document.getElementById("stage"))?.focus({ preventScroll: true });
+    };
+  }, [mark]);
   return (
     <section ref={card} className="selection-card" {...OMIT_FROM_PICTURES} aria-label={text.selection.label}>
-      <div ref={keepFocusOnStage} className="contents">
-        {entity.kind === "link" ? (
-          <b translate="no" className="mono">
-            {name}
-          </b>
-        ) : (
-          <div className="description" role="group" aria-label={name} tabIndex={0}>
-            <AboutSelected entity={entity} />
-          </div>
+      {entity.kind === "link" ? (
+        <b translate="no" className="mono">
+          {name}
+        </b>
+      ) : (
+        <div className="description" role="group" aria-label={name} tabIndex={0}>
+          <AboutSelected entity={entity} />
+        </div>
+      )}
+      <ActionButtons entity={entity}>
+        {commands.length > 0 && (
+          <Button
+            tone="plain"
+            data-action="commands"
+            aria-expanded={showsCommands}
+            onClick={() => setShowsCommands(!showsCommands)}
+          >
+            {text.selection.commands}
+          </Button>
         )}
-        <ActionButtons entity={entity}>
-          {commands.length > 0 && (
-            <Button
-              tone="plain"
-              data-action="commands"
-              aria-expanded={showsCommands}
-              onClick={() => setShowsCommands(!showsCommands)}
-            >
-              {text.selection.commands}
-            </Button>
-          )}
-        </ActionButtons>
-        {showsCommands &&
-          commands.map(([label, line]) => (
-            <p key={line} data-shell-line>
-              {label}:{" "}
-              <code translate="no" className="mono select-all">
-                {line}
-              </code>
-            </p>
-          ))}
-        <CloseButton small label={text.selection.deselect} onClick={() => select(null)} />
-      </div>
+      </ActionButtons>
+      {showsCommands &&
+        commands.map(([label, line]) => (
+          <p key={line} data-shell-line>
+            {label}:{" "}
+            <code translate="no" className="mono select-all">
+              {line}
+            </code>
+          </p>
+        ))}
+      <CloseButton small label={text.selection.deselect} onClick={() => select(null)} />
     </section>
   );
 }

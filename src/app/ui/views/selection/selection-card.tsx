@@ -5,6 +5,7 @@ import { entityMark } from "../../core/navigation/entity-mark";
 import { hasLayer } from "../../core/navigation/layers";
 import { useNavigation } from "../../core/navigation/navigation";
 import { useCluster } from "../../core/scene/cluster-store";
+import { isRestored } from "../../core/session/moment-view";
 import { useHasActedOn, viewOf } from "./selection-bar";
 
 /** The inspector has the actions itself, and the others need the map. */
@@ -17,6 +18,6 @@ export function SelectionCard(): ReactNode {
   const isHidden = useNavigation((state) => HIDDEN_BY.some((name) => hasLayer(state, name)));
   const exists = useCluster((state) => viewOf(state, selected)) !== undefined;
   const hasActed = useHasActedOn(selected);
-  if (!selected || !exists || isHidden || hasActed) return null;
+  if (!selected || !exists || isHidden || hasActed || isRestored(selected)) return null;
   return <FloatingCard key={entityMark(selected.kind, selected.id)} entity={selected} />;
 }

@@ -5,15 +5,19 @@ import { placeCard } from "../../core/components/card-placement";
 /** The polling interval. The view can move without re-rendering the card, when it pans or mounts. */
 const REPOSITION_MS = 150;
 const MARGIN = 6;
-/** The controls that a lesson or a teacher is most likely to need next. */
-const KEPT_FREE = "main :is([data-pointed=step], .scaler, .caption, .offers)";
+/** Everything around the drawing, and the part that a lesson points at. */
+const KEPT_FREE =
+  "main :is([data-pointed=step], .workload-bar, .view-bar, .caption, .offers, .panels, .note, .toasts > *)";
 
 const boxOf = (element: Element): DOMRect => element.getBoundingClientRect();
 const isDrawn = (element: Element): boolean => element.getClientRects().length > 0;
 
+export const elementsOf = (mark: string): HTMLElement[] =>
+  [...document.querySelectorAll<HTMLElement>(`main [data-entity="${CSS.escape(mark)}"]`)].filter(isDrawn);
+
 /** A view can draw an entity several times. The one that was clicked comes first. */
 function anchorOf(mark: string): Element | undefined {
-  const all = [...document.querySelectorAll(`main [data-entity="${CSS.escape(mark)}"]`)].filter(isDrawn);
+  const all = elementsOf(mark);
   return all.find((element) => element.matches(":hover, :focus-within")) ?? all[0];
 }
 
@@ -27,20 +31,21 @@ export function useBesideEntity(card: RefObject<HTMLElement | null>, mark: strin
     let placedHeight = 0;
     const update = (): void => {
       if (!anchor || !isDrawn(anchor)) anchor = anchorOf(mark);
-      const [own, { x, y, width, height }] = [boxOf(element), boxOf(main)];
+      const [placed, { x, y, width, height }] = [boxOf(element), boxOf(main)];
       const area = new DOMRect(x + MARGIN, y + MARGIN, width - 2 * MARGIN, height - 2 * MARGIN);
       const beside = anchor ? boxOf(anchor) : new DOMRect(area.right, area.bottom);
       // While the pointer is on the card, a longer text must not move its buttons away.
       const inputs = JSON.stringify([area, beside]);
-      const isInside = own.top >= y && own.bottom <= y + height;
-      if (inputs === placedFor && isInside && (own.height <= placedHeight || element.matches(":hover")))
+      const isInside = placed.top >= y && placed.bottom <= y + height;
+      if (inputs === placedFor && isInside && (placed.height <= placedHeight || element.matches(":hover")))
         return;
       placedFor = inputs;
-      placedHeight = own.height;
+      placedHeight = placed.height;
       element.style.setProperty("max-height", `${area.height}px`);
       const others = [...document.querySelectorAll(KEPT_FREE)].filter(isDrawn).map(boxOf);
-      // The entity counts several times, since covering it is worst.
-      const box = placeCard(boxOf(element), area, beside, [beside, beside, beside, ...others], MARGIN);
+      // A machine's name counts again, so that it stays free where the whole machine cannot.
+      const own = elementsOf(mark).filter((one) => anchor?.contains(one));
+      const box = placeCard(boxOf(element), area, beside, [...own.map(boxOf), ...others], MARGIN);
       element.style.setProperty("left", `${Math.round(box.x)}px`);
       element.style.setProperty("top", `${Math.round(box.y)}px`);
     };

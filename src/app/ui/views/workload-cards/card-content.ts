@@ -188,8 +188,14 @@ export function barNotesOf(
   const all = notes.map((note, at) =>
     isAutoscaled && at === 0 ? { text: `${text.ledger.autoscaler}: ${note.text}` } : note,
   );
-  const revisions = name === "created" && revisionsOf(workload, pods);
-  return [...all, ...(revisions ? [{ text: revisions }] : [])].toSorted(
-    (a, b) => Number(b.tone === "bad") - Number(a.tone === "bad"),
+  const { kind, rolling, maxTotal, minAvailable } = workload;
+  const hasLimits = rolling && kind === "Deployment";
+  const ofRollout = [
+    name === "created" && revisionsOf(workload, pods),
+    name === "created" && hasLimits && text.ledger.maxTotal(maxTotal),
+    name === "ready" && hasLimits && text.ledger.minAvailable(minAvailable),
+  ].flatMap((line) => (line ? { text: line } : []));
+  return [...all, ...ofRollout].toSorted(
+    (a: Note, b: Note) => Number(b.tone === "bad") - Number(a.tone === "bad"),
   );
 }

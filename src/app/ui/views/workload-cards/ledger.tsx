@@ -136,7 +136,7 @@ export function Ledger({ except }: { readonly except?: string }): ReactNode {
       <h2 id="ledger-title" className="sr-only">
         {text.ledger.title}
       </h2>
-      {showsStandInNote && <p className="stand-ins">{text.pod.standInNote}</p>}
+      {showsStandInNote && except === undefined && <p className="stand-ins">{text.pod.standInNote}</p>}
       {isTwin && except !== undefined ? <ByNamespace ids={own} /> : <Rows ids={own} />}
       {system.length > 0 && (
         <Staggered last>

@@ -1,0 +1,111 @@
+/** The live map on a projector: large text, and both truths about each failure. */
+// Covers: app/ui/views/machines, app/ui/views/workload-cards
+import { expect, type Page } from "@playwright/test";
+import { findCoveredText } from "./fixtures/covered-text";
+import { open, runFor, settled } from "./fixtures/page";
+import { soakUnless } from "./fixtures/soak";
+import { test } from "./fixtures/tab";
+import { places } from "./fixtures/visibility";
+
+/** Runs in the page. Lists the texts that are below 20 px on the screen, or cut off by an ellipsis. */
+const illegibleTexts = (elements: Element[]): string[] =>
+  elements.flatMap((element) => {
+    const words = [...element.childNodes].map((node) => node.nodeValue ?? "").join("");
+    if (!(element instanceof HTMLElement) || !words.trim() || element.closest(".sr-only")) return [];
+    if (!element.checkVisibility({ visibilityProperty: true })) return [];
+    const zoom = element.closest(".machines")?.querySelector(".react-flow__viewport");
+    const scale = zoom ? new DOMMatrix(getComputedStyle(zoom).transform).a : 1;
+    const isCut = element.matches(".podname, .pod-notes *") && element.scrollWidth > element.clientWidth + 1;
+    return isCut || scale * parseFloat(getComputedStyle(element).fontSize) < 20 ? words : [];
+  });
+
+async function expectLegible(page: Page): Promise<void> {
+  expect(
+    await page.locator(":is(.machines, .workload-bar, .state-line) *").evaluateAll(illegibleTexts),
+  ).toEqual([]);
+  await expect.poll(() => page.evaluate(findCoveredText)).toEqual([]);
+}
+
+async function pressPower(page: Page, host: string, seconds: number): Promise<void> {
+  await page.locator(`[data-power=${host}]`).click();
+  await runFor(page, seconds);
+}
+
+const machines = async (page: Page): Promise<readonly string[]> =>
+  page
+    .locator("section[data-host]")
+    .evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
+
+for (const lang of ["en", "de"])
+  test(
+    `a demonstration has no text below 20 px, and moves no machine: ${lang}`,
+    soakUnless(lang === "de"),
+    async ({ page }) => {
+      await open(page, `/?present=1&lang=${lang}`);
+      const before = await machines(page);
+      await expectLegible(page);
+      await expect(page.locator("[data-countdown]")).toHaveCount(0);
+
+      await page.locator(".want-field").fill("12");
+      await page.keyboard.press("Enter");
+      await runFor(page, 10);
+      await expect(page.locator("[data-host=worker-1] .podword")).toHaveCount(4);
+      await expect(page.locator('[data-etcd-replicas="12"]')).toHaveCount(3);
+      await expectLegible(page);
+
+      await pressPower(page, "worker-2", 10);
+      const worker = page.locator("section[data-host=worker-2]");
+      await expect(
+        worker.locator("[data-outage=noPower], [data-belief=Ready], [data-countdown=not-ready]"),
+      ).toHaveCount(3);
+      const failed = await page.locator("[data-host=users] [data-response=failed]").count();
+      await expect(page.locator("[data-host=users] [data-failed]")).toHaveAttribute(
+        "data-failed",
+        `${failed}`,
+      );
+      expect(failed).toBeGreaterThan(0);
+      await expectLegible(page);
+      await runFor(page, 60);
+      await expect(worker.locator("[data-belief=NotReady], [data-countdown]")).toHaveCount(2);
+      await expectLegible(page);
+
+      await pressPower(page, "master-3", 2.5);
+      await expect(page.locator("[data-etcd-message=vote]")).toHaveCount(1);
+      await expect(page.locator("[data-etcd-role=leader]")).toHaveCount(1);
+      await expectLegible(page);
+
+      await pressPower(page, "master-1", 5);
+      await expect(page.locator("[data-etcd-quorum]")).toHaveAttribute("data-have", "1");
+      await expect(page.locator("[data-countdown]")).toHaveCount(0);
+      await page.evaluate(() => window.kubarium.resume());
+      await page.locator("[data-scaler] > button").first().click();
+      await expect(page.locator("[data-caption=you-sent]")).toBeVisible();
+      await page.evaluate(() => window.kubarium.pause());
+      await settled(page);
+      await expect(
+        page.locator("[data-write-state=pending], [data-etcd-message=write], [data-pending]"),
+      ).toHaveCount(3);
+      await expectLegible(page);
+      expect(await machines(page)).toEqual(before);
+    },
+  );
+
+test("while presenting, the bottom bar switches the view", async ({ page }) => {
+  await open(page, "/?present=1");
+  await expect(page.locator(".view-bar")).toHaveCount(0);
+  await page.locator(".transport [data-menu=views]").click();
+  await page.getByRole("menuitemradio", { name: "Loops" }).click();
+  await expect(page.locator("#stage")).toHaveAttribute("data-view", "loops");
+});
+
+test("the opening sentence and the course stand above the map, and leave without moving it", async ({
+  page,
+}) => {
+  await open(page);
+  const before = await places(page);
+  const start = (await page.getByRole("button", { name: "Start the course" }).boundingBox())!;
+  expect(start.y + start.height).toBeLessThan((await page.locator(".workload-bar").boundingBox())!.y);
+  await page.getByRole("button", { name: "Add a replica" }).click();
+  await expect(page.locator(".opening")).toHaveCount(0);
+  expect(await places(page)).toEqual(before);
+});
