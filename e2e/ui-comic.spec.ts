@@ -162,7 +162,7 @@ for (const address of ["present=1&lesson=01-want-three-have-three", "lang=de"])
           for (const screen of SCREENS.filter((_, at) => (at % 3 === index) === tier.isSample)) {
             await page.setViewportSize(screen);
             await loadPage(page, `/?${address}`);
-            const said = page.locator("#stage :is(.caption .message, .opening p)");
+            const said = page.locator("#stage :is(.caption .message, .opening p)").last();
             // The box of a clamped caption may exceed its frame by a fraction of a pixel.
             await expect(said).toBeInViewport({ ratio: 0.99 });
             await expect(worker).toBeVisible();

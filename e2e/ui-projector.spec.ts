@@ -15,7 +15,8 @@ const illegibleTexts = (elements: Element[]): string[] =>
     if (!element.checkVisibility({ visibilityProperty: true })) return [];
     const zoom = element.closest(".machines")?.querySelector(".react-flow__viewport");
     const scale = zoom ? new DOMMatrix(getComputedStyle(zoom).transform).a : 1;
-    const isCut = element.matches(".podname, .pod-notes *") && element.scrollWidth > element.clientWidth + 1;
+    const isCut =
+      element.matches(".podname, .pod-notes *, .service *") && element.scrollWidth > element.clientWidth + 1;
     return isCut || scale * parseFloat(getComputedStyle(element).fontSize) < 20 ? words : [];
   });
 
@@ -23,6 +24,8 @@ async function expectLegible(page: Page): Promise<void> {
   expect(
     await page.locator(":is(.machines, .workload-bar, .state-line) *").evaluateAll(illegibleTexts),
   ).toEqual([]);
+  for (const copy of await page.locator(".machines :is([data-failed], .etcd-value)").all())
+    await expect(copy).toBeInViewport({ ratio: 0.5 });
   await expect.poll(() => page.evaluate(findCoveredText)).toEqual([]);
 }
 
@@ -45,6 +48,11 @@ for (const lang of ["en", "de"])
       const before = await machines(page);
       await expectLegible(page);
       await expect(page.locator("[data-countdown]")).toHaveCount(0);
+
+      await page.locator(".want-field").fill("0");
+      await page.keyboard.press("Enter");
+      await runFor(page, 10);
+      await expectLegible(page);
 
       await page.locator(".want-field").fill("12");
       await page.keyboard.press("Enter");

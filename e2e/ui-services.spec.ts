@@ -30,16 +30,12 @@ test("shows the Services that fit and lists the rest, wires the selected one, an
     ...["api", "broken", "cart"].map((name) => `kubectl create service clusterip ${name} --tcp=80`),
   );
   await page.keyboard.press("p");
-  await expect(page.locator("[data-service]")).toHaveText([
-    /web 3 pods/,
-    /api 2 pods/,
-    /broken 0 pods match/,
-  ]);
+  await expect(page.locator("[data-service]")).toHaveText([/web 3 pods/, /broken 0 pods match/]);
   await expect(lines).toHaveCount(3);
   await service("broken").click();
   await expect(lines).toHaveCount(0);
 
-  await page.getByRole("button", { name: "+2 Services" }).click();
+  await page.getByRole("button", { name: "+3 Services" }).click();
   await page.getByRole("menuitem", { name: "zoo" }).click();
   await expect(service("zoo")).toContainText("2 pods");
   await expect(lines).toHaveCount(2);

@@ -135,7 +135,9 @@ const captionMessages: StoryMessages["captions"] = {
   "you-sent": ({ client, method, path, deed: action, noMajority }) => {
     const request = `${client ? `${client} hat` : "Du hast"} ${method} ${path} gesendet`;
     const sent = action ? `Du hast gewählt: ${formatUserAction(action, views)}` : request;
-    return noMajority ? [NOT_STORED, `${sent}. Die Anfrage wartet bis zum Timeout.`] : sent;
+    return noMajority
+      ? [NOT_STORED, `${sent}. Die Anfrage wartet auf ein Quorum, höchstens bis zum Timeout.`]
+      : sent;
   },
   "you-did": () => "Du hast eine frühere Aktion wiederholt.",
   "no-answer": ({ error, noMajority }) => [

@@ -146,7 +146,7 @@ const captionMessages: StoryMessages["captions"] = {
     return noMajority
       ? [
           "Your change cannot be stored: etcd has no quorum.",
-          `${sent}. The request waits until it times out.`,
+          `${sent}. The request waits for a quorum, or times out.`,
         ]
       : sent;
   },

@@ -14,7 +14,7 @@ const nearestPoint = ({ x, y, width, height }: Box, to: Point): Point => [
   Math.max(y, Math.min(y + height, to[1])),
 ];
 
-function overlap(a: Box, b: Box, clearance: number): number {
+export function overlap(a: Box, b: Box, clearance: number): number {
   const along = (axis: "x" | "y", size: "width" | "height"): number =>
     Math.max(
       0,

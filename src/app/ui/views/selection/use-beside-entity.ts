@@ -1,6 +1,6 @@
 /** Keeps a floating card beside the element of an entity. */
 import { useLayoutEffect, type RefObject } from "react";
-import { placeCard } from "../../core/components/card-placement";
+import { overlap, placeCard } from "../../core/components/card-placement";
 
 /** The polling interval. The view can move without re-rendering the card, when it pans or mounts. */
 const REPOSITION_MS = 150;
@@ -34,15 +34,16 @@ export function useBesideEntity(card: RefObject<HTMLElement | null>, mark: strin
       const [placed, { x, y, width, height }] = [boxOf(element), boxOf(main)];
       const area = new DOMRect(x + MARGIN, y + MARGIN, width - 2 * MARGIN, height - 2 * MARGIN);
       const beside = anchor ? boxOf(anchor) : new DOMRect(area.right, area.bottom);
+      const others = [...document.querySelectorAll(KEPT_FREE)].filter(isDrawn).map(boxOf);
+      const covered = others.filter((other) => overlap(placed, other, 0) > 0);
       // While the pointer is on the card, a longer text must not move its buttons away.
-      const inputs = JSON.stringify([area, beside]);
+      const inputs = JSON.stringify([area, beside, covered]);
       const isInside = placed.top >= y && placed.bottom <= y + height;
-      if (inputs === placedFor && isInside && (placed.height <= placedHeight || element.matches(":hover")))
-        return;
+      const isInUse = element.matches(":hover") && overlap(placed, beside, 0) === 0;
+      if (inputs === placedFor && isInside && (placed.height <= placedHeight || isInUse)) return;
       placedFor = inputs;
       placedHeight = placed.height;
       element.style.setProperty("max-height", `${area.height}px`);
-      const others = [...document.querySelectorAll(KEPT_FREE)].filter(isDrawn).map(boxOf);
       // A machine's name counts again, so that it stays free where the whole machine cannot.
       const own = elementsOf(mark).filter((one) => anchor?.contains(one));
       const box = placeCard(boxOf(element), area, beside, [...own.map(boxOf), ...others], MARGIN);

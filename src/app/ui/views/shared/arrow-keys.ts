@@ -32,7 +32,7 @@ const SPANS: Readonly<Record<string, (box: DOMRect) => Spans>> = {
 /** Edges that are closer than this count as touching (px). */
 const TOLERANCE = 2;
 /** The cost of a sideways pixel, for a box in the same row or column, and for any other. */
-const SIDEWAYS_COST = { inLine: 0.1, offLine: 3 };
+const SIDEWAYS_COST = { inLine: 0.1, offLine: 6 };
 
 /** @returns undefined if the second box does not lie ahead */
 function distanceOf(

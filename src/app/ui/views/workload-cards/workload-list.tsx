@@ -123,17 +123,8 @@ export function ListButton({ workload, list }: ListProps): ReactNode {
   );
 }
 
-const Details = ({ workload }: { readonly workload: WorkloadView }): ReactNode => (
-  <>
-    <Button
-      tone="plain"
-      data-action="workload-actions"
-      onClick={() => select({ kind: "workload", id: workload.id })}
-    >
-      {text.ledger.actionsOf(workload.name)}
-    </Button>
-    <Rollout workload={workload} pods={usePods(workload)} />
-  </>
+const OwnRollout = ({ workload }: { readonly workload: WorkloadView }): ReactNode => (
+  <Rollout workload={workload} pods={usePods(workload)} />
 );
 
 export function WorkloadList({ workload, list }: ListProps): ReactNode {
@@ -158,7 +149,16 @@ export function WorkloadList({ workload, list }: ListProps): ReactNode {
       onClickCapture={onClickCapture}
       onKeyDown={(event) => ["Enter", " "].includes(event.key) && stopPropagation(event)}
     >
-      {workload && list.isOpen && <Details workload={workload} />}
+      {workload && (
+        <Button
+          tone="plain"
+          data-action="workload-actions"
+          onClick={() => select({ kind: "workload", id: workload.id })}
+        >
+          {text.ledger.actionsOf(workload.name)}
+        </Button>
+      )}
+      {workload && list.isOpen && <OwnRollout workload={workload} />}
       <Ledger except={workload?.id ?? ""} />
     </div>
   );

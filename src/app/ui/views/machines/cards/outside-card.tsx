@@ -74,7 +74,7 @@ export function UsersSummary({ isOnMap = false }: { readonly isOnMap?: boolean |
     <>
       {text.stage.users}
       {isOnMap && isKnown && (
-        <ResponseMarks responses={results.map((isOk) => ({ isOk }))} columns={RESPONSE_COLUMNS} size={0.56} />
+        <ResponseMarks responses={results.map((isOk) => ({ isOk }))} columns={RESPONSE_COLUMNS} size={0.53} />
       )}
       <b
         className={isFailing ? "text-bad" : ""}

@@ -30,6 +30,10 @@ export function MemberRole({ member: { role, problem, progress }, learner }: Rol
   );
 }
 
+const NO_COPY = "–";
+/** With less room, the replicas have no label. */
+const MIN_LETTERS = 11;
+
 interface CopyProps {
   readonly host: string;
   /** The number of characters that fit. An entry with more is named by its kind alone. */
@@ -67,9 +71,10 @@ export function MemberValue({ host, letters }: CopyProps): ReactNode {
         data-etcd-entry={entry && !isStale ? "" : undefined}
         data-stale={isStale || undefined}
         data-etcd-replicas={replicas ?? ""}
-        title={workload}
+        title={`${workload}, replicas: ${replicas ?? NO_COPY}`}
       >
-        replicas: {replicas ?? "–"}
+        {letters < MIN_LETTERS ? "×" : "replicas: "}
+        {replicas ?? NO_COPY}
       </code>
     )
   );

@@ -30,7 +30,7 @@ const WIDTH = {
   short: { workstation: 76, cloud: 96, balancer: 172, users: 180, status: 150 },
   full: { workstation: 140, cloud: 168, balancer: 172, users: 372, status: 170 },
   figures: { workstation: 140, cloud: 168, balancer: 280, users: 480, status: 170 },
-  large: { workstation: 172, cloud: 132, balancer: 212, users: 424, status: 170 },
+  large: { workstation: 172, cloud: 132, balancer: 212, users: 436, status: 170 },
 };
 export const LARGE_BAND_WIDTH = 1130;
 const FULL_BAND_WIDTH = 820;

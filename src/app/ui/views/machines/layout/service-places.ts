@@ -65,16 +65,19 @@ const MIN_STATUS_WIDTH = 68;
 /** Average character widths. The status of a Service without endpoints is bold. */
 const CHAR_WIDTH = { name: 11, compactName: 10, status: 8.3, boldStatus: 9.2 };
 
-function widthOf({ services, entry, problems }: ServiceScene, view: ServiceView, isCompact: boolean): number {
-  if (view.id === entry) return isCompact ? 136 : 164 + (view.external[0]?.length ?? 0) * CHAR_WIDTH.name;
-  const name = serviceLabel(services, view, problems).length;
+function widthOf(scene: ServiceScene, view: ServiceView, isCompact: boolean, textScale: number): number {
+  // Except for its status, a full card already has larger text than the smallest.
+  const scale = isCompact ? textScale : (1 + textScale) / 2;
+  if (view.id === scene.entry)
+    return scale * (isCompact ? 136 : 164 + (view.external[0]?.length ?? 0) * CHAR_WIDTH.name);
+  const name = serviceLabel(scene.services, view, scene.problems).length;
   const perChar = view.readyEndpoints === 0 ? CHAR_WIDTH.boldStatus : CHAR_WIDTH.status;
   const status = view.backends ? 0 : Math.max(MIN_STATUS_WIDTH, serviceStatusText(view).length * perChar);
   // The constants cover the border, the padding, the icon and the kind.
-  if (!isCompact) return Math.ceil(122 + name * CHAR_WIDTH.name + status);
-  return Math.ceil(
-    (view.backends ? 98 : 28) + Math.min(MAX_COMPACT_NAME, name) * CHAR_WIDTH.compactName + status,
-  );
+  const label = isCompact
+    ? (view.backends ? 98 : 28) + Math.min(MAX_COMPACT_NAME, name) * CHAR_WIDTH.compactName
+    : 122 + name * CHAR_WIDTH.name;
+  return Math.ceil(scale * label + textScale * status);
 }
 
 /** The total width of the row's gaps and its "+N" button. */
@@ -137,8 +140,6 @@ export function serviceRow(
   const sharesLines = ({ namespace, selector }: ServiceView): boolean =>
     isShared && selector !== "" && selector === called?.selector && namespace === called.namespace;
   const rowOf = (count: number, isCompact: boolean, hasAllFrontends: boolean): ServiceRow => {
-    // A full card already has larger text than the smallest.
-    const scale = isCompact ? textScale : (1 + textScale) / 2;
     const picked = byPriority.slice(0, count);
     const chosen = [...new Set([...all.filter((view) => picked.includes(view)), ...picked])];
     const routed = hasAllFrontends ? chosen.map(({ id }) => id) : focused;
@@ -149,7 +150,7 @@ export function serviceRow(
       const view = services[id];
       // A load balancer forwards to nodes, so it has no lines to pods.
       const isWired = view !== undefined && (view === wired || sharesLines(view)) && id !== scene.entry;
-      return view ? { id, from, width: scale * widthOf(scene, view, isCompact), isWired } : [];
+      return view ? { id, from, width: widthOf(scene, view, isCompact, textScale), isWired } : [];
     });
     return { cards, isCompact, hidden: all.filter((view) => !picked.includes(view)).map(({ id }) => id) };
   };
