@@ -13,7 +13,8 @@ import { places } from "./fixtures/visibility";
 
 /** Selects the controls outside the drawing, and the Deployment's + and −. The skip link is off screen. */
 const CONTROLS =
-  ":is(button, a, input, select, summary, [role=slider]):not(.react-flow *, .workload-bar *, .skip):visible, .scaler button";
+  ":is(button, a, input, select, summary, [role=slider]):not(.react-flow *, .workload-bar *, .skip):visible," +
+  ".scaler button";
 
 const heightOf = async (page: Page, selector: string): Promise<number> =>
   (await page.locator(selector).first().boundingBox())?.height ?? Number.NaN;

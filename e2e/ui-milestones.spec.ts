@@ -4,6 +4,7 @@ import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { layoutProblems } from "./fixtures/layout-problems";
 import { loadPage, open, runFor } from "./fixtures/page";
+import { shell } from "./fixtures/shell";
 import { test } from "./fixtures/tab";
 import { workloadsButton } from "./fixtures/workloads";
 
@@ -48,7 +49,7 @@ test("a milestone highlights and opens its owner, and the bar follows the last a
   );
 
   await workloadsButton(page).press("Enter");
-  await page.getByRole("button", { name: "Milestones of zoo" }).press("Enter");
+  await page.locator(".workload-list").getByRole("button", { name: "zoo", exact: true }).press("Enter");
   await expect(gap).toBeInViewport({ ratio: 1 });
   await expect(workloadsButton(page)).toBeFocused();
   await workloadsButton(page).dblclick();
@@ -76,4 +77,22 @@ test("a lesson that points at a workload's buttons brings it into the bar", asyn
   await page.getByRole("radio").first().check();
   await page.getByRole("button", { name: "Submit guess" }).click();
   await expect(page.getByRole("button", { name: "Scale db down" })).toBeInViewport({ ratio: 1 });
+});
+
+test("a typed number is discarded by Esc, and never scales another workload", async ({ page }) => {
+  await open(page);
+  await shell(page, "kubectl create deployment api --image=nginx:1.27");
+  const field = (name: string) => page.locator(`[data-scaler$="/${name}"] input`);
+  await workloadsButton(page).click();
+  await field("web").fill("0");
+  await page.keyboard.press("Escape");
+  await expect(field("web")).toHaveValue("3");
+  await page.keyboard.press("Escape");
+
+  await field("api").fill("7");
+  await shell(page, "kubectl scale deployment web --replicas=1");
+  await expect(field("web")).toHaveValue("1");
+  await page.getByRole("button", { name: "Scale web down" }).press("Enter");
+  await expect(field("web")).toHaveValue("0");
+  await expect(page.getByRole("button", { name: "Scale web down" })).toBeFocused();
 });

@@ -51,6 +51,8 @@ for (const lang of ["en", "de"])
 
       await page.locator(".want-field").fill("0");
       await page.keyboard.press("Enter");
+      await runFor(page, 0.5);
+      await expect(page.locator("[data-milestone=running]")).toContainText("3 Terminating");
       await runFor(page, 10);
       await expectLegible(page);
 

@@ -1,18 +1,11 @@
 /** The stage shows what decides routing: every Service, and the revisions of a rollout. */
 // Covers: app/ui/views/machines
-import { expect, type Page } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { chooseFromMenu } from "./fixtures/menu";
-import { open, runFor } from "./fixtures/page";
+import { open } from "./fixtures/page";
+import { shell } from "./fixtures/shell";
 import { test } from "./fixtures/tab";
-
-async function shell(page: Page, ...lines: readonly string[]): Promise<void> {
-  await page.evaluate((line) => {
-    const id = `line-${window.kubarium.scene().time}`;
-    return window.kubarium.run({ type: "shell", id, session: "9", line, width: 80 });
-  }, lines.join("; "));
-  await runFor(page, 40);
-}
 
 test("shows the Services that fit and lists the rest, wires the selected one, and marks revisions", async ({
   page,

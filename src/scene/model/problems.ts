@@ -156,6 +156,8 @@ export type Problem<Key extends ProblemKey = ProblemKey> = {
     readonly emptiesUsersService?: true;
     /** Set for a problem of pods that all have an earlier template than their workload. */
     readonly isOfOldRevision?: true;
+    /** Set for pods that are not ready, but whose containers have only just started again. */
+    readonly isStarting?: true;
     /** Kubernetes' own message. */
     readonly message?: string;
     /** True if the subject belongs to `kube-system`. */

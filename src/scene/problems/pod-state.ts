@@ -102,3 +102,11 @@ function hasLostReadiness(pod: Pod): boolean {
     ({ state }) => (state?.running?.startedAt ?? since) < since,
   );
 }
+
+/** True if the pod has not been ready since its containers started, and its probes expect that. */
+export function isStarting({ recorded, kernel }: Cluster, { uid }: PodView): boolean {
+  const pod = recorded.podByUid(uid);
+  if (!pod || hasLostReadiness(pod)) return false;
+  const starts = (pod.status.containerStatuses ?? []).flatMap(({ state }) => state?.running?.startedAt ?? []);
+  return starts.some((start) => kernel.now - parseTime(start) <= MARGIN + probeDelayOf(pod));
+}

@@ -9,7 +9,13 @@ import type { PodProblemCause, Problem, ProblemSubject } from "../model/problems
 import type { WorkloadView } from "../model/workloads";
 import { instancesOf } from "./control-plane";
 import { detailsOf, type ProblemCollector, type ProblemInput } from "./input";
-import { crashCauseOf, hasOnlyCleanExits, remainingContainerOf, reportedStateOf } from "./pod-state";
+import {
+  crashCauseOf,
+  hasOnlyCleanExits,
+  isStarting,
+  remainingContainerOf,
+  reportedStateOf,
+} from "./pod-state";
 
 const ERROR_CAUSES: ReadonlySet<PodProblemCause> = new Set([
   "crash",
@@ -140,6 +146,7 @@ function addPodsProblem(
     severity: ERROR_CAUSES.has(cause) ? "error" : "warning",
     subject,
     ...(pods.every(({ revision }) => revision === "old") && { isOfOldRevision: true }),
+    ...(cause === "not-ready" && pods.every((pod) => isStarting(input.cluster, pod)) && { isStarting: true }),
     ...detailsOf(first, crash?.message ?? first.why),
   };
   // The API does not show whether a scheduler runs.

@@ -1,6 +1,7 @@
 import { formatTime, parseTime } from "../../shared/time/time";
-import { isPodReady } from "../../kubernetes/api/objects/meta";
+import { findCondition, isPodReady } from "../../kubernetes/api/objects/meta";
 import type { Node, Pod } from "../../kubernetes/api/types";
+import { NOT_READY, UNREACHABLE } from "../../kubernetes/controllers/nodes/condition-taints";
 import { SECOND } from "../../machine/kernel/time";
 import type { Cluster } from "../../cluster/cluster";
 import type { KubeletView } from "../../kubernetes/node/kubelet/view";
@@ -49,8 +50,11 @@ function backoffTimers(pod: Pod, kubelet: KubeletView): readonly TimerView[] {
 
 /** When the taint-eviction controller will delete the pod: the shortest toleration of a NoExecute taint. */
 export function evictionTimer(pod: Pod, node: Node): TimerView | undefined {
+  const isReady = findCondition(node.status.conditions, "Ready")?.status === "True";
   let best: TimerView | undefined;
   for (const taint of node.spec.taints ?? []) {
+    // The node lifecycle controller is about to remove this taint.
+    if (isReady && (taint.key === NOT_READY || taint.key === UNREACHABLE)) continue;
     if (taint.effect !== "NoExecute" || taint.timeAdded === undefined) continue;
     for (const t of pod.spec.tolerations ?? []) {
       if (t.key !== taint.key || t.tolerationSeconds === undefined) continue;

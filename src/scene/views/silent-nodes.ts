@@ -20,11 +20,11 @@ function actingManager({ kernel }: Cluster, health: ClusterHealth): ControllerMa
 const runsKubelet = ({ processes }: HostView): boolean =>
   processes.some(({ name, alive, frozen }) => name === "kubelet" && alive && !frozen);
 
-/** A worker reaches the control plane only through the load balancer. */
-const workersWithoutApi = (hosts: ReadonlyMap<string, HostView>, links: readonly LinkView[]): string[] =>
+/** The machines whose link to the API load balancer is cut. */
+const withoutBalancer = (links: readonly LinkView[]): string[] =>
   links
     .filter(({ a, b, cutAB, cutBA }) => (cutAB || cutBA) && (a === "load-balancer" || b === "load-balancer"))
-    .flatMap(({ a, b }) => [a, b].filter((id) => hosts.get(id)?.kind === "worker" && hosts.get(id)?.powered));
+    .flatMap(({ a, b }) => [a, b]);
 
 export function addSilentNodes(
   hosts: Map<string, HostView>,
@@ -32,7 +32,10 @@ export function addSilentNodes(
   health: ClusterHealth,
   links: readonly LinkView[],
 ): void {
-  for (const id of [...health.cutOff, ...workersWithoutApi(hosts, links)]) {
+  const unlinked = withoutBalancer(links);
+  // A worker reaches the control plane only through the load balancer.
+  const workers = unlinked.filter((id) => hosts.get(id)?.kind === "worker" && hosts.get(id)?.powered);
+  for (const id of [...health.cutOff, ...workers]) {
     const host = hosts.get(id);
     if (host) hosts.set(id, { ...host, isCutOff: true });
   }
@@ -42,7 +45,8 @@ export function addSilentNodes(
   for (const host of hosts.values()) {
     const { id, node, isCutOff } = host;
     if (node?.word !== "Ready") continue;
-    const isSilent = isCutOff ?? (!runsKubelet(host) || isHeartbeatOverdue(node, cluster.kernel.now));
+    const hasNoApi = isCutOff === true && unlinked.includes(id);
+    const isSilent = hasNoApi || !runsKubelet(host) || isHeartbeatOverdue(node, cluster.kernel.now);
     const end = isSilent ? manager.silentAt(id) : undefined;
     if (end === undefined) continue;
     const timers = [{ name: "node-monitor-grace-period", start: end - grace, end }];

@@ -118,8 +118,6 @@ export const stage: Pick<
     more: (count) => `+${count}`,
     cutHint:
       "Klicke auf eine Leitung, um sie zu trennen, oder ziehe eine Linie über mehrere. Esc beendet das.",
-    zoomIn: "Vergrößern",
-    zoomOut: "Verkleinern",
     centre: "Alles zeigen",
   },
 
@@ -273,7 +271,7 @@ export const stage: Pick<
     bar: "Workload im Fokus",
     none: "Keine Workloads",
     failing: (count) => `${plural(count, "weiterer Workload", "weitere Workloads")} mit Problem`,
-    actionsOf: (name) => `${name} für Aktionen auswählen`,
+    actionsOf: (name) => `Aktionen für ${name}…`,
     inEtcd: (kind) => `${kind}, in etcd`,
     perNode: "einer je passendem Node",
     autoscaler: "Autoscaler",
@@ -284,6 +282,7 @@ export const stage: Pick<
     reported: (count) => `Gemeldet: ${count} bereit`,
     responding: (count) =>
       count === 0 ? "Keiner antwortet" : `Nur ${count} ${count === 1 ? "antwortet" : "antworten"}`,
+    terminating: (count) => `${count} Terminating`,
     surplus: (count) => `${count} mehr als gewünscht`,
     noQuorum: "etcd hat kein Quorum",
     notRunning: (component) => `${component} läuft nicht`,

@@ -109,8 +109,6 @@ export const stage = {
     cutLink: (a: string, b: string) => `The network between ${a} and ${b} is cut. Click to heal.`,
     more: (count: number) => `+${count}`,
     cutHint: "Click a link to cut it, or draw a line across several. Esc exits.",
-    zoomIn: "Zoom in",
-    zoomOut: "Zoom out",
     centre: "Show all",
   },
 
@@ -271,7 +269,7 @@ export const stage = {
     bar: "Focused workload",
     none: "No workloads",
     failing: (count: number) => `${plural(count, "other workload")} with a problem`,
-    actionsOf: (name: string) => `Select ${name} for its actions`,
+    actionsOf: (name: string) => `Actions for ${name}…`,
     inEtcd: (kind: string) => `${kind}, in etcd`,
     perNode: "one for each eligible node",
     autoscaler: "autoscaler",
@@ -283,6 +281,7 @@ export const stage = {
     reported: (count: number) => `Reported: ${count} ready`,
     responding: (count: number) =>
       count === 0 ? "None responds" : `Only ${count} ${count === 1 ? "responds" : "respond"}`,
+    terminating: (count: number) => `${count} Terminating`,
     surplus: (count: number) => `${count} more than desired`,
     noQuorum: "etcd has no quorum",
     notRunning: (component: string) => `${component} is not running`,

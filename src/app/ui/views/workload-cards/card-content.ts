@@ -179,7 +179,7 @@ export function revisionsOf({ rolling }: WorkloadView, pods: readonly PodView[])
   return rolling || countOf("old") > 0 ? text.ledger.revisions(countOf("old"), countOf("new")) : undefined;
 }
 
-/** Adds an autoscaler's name and a rollout, which have no other place in the bar. Failures come first. */
+/** Adds an autoscaler's name, a rollout, and the terminating pods, which no count includes. Failures come first. */
 export function barNotesOf(
   { workload, pods, milestone: { name } }: RowInput,
   notes: readonly Note[],
@@ -190,12 +190,14 @@ export function barNotesOf(
   );
   const { kind, rolling, maxTotal, minAvailable } = workload;
   const hasLimits = rolling && kind === "Deployment";
-  const ofRollout = [
+  const terminating = rolling ? 0 : pods.filter(({ look }) => look === "terminating").length;
+  const added = [
+    name === "running" && terminating > 0 && text.ledger.terminating(terminating),
     name === "created" && revisionsOf(workload, pods),
     name === "created" && hasLimits && text.ledger.maxTotal(maxTotal),
     name === "ready" && hasLimits && text.ledger.minAvailable(minAvailable),
   ].flatMap((line) => (line ? { text: line } : []));
-  return [...all, ...ofRollout].toSorted(
+  return [...all, ...added].toSorted(
     (a: Note, b: Note) => Number(b.tone === "bad") - Number(a.tone === "bad"),
   );
 }

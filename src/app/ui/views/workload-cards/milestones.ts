@@ -75,7 +75,7 @@ function podCauseOf(
       ? pod
       : undefined) ??
     ofNode.find(({ key }) => NODE_FAILURES.has(key)) ??
-    problems.find(({ subject }) => subject.id === pod.uid)
+    problems.find(({ subject, isStarting }) => subject.id === pod.uid && !isStarting)
   );
 }
 
@@ -150,8 +150,9 @@ export function milestonesOf(
   const created = rows[1]?.count ?? 0;
   const total = Math.max(workload.want, created);
   const isOverdue = problems.some(
-    ({ key, values, subject }) =>
+    ({ key, values, subject, isStarting }) =>
       key === "pods" &&
+      !isStarting &&
       (values.cause === "not-ready" || values.cause === "crash") &&
       workload.pods.includes(subject.id),
   );

@@ -32,6 +32,7 @@ function WantField(props: { readonly workload: WorkloadView; readonly wanted: nu
       className="want-field"
       style={{ width: `calc(${Math.max(1, shown.length)}ch + 8px)` }}
       data-pending={wanted !== workload.want || undefined}
+      data-typed={typed !== null || undefined}
       inputMode="numeric"
       aria-label={text.ledger.wantField(workload.name)}
       title={wanted === workload.want ? undefined : text.ledger.pendingScale(workload.want, wanted)}
@@ -53,17 +54,17 @@ export function Scaler({ workload }: { readonly workload: WorkloadView }): React
         icon
         small
         label={text.ledger.fewer(workload.name)}
-        disabled={!canScaleTo(workload, wanted - 1)}
+        aria-disabled={!canScaleTo(workload, wanted - 1)}
         onClick={() => scaleBy(workload, -1)}
       >
         <Minus size="1em" />
       </Button>
-      <WantField workload={workload} wanted={wanted} />
+      <WantField key={workload.id} workload={workload} wanted={wanted} />
       <Button
         icon
         small
         label={text.ledger.more(workload.name)}
-        disabled={!canScaleTo(workload, wanted + 1)}
+        aria-disabled={!canScaleTo(workload, wanted + 1)}
         onClick={() => scaleBy(workload, 1)}
       >
         <Plus size="1em" />

@@ -1,6 +1,7 @@
 /** The name in the workload bar, and the list of the other workloads that it opens. */
 import { ChevronDown, X } from "lucide-react";
-import { useEffect, useState, type MouseEvent, type ReactNode, type SyntheticEvent } from "react";
+import { useEffect, useState } from "react";
+import type { KeyboardEvent as ReactKeyboardEvent, MouseEvent, ReactNode, SyntheticEvent } from "react";
 import { text } from "../../../i18n/text";
 import type { WorkloadView } from "../../../worker/protocol/protocol";
 import { Button } from "../../core/components/button";
@@ -35,6 +36,7 @@ export function useWorkloadList(): List {
   const focused = useFocusedWorkload();
   const [held, setHeld] = useState<string>();
   const isOpen = held !== undefined;
+  const kept = useCluster((state) => sceneOf(state)?.workloads[held ?? ""]?.id);
   useEffect(() => {
     if (!isOpen) return undefined;
     const controller = new AbortController();
@@ -47,7 +49,7 @@ export function useWorkloadList(): List {
         setHeld(undefined);
     };
     const onKey = (event: KeyboardEvent): void => {
-      if (event.key !== "Escape") return;
+      if (event.key !== "Escape" || document.querySelector(".want-field[data-typed]")) return;
       event.preventDefault();
       event.stopPropagation();
       close();
@@ -61,7 +63,7 @@ export function useWorkloadList(): List {
     window.addEventListener("keydown", onKey, options);
     return () => controller.abort();
   }, [isOpen]);
-  return { focused: held ?? focused, isOpen, setOpen: (opens) => setHeld(opens ? focused : undefined) };
+  return { focused: kept ?? focused, isOpen, setOpen: (opens) => setHeld(opens ? focused : undefined) };
 }
 
 function returnFocus(): void {
@@ -84,6 +86,10 @@ function useFailingOthers(focused: string): number {
 /** The entity's own handlers would select it. */
 const stopPropagation = (event: SyntheticEvent): void => event.stopPropagation();
 
+function keepButtonKeys(event: ReactKeyboardEvent): void {
+  if (event.key === "Enter" || event.key === " ") stopPropagation(event);
+}
+
 export function ListButton({ workload, list }: ListProps): ReactNode {
   const sign = useWorkloadLetter(list.focused);
   const qualifier = useQualifier(list.focused);
@@ -98,7 +104,7 @@ export function ListButton({ workload, list }: ListProps): ReactNode {
       aria-expanded={list.isOpen}
       aria-controls={LIST_ID}
       onMouseDown={(event) => event.preventDefault()}
-      onKeyDown={(event) => ["Enter", " "].includes(event.key) && stopPropagation(event)}
+      onKeyDown={keepButtonKeys}
       onClick={(event) => {
         stopPropagation(event);
         list.setOpen(!list.isOpen);
@@ -128,7 +134,7 @@ const OwnRollout = ({ workload }: { readonly workload: WorkloadView }): ReactNod
 );
 
 export function WorkloadList({ workload, list }: ListProps): ReactNode {
-  // A click on a row, or on its button for the milestones, brings its workload into the bar.
+  // A click on a row brings its workload into the bar.
   const onClickCapture = (event: MouseEvent): void => {
     const { target } = event;
     if (!(target instanceof Element) || target.closest(".scaler")) return;
@@ -147,14 +153,10 @@ export function WorkloadList({ workload, list }: ListProps): ReactNode {
       className="workload-list"
       hidden={!list.isOpen}
       onClickCapture={onClickCapture}
-      onKeyDown={(event) => ["Enter", " "].includes(event.key) && stopPropagation(event)}
+      onKeyDown={keepButtonKeys}
     >
       {workload && (
-        <Button
-          tone="plain"
-          data-action="workload-actions"
-          onClick={() => select({ kind: "workload", id: workload.id })}
-        >
+        <Button data-action="workload-actions" onClick={() => select({ kind: "workload", id: workload.id })}>
           {text.ledger.actionsOf(workload.name)}
         </Button>
       )}

@@ -14,7 +14,7 @@ import { targetLabels } from "./target-labels";
 /** Elements move without any event, such as when the camera pans. While they do, they are measured in every frame. */
 const POLL_MS = 200;
 /** The distance from a target to the outer edge of its ring (px). */
-const MARGIN = 3;
+const MARGIN = 2;
 
 interface OutlinesProps {
   readonly targets: readonly Target[];

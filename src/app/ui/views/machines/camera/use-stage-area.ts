@@ -22,6 +22,8 @@ export interface StageArea {
 const MAP_HEIGHT = { default: 574, dense: 523 };
 const MAP_WIDTH = 960;
 const MIN_ZOOM = 0.8;
+/** In a narrower map, the users and their Service fill the last row. */
+const MIN_STATUS_WIDTH = 700;
 /** The minimum area for metrics. */
 const FIGURES_AREA = { w: 1400, h: 660 };
 
@@ -37,7 +39,7 @@ export function useStageArea(): StageArea {
   const h = useStore((state) => state.height || height);
   const isMeasured = useStore((state) => state.width > 0);
   const present = useUi((state) => state.present);
-  const hasStatus = !useIsOnSlide() && present;
+  const hasStatus = !useIsOnSlide() && present && w >= MIN_STATUS_WIDTH;
   const zoom = present ? Math.max(1, Math.min(height / 720, w / MAP_WIDTH)) : desktopZoom(w, h, width);
   const figures = !present && w >= FIGURES_AREA.w && h >= FIGURES_AREA.h;
   return { w, h, isMeasured, zoom, figures, hasStatus };

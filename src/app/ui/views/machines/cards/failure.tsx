@@ -3,7 +3,9 @@ import type { ReactNode } from "react";
 import { text } from "../../../../i18n/text";
 import type { HostView } from "../../../../worker/protocol/protocol";
 import { ComponentIcon } from "../../../core/components/component-icon";
+import { useCluster } from "../../../core/scene/cluster-store";
 import { styleOf, type Rect } from "../../shared/kit/geometry";
+import { useTruth } from "../../shared/use-scene";
 import { textScaleOf, textSizeOf, type CardPlan } from "../layout/card-plans";
 import { HostTimer } from "./host-timer";
 import { isStopped } from "./process-attributes";
@@ -23,11 +25,25 @@ export function outageOf(
   return node && !operation && !isBuilding && isKubeletDown ? "noKubelet" : undefined;
 }
 
-export const OutageLabel = ({ outage }: { readonly outage: Outage }): ReactNode => (
-  <b className="outage" data-outage={outage}>
-    {text.stage[outage]}
-  </b>
-);
+export function useOutage(host: HostView): Outage | undefined {
+  const isBuilding = useCluster((state) => state.config.empty === true);
+  return useTruth() ? outageOf(host, isBuilding) : undefined;
+}
+
+export function OutageLabel({ host }: { readonly host: HostView }): ReactNode {
+  const outage = useOutage(host);
+  return (
+    outage && (
+      <b className="outage" data-outage={outage}>
+        {text.stage[outage]}
+      </b>
+    )
+  );
+}
+
+/** A narrow worker that is off has no room for the outage beside its name or below its pods. */
+export const hasOutageInNotice = ({ kind }: HostView, { tray, covered }: CardPlan): boolean =>
+  kind === "worker" && tray !== undefined && covered !== undefined;
 
 /** The minimum widths of the notice for its whole sentence, and for the icons of the stopped components. */
 const WIDTH = { sentence: 215, icons: 190 };
@@ -58,7 +74,14 @@ export function FailureNotice({ host, plan, area }: NoticeProps): ReactNode {
           {width < WIDTH.sentence ? belief.brief : word === "Ready" ? belief.still : belief.now} <b>{word}</b>
         </p>
       )}
-      {!countdown && <HostTimer host={host} isBrief={lines < 2 || width < WIDTH.icons} />}
+      {hasOutageInNotice(host, plan) ? (
+        <p className="justify-between">
+          <OutageLabel host={host} />
+          {!countdown && <HostTimer host={host} isBrief />}
+        </p>
+      ) : (
+        !countdown && <HostTimer host={host} isBrief={lines < 2 || width < WIDTH.icons} />
+      )}
     </div>
   );
 }

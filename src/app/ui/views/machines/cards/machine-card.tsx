@@ -13,7 +13,7 @@ import {
   PowerButton,
   StartupTaint,
 } from "../../shared/kit/host-card";
-import { FailureNotice, OutageLabel, outageOf } from "./failure";
+import { FailureNotice, hasOutageInNotice, OutageLabel, useOutage } from "./failure";
 import { HostTimer } from "./host-timer";
 import { CAPACITY_HEIGHT, textScaleOf, type CardPlan } from "../layout/card-plans";
 import { styleOf, type Rect, type Size } from "../../shared/kit/geometry";
@@ -99,11 +99,10 @@ const NARROW_WIDTH = 228;
 
 function Status({ host, plan }: { readonly host: HostView; readonly plan: CardPlan }): ReactNode {
   const { parts, head, corner, tray, notice } = plan;
-  const isBuilding = useCluster((state) => state.config.empty === true);
-  const outage = useTruth() ? outageOf(host, isBuilding) : undefined;
+  const outage = useOutage(host);
   return (
     <span className="status">
-      {outage && <OutageLabel outage={outage} />}
+      {!hasOutageInNotice(host, plan) && <OutageLabel host={host} />}
       <HostSigns host={host} />
       <MachineVersion host={host} withApi={!fitsApiVersion(parts.get("kube-apiserver"))} />
       {(!notice || host.operation) && (

@@ -50,8 +50,8 @@ export function MemberValue({ host, letters }: CopyProps): ReactNode {
       const { hosts = {}, workloads = {} } = sceneOf(state) ?? {};
       const { kind = "", want = 0, name } = workloads[focused] ?? {};
       const stale = hosts[host]?.etcdData?.staleReplicas;
-      const own = truth && stale && focused in stale ? stale[focused] : want;
-      const hasCopy = isScalable(kind) && (stale !== undefined || !truth);
+      const own = stale && focused in stale ? stale[focused] : want;
+      const hasCopy = truth && isScalable(kind) && stale !== undefined;
       return [stepEntryOn(host, caption, hosts), name, hasCopy ? own : undefined, own !== want] as const;
     }),
   );

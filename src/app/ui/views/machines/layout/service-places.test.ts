@@ -90,7 +90,7 @@ it.each([
 
 it.each([
   [1600, false, 4],
-  [1100, true, 4],
+  [1120, true, 4],
   [960, true, 3],
   [840, true, 3],
   [480, true, 2],

@@ -117,7 +117,7 @@ function sourcesOf(
 
 /**
  * Chooses up to four Services, or fewer if their text would not fit `width`. Always includes the Service that users
- * call, the selected one and the first narrated one, then prefers those with a pending address.
+ * call, and the selected or else the first narrated one. It then prefers those with a pending address.
  */
 export function serviceRow(
   scene: ServiceScene,
@@ -157,8 +157,8 @@ export function serviceRow(
   const fits = (row: ServiceRow): boolean => cardsWidth(row) + overheadOf(row) <= width;
   let row = rowOf(MAX_SERVICES, false, true);
   if (!fits(row)) row = rowOf(MAX_SERVICES, true, true);
-  for (let count = MAX_SERVICES; !fits(row) && count >= Math.max(1, required.size); count--)
-    row = rowOf(count, true, false);
+  const least = ofSelection ? new Set([called ?? ofSelection, ofSelection]).size : Math.max(1, required.size);
+  for (let count = MAX_SERVICES; !fits(row) && count >= least; count--) row = rowOf(count, true, false);
   return row;
 }
 

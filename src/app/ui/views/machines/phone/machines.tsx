@@ -9,6 +9,7 @@ import { listsOf, useCluster } from "../../../core/scene/cluster-store";
 import { Capacity } from "../cards/capacity";
 import { NodeChips } from "../cards/node-chips";
 import { VerdictNote } from "../cards/verdicts";
+import { OutageLabel } from "../cards/failure";
 import { HostTimer } from "../cards/host-timer";
 import { PodGrid } from "../pods/pod-grid";
 import type { PodLevel } from "../../shared/kit/pod-cell";
@@ -59,6 +60,7 @@ const Master = memo(function Master(props: { readonly id: string; readonly actor
   return (
     <>
       <HostCard host={host}>
+        <OutageLabel host={host} />
         <HostHead host={host} wordBelow />
         <Etcd host={host} />
         <MasterRole host={host} actor={actor} />
@@ -89,6 +91,7 @@ const Worker = memo(function Worker({ id, shown, single }: WorkerProps): ReactNo
   return (
     <>
       <HostCard host={host}>
+        <OutageLabel host={host} />
         <HostHead host={host}>
           <MachineVersion host={host} />
           <span className="timer">

@@ -124,6 +124,14 @@ it.each([
   expect([scene().hosts["worker-2"]?.node?.word, timed()]).toEqual(["NotReady", []]);
 });
 
+it("has no countdown for a worker that is cut from all machines, but still reaches the load balancer", () => {
+  const { scene, act, run } = start();
+  for (const b of ["master-1", "master-2", "master-3", "worker-2", "worker-3"])
+    act({ type: "cut", a: "worker-1", b, direction: "both" });
+  run(70);
+  expect(scene().hosts["worker-1"]?.node).toMatchObject({ word: "Ready", timers: [] });
+});
+
 it("has no countdown while no controller can act, and begins it again with a new leader", () => {
   const { scene, act, run, leaderOf, masters } = start();
   const host = leaderOf("kube-controller-manager");
@@ -193,4 +201,26 @@ it("says that a workload has no pods only once they are gone", () => {
   const hasEnded = () => scene().captions.some(({ key, at }) => key === "workloads-settled" && at > since);
   for (let step = 0; step < 400 && !hasEnded(); step++) run(0.05);
   expect([hasEnded(), scene().workloads[WEB]?.pods]).toEqual([true, []]);
+});
+
+it("shows no failed probe and no eviction countdown on a worker that has returned", () => {
+  const { scene, act, run } = start();
+  act({ type: "power-off", host: "worker-2" });
+  run(120);
+  act({ type: "power-on", host: "worker-2" });
+  run(4);
+  const restarted = [];
+  for (let step = 0; step < 1000; step++) {
+    run(0.004);
+    const { workloads, pods, hosts, problems } = scene();
+    const own = workloads[WEB]!.pods.map((uid) => pods[uid]!);
+    const pod = own.find(({ node }) => node === "worker-2")!;
+    if (hosts["worker-2"]?.node?.word === "Ready")
+      expect(pod.timers.map(({ name }) => name)).not.toContain("toleration");
+    if (pod.containers[0]?.state === "Running" && pod.restarts > 0 && !pod.believedReady)
+      restarted.push(
+        milestonesOf(workloads[WEB]!, tallyOf(workloads[WEB]!, own, true), problems).at(-1)?.cause,
+      );
+  }
+  expect(new Set(restarted)).toEqual(new Set([undefined]));
 });
