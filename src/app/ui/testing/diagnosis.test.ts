@@ -173,10 +173,13 @@ describe("probes", () => {
   });
 
   it("blames unreadiness on the readiness probe, while the liveness probe fails too", () => {
-    const { apply, whyPod, card, scene } = startCluster();
+    const { apply, harness, whyPod, card, scene } = startCluster();
     const livenessProbe = { ...PROBE, periodSeconds: 1, failureThreshold: 500 };
     apply(18, deploymentOf("a", {}, { command: SLOW_START, livenessProbe, readinessProbe: PROBE }));
     expect(whyPod("a-")).toMatch(/^Readiness probe failed/);
+    // The probe of a pod that is still starting is expected to fail.
+    expect(card("Deployment", "a")).toEqual([]);
+    harness.run(50 * SECOND);
     expect(card("Deployment", "a")).toEqual(["Readiness probe failed"]);
     expect(scene().workloads["Deployment/default/a"]?.reallyReady).toBe(0);
   });

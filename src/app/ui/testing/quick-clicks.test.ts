@@ -5,6 +5,7 @@ import type { WorkloadView } from "../../worker/protocol/protocol";
 import { scaleBy, targetReplicasOf, usePendingReplicas } from "../core/actions/scaling";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
 import { startSession } from "../core/session/stage";
+import { flushHeldAction } from "../core/session/startup-progress";
 import { send } from "../core/session/session-transport";
 import { goBack, goTo } from "../core/playback/time-navigation";
 import { clusterNow, delayFrames, passWallTime } from "./same-thread";
@@ -18,6 +19,7 @@ const shown = (): WorkloadView => currentScene()!.workloads["Deployment/default/
 const stored = (): number => clusterNow()!.recorded.deployments.get("default/web")!.spec.replicas!;
 
 async function awaitResponses(): Promise<void> {
+  flushHeldAction();
   while (Object.keys(usePendingReplicas.getState()).length > 0) await passWallTime(160);
 }
 
@@ -27,15 +29,17 @@ it("counts every press, at any rhythm", async () => {
   const press = fc.record({
     by: fc.constantFrom(1, -1),
     pauseMs: fc.constantFrom(0, 40, 120, 500),
+    isLastOfBurst: fc.boolean(),
     lagMs: fc.constantFrom(0, 100, 700),
   });
   let [expected, lagged] = [3, 0];
   await fc.assert(
     fc.asyncProperty(fc.array(press, { minLength: 5, maxLength: 10 }), async (presses) => {
-      for (const { by, pauseMs, lagMs } of presses) {
+      for (const { by, pauseMs, isLastOfBurst, lagMs } of presses) {
         if (shown().want !== stored()) lagged++;
         delayFrames(lagMs);
         scaleBy(shown(), by);
+        if (isLastOfBurst) flushHeldAction();
         expected = Math.max(0, expected + by);
         await passWallTime(pauseMs);
         expect(targetReplicasOf(shown())).toBe(expected);
