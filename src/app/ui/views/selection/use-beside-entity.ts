@@ -7,7 +7,8 @@ const REPOSITION_MS = 150;
 const MARGIN = 6;
 /** Everything around the drawing, and the part that a lesson points at. */
 const KEPT_FREE =
-  "main :is([data-pointed=step], .workload-bar, .view-bar, .caption, .offers, .panels, .note, .toasts > *)";
+  "main :is([data-pointed=step], .workload-bar, .view-bar, .health-fact, " +
+  ".caption, .offers, .panels, .note, .toasts > *)";
 
 const boxOf = (element: Element): DOMRect => element.getBoundingClientRect();
 const isDrawn = (element: Element): boolean => element.getClientRects().length > 0;
