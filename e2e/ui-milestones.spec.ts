@@ -49,7 +49,7 @@ test("a milestone highlights and opens its owner, and the bar follows the last a
   );
 
   await workloadsButton(page).press("Enter");
-  await page.locator(".workload-list").getByRole("button", { name: "zoo", exact: true }).press("Enter");
+  await page.getByRole("button", { name: "Milestones of zoo" }).press("Enter");
   await expect(gap).toBeInViewport({ ratio: 1 });
   await expect(workloadsButton(page)).toBeFocused();
   await workloadsButton(page).dblclick();

@@ -134,7 +134,7 @@ const OwnRollout = ({ workload }: { readonly workload: WorkloadView }): ReactNod
 );
 
 export function WorkloadList({ workload, list }: ListProps): ReactNode {
-  // A click on a row brings its workload into the bar.
+  // A click on a row, or on its button for the milestones, brings its workload into the bar.
   const onClickCapture = (event: MouseEvent): void => {
     const { target } = event;
     if (!(target instanceof Element) || target.closest(".scaler")) return;
