@@ -1,10 +1,11 @@
 import { expect, it } from "vitest";
-import { afterFirst, baseName, firstPart, isBelow, resolvePath } from "./path";
+import { afterFirst, baseName, directoryOf, firstPart, isBelow, resolvePath } from "./path";
 
 it("splits ids and paths", () => {
   const parts = (id: string): string[] => [firstPart(id), afterFirst(id), baseName(id)];
   expect(parts("worker-1/web-1/nginx")).toEqual(["worker-1", "web-1/nginx", "nginx"]);
   expect(parts("etcd")).toEqual(["etcd", "etcd", "etcd"]);
+  expect(["a/b/c", "a", "a/"].map(directoryOf)).toEqual(["a/b/", "", "a/"]);
 });
 
 it.each([

@@ -12,6 +12,9 @@ export const afterFirst = (id: string): string => id.slice(id.indexOf("/") + 1);
 /** Returns the part after the last slash. */
 export const baseName = (path: string): string => path.slice(path.lastIndexOf("/") + 1);
 
+/** Returns the part up to and including the last slash, or "" if there is none. */
+export const directoryOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1);
+
 /** Returns a normalized absolute path, without `.`, `..`, or double or trailing slashes. */
 export function resolvePath(folder: string, path: string): string {
   const parts: string[] = [];

@@ -7,6 +7,7 @@ import { UserError } from "../../../shared/user-error";
 import { compareText } from "../../../shared/text/compare";
 import { firstPart } from "../../../shared/text/path";
 import { isRecord } from "../../../shared/data/record";
+import { KUSTOMIZATION_FILE } from "../../../shared/kubernetes/kustomization-file";
 import { shellWord } from "../../../shared/text/shell-word";
 import { findByName, findKind } from "../../../kubernetes/api/registry";
 import { itemsOf, valuesIn } from "../../../kubernetes/api/text/manifest";
@@ -24,9 +25,6 @@ export interface Manifest {
   readonly place: string;
   readonly text: string;
 }
-
-/** Marks a kustomize folder, whose files are not complete manifests. */
-const KUSTOMIZATION = /^(?:kustomization\.ya?ml|Kustomization)$/;
 
 const CHART = "Chart.yaml";
 
@@ -60,7 +58,7 @@ export async function readManifests(
     if (kind === undefined) throw new UserError(`no such file or folder: ${place}`);
     const isFolder = kind.isDirectory();
     const all = filesAt([place]);
-    if (isFolder && all.some((file) => KUSTOMIZATION.test(file.path)))
+    if (isFolder && all.some((file) => KUSTOMIZATION_FILE.test(file.path)))
       throw new UserError(
         `${place} is a kustomization. Render it first: kubectl kustomize ${shellWord(place)} | ${command} -`,
       );

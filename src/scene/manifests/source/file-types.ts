@@ -1,6 +1,7 @@
 /** Tells manifests from the input of Helm and Kustomize, and from files that kubectl ignores. */
 import type { ManifestFile, ToolInput } from "../../../shared/contracts/manifests";
 import { textIn } from "../../../shared/data/record";
+import { KUSTOMIZATION_FILE } from "../../../shared/kubernetes/kustomization-file";
 import { baseName } from "../../../shared/text/path";
 import { EXTENSIONS } from "../../../tools/kubectl/resource/files";
 import { withoutComment, type Line } from "./lines";
@@ -17,7 +18,7 @@ const topLevel = (text: string, key: string): string | undefined =>
 export function toolByName({ name, text }: ManifestFile): ToolInput["tool"] | undefined {
   const base = baseName(name);
   // Flux has a kind of the same name, which is an ordinary object.
-  if (/^(?:kustomization\.ya?ml|Kustomization)$/.test(base))
+  if (KUSTOMIZATION_FILE.test(base))
     return topLevel(text, "apiVersion")?.includes("fluxcd") === true ? undefined : "kustomize";
   if (/(?:^|\/)templates\//.test(name)) return "helm";
   if (topLevel(text, "kind") !== undefined) return undefined;

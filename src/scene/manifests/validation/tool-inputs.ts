@@ -3,9 +3,9 @@ import { readYaml } from "../../../kubernetes/api/text/yaml";
 import type { ManifestFile, ToolInput } from "../../../shared/contracts/manifests";
 import { memoize } from "../../../shared/data/memoize";
 import { at, isRecord, listIn, textsIn } from "../../../shared/data/record";
-import { baseName, resolvePath } from "../../../shared/text/path";
+import { KUSTOMIZATION_FILE } from "../../../shared/kubernetes/kustomization-file";
+import { baseName, directoryOf, resolvePath } from "../../../shared/text/path";
 
-const KUSTOMIZATION = /^(?:kustomization\.ya?ml|Kustomization)$/;
 const CHART_PART = /^(?:Chart\.yaml|values[^/]*\.(?:ya?ml|json)|(?:templates|charts|ci)\/.*)$/;
 /** The keys of a kustomization that only list whole objects, or that complete none. */
 const INERT = new Set([
@@ -18,8 +18,6 @@ const INERT = new Set([
   "namePrefix",
   "nameSuffix",
 ]);
-
-const folderOf = (name: string): string => name.slice(0, name.length - baseName(name).length);
 
 function readKustomization(text: string): {
   readonly inputs: readonly string[];
@@ -53,15 +51,15 @@ export interface FolderTools {
 export function folderTools(files: readonly ManifestFile[]): FolderTools {
   const charts = files
     .filter(({ name }) => baseName(name) === "Chart.yaml")
-    .map(({ name }) => folderOf(name));
+    .map(({ name }) => directoryOf(name));
   const inputs = new Set<string>();
   let completesObjects = false;
   for (const { name, text } of files) {
-    if (!KUSTOMIZATION.test(baseName(name))) continue;
+    if (!KUSTOMIZATION_FILE.test(baseName(name))) continue;
     const kustomization = kustomizationIn(text);
     completesObjects ||= kustomization.completes;
     for (const path of [baseName(name), ...kustomization.inputs])
-      inputs.add(resolvePath(`/${folderOf(name)}`, path));
+      inputs.add(resolvePath(`/${directoryOf(name)}`, path));
   }
   const toolOf = (name: string): ToolInput["tool"] | undefined => {
     if (inputs.has(`/${name}`)) return "kustomize";

@@ -1,12 +1,11 @@
 import type { ManifestFile, ToolInput } from "../../../../shared/contracts/manifests";
-import { baseName } from "../../../../shared/text/path";
+import { KUSTOMIZATION_FILE } from "../../../../shared/kubernetes/kustomization-file";
+import { baseName, directoryOf } from "../../../../shared/text/path";
 
 const ROOT_FILES: Readonly<Record<ToolInput["tool"], RegExp>> = {
   helm: /^Chart\.yaml$/,
-  kustomize: /^(?:kustomization\.ya?ml|Kustomization)$/,
+  kustomize: KUSTOMIZATION_FILE,
 };
-
-const directoryOf = (name: string): string => name.slice(0, -baseName(name).length);
 
 /** The command that reads a file: that of the nearest chart or kustomization above it, or else of `folder`. */
 export function toolCommand(

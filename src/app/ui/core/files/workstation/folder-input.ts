@@ -2,11 +2,12 @@
 import { create } from "zustand";
 import { folderPath, type ChartInput } from "../../../../../shared/contracts/folders";
 import type { ManifestFile } from "../../../../../shared/contracts/manifests";
-import { baseName } from "../../../../../shared/text/path";
+import { KUSTOMIZATION_FILE } from "../../../../../shared/kubernetes/kustomization-file";
+import { baseName, directoryOf } from "../../../../../shared/text/path";
 import { allowUserCode, sandboxHandler } from "../../session/code-consent";
 import { send } from "../../session/session-transport";
 import { loadPreference, savePreference } from "../../settings/preferences";
-import { byDepth, chartLayout, directoryOf, valuesFilesOf, type ChartLayout } from "../chart-layout";
+import { byDepth, chartLayout, valuesFilesOf, type ChartLayout } from "../chart-layout";
 import type { Folder } from "../folder-store";
 import { usesStorage } from "../open-place";
 
@@ -28,7 +29,6 @@ export interface FolderInput {
 
 const CHOICE_KEY = "files-choice";
 const MAX_RELEASE_NAME = 53;
-const KUSTOMIZATION = /^(?:kustomization\.ya?ml|Kustomization)$/;
 
 function savedChoice(): Record<string, string> {
   const [id = "", option = ""] = (usesStorage ? loadPreference(CHOICE_KEY) : null)?.split(" ") ?? [];
@@ -77,7 +77,7 @@ function helmInput(folder: Folder, layout: ChartLayout, wanted: string | undefin
 
 /** Flux has a kind of the same name, which is an ordinary object. */
 const isKustomization = ({ name, text }: ManifestFile): boolean =>
-  KUSTOMIZATION.test(baseName(name)) && !/^apiVersion:.*fluxcd/m.test(text);
+  KUSTOMIZATION_FILE.test(baseName(name)) && !/^apiVersion:.*fluxcd/m.test(text);
 
 export function inputOf(folder: Folder, wanted = useChoices.getState()[folder.id]): FolderInput {
   const options = folder.files.filter(isKustomization).map(({ name }) => directoryOf(name));
