@@ -8,7 +8,7 @@ const chart: FileMessages["chart"] = {
   outdated: "vor dem Fehler",
   noResult: "Es gibt kein Ergebnis, bis der Fehler im Chart behoben ist.",
   emptyResult: "Mit diesen Values ist das Ergebnis leer.",
-  truncated: "Das Ergebnis ist zu lang. Sein Ende wird weder gezeigt noch geprüft.",
+  truncated: "Das Ergebnis ist zu lang. Sein Ende fehlt, und ein gekürztes Template wird gar nicht geprüft.",
   hint: "Setze den Cursor in eine Zeile, um ihr Ergebnis und ihre Values zu sehen.",
   is: "ist",
   isNotSet: "ist nicht gesetzt",
@@ -69,6 +69,9 @@ export const files: FileMessages = {
     kustomize: "Diese Datei gehört zu einer Kustomization und wird nicht geprüft. Wende sie an mit:",
   },
   skipped: "Diese Datei wird nicht angewendet: kubectl liest nur Namen auf .yaml, .yml oder .json.",
+  outsideKustomization: (file, more) =>
+    `Nicht angewendet: ${file}${more > 0 ? ` und ${more} weitere` : ""}. ` +
+    "kubectl liest nur, was die Kustomization aufführt.",
 
   tabs: (folder) => `Dateien in ${folder}`,
   notApplied: "seit dem Anwenden geändert",

@@ -13,7 +13,8 @@ const chart = {
   outdated: "before the error",
   noResult: "There is no result until the chart's error is corrected.",
   emptyResult: "With these values, the result is empty.",
-  truncated: "The result is too long. Its end is not shown, and not checked.",
+  truncated:
+    "The result is too long. Its end is not shown, and a template that is cut off is not checked at all.",
   hint: "Put the cursor on a line to see its result and its values.",
   is: "is",
   isNotSet: "is not set",
@@ -69,6 +70,8 @@ export const files = {
   moreProblems: (count: number) => `and ${count} more`,
   tools: TOOLS,
   skipped: "Apply skips this file: kubectl reads only names that end in .yaml, .yml or .json.",
+  outsideKustomization: (file: string, more: number) =>
+    `Apply skips ${file}${more > 0 ? ` and ${more} more` : ""}: kubectl reads only what the kustomization lists.`,
 
   tabs: (folder: string) => `Files in ${folder}`,
   notApplied: "changed since Apply",

@@ -1,7 +1,7 @@
 /** Finds the Helm chart in a folder by the names of its files, and reads no YAML. */
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { CHART_FILE, chartFolders } from "../../../../shared/kubernetes/chart-folders";
-import { baseName } from "../../../../shared/text/path";
+import { baseName, directoryOf } from "../../../../shared/text/path";
 
 export interface ChartLayout {
   /** The chart's directory with a trailing slash, or "" for the folder itself. */
@@ -15,10 +15,11 @@ export interface ChartLayout {
 const TEMPLATE = /^((?:[^/]+\/)*?)templates\/.*\.(?:ya?ml|tpl)$/;
 /** Other tools use braces too, but not these names. */
 const HELM_OBJECT = /\{\{[^{}]{0,200}?\.(?:Values|Release|Chart)\b/;
-const TOP_LEVEL_KIND = /^\uFEFF?kind:/m;
-const NO_VALUES = /(?:^|\/)(?:\.|Chart\.|(?:templates|crds|(?:unit)?tests?)\/)/;
-
-export const directoryOf = (name: string): string => name.slice(0, -baseName(name).length);
+/** Many charts have a value `kind`, so that key alone makes no object. */
+const OBJECT_KEYS = [/^\uFEFF?apiVersion:/m, /^\uFEFF?kind:/m];
+const NO_VALUES = /(?:^|\/)(?:\.|Chart\.|(?:templates|crds)\/)/;
+/** Only at the chart's root, since `env/test/` may hold values. */
+const FOREIGN_DIRECTORIES = ["charts/", "test/", "tests/", "unittest/", "unittests/"];
 
 export const isTemplate = (name: string): boolean => /(?:^|\/)templates\//.test(name);
 
@@ -41,14 +42,15 @@ export function chartLayout(files: readonly ManifestFile[]): ChartLayout | undef
   return { root, metadata: first, others: others.map((folder) => folder + CHART_FILE) };
 }
 
-export const describesObject = ({ text }: ManifestFile): boolean => TOP_LEVEL_KIND.test(text);
+export const describesObject = ({ text }: ManifestFile): boolean =>
+  OBJECT_KEYS.every((key) => key.test(text));
 
 /** The files that can follow `-f`. They may lie beside the chart. */
 export function valuesFilesOf(
   files: readonly ManifestFile[],
   { root, others }: ChartLayout,
 ): readonly string[] {
-  const foreign = [`${root}charts/`, ...others.map(directoryOf)];
+  const foreign = [...FOREIGN_DIRECTORIES.map((one) => root + one), ...others.map(directoryOf)];
   return files
     .filter(({ name }) => /\.ya?ml$/.test(name) && name !== `${root}values.yaml`)
     .filter(({ name }) => !NO_VALUES.test(name.startsWith(root) ? name.slice(root.length) : name))

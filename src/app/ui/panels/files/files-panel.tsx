@@ -22,6 +22,7 @@ import { Footer } from "./footer";
 import { Header } from "./header";
 import { ApplyOutput, IngressOffer, RemovedObjects, SkippedNotice, StorageNotice } from "./notices";
 import { goToLine, revealLines, usePanel } from "./panel-store";
+import { outsideText, skippedText } from "./skipped-files";
 import { useFieldLines, useOutline, useSelectedLines, useStableObjects } from "./use-pointing";
 import { useCheckedFolder } from "./use-problems";
 import "./files-panel.css";
@@ -97,7 +98,8 @@ function OpenFolder({ folder, input, file, showsResult }: Props): ReactNode {
         )}
         <ProblemList problems={problems} file={file.name} onChoose={goToLine} />
         <IngressOffer objects={objects} />
-        {!unchecked && <SkippedNotice input={input} file={file} />}
+        <SkippedNotice message={!unchecked && skippedText(input, file)} />
+        <SkippedNotice message={outsideText(input, folder.files)} />
         <RemovedObjects folder={folder} report={report} />
         <ApplyOutput
           folder={folder}

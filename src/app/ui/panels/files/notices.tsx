@@ -1,15 +1,14 @@
 /** The messages below the problems: of the storage, of the last Apply, and of removed objects. */
 import { clsx } from "clsx";
 import type { ReactNode } from "react";
-import type { ManifestFile, ManifestObject, ManifestReport } from "../../../../shared/contracts/manifests";
-import { chartMessages, fileMessages } from "../../../i18n/files";
+import type { ManifestObject, ManifestReport } from "../../../../shared/contracts/manifests";
+import { fileMessages } from "../../../i18n/files";
 import { text } from "../../../i18n/text";
 import { installIngressAction } from "../../core/actions/installing";
 import { contextOf, isEnabled, perform } from "../../core/actions/registry";
 import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
 import { styled } from "../../core/components/styled";
-import { describesObject, isTemplate } from "../../core/files/chart-layout";
 import { useFolders, type Folder } from "../../core/files/folder-store";
 import { useLastApply, type ApplyResult } from "../../core/files/workstation/apply-folder";
 import { deleteRemovedObject, useRemovedObjects } from "../../core/files/workstation/removed-objects";
@@ -87,26 +86,7 @@ export function IngressOffer({ objects }: { readonly objects: readonly ManifestO
   );
 }
 
-/** kubectl reads only some of a folder's files, unless a kustomization names them. Helm sends only its templates. */
-function skippedText({ tool, chart }: FolderInput, file: ManifestFile): string | false {
-  const { name } = file;
-  if (!chart) return tool === "kubectl" && !/\.(?:json|ya?ml)$/.test(name) && fileMessages().skipped;
-  const isSent = ["templates/", "crds/", "charts/"].some((one) => name.startsWith(chart.root + one));
-  return (
-    !isSent &&
-    (describesObject(file) || isTemplate(name)) &&
-    chartMessages().skipped(`${chart.root}templates/`)
-  );
-}
-
-export function SkippedNotice({
-  input,
-  file,
-}: {
-  readonly input: FolderInput;
-  readonly file: ManifestFile;
-}): ReactNode {
-  const message = skippedText(input, file);
+export function SkippedNotice({ message }: { readonly message: string | false }): ReactNode {
   return (
     message && (
       <Notice className="text-mut" data-skipped>
