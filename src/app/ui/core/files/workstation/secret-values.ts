@@ -1,4 +1,4 @@
-/** Hides the values of a folder's Secrets in kubectl's messages, which quote a rejected patch or value. */
+/** Hides the values of a folder's Secrets in the output of kubectl and Helm, which quotes a rejected value. */
 import { withoutQuotedValues } from "../../../../../shared/kubernetes/quoted-secret";
 import type { ManifestFile } from "../../../../../shared/contracts/manifests";
 
@@ -12,6 +12,13 @@ const MAX_VALUES = 2000;
 const OBJECT_NAME = /^metadata:\n {1,4}name: ([\w.-]+)$/gm;
 const IS_SECRET = /\bkind"?: *["']?Secret\b/;
 const DATA_KEY = /(?:^|[\s{,"])(?:string)?data"?:/i;
+/** The lines with which kubectl and Helm report success. Helm's notes follow them, and are the chart's own text. */
+const STATUS_LINES = [
+  /\S+ (?:created|configured|unchanged)$/,
+  /Release "\S+" (?:does not exist|has been upgraded)\. /,
+  /(?:NAME|LAST DEPLOYED|NAMESPACE|STATUS|REVISION|DESCRIPTION|TEST SUITE): /,
+];
+const AFTER_STATUS = new RegExp(`^(?!${STATUS_LINES.map(({ source }) => source).join("|")}).`, "m");
 
 /** Reads lines instead of YAML, since a file with a syntax error is quoted too. */
 function valuesIn(document: string): readonly string[] {
@@ -55,6 +62,6 @@ export function hideSecretValues(message: string, files: readonly ManifestFile[]
         text.replaceAll(/.+/g, (line) => withoutQuotedValues(line)),
       );
   // A value may equal a name, which the lines that report success must keep.
-  const start = message.search(/^(?!\S+ (?:created|configured|unchanged)$)./m);
-  return start < 0 ? message : message.slice(0, start) + hide(message.slice(start));
+  const end = AFTER_STATUS.exec(message)?.index ?? message.length;
+  return message.slice(0, end) + hide(message.slice(end));
 }
