@@ -108,16 +108,21 @@ function releaseObjects(copy: Cluster, release: string): readonly AnyObject[] {
 
 /** Runs the upgrade itself, since a dry run of Helm would show neither the server's defaults nor a conflict. */
 function helmDiff(copy: Cluster, release: string, selection: string, update: FolderUpdate): Comparison {
-  const byUid = new Map(releaseObjects(copy, release).map((object) => [object.metadata?.uid, object]));
+  const byUid = new Map<string | undefined, AnyObject | undefined>(
+    releaseObjects(copy, release).map((object) => [object.metadata?.uid, object]),
+  );
   const diffs: ObjectDiff[] = [];
   applyObservers.set(copy.kernel, {
     onApplied: () => {},
     onUnsent: () => {},
     onResponse(_, { method }, { status, body }) {
-      if (method === "GET" || status >= 400 || !isRecord(body) || body["type"] === RELEASE_TYPE) return;
+      if (status >= 400 || !isRecord(body) || body["type"] === RELEASE_TYPE) return;
       // The response to a deletion is either the object or a Status.
-      const before = byUid.get(textIn(body["details"], "uid") || textIn(body["metadata"], "uid"));
-      if (method !== "DELETE") diffs.push(diffOf(before, body));
+      const uid = textIn(body["details"], "uid") || textIn(body["metadata"], "uid");
+      const before = byUid.get(uid);
+      // Helm reads an object before it adopts it, such as one that an uninstall has kept.
+      if (method === "GET") byUid.set(uid, before ?? (uid === "" ? undefined : body));
+      else if (method !== "DELETE") diffs.push(diffOf(before, body));
       else if (before) diffs.push({ ...diffOf(before, before), isDeleted: true });
     },
   });
