@@ -58,6 +58,14 @@ export interface ChartInput {
   readonly valuesFiles: readonly string[];
 }
 
+/** A revision of a Helm release. */
+export interface SentRevision {
+  /** An object that was last written before this history entry is not from this revision. */
+  readonly since: number;
+  /** Its manifests, with its hooks. */
+  readonly text: string;
+}
+
 export interface ObjectDiff {
   readonly kind: string;
   readonly namespace: string;

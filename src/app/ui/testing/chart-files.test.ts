@@ -21,6 +21,7 @@ import { shownPreviewOf } from "../panels/files/shown-preview";
 import { isResultTruncated, markedLines, resultLines } from "../panels/files/chart/result-lines";
 import { isUnread, usesAt } from "../panels/files/chart/value-uses";
 import { requireOpenFolder } from "../panels/files/panel-store";
+import { outsideText, skippedText } from "../panels/files/skipped-files";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));
 vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));
@@ -123,11 +124,40 @@ describe("the command of Apply", () => {
       ".helmignore": "",
       "ci/a.yaml": "a: 1",
       "crds/a.yaml": "",
-      "pod.yaml": "kind: Pod",
+      "pod.yaml": "apiVersion: v1\nkind: Pod",
       "tests/a.yaml": "",
     };
     expect(inputOf(openChart(others)).options).toEqual(["", "ci/a.yaml", "prod.yaml"]);
     expect(useFolders.getState().activeFile).toBe(DEPLOYMENT);
+  });
+
+  it("takes values with a kind for values", () => {
+    const object = "apiVersion: apps/v1\nkind: Deployment\n";
+    const texts = { "values.yaml": object, "prod.yaml": "kind: StatefulSet\n", "web.yaml": object };
+    const folder = openChart(texts, "prod.yaml");
+    const input = inputOf(folder);
+    expect(input.chosen).toBe("prod.yaml");
+    expect(folder.files.filter((file) => skippedText(input, file))).toMatchObject([{ name: "web.yaml" }]);
+  });
+
+  it("offers the values of an environment called test, but not the chart's tests", () => {
+    const texts = { "env/test/values.yaml": "", "tests/a.yaml": "", "charts/db/tests/a.yaml": "" };
+    const folder = open({ ...below("x/", { ...CHART, ...texts }), "test/values.yaml": "" });
+    expect(inputOf(folder).options).toEqual([
+      "",
+      "test/values.yaml",
+      "x/env/test/values.yaml",
+      "x/prod.yaml",
+    ]);
+  });
+
+  it("names the manifests outside all kustomizations", () => {
+    const textOf = (texts: Texts): string | false => {
+      const folder = open({ ...texts, "app.yaml": "apiVersion: v1", "base/a.yaml": "apiVersion: v1" });
+      return outsideText(inputOf(folder), folder.files);
+    };
+    expect(textOf({ ...KUSTOMIZATIONS, "package.json": "{}" })).toMatch(/^Apply skips app\.yaml: /);
+    expect([textOf({}), textOf({ "kustomization.yaml": "" })]).toEqual([false, false]);
   });
 });
 
@@ -416,6 +446,59 @@ describe("Apply", () => {
     await type("helm upgrade three app --set image.tag=other");
     await settle();
     expect(await places()).toEqual([]);
+  });
+
+  it.each([
+    ["seven", "Apply", () => filesApi.apply()],
+    ["eight", "the terminal", () => type("helm upgrade --install eight app --reset-values")],
+  ])("blames no line of %s that Helm did not send from %s", async (name, _, upgrade) => {
+    openChart({ ...named(name), ...edited("values.yaml", "1.27", "nonsense") });
+    const origins = async (): Promise<readonly string[]> =>
+      (await problemsOf(requireOpenFolder()))
+        .filter(({ file }) => file === DEPLOYMENT)
+        .map((one) => one.origin);
+    await upgrade();
+    await settle();
+    const metadata = `{ name: ${name}, namespace: missing, annotations: { helm.sh/hook: pre-upgrade } }`;
+    write("templates/hook.yaml", `apiVersion: v1\nkind: ConfigMap\nmetadata: ${metadata}\n`);
+    write("values.yaml", CHART["values.yaml"]!);
+    expect(await upgrade()).toMatchObject({ code: 1 });
+    expect(await origins()).toEqual(["earlier"]);
+    write("values.yaml", edited("values.yaml", "1.27", "nonsense")["values.yaml"]!);
+    expect(await origins()).toEqual(["cluster"]);
+  });
+
+  it("keeps Helm's status readable, and hides a Secret's values in notes and errors", async () => {
+    const secret =
+      "apiVersion: v1\nkind: Secret\nmetadata: { name: key }\nstringData: { a: nine, b: default }\n";
+    const { id } = openChart({
+      ...named("nine"),
+      [SERVICE]: undefined,
+      [DEPLOYMENT]: undefined,
+      "templates/secret.yaml": secret,
+      "templates/NOTES.txt": "NAME: nine",
+    });
+    const output = (): Promise<string | undefined> =>
+      filesApi.apply().then(() => useLastApply.getState()[id]?.output);
+    const status = /^Release "nine" [^*]*\nNAMESPACE: default\n[^*]*\nNOTES:\nNAME: \*{3}\n$/;
+    expect(await output()).toMatch(status);
+    expect(await output()).toMatch(status);
+    write("templates/secret.yaml", `${secret}nine: 1\n`);
+    expect(await output()).toMatch(/^Error: (?!.*nine).*\*{3}/s);
+  });
+
+  it("shows an object that an uninstall has kept as unchanged", async () => {
+    const metadata = "{ name: ten, annotations: { helm.sh/resource-policy: keep } }";
+    const spec = "{ accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } }";
+    const claim = `apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: ${metadata}\nspec: ${spec}\n`;
+    const folder = openChart({ ...named("ten"), [DEPLOYMENT]: undefined, "templates/claim.yaml": claim });
+    await filesApi.apply();
+    expect(await type("helm uninstall ten")).toMatchObject({ code: 0 });
+    await settle();
+    expect(await folderChanges(folder)).toMatchObject({
+      errors: "",
+      diffs: [{ kind: "Service", isNew: true }],
+    });
   });
 
   it("lets a hook change a field that no update may change", async () => {

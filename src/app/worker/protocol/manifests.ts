@@ -1,7 +1,7 @@
 /** The editor's queries. They change neither the time nor the history. */
 import type { AuthoredObject } from "../../../shared/contracts/authored-object";
 import type { ChartRender } from "../../../shared/contracts/chart-render";
-import type { ChartInput, FolderObject } from "../../../shared/contracts/folders";
+import type { ChartInput, FolderObject, SentRevision } from "../../../shared/contracts/folders";
 import type { BuiltInSchemas, KindSchema, ObjectSummary } from "../../../shared/contracts/manifest-help";
 import type { ManifestFile, ManifestReport } from "../../../shared/contracts/manifests";
 import type { SlideObjects } from "../../../shared/contracts/slide-objects";
@@ -15,7 +15,7 @@ export type ManifestRequest =
   | { readonly t: "controller-sources"; readonly files: readonly ManifestFile[] }
   /** Renders a chart as `helm template` would. */
   | { readonly t: "render-chart"; readonly chart: ChartInput }
-  /** Returns the manifests of a release's newest revision, with its hooks; "" if there is none. */
+  /** Returns a release's deployed revision and those after it, oldest first. */
   | { readonly t: "release-manifest"; readonly release: string }
   | { readonly t: "built-in-schemas" }
   /** `definition` is a text that defines the kind. Without it, the cluster's definition is used. */
@@ -43,7 +43,7 @@ export interface ManifestReplies {
   readonly "applied-entries": Readonly<Record<string, number>>;
   readonly "controller-sources": readonly string[];
   readonly "render-chart": ChartRender;
-  readonly "release-manifest": string;
+  readonly "release-manifest": readonly SentRevision[];
   readonly "authored-object": AuthoredObject | null;
   readonly "slide-objects": SlideObjects;
   readonly "check-manifests": ManifestReport;

@@ -4,7 +4,7 @@ import { secrets } from "../../../kubernetes/api/kinds/secret";
 import { readRelease } from "../../../kubernetes/api/objects/helm-release";
 import { revisionOfSecret } from "../../../kubernetes/api/objects/release-secret";
 import type { ChartRender } from "../../../shared/contracts/chart-render";
-import type { ChartInput } from "../../../shared/contracts/folders";
+import type { ChartInput, SentRevision } from "../../../shared/contracts/folders";
 import type { ManifestFile } from "../../../shared/contracts/manifests";
 import { deepEqual } from "../../../shared/data/deep-equal";
 import { readTar } from "../../../shared/encoding/tar";
@@ -38,13 +38,22 @@ export function chartRenderer(preview: Preview): (cluster: Cluster, chart: Chart
   };
 }
 
-export function releaseManifest(cluster: Cluster, name: string): string {
+/** Helm stores a revision before it sends anything, so a failed one may have reached only some objects. */
+export function releaseManifest(cluster: Cluster, name: string): readonly SentRevision[] {
   cluster.recorded.refresh();
   const namespace = contextNamespace(cluster);
   const revisions = storedObjects(cluster, secrets).flatMap((secret) => {
     const revision = revisionOfSecret(secret);
     return revision?.name === name && secret.metadata.namespace === namespace ? { secret, ...revision } : [];
   });
-  const release = readRelease(revisions.toSorted((a, b) => a.version - b.version).at(-1)?.secret);
-  return release ? [release, ...release.hooks].map(({ manifest }) => manifest).join("\n---\n") : "";
+  revisions.sort((a, b) => a.version - b.version);
+  const deployed = revisions.findLastIndex(({ status }) => status === "deployed");
+  return revisions.slice(Math.max(deployed, 0)).map(({ secret, status }) => {
+    const release = readRelease(secret);
+    const stored = cluster.applies.acceptedEntries.get(`Secret/${namespace}/${secret.metadata.name}`);
+    return {
+      since: status === "deployed" ? 0 : (stored ?? 0),
+      text: release ? [release, ...release.hooks].map(({ manifest }) => manifest).join("\n---\n") : "",
+    };
+  });
 }

@@ -42,8 +42,8 @@ export async function problemsOf(folder: Folder): Promise<readonly EditorProblem
   const cluster = { problems: currentScene()?.problems ?? [], applied, stored };
   if (!("chart" in checked))
     return folderProblems(checked, { ...cluster, sent: sentFiles(id, entries) }, true);
-  const manifest = await send({ t: "release-manifest", release: checked.chart.input.release });
-  return chartProblems(checked, { ...cluster, sent: sentResults(entries, applied, manifest) }, true);
+  const revisions = await send({ t: "release-manifest", release: checked.chart.input.release });
+  return chartProblems(checked, { ...cluster, sent: sentResults(entries, applied, revisions) }, true);
 }
 
 export const filesApi: FilesApi = {

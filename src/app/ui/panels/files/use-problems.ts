@@ -1,6 +1,7 @@
 /** Checks the open folder during typing, and joins its problems with those in the cluster. */
 import { useCallback, useMemo } from "react";
 import { shallow } from "zustand/shallow";
+import type { SentRevision } from "../../../../shared/contracts/folders";
 import type { ManifestReport } from "../../../../shared/contracts/manifests";
 import type { Folder } from "../../core/files/folder-store";
 import { useLastApply } from "../../core/files/workstation/apply-folder";
@@ -31,12 +32,12 @@ export interface CheckedFolder {
 
 interface Sent {
   readonly entries: Readonly<Record<string, number>>;
-  /** The manifests of the chart's release. */
-  readonly manifest: string;
+  /** Of the chart's release. */
+  readonly revisions: readonly SentRevision[];
 }
 
 const NONE: readonly never[] = [];
-const NOTHING_SENT: Sent = { entries: {}, manifest: "" };
+const NOTHING_SENT: Sent = { entries: {}, revisions: NONE };
 
 /** An equal result keeps its reference, so that a playing cluster does not render the panel again and again. */
 function sentQuery(release: string | undefined): () => Promise<Sent> {
@@ -44,8 +45,8 @@ function sentQuery(release: string | undefined): () => Promise<Sent> {
   return async () => {
     const entries = await send({ t: "applied-entries" });
     if (shallow(entries, last.entries)) return last;
-    const manifest = release === undefined ? "" : await send({ t: "release-manifest", release });
-    return (last = { entries, manifest });
+    const revisions = release === undefined ? NONE : await send({ t: "release-manifest", release });
+    return (last = { entries, revisions });
   };
 }
 
@@ -57,12 +58,12 @@ function useClusterInput(folderId: string, release: string | undefined): Cluster
   const response = useQuery(useCallback((at?: number) => storedForRejections(applied, at), [applied]));
   const stored = response instanceof Error ? NONE : (response ?? NONE);
   const queried = useQuery(useMemo(() => sentQuery(release), [release]));
-  const { entries, manifest } = queried instanceof Error ? NOTHING_SENT : (queried ?? NOTHING_SENT);
+  const { entries, revisions } = queried instanceof Error ? NOTHING_SENT : (queried ?? NOTHING_SENT);
   return useMemo(() => {
     const sent =
-      release === undefined ? sentFiles(folderId, entries) : sentResults(entries, applied, manifest);
+      release === undefined ? sentFiles(folderId, entries) : sentResults(entries, applied, revisions);
     return { problems, applied, sent, stored };
-  }, [problems, applied, stored, entries, manifest, folderId, release]);
+  }, [problems, applied, stored, entries, revisions, folderId, release]);
 }
 
 function useManifests(

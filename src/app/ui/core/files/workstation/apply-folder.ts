@@ -58,6 +58,13 @@ function newestInHistory(newest: LastApply | undefined): LastApply | undefined {
   return apply;
 }
 
+/** The apply with this history entry, among `newest` and those before it. */
+export function applyAt(newest: LastApply | undefined, entry: number): LastApply | undefined {
+  let apply = newest;
+  while (apply && apply.entry !== entry) apply = places.get(apply)?.previous;
+  return apply;
+}
+
 useCluster.subscribe(({ epoch }, before) => {
   if (epoch === before.epoch) return;
   const kept = Object.entries(useLastApply.getState()).map(([id, apply]) => [id, newestInHistory(apply)]);

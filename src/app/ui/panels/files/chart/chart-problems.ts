@@ -1,5 +1,6 @@
 /** Places the errors of a chart, and the problems of its result, at the lines of its templates. */
 import type { ChartError, RenderedTemplate } from "../../../../../shared/contracts/chart-render";
+import type { SentRevision } from "../../../../../shared/contracts/folders";
 import type {
   ManifestObject,
   ManifestProblem,
@@ -7,7 +8,7 @@ import type {
 } from "../../../../../shared/contracts/manifests";
 import { compareFileNames } from "../../../../../shared/text/compare-file-names";
 import { chartMessages } from "../../../../i18n/files";
-import type { LastApply } from "../../../core/files/workstation/apply-folder";
+import { applyAt, type LastApply } from "../../../core/files/workstation/apply-folder";
 import {
   manifestName,
   nameInFolder,
@@ -198,11 +199,16 @@ function valueWarnings(preview: ChartPreview, isEnglish: boolean): readonly Edit
  * wherever a template is random or uses `lookup`, so Apply's own result is preferred.
  */
 export const sentResults =
-  (entries: Readonly<Record<string, number>>, applied: LastApply | undefined, release: string): SentFiles =>
+  (
+    entries: Readonly<Record<string, number>>,
+    applied: LastApply | undefined,
+    revisions: readonly SentRevision[],
+  ): SentFiles =>
   (object) => {
     const entry = entries[keyOf(object)];
     if (entry === undefined) return undefined;
-    return entry === applied?.entry ? applied.manifests : [{ name: "", text: release }];
+    const text = revisions.findLast(({ since }) => since <= entry)?.text ?? "";
+    return applyAt(applied, entry)?.manifests ?? [{ name: "", text }];
   };
 
 /** All problems of a chart, ordered by file and line. */
