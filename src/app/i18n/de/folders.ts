@@ -17,6 +17,9 @@ export const folders: FolderMessages = {
   },
   tooManyFiles: (count) => `Ein Ordner fasst höchstens ${count} Dateien.`,
   labTooLarge: (kibibytes) => `Der Ordner eines Labs fasst höchstens ${kibibytes} KiB.`,
+  labPath: (folder) => `Dein Chart für dieses Lab liegt in ~/${folder}`,
+  labPathWhy: (name) =>
+    `Die Befehle des Labs verwenden ~/${name}. Tippe stattdessen deinen Pfad, oder benenne die Ordner um.`,
   tooLarge: (megabytes) => `Ein Ordner fasst höchstens ${megabytes} MB.`,
   folderGone: "Diesen Ordner gibt es nicht mehr.",
   fileGone: (name) => `${name} gibt es nicht mehr.`,

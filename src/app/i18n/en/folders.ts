@@ -16,6 +16,9 @@ export const folders = {
   },
   tooManyFiles: (count: number) => `A folder can hold at most ${count} files.`,
   labTooLarge: (kibibytes: number) => `A lab's folder holds at most ${kibibytes} KiB.`,
+  labPath: (folder: string) => `Your chart for this lab is in ~/${folder}`,
+  labPathWhy: (name: string) =>
+    `The lab's commands use ~/${name}. Type your path instead, or rename the folders in Files.`,
   tooLarge: (megabytes: number) => `A folder can hold at most ${megabytes} MB.`,
   folderGone: "This folder no longer exists.",
   fileGone: (name: string) => `${name} no longer exists.`,

@@ -62,6 +62,21 @@ const store = (key: string, value: unknown): void =>
   browser.local.setItem(`kubarium.${key}`, JSON.stringify(value));
 const stored = (key: string): unknown => JSON.parse(browser.local.getItem(`kubarium.${key}`) ?? "null");
 
+it("says once that a chart's folder has another name than the lab's commands use", async () => {
+  const page = await loadPage();
+  const lab = (await page.loadLab("helm"))!;
+  page.createFolder("lab-architecture");
+  await page.openLabFolder(page.builtIn);
+  page.createFolder("webshop");
+  expect(page.toasts()).toEqual([]);
+  await page.openLabFolder(lab);
+  expect(page.toasts()).toEqual([expect.stringMatching(/~\/webshop-2: .*~\/webshop\b/)]);
+  const { useUi } = await import("../core/settings/ui-store");
+  useUi.setState({ toasts: [] });
+  await page.openLabFolder(lab);
+  expect(page.toasts()).toEqual([]);
+});
+
 describe("Continue this work", () => {
   it("replaces starter files, and gives the same result after a reload", async () => {
     const page = await loadPage();

@@ -1,9 +1,11 @@
 /** The folder that holds a student's files for a lab. */
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
+import { folderMessages } from "../../../i18n/folders";
 import type { Lab } from "../../../lessons/format/lab";
 import { findLab } from "../../../lessons/units/labs";
 import { createFolder, loadFolders, openFolder, useFolders, type Folder } from "../files/folder-store";
 import { existingFolderId, labFolderId } from "../files/limits";
+import { toast } from "../settings/ui-store";
 import type { LoadedLab } from "./lab-source";
 
 const MAX_NAME_LENGTH = 32;
@@ -24,6 +26,9 @@ export async function readLabFiles(key: string): Promise<readonly ManifestFile[]
   return labFolderIn(useFolders.getState().folders, key)?.files;
 }
 
+/** Each test opens the folder, and should not repeat the warning. */
+let warnedName: string | undefined;
+
 /** Makes it the open folder of Files. A lab that has none gets one with its starter files. */
 export async function openLabFolder({ key, lab }: LoadedLab): Promise<Folder> {
   await loadFolders();
@@ -31,6 +36,11 @@ export async function openLabFolder({ key, lab }: LoadedLab): Promise<Folder> {
   const folder =
     labFolderIn(useFolders.getState().folders, key) ?? createFolder(name, lab.starterFiles, labFolderId(key));
   openFolder(folder.id);
+  if (lab.chart !== undefined && folder.name !== name && folder.name !== warnedName) {
+    warnedName = folder.name;
+    const { labPath, labPathWhy } = folderMessages();
+    toast("info", labPath(folder.name), labPathWhy(name));
+  }
   return folder;
 }
 
