@@ -31,6 +31,8 @@ interface Apply {
   readonly objects: Map<string, RejectedObject | undefined>;
   /** The dependencies that its accepted objects provide for others. */
   readonly provided: Set<string>;
+  /** The UIDs of the objects that it has read or written. */
+  readonly seen: Set<string>;
 }
 
 function textAt(value: unknown, path: string): string {
@@ -77,6 +79,11 @@ export class ApplyLog implements ApplyObserver {
     if (this.#apply === undefined || this.#apply.entry < entry) return [];
     const rejected = [...this.#apply.objects.values()].filter((object) => object !== undefined);
     return withOrder(rejected, this.#apply.provided);
+  }
+
+  /** True if the newest apply has read or written this object. */
+  hasSeen(uid: string | undefined): boolean {
+    return uid !== undefined && this.#apply?.seen.has(uid) === true;
   }
 
   onApplied(process: Process, applied: AppliedObject): void {
@@ -140,12 +147,13 @@ export class ApplyLog implements ApplyObserver {
     const { now } = this.#kernel;
     this.#view = undefined;
     const times = { entry, at: now, lastEntry: entry, lastAt: now };
-    return (this.#apply = { ...times, sender, objects: new Map(), provided: new Set() });
+    return (this.#apply = { ...times, sender, objects: new Map(), provided: new Set(), seen: new Set() });
   }
 
   #record(apply: Apply | undefined, { method, path, body }: Request, response: Response): void {
     const { status } = response;
     const { resource, namespace, name: nameInPath } = parseRequestInfo(method, path);
+    apply?.seen.add(textAt(response.body, "metadata.uid"));
     // An apply reads each object first, and gives it up if it may not.
     const isRelevant = method === "GET" ? status === 403 && nameInPath !== "" : method !== "DELETE";
     if (apply === undefined || resource === "" || status === 0 || !isRelevant) return;

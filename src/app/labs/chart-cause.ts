@@ -74,6 +74,8 @@ function causeOfRefusal(
     .find(Boolean);
   if (invalid) return invalid;
   for (const stored of storedObjects()) {
+    // A template without a namespace describes its namesakes in all of them, but Helm reads only one.
+    if (!cluster.applies.hasSeen(stored.metadata.uid)) continue;
     const owner = stored.metadata.annotations?.[RELEASE_ANNOTATION] ?? release;
     const object = nameOf(stored);
     const manifest = owner !== release && manifests.find((one) => describes(one, object));

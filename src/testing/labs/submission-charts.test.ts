@@ -241,6 +241,20 @@ describe("the template's line", () => {
     ],
   });
 
+  it("blames another release only for an object in the same namespace", async () => {
+    const fixed = TEMPLATE.replace("{{ .Release.Name }}", "fixed");
+    const failing = hook("pre-install", job({ ...IDLE, image: "busybox:no-such" }), { name: "job" });
+    const files = filesOf(chart(`${fixed}{{ if .Values.fails }}\n---\n${failing}{{ end }}`));
+    const second = (flags: string): Promise<string> =>
+      messageOf(
+        chartLab(`${INSTALL}\n$ helm install two ~/app --set value=a ${flags}\n${RUNS}`),
+        "task",
+        files,
+      );
+    expect(await second("")).toContain("ConfigMap fixed belongs to the release one");
+    expect(await second("-n other --create-namespace --set fails=1 --timeout 30s")).toMatch(/image of Job/);
+  });
+
   it("keeps the chart in the session of a failure, and its objects' lines in the result", async () => {
     const lab = chartLab(`${INSTALL}\n- It fails \`web.ready is 2\``);
     const [task] = await testSubmission(lab, filesOf(chart(`{{/* A */}}\n${TEMPLATE}`, "x/")), {
