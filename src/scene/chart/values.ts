@@ -1,6 +1,7 @@
 /** Lists the values that matter in one box for each source. */
 import type { ChartRender, ChartValue, ValueOrigin, ValueSource } from "../../shared/contracts/chart-render";
 import { shorten } from "../../shared/text/shorten";
+import { parseValuePath, SET_PAIR } from "../../shared/text/value-path";
 import { overlaps } from "./focus";
 import { MAX_ROWS, wrappedRows } from "./sizes";
 import type { SourceBox, ValueLine } from "./types";
@@ -14,33 +15,27 @@ export interface ListedValue extends Pick<ValueLine, "target" | "readIn"> {
   readonly isMarked: boolean;
 }
 
-/** One `key=value` of a flag, which ends at a comma outside braces. */
-const PAIR = /(?:\\.|\{[^}]*\}|[^,])+/gs;
 /** A key with a number, a quoted string or a list in brackets, which cannot continue on the next line. */
 const WRITTEN_SCALAR = /^\s*(?:- )?([\w-]+):\s+([-+]?\.?\d[\w.+-]*|"[^"]*"|'[^']*'|\[[^#[\]]*\])\s*(?:#.*)?$/;
 
-/** A key or a list's index in a value's path. */
-const STEP = /(?:\\.|[^.[\]\\])+|\[\d+\]/gs;
-
-const stepsOf = (path: string): readonly string[] => path.match(STEP) ?? [];
-const asYaml = (step: string): string => (step.startsWith("[") ? "-" : `${step.replace(/\\(.)/gs, "$1")}:`);
+const asYaml = (step: string | number): string => (typeof step === "number" ? "-" : `${step}:`);
 
 /** Shows a scalar as it was written, since YAML reads `1.20` as 1.2. */
 function textOf({ kind, name, text }: ValueSource, path: string, { line, value }: ValueOrigin): string {
   if (kind === "flag") {
-    const pairs = name === "--set" || name === "--set-string" ? text.match(PAIR) : [];
-    return pairs?.findLast((pair) => pair.startsWith(`${path}=`)) ?? `${path}=${value}`;
+    const pairs = name === "--set" || name === "--set-string" ? [...text.matchAll(SET_PAIR)] : [];
+    return `${path}=${pairs.findLast(([, key]) => key === path)?.[3] ?? value}`;
   }
   const [, key, written] = WRITTEN_SCALAR.exec(text.split("\n")[line - 1] ?? "") ?? [];
-  const last = stepsOf(path).at(-1) ?? "";
+  const last = parseValuePath(path).at(-1) ?? "";
   return `${asYaml(last)} ${written !== undefined && key === last ? written : value}`;
 }
 
 /** Puts a file's lines below their parent keys: `image.tag: 1` would not work there. */
 function nested(lines: readonly ValueLine[]): readonly ValueLine[] {
   return lines.map((line, index) => {
-    const above = stepsOf(line.path).slice(0, -1);
-    const before = stepsOf(lines[index - 1]?.path ?? "").slice(0, -1);
+    const above = parseValuePath(line.path).slice(0, -1);
+    const before = parseValuePath(lines[index - 1]?.path ?? "").slice(0, -1);
     const first = above.findIndex((step, depth) => step !== before[depth]);
     const parents = first < 0 ? [] : above.slice(first).map(asYaml);
     return above.length === 0 ? line : { ...line, parents, depth: above.length };

@@ -42,11 +42,15 @@ export interface Rendered {
 
 type ClusterCapabilities = Omit<RenderContext, "release">;
 
+const isAmong = (
+  all: readonly (Parameters<typeof groupVersion>[0] & { kind: string })[],
+  api: string,
+): boolean => all.some((one) => [groupVersion(one), `${groupVersion(one)}/${one.kind}`].includes(api));
+
 /** Capabilities assumed when no cluster is queried. */
 export const DEFAULT_CAPABILITIES: ClusterCapabilities = {
   version: `v${minorOf(KUBERNETES_VERSION)}.0`,
-  serves: (api) =>
-    resources.some((one) => [groupVersion(one), `${groupVersion(one)}/${one.kind}`].includes(api)),
+  serves: (api) => isAmong(resources, api),
 };
 
 function* clusterOf(context: Context): Task<ClusterCapabilities> {
@@ -55,8 +59,7 @@ function* clusterOf(context: Context): Task<ClusterCapabilities> {
   return {
     process: context.io.process,
     version: gitVersion,
-    serves: (api) =>
-      all.resources.some((one) => [groupVersion(one), `${groupVersion(one)}/${one.kind}`].includes(api)),
+    serves: (api) => isAmong(all.resources, api),
   };
 }
 

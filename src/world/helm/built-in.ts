@@ -1,10 +1,9 @@
 /** The charts of the simulated repositories, which have fewer values than the public charts of their names. */
-import { groupBy, isRecord, textIn } from "../kit/shared";
+import { groupBy, isRecord, parseValuePath, textIn } from "../kit/shared";
 import type { Chart } from "./chart";
 import { SIMPLIFIED } from "./repositories";
 import { describeRender } from "./sources/describe";
 import type { RenderTrace } from "./sources/trace";
-import { parsePath } from "./value-path";
 import type { ValueLayer } from "./values";
 
 const isBuiltIn = ({ metadata: { annotations } }: Chart): boolean =>
@@ -32,7 +31,7 @@ export function ignoredValuesWarning(chart: Chart, given: readonly ValueLayer[],
   const { values } = describeRender({ chart, release: "", layers, trace, failure: undefined });
   const ignored = groupBy(
     values.filter(({ isUsed }) => !isUsed),
-    ({ path }) => ownerOf(chart, parsePath(path)),
+    ({ path }) => ownerOf(chart, parseValuePath(path)),
   );
   return [...ignored]
     .filter(([owner]) => isBuiltIn(owner))

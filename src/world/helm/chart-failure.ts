@@ -1,7 +1,6 @@
 /** A failure that knows its place in the chart. */
 import { Failure, type TemplatePlace } from "../kit/kubectl";
-import type { ChartError } from "../kit/shared";
-import type { ValuePath } from "./value-path";
+import type { ChartError, ValuePath } from "../kit/shared";
 
 export interface ChartFault extends Pick<ChartError, "kind" | "mistake"> {
   /**

@@ -13,6 +13,7 @@ import {
   type Fn,
   type Template,
 } from "../kit/kubectl";
+import { capitalize, own, recordsIn } from "../kit/shared";
 import { nameOf, type Chart, type ChartFile } from "./chart";
 import { ChartFailure } from "./chart-failure";
 import { helmFunctions } from "./functions/library";
@@ -188,21 +189,46 @@ class Renderer {
   }
 }
 
-/** Exposes the fields of `Chart.yaml` under their Go struct names. An unset field has the zero value of its type. */
-function chartFields({ metadata }: Chart): Values {
-  const fields = Object.entries(metadata).map(([key, value]): [string, unknown] => [
-    key === "apiVersion" ? "APIVersion" : key.charAt(0).toUpperCase() + key.slice(1),
-    value,
-  ]);
-  const texts = ["AppVersion", "Condition", "Description", "Home", "Icon", "KubeVersion", "Tags", "Type"];
-  const lists = ["Dependencies", "Keywords", "Maintainers", "Sources"];
+const GO_NAMES: Readonly<Record<string, string>> = {
+  apiVersion: "APIVersion",
+  "import-values": "ImportValues",
+  url: "URL",
+};
+
+/** Exposes fields under their Go struct names. An unset one has the zero value of its type. */
+function structOf(fields: Values, texts: readonly string[], lists: readonly string[] = []): Values {
   return Object.fromEntries([
     ...texts.map((name): [string, unknown] => [name, ""]),
     ...lists.map((name): [string, unknown] => [name, []]),
-    ["Annotations", {}],
-    ["Deprecated", false],
-    ...fields,
+    ...Object.entries(fields).map(([key, value]): [string, unknown] => [
+      own(GO_NAMES, key) ?? capitalize(key),
+      value,
+    ]),
   ]);
+}
+
+function chartFields({ metadata }: Chart): Values {
+  const maintainers = recordsIn(metadata["maintainers"]).map((one) =>
+    structOf(one, ["Email", "Name", "URL"]),
+  );
+  const dependencies = recordsIn(metadata["dependencies"]).map((one) =>
+    structOf(
+      { ...one, name: one["alias"] ?? one["name"] },
+      ["Alias", "Condition", "Repository", "Version"],
+      ["ImportValues", "Tags"],
+    ),
+  );
+  return structOf(
+    { annotations: {}, deprecated: false, ...metadata, maintainers, dependencies },
+    ["AppVersion", "Condition", "Description", "Home", "Icon", "KubeVersion", "Tags", "Type"],
+    ["Keywords", "Sources"],
+  );
+}
+
+/** The methods are non-enumerable, so that `range` and `toJson` see only the fields. */
+function withMethods(fields: Values, methods: Readonly<Record<string, Fn>>): Values {
+  for (const [name, value] of Object.entries(methods)) Object.defineProperty(fields, name, { value });
+  return fields;
 }
 
 /** A Go method that takes one string. */
@@ -214,7 +240,10 @@ const textMethod = (run: (text: string) => unknown): Fn =>
 function capabilities({ version, serves }: RenderContext): Values {
   const [major, minor] = version.slice(1).split(".");
   return {
-    KubeVersion: { Version: version, GitVersion: version, Major: major, Minor: minor },
+    KubeVersion: withMethods(
+      { Version: version, GitVersion: version, Major: major, Minor: minor },
+      { String: () => version },
+    ),
     APIVersions: { Has: textMethod(serves) },
     HelmVersion: HELM_BUILD,
   };
@@ -228,7 +257,7 @@ function fileMethods(files: readonly ChartFile[]): Values {
   };
   const methods = {
     Get: textMethod(get),
-    Lines: textMethod((name) => get(name).replace(/\n$/, "").split("\n")),
+    Lines: textMethod((name) => (get(name) === "" ? [] : get(name).replace(/\n$/, "").split("\n"))),
     Glob: textMethod((pattern) => {
       const wanted = glob(pattern);
       return fileMethods(files.filter(({ name }) => wanted.test(name)));
@@ -236,11 +265,7 @@ function fileMethods(files: readonly ChartFile[]): Values {
     AsConfig: () => named((text) => text),
     AsSecrets: () => named(encodeBase64),
   };
-  // The methods are non-enumerable, so that `range` iterates only over files.
-  const made: Values = Object.fromEntries(files.map(({ name, text }) => [name, text]));
-  for (const [name, value] of Object.entries(methods))
-    Object.defineProperty(made, name, { value, enumerable: false });
-  return made;
+  return withMethods(Object.fromEntries(files.map(({ name, text }) => [name, text])), methods);
 }
 
 const EXECUTING = /^template: (\S+): executing ("(?:[^"\\]|\\.)*") at <(.*?)>: (.*)$/s;

@@ -1,10 +1,10 @@
 /** Validates values against each chart's `values.schema.json`. */
 import { deepEqual, withoutFloats } from "../kit/api";
-import { isRecord, own, readJson, recordsIn, textsIn } from "../kit/shared";
+import { isRecord, own, readJson, recordsIn, textsIn, type ValuePath } from "../kit/shared";
 import { nameOf, type Chart } from "./chart";
 import { ChartFailure } from "./chart-failure";
 import { expression } from "./functions/text";
-import { membersIn, type ValuePath } from "./value-path";
+import { membersIn } from "./value-path";
 import type { Values } from "./values";
 
 /** Deeper references are assumed to be cyclic. */

@@ -4,15 +4,13 @@ import { fail } from "../kit/kubectl";
 import { own, recordsIn, textsIn } from "../kit/shared";
 import { nameOf, type Chart } from "./chart";
 import { textOf } from "./functions/text";
-import { coalesce, overlay, type Values } from "./values";
+import { valueAt } from "./value-path";
+import { coalesce, mapOf, overlay, type Values } from "./values";
 
 /** Limits the subchart count, which nested aliases can increase exponentially. */
 const MAX_CHARTS = 1000;
 
-const mapOf = (value: unknown): Values => (isGoMap(value) ? value : {});
 const keysOf = (path: unknown): string[] => textOf(path).trim().split(".").filter(Boolean);
-const valueAt = (values: Values, path: unknown): unknown =>
-  keysOf(path).reduce((at: unknown, key) => own(mapOf(at), key), values);
 
 /** With `condition: a.b,c.d`, the first path that is set decides. Otherwise, any true tag enables the subchart. */
 function isWanted(dependency: Values, values: Values, tags: Values): boolean {
@@ -20,7 +18,8 @@ function isWanted(dependency: Values, values: Values, tags: Values): boolean {
   const paths = textOf(dependency["condition"]).split(",");
   const tagged = said(textsIn(dependency["tags"]).map((tag) => own(tags, tag)));
   return (
-    said(paths.map((path) => valueAt(values, path)))[0] ?? (tagged.length === 0 || tagged.includes(true))
+    said(paths.map((path) => valueAt(values, keysOf(path))))[0] ??
+    (tagged.length === 0 || tagged.includes(true))
   );
 }
 
@@ -28,7 +27,7 @@ function isWanted(dependency: Values, values: Values, tags: Values): boolean {
 function imported({ "import-values": wishes }: Values, values: Values): Values {
   return (Array.isArray(wishes) ? wishes : []).reduce((made: Values, wish: unknown) => {
     const { child, parent } = isGoMap(wish) ? wish : { child: `exports.${textOf(wish)}`, parent: "" };
-    const taken = mapOf(valueAt(values, child));
+    const taken = mapOf(valueAt(values, keysOf(child)));
     return overlay(
       made,
       keysOf(parent).reduceRight((inner, key) => ({ [key]: inner }), taken),

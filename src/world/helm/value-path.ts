@@ -1,15 +1,6 @@
-/** Paths into values, written as after `--set`: `image.tag`, `ports[0].name`. */
+/** Writes and follows paths into values, such as `image.tag` and `ports[0].name`. */
 import { isGoMap } from "../kit/api";
-import { own } from "../kit/shared";
-
-export type ValuePath = readonly (string | number)[];
-
-const KEY = /((?:\\.|[^.[\]\\])+)|\[(\d{1,4})\]/gs;
-
-export const unescaped = (text: string): string => text.replace(/\\(.)/gs, "$1");
-
-export const parsePath = (text: string): ValuePath =>
-  [...text.matchAll(KEY)].map(([, name, place]) => (name === undefined ? Number(place) : unescaped(name)));
+import { own, type ValuePath } from "../kit/shared";
 
 export const pathText = (path: ValuePath): string =>
   path

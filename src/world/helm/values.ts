@@ -2,11 +2,17 @@
 import { isGoMap, yamlErrorLine } from "../kit/api";
 import type { Task } from "../kit/kernel";
 import { fail, resolvePath, type Context } from "../kit/kubectl";
-import { readJson, type ValueSource } from "../kit/shared";
+import {
+  parseValuePath,
+  readJson,
+  SET_PAIR,
+  unescaped,
+  type ValuePath,
+  type ValueSource,
+} from "../kit/shared";
 import type { ProgramIo } from "../kit/shell";
 import { ChartFailure } from "./chart-failure";
 import { readStruct, type Shape } from "./go-struct";
-import { parsePath, unescaped, type ValuePath } from "./value-path";
 
 export type Values = Record<string, unknown>;
 
@@ -24,6 +30,9 @@ export interface UserValues {
   readonly values: Values;
   readonly layers: readonly ValueLayer[];
 }
+
+/** Any other value counts as an empty map. */
+export const mapOf = (value: unknown): Values => (isGoMap(value) ? value : {});
 
 /** Merges maps recursively. For other values, `upper` wins. */
 export function overlay(lower: Values, upper: Values): Values {
@@ -45,9 +54,6 @@ export function coalesce(defaults: Values, overrides: Values): Values {
   }
   return Object.fromEntries(made);
 }
-
-/** Splits `a.b[0]=x,c={d,e}` into key-value pairs at commas outside braces. */
-const PAIR = /((?:\\.|[^\\=,])+)(=?)(\{(?:\\.|[^}\\])*\}|(?:\\.|[^,\\])*),?/gsy;
 
 /** Parses numbers, booleans and null. Numbers are integers, unlike those in values files. */
 function typed(text: string): unknown {
@@ -82,7 +88,7 @@ function setOne(values: Values, text: string, flag: string): Values {
   const [key = "", written] = text.split(/=(.*)/s);
   const value = flag === "set-json" ? readJson(written ?? "") : written;
   if (value === undefined) throw fail(`failed parsing --${flag} data ${text}`);
-  const made = put(values, parsePath(key), value);
+  const made = put(values, parseValuePath(key), value);
   return isGoMap(made) ? made : {};
 }
 
@@ -95,9 +101,9 @@ export function setValues(
 ): Values {
   let made: unknown = values;
   let end = 0;
-  for (const [whole, key = "", sign, value = ""] of text.matchAll(PAIR)) {
+  for (const [whole, key = "", sign, value = ""] of text.matchAll(SET_PAIR)) {
     if (sign === "") throw fail(`failed parsing --${flag} data: key "${unescaped(key)}" has no value`);
-    made = put(made, parsePath(key), read(value, one));
+    made = put(made, parseValuePath(key), read(value, one));
     end += whole.length;
   }
   if (end < text.length) throw fail(`failed parsing --${flag} data: key "${text.slice(end)}" has no value`);

@@ -13,7 +13,7 @@ export { resolvePath } from "../../tools/kubectl/config/paths";
 export { Context } from "../../tools/kubectl/context";
 export { GLOBAL_FLAGS } from "../../tools/kubectl/global-flags";
 export { outputOf } from "../../tools/kubectl/subprocess";
-export { compactJson, indentedJson, sortedKeys } from "../../tools/kubectl/print/json";
+export { compactJson, indentedJson, rawJson, sortedKeys } from "../../tools/kubectl/print/json";
 export { nothingSpent, runTemplate, shareSpent } from "../../tools/kubectl/print/template/execute";
 export { finite, finiteText, whyEndless } from "../../tools/kubectl/print/template/finite";
 export { FUNCTIONS, isTrue, type Fn } from "../../tools/kubectl/print/template/functions";
@@ -34,7 +34,7 @@ export {
   type ParameterType,
   type Signature,
 } from "../../tools/kubectl/print/template/signature";
-export { toYaml } from "../../tools/kubectl/print/yaml";
+export { styledYaml, toYaml } from "../../tools/kubectl/print/yaml";
 export { itemsOf } from "../../tools/kubectl/resource/builder";
 export { pathOf, type AnyObject, type Info } from "../../tools/kubectl/resource/info";
 export { groupVersion } from "../../tools/kubectl/rest/discovery";

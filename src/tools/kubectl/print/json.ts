@@ -23,6 +23,12 @@ export function compactJson(value: unknown): string {
   return scalar(value);
 }
 
+/** Like `compactJson`, but leaves `<`, `>` and `&` as they are. */
+export const rawJson = (value: unknown): string =>
+  compactJson(value).replace(/\\(?:\\|u00(3c|3e|26))/g, (all, code?: string) =>
+    code === undefined ? all : String.fromCodePoint(Number.parseInt(code, 16)),
+  );
+
 /** Prints one value per line. `order`: sorted keys as for Go maps, or insertion order as for Go structs. */
 export function indentedJson(
   value: unknown,

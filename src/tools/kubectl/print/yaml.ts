@@ -7,11 +7,19 @@ import { isRecord } from "../../../shared/data/record";
 import { resolvesToString } from "../../../shared/text/yaml-scalar";
 import { naturalOrder } from "./natural-order";
 
-/** Strings are folded at the first space after this column. */
-const BEST_WIDTH = 80;
+interface YamlStyle {
+  /** Strings are folded at the first space after this column. */
+  readonly width: number;
+  /** The indentation of a list below its key. */
+  readonly listIndent: number;
+}
 
 export function toYaml(value: unknown): string {
-  const out = new Emitter();
+  return styledYaml(value, { width: 80, listIndent: 0 });
+}
+
+export function styledYaml(value: unknown, style: YamlStyle): string {
+  const out = new Emitter(style);
   out.root(value);
   return out.text;
 }
@@ -21,6 +29,11 @@ type Dict = Record<string, unknown>;
 class Emitter {
   text = "";
   #column = 0;
+  readonly #style: YamlStyle;
+
+  constructor(style: YamlStyle) {
+    this.#style = style;
+  }
 
   root(value: unknown): void {
     if (isRecord(value) && keysOf(value).length > 0) this.#map(value, 0, true);
@@ -54,7 +67,8 @@ class Emitter {
 
   #member(value: unknown, indent: number): void {
     if (isRecord(value) && keysOf(value).length > 0) this.#map(value, indent + 2, false);
-    else if (Array.isArray(value) && value.length > 0) this.#list(value, indent, false);
+    else if (Array.isArray(value) && value.length > 0)
+      this.#list(value, indent + this.#style.listIndent, false);
     else {
       this.#write(" ");
       this.#leaf(value, indent);
@@ -91,13 +105,14 @@ class Emitter {
     else this.#literal(text, inner);
   }
 
-  /** Writes a string, folding it at spaces past `BEST_WIDTH`. */
+  /** Writes a string, folding it at spaces past the style's width. */
   #folding(text: string, indent: number, breaks: boolean, write: (c: string) => string): void {
     const chars = Array.from(text);
     let spaces = false;
     for (const [i, c] of chars.entries()) {
       if (c === " ") {
-        if (breaks && !spaces && this.#column > BEST_WIDTH && chars[i + 1] !== " ") this.#newLine(indent);
+        if (breaks && !spaces && this.#column > this.#style.width && chars[i + 1] !== " ")
+          this.#newLine(indent);
         else this.#write(c);
         spaces = true;
       } else {
@@ -113,7 +128,7 @@ class Emitter {
     for (const [i, c] of chars.entries()) {
       if (c === " ") {
         const inside = i > 0 && i < chars.length - 1;
-        if (breaks && !spaces && inside && this.#column > BEST_WIDTH && chars[i + 1] !== " ")
+        if (breaks && !spaces && inside && this.#column > this.#style.width && chars[i + 1] !== " ")
           this.#newLine(indent);
         else this.#write(c);
         spaces = true;
@@ -133,7 +148,7 @@ class Emitter {
         this.#write(escapeOf(c));
         spaces = false;
       } else if (c === " ") {
-        if (breaks && !spaces && i > 0 && i < chars.length - 1 && this.#column > BEST_WIDTH) {
+        if (breaks && !spaces && i > 0 && i < chars.length - 1 && this.#column > this.#style.width) {
           this.#newLine(indent);
           if (chars[i + 1] === " ") this.#write("\\");
         } else this.#write(c);

@@ -6,14 +6,16 @@ import {
   finiteText,
   indentedJson,
   isTrue,
+  rawJson,
   sortedKeys,
+  styledYaml,
   toYaml,
   typeName,
   whyEndless,
   type Fn,
 } from "../../kit/kubectl";
 import { own, readJson, spend } from "../../kit/shared";
-import { overlay, type Values } from "../values";
+import { mapOf, overlay, type Values } from "../values";
 import { JSON_ERROR, jsonType } from "../go-struct";
 import { typeOf } from "./builtins";
 import { isSame, kindOf } from "./lists";
@@ -26,8 +28,6 @@ function paidFor<T>(fields: T[]): T[] {
   return fields;
 }
 
-/** The signatures let only a map or nil through. */
-const mapOf = (value: unknown): Values => (isGoMap(value) ? value : {});
 const entriesOf = (map: unknown, keep: (key: string) => boolean): Values =>
   Object.fromEntries(paidFor(Object.entries(mapOf(map))).filter(([key]) => keep(key)));
 
@@ -104,12 +104,15 @@ function merged(args: readonly unknown[], combine: (first: Values, other: Values
   return first;
 }
 
-const yaml: Fn = ([value]) => {
-  // A multiline string must be indented relative to its key.
-  if (typeof value === "string") return toYaml({ a: value }).slice("a: ".length).replace(/\n$/, "");
-  return toYaml(withoutFloats(finite(value ?? null))).replace(/\n$/, "");
-};
-const json: Fn = ([value]) => compactJson(withoutFloats(finite(value ?? null)));
+const encoding =
+  (encode: (value: unknown) => string): Fn =>
+  ([value]) =>
+    encode(withoutFloats(finite(value ?? null)));
+const yaml = (encode: (value: unknown) => string): Fn =>
+  encoding((value) =>
+    // A multiline string must be indented relative to its key.
+    (typeof value === "string" ? encode({ a: value }).slice("a: ".length) : encode(value)).replace(/\n$/, ""),
+  );
 
 const NO_VERSION = "invalid semantic version";
 
@@ -173,11 +176,11 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   },
   splitList: ([sign, text]) => split(sign, text),
   ternary: ([yes, no, condition]) => (condition === true ? yes : no),
-  toJson: json,
-  toPrettyJson: ([value]) => indentedJson(withoutFloats(finite(value ?? null)), "  "),
-  toRawJson: json,
-  toYaml: yaml,
-  toYamlPretty: yaml,
+  toJson: encoding(compactJson),
+  toPrettyJson: encoding((value) => indentedJson(value, "  ")),
+  toRawJson: encoding(rawJson),
+  toYaml: yaml(toYaml),
+  toYamlPretty: yaml((value) => styledYaml(value, { width: Infinity, listIndent: 2 })),
   typeIs: ([name, value]) => typeOf(value) === name,
   typeIsLike: ([name, value]) => typeOf(value) === name,
   typeOf: ([value]) => typeOf(value),

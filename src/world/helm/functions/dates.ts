@@ -1,20 +1,41 @@
 /** Sprig template functions for times and durations. A time is a string in RFC 3339, always in UTC. */
-import {
-  EPOCH_SECONDS,
-  formatGoDuration,
-  formatTime,
-  MONTH_NAMES,
-  parseGoDuration,
-  parseTime,
-} from "../../kit/api";
+import { EPOCH_SECONDS, formatGoDuration, formatTime, parseGoDuration, parseTime } from "../../kit/api";
 import { SECOND, type Micros, type Process } from "../../kit/kernel";
 import type { Fn } from "../../kit/kubectl";
+import { dateText, unixTime } from "../../kit/shell";
 import { int64Of } from "./numbers";
 import { CallError, textOf } from "./text";
 
 const TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/;
 /** The parts of a Go layout, which spells a fixed reference time. */
-const LAYOUT = /2006|Z07:00|MST|Jan|0[1-6]|15/g;
+const LAYOUT =
+  /January|Monday|(?:Jan|Mon)(?![a-z])|MST|PM|pm|2006|002|0[1-6]|15|_2(?!006)|[1-5]|[-Z]07(?::?00)?|%/g;
+/** Their directives in `strftime`. */
+const DIRECTIVES: Readonly<Record<string, string>> = {
+  "2006": "%Y",
+  "06": "%y",
+  January: "%B",
+  Jan: "%b",
+  "01": "%m",
+  "1": "%-m",
+  Monday: "%A",
+  Mon: "%a",
+  "002": "%j",
+  "02": "%d",
+  _2: "%e",
+  "2": "%-d",
+  "15": "%H",
+  "03": "%I",
+  "3": "%-I",
+  "04": "%M",
+  "4": "%-M",
+  "05": "%S",
+  "5": "%-S",
+  PM: "%p",
+  pm: "%P",
+  MST: "%Z",
+  "%": "%%",
+};
 /** The layout's parts for year, month, day, hour, minute and second. */
 const FIELDS = ["2006", "01", "02", "15", "04", "05"];
 const UNITS = Object.entries({ y: 365 * 86_400, mo: 30 * 86_400, d: 86_400, h: 3600, m: 60, s: 1 });
@@ -25,15 +46,11 @@ const isTime = (value: unknown): value is string => typeof value === "string" &&
 
 /** Formats a time with a Go layout such as `2006-01-02T15:04:05Z07:00`. */
 function goDate(layout: unknown, time: Micros): string {
-  const fields = formatTime(time).split(/[-T:.Z]/);
-  const parts: Readonly<Record<string, string | undefined>> = {
-    ...Object.fromEntries(FIELDS.map((part, i) => [part, fields[i]])),
-    "06": fields[0]?.slice(2),
-    Jan: MONTH_NAMES[Number(fields[1]) - 1],
-    "Z07:00": "Z",
-    MST: "UTC",
-  };
-  return textOf(layout).replaceAll(LAYOUT, (part) => parts[part] ?? part);
+  const zone = (part: string): string => (part.startsWith("Z") ? "Z" : part.replace("-07", "+00"));
+  return dateText(
+    unixTime(time),
+    textOf(layout).replaceAll(LAYOUT, (part) => DIRECTIVES[part] ?? zone(part)),
+  );
 }
 
 /** Reads the numeric parts of a layout, each at its own offset. */

@@ -1,6 +1,7 @@
 /** Turns the trace of a rendering into plain data. */
 import type { Failure, Reads, TemplatePlace } from "../../kit/kubectl";
 import {
+  parseValuePath,
   recordsIn,
   textIn,
   textsIn,
@@ -9,10 +10,11 @@ import {
   type ChartValue,
   type RenderedTemplate,
   type ResultLine,
+  type ValuePath,
 } from "../../kit/shared";
 import { nameOf, type Chart } from "../chart";
 import { ChartFailure } from "../chart-failure";
-import { parsePath, pathText, valueAt, type ValuePath } from "../value-path";
+import { pathText, valueAt } from "../value-path";
 import type { ValueLayer } from "../values";
 import { templateLines } from "./lines";
 import { addedText, originsIn, valueText, type Origins } from "./origins";
@@ -60,7 +62,7 @@ const readByHelm = ({ chart, prefix }: Member): readonly ValuePath[] =>
     ...textIn(dependency, "condition")
       .split(",")
       .filter(Boolean)
-      .map((one) => [...prefix, ...parsePath(one.trim())]),
+      .map((one) => [...prefix, ...parseValuePath(one.trim())]),
     ...textsIn(dependency["tags"]).map((tag) => ["tags", tag]),
     ...("import-values" in dependency
       ? [[...prefix, textIn(dependency, "alias") || textIn(dependency, "name")]]
@@ -144,7 +146,7 @@ class ValueList {
     const touched = new Set(read.flatMap((path) => [pathText(path), ...ancestorsOf(path)]));
     const whole = new Set([
       ...usedWhole,
-      ...[...usedWhole].map((text) => pathText(this.#asSet(parsePath(text)))),
+      ...[...usedWhole].map((text) => pathText(this.#asSet(parseValuePath(text)))),
       ...byHelm.map(pathText),
       // A subchart's values include the global ones.
       ...(this.#members.some(({ prefix }) => usedWhole.has(pathText(prefix))) ? ["global"] : []),

@@ -1,8 +1,8 @@
 /** Finds the files and flags that set a value. */
 import { isGoMap, withoutFloats, yamlLines } from "../../kit/api";
-import { compactJson, toYaml } from "../../kit/kubectl";
-import type { ValueOrigin } from "../../kit/shared";
-import { membersIn, valueAt, type ValuePath } from "../value-path";
+import { rawJson, toYaml } from "../../kit/kubectl";
+import type { ValueOrigin, ValuePath } from "../../kit/shared";
+import { membersIn, valueAt } from "../value-path";
 import type { ValueLayer } from "../values";
 
 const MAX_LENGTH = 200;
@@ -12,7 +12,7 @@ export function valueText(value: unknown): string {
   const plain = withoutFloats(value);
   const isScalar = membersIn(plain).length === 0;
   const scalar = isScalar ? toYaml({ a: plain }).slice("a: ".length, -1) : "";
-  const text = isScalar && !scalar.includes("\n") ? scalar : compactJson(plain);
+  const text = isScalar && !scalar.includes("\n") ? scalar : rawJson(plain);
   return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text;
 }
 

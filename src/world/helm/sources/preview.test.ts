@@ -115,6 +115,14 @@ describe("the origins of values", () => {
     });
   });
 
+  it("show a value's text without Go's escapes", () => {
+    const { values } = preview({
+      "values.yaml": 'run: ["a && b > c"]\n',
+      "templates/a.yaml": "a: {{ toJson .Values.run }}\n",
+    });
+    expect(values.find(({ path }) => path === "run")?.value).toBe('["a && b > c"]');
+  });
+
   it("are none for a value that a template adds", () => {
     const text = `{{ $_ := set .Values "a" 1 }}{{ $_ := merge .Values (dict "b" (dict "c" "x")) }}
 {{ $_ := set .Values "self" .Values }}k: {{ .Values.a }}{{ .Values.b.c }}{{ if .Values.self }}{{ end }}`;

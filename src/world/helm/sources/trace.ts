@@ -6,8 +6,9 @@ import {
   type TemplateNode,
   type TemplateObserver,
 } from "../../kit/kubectl";
+import type { ValuePath } from "../../kit/shared";
 import type { Chart } from "../chart";
-import { memberOf, membersIn, pathText, valueAt, type ValuePath } from "../value-path";
+import { memberOf, membersIn, pathText, valueAt } from "../value-path";
 
 /** Go's text for a missing value. Helm removes it from the result. */
 export const NO_VALUE = "<no value>";

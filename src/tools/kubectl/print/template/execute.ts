@@ -273,8 +273,19 @@ class Execution {
 
   #call([first, ...rest]: Call, dot: Datum, piped: boolean, last: unknown): unknown {
     const head = first as Expression;
-    const name = textOf(head);
     const value = head.type === "function" ? this.#surroundings.functions[head.name] : this.#value(head, dot);
+    return this.#apply(value, [head, ...rest], dot, piped, last);
+  }
+
+  /** Calls the value of a call's first word, if that is a function or a method. */
+  #apply(
+    value: unknown,
+    [head, ...rest]: readonly [Expression, ...Expression[]],
+    dot: Datum,
+    piped = false,
+    last?: unknown,
+  ): unknown {
+    const name = textOf(head);
     if (!isFunction(value)) {
       if (rest.length > 0 || piped)
         throw this.#error(`can't give argument to non-function ${name}`, head.at, name);
@@ -286,7 +297,9 @@ class Execution {
     if (miscount !== undefined) throw this.#error(miscount, head.at, name);
     const args: unknown[] = [];
     for (const expression of rest) {
-      args.push(this.#argument(value, args.length, this.#value(expression, dot), expression));
+      const found = this.#value(expression, dot);
+      const given = isFunction(found) ? this.#apply(found, [expression], dot) : found;
+      args.push(this.#argument(value, args.length, given, expression));
       // `and` and `or` short-circuit.
       if ((name === "and" && !isTrue(args.at(-1))) || (name === "or" && isTrue(args.at(-1))))
         return args.at(-1);
@@ -380,6 +393,8 @@ class Execution {
 const isFunction = (value: unknown): value is Fn => typeof value === "function";
 
 function printed(value: unknown): string {
+  // Go's `fmt.Stringer`.
+  if (isGoMap(value) && isFunction(value["String"])) return finiteText(value["String"]([]));
   return value === MISSING || value === undefined || value === null ? "<no value>" : finiteText(value);
 }
 

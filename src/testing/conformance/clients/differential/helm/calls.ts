@@ -118,6 +118,8 @@ semver "new"
 exists .Values "text"
 list (upper .Chart.Home) (lower .Chart.Type) (first .Chart.Keywords) (len .Chart.Annotations)
 .Files.Get 1
+list (.Files.Lines "typo.txt") (upper .Capabilities.KubeVersion.String) (toRawJson (dict "a" "<&>\\u003c"))
+toYamlPretty (dict "a" (list 1 (dict "b" (list "x")) (list 2)) "long" (repeat 30 "abc ") "lines" "a\nb")
 .Capabilities.APIVersions.Has .Values.float
 `
   .trim()

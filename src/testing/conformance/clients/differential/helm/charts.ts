@@ -20,6 +20,9 @@ const template = (text: string): Files => ({ "templates/a.yaml": text });
 const DEPENDENCY = "{name: db, version: 1.0.0}";
 const SUBCHART: Files = { "charts/db/Chart.yaml": HEAD.replace("shop", "db") };
 
+const LAYOUT =
+  "Jan 2, 2006|January Monday Mon|3:04PM 03pm|-07:00 -0700 Z0700|_2 002 1/2/06 4:5|05.000 Janet 100%";
+
 const OLD_APIS = Object.entries({
   "extensions/v1beta1": "Deployment Ingress NetworkPolicy",
   "apps/v1beta1": "StatefulSet",
@@ -84,6 +87,23 @@ export const CHARTS: Readonly<Record<string, Files>> = {
   "kept-list": template(
     "kind: List\nmetadata: {name: a}\nitems: [{metadata: {annotations: {helm.sh/resource-policy: keep}}}]",
   ),
+  "built-in-objects": {
+    ...SUBCHART,
+    ...metadata(
+      `${HEAD}maintainers: [{name: a, url: "https://example.com"}]\ndependencies: [${DEPENDENCY}]\n`,
+    ),
+    "conf/a.txt": "a {{ .Values.port }}\n",
+    ...template(
+      [
+        `${object("v1", "ConfigMap", "objects")}data:`,
+        '  {{- tpl (.Files.Glob "conf/*").AsConfig . | nindent 2 }}',
+        "  version: {{ .Capabilities.KubeVersion }}",
+        '  people: "{{ range .Chart.Maintainers }}{{ .Name }} {{ upper .Email }} {{ .URL }}{{ end }}"',
+        '  charts: "{{ range .Chart.Dependencies }}{{ .Name }} {{ .Version }} {{ upper .Alias }}{{ end }}"',
+        `  date: {{ dateInZone "${LAYOUT}" (toDate "2006-01-02Z07:00" "2024-02-05Z" | dateModify "13h4m9s") "UTC" }}`,
+      ].join("\n"),
+    ),
+  },
   "wrong-crd": { "crds/a.yaml": CONFIG },
 };
 

@@ -1,5 +1,6 @@
 {{- $app := ternary "mariadb" $chart (eq $chart "wordpress") }}
-{{- $name := ternary .Release.Name (printf "%s-%s" .Release.Name $app) (contains $app .Release.Name) }}
+{{- $alias := ternary "mariadb" .Chart.Name (eq $chart "wordpress") }}
+{{- $name := ternary .Release.Name (printf "%s-%s" .Release.Name $alias) (contains $alias .Release.Name) }}
 {{- $own := ternary (.Values.mariadb | default dict) .Values (eq $chart "wordpress") }}
 {{- $isPostgres := eq $app "postgresql" }}
 {{- $port := ternary 5432 3306 $isPostgres }}
@@ -20,25 +21,25 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}{{ $suffix }}
-  labels: { app.kubernetes.io/name: {{ $app }}, app.kubernetes.io/instance: {{ $.Release.Name }} }
+  labels: { app.kubernetes.io/name: {{ $alias }}, app.kubernetes.io/instance: {{ $.Release.Name }} }
 spec:
   clusterIP: {{ quote $address }}
   ports: [{ name: {{ $app }}, port: {{ $port }} }]
-  selector: { app.kubernetes.io/name: {{ $app }}, app.kubernetes.io/instance: {{ $.Release.Name }} }
+  selector: { app.kubernetes.io/name: {{ $alias }}, app.kubernetes.io/instance: {{ $.Release.Name }} }
 {{- end }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}
-  labels: { app.kubernetes.io/name: {{ $app }}, app.kubernetes.io/instance: {{ .Release.Name }} }
+  labels: { app.kubernetes.io/name: {{ $alias }}, app.kubernetes.io/instance: {{ .Release.Name }} }
 spec:
   serviceName: {{ $name }}{{ ternary "-hl" "-headless" $isPostgres }}
   selector:
-    matchLabels: { app.kubernetes.io/name: {{ $app }}, app.kubernetes.io/instance: {{ .Release.Name }} }
+    matchLabels: { app.kubernetes.io/name: {{ $alias }}, app.kubernetes.io/instance: {{ .Release.Name }} }
   template:
     metadata:
-      labels: { app.kubernetes.io/name: {{ $app }}, app.kubernetes.io/instance: {{ .Release.Name }} }
+      labels: { app.kubernetes.io/name: {{ $alias }}, app.kubernetes.io/instance: {{ .Release.Name }} }
     spec:
       containers:
         - name: {{ $app }}
@@ -71,7 +72,7 @@ spec:
       volumes: [{ name: data, emptyDir: {} }]
 {{- end }}
 {{- if eq $chart "wordpress" }}
-{{- $site := ternary .Release.Name (printf "%s-wordpress" .Release.Name) (contains $chart .Release.Name) }}
+{{- $site := ternary .Release.Name (printf "%s-%s" .Release.Name .Chart.Name) (contains .Chart.Name .Release.Name) }}
 ---
 apiVersion: v1
 kind: Secret
@@ -84,24 +85,24 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $site }}
-  labels: { app.kubernetes.io/name: wordpress, app.kubernetes.io/instance: {{ .Release.Name }} }
+  labels: { app.kubernetes.io/name: {{ .Chart.Name }}, app.kubernetes.io/instance: {{ .Release.Name }} }
 spec:
   type: {{ .Values.service.type }}
   ports: [{ name: http, port: 80, targetPort: http }]
-  selector: { app.kubernetes.io/name: wordpress, app.kubernetes.io/instance: {{ .Release.Name }} }
+  selector: { app.kubernetes.io/name: {{ .Chart.Name }}, app.kubernetes.io/instance: {{ .Release.Name }} }
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ $site }}
-  labels: { app.kubernetes.io/name: wordpress, app.kubernetes.io/instance: {{ .Release.Name }} }
+  labels: { app.kubernetes.io/name: {{ .Chart.Name }}, app.kubernetes.io/instance: {{ .Release.Name }} }
 spec:
   replicas: {{ .Values.replicaCount }}
   selector:
-    matchLabels: { app.kubernetes.io/name: wordpress, app.kubernetes.io/instance: {{ .Release.Name }} }
+    matchLabels: { app.kubernetes.io/name: {{ .Chart.Name }}, app.kubernetes.io/instance: {{ .Release.Name }} }
   template:
     metadata:
-      labels: { app.kubernetes.io/name: wordpress, app.kubernetes.io/instance: {{ .Release.Name }} }
+      labels: { app.kubernetes.io/name: {{ .Chart.Name }}, app.kubernetes.io/instance: {{ .Release.Name }} }
     spec:
       containers:
         - name: wordpress

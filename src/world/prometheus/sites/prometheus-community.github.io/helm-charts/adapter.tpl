@@ -1,5 +1,6 @@
-{{- if eq .Chart.Name "prometheus-adapter" }}
-{{- $name := ternary .Release.Name (printf "%s-prometheus-adapter" .Release.Name) (contains .Chart.Name .Release.Name) }}
+{{- $chart := index .Chart.Annotations "kubarium.dev/simplified" }}
+{{- if eq $chart "prometheus-adapter" }}
+{{- $name := ternary .Release.Name (printf "%s-%s" .Release.Name .Chart.Name) (contains .Chart.Name .Release.Name) }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:

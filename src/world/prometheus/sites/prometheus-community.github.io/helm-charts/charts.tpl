@@ -1,3 +1,4 @@
+{{- $chart := index .Chart.Annotations "kubarium.dev/simplified" }}
 {{- $release := .Release.Name }}
 {{- $verbs := list "get" "list" "watch" }}
 {{- $sees := list
@@ -5,7 +6,7 @@
     "resources" (list "nodes" "nodes/metrics" "services" "endpoints" "pods"))
   (dict "apiGroups" (list "discovery.k8s.io") "resources" (list "endpointslices") "verbs" $verbs)
   (dict "nonResourceURLs" (list "/metrics") "verbs" (list "get")) }}
-{{- $isPlain := eq .Chart.Name "prometheus" }}
+{{- $isPlain := eq $chart "prometheus" }}
 {{- $agents := list
   (dict "kind" "Deployment" "app" "kube-state-metrics" "name" (printf "%s-kube-state-metrics" $release) "port" 8080
     "reads" (list (dict "apiGroups" (list "" "apps") "resources" (list "nodes" "pods" "deployments") "verbs" $verbs))
@@ -13,8 +14,8 @@
   (dict "kind" "DaemonSet" "app" "prometheus-node-exporter" "container" "node-exporter" "port" 9100 "scraped" $isPlain
     "name" (printf "%s-prometheus-node-exporter" $release) "image" "quay.io/prometheus/node-exporter:v1.10.2") }}
 {{- $parts := list }}
-{{- if eq .Chart.Name "prometheus" }}
-{{- $full := ternary $release (printf "%s-prometheus" $release) (contains "prometheus" $release) }}
+{{- if eq $chart "prometheus" }}
+{{- $full := ternary $release (printf "%s-%s" $release .Chart.Name) (contains .Chart.Name $release) }}
 {{- $server := .Values.server }}
 {{- $given := index .Values.serverFiles "prometheus.yml" | default dict }}
 {{- $jobs := $given.scrape_configs | default (include "jobs" . | fromYaml).jobs }}
@@ -39,8 +40,8 @@
   "port" 9093 "image" "quay.io/prometheus/alertmanager:v0.29.0") }}
 {{- end }}
 {{- end }}
-{{- if eq .Chart.Name "kube-prometheus-stack" }}
-{{- $full := ternary $release (printf "%s-kube-prometheus-stack" $release) (contains "kube-prometheus-stack" $release) | trunc 26 | trimSuffix "-" }}
+{{- if eq $chart "kube-prometheus-stack" }}
+{{- $full := ternary $release (printf "%s-%s" $release .Chart.Name) (contains .Chart.Name $release) | trunc 26 | trimSuffix "-" }}
 {{- $grafana := printf "%s-grafana" $release }}
 {{- $parts = concat $agents (list
   (dict "kind" "Deployment" "app" "kube-prometheus-stack-operator" "container" "kube-prometheus-stack"
