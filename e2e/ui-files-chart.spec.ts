@@ -43,6 +43,17 @@ test("a chart's result follows its template and values, and Apply installs it", 
   );
 });
 
+test("the result's marked line stays in view when its pane shrinks", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 1000 });
+  await addChart(page);
+  await editor(page).getByText("image:").click();
+  const marked = result(page).locator(".chart-marked");
+  await expect(marked).toBeInViewport({ ratio: 0.5 });
+  await page.setViewportSize({ width: 1366, height: 520 });
+  await expect(result(page).getByText("apiVersion")).not.toBeInViewport();
+  await expect(marked).toBeInViewport({ ratio: 0.5 });
+});
+
 test("on a phone, the last result stays below a template that has an error", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await addChart(page);

@@ -56,6 +56,19 @@ const marks = EditorView.decorations.of(({ state, viewport }) => {
   return Decoration.set(ranges, true);
 });
 
+function revealMark(view: EditorView): void {
+  const [first] = view.state.field(shown).marked;
+  if (first !== undefined)
+    view.dispatch({ effects: EditorView.scrollIntoView(view.state.doc.line(first).from, { yMargin: 48 }) });
+}
+
+/** Problems and notes that appear below the result make it lower. */
+const markStaysInView = ViewPlugin.define((view) => {
+  const observer = new ResizeObserver(() => revealMark(view));
+  observer.observe(view.dom);
+  return { destroy: () => observer.disconnect() };
+});
+
 export function createResultView(
   parent: HTMLElement,
   label: string,
@@ -71,6 +84,7 @@ export function createResultView(
     editorTheme,
     shown,
     marks,
+    markStaysInView,
     EditorState.readOnly.of(true),
     EditorView.editable.of(false),
     EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
@@ -86,8 +100,5 @@ export function showResult(view: EditorView, lines: readonly ShownLine[], marked
     ? []
     : changeBetween(view.state.doc.toString(), lines.map(({ text }) => text).join("\n"));
   view.dispatch({ changes, effects: show.of({ lines, marked: new Set(marked) }) });
-  if (marked[0] !== undefined)
-    view.dispatch({
-      effects: EditorView.scrollIntoView(view.state.doc.line(marked[0]).from, { yMargin: 48 }),
-    });
+  revealMark(view);
 }
