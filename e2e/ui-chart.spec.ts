@@ -58,6 +58,9 @@ test("a lesson draws the chart of the last command, and marks the value that it 
   await expect(picture.locator("[data-arrow]")).toHaveCount(2);
   await expect(picture.locator("[data-unused]")).toHaveText("replicas=7not used");
   await expect(picture.locator("[data-overridden]")).toHaveText("replicaCount: 1 overridden");
+  await page.setViewportSize({ width: 390, height: 844 });
+  for (const mark of await picture.locator("[data-span=marked]").all()) await expect(mark).toBeInViewport();
+  await page.setViewportSize({ width: 1280, height: 720 });
   await page.getByRole("button", { name: "Objects", exact: true }).click();
   await expect(page.locator("[data-chart]")).toHaveCount(0);
 });

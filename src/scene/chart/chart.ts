@@ -23,7 +23,7 @@ import { sourceBoxes, type ListedValue } from "./values";
 /** The gap between two columns has room for this many. */
 const MAX_ARROWS = 3;
 /** In characters. */
-const MIN_WIDTH = { values: 14, template: 26, result: 18, error: 34 };
+const MIN_WIDTH = { values: 14, template: 26, result: 18, error: 28 };
 const MAX_VALUES_WIDTH = 24;
 /** Of a longer message, the place at its start and the cause at its end are kept. */
 const MESSAGE = { start: 80, end: 180 };

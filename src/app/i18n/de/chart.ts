@@ -7,8 +7,6 @@ export const chart: ChartMessages = {
   none: "Es wurde noch kein Chart gerendert. Führe helm template, helm install oder helm upgrade aus.",
   forgotten: "Das Chart dieses Helm-Befehls ist nicht mehr gespeichert.",
   unknownTemplate: (name, template) => `Das Chart ${name} hat kein Template ${template}.`,
-  values: "Werte",
-  noValues: "keine in diesen Zeilen",
   kept: (release) => `übernommen von ${release}`,
   result: "Ergebnis",
   error: "Fehler",

@@ -7,8 +7,6 @@ export const chart = {
   none: "No chart has been rendered yet. Run helm template, helm install or helm upgrade.",
   forgotten: "The chart of this Helm command is no longer kept.",
   unknownTemplate: (name: string, template: string) => `The chart ${name} has no template ${template}.`,
-  values: "Values",
-  noValues: "none in these lines",
   kept: (release: string) => `kept from ${release}`,
   result: "Result",
   error: "Error",

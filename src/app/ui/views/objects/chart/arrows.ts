@@ -17,7 +17,7 @@ export function routeArrows(
   { sources, arrows }: ChartExcerpt,
   { parent, em, boxOf }: Measurement,
 ): MeasuredArrow[] {
-  const isUpright = parent.dataset["form"] === "upright";
+  const { form } = parent.dataset;
   const templateLine = (line: number | undefined): Element | null =>
     parent.querySelector(`[data-template-line="${line}"]`);
   const values = [...parent.querySelectorAll("[data-chart-value]")];
@@ -35,22 +35,25 @@ export function routeArrows(
   const start = ({ x, y }: Rect): Point => [x - CLEARANCE * em, y + MIDDLE * em];
   const end = (box: Rect): Point => [right(box) + CLEARANCE * em, box.y + MIDDLE * em];
 
-  /** An upright picture has its lanes in the margins: on the left for values, and on the right for results. */
-  const route = (links: readonly Link[], margin: "left" | "right"): MeasuredArrow[] =>
+  /** @param margin the side on which the arrows run, if they lead to a card below */
+  const route = (links: readonly Link[], margin: "left" | "right" | undefined): MeasuredArrow[] =>
     links.flatMap((link, at) => {
       const [from, to] = [link.from, link.to].map((line) => boxOf(line?.querySelector("code")));
       const card = boxOf(link.from?.closest(".picture-card"));
       if (!from || !to || !card) return [];
-      const isLeft = isUpright && margin === "left";
-      const [first, last] = [isLeft ? start(from) : end(from), isUpright && !isLeft ? end(to) : start(to)];
+      const isLeft = margin === "left";
+      const [first, last] = [isLeft ? start(from) : end(from), margin === "right" ? end(to) : start(to)];
       // Arrows that run down cross each other least if the upper one takes the outer lane.
       const lane = (last[1] > first[1] ? links.length - at : at + 1) * LANE * em;
       const x = isLeft ? card.x - lane : right(card) + lane;
-      const isLevel = !isUpright && Math.abs(first[1] - last[1]) < 0.2 * em;
+      const isLevel = !margin && Math.abs(first[1] - last[1]) < 0.2 * em;
       const points: Point[] = isLevel
         ? [[first[0], last[1]], last]
         : [first, [x, first[1]], [x, last[1]], last];
       return { points, meaning: "request", state: "current", radius: 0.3 };
     });
-  return [...route(reads, "left"), ...route(writes, "right")];
+  return [
+    ...route(reads, form === "wide" || form === "stacked" ? undefined : "left"),
+    ...route(writes, form === "wide" ? undefined : "right"),
+  ];
 }

@@ -1,4 +1,4 @@
-/** Draws a chart's excerpt in three columns, whose rows set the template's lines beside their result. */
+/** Draws a chart's excerpt as values, template and result. Side by side, a template's line stands beside its result. */
 import { Fragment, memo, useCallback, type CSSProperties, type ReactNode } from "react";
 import type { ChartExcerpt, ChartRow, SourceBox, ValueLine } from "../../../../../scene/chart/types";
 import { baseName } from "../../../../../shared/text/path";
@@ -10,10 +10,7 @@ import { MeasuredArrows, type Measurement } from "../../shared/kit/measured-arro
 import { MONO_WIDTH, withWholeNames } from "../../shared/kit/text";
 import { routeArrows } from "./arrows";
 import "./chart.css";
-
-/** In em: a column's padding, and the gap between two columns. */
-const [PADDING, GAP] = [0.6, 1.9];
-const UPRIGHT_WIDTH = 26;
+import { columnsOf, formsOf, GAP, MARGIN, PADDING } from "./forms";
 
 const Spoken = ({ children }: { readonly children: string }): ReactNode => (
   <span className="sr-only"> {children} </span>
@@ -131,19 +128,17 @@ function Result({ excerpt }: Pick<ColumnProps, "excerpt">): ReactNode {
 }
 
 export const ChartDrawing = memo(function ChartDrawing({ excerpt }: Pick<ColumnProps, "excerpt">): ReactNode {
-  const { chart, release, sources, template, rows, pointed, widths } = excerpt;
+  const { chart, release, sources, template, rows, pointed } = excerpt;
   const words = chartMessages();
-  const columns = [widths.values, widths.template, widths.result].map(
-    (width) => width * MONO_WIDTH + 2 * PADDING,
-  );
+  const tracks = (form: "wide" | "stacked"): string =>
+    columnsOf(excerpt, form)
+      .map((width) => `minmax(0, ${width}fr)`)
+      .join(" ");
   const route = useCallback((measurement: Measurement) => routeArrows(excerpt, measurement), [excerpt]);
   return (
     <Frame
       className="chart-picture"
-      forms={[
-        { name: "wide", w: columns.reduce((sum, width) => sum + width, 2 * GAP) },
-        { name: "upright", w: UPRIGHT_WIDTH },
-      ]}
+      forms={formsOf(excerpt)}
       subject={JSON.stringify(excerpt)}
       role="group"
       aria-label={chart === "" ? words.error : words.label(chart, release)}
@@ -152,23 +147,21 @@ export const ChartDrawing = memo(function ChartDrawing({ excerpt }: Pick<ColumnP
       <div
         className="chart-columns"
         style={styleVars({
-          "--columns": columns.map((width) => `minmax(0, ${width}fr)`).join(" "),
+          "--columns": tracks("wide"),
+          "--stacked-columns": tracks("stacked"),
           "--rows": `${rows.length + 1}`,
           "--padding": `${PADDING}em`,
           "--gap": `${GAP}em`,
+          "--margin": `${MARGIN}em`,
         })}
       >
-        <div className="chart-values">
-          {sources.map((source, at) => (
-            <Source key={at} {...source} />
-          ))}
-          {sources.length === 0 && (
-            <Card surface="zone">
-              <h3>{words.values}</h3>
-              {template !== undefined && <small>{words.noValues}</small>}
-            </Card>
-          )}
-        </div>
+        {sources.length > 0 && (
+          <div className="chart-values">
+            {sources.map((source, at) => (
+              <Source key={at} {...source} />
+            ))}
+          </div>
+        )}
         {template !== undefined && (
           <Card surface="zone" data-side="template" data-reads={pointed.join(" ")}>
             <h3>{template}</h3>
