@@ -133,6 +133,8 @@ for (const seed of starts) {
     page.on("popup", (popup) => void popup.close());
     page.on("dialog", (dialog) => void dialog.accept());
     await state?.enter(visited);
+    // The course has buttons that open an article. A browser stays on its page after this status.
+    await page.route(/\.html(?:\?|$)/, (route) => route.fulfill({ status: 204 }));
     const random = randomOf(seed);
     const moves: string[] = [];
     try {
