@@ -53,3 +53,16 @@ test("the tour of a scale-up takes one key press per step, and resumes after Loo
   await expect(page.locator("[data-present]").first()).toBeVisible();
   await expect(page.getByRole("button", { name: /^Pause/ })).toBeVisible();
 });
+
+test("Play ends a tour whose step is at the present", async ({ page }) => {
+  await loadPage(page, "/");
+  await page.evaluate(() => window.kubarium.pause());
+  await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-3" }));
+  await page.getByRole("button", { name: "Follow it" }).click();
+  await expect(page.locator(".tour")).toHaveAttribute("data-tour", "done");
+  await expect(page.locator("[data-past]")).toHaveCount(0);
+  const before = await page.evaluate(() => window.kubarium.scene().time);
+  await page.locator("[data-control=play]").click();
+  await expect(page.locator(".tour")).toHaveCount(0);
+  await expect.poll(() => page.evaluate(() => window.kubarium.scene().time)).toBeGreaterThan(before);
+});

@@ -40,6 +40,7 @@ import { followItAction } from "./inside-actions";
 import { cancelBurst, hasBurst } from "./scaling";
 import { attempt } from "./requests";
 import { setDock } from "../navigation/navigation";
+import { notifyPlayPressed } from "../playback/clock";
 import { choosePace, pause, play, runToNext } from "../playback/controls";
 import type { Action } from "./types";
 import { whatIfAction } from "./what-if";
@@ -52,6 +53,7 @@ export function togglePlay(): void {
     return;
   }
   const { playing } = clock;
+  if (!playing) notifyPlayPressed();
   attempt(
     playing ? text.transport.pause : text.transport.play,
     playing ? pause({ keepsBeat: true }) : play(),

@@ -8,7 +8,7 @@ import { playbackRequested, useCluster } from "../scene/cluster-store";
 import { sendToWorker } from "../session/worker-connection";
 
 /** In the order in which they were made. */
-const claims = new Set<{ request: ClockOverride }>();
+const claims = new Set<{ request: ClockOverride; readonly onPlayPressed: (() => void) | undefined }>();
 let sent: ClockOverride = {};
 
 /** A pause wins over playing, any hold applies, and the latest pace wins. */
@@ -41,9 +41,12 @@ export function syncClock(): void {
   if (override.playing === undefined && clock.chosenPlaying && !clock.pausedAtBeat) playbackRequested(true);
 }
 
-/** @returns a function that releases the claim, and may be called repeatedly */
-export function claimClock(request: ClockOverride): () => void {
-  const claim = { request };
+/**
+ * @param onPlayPressed ends a feature that would otherwise pause the clock again
+ * @returns a function that releases the claim, and may be called repeatedly
+ */
+export function claimClock(request: ClockOverride, onPlayPressed?: () => void): () => void {
+  const claim = { request, onPlayPressed };
   claims.add(claim);
   syncClock();
   return () => {
@@ -51,6 +54,10 @@ export function claimClock(request: ClockOverride): () => void {
     // An effect releases its claim just before it makes the next one.
     queueMicrotask(syncClock);
   };
+}
+
+export function notifyPlayPressed(): void {
+  for (const { onPlayPressed } of claims) onPlayPressed?.();
 }
 
 /** Ends the parts of claims that contradict an explicit choice, so that a button always takes effect. */

@@ -35,7 +35,11 @@ export function useTourClock(
   useEffect(() => {
     const recording = currentRecording();
     if (isLed || !recording || target === null) return;
-    const release = claimClock({ playing: target === "running" });
+    // A step's instant may be the present, where there is no recording to play.
+    const release = claimClock(
+      { playing: target === "running" },
+      typeof target === "number" ? leaveInside : undefined,
+    );
     if (typeof target === "number") {
       const after = recording.after(target);
       const instant = after.time < nextTime || nextTime < target ? after : { time: target, done: Infinity };
