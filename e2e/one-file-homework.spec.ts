@@ -52,7 +52,7 @@ for (const engine of ["Chromium", "Firefox"])
       await student.drop({ "ada.json": JSON.stringify(half) });
       await student.click("button", "Continue this work");
       await student.click("button", "Go to my homework");
-      await student.click("[data-lessons] li:first-child button");
+      await student.click("[data-lessons] button", "Replicas and self-healing");
       await student.click(".lesson[data-ready=true] label", "has a new name");
       await student.click(".lesson button", "Submit guess");
       await student.click(`[data-pod^="default/web-"]`);
