@@ -93,10 +93,9 @@ async function readExport(projector: Page, slides: readonly number[]): Promise<r
     const { deck } = window.kubarium;
     // Saving as JSON runs each slide's moves, so keep only these slides and those that they continue.
     const sections = (await deck.save({ format: "markdown" })).split(/^(?=## )/m);
-    const kept = [...sections.keys()].filter(
-      (at) =>
-        numbers.includes(at) || (numbers.includes(at + 1) && sections[at + 1]?.includes("cluster: previous")),
-    );
+    const isKept = (at: number): boolean =>
+      numbers.includes(at) || (sections[at + 1]?.includes("cluster: previous") === true && isKept(at + 1));
+    const kept = [...sections.keys()].filter(isKept);
     await deck.open([0, ...kept].map((at) => sections[at]).join(""));
     const file: { moments: unknown[] } = JSON.parse(await deck.save());
     await deck.open(
