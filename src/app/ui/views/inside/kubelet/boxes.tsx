@@ -21,6 +21,9 @@ import { Name } from "../../shared/kit/text";
 import { TruncatedList, showRound } from "../lists";
 import { Box, Heading, StateSign, StationBox, StationContext, useShowsDetails, useStation } from "../station";
 
+/** On a phone, a static pod's name is wider than its box. */
+const WRAPPED = "max-sm:block! max-sm:whitespace-normal!";
+
 export interface KubeletProps {
   readonly view: InsideView<KubeletPicture>;
 }
@@ -84,7 +87,7 @@ export function DesiredPodsBox({ view }: KubeletProps): ReactNode {
   return (
     <StationBox id="should">
       {sync && (
-        <NameChip data-lit title={sync.name}>
+        <NameChip data-lit className={WRAPPED} title={sync.name}>
           {sync.why === "deleted" || sync.why === "ended" ? <s>{sync.name}</s> : sync.name}
         </NameChip>
       )}
@@ -165,7 +168,7 @@ export function Sandbox({ sync: { name, before, after } }: { readonly sync: PodS
       isInactive={ip === undefined}
       change={isCreated ? "new" : undefined}
     >
-      <Name name={name} title={name} />
+      <Name name={name} className={WRAPPED} title={name} />
       <small>{ip === undefined ? words.noSandbox : `${words.sandbox} ${ip}`}</small>
       {ip !== undefined && (
         <div>
@@ -227,7 +230,7 @@ export function StatusReportBox({
     <StationBox id="report">
       {sync && isShown && sync.report.state !== "gone" && (
         <div className="status-report">
-          <Name name={sync.name} title={sync.name} />
+          <Name name={sync.name} className={WRAPPED} title={sync.name} />
           <b>{sync.report.status.replaceAll(/(?<=[a-z])(?=[A-Z])/g, "\u200b")}</b>
           {sync.report.isReady ? words.ready : words.unready}
           {sync.report.state === "failed" && <strong>{words.unsent}</strong>}
