@@ -81,7 +81,7 @@ test("a step stops at its goal, and the terminal follows the steps", SOAK, async
   await expect(page.locator("[data-clock]")).toContainText(/^00:/);
   await panel(page).getByRole("button", { name: "Next step" }).click();
   await expect(rows).toBeHidden();
-  await panel(page).getByRole("button", { name: "Next lesson" }).click();
+  await panel(page).getByRole("button", { name: "Skip" }).click();
   await page.locator("[data-lesson^='43'][data-ready=true]").waitFor();
   await page.locator("[data-dock=kubectl]").click();
   await expect(rows).toBeVisible();
