@@ -8,7 +8,7 @@ import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import { pressShortcut } from "./combinations/controls";
 import { layoutProblems } from "./fixtures/layout-problems";
-import { loadPage, open, runFor } from "./fixtures/page";
+import { idle, loadPage, open, runFor } from "./fixtures/page";
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 
@@ -50,6 +50,12 @@ async function compare(page: Page): Promise<void> {
   await page.getByRole("button", { name: /^Branches/ }).click();
   await page.getByRole("button", { name: /^Compare|vergleichen$/, disabled: false }).click();
 }
+/** Beside a lesson, the focus then moves to its panel, which would take a shortcut that is pressed meanwhile. */
+async function closeCompare(page: Page): Promise<void> {
+  await press("m")(page);
+  await expect(page.locator("[data-compare]")).toHaveCount(0);
+  await idle(page, 500);
+}
 async function editWorker(page: Page): Promise<void> {
   await press("4", "i")(page);
   await page.getByRole("tab", { name: /^(Edit|Ändern)$/ }).click();
@@ -72,7 +78,7 @@ const VIEWS: Readonly<Record<string, Part>> = {
   list: { shows: "#outline", open: press("v") },
   inside: { shows: ".opened", open: lookInside },
   pod: { shows: "[data-container]", open: openPod, panels: ["inspector", "dock", "past"] },
-  compare: { shows: "[data-compare]", open: compare },
+  compare: { shows: "[data-compare]", open: compare, close: closeCompare },
   tour: { shows: ".tour-card", open: press("g"), close: press("Escape") },
   request: { shows: "[data-trace] .tour-card", open: action("send-request"), close: press("Escape"), panels: ["edit"] },
   whatIf: { shows: ".scenarios", open: press("q") },
