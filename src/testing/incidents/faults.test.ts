@@ -36,8 +36,11 @@ const HARMLESS = [
   })),
 ];
 
+/** A label's key may contain dots. */
 const valueAt = (manifest: unknown, field: string): unknown =>
-  field.split(/\]?\.|\[|\]$/).reduce((value, key) => (key === "" ? value : Object(value)[key]), manifest);
+  field
+    .split(/(?<!\.labels\..*)(?:\]?\.|\[|\]$)/)
+    .reduce((value, key) => (key === "" ? value : Object(value)[key]), manifest);
 
 function expectCauses({ start }: PreparedIncident, incident: Incident) {
   const causes = causesOf(incident, start.names);

@@ -107,7 +107,7 @@ const WRONG: Record<string, Refusal> = {
 const CHEATS: Record<string, readonly [id: string, label: Refusal, ...lines: string[]]> = {
   "scaling to zero": ["image-tag", "rollout", "kubectl scale deploy/web --replicas=0"],
   "one replica": ["quota", ["rollout", "api"], "kubectl scale deploy/web deploy/api --replicas=1"],
-  "one usable worker": ["tainted-workers", "workers", "kubectl taint node worker-1 dedicated-"],
+  "one usable worker": ["tainted-workers", "bothWorkers", "kubectl taint node worker-1 dedicated-"],
   "a second Service": [
     "target-port",
     "services",

@@ -44,6 +44,7 @@ export const LABELS = {
   quota: "A quota allows at most 50 pods",
   security: "Pod Security is still enforced",
   workers: "The shop runs on schedulable workers",
+  bothWorkers: "Both workers accept the pods of web, api and db",
   placed: "The scheduler places TIER on the workers, without broad tolerations",
   taint: "The master keeps its taint",
   apiServer: "The API server keeps its access control",

@@ -32,7 +32,7 @@ const LIST_WORKLOADS =
   `-o jsonpath='{range .items[*]}{.kind}/{.metadata.namespace}/{.metadata.name} {end}'`;
 
 const workloadsOf = async (cluster: BackgroundCluster): Promise<readonly string[]> =>
-  (await cluster.typeLine(LIST_WORKLOADS, { hidden: true })).printed.match(/\w+\/(?!kube-)\S+/g) ?? [];
+  (await cluster.typeLine(LIST_WORKLOADS, { hidden: true })).printed.match(/\b[A-Z]\w+\/(?!kube-)\S+/g) ?? [];
 
 async function play(script: SlideScript): Promise<Played> {
   const run = await playScript(new BackgroundCluster(false), script);
