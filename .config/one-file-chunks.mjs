@@ -5,13 +5,10 @@ import { init, parse } from "es-module-lexer";
 import { rolldown } from "rolldown";
 import { workerAssets } from "../.ci/size.mjs";
 
-await init;
+await init();
 
 /** Chunks resolve workers and WebAssembly against this. The loader uses only the resulting file name. */
 const IMPORT_META = '({url:"file:///"})';
-/** The lexer's `d` for what is no dynamic import. */
-const STATIC = -1;
-const META = -2;
 
 /**
  * @typedef {object} Chunk
@@ -28,20 +25,20 @@ export function splitChunk(source) {
   const chunk = { parts: [], imports: [], lazyImports: [], workers: workerAssets(code) };
   let text = "";
   let from = 0;
-  for (const { d: kind, s: start, e: end, ss: statement } of parse(code)[0]) {
+  for (const { type, start, end, importStart } of parse(code)[0]) {
     const name = /^["'`]?\.\/([^"'`]+)["'`]?$/.exec(code.slice(start, end))?.[1];
-    if (kind === META) {
+    if (type === "import-meta") {
       text += code.slice(from, start) + IMPORT_META;
       from = end;
-    } else if (kind === STATIC) {
+    } else if (type !== "dynamic") {
       if (name === undefined) throw new Error(`cannot pack the import of ${code.slice(start, end)}`);
       chunk.parts.push(text + code.slice(from, start), name);
       chunk.imports.push(name);
       text = "";
       from = end;
     } else if (name !== undefined) {
-      text += `${code.slice(from, statement)}kubariumModules.`;
-      from = statement;
+      text += `${code.slice(from, importStart)}kubariumModules.`;
+      from = importStart;
       chunk.lazyImports.push(name);
     }
   }

@@ -27,8 +27,8 @@ describe("client time", () => {
     expect([clock.toClient(text, 60), clock.toCluster(text, 60)]).toEqual([text, text]);
   });
 
-  it("round-trips any timestamp", () => {
-    fc.assert(
+  it("round-trips any timestamp", async () => {
+    await fc.assert(
       fc.property(fc.nat(10 ** 9), fc.nat(10 ** 6), (at, now) => {
         const clock = new ClientTime(() => WALL_MS);
         const original = formatTime(at * SECOND);

@@ -194,7 +194,7 @@ const header = fc.string({ unit: fc.constantFrom(..."abz019 ,;=/*+q.".split(""))
 describe("the HTTP server, fuzzed", () => {
   it("responds properly to arbitrary GET requests", async () => {
     await fc.assert(
-      fc.asyncProperty(target, header, async (path, accept) => {
+      fc.property(target, header, async (path, accept) => {
         expectWellFormed(await send({ method: "GET", path, headers: { accept, "user-agent": accept } }));
       }),
       { numRuns: 250 },
@@ -205,7 +205,7 @@ describe("the HTTP server, fuzzed", () => {
   it("responds properly to arbitrary bodies, and changes nothing", async () => {
     const methods = fc.constantFrom("POST", "PUT", "PATCH");
     await fc.assert(
-      fc.asyncProperty(methods, target, mediaTypes, body, async (method, path, type, sent) => {
+      fc.property(methods, target, mediaTypes, body, async (method, path, type, sent) => {
         const got = await send({ method, path, headers: { "content-type": type }, body: sent });
         expectWellFormed(got);
         // A no-op patch is valid.
@@ -218,7 +218,7 @@ describe("the HTTP server, fuzzed", () => {
 
   it("responds properly to semantically invalid patches and objects", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom("PUT", "PATCH"), mediaTypes, patches, async (method, type, sent) => {
+      fc.property(fc.constantFrom("PUT", "PATCH"), mediaTypes, patches, async (method, type, sent) => {
         // Use a dry run, in case the input happens to be valid.
         const path = `${VICTIM}?dryRun=All&fieldManager=fuzz`;
         expectWellFormed(await send({ method, path, headers: { "content-type": type }, body: sent }));
@@ -260,7 +260,7 @@ describe("the HTTP server, fuzzed", () => {
       `${head}Transfer-Encoding: chunked\r\n\r\n`,
     );
     await fc.assert(
-      fc.asyncProperty(starts, fc.uint8Array({ minLength: 1, maxLength: 100 }), async (start, junk) => {
+      fc.property(starts, fc.uint8Array({ minLength: 1, maxLength: 100 }), async (start, junk) => {
         const socket = connect(port, "127.0.0.1");
         const closed = new Promise((resolve) => socket.once("close", resolve));
         socket.on("error", () => undefined).resume();

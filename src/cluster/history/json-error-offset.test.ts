@@ -11,13 +11,13 @@ const isJson = (text: string): boolean => {
   }
 };
 
-it("agrees with JSON.parse on randomly mutated JSON", () => {
+it("agrees with JSON.parse on randomly mutated JSON", async () => {
   const mutation = fc.tuple(
     fc.nat(),
     fc.nat(2),
     fc.constantFrom(...'{}[]",:\\01-.e\n truenl\u0001x'.split("")),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.json(), fc.boolean(), mutation, (json, set, [offset, removed, put]) => {
       const whole: string = set ? JSON.stringify(JSON.parse(json), null, 1) : json;
       expect(jsonErrorOffset(whole)).toBe(whole.length);

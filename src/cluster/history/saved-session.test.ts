@@ -54,8 +54,8 @@ const session: fc.Arbitrary<SavedSession> = fc
     return { config: DEFAULT_CONFIG, lines, current: lines.length - 1 };
   });
 
-it("round-trips every session and its text", () => {
-  fc.assert(
+it("round-trips every session and its text", async () => {
+  await fc.assert(
     fc.property(session, (input) => {
       const text = writeSession(input);
       const read = readSession(text);

@@ -104,7 +104,7 @@ beforeAll(() => {
   harness.run(40 * SECOND);
 });
 
-it("agrees with curl's result and the servers' logs, for random Services, policies and faults", () => {
+it("agrees with curl's result and the servers' logs, for random Services, policies and faults", async () => {
   const causes = new Set<unknown>();
   let count = 0;
   const property = fc.property(
@@ -150,7 +150,7 @@ it("agrees with curl's result and the servers' logs, for random Services, polici
       }
     },
   );
-  fc.assert(property, { numRuns: 100, endOnFailure: true });
+  await fc.assert(property, { numRuns: 100, endOnFailure: true });
   expect(causes.size).toBeGreaterThanOrEqual(10);
   expect(harness.cluster.traces).toHaveLength(50);
 });

@@ -42,7 +42,7 @@ const steps = fc.array(
   { minLength: 4, maxLength: 8 },
 );
 
-it("stores and returns the same Lease for a shared and a deep-copied body", () => {
+it("stores and returns the same Lease for a shared and a deep-copied body", async () => {
   const worlds = [(body: object) => body, structuredClone].map((send) => ({ send, world: new ApiWorld() }));
   let runs = 0;
   const sameInBoth = fc.property(steps, (taken) => {
@@ -60,7 +60,7 @@ it("stores and returns the same Lease for a shared and a deep-copied body", () =
     });
     expect(shared).toEqual(copied);
   });
-  fc.assert(sameInBoth, { numRuns: 60 });
+  await fc.assert(sameInBoth, { numRuns: 60 });
 });
 
 it("takes the fast path only for a pure renewal", () => {

@@ -1,5 +1,5 @@
 /** fast-check with a fixed seed, so that property tests are reproducible. Change the seed to explore more cases. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 fc.configureGlobal({ seed: 1 });
 

@@ -14,8 +14,8 @@ const piece = fc.constantFrom(...WORDS.split(" "), ...SIGNS.split(" "), "\n", " 
 const line = fc.array(piece, { maxLength: 14 }).map((parts) => parts.join(" "));
 const tight = fc.array(piece, { maxLength: 14 }).map((parts) => parts.join(""));
 
-it("parses arbitrary input without throwing", () => {
-  fc.assert(
+it("parses arbitrary input without throwing", async () => {
+  await fc.assert(
     fc.property(fc.oneof(line, tight, fc.string({ unit: "binary" })), (text) => {
       const script = parseScript(text);
       // A line with a syntax error is not executed.
@@ -26,8 +26,8 @@ it("parses arbitrary input without throwing", () => {
   );
 });
 
-it("runs arbitrary input and stops on Ctrl+C", () => {
-  fc.assert(
+it("runs arbitrary input and stops on Ctrl+C", async () => {
+  await fc.assert(
     fc.property(fc.oneof(line, tight), (text) => {
       const t = new TestTerminal();
       t.type(text);

@@ -65,9 +65,9 @@ describe("a result file with labs", () => {
   it("is damaged if it is cut off in its header", () =>
     expect(readResult('{\n "format": 2,\n "ki')).toEqual({ key: "damaged" }));
 
-  it("never throws, whatever a member holds", () => {
+  it("never throws, whatever a member holds", async () => {
     const members = ["labs", "id", "title", "version", "tasks", "passed", "files", "name", "text"];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...members), fc.jsonValue(), (member, value) => {
         const text = JSON.stringify(JSON.parse(FORMAT_2), (key, old: unknown) =>
           key === member ? value : old,

@@ -46,9 +46,9 @@ describe("a result file", () => {
     ["text", "Dear teacher", "not-a-result"],
   ])("is rejected if it is %s", (_, text, key) => expect(readResult(text)).toMatchObject({ key }));
 
-  it("never throws, whatever a member holds", () => {
+  it("never throws, whatever a member holds", async () => {
     const members = ["name", "saved", "lessons", "id", "done", "steps", "guess", "choice", "shown"];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...members), fc.jsonValue(), (member, value) => {
         const text = JSON.stringify(JSON.parse(FORMAT_1), (key, old: unknown) =>
           key === member ? value : old,

@@ -281,7 +281,7 @@ spec:
   });
 });
 
-test("kubectl reads any text back unchanged", () => {
+test("kubectl reads any text back unchanged", async () => {
   const pieces = [
     "\n",
     " ",
@@ -302,7 +302,7 @@ test("kubectl reads any text back unchanged", () => {
     "\u2028",
   ];
   const text = fc.array(fc.constantFrom(...pieces), { maxLength: 6 }).map((parts) => parts.join(""));
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (key, value) => {
       const object = { data: { [key.replace(/\s/g, "")]: value }, args: [value] };
       expect(parsed(manifestText(object, undefined))).toEqual(object);

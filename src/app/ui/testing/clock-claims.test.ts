@@ -46,36 +46,33 @@ const events = fc.record({
 itSampled([6], [20])(
   "ends in the user's chosen state, in %i runs of claims, steps and undos",
   async (numRuns) => {
-    const property = fc.asyncProperty(
-      fc.array(events, { minLength: 15, maxLength: 30 }),
-      async (sequence) => {
-        await start();
-        const chosen = { playing: true, pace: clock().pace };
-        const releases: (() => void)[] = [];
-        for (const { type, request, pace, which } of sequence) {
-          if (type === "play" || type === "pause") chosen.playing = type === "play";
-          if (type === "pace") chosen.pace = pace;
-          await {
-            claim: () => releases.push(claimClock(request)),
-            release: () => releases[which % releases.length]?.(),
-            play,
-            pause: () => pause({ keepsBeat: true }),
-            pace: () => choosePace(pace),
-            next: () => step(1),
-            previous: () => step(-1),
-            act: () => run({ type: "add-worker" }),
-            undo: () => clock().canUndo && goBack("undo"),
-            wait: () => passWallTime(160),
-          }[type]();
-        }
-        for (const release of releases) release();
-        returnToPresent();
-        do await passWallTime(160);
-        while (awaitedBeat.getState().cancel && clock().playing);
-        expect(clock()).toMatchObject(chosen);
-        expect(clock().chosenPlaying).toBeUndefined();
-      },
-    );
+    const property = fc.property(fc.array(events, { minLength: 15, maxLength: 30 }), async (sequence) => {
+      await start();
+      const chosen = { playing: true, pace: clock().pace };
+      const releases: (() => void)[] = [];
+      for (const { type, request, pace, which } of sequence) {
+        if (type === "play" || type === "pause") chosen.playing = type === "play";
+        if (type === "pace") chosen.pace = pace;
+        await {
+          claim: () => releases.push(claimClock(request)),
+          release: () => releases[which % releases.length]?.(),
+          play,
+          pause: () => pause({ keepsBeat: true }),
+          pace: () => choosePace(pace),
+          next: () => step(1),
+          previous: () => step(-1),
+          act: () => run({ type: "add-worker" }),
+          undo: () => clock().canUndo && goBack("undo"),
+          wait: () => passWallTime(160),
+        }[type]();
+      }
+      for (const release of releases) release();
+      returnToPresent();
+      do await passWallTime(160);
+      while (awaitedBeat.getState().cancel && clock().playing);
+      expect(clock()).toMatchObject(chosen);
+      expect(clock().chosenPlaying).toBeUndefined();
+    });
     await fc.assert(property, { numRuns, endOnFailure: true });
   },
 );

@@ -37,8 +37,8 @@ const piece = fc.oneof(
 );
 const damage = fc.array(fc.tuple(fc.nat(), fc.nat(40), piece), { minLength: 1, maxLength: 12 });
 
-itSampled([200], [20_000])("reads %i decks after random damage", (numRuns) => {
-  fc.assert(
+itSampled([200], [20_000])("reads %i decks after random damage", async (numRuns) => {
+  await fc.assert(
     fc.property(fc.constantFrom(example, lecture.slice(0, 12_000)), damage, (source, changes) => {
       const file = changes.reduce((text, [place, cut, added]) => {
         const at = place % (text.length + 1);

@@ -34,7 +34,7 @@ it("counts every press, at any rhythm", async () => {
   });
   let [expected, lagged] = [3, 0];
   await fc.assert(
-    fc.asyncProperty(fc.array(press, { minLength: 5, maxLength: 10 }), async (presses) => {
+    fc.property(fc.array(press, { minLength: 5, maxLength: 10 }), async (presses) => {
       for (const { by, pauseMs, isLastOfBurst, lagMs } of presses) {
         if (shown().want !== stored()) lagged++;
         delayFrames(lagMs);

@@ -264,7 +264,7 @@ for (const [first, second] of PAIRS)
 itSampled([6], [30])("returns to the user's cluster after %i sequences of quick presses", async (numRuns) => {
   const press = fc.tuple(fc.constantFrom("enter", "enter", "leave"), fc.constantFrom(...KINDS), fc.nat(3));
   await fc.assert(
-    fc.asyncProperty(fc.array(press, { minLength: 3, maxLength: 6 }), async (presses) => {
+    fc.property(fc.array(press, { minLength: 3, maxLength: 6 }), async (presses) => {
       const requests = [];
       for (const [operation, kind, delay] of presses) {
         requests.push(Promise.allSettled([FEATURES[kind][operation]()]));

@@ -80,7 +80,7 @@ const move = fc.record({
 
 itSampled([3], [8])(
   "gives the same hashes and saved session with and without standbys, in %i runs",
-  (numRuns) => {
+  async (numRuns) => {
     const property = fc.property(
       fc.nat(1000),
       fc.array(move, { minLength: 12, maxLength: 14 }),
@@ -108,7 +108,7 @@ itSampled([3], [8])(
         }
       },
     );
-    fc.assert(property, { seed: 20_261_229, numRuns });
+    await fc.assert(property, { seed: 20_261_229, numRuns });
   },
 );
 

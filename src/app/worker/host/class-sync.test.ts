@@ -127,7 +127,7 @@ const line = (id: number, text: string): Command => ({
 describe("a cluster that follows another", () => {
   itSampled([2], [5])(
     "matches the leader at every compared instant, in %i runs of any actions",
-    (numRuns) => {
+    async (numRuns) => {
       const action = fc.oneof(
         fc.constantFrom<PageRequest["t"] | number>("undo", "pause", "play", "restart"),
         fc.nat(ACTIONS.length + 1),
@@ -136,7 +136,7 @@ describe("a cluster that follows another", () => {
         minLength: 4,
         maxLength: 10,
       });
-      fc.assert(
+      await fc.assert(
         fc.property(steps, (sequence) => {
           const { teacher, student } = pair();
           for (const [i, [what, ms]] of sequence.entries()) {

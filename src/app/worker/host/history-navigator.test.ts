@@ -66,7 +66,7 @@ describe("random sessions", () => {
     other: fc.constantFrom(...COMMANDS),
   });
 
-  itSampled([5], [20])("return to identical states, and reopen as saved, in %i runs", (numRuns) => {
+  itSampled([5], [20])("return to identical states, and reopen as saved, in %i runs", async (numRuns) => {
     const session = newSession();
     const opened = newSession();
     const act = (command: Command): void => {
@@ -102,6 +102,6 @@ describe("random sessions", () => {
       expect(opened.cluster?.hash()).toBe(first.hash);
       expect(second.branch).not.toBe(first.branch);
     };
-    fc.assert(fc.property(story, run), { seed: 20_261_218, numRuns });
+    await fc.assert(fc.property(story, run), { seed: 20_261_218, numRuns });
   });
 });

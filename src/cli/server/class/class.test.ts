@@ -288,7 +288,10 @@ describe("a class keeps running", () => {
         entry: fc.oneof(fc.jsonValue(), fc.constant({ who: "device-a", alone: true })),
       }),
     );
-    const floods = fc.sample(fc.array(anything, { minLength: 1, maxLength: 40 }), { numRuns: 60, seed: 7 });
+    const floods = await fc.sample(fc.array(anything, { minLength: 1, maxLength: 40 }), {
+      numRuns: 60,
+      seed: 7,
+    });
     const ends = floods.map(async (messages) => {
       const socket = new PageSocket(classServer.url.replace("http", "ws") + LOG_PATH, [LOG_PROTOCOL]);
       await new Promise((resolve) => socket.once("open", resolve));

@@ -259,9 +259,9 @@ describe("decodeProtobuf", () => {
     if (!decoded.ok) expect(decoded.error).toContain(error);
   });
 
-  it("returns errors for arbitrary bytes and never throws", () => {
+  it("returns errors for arbitrary bytes and never throws", async () => {
     const kinds = fc.constantFrom("Pod", "Service", "ConfigMap", "Node", "DeleteOptions");
-    fc.assert(
+    await fc.assert(
       fc.property(kinds, fc.uint8Array({ maxLength: 300 }), (kind, raw) => {
         const decoded = decodeProtobuf(envelope("v1", kind, raw));
         if (decoded.ok) expect(decoded.value).toMatchObject({ kind });

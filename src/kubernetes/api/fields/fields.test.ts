@@ -112,8 +112,8 @@ describe("sets", () => {
     expect(JSON.stringify(toFieldsV1(set))).toBe(text);
   });
 
-  it("round-trip through JSON to the same interned object", () => {
-    fc.assert(
+  it("round-trip through JSON to the same interned object", async () => {
+    await fc.assert(
       fc.property(thing, (object) => {
         const set = fieldsOf(object, shape);
         const sent = JSON.parse(JSON.stringify(toFieldsV1(set))) as unknown;
@@ -123,8 +123,8 @@ describe("sets", () => {
     );
   });
 
-  it("support union, intersection and difference", () => {
-    fc.assert(
+  it("support union, intersection and difference", async () => {
+    await fc.assert(
       fc.property(thing, thing, (one, other) => {
         const a = fieldsOf(one, shape);
         const b = fieldsOf(other, shape);
@@ -157,8 +157,8 @@ describe("sets", () => {
 });
 
 describe("compare", () => {
-  it("finds the same changed leaves as a naive comparison", () => {
-    fc.assert(
+  it("finds the same changed leaves as a naive comparison", async () => {
+    await fc.assert(
       fc.property(thing, thing, (before, after) => {
         const was = leavesOf(before);
         const is = leavesOf(after);
@@ -200,8 +200,8 @@ describe("compare", () => {
 });
 
 describe("merge", () => {
-  it("applies the configuration idempotently", () => {
-    fc.assert(
+  it("applies the configuration idempotently", async () => {
+    await fc.assert(
       fc.property(thing, thing, (current, config) => {
         const merged = merge(current, config, shape);
         expect(merge(merged, config, shape)).toBe(merged);
@@ -226,8 +226,8 @@ describe("merge", () => {
 });
 
 describe("remove", () => {
-  it("removes exactly the fields in the set", () => {
-    fc.assert(
+  it("removes exactly the fields in the set", async () => {
+    await fc.assert(
       fc.property(thing, thing, (object, gone) => {
         const set = withNamedMembers(intersection(fieldsOf(object, shape), fieldsOf(gone, shape)), shape);
         const left = removeFields(object, set, shape);

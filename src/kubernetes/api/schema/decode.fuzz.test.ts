@@ -62,10 +62,10 @@ function isClean(value: unknown, shape: Shape): boolean {
 
 it.each(resources.map(({ apiVersion, kind }) => [apiVersion, kind] as const))(
   "any %s %s body is either rejected or decoded idempotently",
-  (apiVersion, kind) => {
+  async (apiVersion, kind) => {
     const shape = shapeOf(apiVersion, kind);
     if (shape === undefined) throw new Error("no shape");
-    fc.assert(
+    await fc.assert(
       fc.property(valueOf(shape, 0), (body) => {
         const before = JSON.stringify(body);
         const first = decodeObject(apiVersion, kind, body as ApiObject);

@@ -56,7 +56,7 @@ describe("inspectJson", () => {
     expect(inspectJson(text).problem).toBeUndefined();
   });
 
-  it("agrees with JSON.parse on validity", () => {
+  it("agrees with JSON.parse on validity", async () => {
     const isJson = (text: string): boolean => {
       try {
         JSON.parse(text);
@@ -70,7 +70,7 @@ describe("inspectJson", () => {
       fc.string(),
       fc.string({ unit: fc.constantFrom(...'{}[]":,\\u0aentrulfs-.1eE+ \n'.split("")) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const { problem } = inspectJson(text);
         // Out-of-range numbers are still valid JSON.

@@ -62,31 +62,32 @@ interface Mutant {
   readonly line: number;
 }
 
-function mutants(
+async function mutants(
   texts: readonly string[],
   mistake: (line: string) => string,
   count: number,
-): readonly Mutant[] {
-  return fc
-    .sample(fc.noBias(fc.tuple(fc.constantFrom(...texts), fc.nat())), count)
-    .flatMap(([text, pick]) => {
-      const lines = text.split("\n");
-      const changed = lines.flatMap((line, i) => (line.trim() === "" || mistake(line) === line ? [] : i));
-      const at = changed[pick % changed.length];
-      return at === undefined
-        ? []
-        : { text: lines.with(at, mistake(lines[at] ?? "")).join("\n"), line: at + 1 };
-    });
+): Promise<readonly Mutant[]> {
+  const samples = await fc.sample(fc.noBias(fc.tuple(fc.constantFrom(...texts), fc.nat())), {
+    numRuns: count,
+  });
+  return samples.flatMap(([text, pick]) => {
+    const lines = text.split("\n");
+    const changed = lines.flatMap((line, i) => (line.trim() === "" || mistake(line) === line ? [] : i));
+    const at = changed[pick % changed.length];
+    return at === undefined
+      ? []
+      : { text: lines.with(at, mistake(lines[at] ?? "")).join("\n"), line: at + 1 };
+  });
 }
 
 it.each([
   ["YAML", MANIFESTS, YAML_MISTAKES],
   ["JSON", AS_JSON, JSON_MISTAKES],
-] as const)("reports only the line with the mistake in %s", (_format, texts, mistakes) => {
+] as const)("reports only the line with the mistake in %s", async (_format, texts, mistakes) => {
   const misses: string[] = [];
   let broken = 0;
   for (const [name, mistake] of Object.entries(mistakes))
-    for (const { text, line } of mutants(texts, mistake, 40)) {
+    for (const { text, line } of await mutants(texts, mistake, 40)) {
       const errors = read(text).problems.filter(({ severity }) => severity === "error");
       expect(errors.length === 0, text).toBe(isReadable(text));
       if (errors.length === 0) continue;
@@ -117,7 +118,7 @@ const edits = fc.array(fc.tuple(fc.nat(3000), fc.nat(3), fc.constantFrom("", ...
   maxLength: 4,
 });
 
-it("has an error exactly if kubectl cannot read the text, and only ranges within it", () => {
+it("has an error exactly if kubectl cannot read the text, and only ranges within it", async () => {
   const property = fc.property(
     fc.constantFrom(...MANIFESTS, ...AS_JSON),
     fc.noBias(edits),
@@ -140,5 +141,5 @@ it("has an error exactly if kubectl cannot read the text, and only ranges within
       expect(outside).toEqual([]);
     },
   );
-  fc.assert(property, { numRuns: 400 });
+  await fc.assert(property, { numRuns: 400 });
 });

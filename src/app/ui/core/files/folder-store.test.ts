@@ -46,7 +46,7 @@ it("makes given names safe without merging files, and makes texts plain", async 
   ]);
 });
 
-it("finds a valid name of its own for anything", () => {
+it("finds a valid name of its own for anything", async () => {
   const unit = fc.constantFrom(
     "a",
     "ü",
@@ -61,7 +61,7 @@ it("finds a valid name of its own for anything", () => {
     "__proto__",
     "b".repeat(29),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.string({ unit }), { maxLength: 8 }), (wanted) => {
       const [files, folders]: [string[], string[]] = [[], []];
       for (const { name } of withSafeNames(filesNamed(...wanted, ...wanted))) {

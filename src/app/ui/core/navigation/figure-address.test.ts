@@ -136,9 +136,9 @@ describe("a figure's address", () => {
     },
   );
 
-  it("keeps any label and command, also where `&` was escaped", () => {
+  it("keeps any label and command, also where `&` was escaped", async () => {
     const words = fc.string({ minLength: 1 }).map((text) => `a${text}`.trim());
-    fc.assert(
+    await fc.assert(
       fc.property(words, words, fc.constantFrom("&", "&amp;", "&#038;"), (label, command, ampersand) => {
         const buttons = [{ label: label.replaceAll(":", "."), move: `$ ${command}` }];
         const address = writeFigureAddress({ workers: 2, buttons }).replaceAll("&", ampersand);
@@ -147,7 +147,7 @@ describe("a figure's address", () => {
     );
   });
 
-  it("returns an error, or a figure that can be written and read again, for any parameters", () => {
+  it("returns an error, or a figure that can be written and read again, for any parameters", async () => {
     const name = fc.constantFrom(
       "view",
       "inside",
@@ -171,7 +171,7 @@ describe("a figure's address", () => {
       "%",
     );
     const parameter = fc.tuple(name, start, fc.oneof(fc.constant(""), fc.string()));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(parameter, { maxLength: 3 }), (parameters) => {
         const figure = parse(`?figure${parameters.map(([key, a, b]) => `&${key}=${a}${b}`).join("")}`);
         fc.pre(!(figure instanceof FigureAddressError));

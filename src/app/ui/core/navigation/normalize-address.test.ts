@@ -36,14 +36,14 @@ const ENDINGS = ["", ...'.,;:!?)]>"*”»…。）\u200B\u200E\u00A0'.split(""),
 const TRACKERS = ["", "?utm_source=x&utm_medium=y", "&mc_cid=1", "&_gl=1*abc", "&msclkid=1", "?fbclid=a-b"];
 
 describe("normalizeAddress", () => {
-  it.each(CLEAN)("restores %s after any combination of changes", (clean) => {
+  it.each(CLEAN)("restores %s after any combination of changes", async (clean) => {
     const changes = fc.tuple(
       fc.constantFrom(...AMPERSANDS),
       fc.constantFrom(...ENDINGS),
       fc.constantFrom(...TRACKERS),
       fc.integer({ min: 1, max: clean.length }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(changes, ([ampersand, ending, tracker, at]) => {
         const broken = `${clean.slice(0, at)}\u200B${clean.slice(at)}`.replaceAll("&", ampersand);
         for (const changed of [broken + ending + tracker, broken + tracker + ending]) {
@@ -79,9 +79,9 @@ describe("normalizeAddress", () => {
     expect(process.cpuUsage(start).user).toBeLessThan(1e6);
   });
 
-  it("never changes the page, whatever its query and fragment are", () => {
+  it("never changes the page, whatever its query and fragment are", async () => {
     const piece = fc.oneof(fc.constantFrom(...AMPERSANDS, ...ENDINGS, ...TRACKERS, "#", "%"), fc.string());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom("?", "#"), fc.array(piece), (start, pieces) => {
         const address = opened(`${start}a${pieces.join("")}`);
         const { origin, pathname } = new URL(normalizeAddress(address));

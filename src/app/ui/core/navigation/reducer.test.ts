@@ -72,8 +72,10 @@ const forAllStates = (check: (state: NavigationState) => void) =>
   fc.assert(fc.property(anyState, check), { numRuns: 500 });
 
 describe("in any reachable state", () => {
-  it("generates every kind of layer", () => {
-    expect(new Set(fc.sample(anyState, 500).flatMap(names))).toEqual(new Set(Object.keys(LAYER_RULES)));
+  it("generates every kind of layer", async () => {
+    expect(new Set((await fc.sample(anyState, { numRuns: 500 })).flatMap(names))).toEqual(
+      new Set(Object.keys(LAYER_RULES)),
+    );
   });
 
   it("keeps layers unique, in level order, and free of excluded pairs", () =>

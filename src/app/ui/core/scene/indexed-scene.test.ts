@@ -70,7 +70,7 @@ describe("the indexed scene", () => {
     expect(folded.lists.podCount).toBe(1);
   });
 
-  it("has the same lists after any deltas as after an equivalent snapshot", () => {
+  it("has the same lists after any deltas as after an equivalent snapshot", async () => {
     const uid = fc.constantFrom("a", "b", "c", "d");
     const change = fc.record({
       uid,
@@ -79,7 +79,7 @@ describe("the indexed scene", () => {
       system: fc.boolean(),
       gone: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.array(change, { maxLength: 4 }), { maxLength: 8 }), (frames) => {
         const folded = fromSnapshot(sceneOf([], []));
         for (const frame of frames) {

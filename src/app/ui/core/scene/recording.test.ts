@@ -168,7 +168,7 @@ describe("a recording", () => {
   });
 });
 
-it("a merged delta equals its deltas applied in order", () => {
+it("a merged delta equals its deltas applied in order", async () => {
   const uid = fc.constantFrom("a", "b", "c");
   const change = fc
     .record({ set: fc.uniqueArray(uid), gone: fc.uniqueArray(uid), word: fc.string({ maxLength: 3 }) })
@@ -176,7 +176,7 @@ it("a merged delta equals its deltas applied in order", () => {
       const removed = gone.filter((id) => !set.includes(id));
       return { time: 1, upsert: { pods: set.map((id) => pod(id, word)) }, remove: { pods: removed } };
     });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(change, { minLength: 1, maxLength: 6 }), (changes) => {
       const oneByOne = fromSnapshot(scene([pod("b", "first")]));
       for (const one of changes) applyDelta(oneByOne, one);

@@ -43,8 +43,8 @@ const steps = fc.array(fc.tuple(fc.constantFrom("enter", "enter", "leave"), fc.c
   size: "max",
 });
 
-it("shows each activity its own cluster, and the user's after leaving them all", () => {
-  fc.assert(
+it("shows each activity its own cluster, and the user's after leaving them all", async () => {
+  await fc.assert(
     fc.property(steps, (sequence) => {
       const page = new Page();
       const expectConsistent = (): void => {

@@ -55,9 +55,9 @@ it("shrinks the font for a table's rows", () => {
   expect(chooseGrid(`A  B  C\na  b  ${"c".repeat(125)}\n`, BESIDE, WHOLE)).toBe(WHOLE[2]);
 });
 
-it("loses no character of a line, and exceeds no row", () => {
+it("loses no character of a line, and exceeds no row", async () => {
   const line = fc.array(fc.constantFrom("a", "key:", " ", "   ", "\t", "0".repeat(30)), { maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(line, fc.integer({ min: 2, max: 60 }), (parts, columns) => {
       const text = parts.join("");
       const result = arrangeOutput(text, { columns, rows: 17 }, false);

@@ -123,9 +123,9 @@ describe("a deck file", () => {
     await expect(readDeckFile(content, "own")).rejects.toThrow(message);
   });
 
-  it("is read whole or rejected with a message, whatever a member holds", () => {
+  it("is read whole or rejected with a message, whatever a member holds", async () => {
     const members = new Set(Array.from(text.matchAll(/[{,]"(\w+)":/g), ([, name]) => name));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...members), fc.jsonValue(), (member, value) => {
         const changed = JSON.stringify(JSON.parse(text), (key, old: unknown) =>
           key === member ? value : old,

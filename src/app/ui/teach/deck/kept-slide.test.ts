@@ -115,7 +115,7 @@ const moment = fc.record({
 
 it("gives back each JSON file that it opens", () =>
   fc.assert(
-    fc.asyncProperty(moment, async (changes) => {
+    fc.property(moment, async (changes) => {
       const file = writeDeck([{ ...base, ...changes }]);
       expect(JSON.parse(writeDeck(await open(file)))).toEqual(JSON.parse(file));
     }),

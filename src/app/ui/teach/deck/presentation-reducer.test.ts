@@ -21,10 +21,10 @@ const moments = deck.slides.map(({ id }): DeckMoment => ({
 const at = (index: number, step: number) =>
   reducePresentation(NO_PRESENTATION, { type: "slide-opened", deck, moment: moments[index]!, step });
 
-it("leads a burst of presses to the same step as single presses", () => {
+it("leads a burst of presses to the same step as single presses", async () => {
   const counts = [3, 1, 2];
   const places = counts.flatMap((length, index) => Array.from({ length }, (_, step) => ({ index, step })));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(1, 1, -1)), (presses) => {
       const last = presses.reduce<number>((from, by) => (places[from + by] ? from + by : from), 0);
       expect(targetOf({ ...at(0, 0), presses }, counts)).toMatchObject({

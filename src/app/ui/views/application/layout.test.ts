@@ -130,7 +130,7 @@ it("leaves out terminating and waiting pods before running ones, but shows a pro
   ]);
 });
 
-it("keeps cards apart and within the frame, and lines off the cards, in every form", () => {
+it("keeps cards apart and within the frame, and lines off the cards, in every form", async () => {
   const holds = (drawing: Drawing, spare: number): void => {
     const plan = planOf(drawing);
     for (const form of plan.forms) {
@@ -166,7 +166,7 @@ it("keeps cards apart and within the frame, and lines off the cards, in every fo
       expect(crossing, form.name).toEqual([]);
     }
   };
-  fc.assert(fc.property(DRAWING, fc.constantFrom(0, 7, 30), holds), { numRuns: 60 });
+  await fc.assert(fc.property(DRAWING, fc.constantFrom(0, 7, 30), holds), { numRuns: 60 });
 });
 
 it("lets a pod keep its place during a rollout, and closes the gaps after it", () => {

@@ -84,13 +84,13 @@ it("keeps a deleted pod for one step, without its edge", () => {
   }
 });
 
-it("keeps each card inside its namespace's frame, without overlap", () => {
+it("keeps each card inside its namespace's frame, without overlap", async () => {
   const size = fc.record({ w: fc.integer({ min: 300, max: 2400 }), h: fc.integer({ min: 100, max: 1200 }) });
   const medium = fc.constantFrom("app", "slide", "figure");
   const drawings = fc
     .tuple(fc.subarray(["a", "b", "c"], { minLength: 2 }), fc.nat(8), fc.boolean())
     .map((choices) => drawingOf(...choices));
-  fc.assert(
+  await fc.assert(
     fc.property(drawings, size, medium, (drawing, area, where) => {
       const { places, frames } = fitted(drawing, area, where).board;
       expect(places.size).toBe(drawing.cards.length);
@@ -117,9 +117,9 @@ it("makes room to say that a policy's allowed label matches no pod", () => {
   expect(unmet.height).toBe(2 * chipRowsOf(list, 300).height);
 });
 
-it("shortens or counts labels that do not fit a card", () => {
+it("shortens or counts labels that do not fit a card", async () => {
   const chip = fc.tuple(word, word).map(([key, value]) => ({ text: `${key}=${value}` }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(chip, { maxLength: 30 }), width, (labels, w) => {
       const { rows, omitted } = chipRowsOf({ kind: "labels", verb: "", chips: labels }, w);
       expect([...rows.flat().map((one) => one.chip), ...omitted]).toEqual(labels);
@@ -134,9 +134,9 @@ it("shortens or counts labels that do not fit a card", () => {
   );
 });
 
-it("shortens or counts the verbs and resources that do not fit a card", () => {
+it("shortens or counts the verbs and resources that do not fit a card", async () => {
   const words = fc.array(word, { minLength: 1, maxLength: 120 });
-  fc.assert(
+  await fc.assert(
     fc.property(words, words, width, (heads, items, w) => {
       const { lines } = tableLinesOf([{ heads, items }], w);
       for (const { head, rest, isIndented } of lines)

@@ -47,7 +47,7 @@ it("keeps card positions stable during a rolling update with a lesson open", () 
   }
 });
 
-it("keeps cards within the width and without overlap, whatever the previous layout", () => {
+it("keeps cards within the width and without overlap, whatever the previous layout", async () => {
   const sets = fc.array(
     fc.subarray("abcdef".split("")).map((pods) => pods.join("")),
     { maxLength: 3 },
@@ -77,5 +77,5 @@ it("keeps cards within the width and without overlap, whatever the previous layo
       expect(misplaced).toEqual([]);
     }
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

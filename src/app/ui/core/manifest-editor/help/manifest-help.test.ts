@@ -368,20 +368,20 @@ it.each([
   expect(editor.marked().split("\n").at(-1)?.indexOf("‸")).toBe(column);
 });
 
-it("reads the same data as a YAML parser", () => {
+it("reads the same data as a YAML parser", async () => {
   const leaf = fc.oneof(fc.nat(), fc.boolean(), fc.constantFrom("a", "a b", "a:b", "x#y", "a: b", "80"));
   const key = fc.constantFrom("a", "b.c/d", "e f", "1");
   const nested = (inner: fc.Arbitrary<unknown>) =>
     fc.oneof(inner, fc.array(inner, { maxLength: 3 }), fc.dictionary(key, inner, { maxKeys: 3 }));
   const style = fc.record({ indentSeq: fc.boolean(), collectionStyle: fc.constantFrom("any", "flow") });
-  fc.assert(
+  await fc.assert(
     fc.property(nested(nested(nested(leaf))), style, (value, options) => {
       expect(outlineOf(stringify({ value }, options)).root.data).toEqual({ value });
     }),
   );
 });
 
-it("works at every position of a half-typed file", () => {
+it("works at every position of a half-typed file", async () => {
   const list = "kind: List\nitems:\n- kind: Shirt\n  spec: &a\n    size: *a\n";
   const whole = [FOLDER.replaceAll("\r", ""), ENV, list].join("---\n");
   const junk = fc.constantFrom(
@@ -401,7 +401,7 @@ it("works at every position of a half-typed file", () => {
     "😀",
   );
   const edit = fc.tuple(fc.nat(whole.length), fc.nat(30), junk);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit, { maxLength: 8 }), (edits) => {
       const text = edits.reduce(
         (all, [at, cut, added]) => all.slice(0, at) + added + all.slice(at + cut),

@@ -44,8 +44,8 @@ const anyObject = fc.letrec((tie) => ({
   ),
 })).object;
 
-it("computes a merge patch that gives the edited object, and none for an equal one", () => {
-  fc.assert(
+it("computes a merge patch that gives the edited object, and none for an equal one", async () => {
+  await fc.assert(
     fc.property(anyObject, anyObject, (before, after) => {
       expect(
         JSON.parse(JSON.stringify(applyMergePatch(before, createMergePatch(before, after, deepEqual)))),

@@ -208,30 +208,33 @@ function expectOthersUnchanged(before: unknown, after: unknown, fields: readonly
   expect(others.map(({ read }) => read(after))).toEqual(others.map(({ read }) => read(before)));
 }
 
-it.each(KINDS)("changing one field of a %s leaves all others as they were", (kind, apiVersion, body) => {
-  const metadata = record({ name: oneOf("a") }, { labels, annotations: labels });
-  const objects = record({ apiVersion: oneOf(apiVersion), kind: oneOf(kind), metadata, ...body });
-  const check = (before: unknown, containerIndex: number) => {
-    const fields = editFieldsOf(before, containerIndex);
-    for (const field of fields) {
-      const value = field.read(before);
-      if (value === undefined) continue;
-      expect(field.write(before, value), field.id).toEqual(before);
-      for (const edited of editsOf(field, value)) {
-        const after = applyValues(before, fields, { [field.id]: edited });
-        expectOthersUnchanged(before, after, fields, field.id);
-        // An edit replaces at most one scalar, and an added row none. `operator: Exists` allows no value.
-        const lost = lostLeaves(before, after).filter((leaf) => !leaf.endsWith('operator="Exists"'));
-        expect(lost.length, lost.join()).toBeLessThan(rowsOf(edited).length > rowsOf(value).length ? 1 : 2);
-        expect(rowsOf(field.read(after)).length).toBe(rowsOf(edited).length);
-        expect(patched(before, editLine(before, after)) ?? after).toEqual(after);
+it.each(KINDS)(
+  "changing one field of a %s leaves all others as they were",
+  async (kind, apiVersion, body) => {
+    const metadata = record({ name: oneOf("a") }, { labels, annotations: labels });
+    const objects = record({ apiVersion: oneOf(apiVersion), kind: oneOf(kind), metadata, ...body });
+    const check = (before: unknown, containerIndex: number) => {
+      const fields = editFieldsOf(before, containerIndex);
+      for (const field of fields) {
+        const value = field.read(before);
+        if (value === undefined) continue;
+        expect(field.write(before, value), field.id).toEqual(before);
+        for (const edited of editsOf(field, value)) {
+          const after = applyValues(before, fields, { [field.id]: edited });
+          expectOthersUnchanged(before, after, fields, field.id);
+          // An edit replaces at most one scalar, and an added row none. `operator: Exists` allows no value.
+          const lost = lostLeaves(before, after).filter((leaf) => !leaf.endsWith('operator="Exists"'));
+          expect(lost.length, lost.join()).toBeLessThan(rowsOf(edited).length > rowsOf(value).length ? 1 : 2);
+          expect(rowsOf(field.read(after)).length).toBe(rowsOf(edited).length);
+          expect(patched(before, editLine(before, after)) ?? after).toEqual(after);
+        }
       }
-    }
-  };
-  fc.assert(fc.property(objects, fc.nat(1), check), { numRuns: 15, endOnFailure: true });
-});
+    };
+    await fc.assert(fc.property(objects, fc.nat(1), check), { numRuns: 15, endOnFailure: true });
+  },
+);
 
-it.each(Object.entries(CREATE_FORMS))("changing one field of a new %s keeps the others", (_, form) => {
+it.each(Object.entries(CREATE_FORMS))("changing one field of a new %s keeps the others", async (_, form) => {
   const workloads = record({ kind: oneOf("Deployment"), ...workload({ replicas: oneOf(3) }) });
   const check = (target: unknown) => {
     const before = form.manifest(setAt(target, "metadata.name", "web"));
@@ -241,7 +244,7 @@ it.each(Object.entries(CREATE_FORMS))("changing one field of a new %s keeps the 
       for (const edited of editsOf(field, field.read(before)!))
         expectOthersUnchanged(before, applyValues(before, fields, { [field.id]: edited }), fields, field.id);
   };
-  fc.assert(fc.property(workloads, check), { numRuns: 3, endOnFailure: true });
+  await fc.assert(fc.property(workloads, check), { numRuns: 3, endOnFailure: true });
 });
 
 it("keeps a toleration without cells when a row is added, and drops a new empty row", () => {
