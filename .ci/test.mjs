@@ -121,7 +121,7 @@ async function runAll(checks) {
   const left = [...checks];
   /** @param {SelectedCheck} check */
   const runInTurn = async (check) => {
-    await Promise.all((check.after ?? []).map(async (name) => void (await begun.get(name))));
+    await Promise.all((check.after ?? []).map(async (name) => begun.get(name)));
     return run(check, checks.length === 1);
   };
   const drainQueue = async () => {

@@ -177,7 +177,9 @@ export class Driver {
     this.#clients.open(id);
     this.#cluster.calls.subscribe(id, {
       onResponse,
-      onItem: (item) => void (isOpen && sink.onItem(item)),
+      onItem: (item) => {
+        if (isOpen) sink.onItem(item);
+      },
       onEnd: (error) => {
         this.#clients.close(id);
         if (isOpen) sink.onEnd(error);

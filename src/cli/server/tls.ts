@@ -47,7 +47,7 @@ export function createTlsIdentity(): TlsIdentity {
   const signature = sign("sha256", Uint8Array.from(body), privateKey);
   return {
     cert: pemText("CERTIFICATE", sequence(body, signatureAlgorithm(spki), bits([...signature]))),
-    key: String(privateKey.export({ type: "pkcs8", format: "pem" })),
+    key: privateKey.export({ type: "pkcs8", format: "pem" }),
   };
 }
 

@@ -43,8 +43,9 @@ function featureGateExtras(process: Process, { written }: KubeletOptions): Extra
   const listed = Object.entries(gates).map(([name, isOn]) => `${name}:${isOn === true}`);
   if (verbosity >= 1) klog(process, "I", "feature_gate.go:385", `feature gates: {map[${listed.join(" ")}]}`);
   const message = "Evented PLEG: Generated pod status from the received event";
-  const evented = (podUID: string): void =>
-    void (verbosity >= 4 && klogS(process, "I", "evented.go:238", message, { podUID }));
+  const evented = (podUID: string): void => {
+    if (verbosity >= 4) klogS(process, "I", "evented.go:238", message, { podUID });
+  };
   return gates["EventedPLEG"] === true ? { evented } : {};
 }
 

@@ -146,7 +146,9 @@ describe("closing while connecting", () => {
     let seen = 0;
     b.start(
       "server",
-      serving(80, () => void seen++),
+      serving(80, () => {
+        seen++;
+      }),
     );
     const connection = idle(a).connect(b.ip, 80);
     const x = connection.start("hi");

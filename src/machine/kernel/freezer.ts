@@ -62,7 +62,9 @@ export class Freezer {
   holdCall<A extends unknown[]>(code: (...args: A) => unknown, args: A): void {
     const { overdue, context } = this.#kernel;
     overdue.add(context);
-    this.hold(() => void (overdue.has(context) && code(...args)));
+    this.hold(() => {
+      if (overdue.has(context)) code(...args);
+    });
   }
 
   /** @returns false if the receiving program is not frozen */

@@ -44,7 +44,10 @@ class EtcdctlHarness {
     this.code = undefined;
     const id = `l${++this.#lines}`;
     this.#terminals.listen(id, {
-      output: (stream, text) => void (stream === "out" ? (this.out += text) : (this.err += text)),
+      output: (stream, text) => {
+        if (stream === "out") this.out += text;
+        else this.err += text;
+      },
       edit: () => {},
       exit: (code) => void (this.code = code),
     });

@@ -14,7 +14,9 @@ const DISCOVERY: Micros = 5 * SECOND;
 
 /** Calls `act` periodically while it returns true. The events are quiet, like heartbeats. */
 export function repeat(process: Process, first: Micros, interval: Micros, act: () => boolean): void {
-  const again = (): void => void (act() && process.after(interval, again, undefined, true));
+  const again = (): void => {
+    if (act()) process.after(interval, again, undefined, true);
+  };
   process.after(first, again, undefined, true);
 }
 

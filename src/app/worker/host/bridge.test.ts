@@ -49,7 +49,7 @@ beforeEach(() => {
   states = [];
   requestCount = 0;
   isServerUp = true;
-  const clients = { open: () => void requestCount++, cancelAll() {} } as unknown as ExternalClients;
+  const clients = { open: () => ++requestCount, cancelAll() {} } as unknown as ExternalClients;
   bridge = startBridge("http://127.0.0.1:1", OFFER, {
     act: (work) => work(clients),
     tell: (state) => states.push(state),

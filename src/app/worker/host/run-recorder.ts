@@ -124,6 +124,7 @@ class RunRecorder implements RunWatcher {
 /** @returns the cluster with its frames, after the last phase */
 export function recordRun(cluster: Cluster, request: RecordRequest): RecordedRun | undefined {
   const { watcher } = cluster.kernel;
+  // oxlint-disable-next-line typescript/no-meaningless-void-operator -- the recorder attaches itself to the kernel.
   if (request.phase === "begin") return void new RunRecorder(cluster, request.forLoops);
   if (!(watcher instanceof RunRecorder)) throw new RequestError("the run is not being recorded");
   if (request.phase === "end") return watcher.finish(request.detail);

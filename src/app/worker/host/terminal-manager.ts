@@ -204,7 +204,9 @@ export class TerminalManager {
     let output = "";
     let ended = false;
     cluster.machines.terminals.listen(id, {
-      output: (stream, text) => void (stream === "out" && (output += text)),
+      output: (stream, text) => {
+        if (stream === "out") output += text;
+      },
       edit: () => {},
       exit: () => (ended = true),
     });

@@ -122,7 +122,7 @@ function validateRules(
     if (!POLICY_TYPES.includes(policy.type))
       errors.push(notSupported(`${at}.type`, policy.type, POLICY_TYPES));
     for (const key of ["value", "periodSeconds"] as const) {
-      const { [key]: value = 0 } = policy;
+      const value = policy[key] ?? 0;
       if (value <= 0) errors.push(invalid(`${at}.${key}`, value, "must be greater than zero"));
       if (key !== "periodSeconds" || value <= MAX_PERIOD) continue;
       errors.push(invalid(`${at}.${key}`, value, `must be less than or equal to ${MAX_PERIOD}`));

@@ -18,6 +18,8 @@ function endSandbox(host: Host, sandboxId: string): void {
 
 export const pausesOn = (host: Host, mayEnd = true): readonly Child[] =>
   Array.from(shimsOf(host).sandboxes.keys(), (id) => {
-    const end = (): void => void (mayEnd && endSandbox(host, id));
+    const end = (): void => {
+      if (mayEnd) endSandbox(host, id);
+    };
     return new Child(host.kernel, { ...PAUSE, pid: pausePid(id), end });
   });

@@ -165,6 +165,7 @@ export class ContainerShim {
   start(program: Program): void {
     const { host } = this.#shims;
     // Resolve subPath mounts now, because they bind to the current file.
+    // oxlint-disable-next-line typescript/no-meaningless-void-operator -- the getter resolves them.
     if (this.config.mounts.some(({ subPath }) => subPath !== undefined)) void this.files;
     const tag = parseImageReference(this.config.image)?.tag ?? "";
     const main: Program = (started) => {

@@ -152,7 +152,9 @@ const programOf = (system: System, name: string): Program =>
     ends.delete(name);
     const restart = settings("Restart").at(-1) ?? "no";
     // The host restarts a killed process unless its unit is stopped.
-    const settled = (): void => void (host.processes.has(name) || host.stopUnit(name));
+    const settled = (): void => {
+      if (!host.processes.has(name)) host.stopUnit(name);
+    };
     if (restart === "no") process.exited.addWaiter({ settled });
     // Advance the clock, so that a service that restarts itself cannot loop forever at one instant.
     yield BEGINS;

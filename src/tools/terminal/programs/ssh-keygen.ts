@@ -86,7 +86,9 @@ export function* sshKeygen(io: ShellIo): Task<number> {
     io.out(question);
     return (yield* io.input.line()) ?? "";
   };
-  const log = (line: string): void => void (opts.has("q") || io.out(`${line}\n`));
+  const log = (line: string): void => {
+    if (!opts.has("q")) io.out(`${line}\n`);
+  };
   log(`Generating public/private ${kind} key pair.`);
   const { system } = io.place;
   const defaultPath = defaultKeyPath(io, kind);

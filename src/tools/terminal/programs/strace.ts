@@ -111,10 +111,9 @@ function* attach(io: ShellIo, pid: number, note: Note): Task<number> {
   let isEnough = false;
   if (io.child !== undefined)
     io.child.onSignal = (signal) => (isEnough ||= signal === "INT" || signal === "TERM");
-  const stop = watchSyscalls(
-    host,
-    (syscall) => void (syscall.container === config && note(...callOf(syscall))),
-  );
+  const stop = watchSyscalls(host, (syscall) => {
+    if (syscall.container === config) note(...callOf(syscall));
+  });
   try {
     while (process.alive && !isEnough) yield POLL;
   } finally {

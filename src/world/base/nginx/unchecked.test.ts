@@ -6,7 +6,9 @@ const machine = new ContainerMachine();
 /** The settings that nginx reports at its start. */
 function disclosed(server: string, main: string): readonly string[] {
   const subjects: string[] = [];
-  machine.kernel.onModelGap = (_, { kind, subject }) => void (kind === "setting" && subjects.push(subject));
+  machine.kernel.onModelGap = (_, { kind, subject }) => {
+    if (kind === "setting") subjects.push(subject);
+  };
   const web = machine.run("nginx:1.27", {
     command: ["sh", "-c", "printenv CONF > /etc/nginx/nginx.conf; exec nginx -g 'daemon off;'"],
     env: [{ name: "CONF", value: `${main} events {} http { server { ${server} } }` }],

@@ -127,7 +127,8 @@ function express(world: ProgramEnvironment): Thing {
     // The only supported middleware is static file serving and body parsing.
     use([what]) {
       if (typeof what !== "string" && what !== null) throw UNSUPPORTED;
-      return void (what === null || folders.push(what));
+      if (what !== null) folders.push(what);
+      return undefined;
     },
     listen: server(world, answer).fields.get("listen"),
   });
@@ -203,7 +204,9 @@ export function nodeNames(world: ProgramEnvironment, folder: string): Thing {
     platform: "linux",
     version: `v${variables.get("NODE_VERSION") ?? NEWEST_NODE}`,
     uptime: () => (world.call.process.now + world.ahead - world.begun) / SECOND,
-    on: ([signal, handler]) => void (signal === "SIGTERM" && (world.onTerm = handler)),
+    on: ([signal, handler]) => {
+      if (signal === "SIGTERM") world.onTerm = handler;
+    },
     exit,
   });
   const isOver = (): boolean => world.server === undefined && world.turns.length === 0;

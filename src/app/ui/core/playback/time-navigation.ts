@@ -78,7 +78,10 @@ export function lookAt(instant: Instant, beat?: CaptionView | null): void {
 export function returnToPresent(): void {
   stopPlayback();
   const { looking, pinned } = useCluster.getState();
-  if (!pinned) return void (looking && showPresent());
+  if (!pinned) {
+    if (looking) showPresent();
+    return;
+  }
   const { beat, time, done } = pinned;
   showInstant({ time, done }, { time, done, playing: false, speed: 0 }, beat);
 }

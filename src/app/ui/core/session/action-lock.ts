@@ -11,7 +11,9 @@ let lock: ActionLock | undefined;
 let cancellations = 0;
 
 /** Drops the actions that wait for a lock, because they were aimed at a lesson that has been left. */
-export const cancelWaitingActions = (): void => void cancellations++;
+export const cancelWaitingActions = (): void => {
+  cancellations++;
+};
 
 /** Resolves when the current lock is released. Rejects if the waiting actions were cancelled meanwhile. */
 export async function waitForUnlock(): Promise<void> {

@@ -81,6 +81,7 @@ function useResults(query: string): readonly [readonly SearchResult[], string] {
   }, [commands]);
   const isEmpty = query.trim() === "";
   const results = useMemo(
+    // oxlint-disable-next-line react/memo-dependencies -- see the list of dependencies.
     () => (isEmpty ? initial : search(query, content ?? undefined, commands()).filter(canOpen)),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- `commands` grows until `hasAllObjects` is set.
     [query, content, hasAllObjects],

@@ -194,7 +194,9 @@ const startupWork: Promise<unknown>[] = [];
 /** Makes `kubarium.ready` wait for `work`. Call it before the stage is ready. */
 export const delayReadyUntil = (work: Promise<unknown>): void => void startupWork.push(work);
 
-const ready = linkOpened().then(async () => void (await Promise.allSettled(startupWork)));
+const ready = linkOpened().then(async () => {
+  await Promise.allSettled(startupWork);
+});
 
 const loadFiles = (): Promise<FilesApi> =>
   ready.then(() => import("../../panels/files/api")).then((m) => m.filesApi);

@@ -79,7 +79,9 @@ function Preview({ address }: { readonly address: string }): ReactNode {
     return () => clearTimeout(timer);
   }, [address]);
   const load = useCallback(
-    (frame: HTMLIFrameElement | null) => void (frame && loadInFrame(frame, shown)),
+    (frame: HTMLIFrameElement | null) => {
+      if (frame) loadInFrame(frame, shown);
+    },
     [shown],
   );
   // A new element adds no entry to the browser's history, and also reloads if only the fragment changed.

@@ -76,7 +76,10 @@ async function queryObjects({
   namespaces,
 }: Context): Promise<void> {
   const { namespace, workload, hiddenKinds, chart } = view.diagram;
-  if (chart !== undefined) return void (await send(chartRequest(chart, valuesAmong(slide.point), at)));
+  if (chart !== undefined) {
+    await send(chartRequest(chart, valuesAmong(slide.point), at));
+    return;
+  }
   const selected = selectedMark(view.selected, slide);
   const choice = { namespace: namespace || null, workload, hiddenKinds, selected, isOnSlide: true };
   const captions = [beatShown(state) ?? [], justScaled(state)].flat();

@@ -177,15 +177,18 @@ export function CreatePanel({ kind, workload, opener }: LayerOf<"create">): Reac
   // Not `useRestoreFocus`: the workload cards, and with them the opener, are hidden before this panel has loaded.
   const [first] = useState(opener);
   useEffect(
-    () => () =>
-      void (first instanceof HTMLElement && document.activeElement === document.body && first.focus()),
+    () => () => {
+      if (first instanceof HTMLElement && document.activeElement === document.body) first.focus();
+    },
     [first],
   );
   const words = formMessages();
   const title = kind ? words.create(kind) : words.add;
   const heading = useRef<HTMLHeadingElement>(null);
   // The pressed button has unmounted, so move the focus to the new title.
-  useEffect(() => void (title && heading.current?.focus()), [title]);
+  useEffect(() => {
+    if (title) heading.current?.focus();
+  }, [title]);
   return (
     <aside className="inspector" aria-label={title} data-create={kind ?? ""}>
       <div className="flex items-center gap-1 border-b border-line p-2">

@@ -100,7 +100,9 @@ function othersOn({ host, user, container }: ContainerContext, { all }: Processe
     .map((process) => {
       const { pid, name, uid } = process;
       // Only root may kill host processes.
-      const end = (code: number): void => void (user.uid === 0 && process.kill({ code, reason: "Error" }));
+      const end = (code: number): void => {
+        if (user.uid === 0) process.kill({ code, reason: "Error" });
+      };
       return new Child(process.kernel, {
         pid,
         command: process.commandLine?.() ?? name,
