@@ -4,13 +4,11 @@ import { engines } from "../package.json";
 import { isInstalled, supportedNode } from "./bootstrap.mjs";
 
 it.each([
-  ["18.20.0", false],
-  ["20.18.3", false],
-  ["20.19.0", true],
-  ["21.7.0", false],
-  ["22.11.0", false],
-  ["22.12.0", true],
-  ["24.0.0", true],
+  ["8.17.0", false],
+  ["24.11.0", false],
+  ["25.9.0", false],
+  ["26.0.0", true],
+  ["27.1.0", true],
 ])("Node %s: %s", (version, supported) => {
   expect(supportedNode(version)).toBe(supported);
 });
@@ -29,9 +27,9 @@ function satisfiesRange(version: string, range: string): boolean {
   });
 }
 
-it("every dependency accepts the oldest supported Node versions", () => {
+it("every dependency accepts the oldest supported Node version", () => {
   const promised = engines.node.match(/\d+\.\d+\.\d+/g) ?? [];
-  expect(promised).toEqual(["20.19.0", "22.12.0"]);
+  expect(promised).toEqual(["26.0.0"]);
   const lock = JSON.parse(readFileSync("package-lock.json", "utf8")) as {
     packages: Record<string, { engines?: { node?: string } }>;
   };

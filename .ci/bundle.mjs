@@ -39,7 +39,7 @@ await build({
     ssr: true,
     outDir,
     emptyOutDir: true,
-    target: "node20",
+    target: "node26",
     minify: whole,
     sourcemap: !whole,
     rolldownOptions: {

@@ -82,7 +82,7 @@ async function buildOf(files) {
     build: {
       ssr: true,
       outDir: tempDir,
-      target: "node20",
+      target: "node26",
       minify: false,
       sourcemap: true,
       rolldownOptions: {

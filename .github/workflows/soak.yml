@@ -8,7 +8,7 @@ jobs:
   soak:
     runs-on: ubuntu-latest
     # The setup script installs Debian's browser packages.
-    container: { image: "node:20-bookworm", options: --init --ipc=host }
+    container: { image: "node:26-bookworm", options: --init --ipc=host }
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6

@@ -15,15 +15,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - { os: windows-latest, node: 22 }
-          - { os: macos-latest, node: 24 }
+        os: [windows-latest, macos-latest]
     # PowerShell would remove the `--` from npm's arguments.
     defaults: { run: { shell: bash } }
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
-        with: { node-version: "${{ matrix.node }}", cache: npm }
+        with: { node-version: 26, cache: npm }
       - run: npm ci
       - run: npm run test:ci -- build
       - run: node bin/kubarium.mjs cluster --hash-at 60

@@ -12,7 +12,7 @@ jobs:
     name: ${{ matrix.name }}
     runs-on: ubuntu-latest
     # The setup script installs Debian's browser packages.
-    container: { image: "node:20-bookworm", options: --init --ipc=host }
+    container: { image: "node:26-bookworm", options: --init --ipc=host }
     timeout-minutes: 60
     strategy:
       fail-fast: false

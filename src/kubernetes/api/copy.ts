@@ -3,7 +3,7 @@
  */
 
 /**
- * A shallow copy with some members changed or added. Equivalent to an object spread, but V8 (at least in Node 20)
+ * A shallow copy with some members changed or added. Equivalent to an object spread, but V8 (measured in Node 20)
  * takes nearly a microsecond per member added to a spread copy, ten times as long as this.
  */
 export function copyWith<T extends object, C extends object>(original: T, changes: C): T & C {
