@@ -13,7 +13,7 @@ import process from "node:process";
 import { measureCpu } from "./cpu-time.mjs";
 import { CHECKS, PREREQUISITES, testsIn } from "./steps.mjs";
 import { cpuText, durationLines, slowest, summaryLine, timeLines, total } from "./summary.mjs";
-import { foldersOf } from "./test-folders.mjs";
+import { folderOf } from "./test-folders.mjs";
 import { SELECTED_FILES } from "./tiers.mjs";
 
 const HELP = new Set(["help", "--help", "-h"]);
@@ -249,7 +249,7 @@ const list = [
   .map(({ name, about }) => `  ${name.padEnd(12)}${about}`)
   .join("\n");
 const others = wanted.filter((name) => !CHECKS.some((check) => check.name === name));
-const unknown = others.filter((arg) => foldersOf(arg).length === 0);
+const unknown = others.filter((arg) => folderOf(arg) === undefined);
 if (wanted.some((arg) => HELP.has(arg))) {
   console.log(`${USAGE}\n${list}`);
 } else if (process.argv.includes("--changed")) {
@@ -259,7 +259,7 @@ if (wanted.some((arg) => HELP.has(arg))) {
   process.exitCode = 2;
 } else if (wanted.length > 0) {
   const checks = CHECKS.filter(({ name }) => wanted.includes(name));
-  if (others.length > 0) checks.push(testsIn(others.flatMap(foldersOf)));
+  if (others.length > 0) checks.push(testsIn(others.flatMap((arg) => folderOf(arg) ?? [])));
   process.exitCode = await test(checks, selectionOf(process.argv, true));
 } else {
   process.exitCode = await test(CHECKS, selectionOf(process.argv, false));

@@ -14,7 +14,7 @@ import path from "node:path";
 import process from "node:process";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { CHECKS, PREREQUISITES, testsIn } from "./steps.mjs";
-import { foldersOf } from "./test-folders.mjs";
+import { folderOf } from "./test-folders.mjs";
 
 let folder = "";
 beforeEach(() => {
@@ -267,16 +267,10 @@ it("fails for a missing prerequisite or quick result, and runs the other steps",
   expect(status).toBe(1);
 });
 
-it("accepts former folder names", () => {
-  expect(["late", "src/server/try/"].flatMap(foldersOf)).toEqual(["src/engine/lazy/", "src/cli/check/"]);
-  expect(foldersOf("server")).toEqual(expect.arrayContaining(["src/cli/", "src/testing/conformance/real/"]));
-  expect(foldersOf("sim/etcd")).toEqual(["src/kubernetes/etcd/"]);
-  expect(foldersOf("ui/keep")).toEqual(["src/app/ui/core/persistence/"]);
-  expect(foldersOf("ui/stage/loops")).toEqual(["src/app/ui/views/loops/"]);
-  expect(foldersOf("app/ui/store")).toContain("src/app/ui/core/navigation/");
-  expect(foldersOf("lessons")).toEqual(["src/testing/lessons/", "src/app/lessons/"]);
-  expect(foldersOf("sim")).toEqual(expect.arrayContaining(["src/machine/kernel/", "src/shared/pki/"]));
-  expect(foldersOf("sim/nothing")).toEqual([]);
+it("accepts a folder with or without src/, in either kind of slashes", () => {
+  for (const arg of ["kubernetes/etcd", "./src/kubernetes/etcd/", "src\\kubernetes\\etcd"])
+    expect(folderOf(arg)).toBe("src/kubernetes/etcd/");
+  expect(folderOf("sim/etcd")).toBeUndefined();
 });
 
 it("runs the steps that a soak step depends on in the soak tier", () => {
