@@ -22,9 +22,6 @@ test("the URL selects German, and switching to English by keyboard keeps the clu
   await expect(page.locator("[data-caption=power-lost]")).toContainText("worker-2 hat keinen Strom mehr.");
 
   // The scripting API returns the same text in every language.
-  const health = await page.evaluate(() => window.kubarium.scene().health.sentence);
-  await expect(page.locator("[data-health]")).toHaveText(health);
-  expect(health).toContain("accepts changes");
   const { branches } = await page.evaluate(() => window.kubarium.branches());
   expect(branches.map(({ label }) => label)).toEqual(["power off worker-2"]);
 

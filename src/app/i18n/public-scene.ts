@@ -2,7 +2,6 @@
 import { text } from "./en/text";
 import { story } from "./en/story";
 import { views } from "./en/views";
-import { healthSentence } from "./health";
 import { formatCaption, captionToString } from "./captions";
 import { detailText, rolloutBlockerText, podProblemText } from "./views";
 import type { CaptionView } from "../../scene/model/captions";
@@ -17,8 +16,7 @@ type PublicHost = Omit<HostView, "processes"> & { readonly processes: readonly P
 type PublicWorkload = Omit<WorkloadView, "blockedBy"> & { readonly blockedBy: string };
 type PublicCaption = CaptionView & { readonly subject: string; readonly text: string };
 
-export interface PublicScene extends Omit<Scene, "health" | "captions" | "pods" | "hosts" | "workloads"> {
-  readonly health: Scene["health"] & { readonly sentence: string };
+export interface PublicScene extends Omit<Scene, "captions" | "pods" | "hosts" | "workloads"> {
   readonly captions: readonly PublicCaption[];
   readonly pods: Readonly<Record<string, PublicPod>>;
   readonly hosts: Readonly<Record<string, PublicHost>>;
@@ -67,7 +65,6 @@ function mapViews<View, Converted>(
 
 export const toPublicScene = (scene: Scene): PublicScene => ({
   ...scene,
-  health: { ...scene.health, sentence: healthSentence(scene, true, text) },
   captions: scene.captions.map(toPublicCaption),
   hosts: mapViews(scene.hosts, toPublicHost),
   pods: mapViews(scene.pods, toPublicPod),

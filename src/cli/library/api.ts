@@ -213,7 +213,8 @@ export interface Scene {
   readonly hosts: ByName<Host>;
   readonly pods: ByName<Pod>;
   readonly workloads: ByName<Workload>;
-  readonly health: { readonly sentence: string };
+  /** Worst first, and empty in a healthy cluster. */
+  readonly problems: readonly { readonly key: string; readonly severity: string }[];
   readonly captions: readonly { readonly subject: string; readonly text: string }[];
 }
 

@@ -69,13 +69,7 @@ export const status: Pick<Translations["text"], "services" | "revisions" | "diag
         "no-space": "etcd ist voll: nichts wird gespeichert",
         "no-api": "kein API-Server antwortet",
       },
-      faults: {
-        "registry-outage": "die Registry ist ausgefallen",
-        "certificate-expired": "ein Zertifikat ist abgelaufen",
-      },
       nodes: (ready, total) => `${ready} von ${total} Nodes bereit`,
-      reallyDown: (ready, off) => `Nodes: ${ready} bereit gemeldet, ${off} ausgefallen`,
-      pods: (ready, wanted) => `${ready} von ${wanted} Pods bereit`,
     },
 
     story: {

@@ -66,10 +66,7 @@ export const status = {
       "no-space": "etcd is full: writes fail",
       "no-api": "the API is unavailable",
     },
-    faults: { "registry-outage": "the registry is down", "certificate-expired": "a certificate has expired" },
     nodes: (ready: number, total: number) => `${ready} of ${total} nodes ready`,
-    reallyDown: (ready: number, off: number) => `nodes: ${ready} reported ready, ${off} actually down`,
-    pods: (ready: number, wanted: number) => `${ready} of ${wanted} pods ready`,
   },
 
   story: {

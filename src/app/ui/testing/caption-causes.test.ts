@@ -8,7 +8,7 @@ import { ClusterHarness } from "../../../testing/harness/cluster-harness";
 import type { ClusterConfig, Command, Scene } from "../../worker/protocol/protocol";
 import { captionToString } from "../../i18n/captions";
 import { story as german } from "../../i18n/de/story";
-import { healthSentence } from "../../i18n/health";
+import { controlPlaneText } from "../../i18n/health";
 import { statusOf } from "../../i18n/problems";
 
 class Stage {
@@ -99,7 +99,7 @@ describe("in one cluster", () => {
     stage.type(select("web"), 0);
     stage.world.until("users are served", () => stage.scene.traffic.okShare >= 0.95);
     expect(stage.header).toBe("Healthy");
-    expect(healthSentence(stage.scene, true)).not.toContain("errors");
+    expect(stage.scene.problems).toEqual([]);
   });
 
   it("names a blocked drain in the header and the caption, until the drain ends", () => {
@@ -167,7 +167,7 @@ it("reports that separate restores have split etcd", () => {
   stage.type(onMasters("mkdir /root/parked; mv /etc/kubernetes/manifests/*.yaml /root/parked/"), 40);
   const restore = "rm -rf /var/lib/etcd; etcdutl snapshot restore /root/a.db --data-dir /var/lib/etcd";
   stage.type(onMasters(`${restore}; mv /root/parked/*.yaml /etc/kubernetes/manifests/`), 40);
-  expect(healthSentence(stage.scene, true)).toMatch(/^etcd 1 of 1 · etcd is split into 3 clusters/);
+  expect(controlPlaneText(stage.scene.health)).toMatch(/^etcd 1 of 1 · etcd is split into 3 clusters/);
   expect(stage.header).toBe("etcd is split into 3 clusters");
 });
 

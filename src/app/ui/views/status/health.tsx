@@ -1,8 +1,7 @@
 /** The cluster's status. It is always current, and screen readers read it first. */
 import { ChevronDown } from "lucide-react";
 import { useState, type ReactNode } from "react";
-import { text as english } from "../../../i18n/en/text";
-import { controlPlaneText, healthSentence } from "../../../i18n/health";
+import { controlPlaneText } from "../../../i18n/health";
 import { statusOf, statusText, type Status } from "../../../i18n/problems";
 import { text } from "../../../i18n/text";
 import type { Problem, ProblemKey } from "../../../../scene/model/problems";
@@ -99,15 +98,11 @@ export function Health(): ReactNode {
     label?.title,
     problems.length > 0 && statusText(statusOf(problems)),
     apply && text.health.rejected(apply.rejectedCount),
-    truth && controlPlaneText(health, text.health),
+    truth && controlPlaneText(health),
     text.health.nodes(health.nodesReady, health.nodesTotal),
   ];
   return (
     <div className="flex min-w-0 flex-1 justify-center" aria-label={text.health.label} role="group">
-      {/* Scripts read the English text, whatever the page's language. */}
-      <p hidden data-health lang="en">
-        {healthSentence({ health, traffic }, truth, english)}
-      </p>
       <p className="sr-only" role="status">
         {!isHidden && announcement.filter(Boolean).join(" · ")}
       </p>
