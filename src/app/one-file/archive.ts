@@ -1,4 +1,5 @@
 /** Reads the files that `.config/one-file.mjs` has packed: a line for each, with its name and its gzip in base64. */
+import { decodeLeniently } from "../../shared/encoding/base64";
 
 /** Base64 by file name. */
 export type Archive = ReadonlyMap<string, string>;
@@ -17,18 +18,12 @@ export function readArchive(text: string): Archive {
 /** The archive has no folders. */
 export const nameOf = (address: string): string => address.slice(address.lastIndexOf("/") + 1);
 
-export function fromBase64(base64: string): Uint8Array<ArrayBuffer> {
-  const binary = atob(base64);
-  const bytes = new Uint8Array(binary.length);
-  for (let at = 0; at < binary.length; at++) bytes[at] = binary.charCodeAt(at);
-  return bytes;
-}
-
 /** Rejects for a missing entry, and for one whose checksum is wrong. */
 export async function unpack(base64 = ""): Promise<ArrayBuffer> {
   try {
-    const packed = new Response(fromBase64(base64)).body;
-    return await new Response(packed?.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
+    // Invalid base64 gives no bytes, which are no gzip either.
+    const packed = new Blob([decodeLeniently(base64) ?? ""]).stream();
+    return await new Response(packed.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
   } catch (cause) {
     throw new DamagedFileError("this copy of kubarium.html is damaged", { cause });
   }

@@ -6,7 +6,8 @@ import {
   type AddressParam,
 } from "../../shared/contracts/address-params";
 import type { CarriedContent } from "../../shared/contracts/one-file";
-import { DamagedFileError, fromBase64 } from "./archive";
+import { decodeLeniently } from "../../shared/encoding/base64";
+import { DamagedFileError } from "./archive";
 import { isRecord } from "../../shared/data/record";
 
 /** Moodle's frame appends this parameter, which would hide the menus. */
@@ -22,7 +23,9 @@ const isCarried = (value: unknown): value is CarriedContent =>
 export function readCarried(base64: string): CarriedContent | undefined {
   if (base64.trim() === "") return undefined;
   try {
-    const content: unknown = JSON.parse(new TextDecoder().decode(fromBase64(base64)));
+    const content: unknown = JSON.parse(
+      new TextDecoder().decode(decodeLeniently(base64.replaceAll(/\s/g, ""))),
+    );
     if (isCarried(content)) return content;
   } catch {
     // Reported below, like a wrong shape.

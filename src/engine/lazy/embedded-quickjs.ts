@@ -1,11 +1,9 @@
 /** Embeds QuickJS in the bundle, so that programs need no file or package at run time. Compiles it on first use. */
 import base64 from "virtual:quickjs";
 import { instantiateQuickJs } from "../../cluster/custom-controller/lazy-quickjs";
+import { decodeLeniently } from "../../shared/encoding/base64";
 
-function compile(): WebAssembly.Module {
-  const binary = atob(base64);
-  return new WebAssembly.Module(new Uint8Array(binary.length).map((_, i) => binary.charCodeAt(i)));
-}
+const compile = (): WebAssembly.Module => new WebAssembly.Module(decodeLeniently(base64)!);
 
 let compiled: WebAssembly.Module | undefined;
 

@@ -1,5 +1,15 @@
-/** Base64 encoding of UTF-8 text, e.g. for Secret data. `btoa` is not available in the simulation. */
-const DIGITS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+/** Base64 and base64url. The simulation has no `btoa`, and the supported browsers have no `Uint8Array.toBase64`. */
+import { textOfUnits } from "./code-units";
+
+const codesOf = (text: string): number[] =>
+  Array.from({ length: text.length }, (_, at) => text.charCodeAt(at));
+
+const DIGITS = codesOf("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/");
+/** Digit values by character code, for both alphabets; -1 if invalid. */
+const VALUES = new Int8Array(128).fill(-1);
+for (const [value, code] of DIGITS.entries()) VALUES[code] = value;
+VALUES["-".charCodeAt(0)] = 62;
+VALUES["_".charCodeAt(0)] = 63;
 
 /** Encodes a string as UTF-8. */
 export function utf8(text: string): number[] {
@@ -24,17 +34,22 @@ export function utf8(text: string): number[] {
 /** Encodes a string as padded base64. */
 export const encodeBase64 = (text: string): string => encodeBytes(utf8(text));
 
-export function encodeBytes(bytes: readonly number[]): string {
-  let made = "";
-  for (let i = 0; i < bytes.length; i += 3) {
-    const left = bytes.length - i;
-    const triple = (bytes[i]! << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0);
-    made += DIGITS[triple >> 18]! + DIGITS[(triple >> 12) & 63]!;
-    made += left > 1 ? DIGITS[(triple >> 6) & 63]! : "=";
-    made += left > 2 ? DIGITS[triple & 63]! : "=";
+export function encodeBytes(bytes: ArrayLike<number>): string {
+  const { length } = bytes;
+  const codes = new Uint8Array(Math.ceil(length / 3) * 4);
+  for (let from = 0, to = 0; from < length; from += 3) {
+    const bits = (bytes[from]! << 16) | ((bytes[from + 1] ?? 0) << 8) | (bytes[from + 2] ?? 0);
+    for (let shift = 18; shift >= 0; shift -= 6) codes[to++] = DIGITS[(bits >> shift) & 63]!;
   }
-  return made;
+  return textOfUnits(codes.fill("=".charCodeAt(0), Math.ceil((length * 4) / 3)));
 }
+
+/** Encodes bytes, or text with one byte per character, as base64url without padding. */
+export const encodeBase64Url = (data: string | ArrayLike<number>): string =>
+  encodeBytes(typeof data === "string" ? codesOf(data) : data)
+    .replaceAll("+", "-")
+    .replaceAll("/", "_")
+    .replaceAll("=", "");
 
 /** Decodes base64 to a string; undefined if the base64 or UTF-8 is invalid. */
 export function decodeBase64(text: string): string | undefined {
@@ -53,23 +68,29 @@ export function fromUtf8(bytes: readonly number[]): string | undefined {
   }
 }
 
-/** Returns undefined for invalid base64. */
-export function decodeBytes(text: string): number[] | undefined {
-  if (text.length % 4 !== 0) return undefined;
-  const pad = text.endsWith("==") ? 2 : text.endsWith("=") ? 1 : 0;
-  const made: number[] = [];
-  for (let i = 0; i < text.length; i += 4) {
-    let triple = 0;
-    const last = i + 4 === text.length;
-    for (let j = 0; j < 4; j++) {
-      const c = text[i + j]!;
-      const padding = last && j >= 4 - pad;
-      const digit = padding ? 0 : DIGITS.indexOf(c);
-      if (digit < 0) return undefined;
-      triple = (triple << 6) | digit;
-    }
-    const bytes = last ? 3 - pad : 3;
-    for (let b = 0; b < bytes; b++) made.push((triple >> (16 - 8 * b)) & 255);
+/** Decodes either alphabet, with or without padding; undefined if invalid. */
+export function decodeLeniently(text: string): Uint8Array<ArrayBuffer> | undefined {
+  const padding = text.indexOf("=");
+  const end = padding < 0 ? text.length : padding;
+  const bytes = new Uint8Array(Math.floor(end * 0.75));
+  for (let from = 0, to = 0, bits = 0; from < end; from++) {
+    const value = VALUES[text.charCodeAt(from)] ?? -1;
+    if (value < 0) return undefined;
+    bits = (bits << 6) | value;
+    // Each digit but the first of four completes a byte.
+    if (from & 3) bytes[to++] = bits >> (6 - 2 * (from & 3));
   }
-  return made;
+  return bytes;
+}
+
+/** Decodes only the standard alphabet with its padding, as Go does; undefined if invalid. */
+export function decodeBytes(text: string): number[] | undefined {
+  const isStandard = text.length % 4 === 0 && /^[A-Za-z\d+/]*={0,2}$/.test(text);
+  return isStandard ? [...decodeLeniently(text)!] : undefined;
+}
+
+/** Decodes leniently, to text with one byte per character. */
+export function decodeBase64Url(text: string): string | undefined {
+  const bytes = decodeLeniently(text);
+  return bytes && textOfUnits(bytes);
 }

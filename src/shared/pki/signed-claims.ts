@@ -4,7 +4,7 @@
  * The signature is a keyed hash. It rejects invented tokens, but is not secure against an attacker.
  */
 import { FNV_PRIME, FNV_START, hex8 } from "../encoding/hash";
-import { decodeBase64Url, encodeBase64Url } from "../encoding/base64url";
+import { decodeBase64Url, encodeBase64Url } from "../encoding/base64";
 
 const HEADER = encodeBase64Url('{"alg":"HS256","kid":"cluster"}');
 /** The header of a token for a client whose clock is offset from the cluster's, in seconds. */

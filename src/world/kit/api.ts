@@ -61,8 +61,14 @@ export {
   validatingWebhookConfigurations,
 } from "../../kubernetes/api/kinds/webhook-configuration";
 export { klog, klogLine, klogS, type Severity } from "../../kubernetes/api/klog";
-export { decodeBase64, decodeBytes, encodeBase64, encodeBytes, utf8 } from "../../shared/encoding/base64";
-export { decodeBase64Url } from "../../shared/encoding/base64url";
+export {
+  decodeBase64,
+  decodeBase64Url,
+  decodeBytes,
+  encodeBase64,
+  encodeBytes,
+  utf8,
+} from "../../shared/encoding/base64";
 export { addressBits, isIp, isWithin, parseCidr } from "../../kubernetes/api/notation/cidr";
 export { DAY_NAMES, daysFromCivil, MONTH_NAMES, weekday } from "../../shared/time/civil";
 export { parseSchedule } from "../../kubernetes/api/notation/cron";

@@ -1,4 +1,5 @@
 /** The tab's end of the bridge: maintains the connection and passes its requests to the session. */
+import { encodeBytes } from "../../../shared/encoding/base64";
 import {
   BRIDGE_PATH,
   encodeFromTab,
@@ -137,14 +138,6 @@ function handleMessage(
 function payloadOf(value: unknown): [PayloadForm, string] {
   if (value === undefined) return ["none", ""];
   if (typeof value === "string") return ["text", value];
-  if (value instanceof Uint8Array) return ["bytes", btoa(latin1(value))];
+  if (value instanceof Uint8Array) return ["bytes", encodeBytes(value)];
   return ["json", JSON.stringify(value)];
-}
-
-/** One character per byte. Chunked to stay within the argument limit. */
-function latin1(bytes: Uint8Array): string {
-  let text = "";
-  for (let at = 0; at < bytes.length; at += 8192)
-    text += String.fromCharCode(...bytes.subarray(at, at + 8192));
-  return text;
 }

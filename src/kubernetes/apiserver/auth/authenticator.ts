@@ -13,7 +13,7 @@ import type { Secret } from "../../api/types";
 import { KUBERNETES } from "../../../shared/pki/authorities";
 import type { Micros } from "../../../machine/kernel/time";
 import type { Caches } from "../cache/caches";
-import { decodeBase64Url } from "../../../shared/encoding/base64url";
+import { decodeBase64Url } from "../../../shared/encoding/base64";
 import type { ServiceAccountTokens } from "./service-account-tokens";
 import { ANONYMOUS, AUTHENTICATED, makeUser, serviceAccountUser, type User } from "./user";
 import { serviceAccounts } from "../../api/kinds/service-account";

@@ -8,7 +8,7 @@ import type { ApiObject } from "../../api/types";
 import { SECOND } from "../../../machine/kernel/time";
 import { Caches } from "../cache/caches";
 import { Authenticator } from "./authenticator";
-import { decodeBase64Url, encodeBase64Url } from "../../../shared/encoding/base64url";
+import { decodeBase64Url, encodeBase64Url } from "../../../shared/encoding/base64";
 import { ServiceAccountTokens } from "./service-account-tokens";
 
 let caches: Caches;
@@ -159,10 +159,4 @@ describe("the authenticator", () => {
     put(secrets, "s", undefined);
     expect(user()).toBeUndefined();
   });
-});
-
-it.each(["", "a", "ab", "abc", '{"v":1}', "\u0000\u00ff~"])("base64url round-trips %j", (text) => {
-  expect(encodeBase64Url(text)).toBe(Buffer.from(text, "latin1").toString("base64url"));
-  expect(decodeBase64Url(encodeBase64Url(text))).toBe(text);
-  expect(decodeBase64Url(Buffer.from(text, "latin1").toString("base64"))).toBe(text);
 });

@@ -2,7 +2,7 @@
 import { err, ok, type Result } from "../../../shared/result";
 import { badRequest } from "../../api/requests/status";
 import type { Status } from "../../api/types";
-import { decodeBase64Url, encodeBase64Url } from "../../../shared/encoding/base64url";
+import { decodeBase64Url, encodeBase64Url } from "../../../shared/encoding/base64";
 
 export interface ContinueToken {
   readonly v: string;

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from "vitest";
 import { decodeBase64, encodeBase64 } from "../../../shared/encoding/base64";
-import { decodeBase64Url } from "../../../shared/encoding/base64url";
+import { decodeBase64Url } from "../../../shared/encoding/base64";
 import { configMaps } from "../../api/kinds/config-map";
 import { namespaces } from "../../api/kinds/namespace";
 import { pods } from "../../api/kinds/pod";

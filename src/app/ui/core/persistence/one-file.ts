@@ -1,6 +1,6 @@
 /** Saves a copy of `kubarium.html` that opens with an address and with files. */
 import { CARRIED_TAG, ONE_FILE_NAME, type OneFileContent } from "../../../../shared/contracts/one-file";
-import { CHUNK_SIZE } from "../../../../shared/encoding/code-units";
+import { encodeBytes } from "../../../../shared/encoding/base64";
 import { persistenceMessages } from "../../../i18n/persistence";
 import { isLabFile, withoutSolutions } from "../../../lessons/format/read-lab";
 import { download } from "../components/download";
@@ -49,18 +49,17 @@ function* jsonPieces(address: string, files: readonly NamedText[]): Generator<st
 
 function* base64Pieces(pieces: Iterable<string>): Generator<string> {
   const encoder = new TextEncoder();
-  let pending = "";
+  let pending = new Uint8Array();
   for (const piece of pieces) {
-    const bytes = encoder.encode(piece);
-    // Spreading a typed array is several times slower.
-    for (let at = 0; at < bytes.length; at += CHUNK_SIZE)
-      pending += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(at, at + CHUNK_SIZE));
-    if (pending.length < PIECE_LENGTH) continue;
-    const whole = pending.length - (pending.length % 3);
-    yield btoa(pending.slice(0, whole));
-    pending = pending.slice(whole);
+    const encoded = encoder.encode(piece);
+    const bytes = new Uint8Array(pending.length + encoded.length);
+    bytes.set(pending);
+    bytes.set(encoded, pending.length);
+    const whole = bytes.length < PIECE_LENGTH ? 0 : bytes.length - (bytes.length % 3);
+    if (whole > 0) yield encodeBytes(bytes.subarray(0, whole));
+    pending = bytes.subarray(whole);
   }
-  yield btoa(pending);
+  yield encodeBytes(pending);
 }
 
 /** The plain file's text before and after the carried content. */

@@ -1,6 +1,5 @@
 /** Encodes text for URLs with deflate and base64url. */
-import { decodeBase64Url, encodeBase64Url } from "../../../../shared/encoding/base64url";
-import { textOfUnits } from "../../../../shared/encoding/code-units";
+import { decodeLeniently, encodeBase64Url } from "../../../../shared/encoding/base64";
 
 /** Longer links are cut off by mail programs and chats. */
 export const MAX_LINK_LENGTH = 8000;
@@ -26,15 +25,14 @@ async function transform(bytes: Uint8Array, by: TransformStream, maxBytes = Infi
 
 export async function pack(text: string): Promise<string> {
   const bytes = await transform(new TextEncoder().encode(text), new CompressionStream("deflate-raw"));
-  return encodeBase64Url(textOfUnits([...bytes]));
+  return encodeBase64Url(bytes);
 }
 
 /** Limits the output to `maxBytes`, since it can be far larger than the input. Rejects with a user-facing message. */
 export async function unpack(data: string, maxBytes: number): Promise<string> {
   // Mail programs wrap long links.
-  const decoded = decodeBase64Url(data.replaceAll(/\s/g, ""));
-  if (decoded === undefined) throw new Error(TRUNCATED_MESSAGE);
-  const bytes = Uint8Array.from(decoded, (char) => char.charCodeAt(0));
+  const bytes = decodeLeniently(data.replaceAll(/\s/g, ""));
+  if (bytes === undefined) throw new Error(TRUNCATED_MESSAGE);
   try {
     const unpacked = await transform(bytes, new DecompressionStream("deflate-raw"), maxBytes);
     return new TextDecoder("utf-8", { fatal: true }).decode(unpacked);

@@ -1,7 +1,7 @@
 /** `kubectl apply --prune --applyset`: the parent object records the applied kinds, and a label marks the members. */
 import { compareText } from "../../../../shared/text/compare";
 import { sha256 } from "../../../../shared/encoding/digests";
-import { encodeBytes, utf8 } from "../../../../shared/encoding/base64";
+import { encodeBase64Url, utf8 } from "../../../../shared/encoding/base64";
 import { KUBERNETES_VERSION } from "../../../../shared/kubernetes/version";
 import type { Task } from "../../../../machine/kernel/task";
 import { fail, Failure } from "../../cli/failure";
@@ -36,8 +36,8 @@ export function* applySetOf(context: Context): Task<ApplySet | undefined> {
   if (mapping.group !== "" || !["Secret", "ConfigMap"].includes(mapping.kind))
     throw fail(`resource "${mapping.resource}" is not permitted as an ApplySet parent`);
   const sum = sha256(utf8(`${name}.${namespace}.${mapping.kind}.`)).match(/../g) ?? [];
-  const letters = encodeBytes(sum.map((pair) => Number.parseInt(pair, 16)));
-  const id = `applyset-${letters.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "")}-v1`;
+  const letters = encodeBase64Url(sum.map((pair) => Number.parseInt(pair, 16)));
+  const id = `applyset-${letters}-v1`;
   const found = yield* context.rest.attempt<AnyObject>("GET", pathOf(mapping, namespace, name));
   if (found instanceof Failure && found.status?.reason !== "NotFound") throw found;
   const object = found instanceof Failure ? undefined : found;

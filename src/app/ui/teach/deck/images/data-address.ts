@@ -1,4 +1,5 @@
 /** Reads `data:` addresses without a request. */
+import { decodeLeniently } from "../../../../../shared/encoding/base64";
 
 /** Decoding this many digits takes a few milliseconds. */
 const DIGITS_PER_TASK = 512 * 1024;
@@ -14,8 +15,10 @@ export async function bytesOfAddress(address: string): Promise<Uint8Array<ArrayB
   let length = 0;
   for (let start = 0; start < digits.length; start += DIGITS_PER_TASK) {
     if (start > 0) await new Promise((resolve) => setTimeout(resolve));
-    const part = atob(digits.slice(start, start + DIGITS_PER_TASK));
-    for (let i = 0; i < part.length; i++) bytes[length++] = part.charCodeAt(i);
+    const part = decodeLeniently(digits.slice(start, start + DIGITS_PER_TASK));
+    if (!part) throw new SyntaxError("invalid base64");
+    bytes.set(part, length);
+    length += part.length;
   }
   return bytes.subarray(0, length);
 }

@@ -2,6 +2,7 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { IMAGE_LIMITS, type ImageFault, type SlideImage } from "../../../../../shared/contracts/images";
+import { encodeBytes } from "../../../../../shared/encoding/base64";
 import { backdropOf } from "./backdrop";
 import { draw, encode } from "./encode";
 import { fitted } from "./size";
@@ -17,7 +18,7 @@ const SAMPLE_SIDE = 480;
 
 async function addressOf(file: Blob): Promise<string> {
   const bytes = new Uint8Array(await file.arrayBuffer());
-  return `data:${file.type};base64,${btoa(Array.from(bytes, (byte) => String.fromCodePoint(byte)).join(""))}`;
+  return `data:${file.type};base64,${encodeBytes(bytes)}`;
 }
 
 async function describe(file: Blob, picture: Blob, canvas: OffscreenCanvas): Promise<SlideImage> {
