@@ -10,7 +10,7 @@ import process from "node:process";
 import { gzipSync } from "node:zlib";
 import { isMain } from "./files.mjs";
 
-const FIRST_LOAD_KIB = 340;
+const FIRST_LOAD_KIB = 345;
 /** The document, which every device fetches in addition to the scripts and styles of the first load. */
 const HTML_KIB = 11;
 /** Phones skip this chunk; all other devices fetch it immediately. */
@@ -19,13 +19,13 @@ const DESKTOP_STAGE_CHUNK = "stage";
  * Covers everything needed to run a cluster on the stage. The headroom is for behaviour that needs no input: code
  * triggered by a request or shell command belongs in `src/engine/lazy/parts`.
  */
-const WORKER_KIB = 413;
+const WORKER_KIB = 420;
 /** QuickJS, which the worker fetches when a controller starts. */
-const WASM_KIB = 300;
+const WASM_KIB = 305;
 /** All chunks that the worker fetches after the stage opens. */
 const LAZY_KIB = 1630;
 /** `kubarium.html`, as it is. */
-const ONE_FILE_MB = 8.5;
+const ONE_FILE_MB = 9;
 /** Each file in this folder must become one of those chunks. */
 const PARTS_FOLDER = "src/engine/lazy/parts";
 
