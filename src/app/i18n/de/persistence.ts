@@ -109,6 +109,12 @@ export const persistence: PersistenceMessages = {
         "Sichere deine Arbeit als Datei, bevor du diesen Tab schließt. Arbeite dann in der neuesten Version weiter.",
     },
   },
+  ownFile: {
+    notStored: (name) => `${name || "Die Datei"} konnte in diesem Browser nicht gespeichert werden`,
+    otherVersion: "Eine neuere Version von Kubarium nutzt den Speicher des Browsers",
+    advice:
+      "Öffne die Datei oder ihren Link erneut, nachdem du diesen Tab geschlossen oder neu geladen hast.",
+  },
   notText: "Das ist kein Text in UTF-8 oder UTF-16.",
   isEmpty: "Die Datei ist leer. Lade oder kopiere sie erneut.",
   tooLarge: (megabytes) => `Die Datei ist größer als ${megabytes} MB.`,

@@ -102,6 +102,11 @@ export const persistence = {
       advice: "Save your work as a file before you close this tab. Then continue in the newest version.",
     },
   },
+  ownFile: {
+    notStored: (name: string) => `${name || "The file"} could not be saved in this browser`,
+    otherVersion: "A newer version of Kubarium uses the browser's storage",
+    advice: "After you close or reload this tab, open the file or its link again.",
+  },
   notText: "It is not a UTF-8 or UTF-16 text file.",
   isEmpty: "It is empty. Download or copy it again.",
   tooLarge: (megabytes: number) => `It is larger than ${megabytes} MB.`,

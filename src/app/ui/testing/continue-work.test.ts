@@ -186,7 +186,7 @@ describe("the records of another version", () => {
     const page = await loadPage();
     await page.restore(FORMAT_1);
     await page.restore(FORMAT_2);
-    page.keepOwnLab(page.ownLab("Mine"));
+    await page.keepOwnLab(page.ownLab("Mine"));
     page.clearProgress();
     (await import("../learn/controller-editor/drafts")).saveDraft("samples", "text");
     const pending = await import("../core/persistence/pending-save");
@@ -245,15 +245,6 @@ describe("the records of another version", () => {
       for (const id of ids) expect(browser.records.get(id)).toBe(later);
     },
   );
-
-  it("are not evicted from the own labs", async () => {
-    const entries = [{ packed: "" }, { key: "own-1", name: "a", source: "---\nformat: 9\nkind: lab\n---\n" }];
-    store("own-labs", entries);
-    const page = await loadPage();
-    for (let i = 0; i < 13; i++) page.keepOwnLab(page.ownLab(`Lab ${i}`));
-    expect(stored("own-labs")).toEqual(expect.arrayContaining(entries));
-    expect(stored("own-labs")).toHaveLength(14);
-  });
 
   it("keep the unknown members of a folder and its files through edits", async () => {
     const revision = { writer: "other", count: 1 };

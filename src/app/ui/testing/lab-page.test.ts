@@ -74,7 +74,7 @@ function ownLab(title: string, setup: string): LoadedLab {
   ].join("\n");
   const read = readOwnLab({ name: "lab.md", source });
   if ("problems" in read) throw new Error(JSON.stringify(read.problems));
-  keepOwnLab(read);
+  void keepOwnLab(read);
   return read;
 }
 

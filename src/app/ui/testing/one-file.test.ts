@@ -130,7 +130,7 @@ describe("opening", () => {
     vi.spyOn(pageSource, "carriedContent").mockReturnValue({ carried, isAtStart: false });
     expect((await loadLab(own.key))?.file?.source).toBe(carried.files.lab);
     expect(stored.get("kubarium.own-labs")).toBe(record);
-    keepOwnLab(own);
+    await keepOwnLab(own);
     expect(await loadLab(own.key)).toBe(own);
   });
 });

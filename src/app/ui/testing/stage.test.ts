@@ -100,7 +100,7 @@ const loaded = readOwnLab({
   ),
 });
 if (!reading.ok || "problems" in loaded) throw new Error(JSON.stringify([reading, loaded]));
-keepOwnLab(loaded);
+await keepOwnLab(loaded);
 const catalog = readOwnCatalog({
   name: "incidents.md",
   source: fileOf(
@@ -115,7 +115,7 @@ const catalog = readOwnCatalog({
   ),
 });
 if ("problems" in catalog) throw new Error(JSON.stringify(catalog));
-ownCatalogs.keep(catalog);
+await ownCatalogs.keep(catalog);
 
 const saved: Record<string, string> = {};
 const watch = (session = saved["test-run"]) =>

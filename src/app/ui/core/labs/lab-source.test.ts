@@ -1,47 +1,113 @@
-import { expect, it, vi } from "vitest";
-import { keepOwnLab, loadLab, readOwnLab } from "./lab-source";
+import { IDBFactory, IDBObjectStore } from "fake-indexeddb";
+import { createStore, get, set } from "idb-keyval";
+import { beforeEach, expect, it, vi } from "vitest";
 import type * as LabSource from "./lab-source";
 
-const stored = new Map<string, string>();
-vi.stubGlobal("localStorage", { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
+const local = new Map<string, string>();
+vi.stubGlobal("localStorage", { getItem: local.get.bind(local), setItem: local.set.bind(local) });
+beforeEach(() => {
+  local.clear();
+  vi.restoreAllMocks();
+  vi.stubGlobal("indexedDB", new IDBFactory());
+});
 
 const sourceOf = (title: string, minutes = 5): string =>
   `---\nformat: 1\nkind: lab\ntitle: ${title}\nminutes: ${minutes}\n---\n` +
   "## A\nid: a\n~~~test\n- Runs `web.ready is 1`\n~~~\n";
 
-function keep(title: string): string {
-  const read = readOwnLab({ name: title, source: sourceOf(title) });
-  if ("problems" in read) throw new Error(JSON.stringify(read.problems));
-  keepOwnLab(read);
-  return read.key;
+type Tab = typeof LabSource & {
+  readonly read: (title: string, minutes?: number) => LabSource.LoadedLab;
+  readonly toasts: () => readonly string[];
+};
+
+async function openTab(carried?: string): Promise<Tab> {
+  vi.resetModules();
+  vi.stubGlobal("kubariumFile", carried && { carried: { address: "", files: { "lab.md": carried } } });
+  const tab = await import("./lab-source");
+  const { useUi } = await import("../settings/ui-store");
+  await tab.loadLab("unknown");
+  const read = (title: string, minutes?: number): LabSource.LoadedLab => {
+    const loaded = tab.readOwnLab({ name: title, source: sourceOf(title, minutes) });
+    if ("problems" in loaded) throw new Error(JSON.stringify(loaded.problems));
+    return loaded;
+  };
+  return {
+    ...tab,
+    read,
+    toasts: () => useUi.getState().toasts.map(({ title, text }) => `${title}: ${text}`),
+  };
 }
 
-it("stores the twelve labs that were used last, also by their key", async () => {
-  const [first = "", second = ""] = Array.from({ length: 12 }, (_, i) => keep(`Lab ${i}`));
-  await loadLab(first);
-  keep("One more");
-  expect(stored.get("kubarium.own-labs")).toContain(first);
-  expect(stored.get("kubarium.own-labs")).not.toContain(second);
+const titlesIn = (tab: Tab): readonly string[] => tab.ownLabs().map(({ lab }) => lab.title);
+const database = (): ReturnType<typeof createStore> => createStore("kubarium-own-files", "files");
+const fillStorage = (): unknown =>
+  vi.spyOn(IDBObjectStore.prototype, "put").mockImplementation(() => {
+    throw new DOMException("full", "QuotaExceededError");
+  });
+
+it("keeps every lab, whatever their number and length", async () => {
+  const tab = await openTab();
+  const labs = Array.from({ length: 30 }, (_, i) => tab.read(`Lab ${i}`));
+  const long = (source = ""): string => source + "\n".repeat(30_000);
+  await Promise.all(
+    labs.map((one) => tab.keepOwnLab({ ...one, file: { name: "", source: long(one.file?.source) } })),
+  );
+  expect(titlesIn(await openTab())).toEqual(labs.map(({ lab }) => lab.title).toReversed());
 });
 
-function openFileWith(source: string): Promise<typeof LabSource> {
-  vi.resetModules();
-  vi.stubGlobal("kubariumFile", { carried: { address: "", files: { "lab.md": source } } });
-  return import("./lab-source");
-}
+it("keeps and finds the labs of two tabs", async () => {
+  const [a, b] = [await openTab(), await openTab()];
+  await Promise.all([a.keepOwnLab(a.read("A")), b.keepOwnLab(b.read("B"))]);
+  expect((await a.loadLab(b.read("B").key))?.lab.title).toBe("B");
+  expect(titlesIn(a).toSorted()).toEqual(["A", "B"]);
+});
+
+it("moves labs from localStorage once they are written, and keeps those that it cannot read", async () => {
+  const { key, file } = (await openTab()).read("Old");
+  const later = { key, name: "a", source: "---\nformat: 9\nkind: lab\n---\n" };
+  const old = JSON.stringify([{ key, ...file, extra: 1 }, { packed: "" }, later]);
+  local.set("kubarium.own-labs", old);
+  fillStorage();
+  expect(titlesIn(await openTab())).toEqual(["Old"]);
+  expect(local.get("kubarium.own-labs")).toBe(old);
+  vi.restoreAllMocks();
+  const tab = await openTab();
+  expect((await tab.loadLab(key))?.file).toEqual(file);
+  expect(local.get("kubarium.own-labs")).toBe('[{"packed":""}]');
+  await tab.keepOwnLab(tab.read("Old", 10));
+  expect(await get("own-labs", database())).toEqual([{ key, ...tab.read("Old", 10).file, extra: 1 }, later]);
+});
+
+it("reports a failed write, and repeats it with the next", async () => {
+  const tab = await openTab();
+  fillStorage();
+  await tab.keepOwnLab(tab.read("A"));
+  expect(tab.toasts()).toEqual([expect.stringMatching(/^A could not be saved .* storage is full/)]);
+  expect((await tab.loadLab(tab.read("A").key))?.lab.title).toBe("A");
+  vi.restoreAllMocks();
+  await tab.keepOwnLab(tab.read("B"));
+  expect(titlesIn(await openTab())).toEqual(["B", "A"]);
+});
+
+it("never overwrites a list in a later format", async () => {
+  await set("own-labs", { format: 2 }, database());
+  const tab = await openTab();
+  await tab.keepOwnLab(tab.read("A"));
+  expect(await get("own-labs", database())).toEqual({ format: 2 });
+  expect(tab.toasts()).toEqual([expect.stringContaining("A newer version")]);
+});
 
 it("prefers a dropped correction to the carried lab after a reload, but not to another file's", async () => {
-  const corrected = readOwnLab({ name: "lab.md", source: sourceOf("Carried", 10) });
-  if ("problems" in corrected) throw new Error(JSON.stringify(corrected.problems));
-  const { key } = corrected;
-  (await openFileWith(sourceOf("Carried"))).keepOwnLab(corrected);
+  const first = await openTab(sourceOf("Carried"));
+  const corrected = first.read("Carried", 10);
+  await first.keepOwnLab(corrected);
   for (const [carried, expected] of [
     [5, 10],
     [20, 20],
     [5, 10],
   ]) {
-    const page = await openFileWith(sourceOf("Carried", carried));
-    expect((await page.loadLab(key))?.lab.minutes).toBe(expected);
-    expect(page.ownLabs().find((one) => one.key === key)?.lab.minutes).toBe(expected);
+    const tab = await openTab(sourceOf("Carried", carried));
+    expect((await tab.loadLab(corrected.key))?.lab.minutes).toBe(expected);
+    expect(tab.ownLabs().find(({ key }) => key === corrected.key)?.lab.minutes).toBe(expected);
   }
 });

@@ -22,7 +22,8 @@ export function readOwnLab(file: OwnFile): LoadedLab | { readonly problems: read
 
 const ownFiles = new OwnFiles<LoadedLab>("own-labs", isLabFile, readOwnLab);
 
-export const keepOwnLab = (loaded: LoadedLab): void => ownFiles.keep(loaded);
+export const keepOwnLab = (loaded: LoadedLab): Promise<void> => ownFiles.keep(loaded);
+export const useStoredLabs = ownFiles.useStored;
 export const carriedLabs = (): readonly LoadedLab[] => ownFiles.carried();
 export const currentCarriedLabs = (): readonly LoadedLab[] => ownFiles.currentCarried();
 export const ownLabs = (): readonly LoadedLab[] => ownFiles.all();

@@ -1,24 +1,18 @@
 /** Keeps a teacher's own labs or catalogs in this browser, and finds those that `kubarium.html` carries. */
-import { readJson } from "../../../../shared/data/read-json";
-import { isRecord, listIn } from "../../../../shared/data/record";
+import { create } from "zustand";
+import { deepEqual } from "../../../../shared/data/deep-equal";
 import { hex8, twoHashes } from "../../../../shared/encoding/hash";
+import { persistenceMessages } from "../../../i18n/persistence";
 import type { Problem } from "../../../lessons/format/problem";
 import { carriedContent } from "../navigation/page-source";
-import { loadPreference, savePreference } from "../settings/preferences";
+import { trackWork } from "../scheduling/pending-work";
+import { requestPersistence } from "../settings/persistent-storage";
+import { toast } from "../settings/ui-store";
+import { syncFiles, type KeptFile } from "./own-files-database";
 
 export interface OwnFile {
   readonly name: string;
   readonly source: string;
-}
-
-const MAX_KEPT = 12;
-/** `localStorage` is small. This holds two catalogs of the greatest length. */
-const MAX_KEPT_CHARS = 800_000;
-
-interface KeptFile extends OwnFile {
-  readonly key: string;
-  /** The hash of the carried file in whose place this one was opened. Only compared, so it is not validated. */
-  readonly replaces?: unknown;
 }
 
 const hashOf = (text: string): string => twoHashes(text).map(hex8).join("");
@@ -28,32 +22,59 @@ export const ownKeyOf = (title: string): string => `own-${hashOf(title)}`;
 
 export const isOwnKey = (key: string): boolean => /^own-[\da-f]{16}$/.test(key);
 
-const isKeptFile = (value: unknown): value is KeptFile =>
-  isRecord(value) && ["key", "name", "source"].every((member) => typeof value[member] === "string");
-
 type Reader<Loaded> = (file: OwnFile) => Loaded | { readonly problems: readonly Problem[] };
 
 export class OwnFiles<Loaded extends { readonly key: string; readonly file?: OwnFile }> {
+  /** The stored files, or undefined until they are read. A component that lists files subscribes to it. */
+  readonly useStored = create<readonly KeptFile[] | undefined>()(() => undefined);
   readonly #storageKey: string;
   readonly #isOfKind: (source: string) => boolean;
   readonly #read: Reader<Loaded>;
   /** Also serves a page that can store nothing. */
   readonly #opened = new Map<string, Loaded>();
   readonly #parsedCarried = new WeakMap<object, readonly Loaded[]>();
+  /** The newest first. Those whose write failed are tried again with the next. */
+  #unsaved: readonly KeptFile[] = [];
+  #queue = Promise.resolve();
 
   constructor(storageKey: string, isOfKind: (source: string) => boolean, read: Reader<Loaded>) {
     this.#storageKey = storageKey;
     this.#isOfKind = isOfKind;
     this.#read = read;
+    void this.sync();
   }
 
-  /** Afterwards, `load` finds it by its key, also after a reload. */
-  keep(loaded: Loaded): void {
+  /** `load` finds it at once. Resolves when it is stored, or the user was told why it is not. */
+  async keep(loaded: Loaded): Promise<void> {
     const { key, file } = loaded;
     if (!file) return;
     this.#opened.set(key, loaded);
     const carried = this.carried().findLast((one) => one.key === key)?.file;
-    this.#store({ key, ...file, ...(carried && { replaces: hashOf(carried.source) }) });
+    this.#unsaved = [
+      { key, ...file, ...(carried && { replaces: hashOf(carried.source) }) },
+      ...this.#unsaved,
+    ];
+    await this.sync(file.name);
+  }
+
+  /** Stores this tab's files, and reads those of other tabs. A fault is reported for the file `name`. Never rejects. */
+  sync(name?: string): Promise<void> {
+    this.#queue = this.#queue.then(async () => {
+      const sent = this.#unsaved;
+      const { files, fault } = await syncFiles(
+        this.#storageKey,
+        sent,
+        (file) => this.#valid([file]).length > 0,
+      );
+      if (!deepEqual(files, this.useStored.getState())) this.useStored.setState(files, true);
+      if (fault === undefined) this.#unsaved = this.#unsaved.filter((file) => !sent.includes(file));
+      if (name === undefined) return;
+      const { storage, ownFile } = persistenceMessages();
+      if (fault === undefined) return void requestPersistence();
+      const cause = fault === "other-version" ? ownFile.otherVersion : storage[fault].cause;
+      toast("bad", ownFile.notStored(name), `${cause}. ${ownFile.advice}`);
+    });
+    return trackWork(this.#queue);
   }
 
   /** Those in this copy of `kubarium.html`. Storing one could replace a version with solutions. */
@@ -86,11 +107,10 @@ export class OwnFiles<Loaded extends { readonly key: string; readonly file?: Own
   }
 
   /** @returns undefined for an unknown key */
-  load(key: string): Loaded | undefined {
-    const kept = this.#kept().find((file) => file.key === key);
-    if (kept) this.#store(kept);
+  async load(key: string): Promise<Loaded | undefined> {
+    if (!this.#opened.has(key)) await this.sync();
     const known = this.#opened.get(key) ?? this.currentCarried().findLast((one) => one.key === key);
-    return known ?? this.#valid(kept ? [kept] : [])[0];
+    return known ?? this.#valid(this.#kept().filter((file) => file.key === key))[0];
   }
 
   #valid(files: readonly OwnFile[]): readonly Loaded[] {
@@ -99,27 +119,7 @@ export class OwnFiles<Loaded extends { readonly key: string; readonly file?: Own
       .filter((read): read is Loaded => "key" in read);
   }
 
-  /** The newest first. */
-  #entries(): readonly unknown[] {
-    return listIn(readJson(loadPreference(this.#storageKey) ?? "[]"));
-  }
-
   #kept(): readonly KeptFile[] {
-    return this.#entries().filter(isKeptFile);
-  }
-
-  /** Stores it as the newest, and drops the oldest files beyond the limits. What this version cannot read stays. */
-  #store(file: KeptFile): void {
-    let count = 1;
-    let length = file.source.length;
-    const isUnreadable = (entry: KeptFile): boolean => this.#valid([entry]).length === 0;
-    const others = this.#entries().filter((entry) => {
-      if (!isKeptFile(entry)) return true;
-      if (entry.key === file.key) return entry.source !== file.source && isUnreadable(entry);
-      length += entry.source.length;
-      return (++count <= MAX_KEPT && length <= MAX_KEPT_CHARS) || isUnreadable(entry);
-    });
-    const before = this.#kept().find(({ key }) => key === file.key);
-    savePreference(this.#storageKey, JSON.stringify([{ ...before, ...file }, ...others]));
+    return this.useStored.getState() ?? [];
   }
 }

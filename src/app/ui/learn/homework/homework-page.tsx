@@ -1,6 +1,6 @@
 /** A student's homework: the course page with only the assigned parts, and the pinned form that saves the result. */
 import { useEffect, useMemo, useState, type ReactNode } from "react";
-import { incidentItemsIn, itemOfLab, labIdsIn } from "../../../../shared/contracts/assignment";
+import { incidentItemsIn, incidentsOf, itemOfLab, labIdsIn } from "../../../../shared/contracts/assignment";
 import { groupBy } from "../../../../shared/data/group-by";
 import { courseMessages } from "../../../i18n/course";
 import { homeworkIncidentMessages } from "../../../i18n/homework-incidents";
@@ -9,6 +9,7 @@ import { text } from "../../../i18n/text";
 import { isSolved } from "../../../lessons/results/incident-record";
 import { unitOfItem } from "../../../lessons/units/units";
 import { Button } from "../../core/components/button";
+import { ownCatalogs } from "../../core/incidents/catalog-source";
 import { useLabs } from "../../core/labs/use-labs";
 import { useProgress } from "../../core/progress/progress-store";
 import { trackWork } from "../../core/scheduling/pending-work";
@@ -72,12 +73,15 @@ function useAssignment(): {
   const link = assignmentFromUrl();
   // A link without lessons must not show an earlier assignment as its own.
   const list = link?.ids.length === 0 ? "" : stored;
-  const assigned = useMemo(() => list.split(",").filter(Boolean), [list]);
-  const items = useMemo(() => assigned.filter(isAvailable), [assigned]);
+  const assigned = list.split(",").filter(Boolean);
+  const hasReadCatalogs = ownCatalogs.useStored() !== undefined;
+  const available = assigned.filter(isAvailable).join(",");
+  const items = useMemo(() => available.split(",").filter(Boolean), [available]);
+  const missing = assigned.filter((item) => !items.includes(item) && (hasReadCatalogs || !incidentsOf(item)));
   const unknown = link?.unknown ?? [];
   const problems = [
     unknown.length > 0 ? words.unknown(unknown.join(", ")) : assigned.length === 0 && words.none,
-    items.length < assigned.length && words.missing(assigned.length - items.length),
+    missing.length > 0 && words.missing(missing.length),
     useDrawnIncidents(items),
   ];
   return { items, problems };

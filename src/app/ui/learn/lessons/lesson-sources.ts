@@ -40,14 +40,14 @@ const open = (entry: LessonEntry, step?: number): void =>
 function openLabFile(name: string, source: string): void {
   const read = readOwnLab({ name, source });
   if ("problems" in read) return rejectLessonFile(name, fileErrorsOf(source, read.problems));
-  keepOwnLab(read);
+  void keepOwnLab(read);
   openLab(read.key);
 }
 
 function openCatalogFile(name: string, source: string): void {
   const read = readOwnCatalog({ name, source });
   if ("problems" in read) return rejectLessonFile(name, fileErrorsOf(source, read.problems));
-  ownCatalogs.keep(read);
+  void ownCatalogs.keep(read);
   openIncident("", read.key);
 }
 

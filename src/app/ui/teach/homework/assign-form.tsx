@@ -1,5 +1,5 @@
 /** Lets a teacher tick lessons, labs and incidents, and offers the file and the link that assign them. */
-import { useMemo, useState, type ReactNode } from "react";
+import { useState, type ReactNode } from "react";
 import { homeworkIncidentMessages } from "../../../i18n/homework-incidents";
 import { homeworkLabMessages } from "../../../i18n/homework-labs";
 import { incidentMessages } from "../../../i18n/incidents";
@@ -22,8 +22,9 @@ import { useLanguage } from "../../core/actions/language";
 import { Button } from "../../core/components/button";
 import { fileName } from "../../core/components/download";
 import { Checkbox, Field } from "../../core/components/field";
-import type { LoadedCatalog } from "../../core/incidents/catalog-source";
+import { ownCatalogs as catalogFiles, type LoadedCatalog } from "../../core/incidents/catalog-source";
 import { labTitle } from "../../core/labs/lab-title";
+import { useStoredLabs } from "../../core/labs/lab-source";
 import { useLabs } from "../../core/labs/use-labs";
 import {
   ALL_LESSONS,
@@ -121,7 +122,10 @@ export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
   const language = useLanguage((state) => state.language);
   const allTicked = useHomework((state) => state.ticked);
   const chosenLabs = useHomework((state) => state.chosenLabs);
-  const ownLabs = useMemo(() => assignableLabs(chosenLabs), [chosenLabs]);
+  // A stored correction replaces a carried lab or catalog.
+  useStoredLabs();
+  catalogFiles.useStored();
+  const ownLabs = assignableLabs(chosenLabs);
   const ownCatalogs = assignableCatalogs(useHomework((state) => state.chosenCatalogs));
   const builtIn = useCatalog("");
   const catalogs = builtIn ? [builtIn, ...ownCatalogs] : ownCatalogs;

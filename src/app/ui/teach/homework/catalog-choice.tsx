@@ -30,8 +30,9 @@ export function CatalogChoice({ id }: { readonly id: string }): ReactNode {
   const words = homeworkLabMessages();
   const chosen = useHomework(({ chosenCatalogs }) => chosenCatalogs.get(id));
   const dropped = useHomework(({ droppedCatalogs }) => droppedCatalogs);
+  const stored = ownCatalogs.useStored();
   // It may have come from a student's link, so it is only offered.
-  const kept = useMemo(() => ownCatalogs.all().filter(({ key }) => key === id), [id]);
+  const kept = useMemo(() => (stored ? ownCatalogs.all().filter(({ key }) => key === id) : []), [id, stored]);
   const offer = (loaded: LoadedCatalog, i: number): ReactNode => {
     const name = loaded.file?.name ?? "";
     return (

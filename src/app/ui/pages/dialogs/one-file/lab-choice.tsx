@@ -1,5 +1,5 @@
 /** Chooses one of the teacher's own labs or catalogs of incidents: one that this browser knows, or a file. */
-import { useRef, useState, type ReactNode } from "react";
+import { useMemo, useRef, useState, type ReactNode } from "react";
 import { problemText } from "../../../../i18n/format-problems";
 import { homeworkIncidentMessages } from "../../../../i18n/homework-incidents";
 import { moveMessages } from "../../../../i18n/moves";
@@ -9,7 +9,7 @@ import { isLabFile } from "../../../../lessons/format/read-lab";
 import { Button } from "../../../core/components/button";
 import { Checkbox, Field, Select } from "../../../core/components/field";
 import { ownCatalogs, readOwnCatalog, type LoadedCatalog } from "../../../core/incidents/catalog-source";
-import { ownLabs, readOwnLab, type LoadedLab } from "../../../core/labs/lab-source";
+import { ownLabs, readOwnLab, useStoredLabs, type LoadedLab } from "../../../core/labs/lab-source";
 import { getLayer } from "../../../core/navigation/navigation";
 import { readTextFile } from "../../../core/persistence/files";
 import { SaveButton } from "./save-button";
@@ -68,7 +68,13 @@ function SaveCatalog({ loaded: { catalog, file } }: { readonly loaded: LoadedCat
 
 export function OwnLabChoice(): ReactNode {
   const words = persistenceMessages().oneFile;
-  const [labs, setLabs] = useState<readonly Loaded[]>(() => [...ownLabs(), ...ownCatalogs.all()]);
+  const [storedLabs, storedCatalogs] = [useStoredLabs(), ownCatalogs.useStored()];
+  const known = useMemo(
+    () => (storedLabs && storedCatalogs ? [...ownLabs(), ...ownCatalogs.all()] : []),
+    [storedLabs, storedCatalogs],
+  );
+  const [picked, setPicked] = useState<readonly Loaded[]>([]);
+  const labs = [...picked, ...known.filter((one) => !picked.some((other) => idOf(other) === idOf(one)))];
   const [chosenKey, setChosenKey] = useState(
     getLayer("lab")?.key ?? `catalog:${getLayer("incident")?.catalog}`,
   );
@@ -78,7 +84,7 @@ export function OwnLabChoice(): ReactNode {
   const add = async (file: File): Promise<void> => {
     try {
       const added = await readPicked(file);
-      setLabs((before) => [added, ...before.filter((one) => idOf(one) !== idOf(added))]);
+      setPicked((before) => [added, ...before.filter((one) => idOf(one) !== idOf(added))]);
       setChosenKey(idOf(added));
       setProblem("");
     } catch (error) {
