@@ -10,7 +10,8 @@ import { objectCaption } from "../captions/object-caption";
 import { makeSentence, type Sentence } from "../captions/sentence";
 import { shortPodName } from "../pod-name";
 import { requestAction } from "./request-action";
-import { withoutSecretValues } from "./secret-values";
+import { hideSecretsInCommandLine } from "../../shared/secrets/in-command-line";
+import { hideSecretsInText } from "../../shared/secrets/in-text";
 import type { CaptionView } from "../model/captions";
 import { masterStepSentence } from "./master-captions";
 
@@ -131,7 +132,8 @@ function commandSentence(c: Command): Sentence | undefined {
       return makeSentence("you-set-traffic", { rate: c.requestsPerSecond }, 1, ["users"]);
     case "set-traffic-target": {
       const rate = c.requestsPerSecond;
-      const target = "url" in c ? { kind: "URL", name: c.url } : { kind: c.kind, name: displayName(c) };
+      const target =
+        "url" in c ? { kind: "URL", name: hideSecretsInText(c.url) } : { kind: c.kind, name: displayName(c) };
       const values = { ...target, ...(rate !== undefined && { rate }) };
       return makeSentence("you-sent-users", values, 2, "url" in c ? ["users"] : ["users", targetId(c)]);
     }
@@ -148,7 +150,7 @@ const typedSentence = (line: string, session: string): Sentence =>
   makeSentence(
     "you-typed",
     {
-      line: withoutSecretValues(line),
+      line: hideSecretsInCommandLine(line).replace(/\n.*/s, ""),
       ...(session === LESSON_SESSION && { byLesson: true }),
       ...(isMouseSession(session) && { byMouse: true }),
     },

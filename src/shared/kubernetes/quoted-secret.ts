@@ -1,4 +1,4 @@
-const HIDDEN = "••••";
+import { HIDDEN } from "../secrets/spans";
 
 /** The API server quotes a patch that it cannot decode, and a value of the wrong type. */
 export const withoutQuotedValues = (message: string): string =>

@@ -2,7 +2,8 @@ import { displayName } from "../../../shared/kubernetes/namespaced-name";
 import type { UserAction } from "../../../scene/narration/user-actions";
 import type { Command } from "../protocol/protocol";
 import { requestAction } from "../../../scene/narration/request-action";
-import { withoutSecretValues } from "../../../scene/narration/secret-values";
+import { hideSecretsInCommandLine } from "../../../shared/secrets/in-command-line";
+import { hideSecretsInText } from "../../../shared/secrets/in-text";
 
 /** Summarizes a command as a key and a few values. */
 export function userActionOf(command: Command): UserAction {
@@ -43,18 +44,19 @@ export function userActionOf(command: Command): UserAction {
     case "set-traffic":
       return { key: "traffic", values: { rate: command.requestsPerSecond } };
     case "set-traffic-target":
-      if ("url" in command) return { key: "traffic-target", values: { kind: "URL", name: command.url } };
+      if ("url" in command)
+        return { key: "traffic-target", values: { kind: "URL", name: hideSecretsInText(command.url) } };
       return { key: "traffic-target", values: { kind: command.kind, name: displayName(command) } };
     case "send-request":
       return { key: command.type, values: { host: command.host, service: command.service } };
     case "trace-request":
-      return { key: command.type, values: { url: truncateLine(command.url) } };
+      return { key: command.type, values: { url: truncateLine(hideSecretsInText(command.url)) } };
     case "cloud-outage":
       return { key: command.on ? "cloud-out" : "cloud-back", values: {} };
     case "shell":
       return {
         key: "typed",
-        values: { line: truncateLine(withoutSecretValues(command.line)) },
+        values: { line: truncateLine(hideSecretsInCommandLine(command.line)) },
       };
     case "shell-input":
     case "end-setup":
