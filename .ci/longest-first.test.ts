@@ -1,4 +1,7 @@
-import { expect, it, vi } from "vitest";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { LongestFirst } from "./longest-first.mjs";
 
 vi.mock("./test-times.mjs", () => ({
@@ -8,19 +11,14 @@ vi.mock("./test-times.mjs", () => ({
 it("starts each project with its unknown and its slow tests, regardless of file size", async () => {
   const project = (name: string) => ({ name, config: { sequence: { groupOrder: 0 }, isolate: false } });
   const [page, simulation] = [project("page"), project("simulation")];
-  const file = (name: string, of: object) => ({ moduleId: `/repository/${name}`, project: of });
-  const sizes: Readonly<Record<string, number>> = {
-    "page:b.test.ts": 5,
-    "page:a.test.ts": 9,
-    "simulation:c.test.ts": 7,
+  const root = mkdtempSync(path.join(tmpdir(), "longest-first-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const sizes: Readonly<Record<string, number>> = { "b.test.ts": 5, "a.test.ts": 9, "c.test.ts": 7 };
+  const file = (name: string, of: object) => {
+    writeFileSync(path.join(root, name), " ".repeat(sizes[name] ?? 1));
+    return { moduleId: path.join(root, name), project: of };
   };
-  const vitest = {
-    config: { root: "/repository" },
-    cache: {
-      getFileTestResults: () => undefined,
-      getFileStats: (key: string) => ({ size: sizes[key] ?? 1 }),
-    },
-  };
+  const vitest = { config: { root }, cache: { getTestSpecificationResult: () => undefined } };
   const files = [
     file("slow.test.ts", simulation),
     file("c.test.ts", simulation),
@@ -29,6 +27,6 @@ it("starts each project with its unknown and its slow tests, regardless of file 
     file("a.test.ts", page),
   ];
   const sorted = await new LongestFirst(vitest as never).sort(files as never);
-  const names = sorted.map(({ moduleId }) => moduleId.slice("/repository/".length));
+  const names = sorted.map(({ moduleId }) => path.basename(moduleId));
   expect(names).toEqual(["a.test.ts", "b.test.ts", "new.test.ts", "slow.test.ts", "c.test.ts"]);
 });

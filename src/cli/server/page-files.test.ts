@@ -10,7 +10,7 @@ it.each([
   ["/", '<head><meta name="server" content="1"></head>ü'],
   ["/kubarium.html", HTML],
   ["/kubarium", HTML],
-  ["/kubarium%2Ehtml", HTML],
+  ["/kubarium%2Ehtml", "not found\n"],
 ])("marks the page with its server, but never kubarium.html: %s", async (pathname, html) => {
   const dir = mkdtempSync(path.join(tmpdir(), "kubarium-page-"));
   onTestFinished(() => rmSync(dir, { recursive: true }));

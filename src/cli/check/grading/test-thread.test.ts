@@ -12,7 +12,7 @@ const SOURCE = `
   parentPort.on("message", (request) => {
     while (request === "hang");
     if (request === "crash") throw new Error("crashed");
-    if (request === "grow") for (const kept = []; ; ) kept.push(new Array(1000).fill(0));
+    if (request === "grow") for (const kept = []; ; ) kept.push({ at: kept.length });
     if (request === "endless") return void setInterval(() => parentPort.postMessage(undefined), 1);
     parentPort.postMessage(threadId);
   });
