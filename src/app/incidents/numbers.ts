@@ -1,6 +1,7 @@
 /** Maps a number to a variant. Neither the order of a catalog's faults nor its language has an influence. */
 import { Rng } from "../../machine/kernel/rng";
 import { assertDefined } from "../../shared/assert";
+import { pinsFault, pinsSetup } from "../../shared/contracts/incident-pin";
 import { FIRST_VARIED_NUMBER, RANGE_SIZE, type IncidentFilter } from "../../shared/contracts/incidents";
 import type {
   Catalog,
@@ -12,7 +13,7 @@ import type {
   Variant,
   Variation,
 } from "../lessons/format/incident";
-import { readIncident } from "../lessons/format/read-incident";
+import { readIncident, variantsOf } from "../lessons/format/read-incident";
 import { fill } from "../lessons/format/vary";
 
 const CHANGE_COUNT = 3;
@@ -60,8 +61,7 @@ function variationOf({ application: { vary, plain }, level }: Fault | Pair, numb
   };
 }
 
-export function variantOf(catalog: Catalog, number: number): Variant {
-  const entry = faultOf(catalog, number);
+export function variantOf(catalog: Catalog, number: number, entry = faultOf(catalog, number)): Variant {
   const members =
     "members" in entry
       ? entry.members
@@ -71,6 +71,24 @@ export function variantOf(catalog: Catalog, number: number): Variant {
 
 export const incidentOf = (catalog: Catalog, number: number): Incident =>
   readIncident(catalog, variantOf(catalog, number));
+
+/**
+ * The incident that a number had when the pin was made. Its fault may have another id or further values by now, or else
+ * another setup.
+ * @returns undefined if the catalog no longer has the fault
+ */
+export function pinnedIncident(catalog: Catalog, number: number, pin: string): Incident | undefined {
+  const entries = entriesOf(catalog);
+  const named = entries.find(({ id }) => pinsFault(pin, number, id));
+  for (const entry of named ? [named] : entries) {
+    const chosen = variantOf(catalog, number, entry);
+    for (const { members } of [chosen, ...variantsOf(entry)]) {
+      const incident = readIncident(catalog, { ...chosen, members });
+      if (pinsSetup(pin, incident.version)) return incident;
+    }
+  }
+  return named && readIncident(catalog, variantOf(catalog, number, named));
+}
 
 export const matchesFilter = (
   fault: Pick<Fault, "id" | "level" | "topic">,
@@ -86,6 +104,15 @@ export const drawableOf = (catalog: Catalog, filter: IncidentFilter): readonly (
 
 export const hasMatch = (catalog: Catalog, filter: IncidentFilter): boolean =>
   drawableOf(catalog, filter).length > 0;
+
+/** The incident of a number that was drawn with this filter, which a fault that was added since may not match. */
+export function drawnIncident(catalog: Catalog, number: number, filter: IncidentFilter): Incident {
+  const matching = drawableOf(catalog, filter);
+  const entry = faultOf(catalog, number);
+  const ids = matching.map(({ id }) => id);
+  const kept = matchesFilter(entry, filter) ? entry : matching[highest(ids, number)];
+  return readIncident(catalog, variantOf(catalog, number, kept));
+}
 
 interface Draw extends IncidentFilter {
   /** Ids, which may repeat. One of the faults or pairs that occur least often is drawn. */

@@ -1,7 +1,7 @@
 /**
  * An assignment lists lessons by their ids, labs as `lab:ID`, and incidents as `incident:NUMBER` or
- * `incidents:COUNT:LEVEL:TOPIC`, each with an optional `:CATALOG-KEY`, or as `incidents:COUNT:LEVEL:unit-ID`. No
- * lesson's id has a colon.
+ * `incidents:COUNT:LEVEL:TOPIC`, each with an optional `:CATALOG-KEY`, or as `incident:NUMBER:PIN:CATALOG-KEY` or
+ * `incidents:COUNT:LEVEL:unit-ID`. No lesson's id has a colon.
  */
 import { incidentNumberIn, levelIn, topicIn, type IncidentFilter } from "./incidents";
 
@@ -13,6 +13,8 @@ export interface AssignedIncidents extends Pick<IncidentFilter, "level" | "topic
   readonly count: number;
   /** Undefined if each student draws their own. */
   readonly number?: number | undefined;
+  /** The fault of `number` in a teacher's own catalog, at the time of the assignment. See `incident-pin.ts`. */
+  readonly pin?: string | undefined;
   /** The id of the unit whose faults are drawn, in place of a topic. */
   readonly unit?: string | undefined;
 }
@@ -29,10 +31,12 @@ export const isLessonItem = (item: string): boolean => !/^(?:lab|incidents?):/.t
 
 export const lessonIdsIn = (items: readonly string[]): readonly string[] => items.filter(isLessonItem);
 
-export function itemOfIncidents({ catalog, count, number, level, topic, unit }: AssignedIncidents): string {
+export function itemOfIncidents(assigned: AssignedIncidents): string {
+  const { catalog, count, number, pin, level, topic, unit } = assigned;
   const subject = unit === undefined ? (topic ?? "any") : `unit-${unit}`;
-  const parts = number === undefined ? ["incidents", count, level ?? "any", subject] : ["incident", number];
-  return [...parts, ...(catalog === "" ? [] : [catalog])].join(":");
+  const parts =
+    number === undefined ? ["incidents", count, level ?? "any", subject] : ["incident", number, pin];
+  return [...parts, catalog].filter(Boolean).join(":");
 }
 
 /** Undefined for any other item, and for an invalid one. */
@@ -40,11 +44,12 @@ export function incidentsOf(item: string): AssignedIncidents | undefined {
   const catalog = /:(own-[\da-f]{16})$/.exec(item)?.[1] ?? "";
   const [kind, digits = "", level, subject = ""] = item.split(":");
   const unit = catalog === "" ? /^unit-([a-z\d-]+)$/.exec(subject)?.[1] : undefined;
+  const pin = /:([\da-f]{16}):own-/.exec(item)?.[1];
   const number = incidentNumberIn(digits);
   if (number === undefined) return undefined;
   const read: AssignedIncidents =
     kind === "incident"
-      ? { catalog, count: 1, number }
+      ? { catalog, count: 1, number, pin }
       : { catalog, count: number, level: levelIn(level), topic: topicIn(subject), unit };
   // Items are compared as text, so each has only one spelling.
   return read.count <= MAX_DRAWN_INCIDENTS && itemOfIncidents(read) === item ? read : undefined;

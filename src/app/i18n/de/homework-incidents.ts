@@ -39,7 +39,7 @@ export const homeworkIncidents: HomeworkIncidentMessages = {
     noNumbers: "Gib eine oder mehrere Nummern ein, etwa 4711, 815.",
     ownHint: "Für einen eigenen Katalog ziehe seine Datei hierher.",
     leftOut: (titles) =>
-      `Nicht enthalten: ${titles}. Um einen eigenen Katalog aufzunehmen, ziehe seine Datei hierher.`,
+      `Nicht enthalten: ${titles}. Um einen eigenen Katalog aufzunehmen, ziehe seine Datei hierher. Er muss die gestellten Fehler noch enthalten.`,
     readable: "Wer die Datei oder den Link hat, kann die Ursachen und Lösungen des Katalogs lesen.",
     ownLink: (title) => `Link zu deinem Katalog „${title}“`,
   },
@@ -84,11 +84,14 @@ export const homeworkIncidents: HomeworkIncidentMessages = {
   reasons: {
     missing: "Die Ergebnisdatei hat keine Nummer für diesen Teil der Hausaufgabe.",
     mismatch: "Diese Nummer ist nicht die gestellte oder passt nicht zu Stufe, Thema oder Einheit.",
+    otherFault: "Die Datei enthält einen anderen Fehler als den, mit dem diese Nummer gestellt wurde.",
     repeated: "Diese Nummer kommt mehrfach vor.",
     surplus: "Die Datei enthält mehr Störfälle, als gestellt waren.",
     damaged: "Der Eintrag zu diesem Störfall ist beschädigt.",
     noRun: "Die Datei enthält keine Befehle zu diesem Störfall.",
     otherVersion: "Bearbeitet wurde eine andere Version dieses Störfalls.",
+    removedFault:
+      "Dein Katalog hat diesen Fehler nicht mehr. Ziehe die Fassung hierher, die du verteilt hast.",
     otherTest: "Der Test wurde seither geändert, und dieser Teil davon scheitert:",
     otherBuild: "Laut Datei in einer anderen Version von Kubarium bestanden, in dieser aber nicht.",
   },
@@ -99,6 +102,7 @@ export const homeworkIncidents: HomeworkIncidentMessages = {
     claimsFailed: "Laut Datei war die Reparatur nicht bestanden.",
     claimsRight:
       "Laut Datei wurde die erste Antwort angenommen, aber der heutige Katalog nimmt sie nicht an.",
+    renumbered: "Mit dem Fehler aus der Datei geprüft. Dein Katalog gibt dieser Nummer jetzt einen anderen.",
     sameRun: (number) => `Diese Befehle zählen schon für Störfall ${number}.`,
     sameIncident: (number) => `Gleicher Fehler wie Störfall ${number}.`,
     sameCommands: (names) => `Gleicher Fehler und gleiche Befehle wie: ${names}.`,

@@ -46,6 +46,9 @@ export const incidents: IncidentMessages = {
       `„${text}“ ist keine Nummer eines Störfalls. Nimm eine ganze Zahl von 1 bis ${max}.`,
     unknownCatalog:
       "Diesen Katalog hat der Browser nicht. Öffne die Datei oder den Link deiner Lehrkraft erneut.",
+    lacksFault: (number) =>
+      `Dem Katalog in diesem Browser fehlt der Fehler, mit dem Störfall ${number} gestellt wurde. ` +
+      "Öffne die Datei oder den Link deiner Lehrkraft erneut.",
     resume: (number) => `Störfall ${number} fortsetzen`,
     solved: "Gelöste Störfälle",
     written: "Ausgearbeitete Störfälle",

@@ -37,7 +37,8 @@ export const homeworkIncidents = {
     addNumbers: "Add these numbers",
     noNumbers: "Enter one or more numbers, such as 4711, 815.",
     ownHint: "For a catalog of your own, drop its file here.",
-    leftOut: (titles: string) => `Left out: ${titles}. To add a catalog of your own, drop its file here.`,
+    leftOut: (titles: string) =>
+      `Left out: ${titles}. To add a catalog of your own, drop its file here. It must still have the assigned faults.`,
     readable: "Anyone with the file or link can read the catalog's causes and solutions.",
     ownLink: (title: string) => `Link to your catalog “${title}”`,
   },
@@ -82,11 +83,13 @@ export const homeworkIncidents = {
   reasons: {
     missing: "The result file has no number for this part of the homework.",
     mismatch: "This number is not the assigned one, or has another level, topic or unit.",
+    otherFault: "The file has another fault than this number was assigned with.",
     repeated: "This number is repeated.",
     surplus: "The file has more incidents than were assigned.",
     damaged: "The record of this incident is damaged.",
     noRun: "The file has no commands for this incident.",
     otherVersion: "The student had another version of this incident.",
+    removedFault: "Your catalog no longer has this fault. Drop the copy that you handed out.",
     otherTest: "The test has changed since, and this part of it fails:",
     otherBuild:
       "It passed in the student's version of Kubarium, says the file, but does not pass in this one.",
@@ -98,6 +101,7 @@ export const homeworkIncidents = {
     claimsFailed: "The file says that the repair had not passed.",
     claimsRight:
       "The file says that the first answer was accepted, but the present catalog does not accept it.",
+    renumbered: "Verified against the fault in the file. Your catalog now gives this number another one.",
     sameRun: (number: number) => `This run already counts for incident ${number}.`,
     sameIncident: (number: number) => `Same fault as incident ${number}.`,
     sameCommands: (names: string) => `Same fault and commands as: ${names}.`,

@@ -41,6 +41,9 @@ export const incidents = {
     badNumber: (text: string, max: number) =>
       `“${text}” is not the number of an incident. Use a whole number from 1 to ${max}.`,
     unknownCatalog: "This browser does not have that catalog. Open your teacher's file or link again.",
+    lacksFault: (number: number) =>
+      `The catalog in this browser lacks the fault with which incident ${number} was assigned. ` +
+      "Open your teacher's file or link again.",
     resume: (number: number) => `Continue incident ${number}`,
     solved: "Solved incidents",
     written: "Written incidents",

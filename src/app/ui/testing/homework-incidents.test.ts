@@ -151,6 +151,12 @@ describe("the table of incidents", () => {
     ["no commands in another version", work(1, "", { version: "old", run: {} }), "unfinished", ""],
     ["a run that diverges", work(1, "diverge"), "unverifiable", ""],
     ["another version", work(1, "repair", { version: "old" }), "unverifiable", ""],
+    [
+      "another fault than the built-in number has",
+      { ...work(1, "repair"), record: { ...work(numbersOf("pod-tag", 1)[0]!, "repair").record!, number: 1 } },
+      "excluded",
+      "another fault",
+    ],
     ["a pass on another build", work(1, "old", { passed: true }), "unverifiable", ""],
     ["a failure on both builds", work(1, "old"), "failed", ""],
     ["a damaged record", work(1, "repair", { hints: -1 }), "failed", ""],

@@ -7,7 +7,7 @@ import { learningMessages } from "../../../i18n/learning";
 import { isSolved, type IncidentRecord } from "../../../lessons/results/incident-record";
 import { isLabDone, passedCount } from "../../../lessons/results/lab-record";
 import { unsolvedSteps } from "../../../lessons/results/record";
-import { incidentRecordOf } from "../../core/incidents/incident-progress";
+import { assignedRecordOf } from "../../core/incidents/incident-progress";
 import { openIncident } from "../../core/incidents/open-incident";
 import { labRecordOf } from "../../core/labs/lab-progress";
 import type { LoadedLab } from "../../core/labs/lab-source";
@@ -88,7 +88,7 @@ function incidentStatus(record: IncidentRecord | undefined): string {
 const incidentTasks = (item: string, progress: Progress): readonly Task[] =>
   incidentItemsIn([item]).flatMap((one) =>
     numbersOf(one, progress).map((number): Task => {
-      const record = incidentRecordOf({ catalog: one.catalog, number }, progress);
+      const record = assignedRecordOf(one, number, progress);
       const { named, levels } = incidentMessages();
       return {
         kind: "incidents",
@@ -115,9 +115,7 @@ export const tasksOf = (items: readonly string[], progress: Progress, labs: Labs
 export function nextTask(tasks: readonly Task[], progress: Progress): Task | undefined {
   // A repair after giving up does not count, so such an incident has no work left.
   const hasGivenUp = ({ item, id }: Task): boolean =>
-    incidentItemsIn([item]).some(
-      ({ catalog }) => incidentRecordOf({ catalog, number: Number(id) }, progress)?.gaveUp,
-    );
+    incidentItemsIn([item]).some((one) => assignedRecordOf(one, Number(id), progress)?.gaveUp);
   const open = tasks.filter((task) => !task.isDone && !hasGivenUp(task));
   return open.find(({ item }) => item === progress.place?.id) ?? open[0];
 }

@@ -12,6 +12,7 @@ import { attempt } from "../../core/actions/requests";
 import { loadCatalog, type LoadedCatalog } from "../../core/incidents/catalog-source";
 import { checkFollowedRun, checkInBackgroundUntil, followRun } from "../../core/incidents/background-check";
 import { incidentRecordOf } from "../../core/incidents/incident-progress";
+import { keptIncident, type KeptIncident } from "../../core/incidents/kept-incident";
 import { keepWorkersUntil } from "../../core/labs/worker-executor";
 import { findLayer, type LayerOf } from "../../core/navigation/layers";
 import { closeLayer, getLayer, useNavigation } from "../../core/navigation/navigation";
@@ -19,7 +20,7 @@ import { trackWork } from "../../core/scheduling/pending-work";
 import { useStage } from "../../core/session/stage";
 import { findHiddenLayer } from "../../core/session/stage-reducer";
 import { toast } from "../../core/settings/ui-store";
-import { syncProgress, useProgress } from "../../core/progress/progress-store";
+import { progressLoaded, syncProgress, useProgress } from "../../core/progress/progress-store";
 import { reviewRun, traceChains } from "./debrief-findings";
 import { enterDebrief, enterIncident, leaveIncident, stopFollowing } from "./incident-stage";
 import { lockIncident } from "./incident-lock";
@@ -178,17 +179,19 @@ function reopen(): void {
 async function beginAttempt(
   loaded: LoadedCatalog,
   number: number,
+  { incident, fault }: KeptIncident,
   signal: AbortSignal,
   isAgain = false,
 ): Promise<void> {
-  const incident = incidentOf(loaded.catalog, number);
-  const open = { catalog: loaded.key, number, fault: incident.id, incident };
+  const open = { catalog: loaded.key, number, fault, incident };
   store.attemptBegan(loaded, open);
   await waitForLock(open, signal);
   // Another tab may have changed the record until now.
   await syncProgress();
   if (signal.aborted) return;
-  const storedCount = isAgain ? 0 : (entryCountOf(incidentRecordOf(open)?.run) ?? 0);
+  // Without a record of its own, the number may have one of a fault that was removed.
+  const stored = incidentRecordOf(open) ?? incidentRecordOf({ catalog: loaded.key, number });
+  const storedCount = isAgain ? 0 : (entryCountOf(stored?.run) ?? 0);
   store.updateRecord(({ passed }) =>
     isAgain ? { finished: false, ...(!passed && { run: undefined }) } : {},
   );
@@ -219,20 +222,24 @@ async function beginAttempt(
 
 export async function tryAgain(): Promise<void> {
   const { loaded, open } = get();
-  if (loaded && open) await beginAttempt(loaded, open.number, nextAttempt(), true);
+  if (loaded && open) await beginAttempt(loaded, open.number, open, nextAttempt(), true);
 }
 
 async function enter(layer: LayerOf<"incident">): Promise<void> {
   const signal = nextAttempt();
   stopFollowing();
   const loaded = await loadCatalog(layer.catalog);
+  // The homework and the records decide the fault in a teacher's own catalog.
+  if (loaded?.file) await progressLoaded;
   if (signal.aborted) return;
   const number = incidentNumberIn(layer.number);
-  if (loaded && number !== undefined) return beginAttempt(loaded, number, signal);
+  const kept = loaded && number !== undefined && keptIncident(loaded, number);
+  if (kept) return beginAttempt(loaded, number, kept, signal);
   const words = incidentMessages().list;
   const badNumber =
     layer.number === "" ? undefined : words.badNumber(layer.number.slice(0, 40), MAX_INCIDENT_NUMBER);
-  store.listShown(loaded, loaded ? badNumber : words.unknownCatalog);
+  const error = number === undefined ? badNumber : words.lacksFault(number);
+  store.listShown(loaded, loaded ? error : words.unknownCatalog);
   leaveIncident();
 }
 
@@ -265,10 +272,10 @@ useProgress.subscribe((progress, before) => {
     reopen();
 });
 
-// A translation has the same version, so the cluster and the verdict stay.
+// Only the built-in catalog has a translation. That has the same version, so the cluster and the verdict stay.
 useLanguage.subscribe(({ language }, before) => {
   const key = get().loaded?.key;
-  if (key === undefined || language === before.language) return;
+  if (key !== "" || language === before.language) return;
   const translate = async (): Promise<void> => {
     const loaded = await loadCatalog(key);
     const { open } = get();

@@ -6,7 +6,7 @@ import { isSolved, type IncidentRecord } from "../../../lessons/results/incident
 import { mergeNumbers } from "../../../lessons/results/merge-work";
 import type { ResultIncident } from "../../../lessons/results/result-incident";
 import { acceptedFiltersOf, assignmentsOfUnit, filterOf, unitOfItem } from "../../../lessons/units/units";
-import { incidentRecordOf, saveAssignedNumbers } from "../../core/incidents/incident-progress";
+import { assignedRecordOf, saveAssignedNumbers } from "../../core/incidents/incident-progress";
 import { progressLoaded, useProgress, type Progress } from "../../core/progress/progress-store";
 import { drawnBy, solvedIn } from "./course-progress";
 
@@ -24,7 +24,7 @@ export const resultIncidentsOf = (
     numbersOf(one, progress).map((number) => ({
       item: one.item,
       number,
-      record: incidentRecordOf({ catalog: one.catalog, number }, progress),
+      record: assignedRecordOf(one, number, progress),
     })),
   );
 
@@ -36,8 +36,8 @@ export function useIncidentCounts(items: readonly string[]): Readonly<Record<"re
   return { repaired, all: incidentCountIn(items) };
 }
 
-const isRepaired = ({ catalog }: IncidentItem, number: number): boolean => {
-  const record = incidentRecordOf({ catalog, number });
+const isRepaired = (item: IncidentItem, number: number): boolean => {
+  const record = assignedRecordOf(item, number);
   return record !== undefined && isSolved(record);
 };
 
@@ -96,9 +96,7 @@ export async function drawAssigned(items: readonly string[]): Promise<void> {
       if (number === undefined) break;
       numbers.push(number);
     }
-    const kept = mergeNumbers(numbers, [], one.count, (number) =>
-      incidentRecordOf({ catalog: one.catalog, number }),
-    );
+    const kept = mergeNumbers(numbers, [], one.count, (number) => assignedRecordOf(one, number));
     if (kept.length > 0 && !deepEqual(kept, useProgress.getState().assigned.get(one.item)))
       saveAssignedNumbers(one.item, kept);
   }

@@ -6,6 +6,7 @@ import { incidentMessages } from "../../../i18n/incidents";
 import { labMessages } from "../../../i18n/labs";
 import { learningMessages } from "../../../i18n/learning";
 import { slideMessages } from "../../../i18n/slide";
+import { pinnedIncident } from "../../../incidents/numbers";
 import { LABS } from "../../../lessons/units/labs";
 import {
   catalogKeysIn,
@@ -80,6 +81,12 @@ function minutesOf(item: string, catalogs: readonly LoadedCatalog[]): number | u
   return loaded && loaded.catalog.minutes * incidentCountIn([item]);
 }
 
+/** False for an item of another catalog, and for a number whose fault was removed. */
+function hasIncidents({ key, catalog }: LoadedCatalog, item: string): boolean {
+  const { catalog: assignedKey, number, pin } = incidentsOf(item) ?? {};
+  return key === assignedKey && (!number || !pin || pinnedIncident(catalog, number, pin) !== undefined);
+}
+
 function IncidentGroup({ catalogs }: { readonly catalogs: readonly LoadedCatalog[] }): ReactNode {
   const ticked = useHomework((state) => state.ticked);
   // An item stays listed when it is unticked, and so keeps the focus.
@@ -135,7 +142,7 @@ export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
     (item) =>
       isAssignable(item) ||
       tickedOwn.some(({ key }) => itemOfLab(key) === item) ||
-      ownCatalogs.some(({ key }) => key === incidentsOf(item)?.catalog),
+      ownCatalogs.some((loaded) => hasIncidents(loaded, item)),
   );
   const hasTickedCatalog = catalogKeysIn(ticked).some(Boolean);
   // Choosing the assignment of some results can tick a lab whose file is not here.

@@ -1,6 +1,7 @@
 /** Adds incidents to the homework: a count of a level and a topic or unit, or fixed numbers. */
 import { useState, type FormEvent, type ReactNode } from "react";
 import {
+  incidentItemsIn,
   itemOfIncidents,
   MAX_DRAWN_INCIDENTS,
   type AssignedIncidents,
@@ -22,7 +23,9 @@ import { courseOfUnit, filterOf, unitOfCourse, UNITS } from "../../../lessons/un
 import { Button } from "../../core/components/button";
 import { Field, Input, Select } from "../../core/components/field";
 import type { LoadedCatalog } from "../../core/incidents/catalog-source";
+import { pinFor } from "../../core/incidents/kept-incident";
 import { textsOfUnit } from "../../learn/units/unit-texts";
+import { useHomework } from "./homework-store";
 
 const MAX_QUOTED_CHARS = 30;
 const ROW = "flex flex-wrap items-end gap-2";
@@ -153,7 +156,15 @@ export function IncidentFields({ builtIn, own, onAdd }: Props): ReactNode {
   // A catalog that was just dropped is the one that the teacher means.
   const loaded = chosen === "" ? builtIn : (own.find(({ key }) => key === chosen) ?? own.at(-1) ?? builtIn);
   const catalog = loaded?.key ?? "";
-  const add: Add = (all) => onAdd(all.map((one) => itemOfIncidents({ ...one, catalog })));
+  const itemOf = (one: Omit<AssignedIncidents, "catalog">): string => {
+    const { number } = one;
+    if (number === undefined) return itemOfIncidents({ ...one, catalog });
+    // A number that is ticked already keeps its fault.
+    const ticked = incidentItemsIn(useHomework.getState().ticked);
+    const known = ticked.find((other) => other.catalog === catalog && other.number === number);
+    return known?.item ?? itemOfIncidents({ ...one, catalog, pin: loaded && pinFor(loaded, number) });
+  };
+  const add: Add = (all) => onAdd(all.map(itemOf));
   const options = own.map(({ key, catalog: { title } }) => [key, title] as const);
   return (
     <div className="col-span-full grid justify-items-start gap-2">

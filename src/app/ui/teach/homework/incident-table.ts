@@ -5,9 +5,9 @@ import { homeworkIncidentMessages } from "../../../i18n/homework-incidents";
 import { homeworkLabMessages } from "../../../i18n/homework-labs";
 import { checkFailureText, repairMessage } from "../../../i18n/incident-results";
 import { learningMessages } from "../../../i18n/learning";
-import { incidentOf, matchesFilter } from "../../../incidents/numbers";
-import { fitsVersion, hadOtherTest } from "../../../lessons/results/incident-versions";
-import type { Catalog, Incident } from "../../../lessons/format/incident";
+import { matchesFilter } from "../../../incidents/numbers";
+import { hadOtherTest } from "../../../lessons/results/incident-versions";
+import type { Catalog } from "../../../lessons/format/incident";
 import { asText, type Cell } from "../../../lessons/results/csv";
 import { hintCountOf, type IncidentRecord } from "../../../lessons/results/incident-record";
 import { cleanName } from "../../../lessons/results/result-file";
@@ -18,20 +18,17 @@ import { forEachInSlices } from "../../core/scheduling/slices";
 import { causeScoresOf, namedCausesOf, type CauseScores } from "./cause-scores";
 import { savedText } from "./lab-table";
 import { outcomeOf, type IncidentJob, type TestQueue } from "./test-queue";
+import { workIncidentOf, type WorkIncident } from "./work-incident";
 
 const MAX_NAMED_STUDENTS = 5;
 
 /** An incident of a result file. It has no `work` if the file lacks its item. */
-interface Entry {
+interface Entry extends WorkIncident {
   readonly item: IncidentItem;
   readonly work?: HandedInIncident;
-  /** Undefined until the teacher has chosen its catalog. */
-  readonly incident?: Incident | undefined;
-  /** Its record, if it has one, is of this incident's setup. */
-  readonly fits?: boolean;
   /** The catalog and the id of the fault that the student has worked on. */
   readonly faultId?: string | undefined;
-  readonly excluded?: "mismatch" | "repeated" | "sameRun" | "surplus" | undefined;
+  readonly excluded?: "mismatch" | "otherFault" | "repeated" | "sameRun" | "surplus" | undefined;
   /** An earlier number in the file with the same fault. */
   readonly sameAs?: number | undefined;
   /** Only an entry that counts, and has a run that fits, is checked. */
@@ -52,15 +49,6 @@ export interface StudentIncidents {
 
 type Catalogs = ReadonlyMap<string, Catalog>;
 
-const built = new WeakMap<Catalog, Map<number, Incident>>();
-
-function cachedIncident(catalog: Catalog, number: number): Incident {
-  const known = built.get(catalog) ?? new Map<number, Incident>();
-  const incident = known.get(number) ?? incidentOf(catalog, number);
-  built.set(catalog, known.set(number, incident));
-  return incident;
-}
-
 /** @param jobs those of the student's other files, so that the same run is checked once */
 function* entriesOf(
   works: readonly HandedInIncident[],
@@ -77,13 +65,12 @@ function* entriesOf(
     let room = item.count;
     for (const work of ofItem) {
       const key = `${item.catalog}/${work.number}`;
-      const incident = catalog && cachedIncident(catalog, work.number);
-      const fits = incident !== undefined && fitsVersion(incident, work.record?.version ?? incident.version);
-      // In another version of the catalog, the number may have had another fault.
-      const faultId = `${item.catalog}/${fits ? incident.id : work.record?.fault}`;
+      const found: WorkIncident = catalog ? workIncidentOf(catalog, item, work) : {};
+      const incident = found.fits ? found.incident : undefined;
+      const faultId = `${item.catalog}/${incident?.id ?? work.record?.fault}`;
       const matches =
         work.number === (item.number ?? work.number) &&
-        (!fits || acceptedFiltersOf(item).some((filter) => matchesFilter(incident, filter)));
+        (!incident || acceptedFiltersOf(item).some((filter) => matchesFilter(incident, filter)));
       // The same commands may repair many numbers of a fault. A student may be assigned two, but needs a run for each.
       const earlier = work.entriesHash ? counted.filter((one) => one.faultId === faultId) : [];
       const original = earlier.find((one) => one.work?.entriesHash === work.entriesHash);
@@ -91,16 +78,23 @@ function* entriesOf(
         [
           numbers.has(key) && "repeated",
           !matches && "mismatch",
+          found.faultState === "replaced" && "otherFault",
           original !== undefined && "sameRun",
           room === 0 && "surplus",
         ] as const
       ).find((reason) => reason !== false);
-      const runKey = JSON.stringify([key, work.runHash, namedCausesOf(work.record)]);
-      const isChecked = !excluded && work.runHash !== undefined && fits;
+      const runKey = JSON.stringify([
+        key,
+        faultId,
+        incident?.version,
+        work.runHash,
+        namedCausesOf(work.record),
+      ]);
+      const isChecked = !excluded && work.runHash !== undefined && incident !== undefined;
       const job = isChecked ? (jobs.get(runKey) ?? { work, incident }) : undefined;
       if (job) jobs.set(runKey, job);
       const sameAs = (original ?? earlier[0])?.work?.number;
-      const entry = { item, work, incident, fits, faultId, excluded, job, sameAs };
+      const entry = { ...found, item, work, faultId, excluded, job, sameAs };
       if (!excluded) {
         numbers.add(key);
         counted.push(entry);
@@ -180,7 +174,7 @@ function checkedRepair(tests: Outcomes, job: IncidentJob, record: IncidentRecord
   return { state: isUnrepaired && !claimsPassed ? "unfinished" : "failed", reason };
 }
 
-function repairOf(tests: Outcomes, { work, incident, fits, excluded, job }: Entry): Repair {
+function repairOf(tests: Outcomes, { work, incident, fits, faultState, excluded, job }: Entry): Repair {
   const { reasons } = homeworkIncidentMessages();
   if (!work || excluded) return { state: work ? "excluded" : "open" };
   if (work.isDamaged) return { state: "failed", reason: reasons.damaged };
@@ -188,6 +182,7 @@ function repairOf(tests: Outcomes, { work, incident, fits, excluded, job }: Entr
   if (!record) return { state: "open" };
   if (job) return checkedRepair(tests, job, record);
   if (!record.passed && !work.entriesHash) return { state: "unfinished", reason: reasons.noRun };
+  if (faultState === "removed") return { state: "unverifiable", reason: reasons.removedFault };
   if (!incident) return { state: "untested" };
   if (!fits) return { state: "unverifiable", reason: reasons.otherVersion };
   // A browser drops old runs, so an incident that was solved before it was assigned may have none.
@@ -222,7 +217,7 @@ function scoresOf(tests: Outcomes, entry: Entry): CauseScores | undefined {
 }
 
 function remarksOf(
-  { work, excluded, sameAs }: Entry,
+  { work, faultState, excluded, sameAs }: Entry,
   { state }: Repair,
   scores: CauseScores | undefined,
   others: readonly string[],
@@ -237,6 +232,7 @@ function remarksOf(
     !work && reasons.missing,
     excluded === "sameRun" ? sameAs && remarks.sameRun(sameAs) : excluded && reasons[excluded],
     !excluded && sameAs && remarks.sameIncident(sameAs),
+    !excluded && faultState === "renumbered" && remarks.renumbered,
     record?.gaveUp && (state === "passed" ? remarks.passedAfterSolution : remarks.gaveUp),
     state === "failed" && record?.passed && remarks.claimsPassed,
     state === "passed" && !record?.passed && remarks.claimsFailed,
