@@ -40,6 +40,33 @@ async function nameField(page: Page, field: string): Promise<void> {
   await press(page, "name-cause");
 }
 
+async function tryListKeys(page: Page): Promise<void> {
+  const field = page.getByRole("combobox");
+  const selected = page.getByRole("option", { selected: true });
+  const expectActive = async (text: string): Promise<void> => {
+    await expect(selected).toHaveText(text);
+    await expect(field).toHaveAttribute("aria-activedescendant", (await selected.getAttribute("id")) ?? "");
+  };
+  await press(page, "choose-cause");
+  await expect(field).toBeFocused();
+  await page.getByRole("option").first().hover();
+  await expect(selected).toHaveCount(0);
+  await page.keyboard.press("ArrowUp");
+  await expectActive("A machine");
+  await page.keyboard.press("ArrowDown");
+  await expectActive("Service cache");
+  await page.keyboard.type("client");
+  await page.keyboard.press("Home");
+  await page.keyboard.type("pod ");
+  await expectActive("Pod client");
+  await field.fill("");
+  await expect(selected).toHaveCount(0);
+  await expect(field).not.toHaveAttribute("aria-activedescendant");
+  await page.keyboard.press("Enter");
+  await expect(page.locator('[data-field="spec.selector"]')).toBeVisible();
+  await page.keyboard.press("Escape");
+}
+
 test("a student names the cause, repairs it across two tabs, and gets a debrief", async ({
   page,
   context,
@@ -62,6 +89,7 @@ test("a student names the cause, repairs it across two tabs, and gets a debrief"
   await type(page, "kubectl describe service cache", /^TargetPort:/);
   await page.keyboard.press("Escape");
   await expect(panel.locator("[data-action=choose-cause]")).toBeFocused();
+  await tryListKeys(page);
   await nameField(page, "spec.selector");
   await expect(page.locator("[data-cause-form]")).toContainText("the right object, but not the right field");
   expect(await faults(page, ".dock")).toEqual([]);
@@ -96,6 +124,8 @@ test("a student names the cause, repairs it across two tabs, and gets a debrief"
   expect(await faults(page, ".lesson", ".debrief-tabs")).toEqual([]);
   await page.getByRole("tab", { name: "From cause to symptom" }).press("ArrowRight");
   await expect(page.locator("[data-replay-step]")).toContainText("Before the change");
+  await press(page, "next-step");
+  await expect(page.locator("[data-replay-step]")).toHaveText("Root cause: A wrong targetPort");
   await page.keyboard.press("ArrowRight");
   await expect(page.locator("[data-showed-cause]")).toContainText("kubectl describe service cache");
   await panel.getByRole("button", { name: "All incidents" }).click();
@@ -120,7 +150,19 @@ test("the stage of an open incident only shows, and its past ends at the start",
   await settled(page);
   expect(await entries()).toBe(atStart);
   await press(page, "give-up");
-  await expect(page.locator("[data-debrief]")).toContainText("1 hint");
+  await expect(page.getByRole("alertdialog")).toContainText("no longer counts");
+  await page.keyboard.press("Escape");
+  await type(page, "hostname", /hostname/);
+  await press(page, "give-up");
+  await press(page, "confirm");
+  await expect(page.locator("[data-debrief]")).toContainText("1 command · 1 hint");
+  await press(page, "try-again");
+  await press(page, "confirm");
+  await press(page, "give-up");
+  await expect(page.locator("[data-debrief]")).toContainText("no command · no hint");
+  await expect
+    .poll(() => storedProgress(page, "incident/").then(JSON.stringify))
+    .toMatch(/"sawCluster":true/);
 
   await page.getByRole("button", { name: "All incidents" }).click();
   await press(page, "new-incident");

@@ -139,6 +139,7 @@ async function inIncident({ page, open }: Visit): Promise<void> {
 
 async function giveUp(page: Page): Promise<void> {
   await page.locator("[data-action=give-up]").click();
+  await page.locator("[data-action=confirm]").click();
   await page.locator("[data-debrief-tab=replay]").click();
   await page.locator("[data-action=next-step]").click();
   await settled(page);

@@ -108,6 +108,12 @@ export interface Change {
   readonly after: unknown;
 }
 
+/** The virtual times around the move that has made a cause. */
+export interface CauseMove {
+  readonly from: number;
+  readonly to: number;
+}
+
 /** The cluster at an incident's start. */
 export interface IncidentStart {
   /** The number of history entries, and the virtual time. */
@@ -119,6 +125,8 @@ export interface IncidentStart {
   /** The placeholders that the setup has bound. */
   readonly names: Names;
   readonly changes: readonly Change[];
+  /** By part. */
+  readonly causeMoves: readonly CauseMove[];
   /** A session file that ends here, and whose setup is visible. */
   readonly session: string;
 }

@@ -6,8 +6,10 @@ import { err, ok, type Result } from "../../shared/result";
 import { settle, SETUP_QUIET_TIME } from "../labs/run-steps";
 import { TestCluster } from "../labs/test-cluster";
 import type { Incident, MoveStep } from "../lessons/format/incident";
+import type { Move } from "../lessons/format/move";
 import type { Names } from "../lessons/judge/check-evaluator";
 import { executeMoves } from "../lessons/judge/run-moves";
+import { causeMovesOf, type InjectedMove } from "./cause-moves";
 import type { CheckFailure, IncidentStart } from "./results";
 import { causesOf } from "./score-cause";
 import { WorkLimit } from "./work-limit";
@@ -26,7 +28,7 @@ async function runSetup(
   known: Names,
   session: TestCluster,
   limit: WorkLimit,
-  settles: boolean,
+  afterMove: (move: Move, isLast: boolean) => void,
 ): Promise<Result<Names, CheckFailure>> {
   let names = known;
   for (const [index, { line, move }] of steps.entries())
@@ -35,7 +37,7 @@ async function runSetup(
       const [failure] = outcome.failures;
       if (failure) return err({ kind: "setup", line, failure: limit.reason ?? failure });
       names = outcome.names;
-      if (settles && index === steps.length - 1) settle(session, SETUP_QUIET_TIME);
+      afterMove(move, index === steps.length - 1);
     } catch (error) {
       if (limit.reason) return err({ kind: "setup", line, failure: limit.reason });
       throw error;
@@ -52,11 +54,17 @@ export async function setUpIncident(
   cluster.boot();
   const limit = new WorkLimit(cluster);
   const session = new TestCluster(cluster);
-  const shared = await runSetup(incident.setup, {}, session, limit, true);
+  const shared = await runSetup(incident.setup, {}, session, limit, (_, isLast) => {
+    if (isLast) settle(session, SETUP_QUIET_TIME);
+  });
   if (!shared.ok) return shared;
   const injected = session.now;
   const healthy = incidentObjects(cluster);
-  const names = await runSetup(incident.injection, shared.value, session, limit, false);
+  const moves: InjectedMove[] = [];
+  const names = await runSetup(incident.injection, shared.value, session, limit, (move) => {
+    const { to: from = injected.time, after: before = healthy } = moves.at(-1) ?? {};
+    moves.push({ move, from, before, to: cluster.kernel.now, after: incidentObjects(cluster) });
+  });
   if (!names.ok) return names;
   const visibleSetup = session.sessionUntil(session.now);
   cluster.apply({ type: "end-setup", setup: true });
@@ -65,6 +73,15 @@ export async function setUpIncident(
     const [before, after] = [healthy, objects].map((all) => all.find((one) => one.id === id)?.manifest);
     return deepEqual(before, after) ? [] : { id, before, after };
   });
-  const start = { ...session.now, injected, objects, changes, names: names.value, session: visibleSetup };
+  const causeMoves = causeMovesOf(incident, moves, names.value);
+  const start = {
+    ...session.now,
+    injected,
+    objects,
+    changes,
+    causeMoves,
+    names: names.value,
+    session: visibleSetup,
+  };
   return ok({ session, limit, start, names: names.value });
 }

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { checkRepair } from "../../app/incidents/check-repair";
 import { incidentOf } from "../../app/incidents/numbers";
-import { studentRunOf } from "../../app/incidents/results";
+import { studentRunOf, type CauseMove } from "../../app/incidents/results";
 import { setUpIncident } from "../../app/incidents/set-up";
 import { readCatalog } from "../../app/lessons/format/read-catalog";
 import { SECOND } from "../../app/lessons/judge/run-moves";
@@ -35,6 +35,25 @@ it("resolves the names of a chain, and lists what the solution edits", async () 
   expect(edits).toEqual([
     { id: "Deployment/default/cache", effect: "changed" },
     { id: "Service/default/cache", effect: "changed" },
+  ]);
+});
+
+it("finds the move of each cause, among those that prepare and expose it", async () => {
+  const file = readFileSync(new URL("masked-pair.md", import.meta.url), "utf8");
+  const padded = readCatalog(
+    file.replace(/```setup\n(?=\$ kubectl patch|let pod)/g, "$&$ kubectl get pods\nwait 3 s\n"),
+  );
+  if (!padded.ok) throw new Error(JSON.stringify(padded.problems));
+  const setup = await setUpIncident(incidentOf(padded.catalog, assertDefined(number, "a number")), {});
+  if (!setup.ok) throw new Error(setup.error.kind);
+  const { session, start } = setup.value;
+  const linesIn = ({ from, to }: CauseMove): readonly string[] =>
+    session.cluster.history.entries.flatMap(({ at, command }) =>
+      command.type === "shell" && at >= from && at < to ? command.line : [],
+    );
+  expect(start.causeMoves.map(linesIn)).toEqual([
+    [expect.stringMatching(/^kubectl scale/)],
+    [expect.stringMatching(/^kubectl patch service/)],
   ]);
 });
 

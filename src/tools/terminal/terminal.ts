@@ -32,8 +32,11 @@ export interface TerminalSink {
 export type ShellInput =
   /** `key` marks a Ctrl+C keypress, which `kubectl exec -it` forwards. Otherwise only SIGINT is sent. */
   | { readonly kind: "interrupt"; readonly key?: boolean }
-  /** A line of keyboard input, without its newline. */
-  | { readonly kind: "text"; readonly text: string }
+  /**
+   * A line of keyboard input, without its newline. `isCommand` only describes it: true at the prompt of an inner shell,
+   * false for other input that was waited for, such as a password, and absent if it was typed ahead.
+   */
+  | { readonly kind: "text"; readonly text: string; readonly isCommand?: boolean }
   | { readonly kind: "end" }
   /** The editor was closed. `text` is null if it was not saved. */
   | { readonly kind: "edited"; readonly text: string | null };

@@ -34,7 +34,7 @@ export const incidentDebrief: IncidentDebriefMessages = {
   editsAreFree: "Eine Reparatur ist auch ohne das möglich. Es zählt nicht gegen dich.",
   cause: "Die Ursache",
   why: "Warum",
-  tabs: { chain: "Von der Ursache zum Symptom", replay: "Rückblick", commands: "Deine Befehle" },
+  tabs: { chain: "Von der Ursache zum Symptom", replay: "Wiedergabe", commands: "Deine Befehle" },
   becomes: "wurde zu",
   removed: "entfernt",
   injectedBy: "Ausgelöst durch",

@@ -86,6 +86,16 @@ export const incidents: IncidentMessages = {
   giveUp: "Aufgeben",
   showSolution: "Lösung zeigen",
   showDebrief: "Auswertung zeigen",
+  written: "Störfall",
+  confirm: {
+    giveUp:
+      "Das zeigt die Lösung. Eine spätere Reparatur zählt im Kurs nicht mehr als gelöst " +
+      "und in Hausaufgaben nicht mehr als bestanden.",
+    showDebrief:
+      "Deine Reparatur zählt. Die Auswertung zeigt die Ursache, daher zählt es nicht mehr, wenn du sie später nennst.",
+    showSolution: "Das repariert den Cluster für dich und zeigt die Ursache.",
+    again: "Der Störfall beginnt von vorn, und die Befehle dieses Versuchs werden gelöscht.",
+  },
   debrief: incidentDebrief,
   failures: {
     unlabelled: "Der Test ist fehlgeschlagen",

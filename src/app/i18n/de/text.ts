@@ -128,7 +128,7 @@ export const text: Translations["text"] = {
   },
 
   past: {
-    title: (time) => `Rückblick auf ${time}`,
+    title: (time) => `Früherer Stand: ${time}`,
     hint: "Der Cluster wartet. Was du hier tust, beginnt einen neuen Branch.",
     now: "Zurück zu jetzt",
   },

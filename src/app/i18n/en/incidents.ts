@@ -81,6 +81,14 @@ export const incidents = {
   giveUp: "Give up",
   showSolution: "Show the solution",
   showDebrief: "Show the debrief",
+  written: "Incident",
+  confirm: {
+    giveUp:
+      "This shows the solution. A later repair no longer counts as solved in the course, or as passed in homework.",
+    showDebrief: "Your repair counts. The debrief shows the cause, so naming it later no longer counts.",
+    showSolution: "This repairs the cluster for you, and shows the cause.",
+    again: "The incident starts again, and the commands of this attempt are deleted.",
+  },
   debrief: incidentDebrief,
   failures: {
     unlabelled: "The test has failed",

@@ -17,7 +17,15 @@ export interface NamedCause extends Cause {
   readonly score: CauseScore;
 }
 
-export interface IncidentRecord {
+export interface Help {
+  /** The number of hints that were read. */
+  readonly hints: number;
+  /** Counts as one more hint. */
+  readonly sawCluster?: boolean | undefined;
+}
+
+/** Its help is that of the first attempt. */
+export interface IncidentRecord extends Help {
   /** The key of a teacher's own catalog; "" for the built-in one. */
   readonly catalog: string;
   readonly number: number;
@@ -34,10 +42,8 @@ export interface IncidentRecord {
   readonly causes?: readonly Cause[] | undefined;
   /** Each of its faults was named. */
   readonly named?: boolean | undefined;
-  /** The number of hints that were read. */
-  readonly hints: number;
-  /** Counts as one more hint. */
-  readonly sawCluster?: boolean | undefined;
+  /** The help of the attempt in `run`, if that is a later one. Only its debrief shows it. */
+  readonly retry?: Help | undefined;
   /** The student's own check has passed. From then on, only a run that passes a changed test replaces `run`. */
   readonly passed?: boolean | undefined;
   /** The version of the test that it has passed. Older records have none. */
@@ -52,8 +58,7 @@ export interface IncidentRecord {
 
 export const isSolved = ({ passed, gaveUp }: IncidentRecord): boolean => passed === true && gaveUp !== true;
 
-export const hintCountOf = ({ hints, sawCluster }: IncidentRecord): number =>
-  hints + Number(sawCluster === true);
+export const hintCountOf = ({ hints, sawCluster }: Help): number => hints + Number(sawCluster === true);
 
 const isShortText = (text: unknown): boolean => typeof text === "string" && text.length <= MAX_CAUSE_LENGTH;
 
@@ -66,10 +71,16 @@ function isAnswer(value: unknown): boolean {
   return isCause(value) && flags.every((flag) => typeof flag === "boolean");
 }
 
+const isHelp = (value: unknown): boolean =>
+  isRecord(value) &&
+  Number.isSafeInteger(value["hints"]) &&
+  Number(value["hints"]) >= 0 &&
+  typeof (value["sawCluster"] ?? false) === "boolean";
+
 export function isIncidentRecord(value: unknown): value is IncidentRecord {
   if (!isRecord(value)) return false;
-  const { catalog, number, version, fault, topic, started, answer, causes = [], hints } = value;
-  const flags = ["named", "sawCluster", "passed", "gaveUp", "finished"].map((name) => value[name] ?? false);
+  const { catalog, number, version, fault, topic, started, answer, causes = [], retry } = value;
+  const flags = ["named", "passed", "gaveUp", "finished"].map((name) => value[name] ?? false);
   return (
     (catalog === "" || isId(catalog)) &&
     isIncidentNumber(number) &&
@@ -82,8 +93,8 @@ export function isIncidentRecord(value: unknown): value is IncidentRecord {
     Array.isArray(causes) &&
     causes.length <= MAX_CAUSES &&
     causes.every(isCause) &&
-    Number.isSafeInteger(hints) &&
-    Number(hints) >= 0 &&
+    isHelp(value) &&
+    (retry === undefined || isHelp(retry)) &&
     flags.every((flag) => typeof flag === "boolean")
   );
 }

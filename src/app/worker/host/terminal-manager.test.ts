@@ -244,6 +244,15 @@ describe("a shell inside a command", () => {
     expect(prompt()).toEqual({ text: "root@master-1:~# ", history: [] });
   });
 
+  it("records which of its lines are commands", () => {
+    page.run("ssh worker-1");
+    for (const text of ["hostname", "read password", "swordfish", "echo \\", "a", "sleep 600", "ls"])
+      enter(text);
+    const entries = page.session.cluster?.history.entries.slice(-7) ?? [];
+    const flags = entries.map(({ command }) => at(command, "input.isCommand"));
+    expect(flags).toEqual([true, true, false, true, false, true, undefined]);
+  });
+
   it("completes that machine's commands and paths, and leaves no trace", () => {
     page.run("ssh worker-1");
     enter("cd /var/lib");

@@ -154,7 +154,9 @@ export class TerminalManager {
   input(cluster: Cluster, id: string, input: ShellInput): void {
     const { terminals } = cluster.machines;
     const waited = terminals.state(id) === "waiting";
-    this.#owner.carryOut({ type: "shell-input", id, input }, input.kind === "edited");
+    const isCommand = terminals.running(id)?.innerPrompt?.begun === "";
+    const described = waited && input.kind === "text" ? { ...input, isCommand } : input;
+    this.#owner.carryOut({ type: "shell-input", id, input: described }, input.kind === "edited");
     // Type-ahead input does not advance time.
     if (!waited && (input.kind === "text" || input.kind === "end")) return;
     this.#advanceUntil(cluster, COMMAND_TIMEOUT, () => terminals.state(id) !== "running");

@@ -130,7 +130,7 @@ function Content(props: DebriefProps): ReactNode {
           className="border-b border-line px-(--inset) pb-1.5 phone:px-2.5"
         >
           {debrief.isShown ? (
-            <DebriefReplay start={start} beginsAtReport={beginsAtReport} />
+            <DebriefReplay incident={open.incident} start={start} beginsAtReport={beginsAtReport} />
           ) : (
             <small>{words.past}</small>
           )}

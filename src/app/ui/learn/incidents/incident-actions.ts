@@ -139,7 +139,7 @@ export async function checkMyRepair(): Promise<void> {
     store.updateRecord((record) =>
       record.passed && fitsVersion(incident, record.version) && !hadOtherTest(incident, record)
         ? {}
-        : { passed: true, run, version: incident.version, test: testVersionOf(incident) },
+        : { passed: true, run, retry: get().retry, version: incident.version, test: testVersionOf(incident) },
     );
     store.repairChanged({ state: "passed" });
     finishIfSolved();
@@ -150,11 +150,7 @@ export async function checkMyRepair(): Promise<void> {
   }
 }
 
-export function showHint(): void {
-  const { open } = get();
-  if (open && store.currentRecord(open).gaveUp !== undefined) store.practiceHintShown();
-  else store.updateRecord(({ hints }) => ({ hints: hints + 1 }));
-}
+export const showHint = (): void => store.countHelp(({ hints }) => ({ hints: hints + 1 }));
 
 /** A page that reloads releases its lock within this time. */
 const HANDOVER_MS = 1000;
@@ -193,9 +189,10 @@ async function beginAttempt(
   const stored = incidentRecordOf(open) ?? incidentRecordOf({ catalog: loaded.key, number });
   const storedCount = isAgain ? 0 : (entryCountOf(stored?.run) ?? 0);
   store.updateRecord(({ passed }) =>
-    isAgain ? { finished: false, ...(!passed && { run: undefined }) } : {},
+    isAgain ? { finished: false, ...(!passed && { run: undefined, retry: store.NO_HELP }) } : {},
   );
   const record = store.currentRecord(open);
+  store.retryChanged(isAgain ? store.NO_HELP : record.retry);
   const continues = !isAgain && fitsVersion(incident, record.version);
   const opened = await enterIncident(open, continues ? record.run : undefined, signal);
   if (!opened) return;

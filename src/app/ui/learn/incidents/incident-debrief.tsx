@@ -24,6 +24,7 @@ import { PanelFoot } from "../panel/panel";
 import { MainButton, QuietButton, Section } from "../panel/parts";
 import { toHomework } from "../panel/way-back";
 import { objectLabel } from "./parts/cause-choices";
+import { confirmButton } from "./parts/confirm-button";
 import { DebriefFacts } from "./parts/debrief-head";
 import { ResponsesCard } from "./parts/user-responses";
 import { furtherEdits } from "./changes";
@@ -31,6 +32,7 @@ import { codeOf } from "./debrief-model";
 import { tryAgain } from "./incident-actions";
 import { chosenTopic, openNewIncident } from "./incident-list";
 import { useIncident } from "./incident-store";
+import { useHelp } from "./use-help";
 import { useIncidentPlace } from "./use-incident-place";
 import { useReview, type DebriefProps } from "./use-review";
 
@@ -98,8 +100,12 @@ function Explanation({
   );
 }
 
+interface ButtonProps extends Pick<Props, "loaded" | "open"> {
+  readonly hasCommands: boolean;
+}
+
 /** The main button leads on in the homework or the course. Nothing is locked, so the body has the other ways. */
-function Buttons({ loaded, open }: Pick<Props, "loaded" | "open">): ReactNode {
+function Buttons({ loaded, open, hasCommands }: ButtonProps): ReactNode {
   const words = incidentMessages().debrief;
   const { incident } = open;
   const { unit, isHomework } = useIncidentPlace(open);
@@ -112,6 +118,14 @@ function Buttons({ loaded, open }: Pick<Props, "loaded" | "open">): ReactNode {
     else if (!openNewIncident(loaded, { level: incident.level, topic: chosenTopic() }))
       openNewIncident(loaded, {});
   };
+  const again = (): void => {
+    const { named, confirm } = incidentMessages();
+    // A run that has passed stays stored.
+    const consequence = hasCommands && !incidentRecordOf(open)?.passed ? confirm.again : undefined;
+    confirmButton(named(open.number), words.again, consequence, () =>
+      attempt(words.again, trackWork(tryAgain())),
+    );
+  };
   const next = { "data-action": "new-incident", onClick: openNext, children: words.nextIncident };
   return (
     <>
@@ -121,7 +135,7 @@ function Buttons({ loaded, open }: Pick<Props, "loaded" | "open">): ReactNode {
         {part && (isHomework || !isUnitDone) && <NextPartButton after={part} tone="normal" />}
       </div>
       <PanelFoot>
-        <QuietButton data-action="try-again" onClick={() => attempt(words.again, trackWork(tryAgain()))}>
+        <QuietButton data-action="try-again" onClick={again}>
           {words.again}
         </QuietButton>
         {isHomework ? (
@@ -144,6 +158,7 @@ export function IncidentDebrief(props: Props): ReactNode {
   const record = useProgress((state) => incidentRecordOf(open, state));
   const isNamed = useIncident((state) => state.isNamed);
   const { lines } = useReview(props);
+  const help = useHelp(open);
   return (
     <>
       <div className="grid grid-cols-1 gap-[inherit]" data-debrief>
@@ -153,7 +168,7 @@ export function IncidentDebrief(props: Props): ReactNode {
           naming={!isNamed ? "never" : record?.answer?.score.field ? "first" : "later"}
           causeCount={parts.length}
           commandCount={lines.length}
-          hintCount={record ? hintCountOf(record) : 0}
+          hintCount={hintCountOf(help)}
           duration={run.time - start.time}
           isRepeated={isSolved && record?.gaveUp === true}
         />
@@ -180,7 +195,7 @@ export function IncidentDebrief(props: Props): ReactNode {
           </div>
         ))}
       </div>
-      <Buttons loaded={loaded} open={open} />
+      <Buttons loaded={loaded} open={open} hasCommands={lines.length > 0} />
     </>
   );
 }

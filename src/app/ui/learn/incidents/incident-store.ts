@@ -4,7 +4,7 @@ import type { Cause, UserResponses } from "../../../../shared/contracts/incident
 import type { IncidentStart, StudentRun } from "../../../incidents/results";
 import { fitsVersion } from "../../../lessons/results/incident-versions";
 import type { Incident } from "../../../lessons/format/incident";
-import type { IncidentRecord } from "../../../lessons/results/incident-record";
+import type { Help, IncidentRecord } from "../../../lessons/results/incident-record";
 import type { LoadedCatalog } from "../../core/incidents/catalog-source";
 import { incidentRecordOf, saveIncidentRecord } from "../../core/incidents/incident-progress";
 import type { Findings } from "./debrief-model";
@@ -47,9 +47,11 @@ export interface IncidentState {
   readonly isIdle: boolean;
   /** The run can be neither stored nor checked. */
   readonly isTooLarge: boolean;
-  /** Hints that were read after a debrief, which the record does not count. */
-  readonly practiceHints: number;
+  /** The help of an attempt that follows a debrief. Undefined in the first one. */
+  readonly retry: Help | undefined;
 }
+
+export const NO_HELP: Help = { hints: 0 };
 
 const NO_ATTEMPT = {
   isLocked: false,
@@ -60,7 +62,7 @@ const NO_ATTEMPT = {
   debrief: undefined,
   isIdle: false,
   isTooLarge: false,
-  practiceHints: 0,
+  retry: undefined,
 };
 
 export const useIncident = create<IncidentState>()(() => ({
@@ -83,8 +85,7 @@ export const causesNamed = (causes: readonly Cause[], isNamed: boolean): void =>
 export const repairChanged = (repair: Repair | undefined): void => set({ repair });
 export const idleChanged = (isIdle: boolean): void => set({ isIdle });
 export const runMeasured = (isTooLarge: boolean): void => set({ isTooLarge });
-export const practiceHintShown = (): void =>
-  set(({ practiceHints }) => ({ practiceHints: practiceHints + 1 }));
+export const retryChanged = (retry: Help | undefined): void => set({ retry });
 export const debriefBegan = (debrief: DebriefState): void => set({ debrief });
 export const debriefChanged = (changes: Partial<DebriefState>): void =>
   set(({ debrief }) => ({ debrief: debrief && { ...debrief, ...changes } }));
@@ -110,4 +111,16 @@ export function updateRecord(changesOf: (record: IncidentRecord) => Partial<Inci
   isUpdating = true;
   saveIncidentRecord({ ...record, ...changesOf(record) });
   isUpdating = false;
+}
+
+/** After a debrief, help no longer counts for the record. It is stored with the run, which a passed record keeps. */
+export function countHelp(changesOf: (help: Help) => Partial<Help>): void {
+  const { open } = get();
+  if (!open) return;
+  const { hints, sawCluster, gaveUp, passed } = currentRecord(open);
+  if (gaveUp === undefined) return updateRecord(changesOf);
+  const before = get().retry ?? { hints, sawCluster };
+  const retry = { ...before, ...changesOf(before) };
+  retryChanged(retry);
+  if (!passed) updateRecord(() => ({ retry }));
 }

@@ -12,15 +12,16 @@ import { SECOND } from "../../core/moves/moves";
 import { play, runToTime } from "../../core/playback/controls";
 import { useCluster } from "../../core/scene/cluster-store";
 import { trackWork } from "../../core/scheduling/pending-work";
-import { useProgress } from "../../core/progress/progress-store";
 import { LabText } from "../labs/lab-text";
 import { MainButton, Notice, QuietButton } from "../panel/parts";
 import { Verdict } from "./parts/cause-form";
+import { confirmButton } from "./parts/confirm-button";
 import { WorkPanel } from "./parts/work-panel";
 import { lessonMessages } from "../lessons/messages";
 import { checkMyRepair, nameCause, showDebrief, showHint } from "./incident-actions";
 import { useIncident, type OpenIncident } from "./incident-store";
 import { StartingCommands } from "./starting-commands";
+import { useHelp } from "./use-help";
 
 const SKIPPED_SECONDS = 60;
 
@@ -102,17 +103,21 @@ export function IncidentWork({
 }): ReactNode {
   const words = incidentMessages();
   const isRepaired = useIncident((state) => state.repair?.state === "passed");
-  const { isTooLarge, practiceHints, causes, isNamed } = useIncident();
+  const { isTooLarge, causes, isNamed } = useIncident();
   const count = open.incident.parts.length;
-  const hintsShown = practiceHints + useProgress((state) => incidentRecordOf(open, state)?.hints ?? 0);
+  const hintsShown = useHelp(open).hints;
   // The first paragraph describes the application, and the rest may be long.
   const [aim = "", ...rules] = withNames(open.incident.goal, start.names).split(/\n\s*\n/);
   const label = isRepaired ? words.showDebrief : words.giveUp;
+  const end = (): void => {
+    const isFirst = incidentRecordOf(open)?.gaveUp === undefined;
+    const consequence = isFirst ? words.confirm[isRepaired ? "showDebrief" : "giveUp"] : undefined;
+    confirmButton(words.named(open.number), label, consequence, () =>
+      attempt(label, trackWork(showDebrief())),
+    );
+  };
   const giveUp = (
-    <QuietButton
-      data-action="give-up"
-      onClick={ignoreDoubleClick(() => attempt(label, trackWork(showDebrief())))}
-    >
+    <QuietButton data-action="give-up" onClick={ignoreDoubleClick(end)}>
       {label}
     </QuietButton>
   );

@@ -8,7 +8,7 @@ import { getLayer, useNavigation } from "../../core/navigation/navigation";
 import { claimClock } from "../../core/playback/clock";
 import { useCluster } from "../../core/scene/cluster-store";
 import { send } from "../../core/session/session-transport";
-import { idleChanged, runMeasured, updateRecord, useIncident } from "./incident-store";
+import { countHelp, idleChanged, runMeasured, updateRecord, useIncident } from "./incident-store";
 
 /** A teacher replays the whole run, so a break must not become part of it. This outlasts a container's back-off. */
 const IDLE_TIME = 330 * SECOND;
@@ -88,8 +88,7 @@ const countLooks = (signal: AbortSignal): (() => void) =>
     if (viewOf(before).name !== "terminal" || viewOf(state).name === "terminal") return;
     setTimeout(() => {
       const isShown = getLayer("incident") && !getLayer("terminal") && !useIncident.getState().debrief;
-      if (isShown && !signal.aborted)
-        updateRecord(({ gaveUp }) => (gaveUp === undefined ? { sawCluster: true } : {}));
+      if (isShown && !signal.aborted) countHelp(() => ({ sawCluster: true }));
     });
   });
 

@@ -1,6 +1,6 @@
 /**
- * Confirms a destructive shortcut. Typing outside the terminal may open it by accident, so neither a character nor
- * Enter alone confirms.
+ * Confirms a destructive shortcut or button. Typing outside the terminal may open it by accident, so neither a
+ * character nor Enter alone confirms.
  */
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
@@ -71,7 +71,7 @@ export function ConfirmShortcut({ label, subject: name, hint, confirm }: LayerOf
         <Button onClick={cancel}>
           {text.prompts.cancel} <kbd translate="no">{keyText("Esc")}</kbd>
         </Button>
-        <Button tone="primary" onClick={confirm}>
+        <Button tone="primary" data-action="confirm" onClick={confirm}>
           {label} <kbd translate="no">{keyText("Ctrl+Enter")}</kbd>
         </Button>
       </ButtonRow>

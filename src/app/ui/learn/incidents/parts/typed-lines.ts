@@ -9,20 +9,43 @@ export interface TypedLine {
   readonly text: string;
 }
 
-/** A command line. For `ssh`, also the lines typed on the remote machine. */
-export function shellLinesOf(
-  { at, command: own }: HistoryEntry,
-  entries: readonly HistoryEntry[],
-): readonly TypedLine[] {
-  if (own.type !== "shell" || own.hidden || own.line.trim() === "") return [];
-  const lines = [{ at, text: own.line.length > MAX_LENGTH ? `${own.line.slice(0, MAX_LENGTH)}…` : own.line }];
-  if (!own.line.startsWith("ssh ")) return lines;
-  for (const { at: when, command } of entries) {
-    const input = command.type === "shell-input" && command.id === own.id ? command.input : undefined;
-    // A single word may be a password.
-    if (input?.kind === "text" && input.text.trim().includes(" ")) lines.push({ at: when, text: input.text });
-  }
-  return lines;
+interface Input extends TypedLine {
+  readonly isCommand?: boolean | undefined;
+}
+
+const shortened = ({ at, text }: TypedLine): TypedLine => ({
+  at,
+  text: text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text,
+});
+
+const inputsOf = (id: string, entries: readonly HistoryEntry[]): readonly Input[] =>
+  entries.flatMap(({ at, command }) =>
+    command.type === "shell-input" && command.id === id && command.input.kind === "text"
+      ? { ...command.input, at }
+      : [],
+  );
+
+/** Input that a command leaves unread runs next at the outer prompt, where it has its own entries. */
+function withoutUnread(inputs: readonly Input[], later: readonly HistoryEntry[]): readonly Input[] {
+  const next = later.flatMap(({ command }) =>
+    command.type === "shell" && !command.hidden ? command.line : [],
+  );
+  const first = inputs.findIndex((_, from) =>
+    inputs.slice(from).every(({ text, isCommand }, i) => isCommand === undefined && text === next[i]),
+  );
+  return first < 0 ? inputs : inputs.slice(0, first);
+}
+
+/** A command line, and the commands for a shell inside it, as in `ssh` or `kubectl exec -it`. */
+export function shellLinesOf(entry: HistoryEntry, entries: readonly HistoryEntry[]): readonly TypedLine[] {
+  const { at, command } = entry;
+  if (command.type !== "shell" || command.hidden) return [];
+  const later = entries.slice(entries.indexOf(entry) + 1);
+  const inputs = inputsOf(command.id, later).filter(({ text }) => text.trim() !== "");
+  // All lines for `ssh` may have been typed ahead.
+  const hasShell = command.line.startsWith("ssh ") || inputs.some(({ isCommand }) => isCommand);
+  const inner = hasShell ? withoutUnread(inputs, later).filter(({ isCommand }) => isCommand !== false) : [];
+  return command.line.trim() === "" ? [] : [{ at, text: command.line }, ...inner].map(shortened);
 }
 
 /** The actions of `marks`, and the command lines among `entries` of the history, in order. */

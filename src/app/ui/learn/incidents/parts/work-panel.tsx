@@ -94,14 +94,17 @@ function Tools({ note }: { readonly note: string | undefined }): ReactNode {
   return (
     <div className="flex items-center justify-between gap-2">
       <small>{words.tools}</small>
-      <Button
-        className="flex-none text-[0.875em]"
-        data-action="show-cluster"
-        title={isStageHidden ? note : undefined}
-        onClick={() => hideStage(!isStageHidden)}
-      >
-        {isStageHidden ? words.showStage : words.hideStage}
-      </Button>
+      <div className="grid flex-none justify-items-center">
+        <Button
+          className="text-[0.875em]"
+          data-action="show-cluster"
+          aria-description={isStageHidden ? note : undefined}
+          onClick={() => hideStage(!isStageHidden)}
+        >
+          {isStageHidden ? words.showStage : words.hideStage}
+        </Button>
+        {isStageHidden && note && <small aria-hidden>{note}</small>}
+      </div>
     </div>
   );
 }

@@ -16,6 +16,7 @@ import { Debrief } from "./written-debrief";
 import { StepExcerpts } from "../../lessons/evidence/evidence-blocks";
 import type { CauseQuestion } from "../parts/cause-form";
 import { rightCauses, verdictOf } from "../parts/cause-verdict";
+import { confirmButton } from "../parts/confirm-button";
 import { DebriefTitle } from "../parts/debrief-head";
 import { IncidentClock, WorkPanel } from "../parts/work-panel";
 import { OffTrackNotice, StepNavigation } from "../../lessons/lesson-step";
@@ -102,12 +103,13 @@ interface WorkProps extends Props {
 function OnCall({ step, state, ...work }: WorkProps): ReactNode {
   useHiddenStage(state.ready);
   useRealTime(state.ready);
-  const { showSolution } = incidentMessages();
+  const { showSolution, confirm, written } = incidentMessages();
+  const solve = (): void => attempt(showSolution, giveUp());
   const solutionButton = step.moves.length > 0 && (
     <QuietButton
       data-action="give-up"
       disabled={state.showing}
-      onClick={() => attempt(showSolution, giveUp())}
+      onClick={() => confirmButton(written, showSolution, confirm.showSolution, solve)}
     >
       {state.showing ? lessonMessages().showing : showSolution}
     </QuietButton>
