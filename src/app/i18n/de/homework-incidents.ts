@@ -39,7 +39,8 @@ export const homeworkIncidents: HomeworkIncidentMessages = {
     noNumbers: "Gib eine oder mehrere Nummern ein, etwa 4711, 815.",
     ownHint: "Für einen eigenen Katalog ziehe seine Datei hierher.",
     leftOut: (titles) =>
-      `Nicht enthalten: ${titles}. Um einen eigenen Katalog aufzunehmen, ziehe seine Datei hierher. Er muss die gestellten Fehler noch enthalten.`,
+      `Nicht enthalten: ${titles}. Um einen eigenen Katalog aufzunehmen, ziehe seine Datei hierher. ` +
+      "Er muss die gestellten Fehler noch enthalten.",
     readable: "Wer die Datei oder den Link hat, kann die Ursachen und Lösungen des Katalogs lesen.",
     ownLink: (title) => `Link zu deinem Katalog „${title}“`,
   },

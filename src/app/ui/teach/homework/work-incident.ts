@@ -29,7 +29,7 @@ function cachedIncident(catalog: Catalog, number: number, pin: string | undefine
   return known.get(key);
 }
 
-/** The built-in catalog and a pin decide a number's fault. Otherwise the record does, since the catalog may have changed. */
+/** The built-in catalog and a pin decide a number's fault. Otherwise the record does. */
 export function workIncidentOf(
   catalog: Catalog,
   item: IncidentItem,
