@@ -1,5 +1,5 @@
 /**
- * Follows "The parts of a cluster" and "Build a cluster" as written, waits 30 s after each goal,
+ * Follows "The parts of a cluster" and the lessons that build one as written, waits 30 s after each goal,
  * and checks that the picture still shows what the explanation says.
  *
  * Environment: COURSE_REAL_TIME=1 uses real clocks, and COURSE_SCREENSHOTS=DIR saves a picture of each step.
@@ -326,7 +326,7 @@ for (const [first, end] of PARTS)
   test(`each picture shows what Why says: lessons ${first + 1} to ${end}`, SOAK, async ({ page }) => {
     test.setTimeout(20 * 60_000);
     const lessons = LESSONS.slice(first, end);
-    await page.goto(`/?lesson=${lessons[0]?.[0]}${end === LESSONS.length ? "&course=Build+a+cluster" : ""}`);
+    await page.goto(`/?lesson=${lessons[0]?.[0]}`);
     for (const [offset, [id, steps]] of lessons.entries()) {
       await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", id);
       await expect(page.locator(".lesson-steps button")).toHaveCount(steps.length);
@@ -341,9 +341,8 @@ for (const [first, end] of PARTS)
       }
     }
     const next = LESSONS[end];
-    if (next && next[0] !== "57-the-control-plane")
-      await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", next[0]);
-    else await expect(page.locator("[data-recap]")).toBeVisible();
+    if (end === FIRST_COURSE_LENGTH) await expect(page.locator("[data-recap]")).toBeVisible();
+    else if (next) await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", next[0]);
   });
 
 /** The number of lessons in "The parts of a cluster". */

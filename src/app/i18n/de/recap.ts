@@ -6,14 +6,6 @@ export const recap: typeof english = {
   progress: (done, all) => `Du hast ${done} von ${all} Lektionen geschafft.`,
   next: (course) => `Nächstes Thema: ${course}`,
   points: {
-    "Build a cluster": [
-      "etcd und API-Server speichern nur Objekte.",
-      "Controller legen Pods an. Der Scheduler gibt ihnen einen Node.",
-      "Ein Kubelet meldet seinen Node an und braucht eine Runtime.",
-      "In der Cloud wartet ein neuer Node auf den Cloud-Controller.",
-      "Nutzer brauchen die Regeln von kube-proxy.",
-      "etcd braucht ein Quorum, ein Scheduler die Lease.",
-    ],
     "45 minutes": [
       "Ein gelöschter Pod wird ersetzt. Ein abgestürzter Container startet im selben Pod neu.",
       "Die Teile arbeiten über den API-Server zusammen.",
@@ -77,31 +69,6 @@ export const recap: typeof english = {
       "Der Cache eines Informers kann veraltet sein.",
       "CRI, CNI und CSI binden Runtime, Netzwerk und Speicher an.",
       "Eine Custom Resource wirkt erst, wenn ein Controller sie liest.",
-    ],
-    Architecture: [
-      "Verwaltete Master sind keine Nodes.",
-      "Verteile Master und Pods auf drei Zonen.",
-      "Kubelets und Pods rufen den API-Server auf. Für Logs ruft er das Kubelet auf.",
-      "Ein Cluster muss nie zur Ruhe kommen.",
-    ],
-    "Maintain a cluster": [
-      "Ein neues etcd-Mitglied kopiert erst die Daten.",
-      "Zwei Master verkraften keinen Ausfall, drei einen.",
-      "Defekte Master: erst entfernen, dann hinzufügen.",
-      "Erst die Control Plane aktualisieren, dann die Kubelets.",
-      "Nodes einzeln räumen, mit einem Disruption Budget.",
-    ],
-    Interfaces: [
-      "Der Cache eines Informers kann veraltet sein.",
-      "Mutating Admission läuft vor Validating Admission.",
-      "CRI startet die Container, CNI vergibt die Pod-IP.",
-      "Ein CSI-Treiber legt Volumes an und hängt sie ein.",
-      "Bei Speichermangel gehen zuerst Pods über ihrem Request.",
-    ],
-    "Extend Kubernetes": [
-      "Eine CustomResourceDefinition fügt eine Art hinzu.",
-      "Der API-Server prüft und speichert ihre Objekte nur.",
-      "Nichts geschieht, bis ein Controller sie liest.",
     ],
     "distributed systems": [
       "Eine stille Maschine kann tot sein oder nur abgeschnitten.",

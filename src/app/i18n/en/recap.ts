@@ -6,14 +6,6 @@ export const recap = {
   next: (course: string) => `Next topic: ${course}`,
   /** Key points, keyed by the name of the topic or course. A unit has its own, in its folder. */
   points: {
-    "Build a cluster": [
-      "etcd and the API server only store objects.",
-      "Controllers create pods. The scheduler assigns their nodes.",
-      "A kubelet registers its node, and needs a runtime.",
-      "In a cloud, a new node waits for the cloud controller.",
-      "Services work once kube-proxy has written its rules.",
-      "etcd needs a quorum. A scheduler needs the lease.",
-    ],
     "45 minutes": [
       "A deleted pod is replaced. A crashed container restarts in the same pod.",
       "Components communicate through the API server.",
@@ -77,31 +69,6 @@ export const recap = {
       "Controllers read an informer's cache, which can be stale.",
       "Runtimes, networks and storage plug in through CRI, CNI and CSI.",
       "A custom resource has no effect until a controller reads it.",
-    ],
-    Architecture: [
-      "A managed control plane has the same components, but no Nodes.",
-      "Five masters in three zones survive a zone outage. Spread your pods, too.",
-      "Kubelets and pods call the API server. For logs and exec, it calls the kubelet.",
-      "A cluster need not settle, as long as its controllers keep up.",
-    ],
-    "Maintain a cluster": [
-      "A new etcd member copies the data before it votes.",
-      "Two masters tolerate no failure. Three tolerate one.",
-      "Remove a failed master before you add its replacement.",
-      "Upgrade the control plane first, then the kubelets.",
-      "Drain one node at a time, with a disruption budget.",
-    ],
-    Interfaces: [
-      "Controllers read an informer's cache, which can be stale.",
-      "Mutating admission runs before validating admission.",
-      "The kubelet calls the runtime through CRI. A CNI plugin assigns the pod's IP.",
-      "A CSI driver provisions, attaches and mounts a volume.",
-      "Under memory pressure, pods above their requests are evicted first.",
-    ],
-    "Extend Kubernetes": [
-      "A CustomResourceDefinition adds a kind.",
-      "The API server only validates and stores its objects.",
-      "Nothing happens until a controller reads them.",
     ],
     "distributed systems": [
       "An unreachable node may be down or only partitioned.",

@@ -63,13 +63,8 @@ it.each([
   ["The parts of a cluster", 42, 10],
   ["Pods", 2, 13],
   ["Networking", 12, 9],
-  ["Build a cluster", 57, 3],
   ["45 minutes", 1, 6],
   ["a day", 1, 32],
-  ["Architecture", 85, 4],
-  ["Maintain a cluster", 75, 3],
-  ["Interfaces", 80, 5],
-  ["Extend Kubernetes", 60, 1],
   ["distributed systems", 16, 10],
   ["towards the CKA", 11, 34],
   ["Incidents", 51, 9],
@@ -84,6 +79,15 @@ it.each([
     step: 1,
     course,
   });
+});
+
+it("continues a course that no longer exists in the lesson's topic", () => {
+  const stored = { ...useProgress.getState(), course: "Build a cluster" };
+  const place = { id: "57-the-control-plane", title: "", step: 1 };
+  expect([continuationOf({ ...stored, place }), continuationOf({ ...stored, done: [place.id] })]).toMatchObject([
+    { id: place.id, step: 1, course: "Administration" },
+    { id: "58-a-worker", course: "Administration" },
+  ]);
 });
 
 it("gives every lesson a subject", () =>

@@ -19,7 +19,7 @@ export const TOPICS: Readonly<Record<string, readonly number[]>> = {
 
 export const TOPIC_NAMES: readonly string[] = Object.keys(TOPICS);
 
-/** The courses of the lessons' front matter that the list offers as filters. The others open only from a link. */
+/** The courses of the lessons' front matter that the list offers as filters. */
 export const SELECTIONS: readonly string[] = [
   "45 minutes",
   "a day",
