@@ -174,12 +174,16 @@ test("a returning learner continues, retries a wrong guess, and prints all progr
 
   await chooseFromMenu(page, "teach", "Set or check homework…");
   await page.locator("[data-assign]").first().waitFor();
-  await page.locator("[data-assign]:not([data-assign^='lab:'])").evaluateAll((boxes) => {
+  const ids = await page
+    .locator("[data-assign]:not([data-assign^='lab:'])")
+    .evaluateAll((boxes) => boxes.map((box) => box.dataset["assign"] ?? ""));
+  await forgetProgress(page);
+  await page.evaluate((all) => {
     const steps = Array.from({ length: 8 }, () => ({ guess: { choice: 0, right: false } }));
     const record = { started: "2026-03-01T12:00:00Z", steps };
-    const records = Object.fromEntries(boxes.map((box) => [box.dataset["assign"] ?? "", record]));
+    const records = Object.fromEntries(all.map((id) => [id, record]));
     localStorage.setItem("kubarium.progress", JSON.stringify({ format: 2, records }));
-  });
+  }, ids);
   await page.goto("/");
   await chooseFromMenu(page, "learn", "The course");
   await expect(page.locator(".plan tbody tr")).toHaveCount(98);

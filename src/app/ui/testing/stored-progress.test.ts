@@ -116,33 +116,28 @@ describe("the keys of older versions", () => {
     expect([done, records, read, latest]).toEqual([[], { b: { steps: [] } }, [], ""]);
   });
 
-  it("add what an older file has changed since, and never undo later work", async () => {
-    const item = "incidents:1:easy:any";
-    store("lesson", { id: "old", title: "", step: 0 });
-    store("incidents", { format: 1, records: [incident(2)] });
+  it("are imported once, below the work that the record already has", async () => {
     const tab = await openTab();
     tab.saveLessonPosition(null);
     tab.saveIncidentRecord(incident(5));
-    tab.saveAssignedNumbers(item, [7]);
     await tab.syncProgress();
+    store("lessons", ["older"]);
+    store("lesson", { id: "old", title: "", step: 0 });
+    store("incidents", { format: 1, records: [incident(2)] });
+    const merged = { done: ["older"], place: null, incidents: [incident(5)] };
+    expect(await reloaded()).toMatchObject(merged);
     store("lessons", ["later"]);
-    store("incidents", { format: 1, records: [incident(3, { hints: 1 })], assigned: { [item]: [8] } });
-    expect(await reloaded()).toMatchObject({
-      done: ["later"],
-      place: null,
-      incidents: [incident(5, { hints: 1 })],
-      assigned: new Map([[item, [7]]]),
-    });
+    expect(await reloaded()).toMatchObject(merged);
   });
-});
 
-it("keeps an answer that was corrected since an older file stored it", async () => {
-  store("progress", { format: 2, records: { one: { steps: [{ known: false }] } } });
-  const tab = await openTab();
-  tab.recordStep("one", 0, { type: "guessed", choice: 0, right: true });
-  await tab.syncProgress();
-  store("progress", { format: 2, records: { one: { steps: [{ known: false }, { solved: true }] } } });
-  expect((await reloaded()).records["one"]?.steps).toMatchObject([{ known: true }, { solved: true }]);
+  it.each([
+    [{ "done/older": "1,2" }, []],
+    [{}, ["older"]],
+  ])("are imported into a record with the hashes %j only if it has none", async (imported, done) => {
+    await set("progress", { format: 1, entries: [], imported }, database());
+    store("lessons", ["older"]);
+    expect((await reloaded()).done).toEqual(done);
+  });
 });
 
 describe("two tabs", () => {

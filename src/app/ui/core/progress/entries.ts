@@ -169,3 +169,9 @@ export function withChanges(stored: Entries, changes: readonly Entry[]): Merged 
   }
   return { entries, refused };
 }
+
+/** A change that would be refused replaces the entry. */
+export function overlay(before: Entries, changes: readonly Entry[]): Entries {
+  const { entries, refused } = withChanges(before, changes);
+  return new Map([...entries, ...refused]);
+}

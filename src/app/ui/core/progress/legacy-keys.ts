@@ -1,20 +1,16 @@
-/** Reads the progress that older versions keep in `localStorage`. One of them may still be in use in this browser. */
+/** Reads the progress that older versions kept in `localStorage`. */
 import { isIncidentNumber } from "../../../../shared/contracts/incidents";
 import { readJson } from "../../../../shared/data/read-json";
 import { at, isRecord, listIn, textIn, textsIn } from "../../../../shared/data/record";
-import { twoHashes } from "../../../../shared/encoding/hash";
 import { isIncidentRecord } from "../../../lessons/results/incident-record";
 import { isLabRecord } from "../../../lessons/results/lab-record";
-import { mergeIncident, mergeLesson } from "../../../lessons/results/merge-work";
 import { isLessonRecord, withSolvedBefore } from "../../../lessons/results/record";
 import { loadPreference, savePreference } from "../settings/preferences";
-import { entryOf, incidentEntry, isPosition, type Entries, type Entry } from "./entries";
+import { entryOf, incidentEntry, isPosition, type Entry } from "./entries";
 
 /** The latest format of each key. */
 const FORMATS = { lessons: 1, lesson: 1, progress: 2, labs: 1, incidents: 1, course: 1 } as const;
 type Key = keyof typeof FORMATS;
-
-export const isLegacyKey = (key: string): boolean => Object.hasOwn(FORMATS, key.replace(/^kubarium\./, ""));
 
 const load = (key: Key): unknown => readJson(loadPreference(key) ?? "null");
 
@@ -66,33 +62,6 @@ export function readLegacyEntries(): readonly Entry[] {
     ...textEntries(course, "latest"),
     ...numberEntries(course, "drawn"),
   ];
-}
-
-export interface LegacyChanges {
-  readonly changes: readonly Entry[];
-  /** By key, a hash of each older entry that has been merged. */
-  readonly imported: Readonly<Record<string, unknown>>;
-}
-
-/** The older version has not seen this version's answers and runs, so its record must not replace them. */
-function withLaterWork(stored: unknown, older: unknown): unknown {
-  if (isIncidentRecord(stored) && isIncidentRecord(older)) return mergeIncident(stored, older);
-  return isLessonRecord(stored) && isLessonRecord(older) ? mergeLesson(stored, older) : older;
-}
-
-/** Only the entries that have changed since the last merge, so that an old value never replaces later work. */
-export function legacyChanges(
-  legacy: readonly Entry[],
-  stored: Entries,
-  imported: LegacyChanges["imported"],
-): LegacyChanges {
-  const hashes = Object.fromEntries(
-    legacy.map(([key, value]) => [key, twoHashes(JSON.stringify(value)).join()]),
-  );
-  const changes = legacy
-    .filter(([key]) => hashes[key] !== imported[key])
-    .map(([key, value]): Entry => [key, withLaterWork(stored.get(key), value)]);
-  return { changes, imported: { ...imported, ...hashes } };
 }
 
 export function clearLegacyKeys(): void {

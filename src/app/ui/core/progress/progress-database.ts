@@ -6,8 +6,7 @@ import { at, isRecord, listIn } from "../../../../shared/data/record";
 import { isFigure } from "../navigation/address";
 import { loadPreference, savePreference } from "../settings/preferences";
 import { storageFaultOf, type StorageFault } from "../settings/storage-fault";
-import { movesToEnd, withChanges, type Entry, type Merged } from "./entries";
-import { legacyChanges } from "./legacy-keys";
+import { movesToEnd, overlay, withChanges, type Entry, type Merged } from "./entries";
 
 const FORMAT = 1;
 const RECORD_KEY = "progress";
@@ -63,13 +62,16 @@ interface Outcome extends Merged {
 function apply(found: unknown, legacy: readonly Entry[], writes: readonly Changes[]): Outcome {
   const cleared = writes.findLastIndex(({ clears }) => clears);
   const before = cleared < 0 && isRecord(found) && parse(found) ? found : {};
-  const stored = new Map(parse(before)?.entries);
-  const hashes = before["imported"];
-  const { changes, imported } = legacyChanges(legacy, stored, isRecord(hashes) ? hashes : {});
+  const mark = before["imported"];
+  const isImported = mark === true || (isRecord(mark) && Object.keys(mark).length > 0);
+  const imports = !isImported && legacy.length > 0;
+  const known = parse(before)?.entries ?? [];
+  // The record has the later work.
+  const stored = imports ? overlay(overlay(new Map(), legacy), known) : new Map(known);
   const written = writes.slice(Math.max(0, cleared)).flatMap(({ entries }) => entries);
-  const { entries, refused } = withChanges(stored, [...changes, ...written]);
-  const record = { ...before, format: FORMAT, entries: [...entries], imported };
-  return { entries, refused, record, isChanged: changes.length > 0 || !writes.every(isEmpty) };
+  const { entries, refused } = withChanges(stored, written);
+  const record = { ...before, format: FORMAT, entries: [...entries], ...(imports && { imported: true }) };
+  return { entries, refused, record, isChanged: imports || !writes.every(isEmpty) };
 }
 
 /** Tells the other tabs that the record has changed. */
@@ -90,7 +92,7 @@ export const knownEntries = (legacy: readonly Entry[]): Merged =>
   apply(lastRead, legacy, [parseStash(loadPreference(STASH_KEY))]);
 
 /**
- * Reads the record, and merges these changes, a stash and the older versions' entries into it in one transaction.
+ * Reads the record, and merges these changes, a stash and, once, the older versions' entries into it in one transaction.
  * @returns on a fault, the entries without `changes`
  */
 export async function syncDatabase(changes: Changes, legacy: readonly Entry[] = []): Promise<Saved> {

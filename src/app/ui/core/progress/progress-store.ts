@@ -6,8 +6,8 @@ import type { LessonRecords } from "../../../lessons/results/record";
 import { publishCourseBegun } from "../navigation/lesson-request";
 import { trackWork } from "../scheduling/pending-work";
 import type { StorageFault } from "../settings/storage-fault";
-import { valuesOf, withChanges, type Entries, type Entry, type LessonPosition } from "./entries";
-import { clearLegacyKeys, isLegacyKey, readLegacyEntries } from "./legacy-keys";
+import { overlay, valuesOf, type Entries, type Entry, type LessonPosition } from "./entries";
+import { clearLegacyKeys, readLegacyEntries } from "./legacy-keys";
 import {
   joinChanges,
   knownEntries,
@@ -95,12 +95,7 @@ export const useProgress = create<ProgressState>()(() => ({
 }));
 
 /** A change that the database refuses still holds in this tab. */
-function merge(before: Entries, changes: readonly Entry[]): Entries {
-  const { entries, refused } = withChanges(before, changes);
-  return new Map([...entries, ...refused]);
-}
-
-const currentEntries = (): Entries => merge(pending.clears ? new Map() : stored, pending.entries);
+const currentEntries = (): Entries => overlay(pending.clears ? new Map() : stored, pending.entries);
 
 function publish(status?: Pick<ProgressState, "isLoaded" | "fault">): void {
   const progress = progressOf(currentEntries());
@@ -163,7 +158,7 @@ function change(changes: Changes): void {
 /** Shows the entries at once, and merges them into the stored ones. */
 export function saveProgress(...changes: readonly Entry[]): void {
   // Each replaces the pending entry of its key, so it has to include that.
-  const entries = merge(currentEntries(), changes);
+  const entries = overlay(currentEntries(), changes);
   change({ clears: false, entries: changes.map(([key]) => [key, entries.get(key)]) });
 }
 
@@ -178,11 +173,6 @@ export function clearProgress(): void {
 export const progressLoaded = trackWork(syncProgress());
 
 otherTabs?.addEventListener("message", () => void syncProgress());
-globalThis.addEventListener?.("storage", ({ key }) => {
-  if (key === null || !isLegacyKey(key)) return;
-  legacy = readLegacyEntries();
-  void syncProgress();
-});
 // A frozen page misses the messages, and so does a file in WebKit.
 for (const type of ["focus", "pageshow"]) globalThis.addEventListener?.(type, () => void syncProgress());
 globalThis.addEventListener?.("pagehide", () => stashChanges(pending));
