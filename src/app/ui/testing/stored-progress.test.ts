@@ -140,6 +140,18 @@ describe("the keys of older versions", () => {
   });
 });
 
+it("asks for persistent storage once there is work, and not for a visit", async () => {
+  const persist = vi.fn();
+  vi.stubGlobal("navigator", { storage: { persist } });
+  const tab = await openTab();
+  tab.saveLessonPosition({ id: "one", title: "", step: 0 });
+  await tab.syncProgress();
+  expect(persist).not.toHaveBeenCalled();
+  tab.markLessonsDone("one");
+  await tab.syncProgress();
+  expect(persist).toHaveBeenCalledOnce();
+});
+
 describe("two tabs", () => {
   it("keep each other's steps, verdicts, hints and incidents", async () => {
     const tabs = [await openTab(), await openTab()];

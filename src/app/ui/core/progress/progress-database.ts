@@ -5,6 +5,7 @@ import { readJson } from "../../../../shared/data/read-json";
 import { at, isRecord, listIn } from "../../../../shared/data/record";
 import { isFigure } from "../navigation/address";
 import { loadPreference, savePreference } from "../settings/preferences";
+import { requestPersistence } from "../settings/persistent-storage";
 import { storageFaultOf, type StorageFault } from "../settings/storage-fault";
 import { movesToEnd, overlay, withChanges, type Entry, type Merged } from "./entries";
 
@@ -33,6 +34,9 @@ export function joinChanges(earlier: Changes, later: Changes): Changes {
   }
   return { clears: earlier.clears, entries: [...entries.values()] };
 }
+
+/** Some browsers prompt for persistent storage, which a visit alone does not justify. */
+const isWork = ([key]: Entry): boolean => /^(?:lesson|done|lab|incident|read)\//.test(key);
 
 const isEntry = (value: unknown): value is Entry => Array.isArray(value) && typeof value[0] === "string";
 
@@ -111,6 +115,7 @@ export async function syncDatabase(changes: Changes, legacy: readonly Entry[] = 
       lastRead = outcome.record;
       if (!isEmpty(stash) && loadPreference(STASH_KEY) === stashed) savePreference(STASH_KEY, "null", FORMAT);
       otherTabs?.postMessage("changed");
+      if (changes.entries.some(isWork)) void requestPersistence();
     }
     return { entries: outcome.entries, refused: outcome.refused, fault: undefined };
   } catch (error) {

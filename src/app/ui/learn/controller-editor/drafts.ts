@@ -4,6 +4,7 @@ import { readJson } from "../../../../shared/data/read-json";
 import { listIn } from "../../../../shared/data/record";
 import { unlessThrown } from "../../../../shared/unless-thrown";
 import { EXERCISE_CHOICES, type ExerciseChoice } from "../../core/navigation/layers";
+import { requestPersistence } from "../../core/settings/persistent-storage";
 import { hasLaterFormat } from "../../core/settings/storage-fault";
 
 /** The code of an exercise, or the sample manifests of "own". */
@@ -48,6 +49,7 @@ export function saveDraft(id: DraftId, text: string, backups: readonly string[] 
   );
   if (storage === "localStorage") unlessThrown(() => sessionStorage.removeItem(keyOf(id)));
   useDrafts.setState({ [id]: { text, backups, storage: storage ?? "memory" } });
+  void requestPersistence();
 }
 
 /** Replaces a draft and keeps its text as a backup, unless that is one of the `builtIn` texts. */
