@@ -1,5 +1,4 @@
 /** Lists the files that each student has handed in for a lab. Only the teacher's own tests decide which counts. */
-import type { ManifestFile } from "../../../shared/contracts/manifests";
 import { groupBy } from "../../../shared/data/group-by";
 import type { HandedInLab, Submission } from "./students";
 
@@ -26,19 +25,6 @@ export function labRowOf(submissions: readonly Submission[], id: string): LabRow
     name: submissions[0]?.result.name ?? "",
     attempts: [...groupBy(all, ({ work }) => work.filesHash).values()].flatMap(([newest]) => newest ?? []),
   };
-}
-
-/** Without comments and blank lines, since a starter file's comments depend on the student's language. */
-const contentOf = ({ text }: ManifestFile): string =>
-  text
-    .split("\n")
-    .filter((line) => !/^\s*(?:#|$)/.test(line))
-    .join("\n");
-
-/** True if no file has content of the student's own. */
-export function isUntouched(files: readonly ManifestFile[], starters: readonly ManifestFile[]): boolean {
-  const provided = new Set(["", ...starters.map(contentOf)]);
-  return files.every((file) => provided.has(contentOf(file)));
 }
 
 /** The attempt with the most passed tasks, then one that was begun, then the newest. */

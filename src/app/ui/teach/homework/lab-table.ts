@@ -30,10 +30,14 @@ export interface RowState {
 const verdictOf = ({ passed }: { readonly passed: boolean }): "passed" | "failed" =>
   passed ? "passed" : "failed";
 
+/** Files that the cluster rejects fail each task. */
+const isTried = ({ id, runs }: TaskResult, begun: readonly string[] = []): boolean =>
+  begun.includes(id) || (begun.length > 0 && runs[0]?.failure?.kind === "submission");
+
 export function rowStateOf(tests: TestQueue, lab: Lab, row: LabRow): RowState {
   const outcomeFor = (work: HandedInLab): TestOutcome | undefined => outcomeOf(tests, { work, lab });
   const passedIn = (work: HandedInLab): number => passedCount(outcomeFor(work)?.tasks ?? []);
-  const isBegun = (work: HandedInLab): boolean => outcomeFor(work)?.isBegun !== false;
+  const isBegun = (work: HandedInLab): boolean => outcomeFor(work)?.begun?.length !== 0;
   const attempt = countedAttempt(row, passedIn, isBegun);
   const outcome = attempt && outcomeFor(attempt.work);
   // Another version has other tests, so its verdicts may rightly differ.
@@ -41,7 +45,7 @@ export function rowStateOf(tests: TestQueue, lab: Lab, row: LabRow): RowState {
   const cells = lab.tasks.map(({ id }): TaskCell => {
     const result = outcome?.tasks.find((task) => task.id === id);
     const claim = result && claims.find((task) => task.id === id && task.passed !== result.passed);
-    if (outcome?.isBegun === false && result?.passed === false && !claim)
+    if (result?.passed === false && !claim && !isTried(result, outcome?.begun))
       return { state: "open", result: undefined, claim: undefined };
     const pending = outcome?.state === "running" ? "running" : "untested";
     return { state: result ? stateOfVerdict(result) : pending, result, claim: claim && verdictOf(claim) };

@@ -6,7 +6,7 @@ import type { TaskResult } from "../../../labs/results";
 import { testSubmission } from "../../../labs/test-submission";
 import type { Incident } from "../../../lessons/format/incident";
 import type { Lab } from "../../../lessons/format/lab";
-import { isUntouched } from "../../../lessons/results/lab-rows";
+import { begunTasks } from "../../../lessons/results/begun-tasks";
 import type { HandedInIncident } from "../../../lessons/results/result-incident";
 import type { HandedInLab } from "../../../lessons/results/students";
 import { checkInWorker } from "../../core/incidents/check-in-worker";
@@ -40,8 +40,8 @@ export interface TestOutcome {
   /** An exception's message, or a task for which the lab's setup has failed. */
   readonly error?: string | TaskResult;
   readonly tasks: readonly TaskResult[];
-  /** False for a lab of which the student has only the starter files, or none. */
-  readonly isBegun?: boolean;
+  /** The ids of a lab's tasks that the student has worked on. */
+  readonly begun?: readonly string[];
   /** Only an incident has it. */
   readonly check?: CheckOutcome;
 }
@@ -80,19 +80,19 @@ function update(job: Job, change: (tasks: TestOutcome["tasks"]) => Change): void
 /** A cancelled job starts again from its first task, since a later task can still reject all files. */
 async function testLab(job: LabJob, signal: AbortSignal, record: typeof update): Promise<Change> {
   const files = await job.work.readFiles();
-  const isBegun = !isUntouched(files, job.lab.starterFiles);
+  const begun = begunTasks(job.lab, files);
   const tasks = await testSubmission(job.lab, files, {
     execute: workerExecutor(signal),
     isBrief: true,
     onTask: (result) =>
       record(job, (before) => ({
         state: "running",
-        isBegun,
+        begun,
         tasks: [...before.filter(({ id }) => id !== result.id), result],
       })),
   });
   const error = tasks.find(({ runs }) => runs.some(({ failure }) => failure?.kind === "setup"));
-  return error ? { state: "error", error, tasks: [] } : { state: "done", tasks, isBegun };
+  return error ? { state: "error", error, tasks: [] } : { state: "done", tasks, begun };
 }
 
 async function checkIncident({ work, incident }: IncidentJob, signal: AbortSignal): Promise<Change> {
