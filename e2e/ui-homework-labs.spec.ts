@@ -1,5 +1,6 @@
 /** Homework with a lab, from the teacher's link to the table that the teacher's page has tested. */
 // Covers: app/labs, app/lessons/results, app/ui/core/labs, app/ui/learn/homework, app/ui/teach/homework
+// Covers: app/ui/learn/saved-course
 import { readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
 import { enterHostedPage, onTestServer } from "./fixtures/hosted-page";
@@ -117,7 +118,9 @@ test("a teacher sets a lab, collects five results with a forged one, and gets th
   await expect(cell).not.toBeFocused();
 });
 
-test("a student continues from a result by keyboard, and saves the same work again", async ({ page }) => {
+test("a student continues from a result by keyboard, saves the same work again, and restores the deleted course", async ({
+  page,
+}) => {
   const files = solution(1);
   const lessons = [{ id: "44-etcd", done: false, steps: [{ solved: true }] }];
   const labs = [{ id: "architecture", title: "A lab", version: "old", tasks: [], files }];
@@ -134,6 +137,29 @@ test("a student continues from a result by keyboard, and saves the same work aga
   await expect(button(page, "Go to my homework")).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(page.locator("[data-lessons]")).toContainText("1 of 4 steps");
-  const again: unknown = JSON.parse(await saved(page, button(page, "Save my result")));
+  const { id, ...again } = JSON.parse(await saved(page, button(page, "Save my result"))) as { id: string };
   expect(again).toMatchObject({ name: "Ada", lessons, labs: [{ files }] });
+
+  await page.goto("/?learn");
+  await button(page, "Delete my progress").click();
+  const question = page.getByRole("dialog", { name: "Delete my progress" });
+  const course = await saved(page, button(question, "Save my course"));
+  expect(await faults(page, "[role=dialog]:not([data-course])")).toEqual([]);
+  await button(question, "Delete my progress").click();
+  await expect(page.locator("[data-progress]")).toContainText("Nothing here yet");
+  await drop(page, { "cut.kubarium-result.json": course.slice(0, 150) });
+  await expect(page.getByRole("dialog", { name: "Continue from a file" })).toContainText(
+    "incomplete or damaged",
+  );
+  await drop(page, { "course.json": course });
+  await button(page, "Continue this work").click();
+  await expect(page.locator("[data-continue-work]")).toContainText("Restored web.yaml.");
+  await button(page, "Go to the course").click();
+  await button(page, "My homework").click();
+  await expect(page.getByLabel("Your full name")).toHaveValue("Ada");
+  expect(JSON.parse(await saved(page, button(page, "Save my result")))).toMatchObject({
+    id,
+    lessons,
+    labs: [{ files }],
+  });
 });

@@ -56,7 +56,8 @@ export const ACTIVITIES = {
   "watched failure": {
     selector: "[data-watched-run]",
     async enter(page) {
-      await drop(page, { "student.json": FAILING_RESULT });
+      // In a lab or a lesson, a single file would open as the learner's own.
+      await drop(page, { "student.json": FAILING_RESULT, "again.json": FAILING_RESULT });
       await press(page, /^failed/);
       await press(page, "Watch the failure");
     },

@@ -43,16 +43,38 @@ export const learning: LearningMessages = {
       "Deine Arbeit wird nur in diesem Browser gespeichert. Safari kann sie nach sieben Tagen ohne Besuch " +
       "löschen, und ein privates Fenster löscht sie beim Schließen.",
     storedOutsideFile:
-      "Deine Arbeit liegt in diesem Browser, nicht in der HTML-Datei von Kubarium. Speichere dein Ergebnis, bevor " +
-      "du diese Datei verschiebst, umbenennst oder erneut herunterlädst oder den Computer wechselst. Mit dem " +
-      "Ergebnis kannst du dann weiterarbeiten.",
+      "Deine Arbeit liegt in diesem Browser, nicht in der HTML-Datei von Kubarium. Speichere deinen Kurs oder dein Ergebnis, bevor " +
+      "du diese Datei verschiebst, umbenennst oder erneut herunterlädst oder den Computer wechselst. Mit der " +
+      "gespeicherten Datei kannst du dann weiterarbeiten.",
     print: "Meinen Fortschritt drucken",
     clear: "Meinen Fortschritt löschen",
     confirmClear:
-      "Deinen Stand im Kurs, alle erledigten Lektionen, Vermutungen, Lab-Ergebnisse, Störfälle, Hausaufgaben " +
-      "und deinen Namen aus diesem Browser löschen? Deine Dateien bleiben. " +
-      "Das lässt sich nicht rückgängig machen.",
+      "Das löscht deinen Fortschritt, deine Hausaufgabe, deinen Namen, die Ordner deiner Labs und deinen Code für die " +
+      "Controller-Übungen aus diesem Browser. Deine anderen Ordner bleiben. Speichere zuerst deinen Kurs, damit du " +
+      "alles wiederherstellen kannst.",
+    cleared: "Dein Fortschritt wurde gelöscht.",
     cancel: "Abbrechen",
+  },
+  course: {
+    save: "Meinen Kurs speichern",
+    contents:
+      "Ein gespeicherter Kurs enthält deinen ganzen Fortschritt und deine privaten Dateien: alle Ordner unter „Dateien“ und deine " +
+      "Controller. Behalte ihn für dich und gib ihn nicht ab.",
+    saved: (file) =>
+      `Als ${file} gespeichert. Ziehe die Datei in einem anderen Browser auf die Seite, um dort weiterzumachen.`,
+    notSaved: "Der Kurs wurde nicht gespeichert",
+    tooLarge: (megabytes, folder) =>
+      `Ein gespeicherter Kurs fasst ${megabytes} MiB. Lade unter „Dateien“ einige Ordner herunter und lösche sie. ` +
+      `Der größte ist ${folder}.`,
+    skipped: (count) =>
+      `Diese Version von Kubarium kann ${plural(count, "Eintrag", "Einträge")} nicht lesen.`,
+    folder: (name) => `Ordner ${name}`,
+    samples: "Beispielobjekte deines Controllers",
+    controller: {
+      restored: "Code wiederhergestellt.",
+      backup:
+        "Der Code in diesem Browser bleibt erhalten. Der gespeicherte steht als Sicherung im Menü des Editors.",
+    },
   },
   assignment: {
     title: "Hausaufgabe",
@@ -81,16 +103,30 @@ export const learning: LearningMessages = {
     notSaved: "Das Ergebnis wurde nicht gespeichert",
     tooLarge: "Deine Dateien sind zu groß für eine Ergebnisdatei. Der Ordner eines Labs fasst 256 KiB.",
     labContents: (labs) =>
-      `Die Datei enthält deinen Namen und alle Dateien ${labs === 1 ? "des Labs" : `deiner ${labs} Labs`} ` +
+      `Die Datei enthält deinen Namen, eine zufällige ID und alle Dateien ${labs === 1 ? "des Labs" : `deiner ${labs} Labs`} ` +
       "im jetzigen Stand. Die Seite deiner Lehrkraft testet sie erneut.",
     contents:
-      "Die Datei enthält deinen Namen und für diese Lektionen das Datum, deine ersten Vermutungen und wie oft du " +
+      "Die Datei enthält deinen Namen, eine zufällige ID und für diese Lektionen das Datum, deine ersten Vermutungen und wie oft du " +
       "Vorführen genutzt hast. Das sind Selbstauskünfte, die sich fälschen lassen. Nichts verlässt dieses " +
       "Gerät von selbst.",
   },
   continued: {
     pick: "Mit Ergebnisdatei fortsetzen …",
-    title: (name, day) => `Die Arbeit von ${name}, gespeichert am ${day}`,
+    dialog: "Mit einer Datei fortsetzen",
+    title: (name, day) => `${name ? `Die Arbeit von ${name}` : "Dein Kurs"}, gespeichert am ${day}`,
+    courseOffer:
+      "Stelle den Fortschritt und alle Dateien dieses Kurses in diesem Browser wieder her. " +
+      "Was du hier schon bearbeitet hast, bleibt erhalten.",
+    errors: {
+      damaged:
+        "Die Datei ist unvollständig oder beschädigt. Kopiere sie erneut oder speichere eine neue in dem Browser, der deine Arbeit hat.",
+      "other-format": "Die Datei stammt von einer neueren Version von Kubarium. Öffne sie dort.",
+      "too-large":
+        "Die Datei ist größer, als Kubarium sie speichert. Speichere eine neue in dem Browser, der deine Arbeit hat.",
+      other:
+        "Das ist weder ein Ergebnis noch ein gespeicherter Kurs. Wähle die Datei aus „Mein Ergebnis speichern“ oder „Meinen Kurs speichern“.",
+    },
+    asTeacher: "Als Lehrkraft prüfen",
     offer:
       "Ist das dein Ergebnis? Stelle Fortschritt und Dateien in diesem Browser wieder her. " +
       "Was du hier schon bearbeitet hast, bleibt erhalten.",
@@ -103,8 +139,10 @@ export const learning: LearningMessages = {
     },
     restoredFiles: (names) => `Wiederhergestellt: ${names}.`,
     keptFiles: (names) =>
-      `Deine Änderungen in diesem Browser weichen vom Ergebnis ab und bleiben erhalten: ${names}.`,
+      `Deine Änderungen in diesem Browser weichen von der Datei ab und bleiben erhalten: ${names}.`,
     replace: "Dateien des Ergebnisses nutzen",
+    replaceWithSaved: "Gespeicherte Dateien nutzen",
+    copy: (folder) => `Die gespeicherten Dateien liegen im Ordner ${folder}.`,
     replaceHint: "Die Dateien dieses Browsers kommen dann in einen Sicherungsordner.",
     backup: (folder) => `Deine bisherigen Dateien liegen im Ordner ${folder}.`,
     failed: (reason) => `Nicht wiederhergestellt. ${reason}`,
@@ -113,6 +151,7 @@ export const learning: LearningMessages = {
     otherHomework:
       "Deine Hausaufgabe ist jetzt diese Arbeit. Zur vorherigen kommst du über ihre Datei oder ihren Link.",
     toHomework: "Zu meiner Hausaufgabe",
+    toCourse: "Zum Kurs",
     toLab: "Zum Lab",
   },
   homework: {
@@ -167,7 +206,11 @@ export const learning: LearningMessages = {
       "not-a-result": () => "Nicht gezählt: Das ist keine Ergebnisdatei.",
       damaged: () => "Nicht gezählt: Die Datei ist beschädigt. Lass sie noch einmal speichern.",
       "other-format": (format) =>
-        `Nicht gezählt: Sie hat Format ${format}, und dieses Kubarium liest die Formate 1 und 2.`,
+        `Nicht gezählt: Sie hat Format ${format}, das diese Version von Kubarium nicht lesen kann.`,
+      "saved-course": () =>
+        "Nicht gezählt: Das ist ein ganzer Kurs mit privaten Dateien. Bitte um die Datei aus „Mein Ergebnis speichern“.",
+      namesake: (name) =>
+        `Gezählt als ${name}: Eine Datei aus einem anderen Browser trägt denselben Namen. Das können zwei Personen sein oder eine mit zwei Browsern.`,
       "too-large": () =>
         "Nicht gezählt: Die Datei ist für ein Ergebnis zu groß. Lass sie noch einmal speichern.",
       duplicate: (name, counted) => `Nicht gezählt: Sie ist ein Duplikat von ${counted}, von ${name}.`,

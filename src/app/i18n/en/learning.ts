@@ -40,14 +40,32 @@ export const learning = {
       "Your work is kept only in this browser. Safari may delete it after seven days without a visit, and " +
       "a private window deletes it when you close it.",
     storedOutsideFile:
-      "Your work is kept in this browser, not in Kubarium’s HTML file. Save your result before you move or rename " +
-      "that file, download it again, or change computers. You can then continue from the result.",
+      "Your work is kept in this browser, not in Kubarium’s HTML file. Save your course or result before you move or " +
+      "rename that file, download it again, or change computers. You can then continue from the saved file.",
     print: "Print my progress",
     clear: "Delete my progress",
     confirmClear:
-      "Delete your progress in the course, all finished lessons, guesses, lab results, incidents, homework and " +
-      "your name from this browser? Your files stay. This cannot be undone.",
+      "This deletes your progress, your homework, your name, the folders of your labs and your code for the controller " +
+      "exercises from this browser. Your other folders stay. To be able to restore everything, save your course first.",
+    cleared: "Your progress was deleted.",
     cancel: "Cancel",
+  },
+  course: {
+    save: "Save my course",
+    contents:
+      "A saved course has all your progress, and your private files: every folder in Files, and your controllers. " +
+      "Keep it for yourself, and do not hand it in.",
+    saved: (file: string) => `Saved as ${file}. To continue in another browser, drop it on the page there.`,
+    notSaved: "The course was not saved",
+    tooLarge: (megabytes: number, folder: string) =>
+      `A saved course holds ${megabytes} MiB. Download and delete some folders in Files. The largest is ${folder}.`,
+    skipped: (count: number) => `This version of Kubarium cannot read ${plural(count, "entry", "entries")}.`,
+    folder: (name: string) => `Folder ${name}`,
+    samples: "Sample objects of your controller",
+    controller: {
+      restored: "Code restored.",
+      backup: "Kept the code in this browser. The saved code is a backup in the editor's menu.",
+    },
   },
   assignment: {
     title: "Homework",
@@ -74,15 +92,28 @@ export const learning = {
     notSaved: "The result was not saved",
     tooLarge: "Your files are too large for a result file. A lab's folder holds 256 KiB.",
     labContents: (labs: number) =>
-      `The file has your name, and all files of ${labs === 1 ? "the lab's folder" : `your ${labs} labs`} ` +
+      `The file has your name, a random id, and all files of ${labs === 1 ? "the lab's folder" : `your ${labs} labs`} ` +
       "as they are now. Your teacher's page tests them again.",
     contents:
-      "The file has your name and, for these lessons, your dates, first guesses and uses of Show me. " +
+      "The file has your name, a random id and, for these lessons, your dates, first guesses and uses of Show me. " +
       "These are self-reported and can be forged. Nothing leaves this device by itself.",
   },
   continued: {
     pick: "Continue from a result file…",
-    title: (name: string, day: string) => `The work of ${name}, saved on ${day}`,
+    dialog: "Continue from a file",
+    title: (name: string, day: string) => `${name ? `The work of ${name}` : "Your course"}, saved on ${day}`,
+    courseOffer:
+      "Restore the progress and all files of this course in this browser. Work that is already here stays.",
+    errors: {
+      damaged:
+        "The file is incomplete or damaged. Copy it again, or save a new one in the browser that has your work.",
+      "other-format": "The file was saved by a newer version of Kubarium. Open it there.",
+      "too-large":
+        "The file is larger than Kubarium can have saved it. Save a new one in the browser that has your work.",
+      other:
+        "This is neither a result nor a saved course. Choose the file from Save my result or Save my course.",
+    },
+    asTeacher: "Check it as a teacher",
     offer:
       "Is this your result? Restore its progress and files in this browser. Work that is already here stays.",
     action: "Continue this work",
@@ -93,8 +124,10 @@ export const learning = {
       unchanged: "Nothing to restore.",
     },
     restoredFiles: (names: string) => `Restored ${names}.`,
-    keptFiles: (names: string) => `Kept your edits in this browser, which differ from the result: ${names}.`,
+    keptFiles: (names: string) => `Kept your edits in this browser, which differ from the file: ${names}.`,
     replace: "Use the result's files",
+    replaceWithSaved: "Use the saved files",
+    copy: (folder: string) => `The saved files are in the folder ${folder}.`,
     replaceHint: "This browser's files then move to a backup folder.",
     backup: (folder: string) => `Your previous files are in the folder ${folder}.`,
     failed: (reason: string) => `Not restored. ${reason}`,
@@ -102,6 +135,7 @@ export const learning = {
     otherHomework:
       "My homework now lists this work. To return to the previous homework, open its file or link.",
     toHomework: "Go to my homework",
+    toCourse: "Go to the course",
     toLab: "Go to the lab",
   },
   homework: {
@@ -155,7 +189,11 @@ export const learning = {
       "not-a-result": () => "Not counted: it is not a result file.",
       damaged: () => "Not counted: it is damaged. Ask the student to save it again.",
       "other-format": (format: number) =>
-        `Not counted: it has format ${format}, and this Kubarium reads formats 1 and 2.`,
+        `Not counted: it has format ${format}, which this version of Kubarium cannot read.`,
+      "saved-course": () =>
+        "Not counted: it is a whole course with private files. Ask for the file from Save my result.",
+      namesake: (name: string) =>
+        `Counted as ${name}: a file from another browser has the same name. This may be two students, or one who used two browsers.`,
       "too-large": () =>
         "Not counted: it is larger than a result file can be. Ask the student to save it again.",
       duplicate: (name: string, counted: string) =>

@@ -48,7 +48,9 @@ export function begunTasks(lab: Lab, files: Files): readonly string[] {
     if (edited.some((file) => hasFile(solution, file) && !hasFile(earlier, file))) return true;
     // A task with a starter file of its own is not written in that of another task.
     const hasStarter = solution.some((file) => hasFile(starterFiles, file));
-    const own = edited.filter((file) => !hasStarter || hasFile(solution, file) || !hasFile(starterFiles, file));
+    const own = edited.filter(
+      (file) => !hasStarter || hasFile(solution, file) || !hasFile(starterFiles, file),
+    );
     return hasPartOf(own, i === 0 ? starterFiles : solutionOf(lab, tasks[i - 1]?.id), solutionOf(lab, id));
   });
   return (begun.length === 0 && edited.length > 0 ? tasks.slice(0, 1) : begun).map(({ id }) => id);

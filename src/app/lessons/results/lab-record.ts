@@ -164,10 +164,10 @@ export function resultLabOf({ id, lab, files }: LabWork, record: LabRecord | und
   };
 }
 
-const isShortText = (text: unknown): text is string =>
+export const isShortText = (text: unknown): text is string =>
   typeof text === "string" && text !== "" && text.length <= MAX_TEXT_LENGTH;
 
-const isListOf = <Item>(
+export const isListOf = <Item>(
   list: unknown,
   max: number,
   isItem: (item: unknown) => item is Item,
@@ -186,6 +186,9 @@ const isFile = (value: unknown): value is ManifestFile =>
   isShortText(value["name"]) &&
   value["name"].split("/").every((part) => !/^\.{0,2}$/.test(part));
 
+export const isFileList = (value: unknown): value is ManifestFile[] =>
+  isListOf(value, MAX_FILES, isFile) && new Set(value.map(({ name }) => name)).size === value.length;
+
 export const isLabRecord = (value: unknown): value is LabRecord =>
   hasIdentity(value) &&
   Number.isInteger(value["taskCount"]) &&
@@ -195,7 +198,4 @@ export const isLabRecord = (value: unknown): value is LabRecord =>
   isListOf(value["tasks"], MAX_TASKS, isVerdict);
 
 export const isResultLab = (value: unknown): value is ResultLab =>
-  hasIdentity(value) &&
-  isListOf(value["tasks"], MAX_TASKS, isVerdict) &&
-  isListOf(value["files"], MAX_FILES, isFile) &&
-  new Set(value["files"].map(({ name }) => name)).size === value["files"].length;
+  hasIdentity(value) && isListOf(value["tasks"], MAX_TASKS, isVerdict) && isFileList(value["files"]);

@@ -43,6 +43,8 @@ interface MergedFiles {
   readonly restored: readonly string[];
   /** The names of the browser's files with work that the result lacks. */
   readonly kept: readonly string[];
+  /** The names of the result's files with work that give way to one of those. */
+  readonly differing: readonly string[];
 }
 
 const isIn = (files: Files, { name, text }: ManifestFile): boolean =>
@@ -58,7 +60,8 @@ export function mergeFiles(local: Files, saved: Files, starters: Files): MergedF
   // The result also decides which starter files were deleted, unless the browser's work has gone further.
   const isWhole = kept.length === 0 && saved.length > 0 && (work.length === 0 || added.length > 0);
   const files = isWhole ? saved : [...local.filter(({ name }) => !restored.includes(name)), ...added];
-  return { files, restored, kept };
+  const differing = saved.filter((file) => isWork(file) && kept.includes(file.name)).map(({ name }) => name);
+  return { files, restored, kept, differing };
 }
 
 /** Higher for more progress. */
@@ -70,14 +73,21 @@ const rankOf = (record: IncidentRecord | undefined): number =>
       2 * Number(record.passed === true) +
       Number(isSolved(record));
 
-/** The browser's run stays, unless the result's has come further or continues it. The earlier first answer counts. */
-export function mergeIncident(local: IncidentRecord | undefined, saved: IncidentRecord): IncidentRecord {
+/**
+ * The browser's run stays, unless the result's has come further or continues it. The earlier first answer counts.
+ * @param isNewer the result's run is known to be the later one, and so wins a tie
+ */
+export function mergeIncident(
+  local: IncidentRecord | undefined,
+  saved: IncidentRecord,
+  isNewer = false,
+): IncidentRecord {
   if (local === undefined) return saved;
   const [ours, theirs] = [entriesOf(local.run), entriesOf(saved.run)];
   const continues = theirs.length > ours.length && deepEqual(theirs.slice(0, ours.length), ours);
   const lead = rankOf(saved) - rankOf(local);
   const hasLaterTest = saved.test !== undefined && local.test === undefined;
-  const best = lead > 0 || (lead === 0 && (continues || hasLaterTest)) ? saved : local;
+  const best = lead > 0 || (lead === 0 && (continues || hasLaterTest || isNewer)) ? saved : local;
   const both = earliest(local.started, saved.started) === local.started ? [local, saved] : [saved, local];
   const answer = both.find((one) => one.answer)?.answer;
   // Only the catalog knows which fault an answer names, so two lists are not joined.

@@ -29,7 +29,9 @@ type Reason =
   /** `lessons` are done in this file, but not in the one that counts. */
   | { readonly key: "other-work"; readonly counted: string; readonly lessons: readonly string[] }
   | { readonly key: "other-assignment"; readonly name: string; readonly lessons: readonly string[] }
+  | { readonly key: "saved-course" }
   /** The only reasons with which a file still counts. */
+  | { readonly key: "namesake"; readonly name: string }
   | { readonly key: "unknown-lessons" | "missing-lessons"; readonly lessons: readonly string[] };
 
 export type FileProblem = Reason & { readonly path: string };
@@ -59,7 +61,9 @@ export function assignmentsIn(
   files: readonly ResultFile[],
   isKnown: IsKnown,
 ): readonly (readonly string[])[] {
-  const all = files.flatMap(({ content }) => ("key" in content ? [] : [idsOf(content).filter(isKnown)]));
+  const all = files.flatMap(({ content }) =>
+    "key" in content || content.course ? [] : [idsOf(content).filter(isKnown)],
+  );
   return [...groupBy(all, assignmentKeyOf).values()]
     .toSorted((a, b) => b.length - a.length || (b[0]?.length ?? 0) - (a[0]?.length ?? 0))
     .flatMap(([ids = []]) => (ids.length > 0 ? [ids] : []));
@@ -97,8 +101,8 @@ export function reportOf(
   const problems: FileProblem[] = [];
   const candidates: Submission[] = [];
   for (const { path, content } of files) {
-    if ("key" in content) {
-      problems.push({ path, ...content });
+    if ("key" in content || content.course) {
+      problems.push("key" in content ? { path, ...content } : { path, key: "saved-course" });
       continue;
     }
     const lessons = content.lessons.filter(({ id }) => isKnown(id));
@@ -117,6 +121,7 @@ export function reportOf(
     const unknown = ids.filter((id) => !isKnown(id));
     const inAnyFile = new Set(same.flatMap(({ result }) => idsOf(result)));
     const missing = assignment.filter((id) => !(isLessonItem(id) ? ids.includes(id) : inAnyFile.has(id)));
+    if (best.isNamesake) problems.push({ path: best.path, key: "namesake", name: best.result.name });
     if (unknown.length > 0) problems.push({ path: best.path, key: "unknown-lessons", lessons: unknown });
     if (missing.length > 0) problems.push({ path: best.path, key: "missing-lessons", lessons: missing });
     for (const other of others) problems.push({ path: other.path, ...reasonAgainst(other, best) });

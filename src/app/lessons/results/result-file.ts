@@ -1,13 +1,14 @@
-/** The file in which a student hands in an assignment. */
+/** The file in which a student hands in an assignment, or saves their whole course. */
 import { own } from "../../../shared/data/own";
 import { readJson } from "../../../shared/data/read-json";
 import { isRecord } from "../../../shared/data/record";
 import { unwrapJson } from "../../../shared/data/unwrap-json";
 import type { ArchiveError } from "../../../shared/contracts/result-archive";
 import { looksLikeResult, RESULT_FORMATS, RESULT_KIND } from "../../../shared/contracts/result-kind";
-import { isResultLab, type ResultLab } from "./lab-record";
+import { isListOf, isResultLab, type ResultLab } from "./lab-record";
 import { isId, isLessonRecord, isTime, type LessonRecord, type LessonRecords } from "./record";
 import { readResultIncident, type ResultIncident } from "./result-incident";
+import { isSavedCourse, type SavedCourse } from "./saved-course";
 
 export const MAX_NAME_LENGTH = 100;
 const MAX_LESSONS = 500;
@@ -20,7 +21,12 @@ export interface ResultLesson extends LessonRecord {
 }
 
 export interface Result<Work = ResultLab, Incident = ResultIncident> {
+  /** Only a saved course may have an empty one. */
   readonly name: string;
+  /** Random for each browser, to tell students with the same name apart. Older files have none. */
+  readonly id?: string;
+  /** The work was assigned. Without it, a lab alone was saved from its own page. */
+  readonly homework?: true;
   /** The time at which the student saved the file, in ISO 8601. */
   readonly saved: string;
   /** All lessons of the assignment, in its order. */
@@ -29,6 +35,8 @@ export interface Result<Work = ResultLab, Incident = ResultIncident> {
   readonly labs?: readonly Work[];
   /** One for each assigned number. Absent if there are none. */
   readonly incidents?: readonly Incident[];
+  /** Makes the file a saved course, which has all lessons and labs and is not for handing in. */
+  readonly course?: SavedCourse;
 }
 
 export type ResultError =
@@ -58,9 +66,11 @@ const optionalParts = (
   ...(incidents.length > 0 && { incidents }),
 });
 
-export function writeResult({ labs = [], incidents = [], ...result }: Result): string {
-  const format = RESULT_FORMATS[incidents.length > 0 ? "incidents" : labs.length > 0 ? "labs" : "lessons"];
-  return `${JSON.stringify({ format, kind: RESULT_KIND, ...result, ...optionalParts(labs, incidents) }, null, 1)}\n`;
+export function writeResult({ labs = [], incidents = [], course, ...result }: Result): string {
+  const assigned = incidents.length > 0 ? "incidents" : labs.length > 0 ? "labs" : "lessons";
+  const format = RESULT_FORMATS[course ? "course" : assigned];
+  const file = { format, kind: RESULT_KIND, ...result, ...optionalParts(labs, incidents), course };
+  return `${JSON.stringify(file, null, 1)}\n`;
 }
 
 const hasDistinctIds = (all: readonly { readonly id: string }[]): boolean =>
@@ -69,16 +79,11 @@ const hasDistinctIds = (all: readonly { readonly id: string }[]): boolean =>
 const isResultLesson = (value: unknown): value is ResultLesson =>
   isRecord(value) && isId(value["id"]) && typeof value["done"] === "boolean" && isLessonRecord(value);
 
-export function readResult(text: string): Result | ResultError {
-  const file = readJson(unwrapJson(text));
-  if (!isRecord(file)) {
-    const isDamaged = text.trim() === "" || text.includes(RESULT_KIND) || looksLikeResult(text);
-    return { key: isDamaged ? "damaged" : "not-a-result" };
-  }
-  const { kind, format, name, saved, lessons } = file;
-  if (kind !== RESULT_KIND) return { key: "not-a-result" };
-  if (typeof format !== "number") return { key: "damaged" };
-  if (!Object.values(RESULT_FORMATS).includes(format)) return { key: "other-format", format };
+function readWork(
+  file: Readonly<Record<string, unknown>>,
+  format: number,
+): Pick<Result, "lessons" | "labs" | "incidents" | "course"> | undefined {
+  const { lessons, course } = file;
   const labs =
     format === RESULT_FORMATS.lessons
       ? []
@@ -86,21 +91,29 @@ export function readResult(text: string): Result | ResultError {
         ? file["labs"]
         : (file["labs"] ?? []);
   const listed = format === RESULT_FORMATS.incidents ? file["incidents"] : [];
-  if (!Array.isArray(listed) || listed.length > MAX_INCIDENTS) return { key: "damaged" };
+  if (!isListOf(lessons, MAX_LESSONS, isResultLesson) || !hasDistinctIds(lessons)) return undefined;
+  if (!isListOf(labs, Infinity, isResultLab) || !hasDistinctIds(labs)) return undefined;
+  if (!Array.isArray(listed) || listed.length > MAX_INCIDENTS) return undefined;
   const incidents = listed.flatMap((one) => readResultIncident(one) ?? []);
+  const work = { lessons, ...optionalParts(labs, incidents) };
+  if (format === RESULT_FORMATS.course) return isSavedCourse(course) ? { ...work, course } : undefined;
+  const isEmpty = lessons.length + labs.length + incidents.length === 0;
+  return isEmpty || incidents.length < listed.length || labs.length > MAX_LABS ? undefined : work;
+}
+
+export function readResult(text: string): Result | ResultError {
+  const file = readJson(unwrapJson(text));
+  if (!isRecord(file)) {
+    const isDamaged = text.trim() === "" || text.includes(RESULT_KIND) || looksLikeResult(text);
+    return { key: isDamaged ? "damaged" : "not-a-result" };
+  }
+  const { kind, format, name, id, saved, homework } = file;
+  if (kind !== RESULT_KIND) return { key: "not-a-result" };
+  if (typeof format !== "number") return { key: "damaged" };
+  if (!Object.values(RESULT_FORMATS).includes(format)) return { key: "other-format", format };
+  const work = readWork(file, format);
   const student = typeof name === "string" && name.length <= MAX_NAME_LENGTH ? cleanName(name) : "";
-  const isWhole =
-    student !== "" &&
-    isTime(saved) &&
-    Array.isArray(lessons) &&
-    Array.isArray(labs) &&
-    incidents.length === listed.length &&
-    lessons.length + labs.length + incidents.length > 0 &&
-    labs.length <= MAX_LABS &&
-    lessons.length <= MAX_LESSONS &&
-    lessons.every(isResultLesson) &&
-    labs.every(isResultLab) &&
-    hasDistinctIds(lessons) &&
-    hasDistinctIds(labs);
-  return isWhole ? { name: student, saved, lessons, ...optionalParts(labs, incidents) } : { key: "damaged" };
+  if (!work || (student === "" && !work.course) || !isTime(saved) || !(id === undefined || isId(id)))
+    return { key: "damaged" };
+  return { name: student, ...(id && { id }), saved, ...(homework === true && { homework }), ...work };
 }

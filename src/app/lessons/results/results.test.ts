@@ -41,7 +41,9 @@ describe("a result file", () => {
       FORMAT_1.replace("02-a-crash-is-not-a-delete", "01-want-three-have-three"),
       "damaged",
     ],
-    ["of a later format", FORMAT_1.replace('"format": 1', '"format": 4'), "other-format"],
+    ["of a later format", FORMAT_1.replace('"format": 1', '"format": 5'), "other-format"],
+    ["a course without its member", FORMAT_1.replace('"format": 1', '"format": 4'), "damaged"],
+    ["with a wrong id", FORMAT_1.replace('"name"', '"id": 7, "name"'), "damaged"],
     ["a manifest", '{"kind": "Pod"}', "not-a-result"],
     ["text", "Dear teacher", "not-a-result"],
   ])("is rejected if it is %s", (_, text, key) => expect(readResult(text)).toMatchObject({ key }));
@@ -142,6 +144,61 @@ describe("a report", () => {
       isKnown,
     );
     expect(results.map(({ name }) => name)).toEqual(names);
+  });
+
+  const MOODLE = (id: number) => `x.zip/Anna_${id}_assignsubmission_file/a.json`;
+  it.each([
+    ["two browsers", ["a.json aaaa1", "b.json bbbb1"], ["Anna (aaaa)", "Anna (bbbb)"]],
+    ["two similar ids", ["a.json aaaa1", "b.json aaaa2"], ["Anna (aaaa1)", "Anna (aaaa2)"]],
+    ["one browser", ["a.json aaaa1", "b.json aaaa1"], ["Anna"]],
+    ["an older file and a newer one", ["a.json", "b.json aaaa1"], ["Anna"]],
+    [
+      "an older file and two browsers",
+      ["a.json", "b.json aaaa1", "c.json bbbb1"],
+      ["Anna", "Anna (aaaa)", "Anna (bbbb)"],
+    ],
+    ["one Moodle id", [`${MOODLE(1)} aaaa1`, `${MOODLE(1)} bbbb1`, "late.json bbbb1"], ["Anna"]],
+    ["one Canvas id", ["x.zip/lee_1_70_a.json aaaa1", "x.zip/lee_LATE_1_71_a.json bbbb1"], ["Anna"]],
+    [
+      "two Moodle ids on one computer",
+      [`${MOODLE(1)} aaaa1`, `${MOODLE(2)} aaaa1`],
+      ["Anna (1)", "Anna (2)"],
+    ],
+    [
+      "two Moodle ids and a late file",
+      [`${MOODLE(1)} aaaa1`, `${MOODLE(2)} bbbb1`, "late.json bbbb1"],
+      ["Anna (1)", "Anna (2)"],
+    ],
+    ["a Moodle id and another browser", [`${MOODLE(1)} aaaa1`, "b.json bbbb1"], ["Anna (1)", "Anna (bbbb)"]],
+    [
+      "two browsers in one subfolder",
+      ["x/g1/a.json aaaa1", "x/g1/b.json bbbb1"],
+      ["Anna (g1, aaaa)", "Anna (g1, bbbb)"],
+    ],
+  ])("lists one name from %s, in any order", (_, entries, names) => {
+    const all = entries.map((entry) => {
+      const [path = "", id] = entry.split(" ");
+      return { path, content: { ...file(path, "Anna", ["a"]).content, ...(id && { id }) } };
+    });
+    for (const order of [all, all.toReversed()])
+      expect(
+        reportOf(order, ["a"], isKnown)
+          .results.map(({ name }) => name)
+          .toSorted(),
+      ).toEqual(names);
+  });
+
+  it("says which file has which row, and does not count a saved course", () => {
+    const course = { progress: [], folders: [], controllers: [], sources: [] };
+    const all = [{ id: "aaaa" }, { id: "bbbb" }, { id: "aaaa", course }].map((more, i) => ({
+      path: String(i),
+      content: { ...file("", "Anna", ["a"]).content, ...more },
+    }));
+    expect(reportOf(all, ["a"], isKnown).problems).toEqual([
+      { path: "2", key: "saved-course" },
+      { path: "0", key: "namesake", name: "Anna (aaaa)" },
+      { path: "1", key: "namesake", name: "Anna (bbbb)" },
+    ]);
   });
 
   it("names each bad file, and counts the others", () => {

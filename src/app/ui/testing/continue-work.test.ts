@@ -98,6 +98,15 @@ describe("Continue this work", () => {
     });
   });
 
+  it.each([[[]], [["lab:architecture"]]])("gives a lab alone the homework %j that it had", async (items) => {
+    const page = await loadPage();
+    page.saveAssignment(items);
+    await page.saveResult("Ada", ["lab:architecture"]);
+    page.clearProgress();
+    await page.restore(await downloads.at(-1)!.text());
+    expect(page.useProgress.getState().assignment).toEqual(items);
+  });
+
   it("keeps the corrected homework of the address", async () => {
     const page = await loadPage();
     const corrected = ["44-etcd", "47-the-kubelet"];
@@ -115,7 +124,7 @@ describe("Continue this work", () => {
     page.write("web.yaml", "newer");
     const [report] = (await page.restore(FORMAT_2)).labs;
     expect([report?.outcome, page.texts()]).toMatchObject([{ kept: ["web.yaml"] }, { "web.yaml": "newer" }]);
-    await page.restoreHandedIn(report!.lab, SAVED, true);
+    await page.restoreHandedIn(report!.lab, SAVED, "replace");
     expect(page.folder().files).toEqual(FILES);
     const backup = page.useFolders.getState().folders.find(({ name }) => name === "lab-architecture-backup");
     expect(backup?.files).toEqual([{ name: "web.yaml", text: "newer" }]);

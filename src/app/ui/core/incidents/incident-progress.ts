@@ -1,8 +1,10 @@
 /** A student's incidents, in the store of their progress. */
 import type { AssignedIncidents } from "../../../../shared/contracts/assignment";
 import { pinsFault, pinsSetup } from "../../../../shared/contracts/incident-pin";
+import { deepEqual } from "../../../../shared/data/deep-equal";
 import type { IncidentRecord } from "../../../lessons/results/incident-record";
-import { entryOf, findIncident, incidentEntry, type IncidentKey } from "../progress/entries";
+import { entriesOf } from "../../../lessons/results/result-incident";
+import { entryOf, findIncident, incidentEntry, incidentIdOf, type IncidentKey } from "../progress/entries";
 import { saveProgress, useProgress, type Progress } from "../progress/progress-store";
 
 export const incidentRecordOf = (
@@ -21,7 +23,11 @@ export function assignedRecordOf(
   return findIncident(incidents.filter(isAssigned), { catalog, number });
 }
 
-export const saveIncidentRecord = (record: IncidentRecord): void => saveProgress(incidentEntry(record));
+/** @param time is stored if the commands have changed, to find the newer of two browsers' runs */
+export function saveIncidentRecord(record: IncidentRecord, time = new Date().toISOString()): void {
+  const hasRun = !deepEqual(entriesOf(record.run), entriesOf(incidentRecordOf(record)?.run));
+  saveProgress(incidentEntry(record), ...(hasRun ? [entryOf("ran", time, incidentIdOf(record))] : []));
+}
 
 export const saveAssignedNumbers = (item: string, numbers: readonly number[]): void =>
   saveProgress(entryOf("assigned", numbers, item));

@@ -3,19 +3,14 @@ import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { readLab } from "../../../lessons/format/read-lab";
 import { findLab } from "../../../lessons/units/labs";
 import { hashOfFiles, type ResultLab } from "../../../lessons/results/lab-record";
-import { mergeFiles } from "../../../lessons/results/merge-work";
-import { createFolder, openFolder, useFolders } from "../files/folder-store";
-import { growthRefusal, labFolderId } from "../files/limits";
+import { loadFolders } from "../files/folder-store";
+import { labFolderId } from "../files/limits";
 import { labFolderName, readLabFiles } from "./lab-folder";
 import { labRecordOf, recordVerdicts } from "./lab-progress";
 import { loadLab, type LoadedLab } from "./lab-source";
+import { restoreFolder, type Conflicts, type RestoredFolder } from "./restore-folder";
 
-export interface RestoredLab {
-  /** The names of the files from the result, and of the browser's edited files that stay. */
-  readonly restored: readonly string[];
-  readonly kept: readonly string[];
-  /** The name of the folder that now has the replaced files. */
-  readonly backup?: string | undefined;
+export interface RestoredLab extends RestoredFolder {
   /** False if this browser lacks the lab itself. */
   readonly isKnown: boolean;
 }
@@ -50,29 +45,24 @@ function restoreVerdicts(saved: ResultLab, { lab }: LoadedLab, time: string): vo
 /**
  * Throws, and changes nothing, if the files exceed a folder's limits.
  * @param time when the result was saved
- * @param replaces moves the browser's files to another folder, instead of keeping the edited ones
  */
-export async function restoreLab(saved: ResultLab, time: string, replaces = false): Promise<RestoredLab> {
+export async function restoreLab(
+  saved: ResultLab,
+  time: string,
+  conflicts: Conflicts = "keep",
+): Promise<RestoredLab> {
   const loaded = await loadLab(saved.id);
   const isKnown = loaded !== undefined;
   if (saved.files.length === 0) return { restored: [], kept: [], isKnown };
   const starters = loaded ? await starterFilesOf(loaded) : [];
-  const local = (await readLabFiles(saved.id)) ?? [];
-  const { files, restored, kept } = mergeFiles(replaces ? [] : local, saved.files, starters);
-  const id = labFolderId(saved.id);
+  await loadFolders();
   const name = labFolderName(saved.id, { ...loaded?.lab, title: saved.title });
-  let backup: string | undefined;
-  if (hashOfFiles(files) !== hashOfFiles(local)) {
-    const refusal = growthRefusal([], files, id);
-    if (refusal !== undefined) throw new Error(refusal);
-    const { openId } = useFolders.getState();
-    if (replaces) backup = createFolder(`${name}-backup`, local).name;
-    createFolder(name, files, id);
-    if (openId !== undefined) openFolder(openId);
-  }
-  const hasProgress = restored.length + saved.tasks.length > 0;
+  const outcome = restoreFolder({ id: labFolderId(saved.id), name, files: saved.files }, starters, conflicts);
+  const files = (await readLabFiles(saved.id)) ?? [];
+  // A saved course has the lab's record, if there is one.
+  const hasProgress = saved.tasks.length > 0 || (conflicts !== "both" && outcome.restored.length > 0);
   // A result lists only the tested tasks, so without the lab they could pass for all.
   if (loaded && hasProgress && (hashOfFiles(files) === hashOfFiles(saved.files) || !labRecordOf(saved.id)))
     restoreVerdicts(saved, loaded, time);
-  return { restored, kept, backup, isKnown };
+  return { ...outcome, isKnown };
 }

@@ -58,3 +58,8 @@ export function markPassed(exercise: ExerciseChoice): void {
   savePreference(`passed.${exercise}`, "1");
   set(({ passed }) => ({ passed: [...passed, exercise] }));
 }
+
+export function clearPassed(): void {
+  for (const exercise of EXERCISE_CHOICES) savePreference(`passed.${exercise}`, "");
+  set({ passed: [] });
+}

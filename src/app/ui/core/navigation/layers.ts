@@ -59,6 +59,13 @@ export interface PickedFile {
   readonly file: File;
 }
 
+/** A learner's own result or saved course. */
+export interface OwnResult {
+  readonly picked: PickedFile;
+  /** The course's page that the dialog has replaced, and returns to. */
+  readonly course: { readonly name: "course"; readonly page?: string } | undefined;
+}
+
 export type SandboxPrompt =
   /** `session` is the serialized session that brought the code, if one did. */
   { readonly source: string; readonly session: string | undefined } | { readonly loadError: string };
@@ -143,8 +150,8 @@ type Overlay =
     }
   /** The panel opens the files, which were dropped on the page. */
   | ({ readonly name: "deck" } & DeckFiles)
-  /** The dialog opens `files`, which were dropped on the page. */
-  | { readonly name: "homework"; readonly files?: readonly PickedFile[] }
+  /** The dialog opens `files`, which were dropped on the page. With `own`, it offers only to continue that work. */
+  | { readonly name: "homework"; readonly files?: readonly PickedFile[]; readonly own?: OwnResult }
   /** An empty `url` keeps the last page. */
   | { readonly name: "browser"; readonly url: string }
   | { readonly name: "menu"; readonly entity: Entity; readonly x: number; readonly y: number }

@@ -3,11 +3,15 @@ import { textOf } from "../../../../engine/twin/reading/text";
 import { MAX_FILE_BYTES } from "../../../../shared/contracts/file-limit";
 import {
   hasResultName,
+  HEADER_BYTES,
   looksLikeResult,
   MAX_RESULT_BYTES,
   MAX_RESULT_FILES,
+  startsLikeCourse,
 } from "../../../../shared/contracts/result-kind";
 import { entriesOf, isZip, sampleOf } from "../../../../shared/contracts/result-archive";
+import { readJson } from "../../../../shared/data/read-json";
+import { unwrapJson } from "../../../../shared/data/unwrap-json";
 import type { PickedFile } from "../navigation/layers";
 
 /** An archive may be a large cluster dump, so only this many of its files are unpacked. */
@@ -20,7 +24,21 @@ const hasResultContent = (bytes: Uint8Array): boolean =>
     : looksLikeResult(textOf(bytes) ?? "");
 const bytesOf = async (blob: Blob): Promise<Uint8Array> => new Uint8Array(await blob.arrayBuffer());
 
+const isCourseFile = async (file: File): Promise<boolean> =>
+  startsLikeCourse(await file.slice(0, HEADER_BYTES).text());
+
+/**
+ * True for one result that the teacher's tables are not meant for: a saved course, or a file that is cut off.
+ * @param isLearning a learner's page is open, where every single result is their own
+ */
+export async function isOwnResult({ path, file }: PickedFile, isLearning: boolean): Promise<boolean> {
+  if (path.includes("/") || isZip(await bytesOf(file.slice(0, 4)))) return false;
+  if (isLearning || file.size > MAX_RESULT_BYTES || (await isCourseFile(file))) return true;
+  return readJson(unwrapJson(textOf(await bytesOf(file)) ?? "")) === undefined;
+}
+
 async function containsResult(file: File): Promise<boolean> {
+  if (await isCourseFile(file)) return true;
   if (!isZip(await bytesOf(file.slice(0, 4))))
     return file.size <= MAX_RESULT_BYTES && hasResultContent(await bytesOf(file));
   const entries = (file.size <= MAX_FILE_BYTES && entriesOf(await bytesOf(file))) || [];

@@ -1,10 +1,14 @@
 /** Receives files that are dropped anywhere on the page. It is in the first load, since the readers arrive later. */
+import type { OwnResult } from "../navigation/layers";
+import { getLayer } from "../navigation/navigation";
 
 export interface Drop {
   readonly entries: readonly (FileSystemEntry | null)[];
   readonly files: readonly File[];
   /** The drop landed on the Files panel. */
   readonly isOnFiles: boolean;
+  /** The course's page, which a drop closes. */
+  readonly course?: OwnResult["course"];
 }
 
 const hasFiles = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes("Files") ?? false;
@@ -30,6 +34,7 @@ export function listenForDrops(onDrop: (drop: Drop) => void): void {
       entries: Array.from(event.dataTransfer?.items ?? [], (item) => item.webkitGetAsEntry()),
       files: Array.from(event.dataTransfer?.files ?? []),
       isOnFiles: isOnFiles(event),
+      course: getLayer("course"),
     });
   });
 }

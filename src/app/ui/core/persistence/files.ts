@@ -2,7 +2,7 @@
 import { folderMessages } from "../../../i18n/folders";
 import { persistenceMessages } from "../../../i18n/persistence";
 import { toastError } from "../actions/requests";
-import { isLayerOpen, openLayer, useNavigation } from "../navigation/navigation";
+import { getLayer, isLayerOpen, openLayer, useNavigation } from "../navigation/navigation";
 import { findLayer, type DeckFiles, type PickedFile } from "../navigation/layers";
 import { embedded, setPendingLesson, type Toast } from "../settings/ui-store";
 import { decode } from "./decode";
@@ -49,6 +49,17 @@ function openResults(chosen: readonly PickedFile[]): void {
   openLayer({ name: "homework", files: [...earlier, ...chosen] });
 }
 
+/** A learner's own file gets a dialog without the teacher's tables. */
+async function openDetected(chosen: readonly PickedFile[], course: Drop["course"]): Promise<void> {
+  const { isOwnResult } = await import("./detect-results");
+  const isLearning =
+    course !== undefined || (["lesson", "lab", "incident", "homework"] as const).some(isLayerOpen);
+  const [picked] = chosen;
+  if (picked && chosen.length === 1 && (await isOwnResult(picked, isLearning)))
+    openLayer({ name: "homework", own: { picked, course } });
+  else openResults(chosen);
+}
+
 /**
  * In a folder of manifests, notes with a title and JSON settings are no lesson or session. Those state their format.
  */
@@ -70,14 +81,15 @@ function offerFiles(chosen: readonly PickedFile[]): Toast["button"] {
  * A session or dump replaces the cluster. Other text files, except lessons, decks and homework results, go to the
  * workstation.
  */
-export async function openPicked(chosen: readonly PickedFile[]): Promise<void> {
-  // The dialog names each file that is no result.
-  if (isLayerOpen("homework")) return openResults(chosen);
+export async function openPicked(chosen: readonly PickedFile[], course?: Drop["course"]): Promise<void> {
+  const dialog = getLayer("homework");
+  // The teacher's dialog names each file that is no result.
+  if (dialog && !dialog.own) return openResults(chosen);
   const { findDeckFiles } = await import("./deck-files");
   const deckFiles = await findDeckFiles(chosen, isLayerOpen("deck"));
   if (deckFiles) return openLayer({ name: "deck", ...deckFiles });
   const { hasResult } = await import("./detect-results");
-  if (await hasResult(chosen)) return openResults(chosen);
+  if (await hasResult(chosen)) return openDetected(chosen, course ?? dialog?.own?.course);
   for (const one of chosen) {
     // An unreadable file must not block the others.
     if (!(await mayBeDump(one).catch(() => chosen.length > 1))) continue;
@@ -109,8 +121,11 @@ export async function openPicked(chosen: readonly PickedFile[]): Promise<void> {
   await (session === undefined ? uploadFiles(texts, offerFiles(chosen)) : openWithConsent(session));
 }
 
-export function openFiles(files: Iterable<File>): void {
-  openChosen(Array.from(files, (file) => ({ path: file.webkitRelativePath || file.name, file })));
+export function openFiles(files: Iterable<File>, course?: Drop["course"]): void {
+  openChosen(
+    Array.from(files, (file) => ({ path: file.webkitRelativePath || file.name, file })),
+    course,
+  );
 }
 
 export const cannotOpen =
@@ -118,8 +133,8 @@ export const cannotOpen =
   (error: unknown): void =>
     toastError(persistenceMessages().notOpened(names), error);
 
-function openChosen(files: readonly PickedFile[]): void {
-  if (files.length > 0) openPicked(files).catch(cannotOpen(listOf(files.map(({ path }) => path))));
+function openChosen(files: readonly PickedFile[], course?: Drop["course"]): void {
+  if (files.length > 0) openPicked(files, course).catch(cannotOpen(listOf(files.map(({ path }) => path))));
 }
 
 function openOnFiles(drop: Drop): void {
@@ -132,7 +147,7 @@ export function openDrop(drop: Drop): void {
   const { entries, files } = drop;
   // Files fills much of a lab's page, where a student drops a result to continue it.
   if (drop.isOnFiles && !files.some(({ name }) => hasResultName(name))) return openOnFiles(drop);
-  if (!entries.some((entry) => entry?.isDirectory)) return openFiles(files);
+  if (!entries.some((entry) => entry?.isDirectory)) return openFiles(files, drop.course);
   import("./folders").then(({ filesIn }) => filesIn(entries, cannotOpen)).then(openChosen, cannotOpen(""));
 }
 

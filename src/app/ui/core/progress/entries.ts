@@ -5,7 +5,7 @@ import { isRecord } from "../../../../shared/data/record";
 import { isIncidentRecord, type IncidentRecord } from "../../../lessons/results/incident-record";
 import { isLabRecord, mergeLab, type LabRecord } from "../../../lessons/results/lab-record";
 import { mergeIncident, mergeLesson, mergeNumbers } from "../../../lessons/results/merge-work";
-import { isLessonRecord, type LessonRecord } from "../../../lessons/results/record";
+import { isId, isLessonRecord, isTime, type LessonRecord } from "../../../lessons/results/record";
 
 export interface LessonPosition {
   readonly id: string;
@@ -30,9 +30,11 @@ interface Values {
   readonly course: string;
   readonly assignment: readonly string[];
   readonly name: string;
+  readonly student: string;
   readonly lab: LabRecord;
   readonly hints: number;
   readonly incident: IncidentRecord;
+  readonly ran: string;
   readonly assigned: readonly number[];
   readonly read: true;
   readonly reading: ArticlePlace | null;
@@ -103,9 +105,11 @@ const RULES: { readonly [K in Kind]: Rules<Values[K]> } = {
   course: { isValid: isText },
   assignment: { isValid: isTexts },
   name: { isValid: isText },
+  student: { isValid: isId, merge: (stored) => stored },
   lab: { isValid: isLabRecord, merge: mergeLab },
   hints: { isValid: isCount, merge: (stored, next) => Math.max(stored, next) },
   incident: { isValid: isIncidentRecord, merge: mergeAttempt },
+  ran: { isValid: isTime },
   assigned: { isValid: isNumbers, merge: mergeAssigned },
   read: { isValid: isTrue },
   reading: { isValid: (value) => value === null || isArticlePlace(value) },
@@ -120,8 +124,18 @@ export const entryOf = <K extends Kind>(kind: K, value: Values[K], id = ""): Ent
   value,
 ];
 
+export const incidentIdOf = ({ catalog, number, fault }: IncidentRecord): string =>
+  `${catalog}/${number}/${fault}`;
+
 export const incidentEntry = (record: IncidentRecord): Entry =>
-  entryOf("incident", record, `${record.catalog}/${record.number}/${record.fault}`);
+  entryOf("incident", record, incidentIdOf(record));
+
+export const kindOf = ([key]: Entry): string => key.split("/")[0] ?? "";
+
+export function isValidEntry(entry: Entry): boolean {
+  const kind = kindOf(entry);
+  return isKind(kind) && RULES[kind].isValid(entry[1]);
+}
 
 /** By id. An entry that cannot be read does not affect the others. */
 export function valuesOf<K extends Kind>(entries: Entries, kind: K): ReadonlyMap<string, Values[K]> {
@@ -159,7 +173,7 @@ export function withChanges(stored: Entries, changes: readonly Entry[]): Merged 
   const isAssigned = ([key]: Entry): number => Number(key.startsWith("assigned/"));
   for (const change of changes.toSorted((a, b) => isAssigned(a) - isAssigned(b))) {
     const [key, next] = change;
-    const [kind = ""] = key.split("/");
+    const kind = kindOf(change);
     const value = isKind(kind) ? mergeValue(kind, change, entries) : next;
     if (value === undefined) refused.push(change);
     else {

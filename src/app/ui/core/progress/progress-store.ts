@@ -32,8 +32,10 @@ export interface Progress {
   readonly course: string;
   /** The items of the latest homework link. */
   readonly assignment: readonly string[];
-  /** The student, if their work was continued from a result file. */
+  /** The name in the result that was last saved or continued. */
   readonly name: string | undefined;
+  /** The id in the student's results; undefined until one is saved or continued. */
+  readonly student: string | undefined;
   readonly labs: readonly LabRecord[];
   /** The number of opened hints, by `LAB/TASK`. */
   readonly hints: ReadonlyMap<string, number>;
@@ -64,6 +66,7 @@ const progressOf = (entries: Entries): Progress => ({
   course: valuesOf(entries, "course").get("") ?? "",
   assignment: valuesOf(entries, "assignment").get("") ?? [],
   name: valuesOf(entries, "name").get(""),
+  student: valuesOf(entries, "student").get(""),
   labs: [...valuesOf(entries, "lab").values()],
   hints: valuesOf(entries, "hints"),
   incidents: [...valuesOf(entries, "incident").values()],
@@ -95,7 +98,7 @@ export const useProgress = create<ProgressState>()(() => ({
 }));
 
 /** A change that the database refuses still holds in this tab. */
-const currentEntries = (): Entries => overlay(pending.clears ? new Map() : stored, pending.entries);
+export const currentEntries = (): Entries => overlay(pending.clears ? new Map() : stored, pending.entries);
 
 function publish(status?: Pick<ProgressState, "isLoaded" | "fault">): void {
   const progress = progressOf(currentEntries());

@@ -18,7 +18,7 @@ interface Draft {
   readonly storage: "localStorage" | "sessionStorage" | "memory";
 }
 
-const DRAFT_IDS: readonly DraftId[] = [...EXERCISE_CHOICES, "samples"];
+export const DRAFT_IDS: readonly DraftId[] = [...EXERCISE_CHOICES, "samples"];
 const keyOf = (id: DraftId): string => `kubarium.controller.${id}`;
 
 function load(id: DraftId): Draft | undefined {
@@ -60,6 +60,20 @@ export function replaceDraft(id: DraftId, text: string, builtIn: readonly (strin
     text,
     [...versions].filter((version) => ![text, "", ...builtIn].includes(version)),
   );
+}
+
+export function removeDraft(id: DraftId): void {
+  for (const name of ["localStorage", "sessionStorage"] as const)
+    unlessThrown(
+      () => hasLaterFormat(globalThis[name].getItem(keyOf(id))) || globalThis[name].removeItem(keyOf(id)),
+    );
+  useDrafts.setState({ [id]: undefined });
+}
+
+/** Also has the changes of other tabs while the editor is closed. */
+export function readDraft(id: DraftId): Draft | undefined {
+  const known = useDrafts.getState()[id];
+  return known?.storage === "memory" ? known : load(id);
 }
 
 /** Syncs drafts from other tabs, so that typing in a stale tab does not overwrite their changes. */

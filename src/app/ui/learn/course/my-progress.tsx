@@ -17,8 +17,9 @@ import { plainTextOf } from "../lessons/plain-text";
 import { PrintButton, Printout } from "../lessons/print-button";
 import { PickResultButton } from "../homework/pick-result";
 import { isOneFile } from "../../core/navigation/page-source";
-import { clearProgress, useProgress, type Progress } from "../../core/progress/progress-store";
+import { useProgress, type Progress } from "../../core/progress/progress-store";
 import { questionsIn } from "../lessons/questions";
+import { DeleteProgress, SaveCourse } from "../saved-course/course-actions";
 import { IncidentTable, LabTable } from "./work-tables";
 
 /** With all lessons, this many questions fill the second page. */
@@ -139,27 +140,6 @@ function MissedList({ missed }: Pick<ReportProps, "missed">): ReactNode {
   );
 }
 
-function ClearButton(): ReactNode {
-  const words = learningMessages().progress;
-  const [isConfirming, setConfirming] = useState(false);
-  // Cancel takes the place of the first button, and so keeps its focus and catches a double click.
-  return (
-    <div className="flex flex-wrap items-center gap-2">
-      <Button onClick={() => setConfirming(!isConfirming)}>
-        {isConfirming ? words.cancel : words.clear}
-      </Button>
-      {isConfirming && (
-        <>
-          <p role="alert" className="min-w-48 flex-1 text-bad">
-            {words.confirmClear}
-          </p>
-          <Button onClick={clearProgress}>{words.clear}</Button>
-        </>
-      )}
-    </div>
-  );
-}
-
 export function MyProgress(): ReactNode {
   const progress = useProgress();
   const { progress: words, lessonsDone, labsDone } = learningMessages();
@@ -174,7 +154,6 @@ export function MyProgress(): ReactNode {
   const labs = labsDone(LABS.filter(({ id }) => isLabDone(labRecordOf(id, progress))).length, LABS.length);
   const summary = [finished, ...others, labs, words.totals(right, guesses, shown)].join(" · ");
   const hasRows = rows.length + progress.labs.length + progress.incidents.length > 0;
-  const hasBegun = progress.latest !== "" || progress.hints.size + progress.assignment.length > 0;
   return (
     <section className="grid grid-cols-1 gap-4 border-t border-line pt-6" data-progress>
       <h3 className="text-[20px] font-[560]">{words.title}</h3>
@@ -184,11 +163,11 @@ export function MyProgress(): ReactNode {
       <LabTable />
       <IncidentTable />
       <p className="text-mut">{isOneFile ? words.storedOutsideFile : words.stored}</p>
-      <div className="flex flex-wrap items-center gap-2">
-        {hasRows && <PrintButton label={words.print} />}
+      <SaveCourse>
         <PickResultButton />
-      </div>
-      {(hasRows || hasBegun || progress.name !== undefined) && <ClearButton />}
+        {hasRows && <PrintButton label={words.print} />}
+      </SaveCourse>
+      <DeleteProgress />
       {hasRows && <PrintedReport summary={summary} rows={rows} missed={missed} />}
     </section>
   );

@@ -1,8 +1,8 @@
-/** Lets a student choose a result file, which then opens as if it had been dropped. */
+/** Lets a student choose their result file or saved course. */
 import type { ReactNode } from "react";
 import { learningMessages } from "../../../i18n/learning";
 import { Button } from "../../core/components/button";
-import { openLayer } from "../../core/navigation/navigation";
+import { getLayer, openLayer } from "../../core/navigation/navigation";
 
 export function pickResult(): void {
   const input = document.createElement("input");
@@ -10,7 +10,7 @@ export function pickResult(): void {
   input.addEventListener("change", () => {
     const file = input.files?.[0];
     if (!file) return;
-    openLayer({ name: "homework", files: [{ path: file.name, file }] });
+    openLayer({ name: "homework", own: { picked: { path: file.name, file }, course: getLayer("course") } });
   });
   input.click();
 }

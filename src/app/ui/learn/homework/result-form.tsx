@@ -43,7 +43,7 @@ export function ResultForm({ items, getWork, isMain = true }: ResultFormProps): 
     event.preventDefault();
     const name = cleanName(typed);
     if (name === "") return setStatus("no-name");
-    if (storedName !== undefined) saveStudentName(name);
+    saveStudentName(name);
     attempt(
       words.notSaved,
       saveResult(name, items, getWork?.()).then((file) => setStatus({ file })),

@@ -10,7 +10,8 @@ import { resultLessonsOf, writeResult } from "../../../lessons/results/result-fi
 import type { ResultIncident } from "../../../lessons/results/result-incident";
 import { download, fileName } from "../../core/components/download";
 import { labRecordOf } from "../../core/labs/lab-progress";
-import { syncProgress, useProgress } from "../../core/progress/progress-store";
+import { useProgress } from "../../core/progress/progress-store";
+import { ensureStudentId } from "../lessons/progress";
 import { drawAssigned, resultIncidentsOf } from "../units/assigned-incidents";
 
 const MAX_LABS_IN_NAME_CHARS = 50;
@@ -49,20 +50,22 @@ function tooLargeText(incidents: readonly ResultIncident[], length: number): str
  */
 export async function saveResult(name: string, items: readonly string[], open?: LabWork): Promise<string> {
   const works = await worksOf(items, open);
-  await syncProgress();
+  const id = await ensureStudentId();
   await drawAssigned(items);
-  const { done, records } = useProgress.getState();
+  const { done, records, assignment } = useProgress.getState();
   const incidents = resultIncidentsOf(items);
   const text = writeResult({
     name,
+    id,
     saved: new Date().toISOString(),
+    ...(items.every((item) => assignment.includes(item)) && { homework: true }),
     lessons: resultLessonsOf(lessonIdsIn(items), done, records),
     labs: works.map((work) => resultLabOf(work, labRecordOf(work.id))),
     incidents,
   });
   const content = new Blob([text], { type: "application/json" });
   if (content.size > MAX_RESULT_BYTES) throw new Error(tooLargeText(incidents, text.length));
-  const labs = works.map(({ id, lab }) => (findLab(id) ? id : lab.title)).join(" ");
+  const labs = works.map((work) => (findLab(work.id) ? work.id : work.lab.title)).join(" ");
   const file = fileName(`${name} ${shorten(labs, MAX_LABS_IN_NAME_CHARS)}`, RESULT_ENDING);
   download(file, content);
   return file;

@@ -84,7 +84,10 @@ it.each([
 it("continues a course that no longer exists in the lesson's topic", () => {
   const stored = { ...useProgress.getState(), course: "Build a cluster" };
   const place = { id: "57-the-control-plane", title: "", step: 1 };
-  expect([continuationOf({ ...stored, place }), continuationOf({ ...stored, done: [place.id] })]).toMatchObject([
+  expect([
+    continuationOf({ ...stored, place }),
+    continuationOf({ ...stored, done: [place.id] }),
+  ]).toMatchObject([
     { id: place.id, step: 1, course: "Administration" },
     { id: "58-a-worker", course: "Administration" },
   ]);

@@ -1,5 +1,6 @@
 /** Records the learner's lessons, position and homework in the store of their progress. */
 import { own } from "../../../../shared/data/own";
+import { hex8 } from "../../../../shared/encoding/hash";
 import {
   unsolvedSteps,
   withSolvedBefore,
@@ -8,7 +9,7 @@ import {
 } from "../../../lessons/results/record";
 import { unitOfCourse } from "../../../lessons/units/units";
 import { entryOf, type LessonPosition } from "../../core/progress/entries";
-import { saveProgress, useProgress } from "../../core/progress/progress-store";
+import { saveProgress, syncProgress, useProgress } from "../../core/progress/progress-store";
 import { recordOpened } from "../units/course-progress";
 
 export const markLessonsDone = (...ids: readonly string[]): void =>
@@ -24,6 +25,17 @@ export function saveLessonPosition(place: LessonPosition | null, course?: string
 export const saveAssignment = (items: readonly string[]): void => saveProgress(entryOf("assignment", items));
 
 export const saveStudentName = (name: string): void => saveProgress(entryOf("name", name));
+
+/** Does nothing if the browser has an id. */
+export const adoptStudentId = (id: string): void => saveProgress(entryOf("student", id));
+
+/** The id for the student's files, which the first of them creates. Also reads the other tabs' work. */
+export async function ensureStudentId(): Promise<string> {
+  const fresh = Array.from(crypto.getRandomValues(new Uint32Array(2)), hex8).join("");
+  adoptStudentId(fresh);
+  await syncProgress();
+  return useProgress.getState().student ?? fresh;
+}
 
 /** Stores a built-in lesson's record. The lesson becomes done when all its `stepCount` steps are solved. */
 export function saveRecord(id: string, record: LessonRecord, stepCount?: number): void {

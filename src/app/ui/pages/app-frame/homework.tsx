@@ -6,6 +6,7 @@ import { usePlayer } from "../../learn/lessons/player-state";
 import { HomeworkDialog } from "../../teach/homework/homework-dialog";
 import { removeFiles, useHomework } from "../../teach/homework/homework-store";
 import { ContinueOffer } from "../../learn/homework/continue/continue-offer";
+import { OwnResultDialog } from "./own-result";
 
 /** Ends the test of a student's own file. A teacher's other files stay. */
 function removeOnlyFile(): void {
@@ -20,6 +21,7 @@ function SingleResult(): ReactNode {
 
 export function Homework(layer: LayerOf<"homework">): ReactNode {
   const playing = usePlayer((state) => state.playing);
+  if (layer.own) return <OwnResultDialog {...layer.own} />;
   return (
     <HomeworkDialog aboveResults={<SingleResult />} {...layer} playing={playing} saveFile={downloadOneFile} />
   );

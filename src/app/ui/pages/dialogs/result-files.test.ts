@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { fc } from "../../../../testing/harness/property";
 import { bytesOfText } from "../../../../shared/encoding/bytes-text";
 import { resultLessonsOf, writeResult } from "../../../lessons/results/result-file";
-import { hasResult } from "../../core/persistence/detect-results";
+import { hasResult, isOwnResult } from "../../core/persistence/detect-results";
 import { addFiles, removeFiles, useHomework } from "../../teach/homework/homework-store";
 import { readResults } from "../../teach/homework/read-files";
 
@@ -49,6 +49,32 @@ describe("a single file", () => {
   ])("named %s is no result", async (path, content) =>
     expect(await hasResult([picked(path, content)])).toBe(false),
   );
+});
+
+describe("a dropped file", () => {
+  const folders = [{ id: "a", name: "a", files: [{ name: "a.yaml", text: "x".repeat(3_000_000) }] }];
+  const large = writeResult({ ...RESULT, course: { progress: [], folders, controllers: [], sources: [] } });
+
+  it.each([
+    ["a result on a learner's page", TEXT, true, true],
+    ["a result elsewhere", TEXT, false, false],
+    ["a truncated result", TEXT.slice(0, 60), false, true],
+    ["a saved course", large, false, true],
+    ["a class's zip file", copies(2, BYTES), true, false],
+  ])("that is %s opens the dialog for its reader", async (_, content, isLearning, isOwn) => {
+    const file = picked("renamed", content);
+    expect([await hasResult([file]), await isOwnResult(file, isLearning)]).toEqual([true, isOwn]);
+  });
+
+  it("may be larger than a result only if it is a saved course", async () => {
+    const files = [large, large.replace('"format": 4', '"format": 3')].map((text) =>
+      picked("a.kubarium-course.json", text),
+    );
+    expect((await Promise.all(files.map(readResults))).flat()).toMatchObject([
+      { content: { course: { folders: [{ id: "a" }] } } },
+      { content: { key: "too-large" } },
+    ]);
+  });
 });
 
 describe("a zip file", () => {

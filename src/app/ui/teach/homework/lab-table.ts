@@ -30,10 +30,6 @@ export interface RowState {
 const verdictOf = ({ passed }: { readonly passed: boolean }): "passed" | "failed" =>
   passed ? "passed" : "failed";
 
-/** Files that the cluster rejects fail each task. */
-const isTried = ({ id, runs }: TaskResult, begun: readonly string[] = []): boolean =>
-  begun.includes(id) || (begun.length > 0 && runs[0]?.failure?.kind === "submission");
-
 export function rowStateOf(tests: TestQueue, lab: Lab, row: LabRow): RowState {
   const outcomeFor = (work: HandedInLab): TestOutcome | undefined => outcomeOf(tests, { work, lab });
   const passedIn = (work: HandedInLab): number => passedCount(outcomeFor(work)?.tasks ?? []);
@@ -45,7 +41,7 @@ export function rowStateOf(tests: TestQueue, lab: Lab, row: LabRow): RowState {
   const cells = lab.tasks.map(({ id }): TaskCell => {
     const result = outcome?.tasks.find((task) => task.id === id);
     const claim = result && claims.find((task) => task.id === id && task.passed !== result.passed);
-    if (result?.passed === false && !claim && !isTried(result, outcome?.begun))
+    if (result?.passed === false && !claim && !outcome?.begun?.includes(id))
       return { state: "open", result: undefined, claim: undefined };
     const pending = outcome?.state === "running" ? "running" : "untested";
     return { state: result ? stateOfVerdict(result) : pending, result, claim: claim && verdictOf(claim) };
@@ -65,7 +61,7 @@ export function remarksOf(lab: Lab, row: LabRow, { attempt, cells, error }: RowS
   if (attempt === undefined) return words.missing;
   const differing = lab.tasks.filter((_, i) => cells[i]?.claim).map(({ title }) => title);
   const untestable = lab.tasks.filter((_, i) => cells[i]?.state === "untestable").map(({ title }) => title);
-  const rejected = cells[0]?.result?.runs[0]?.failure?.kind === "submission" && cells[0].result;
+  const rejected = cells.find(({ result }) => result?.runs[0]?.failure?.kind === "submission")?.result;
   return [
     attempt.work.version !== lab.version && words.otherVersion,
     rejected && taskMessage(lab, rejected),

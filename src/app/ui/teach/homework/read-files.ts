@@ -1,6 +1,12 @@
 /** Reads a result file, a zip file of them, or the file of a lab or a catalog. */
 import { MAX_FILE_BYTES } from "../../../../shared/contracts/file-limit";
-import { hasResultName, MAX_RESULT_BYTES } from "../../../../shared/contracts/result-kind";
+import {
+  hasResultName,
+  HEADER_BYTES,
+  MAX_COURSE_BYTES,
+  MAX_RESULT_BYTES,
+  startsLikeCourse,
+} from "../../../../shared/contracts/result-kind";
 import {
   isZip,
   readArchive,
@@ -57,7 +63,10 @@ function storeRun(json: string): HandedInIncident["readRun"] {
 async function readOne(path: string, file: File): Promise<OpenedFile> {
   const ownFile = await readOwnFile({ path, file });
   if (ownFile) return ownFile;
-  if (file.size > MAX_RESULT_BYTES) return { path, content: sizeError(path) };
+  const maxBytes = startsLikeCourse(await file.slice(0, HEADER_BYTES).text())
+    ? MAX_COURSE_BYTES
+    : MAX_RESULT_BYTES;
+  if (file.size > maxBytes) return { path, content: sizeError(path) };
   const content = readResult((await readTextFile(file)).content);
   if ("key" in content) return content.key === "not-a-result" ? unreadable(path) : { path, content };
   const { labs, incidents, ...result } = content;

@@ -77,6 +77,8 @@ export function problemText(problem: FileProblem): string {
     case "replaced":
     case "less-complete":
       return problems[problem.key](problem.name, problem.counted);
+    case "namesake":
+      return problems.namesake(problem.name);
     case "other-assignment":
       return problems["other-assignment"](problem.name, titlesOf(problem.lessons));
     case "other-work":

@@ -28,7 +28,6 @@ vi.mock("../../core/labs/worker-executor", () => ({
       if (text === "crash" && pool.isBroken) throw new Error("no worker");
       if (text === "setup")
         return { failure: { kind: "setup", failure: { index: 0, kind: "nameless", name: "a" } } };
-      if (text === "short") return { failure: { kind: "timeout" } };
       const problem = { type: "controller-code", place: { file: text, line: 1 } } as const;
       return { failure: /^right|^crash/.test(text) ? undefined : { kind: "submission", problem } };
     },
@@ -134,11 +133,13 @@ describe("a lab's table", () => {
   });
 
   it("says 'not begun' for the tasks that a student has not tried", async () => {
-    await drop({ "a.json": resultText("Ada", "short") });
+    await drop({ "a.json": resultText("Ada", "wrong") });
     start();
     await ended();
-    const cells = lab.tasks.map(({ title }) => table()[0]?.[title]);
-    expect(cells).toEqual(["failed", ...Array.from({ length: ALL - 1 }, () => "not begun")]);
+    expect(lab.tasks.map(({ title }) => table()[0]?.[title])).toEqual([
+      "failed",
+      ...Array.from({ length: ALL - 1 }, () => "not begun"),
+    ]);
   });
 
   it("can be cancelled, takes more files meanwhile, and continues without repeating a finished one", async () => {

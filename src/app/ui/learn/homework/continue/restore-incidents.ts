@@ -21,22 +21,25 @@ export interface IncidentReport {
 const isSame = (a: IncidentRecord | undefined, b: IncidentRecord): boolean =>
   deepEqual(JSON.parse(JSON.stringify(a ?? null)), JSON.parse(JSON.stringify(b)));
 
-function restoreRecord(saved: IncidentRecord): Outcome {
+function restoreRecord(saved: IncidentRecord, time: string): Outcome {
   const local = incidentRecordOf(saved);
   const merged = mergeIncident(local, saved);
   const hadMore = !isSame(merged, saved);
   if (isSame(local, merged)) return hadMore ? "kept" : "unchanged";
-  saveIncidentRecord(merged);
+  saveIncidentRecord(merged, time);
   return hadMore ? "merged" : "restored";
 }
 
-export async function restoreIncidents(all: readonly HandedInIncident[]): Promise<readonly IncidentReport[]> {
+export async function restoreIncidents(
+  all: readonly HandedInIncident[],
+  time: string,
+): Promise<readonly IncidentReport[]> {
   const read = await Promise.all(
     all.map(async ({ record, readRun }) => record && { ...record, run: await readRun() }),
   );
   const reports = all.map(({ number }, i): IncidentReport => {
     const record = read[i];
-    return { number, outcome: record ? restoreRecord(record) : "unchanged" };
+    return { number, outcome: record ? restoreRecord(record, time) : "unchanged" };
   });
   // The store keeps the numbers with the most progress, so the records come first.
   for (const one of incidentItemsIn([...new Set(all.map(({ item }) => item))])) {

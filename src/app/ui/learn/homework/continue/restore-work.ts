@@ -1,4 +1,4 @@
-/** Restores a student's lessons, labs, incidents, name and homework from their result file. */
+/** Restores a student's lessons, labs, incidents, name and homework from their result file or saved course. */
 import { deepEqual } from "../../../../../shared/data/deep-equal";
 import { own } from "../../../../../shared/data/own";
 import { mergeLesson } from "../../../../lessons/results/merge-work";
@@ -7,16 +7,19 @@ import { idsOf } from "../../../../lessons/results/report";
 import type { ResultLesson } from "../../../../lessons/results/result-file";
 import type { HandedInLab, HandedInResult } from "../../../../lessons/results/students";
 import { restoreLab, type RestoredLab } from "../../../core/labs/restore-lab";
-import { progressLoaded, useProgress } from "../../../core/progress/progress-store";
+import type { Conflicts } from "../../../core/labs/restore-folder";
+import { syncProgress, useProgress } from "../../../core/progress/progress-store";
 import { findLesson, HOMEWORK } from "../../lessons/lesson-registry";
 import { assignmentFromUrl, isAssignable } from "../../lessons/lesson-url";
 import {
+  adoptStudentId,
   markLessonsDone,
   saveAssignment,
   saveLessonPosition,
   saveRecord,
   saveStudentName,
 } from "../../lessons/progress";
+import type { RestoredCourse } from "../../saved-course/restore-course";
 import { restoreIncidents, type IncidentReport, type Outcome } from "./restore-incidents";
 
 export interface LabReport {
@@ -30,6 +33,7 @@ export interface RestoredWork {
   readonly incidents: readonly IncidentReport[];
   /** "none": the result is of one lab, which is handed in from its own page. */
   readonly assignment: "restored" | "replaced" | "kept" | "none";
+  readonly course?: RestoredCourse;
 }
 
 function restoreLesson(saved: ResultLesson): Outcome {
@@ -69,27 +73,40 @@ function restoreAssignment(result: HandedInResult): RestoredWork["assignment"] {
   if (items.every((item) => assignment.includes(item))) return "kept";
   // The teacher has corrected the homework since.
   if (assignmentFromUrl()?.ids.some((item) => items.includes(item))) return "kept";
-  if (assignment.length > 0 && items.length === 1 && result.labs) return "none";
+  if (items.length === 1 && result.labs && (assignment.length > 0 || !result.homework)) return "none";
   saveAssignment(items);
   return assignment.length > 0 ? "replaced" : "restored";
 }
 
 /** Never rejects, so that one lab does not affect the others. */
-export async function restoreHandedIn(lab: HandedInLab, time: string, replaces = false): Promise<LabReport> {
+export async function restoreHandedIn(
+  lab: HandedInLab,
+  time: string,
+  conflicts: Conflicts,
+): Promise<LabReport> {
   try {
-    return { lab, outcome: await restoreLab({ ...lab, files: await lab.readFiles() }, time, replaces) };
+    return { lab, outcome: await restoreLab({ ...lab, files: await lab.readFiles() }, time, conflicts) };
   } catch (error) {
     return { lab, outcome: error instanceof Error ? error : new Error(String(error)) };
   }
 }
 
+async function restoreCourseOf({ course, lessons }: HandedInResult): Promise<RestoredCourse | undefined> {
+  return course && (await import("../../saved-course/restore-course")).restoreCourse(course, lessons);
+}
+
 export async function restoreWork(result: HandedInResult): Promise<RestoredWork> {
-  await progressLoaded;
-  const labs = await Promise.all((result.labs ?? []).map((lab) => restoreHandedIn(lab, result.saved)));
-  const incidents = await restoreIncidents(result.incidents ?? []);
+  await syncProgress();
+  const course = await restoreCourseOf(result);
+  const labs = await Promise.all(
+    (result.labs ?? []).map((lab) => restoreHandedIn(lab, result.saved, course ? "both" : "keep")),
+  );
+  if (result.name !== "") saveStudentName(result.name);
+  if (result.id !== undefined) adoptStudentId(result.id);
+  if (course) return { lessons: [], labs, incidents: [], assignment: "kept", course };
+  const incidents = await restoreIncidents(result.incidents ?? [], result.saved);
   const lessons = result.lessons.map((lesson) => ({ id: lesson.id, outcome: restoreLesson(lesson) }));
   const assignment = restoreAssignment(result);
   restorePosition(result.lessons);
-  saveStudentName(result.name);
   return { lessons, labs, incidents, assignment };
 }
