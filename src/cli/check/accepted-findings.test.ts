@@ -46,8 +46,7 @@ const AWAY: WorkloadFinding = {
 
 describe("settings", () => {
   it("supply flags, which the command line overrides", () => {
-    const settings =
-      "version: 1\rfiles: k8s\rlose: [each, each-zone]\rworkers: 5\rjson: true\rwrite-baseline: b";
+    const settings = "version: 1\rfiles: k8s\rlose: [each, each-zone]\rworkers: 5\rjson: true";
     expect(optionsOf(settings)).toMatchObject({
       files: ["k8s"],
       lose: ["each", "each-zone"],
@@ -58,7 +57,7 @@ describe("settings", () => {
       files: ["-"],
       lose: ["each-pod"],
       json: false,
-      writeBaseline: undefined,
+      baseline: "b",
     });
   });
 
@@ -84,6 +83,9 @@ describe("settings", () => {
 
   it.each([
     ["version: 2", "has version 2"],
+    ["write-baseline: b", "write-baseline is not allowed"],
+    ["at-least: 0", "every outage would pass"],
+    ["at-least: {each: 0, web: 1}", "every outage would pass"],
     ["atLeast: 2", 'unknown key "atLeast"'],
     ["at-least: {web: -1}", "at-least of web must be a whole number"],
     ["workers: many", ".kubarium.yaml: workers must be"],

@@ -4,7 +4,7 @@ import { err, ok, type Result } from "../../../shared/result";
 import type { ClusterConfig } from "../../../cluster/commands";
 import { CLUSTER_FLAGS, clusterUsage, clusterConfigFromFlags } from "../../support/cluster-flags";
 import { parseExternal, type ExternalObject } from "./external";
-import { AT_LEAST_ANNOTATION, parseMinimums, type Minimums } from "./min-replicas";
+import { AT_LEAST_ANNOTATION, EACH, parseMinimums, type Minimums } from "./min-replicas";
 import { argumentsIn, SETTINGS_FILE } from "./settings";
 
 export interface TryOptions {
@@ -67,12 +67,13 @@ Output:
   --markdown FILE   also write the report as Markdown, for a CI job summary
   -h, --help        show this help
 
-You can set any option in ${SETTINGS_FILE} in the working directory. Flags override that file,
-and the file overrides annotations. As an exception, --external adds to the file's list.
+You can set any option but --write-baseline in ${SETTINGS_FILE} in the working directory. Flags
+override that file, and the file overrides annotations. As an exception, --external adds to the
+file's list.
 
 Each failure is saved as try-….kubarium.json, which you can replay in the browser. The file
 contains the cluster and your manifests. The values of Secrets, and of variables that look like
-secrets, are replaced. Numbers, booleans and object names are not.
+secrets, are replaced.
 
 Exit codes:
   0  the check passed
@@ -92,7 +93,10 @@ const FLAGS = {
   restart: { type: "string", multiple: true },
   "at-least": { type: "string", multiple: true },
   baseline: { type: "string" },
-  "write-baseline": { type: "string" },
+  "write-baseline": {
+    type: "string",
+    notInFile: 'every run would pass. Pass --write-baseline once, and set "baseline" to that file',
+  },
   external: { type: "string", multiple: true },
   strict: { type: "boolean" },
   json: { type: "boolean" },
@@ -123,7 +127,6 @@ type FlagValues = ReturnType<typeof parse>;
 
 /** Settings that are ignored when they would override a flag. */
 const OVERRULED = [
-  ["baseline", ["write-baseline"]],
   ["config", ["twin", "masters", "workers", "on-premises"]],
   ["masters", ["twin"]],
   ["workers", ["twin"]],
@@ -150,6 +153,11 @@ function optionsOf(flags: FlagValues, file: FlagValues, settings: string): Resul
     flags: parseMinimums(flags.values["at-least"] ?? [], "at-least"),
     file: parseMinimums(kept["at-least"] ?? [], `${settings}: at-least`),
   };
+  if (atLeast.file.get(EACH) === 0)
+    return err(
+      `${settings}: at-least must not be 0 for each workload, because every outage would pass. ` +
+        "Name the workloads that may be down.",
+    );
   const config = clusterConfigFromFlags(values);
   if (!config.ok)
     return clusterConfigFromFlags(flags.values).ok ? err(`${settings}: ${config.error}`) : config;

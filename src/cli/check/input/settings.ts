@@ -10,6 +10,8 @@ const VERSION = 1;
 interface Flag {
   readonly type: "string" | "boolean";
   readonly multiple?: boolean;
+  /** The reason why only the command line may set it. */
+  readonly notInFile?: string;
 }
 
 /** @returns the settings as command line arguments; none without a file. @throws if it is invalid */
@@ -33,12 +35,13 @@ export function argumentsIn(file: string, flags: Readonly<Record<string, Flag>>)
           : word(key, one),
       );
   const { files = [], ...settings } = readVersioned(file, VERSION);
+  const keys = Object.keys(flags).filter((key) => flags[key]?.notInFile === undefined);
   const args = Object.entries(settings).flatMap(([key, value]) => {
     const flag = Object.hasOwn(flags, key) ? flags[key] : undefined;
     if (flag === undefined)
-      throw new UserError(
-        `${file}: unknown key "${key}"; expected version, files, ${Object.keys(flags).join(", ")}`,
-      );
+      throw new UserError(`${file}: unknown key "${key}"; expected version, files, ${keys.join(", ")}`);
+    if (flag.notInFile !== undefined)
+      throw new UserError(`${file}: ${key} is not allowed, because ${flag.notInFile}.`);
     // A key whose entries are all commented out.
     if (value === null) return [];
     if (flag.type === "string")
