@@ -11,7 +11,7 @@ const SESSION_FILE_NOTES: Readonly<Record<SecretsUsed, readonly string[]>> = {
   replaced: [
     "Each session file contains the cluster and your manifests.",
     "Values of Secrets, and of variables that look like secrets, are replaced.",
-    "Everything else is unchanged, including numbers, booleans and object names.",
+    "Everything else is unchanged.",
   ],
   real: [
     "The check used the real values of your Secrets, because the manifests behave differently with placeholders.",

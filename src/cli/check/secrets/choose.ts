@@ -1,4 +1,5 @@
 /** Runs with placeholders for secrets, unless the manifests behave differently with them. */
+import { withoutQuotedValues } from "../../../shared/kubernetes/quoted-secret";
 import { compareText } from "../../../shared/text/compare";
 import type { Manifest } from "../input/manifests";
 import type { Deployed } from "../environment/deploy";
@@ -26,7 +27,7 @@ export function deployRedacted<T extends Deployed>(
   // Placeholders can hide a failure as well as cause one, so the real values are the reference.
   const real = deploy(manifests);
   const safe = redactManifests(manifests);
-  if (!real.ok) return err(safe?.replace(real.error) ?? real.error);
+  if (!real.ok) return err(safe?.replace(withoutQuotedValues(real.error)) ?? real.error);
   if (safe === undefined) return ok({ arrived: real.value, secrets: "none", censor: unchanged });
   const other = deploy(safe.manifests);
   // Times, addresses and the names of pods differ between any two runs.

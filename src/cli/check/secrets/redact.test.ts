@@ -3,10 +3,10 @@ import { at } from "../../../shared/data/record";
 import { encodeBase64 } from "../../../shared/encoding/base64";
 import { isSignedBy, readCertificate } from "../../../shared/pki/read-certificate";
 import { readKey } from "../../../shared/pki/read-key";
+import { decodedData } from "../../../shared/secrets/in-object";
 import { createTlsIdentity } from "../../server/tls";
 import { objectsIn } from "../input/manifests";
-import { decodedData, stringsIn } from "./find";
-import { redactManifests } from "./redact";
+import { redactManifests, stringsIn } from "./redact";
 
 function after(...objects: readonly object[]): readonly unknown[] {
   const manifests = objects.map((one) => ({ place: "a.yaml", text: JSON.stringify(one) }));
@@ -74,9 +74,46 @@ it("replaces a value consistently in every location and encoding", () => {
   ]);
 });
 
-it("keeps numbers, booleans, names, and words that only look like a value", () => {
+it.each([
+  ["48392017", "60001"],
+  ["7", "60001"],
+  ["60001", "60002"],
+  ["80", "60001"],
+  ["true", "replaced001"],
+  ["No", "replaced001"],
+  ["x", "replaced001"],
+  ["db", "replaced001"],
+])("replaces the password %s wherever it is one", (password, placeholder) => {
+  const uses = (word: string): readonly object[] => [
+    secret({ a: word, DB_PASSWORD: `${word}\n` }),
+    { kind: "Secret", data: { a: encodeBase64(word) } },
+    { kind: "ConfigMap", data: { DB_PASS: word, "app.ini": `[db]\npassword = ${word}\n` } },
+    variable("PGPASSWORD", word),
+    variable("DATABASE_URL", `postgres://me:${word}@db/shop`),
+    { args: ["mysql", `-p${word}`, "--token", word], path: `/?token=${word}`, port: 80 },
+  ];
+  expect(after(...uses(password))).toEqual(uses(placeholder));
+});
+
+it("replaces an unquoted number by a number, and a long number wherever it recurs", () => {
+  expect(after({ password: 48_392_017, args: ["login", "48392017"] })).toEqual([
+    { password: 60_001, args: ["login", "60001"] },
+  ]);
+});
+
+it("keeps a short value where it is no secret", () => {
+  const other = { args: ["sleep", "1"], labels: { on: "true" } };
+  expect(after(secret({ a: "1", b: "true" }), other)).toEqual([
+    secret({ a: "60001", b: "replaced002" }),
+    other,
+  ]);
+});
+
+it("keeps the manifests' own addresses, and words that only look like a value", () => {
   const same = [
-    secret({ port: "5432", tls: "True", host: "db", far: "db.default.svc:5432", none: "" }),
+    secret({ port: "5432", host: "db", DB_ADDR: "db.default.svc:5432", none: "" }),
+    { kind: "Service", spec: { ports: [{ port: 5432 }] } },
+    variable("MYSQL_ALLOW_EMPTY_PASSWORD", "yes"),
     { metadata: { name: "my-shop-web" }, image: "redis:7", command: ["redis-server"], key: "password" },
     variable("PASSWORD_FILE", "/run/word"),
     variable("PASSWORD", "$(OTHER)"),

@@ -3,15 +3,16 @@ import { readJson } from "../../../shared/data/read-json";
 import { isRecord, textIn } from "../../../shared/data/record";
 import { LAST_APPLIED } from "../../../kubernetes/api/fields/last-applied";
 import { decodeBase64, encodeBase64 } from "../../../shared/encoding/base64";
+import { decodedData, DOCKER_CONFIG, replaceSecrets } from "../../../shared/secrets/in-object";
+import { secretsInText } from "../../../shared/secrets/in-text";
 import { objectsIn, type Manifest } from "../input/manifests";
 import { blocksIn, PEM_BLOCK, reissuer } from "./certificates";
-import { decodedData, DOCKER_CONFIG, secretsIn, stringsIn } from "./find";
-import { SecretTable } from "./table";
+import { SecretTable, type SecretValue } from "./table";
 
 export interface Redacted {
   readonly manifests: readonly Manifest[];
   /** Applies the same placeholders to any other text. */
-  readonly replace: Replace;
+  readonly replace: (text: string) => string;
 }
 
 type Replace = (text: string, isKeyword?: boolean) => string;
@@ -26,16 +27,41 @@ const KEYWORD_FIELD = new RegExp(
 const USERS_KEYS = /^(?:data|stringData|annotations|labels|matchLabels|selector)$/;
 const BASE64 = /[A-Za-z\d+/]{6,}={0,2}/g;
 
+/** All strings in a value, recursively. */
+export function stringsIn(value: unknown): readonly string[] {
+  if (typeof value === "string") return [value];
+  return Array.isArray(value) || isRecord(value) ? Object.values(value).flatMap(stringsIn) : [];
+}
+
+/** The ports that containers and Services declare. */
+function portsIn(value: unknown): readonly string[] {
+  if (!Array.isArray(value) && !isRecord(value)) return [];
+  return Object.entries(value).flatMap(([key, member]) =>
+    typeof member === "number" && /^(?:port|targetPort|containerPort)$/.test(key)
+      ? String(member)
+      : portsIn(member),
+  );
+}
+
+/** Includes the passwords inside a Secret's files and URLs, which may recur alone. Omits PEM blocks. */
+function secretsIn(objects: unknown): readonly SecretValue[] {
+  const found: SecretValue[] = [];
+  replaceSecrets(objects, (secret, key) => {
+    for (const text of secret.split(PEM_BLOCK).filter((_, i) => i % 2 === 0))
+      found.push({ value: text, key }, ...secretsInText(text).map((value) => ({ value })));
+    return secret;
+  });
+  return found;
+}
+
 /** @returns undefined if the manifests contain no secret */
 export function redactManifests(manifests: readonly Manifest[]): Redacted | undefined {
   const files = manifests.map((one) => ({ place: one.place, objects: objectsIn([one]) }));
   const all = files.flatMap(({ objects }) => objects);
   const names = all.flatMap(({ metadata }) => [textIn(metadata, "name"), textIn(metadata, "namespace")]);
-  const values = [...secretsIn(all)];
-  const table = new SecretTable(
-    values.flatMap((value) => value.split(PEM_BLOCK).filter((_, i) => i % 2 === 0)),
-    new Set([...names, "default", "localhost"]),
-  );
+  const table = new SecretTable(secretsIn(all), new Set([...names, ...portsIn(all), "default", "localhost"]));
+  const inPlace = (secrets: unknown): unknown =>
+    replaceSecrets(secrets, (value, key) => table.replaceInPlace({ value, key }));
   const blocks = stringsIn(all).flatMap((text) => blocksIn(decodedData(text)));
   if (table.isEmpty && blocks.length === 0) return undefined;
   const reissue = reissuer(blocks);
@@ -53,11 +79,11 @@ export function redactManifests(manifests: readonly Manifest[]): Redacted | unde
       )
       .join("");
   return {
-    replace,
+    replace: (text) => replace(String(inPlace(text))),
     // Serialize again: YAML has many spellings for one value, and comments may contain secrets.
     manifests: files.map(({ place, objects }) => ({
       place,
-      text: objects.map((one) => JSON.stringify(rewritten(one, replace), null, 1)).join("\n---\n"),
+      text: objects.map((one) => JSON.stringify(rewritten(inPlace(one), replace), null, 1)).join("\n---\n"),
     })),
   };
 }
