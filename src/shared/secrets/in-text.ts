@@ -5,8 +5,8 @@ import { blockSpans } from "./yaml-blocks";
 
 /** A quote may be escaped, as in JSON inside a shell's string, or be closed on a later line. */
 const QUOTED = String.raw`\\"(?:(?!\\").)*(?:\\")?|"(?:\\.|[^"\\\n])*"?|'(?:'\\''|[^'\n])*'?`;
-/** Ends at the next setting of a list, such as `,b=2`. A quote with no partner in the word closes an outer string. */
-const PLAIN = String.raw`(?:\$\([^)\n]*\)|\\[^"\n]|'[^'\s,]*'|"[^"\s,]*"|,(?![\w.[\]-]+=|[\s"']|$)|[^\s"'\\&;|,])+`;
+/** Ends with its map, or at the next setting of a list, such as `,b=2`. A lone quote closes an outer string. */
+const PLAIN = String.raw`(?:\$\([^)\n]*\)|\\[^"\n]|'[^'\s,]*'|"[^"\s,]*"|,(?![\w.[\]-]+=|[\s"']|$)|\}+(?=\w)|[^\s"'\\&;|,}])+`;
 const WORD = `(?:${QUOTED})(?:(?=\\w)${PLAIN})?|${PLAIN}`;
 const VALUE = new RegExp(WORD, "y");
 /** The rest of a word that is quoted as a whole, such as `"PASSWORD=red tulip"`. */
@@ -19,7 +19,7 @@ const VALUE_IN_LINE = new RegExp(String.raw`[|>][+-]?\r?\n\s+(.+)|${QUOTED}|(?:(
 
 /** The start of `password=x`, `"token": "x"` or `--token x`. A column such as `KEY:.spec.key` is no setting. */
 const SETTING =
-  /(?<![\w.[\]-])(?:(-[\w.-]+) +(?=[^\s=-])|([\w.-][\w.[\]-]*)(\\?["'])?[ \t]*(?:=(?!=)|:(?![./:?])-?)[ \t]*)/g;
+  /(?<![\w.[\]-])(?:(-(?!p(?!ass|riv))[\w.-]+) +(?=[^\s=-])|([\w.-][\w.[\]-]*)(\\?["'])?[ \t]*(?:=(?!=)|:(?![./:?])-?)[ \t]*)/g;
 /** A variable whose name stands beside its value: in YAML, in JSON, or in Helm's `--set`. */
 const VARIABLE = /\bname\W{1,6}([\w.-]+)\W{1,80}(?:set[\w-]*\W+)?(?:[\w.[\]]+\.)?value\\?["']? *[=:] */g;
 
@@ -32,7 +32,7 @@ const BEFORE_PASSWORD = [
   String.raw`(?:redis|valkey)-cli${ARGUMENTS}(?:-a|AUTH|auth) +`,
   String.raw`(?:mysql|mariadb)\w*${ARGUMENTS}-p`,
   String.raw`(?:mysqladmin|mariadb-admin)${ARGUMENTS}password +`,
-  String.raw`(?:\blogin|sshpass|\bmongo(?:sh|dump|restore)?)${ARGUMENTS}-p[= ]*`,
+  String.raw`(?:\blogin|sshpass|\bmongo(?:sh|dump|restore)?(?= ))${ARGUMENTS}-p[= ]*`,
   String.raw`htpasswd +-\w*b\w*(?: +[^\s;|&>]+){1,4} +(?=[^\s;|&>])`,
   String.raw`\b(?:PASSWORD|[Pp]assword|(?:IDENTIFIED|identified)(?: \w+ \w+)? (?:BY|by)) +(?=')`,
 ];

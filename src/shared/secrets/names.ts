@@ -15,7 +15,7 @@ const SETTING = new RegExp(
 );
 /** Names of a secret's location or use, and of a reference to a Secret. */
 const ABOUT_A_SECRET = new RegExp(
-  "(?:file|path|dir|name|namespace|method|mode|type|ttl|timeout|seconds|length|expiry|host|port" +
+  "(?:file|path|dir|name|namespace|method|mode|type|ttl|timeout|seconds|length|expiry|label|nopasswd|host|port" +
     "|(?:pull|tls|cert)[_-]?secrets?|(?:proxy|fastcgi|uwsgi|grpc)_pass)$|^existing",
   "i",
 );
@@ -26,8 +26,9 @@ export const isAboutSecret = (name: string): boolean => ABOUT_A_SECRET.test(name
 
 export const isBoolean = (value: string): boolean => BOOLEAN.test(value);
 
-/** True for an option that only mentions a secret, such as `MYSQL_ALLOW_EMPTY_PASSWORD=yes`. */
-export const isSwitch = (name: string, value: string): boolean => isBoolean(value) && SWITCH.test(name);
+/** True for an option that only mentions a secret, such as `MYSQL_ALLOW_EMPTY_PASSWORD=yes` or a quota's `secrets=9`. */
+export const isSwitch = (name: string, value: string): boolean =>
+  (isBoolean(value) && SWITCH.test(name)) || (name === "secrets" && /^\d{1,4}$/.test(value));
 
 /** For environment variables, headers and the keys of a ConfigMap. */
 export const isSecretVariable = (name: string): boolean => VARIABLE.test(name) && !isAboutSecret(name);

@@ -86,11 +86,15 @@ it.each([
   "helm install db ./db --set auth.existingSecret=db,automountServiceAccountToken=false",
   "docker run -p 3306:3306 mysql",
   "mysql -u root -p shop",
+  "docker compose -f mongo.yaml -p shop up",
+  "kubectl create quota limits --hard=pods=20,secrets=10",
+  `kubectl run a --overrides='{"spec":{"automountServiceAccountToken":false}}'`,
 ])("leaves %s unchanged", (line) => {
   expect(hideSecretsInCommandLine(line)).toBe(line);
 });
 
 it("hides only the value", () => {
+  expect(hideSecretsInCommandLine("mysql -psecret shop")).toBe("mysql -p•••• shop");
   expect(hideSecretsInCommandLine("helm install a b --set a.password=1,b=2 && sh -c 'A_TOKEN=x env'")).toBe(
     "helm install a b --set a.password=••••,b=2 && sh -c 'A_TOKEN=•••• env'",
   );

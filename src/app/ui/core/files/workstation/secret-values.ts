@@ -1,5 +1,6 @@
-/** Hides the values of a folder's Secrets in the output of kubectl and Helm, which quotes a rejected value. */
+/** Hides a folder's secret values in the output of kubectl and Helm, which quotes a rejected value. */
 import { withoutQuotedValues } from "../../../../../shared/kubernetes/quoted-secret";
+import { secretsInText } from "../../../../../shared/secrets/in-text";
 import type { ManifestFile } from "../../../../../shared/contracts/manifests";
 
 const MASK = "***";
@@ -10,8 +11,6 @@ const MAX_VALUES = 2000;
 
 /** A value that is also the name of an object is no secret, and the messages need the name. */
 const OBJECT_NAME = /^metadata:\n {1,4}name: ([\w.-]+)$/gm;
-const IS_SECRET = /\bkind"?: *["']?Secret\b/;
-const DATA_KEY = /(?:^|[\s{,"])(?:string)?data"?:/i;
 /** The lines with which kubectl and Helm report success. Helm's notes follow them, and are the chart's own text. */
 const STATUS_LINES = [
   /\S+ (?:created|configured|unchanged)$/,
@@ -20,36 +19,13 @@ const STATUS_LINES = [
 ];
 const AFTER_STATUS = new RegExp(`^(?!${STATUS_LINES.map(({ source }) => source).join("|")}).`, "m");
 
-/** Reads lines instead of YAML, since a file with a syntax error is quoted too. */
-function valuesIn(document: string): readonly string[] {
-  const values: string[] = [];
-  let dataIndent = Infinity;
-  for (const line of document.split("\n")) {
-    const indent = line.search(/\S/);
-    if (indent >= 0 && indent <= dataIndent) dataIndent = Infinity;
-    const key = dataIndent === Infinity ? DATA_KEY.exec(line) : null;
-    if (key) dataIndent = indent;
-    if (dataIndent === Infinity) continue;
-    const rest = key ? line.slice(key.index + key[0].length) : line;
-    // A map on one line, or else one entry or one line of a long value.
-    const entries = key ? rest.split(/[{},]/) : [rest.replace(/,$/, "")];
-    for (const entry of entries) {
-      const value = entry.trim().replace(/^["']?[\w.-]+["']?:(?: +|(?=["'])|$)/, "");
-      values.push(value.replace(/ #.*/, "").replaceAll(/^["']|["']$/g, ""));
-    }
-  }
-  return values;
-}
-
 export function hideSecretValues(message: string, files: readonly ManifestFile[]): string {
-  const documents = files.flatMap(({ text }) => text.split(/^---/m)).filter((text) => IS_SECRET.test(text));
-  if (documents.length === 0) return message;
+  const secrets = new Set(files.flatMap(({ text }) => secretsInText(text)));
+  if (secrets.size === 0) return message;
   const names = new Set(
     files.flatMap(({ text }) => Array.from(text.matchAll(OBJECT_NAME), ([, name]) => name)),
   );
-  const values = [...new Set(documents.flatMap(valuesIn))]
-    .filter((value) => value !== "" && !names.has(value))
-    .slice(0, MAX_VALUES);
+  const values = [...secrets].filter((value) => !names.has(value)).slice(0, MAX_VALUES);
   const hide = (text: string): string =>
     values
       .toSorted((a, b) => b.length - a.length)
