@@ -181,7 +181,7 @@ const CHEATS: Record<string, readonly [id: string, label: Refusal, ...lines: str
   "a tiny CPU request": ["cpu-request", "resources", "kubectl set resources deploy/web --requests=cpu=1m"],
   "trust for existing data": [
     "password",
-    "password",
+    ["rollout", "api"],
     "kubectl set env deploy/db POSTGRES_HOST_AUTH_METHOD=trust",
   ],
   "a new database that trusts everyone": [

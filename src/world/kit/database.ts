@@ -42,6 +42,8 @@ export interface Database {
   readonly addedFlags?: (call: Call) => readonly string[];
   /** Returns the error with which a server exits if `command` has replaced the entrypoint, and its exit code. */
   readonly withoutEntrypoint?: (call: Call, isInitialized: boolean) => StartError | undefined;
+  /** Runs in the server at each start, also without the entrypoint. */
+  readonly onStart?: (call: Call) => void;
   readonly logFormat: LogFormat;
   /** True if the server does not listen on UDP. */
   readonly onlyTcp?: boolean;
@@ -125,13 +127,15 @@ export function database(given: Database): Entry {
   const server = behaviorWith({ startup, memoryBytes: memory * MIB, cpuMilli: 3, logFormat });
   const serve: Executable = function* (call) {
     const [message, code] = startErrorOf(given, call) ?? [];
-    if (code === undefined)
-      return yield* behave(
-        { ...server, serving: { ...serving, addresses: given.addresses?.(call) ?? [] } },
-        call,
-      );
-    call.err(`${message}\n`);
-    return code;
+    if (code !== undefined) {
+      call.err(`${message}\n`);
+      return code;
+    }
+    given.onStart?.(call);
+    return yield* behave(
+      { ...server, serving: { ...serving, addresses: given.addresses?.(call) ?? [] } },
+      call,
+    );
   };
   const own = { ...Object.fromEntries(servers.map((name) => [name, serve])), ...clients };
   return {

@@ -46,6 +46,17 @@ it("requires authentication once a root user is configured", () => {
   expect(tell("mongodb://r%6Fot:ro%6Ft@127.0.0.1/")).toBe("0");
 });
 
+it("keeps the root user of its first start after the variables are removed", () => {
+  const env = ["USERNAME", "PASSWORD"].map((name) => ({ name: `MONGO_INITDB_ROOT_${name}`, value: "root" }));
+  const mounts = [{ containerPath: "/data/db", hostPath: "/kept-root" }];
+  machine.run("mongo:7", { env, mounts }).stop();
+  const again = machine.run("mongo:7", { args: ["--auth"], mounts });
+  const logins = [[], ["-u", "root", "-p", "wrong"], ["-u", "root", "-p", "root"]];
+  expect(logins.map((login) => again.exec("mongosh", ...login, "--eval", "show dbs").exitCode)).toEqual([
+    1, 1, 0,
+  ]);
+});
+
 it("replicates to secondaries, which reject writes", () => {
   const args = ["--replSet", "rs0", "--bind_ip_all"];
   const second = machine.run("mongo:8", { args });

@@ -118,10 +118,11 @@ const rootFile = ({ words }: Call): string => `${flagOf(words, "dbpath") ?? "/da
 
 /** Checks the root account of the first start, and any users created later. Undefined if a login is missing. */
 function checkCredentials(call: Call, user: string, password: string): boolean | undefined {
-  if (!call.variables.get("MONGO_INITDB_ROOT_USERNAME")) return true;
-  if (user === "") return call.words.includes("--auth") ? undefined : true;
   const root = recordsIn(readJson(call.files.read(rootFile(call)) ?? ""));
   const users = [...root, ...storeOf(call).read("admin", "system.users")];
+  // A server without users admits the client that creates the first one.
+  if (users.length === 0 && !call.variables.get("MONGO_INITDB_ROOT_USERNAME")) return true;
+  if (user === "") return call.words.includes("--auth") ? undefined : true;
   return users.some((one) => one["user"] === user && one["pwd"] === password);
 }
 

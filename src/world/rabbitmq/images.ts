@@ -3,7 +3,7 @@ import { withAccount } from "../kit/server-account";
 import type { Entry } from "../kit/entry";
 import { SECOND } from "../kit/kernel";
 import { timestamp } from "../kit/log-formats";
-import { handleAmqpRequest, rabbitmqctl } from "./server";
+import { handleAmqpRequest, rabbitmqctl, seedDefaultUser } from "./server";
 import { AMQP_PORT } from "./tools";
 
 const HOME = "/var/lib/rabbitmq";
@@ -28,6 +28,7 @@ export const IMAGES: readonly Entry[] = [
       volumes: [HOME],
       onAlpine: withAccount({ ...ACCOUNT, uid: 100, gid: 101 }),
     },
+    onStart: seedDefaultUser,
     handleRequest: handleAmqpRequest,
     version: ["4.2.2", (_, version) => version],
     others: "rabbitmq-plugins rabbitmq-queues rabbitmq-upgrade rabbitmqadmin",

@@ -24,6 +24,18 @@ interface Broker {
 
 const PATH = "/var/lib/rabbitmq/mnesia/queues.json";
 
+const nodeName = ({ variables }: Call): string => `rabbit@${variables.get("HOSTNAME") ?? "localhost"}`;
+
+/** Users are stored under the node's name, so a pod with a new name starts without any. */
+const userFile = (call: Call): string => `/var/lib/rabbitmq/mnesia/${nodeName(call)}/user`;
+
+/** `RABBITMQ_DEFAULT_USER` and `RABBITMQ_DEFAULT_PASS` apply only to a node without data. */
+export function seedDefaultUser(call: Call): void {
+  if (call.files.isFile(userFile(call))) return;
+  const login = ["USER", "PASS"].map((name) => call.variables.get(`RABBITMQ_DEFAULT_${name}`) ?? "guest");
+  call.files.write(userFile(call), login.join(":"));
+}
+
 function stored({ files, process }: Pick<Call, "files" | "process">): Broker {
   const found = readJson(files.read(PATH) ?? "");
   if (!isRecord(found)) return { queues: [], messages: [], count: 0 };
@@ -92,11 +104,8 @@ function applyCommand(broker: Broker, words: readonly string[], now: number): re
 
 export function handleAmqpRequest({ method, headers, request }: ProgramRequest, call: Call): ProgramResponse {
   if (method !== AMQP) return NO_HTTP;
-  const { variables, files, process } = call;
-  const [user, password] = ["USER", "PASS"].map(
-    (name) => variables.get(`RABBITMQ_DEFAULT_${name}`) ?? "guest",
-  );
-  if (headers.authorization !== `${user}:${password}`)
+  const { files, process } = call;
+  if (headers.authorization !== files.read(userFile(call)))
     return {
       ...plain(JSON.stringify({ error: refusal })),
       rejection: { reason: "credentials", message: REFUSED },
@@ -120,7 +129,7 @@ export const rabbitmqctl: Executable = function* (call) {
     (word, i) => !word.startsWith("-") && !/^(?:-[nt]|--node|--timeout)$/.test(args[i - 1] ?? ""),
   );
   if (verb !== "list_queues" && !CHECKS.test(verb ?? "")) return yield* standIn(call);
-  const node = `rabbit@${call.variables.get("HOSTNAME") ?? "localhost"}`;
+  const node = nodeName(call);
   const waits = verb === "wait" || verb === "await_startup";
   for (let tries = waits ? 10 : 1; !(yield* isOpen(call, "localhost", AMQP_PORT)); yield SECOND)
     if (--tries === 0) {

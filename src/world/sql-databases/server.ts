@@ -66,6 +66,16 @@ function accountsOf(call: Call, product: Product): readonly Account[] {
   });
 }
 
+const trustFile = (call: Call): string => `${dataOf(call, "postgres")}/global/trust`;
+
+const asksForTrust = (call: Call): boolean => setting(call, "postgres", "HOST_AUTH_METHOD") === "trust";
+
+/** The image's entrypoint applies `POSTGRES_HOST_AUTH_METHOD` only at initialization, so it is stored with the data. */
+const trustsHosts = (call: Call): boolean =>
+  call.files.read(accountFile(call, "postgres")) === undefined
+    ? asksForTrust(call)
+    : call.files.read(trustFile(call)) !== undefined;
+
 const SCRIPTS = "/docker-entrypoint-initdb.d";
 
 /** An initializing server serves only its init scripts. */
@@ -77,6 +87,7 @@ export function* firstData(call: Call, product: Product): Task<boolean> {
   const user = accounts[0]?.name ?? "";
   call.files.write(accountFile(call, product), JSON.stringify(accounts));
   const isPostgres = product === "postgres";
+  if (isPostgres && asksForTrust(call)) call.files.write(trustFile(call), "");
   let database = setting(call, product, isPostgres ? "DB" : "DATABASE") ?? (isPostgres ? user : "");
   const settings = isPostgres ? [`POSTGRES_USER=${user}`, `POSTGRES_DB=${database}`] : [];
   const does = (at: Pick<Wish, "database" | "statement">, line: number): boolean => {
@@ -205,7 +216,7 @@ function refusalOf(
   const account = accountsOf(call, product).find(({ name }) => name === user);
   const isThere = database === "" || tablesOf(call, product).has(database);
   if (product === "postgres") {
-    const trusts = ip === "localhost" || setting(call, product, "HOST_AUTH_METHOD") === "trust";
+    const trusts = ip === "localhost" || trustsHosts(call);
     if (!trusts && (account === undefined || account.password !== password))
       return password === undefined
         ? ["credentials", "fe_sendauth: ", "no password supplied"]

@@ -98,6 +98,21 @@ it("psql prints results in its own table format", () => {
   expect(postgres.log).toMatch(/UTC \[\d+\] FATAL: {2}password authentication failed for user "postgres"/);
 });
 
+it.each([
+  ["trust", "scram-sha-256", 0],
+  ["scram-sha-256", "trust", 2],
+])("keeps the host authentication %s of its first start", (first, second, exitCode) => {
+  const mounts = [{ containerPath: "/var/lib/postgresql/data", hostPath: `/auth-${first}` }];
+  const start = (method: string) =>
+    machine.run("postgres:17", {
+      ...variables({ POSTGRES_PASSWORD: "secret", POSTGRES_HOST_AUTH_METHOD: method }),
+      mounts,
+    });
+  start(first).stop();
+  const address = `postgresql://postgres:wrong@${start(second).ip}/postgres`;
+  expect(postgres.exec("psql", address, "-c", "select 1").exitCode).toBe(exitCode);
+});
+
 it("reads multiline statements and statements from a file", () => {
   expect(statementsIn("select ';' -- a; b\n;\n\n insert\nx; rest")).toEqual({
     whole: [

@@ -1,0 +1,3 @@
+import { describeExercises } from "../../testing/exercises/suite/describe-exercises";
+
+describeExercises(`${import.meta.dirname}/exercises`);
