@@ -1,5 +1,5 @@
 /** `docker build`: builds an image from a Dockerfile and a build context. */
-import { loadImage, lookUpImage, pushedImage } from "../kit/containerd";
+import { lookUpImage, pushedImage } from "../kit/containerd";
 import type { Task } from "../kit/kernel";
 import { buildScopeOf, imageOf, layersOf, PATH, type ImageRecord } from "../kit/runtime";
 import { parseImageReference, resolvePath, tryGoFlags } from "../kit/shared";
@@ -17,7 +17,7 @@ import {
 } from "./dockerfile";
 import { runtimeOf } from "./engine";
 import { isDefault, reportIgnored, reportOption, reportUnused } from "./ignored";
-import { imageNamed, loadOnNodes, saveImages, UNNAMED } from "./image-commands";
+import { imageNamed, nameImage, push, saveImages, UNNAMED } from "./image-commands";
 import { filesOfContext, makeFolder, nothing, type Source } from "./sources";
 import { Stage } from "./stage";
 import { assumeAccounts, copyStep, runStep } from "./steps";
@@ -25,7 +25,7 @@ import { assumeAccounts, copyStep, runStep } from "./steps";
 const FLAGS = `tag,t= file,f= build-arg= target= output,o= platform= progress= label= log-level= format= network=
   no-cache pull? quiet,q load push rm`;
 /** `--no-cache`, `--load` and `--rm` ask for what happens anyway. */
-const USED = "tag file build-arg target output label quiet no-cache load rm";
+const USED = "tag file build-arg target output label quiet no-cache load push rm";
 const IGNORED_INSTRUCTIONS = /^(?:HEALTHCHECK|MAINTAINER|ONBUILD|SHELL|STOPSIGNAL|VOLUME)$/;
 const NO_LAYERS =
   "layers and the build cache are not simulated in Kubarium: each build runs all steps, and stores only their " +
@@ -79,9 +79,7 @@ export function* build(io: ShellIo, args: readonly string[]): Task<number> {
       return fail(`invalid tag "${name}": invalid reference format`);
     const record = made.record(whole, io.process.kernel);
     records.push(record);
-    loadImage(io.process.host, record);
-    // After `eval $(minikube docker-env)`, built images are available on the nodes.
-    if (io.env.has("MINIKUBE_ACTIVE_DOCKERD")) loadOnNodes(io, [record.reference]);
+    nameImage(io, record, made.from);
     told.err(
       io.name === "podman"
         ? `Successfully tagged ${record.reference}\n`
@@ -89,6 +87,8 @@ export function* build(io: ShellIo, args: readonly string[]): Task<number> {
     );
   }
   writeOutput(io, given.value("output"), records);
+  for (const { reference } of given.has("push") ? records : [])
+    if ((yield* push({ ...io, out: told.err }, [reference])) !== 0) return 1;
   const id = records[0]?.id.replace(/^.*sha256:/, "") ?? "";
   if (io.name === "podman") io.out(`${id}\n`);
   else if (given.has("quiet")) io.out(`sha256:${id}\n`);

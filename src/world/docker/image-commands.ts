@@ -1,5 +1,6 @@
 /** Commands that list, tag, save, pull and push the workstation's images. */
 import {
+  claimImageName,
   imagesIn,
   imagesOn,
   isImage,
@@ -171,8 +172,16 @@ export function tag(io: ShellIo, [name = "", other = ""]: readonly string[]): nu
     return 1;
   }
   if (other.includes("@")) return io.printError("refusing to create a tag with a digest reference");
-  loadImage(host, { ...image, reference, runs: image.runs ?? image.reference });
+  nameImage(io, { ...image, reference, runs: image.runs ?? image.reference }, image.reference);
   return 0;
+}
+
+/** Stores an image that was built or tagged. No registry has it until it is pushed. @param from its origin */
+export function nameImage(io: ShellIo, image: ImageRecord, from: string): void {
+  loadImage(io.process.host, image);
+  claimImageName(io.process.kernel, image.reference, from);
+  // After `eval $(minikube docker-env)`, docker works on the nodes' images.
+  if (io.env.has("MINIKUBE_ACTIVE_DOCKERD")) loadOnNodes(io, [image.reference]);
 }
 
 /** Finds a container that uses this image name. With `running`, stopped containers are ignored. */

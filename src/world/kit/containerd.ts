@@ -4,6 +4,7 @@ export { CriClient } from "../../kubernetes/node/runtime/cri/client";
 export { imagesIn, isImage, MANIFEST } from "../../kubernetes/node/runtime/image-archive";
 export { imagesOn, loadImage } from "../../kubernetes/node/runtime/image-store";
 export {
+  claimImageName,
   lookUpImage,
   pushedImage,
   pushImage,
