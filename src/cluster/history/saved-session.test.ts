@@ -106,9 +106,12 @@ it("rejects a session that is too long to replay", () => {
 it.each([
   ["older", "etcdctl member remove 2", true],
   ["older", "ssh master-1 rm -rf /var/lib/etcd/member", true],
+  ["older", "kubectl set env deploy/db POSTGRES_HOST_AUTH_METHOD=trust", true],
+  ["older", "docker build -t example/shop:1.0 .", true],
+  ["older", "docker run nginx", false],
   ["older", "etcdctl member list", false],
   [ENGINE, "etcdctl member remove 2", false],
-])("warns of another build's maintenance after the last checkpoint (%#)", (engine, line, warns) => {
+])("warns of another build's commands whose effect no checkpoint covers (%#)", (engine, line, warns) => {
   const entries: HistoryEntry[] = [
     { at: 2, command: { type: "shell", id: "1", session: "1", line, width: 80 } },
   ];

@@ -112,7 +112,12 @@ export function sessionOf(history: History, time: number): SavedSession {
 /** Typed commands that change etcd's members or data, or a control plane's files. Checkpoints cover none of these. */
 const MAINTENANCE = /member +(?:add|remove|promote)|lib\/etcd|etcd\.yaml|kubeadm +(?:join|reset|upgrade)/;
 
+/** Checkpoints also miss whether a pod pulls the user's own image, and which logins a database accepts. */
+const IMAGES_AND_LOGINS =
+  /\b(?:docker|podman)\b[^"]{0,80} (?:build|tag|up)\b|POSTGRES_HOST_AUTH_METHOD|MONGO_INITDB_ROOT_|RABBITMQ_DEFAULT_/;
+
 /** True if another build recorded the history, and its checkpoints might not reveal a divergence here. */
 export const isUncomparable = ({ engine, checkpoints, entries }: History): boolean =>
   engine !== ENGINE &&
-  (checkpoints.every(({ seen }) => seen === undefined) || MAINTENANCE.test(JSON.stringify(entries)));
+  (checkpoints.every(({ seen }) => seen === undefined) ||
+    [MAINTENANCE, IMAGES_AND_LOGINS].some((pattern) => pattern.test(JSON.stringify(entries))));
