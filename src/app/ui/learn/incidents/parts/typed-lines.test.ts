@@ -44,3 +44,9 @@ it("lists a line that was typed ahead once, whichever shell has run it", () => {
   expect(textsOf(shell(ssh), ...ahead, shell("pwd"))).toEqual([ssh, "uptime", "exit", "pwd"]);
   expect(textsOf(shell("sleep 9"), input("sleep 9", "ls"), shell("ls"))).toEqual(["sleep 9", "ls"]);
 });
+
+it("hides a password in a command", () => {
+  const ssh = "ssh worker-1";
+  const history = [shell("mysql -ptulip"), shell(ssh), input(ssh, "curl -u ada:tulip web", true)];
+  expect(textsOf(...history)).toEqual(["mysql -p••••", ssh, "curl -u ada:•••• web"]);
+});

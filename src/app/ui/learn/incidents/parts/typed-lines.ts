@@ -1,4 +1,5 @@
 /** Lists actions and command lines in full. Timeline marks abbreviate them, and omit most reads. */
+import { hideSecretsInCommandLine } from "../../../../../shared/secrets/in-command-line";
 import type { HistoryEntry, MarkView } from "../../../../worker/protocol/protocol";
 import { userActionText } from "../../../../i18n/views";
 
@@ -13,10 +14,10 @@ interface Input extends TypedLine {
   readonly isCommand?: boolean | undefined;
 }
 
-const shortened = ({ at, text }: TypedLine): TypedLine => ({
-  at,
-  text: text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text,
-});
+function shown({ at, text: typed }: TypedLine): TypedLine {
+  const text = hideSecretsInCommandLine(typed);
+  return { at, text: text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text };
+}
 
 const inputsOf = (id: string, entries: readonly HistoryEntry[]): readonly Input[] =>
   entries.flatMap(({ at, command }) =>
@@ -45,7 +46,7 @@ export function shellLinesOf(entry: HistoryEntry, entries: readonly HistoryEntry
   // All lines for `ssh` may have been typed ahead.
   const hasShell = command.line.startsWith("ssh ") || inputs.some(({ isCommand }) => isCommand);
   const inner = hasShell ? withoutUnread(inputs, later).filter(({ isCommand }) => isCommand !== false) : [];
-  return command.line.trim() === "" ? [] : [{ at, text: command.line }, ...inner].map(shortened);
+  return command.line.trim() === "" ? [] : [{ at, text: command.line }, ...inner].map(shown);
 }
 
 /** The actions of `marks`, and the command lines among `entries` of the history, in order. */
