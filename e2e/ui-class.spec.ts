@@ -172,7 +172,7 @@ test("a class follows into a step's own cluster, and a student who works alone i
     await expect(notice).toBeHidden();
     await page.locator(".lesson-steps button").nth(2).click();
     await expect(notice).toBeVisible();
-    await student.getByRole("button", { name: "Back to the class" }).click();
+    await page.getByRole("button", { name: "Bring everyone back (1)" }).click();
     await expect(student.locator("[data-provider]")).toBeVisible();
     await expect(notice).toBeHidden();
   });
@@ -181,7 +181,13 @@ test("a class follows into a step's own cluster, and a student who works alone i
 test("a class votes on a slide's question, and the last step shows the counts", async ({ device, page }) => {
   await withClass([], async (server) => {
     await page.goto(server.teacher.replace("/#", "/?lecture&slide=9#"));
-    const student = await device(server.address);
+    const student = await device(new URL(server.address).origin);
+    await student.getByRole("textbox").fill("0");
+    await student.keyboard.press("Enter");
+    await expect(student.getByRole("alert")).toHaveText("This is not the code of this class.");
+    expect(await faults(student)).toEqual([]);
+    await student.getByRole("textbox").fill(server.code);
+    await student.keyboard.press("Enter");
     await student.getByRole("button", { name: /^C / }).click();
     await page.getByRole("button", { name: "Show the answers (1)" }).waitFor();
     await expect(page.locator("[data-votes], [data-right]")).toHaveCount(0);
@@ -197,6 +203,47 @@ test("a class votes on a slide's question, and the last step shows the counts", 
     expect(await faults(page, ".slide-header", ".slide-footer", "[data-moment]")).toEqual([]);
     await page.keyboard.press("PageDown");
     await student.locator("[data-slide-verdict]").waitFor({ state: "detached" });
+    await student.reload();
+    await page.keyboard.press("PageUp");
+    await expect(student.locator("[data-slide-verdict]")).toContainText("You chose C.");
+
+    // The same question in a later class, on the same server.
+    const url = page.url();
+    const later = await page.context().newPage();
+    await page.close();
+    await later.goto(url);
+    await later.getByRole("button", { name: "1 following" }).waitFor();
+    await expect(student.getByText("You chose")).toHaveCount(0);
+    await expect(later.locator("[data-votes]")).toHaveCount(0);
+  });
+});
+
+test("a class receives the teacher's Secret only after one question", async ({ device, page }) => {
+  await withClass([], async (server) => {
+    await open(page, server.teacher);
+    const student = await device("about:blank");
+    let received = "";
+    student.on("websocket", (socket) =>
+      socket.on("framereceived", ({ payload }) => (received += String(payload))),
+    );
+    await student.goto(server.address);
+    await areTogether(page, student);
+    const create = (name: string): Promise<unknown> =>
+      page.evaluate(
+        (body) =>
+          window.kubarium.request({ method: "POST", path: "/api/v1/namespaces/default/secrets", body }),
+        { metadata: { name }, stringData: { a: `${name}-tulip` } },
+      );
+    await create("red");
+    await page.getByRole("button", { name: "Do not share" }).click();
+    await create("blue");
+    await expect(student.getByText("Look at your teacher's screen.")).toBeVisible();
+    await page.getByRole("button", { name: "Share…" }).click();
+    expect(received).not.toContain("-tulip");
+    await page.getByRole("button", { name: "Share with the class" }).click();
+    await create("white");
+    await expect.poll(() => received).toContain("white-tulip");
+    await areTogether(page, student);
   });
 });
 
@@ -279,6 +326,7 @@ test("two servers share a class over NATS, and the teacher can use either", asyn
     const words = ["--nats", nats, "--room", "hall"];
     await withClass(words, async (one) =>
       withClass(words, async (two) => {
+        expect(two.code).toBe(one.code);
         await playBriefly(device, page, { ...one, address: two.address });
         const other = await device(two.teacher);
         await other.getByRole("button", { name: "Lead from here" }).click();

@@ -68,3 +68,21 @@ test("a console controls the stage that opened it", async ({ context, page }) =>
   await expect(page.getByText("Another window is leading the class.")).toBeVisible();
   await expect(other.getByText("Another window is leading the class.")).toBeHidden();
 });
+
+test("the console hides an interrupted slide until it has caught up", async ({ context, page: stage }) => {
+  await loadPage(stage, "/?lecture=containers&slide=4");
+  const opening = context.waitForEvent("page");
+  await stage.keyboard.press("n");
+  const desk = await opening;
+  const preview = desk.getByRole("figure", { name: "Stage preview" });
+  await preview.locator("[data-slide-position]").waitFor();
+  const note = preview.getByText("You have interrupted the slide.");
+  await Promise.all([
+    note.waitFor(),
+    stage.evaluate(() =>
+      window.kubarium.request({ method: "DELETE", path: "/api/v1/namespaces/default/pods/web" }),
+    ),
+  ]);
+  await expect(note).toBeHidden();
+  await expect(preview.locator(".slide-footer")).toHaveAttribute("data-own-text", "false");
+});

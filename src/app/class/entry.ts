@@ -64,6 +64,8 @@ export type ClusterEntry =
       readonly config: ClusterConfig;
       /** The id of the slide's recording, whose parts precede the first `stand` entry. */
       readonly recording?: string | undefined;
+      /** The teacher does not share this cluster, so neither its history nor a slide follows. */
+      readonly isWithheld?: true;
     }
   | RecordingPart
   /** Truncates the history to `kept` entries and appends these. Precedes the `stand` entry that includes them. */
@@ -85,6 +87,8 @@ export type ClassEntry =
   | ImagePart
   /** Sent when there was no other entry for `LEADER_HEARTBEAT_MS`, so that devices notice when the teacher is gone. */
   | { readonly t: "alive" }
+  /** The class's id, which a teacher's page that takes over continues. */
+  | { readonly t: "class"; readonly id: string }
   /** The current lesson content; null without a lesson. */
   | { readonly t: "board"; readonly board: Board | null }
   /** The component and station that are open on the teacher's stage. */

@@ -16,7 +16,9 @@ import { AppendRefusedError } from "./memory-log";
 import { NatsRecordings } from "./nats-recordings";
 import { addStream, reportFailure } from "./nats-streams";
 import type { NatsOffer } from "../../shared/contracts/class-offer";
+import { randomId } from "./random-id";
 import { parseStudentEntry } from "./student-entry";
+import { LOG_PROTOCOL, natsNamesOf } from "./wire";
 
 const RETRY_MS = 1000;
 /** Entries expire after this time, to free space on a shared server. No class lasts longer. */
@@ -45,15 +47,18 @@ const backoff = (tries = 1): Promise<void> =>
 
 export async function connectNats(
   server: string,
-  { room, user, password }: NatsOffer,
+  { room, inbox }: NatsOffer,
+  token: string,
   onConnected: (connected: boolean) => void,
 ): Promise<NatsClient> {
   const connection = await wsconnect({
     servers: server,
-    user,
-    pass: password,
-    // A per-user inbox keeps students from subscribing to the teacher's replies.
-    inboxPrefix: `_INBOX.${user}`,
+    // The page's server checks the token, and logs in to NATS.
+    wsFactory: async () => ({
+      socket: new WebSocket(server, [LOG_PROTOCOL, token]),
+      encrypted: server.startsWith("wss:"),
+    }),
+    inboxPrefix: inbox,
     // The page cannot reach other members of the NATS cluster.
     ignoreClusterUpdates: true,
     maxReconnectAttempts: -1,
@@ -73,6 +78,7 @@ export class NatsClient {
   readonly #stream: string;
   /** Subject prefix of this class. */
   readonly #subject: string;
+  readonly #students: string;
   readonly #onConnected: (connected: boolean) => void;
   #online: Promise<void> = Promise.resolve();
   /** Responds to other candidates while this page leads. */
@@ -85,8 +91,7 @@ export class NatsClient {
     this.#connection = connection;
     this.#js = jetstream(connection);
     this.#recordings = new NatsRecordings(this.#js, room);
-    this.#stream = `kubarium-${room}`;
-    this.#subject = `kubarium.${room}`;
+    ({ stream: this.#stream, prefix: this.#subject, students: this.#students } = natsNamesOf(room));
     this.#onConnected = onConnected;
     onConnected(true);
     void this.#watch();
@@ -101,7 +106,7 @@ export class NatsClient {
     const replaced = COMPACTION_KEYS.class(entry);
     const logged = entry.t === "recording" ? await this.#recordings.publish(entry) : entry;
     const options = {
-      msgID: crypto.getRandomValues(new Uint32Array(4)).join("-"),
+      msgID: randomId(),
       headers: headers(),
       expect: after === undefined ? {} : { lastSequence: after },
     };
@@ -167,13 +172,13 @@ export class NatsClient {
 
   async appendToStudents(entry: StudentEntry): Promise<number> {
     await this.#online;
-    this.#connection.publish(`${this.#subject}.students`, JSON.stringify(entry));
+    this.#connection.publish(this.#students, JSON.stringify(entry));
     return 0;
   }
 
   readStudents(listener: (entry: StudentEntry, number: number) => void): () => void {
     let number = 0;
-    const subscription = this.#connection.subscribe(`${this.#subject}.students`, {
+    const subscription = this.#connection.subscribe(this.#students, {
       callback(error, message) {
         // Permission errors arrive here.
         const entry = error ? undefined : decodeStudentEntry(message.string());

@@ -7,7 +7,7 @@ import type { ClassEntry, StudentEntry } from "./entry";
 import { AppendRefusedError } from "./memory-log";
 import type { ClassLogs, Log } from "./log";
 import type { NatsClient } from "./nats-client";
-import type { NatsOffer } from "../../shared/contracts/class-offer";
+import type { ClassOffer, NatsOffer } from "../../shared/contracts/class-offer";
 import { ServerLogs } from "./server-logs";
 import { NATS_PATH } from "./wire";
 
@@ -38,15 +38,14 @@ export class NatsLogs implements ClassLogs {
   #reachesServer = false;
   #closed = false;
 
-  /** @param token the teacher's token, for the console log */
-  constructor(origin: string, offer: NatsOffer, token?: string) {
-    this.#serverLogs = token === undefined ? undefined : new ServerLogs(origin, token);
+  constructor(origin: string, offer: NatsOffer, { role, token }: Pick<ClassOffer, "role" | "token">) {
+    this.#serverLogs = role === "student" ? undefined : new ServerLogs(origin, token);
     this.desk = this.#serverLogs ? this.#consoleLogOf(this.#serverLogs) : NO_CONSOLE_LOG;
     this.#serverLogs?.onConnected((connected) => {
       this.#reachesServer = connected;
       this.#updateConnected();
     });
-    this.#client = this.#connect(origin.replace(/^http/, "ws") + NATS_PATH, offer);
+    this.#client = this.#connect(origin.replace(/^http/, "ws") + NATS_PATH, offer, token);
   }
 
   onConnected(listener: (connected: boolean) => void): () => void {
@@ -60,11 +59,11 @@ export class NatsLogs implements ClassLogs {
     void this.#client.then(async (client) => client.close());
   }
 
-  async #connect(server: string, offer: NatsOffer): Promise<NatsClient> {
+  async #connect(server: string, offer: NatsOffer, token: string): Promise<NatsClient> {
     for (let pause = RETRY_MS; ; pause = Math.min(2 * pause, RETRY_MAX_MS)) {
       try {
         const { connectNats } = await import("./nats-client");
-        return await connectNats(server, offer, (connected) => {
+        return await connectNats(server, offer, token, (connected) => {
           this.#reachesNats = connected;
           this.#updateConnected();
         });

@@ -5,6 +5,7 @@
 import type { JetStreamClient, JetStreamManager } from "@nats-io/jetstream";
 import type { RecordingPart } from "./entry";
 import { addStream, reportFailure } from "./nats-streams";
+import { natsNamesOf } from "./wire";
 
 /** The class log waits meanwhile. Without the part, the device simulates the slide. */
 const FETCH_TIMEOUT_MS = 3000;
@@ -22,8 +23,8 @@ export class NatsRecordings {
 
   constructor(js: JetStreamClient, room: string) {
     this.#js = js;
-    this.#stream = `kubarium_recordings-${room}`;
-    this.#prefix = `kubarium.${room}.recording`;
+    this.#stream = natsNamesOf(room).recordings;
+    this.#prefix = `${natsNamesOf(room).prefix}.recording`;
   }
 
   /** Call when this page begins to lead. Without the stream, the parts stay in the class log. */

@@ -56,9 +56,9 @@ export class ServerLogs implements ClassLogs {
   readonly #online = (): void => this.#connect();
 
   /** @param origin the class server's origin */
-  constructor(origin: string, token?: string) {
+  constructor(origin: string, token: string) {
     this.#url = origin.replace(/^http/, "ws") + LOG_PATH;
-    this.#protocols = token === undefined ? [LOG_PROTOCOL] : [LOG_PROTOCOL, token];
+    this.#protocols = [LOG_PROTOCOL, token];
     globalThis.addEventListener?.("online", this.#online);
     this.#connect();
   }

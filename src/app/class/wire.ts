@@ -10,6 +10,16 @@ export const LOG_PROTOCOL = "kubarium.class";
 /** Interval of the server's heartbeats. */
 export const LOG_HEARTBEAT_MS = 10_000;
 
+/** A room's streams in NATS, the prefix of its subjects, and the subject to which students write. */
+export const natsNamesOf = (
+  room: string,
+): Readonly<Record<"stream" | "recordings" | "prefix" | "students", string>> => ({
+  stream: `kubarium-${room}`,
+  recordings: `kubarium_recordings-${room}`,
+  prefix: `kubarium.${room}`,
+  students: `kubarium.${room}.students`,
+});
+
 export type ToServer =
   /** Subscribes to existing and new entries after `from`. `id` identifies the reader. */
   | { readonly t: "read"; readonly id: number; readonly log: LogName; readonly from: number }

@@ -12,6 +12,7 @@ describe("class options", () => {
     ["--port 0 --open", { port: 0, open: true }],
     ["--host 192.168.1.5", { port: 4173, open: false, host: "192.168.1.5" }],
     ["--address https://A.example.org/", { port: 4173, open: false, address: "https://a.example.org" }],
+    ["--new-key", { port: 4173, open: false, renewsKey: true }],
     ["--help", "help"],
   ])("parses %j", (line, value) => {
     expect(parse(line)).toEqual({ ok: true, value });
@@ -35,6 +36,7 @@ describe("a class over NATS", () => {
     const nats = {
       server: "wss://nats.example.org",
       room: "room-7",
+      isNamed: true,
       teacher: { user: "teacher", password: "chalk" },
       student: { user: "student", password: "a:b" },
     };
@@ -49,6 +51,7 @@ describe("a class over NATS", () => {
     ["--nats ws://127.0.0.1 --room a.b", USERS, "room may contain only"],
     ["--nats ws://127.0.0.1", {}, "NATS_TEACHER and NATS_STUDENT"],
     ["--nats ws://127.0.0.1", { ...USERS, NATS_STUDENT: "student" }, "USER:PASSWORD"],
+    ["--nats ws://127.0.0.1 --room a --new-key", USERS, "choose another --room"],
     ["--room a", USERS, "--room requires --nats"],
   ])("refuses %s", (line, environment, message) => {
     expect(parse(line, environment)).toEqual({ ok: false, error: expect.stringContaining(message) });

@@ -17,6 +17,8 @@ export interface ClassOptions {
   readonly address?: string;
   /** The NATS server that carries the logs, with credentials. */
   readonly nats?: ClassNats;
+  /** Replaces the students' key and code. */
+  readonly renewsKey?: true;
 }
 
 /** @param command the command name to show */
@@ -34,7 +36,9 @@ Options:
                    If the proxy runs on another machine, also set --host
   --nats ADDRESS   ws:// or wss:// URL of a NATS server that relays updates to a large class.
                    Set NATS_TEACHER and NATS_STUDENT in the environment, each as USER:PASSWORD
-  --room NAME      name of this class on the NATS server (default: random)
+  --room NAME      name of this class on the NATS server (default: random). All servers
+                   of a room have the same students' key and code
+  --new-key        replace the students' key and code, which otherwise stay the same
   --open           open the teacher's page in a browser${open ? " (default)" : ""}
   --no-open        print the URL without opening a browser${open ? "" : " (default)"}
   -h, --help       show this help
@@ -50,6 +54,7 @@ const FLAGS = {
   address: { type: "string" },
   nats: { type: "string" },
   room: { type: "string" },
+  "new-key": { type: "boolean" },
   open: { type: "boolean" },
   help: { type: "boolean", short: "h" },
 } as const;
@@ -76,12 +81,15 @@ export function parseClassOptions(
       return err("address must be a URL without a path, such as https://class.example.org");
     const nats = parseNats(values, environment);
     if (typeof nats === "string") return err(nats);
+    if (values["new-key"] && nats?.isNamed)
+      return err("a room keeps its key: for a new one, choose another --room in place of --new-key");
     return ok({
       port,
       open: values.open ?? open,
       ...(host === undefined ? {} : { host }),
       ...(address === undefined ? {} : { address }),
       ...(nats && { nats }),
+      ...(values["new-key"] && { renewsKey: true }),
     });
   } catch (error) {
     return err(error instanceof Error ? error.message : String(error));
@@ -112,7 +120,13 @@ function parseNats(
   const [teacher, student] = [parseUser(environment["NATS_TEACHER"]), parseUser(environment["NATS_STUDENT"])];
   if (!teacher || !student)
     return "NATS_TEACHER and NATS_STUDENT must be set in the environment, each as USER:PASSWORD";
-  return { server: nats, room: room ?? randomBytes(8).toString("hex"), teacher, student };
+  return {
+    server: nats,
+    room: room ?? randomBytes(8).toString("hex"),
+    isNamed: room !== undefined,
+    teacher,
+    student,
+  };
 }
 
 function parseUser(text = ""): NatsUser | undefined {

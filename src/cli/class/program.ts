@@ -1,4 +1,6 @@
 /** `kubarium class`: serves the teacher's page on loopback, and the same page to the students who follow it. */
+import { homedir } from "node:os";
+import path from "node:path";
 import process from "node:process";
 import { renderUnicodeCompact } from "uqr";
 import { serveBridge } from "../server/bridge/serve";
@@ -9,7 +11,9 @@ import { tryPort } from "../server/listen";
 import { stopOnSignal } from "../main";
 import { natsProblem } from "../server/class/nats-check";
 import { localNetworks, chooseListenHost } from "../server/class/network";
-import { classUsage, parseClassOptions } from "./options";
+import { classUsage, parseClassOptions, type ClassOptions } from "./options";
+import { secret } from "../server/guard";
+import { localSeed, roomSeed } from "../server/class/student-key";
 import { serveClass } from "../server/class/serve";
 
 export async function classProgram(args: readonly string[], command: string, caller: Caller): Promise<void> {
@@ -41,6 +45,7 @@ export async function classProgram(args: readonly string[], command: string, cal
     dir: caller.folder,
     host: place.host,
     port: classPort,
+    seed: seedOf(parsed.value),
     ...(address === undefined ? {} : { address }),
     ...(nats && { nats }),
   });
@@ -50,7 +55,9 @@ export async function classProgram(args: readonly string[], command: string, cal
     () => console.log(`Your page is open. For another browser:  ${bridge.address}`),
     classServer,
   );
-  console.log(`The class opens  ${classServer.offer.address}\n\n${qrCode(classServer.offer.address)}\n`);
+  const { address: join, code } = classServer.offer;
+  console.log(`The class opens  ${join}\n\n${qrCode(join)}\n`);
+  console.log(`Or it types      ${new URL(join).origin}  and the code  ${code}\n`);
   if (place.advice !== undefined) console.log(`${place.advice}\n`);
   if (address !== undefined) console.log(`Point your tunnel to  ${classServer.url}\n`);
   console.log(`You open         ${bridge.address}  (Ctrl+C stops it)`);
@@ -62,6 +69,18 @@ export async function classProgram(args: readonly string[], command: string, cal
       await Promise.all([classServer.close(), bridge.close()]);
     },
   });
+}
+
+function seedOf({ nats, renewsKey }: ClassOptions): string {
+  if (nats?.isNamed) return roomSeed(nats.room, nats.teacher.password);
+  const folder = process.env["XDG_STATE_HOME"] || path.join(homedir(), ".local", "state");
+  const file = path.join(folder, "kubarium", "class-seed");
+  try {
+    return localSeed(file, renewsKey === true);
+  } catch {
+    console.error(`Cannot write ${file}, so the students' key lasts only until this server stops.`);
+    return secret();
+  }
 }
 
 /** Forces white on black, regardless of the terminal's theme. */

@@ -131,6 +131,8 @@ export interface Slide {
   readonly hostedAt?: string | undefined;
   /** The address of the class server, on which those links work until it stops. */
   readonly classAt?: string | undefined;
+  /** The code for students who type that address. */
+  readonly classCode?: string | undefined;
   readonly code?: SlideCode | undefined;
   /** The first excerpt of each of its steps, without repeats. */
   readonly excerpted?: readonly Pick<Excerpt, "kind" | "name">[] | undefined;

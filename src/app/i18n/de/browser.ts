@@ -24,7 +24,5 @@ export const browser: BrowserMessages = {
   password: "Passwort",
   passwordKept:
     "Tippe kein echtes Passwort. Es bleibt in der Sitzung und gelangt in Links, Dateien und an eine Klasse.",
-  passwordToClass:
-    "Tippe kein echtes Passwort. Jedes Gerät deiner Klasse bekommt es, und es steht in Links und Dateien.",
   logIn: "Anmelden",
 };

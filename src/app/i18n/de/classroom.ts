@@ -7,6 +7,11 @@ export const classroom: ClassroomMessages = {
   invite: "So kommt die Klasse dazu",
   join: "Auf dem eigenen Gerät folgen",
   browser: "In jedem Browser, ohne Konto",
+  code: "Code",
+  newClass: "Neue Klasse beginnen",
+  newClassHint:
+    "Verwirft alle Stimmen, startet die Zeit neu und fragt wieder, bevor geheime Werte geteilt werden",
+  workingAlone: (count) => `${count} ${count === 1 ? "probiert" : "probieren"} selbst`,
   close: "Schließen",
   there: (follow, alone) =>
     alone === 0 ? `${devices(follow)} dabei` : `${devices(follow + alone)} dabei, ${alone} probieren selbst`,
@@ -24,6 +29,32 @@ export const classroom: ClassroomMessages = {
   stuckHint: "Beginne einen neuen Cluster, dann geht es weiter.",
   goOn: "Nochmals versuchen",
   unseen: "Die Klasse sieht deinen eigenen Cluster nicht.",
+  secrets: {
+    title: "Deine geheimen Werte mit der Klasse teilen?",
+    question:
+      "Dieser Cluster oder diese Folie enthält ein eigenes Secret, Passwort oder Token. Wenn du es teilst, kann jedes " +
+      "Gerät der Klasse es lesen, ebenso alle weiteren, die du in dieser Stunde verwendest.",
+    ifRefused:
+      "Andernfalls wird die Klasse gebeten, nach vorn zu schauen. Ihre Geräte folgen wieder, wenn du die Aktion " +
+      "rückgängig machst oder eine Folie oder einen Cluster ohne solche Werte öffnest.",
+    no: "Nicht teilen",
+    yes: "Mit der Klasse teilen",
+    withheld: "Vor der Klasse verborgen",
+    withheldHint: "Dieser Cluster oder diese Folie enthält eigene geheime Werte.",
+    share: "Teilen…",
+  },
+  codeForm: {
+    title: "Der Klasse beitreten",
+    hint: "Gib den Code ein, den deine Lehrkraft zeigt, oder scanne den QR-Code.",
+    label: "Code (8 Ziffern)",
+    join: "Beitreten",
+    errors: {
+      wrong: "Das ist nicht der Code dieser Klasse.",
+      limited:
+        "Es gab zu viele falsche Codes. Versuche es in einigen Sekunden erneut, oder scanne den QR-Code.",
+      unreachable: "Der Server der Klasse antwortet nicht. Versuche es erneut.",
+    },
+  },
   following: "Du folgst der Klasse",
   waitsForTeacher: "Warten auf deine Lehrkraft",
   voteUndelivered: "Deine Stimme ist noch nicht angekommen.",
@@ -43,7 +74,7 @@ export const classroom: ClassroomMessages = {
     "Die Klasse hat noch nicht begonnen. Der Cluster erscheint hier von selbst, sobald es losgeht.",
   keptBack: "Schau nach vorn.",
   keptBackHint:
-    "Dort steht ein Cluster, der die Maschine deiner Lehrkraft nicht verlässt. Mit dem nächsten geht es hier weiter.",
+    "Dort steht ein Cluster, der nicht mit der Klasse geteilt wird. Hier geht es von selbst weiter.",
   catchingUp: "Du bist dabei. Der Cluster kommt gleich…",
   catchingUpHint: "Dieses Gerät holt erst nach, was in der Klasse schon geschehen ist.",
   seeking: "Die Klasse wird gesucht…",

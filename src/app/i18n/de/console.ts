@@ -49,6 +49,7 @@ export const teacherConsole: TeacherConsoleMessages = {
   showMe: "Vorführen",
   picture: "Was die Bühne zeigt",
   coming: "Das Bild der Bühne kommt in ein paar Sekunden. Die Steuerung geht schon.",
+  interrupted: "Du hast die Folie unterbrochen. Die Vorschau holt den Stand der Bühne nach…",
   seeking: "Sucht die Bühne…",
   waiting: "Noch ist keine Bühne offen.",
   waitingHint: "Öffne Kubarium in diesem Browser, in dem Fenster, das der Beamer zeigt.",
@@ -67,6 +68,8 @@ export const teacherConsole: TeacherConsoleMessages = {
   otherEngine: "Die Bühne läuft in einer anderen Version von Kubarium. Lade beide Seiten neu.",
   broken: "Das Bild der Bühne steht. Alles andere geht weiter.",
   keptBack:
-    "Die Bühne zeigt deinen eigenen Cluster. Er bleibt dort: Weder die Klasse noch dieses Pult sieht ihn.",
+    "Die Bühne zeigt einen importierten Cluster oder geheime Werte. Weder die Klasse noch diese Konsole erhält sie.",
+  wrongKey:
+    "Das ist nicht die aktuelle Adresse der Konsole. Öffne die, die der Server der Klasse in seinem Terminal zeigt.",
   reload: "Neu laden",
 };

@@ -22,6 +22,7 @@ export const slide: SlideMessages = {
   chosen: (letter) => `Deine Antwort: ${letter}`,
   correct: (letter) => `Deine Antwort ${letter} ist richtig.`,
   homework: {
+    code: "Code",
     hosted: "Hausaufgabe öffnen auf",
     class:
       "Öffne jetzt diese Adresse und drücke „Hausaufgabe speichern“. Öffne die Datei zu Hause per Doppelklick.",

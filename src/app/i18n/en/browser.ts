@@ -22,8 +22,6 @@ export const browser = {
   password: "Password",
   passwordKept:
     "Do not enter a real password. It is saved in the session, and shared through links, files and classes.",
-  passwordToClass:
-    "Do not enter a real password. It is sent to every device in your class, and saved in links and files.",
   logIn: "Log in",
 };
 

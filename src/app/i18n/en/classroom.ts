@@ -7,6 +7,10 @@ export const classroom = {
   invite: "How the class joins",
   join: "Follow on your own device",
   browser: "In any browser, without an account",
+  code: "Code",
+  newClass: "Start a new class",
+  newClassHint: "Discards all votes, restarts the timer, and asks again before secret values are shared",
+  workingAlone: (count: number) => `${count} working alone`,
   close: "Close",
   there: (follow: number, alone: number) =>
     alone === 0
@@ -25,7 +29,32 @@ export const classroom = {
   stuckHint: "Start a new cluster to continue.",
   goOn: "Try again",
   unseen: "Imported clusters are not shared with the class.",
+  secrets: {
+    title: "Share your secret values with the class?",
+    question:
+      "This cluster or slide has a Secret, a password or a token of your own. If you share it, every device in the " +
+      "class can read it, and all others that you use during this class.",
+    ifRefused:
+      "Otherwise, students are asked to look at your screen. Their devices follow again when you undo that action, " +
+      "or open a slide or a cluster without such values.",
+    no: "Do not share",
+    yes: "Share with the class",
+    withheld: "Hidden from the class",
+    withheldHint: "This cluster or slide has secret values of your own.",
+    share: "Share…",
+  },
   /** Shown to students. */
+  codeForm: {
+    title: "Join the class",
+    hint: "Enter the code that your teacher shows, or scan the QR code.",
+    label: "Code (8 digits)",
+    join: "Join",
+    errors: {
+      wrong: "This is not the code of this class.",
+      limited: "Too many wrong codes were entered. Try again in a few seconds, or scan the QR code.",
+      unreachable: "The class server is not responding. Try again.",
+    },
+  },
   following: "Following the class",
   waitsForTeacher: "Waiting for your teacher",
   voteUndelivered: "Your vote is not delivered yet.",
@@ -43,7 +72,7 @@ export const classroom = {
   waiting: "You have joined.",
   waitingHint: "The cluster appears here when the class starts.",
   keptBack: "Look at your teacher's screen.",
-  keptBackHint: "It shows an imported cluster, which is not shared. This page resumes with the next cluster.",
+  keptBackHint: "It shows a cluster that is not shared with the class. This page resumes automatically.",
   catchingUp: "You have joined. Loading the cluster…",
   catchingUpHint: "This device is replaying the class's earlier actions.",
   seeking: "Looking for the class…",

@@ -49,6 +49,7 @@ export const teacherConsole = {
   showMe: "Show me",
   picture: "Stage preview",
   coming: "The preview appears in a few seconds. You can already use the controls.",
+  interrupted: "You have interrupted the slide. The preview is catching up with the stage…",
   seeking: "Looking for the stage…",
   waiting: "No stage is open yet.",
   waitingHint: "Open Kubarium in this browser, in the window that the projector shows.",
@@ -64,7 +65,10 @@ export const teacherConsole = {
   missed: "The stage did not receive this command",
   otherEngine: "The stage runs another version of Kubarium. Reload both pages.",
   broken: "The preview has stopped. The controls still work.",
-  keptBack: "The stage shows an imported cluster, which is not shared with the class or this console.",
+  keptBack:
+    "The stage shows an imported cluster or secret values, which are not shared with the class or this console.",
+  wrongKey:
+    "This is not the console's current address. Open the one that the class server shows in its terminal.",
   reload: "Reload",
 };
 export type TeacherConsoleMessages = typeof teacherConsole;

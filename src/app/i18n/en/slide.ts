@@ -21,6 +21,7 @@ export const slide = {
   chosen: (letter: string) => `Your answer: ${letter}`,
   correct: (letter: string) => `Your answer ${letter} is correct.`,
   homework: {
+    code: "Code",
     hosted: "Open the homework at",
     class: "Open this address now, and press “Save the homework”. At home, double-click that file.",
     own: "Get the homework file from your teacher, and double-click it. It runs offline in your browser.",

@@ -9,13 +9,14 @@ import { WebSocket } from "ws";
 import type { ClassEntry, StudentEntry } from "../../../app/class/entry";
 import { AppendRefusedError } from "../../../app/class/memory-log";
 import type { Log } from "../../../app/class/log";
-import { CLASS_KEY_HEADER, type ClassOffer } from "../../../shared/contracts/class-offer";
+import { CLASS_CODE_HEADER, CLASS_KEY_HEADER, type ClassOffer } from "../../../shared/contracts/class-offer";
 import { ServerLogs } from "../../../app/class/server-logs";
 import { LOG_PATH, LOG_PROTOCOL, type ToPage, type ToServer } from "../../../app/class/wire";
 import type { BridgeOffer } from "../../../app/worker/protocol/bridge";
 import { serveBridge, type RunningBridge } from "../bridge/serve";
 import { serveClass, type RunningClass } from "./serve";
 
+const SEED = "seed";
 let dir: string;
 let classServer: RunningClass;
 let bridge: RunningBridge;
@@ -42,7 +43,7 @@ beforeAll(() => {
   writeFileSync(path.join(dir, "server/main.mjs"), "code");
 });
 beforeEach(async () => {
-  classServer = await serveClass({ dir, host: "127.0.0.1", port: 0 });
+  classServer = await serveClass({ dir, seed: SEED, host: "127.0.0.1", port: 0 });
   bridge = await serveBridge(dir, 0, undefined, classServer);
 });
 afterEach(async () => {
@@ -54,15 +55,16 @@ afterAll(() => {
   rmSync(dir, { recursive: true });
 });
 
-function logsOf(origin: string, token?: string): ServerLogs {
+function logsOf(origin: string, token: string): ServerLogs {
   const logs = new ServerLogs(origin, token);
   open.push(logs);
   return logs;
 }
 const teacher = (): ServerLogs => logsOf(bridge.url, classServer.offer.token);
-const student = (): ServerLogs => logsOf(classServer.url);
-const phone = (): ServerLogs =>
-  logsOf(classServer.url, new URL(classServer.offer.console).hash.slice("#key=".length));
+const keyIn = (address: string): string => new URL(address).hash.slice("#key=".length);
+const studentKey = (): string => keyIn(classServer.offer.address);
+const student = (): ServerLogs => logsOf(classServer.url, studentKey());
+const phone = (): ServerLogs => logsOf(classServer.url, keyIn(classServer.offer.console));
 
 /** Placeholder entries; only their order matters. */
 const history = (kept: number): ClassEntry => ({ t: "history", kept, entries: [] });
@@ -112,16 +114,17 @@ describe("the log of a class", () => {
     expect(states).toEqual([true, false, true]);
   });
 
-  it("resets when the server restarts", async () => {
+  it("resets when the server restarts, which keeps the students' key", async () => {
     const port = Number(new URL(classServer.url).port);
     const received = receivedFrom(student().class);
-    const before = logsOf(classServer.url, new URL(classServer.offer.console).hash.slice("#key=".length));
+    const before = teacher();
     const last = await before.class.append(BEGIN);
     await expect.poll(() => received).toHaveLength(1);
     before.close();
-    await classServer.close();
-    classServer = await serveClass({ dir, host: "127.0.0.1", port });
-    const after = phone();
+    await Promise.all([classServer.close(), bridge.close()]);
+    classServer = await serveClass({ dir, seed: SEED, host: "127.0.0.1", port });
+    bridge = await serveBridge(dir, 0, undefined, classServer);
+    const after = teacher();
     await expect(after.class.append(history(0), last)).rejects.toThrow(AppendRefusedError);
     await after.class.append(BEGIN);
     await expect.poll(() => numbers(received)).toEqual([1, 1]);
@@ -172,8 +175,8 @@ describe("the log of a class", () => {
 });
 
 /** Sends the messages after the server's greeting and returns the outcome. */
-async function endOf(messages: readonly unknown[], token?: string): Promise<string> {
-  const protocols = token === undefined ? [LOG_PROTOCOL] : [LOG_PROTOCOL, token];
+async function endOf(messages: readonly unknown[], token: string | null = studentKey()): Promise<string> {
+  const protocols = token === null ? [LOG_PROTOCOL] : [LOG_PROTOCOL, token];
   const socket = new PageSocket(classServer.url.replace("http", "ws") + LOG_PATH, protocols);
   const answers: string[] = [];
   return new Promise((resolve) => {
@@ -238,16 +241,33 @@ describe("a student", () => {
     expect(received[0]).toBe('1 {"who":"device-a","alone":true,"answer":{"question":"q","choice":1}}');
   });
 
-  it("needs no key, and is rejected with a wrong one", async () => {
+  it("is rejected without the key, with a wrong one, and with the code in its place", async () => {
+    expect(await endOf([], null)).toContain("403");
+    expect(await endOf([], classServer.offer.code.replace(" ", ""))).toContain("403");
     expect(await endOf([], "guessed")).toContain("403");
     expect(await endOf([], classServer.offer.token)).toContain("403");
+  });
+});
+
+describe("a console", () => {
+  it.each<[string, unknown, string]>([
+    ["write to the class log", appendMessage(BEGIN, "class"), "refused"],
+    ["vote", appendMessage({ who: "device-a", alone: true }), "refused"],
+    ["report the stage's state", appendMessage({ t: "desk", desk: {} }, "desk"), "refused"],
+    ["make the stage step down", appendMessage({ t: "do", deed: "hand-over" }, "desk"), "refused"],
+    ["read students' entries", { t: "read", id: 1, log: "students", from: 0 }, "1003"],
+  ])("cannot %s", async (_what, message, end) => {
+    expect(await endOf([message], keyIn(classServer.offer.console))).toContain(end);
   });
 });
 
 describe("a class keeps running", () => {
   /** Collects the entry numbers of the class log as they arrive. */
   const rawReader = (): { socket: PageSocket; heard: number[] } => {
-    const socket = new PageSocket(classServer.url.replace("http", "ws") + LOG_PATH, [LOG_PROTOCOL]);
+    const socket = new PageSocket(classServer.url.replace("http", "ws") + LOG_PATH, [
+      LOG_PROTOCOL,
+      studentKey(),
+    ]);
     const received: number[] = [];
     socket.on("message", (data: Buffer) => {
       const message = JSON.parse(data.toString()) as ToPage;
@@ -293,7 +313,10 @@ describe("a class keeps running", () => {
       seed: 7,
     });
     const ends = floods.map(async (messages) => {
-      const socket = new PageSocket(classServer.url.replace("http", "ws") + LOG_PATH, [LOG_PROTOCOL]);
+      const socket = new PageSocket(classServer.url.replace("http", "ws") + LOG_PATH, [
+        LOG_PROTOCOL,
+        studentKey(),
+      ]);
       await new Promise((resolve) => socket.once("open", resolve));
       for (const message of messages)
         socket.send(typeof message === "string" ? message : JSON.stringify(message));
@@ -325,13 +348,58 @@ describe("the class's address", () => {
     expect((await send(`${classServer.url}/`, {}, "POST")).status).toBe(405);
   });
 
-  it("reports the client's role", async () => {
-    const student = JSON.parse((await send(`${classServer.url}/class`)).text) as ClassOffer;
-    expect(student).toEqual({ role: "student", address: classServer.url });
-    const key = new URL(classServer.offer.console).hash.slice("#key=".length);
-    const { text } = await send(`${classServer.url}/class`, { [CLASS_KEY_HEADER]: key });
-    expect(JSON.parse(text)).toEqual({ role: "console", address: classServer.url, token: key });
-    expect((await send(`${classServer.url}/class`, { [CLASS_KEY_HEADER]: "x" })).status).toBe(403);
+  const offerFor = (headers: Record<string, string>) => send(`${classServer.url}/class`, headers);
+
+  it("gives each key its role, and nothing to a device without one", async () => {
+    const { address, code } = classServer.offer;
+    for (const [role, token] of [
+      ["student", studentKey()],
+      ["console", keyIn(classServer.offer.console)],
+    ] as const) {
+      const offer: ClassOffer = JSON.parse((await offerFor({ [CLASS_KEY_HEADER]: token })).text);
+      expect(offer).toEqual({ role, address, code, token });
+    }
+    for (const key of [undefined, "", "x", code, classServer.offer.token])
+      expect(await offerFor(key === undefined ? {} : { [CLASS_KEY_HEADER]: key })).toEqual({
+        status: 403,
+        text: "this class needs its key or its code\n",
+      });
+  });
+
+  it("exchanges the code for the key, and limits wrong codes without locking out the key", async () => {
+    const right = { [CLASS_CODE_HEADER]: classServer.offer.code.replace(" ", "-") };
+    for (let i = 0; i < 15; i++) expect(JSON.parse((await offerFor(right)).text).token).toBe(studentKey());
+    const statuses = [];
+    for (let i = 0; i < 15; i++)
+      statuses.push(
+        (await offerFor({ [CLASS_CODE_HEADER]: String(i), "x-forwarded-for": `10.0.0.${i}` })).status,
+      );
+    expect([statuses[0], statuses[9], statuses[14]]).toEqual([403, 403, 429]);
+    expect((await offerFor(right)).status).toBe(429);
+    expect((await offerFor({ [CLASS_KEY_HEADER]: studentKey() })).status).toBe(200);
+    expect(await endOf([appendMessage({ who: "device-a", alone: true })])).toContain("added");
+  });
+
+  it("behind a proxy, limits only the device that sends wrong codes", async () => {
+    await classServer.close();
+    classServer = await serveClass({
+      dir,
+      seed: SEED,
+      host: "127.0.0.1",
+      port: 0,
+      address: "https://a.example.org",
+    });
+    const from = async (device: string, code: string): Promise<unknown> =>
+      (await offerFor({ [CLASS_CODE_HEADER]: code, "x-forwarded-for": device })).status;
+    for (let i = 0; i < 15; i++) await from(`10.1.0.${i}, 10.0.0.1`, "0");
+    const { code } = classServer.offer;
+    expect([await from("10.0.0.1", code), await from("10.0.0.2", code)]).toEqual([429, 200]);
+  });
+
+  it("has another key than a second class of the same teacher", async () => {
+    const other = await serveClass({ dir, seed: SEED, host: "127.0.0.1", port: 0 });
+    await other.close();
+    expect(await endOf([], keyIn(other.offer.address))).toContain("403");
   });
 
   it("accepts only its own Host and Origin", async () => {
@@ -339,9 +407,13 @@ describe("the class's address", () => {
     expect([status, text]).toEqual([403, `the address of this class is ${classServer.url}\n`]);
     const outcome = (origin: string): Promise<string> =>
       new Promise((resolve) => {
-        const socket = new WebSocket(classServer.url.replace("http", "ws") + LOG_PATH, LOG_PROTOCOL, {
-          origin,
-        });
+        const socket = new WebSocket(
+          classServer.url.replace("http", "ws") + LOG_PATH,
+          [LOG_PROTOCOL, studentKey()],
+          {
+            origin,
+          },
+        );
         open.push({ close: () => socket.terminate() });
         socket.on("error", (error) => resolve(error.message)).on("open", () => resolve("open"));
       });
@@ -351,8 +423,14 @@ describe("the class's address", () => {
 
   it("can be a tunnel's public URL", async () => {
     await classServer.close();
-    classServer = await serveClass({ dir, host: "127.0.0.1", port: 0, address: "https://class.example.org" });
-    expect(classServer.offer.address).toBe("https://class.example.org");
+    classServer = await serveClass({
+      dir,
+      seed: SEED,
+      host: "127.0.0.1",
+      port: 0,
+      address: "https://class.example.org",
+    });
+    expect(classServer.offer.address).toBe(`https://class.example.org/#key=${studentKey()}`);
     expect((await send(`${classServer.url}/`, { host: "class.example.org" })).status).toBe(200);
     expect((await send(`${classServer.url}/`)).status).toBe(200);
   });

@@ -40,12 +40,39 @@ export class RateLimiter {
     this.#tokens = max;
   }
 
-  /** @returns whether the amount was within the limit */
-  take(amount = 1): boolean {
+  get available(): number {
     const now = performance.now();
     this.#tokens = Math.min(this.#max, this.#tokens + ((now - this.#at) / 1000) * this.#perSecond);
     this.#at = now;
-    this.#tokens -= amount;
+    return this.#tokens;
+  }
+
+  /** @returns whether the amount was within the limit */
+  take(amount = 1): boolean {
+    this.#tokens = this.available - amount;
     return this.#tokens >= 0;
+  }
+}
+
+/** Addresses beyond this many are forgotten, the oldest first. The total limit still applies to them. */
+const MAX_GUESSERS = 10_000;
+
+/** Limits wrong codes per address and in total. One address cannot use up the total. */
+export class GuessLimiter {
+  readonly #total = new RateLimiter(200, 2);
+  readonly #byAddress = new Map<string, RateLimiter>();
+
+  /** While this is false, the right code must be refused too, or the response would reveal it. */
+  allows(address: string): boolean {
+    return this.#total.available >= 1 && (this.#byAddress.get(address)?.available ?? 1) >= 1;
+  }
+
+  countWrong(address: string): void {
+    const own = this.#byAddress.get(address) ?? new RateLimiter(10, 0.2);
+    this.#byAddress.set(address, own);
+    own.take();
+    this.#total.take();
+    const [oldest = ""] = this.#byAddress.keys();
+    if (this.#byAddress.size > MAX_GUESSERS) this.#byAddress.delete(oldest);
   }
 }

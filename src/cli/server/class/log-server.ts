@@ -15,7 +15,7 @@ const MAX_PER_ADDRESS = 120;
 const MAX_TEACHERS = 16;
 /** A page is disconnected after missing this many pings. */
 const MAX_MISSED_PINGS = 3;
-const STUDENT_BYTES = 4 * 1024;
+const DEVICE_BYTES = 4 * 1024;
 const TEACHER_BYTES = 16 * 1024 * 1024;
 
 const serverFor = (maxPayload: number): WebSocketServer =>
@@ -23,7 +23,7 @@ const serverFor = (maxPayload: number): WebSocketServer =>
 
 export class LogServer {
   readonly #store = new ClassLogStore();
-  readonly #students = serverFor(STUDENT_BYTES);
+  readonly #devices = serverFor(DEVICE_BYTES);
   readonly #teachers = serverFor(TEACHER_BYTES);
   readonly #studentLimiter: ConnectionLimiter;
   readonly #teacherLimiter = new ConnectionLimiter(MAX_TEACHERS, MAX_TEACHERS);
@@ -45,7 +45,7 @@ export class LogServer {
     const release = limiter.take(request.socket.remoteAddress ?? "");
     if (release === undefined) return false;
     socket.once("close", release);
-    const server = role === "student" ? this.#students : this.#teachers;
+    const server = role === "teacher" ? this.#teachers : this.#devices;
     server.handleUpgrade(request, socket, head, (opened) => {
       opened.on("pong", () => this.#missed.delete(opened));
       // Kept alive by the socket's listeners.
@@ -60,7 +60,7 @@ export class LogServer {
   }
 
   #clients(): WebSocket[] {
-    return [...this.#students.clients, ...this.#teachers.clients];
+    return [...this.#devices.clients, ...this.#teachers.clients];
   }
 
   #ping(): void {

@@ -1,6 +1,6 @@
 /** One page's connection to a class, with its permissions and rate limit. */
 import type { WebSocket } from "ws";
-import { COMPACTION_KEYS, type LogName } from "../../../app/class/entry";
+import { COMPACTION_KEYS, type ConsoleEntry, type LogName } from "../../../app/class/entry";
 import type { CompactionKeyOf } from "../../../app/class/memory-log";
 import type { Role } from "../../../shared/contracts/class-offer";
 import { parseStudentEntry } from "../../../app/class/student-entry";
@@ -20,9 +20,15 @@ const BATCH_MS = 100;
 
 const PERMISSIONS: Readonly<Record<Role, Readonly<Record<"read" | "append", readonly LogName[]>>>> = {
   student: { read: ["class"], append: ["students"] },
-  console: { read: ["class", "students", "desk"], append: ["class", "students", "desk"] },
+  console: { read: ["class", "desk"], append: ["desk"] },
   teacher: { read: ["class", "students", "desk"], append: ["class", "students", "desk"] },
 };
+
+/** A console only sends commands. It neither reports the stage's state, nor makes the stage step down. */
+function isConsoleCommand(entry: unknown): boolean {
+  const { t, deed } = entry as Partial<Extract<ConsoleEntry, { t: "do" }>>;
+  return t === "do" && typeof deed === "string" && deed !== "hand-over";
+}
 
 /** Message burst and rate per second. A device sends one every ten seconds and on each click. */
 const rateLimiterFor = (role: Role): RateLimiter =>
@@ -91,7 +97,10 @@ export class Member {
       this.#send({ t: "refused", id, why });
       return true;
     };
-    if (!PERMISSIONS[this.#role].append.includes(log))
+    if (
+      !PERMISSIONS[this.#role].append.includes(log) ||
+      (this.#role === "console" && !isConsoleCommand(entry))
+    )
       return refuse("only the teacher may send this message");
     const line = this.#role === "student" ? this.#lineOfStudent(entry) : lineOf(log, entry);
     if (line === undefined) return false;

@@ -1,10 +1,5 @@
 /** The HTTP routes exposed to a class: the page's files and the client's role. */
-import {
-  CLASS_KEY_HEADER,
-  CLASS_META,
-  CLASS_PATH,
-  type ClassOffer,
-} from "../../../shared/contracts/class-offer";
+import { CLASS_META, CLASS_PATH, type ClassOffer } from "../../../shared/contracts/class-offer";
 import { targetOf } from "../handler";
 import { PAGE_HEADERS, pageFiles } from "../page-files";
 import type { AllowedHosts } from "./allowed-hosts";
@@ -12,11 +7,11 @@ import type { AllowedHosts } from "./allowed-hosts";
 /** Only top-level files and `assets` belong to the page. Other build output is not exposed. */
 const FILE = /^\/(?:assets\/)?[^/]*$/;
 
-/** @param offer returns the offer for a console key or no key, and undefined for a wrong key */
+/** @param offer returns the offer for the request's key or code, and undefined without a valid one */
 export function classSite(
   dir: string,
   names: () => AllowedHosts,
-  offer: (key: string | null) => ClassOffer | undefined,
+  offer: (request: Request) => ClassOffer | "limited" | undefined,
 ): (request: Request) => Promise<Response> {
   const files = pageFiles(dir, CLASS_META);
   return async (request) => {
@@ -27,9 +22,9 @@ export function classSite(
     // Concatenate, since a relative URL with two leading slashes would name another host.
     const { pathname } = new URL(`http://127.0.0.1${targetOf(request)}`);
     if (pathname === CLASS_PATH) {
-      const found = offer(request.headers.get(CLASS_KEY_HEADER));
-      if (found === undefined)
-        return textResponse(403, "this key belongs to another class: open the console's URL again");
+      const found = offer(request);
+      if (found === undefined) return textResponse(403, "this class needs its key or its code");
+      if (found === "limited") return textResponse(429, "too many wrong codes: try again in a few seconds");
       return Response.json(found, { headers: { "cache-control": "no-store", ...PAGE_HEADERS } });
     }
     return FILE.test(pathname) ? files(request, pathname) : textResponse(404, "not found");

@@ -1,5 +1,6 @@
 /** Runs a class over a real nats-server with the documented configuration. */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { createServer, type Server } from "node:http";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -13,6 +14,10 @@ import { LEADER_TIMEOUT_MS } from "../../../app/class/nats-client";
 import { NatsLogs } from "../../../app/class/nats-logs";
 import { natsProblem, type NatsUser } from "../../../cli/server/class/nats-check";
 import { serveClass, type RunningClass } from "../../../cli/server/class/serve";
+import { LOG_PROTOCOL, NATS_PATH } from "../../../app/class/wire";
+import { listen } from "../../../cli/server/listen";
+import { assertDefined } from "../../../shared/assert";
+import { CLASS_KEY_HEADER, type Role } from "../../../shared/contracts/class-offer";
 import { freePort } from "../../../../.ci/free-port.mjs";
 
 const [TEACHER, STUDENT] = [NATS_USERS.NATS_TEACHER, NATS_USERS.NATS_STUDENT].map((text) => {
@@ -23,8 +28,13 @@ const [TEACHER, STUDENT] = [NATS_USERS.NATS_TEACHER, NATS_USERS.NATS_STUDENT].ma
 let folder: string;
 let nats: Awaited<ReturnType<typeof startNats>>;
 let classServer: RunningClass;
+let bridge: Server;
+let bridgeUrl: string;
+const ROOMS = "test recordings large full behind one busy quiet away refused desk closed".split(" ");
+const servers = new Map<string, RunningClass>();
 const open: { close(): void }[] = [];
 const sockets: WebSocket[] = [];
+const natsSocket = (): WebSocket | undefined => sockets.findLast(({ url }) => url.endsWith(NATS_PATH));
 /** Number of upcoming logins to send with a wrong password. */
 let wrongLogins = 0;
 
@@ -35,13 +45,6 @@ class PageSocket extends WebSocket {
     this.on("error", () => {});
     sockets.push(this);
   }
-
-  override send(data: Uint8Array): void {
-    const text = new TextDecoder().decode(data);
-    const isWrong = wrongLogins > 0 && text.startsWith("CONNECT");
-    if (isWrong) wrongLogins--;
-    super.send(isWrong ? Buffer.from(text.replace(STUDENT.password, "wrong")) : data);
-  }
 }
 
 describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
@@ -49,29 +52,55 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     vi.stubGlobal("WebSocket", PageSocket);
     folder = mkdtempSync(path.join(tmpdir(), "kubarium-nats-"));
     nats = await startNats(folder, String(await freePort()));
-    const of = { server: nats.address, room: "test", teacher: TEACHER, student: STUDENT };
-    classServer = await serveClass({ dir: folder, host: "127.0.0.1", port: 0, nats: of });
+    for (const room of ROOMS) servers.set(room, await serve(room));
+    classServer = serverOf("test");
+    // Stands in for the loopback server, which serves the teacher's page.
+    bridge = createServer().on("upgrade", (request, socket, head) => {
+      const token = request.headers["sec-websocket-protocol"]?.split(/, */)[1];
+      [...servers.values()].find(({ offer }) => offer.token === token)?.admitTeacher(request, socket, head);
+    });
+    bridgeUrl = `http://127.0.0.1:${await listen(bridge, 0, "127.0.0.1")}`;
   });
   afterEach(() => {
     for (const one of open.splice(0)) one.close();
   });
   afterAll(async () => {
     // Closing must not wait for pages to disconnect.
-    const connected = new Promise<void>((resolve) => {
+    await new Promise<void>((resolve) => {
       logsOf(STUDENT).onConnected((isConnected) => isConnected && resolve());
     });
-    await connected;
-    await classServer.close();
+    await Promise.all([...servers.values()].map((server) => server.close()));
+    bridge.close();
     open.pop()?.close();
     vi.unstubAllGlobals();
     await nats.stop();
     rmSync(folder, { recursive: true });
   });
 
-  const logsOf = (user: NatsUser, name = "test"): NatsLogs => {
-    const logs = new NatsLogs(classServer.url, { room: name, ...user });
+  function serve(room: string): Promise<RunningClass> {
+    const student = {
+      user: STUDENT.user,
+      get password() {
+        if (wrongLogins === 0) return STUDENT.password;
+        wrongLogins--;
+        return "wrong";
+      },
+    };
+    const of = { server: nats.address, room, isNamed: true, teacher: TEACHER, student };
+    return serveClass({ dir: folder, host: "127.0.0.1", port: 0, nats: of, seed: "seed" });
+  }
+  const serverOf = (room: string): RunningClass => assertDefined(servers.get(room), room);
+  const keyIn = (address: string): string => new URL(address).hash.slice("#key=".length);
+  const opened = (origin: string, room: string, user: NatsUser, role: Role, token: string): NatsLogs => {
+    const logs = new NatsLogs(origin, { room, inbox: `_INBOX.${user.user}.${room}` }, { role, token });
     open.push(logs);
     return logs;
+  };
+  const logsOf = (user: NatsUser, room = "test"): NatsLogs => {
+    const { url, offer } = serverOf(room);
+    return user === TEACHER
+      ? opened(bridgeUrl, room, user, "teacher", offer.token)
+      : opened(url, room, user, "student", keyIn(offer.address));
   };
   const BEGIN = { t: "begin" } as ClassEntry;
   const history = (kept: number): ClassEntry => ({ t: "history", kept, entries: [] });
@@ -175,7 +204,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     let last = await stage.class.append(BEGIN);
     const received = receivedFrom(logsOf(STUDENT, "behind").class);
     await expect.poll(() => received).toHaveLength(1);
-    const socket = sockets.at(-1);
+    const socket = natsSocket();
     socket?.pause();
     // More entries than the reader has requested.
     const entries = Array.from({ length: 250 }, (_, i) => history(i));
@@ -198,7 +227,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
   it("keeps a busy teacher as leader, but not one who disconnects", async () => {
     const first = logsOf(TEACHER, "busy");
     const last = await first.class.append(BEGIN);
-    const socket = sockets.at(-1);
+    const socket = natsSocket();
     const second = logsOf(TEACHER, "busy");
     const beginWhileBusy = async (then: () => void): Promise<unknown> => {
       socket?.pause();
@@ -237,6 +266,61 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     expect(others).toEqual([]);
   });
 
+  it("lets a console read the class and send commands, and write nothing else", async () => {
+    const stage = logsOf(TEACHER, "desk");
+    const last = await stage.class.append(BEGIN);
+    const [votes, commands] = [receivedFrom(stage.students), receivedFrom(stage.desk)];
+    const { url, offer } = serverOf("desk");
+    const phone = opened(url, "desk", STUDENT, "console", keyIn(offer.console));
+    void phone.class.append(history(0), last).catch(() => undefined);
+    await phone.students.append({ who: "device-a", alone: true });
+    await phone.desk.append({ t: "do", deed: "hand-over" });
+    // NATS handles a connection's messages in order, so the writes above precede this read.
+    const received = receivedFrom(phone.class);
+    await expect.poll(() => received).toEqual([JSON.stringify(BEGIN)]);
+    await expect.poll(() => phone.desk.append({ t: "do", deed: "pause" })).toBeGreaterThan(0);
+    expect(await stage.class.append(history(1), last)).toBe(last + 1);
+    await expect.poll(() => commands).toEqual(['{"t":"do","deed":"pause"}']);
+    expect(votes).toEqual([]);
+  });
+
+  it("gives nothing without the room's key, no other room with it, and no password", async () => {
+    await logsOf(TEACHER, "closed").class.append(BEGIN);
+    const { url, offer } = serverOf("closed");
+    const otherKey = keyIn(classServer.offer.address);
+    for (const origin of [url, classServer.url])
+      for (const keys of [[], [offer.token], [origin === url ? otherKey : keyIn(offer.address)]]) {
+        const socket = new PageSocket(origin.replace("http", "ws") + NATS_PATH, [LOG_PROTOCOL, ...keys]);
+        expect(
+          await new Promise((resolve) => socket.on("error", ({ message }) => resolve(message))),
+        ).toContain("403");
+      }
+    const stranger = new NatsLogs(
+      classServer.url,
+      { room: "closed", inbox: "_INBOX.student.test" },
+      { role: "student", token: otherKey },
+    );
+    open.push(stranger);
+    const [leaked, received] = [receivedFrom(stranger.class), receivedFrom(logsOf(STUDENT, "closed").class)];
+    await expect.poll(() => received).toHaveLength(1);
+    await sleep(300);
+    expect(leaked).toEqual([]);
+    const response = await fetch(`${url}/class`, { headers: { [CLASS_KEY_HEADER]: keyIn(offer.console) } });
+    expect([response.status, (await response.text()) + JSON.stringify(offer)]).toEqual([
+      200,
+      expect.not.stringContaining("change-me"),
+    ]);
+  });
+
+  it("has one key on all servers of a room", async () => {
+    const second = await serve("test");
+    await second.close();
+    expect([keyIn(second.offer.address), second.offer.code]).toEqual([
+      keyIn(classServer.offer.address),
+      classServer.offer.code,
+    ]);
+  });
+
   it("resumes after a NATS server restart", async () => {
     const received = receivedFrom(logsOf(STUDENT, "away").class);
     const stage = logsOf(TEACHER, "away");
@@ -258,7 +342,7 @@ describe.skipIf(natsServerPath() === undefined)("a class over NATS", () => {
     const random = vi.spyOn(Math, "random").mockReturnValue(0);
     open.push({ close: () => random.mockRestore() });
     wrongLogins = 3;
-    sockets.at(-1)?.terminate();
+    natsSocket()?.terminate();
     await expect.poll(() => states).toEqual([false, true, false, true]);
     expect(wrongLogins).toBe(0);
   });

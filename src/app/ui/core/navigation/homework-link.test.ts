@@ -3,7 +3,7 @@ import { linkedHomework } from "../../../../shared/contracts/slides";
 import { homeworkLink, homeworkQuery } from "./homework-link";
 
 const LESSONS = ["05-a-rolling-update", "70-readiness-liveness-and-startup-probes"];
-const [hostedAt, classAt] = ["https://example.org/kubarium/", "http://192.168.1.20:8080"];
+const [hostedAt, classAt] = ["https://example.org/kubarium/", "http://192.168.1.20:8080/#key=abc"];
 
 it.each([
   [{ hostedAt }, "hosted", "example.org/kubarium/?assign=5,70"],
@@ -21,6 +21,11 @@ it.each([{}, { classAt: "http://127.0.0.1:8080/" }, { hostedAt: "file:///home/ku
     expect(homeworkLink(LESSONS, pages, "en")).toBeUndefined();
   },
 );
+
+it("has the class's key in the link, and its code for those who type", () => {
+  const link = homeworkLink(LESSONS, { classAt, classCode: "1234 5678" }, "en");
+  expect(link).toMatchObject({ href: classAt, code: "1234 5678" });
+});
 
 it("assigns a lab with the lessons, and opens a single lab directly", () => {
   expect(homeworkQuery([...LESSONS, "lab:workloads"], "en")).toBe("?assign=5,70,lab:workloads");

@@ -9,6 +9,8 @@ export interface HomeworkLink {
   readonly href: string;
   /** Omits the parts that browsers add themselves. */
   readonly typed: string;
+  /** Replaces the class's key, which only `href` has. */
+  readonly code?: string | undefined;
 }
 
 const isReachable = (address: string | undefined): address is string =>
@@ -26,12 +28,14 @@ export function homeworkQuery(items: readonly string[], language: string): strin
 /** Undefined without a page that students can reach. They then get a file from their teacher. */
 export function homeworkLink(
   items: readonly string[],
-  { hostedAt, classAt }: Pick<Slide, "hostedAt" | "classAt">,
+  { hostedAt, classAt, classCode }: Pick<Slide, "hostedAt" | "classAt" | "classCode">,
   language: string,
 ): HomeworkLink | undefined {
   const address = [hostedAt, classAt].find(isReachable);
   if (address === undefined || items.length === 0) return undefined;
-  const page = address === hostedAt ? "hosted" : "class";
-  const { href } = new URL(page === "hosted" ? homeworkQuery(items, language) : "", address);
-  return { page, href, typed: href.replaceAll(/^https?:\/\/|\/$/g, "") };
+  const short = (href: string): string => href.replaceAll(/^https?:\/\/|\/$/g, "");
+  if (address !== hostedAt)
+    return { page: "class", href: address, typed: short(new URL(address).origin), code: classCode };
+  const { href } = new URL(homeworkQuery(items, language), address);
+  return { page: "hosted", href, typed: short(href) };
 }

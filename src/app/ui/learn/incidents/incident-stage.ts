@@ -2,6 +2,7 @@
 import type { Result } from "../../../../shared/result";
 import { incidentMessages } from "../../../i18n/incidents";
 import type { CheckFailure, IncidentStart } from "../../../incidents/results";
+import { builtInOpened } from "../../core/session/built-in-content";
 import { leaveBase } from "../../core/actions/leave-base";
 import { attempt } from "../../core/actions/requests";
 import { closeLayer, updateDiagram } from "../../core/navigation/navigation";
@@ -70,6 +71,7 @@ export async function enterIncident(
   signal: AbortSignal,
 ): Promise<Opened | undefined> {
   stopFollowing();
+  if (catalog === "") builtInOpened(incident);
   let opened: Opened | undefined;
   let concealed: AbortSignal | undefined;
   const endsDeck = hasActivity(useStage.getState(), "deck");

@@ -2,6 +2,7 @@
 import { create } from "zustand";
 import { labMessages } from "../../../i18n/labs";
 import { isSettled } from "../../../lessons/judge/settled";
+import { builtInOpened } from "../../core/session/built-in-content";
 import { attempt } from "../../core/actions/requests";
 import { showLabNamespaces } from "../../core/labs/lab-namespaces";
 import type { LoadedLab } from "../../core/labs/lab-source";
@@ -50,6 +51,7 @@ function interrupt(loaded: LoadedLab, controller: AbortController): void {
 
 async function setUp(loaded: LoadedLab, controller: AbortController, keepsView: boolean): Promise<void> {
   const { lab, file } = loaded;
+  if (file === undefined) builtInOpened(lab);
   const { signal } = controller;
   const shouldContinue = (): boolean => !signal.aborted;
   const endsDeck = hasActivity(useStage.getState(), "deck");

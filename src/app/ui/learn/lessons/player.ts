@@ -5,6 +5,7 @@
 import type { CheckContext } from "../../../lessons/judge/check-evaluator";
 import type { LearnerMistake } from "../../../lessons/judge/mistakes";
 import type { MarkView } from "../../../worker/protocol/protocol";
+import { builtInOpened } from "../../core/session/built-in-content";
 import { leaveBase } from "../../core/actions/leave-base";
 import { attempt } from "../../core/actions/requests";
 import { cancelWaitingActions, lockActionsDuring } from "../../core/session/action-lock";
@@ -122,7 +123,8 @@ onLayerClosed("lesson", () => {
 const currentMilestones = (): readonly Milestone[] => lessonNavigator?.milestones ?? [];
 
 /** After a detour, the lesson continues where it was. */
-function activityOf({ source }: LessonEntry): Activity {
+function activityOf({ source, lesson }: LessonEntry): Activity {
+  if (source === undefined) builtInOpened(lesson);
   const activity: Activity = {
     kind: "lesson",
     isExternal: source !== undefined,

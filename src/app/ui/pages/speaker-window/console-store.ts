@@ -16,8 +16,8 @@ export interface ConsoleStoreState {
   readonly connected: boolean;
   /** The stage's heartbeat has timed out, for example because the laptop is asleep. */
   readonly silent: boolean;
-  /** The reason why the class server rejected this console. */
-  readonly refused: string;
+  /** The class server does not accept this console's key. */
+  readonly isRefused: boolean;
   /** There is a stage in this browser, but another one leads the class. */
   readonly elsewhere: boolean;
   /** Null until the stage sends its first status. */
@@ -32,7 +32,7 @@ export interface ConsoleStoreState {
 export const useConsoleStore = create<ConsoleStoreState>()(() => ({
   connected: false,
   silent: false,
-  refused: "",
+  isRefused: false,
   elsewhere: false,
   stageState: null,
   board: null,
@@ -77,30 +77,28 @@ export function onConsoleEntry(entry: ConsoleEntry): void {
 /** Retry interval while the network is unavailable. */
 const RETRY_MS = 3000;
 
-/** On another device the URL carries a key. Without one, the stage is another window of this browser. */
-async function findLogs(key: string | undefined): Promise<ClassLogs> {
+/**
+ * On another device the URL carries a key. Without one, the stage is another window of this browser.
+ * @returns undefined if the key is not this class's console key
+ */
+async function findLogs(key: string | undefined): Promise<ClassLogs | undefined> {
   if (key === undefined) {
     announceConsole((elsewhere) => useConsoleStore.setState({ elsewhere }));
     return openLogs();
   }
   for (;;) {
     try {
-      return openLogs(await fetchClassOffer(key));
-    } catch (error) {
-      // `fetch` reports network failures as `TypeError`.
-      if (!(error instanceof TypeError)) throw error;
+      const offer = await fetchClassOffer({ key });
+      return typeof offer === "object" && offer.role === "console" ? openLogs(offer) : undefined;
+    } catch {
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     }
   }
 }
 
 export async function connectConsole(): Promise<void> {
-  try {
-    logs = await findLogs(readKey());
-  } catch (error) {
-    useConsoleStore.setState({ refused: error instanceof Error ? error.message : String(error) });
-    return;
-  }
+  logs = await findLogs(readKey());
+  if (logs === undefined) return useConsoleStore.setState({ isRefused: true });
   logs.onConnected((connected) => useConsoleStore.setState({ connected }));
   const followView = followSlideView();
   logs.class.read(0, (entry) => {

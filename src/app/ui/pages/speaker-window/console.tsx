@@ -134,7 +134,7 @@ function SyncWarning(): ReactNode {
 const DISCOVERY_TIMEOUT_MS = 4000;
 
 function Waiting(): ReactNode {
-  const refused = useConsoleStore((state) => state.refused);
+  const isRefused = useConsoleStore((state) => state.isRefused);
   const elsewhere = useConsoleStore((state) => state.elsewhere);
   const [seeking, setSeeking] = useState(true);
   useEffect(() => {
@@ -146,8 +146,10 @@ function Waiting(): ReactNode {
   return (
     <main className="teacher-console items-center justify-center gap-[0.6em] p-[1em] text-center text-mut">
       <h1 className="text-[1.5em] font-[640] text-ink">{title}</h1>
-      <p role="status">{refused || (seeking ? seeks : elsewhere ? led : waiting)}</p>
-      {refused === "" && !seeking && <p>{hint}</p>}
+      <p role="status">
+        {isRefused ? consoleMessages().wrongKey : seeking ? seeks : elsewhere ? led : waiting}
+      </p>
+      {!isRefused && !seeking && <p>{hint}</p>}
     </main>
   );
 }
@@ -167,18 +169,28 @@ interface ConsoleProps {
 
 function SlidePreview({ renderSlide }: Pick<ConsoleProps, "renderSlide">): ReactNode {
   const isLoading = useLockstep((state) => state.isReplaying);
+  const isStarting = useLockstep((state) => state.isStarting);
   const votes = useConsoleStore(({ stageState }) => (stageState?.shown ? stageState.counts : null));
   // A miniature would be illegible on a phone.
   const isPreview = useMedia("(width >= 640px) and (height >= 480px)");
   return (
     <figure
       className={clsx(
-        "flex flex-none flex-col overflow-hidden rounded-[9px] border border-line",
+        "relative isolate flex flex-none flex-col overflow-hidden rounded-[9px] border border-line",
         isPreview ? "aspect-video" : "h-160",
       )}
       aria-label={consoleMessages().picture}
     >
       {renderSlide({ isLoading, isPreview, votes })}
+      {/* The recorded step stays until this page's cluster has started, although the stage has left it. */}
+      {isStarting && (
+        <p
+          role="status"
+          className="absolute inset-0 z-50 grid place-content-center bg-bg p-[1em] text-center text-mut"
+        >
+          {consoleMessages().interrupted}
+        </p>
+      )}
     </figure>
   );
 }

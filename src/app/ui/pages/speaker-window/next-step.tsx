@@ -1,6 +1,7 @@
 /** The words that the next press puts on the projector. */
 import type { ReactNode } from "react";
 import { withShortNames } from "../../../i18n/short-names";
+import { withCodeSpans } from "../../core/components/code-spans";
 import { useCluster } from "../../core/scene/cluster-store";
 import { useConsoleStore } from "./console-store";
 import { consoleMessages } from "./messages";
@@ -14,9 +15,11 @@ export function NextStep(): ReactNode {
   return (
     <Section title={next?.isNewSlide ? nextSlide : nextStep} className="console-next">
       <div data-next-step>
-        {next?.isNewSlide && next.title !== next.sentence && <h3 className="font-bold">{next.title}</h3>}
-        <p className="text-[1.15em]">{next ? short(next.sentence) : deckEnd}</p>
-        {next && <small>{short(next.more)}</small>}
+        {next?.isNewSlide && next.title !== next.sentence && (
+          <h3 className="font-bold">{withCodeSpans(next.title)}</h3>
+        )}
+        <p className="text-[1.15em]">{next ? withCodeSpans(short(next.sentence)) : deckEnd}</p>
+        {next && <small>{withCodeSpans(short(next.more))}</small>}
       </div>
     </Section>
   );

@@ -1,11 +1,12 @@
 /** The student's page: the teacher's cluster in real time, with the lesson beside it. */
 import { lazy, type ReactNode } from "react";
 import { Loading } from "../../core/components/loading";
+import { useAdmission } from "../../teach/classroom/admission";
 import { ClassBar, ClassWarning } from "../../teach/classroom/class-bar";
 import { ClassBoard } from "../../teach/classroom/class-board";
 import { joinClass, reportGoalsMet, useStudent } from "../../teach/classroom/student";
 import { TryButton } from "../../teach/classroom/try-button";
-import { CatchingUp, PrivateClusterNote, OtherBuild, Waiting } from "../../teach/classroom/waiting";
+import { CatchingUp, CodeForm, PrivateClusterNote, OtherBuild, Waiting } from "../../teach/classroom/waiting";
 import { useCluster } from "../../core/scene/cluster-store";
 import { useLockstep } from "../../teach/classroom/lockstep";
 import { useTestReports } from "../../learn/controller-editor/tests/test-report";
@@ -60,6 +61,8 @@ export function Page(): ReactNode {
   const hasSlide = useSlide(({ slide }) => slide !== null);
   // Only the app has the crash screen.
   const isBroken = useCluster(({ status }) => status === "broken");
+  const needsCode = useAdmission(({ admit }) => admit !== undefined);
+  if (needsCode && !alone) return <CodeForm />;
   if (!begun) return <Waiting />;
   if (keptBack && !alone) return <PrivateClusterNote />;
   if (otherEngine !== null && !alone) return <OtherBuild />;

@@ -7,7 +7,6 @@ import { Button } from "../../core/components/button";
 import { Input } from "../../core/components/field";
 import { useRestoreFocus } from "../../core/hooks/focus";
 import { browserMessages as words } from "../../../i18n/browser";
-import { useClasses } from "../../core/session/classes";
 import { closeLayer, getLayer, useLayer } from "../../core/navigation/navigation";
 import { navigateTo, goBack, rejectAddress, retryWith, useBrowsing } from "./browsing";
 import { SanitizedPage } from "./sanitized-page";
@@ -66,12 +65,11 @@ function Login({ url }: { readonly url: string }): ReactNode {
   );
 }
 
-/** Shown before anything is typed, because each visit is sent to the class at once. */
+/** Shown before anything is typed, because each visit stays in the history. */
 function PasswordWarning(): ReactNode {
-  const hasClass = useClasses(({ offer }) => offer !== null);
   return (
     <p className="browser-bar browser-warning" role="alert">
-      {hasClass ? words().passwordToClass : words().passwordKept}
+      {words().passwordKept}
     </p>
   );
 }

@@ -34,6 +34,14 @@ export class Attendance {
   /** The same for the latest questions, since a teacher may return to a slide. */
   readonly #byQuestion = new Map<string, Map<string, number>>();
 
+  get hasVotes(): boolean {
+    return [...this.#byQuestion.values()].some(({ size }) => size > 0);
+  }
+
+  forgetVotes(): void {
+    for (const chosen of this.#byQuestion.values()) chosen.clear();
+  }
+
   /** Sets the current question ("" for none) and its number of choices. */
   setQuestion(question: string, answers: number): void {
     const earlier = [...(this.#byQuestion.get(question) ?? [])];

@@ -7,8 +7,10 @@ import { insideStateOf } from "../../core/navigation/serialize";
 import { useUi } from "../../core/settings/ui-store";
 import { COMPACTION_KEYS, type ClassEntry } from "../../../class/entry";
 import { MemoryLog } from "../../../class/memory-log";
+import { randomId } from "../../../class/random-id";
 import { splitClassEntry, splitImage } from "../../../class/split-entry";
 import { useBoard } from "../../core/session/board";
+import { useClassRun } from "../../core/session/class-run";
 import { imageWithId } from "../../core/session/images";
 import { startLeading } from "./lockstep";
 import { useTestReports } from "../../learn/controller-editor/tests/test-report";
@@ -58,14 +60,9 @@ const broadcastView = (): void =>
     ...useMapDetails.getState(),
   });
 
-/** A recall expires after this long, so that republishing the log does not repeat it. */
-const RECALL_TTL_MS = 10_000;
+const broadcastClassId = (): void => broadcast({ t: "class", id: useClassRun.getState().id });
 
-export function recallStudents(): void {
-  broadcast({ t: "come-back", id: crypto.getRandomValues(new Uint32Array(4)).join("-") });
-  const call = broadcastLog.last;
-  setTimeout(() => broadcastLog.forget(call), RECALL_TTL_MS);
-}
+export const recallStudents = (): void => broadcast({ t: "come-back", id: randomId() });
 
 /** Broadcasts this page's changes for as long as it is open. */
 export function startBroadcasting(): void {
@@ -74,12 +71,14 @@ export function startBroadcasting(): void {
     if (entry.t === "stand") broadcastImages(Object.values(entry.projection?.slide.images ?? {}));
     if (entry.t !== "begin") return;
     loggedImages.clear();
+    broadcastClassId();
     broadcast({ t: "board", board: useBoard.getState().board });
     broadcastTally();
     if (useTestReports.getState().own) broadcastTests();
     if (isInsideOpen()) broadcastInside();
     broadcastView();
   });
+  useClassRun.subscribe((now, before) => now.id !== before.id && broadcastClassId());
   useMapDetails.subscribe((now, before) => shallow(now, before) || broadcastView());
   useUi.subscribe((now, before) => now.systemPods !== before.systemPods && broadcastView());
   useNavigation.subscribe((now, before) => {

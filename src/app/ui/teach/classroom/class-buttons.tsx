@@ -4,12 +4,14 @@ import type { ReactNode } from "react";
 import { Button } from "../../core/components/button";
 import { styled } from "../../core/components/styled";
 import { useBoard } from "../../core/session/board";
+import { askAboutSecrets, useClassRun } from "../../core/session/class-run";
 import { useClasses } from "../../core/session/classes";
 import { useCluster } from "../../core/scene/cluster-store";
 import { useUi } from "../../core/settings/ui-store";
 import { ClassNotice } from "./class-notice";
 import { Invitation } from "./invitation";
-import { invite, showAnswers, useTeaching } from "./teaching";
+import { SecretQuestion } from "./secret-question";
+import { bringBack, invite, showAnswers, useTeaching } from "./teaching";
 import { retryPublishing, leadFromHere, useChannelStatus } from "./class-channels";
 import { classroomMessages } from "./messages";
 import "./classroom.css";
@@ -44,10 +46,22 @@ function StuckNote({ why }: { readonly why: string }): ReactNode {
   );
 }
 
+function WithheldNote(): ReactNode {
+  const isAsked = useClassRun(({ sharesSecrets }) => sharesSecrets !== null);
+  const { withheld, withheldHint, share } = classroomMessages().secrets;
+  if (!isAsked) return <SecretQuestion />;
+  return (
+    <Note role="status" title={withheldHint}>
+      <small>{withheld}</small>
+      <Button onClick={askAboutSecrets}>{share}</Button>
+    </Note>
+  );
+}
+
 function Controls(): ReactNode {
   const offer = useClasses((state) => state.offer);
-  const { elsewhere, taking, connected, stuck } = useChannelStatus();
-  const { follow, answered, inviting } = useTeaching();
+  const { elsewhere, taking, connected, stuck, isWithheld } = useChannelStatus();
+  const { follow, alone, answered, inviting } = useTeaching();
   const isOwn = useCluster(({ config }) => config.twin !== undefined);
   const mayShow = useBoard(({ board, tally }) => Boolean(board?.question) && tally === null);
   const isProjected = useUi((state) => state.present);
@@ -62,6 +76,8 @@ function Controls(): ReactNode {
     unconnected,
     unconnectedHint,
     unseen,
+    bringBack: back,
+    workingAlone,
   } = classroomMessages();
   return (
     <>
@@ -71,7 +87,13 @@ function Controls(): ReactNode {
           <small>{unseen}</small>
         </Note>
       )}
+      {isWithheld && <WithheldNote />}
       {mayShow && answered > 0 && <Button onClick={showAnswers}>{show(answered)}</Button>}
+      {alone > 0 && (
+        <Button title={workingAlone(alone)} onClick={bringBack}>
+          {back} ({alone})
+        </Button>
+      )}
       <Button
         aria-haspopup="dialog"
         title={connected ? how : `${unconnected} ${unconnectedHint}`}
@@ -81,7 +103,7 @@ function Controls(): ReactNode {
         {connected ? <Users size={14} aria-hidden /> : <Unplug size={14} aria-hidden />}
         {connected ? following(follow) : away}
       </Button>
-      {inviting && <Invitation address={offer.address} />}
+      {inviting && <Invitation address={offer.address} code={offer.code} />}
     </>
   );
 }

@@ -60,6 +60,7 @@ function stage(server: FakeClassServer, ...entries: readonly ClassEntry[]) {
   const broadcastLog = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
   for (const entry of entries) void broadcastLog.append(entry);
   const received: string[] = [];
+  const classes: string[] = [];
   const way = new ClassChannel(() => server.open(), {
     broadcastLog,
     consoleState: () => ({ say: "" }) as TeacherConsoleState,
@@ -67,8 +68,9 @@ function stage(server: FakeClassServer, ...entries: readonly ClassEntry[]) {
     carryOut: (action) => received.push(action),
     connected: () => {},
     changed: () => {},
+    onOtherClass: (id) => classes.push(id),
   });
-  return { broadcastLog, received, way };
+  return { broadcastLog, classes, received, way };
 }
 
 const pass = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
@@ -160,4 +162,14 @@ it("replaces another leader only on request, and then receives the class's entri
   await server.consoleLog.append({ t: "do", deed: "undo" });
   expect(first.received[0]).toBe("play");
   expect(second.received).toEqual(["somebody", "undo"]);
+});
+
+it("learns the id of the class that another stage leads", async () => {
+  const server = new FakeClassServer();
+  stage(server, begin, { t: "class", id: "monday" }).way.lead(false);
+  await vi.advanceTimersByTimeAsync(0);
+  const second = stage(server, begin, { t: "class", id: "own" });
+  second.way.lead(true);
+  await vi.advanceTimersByTimeAsync(3000);
+  expect([second.way.state, second.classes]).toEqual(["leads", ["monday"]]);
 });

@@ -29,6 +29,8 @@ export interface ChannelHost {
   readonly connected: (connected: boolean) => void;
   /** Called when the channel has had nothing to publish for a while. */
   readonly idle?: (() => void) | undefined;
+  /** Called with the id of the class that another stage leads, while this one is refused. */
+  readonly onOtherClass?: ((id: string) => void) | undefined;
   /** Called when leadership changes, or the class log rejects an entry. */
   readonly changed: () => void;
 }
@@ -45,6 +47,7 @@ export class ClassChannel {
   /** Another stage leads, so console actions are not for this one. */
   #refused = false;
   #isSocketOpen = false;
+  #stopReading: (() => void) | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(open: () => ClassLogs, host: ChannelHost) {
@@ -76,10 +79,13 @@ export class ClassChannel {
     const onStatus = (status: PublisherStatus): void => {
       this.#refused = status.t === "refused";
       if (this.#refused) {
+        this.#readOtherClass(logs);
         if (Date.now() < this.#takeOverUntil)
           void logs.desk.append({ t: "do", deed: "hand-over" }).catch(() => undefined);
         return;
       }
+      this.#stopReading?.();
+      this.#stopReading = undefined;
       if (status.t === "elsewhere") {
         this.leave();
         return;
@@ -91,6 +97,12 @@ export class ClassChannel {
     this.#publisher = new LogPublisher(this.#host.broadcastLog, logs.class, onStatus, (isBusy) =>
       this.#watch(isBusy),
     );
+  }
+
+  #readOtherClass(logs: ClassLogs): void {
+    const { onOtherClass } = this.#host;
+    if (onOtherClass)
+      this.#stopReading ??= logs.class.read(0, (entry) => entry.t === "class" && onOtherClass(entry.id));
   }
 
   /** Each timer starts from an acknowledgement, because a hidden tab delays chained timers by up to a minute. */
@@ -129,6 +141,7 @@ export class ClassChannel {
     this.#publisher?.close();
     this.#logs?.close();
     this.#logs = undefined;
+    this.#stopReading = undefined;
     this.#consoleWriter = undefined;
     this.#stuck = "";
     this.#host.changed();

@@ -7,6 +7,7 @@ import { announceOtherLeader } from "../../../class/window-discovery";
 import type { ClassLogs } from "../../../class/log";
 import { openLogs } from "../../../class/open-logs";
 import { useBoard } from "../../core/session/board";
+import { adoptClass, useClassRun } from "../../core/session/class-run";
 import { ownConsoleHandled, useClasses } from "../../core/session/classes";
 import { useSlide } from "../../core/session/slide";
 import { useUi } from "../../core/settings/ui-store";
@@ -14,6 +15,7 @@ import { performConsoleAction } from "./console-actions";
 import { beginCounting, currentConsoleState, attendance, useTeaching } from "./teaching";
 import { startBroadcasting, broadcastHeartbeat, broadcastLog } from "./broadcast";
 import { ClassChannel, type ChannelHost } from "./class-channel";
+import { SecretGate } from "./secret-gate";
 
 /** The longest interval between console updates. */
 const CONSOLE_UPDATE_MS = 10_000;
@@ -29,6 +31,8 @@ interface ChannelStatus {
   readonly connected: boolean;
   /** The reason the class log rejects the next entry; "" if it does not. */
   readonly stuck: string;
+  /** The class does not receive the cluster, which has the teacher's own secret values. */
+  readonly isWithheld: boolean;
 }
 
 export const useChannelStatus = create<ChannelStatus>()(() => ({
@@ -36,6 +40,7 @@ export const useChannelStatus = create<ChannelStatus>()(() => ({
   taking: false,
   connected: true,
   stuck: "",
+  isWithheld: false,
 }));
 
 let disconnectTimer: ReturnType<typeof setTimeout> | undefined;
@@ -115,13 +120,28 @@ const channelHost: ChannelHost = {
   },
 };
 
+let gate: SecretGate | undefined;
+
+/** @param resumes this stage continues its own class, whichever stage has led meanwhile */
+function classHost(resumes: boolean): ChannelHost {
+  gate ??= new SecretGate(
+    broadcastLog,
+    () => useClassRun.getState().sharesSecrets === true,
+    (isWithheld) => useChannelStatus.setState({ isWithheld }),
+  );
+  return {
+    ...channelHost,
+    broadcastLog: gate.log,
+    idle: broadcastHeartbeat,
+    onOtherClass: resumes ? undefined : (id) => attendance.hasVotes || adoptClass(id),
+  };
+}
+
 function openChannel(name: "class" | "console", open: () => ClassLogs, instead = false): void {
   // The windows of one browser need no server.
   const channel = new ClassChannel(
     open,
-    name === "class"
-      ? { ...channelHost, idle: broadcastHeartbeat }
-      : { ...channelHost, connected: () => undefined },
+    name === "class" ? classHost(instead) : { ...channelHost, connected: () => undefined },
   );
   channels.set(name, channel);
   channel.lead(instead);
@@ -157,7 +177,8 @@ export function beginLeading(): void {
   beginCounting();
   syncChannels();
   useClasses.subscribe(syncChannels);
-  for (const store of [useTeaching, useBoard, useSlide]) store.subscribe(updateConsoles);
+  useClassRun.subscribe(() => gate?.update());
+  for (const store of [useTeaching, useBoard, useSlide, useClassRun]) store.subscribe(updateConsoles);
   useUi.subscribe((now, before) => {
     if (now.blackout !== before.blackout || now.present !== before.present) updateConsoles();
   });

@@ -3,10 +3,11 @@ import type { ConsoleAction } from "../../../class/entry";
 import { togglePlay, undoAction } from "../../core/actions/global-actions";
 import { perform } from "../../core/actions/registry";
 import { runLessonAction } from "../../core/session/board";
+import { restartTimer } from "../../core/session/class-run";
 import { playbackOf, useCluster } from "../../core/scene/cluster-store";
 import { resumePresenting, toggleRemoteBlackout } from "../../core/settings/ui-store";
 import { step } from "../../core/playback/tracks";
-import { bringBack, invite, restartTimer, showAnswers, useTeaching } from "./teaching";
+import { bringBack, invite, showAnswers, useTeaching } from "./teaching";
 
 /** Idempotent, unlike the toggle. */
 function setPlaying(playing: boolean): void {

@@ -1,27 +1,42 @@
-/** The invitation for the projector: the class's URL in large type and as a QR code. */
+/** The invitation for the projector: the class's QR code, and its URL and code in large type. */
 import { clsx } from "clsx";
 import { Dialog } from "radix-ui";
 import type { ReactNode } from "react";
+import type { ClassOffer } from "../../../../shared/contracts/class-offer";
+import { startNewClass, useClassRun } from "../../core/session/class-run";
 import { styleVars } from "../../core/components/style-vars";
 import { Button } from "../../core/components/button";
 import { Cross } from "../../core/components/glyphs";
 import { QrCode } from "../../core/components/qr-code";
-import { bringBack, invite, useTeaching } from "./teaching";
+import { attendance, bringBack, invite, useTeaching } from "./teaching";
 import { classroomMessages } from "./messages";
 
-/** Omits the parts of a URL that browsers add themselves. */
-const shortAddress = (address: string): string => address.replace(/^http:\/\//, "").replace(/\/$/, "");
+/** Omits the key, and the parts of a URL that browsers add themselves. */
+const shortAddress = (address: string): string => new URL(address).origin.replace(/^http:\/\//, "");
 
-export function Invitation({ address }: { readonly address: string }): ReactNode {
+/** After a rehearsal, or before a lecture is repeated. */
+function NewClassButton(): ReactNode {
+  const { sharesSecrets } = useClassRun();
+  const { newClass, newClassHint } = classroomMessages();
+  return (
+    (attendance.hasVotes || sharesSecrets === true) && (
+      <Button title={newClassHint} onClick={startNewClass}>
+        {newClass}
+      </Button>
+    )
+  );
+}
+
+export function Invitation({ address, code }: Pick<ClassOffer, "address" | "code">): ReactNode {
   const { follow, alone } = useTeaching();
-  const { join, browser, close, there, bringBack: back } = classroomMessages();
+  const { join, browser, close, there, bringBack: back, code: codeLabel } = classroomMessages();
   const typed = shortAddress(address);
   return (
     <Dialog.Root open onOpenChange={invite}>
       <Dialog.Portal>
         <Dialog.Content
           className={clsx(
-            "fixed inset-0 z-70 grid grid-rows-[auto_minmax(0,1fr)_auto_auto] justify-items-center gap-[2vh]",
+            "fixed inset-0 z-70 grid grid-rows-[auto_minmax(0,1fr)_auto_auto_auto] justify-items-center gap-[2vh]",
             "bg-bg px-[4vw] py-[3vh] text-center",
           )}
           aria-describedby={undefined}
@@ -38,16 +53,23 @@ export function Invitation({ address }: { readonly address: string }): ReactNode
           {/* As large as fits on one line. */}
           <p
             translate="no"
-            className="mono text-[min(13vh,92vw/var(--letters)/0.62)]/[1.1] font-[650] whitespace-nowrap"
+            className="mono text-[min(10vh,92vw/var(--letters)/0.62)]/[1.1] font-[650] whitespace-nowrap"
             style={styleVars({ "--letters": typed.length })}
           >
             {typed}
           </p>
+          <p className="text-[min(8vh,8vw)]/[1.1]">
+            <span className="text-mut">{codeLabel}</span>{" "}
+            <b translate="no" className="mono font-[650] whitespace-nowrap">
+              {code}
+            </b>
+          </p>
           <p className="flex flex-wrap items-center justify-center gap-x-[3vw] text-[clamp(15px,3vh,36px)]">
             <span role="status">{there(follow, alone)}</span>
             <span className="text-mut">{browser}</span>
+            {alone > 0 && <Button onClick={bringBack}>{back}</Button>}
+            <NewClassButton />
           </p>
-          {alone > 0 && <Button onClick={bringBack}>{back}</Button>}
           <Dialog.Close asChild>
             <Button tone="plain" icon label={close} className="absolute top-[2vh] right-[2vh] size-11">
               <Cross size={20} />

@@ -36,7 +36,7 @@ interface Lockstep {
   readonly otherEngine: string | null;
   /** Any other error. */
   readonly error: string | null;
-  /** The leader shows a twin, which is not shared. */
+  /** The leader shows a twin, or a cluster with secret values, which is not shared. */
   readonly keptBack: boolean;
   /** A new cluster is not yet at the instant that the leader shows, and may be past it. */
   readonly isReplaying: boolean;
@@ -195,8 +195,9 @@ export function followEntry(entry: ClusterEntry): void {
   switch (entry.t) {
     case "begin": {
       const { config, engine, format, recording } = entry;
-      useLockstep.setState({ keptBack: config.twin !== undefined, isReplaying: true });
-      if (config.twin !== undefined) closeFollowedSlide();
+      const keptBack = config.twin !== undefined || entry.isWithheld === true;
+      useLockstep.setState({ keptBack, isReplaying: true });
+      if (keptBack) closeFollowedSlide();
       beginning = { config, recording, engine: format === LOG_FORMAT ? engine : `format ${String(format)}` };
       kept = 0;
       pendingEntries = [];

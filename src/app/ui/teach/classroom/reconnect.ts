@@ -14,16 +14,17 @@ async function fetchWithRetry(fetchOffer: () => Promise<ClassOffer>): Promise<Cl
   }
 }
 
-/** Resolves when the connection is restored after a loss. */
+/** Resolves when a lost connection is restored, or stays lost: the server may no longer accept the key. */
 async function waitForReconnect(logs: ClassLogs): Promise<void> {
   let stop = (): void => {};
+  let timer: ReturnType<typeof setTimeout> | undefined;
   await new Promise<void>((resolve) => {
-    let lost = false;
     stop = logs.onConnected((connected) => {
-      if (connected && lost) resolve();
-      lost ||= !connected;
+      if (!connected) timer ??= setTimeout(resolve, RETRY_MS);
+      else if (timer !== undefined) resolve();
     });
   });
+  clearTimeout(timer);
   stop();
 }
 

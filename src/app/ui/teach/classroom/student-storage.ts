@@ -2,7 +2,7 @@
  * State that survives when a phone discards and reloads the page. A student's identity is shared between tabs. The
  * reload for another build is recorded per tab.
  */
-type Key = "who" | "answer" | "undelivered" | "build";
+type Key = "key" | "who" | "answer" | "undelivered" | "build";
 
 const storeOf = (key: Key): Storage => (key === "build" ? sessionStorage : localStorage);
 

@@ -99,3 +99,19 @@ it("warns of an undelivered vote also after a reload", async () => {
     isVoteUndelivered: true,
   });
 });
+
+it("restores each question's answer after a reload, and none for another class's question", async () => {
+  const entries = LOG.splice(0);
+  onTestFinished(() => void LOG.splice(0, Infinity, ...entries));
+  vi.useFakeTimers().stubGlobal("document", new EventTarget());
+  vi.stubGlobal("localStorage", {
+    getItem: (key: string) => (key.endsWith("answer") ? "a-1 1\na-2 0" : null),
+  });
+  const answerAt = async (id: string): Promise<unknown> => {
+    LOG.splice(0, Infinity, { t: "board", board: { question: { id } } as Board });
+    await joinClass();
+    const { answer } = useStudent.getState();
+    return answer?.question === id ? answer.choice : null;
+  };
+  expect([await answerAt("b-1"), await answerAt("a-1")]).toEqual([null, 1]);
+});

@@ -5,7 +5,7 @@ import { COMPACTION_KEYS, type ClassEntry, type StudentEntry } from "../../../cl
 import { MemoryLog } from "../../../class/memory-log";
 import type { ClassLogs } from "../../../class/log";
 import type { ClassOffer } from "../../../../shared/contracts/class-offer";
-import { fetchClassOffer, openLogs } from "../../../class/open-logs";
+import { openLogs } from "../../../class/open-logs";
 import type { ClusterConfig } from "../../../worker/protocol/protocol";
 import { useCluster } from "../../core/scene/cluster-store";
 import { select, updateDiagram, useNavigation } from "../../core/navigation/navigation";
@@ -14,6 +14,8 @@ import { closeFollowedSlide, followEntry, isClusterEntry, stopFollowing, useLock
 import { startSession } from "../../core/session/stage";
 import { receiveTeacherTests } from "../../learn/controller-editor/tests/test-report";
 import { saveStudentValue, loadStudentValue } from "./student-storage";
+import { fetchStudentOffer } from "./admission";
+import { randomId } from "../../../class/random-id";
 import { CoalescingWriter } from "./coalescing-writer";
 import { stayConnected } from "./reconnect";
 import { classroomMessages } from "./messages";
@@ -25,6 +27,8 @@ const REPORT_MS = 10_000;
 /** The teacher's page sends an entry at least every two seconds. Seconds that a sleeping device missed do not count. */
 const SECOND_MS = 1000;
 const QUIET_SECONDS = 6;
+/** Enough for a deck in which every slide has a question. */
+const MAX_STORED_ANSWERS = 100;
 
 interface StudentState {
   readonly connected: boolean;
@@ -68,7 +72,7 @@ export const useClassTime = create<{ readonly time: number }>()(() => ({ time: 0
 
 /** A local copy of the class log, for rejoining. */
 const received = new MemoryLog<ClassEntry>(COMPACTION_KEYS.class);
-/** The choices of this visit by question, since the teacher may return to a slide. */
+/** The choices by question, since the teacher may return to a slide. No two classes have a question's id in common. */
 const choices = new Map<string, number>();
 let silentSeconds = 0;
 /** Ids of the `come-back` entries already handled. */
@@ -170,14 +174,19 @@ export function beginAlone(): void {
   void startSession(useCluster.getState().config).catch(() => undefined);
 }
 
-function storedAnswer(): StudentState["answer"] {
-  const [question, choice] = loadStudentValue("answer")?.split(" ") ?? [];
-  return question === undefined || choice === undefined ? null : { question, choice: Number(choice) };
+/** The oldest first. */
+function storedAnswers(): readonly NonNullable<StudentState["answer"]>[] {
+  return (loadStudentValue("answer")?.split("\n") ?? []).flatMap((line) => {
+    const [, question, choice] = /^(.+) (\d+)$/.exec(line) ?? [];
+    return question === undefined ? [] : { question, choice: Number(choice) };
+  });
 }
 
 export function chooseAnswer(question: string, choice: number): void {
+  choices.delete(question);
   choices.set(question, choice);
-  saveStudentValue("answer", `${question} ${choice}`);
+  const lines = [...choices].slice(-MAX_STORED_ANSWERS).map((pair) => pair.join(" "));
+  saveStudentValue("answer", lines.join("\n"));
   saveStudentValue("undelivered", question);
   pendingVote = { isStored: false, seconds: 0 };
   set(({ connected, quiet }) => ({ answer: { question, choice }, isVoteUndelivered: !connected || quiet }));
@@ -196,10 +205,7 @@ function noticeLeaving(): void {
   });
 }
 
-/** A random id: students are anonymous. */
-const newDeviceId = (): string =>
-  Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join("");
-
+/** Random, since students are anonymous. */
 let deviceId = "";
 /** Publishes this device's status. */
 let students: CoalescingWriter<StudentEntry> | undefined;
@@ -210,7 +216,7 @@ function report(): void {
 }
 
 function beginReporting(): void {
-  deviceId = loadStudentValue("who") ?? newDeviceId();
+  deviceId = loadStudentValue("who") ?? randomId();
   saveStudentValue("who", deviceId);
   setInterval(report, REPORT_MS);
   document.addEventListener("visibilitychange", () => document.hidden || report());
@@ -249,8 +255,9 @@ function enter(offer: ClassOffer): ClassLogs {
 
 /** Joins the class on the page's server as soon as there is one. */
 export async function joinClass(): Promise<void> {
-  const answer = storedAnswer();
-  if (answer) choices.set(answer.question, answer.choice);
+  const answers = storedAnswers();
+  for (const { question, choice } of answers) choices.set(question, choice);
+  const answer = answers.at(-1) ?? null;
   if (answer && loadStudentValue("undelivered") === answer.question)
     pendingVote = { isStored: false, seconds: 0 };
   set({ answer });
@@ -259,5 +266,5 @@ export async function joinClass(): Promise<void> {
   noticeOtherBuild();
   beginReporting();
   listenForSilence();
-  await stayConnected(fetchClassOffer, enter);
+  await stayConnected(fetchStudentOffer, enter);
 }

@@ -4,6 +4,8 @@ import { homeworkOf } from "../../../../shared/contracts/slides";
 import type { TeacherConsoleState } from "../../../class/entry";
 import { countAttendance, hideVotes, revealVotes, useBoard } from "../../core/session/board";
 import { useSlide, type Slide } from "../../core/session/slide";
+import { elapsedInClass, endClassIfIdle, noteClassActivity, useClassRun } from "../../core/session/class-run";
+import { useCluster } from "../../core/scene/cluster-store";
 import { useClasses } from "../../core/session/classes";
 import { isLayerOpen } from "../../core/navigation/navigation";
 import { useUi } from "../../core/settings/ui-store";
@@ -29,23 +31,6 @@ export const useTeaching = create<Teaching>()(() => ({
 
 export const attendance = new Attendance();
 
-const TIMER_KEY = "kubarium.class.began";
-/** A tab that is restored after this long belongs to another lecture. */
-const MAX_LECTURE_MS = 4 * 3_600_000;
-
-/** Stores the timer's start for this tab, so that a reload keeps it. @returns that start, in wall time */
-function startTimer(isResumed: boolean): number {
-  const now = Date.now();
-  try {
-    const stored = Number(sessionStorage.getItem(TIMER_KEY));
-    if (isResumed && stored <= now && now - stored < MAX_LECTURE_MS) return stored;
-    sessionStorage.setItem(TIMER_KEY, String(now));
-  } catch {}
-  return now;
-}
-
-let began = startTimer(true);
-
 const isAlike = (a: readonly number[], b: readonly number[]): boolean =>
   a.length === b.length && a.every((count, i) => count === b[i]);
 
@@ -58,6 +43,7 @@ const isSame = (a: AttendanceCount, b: AttendanceCount): boolean =>
   isAlike(a.met, b.met);
 
 function count(): void {
+  endClassIfIdle();
   const now = attendance.count(performance.now());
   if (isSame(now, useTeaching.getState())) return;
   useTeaching.setState(now);
@@ -90,16 +76,15 @@ export function beginCounting(): void {
     } else if (board?.question?.breaks && board.phase !== before.board?.phase) showAnswers();
     else if (board !== before.board) revealWithAnswer();
   });
+  useClassRun.subscribe(({ id }, before) => id !== before.id && attendance.forgetVotes());
+  for (const store of [useTeaching, useBoard, useSlide]) store.subscribe(noteClassActivity);
+  useCluster.subscribe(({ clock }, before) => clock.done !== before.clock.done && noteClassActivity());
   setInterval(count, COUNT_INTERVAL_MS);
 }
 
 /** Shows the vote counts on the stage and on all devices. */
 export function showAnswers(): void {
   if (useBoard.getState().board?.question) revealVotes(useTeaching.getState().counts);
-}
-
-export function restartTimer(): void {
-  began = startTimer(false);
 }
 
 export const bringBack = recallStudents;
@@ -131,7 +116,7 @@ export function currentConsoleState(): TeacherConsoleState {
     ...(cue && { cue }),
     linksEnd: areLinksTemporary(useSlide.getState().slide),
     shown: tally !== null,
-    elapsed: Date.now() - began,
+    elapsed: elapsedInClass(),
     dark: present && blackout,
     address: useClasses.getState().offer?.address ?? "",
   };

@@ -1,7 +1,9 @@
 /** Screens that a student sees while there is no cluster to follow. */
 import { clsx } from "clsx";
-import type { ReactNode } from "react";
+import { useState, type ReactNode } from "react";
 import { Button } from "../../core/components/button";
+import { Field, Input } from "../../core/components/field";
+import { enterCode, useAdmission } from "./admission";
 import { Logo } from "../../core/components/glyphs";
 import { useCluster } from "../../core/scene/cluster-store";
 import { beginAlone, useClassTime, useStudent } from "./student";
@@ -36,6 +38,38 @@ export function Waiting(): ReactNode {
     <Sheet title={waiting} hint={waitingHint} />
   ) : (
     <Sheet title={seeking} hint={seekingHint} />
+  );
+}
+
+/** Shown to a device that has opened the class's address without its key. */
+export function CodeForm(): ReactNode {
+  const error = useAdmission((state) => state.error);
+  const [code, setCode] = useState("");
+  const { title, hint, label, join, errors } = classroomMessages().codeForm;
+  return (
+    <Sheet title={title} hint={hint}>
+      <form
+        className="grid w-64 gap-3 text-left text-[16px] [&_[role=alert]]:text-[14px]"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void enterCode(code);
+        }}
+      >
+        <Field label={label} layout="stacked" error={error && errors[error]}>
+          <Input
+            className="h-12! text-center text-[24px]!"
+            value={code}
+            onChange={({ target }) => setCode(target.value)}
+            inputMode="numeric"
+            autoComplete="off"
+            required
+          />
+        </Field>
+        <Button type="submit" tone="primary" className="h-11! justify-center text-[16px]!">
+          {join}
+        </Button>
+      </form>
+    </Sheet>
   );
 }
 
@@ -87,7 +121,7 @@ export function PictureProgress(): ReactNode {
   );
 }
 
-/** Shown when the teacher opens a private cluster, which is not shared. */
+/** Shown while the teacher's cluster is not shared: a twin, or one with secret values. */
 export function PrivateClusterNote(): ReactNode {
   const { keptBack, keptBackHint } = classroomMessages();
   return <Sheet title={keptBack} hint={keptBackHint} />;

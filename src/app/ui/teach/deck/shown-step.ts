@@ -121,7 +121,7 @@ export function publishSlide(): void {
     // A text step gives way to the cluster that the teacher acts on.
     ...(isInterrupted && !shown.body && { body: undefined }),
     ...(hasLinks && hostedPage() && { hostedAt: hostedPage() }),
-    ...(hasLinks && offer && { classAt: offer.address }),
+    ...(hasLinks && offer && { classAt: offer.address, classCode: offer.code }),
     ...(isInterrupted && { isInterrupted, isRecorded: false, elapsed: 0 }),
     // YAML follows the cluster, but a command's output belongs to the step.
     ...(isInterrupted && prepared.code?.kind === "command" && { code: undefined }),

@@ -1,5 +1,6 @@
 /** Puts a slide's question to a connected class, in the form of a lesson's question. */
 import { publishLessonContent, useBoard, type BoardState } from "../../core/session/board";
+import { slidePresented, useClassRun } from "../../core/session/class-run";
 import { useSlide, type Slide } from "../../core/session/slide";
 import { usePresentation } from "./presentation-store";
 
@@ -23,12 +24,12 @@ function boardOf({ title, question }: Slide, id: string): BoardState["board"] {
 }
 
 /**
- * A question has its slide's id, so devices report their votes again after a jump or a reload.
+ * A question has the ids of its class and its slide, so devices report their votes again after a jump or a reload.
  * @returns a function that ends the voting
  */
 export function startVoting(): () => void {
   const publish = (slide: Slide | null): void => {
-    const id = `slide-${usePresentation.getState().shown?.id}`;
+    const id = `slide-${useClassRun.getState().id}-${usePresentation.getState().shown?.id}`;
     const board = slide && boardOf(slide, id);
     const current = useBoard.getState();
     // An interruption hides the question, but must not discard its votes.
@@ -37,10 +38,20 @@ export function startVoting(): () => void {
     if ((isLesson && !board) || JSON.stringify(board) === JSON.stringify(current.board)) return;
     publishLessonContent({ ...current, board, right: slide?.question?.right ?? null });
   };
-  publish(useSlide.getState().slide);
-  const unsubscribe = useSlide.subscribe(({ slide }) => publish(slide));
+  let presented: string | undefined;
+  const present = (): void => {
+    const [{ slide }, { deck }] = [useSlide.getState(), usePresentation.getState()];
+    if (slide) slidePresented(deck.id, slide.index, deck.id !== presented);
+    if (slide) presented = deck.id;
+    publish(slide);
+  };
+  present();
+  const stops = [
+    useSlide.subscribe(({ slide }, before) => slide !== before.slide && present()),
+    useClassRun.subscribe(({ id }, before) => id !== before.id && publish(useSlide.getState().slide)),
+  ];
   return () => {
-    unsubscribe();
+    for (const stop of stops) stop();
     publish(null);
   };
 }

@@ -5,6 +5,7 @@ import {
   loadLectureText,
   type Lecture,
 } from "../../../lessons/units/lectures";
+import { builtInOpened } from "../../core/session/built-in-content";
 import { useLanguage } from "../../core/actions/language";
 import { putDeck, useDeckList, OWN_DECK, type Deck } from "../deck/deck-list";
 
@@ -23,7 +24,9 @@ export async function addLectureToDeckList(lecture: Lecture): Promise<Deck> {
   const id = deckIdOf(lecture);
   if (useDeckList.getState().decks[id]?.text !== text)
     putDeck({ id, kind: "built-in", origin: "own", text, attachments: {} });
-  return useDeckList.getState().decks[id] ?? OWN_DECK;
+  const deck = useDeckList.getState().decks[id] ?? OWN_DECK;
+  builtInOpened(deck.slides);
+  return deck;
 }
 
 /** An unknown name means the first lecture. */

@@ -17,6 +17,16 @@ export function HomeworkCode({ href }: Pick<HomeworkLink, "href">): ReactNode {
   );
 }
 
+const ClassCode = ({ code }: Pick<HomeworkLink, "code">): ReactNode =>
+  code !== undefined && (
+    <>
+      {" · "}
+      <span className="whitespace-nowrap">
+        {slideMessages().homework.code} <b className="mono font-semibold text-ink">{code}</b>
+      </span>
+    </>
+  );
+
 export function HomeworkAddress({ link }: { readonly link: HomeworkLink | undefined }): ReactNode {
   const words = slideMessages().homework;
   if (!link)
@@ -39,14 +49,19 @@ export function HomeworkAddress({ link }: { readonly link: HomeworkLink | undefi
       >
         {typed}
       </a>
+      <ClassCode code={link.code} />
     </p>
   );
 }
 
 /** One line below a picture's caption, which leaves no room for a QR code. */
-export function LabAddress({ lab, hostedAt = publicPage(), classAt }: Slide): ReactNode {
+export function LabAddress({ lab, hostedAt = publicPage(), classAt, classCode }: Slide): ReactNode {
   if (lab === undefined) return null;
-  const link = homeworkLink([itemOfLab(lab)], { hostedAt, classAt }, document.documentElement.lang);
+  const link = homeworkLink(
+    [itemOfLab(lab)],
+    { hostedAt, classAt, classCode },
+    document.documentElement.lang,
+  );
   return (
     <p className="mt-[0.2em] text-[max(var(--min-font),0.7em)] text-mut" data-slide-lab={lab}>
       {slideMessages().lab[link?.page ?? "own"]}{" "}
@@ -61,6 +76,7 @@ export function LabAddress({ lab, hostedAt = publicPage(), classAt }: Slide): Re
           {link.typed}
         </a>
       )}
+      <ClassCode code={link?.code} />
     </p>
   );
 }

@@ -37,9 +37,10 @@ export function SlideBody({
   const { markdown = "", isTitle = false } = body ?? {};
   const hostedAt = useSlide(({ slide }) => slide?.hostedAt) ?? publicPage();
   const classAt = useSlide(({ slide }) => slide?.classAt);
+  const classCode = useSlide(({ slide }) => slide?.classCode);
   const items = linkedHomework(markdown);
   const images = useBodyImages(markdown);
-  const link = homeworkLink(items, { hostedAt, classAt }, document.documentElement.lang);
+  const link = homeworkLink(items, { hostedAt, classAt, classCode }, document.documentElement.lang);
   const box = useFittedText(
     JSON.stringify([title, markdown, isTitle, hasTitle, link, images.key]),
     MIN_PERCENT,

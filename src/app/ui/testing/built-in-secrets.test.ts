@@ -1,0 +1,38 @@
+/** A teacher is not asked about the Secrets of built-in lectures and lessons. */
+import { expect, it } from "vitest";
+import type { Move } from "../../lessons/format/move";
+import { LECTURES } from "../../lessons/units/lectures";
+import { builtInOpened } from "../core/session/built-in-content";
+import { allLessons } from "../learn/lessons/lesson-registry";
+import { isOwnSecret, secretsInCommand, type Secret } from "../teach/classroom/own-secrets";
+import { addLectureToDeckList } from "../teach/lecture/load";
+
+/** As the moves run, with a value in place of each variable. */
+const secretsOf = (moves: readonly Move[]): readonly Secret[] =>
+  moves.flatMap((move) => {
+    if (move.kind !== "typed") return [];
+    const line = move.line.replaceAll(/(?<![{$])\{[a-z]\w*\}/g, "web-1");
+    return secretsInCommand({ type: "shell", id: "", session: "", line, width: 80 }, () => "");
+  });
+
+it("finds secrets in the lectures' moves, and none of the teacher's own", async () => {
+  const found: Secret[] = [];
+  for (const lecture of LECTURES) {
+    const { slides } = await addLectureToDeckList(lecture);
+    const secrets = secretsOf(
+      slides.flatMap(({ presented: { script } }) => [...script.setup, ...script.played]),
+    );
+    expect(secrets.filter(isOwnSecret), lecture.name).toEqual([]);
+    found.push(...secrets);
+  }
+  expect(found).not.toEqual([]);
+});
+
+it("finds none of the teacher's own in a lesson's moves", () => {
+  const own = allLessons().flatMap(({ id, lesson }) => {
+    builtInOpened(lesson);
+    const secrets = secretsOf(lesson.steps.flatMap(({ setup, moves }) => [...setup, ...moves]));
+    return secrets.filter(isOwnSecret).map((secret) => ({ id, secret }));
+  });
+  expect(own).toEqual([]);
+});
