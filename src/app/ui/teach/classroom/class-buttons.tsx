@@ -88,8 +88,8 @@ function Controls(): ReactNode {
         </Note>
       )}
       {isWithheld && <WithheldNote />}
-      {mayShow && answered > 0 && <Button onClick={showAnswers}>{show(answered)}</Button>}
-      {alone > 0 && (
+      {!isWithheld && mayShow && answered > 0 && <Button onClick={showAnswers}>{show(answered)}</Button>}
+      {!isWithheld && alone > 0 && (
         <Button title={workingAlone(alone)} onClick={bringBack}>
           {back} ({alone})
         </Button>
