@@ -116,6 +116,8 @@ export default defineConfig({
   },
   test: {
     environment: "node",
+    // A cached module would keep importing the prebuilt simulation of an earlier source.
+    fsModuleCache: false,
     // Every project inherits this list. `.ci/test.mjs` sets the tier.
     exclude: testsOutside(process.env["KUBARIUM_TEST_TIER"]),
     tags: [{ name: "soak", description: "Repeats a check on more data. `npm run test:ci` leaves it out." }],
