@@ -118,7 +118,7 @@ test("a teacher sets a lab, collects five results with a forged one, and gets th
   await expect(cell).not.toBeFocused();
 });
 
-test("a student continues from a result by keyboard, saves the same work again, and restores the deleted course", async ({
+test("a student continues from a result by keyboard, saves it again, and restores the deleted course", async ({
   page,
 }) => {
   const files = solution(1);

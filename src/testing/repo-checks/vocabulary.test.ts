@@ -31,7 +31,6 @@ const CATALOG_PATHS = [
   "src/app/ui/core/incidents/",
   "src/app/ui/core/navigation/",
   "src/app/ui/core/progress/",
-  "src/app/ui/learn/homework/",
   "src/app/ui/learn/incidents/",
   "src/app/ui/learn/units/",
   "src/app/ui/teach/homework/",

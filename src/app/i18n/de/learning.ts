@@ -43,13 +43,15 @@ export const learning: LearningMessages = {
       "Deine Arbeit wird nur in diesem Browser gespeichert. Safari kann sie nach sieben Tagen ohne Besuch " +
       "löschen, und ein privates Fenster löscht sie beim Schließen.",
     storedOutsideFile:
-      "Deine Arbeit liegt in diesem Browser, nicht in der HTML-Datei von Kubarium. Speichere deinen Kurs oder dein Ergebnis, bevor " +
+      "Deine Arbeit liegt in diesem Browser, nicht in der HTML-Datei von Kubarium. " +
+      "Speichere deinen Kurs oder dein Ergebnis, bevor " +
       "du diese Datei verschiebst, umbenennst oder erneut herunterlädst oder den Computer wechselst. Mit der " +
       "gespeicherten Datei kannst du dann weiterarbeiten.",
     print: "Meinen Fortschritt drucken",
     clear: "Meinen Fortschritt löschen",
     confirmClear:
-      "Das löscht deinen Fortschritt, deine Hausaufgabe, deinen Namen, die Ordner deiner Labs und deinen Code für die " +
+      "Das löscht deinen Fortschritt, deine Hausaufgabe, deinen Namen, die " +
+      "Ordner deiner Labs und deinen Code für die " +
       "Controller-Übungen aus diesem Browser. Deine anderen Ordner bleiben. Speichere zuerst deinen Kurs, damit du " +
       "alles wiederherstellen kannst.",
     cleared: "Dein Fortschritt wurde gelöscht.",
@@ -58,7 +60,8 @@ export const learning: LearningMessages = {
   course: {
     save: "Meinen Kurs speichern",
     contents:
-      "Ein gespeicherter Kurs enthält deinen ganzen Fortschritt und deine privaten Dateien: alle Ordner unter „Dateien“ und deine " +
+      "Ein gespeicherter Kurs enthält deinen ganzen Fortschritt und deine privaten " +
+      "Dateien: alle Ordner unter „Dateien“ und deine " +
       "Controller. Behalte ihn für dich und gib ihn nicht ab.",
     saved: (file) =>
       `Als ${file} gespeichert. Ziehe die Datei in einem anderen Browser auf die Seite, um dort weiterzumachen.`,
@@ -103,10 +106,12 @@ export const learning: LearningMessages = {
     notSaved: "Das Ergebnis wurde nicht gespeichert",
     tooLarge: "Deine Dateien sind zu groß für eine Ergebnisdatei. Der Ordner eines Labs fasst 256 KiB.",
     labContents: (labs) =>
-      `Die Datei enthält deinen Namen, eine zufällige ID und alle Dateien ${labs === 1 ? "des Labs" : `deiner ${labs} Labs`} ` +
+      "Die Datei enthält deinen Namen, eine zufällige ID und alle Dateien " +
+      `${labs === 1 ? "des Labs" : `deiner ${labs} Labs`} ` +
       "im jetzigen Stand. Die Seite deiner Lehrkraft testet sie erneut.",
     contents:
-      "Die Datei enthält deinen Namen, eine zufällige ID und für diese Lektionen das Datum, deine ersten Vermutungen und wie oft du " +
+      "Die Datei enthält deinen Namen, eine zufällige ID und für diese Lektionen das " +
+      "Datum, deine ersten Vermutungen und wie oft du " +
       "Vorführen genutzt hast. Das sind Selbstauskünfte, die sich fälschen lassen. Nichts verlässt dieses " +
       "Gerät von selbst.",
   },
@@ -119,12 +124,14 @@ export const learning: LearningMessages = {
       "Was du hier schon bearbeitet hast, bleibt erhalten.",
     errors: {
       damaged:
-        "Die Datei ist unvollständig oder beschädigt. Kopiere sie erneut oder speichere eine neue in dem Browser, der deine Arbeit hat.",
+        "Die Datei ist unvollständig oder beschädigt. Kopiere sie erneut oder speichere eine " +
+        "neue in dem Browser, der deine Arbeit hat.",
       "other-format": "Die Datei stammt von einer neueren Version von Kubarium. Öffne sie dort.",
       "too-large":
         "Die Datei ist größer, als Kubarium sie speichert. Speichere eine neue in dem Browser, der deine Arbeit hat.",
       other:
-        "Das ist weder ein Ergebnis noch ein gespeicherter Kurs. Wähle die Datei aus „Mein Ergebnis speichern“ oder „Meinen Kurs speichern“.",
+        "Das ist weder ein Ergebnis noch ein gespeicherter Kurs. Wähle die Datei aus „Mein " +
+        "Ergebnis speichern“ oder „Meinen Kurs speichern“.",
     },
     asTeacher: "Als Lehrkraft prüfen",
     offer:
@@ -142,7 +149,7 @@ export const learning: LearningMessages = {
       `Deine Änderungen in diesem Browser weichen von der Datei ab und bleiben erhalten: ${names}.`,
     replace: "Dateien des Ergebnisses nutzen",
     replaceWithSaved: "Gespeicherte Dateien nutzen",
-    copy: (folder) => `Die gespeicherten Dateien liegen im Ordner ${folder}.`,
+    savedFolder: (folder) => `Die gespeicherten Dateien liegen im Ordner ${folder}.`,
     replaceHint: "Die Dateien dieses Browsers kommen dann in einen Sicherungsordner.",
     backup: (folder) => `Deine bisherigen Dateien liegen im Ordner ${folder}.`,
     failed: (reason) => `Nicht wiederhergestellt. ${reason}`,
@@ -208,9 +215,11 @@ export const learning: LearningMessages = {
       "other-format": (format) =>
         `Nicht gezählt: Sie hat Format ${format}, das diese Version von Kubarium nicht lesen kann.`,
       "saved-course": () =>
-        "Nicht gezählt: Das ist ein ganzer Kurs mit privaten Dateien. Bitte um die Datei aus „Mein Ergebnis speichern“.",
+        "Nicht gezählt: Das ist ein ganzer Kurs mit privaten Dateien. Bitte um " +
+        "die Datei aus „Mein Ergebnis speichern“.",
       namesake: (name) =>
-        `Gezählt als ${name}: Eine Datei aus einem anderen Browser trägt denselben Namen. Das können zwei Personen sein oder eine mit zwei Browsern.`,
+        `Gezählt als ${name}: Eine Datei aus einem anderen Browser trägt denselben Namen. Das können ` +
+        "zwei Personen sein oder eine mit zwei Browsern.",
       "too-large": () =>
         "Nicht gezählt: Die Datei ist für ein Ergebnis zu groß. Lass sie noch einmal speichern.",
       duplicate: (name, counted) => `Nicht gezählt: Sie ist ein Duplikat von ${counted}, von ${name}.`,

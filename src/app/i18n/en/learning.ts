@@ -45,7 +45,8 @@ export const learning = {
     print: "Print my progress",
     clear: "Delete my progress",
     confirmClear:
-      "This deletes your progress, your homework, your name, the folders of your labs and your code for the controller " +
+      "This deletes your progress, your homework, your name, the folders of your " +
+      "labs and your code for the controller " +
       "exercises from this browser. Your other folders stay. To be able to restore everything, save your course first.",
     cleared: "Your progress was deleted.",
     cancel: "Cancel",
@@ -92,7 +93,8 @@ export const learning = {
     notSaved: "The result was not saved",
     tooLarge: "Your files are too large for a result file. A lab's folder holds 256 KiB.",
     labContents: (labs: number) =>
-      `The file has your name, a random id, and all files of ${labs === 1 ? "the lab's folder" : `your ${labs} labs`} ` +
+      "The file has your name, a random id, and all files of " +
+      `${labs === 1 ? "the lab's folder" : `your ${labs} labs`} ` +
       "as they are now. Your teacher's page tests them again.",
     contents:
       "The file has your name, a random id and, for these lessons, your dates, first guesses and uses of Show me. " +
@@ -127,7 +129,7 @@ export const learning = {
     keptFiles: (names: string) => `Kept your edits in this browser, which differ from the file: ${names}.`,
     replace: "Use the result's files",
     replaceWithSaved: "Use the saved files",
-    copy: (folder: string) => `The saved files are in the folder ${folder}.`,
+    savedFolder: (folder: string) => `The saved files are in the folder ${folder}.`,
     replaceHint: "This browser's files then move to a backup folder.",
     backup: (folder: string) => `Your previous files are in the folder ${folder}.`,
     failed: (reason: string) => `Not restored. ${reason}`,
@@ -193,7 +195,8 @@ export const learning = {
       "saved-course": () =>
         "Not counted: it is a whole course with private files. Ask for the file from Save my result.",
       namesake: (name: string) =>
-        `Counted as ${name}: a file from another browser has the same name. This may be two students, or one who used two browsers.`,
+        `Counted as ${name}: a file from another browser has the same name. This may be ` +
+        "two students, or one who used two browsers.",
       "too-large": () =>
         "Not counted: it is larger than a result file can be. Ask the student to save it again.",
       duplicate: (name: string, counted: string) =>

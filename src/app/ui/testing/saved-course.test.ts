@@ -68,7 +68,9 @@ async function openEmptyBrowser() {
       return { id: key, lab: loaded.lab, files: page.folder().files };
     },
     async keepLab(minutes: number) {
-      const source = `---\nformat: 1\nkind: lab\ntitle: Mine\nminutes: ${minutes}\n---\n## A\nid: a\n~~~test\n- Runs \`web.ready is 1\`\n~~~\n`;
+      const source =
+        `---\nformat: 1\nkind: lab\ntitle: Mine\nminutes: ${minutes}\n---\n` +
+        "## A\nid: a\n~~~test\n- Runs `web.ready is 1`\n~~~\n";
       const read = page.readOwnLab({ name: "mine.md", source });
       if ("problems" in read) throw new Error(source);
       await page.keepOwnLab(read);

@@ -23,7 +23,7 @@ export interface RestoredFolder {
   /** The name of the folder that now has the replaced files. */
   readonly backup?: string | undefined;
   /** The name of the folder that has the saved files, if some differ from the browser's. */
-  readonly copy?: string | undefined;
+  readonly savedFolder?: string | undefined;
 }
 
 const LAB_COPY = "lab-copy:";
@@ -57,12 +57,12 @@ export function restoreFolder(saved: SavedFolder, starters: Files, conflicts: Co
   const needsCopy =
     conflicts === "both" && (differing.length > 0 || (refusal !== undefined && local.length > 0));
   if (refusal !== undefined && !needsCopy) throw new Error(refusal);
-  const copy = needsCopy ? copyOf(saved, `${name}-saved`, saved.files).name : undefined;
+  const savedFolder = needsCopy ? copyOf(saved, `${name}-saved`, saved.files).name : undefined;
   const isReplaced = conflicts === "replace" && isChanged;
   const backup = isReplaced ? copyOf(saved, `${name}-backup`, local).name : undefined;
   const spare = isReplaced ? findCopy(`${name}-saved`, files) : undefined;
   if (isChanged && refusal === undefined) createFolder(name, files, saved.id);
   if (spare) deleteFolder(spare.id);
   if (openId !== undefined && openId !== spare?.id) openFolder(openId);
-  return { restored: refusal === undefined ? restored : [], kept, backup, copy };
+  return { restored: refusal === undefined ? restored : [], kept, backup, savedFolder };
 }

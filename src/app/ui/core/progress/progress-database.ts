@@ -96,7 +96,7 @@ export const knownEntries = (legacy: readonly Entry[]): Merged =>
   apply(lastRead, legacy, [parseStash(loadPreference(STASH_KEY))]);
 
 /**
- * Reads the record, and merges these changes, a stash and, once, the older versions' entries into it in one transaction.
+ * Reads the record, and merges these changes, a stash and, once, the older keys into it in one transaction.
  * @returns on a fault, the entries without `changes`
  */
 export async function syncDatabase(changes: Changes, legacy: readonly Entry[] = []): Promise<Saved> {

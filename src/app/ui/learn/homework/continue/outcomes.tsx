@@ -20,11 +20,11 @@ const listOf = (names: readonly string[]): string =>
 function filesText(outcome: RestoredFolder | Error): string {
   const words = learningMessages().continued;
   if (outcome instanceof Error) return words.failed(outcome.message);
-  const { restored, kept, backup, copy } = outcome;
+  const { restored, kept, backup, savedFolder } = outcome;
   return [
     restored.length > 0 && words.restoredFiles(listOf(restored)),
     kept.length > 0 && words.keptFiles(listOf(kept)),
-    copy !== undefined && words.copy(copy),
+    savedFolder !== undefined && words.savedFolder(savedFolder),
     backup !== undefined && words.backup(backup),
   ]
     .filter(Boolean)
