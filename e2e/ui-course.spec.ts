@@ -362,7 +362,7 @@ async function playByTaps(page: Page, id: string, steps: number): Promise<void> 
     await solveStep(page, inspect);
     const next = page.locator(".lesson footer .primary");
     await expectReachable(next);
-    await expect.soft(page.locator(".lesson-answered")).toBeInViewport();
+    for (const why of await page.locator("[data-why] > div").all()) await expect.soft(why).toBeInViewport();
     await inspect("why");
     if (step < steps) await next.tap();
   }

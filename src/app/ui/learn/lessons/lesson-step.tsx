@@ -1,4 +1,5 @@
 /** Renders a step (its question, then its task, then its result) and the controls that lead to another. */
+import { clsx } from "clsx";
 import { Check, ChevronLeft, ChevronRight, RotateCcw } from "lucide-react";
 import { useEffect, useLayoutEffect, useRef, type ReactNode } from "react";
 import { learningMessages } from "../../../i18n/learning";
@@ -174,6 +175,38 @@ function Introduction({ step, state }: StepProps): ReactNode {
   return <Section label={<span lang={state.playing?.lang}>{step.title}</span>}>{content}</Section>;
 }
 
+/** The share of the panel's height that the explanation gets at least, unless it is shorter. */
+const MIN_WHY_SHARE = 0.6;
+
+/** A phone's panel may be filled by the answers and the evidence. */
+function revealOnPhone(why: Element | null | undefined): void {
+  const body = why?.closest("[data-small] .lesson-body");
+  if (!why || !body) return;
+  const { top, height } = why.getBoundingClientRect();
+  const hidden =
+    top + Math.min(height, MIN_WHY_SHARE * body.clientHeight) - body.getBoundingClientRect().bottom;
+  if (hidden > 0) body.scrollBy(0, hidden);
+}
+
+/** On a phone, the label repeats the verdict, since the marked answers may have scrolled away. */
+function WhyLabel({ step, state }: StepProps): ReactNode {
+  const { why, marks } = lessonMessages();
+  const isRight = step.question?.answers[state.answer ?? -1]?.right;
+  return (
+    <>
+      {why}
+      {isRight !== undefined && (
+        <span
+          aria-hidden
+          className={clsx("float-right hidden in-data-small:block", isRight ? "text-good" : "text-bad")}
+        >
+          {marks[isRight ? "right" : "wrong"]}
+        </span>
+      )}
+    </>
+  );
+}
+
 function Result({ step, state }: StepProps): ReactNode {
   const present = useUi((ui) => ui.present);
   const flags = useWorkFlags(["shows-explanation"]);
@@ -185,6 +218,7 @@ function Result({ step, state }: StepProps): ReactNode {
       // If not everything fits, the marked answers stay visible.
       for (const part of ["[data-why]", ".lesson-answered ul"])
         result.current?.querySelector(part)?.scrollIntoView({ block: "nearest" });
+      revealOnPhone(result.current?.querySelector("[data-why]"));
     };
     reveal();
     // Slow evidence arrives after the explanation, and pushes it down.
@@ -209,7 +243,7 @@ function Result({ step, state }: StepProps): ReactNode {
       <ScenarioButton step={step} />
       <EvidenceBlocks step={step} state={state} />
       {step.why !== "" && (
-        <Section className="present:leading-[1.28]" data-why label={lessonMessages().why}>
+        <Section className="present:leading-[1.28]" data-why label={<WhyLabel step={step} state={state} />}>
           <div>
             <LessonText text={step.why} />
           </div>
