@@ -169,6 +169,12 @@ export const sequence: SequenceMessages = {
     write: "steht in etcd",
   },
   empty: "Tu etwas mit dem Cluster. Hier siehst du dann, wer es wem sagt.",
+  noRows: {
+    decisions: "Bisher hat deshalb keine Komponente eine Entscheidung getroffen.",
+    writes: "Bisher hat das keinen Schreibzugriff auf den API-Server ausgelöst.",
+    messages: "Bisher hat das keine Nachricht zwischen Komponenten ausgelöst.",
+  },
+  showMessages: "Alle Nachrichten zeigen",
   quiet: "Heartbeats, Probes und die Anfragen der Nutzer sind weggelassen.",
   cut: (rows) => `Das sind die ersten ${rows} Zeilen. Es folgten mehr.`,
   forgotten: "Die Aufzeichnung hat einen Teil davon vergessen.",

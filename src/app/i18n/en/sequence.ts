@@ -195,6 +195,12 @@ export const sequence = {
     write: "written to etcd",
   },
   empty: "Change something in the cluster to see the messages between components.",
+  noRows: {
+    decisions: "So far, no component has made a decision because of this.",
+    writes: "So far, this has caused no write to the API server.",
+    messages: "So far, this has caused no message between components.",
+  },
+  showMessages: "Show every message",
   quiet: "Heartbeats, probes and user traffic are hidden.",
   cut: (rows: number) => `Only the first ${rows} rows are shown.`,
   forgotten: "Part of this trace is no longer recorded.",

@@ -64,6 +64,7 @@ function Exchange({ detail, onClose }: { readonly detail: Detail; readonly onClo
 
 function Notice({ view, replay }: { readonly view: SequenceView; readonly replay: () => void }): ReactNode {
   const words = sequenceMessages();
+  const isFigure = use(FigurePictureContext) !== null;
   if (view.progress !== undefined)
     return (
       <>
@@ -76,7 +77,21 @@ function Notice({ view, replay }: { readonly view: SequenceView; readonly replay
         {words.forgotten} <Button onClick={replay}>{words.replay}</Button>
       </>
     );
-  return view.isCut ? words.cut(view.rows.length) : !view.root && words.empty;
+  if (view.isCut) return words.cut(view.rows.length);
+  if (!view.root) return words.empty;
+  return (
+    view.lanes.length === 0 &&
+    !isFigure && (
+      <span className="seq-no-arrows">
+        {words.noRows[view.depth]}{" "}
+        {view.depth !== "messages" && (
+          <Button onClick={() => updateDiagram({ depth: "messages", row: null })}>
+            {words.showMessages}
+          </Button>
+        )}
+      </span>
+    )
+  );
 }
 
 /** Handles Escape before the global shortcut, except in menus and fields. */
