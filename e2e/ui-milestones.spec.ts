@@ -70,6 +70,10 @@ test("quick clicks on + are one action, with one story and one Undo", async ({ p
   await page.keyboard.press("z");
   await expect(field).toHaveValue("3");
   await expect(page.locator(".transport .undo")).toHaveCount(0);
+  await field.fill("2,5");
+  await field.press("Enter");
+  await expect(page.getByText("“2,5” is not a number of replicas")).toBeVisible();
+  await expect(field).toHaveValue("3");
 });
 
 test("a lesson that points at a workload's buttons brings it into the bar", async ({ page }) => {

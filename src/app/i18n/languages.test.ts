@@ -81,6 +81,7 @@ type Values<Table> = { [K in keyof Table]: (values: Table[K]) => void }[keyof Ta
 
 const LANGUAGES: Readonly<Record<string, Translations>> = {
   en: {
+    decimalMark: ".",
     text: english,
     formatProblems,
     manifestHelp,

@@ -3,7 +3,7 @@ import type { NodeChip, NodeView } from "../../scene/model/hosts";
 import type { PodView } from "../../scene/model/pods";
 import type { Verdict } from "../../scene/why/reasons";
 import { text } from "./text";
-import { quantityText } from "./units";
+import { decimalText, quantityText } from "./units";
 
 export const RESOURCES = ["cpu", "memory"] as const;
 export type Resource = (typeof RESOURCES)[number];
@@ -27,7 +27,7 @@ export function capacityText(node: NodeView, resource: Resource, isShort = false
   const steps = resource === "cpu" && !isShort ? 100 : 10;
   const unit = resource === "cpu" ? 1000 : GIB;
   const [requested = "", total = ""] = amountsOf(node, resource).map((amount) =>
-    text.placement.number(Math.ceil((amount * steps) / unit) / steps),
+    decimalText(Math.ceil((amount * steps) / unit) / steps),
   );
   const suffix = resource === "cpu" ? "" : "Gi";
   return isShort
@@ -37,13 +37,12 @@ export function capacityText(node: NodeView, resource: Resource, isShort = false
 
 /** "3 CPU, 512Mi"; empty for a pod without requests. */
 export function requestsText({ cpuMilli, memoryBytes }: PodView): string {
-  const { number } = text.placement;
   const mebibytes = Math.ceil(memoryBytes / MIB);
   const memory =
     mebibytes % 512 === 0 && mebibytes > 512
-      ? `${number(mebibytes / 1024)}Gi`
+      ? `${decimalText(mebibytes / 1024)}Gi`
       : mebibytesText(memoryBytes < MIB ? memoryBytes : mebibytes * MIB);
-  return [cpuMilli > 0 ? `${number(cpuMilli / 1000)} CPU` : [], memoryBytes > 0 ? memory : []]
+  return [cpuMilli > 0 ? `${decimalText(cpuMilli / 1000)} CPU` : [], memoryBytes > 0 ? memory : []]
     .flat()
     .join(" · ");
 }

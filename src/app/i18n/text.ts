@@ -66,6 +66,7 @@ import type { HomeworkLabMessages } from "./en/homework-labs";
 import type { LabResultMessages } from "./en/lab-results";
 import type { SyntaxFaultMessages } from "./en/syntax-faults";
 import type { denialReason } from "./en/policy-denial";
+import { setDecimalMark } from "./units";
 
 export * from "./units";
 
@@ -75,6 +76,7 @@ type Text = typeof english;
 
 /** A complete translation. Typed after the English messages, so that none can be missing. */
 export interface Translations {
+  readonly decimalMark: string;
   readonly text: Text;
   readonly views: typeof views;
   readonly phrases: PhraseMessages;
@@ -164,5 +166,6 @@ export async function activateLanguage(language: Language): Promise<boolean> {
   if (requested !== language) return false;
   activeTranslations = loaded;
   text = loaded?.text ?? english;
+  setDecimalMark(loaded?.decimalMark ?? ".");
   return true;
 }

@@ -1,7 +1,8 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import type { PodView } from "../../scene/model/pods";
 import { bytesText, mebibytesText, requestsText } from "./placement";
-import { withUnbrokenUnits } from "./units";
+import { activateLanguage } from "./text";
+import { clockText, exactSpanText, quantityText, sizeText, speedText, withUnbrokenUnits } from "./units";
 
 it.each([
   ["hold for 120 s.", "hold for 120\u00A0s."],
@@ -20,4 +21,22 @@ it.each([
   expect([bytesText(memoryBytes), mebibytesText(memoryBytes), requestsText(pod)]).toEqual(
     Array(3).fill(expected),
   );
+});
+
+it("uses the language's decimal mark", async () => {
+  const texts = (): string =>
+    [
+      clockText(3.3e6),
+      exactSpanText(1.7e6),
+      speedText(0.25),
+      speedText(1.5),
+      sizeText(1500, 0),
+      quantityText(1.5 * 2 ** 30, String),
+    ].join(" ");
+  expect(texts()).toBe("00:03.3 1.7 s 0.3× 1.5× 1.5 CPU · 0 GiB 1.5Gi");
+  onTestFinished(async () => {
+    await activateLanguage("en");
+  });
+  await activateLanguage("de");
+  expect(texts()).toBe("00:03,3 1,7 s 0,3× 1,5× 1,5 CPU · 0 GiB 1,5Gi");
 });

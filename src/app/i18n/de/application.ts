@@ -1,4 +1,5 @@
 import type { ApplicationMessages } from "../en/application";
+import { decimalText } from "../units";
 
 export const application: ApplicationMessages = {
   graph: (namespace) => `Die Anwendung im Namespace ${namespace}`,
@@ -70,7 +71,7 @@ export const application: ApplicationMessages = {
     refers: (to) => `Verweist auf ${to}.`,
   },
   idle: "kein Aufruf",
-  rate: (perSecond) => `${String(perSecond).replace(".", ",")} /s`,
+  rate: (perSecond) => `${decimalText(perSecond)} /s`,
   allFail: "nur Fehler",
   partlyFail: "teils Fehler",
   someFail: (percent) => `${percent}% Fehler`,

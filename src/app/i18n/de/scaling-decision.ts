@@ -1,6 +1,6 @@
 /** German messages for an autoscaler's last decision. */
 import type { ScalingDecision } from "../../../scene/application/scaling-decision";
-import { exactSpanText } from "../units";
+import { decimalText, exactSpanText } from "../units";
 
 const METRICS: ReadonlyMap<string, string> = new Map([
   ["cpu", "Die CPU-Nutzung"],
@@ -15,7 +15,7 @@ function demandText(decision: Extract<ScalingDecision, { metric: string }>): str
   if (decision.cause === "tolerance")
     return (
       `${name} liegt bei ${current}, das Ziel bei ${target}. ` +
-      `Abweichungen bis ${decision.percent}% des Ziels ignoriert der Autoscaler.`
+      `Abweichungen bis ${decimalText(decision.percent)}% des Ziels ignoriert der Autoscaler.`
     );
   const formula = `${name} verlangt ${replicas} × ${current} / ${target} Replicas, aufgerundet ${needed}.`;
   if (decision.cause === "unconfirmed")

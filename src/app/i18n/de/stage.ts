@@ -2,6 +2,7 @@
 import type { Translations } from "../text";
 import { majorityOf } from "../../../shared/kubernetes/quorum";
 import { plural } from "./plural";
+import { decimalText } from "../units";
 
 const ROLES: Readonly<Record<string, string>> = {
   follower: "Follower",
@@ -110,10 +111,10 @@ export const stage: Pick<
     workersRange: (from, to) => `Worker ${from}–${to}`,
     readyOf: (ready, total) => `${ready}/${total} bereit`,
     pods: (count) => plural(count, "Pod", "Pods"),
-    slowDisk: (times) => `Ihre Disk ist ${times}-mal so langsam, wie sie sein sollte.`,
+    slowDisk: (times) => `Ihre Disk ist ${decimalText(times)}-mal so langsam, wie sie sein sollte.`,
     badLink: (a, b) => `Das Netzwerk zwischen ${a} und ${b} ist schlecht. Ein Klick heilt es.`,
-    delay: (ms) => `+${ms} ms`,
-    lost: (share) => `${share} % weg`,
+    delay: (ms) => `+${decimalText(ms)} ms`,
+    lost: (share) => `${decimalText(share)} % weg`,
     cutLink: (a, b) => `Das Netzwerk zwischen ${a} und ${b} ist getrennt. Ein Klick verbindet es.`,
     more: (count) => `+${count}`,
     cutHint:
@@ -179,7 +180,6 @@ export const stage: Pick<
     cpu: "CPU",
     memory: "RAM",
     memoryShort: "RAM",
-    number: (value) => `${value}`.replace(".", ","),
     bytes: (count) => `${count} Byte`,
     of: (requested, total) => `${requested} von ${total}`,
     requested: (resource, amounts) => `${resource}: ${amounts} angefordert (Requests).`,
@@ -290,6 +290,7 @@ export const stage: Pick<
     budget: (name, count) => `Budget ${name}: mindestens ${count} bereit`,
     blocksDrain: (host) => `Es blockiert den Drain von ${host}`,
     pendingScale: (now, desired) => `${now} → ${desired}, angefragt…`,
+    notACount: (typed) => `„${typed}“ ist keine Anzahl von Replicas`,
     tooMany: (replicas) => `${replicas} sind zu viele für die Bühne`,
     replicaLimit: (max) => `Sie fordert höchstens ${max} Replicas an. Mit kubectl scale geht mehr.`,
     job: { done: "fertig", running: "laufend", waiting: "nicht laufend", failed: "fehlgeschlagen" },

@@ -22,6 +22,7 @@ import { mechanismCaptions } from "./mechanism-captions";
 import { masterCaptions } from "./masters";
 import { storageCaptions } from "./storage-captions";
 import { captionAdvice } from "./caption-advice";
+import { decimalText } from "../units";
 
 const theContainer = (name?: string): string => (name ? `den Container ${name}` : "den Container");
 
@@ -126,10 +127,10 @@ const captionMessages: StoryMessages["captions"] = {
   "you-slowed-disk": ({ host, factor }) =>
     factor === 1
       ? `Die Disk von ${host} ist wieder so schnell wie zuvor.`
-      : `Die Disk von ${host} ist jetzt ${factor}-mal so langsam.`,
+      : `Die Disk von ${host} ist jetzt ${decimalText(factor)}-mal so langsam.`,
   "you-set-traffic": ({ rate }) => `Nutzer senden jetzt ${plural(rate, "Anfrage", "Anfragen")} pro Sekunde.`,
   "you-sent-users": ({ kind, name, rate }) =>
-    `Nutzer senden jetzt ${rate === undefined ? "ihre Anfragen" : `${rate} Anfragen/s`} ` +
+    `Nutzer senden jetzt ${rate === undefined ? "ihre Anfragen" : `${decimalText(rate)} Anfragen/s`} ` +
     `an ${kind === "URL" ? "die" : "den"} ${kind} ${name}.`,
   "you-typed": ({ line, byLesson = false, byMouse = false, noMajority }) =>
     waiting(
@@ -200,9 +201,9 @@ const captionMessages: StoryMessages["captions"] = {
   "network-set": ({ host, ms, percent }) =>
     `Das Netz von ${host} ` +
     (percent > 0
-      ? `verliert ${percent} % der Pakete.`
+      ? `verliert ${decimalText(percent)} % der Pakete.`
       : ms > 0
-        ? `braucht ${ms} ms länger.`
+        ? `braucht ${decimalText(ms)} ms länger.`
         : "ist wieder schnell."),
   "fault-began": (values) => [ofFault(values, "began"), faultCaptions[values.fault].detail],
   "fault-ended": (values) => ofFault(values, "ended"),

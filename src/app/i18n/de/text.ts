@@ -233,6 +233,8 @@ export const text: Translations["text"] = {
     bind: (name) => `Welche Maschine für ${name}?`,
     scale: (name) => `Wie viele Replicas von ${name}?`,
     image: (name) => `Welches Image für ${name}?`,
+    wholeNumber: (max) =>
+      max === undefined ? "Gib eine ganze Zahl ein, etwa 3." : `Gib eine ganze Zahl von 0 bis ${max} ein.`,
     ok: "OK",
     cancel: "Abbrechen",
     typed: "Wolltest du einen Befehl eingeben? Öffne zuerst das Terminal.",

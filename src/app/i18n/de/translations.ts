@@ -66,6 +66,7 @@ import { why } from "./why";
 import { workstation } from "./workstation";
 
 export const german: Translations = {
+  decimalMark: ",",
   text,
   views,
   phrases,

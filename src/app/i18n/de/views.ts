@@ -1,6 +1,7 @@
 /** German descriptions of user actions and entity states. */
 import type { Translations } from "../text";
 import { faultCaptions } from "./faults";
+import { decimalText } from "../units";
 
 const other = (host: string): string => (host === "*" ? "alle anderen" : host);
 
@@ -12,7 +13,7 @@ const actionMessages: Translations["views"]["actions"] = {
   cut: ({ a, b }) => `${a} – ${other(b)} trennen`,
   heal: ({ a, b }) => `${a} – ${other(b)} verbinden`,
   "bad-link": ({ a, b }) => `schlechte Leitung ${a} – ${other(b)}`,
-  "slow-disk": ({ host, factor }) => `Disk von ${host} ×${factor}`,
+  "slow-disk": ({ host, factor }) => `Disk von ${host} ×${decimalText(factor)}`,
   fault: ({ fault, target, on }) => faultCaptions[fault].mark[on ? 0 : 1].replace("%", target),
   "trace-request": ({ url }) => `Anfrage an ${url}`,
   "send-request": ({ host, service }) => `Anfrage an ${service} über ${host}`,
@@ -26,7 +27,7 @@ const actionMessages: Translations["views"]["actions"] = {
   "replace-master": ({ host }) => `${host} ersetzen`,
   "remove-master": ({ host }) => `${host} entfernen`,
   "traffic-target": ({ kind, name }) => `Nutzer ${kind === "URL" ? "zur" : "zum"} ${kind} ${name}`,
-  traffic: ({ rate }) => `${rate} Anfragen/s`,
+  traffic: ({ rate }) => `${decimalText(rate)} Anfragen/s`,
   "cloud-out": () => "Ausfall der Cloud",
   "cloud-back": () => "Cloud ist zurück",
   typed: ({ line }) => line,

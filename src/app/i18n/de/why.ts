@@ -7,7 +7,7 @@ import { baseName } from "../../../shared/text/path";
 import { httpErrorText } from "./problems";
 import { denialReason } from "./policy-denial";
 import { nameList } from "../name-list";
-import { spanText } from "../units";
+import { decimalText, spanText } from "../units";
 import { instanceName } from "./start-stop";
 import { scalingDecisionText } from "./scaling-decision";
 import { plural } from "./plural";
@@ -83,7 +83,9 @@ const reasons: WhyMessages["reasons"] = {
   "slow-disk": ({ host, times: count }) => `Die Disk von ${host} ist ${count}-mal so langsam wie sonst.`,
   "bad-link": ({ host, ms, percent }) =>
     `Zwischen ${host} und der API ` +
-    (percent > 0 ? `gehen ${percent} % der Pakete verloren.` : `braucht jedes Paket ${ms} ms länger.`),
+    (percent > 0
+      ? `gehen ${decimalText(percent)} % der Pakete verloren.`
+      : `braucht jedes Paket ${decimalText(ms)} ms länger.`),
   "process-down": ({ host, process }) => `${process} läuft nicht auf ${host}.`,
   "process-starting": ({ host, process }) => `${process} startet gerade auf ${host}.`,
   "not-started": ({ host, process }) => `${process} läuft auf ${host} nicht und wartet auf den Start.`,

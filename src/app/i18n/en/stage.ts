@@ -176,7 +176,6 @@ export const stage = {
     cpu: "CPU",
     memory: "Memory",
     memoryShort: "RAM",
-    number: (value: number) => `${value}`,
     bytes: (count: number) => plural(count, "byte"),
     of: (requested: string, total: string) => `${requested} of ${total}`,
     requested: (resource: string, amounts: string) => `${resource}: ${amounts} requested.`,
@@ -295,6 +294,7 @@ export const stage = {
     budget: (name: string, count: number) => `Budget ${name}: at least ${count} ready`,
     blocksDrain: (host: string) => `It blocks the drain of ${host}`,
     pendingScale: (now: number, desired: number) => `${now} → ${desired}, sending…`,
+    notACount: (typed: string) => `“${typed}” is not a number of replicas`,
     tooMany: (replicas: number) => `${replicas} replicas exceed the limit`,
     replicaLimit: (max: number) =>
       `This control scales to at most ${max} replicas. Use kubectl scale for more.`,

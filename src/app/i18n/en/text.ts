@@ -235,6 +235,8 @@ export const text = {
     bind: (name: string) => `Which machine for ${name}?`,
     scale: (name: string) => `How many replicas of ${name}?`,
     image: (name: string) => `Which image for ${name}?`,
+    wholeNumber: (max?: number): string =>
+      max === undefined ? "Enter a whole number, such as 3." : `Enter a whole number from 0 to ${max}.`,
     ok: "OK",
     cancel: "Cancel",
     typed: "Did you mean to type a command? Open the terminal first.",

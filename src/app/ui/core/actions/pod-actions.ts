@@ -74,7 +74,7 @@ const scaleToAction: Action = {
     if (!workload) return;
     const value = String(targetReplicasOf(workload));
     void prompt({ title: text.prompts.scale(workload.name), value, type: "number" }).then((input) => {
-      if (input !== null && /^\d+$/.test(input)) scaleTo(workload, Number(input));
+      if (input !== null) scaleTo(workload, Number(input));
     });
   },
 };

@@ -1,5 +1,6 @@
 /** Scales workloads. Quick clicks add up to one action, and the target is shown optimistically. */
 import { create } from "zustand";
+import { wholeNumberIn } from "../../../../shared/text/whole-number";
 import type { WorkloadView } from "../../../worker/protocol/protocol";
 import { text } from "../../../i18n/text";
 import { sceneOf, useCluster, type ClusterState } from "../scene/cluster-store";
@@ -101,6 +102,14 @@ export function scaleTo(workload: WorkloadView, replicas: number): void {
   if (burst?.id === workload.id) burst.cancel();
   usePendingReplicas.setState({ [workload.id]: replicas });
   if (!inFlight.has(workload.id)) sendTarget(workload);
+}
+
+/** Like `scaleTo`, for the text of a field. An empty text or the current count changes nothing. */
+export function scaleToTyped(workload: WorkloadView, typed: string): void {
+  const replicas = wholeNumberIn(typed);
+  if (replicas === undefined && typed.trim() !== "")
+    toast("bad", text.ledger.notACount(typed), text.prompts.wholeNumber());
+  else if (replicas !== undefined && replicas !== targetReplicasOf(workload)) scaleTo(workload, replicas);
 }
 
 /** Ends after a pause in the clicks, or before any other action. Clicks that cancel out send nothing. */

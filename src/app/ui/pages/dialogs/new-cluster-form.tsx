@@ -6,7 +6,8 @@ import { attempt } from "../../core/actions/requests";
 import type { ClusterConfig } from "../../../worker/protocol/protocol";
 import { Button } from "../../core/components/button";
 import { PanelDialog } from "../../core/components/dialog";
-import { Checkbox, Field, GroupLabel, Input, TextArea } from "../../core/components/field";
+import { Checkbox, Field, GroupLabel, TextArea } from "../../core/components/field";
+import { WholeNumberInput } from "../../core/components/whole-number-input";
 import { menuMessages } from "../../../i18n/menus";
 import { text } from "../../../i18n/text";
 import { MASTER_COUNTS, MAX_SEED, MAX_WORKERS } from "../../core/navigation/build-address";
@@ -87,11 +88,8 @@ function NumberField(props: {
 }): ReactNode {
   return (
     <Field label={props.label} className="flex-1">
-      <Input
-        type="number"
-        min={0}
+      <WholeNumberInput
         max={props.max}
-        required
         value={props.value}
         onChange={(event) => props.onChange(event.target.value)}
       />

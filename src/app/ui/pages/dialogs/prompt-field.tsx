@@ -3,6 +3,7 @@ import { useEffect, useRef } from "react";
 import type { FormEvent, KeyboardEvent, ReactNode } from "react";
 import { Button, ButtonRow } from "../../core/components/button";
 import { Field, Input } from "../../core/components/field";
+import { WholeNumberInput } from "../../core/components/whole-number-input";
 import { PromptCard } from "../../core/components/card";
 import { text } from "../../../i18n/text";
 import { closeLayer } from "../../core/navigation/navigation";
@@ -40,11 +41,11 @@ export function PromptField({
       aria-label={title}
     >
       <Field label={title} layout="stacked">
-        <Input
-          ref={field}
-          defaultValue={value}
-          {...(type === "number" ? { type, min: 0, required: true } : { type })}
-        />
+        {type === "number" ? (
+          <WholeNumberInput ref={field} defaultValue={value} />
+        ) : (
+          <Input ref={field} defaultValue={value} type={type} />
+        )}
       </Field>
       {choices && choices.length > 0 && (
         <ul className="m-0 grid list-none gap-0.5 p-0">

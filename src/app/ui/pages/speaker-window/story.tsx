@@ -2,7 +2,7 @@
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
 import { formatCaption } from "../../../i18n/captions";
-import { clockText, spanText } from "../../../i18n/text";
+import { decimalText, clockText, spanText } from "../../../i18n/text";
 import { sceneOf, useCluster, currentScene } from "../../core/scene/cluster-store";
 import type { ClusterState } from "../../core/scene/cluster-store";
 import { onSlowPaint } from "../../core/scene/ticker";
@@ -18,7 +18,7 @@ const MINUTE = 60_000_000;
 /** Formats virtual time until an event: tenths of a second, or minutes and seconds. */
 export function formatCountdown(micros: number): string {
   const tenths = Math.round(Math.max(0, micros) / 1e5);
-  if (tenths < 600) return `+${(tenths / 10).toFixed(1)} s`;
+  if (tenths < 600) return `+${decimalText(tenths / 10, 1)} s`;
   const seconds = Math.round(tenths / 10);
   return `+${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
 }

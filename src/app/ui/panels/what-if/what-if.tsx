@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
 import { DEFAULT_SCENARIO_DURATION } from "../../../../engine/scenarios/experiment";
 import { attempt } from "../../core/actions/requests";
-import { withUnbrokenUnits } from "../../../i18n/units";
+import { decimalText, withUnbrokenUnits } from "../../../i18n/units";
 import { Button } from "../../core/components/button";
 import { TwinFaultList } from "../../core/components/twin-fault-list";
 import { useRestoreFocus } from "../../core/hooks/focus";
@@ -52,7 +52,7 @@ function Progress(): ReactNode {
   const isChancy = subject !== "lose-pod workload" && results.length > 0;
   return (
     <p className="progress">
-      <Status result={words.finished(runCount, (took / 1000).toFixed(1))} />
+      <Status result={words.finished(runCount, decimalText(took / 1000, 1))} />
       {busy && <Button onClick={stopScenarios}>{words.stop}</Button>}
       {!busy && isChancy && others.length === 0 && (
         <Button onClick={() => attempt(words.chance, runWithOtherSeeds())}>{words.chance}</Button>

@@ -8,6 +8,7 @@ import { withShortNames } from "../../../i18n/short-names";
 import { formatShortDuration } from "../../../i18n/span";
 import { formatCaption, type CaptionText } from "../../../i18n/captions";
 import { userActionText } from "../../../i18n/views";
+import { decimalText } from "../../../i18n/units";
 import { currentScene, useCluster } from "../../core/scene/cluster-store";
 
 export interface LaneName {
@@ -59,7 +60,7 @@ export const fullName = (lane: Lane): string => `${nameOf(lane).title} ${nameOf(
 
 /** Formats a duration, such as 12 ms, 1.26 s or 346 s. */
 export const timeText = (us: number): string =>
-  us >= 1e6 && us < 1e7 ? `${(us / 1e6).toFixed(2)} s` : formatShortDuration(us);
+  us >= 1e6 && us < 1e7 ? `${decimalText(us / 1e6, 2)} s` : formatShortDuration(us);
 
 export function rootText({
   label: { key, name, value, age },

@@ -4,7 +4,7 @@ import type { KeyboardEvent, ReactNode } from "react";
 import { Minus, Plus } from "lucide-react";
 import { text } from "../../../i18n/text";
 import type { WorkloadView } from "../../../worker/protocol/protocol";
-import { canScaleTo, scaleBy, scaleTo, useTargetReplicas } from "../../core/actions/scaling";
+import { canScaleTo, scaleBy, scaleToTyped, useTargetReplicas } from "../../core/actions/scaling";
 import { Button } from "../../core/components/button";
 
 /** More digits would push the buttons out of the row. */
@@ -16,7 +16,7 @@ function WantField(props: { readonly workload: WorkloadView; readonly wanted: nu
   const [typed, setTyped] = useState<string | null>(null);
   const shown = typed ?? String(wanted);
   const commit = (): void => {
-    if (typed !== null && typed !== "" && Number(typed) !== wanted) scaleTo(workload, Number(typed));
+    if (typed !== null) scaleToTyped(workload, typed);
     setTyped(null);
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
@@ -39,7 +39,7 @@ function WantField(props: { readonly workload: WorkloadView; readonly wanted: nu
       value={shown}
       maxLength={MAX_DIGITS}
       onFocus={(event) => event.target.select()}
-      onChange={(event) => setTyped(event.target.value.replace(/\D/g, ""))}
+      onChange={(event) => setTyped(event.target.value)}
       onBlur={commit}
       onKeyDown={onKeyDown}
     />

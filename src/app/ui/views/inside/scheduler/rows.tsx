@@ -4,6 +4,7 @@ import type { AttemptView, DroppedRow, FeasibleNode } from "../../../../../scene
 import { insideMessages } from "../../../../i18n/inside";
 import { withShortNames } from "../../../../i18n/short-names";
 import { bytesText } from "../../../../i18n/placement";
+import { decimalText } from "../../../../i18n/units";
 import { useCluster } from "../../../core/scene/cluster-store";
 import { Card, Value } from "../../shared/kit/card";
 import { Node } from "../../shared/kit/node";
@@ -12,7 +13,7 @@ import { Result, useStation } from "../station";
 
 /** Formats a resource quantity in the units used in manifests. */
 export const amountText = (of: "cpu" | "memory", amount: number): string =>
-  of === "cpu" ? `${amount / 1000}\u00a0CPU` : bytesText(amount).replace(" ", "\u00a0");
+  of === "cpu" ? `${decimalText(amount / 1000)}\u00a0CPU` : bytesText(amount).replace(" ", "\u00a0");
 
 export const pluginName = (name: string): string => insideMessages().scheduler.scores[name]?.[0] ?? name;
 
