@@ -96,6 +96,9 @@ test("a link restores pod placement in another browser, and a corrupt link shows
     await expect(other.getByText(why)).toBeVisible();
     expect(await hash(other)).toBe(then);
   }
+  await kept(other);
+  await other.reload();
+  await expect(offer(other)).toContainText("worker-1");
   await context.close();
 });
 
@@ -190,7 +193,7 @@ test("opened manifests are copied to the workstation, shown and applied; binary 
   for (const name of ["one", "two", "three"])
     await expect(rows.filter({ hasText: `configmap/${name} created` })).toHaveCount(1);
   await choose([{ name: "app.zip", buffer: Buffer.from([0x50, 0x4b, 3, 4, 0, 0, 0xff, 0xfe]) }]);
-  await expect(page.getByText("It is an archive")).toBeVisible();
+  await expect(page.getByText("The zip file is empty, damaged")).toBeVisible();
 });
 
 test("an action survives an immediate reload", async ({ page }) => {

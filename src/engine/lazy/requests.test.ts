@@ -78,6 +78,8 @@ function examples(now: number): Examples {
       { t: "render-chart", chart: { directory: "/root/a", files: [], release: "a", valuesFiles: [] } },
     ],
     "release-manifest": [{ t: "release-manifest", release: "a" }],
+    "still-applied": [{ t: "still-applied", applied: { at: 0, objects: [] } }],
+    "terminal-edits": [{ t: "terminal-edits", files: [], folderId: undefined }],
     "applied-entries": [{ t: "applied-entries" }],
     "controller-sources": [{ t: "controller-sources", files: [] }],
     "shell-input": [{ t: "shell-input", id: "line-1", input: { kind: "end" } }],

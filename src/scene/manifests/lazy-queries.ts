@@ -7,6 +7,8 @@ import type { controllerSources } from "./workstation/controller-sources";
 import type { folderDiff } from "./workstation/folder-diff";
 import type { beginFolderLine } from "./workstation/folder-line";
 import type { folderObjects } from "./workstation/folder-objects";
+import type { isStillApplied } from "./workstation/applied-objects";
+import type { terminalEdits } from "./workstation/terminal-edits";
 import type { builtInSchemas } from "./help/built-in-schemas";
 import type { customSchema } from "./help/custom-schema";
 import type { objectSummaries } from "./help/object-summaries";
@@ -16,6 +18,8 @@ interface ManifestQueries {
   readonly controllerSources: typeof controllerSources;
   readonly folderDiff: typeof folderDiff;
   readonly folderObjects: typeof folderObjects;
+  readonly isStillApplied: typeof isStillApplied;
+  readonly terminalEdits: typeof terminalEdits;
   readonly authoredAt: typeof authoredAt;
   readonly slideObjects: typeof slideObjects;
   readonly checkManifests: typeof checkManifests;

@@ -6,6 +6,9 @@ export const WORKSTATION_HOME = "/root";
 
 export const folderPath = (name: string): string => `${WORKSTATION_HOME}/${name}`;
 
+/** A dropped folder arrives as this archive, which is unpacked in the home directory. */
+export const DROPPED_ARCHIVE = "/tmp/dropped.tar";
+
 export interface FolderContent {
   readonly id: string;
   readonly name: string;
@@ -38,6 +41,12 @@ export interface FolderOutcome {
   readonly blocked: readonly string[];
 }
 
+/** The objects that a line has applied, as they were stored at the time `at`. */
+export interface AppliedObjects {
+  readonly at: number;
+  readonly objects: readonly { readonly subject: string; readonly uid: string | undefined }[];
+}
+
 export interface FolderLineEnd {
   readonly folders: readonly FolderOutcome[];
   /** The names of the folders that were not written, because their directories hold other files. */
@@ -45,6 +54,7 @@ export interface FolderLineEnd {
   /** The index of the line's history entry. */
   readonly entry: number;
   readonly rejected: readonly RejectedObject[];
+  readonly applied: AppliedObjects;
 }
 
 /** A chart in a folder, as Apply gives it to Helm. */

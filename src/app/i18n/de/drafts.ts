@@ -4,8 +4,6 @@ import type { DraftMessages } from "../en/drafts";
 export const drafts: DraftMessages = {
   offer: (time) => `Du hast ungespeicherte Änderungen vom ${time}.`,
   restore: "Meine Änderungen wiederherstellen",
-  evicted: (name) => `Die ungespeicherten Änderungen an ${name} wurden entfernt`,
-  evictedWhy: "Der Browser behält nur die neuesten Entwürfe.",
   unstored: {
     sessionStorage:
       "Der Speicher des Browsers ist voll oder gesperrt. Speichere deine Änderungen, bevor du diesen Tab schließt.",

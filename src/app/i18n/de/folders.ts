@@ -36,6 +36,13 @@ export const folders: FolderMessages = {
   openInFiles: "In „Dateien“ öffnen",
   uploaded: (count) =>
     count === 1 ? "Die Datei liegt auf der Workstation" : "Die Dateien liegen auf der Workstation",
+  replace: {
+    label: "Ersetzen",
+    hint: (count) =>
+      count === 1
+        ? "Eine Datei dieses Namens hat einen anderen Text. Um beide zu behalten, brich ab und benenne eine um."
+        : `${count} Dateien mit diesen Namen haben andere Texte. Um sie zu behalten, brich ab und benenne sie um.`,
+  },
   noText: "Es ist keine Textdatei dabei.",
   leftOut: "Nicht alles wurde geöffnet",
   leftOutWhy: (names) => `Binärdateien, .git und node_modules werden übersprungen. Übersprungen: ${names}`,

@@ -81,6 +81,13 @@ export const persistence: PersistenceMessages = {
   open: "Öffnen",
   delete: "Löschen",
   deleteOf: (name) => `Sitzung ${name} löschen`,
+  deleteUnnamed: {
+    label: "Sitzungen ohne Namen löschen…",
+    question:
+      "Alle Sitzungen ohne Namen löschen, die nicht geöffnet sind? Das lässt sich nicht rückgängig machen.",
+    confirm: "Löschen",
+    cancel: "Abbrechen",
+  },
   openFile: "Dateien öffnen…",
   openFolder: "Ordner öffnen…",
   drop: "Oder ziehe Dateien auf die Seite: Sitzungen, Manifeste, den Ordner eines Kurses oder andere Texte.",
@@ -121,6 +128,7 @@ export const persistence: PersistenceMessages = {
   tooLongForWorkstation: (millions) =>
     `Eine Datei auf der Workstation darf höchstens ${millions} Millionen Zeichen haben. Diese hat mehr.`,
   isPicture: "Das ist ein Bild. Kubarium öffnet gespeicherte Sitzungen, Manifeste und andere Texte.",
+  badZip: "Die Zip-Datei ist leer, beschädigt oder verschlüsselt.",
   isArchive: "Das ist ein Archiv: Entpacke es und öffne die Dateien darin.",
   waits: "Das Terminal ist beschäftigt",
   waitsWhy:

@@ -2,8 +2,6 @@
 export const drafts = {
   offer: (time: string) => `You have unsaved changes from ${time}.`,
   restore: "Restore my changes",
-  evicted: (name: string) => `The unsaved changes to ${name} were removed`,
-  evictedWhy: "The browser keeps only the newest drafts.",
   unstored: {
     sessionStorage: "The browser's storage is full or blocked. Save your changes before you close this tab.",
     memory: "The browser cannot store this draft. Save your changes before you reload or close this tab.",

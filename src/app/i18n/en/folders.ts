@@ -31,6 +31,13 @@ export const folders = {
   openInFiles: "Open in Files",
   uploaded: (count: number): string =>
     count === 1 ? "The file is on the workstation" : "The files are on the workstation",
+  replace: {
+    label: "Replace",
+    hint: (count: number): string =>
+      count === 1
+        ? "A file with this name has a different text. To keep both, cancel and rename one of them."
+        : `${count} files with these names have different texts. To keep them, cancel and rename them.`,
+  },
   noText: "There is no text file to open.",
   leftOut: "Not everything was opened",
   leftOutWhy: (names: string) => `Files skips binary files, .git and node_modules. Skipped: ${names}`,

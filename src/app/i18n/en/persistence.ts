@@ -77,6 +77,12 @@ export const persistence = {
   open: "Open",
   delete: "Delete",
   deleteOf: (name: string) => `Delete the session ${name}`,
+  deleteUnnamed: {
+    label: "Delete untitled sessions…",
+    question: "Delete all untitled sessions that are not open? You cannot undo this.",
+    confirm: "Delete",
+    cancel: "Cancel",
+  },
   openFile: "Open files…",
   openFolder: "Open a folder…",
   drop: "Or drop files on the page: saved sessions, manifests, a course folder, or any text file.",
@@ -113,6 +119,7 @@ export const persistence = {
   tooLongForWorkstation: (millions: number) =>
     `The file exceeds the workstation's limit of ${millions} million characters.`,
   isPicture: "It is an image. Kubarium opens saved sessions, manifests and other text files.",
+  badZip: "The zip file is empty, damaged or encrypted.",
   isArchive: "It is an archive. Extract it, then open the files.",
   waits: "The terminal is busy",
   waitsWhy:

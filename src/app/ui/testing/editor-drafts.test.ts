@@ -132,7 +132,7 @@ test("with full storage, a draft survives a reload, and leaving the page needs a
   expect(page.drafts()).toMatchObject([{ text: "last", storage: "memory" }]);
 });
 
-test("the oldest drafts go with a message, and damaged records are ignored", async () => {
+test("no draft is evicted, and damaged records are ignored", async () => {
   const record = { format: 1, editor: "file", subject: "a", name: "a", text: "a", saved: 1 };
   const damaged = ["{", "null", { ...record, format: 2 }, { ...record, text: 1 }, { ...record, saved: 1e99 }];
   for (const [n, value] of damaged.entries())
@@ -140,12 +140,8 @@ test("the oldest drafts go with a message, and damaged records are ignored", asy
   const page = await loadPage();
   expect(page.drafts()).toEqual([]);
   for (let n = 0; n <= 20; n++) page.open(`vi file${n}`).change("text");
-  expect(page.useUi.getState().toasts).toMatchObject([
-    { title: "The unsaved changes to file0 were removed" },
-  ]);
-  expect((await loadPage()).drafts()).toHaveLength(20);
   for (let n = 0; n < 4; n++) page.open(`vi large${n}`).change("x".repeat(300_000));
-  expect(page.drafts().map(({ name }) => name)).toEqual(["large3", "large2", "large1"]);
+  expect((await loadPage()).drafts()).toHaveLength(25);
 });
 
 test("a draft of Edit YAML returns for its object, also in another cluster, until it is discarded", async () => {

@@ -16,6 +16,10 @@ import { commandOf, inputOf } from "../core/files/workstation/folder-input";
 import { deleteRemovedObject, removedObjects } from "../core/files/workstation/removed-objects";
 import { folderFilePaths, sendTypedLine } from "../core/files/workstation/typed-lines";
 import { checkFiles } from "../core/manifest-editor/use-report";
+import { scaleToTyped, targetReplicasOf } from "../core/actions/scaling";
+import { closeLayer, getLayer } from "../core/navigation/navigation";
+import { uploadFiles, uploadFolders } from "../core/persistence/manifests";
+import { pack } from "../core/persistence/repository";
 import { findSensitiveContent } from "../core/persistence/sensitive-content";
 import { goBack, lookAtTime } from "../core/playback/time-navigation";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
@@ -25,6 +29,7 @@ import { openSession, startSession } from "../core/session/stage";
 import { run, send } from "../core/session/session-transport";
 import { onTerminalEvent } from "../core/session/terminal-events";
 import { useUi } from "../core/settings/ui-store";
+import { pressApply } from "../panels/files/panel-store";
 import { clusterNow } from "./same-thread";
 
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));
@@ -304,6 +309,74 @@ it("replays from a saved session without changing a tab", async () => {
   await openSession(await send({ t: "save" }));
   expect((await send({ t: "history" })).hash).toBe(hash);
   expect([useFolders.getState().folders, useLastApply.getState()]).toEqual([folders, {}]);
+});
+
+describe("a file that was edited in the terminal", () => {
+  const question = (): Promise<string> =>
+    vi.waitFor(() => getLayer("confirmation")?.subject ?? expect.unreachable("no question"));
+  const dropFile = (content: string): Promise<void> => uploadFiles([{ name: "notes.txt", content }]);
+  const dropFolder = async (name: string, text: string): Promise<void> => {
+    await uploadFolders(await pack([{ path: `${name}/base/a.yaml`, file: new File([text], "a.yaml") }]));
+  };
+
+  it("is replaced by a second drop only after a question, unlike an unedited one", async () => {
+    await dropFile("first");
+    await dropFile("second");
+    await type("echo mine > ~/notes.txt");
+    const declined = dropFile("third");
+    expect(await question()).toBe("~/notes.txt");
+    closeLayer("confirmation");
+    await declined;
+    expect(onDisk("notes.txt")).toBe("mine\n");
+    const accepted = dropFile("third");
+    await question();
+    getLayer("confirmation")?.confirm();
+    await accepted;
+    expect(onDisk("notes.txt")).toBe("third");
+  });
+
+  it("is kept from a dropped folder and from Apply, as is a tab", async () => {
+    await dropFolder("course", "first");
+    await type("tar -xf /tmp/dropped.tar -C ~");
+    await dropFolder("course", "second");
+    await type("echo mine > ~/course/base/a.yaml");
+    void dropFolder("course", "third");
+    expect(await question()).toBe("~/course/base/a.yaml");
+    closeLayer("confirmation");
+    folderOf("tabs", { "base/a.yaml": "mine" });
+    void dropFolder("tabs", "other");
+    expect(await question()).toBe("~/tabs/base/a.yaml");
+    closeLayer("confirmation");
+    folderOf("course", { "base/a.yaml": settings("course") });
+    pressApply();
+    await question();
+    expect(onDisk("course/base/a.yaml")).toBe("mine\n");
+    getLayer("confirmation")?.confirm();
+    await vi.waitFor(() => expect(onDisk("course/base/a.yaml")).toBe(settings("course")));
+  });
+});
+
+it.each([
+  ["kubectl get configmap NAME", true],
+  ["kubectl delete configmap NAME-other", true],
+  ["kubectl delete configmap NAME", false],
+  ["kubectl delete configmap NAME; kubectl create configmap NAME", false],
+  ["kubectl label configmap NAME a=b", false],
+  ["kubectl delete --wait=false namespace NAME", false],
+])("after '%s', an Apply still holds: %s", async (line, holds) => {
+  const name = `holds-${entryCount()}`;
+  const folder = folderOf(name, { "a.yaml": settings(name), "b.yaml": object("Namespace", name) });
+  await type(`kubectl create configmap ${name}-other`);
+  expect((await applyFolder(folder)).code).toBe(0);
+  const { applied } = useLastApply.getState()[folder.id]!;
+  await type(line.replaceAll("NAME", name));
+  expect(await send({ t: "still-applied", applied: applied! })).toBe(holds);
+});
+
+it.each(["2.5", "2,5", "-2", "1e2", "2 5"])("refuses %s replicas", (typed) => {
+  const [web] = Object.values(currentScene()!.workloads);
+  scaleToTyped(web!, typed);
+  expect([targetReplicasOf(web!), toasts()]).toEqual([web!.want, [`“${typed}” is not a number of replicas`]]);
 });
 
 it("compares and applies in the past, with many files, and without an API server", async () => {

@@ -82,8 +82,18 @@ describe("Branches", () => {
     branches.rename(1, "kept");
     for (let i = 0; i < MAX_BRANCHES + 2; i++) branches.leave(reach(100 + i, off(i)));
     branches.prune(reach(5));
-    expect(branches.others).toHaveLength(MAX_BRANCHES);
-    expect(branches.others.map(({ id }) => id).slice(0, 3)).toEqual([1, 4, 5]);
+    expect(branches.others).toHaveLength(MAX_BRANCHES + 1);
+    expect(branches.others.map(({ id }) => id).slice(0, 3)).toEqual([1, 3, 4]);
+  });
+
+  it("never evicts a named branch, or an unnamed one in its favor", () => {
+    const branches = new Branches();
+    for (let i = 0; i < MAX_BRANCHES + 2; i++) {
+      if (i <= MAX_BRANCHES) branches.rename(branches.current, `name ${i}`);
+      branches.leave(reach(100 + i, off(i)));
+    }
+    branches.prune(reach(5));
+    expect(branches.others).toHaveLength(MAX_BRANCHES + 2);
   });
 
   it("deletes any branch except the current one", () => {

@@ -3,7 +3,7 @@ import { isChange, isUserAction } from "./actions";
 import { userActionOf } from "./user-actions";
 import type { UserAction } from "../../../scene/narration/user-actions";
 
-/** Maximum number of branches besides the current one. The oldest unnamed branch is evicted first. */
+/** Maximum number of unnamed branches besides the current one. A named branch is never evicted. */
 export const MAX_BRANCHES = 12;
 
 type Entries = readonly HistoryEntry[];
@@ -83,10 +83,8 @@ export class Branches {
       const rest = [current, ...this.#others.filter((other) => other !== one)];
       return one.name !== "" || !rest.some((other) => isPrefixOf(one, other));
     });
-    while (this.#others.length > MAX_BRANCHES) {
-      const oldest = this.#others.find(({ name }) => name === "") ?? this.#others[0];
-      this.#others = this.#others.filter((one) => one !== oldest);
-    }
+    const evicted = new Set(this.#others.filter(({ name }) => name === "").slice(0, -MAX_BRANCHES));
+    this.#others = this.#others.filter((one) => !evicted.has(one));
   }
 
   /** @returns whether there is such a branch */

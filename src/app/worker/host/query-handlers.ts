@@ -46,6 +46,8 @@ export const queryHandlers = (cluster: () => Cluster): QueryHandlers => ({
   "controller-status": () => lazyControllerStatus.get()(cluster()),
   "controller-result": ({ goal, at }) => lazyControllerResult.get()(cluster(), goal, at),
   "folder-objects": ({ folderId, at }) => manifestQueries.get().folderObjects(cluster(), folderId, at),
+  "still-applied": ({ applied }) => manifestQueries.get().isStillApplied(cluster(), applied),
+  "terminal-edits": ({ files, folderId }) => manifestQueries.get().terminalEdits(cluster(), files, folderId),
   "applied-entries": () => Object.fromEntries(cluster().applies.acceptedEntries),
   "controller-sources": ({ files }) => manifestQueries.get().controllerSources(files),
   "render-chart": ({ chart }) => chartQueries.get().renderChart(cluster(), chart),

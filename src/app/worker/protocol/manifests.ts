@@ -1,7 +1,12 @@
 /** The editor's queries. They change neither the time nor the history. */
 import type { AuthoredObject } from "../../../shared/contracts/authored-object";
 import type { ChartRender } from "../../../shared/contracts/chart-render";
-import type { ChartInput, FolderObject, SentRevision } from "../../../shared/contracts/folders";
+import type {
+  AppliedObjects,
+  ChartInput,
+  FolderObject,
+  SentRevision,
+} from "../../../shared/contracts/folders";
 import type { BuiltInSchemas, KindSchema, ObjectSummary } from "../../../shared/contracts/manifest-help";
 import type { ManifestFile, ManifestReport } from "../../../shared/contracts/manifests";
 import type { SlideObjects } from "../../../shared/contracts/slide-objects";
@@ -9,6 +14,14 @@ import type { SlideObjects } from "../../../shared/contracts/slide-objects";
 export type ManifestRequest =
   /** Returns the objects that were applied from a folder, and exist now or at an earlier time. */
   | { readonly t: "folder-objects"; readonly folderId: string; readonly at: number | undefined }
+  /** Returns whether these objects exist, and no user has changed them since. */
+  | { readonly t: "still-applied"; readonly applied: AppliedObjects }
+  /** Returns the workstation's paths, among these files' names, that hold another text from a command. */
+  | {
+      readonly t: "terminal-edits";
+      readonly files: readonly ManifestFile[];
+      readonly folderId: string | undefined;
+    }
   /** Returns the history entry that last applied each object, by `KIND/NAMESPACE/NAME`. */
   | { readonly t: "applied-entries" }
   /** Returns the texts in these files that a controller's pod could run. */
@@ -40,6 +53,8 @@ export type ManifestRequest =
 
 export interface ManifestReplies {
   readonly "folder-objects": readonly FolderObject[];
+  readonly "still-applied": boolean;
+  readonly "terminal-edits": readonly string[];
   readonly "applied-entries": Readonly<Record<string, number>>;
   readonly "controller-sources": readonly string[];
   readonly "render-chart": ChartRender;
@@ -54,6 +69,8 @@ export interface ManifestReplies {
 
 const TYPES: Readonly<Record<ManifestRequest["t"], true>> = {
   "folder-objects": true,
+  "still-applied": true,
+  "terminal-edits": true,
   "applied-entries": true,
   "controller-sources": true,
   "render-chart": true,

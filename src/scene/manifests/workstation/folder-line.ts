@@ -11,6 +11,7 @@ import {
 } from "../../../shared/contracts/folders";
 import { firstPart } from "../../../shared/text/path";
 import { matchesWildcards, parseWildcards } from "../../../shared/text/wildcards";
+import { appliedObjects } from "./applied-objects";
 import { linePaths } from "./line-paths";
 
 /** Text by file name. */
@@ -146,6 +147,7 @@ export function beginFolderLine(
         skipped: named.filter(({ plan }) => !plans.includes(plan)).map(({ folder }) => folder.name),
         entry,
         rejected: cluster.applies.rejectedSince(entry),
+        applied: appliedObjects(cluster, entry),
       };
     },
   };

@@ -35,7 +35,7 @@ const STORAGES = isFigure ? [] : (["localStorage", "sessionStorage"] as const);
 /** A longer draft would slow down typing. */
 const MAX_DRAFT_CHARS = 400_000;
 
-export const sizeOf = ({ text, base, command, input }: DraftContent): number =>
+const sizeOf = ({ text, base, command, input }: DraftContent): number =>
   text.length + base.length + command.length + input.length;
 
 /** Undefined for a missing or damaged record, another format, or another feature's key. */

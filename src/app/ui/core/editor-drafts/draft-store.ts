@@ -1,15 +1,9 @@
 /** All drafts of this browser, and the ones that this tab's editors hold. */
 import { create } from "zustand";
-import { draftMessages } from "../../../i18n/drafts";
 import { without } from "../actions/without";
 import { isFigure } from "../navigation/address";
-import { toast } from "../settings/ui-store";
-import { readRecord, readRecords, removeRecord, sizeOf, writeRecord } from "./draft-records";
+import { readRecord, readRecords, removeRecord, writeRecord } from "./draft-records";
 import type { DraftContent, EditorDraft } from "./draft-records";
-
-const MAX_DRAFTS = 20;
-/** localStorage holds about five million characters, and a pending session needs two of them. */
-const MAX_TOTAL_CHARS = 1_000_000;
 
 interface DraftsState {
   /** Newest first. */
@@ -38,21 +32,6 @@ export function removeDraft(draft: EditorDraft): void {
 export const holdDraft = (editor: string, draft: EditorDraft): void =>
   useEditorDrafts.setState(({ held }) => ({ held: { ...held, [editor]: draft } }));
 
-function evictOldest(): void {
-  const { drafts, held } = useEditorDrafts.getState();
-  const open = new Set(Object.values(held).map(({ id }) => id));
-  const stored = drafts.filter(({ storage }) => storage !== "memory");
-  let count = stored.length;
-  let size = stored.reduce((sum, draft) => sum + sizeOf(draft), 0);
-  for (const draft of stored.filter(({ id }) => !open.has(id)).toReversed()) {
-    if (count <= MAX_DRAFTS && size <= MAX_TOTAL_CHARS) return;
-    count--;
-    size -= sizeOf(draft);
-    removeDraft(draft);
-    toast("bad", draftMessages().evicted(draft.name), draftMessages().evictedWhy);
-  }
-}
-
 /** Removes the editor's draft: its text was saved, discarded or changed back. */
 export function removeHeldDraft(editor: string): void {
   const { held } = useEditorDrafts.getState();
@@ -68,7 +47,6 @@ export function writeDraft(editor: string, content: DraftContent): void {
   const draft = writeRecord(content, previous);
   list(draft);
   holdDraft(editor, draft);
-  evictOldest();
 }
 
 /** Another tab may have continued or discarded a draft that is still open in this one. */

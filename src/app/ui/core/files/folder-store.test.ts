@@ -167,13 +167,33 @@ it("restores a lab's folder that has started again, and keeps the newer files be
   expect(tab.names()).toEqual(["lab", "lab-2", "web"]);
 });
 
+it("adds no extension to a name that tools expect without one, or that a moved file had", async () => {
+  const tab = await openTab();
+  const { id } = tab.createFolder("shop", filesNamed("a.yaml", "b.yaml", "c.yaml", "d.yaml", "run"));
+  const names = {
+    "a.yaml": "api/Dockerfile",
+    "b.yaml": "LICENSE",
+    "c.yaml": "profile",
+    "d.yaml": "Web",
+    run: "bin/run",
+  };
+  for (const [name, typed] of Object.entries(names)) tab.renameFile(id, name, typed);
+  expect(Object.keys(tab.texts()).toSorted()).toEqual([
+    "LICENSE",
+    "Web.yaml",
+    "api/Dockerfile",
+    "bin/run",
+    "profile.yaml",
+  ]);
+});
+
 it("adds a file under a free name, unless it is there", async () => {
   const tab = await openTab();
   const { id } = tab.createFolder("shop", filesNamed("a.yaml"));
-  for (const text of ["other\n", "a.yaml", "other\r\n"]) tab.addFiles(id, [{ name: "a.yaml", text }]);
+  for (const text of ["other\n", "a.yaml", "other\r\n"]) tab.addFile(id, { name: "a.yaml", text });
   expect(tab.texts()).toEqual({ "a.yaml": "a.yaml", "a-2.yaml": "other\n" });
   expect(tab.useFolders.getState().activeFile).toBe("a-2.yaml");
-  tab.addFiles(id, [{ name: "copy.yaml", text: "other\n" }]);
+  tab.addFile(id, { name: "copy.yaml", text: "other\n" });
   expect(Object.keys(tab.texts())).toContain("copy.yaml");
 });
 

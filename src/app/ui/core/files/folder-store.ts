@@ -220,22 +220,42 @@ export function writeFile(folderId: string, name: string, text: string): void {
   commit(folderId, folderRecord(folder.name, files));
 }
 
-/** Adds files under safe and free names, except those that are there already. Shows the first of them. */
-export function addFiles(folderId: string, added: readonly ManifestFile[]): void {
+/** The folder's files whose text `replaceFiles` would discard. */
+export function filesReplacedBy(folderId: string, added: readonly ManifestFile[]): readonly string[] {
+  const texts = new Map(withSafeNames(added.map(plainFile)).map(({ name, text }) => [name, text]));
+  return namesOf(
+    recordOf(folderId).files.filter(
+      ({ name, text }) => /\S/.test(text) && (texts.get(name) ?? text) !== text,
+    ),
+  );
+}
+
+/** Adds files under safe names, in place of those with the same names. Shows the first of them. */
+export function replaceFiles(folderId: string, added: readonly ManifestFile[]): void {
   const folder = recordOf(folderId);
   refuse(growthRefusal([], added, folderId));
   const files = [...folder.files];
   const shown = withSafeNames(added.map(plainFile)).map(({ name, text }) => {
-    const known = folder.files.find((file) => file.text === text && isNamedAfter(file.name, name));
-    if (known) return known.name;
-    const free = safeFileName(name, namesOf(files));
-    files.push(fileRecord({ name: free, text }));
+    const known = folder.files.find((file) => file.name === name);
+    if (known && known.text !== text)
+      files[files.indexOf(known)] = { ...known, ...fileRecord({ name, text }) };
+    // A subfolder may have the name.
+    const free = known?.name ?? safeFileName(name, namesOf(files));
+    if (!known) files.push(fileRecord({ name: free, text }));
     return free;
   });
   refuse(growthRefusal(folder.files, files, folderId));
-  const place = { openId: folderId, activeFile: shown[0] };
-  if (files.length === folder.files.length) publish(place);
-  else commit(folderId, folderRecord(folder.name, files), place);
+  commit(folderId, folderRecord(folder.name, files), { openId: folderId, activeFile: shown[0] });
+}
+
+/** Adds a file under a safe and free name, unless it is there already, and shows it. */
+export function addFile(folderId: string, added: ManifestFile): void {
+  const { files } = recordOf(folderId);
+  const { text } = plainFile(added);
+  const wanted = safeFileName(added.name, []);
+  const known = files.find((file) => file.text === text && isNamedAfter(file.name, wanted));
+  if (known) publish({ openId: folderId, activeFile: known.name });
+  else replaceFiles(folderId, [{ name: safeFileName(wanted, namesOf(files)), text }]);
 }
 
 /** A new name without an extension gets `.yaml`. */
@@ -243,7 +263,7 @@ export function renameFile(folderId: string, name: string, typed: string): void 
   const folder = recordOf(folderId);
   const file = fileOf(folder, name);
   const others = folder.files.filter((other) => other !== file);
-  const newName = typed === name ? name : typedFileName(typed, namesOf(others));
+  const newName = typed === name ? name : typedFileName(typed, namesOf(others), name);
   if (newName === name) return;
   const renamed = { ...file, ...fileRecord({ name: newName, text: file.text }) };
   const { openId, activeFile } = useFolders.getState();

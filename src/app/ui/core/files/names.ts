@@ -106,10 +106,18 @@ export function withSafeNames<File extends { readonly name: string }>(files: rea
   });
 }
 
-/** Completes a typed name, since kubectl skips a file without an extension. Throws if the name is not possible. */
-export function typedFileName(typed: string, others: readonly string[]): string {
+/** Tools expect these without an extension, such as Dockerfile, Makefile, LICENSE and Kustomization. */
+const BARE_NAME = /^(?:[A-Z][A-Za-z]*file|(?:docker|container|make)file|[A-Z]{5,}|Kustomization)$/;
+
+/**
+ * Completes a typed name, since kubectl skips a file without an extension. Throws if the name is not possible.
+ * @param before the name so far, which a file keeps as it is when it moves to another subfolder
+ */
+export function typedFileName(typed: string, others: readonly string[], before = ""): string {
   const plain = typed.trim().normalize();
-  const name = /\.[^.]/.test(baseName(plain)) ? plain : `${plain.replace(/\.$/, "")}.yaml`;
+  const base = baseName(plain);
+  const isComplete = /\.[^.]/.test(base) || BARE_NAME.test(base) || base === baseName(before);
+  const name = isComplete ? plain : `${plain.replace(/\.$/, "")}.yaml`;
   const fault = fileNameFault(plain) ?? fileNameFault(name) ?? collisionFault(name, others);
   if (fault !== undefined) throw new Error(fault);
   return name;

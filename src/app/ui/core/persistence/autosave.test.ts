@@ -1,7 +1,13 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import type { Scene } from "../../../../scene/model/scene";
 import { useCluster } from "../scene/cluster-store";
-import { autosaveNow, savedSessionSummary, startAutosave, useAutosave } from "./autosave";
+import {
+  autosaveNow,
+  keepReceivedSession,
+  savedSessionSummary,
+  startAutosave,
+  useAutosave,
+} from "./autosave";
 import type { StoredSessionInfo } from "./storage";
 import { flushPendingSave } from "./pending-save";
 
@@ -78,13 +84,20 @@ it("summarizes the actions of all branches, not just the current one", async () 
   expect(kept && savedSessionSummary(kept)).toBe("last: power off worker-1 · 4 actions · 2 min");
 });
 
-it("does not save a session from a file or link until it is changed", async () => {
+it("does not save a session that the page opens again by itself, until it is changed", async () => {
   setSession(3, "sent", 1);
   await autosaveNow();
   expect(texts()).toEqual([]);
   setSession(3, "sent, and gone on with", 0);
   await autosaveNow();
   expect(texts()).toHaveLength(1);
+});
+
+it("saves a session from a link or a dropped file before it is changed", async () => {
+  setSession(8, "linked", 1);
+  keepReceivedSession();
+  await autosaveNow();
+  expect(texts()).toEqual(["linked"]);
 });
 
 it("discards a serialized session that arrives after the session was replaced", async () => {
@@ -114,6 +127,13 @@ it("saves right after an action, and passes a pending save to the next page load
   disk.full = true;
   await act(3);
   window.dispatchEvent(new Event("pagehide"));
+  const asksBeforeLeaving = (): boolean =>
+    !window.dispatchEvent(new Event("beforeunload", { cancelable: true }));
+  expect(asksBeforeLeaving()).toBe(false);
+  // The save of another session finds no room, and must not replace the first.
+  setSession(9, "other");
+  await autosaveNow();
+  expect(asksBeforeLeaving()).toBe(true);
   disk.full = false;
   await flushPendingSave();
   expect(texts()).toEqual(["3 done"]);

@@ -27,6 +27,7 @@ import {
   newSessionId,
   rename as renameKept,
   loadStoredSession,
+  unusedSessions,
 } from "./storage";
 import type { StoredSessionInfo } from "./storage";
 import { flushPendingSave, stashPendingSave, type PendingSave } from "./pending-save";
@@ -63,6 +64,8 @@ let place: { readonly session: number; readonly id: string } | undefined;
 let pendingSave: PendingSave | undefined;
 /** True while a saved session is opening, so that it is not saved as a duplicate. */
 let opening = false;
+/** The session that came from a link or a dropped file, which a reload would not open again. */
+let receivedSession: number | undefined;
 let errorReported = false;
 /** The position in history at which this tab's record was named or opened. */
 let frozenAt = "";
@@ -93,12 +96,16 @@ export async function refreshSavedSessions(): Promise<void> {
   if (all) useAutosave.setState({ all });
 }
 
-/** True if the session has actions beyond those of the file, link or named session that it came from. */
+/** Has the current session saved, although the user has not changed it yet. */
+export const keepReceivedSession = (): void => void (receivedSession = useCluster.getState().session);
+
+/** True if the session was received, or has actions beyond those that it was opened with. */
 function needsSaving(): boolean {
   const { clock, branches, initialEntryCount, session } = useCluster.getState();
   const { own } = useAutosave.getState();
   if (!ACTIVITY_RULES[useStage.getState().active.kind].isAutosaved) return false;
   if (own?.session === session) return own.kept.name === "" || currentPosition() !== frozenAt;
+  if (session === receivedSession) return true;
   if (initialEntryCount > 0 && clock.done === initialEntryCount) return false;
   return clock.marks.some(({ setup }) => !setup) || branches.branches.length > 1;
 }
@@ -185,6 +192,9 @@ export async function startAutosave(offers: boolean): Promise<void> {
       queueMicrotask(saveIfChanged);
   });
   saveIfChanged();
+  window.addEventListener("beforeunload", (event) => {
+    if (pendingSave && !stashPendingSave(pendingSave)) event.preventDefault();
+  });
   window.addEventListener("pagehide", () => pendingSave && stashPendingSave(pendingSave));
   window.addEventListener("pagehide", recordExit);
   document.addEventListener("visibilitychange", () => {
@@ -259,8 +269,16 @@ export async function rename({ id }: StoredSessionInfo, input: string): Promise<
   await refreshSavedSessions();
 }
 
-export async function discardSavedSession({ id }: StoredSessionInfo): Promise<void> {
-  await tryStorage(deleteStoredSession(id));
-  if (useAutosave.getState().offered?.id === id) dismissOffer();
+export async function discardSavedSessions(sessions: readonly StoredSessionInfo[]): Promise<void> {
+  for (const { id } of sessions) {
+    await tryStorage(deleteStoredSession(id));
+    if (useAutosave.getState().offered?.id === id) dismissOffer();
+  }
   await refreshSavedSessions();
+}
+
+/** Keeps this tab's session, also where the browser has no locks. */
+export async function discardUnnamedSessions(): Promise<void> {
+  const unused = (await tryStorage(unusedSessions())) ?? [];
+  await discardSavedSessions(unused.filter(({ id }) => id !== useAutosave.getState().own?.kept.id));
 }

@@ -1,43 +1,20 @@
 /** Finds a deck and its images among picked files, in a folder or in a zip file. */
 import { isDeck } from "../../../../shared/contracts/deck-header";
 import { MAX_FILE_BYTES } from "../../../../shared/contracts/file-limit";
-import { inflate } from "../../../../shared/encoding/gunzip";
-import { crc32, readZip, type ZipEntry } from "../../../../shared/encoding/zip";
-import { plainPath, readImages } from "../../../../shared/text/image-references";
+import { readImages } from "../../../../shared/text/image-references";
 import { baseName } from "../../../../shared/text/path";
-import { deckMessages } from "../../../i18n/deck";
-import { persistenceMessages } from "../../../i18n/persistence";
 import type { DeckAsset, DeckFiles, PickedFile } from "../navigation/layers";
 import { decode } from "./decode";
 import { HEADER_BYTES, readImageHeader } from "./image-header";
+import { entriesOf, SYSTEM_FILE } from "./zip-files";
 
-/** A larger archive is a cluster's dump, which is read off the main thread. */
-const MAX_ZIP_BYTES = 4 * MAX_FILE_BYTES;
 /** A repository can have thousands of texts, so only those nearest to its root are read. */
 const MAX_TEXTS = 50;
 const MARKDOWN = /\.(?:md|markdown)$/i;
 const IMAGE = /\.(?:png|jpe?g|webp|svg)$/i;
-/** Operating systems add these to folders and archives. */
-const SYSTEM_FILE = /(?:^|\/)(?:__MACOSX\/|\._|(?:\.DS_Store|Thumbs\.db|desktop\.ini)$)/i;
 
 const startOf = async (file: Blob): Promise<Uint8Array> =>
   new Uint8Array(await file.slice(0, HEADER_BYTES).arrayBuffer());
-
-async function unpack({ packed, method, isEncrypted, size, crc }: ZipEntry): Promise<Blob> {
-  if (size > MAX_FILE_BYTES) throw new Error(persistenceMessages().tooLarge(MAX_FILE_BYTES / 1024 / 1024));
-  const bytes = packed && method === "deflate" ? inflate(packed, size)?.bytes : packed;
-  if (!bytes || !method || isEncrypted || crc32(bytes) !== crc) throw new Error(deckMessages().images.badZip);
-  return new Blob([new Uint8Array(bytes)]);
-}
-
-async function entriesOf(file: File): Promise<readonly DeckAsset[] | undefined> {
-  if (file.size > MAX_ZIP_BYTES || (await file.slice(0, 2).text()) !== "PK") return undefined;
-  const entries: DeckAsset[] = [];
-  readZip(new Uint8Array(await file.arrayBuffer()), (entry) => {
-    if (!/[/\\]$/.test(entry.name)) entries.push({ path: plainPath(entry.name), read: () => unpack(entry) });
-  });
-  return entries;
-}
 
 async function textOf({ read }: DeckAsset): Promise<string> {
   const file = await read();

@@ -4,6 +4,7 @@ import { persistenceMessages } from "../../../i18n/persistence";
 import { toastError } from "../actions/requests";
 import { getLayer, isLayerOpen, openLayer, useNavigation } from "../navigation/navigation";
 import { findLayer, type DeckFiles, type PickedFile } from "../navigation/layers";
+import { useCluster } from "../scene/cluster-store";
 import { embedded, setPendingLesson, type Toast } from "../settings/ui-store";
 import { decode } from "./decode";
 import type { Drop } from "./drops";
@@ -97,6 +98,11 @@ export async function openPicked(chosen: readonly PickedFile[], course?: Drop["c
     if (await openDump(chosen)) return;
     break;
   }
+  const { unzipped } = await import("./zip-files");
+  return openPlainFiles(await unzipped(chosen));
+}
+
+async function openPlainFiles(chosen: readonly PickedFile[]): Promise<void> {
   const { isRepository, pack } = await import("./repository");
   if (isRepository(chosen)) {
     const packed = await pack(chosen);
@@ -133,8 +139,18 @@ export const cannotOpen =
   (error: unknown): void =>
     toastError(persistenceMessages().notOpened(names), error);
 
+/** A reload offers the session or dump among the files, even if the user has not changed it. */
+async function openAndKeep(files: readonly PickedFile[], course: Drop["course"]): Promise<void> {
+  const { session } = useCluster.getState();
+  await openPicked(files, course);
+  if (useCluster.getState().session === session) return;
+  const { autosaveNow, keepReceivedSession } = await import("./autosave");
+  keepReceivedSession();
+  await autosaveNow();
+}
+
 function openChosen(files: readonly PickedFile[], course?: Drop["course"]): void {
-  if (files.length > 0) openPicked(files, course).catch(cannotOpen(listOf(files.map(({ path }) => path))));
+  if (files.length > 0) openAndKeep(files, course).catch(cannotOpen(listOf(files.map(({ path }) => path))));
 }
 
 function openOnFiles(drop: Drop): void {

@@ -46,6 +46,11 @@ it("normalizes line endings", () => {
   expect(normalizeNewlines("a\r\nb\rc\n\u001A")).toBe("a\nb\nc\n");
 });
 
+it("gives files with the same safe name different paths", () => {
+  const files = ["a b.yaml", "a-b.yaml", "a-b.yaml"].map((name) => ({ name, content: POD }));
+  expect(uploadsOf(files).map(({ path }) => path)).toEqual(["~/a-b.yaml", "~/a-b-2.yaml", "~/a-b-3.yaml"]);
+});
+
 it("uploads files in the order of their names", () => {
   const files = ["web.yaml", "00-namespace.yaml", "10-db.yaml"].map((name) => ({ name, content: POD }));
   expect(uploadsOf(files).map(({ path }) => path)).toEqual([

@@ -1,8 +1,10 @@
 /** Uploads files to the workstation's home directory and applies the manifests among them. */
+import { DROPPED_ARCHIVE, folderPath } from "../../../../shared/contracts/folders";
 import { compareText } from "../../../../shared/text/compare";
 import { normalizeNewlines } from "../../../../shared/text/newlines";
 import { folderMessages } from "../../../i18n/folders";
 import { persistenceMessages } from "../../../i18n/persistence";
+import { mayWriteToWorkstation } from "../actions/replace-files";
 import { requireCodeConsent } from "../session/code-consent";
 import { run } from "../session/session-transport";
 import { enterLines } from "../session/typing";
@@ -43,11 +45,28 @@ export const isToBeApplied = ({ name, content, isInFolder }: TextFile): boolean 
 export const shellSafeName = (name: string): string =>
   name.replaceAll(/[^\p{L}\p{M}\p{N}._-]+/gu, "-").replace(/^[-.]+/, "") || "file";
 
-/** Sorted by name, as `kubectl apply -f FOLDER` does. The browser's order depends on the file system. */
-export const uploadsOf = (files: readonly TextFile[]): { readonly path: string; readonly text: string }[] =>
-  files
+interface Upload {
+  readonly path: string;
+  readonly text: string;
+  readonly isApplied: boolean;
+}
+
+/**
+ * Sorted by name, as `kubectl apply -f FOLDER` does. The browser's order depends on the file system. Files that would
+ * share a path are numbered.
+ */
+export function uploadsOf(files: readonly TextFile[]): readonly Upload[] {
+  const paths = new Set<string>();
+  return files
     .toSorted((a, b) => compareText(a.name, b.name))
-    .map(({ name, content }) => ({ path: `~/${shellSafeName(name)}`, text: normalizeNewlines(content) }));
+    .map((file) => {
+      const wanted = `~/${shellSafeName(file.name)}`;
+      let path = wanted;
+      for (let number = 2; paths.has(path); number++) path = wanted.replace(/(\.[^.]*)?$/, `-${number}$1`);
+      paths.add(path);
+      return { path, text: normalizeNewlines(file.content), isApplied: isToBeApplied(file) };
+    });
+}
 
 /**
  * Puts files on the workstation and shows them in the terminal; manifests among them are applied.
@@ -57,10 +76,11 @@ export async function uploadFiles(files: readonly TextFile[], offer?: Toast["but
   const uploads = uploadsOf(files);
   if (uploads.some((file) => file.text.length > MAX_WORKSTATION_FILE_CHARS))
     throw new Error(persistenceMessages().tooLongForWorkstation(MAX_WORKSTATION_FILE_CHARS / 1e6));
+  const written = uploads.map(({ path, text }) => ({ name: folderPath(path.slice("~/".length)), text }));
+  if (!(await mayWriteToWorkstation(written))) return;
   requireCodeConsent(true);
-  for (const file of uploads)
-    await run({ type: "write-file", path: file.path.replace("~", "/root"), text: file.text });
-  const manifests = uploadsOf(files.filter(isToBeApplied)).map(({ path }) => `-f ${path}`);
+  for (const { name, text } of written) await run({ type: "write-file", path: name, text });
+  const manifests = uploads.filter(({ isApplied }) => isApplied).map(({ path }) => `-f ${path}`);
   setDock("kubectl");
   const waits = enterLines([
     `head -n ${PREVIEW_LINES} ${uploads.map(({ path }) => path).join(" ")}`,
@@ -73,10 +93,13 @@ export async function uploadFiles(files: readonly TextFile[], offer?: Toast["but
 
 /** Unpacks folders in the workstation's home folder, as `git clone` would leave them. Nothing is applied. */
 export async function uploadFolders(
-  { archive, tops, leftOut }: PackedFolder,
+  { archive, tops, entries, leftOut }: PackedFolder,
   offer?: Toast["button"],
 ): Promise<void> {
-  const path = "/tmp/dropped.tar";
+  const path = DROPPED_ARCHIVE;
+  const written = entries.map(({ name, text }) => ({ name: folderPath(name), text }));
+  const { changedTabs } = await import("../files/open-in-files");
+  if (!(await mayWriteToWorkstation(written, { tabs: await changedTabs(written) }))) return;
   requireCodeConsent(true);
   await run({ type: "write-file", path, text: archive });
   setDock("kubectl");

@@ -1,7 +1,8 @@
+import { strToU8, zipSync } from "fflate";
 import { beforeEach, expect, it, vi } from "vitest";
 import { openFolderOf, useFolders } from "../files/folder-store";
 import type { PickedFile } from "../navigation/layers";
-import { isLayerOpen } from "../navigation/navigation";
+import { closeLayer, getLayer, isLayerOpen } from "../navigation/navigation";
 import { useUi } from "../settings/ui-store";
 import { openAsFolder, openDropInFiles } from "./open-as-folder";
 
@@ -33,10 +34,31 @@ it("opens a folder's text files as plain text, and names what it skips", async (
   expect(useUi.getState().toasts[0]?.text).toContain("My Shop/logo.png, My Shop/.git, My Shop/server");
 });
 
-it("names a folder after a single file, and adds files that are dropped on the panel to it", async () => {
+const dropOnFiles = (name: string, content: BlobPart): Promise<void> =>
+  openDropInFiles({ entries: [], files: [picked(name, content).file], isOnFiles: true }, fail);
+
+it("names a folder after a single file, and replaces its text only after a question", async () => {
   await openAsFolder([picked("api.yaml", "1")]);
-  await openDropInFiles({ entries: [], files: [picked("api.yaml", "2").file], isOnFiles: true }, fail);
-  expect(opened()).toEqual(["api", { "api.yaml": "1", "api-2.yaml": "2" }]);
+  await dropOnFiles("api.yaml", "1");
+  await dropOnFiles("db.yaml", "db");
+  for (const text of ["1", "2"]) {
+    const dropping = dropOnFiles("api.yaml", "2");
+    await vi.waitFor(() => expect(getLayer("confirmation")?.subject).toBe("api.yaml"));
+    if (text === "1") closeLayer("confirmation");
+    else getLayer("confirmation")?.confirm();
+    await dropping;
+    expect(opened()).toEqual(["api", { "api.yaml": text, "db.yaml": "db" }]);
+  }
+});
+
+it("opens a zip file as a folder, which is named after its only folder or else after the file", async () => {
+  const zip = (...names: string[]): Uint8Array<ArrayBuffer> =>
+    new Uint8Array(zipSync(Object.fromEntries(names.map((name) => [name, strToU8("x")]))));
+  await dropOnFiles("download.zip", zip("store/a.yaml", "store/api/Dockerfile", "__MACOSX/store/._a.yaml"));
+  expect(opened()).toEqual(["store", { "a.yaml": "x", "api/Dockerfile": "x" }]);
+  await dropOnFiles("flat.ZIP", zip("a.yaml", "../b.yaml", "logo.png"));
+  expect(opened()).toEqual(["flat", { "a.yaml": "x", "b.yaml": "x" }]);
+  await expect(dropOnFiles("cut.zip", zip("a.yaml").slice(0, 40))).rejects.toThrow("damaged");
 });
 
 it("refuses too many or too large files without reading them, and a folder without text", async () => {

@@ -11,6 +11,7 @@ import type { Drop } from "./drops";
 import { filesIn } from "./folders";
 import { listOf } from "./path-list";
 import { IGNORED_PATHS } from "./repository";
+import { isZip, unzipped } from "./zip-files";
 
 /** These do not count toward the limits, which are checked before any file is read. */
 const BINARY_NAMES =
@@ -84,18 +85,16 @@ function asNewFolder(files: readonly ManifestFile[]): Promise<void> {
 export const openAsFolder = (chosen: readonly PickedFile[]): Promise<void> =>
   openTexts(chosen, new Set(), asNewFolder);
 
-/** Files become tabs of the open folder, and a folder becomes a new one. */
+/** Files become tabs of the open folder, and a folder or a zip file becomes a new one. */
 export async function openDropInFiles(
   { entries, files }: Drop,
   onError: (path: string) => (error: unknown) => void,
 ): Promise<void> {
   const skipped = new Set<string>();
-  if (!entries.some((entry) => entry?.isDirectory))
-    return openTexts(
-      files.map((file) => ({ path: file.name, file })),
-      skipped,
-      openNewFiles,
-    );
+  if (!entries.some((entry) => entry?.isDirectory)) {
+    const dropped = files.map((file) => ({ path: file.name, file }));
+    return openTexts(await unzipped(dropped), skipped, dropped.some(isZip) ? asNewFolder : openNewFiles);
+  }
   let count = 0;
   // One file beyond the limit suffices for the refusal, however large the folder is.
   const chosen = await filesIn(entries, onError, ({ fullPath, isDirectory }) => {

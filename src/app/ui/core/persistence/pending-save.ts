@@ -16,12 +16,16 @@ const KEY = "unwritten";
 /** localStorage is small, and drafts need space there too. */
 const MAX_CHARS = 2_000_000;
 
-export function stashPendingSave(pending: PendingSave): void {
-  if (pending.text.length <= MAX_CHARS) savePreference(KEY, JSON.stringify(pending));
-}
-
 const isPendingSave = (value: unknown): value is PendingSave =>
   typeof at(value, "about.id") === "string" && typeof at(value, "text") === "string";
+
+/** Never replaces the save of another session. @returns whether it was stored */
+export function stashPendingSave(pending: PendingSave): boolean {
+  const stashed = readJson(loadPreference(KEY) ?? "null");
+  if (pending.text.length > MAX_CHARS || (isPendingSave(stashed) && stashed.about.id !== pending.about.id))
+    return false;
+  return savePreference(KEY, JSON.stringify(pending)) === undefined;
+}
 
 /** A save that cannot be read or stored stays where it is. */
 export async function flushPendingSave(): Promise<void> {

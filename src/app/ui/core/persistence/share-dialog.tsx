@@ -26,7 +26,8 @@ import {
   savedSessionSummary,
   openSavedSession,
   rename,
-  discardSavedSession,
+  discardSavedSessions,
+  discardUnnamedSessions,
   useAutosave,
 } from "./autosave";
 import { MAX_LINK_LENGTH } from "./packed";
@@ -202,13 +203,33 @@ function Row({ kept, own }: { readonly kept: StoredSessionInfo; readonly own: bo
             tone="plain"
             icon
             label={persistenceMessages().deleteOf(displayName)}
-            onClick={() => void discardSavedSession(kept)}
+            onClick={() => void discardSavedSessions([kept])}
           >
             <Trash2 size={14} />
           </Button>
         </>
       )}
     </li>
+  );
+}
+
+function DeleteUnnamed(): ReactNode {
+  const words = persistenceMessages().deleteUnnamed;
+  const [isAsking, setAsking] = useState(false);
+  const confirm = (): void => {
+    setAsking(false);
+    void discardUnnamedSessions();
+  };
+  return (
+    <p className="mb-0 mt-2 flex flex-wrap items-center gap-2">
+      <Button onClick={() => setAsking(!isAsking)}>{isAsking ? words.cancel : words.label}</Button>
+      {isAsking && (
+        <>
+          <Button onClick={confirm}>{words.confirm}</Button>
+          <span role="alert">{words.question}</span>
+        </>
+      )}
+    </p>
   );
 }
 
@@ -225,11 +246,12 @@ function Sessions(): ReactNode {
     <section aria-label={persistenceMessages().sessions}>
       <h3 className="mb-2 font-semibold">{persistenceMessages().sessions}</h3>
       {all.length === 0 && <p className="m-0 text-mut">{persistenceMessages().none}</p>}
-      <ul className="m-0 grid list-none gap-2 p-0">
+      <ul className="-m-1 grid max-h-72 list-none gap-2 overflow-auto p-1">
         {all.map((kept) => (
           <Row key={kept.id} kept={kept} own={kept.id === ownId && kept.name === ""} />
         ))}
       </ul>
+      {all.filter(({ id, name }) => name === "" && id !== ownId).length > 1 && <DeleteUnnamed />}
       <p className="mb-0 mt-3 flex flex-wrap items-center gap-2">
         <Button onClick={() => choose(false)}>{persistenceMessages().openFile}</Button>
         <Button onClick={() => choose(true)}>{persistenceMessages().openFolder}</Button>

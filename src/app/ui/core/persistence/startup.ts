@@ -12,7 +12,7 @@ import { setUpcomingCluster } from "../session/startup-progress";
 import type { Drop } from "./drops";
 import { openDrop } from "./files";
 import { openWithConsent } from "./sensitive-content";
-import { startAutosave } from "./autosave";
+import { autosaveNow, keepReceivedSession, startAutosave } from "./autosave";
 import { readLink } from "./link";
 import { openLink } from "./share";
 import { pageLocation } from "../navigation/page-source";
@@ -32,6 +32,7 @@ async function openFromUrl(requested: NavigationState): Promise<boolean> {
     const twin = await takeTwin();
     if (twin !== undefined) {
       await openSession(twin);
+      keepReceivedSession();
       showRequestedViews(requested);
       return true;
     }
@@ -41,6 +42,7 @@ async function openFromUrl(requested: NavigationState): Promise<boolean> {
   if (!hasSession(hash)) return false;
   try {
     await openLink(hash, openWithConsent);
+    keepReceivedSession();
     showRequestedViews(requested);
     return true;
   } catch (error) {
@@ -76,7 +78,10 @@ export async function openDropAfterLink(drop: Drop): Promise<void> {
 export async function initPersistence(): Promise<void> {
   window.addEventListener(
     "hashchange",
-    () => void openFromUrl(navigationOfAddress(pageLocation().search, "")),
+    () =>
+      void openFromUrl(navigationOfAddress(pageLocation().search, "")).then((isOpened) =>
+        isOpened ? autosaveNow() : undefined,
+      ),
   );
   const opened = await openInitialUrl();
   await startAutosave(!opened);

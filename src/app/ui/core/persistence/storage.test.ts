@@ -1,5 +1,12 @@
 import { beforeEach, expect, it, vi } from "vitest";
-import { deleteStoredSession, storeSession, listStoredSessions, rename, loadStoredSession } from "./storage";
+import {
+  deleteStoredSession,
+  storeSession,
+  listStoredSessions,
+  rename,
+  loadStoredSession,
+  unusedSessions,
+} from "./storage";
 
 type Store = Map<string, unknown>;
 
@@ -61,20 +68,18 @@ it("requests persistent storage once a session is named", async () => {
   expect(persist).toHaveBeenCalled();
 });
 
-it("evicts the oldest unnamed, unopened sessions when the store is full", async () => {
-  for (const id of ["named", "open", "a", "b", "c"]) await save(id);
-  await rename("named", "mine");
-  disk.quota = 50;
-  await save("new", 15);
-  expect(await ids()).toEqual(["new", "c", "open", "named"]);
+it("evicts no session, however many there are, and also if the store is full", async () => {
+  for (let i = 0; i < 30; i++) await save(`${i}`);
+  disk.quota = 305;
+  await expect(save("new")).rejects.toThrow("full");
+  expect(await ids()).toHaveLength(30);
+  expect(await loadStoredSession("0")).toHaveLength(10);
 });
 
-it("restores evicted sessions if the new one still does not fit", async () => {
-  for (const id of ["a", "b"]) await save(id);
-  disk.quota = 50;
-  await expect(save("huge", 51)).rejects.toThrow("full");
-  expect(await ids()).toEqual(["b", "a"]);
-  expect(await loadStoredSession("a")).toHaveLength(10);
+it("lists only unnamed, unopened sessions as unused", async () => {
+  for (const id of ["named", "open", "a", "b"]) await save(id);
+  await rename("named", "mine");
+  expect(await unusedSessions()).toMatchObject([{ id: "b" }, { id: "a" }]);
 });
 
 it("stores a later save of a named session as an unnamed copy", async () => {
@@ -87,14 +92,15 @@ it("stores a later save of a named session as an unnamed copy", async () => {
   expect(await loadStoredSession(copy?.id ?? "")).toHaveLength(20);
 });
 
-it("neither evicts nor overwrites the sessions of a later version", async () => {
+it("neither deletes nor overwrites the sessions of a later version", async () => {
   const about = { name: "", saved: 0, span: 0, actions: 1 };
   const later = '{"format":"kubarium session","version":99}';
   disk.about.set("text", { ...about, id: "text" }).set("entry", { ...about, id: "entry", format: 2 });
   disk.texts.set("text", later).set("entry", "other");
-  disk.quota = later.length + 20;
-  for (const id of ["text", "entry", "a"]) await save(id);
-  expect(Object.fromEntries(disk.texts)).toEqual({ text: later, entry: "other", a: "x".repeat(10) });
+  expect(await unusedSessions()).toEqual([]);
+  for (const id of ["text", "entry"]) await save(id);
+  expect(Object.fromEntries(disk.texts)).toMatchObject({ text: later, entry: "other" });
+  expect(disk.texts.size).toBe(4);
 });
 
 it("keeps the unknown members of a session's entry", async () => {

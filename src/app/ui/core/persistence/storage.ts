@@ -4,7 +4,6 @@ import { createStore, del, entries, get, keys, set, update } from "idb-keyval";
 import type { UseStore } from "idb-keyval";
 import { isSessionLocked } from "./session-locks";
 import type { VERSION } from "../../../../cluster/history/saved-session";
-import { isStorageFull } from "../settings/storage-fault";
 
 export interface StoredSessionInfo {
   readonly id: string;
@@ -22,8 +21,6 @@ export interface StoredSessionInfo {
   readonly inLesson?: boolean;
 }
 
-/** Beyond this count, the oldest unnamed sessions are evicted. */
-const MAX_UNNAMED = 20;
 /** The page cannot import the simulation's code, so the type keeps the two equal. */
 const SESSION_VERSION: typeof VERSION = 2;
 
@@ -74,10 +71,7 @@ async function put(about: Omit<StoredSessionInfo, "name">, text: string): Promis
   return info;
 }
 
-/**
- * Never overwrites a named session, or one in a later format: its save gets a new id. If the store is full, evicts the
- * oldest unnamed sessions. Restores them if the save still fails.
- */
+/** Never overwrites a named session, or one in a later format: its save gets a new id. Never evicts another. */
 export async function storeSession(
   input: Omit<StoredSessionInfo, "name">,
   text: string,
@@ -87,34 +81,8 @@ export async function storeSession(
     known !== undefined &&
     (!isValidEntry(known) || known.name !== "" || isLaterSession(await loadStoredSession(input.id)));
   const about = isFrozen ? { ...input, id: newSessionId() } : input;
-  const evicted = new Map<StoredSessionInfo, string | undefined>();
   await deleteOrphanedTexts();
-  for (;;) {
-    try {
-      const info = await put(about, text);
-      for (const { id } of await evictable(about.id, MAX_UNNAMED - 1)) await deleteStoredSession(id);
-      return info;
-    } catch (error) {
-      const oldest = isStorageFull(error) ? (await evictable(about.id, 0)).at(-1) : undefined;
-      if (oldest === undefined) {
-        for (const [info, content] of [...evicted].toReversed())
-          if (content !== undefined) await put(info, content);
-        throw error;
-      }
-      evicted.set(oldest, await loadStoredSession(oldest.id));
-      await deleteStoredSession(oldest.id);
-    }
-  }
-}
-
-/** Other unnamed sessions that no tab has open, except the newest `spared` and those in a later format. */
-async function evictable(own: string, spared: number): Promise<readonly StoredSessionInfo[]> {
-  const unnamed = (await listStoredSessions()).filter(({ id, name }) => name === "" && id !== own);
-  const free: StoredSessionInfo[] = [];
-  for (const info of unnamed.slice(spared))
-    if (!(await isSessionLocked(info.id)) && !isLaterSession(await loadStoredSession(info.id)))
-      free.push(info);
-  return free;
+  return put(about, text);
 }
 
 /** A tab that closes during a write can leave a text without metadata. */
@@ -132,6 +100,19 @@ export async function rename(id: string, name: string): Promise<void> {
   if (!isValidEntry(await get<StoredSessionInfo>(id, open().about))) return;
   await update<StoredSessionInfo | undefined>(id, (known) => known && { ...known, name }, open().about);
   if (name !== "") void requestPersistence();
+}
+
+/** The unnamed sessions that no tab has open, except those in a later format. */
+export async function unusedSessions(): Promise<readonly StoredSessionInfo[]> {
+  const unused: StoredSessionInfo[] = [];
+  for (const info of await listStoredSessions())
+    if (
+      info.name === "" &&
+      !(await isSessionLocked(info.id)) &&
+      !isLaterSession(await loadStoredSession(info.id))
+    )
+      unused.push(info);
+  return unused;
 }
 
 export async function deleteStoredSession(id: string): Promise<void> {

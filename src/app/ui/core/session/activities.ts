@@ -29,7 +29,7 @@ interface ActivityRule {
   readonly layer?: LayerName;
   /** Closed on entry, and opened again on return. */
   readonly hides: readonly LayerName[];
-  /** Experiments in a detour must not evict the user's sessions from the browser's storage. */
+  /** Experiments in a detour must not be listed among the user's sessions. */
   readonly isAutosaved: boolean;
 }
 

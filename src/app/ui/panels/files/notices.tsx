@@ -1,6 +1,6 @@
 /** The messages below the problems: of the storage, of the last Apply, and of removed objects. */
 import { clsx } from "clsx";
-import type { ReactNode } from "react";
+import { useCallback, type ReactNode } from "react";
 import type { ManifestObject, ManifestReport } from "../../../../shared/contracts/manifests";
 import { fileMessages } from "../../../i18n/files";
 import { text } from "../../../i18n/text";
@@ -10,11 +10,13 @@ import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
 import { styled } from "../../core/components/styled";
 import { useFolders, type Folder } from "../../core/files/folder-store";
-import { useLastApply, type ApplyResult } from "../../core/files/workstation/apply-folder";
+import { useLastApply, type ApplyResult, type LastApply } from "../../core/files/workstation/apply-folder";
 import { deleteRemovedObject, useRemovedObjects } from "../../core/files/workstation/removed-objects";
 import { commandOf, type FolderInput } from "../../core/files/workstation/folder-input";
 import { useBrokenLinks } from "../../core/scene/broken-links";
 import { useCluster } from "../../core/scene/cluster-store";
+import { useQuery } from "../../core/scene/use-query";
+import { send } from "../../core/session/session-transport";
 import { keyOf } from "../../core/files/object-lines";
 import { download } from "./folder-actions";
 import { objectLabel } from "./object-label";
@@ -142,16 +144,31 @@ function Output({ code, output, listsError, input }: ApplyResult & OutputProps):
   );
 }
 
-/** The output stays until the next edit. */
+const NO_INPUTS = (): readonly unknown[] => [];
+
+/** True once the objects of a successful Apply are no longer as it left them. */
+function useIsOutdated(last: LastApply | undefined): boolean {
+  const applied = last?.code === 0 ? last.applied : undefined;
+  const query = useCallback(
+    async () => (applied ? (await send({ t: "still-applied", applied })) || applied : null),
+    [applied],
+  );
+  // The result names its Apply, since the hook keeps that of an earlier one until the next arrives.
+  const outdated = useQuery(query, NO_INPUTS);
+  return applied !== undefined && outdated === applied;
+}
+
+/** The output stays until the next edit, of the files or of their objects. */
 export function ApplyOutput({ folder, listsError, input }: Props & OutputProps): ReactNode {
   const words = fileMessages();
   const applied = useLastApply((state) => state[folder.id]);
   const isRunning = usePanel((state) => state.runningApplies > 0);
   const failure = usePanel((state) => state.failure);
-  const result =
+  const shown =
     applied?.files === folder.files && applied.line === commandOf(input) && !isRunning && !failure
       ? applied
       : undefined;
+  const result = useIsOutdated(shown) ? undefined : shown;
   return (
     <div role="status">
       {isRunning && <Notice className="text-mut">{words.applying(programOf(input))}</Notice>}

@@ -1,6 +1,8 @@
 /** The state of the Files panel, and its Apply. */
 import { create } from "zustand";
+import { folderPath } from "../../../../shared/contracts/folders";
 import { RewoundError } from "../../../worker/client/client";
+import { mayWriteToWorkstation } from "../../core/actions/replace-files";
 import { openFolderOf, showFile, useFolders, type Folder } from "../../core/files/folder-store";
 import { applyFolder, type ApplyResult } from "../../core/files/workstation/apply-folder";
 import type { FileLine } from "../../core/manifest-editor/editor-problem";
@@ -81,23 +83,34 @@ export function requireOpenFolder(): Folder {
   return folder;
 }
 
-export async function applyOpenFolder(): Promise<ApplyResult> {
+async function whileApplying<T>(work: () => Promise<T>): Promise<T> {
   set(({ runningApplies }) => ({ runningApplies: runningApplies + 1, showsChanges: false, failure: "" }));
   try {
     // A test's run is discarded on the way back, so the files go to the user's own cluster.
     await leaveStage("test-run");
-    return await applyFolder(requireOpenFolder());
+    return await work();
   } finally {
     set(({ runningApplies }) => ({ runningApplies: runningApplies - 1 }));
   }
 }
 
+export const applyOpenFolder = (): Promise<ApplyResult> =>
+  whileApplying(() => applyFolder(requireOpenFolder()));
+
+/** The folder's directory may hold dropped files of the same names, which the user has edited in the terminal. */
+async function askAndApply(): Promise<void> {
+  const folder = requireOpenFolder();
+  const written = folder.files.map(({ name, text }) => ({
+    name: `${folderPath(folder.name)}/${name}`,
+    text,
+  }));
+  if (await mayWriteToWorkstation(written, { folderId: folder.id }))
+    collapsePanel((await applyFolder(folder)).code === 0);
+}
+
 export function pressApply(): void {
-  applyOpenFolder().then(
-    ({ code }) => collapsePanel(code === 0),
-    (error: unknown) => {
-      if (!(error instanceof RewoundError))
-        set({ failure: error instanceof Error ? error.message : String(error) });
-    },
-  );
+  whileApplying(askAndApply).catch((error: unknown) => {
+    if (!(error instanceof RewoundError))
+      set({ failure: error instanceof Error ? error.message : String(error) });
+  });
 }

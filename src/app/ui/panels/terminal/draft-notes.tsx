@@ -11,9 +11,9 @@ import { reopen } from "./reopen";
 
 /** Works also if the draft's object or pod no longer exists. */
 async function openInFiles({ editor, name, text: content }: EditorDraft): Promise<void> {
-  const { openNewFile } = await import("../../core/files/open-in-files");
-  const fileName = editor === "file" ? baseName(name) : `${name.replace(/\W+/g, "-")}.yaml`;
-  await openNewFile({ name: fileName, text: content });
+  const { openNewFile, openNewFiles } = await import("../../core/files/open-in-files");
+  if (editor === "file") await openNewFiles([{ name: baseName(name), text: content }]);
+  else await openNewFile({ name: `${name.replace(/\W+/g, "-")}.yaml`, text: content });
 }
 
 export function DraftNotes(): ReactNode {

@@ -1,7 +1,7 @@
 /** Apply: runs the line that Files shows, with the folder's writes in the same history entry. */
 import { create } from "zustand";
 import type { RejectedObject } from "../../../../../shared/contracts/apply";
-import type { FolderOutcome } from "../../../../../shared/contracts/folders";
+import type { AppliedObjects, FolderOutcome } from "../../../../../shared/contracts/folders";
 import type { ManifestFile } from "../../../../../shared/contracts/manifests";
 import { workstationMessages } from "../../../../i18n/workstation";
 import { useCluster } from "../../scene/cluster-store";
@@ -32,6 +32,7 @@ export interface LastApply extends ApplyResult {
   readonly line: string;
   /** The index of its history entry. */
   readonly entry: number;
+  readonly applied: AppliedObjects | undefined;
 }
 
 /** By the folder's id. An apply is dropped when it leaves the history. */
@@ -91,9 +92,9 @@ async function apply(folder: Folder, input: FolderInput): Promise<ApplyResult> {
   const end = await runLine("files", line, (started) => (id = started), [
     { ...contentOf(folder), takesOver: true },
   ]);
-  const { entry = -1, rejected = [], folders = [] } = end.inFolders ?? {};
+  const { entry = -1, rejected = [], folders = [], applied } = end.inFolders ?? {};
   const result = { code: end.code, output: hideSecretValues(end.output, manifests), rejected };
-  const last = { ...result, files, manifests, line, entry };
+  const last = { ...result, files, manifests, line, entry, applied };
   places.set(last, { id, previous: useLastApply.getState()[folder.id] });
   if (isInHistory(last)) useLastApply.setState({ [folder.id]: last });
   noteOutput(result.output);

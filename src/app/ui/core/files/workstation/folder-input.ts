@@ -30,17 +30,22 @@ export interface FolderInput {
 const CHOICE_KEY = "files-choice";
 const MAX_RELEASE_NAME = 53;
 
-function savedChoice(): Record<string, string> {
-  const [id = "", option = ""] = (usesStorage ? loadPreference(CHOICE_KEY) : null)?.split(" ") ?? [];
-  return { [id]: option };
+/** Each line has a folder's id, a space and the option. */
+function savedChoices(): Record<string, string> {
+  const lines = (usesStorage ? loadPreference(CHOICE_KEY) : null)?.split("\n") ?? [];
+  return Object.fromEntries(
+    lines.map((line) => line.split(" ")).map(([id = "", option = ""]) => [id, option]),
+  );
 }
 
-/** The chosen option, by the folder's id. The newest choice outlasts a reload. */
-export const useChoices = create<Readonly<Record<string, string | undefined>>>()(savedChoice);
+/** The chosen option, by the folder's id. */
+export const useChoices = create<Readonly<Record<string, string | undefined>>>()(savedChoices);
 
 export function chooseOption({ id }: Folder, option: string): void {
   useChoices.setState({ [id]: option });
-  if (usesStorage) savePreference(CHOICE_KEY, `${id} ${option}`);
+  // Another tab may have chosen for another folder.
+  const lines = Object.entries({ ...savedChoices(), [id]: option }).map((choice) => choice.join(" "));
+  if (usesStorage) savePreference(CHOICE_KEY, lines.join("\n"));
 }
 
 export const isRecursive = ({ files }: Folder): boolean => files.some(({ name }) => name.includes("/"));

@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { formMessages } from "../../../../i18n/forms";
 import { THREE_TIER_MANIFEST, THREE_TIER_PATH } from "../../../../../shared/kubernetes/three-tier";
+import { mayWriteToWorkstation } from "../../../core/actions/replace-files";
 import { attempt } from "../../../core/actions/requests";
 import { GroupLabel } from "../../../core/components/field";
 import { closeLayer, getLayer } from "../../../core/navigation/navigation";
@@ -14,6 +15,7 @@ const DRAFT_KEY = "three-tier";
 
 async function addSample(): Promise<void> {
   const line = `kubectl apply -f ${THREE_TIER_PATH}`;
+  if (!(await mayWriteToWorkstation([{ name: THREE_TIER_PATH, text: THREE_TIER_MANIFEST }]))) return;
   await run({ type: "write-file", path: THREE_TIER_PATH, text: THREE_TIER_MANIFEST });
   if ((await applyDraft(DRAFT_KEY, line)) === undefined) return;
   toast("info", line, formMessages().sample.added);

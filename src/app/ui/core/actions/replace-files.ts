@@ -1,0 +1,43 @@
+/** Asks before the page replaces a text that the user wrote. */
+import type { ManifestFile } from "../../../../shared/contracts/manifests";
+import { WORKSTATION_HOME } from "../../../../shared/contracts/folders";
+import { folderMessages } from "../../../i18n/folders";
+import { closeLayer, onLayerClosed, openLayer } from "../navigation/navigation";
+import { send } from "../session/session-transport";
+
+const MAX_NAMED = 3;
+
+let decline: (() => void) | undefined;
+onLayerClosed("confirmation", () => decline?.());
+
+/** Resolves to true at once if there are no names. */
+export function mayReplace(names: readonly string[]): Promise<boolean> {
+  if (names.length === 0) return Promise.resolve(true);
+  closeLayer("confirmation");
+  const { label, hint } = folderMessages().replace;
+  return new Promise((resolve) => {
+    decline = () => resolve(false);
+    const confirm = (): void => {
+      resolve(true);
+      closeLayer("confirmation");
+    };
+    const subject = names.slice(0, MAX_NAMED).join(", ") + (names.length > MAX_NAMED ? ", …" : "");
+    openLayer({ name: "confirmation", subject, label, hint: hint(names.length), confirm });
+  });
+}
+
+interface WriteOptions {
+  /** The folder of Files that has these files. */
+  readonly folderId?: string;
+  /** The paths of tabs in Files that the write would change too. */
+  readonly tabs?: readonly string[];
+}
+
+/** @param files named by their absolute paths on the workstation */
+export async function mayWriteToWorkstation(
+  files: readonly ManifestFile[],
+  { folderId, tabs = [] }: WriteOptions = {},
+): Promise<boolean> {
+  const paths = new Set([...(await send({ t: "terminal-edits", files, folderId })), ...tabs]);
+  return mayReplace([...paths].map((path) => path.replace(WORKSTATION_HOME, "~")));
+}
