@@ -5,7 +5,6 @@ import type { ActiveFault, PodProblemCause, ProblemValues } from "../../../scene
 import { baseName } from "../../../shared/text/path";
 import type { ProblemMessages } from "../en/problems";
 import { linkProblems } from "./links";
-import { decimalText } from "../units";
 
 const FAULTS: Readonly<Record<ActiveFault, (target: string) => string>> = {
   "machine-frozen": (host) => `${host} ist eingefroren`,
@@ -93,7 +92,7 @@ export const problems: ProblemMessages = {
   "no-api": () => "die API ist nicht verfügbar",
   "no-space": () => "etcd ist voll: Schreiben scheitert",
   electing: () => "etcd wählt einen Leader",
-  "slow-writes": ({ micros }) => `Schreiben dauert ${decimalText(micros / 1e6, 1)} s`,
+  "slow-writes": ({ micros }) => `Schreiben dauert ${(micros / 1e6).toFixed(1).replace(".", ",")} s`,
   "etcd-members": ({ up, total }) => `etcd: ${up} von ${total} Mitgliedern aktiv`,
   "etcd-split": ({ count }) => `etcd ist in ${count} Cluster zerfallen`,
   "drain-blocked": ({ host, name }) => `das Budget ${name} blockiert den Drain von ${host}`,
